@@ -102,7 +102,7 @@ impl ClusterBuilder {
         let addresses = self.addresses()?;
         let spec = self.spec(&addresses)?;
         let mut world = World::new(&spec, Seed(self.seed));
-        world.run_until(spec.start + World::made_within(&spec) + Millis(100), &mut ());
+        world.run_until(spec.start + World::creation_deadline(&spec) + Millis(100), &mut ());
         self.create(&mut world, &addresses)?;
         let mut forming = Cluster::new(world);
         let timeout = Duration::from_secs(SETUP_TIMEOUT_S);

@@ -2,10 +2,10 @@
 
 use super::error::{Error, ErrorKind};
 use slotlab_common::model::ContainerIx;
-use slotlab_common::model::action::{ClientId, Group};
+use slotlab_common::model::action::{ClientId, PlaceSet};
 use slotlab_engine::node::Node;
 use slotlab_common::primitives::{Millis, Slot, Time};
-use slotlab_engine::sim::service::{Silence, SlotAnswer};
+use slotlab_engine::sim::service::{NoReplyReason, SlotStatus};
 use slotlab_engine::sim::{Action, ContainerState, Entry, World};
 use std::collections::BTreeMap;
 use std::fmt;
@@ -51,12 +51,12 @@ impl Cluster {
     /// The master with the newest claim to a slot, or `None` if the slot is unassigned. A failed
     /// master keeps its slots until a replica is promoted.
     pub fn master_of(&self, slot: Slot) -> Option<u16> {
-        self.world.service().of(slot).owner.map(port)
+        self.world.availability().of(slot).owner.map(port)
     }
 
     /// The replicas of a slot's master, except those that were killed.
     pub fn replicas_of(&self, slot: Slot) -> Vec<u16> {
-        let master = self.world.service().of(slot).owner.and_then(|ix| self.world.node_id(ix));
+        let master = self.world.availability().of(slot).owner.and_then(|ix| self.world.node_id(ix));
         let follows = |node: &Node| master.is_some() && node.cluster().my_master() == master;
         self.world.nodes().filter(|(_, node)| follows(node)).map(|(ix, _)| port(ix)).collect()
     }
@@ -70,7 +70,7 @@ impl Cluster {
         let world = &self.world;
         let is_starting =
             |ix| matches!(world.state(ix), ContainerState::Starting | ContainerState::Loading);
-        if world.service().served() < u32::from(Slot::COUNT)
+        if world.availability().served() < u32::from(Slot::COUNT)
             || world.container_ixs().any(is_starting)
         {
             return false;
@@ -113,8 +113,8 @@ impl Cluster {
         }
         let side = nodes.iter().map(|&node| self.container(node)).collect::<Result<Vec<_>, _>>()?;
         self.change_network(&Action::partition(
-            Group::of(side.clone()),
-            Group::all_but(side),
+            PlaceSet::of(side.clone()),
+            PlaceSet::all_but(side),
             true,
         ));
         Ok(())
@@ -160,7 +160,7 @@ impl Cluster {
     /// The protocol events since the cluster was built, such as suspicions, votes and promotions.
     /// Each has its [`elapsed`](Cluster::elapsed) time and an English sentence, whose wording may change.
     pub fn events(&self) -> impl Iterator<Item = (Duration, String)> {
-        let facts = self.log.iter().filter(|entry| entry.fact().is_some());
+        let facts = self.log.iter().filter(|entry| entry.server_event().is_some());
         facts.map(|it| (self.elapsed_at(it.at), slotlab_engine::script::sentence(&self.world, it)))
     }
 
@@ -179,7 +179,7 @@ impl Cluster {
 
     /// Whether the node answers the client, if only with an error.
     pub(super) fn is_reachable(&self, ix: ContainerIx) -> bool {
-        !matches!(self.world.answer_of(ix), SlotAnswer::Silent(why) if why != Silence::Held)
+        !matches!(self.world.slot_status(ix), SlotStatus::Silent(why) if why != NoReplyReason::Held)
     }
 
     fn inject(

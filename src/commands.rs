@@ -88,7 +88,7 @@ impl Cluster {
                     return Ok(as_received(reply, protocol));
                 }
             }
-            if self.world.line(connection) == DialState::Closed {
+            if self.world.dial_state(connection) == DialState::Closed {
                 return Err(Error::new(
                     ErrorKind::Connection,
                     format!("{node} refused or closed the connection"),
@@ -103,7 +103,7 @@ impl Cluster {
 
     fn connect(&mut self, node: u16) -> Result<ClientId, Error> {
         let ix = self.container(node)?;
-        if self.connections.get(&node).is_some_and(|&it| self.world.line(it) == DialState::Closed) {
+        if self.connections.get(&node).is_some_and(|&it| self.world.dial_state(it) == DialState::Closed) {
             self.disconnect(node);
         }
         Ok(*self.connections.entry(node).or_insert_with(|| self.world.open(ix)))
@@ -111,7 +111,7 @@ impl Cluster {
 
     fn disconnect(&mut self, node: u16) {
         if let Some(connection) = self.connections.remove(&node) {
-            self.world.hang_up(connection);
+            self.world.close_direct(connection);
         }
     }
 

@@ -89,7 +89,7 @@ pub mod primitives {
 
 /// Plain data: a server's settings and version, the containers to simulate, and a parsed `CLUSTER NODES` reply.
 pub mod model {
-    pub use slotlab_common::model::{Config, ContainerIx, Epoch, Fact, Message, NodeLine, Profile, Spec, Topology};
+    pub use slotlab_common::model::{Config, ContainerIx, Epoch, ServerEvent, Message, NodeLine, Profile, Spec, Topology};
 }
 
 /// One Redis server, as returned by [`World::node`](sim::World::node). Reading it does not affect the simulation.
@@ -108,7 +108,7 @@ pub mod client {
 /// Reads `docker-compose.yml`, `.env` and `redis.conf` into a specification. [`read`](compose::read) has an example.
 pub mod compose {
     pub use slotlab_client_tools::compose::{
-        Caller, Diagnostic, DiagnosticCode, FilePlace, Files, Reading, Severity, read, read_for,
+        Caller, Diagnostic, DiagnosticCode, FilePlace, Files, LoadedProject, Severity, read, read_for,
     };
 }
 

@@ -4,9 +4,9 @@
 //! as an [`Entry`] to a [`Log`] that you provide. A *container* runs one program, usually a server.
 //!
 //! A server's own view ([`World::node`]) can be out of date. For the actual state of the cluster, use [`World::state`],
-//! [`World::service`] and [`World::history`].
+//! [`World::availability`] and [`World::history`].
 
 pub use slotlab_engine::sim::{
-    Action, Cause, ClientId, ClientView, ClockChange, ContainerState, DialState, Done, Entry, EntryData, EntryId, EntryKind, Group,
-    Life, Log, Place, Refusal, Rule, Service, Verdict, Who, World,
+    Action, Cause, ClientId, ClientView, ClockChange, ContainerState, DialState, ActionResult, Entry, EntryData, EntryId, EntryKind, PlaceSet,
+    ContainerEvent, Log, Place, Refusal, Rule, SlotAvailability, RuleEffect, EntrySource, World,
 };

@@ -4,9 +4,9 @@
 
 use slotlab_app::Session;
 use slotlab_app::effects::{BrowserState, Effect, HistoryUpdate};
-use slotlab_app::lessons::ClassMsg;
+use slotlab_app::lessons::LessonsMessage;
 use slotlab_ui_protocol::msg::speed::{PlaybackSpeed, REAL_TIME};
-use slotlab_ui_protocol::msg::storage::StorageMsg;
+use slotlab_ui_protocol::msg::storage::StorageMessage;
 use slotlab_ui_protocol::msg::{BrowserMessage, Message};
 use slotlab_ui_protocol::page::Page;
 use slotlab_ui_protocol::storage::StorageBackend;
@@ -50,12 +50,12 @@ impl Browser {
     pub(crate) fn start(&mut self, link: Option<String>) -> Session {
         self.loads += 1;
         let kept = BrowserState {
-            always: self.always.clone(),
-            noted: self.noted.clone(),
+            local_storage: self.always.clone(),
+            session_storage: self.noted.clone(),
             lab: self.steps.last().copied().filter(|_| link.is_none()),
             link,
             date: 1_800_000_000_000,
-            luck: self.loads * 1000,
+            tab_id: self.loads * 1000,
             article: None,
         };
         Session::start(&kept, Page::default())
@@ -92,9 +92,9 @@ impl Browser {
     }
     pub(crate) fn carry_out(&mut self, session: &mut Session, effect: Effect) {
         match effect {
-            Effect::Keep { ref key, ref value } => {
+            Effect::SetPreference { ref key, ref value } => {
                 if !self.set(key, value) {
-                    session.update(BrowserMessage::NotKept {
+                    session.update(BrowserMessage::SaveFailed {
                         wish: effect,
                         full: self.quota.is_some(),
                     });
@@ -104,48 +104,48 @@ impl Browser {
             }
             Effect::Store(ref write) => {
                 if !write.apply(self) {
-                    session.update(BrowserMessage::NotKept {
+                    session.update(BrowserMessage::SaveFailed {
                         wish: effect,
                         full: self.quota.is_some(),
                     });
                     session.last_effects();
                 } else if write.confirm {
-                    session.update(Message::Storage(StorageMsg::Saved(write.key.clone())));
+                    session.update(Message::Storage(StorageMessage::Saved(write.key.clone())));
                 }
             }
-            Effect::Forget(key) => {
+            Effect::RemovePreference(key) => {
                 self.always.remove(&key);
             }
-            Effect::Note { key, value: Some(value) } => {
+            Effect::SetTabValue { key, value: Some(value) } => {
                 self.noted.insert(key, value);
             }
-            Effect::Note { key, value: None } => {
+            Effect::SetTabValue { key, value: None } => {
                 self.noted.remove(&key);
             }
-            Effect::Address(HistoryUpdate::Same, lab) => {
+            Effect::UpdateHistory(HistoryUpdate::Replace, lab) => {
                 self.steps.pop();
                 self.steps.push(lab);
             }
-            Effect::Address(_, lab) => self.steps.push(lab),
-            Effect::Lessons(lang) => {
+            Effect::UpdateHistory(_, lab) => self.steps.push(lab),
+            Effect::FetchLessons(lang) => {
                 let text = lessons(lang.tag());
-                session.update(Message::Class(ClassMsg::Book(lang, Some(text))));
+                session.update(Message::Lessons(LessonsMessage::Fetched(lang, Some(text))));
             }
-            Effect::Save { name, text } => {
+            Effect::DownloadText { name, text } => {
                 self.files.insert(name, text);
             }
-            Effect::Pack { .. }
-            | Effect::Transcript
+            Effect::DownloadArchive { .. }
+            | Effect::CopyTranscript
             | Effect::Copy(_)
             | Effect::Focus(_)
             | Effect::Select(_)
-            | Effect::See(_)
-            | Effect::Read(_)
-            | Effect::Nodes
-            | Effect::Window(_)
-            | Effect::Top
-            | Effect::HandOver { .. }
-            | Effect::Dress => {}
+            | Effect::ScrollIntoView(_)
+            | Effect::ScrollToTop(_)
+            | Effect::FocusNode
+            | Effect::OpenWindow(_)
+            | Effect::ResetTextScroll
+            | Effect::CopyOrDownload { .. }
+            | Effect::ApplyTheme => {}
         }
     }
 }

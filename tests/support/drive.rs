@@ -44,7 +44,7 @@ pub(crate) fn drive_until(
     env: CliEnv,
     cluster: &mut impl Cluster,
     stdin: &[Vec<u8>],
-    most: Option<usize>,
+    max_bytes: Option<usize>,
 ) -> Transcript {
     let mut program = Process::of_version(profile, argv, env);
     let mut transcript = Transcript::default();
@@ -52,29 +52,29 @@ pub(crate) fn drive_until(
     let mut input = chunks.next().unwrap_or_default();
     let mut step = program.start(cluster.now());
     loop {
-        let CliStep { printed, then } = step;
+        let CliStep { output: printed, outcome } = step;
         printed.iter().for_each(|output| transcript.add(output));
-        if let Some(most) = most.filter(|&most| most <= transcript.stdout.len()) {
-            transcript.stdout.truncate(most);
+        if let Some(max_bytes) = max_bytes.filter(|&max_bytes| max_bytes <= transcript.stdout.len()) {
+            transcript.stdout.truncate(max_bytes);
             return Transcript { code: SIGKILL, ..transcript };
         }
         if input.is_empty() {
             input = chunks.next().unwrap_or_default();
         }
-        let answer = match then {
+        let answer = match outcome {
             StepOutcome::Exit(code) => return Transcript { code, ..transcript },
-            StepOutcome::Ask(Request::ReadLine { prompt }) => {
+            StepOutcome::Request(Request::ReadLine { prompt }) => {
                 let line = take_line(&mut input);
                 transcript.echo(env, &prompt, line);
                 CliAnswer::Line(line.map(|line| line.to_vec().into()))
             }
-            StepOutcome::Ask(Request::ReadBytes { most }) => {
-                let bytes = take(&mut input, most);
+            StepOutcome::Request(Request::ReadBytes { max_bytes }) => {
+                let bytes = take(&mut input, max_bytes);
                 // A terminal delivers a whole line and echoes it.
                 transcript.echo(env, "", bytes.map(<[u8]>::trim_ascii_end));
                 CliAnswer::Line(bytes.map(|bytes| bytes.to_vec().into()))
             }
-            StepOutcome::Ask(request) => cluster.answer(&request),
+            StepOutcome::Request(request) => cluster.answer(&request),
         };
         step = program.resume(cluster.now(), answer);
     }

@@ -67,7 +67,7 @@ impl Engine {
         let ix = *self.containers.get(address)?;
         let client = self.world.open(ix);
         let reply = self.world.call(client, Argv::from(command));
-        self.world.hang_up(client);
+        self.world.close_direct(client);
         reply
     }
     /// Sends commands to a server on one connection.
@@ -76,7 +76,7 @@ impl Engine {
         for command in commands {
             self.world.call(client, command.clone());
         }
-        self.world.hang_up(client);
+        self.world.close_direct(client);
     }
     /// Lets time pass.
     pub(crate) fn wait(&mut self, span: Millis) {
@@ -95,7 +95,7 @@ impl Engine {
 
     fn connect(&mut self, link: LinkId, host: &str, port: i32) -> CliAnswer {
         if let Some(old) = self.links.remove(&link) {
-            self.world.hang_up(old);
+            self.world.close_direct(old);
         }
         let failed = |why: &str| CliAnswer::NotConnected(why.to_owned());
         let refused = || failed("Connection refused");
@@ -110,10 +110,10 @@ impl Engine {
             return refused();
         }
         let client = self.world.open(*ix);
-        while self.world.line(client) == DialState::Opening {
+        while self.world.dial_state(client) == DialState::Opening {
             self.wait(Millis(1));
         }
-        match self.world.line(client) {
+        match self.world.dial_state(client) {
             DialState::Open => {
                 self.links.insert(link, client);
                 CliAnswer::Connected

@@ -5,7 +5,7 @@ use slotlab_engine::export;
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::{Millis, Seed};
-use slotlab_engine::sim::{Action, Entry, Group, Place, World};
+use slotlab_engine::sim::{Action, Entry, PlaceSet, Place, World};
 
 /// The exported files of a run of a built-in lab with several kinds of actions.
 pub(crate) fn run() -> Vec<(String, String)> {
@@ -16,7 +16,7 @@ pub(crate) fn run() -> Vec<(String, String)> {
     let ix = |name: &str| spec.find(name).expect("it is there");
     let (first, second) = (ix("host-1a"), ix("host-2a"));
     let cut =
-        |a: ContainerIx, b: ContainerIx| Action::partition(Group::of([a]), Group::of([b]), false);
+        |a: ContainerIx, b: ContainerIx| Action::partition(PlaceSet::of([a]), PlaceSet::of([b]), false);
     let words = |line: &str| line.split(' ').map(str::to_owned).collect::<Vec<_>>();
     for (seconds, action) in [
         (10, Action::Command { node: first, argv: words("SET name it's") }),

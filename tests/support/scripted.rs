@@ -126,7 +126,7 @@ impl Scripted {
                 config_epoch: Epoch(server.epoch),
                 connected: true,
                 slots: server.slots.clone(),
-                open: Vec::new(),
+                open_slots: Vec::new(),
             }
         };
         Topology { nodes: self.component(self.servers[of].cluster).map(line).collect() }

@@ -32,11 +32,11 @@ use std::mem::take;
 
 /// Readings of the host machine. They affect how work is divided into frames, never what happens in a run.
 #[derive(Clone, Copy, Debug)]
-pub struct Gauges {
+pub struct HostMetrics {
     /// A monotonic wall clock, in microseconds.
-    pub wall: fn() -> u64,
+    pub wall_clock_us: fn() -> u64,
     /// The memory in use, in bytes.
-    pub memory: fn() -> u64,
+    pub memory_bytes: fn() -> u64,
 }
 
 /// The session state that can change during a frame. Any difference requires a full rebuild of the view.
@@ -62,15 +62,15 @@ struct ViewInputs {
 #[derive(Debug)]
 pub struct Backend {
     session: Session,
-    gauges: Gauges,
+    metrics: HostMetrics,
     /// The connection to the article that embeds the page.
     article: Option<ArticleConnection>,
     /// The last full view, the state that it was built from, and the session's wall-clock time then.
-    drawn: Option<(View, ViewInputs, u64)>,
+    last_view: Option<(View, ViewInputs, u64)>,
     /// The time that building the last view took, in wall-clock microseconds.
-    drawing_took: u64,
+    last_build_us: u64,
     /// The file revision and the language for which the files panel was last built.
-    edited: Option<(u64, Lang)>,
+    files_panel_key: Option<(u64, Lang)>,
     sent: ViewChanges,
     /// The session's wall-clock time until which every animation frame is requested.
     animate_until: u64,
@@ -90,7 +90,7 @@ enum UnsavedChange {
     /// Time has passed.
     Time,
     /// The user acted, or the simulation stopped.
-    Act,
+    Action,
 }
 
 /// The shortest interval between view rebuilds during playback, in wall-clock microseconds. Offsets and ages change
@@ -107,9 +107,9 @@ const TRIAL_US: (u64, u64) = (28_000, 3_000);
 /// How long every frame is requested after something moved, in wall-clock microseconds.
 const ANIMATION_LINGER_US: u64 = 500_000;
 /// The most events that a small cluster's gossip causes in one frame.
-const FEW_EVENTS: u64 = 120;
+const MAX_GOSSIP_EVENTS: u64 = 120;
 /// With more servers than this, some gossip is always in flight.
-const FEW_SERVERS: usize = 40;
+const SMALL_CLUSTER_SERVERS: usize = 40;
 /// Optional work, such as refreshing the view or the unload snapshot, gets at most the time divided by this.
 const OPTIONAL_WORK_DIVISOR: u64 = 25;
 /// The engine's memory limit in bytes, above which a replay fails.
@@ -119,17 +119,17 @@ const QUICK_SNAPSHOT_US: u64 = 50_000;
 
 impl Backend {
     /// Starts a session. The returned update has all parts of the view.
-    pub fn new(session: Session, gauges: Gauges) -> (Backend, Update) {
+    pub fn new(session: Session, metrics: HostMetrics) -> (Backend, Update) {
         let mut backend = Backend {
             session,
-            gauges,
+            metrics,
             article: None,
-            drawn: None,
-            drawing_took: 0,
-            edited: None,
+            last_view: None,
+            last_build_us: 0,
+            files_panel_key: None,
             sent: ViewChanges::default(),
             animate_until: 0,
-            unsaved: UnsavedChange::Act,
+            unsaved: UnsavedChange::Action,
             next_snapshot_at: (0, 0),
             embed_work: None,
         };
@@ -144,48 +144,48 @@ impl Backend {
 
     /// The classroom, for other threads that help to grade its submissions.
     pub fn classroom(&mut self) -> &mut Classroom {
-        &mut self.session.desk
+        &mut self.session.classroom
     }
 
     /// Sets whether a worker pool runs the "What if" jobs. Returns whether there are jobs for it.
     pub fn set_pool(&mut self, has_pool: bool) -> bool {
-        self.session.what_if.set_pool(has_pool);
-        self.session.what_if.is_running()
+        self.session.tools.what_if.set_pool(has_pool);
+        self.session.tools.what_if.is_running()
     }
 
     /// Sets whether parts of the program have yet to be downloaded. Returns whether remedies wait for them.
     pub fn set_partial(&mut self, is_partial: bool) -> bool {
         self.session.is_program_partial = is_partial;
-        is_partial && self.session.diagnosis.awaits_download
+        is_partial && self.session.controls.diagnosis.awaits_download
     }
 
     /// A job for a worker of the pool, with its id.
-    pub fn lend_job(&mut self) -> Option<(u64, Job)> {
-        self.session.what_if.lend()
+    pub fn take_job(&mut self) -> Option<(u64, Job)> {
+        self.session.tools.what_if.dispatch_job()
     }
 
     /// Accepts the output of the job with this id.
     pub fn accept_output(&mut self, id: u64, output: Output) {
-        self.session.what_if.accept(id, output);
+        self.session.tools.what_if.accept_output(id, output);
     }
 
     /// Handles a request from the page and returns the resulting update.
     pub fn handle(&mut self, request: Request) -> Update {
         match request {
             Request::Message(Message::Frame { elapsed }) => {
-                let began = (self.gauges.wall)();
+                let began = (self.metrics.wall_clock_us)();
                 let anew = self.frame(elapsed) | self.try_remedies(began);
                 if anew {
                     self.unsaved = self.unsaved.max(if self.is_playing() {
                         UnsavedChange::Time
                     } else {
-                        UnsavedChange::Act
+                        UnsavedChange::Action
                     });
                 }
                 return self.build_update(anew);
             }
-            Request::Message(Message::Share(ShareMessage::Shoot { moves })) => {
-                return self.send_frames(animation::of_session(&self.session, moves));
+            Request::Message(Message::Share(ShareMessage::ExportPicture { is_animated })) => {
+                return self.send_frames(animation::of_session(&self.session, is_animated));
             }
             Request::Message(Message::Share(ShareMessage::SaveStill)) => {
                 return self.send_frames(embed_figure::still(&self.session));
@@ -203,13 +203,13 @@ impl Backend {
                 }
             }
         }
-        self.animate_until = self.session.playback.wall + ANIMATION_LINGER_US;
+        self.animate_until = self.session.playback.wall_us + ANIMATION_LINGER_US;
         // Run an empty frame, so that the reply includes what the action starts. The state in between would flash for
         // one frame.
         if self.is_playing() {
             self.session.update(Message::Frame { elapsed: 0 });
         }
-        self.unsaved = UnsavedChange::Act;
+        self.unsaved = UnsavedChange::Action;
         self.build_update(true)
     }
 
@@ -227,27 +227,27 @@ impl Backend {
         // Also rebuild the view in the frame in which background work ends, when playback stops however short it was,
         // and when a toast expires during a pause.
         let worked = self.has_background_work();
-        let before = (self.session.playback.playing, self.session.past.toast());
+        let before = (self.session.playback.playing, self.session.undo.history.toast());
         self.advance_playback(elapsed);
-        let until = (self.gauges.wall)() + WORK_US;
-        while self.has_background_work() && (self.gauges.wall)() < until {
+        let until = (self.metrics.wall_clock_us)() + WORK_US;
+        while self.has_background_work() && (self.metrics.wall_clock_us)() < until {
             self.session.update(Message::Frame { elapsed: 0 });
-            if MAX_MEMORY < (self.gauges.memory)() {
-                self.session.update(ShareMessage::Fail(RecordingError::TooMuch));
+            if MAX_MEMORY < (self.metrics.memory_bytes)() {
+                self.session.update(ShareMessage::Fail(RecordingError::MemoryLimit));
             }
         }
-        let Session { playback, past, page, .. } = &self.session;
+        let (Session { playback, page, .. }, history) = (&self.session, &self.session.undo.history);
         // Refresh less often while grading: drawing a table of 200 rows takes as long as replaying several submissions.
-        let grades = self.session.desk.is_busy();
-        let least = if page.still || grades { STEP_US } else { REFRESH_US };
-        let every = (OPTIONAL_WORK_DIVISOR * self.drawing_took).clamp(least, STEP_US);
+        let grades = self.session.classroom.is_busy();
+        let least = if page.prefers_reduced_motion || grades { STEP_US } else { REFRESH_US };
+        let every = (OPTIONAL_WORK_DIVISOR * self.last_build_us).clamp(least, STEP_US);
         let stale = |(_, inputs, at): &(View, ViewInputs, u64)| {
-            let goes_on = self.cadence() != FrameCadence::Rests;
-            *inputs != self.view_inputs() || (goes_on && at + every <= playback.wall)
+            let goes_on = self.cadence() != FrameCadence::Idle;
+            *inputs != self.view_inputs() || (goes_on && at + every <= playback.wall_us)
         };
         (worked && !grades)
-            || before != (playback.playing, past.toast())
-            || self.drawn.as_ref().is_none_or(stale)
+            || before != (playback.playing, history.toast())
+            || self.last_view.as_ref().is_none_or(stale)
     }
 
     /// Tries remedies for the rest of the frame that started at `began`, and for at least one slice. Returns whether
@@ -259,9 +259,9 @@ impl Backend {
             Some(_) => TRIAL_US.1,
         };
         let mut has_changed = false;
-        while self.session.diagnosis.is_trying() {
+        while self.session.controls.diagnosis.is_trying() {
             has_changed |= diagnosis::advance(&mut self.session);
-            if began + budget <= (self.gauges.wall)() {
+            if began + budget <= (self.metrics.wall_clock_us)() {
                 break;
             }
         }
@@ -280,9 +280,9 @@ impl Backend {
         let (now, events) = read(&self.session);
         let plain = (elapsed / 4..=elapsed * 2).contains(&now.saturating_sub(then));
         let is_crowd =
-            self.session.run.as_ref().is_some_and(|run| FEW_SERVERS < run.shown_servers().len());
-        if !plain || is_crowd || FEW_EVENTS < events.saturating_sub(handled) {
-            self.animate_until = self.session.playback.wall + ANIMATION_LINGER_US;
+            self.session.run.as_ref().is_some_and(|run| SMALL_CLUSTER_SERVERS < run.shown_servers().len());
+        if !plain || is_crowd || MAX_GOSSIP_EVENTS < events.saturating_sub(handled) {
+            self.animate_until = self.session.playback.wall_us + ANIMATION_LINGER_US;
         }
     }
 
@@ -290,33 +290,33 @@ impl Backend {
     fn has_background_work(&self) -> bool {
         self.session.is_opening()
             || self.session.awaits_keys()
-            || self.session.design.is_working()
-            || self.session.challenges.is_replaying()
-            || self.session.desk.is_busy()
-            || self.session.replays.is_computing()
-            || self.session.what_if.needs_frames()
+            || self.session.learning.design.is_working()
+            || self.session.learning.challenges.is_replaying()
+            || self.session.classroom.is_busy()
+            || self.session.simulation.replays.is_computing()
+            || self.session.tools.what_if.needs_frames()
     }
 
     fn is_playing(&self) -> bool {
-        self.session.playback.playing && !self.session.is_held()
+        self.session.playback.playing && !self.session.is_suspended()
     }
 
     fn cadence(&self) -> FrameCadence {
-        let is_trying = self.session.diagnosis.is_trying();
-        let is_waiting = self.session.design.has_timer() || self.session.diagnosis.awaits_download;
+        let is_trying = self.session.controls.diagnosis.is_trying();
+        let is_waiting = self.session.learning.design.has_timer() || self.session.controls.diagnosis.awaits_download;
         if self.has_background_work()
             || 0 < self.view_inputs().pending_branches
             || self.article.as_ref().is_some_and(ArticleConnection::is_busy)
         {
-            FrameCadence::Works
+            FrameCadence::Immediate
         } else if is_waiting && !self.is_playing() {
-            FrameCadence::Drifts
+            FrameCadence::Throttled
         } else if !self.is_playing() {
-            if is_trying { FrameCadence::Works } else { FrameCadence::Rests }
-        } else if is_trying || self.session.playback.wall <= self.animate_until {
-            FrameCadence::Plays
+            if is_trying { FrameCadence::Immediate } else { FrameCadence::Idle }
+        } else if is_trying || self.session.playback.wall_us <= self.animate_until {
+            FrameCadence::EveryFrame
         } else {
-            FrameCadence::Drifts
+            FrameCadence::Throttled
         }
     }
 
@@ -324,35 +324,35 @@ impl Backend {
         let run = self.session.run.as_ref();
         let (entries, pending_branches) =
             run.map_or((0, 0), |run| (run.log().len(), run.pending_branch_count()));
-        let Session { playback, desk: classroom, .. } = &self.session;
+        let Session { playback, classroom, .. } = &self.session;
         let graded =
             (classroom.chosen.is_some() || classroom.feedback.is_active()) && !classroom.is_busy();
-        let create_step = self.session.builder.steps().map(|steps| steps.step);
+        let create_step = self.session.tools.builder.steps().map(|steps| steps.step);
         ViewInputs {
             entries,
-            chapters: playback.director.told(),
+            chapters: playback.auto_speed.steps_shown(),
             pending_branches,
             graded,
             hop: self.session.navigation.requests.position(),
             create_step,
-            what_if: self.session.what_if.revision,
-            design: self.session.design.revision,
+            what_if: self.session.tools.what_if.revision,
+            design: self.session.learning.design.revision,
             is_program_partial: self.session.is_program_partial,
         }
     }
 
     /// Builds the update for the page. With `anew` it rebuilds the whole view, and otherwise only the moment.
     fn build_update(&mut self, anew: bool) -> Update {
-        let anew = self.session.follow_embed_work() || anew;
+        let anew = self.session.sync_embed_work() || anew;
         let article = self.article.as_mut().filter(|_| anew);
         let replies =
             article.map(|article| article.take_outgoing(&mut self.session)).unwrap_or_default();
         if !replies.is_empty() {
             // The article does not repeat an answered request after a reload, so the embed's lab must include it.
-            self.unsaved = UnsavedChange::Act;
+            self.unsaved = UnsavedChange::Action;
         }
         // A request may have changed the lab.
-        self.session.follow_embed_work();
+        self.session.sync_embed_work();
         let effects = self
             .session
             .take_effects()
@@ -360,18 +360,18 @@ impl Backend {
             .map(|effect| self.add_transcript(effect))
             .collect();
         let mut changes = if anew { self.draw() } else { ViewChanges::default() };
-        if anew || !self.session.page.still {
+        if anew || !self.session.page.prefers_reduced_motion {
             self.draw_moment(&mut changes);
         }
         changes.omit_sent(&mut self.sent);
-        let parting = self.unload_update(changes.moment.is_new());
+        let on_unload = self.unload_update(changes.moment.is_new());
         let embed_work = self.embed_work.take();
         let needs_update = newer_link::take_request(&mut self.session);
         let (cadence, needs_persistence) = (self.cadence(), self.session.storage.needs_persistence);
         Update {
             changes,
             effects,
-            parting,
+            on_unload,
             embed_work,
             replies,
             cadence,
@@ -382,26 +382,26 @@ impl Backend {
     }
 
     fn draw(&mut self) -> ViewChanges {
-        let began = (self.gauges.wall)();
+        let began = (self.metrics.wall_clock_us)();
         diagnosis::sync(&mut self.session);
         let session = &self.session;
         let view = view::of(session);
         let mut changes = view.pack();
         changes.reel = Packed::of(&None);
-        self.drawing_took = (self.gauges.wall)().saturating_sub(began);
-        let edited = (session.bench.revision(), session.page.lang);
-        if self.edited.replace(edited) != Some(edited) {
+        self.last_build_us = (self.metrics.wall_clock_us)().saturating_sub(began);
+        let edited = (session.editor.revision(), session.page.lang);
+        if self.files_panel_key.replace(edited) != Some(edited) {
             changes.rail = Packed::of(&sidebar::draw(session));
         }
-        self.drawn = Some((view, self.view_inputs(), session.playback.wall));
+        self.last_view = Some((view, self.view_inputs(), session.playback.wall_us));
         changes
     }
 
     fn draw_moment(&self, changes: &mut ViewChanges) {
-        let Some((view, ..)) = &self.drawn else { return };
+        let Some((view, ..)) = &self.last_view else { return };
         let mut moment = frame::draw(&self.session, &view.stage, &view.taken, &view.timeline);
         let mut packets = take(&mut moment.packets);
-        let moves = self.is_playing() && !self.session.page.still;
+        let moves = self.is_playing() && !self.session.page.prefers_reduced_motion;
         let traffic = if moves { packets.take_traffic() } else { Traffic::default() };
         changes.moment = Packed::of(&moment);
         changes.packets = Packed::of(&packets);
@@ -412,13 +412,13 @@ impl Backend {
     fn add_transcript(&self, effect: Effect) -> Effect {
         let text = || self.shared_transcript().unwrap_or_default();
         match effect {
-            Effect::Transcript => {
-                Effect::HandOver { name: export::TRANSCRIPT.into(), text: text() }
+            Effect::CopyTranscript => {
+                Effect::CopyOrDownload { name: export::TRANSCRIPT.into(), text: text() }
             }
             // The builder's project has not run.
-            Effect::Pack { name, mut files } if name != crate::tools::builder::ARCHIVE => {
+            Effect::DownloadArchive { name, mut files } if name != crate::tools::builder::ARCHIVE => {
                 files.push((export::TRANSCRIPT.into(), text()));
-                Effect::Pack { name, files }
+                Effect::DownloadArchive { name, files }
             }
             effect => effect,
         }
@@ -433,7 +433,7 @@ impl Backend {
         if Some(&shared) == session.own_recording().as_ref() {
             return Some(transcript(lang, session.run.as_ref()?));
         }
-        let look = PictureOptions { lang, theme: session.page.theme, moves: false };
+        let look = PictureOptions { lang, theme: session.page.theme, is_animated: false };
         let replayed = animation::open(&shared.to_json(), look).ok()?;
         Some(transcript(lang, replayed.run.as_ref()?))
     }
@@ -442,10 +442,10 @@ impl Backend {
     /// sent while an action is missing from the snapshot.
     fn unload_update(&mut self, moved: bool) -> Option<UnloadUpdate> {
         if let Some(snapshot) = self.unload_snapshot() {
-            return Some(UnloadUpdate::Whole(snapshot));
+            return Some(UnloadUpdate::ReplaceAll(snapshot));
         }
-        let wanted = moved && self.unsaved < UnsavedChange::Act;
-        wanted.then(|| self.session.save_cursor_effect()).flatten().map(UnloadUpdate::Postscript)
+        let wanted = moved && self.unsaved < UnsavedChange::Action;
+        wanted.then(|| self.session.save_cursor_effect()).flatten().map(UnloadUpdate::ReplaceOne)
     }
 
     /// A new unload snapshot, if one is due. One follows each action, but slow ones get at most a tenth of the time. If
@@ -454,18 +454,18 @@ impl Backend {
         let from = match self.unsaved {
             UnsavedChange::Nothing => return None,
             // Do not save a branch that is only partly computed.
-            _ if self.session.replays.branch.is_some() => return None,
-            UnsavedChange::Act => self.next_snapshot_at.0,
+            _ if self.session.simulation.replays.branch.is_some() => return None,
+            UnsavedChange::Action => self.next_snapshot_at.0,
             UnsavedChange::Time => self.next_snapshot_at.1,
         };
-        let began = (self.gauges.wall)();
+        let began = (self.metrics.wall_clock_us)();
         if began < from {
             return None;
         }
         let effects = self.session.last_effects();
         let unanswered = self.article.as_ref().and_then(ArticleConnection::work_before_request);
         self.embed_work = unanswered.cloned().or_else(|| self.session.embed_work());
-        let took = (self.gauges.wall)().saturating_sub(began);
+        let took = (self.metrics.wall_clock_us)().saturating_sub(began);
         let soonest = began + if took < QUICK_SNAPSHOT_US { 0 } else { 10 * took };
         let bytes = pack(&effects).len() + pack(&self.embed_work).len();
         self.unsaved = UnsavedChange::Nothing;

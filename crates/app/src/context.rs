@@ -7,7 +7,7 @@ use crate::simulation::run::Run;
 use crate::simulation::run::host_access::login_options;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_ui_protocol::page::Page;
-use slotlab_engine::sim::{Action, ClientId, Done, Place};
+use slotlab_engine::sim::{Action, ClientId, ActionResult, Place};
 
 /// Borrows of the open run, playback, the page's layout, the notice and the effect queue.
 pub(crate) struct Context<'a> {
@@ -20,7 +20,7 @@ pub(crate) struct Context<'a> {
 
 impl Context<'_> {
     /// Applies an action to the run. A refusal becomes the notice; success clears it.
-    pub(crate) fn act(&mut self, action: Action) -> Option<Done> {
+    pub(crate) fn act(&mut self, action: Action) -> Option<ActionResult> {
         let done = self.run.as_mut()?.act(action);
         *self.notice = done.as_ref().err().cloned().map(Notice::Refused);
         done.ok()
@@ -29,7 +29,7 @@ impl Context<'_> {
     /// Runs `redis-cli -c` on the host against `node`, with `lines` as its standard input.
     pub(crate) fn pipe(&mut self, node: ContainerIx, lines: String) -> Option<ClientId> {
         let world = self.run.as_ref()?.world();
-        let at = world.door_from(Place::Host, node);
+        let at = world.entry_address(Place::Host, node);
         let (ip, port) = (at.ip().to_string(), at.port().to_string());
         let mut argv = ["-c", "-h", &ip, "-p", &port].map(str::to_owned).to_vec();
         argv.extend(login_options(world, node));

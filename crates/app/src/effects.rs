@@ -13,6 +13,6 @@ impl Effects {
 
     /// Stores a preference in the browser.
     pub(crate) fn persist(&mut self, key: &str, value: impl Into<String>) {
-        self.push(Effect::Keep { key: key.into(), value: value.into() });
+        self.push(Effect::SetPreference { key: key.into(), value: value.into() });
     }
 }

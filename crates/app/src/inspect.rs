@@ -20,7 +20,7 @@ use slotlab_engine::sim::Place;
 /// Tries the remedies of the card "Why is it down?" to the end, as `Backend` does over several frames.
 pub fn try_remedies(session: &mut Session) {
     diagnosis::sync(session);
-    while session.diagnosis.is_trying() {
+    while session.controls.diagnosis.is_trying() {
         diagnosis::advance(session);
     }
 }
@@ -44,12 +44,12 @@ pub fn drawn_client(session: &Session) -> Option<(Place, Vec<CachedRange>)> {
 
 /// The labelled ring of a scene that has no run behind it.
 pub fn ring_of(scene: &Scene<'_>) -> Stage {
-    let runs = &slot_owners::runs(scene.members, scene.service);
-    let (mut stage, mut layout) = drawing::unlabelled(scene, runs, Place::Host, &[]);
+    let slot_ranges = &slot_owners::slot_ranges(scene.members, scene.service);
+    let (mut stage, mut layout) = drawing::unlabelled(scene, slot_ranges, Place::Host, &[]);
     let details = &|_| NodeDetails::default();
     let labels = LabelSource {
         scene,
-        runs,
+        slot_ranges,
         part: None,
         hides_counts: false,
         is_figure: false,

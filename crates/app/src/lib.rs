@@ -35,7 +35,7 @@ pub(crate) mod warnings;
 
 use crate::controls::handler::OpenMenu;
 use crate::effects::Effects;
-use crate::labs::undo::history::saved::Histories;
+use crate::labs::undo::history::saved::UndoHistories;
 use slotlab_client_tools::compose::Files;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Seed;
@@ -50,17 +50,17 @@ use controls::{
     diagnosis, failures, hashing, keys, nodes, partition_draft, pins, playground, slot_migration,
     slot_selection,
 };
-use labs::editor::Workbench;
+use labs::editor::Editor;
 use labs::opening::Opening;
 use labs::sharing::embed_options;
-use labs::sharing::guest::Guest;
+use labs::sharing::guest::SharedRun;
 use labs::sharing::recording::SharedMoment;
 use labs::store::LabStore;
 use labs::trash::Trash;
 use labs::undo::history::UndoHistory;
 use labs::{pasted_cluster, storage, undo};
 use learning::challenges;
-use lessons::first_steps::Steps;
+use lessons::first_steps::TourState;
 use lessons::{Lessons, design, drill, input};
 use picture::navigation;
 use simulation::console::fallback_node;
@@ -81,28 +81,28 @@ pub enum Notice {
     /// The project's files describe no cluster that can be started.
     NothingToRun,
     /// The browser cannot save anything, because its storage is full or blocked.
-    NotKept {
+    SaveFailed {
         /// True if the storage is full, false if it is blocked.
-        full: bool,
+        is_full: bool,
     },
     /// The page crashed or hung in the run that was open last. The run is still in the lab store.
-    Stopped,
+    Crashed,
     /// There is no further chapter of the narration to skip to.
-    NothingAhead,
+    NoNextChapter,
     /// A terminal was interrupted because it printed output endlessly.
-    Flood,
+    OutputFlood,
     /// The run has reached the maximum length that the page can hold.
-    Full,
+    RunFull,
     /// The embedding article asks for a lab with this name, which does not exist.
     NoSuchLab(String),
     /// A translated message, such as the error in an address option or in an embed's script.
-    Miscued(String),
+    InvalidOption(String),
 }
 
 impl Notice {
     /// Whether the notice only concerns the last button press, so that the next press dismisses it.
     pub(crate) fn is_refusal(&self) -> bool {
-        matches!(self, Notice::Refused(_) | Notice::NothingAhead)
+        matches!(self, Notice::Refused(_) | Notice::NoNextChapter)
     }
 }
 
@@ -110,121 +110,121 @@ impl Notice {
 #[derive(Debug)]
 pub struct Session {
     /// The project's files in the editor, with their diagnostics.
-    pub bench: Workbench,
+    pub editor: Editor,
     /// The simulation run on the stage, if any.
     pub run: Option<Run>,
     /// The playback state: whether simulated time advances, and how fast.
     pub playback: Playback,
     /// The time range of the run that the timeline shows.
-    pub lens: TimelineZoom,
+    pub simulation.zoom: TimelineZoom,
     /// The narrated incident whose card stays on the screen after its narration ends.
-    pub card: NarrationState,
+    pub simulation.narration: NarrationState,
     /// The selected server.
-    pub selected: Option<ContainerIx>,
+    pub controls.selected: Option<ContainerIx>,
     /// The key whose value the inspector shows.
-    pub open_key: Option<String>,
+    pub controls.open_key: Option<String>,
     /// The server that the user chose to send console commands to.
-    pub asked: Option<ContainerIx>,
+    pub console.node: Option<ContainerIx>,
     /// Whether the console follows redirections.
-    pub follow: bool,
+    pub console.follows_redirects: bool,
     /// The node that the console last offered in place of one that does not answer.
-    pub(crate) fallback_node: fallback_node::FallbackNode,
+    pub(crate) console.fallback_node: fallback_node::FallbackNode,
     /// The console's input line and its history.
-    pub typing: LineEditor,
+    pub console.line_editor: LineEditor,
     /// Console commands that are queued until the previous command finishes.
-    pub(crate) queue: console::queue::CommandQueue,
+    pub(crate) console.queue: console::queue::CommandQueue,
     /// Whether a long reply expands the console panel.
-    pub unfold: PanelAutoOpen,
+    pub console.panel_auto_open: PanelAutoOpen,
     /// The last log entry that was cleared from the console's screen.
-    pub wiped: Option<EntryId>,
-    pub(crate) remarks: console::remarks::Remarks,
+    pub console.cleared_until: Option<EntryId>,
+    pub(crate) console.tips: console::remarks::Tips,
     /// The page's open panels and dialog, its language and its theme.
     pub page: Page,
     pub(crate) navigation: navigation::Navigation,
-    playground: playground::Playground,
-    pub(crate) card_state: playground::CardState,
-    pub(crate) keys_panel: keys::KeysPanel,
-    pub(crate) pins: pins::Pins,
-    pub(crate) nodes_panel: nodes::NodesPanel,
-    pub(crate) failures_panel: failures::FailuresPanel,
-    pub(crate) diagnosis: diagnosis::DiagnosisCard,
+    controls.playground: playground::Playground,
+    pub(crate) controls.card: playground::CardState,
+    pub(crate) controls.keys: keys::KeysPanel,
+    pub(crate) controls.pins: pins::Pins,
+    pub(crate) controls.nodes: nodes::NodesPanel,
+    pub(crate) controls.failures: failures::FailuresPanel,
+    pub(crate) controls.diagnosis: diagnosis::DiagnosisCard,
     /// Whether parts of the engine's program have yet to be downloaded. Remedies are not tried until they arrive.
     pub is_program_partial: bool,
-    pub(crate) lesson_controls: lessons::controls::LessonControls,
-    pub(crate) lesson_input: input::LessonInput,
-    pub(crate) challenges: challenges::Challenges,
-    pub(crate) design: design::DesignEditor,
-    hashing: hashing::Hashing,
-    pub(crate) builder: builder::Builder,
-    pub(crate) what_if: what_if::WhatIf,
-    application: application::ApplicationPanel,
-    pub(crate) replays: replay::Replays,
+    pub(crate) learning.controls: lessons::controls::LessonControls,
+    pub(crate) learning.input: input::LessonInput,
+    pub(crate) learning.challenges: challenges::Challenges,
+    pub(crate) learning.design: design::DesignEditor,
+    controls.hashing: hashing::Hashing,
+    pub(crate) tools.builder: builder::Builder,
+    pub(crate) tools.what_if: what_if::WhatIf,
+    simulation.application: application::ApplicationPanel,
+    pub(crate) simulation.replays: replay::Replays,
     /// The open "Why?" explanation, if any.
-    question: Option<Question>,
+    simulation.why_question: Option<Question>,
     /// The loaded lessons, the open lesson and the learner's progress.
-    pub class: Lessons,
+    pub lessons: Lessons,
     /// The state of the teacher's dialog, including the students' hand-ins.
-    pub desk: Classroom,
+    pub classroom: Classroom,
     /// The exercise that a teacher is authoring, if any.
-    pub draft: Option<ExerciseDraft>,
+    pub exercise_draft: Option<ExerciseDraft>,
     /// The steps of the introductory tour.
-    pub steps: Steps,
+    pub learning.tour: TourState,
     /// The open node menu, if any.
-    pub menu: Option<OpenMenu>,
+    pub controls.menu: Option<OpenMenu>,
     /// The network partition that the user is drawing as a line between nodes.
-    pub drawing: Option<partition_draft::PartitionDraft>,
+    pub controls.partition_draft: Option<partition_draft::PartitionDraft>,
     /// The notice that explains why something did not work.
     pub notice: Option<Notice>,
     /// The moment of the run that the Share dialog offers as a link.
-    pub share: Option<SharedMoment>,
+    pub sharing.moment: Option<SharedMoment>,
     /// The draft in the dialog for pasting an existing cluster.
-    pub pasted: Option<pasted_cluster::PasteDraft>,
+    pub import.pasted: Option<pasted_cluster::PasteDraft>,
     /// Files that were uploaded without a compose file. They are added to the project if one is uploaded later.
-    loose_files: Files,
+    import.loose_files: Files,
     /// Warnings that stay until they are dismissed.
     pub(crate) warnings: warnings::Warnings,
     /// The recording that is being replayed in order to open it, or the error from that.
     pub opening: Option<Opening>,
     /// The origin of the run, if it is not the learner's own, such as a shared link.
-    pub guest: Option<Guest>,
+    pub sharing.shared_run: Option<SharedRun>,
     /// The `guest` of the run that was open before a reload, held until that run has been replayed.
-    restored_guest: Option<(ids::RunRef, Guest)>,
+    sharing.restored_shared_run: Option<(ids::RunRef, SharedRun)>,
     /// The options of the article that embeds the page, if it is embedded.
-    pub article: Option<Article>,
+    pub embed.article: Option<Article>,
     /// The embedding article's options, held until its initial lesson, script and start time have been applied.
-    pending_article: Option<Article>,
+    embed.pending_article: Option<Article>,
     /// What an embed keeps for a reload.
-    pub(crate) frame: session::embed_work::FrameState,
+    pub(crate) embed.frame: session::embed_work::FrameState,
     /// The options chosen in the dialog for embedding the page in one's own article.
-    pub embedding: Option<embed_options::Embedding>,
-    pub(crate) embed_draft: labs::sharing::embed_draft::EmbedDraft,
+    pub sharing.embedding: Option<embed_options::Embedding>,
+    pub(crate) sharing.embed_draft: labs::sharing::embed_draft::EmbedDraft,
     /// Set if this embed is a figure.
-    pub(crate) figure: Option<labs::sharing::figure::Figure>,
+    pub(crate) embed.figure: Option<labs::sharing::figure::Figure>,
     /// The user's saved labs.
-    pub shelf: LabStore,
+    pub labs: LabStore,
     /// The deleted labs.
-    pub bin: Trash,
+    pub trash: Trash,
     /// The state of the browser's storage.
     pub(crate) storage: storage::Storage,
     /// The slots that the user has picked up from the ring in order to move them.
-    pub hand: Option<slot_selection::SlotSelection>,
+    pub controls.slot_selection: Option<slot_selection::SlotSelection>,
     /// The slot migration in progress.
-    pub moving: Option<slot_migration::SlotMigration>,
+    pub controls.migration: Option<slot_migration::SlotMigration>,
     /// The expanded shard, in the layout that draws each shard as one disc.
-    pub unfolded: Option<ContainerIx>,
+    pub controls.expanded_shard: Option<ContainerIx>,
     /// The undo history of the open lab.
-    pub past: UndoHistory,
+    pub undo.history: UndoHistory,
     /// The undo histories of the other labs.
-    histories: Histories,
-    recorder: undo::page_steps::Recorder,
+    undo.other_labs: UndoHistories,
+    undo.recorder: undo::page_steps::Recorder,
     /// A message that is deferred until the timeline branch that it leads to has been replayed.
-    deferred_message: Option<Message>,
+    simulation.deferred_message: Option<Message>,
     /// The current practice question, while the learner is practicing.
-    pub practice: Option<drill::Practice>,
+    pub learning.practice: Option<drill::Practice>,
     /// The number of practice questions asked since the page was loaded.
-    practice_count: u64,
+    learning.practice_count: u64,
     /// Whether playback is paused until the learner's first action.
-    pub waits: bool,
+    pub simulation.awaits_first_action: bool,
     /// Whether the learner chose the language explicitly.
     has_chosen_language: bool,
     effects: Effects,

@@ -24,7 +24,7 @@ pub(crate) fn short_prefix(page: &Page) -> &str {
 }
 
 /// A warning for the sender of a link, unless the page is on a site that others can reach.
-pub(crate) fn note(page: &Page) -> Option<String> {
+pub(crate) fn host_warning(page: &Page) -> Option<String> {
     let id = if is_file(page) { "link-needs-file" } else { "share-only-here" };
     is_local_address(&page.address).then(|| word(page.lang, id))
 }

@@ -93,7 +93,7 @@ pub(crate) fn has_address(reply: &Reply) -> bool {
             shards_node(fields).is_some() || fields.iter().any(|(_, value)| has_address(value))
         }
         Reply::ByProtocol(both) => both.iter().any(has_address),
-        Reply::Said(_, inner) => has_address(inner),
+        Reply::WithProtocol(_, inner) => has_address(inner),
         _ => false,
     }
 }
@@ -177,7 +177,7 @@ impl AddressMap<'_> {
                 None => fields.iter_mut().for_each(|(_, value)| self.translate(value)),
             },
             Reply::ByProtocol(both) => both.iter_mut().for_each(|inner| self.translate(inner)),
-            Reply::Said(_, inner) => self.translate(inner),
+            Reply::WithProtocol(_, inner) => self.translate(inner),
             _ => {}
         }
     }
@@ -210,7 +210,7 @@ impl AddressMap<'_> {
         let (slot, (host, port)) = (Slot::new(slot.parse().ok()?)?, address.rsplit_once(':')?);
         let port: u16 = port.parse().ok()?;
         let topology = self.world.node(self.server?)?.cluster().topology();
-        let importer = topology.myself()?.open.iter().find(|open| open.slot == slot);
+        let importer = topology.myself()?.open_slots.iter().find(|open| open.slot == slot);
         let has_address = |node: &&NodeLine| {
             let known = [Some(node.address.ip.as_str()), node.address.hostname.as_deref()];
             node.address.port == port && (["", "?"].contains(&host) || known.contains(&Some(host)))

@@ -43,7 +43,7 @@ pub(crate) enum Subcommand {
     },
     Picture {
         path: PathBuf,
-        look: PictureOptions,
+        options: PictureOptions,
         format: PictureFormat,
     },
 }
@@ -65,7 +65,7 @@ pub(crate) struct ServeOptions {
     pub(crate) speed: f64,
     pub(crate) seed: Seed,
     pub(crate) record: Option<PathBuf>,
-    pub(crate) prints: PrintMode,
+    pub(crate) print_mode: PrintMode,
 }
 
 impl ServeOptions {
@@ -77,7 +77,7 @@ impl ServeOptions {
                 let announces = |(name, _): &(String, String)| {
                     name.to_ascii_lowercase().starts_with("cluster-announce-")
                 };
-                self.bind == Ipv4Addr::LOCALHOST && !self.conf.typed().any(announces)
+                self.bind == Ipv4Addr::LOCALHOST && !self.conf.command_line_settings().any(announces)
             }
             ClusterSource::Lab(_) | ClusterSource::State(_) => false,
         };
@@ -89,7 +89,7 @@ impl ServeOptions {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub(crate) enum PrintMode {
     /// Cluster events, as sentences.
-    Facts,
+    Events,
     /// The servers' own logs.
     Logs,
     #[default]
@@ -98,7 +98,7 @@ pub(crate) enum PrintMode {
 
 /// The reason why no command runs.
 #[derive(Debug)]
-pub(crate) enum Rejection {
+pub(crate) enum ArgsError {
     /// A usage error, or the help that was asked for.
     Usage(clap::Error),
     /// Any other error, as a sentence for the user.
@@ -115,7 +115,7 @@ pub(crate) fn error_code(words: &[OsString]) -> u8 {
 }
 
 /// Reads the words after the program's name.
-pub(crate) fn read(words: &[OsString]) -> Result<Subcommand, Rejection> {
+pub(crate) fn read(words: &[OsString]) -> Result<Subcommand, ArgsError> {
     let words = words.strip_prefix(&[OsString::from("--")]).unwrap_or(words);
     // These accept any further words.
     match words.first().map(|word| word.to_str()) {
@@ -131,14 +131,14 @@ pub(crate) fn read(words: &[OsString]) -> Result<Subcommand, Rejection> {
     if words.windows(3).any(is_unquoted_directive) {
         // The value is not repeated, as it may be a password.
         let advice = "put the directive and its value in quotes: --conf 'NAME VALUE'";
-        return Err(Rejection::Other(advice.into()));
+        return Err(ArgsError::Other(advice.into()));
     }
     let matches = root.no_binary_name(true).try_get_matches_from(words);
     let matches = matches.map_err(|error| {
-        stray_word_advice(&error, words).map_or(Rejection::Usage(error), Rejection::Other)
+        stray_word_advice(&error, words).map_or(ArgsError::Usage(error), ArgsError::Other)
     })?;
     let Some((name, flags)) = matches.subcommand() else { return Ok(Subcommand::Version) };
-    subcommand(name, Flags(flags)).map_err(Rejection::Other)
+    subcommand(name, Flags(flags)).map_err(ArgsError::Other)
 }
 
 /// Whether three words are `--conf NAME VALUE`.
@@ -212,14 +212,14 @@ fn read_picture(path: PathBuf, flags: Flags<'_>) -> Result<Subcommand, String> {
     let (mut look, mut format) = (PictureOptions::default(), PictureFormat::Svg);
     for name in flags.switches(&["moves", "png", "gif", "light", "korean"]) {
         match name {
-            "moves" => look.moves = true,
+            "moves" => look.is_animated = true,
             "png" => format = PictureFormat::Png,
-            "gif" => (format, look.moves) = (PictureFormat::Gif, true),
+            "gif" => (format, look.is_animated) = (PictureFormat::Gif, true),
             "light" => look.theme = Theme::Light,
             _ => look.lang = Lang::Ko,
         }
     }
-    if look.moves && format == PictureFormat::Png {
+    if look.is_animated && format == PictureFormat::Png {
         return Err("a PNG cannot be animated: use --gif, or --moves alone for SVG".into());
     }
     Ok(Subcommand::Picture { path, look, format })
@@ -248,10 +248,10 @@ fn read_serve(flags: Flags<'_>) -> Result<ServeOptions, String> {
         speed,
         seed: Seed(flags.value("seed")),
         record: flags.get("record"),
-        prints: match flags.switches(&["logs", "quiet"]).pop() {
+        print_mode: match flags.switches(&["logs", "quiet"]).pop() {
             Some("logs") => PrintMode::Logs,
             Some(_) => PrintMode::Nothing,
-            None => PrintMode::Facts,
+            None => PrintMode::Events,
         },
     })
 }

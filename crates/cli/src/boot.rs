@@ -49,7 +49,7 @@ pub(crate) struct ServePlan {
     pub(crate) port_maps: Vec<PortMap>,
     /// With `--publish`, the port of each server. A container that Compose creates again no longer
     /// publishes it, and is then reached at its own address.
-    pub(crate) kept_ports: BTreeMap<ContainerIx, u16>,
+    pub(crate) assigned_ports: BTreeMap<ContainerIx, u16>,
     /// The action that creates the cluster before any client connects.
     pub(crate) create: Option<Action>,
     pub(crate) setup: Option<Setup>,
@@ -98,15 +98,15 @@ pub(crate) fn plan(options: &ServeOptions) -> Result<ServePlan, String> {
         );
     }
     let publishes = matches!(&options.source, ClusterSource::Lab(lab) if lab.publish);
-    let kept_ports = if publishes { server_ports(&spec) } else { BTreeMap::new() };
-    Ok(ServePlan { spec, bind: options.bind, port_maps, kept_ports, create, setup, hosts })
+    let assigned_ports = if publishes { server_ports(&spec) } else { BTreeMap::new() };
+    Ok(ServePlan { spec, bind: options.bind, port_maps, assigned_ports, create, setup, hosts })
 }
 
 /// Builds the servers of `--nodes`. A directive on the command line applies even if it would be ignored in a
 /// configuration file.
 fn loopback(options: &ServeOptions, port: u16, count: u16) -> Result<Spec, String> {
     let typed: Vec<(String, String)> =
-        options.conf.typed().map(|(name, value)| (name.clone(), unquoted(value))).collect();
+        options.conf.command_line_settings().map(|(name, value)| (name.clone(), unquoted(value))).collect();
     let mask = |error: String| {
         let masked = typed.iter().find_map(|(name, value)| {
             let reason = error.strip_prefix(&format!("{name} {value}: "))?;
@@ -184,7 +184,7 @@ pub(crate) fn read_lab(
     let mut reading = compose::read_for(&caller, &files);
     if setup.is_some() && files.compose_file().is_none() {
         // The script starts the servers.
-        let empty = Spec::loopback(reading.lab.starts(), &Config::default(), &[]);
+        let empty = Spec::loopback(reading.lab.start_time(), &Config::default(), &[]);
         return Ok(Lab {
             spec: Spec { project: reading.lab.project, ..empty },
             files,

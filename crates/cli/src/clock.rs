@@ -7,17 +7,17 @@ use std::time::{Duration, Instant};
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct PacedClock {
     /// The wall-clock time at which the speed was last changed.
-    wall: Instant,
+    wall_base: Instant,
     /// The simulated time at which the speed was last changed.
-    world: Time,
+    simulated_base: Time,
     /// Simulated seconds per real second. Never negative.
     speed: f64,
 }
 
 impl PacedClock {
     /// A clock that starts now, at the simulated time `world`.
-    pub(crate) fn start(world: Time, speed: f64) -> PacedClock {
-        PacedClock { wall: Instant::now(), world, speed }
+    pub(crate) fn start(simulated_base: Time, speed: f64) -> PacedClock {
+        PacedClock { wall_base: Instant::now(), simulated_base, speed }
     }
     /// Simulated seconds per real second.
     pub(crate) fn speed(&self) -> f64 {
@@ -25,11 +25,11 @@ impl PacedClock {
     }
     /// The current simulated time.
     pub(crate) fn now(&self) -> Time {
-        let micros = self.wall.elapsed().as_secs_f64() * 1e6 * self.speed;
-        self.world.plus_micros(micros as u64)
+        let micros = self.wall_base.elapsed().as_secs_f64() * 1e6 * self.speed;
+        self.simulated_base.plus_micros(micros as u64)
     }
     /// The real time until the clock reaches `at`, or `None` if it never will.
-    pub(crate) fn until(&self, at: Time) -> Option<Duration> {
+    pub(crate) fn real_time_until(&self, at: Time) -> Option<Duration> {
         let micros = at.micros_since(self.now());
         if micros == 0 {
             return Some(Duration::ZERO);

@@ -56,7 +56,7 @@ impl Conf {
     }
 
     /// The settings that were typed on the command line.
-    pub(crate) fn typed(&self) -> impl Iterator<Item = &(String, String)> {
+    pub(crate) fn command_line_settings(&self) -> impl Iterator<Item = &(String, String)> {
         self.settings
             .iter()
             .zip(&self.origins)
@@ -118,7 +118,7 @@ impl Conf {
         }
         let words = quote::split(value.as_bytes()).unwrap_or_default();
         let [file] = &words[..] else {
-            return Err(at(&origin, &format!("{name} needs one file name")));
+            return Err(with_origin(&origin, &format!("{name} needs one file name")));
         };
         let folder = origin.as_ref().and_then(|(file, _)| file.parent()).unwrap_or(Path::new(""));
         let path = folder.join(&*String::from_utf8_lossy(file));
@@ -145,7 +145,7 @@ impl Conf {
         self.add("user", "default on nopass ~* &* +@all", named_at)?;
         for (line, origin) in lines {
             let ("user", rules) = name_and_value(&line) else {
-                return Err(at(&origin, "each line of an ACL file must begin with \"user\""));
+                return Err(with_origin(&origin, "each line of an ACL file must begin with \"user\""));
             };
             // In an ACL file, quotes are ordinary characters.
             let mut value = Vec::new();
@@ -160,7 +160,7 @@ impl Conf {
 
     /// The lines of a file that are neither blank nor comments.
     fn lines(&mut self, path: &Path, named_at: &Origin) -> Result<Vec<(String, Origin)>, String> {
-        let error = |reason: String| at(named_at, &format!("{}: {reason}", path.display()));
+        let error = |reason: String| with_origin(named_at, &format!("{}: {reason}", path.display()));
         self.files_read += 1;
         if MAX_FILES < self.files_read {
             return Err(error(format!(
@@ -184,7 +184,7 @@ pub(crate) fn is_path(text: &str) -> bool {
     Path::new(text).is_file() || is_one_word && text.contains(['/', '\\', '.'])
 }
 
-fn at(origin: &Origin, message: &str) -> String {
+fn with_origin(origin: &Origin, message: &str) -> String {
     match origin {
         Some((file, line)) => format!("{}:{line}: {message}", file.display()),
         None => message.into(),

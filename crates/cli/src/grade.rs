@@ -88,11 +88,11 @@ fn output(options: &GradeOptions) -> Result<(String, ExitCode), String> {
         Some(roster) => roster.load(lang, &mut grader, uploads?)?,
         None => grader.add(&uploads?),
     }
-    owner_prompts::group_obstacle(lang, &grader).map_or(Ok(()), Err)?;
+    owner_prompts::group_export_error(lang, &grader).map_or(Ok(()), Err)?;
     submitters::apply_matches(lang, &mut grader, &options.matches)?;
     replay_all(&mut grader);
     results::accept_outside(lang, &mut grader, &options.accepted)?;
-    let mut account = gradebook::account(lang, &grader);
+    let mut account = gradebook::input_summary(lang, &grader);
     account += &outside_work::outside_report(lang, &grader);
     account += &submitters::report(lang, &grader);
     if !grader.has_hand_ins() {

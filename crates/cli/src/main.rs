@@ -38,16 +38,16 @@ mod text_file;
 mod what_if;
 mod world;
 
-use args::{Rejection, Subcommand};
+use args::{ArgsError, Subcommand};
 use slotlab_common::i18n::Lang;
 use std::process::ExitCode;
 
 fn main() -> ExitCode {
     let words: Vec<_> = std::env::args_os().skip(1).collect();
-    match args::read(&words).and_then(|command| run(command).map_err(Rejection::Other)) {
+    match args::read(&words).and_then(|command| run(command).map_err(ArgsError::Other)) {
         Ok(code) => return code,
-        Err(Rejection::Other(message)) => terminal::log_line(format_args!("slotlab: {message}")),
-        Err(Rejection::Usage(error)) => {
+        Err(ArgsError::Other(message)) => terminal::log_line(format_args!("slotlab: {message}")),
+        Err(ArgsError::Usage(error)) => {
             // The reader may have closed the pipe.
             _ = error.print();
             if !error.use_stderr() {
@@ -77,7 +77,7 @@ fn run(command: Subcommand) -> Result<ExitCode, String> {
             return print(&output).map(|()| code);
         }
         Subcommand::Export { path, folder } => record::export(&path, &folder),
-        Subcommand::Picture { path, look, format } => picture::write(&path, look, format),
+        Subcommand::Picture { path, options: look, format } => picture::write(&path, look, format),
         Subcommand::Replay(path) => record::replay(&path, print),
     }
     .map(|()| ExitCode::SUCCESS)

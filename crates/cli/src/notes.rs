@@ -26,7 +26,7 @@ impl Note {
 #[derive(Clone, Debug)]
 pub(crate) enum Notes {
     Printed,
-    Held(Arc<Mutex<Vec<Note>>>),
+    Buffered(Arc<Mutex<Vec<Note>>>),
 }
 
 impl Notes {
@@ -50,15 +50,15 @@ impl Notes {
 
     /// Whether a buffered error of the project can explain why a server does not run.
     pub(crate) fn has_server_error(&self) -> bool {
-        self.has_error_that(|it| !it.is_about_creation())
+        self.has_error_matching(|it| !it.is_about_creation())
     }
 
     pub(crate) fn has_error(&self) -> bool {
-        self.has_error_that(|_| true)
+        self.has_error_matching(|_| true)
     }
 
-    fn has_error_that(&self, holds: fn(&Diagnostic) -> bool) -> bool {
-        let Notes::Held(all) = self else { return false };
+    fn has_error_matching(&self, holds: fn(&Diagnostic) -> bool) -> bool {
+        let Notes::Buffered(all) = self else { return false };
         let all = all.lock().unwrap_or_else(PoisonError::into_inner);
         let mut diagnostics = all.iter().filter_map(|note| note.diagnostic.as_ref());
         diagnostics.any(|it| it.severity() == Severity::Error && holds(it))
@@ -75,7 +75,7 @@ impl Notes {
     fn push(&self, note: Note) {
         match self {
             Notes::Printed => terminal::log_line(note.line()),
-            Notes::Held(all) => all.lock().unwrap_or_else(PoisonError::into_inner).push(note),
+            Notes::Buffered(all) => all.lock().unwrap_or_else(PoisonError::into_inner).push(note),
         }
     }
 
@@ -83,7 +83,7 @@ impl Notes {
     pub(crate) fn take(&self) -> Vec<Note> {
         match self {
             Notes::Printed => Vec::new(),
-            Notes::Held(all) => all.lock().unwrap_or_else(PoisonError::into_inner).split_off(0),
+            Notes::Buffered(all) => all.lock().unwrap_or_else(PoisonError::into_inner).split_off(0),
         }
     }
 }

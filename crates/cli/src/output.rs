@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 
 /// Writes a file that the user has named.
 pub(crate) fn write_named(path: &Path, text: &str) -> Result<(), String> {
-    fs::write(path, text).map_err(at(path))
+    fs::write(path, text).map_err(path_error(path))
 }
 
 /// Fails if [`write_named`] would, so that the error comes before the work. It changes nothing.
@@ -21,7 +21,7 @@ pub(crate) fn check_named(path: &Path) -> Result<(), String> {
         Err(_) if path.is_symlink() => Ok(()),
         Err(_) => File::create_new(path).map(drop).and_then(|()| fs::remove_file(path)),
     }
-    .map_err(at(path))
+    .map_err(path_error(path))
 }
 
 /// Changes a source file that the user has named, so that a failed write leaves it as it was.
@@ -39,7 +39,7 @@ pub(crate) fn update_named(path: &Path, text: &str) -> Result<(), String> {
             .and_then(|()| fs::rename(&temporary, &path))
             .inspect_err(|_| _ = fs::remove_file(&temporary))
     };
-    update().map_err(at(path))
+    update().map_err(path_error(path))
 }
 
 /// Creates files whose names Slotlab has chosen, and their folders. If one exists with other content, none is written.
@@ -56,10 +56,10 @@ pub(crate) fn write_new(mut files: BTreeMap<PathBuf, String>) -> Result<(), Stri
     }
     files.iter().try_for_each(|(path, text)| {
         let folder = path.parent().map_or(Ok(()), fs::create_dir_all);
-        folder.and_then(|()| File::create_new(path)?.write_all(text.as_bytes())).map_err(at(path))
+        folder.and_then(|()| File::create_new(path)?.write_all(text.as_bytes())).map_err(path_error(path))
     })
 }
 
-fn at(path: &Path) -> impl Fn(io::Error) -> String {
+fn path_error(path: &Path) -> impl Fn(io::Error) -> String {
     move |error| format!("{}: {error}", path.display())
 }

@@ -4,7 +4,7 @@ use crate::record::read_text;
 use resvg::tiny_skia::{Pixmap, Transform};
 use resvg::usvg::{FontdbResolver, Options, Resolvers, Tree, fontdb};
 use slotlab_ui_protocol::view::reel::PictureOptions;
-use slotlab_engine::timeline::link::MARK;
+use slotlab_engine::timeline::link::URL_PREFIX;
 use slotlab_ui_stage::still::{self, PictureFormat, SIZE};
 use std::io::{IsTerminal, Write, stdout};
 use std::path::Path;
@@ -18,12 +18,12 @@ pub(crate) fn write(
     if format != PictureFormat::Svg && stdout().is_terminal() {
         return Err("this picture is binary: redirect it to a file with > NAME".into());
     }
-    let text = match path.to_str().filter(|text| text.contains(MARK)) {
+    let text = match path.to_str().filter(|text| text.contains(URL_PREFIX)) {
         Some(link) => link.to_owned(),
         None => read_text(path).map_err(|error| format!("{}: {error}", path.display()))?,
     };
     let reel = slotlab_app::view::animation::of_recording(&text, look)?;
-    let print = still::print(&reel);
+    let print = still::render_frames(&reel);
     let bytes = match format {
         PictureFormat::Svg => print.svg().into_bytes(),
         PictureFormat::Png => {

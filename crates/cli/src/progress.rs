@@ -5,7 +5,7 @@ use std::io::{IsTerminal, stderr};
 
 const WIDTH: usize = 30;
 /// The minimum number of steps for logging progress. A shorter job ends before anyone would read its log.
-const MIN_LOGGED: usize = 100;
+const MIN_LOGGED_STEPS: usize = 100;
 
 /// Shows a bar for `(done, total)`. `None` removes the bar.
 pub(crate) fn show(progress: Option<(usize, usize)>) {
@@ -28,7 +28,7 @@ pub(crate) fn show_or_log(label: &str, progress: Option<(usize, usize)>) {
 }
 
 fn is_logged((done, of): (usize, usize)) -> bool {
-    MIN_LOGGED <= of && done.is_multiple_of(of.div_ceil(10))
+    MIN_LOGGED_STEPS <= of && done.is_multiple_of(of.div_ceil(10))
 }
 
 #[cfg(test)]

@@ -17,7 +17,7 @@ const MAX_FILES: usize = 2000;
 /// The maximum size of a file, in bytes. A Compose file with a thousand services is smaller.
 pub(crate) const MAX_FILE_BYTES: u64 = 2 << 20;
 /// Folders that no Compose project reads, and that are usually far larger than the rest.
-const SKIPPED: [&str; 5] = [".git", "node_modules", "target", ".venv", "__pycache__"];
+const SKIPPED_FOLDERS: [&str; 5] = [".git", "node_modules", "target", ".venv", "__pycache__"];
 
 /// A project's files, and the variables and options with which Compose would be called.
 pub(crate) struct Project {
@@ -155,7 +155,7 @@ impl FileCollector {
                 let name = path.file_name().unwrap_or_default().to_string_lossy();
                 if !path.is_dir() {
                     self.add(&path);
-                } else if !SKIPPED.contains(&&*name) && !path.is_symlink() {
+                } else if !SKIPPED_FOLDERS.contains(&&*name) && !path.is_symlink() {
                     folders.push_back(path);
                 }
                 if MAX_FILES <= self.seen.len() {
@@ -218,7 +218,7 @@ impl FileCollector {
             let named = text
                 .split(between)
                 .filter(|word| word.contains(['.', '/']) && !word.starts_with('/'));
-            let named: BTreeSet<PathBuf> = named.map(|word| joined(folder, word)).collect();
+            let named: BTreeSet<PathBuf> = named.map(|word| join_lexically(folder, word)).collect();
             for path in named {
                 if !path.is_dir() {
                     self.add(&path);
@@ -242,7 +242,7 @@ pub(crate) fn is_yaml(path: &Path) -> bool {
 }
 
 /// Joins `path` to `folder`, resolving `..` without accessing the disk.
-fn joined(folder: &Path, path: &str) -> PathBuf {
+fn join_lexically(folder: &Path, path: &str) -> PathBuf {
     let mut joined = folder.to_owned();
     for part in Path::new(path).components() {
         match part {

@@ -6,18 +6,18 @@ use crate::terminal;
 use slotlab_app::labs::sharing::view::share_dialog::length_warning;
 use slotlab_app::simulation::console::view::transcript;
 use slotlab_app::simulation::run::replay::Replay;
-use slotlab_client_tools::compose::labs::{self, ReadyLab};
+use slotlab_client_tools::compose::labs::{self, BuiltInLab};
 use slotlab_engine::export;
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::Spec;
 use slotlab_common::primitives::{Seed, Time};
 use slotlab_what_if::redact::redact;
-use slotlab_engine::script::{fingerprint, line, recording_error, told as stories_told};
-use slotlab_engine::sim::service::Samples;
-use slotlab_engine::sim::{Action, Done, Entry, Log, Refusal, World};
+use slotlab_engine::script::{fingerprint, line, recording_error, summaries as stories_told};
+use slotlab_engine::sim::service::AvailabilitySamples;
+use slotlab_engine::sim::{Action, ActionResult, Entry, Log, Refusal, World};
 use slotlab_engine::story::Stories;
 use slotlab_engine::timeline::check::MAX_ACTIONS;
-use slotlab_engine::timeline::link::{LONGEST_LINK, MARK, MAX_JSON};
+use slotlab_engine::timeline::link::{MAX_LINK_LEN, URL_PREFIX, MAX_JSON_BYTES};
 use slotlab_engine::timeline::{Recording, RecordingError};
 use std::fmt::Write;
 use std::path::Path;
@@ -41,21 +41,21 @@ impl Recorder {
     /// Starts an empty recording.
     pub(crate) fn new(spec: &Spec, seed: Seed) -> Recorder {
         let recording = Recording::new(spec.clone(), seed);
-        let room = Some(MAX_JSON.saturating_sub(recording.to_json().len() + TRAILER_BYTES));
+        let room = Some(MAX_JSON_BYTES.saturating_sub(recording.to_json().len() + TRAILER_BYTES));
         Recorder { recording, start: spec.start, bytes_left: room }
     }
 
     /// Applies and records an action, and runs the events that are due at the same time, as a replay will. A refused
     /// action is not recorded, since it changed nothing.
-    pub(crate) fn act(
+    pub(crate) fn apply_action(
         &mut self,
         world: &mut World,
         action: &Action,
         log: &mut dyn Log,
-    ) -> Result<Done, Refusal> {
+    ) -> Result<ActionResult, Refusal> {
         let now = world.now();
         world.run_until(now, log);
-        let left = self.room_after(action);
+        let left = self.bytes_left_after(action);
         if self.bytes_left.is_some() && left.is_none() {
             self.end(world);
         }
@@ -68,7 +68,7 @@ impl Recorder {
         Ok(done)
     }
 
-    fn room_after(&self, action: &Action) -> Option<usize> {
+    fn bytes_left_after(&self, action: &Action) -> Option<usize> {
         let room = self.bytes_left.filter(|_| self.recording.actions.len() < MAX_ACTIONS)?;
         room.checked_sub(serde_json::to_vec(action).ok()?.len() + ACTION_OVERHEAD_BYTES)
     }
@@ -106,14 +106,14 @@ impl Recorder {
 }
 
 /// The page that `cargo xtask serve` opens.
-pub(crate) const PAGE: &str = "http://127.0.0.1:8080/";
+pub(crate) const DEFAULT_PAGE: &str = "http://127.0.0.1:8080/";
 
 /// The URL that opens a recording in `page`. An error is a sentence for the user.
 pub(crate) fn link(recording: &Recording, page: &str) -> Result<String, String> {
     let link = recording.to_short_link();
-    if LONGEST_LINK < link.len() {
+    if MAX_LINK_LEN < link.len() {
         return Err(format!(
-            "the link would have {} characters, and the limit is {LONGEST_LINK}; \
+            "the link would have {} characters, and the limit is {MAX_LINK_LEN}; \
              drop the recording file on the page instead",
             link.len()
         ));
@@ -145,9 +145,9 @@ fn name(path: &Path) -> String {
 }
 
 fn error_message(why: &RecordingError) -> String {
-    let (says, advice) = recording_error(Lang::En, why);
+    let (description, advice) = recording_error(Lang::En, why);
     // The page's advice for its limits is to use `slotlab replay`, which makes no sense here.
-    if advice.contains("slotlab replay") { says } else { format!("{says} {advice}") }
+    if advice.contains("slotlab replay") { description } else { format!("{description} {advice}") }
 }
 
 /// `slotlab replay`: replays a recorded file or link, and prints its log, a summary of each failure, and its final
@@ -155,14 +155,14 @@ fn error_message(why: &RecordingError) -> String {
 pub(crate) fn replay(path: &Path, print: fn(&str) -> Result<(), String>) -> Result<(), String> {
     let named = |why: String| format!("{}: {why}", name(path));
     let recording = read(path).map_err(named)?;
-    let Played { world, log, services } = play(&recording).map_err(|why| named(why.to_string()))?;
+    let ReplayState { world, log, service_history } = play(&recording).map_err(|why| named(why.to_string()))?;
     let mut said = String::new();
     for entry in &log {
         // Writing to a string cannot fail.
         _ = writeln!(said, "{}", line(&world, entry));
     }
     let mut stories = Stories::default();
-    stories.read(&world, &log, &services.list);
+    stories.read(&world, &log, &service_history.list);
     said += &stories_told(&world, &stories, Lang::En, false);
     _ = writeln!(said, "{}", fingerprint_text(&world));
     print(&said)?;
@@ -178,8 +178,8 @@ pub(crate) fn replay(path: &Path, print: fn(&str) -> Result<(), String>) -> Resu
 /// `slotlab export`: writes a recorded run as a project folder for real containers.
 pub(crate) fn export(path: &Path, folder: &Path) -> Result<(), String> {
     let recording = read(path).map_err(|why| format!("{}: {why}", name(path)))?;
-    let setting = recording.setting.as_deref();
-    let ready = setting.and_then(|setting| labs::find(&setting.ready)).map(ReadyLab::files);
+    let setting = recording.context.as_deref();
+    let ready = setting.and_then(|setting| labs::find(&setting.built_in_lab)).map(BuiltInLab::files);
     let files = ready.or_else(|| Some(setting?.files.clone())).unwrap_or_default();
     let mut replay = Replay::new(recording);
     let run = loop {
@@ -196,7 +196,7 @@ pub(crate) fn export(path: &Path, folder: &Path) -> Result<(), String> {
 
 /// Reads a recording from a file, or from a link given in place of the path.
 fn read(path: &Path) -> Result<Recording, String> {
-    let link = path.to_str().filter(|text| text.contains(MARK));
+    let link = path.to_str().filter(|text| text.contains(URL_PREFIX));
     if let Some(link) = link {
         return Recording::read(link).map_err(|why| error_message(&why));
     }
@@ -206,7 +206,7 @@ fn read(path: &Path) -> Result<Recording, String> {
 
 /// Reads a recording's file. The size limit is doubled to allow for UTF-16.
 pub(crate) fn read_text(path: &Path) -> Result<String, String> {
-    crate::text_file::read(path, 2 * MAX_JSON as u64)
+    crate::text_file::read(path, 2 * MAX_JSON_BYTES as u64)
 }
 
 /// The world's fingerprint as text, which shows whether a replay reached the same state.
@@ -215,31 +215,31 @@ pub(crate) fn fingerprint_text(world: &World) -> String {
 }
 
 /// The state of a recording's replay.
-struct Played {
+struct ReplayState {
     world: World,
     log: Vec<Entry>,
     /// The history of which slots were served.
-    services: Samples,
+    service_history: AvailabilitySamples,
 }
 
-impl Played {
+impl ReplayState {
     fn run_until(&mut self, at: Time) {
         while self.world.step_event(at, &mut self.log) {
-            self.services.look(&self.world);
+            self.service_history.sample(&self.world);
         }
         self.world.run_until(at, &mut self.log);
     }
 }
 
-fn play(recording: &Recording) -> Result<Played, Refusal> {
+fn play(recording: &Recording) -> Result<ReplayState, Refusal> {
     let world = World::new(&recording.spec, recording.seed);
-    let mut played = Played { world, log: Vec::new(), services: Samples::default() };
+    let mut played = ReplayState { world, log: Vec::new(), service_history: AvailabilitySamples::default() };
     let start = recording.spec.start;
     for (since, action) in &recording.actions {
         let at = start.plus_micros(*since).max(played.world.now());
         played.run_until(at);
         played.world.apply(action, &mut played.log)?;
-        played.services.look(&played.world);
+        played.service_history.sample(&played.world);
         played.run_until(at);
     }
     played.run_until(start.plus_micros(recording.at));

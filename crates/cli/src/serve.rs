@@ -23,7 +23,7 @@ pub(crate) fn run(options: &ServeOptions) -> Result<(), String> {
     let (control_address, control) = open_control_port(&plan.port_maps, options)?;
     let (port_changes, port_receiver) = unbounded_channel();
     let mut simulation =
-        Simulation::boot(&plan, options.seed, options.speed, options.prints, port_changes)?;
+        Simulation::boot(&plan, options.seed, options.speed, options.print_mode, port_changes)?;
     if let ClusterSource::Lab(lab) = &options.source {
         simulation.host = Host::new(lab);
     }
@@ -106,7 +106,7 @@ fn print_startup_banner(plan: &ServePlan, control: SocketAddr, options: &ServeOp
         terminal::log_line(format_args!(
             "slotlab: clients are given these addresses in place of the simulated ones:"
         ));
-        for line in addresses::describe(&plan.spec, options.bind, &plan.kept_ports) {
+        for line in addresses::describe(&plan.spec, options.bind, &plan.assigned_ports) {
             terminal::log_line(format_args!("slotlab:   {line}"));
         }
     } else if options.announced_addresses {

@@ -6,7 +6,7 @@ use slotlab_client_tools::compose::{Caller, Files, Severity, server_choice};
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::{Millis, Seed, Slot};
-use slotlab_engine::sim::{Action, ContainerState, Done, Log, Refusal, World};
+use slotlab_engine::sim::{Action, ContainerState, ActionResult, Log, Refusal, World};
 use slotlab_what_if::analysis::Script;
 use std::path::{Path, PathBuf};
 
@@ -68,7 +68,7 @@ impl Setup {
         &self,
         world: &mut World,
         log: &mut dyn Log,
-        mut act: impl FnMut(&mut World, &Action, &mut dyn Log) -> Result<Done, Refusal>,
+        mut act: impl FnMut(&mut World, &Action, &mut dyn Log) -> Result<ActionResult, Refusal>,
     ) -> Result<(), String> {
         wait_for(world, log, has_started);
         for action in self.script.actions() {
@@ -108,7 +108,7 @@ pub(crate) fn read_script(
 }
 
 fn wait_for(world: &mut World, log: &mut dyn Log, holds: fn(&World) -> bool) {
-    let deadline = world.now() + World::made_within(world.spec()) + SETTLE_TIMEOUT;
+    let deadline = world.now() + World::creation_deadline(world.spec()) + SETTLE_TIMEOUT;
     while !holds(world) && world.now() < deadline {
         world.run_until(world.now() + STEP, log);
     }
@@ -118,7 +118,7 @@ fn wait_for(world: &mut World, log: &mut dyn Log, holds: fn(&World) -> bool) {
 fn has_started(world: &World) -> bool {
     use ContainerState::{Absent, Created, Loading, Starting};
     let is_starting = |ix: ContainerIx| {
-        world.spec().container(ix).is_some_and(|container| !container.down)
+        world.spec().container(ix).is_some_and(|container| !container.starts_stopped)
             && matches!(world.state(ix), Absent | Created | Starting | Loading)
     };
     !world.container_ixs().any(|ix| is_starting(ix) || world.job_of(ix).is_some())
@@ -126,9 +126,9 @@ fn has_started(world: &World) -> bool {
 }
 
 fn has_no_slots(world: &World) -> bool {
-    world.service().owners().is_empty()
+    world.availability().owners().is_empty()
 }
 
 fn is_ready(world: &World) -> bool {
-    world.service().served() == u32::from(Slot::COUNT) && world.is_settled()
+    world.availability().served() == u32::from(Slot::COUNT) && world.is_settled()
 }

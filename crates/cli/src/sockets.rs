@@ -140,9 +140,9 @@ async fn handle_connection(
     let reset = Arc::new(AtomicBool::new(false));
     let line = ReplyChannel {
         sender: reply_sender,
-        reset: reset.clone(),
-        unsent: unsent.clone(),
-        cut: cut.clone(),
+        is_reset: reset.clone(),
+        unsent_bytes: unsent.clone(),
+        abort: cut.clone(),
         _permit: socket_permit.clone(),
     };
     // The send fails only if the simulation thread has ended.

@@ -6,7 +6,7 @@
 
 use bytes::{Bytes, BytesMut};
 use slotlab_common::primitives::Argv;
-use slotlab_common::primitives::request::{HTTP_WORDS, Limits, Requests};
+use slotlab_common::primitives::request::{HTTP_WORDS, Limits, RequestParser};
 
 /// The command's name, which is matched case-insensitively.
 const NAME: &str = "slotlab";
@@ -20,7 +20,7 @@ const MAX_WORD_BYTES: u64 = 64 * 1024;
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) enum RequestPiece {
     /// Bytes to pass on to the node.
-    Through(Bytes),
+    Passthrough(Bytes),
     /// A complete `SLOTLAB` command.
     Command(Argv),
 }
@@ -37,7 +37,7 @@ enum ParserState {
     /// In a word with `bytes` bytes left, after which `words` more words follow.
     Word { words: u64, bytes: u64 },
     /// In a `SLOTLAB` request.
-    SlotlabRequest(Requests),
+    SlotlabRequest(RequestParser),
     /// After a protocol error or an HTTP request. Everything else is passed on.
     Malformed,
 }
@@ -60,7 +60,7 @@ impl Splitter {
         while !rest.is_empty() {
             rest = self.step(rest, &mut pieces);
         }
-        joined(pieces)
+        merge_adjacent(pieces)
     }
 
     /// Consumes a prefix of `input`, and returns the rest.
@@ -73,11 +73,11 @@ impl Splitter {
             }
             ParserState::SlotlabRequest(requests) => {
                 requests.feed(&input);
-                match requests.next(Limits { largest_bulk: MAX_WORD_BYTES, ..Limits::default() }) {
+                match requests.next(Limits { max_bulk_len: MAX_WORD_BYTES, ..Limits::default() }) {
                     Ok(None) => return Bytes::new(),
                     Ok(Some(argv)) => pieces.push(RequestPiece::Command(argv)),
                     Err(_) => {
-                        pieces.push(RequestPiece::Through(Bytes::from_static(b"*1\r\n?\r\n")))
+                        pieces.push(RequestPiece::Passthrough(Bytes::from_static(b"*1\r\n?\r\n")))
                     }
                 }
                 let rest = requests.rest().to_vec();
@@ -89,7 +89,7 @@ impl Splitter {
             | ParserState::Word { .. }
             | ParserState::Malformed => {
                 let end = self.skip(&input);
-                pieces.push(RequestPiece::Through(input.slice(..end)));
+                pieces.push(RequestPiece::Passthrough(input.slice(..end)));
                 input.slice(end..)
             }
         }
@@ -99,7 +99,7 @@ impl Splitter {
     fn begin(&mut self, all: BytesMut) -> Bytes {
         let (own, http) = (begins_with(&all, NAME), HTTP_WORDS.map(|it| begins_with(&all, it)));
         self.0 = if own == Some(true) {
-            ParserState::SlotlabRequest(Requests::default())
+            ParserState::SlotlabRequest(RequestParser::default())
         } else if http.contains(&Some(true)) {
             ParserState::Malformed
         } else if own.is_none() || http.contains(&None) {
@@ -162,26 +162,26 @@ impl Splitter {
 }
 
 /// Merges adjacent pieces for the node, so that it receives pipelined requests together.
-fn joined(pieces: Vec<RequestPiece>) -> Vec<RequestPiece> {
+fn merge_adjacent(pieces: Vec<RequestPiece>) -> Vec<RequestPiece> {
     let mut out = Vec::with_capacity(1);
     let mut through = BytesMut::new();
     let only = pieces.len() == 1;
     for piece in pieces {
         match piece {
-            RequestPiece::Through(bytes) if only => return vec![RequestPiece::Through(bytes)],
-            RequestPiece::Through(bytes) => through.extend_from_slice(&bytes),
+            RequestPiece::Passthrough(bytes) if only => return vec![RequestPiece::Passthrough(bytes)],
+            RequestPiece::Passthrough(bytes) => through.extend_from_slice(&bytes),
             command @ RequestPiece::Command(_) => {
-                out.extend(passed(&mut through));
+                out.extend(take_passthrough(&mut through));
                 out.push(command);
             }
         }
     }
-    out.extend(passed(&mut through));
+    out.extend(take_passthrough(&mut through));
     out
 }
 
-fn passed(through: &mut BytesMut) -> Option<RequestPiece> {
-    (!through.is_empty()).then(|| RequestPiece::Through(through.split().freeze()))
+fn take_passthrough(through: &mut BytesMut) -> Option<RequestPiece> {
+    (!through.is_empty()).then(|| RequestPiece::Passthrough(through.split().freeze()))
 }
 
 /// The state that follows a header line such as `*3` or `$5`.
@@ -247,7 +247,7 @@ mod tests {
             for chunk in input.as_bytes().chunks(size) {
                 for piece in splitter.split(Bytes::copy_from_slice(chunk)) {
                     match piece {
-                        RequestPiece::Through(bytes) => seen += &String::from_utf8_lossy(&bytes),
+                        RequestPiece::Passthrough(bytes) => seen += &String::from_utf8_lossy(&bytes),
                         RequestPiece::Command(argv) => {
                             let words = argv.iter().map(|word| String::from_utf8_lossy(word));
                             seen += &format!("<{}>", words.collect::<Vec<_>>().join(" "));

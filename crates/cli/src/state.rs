@@ -15,7 +15,7 @@ use std::fs;
 use std::io::{self, Read};
 
 /// The notes whose facts a diagnosis or a report states itself.
-const DIAGNOSED: [&str; 3] = ["paste-down", "paste-no-majority", "paste-closed-port"];
+const DIAGNOSED_NOTES: [&str; 3] = ["paste-down", "paste-no-majority", "paste-closed-port"];
 
 /// Builds the cluster and its project files from these paths, as the page does. `-` is standard input. An error is a
 /// sentence for the user.
@@ -46,7 +46,7 @@ fn listing(
     let summary = Summary::of(&listing.pasted).map(|summary| summary.message(lang));
     summary.iter().for_each(|line| notes.add(Severity::Hint, line.clone()));
     unread.into_iter().for_each(|line| notes.add(Severity::Warning, line));
-    summary.map(|_| listing).ok_or_else(|| Summary::nothing(lang))
+    summary.map(|_| listing).ok_or_else(|| Summary::empty_message(lang))
 }
 
 fn build(listing: &Listing, lang: Lang, notes: &Notes) -> Result<(Spec, Files), String> {
@@ -59,7 +59,7 @@ fn build(listing: &Listing, lang: Lang, notes: &Notes) -> Result<(Spec, Files), 
         notes.add(Severity::Hint, note.message(lang));
     }
     for note in &project.notes {
-        let is_stated = DIAGNOSED.contains(&note.id) || stated.contains(note);
+        let is_stated = DIAGNOSED_NOTES.contains(&note.id) || stated.contains(note);
         notes.add(if is_stated { Severity::Hint } else { Severity::Warning }, note.message(lang));
     }
     built.ok_or_else(|| "none of its nodes can be simulated".into())

@@ -9,8 +9,8 @@ mod threads;
 
 use crate::{output, record, terminal};
 use args::{Format, Tool, WhatIfOptions};
-use diagnosis::Diagnosed;
-use printing::Answer;
+use diagnosis::DiagnosisOutput;
+use printing::ResultKind;
 use slotlab_engine::timeline::Recording;
 use slotlab_what_if::analysis::outage::{Outage, project_error};
 use slotlab_what_if::analysis::output::rehearsal::headline;
@@ -61,7 +61,7 @@ impl Status {
 
 /// Prints the result, and then the remarks on the input.
 pub(crate) fn run(options: &WhatIfOptions) -> ExitCode {
-    let mut diagnosed = Diagnosed::default();
+    let mut diagnosed = DiagnosisOutput::default();
     let (said, status) = match analyse(options, &mut diagnosed) {
         Ok((output, status)) => {
             // Only a script can end an outage that the cluster begins with.
@@ -77,12 +77,12 @@ pub(crate) fn run(options: &WhatIfOptions) -> ExitCode {
         }
         Err(Failure::Other(message)) => {
             // Print the remarks first, since they explain what is wrong with the input.
-            printing::remarks(options, &message);
+            printing::print_notes(options, &message);
             terminal::warn(&message);
             (message, Status::NoVerdict)
         }
     };
-    printing::remarks(options, &said);
+    printing::print_notes(options, &said);
     ExitCode::from(status as u8)
 }
 
@@ -109,7 +109,7 @@ fn without_verdict(
 /// Runs the requested analysis. Returns the output that is still to be printed, and the exit status.
 fn analyse(
     options: &WhatIfOptions,
-    diagnosed: &mut Diagnosed,
+    diagnosed: &mut DiagnosisOutput,
 ) -> Result<(String, Status), Failure> {
     let seeds = parse_seeds(&options.seeds)?;
     let mut thresholds =
@@ -177,7 +177,7 @@ fn finish(analysis: &mut (impl Analysis + Send), options: &WhatIfOptions) -> Res
 
 fn check(
     mut report: Report,
-    diagnosed: &Diagnosed,
+    diagnosed: &DiagnosisOutput,
     options: &WhatIfOptions,
 ) -> Result<(String, Status), Failure> {
     let (folder, layout) = (record_folder(options)?, printing::layout(options));
@@ -202,11 +202,11 @@ fn check(
         let present = present
             .map(|it| terminal::wrapped(&it).trim_end().to_owned() + "\n")
             .unwrap_or_default();
-        printing::answer(options, Answer::of(report.passes()), |lines| {
+        printing::print_result(options, ResultKind::of(report.passes()), |lines| {
             present.clone() + &layout.report(&report, lines.saturating_sub(present.lines().count()))
         });
     } else if is_shown {
-        printing::headline(options, &report_headline(options.lang, &report));
+        printing::print_headline(options, &report_headline(options.lang, &report));
     }
     if !report.is_done() && (is_full_text || is_json || options.save_fix.is_some()) {
         find_fix(&mut report, options)?;
@@ -240,7 +240,7 @@ fn find_fix(report: &mut Report, options: &WhatIfOptions) -> Result<(), String> 
         terminal::print_verbatim(&printing::layout(options).fix(
             report,
             options.save_fix.is_some(),
-            printing::room(),
+            printing::lines_left(),
         ));
     }
     Ok(())
@@ -256,7 +256,7 @@ fn save_fix(report: &Report, path: &Path) -> Result<(), String> {
 
 fn rehearse(
     rehearsal: Rehearsal,
-    diagnosed: &Diagnosed,
+    diagnosed: &DiagnosisOutput,
     options: &WhatIfOptions,
 ) -> Result<(String, Status), Failure> {
     let rehearsal = if options.undisturbed { rehearsal.without_failures() } else { rehearsal };
@@ -265,11 +265,11 @@ fn rehearse(
     finish(&mut rehearsal, options)?;
     diagnosed.check_pass(rehearsal.passes())?;
     if printing::is_full_text(options) {
-        printing::answer(options, Answer::of(rehearsal.passes()), |lines| {
+        printing::print_result(options, ResultKind::of(rehearsal.passes()), |lines| {
             printing::layout(options).rehearsal(&rehearsal, lines)
         });
     } else {
-        printing::headline(options, &headline(options.lang, &rehearsal));
+        printing::print_headline(options, &headline(options.lang, &rehearsal));
     }
     match folder {
         Some(folder) => save_all(folder, rehearsal.recordings())?,
@@ -338,7 +338,7 @@ fn compare(
 fn search(
     mut search: Search,
     page: &str,
-    diagnosed: &Diagnosed,
+    diagnosed: &DiagnosisOutput,
     options: &WhatIfOptions,
 ) -> Result<(String, Status), Failure> {
     options.record.as_deref().map_or(Ok(()), output::check_named)?;

@@ -26,9 +26,9 @@ use slotlab_common::model::action::ActionCategory;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::resp::Protocol;
 use slotlab_common::primitives::{Argv, Reply, Seed, Time};
-use slotlab_engine::script::{Catch, line};
-use slotlab_engine::sim::service::Samples;
-use slotlab_engine::sim::{Action, ClientId, Done, Entry, EntryKind, Log, OutsideReply, Refusal, World};
+use slotlab_engine::script::{PacketWait, line};
+use slotlab_engine::sim::service::AvailabilitySamples;
+use slotlab_engine::sim::{Action, ClientId, ActionResult, Entry, EntryKind, Log, ExternalReply, Refusal, World};
 use slotlab_engine::story::Stories;
 use slotlab_engine::timeline::Recording;
 use std::collections::{BTreeMap, BTreeSet};
@@ -51,11 +51,11 @@ pub(crate) struct SocketId(pub(crate) u64);
 pub(crate) struct ReplyChannel {
     pub(crate) sender: UnboundedSender<Bytes>,
     /// The number of queued bytes that have not been written to the socket yet.
-    pub(crate) unsent: Arc<AtomicUsize>,
+    pub(crate) unsent_bytes: Arc<AtomicUsize>,
     /// Closes the connection at once, discarding the queued bytes.
-    pub(crate) cut: Arc<Notify>,
+    pub(crate) abort: Arc<Notify>,
     /// Whether the connection is closed with a TCP reset.
-    pub(crate) reset: Arc<AtomicBool>,
+    pub(crate) is_reset: Arc<AtomicBool>,
     /// The connection's share of the connection limit. It is released when both the socket task and the simulation have
     /// dropped it.
     pub(crate) _permit: Arc<OwnedSemaphorePermit>,
@@ -108,7 +108,7 @@ struct RealConnection {
 /// Collects the replies and log entries that the world produces while it runs.
 #[derive(Debug, Default)]
 struct Collector {
-    answers: BTreeMap<ClientId, Vec<u8>>,
+    replies: BTreeMap<ClientId, Vec<u8>>,
     pending: BTreeMap<ClientId, Vec<PendingReply>>,
     /// The port for nodes that have none; None if addresses are not translated.
     fallback_port: Option<u16>,
@@ -120,7 +120,7 @@ struct Collector {
     entries: Vec<Entry>,
     /// The entries that may belong to a failure's story, and that `Stories` has not read yet.
     story_entries: Vec<Entry>,
-    prints: PrintMode,
+    print_mode: PrintMode,
     /// Whether a server may have opened or closed its port.
     ports_may_have_changed: bool,
     /// Whether a server has moved since the addresses were last translated.
@@ -132,7 +132,7 @@ struct Collector {
 impl Log for Collector {
     fn entry(&mut self, entry: Entry) {
         let is_news = match &entry.kind {
-            EntryKind::Life(_) | EntryKind::Fact(_) | EntryKind::KeysAdded { .. } => true,
+            EntryKind::Container(_) | EntryKind::Server(_) | EntryKind::KeysAdded { .. } => true,
             EntryKind::Action(action) => action.is_fault(),
             _ => false,
         };
@@ -142,21 +142,21 @@ impl Log for Collector {
         if is_news || matches!(entry.kind, EntryKind::Write(_)) {
             self.story_entries.push(entry.clone());
         }
-        let is_printed = match (self.prints, &entry.kind) {
-            (PrintMode::Nothing, _) | (PrintMode::Facts, EntryKind::Logged(_)) => false,
+        let is_printed = match (self.print_mode, &entry.kind) {
+            (PrintMode::Nothing, _) | (PrintMode::Events, EntryKind::Logged(_)) => false,
             (PrintMode::Logs, kind) => matches!(kind, EntryKind::Logged(_)),
             // Printing every command of every client would be too much.
-            (PrintMode::Facts, EntryKind::Action(action)) => {
+            (PrintMode::Events, EntryKind::Action(action)) => {
                 action.category() != ActionCategory::Connection
             }
-            (PrintMode::Facts, _) => true,
+            (PrintMode::Events, _) => true,
         };
         if is_printed {
             self.entries.push(entry);
         }
     }
-    fn answer(&mut self, OutsideReply { to, reply, protocol, .. }: OutsideReply<'_>) {
-        let output = self.answers.entry(to).or_default();
+    fn answer(&mut self, ExternalReply { to, reply, protocol, .. }: ExternalReply<'_>) {
+        let output = self.replies.entry(to).or_default();
         if self.fallback_port.is_some() && has_address(reply) {
             let pending = PendingReply { offset: output.len(), reply: reply.clone(), protocol };
             self.pending.entry(to).or_default().push(pending);
@@ -175,7 +175,7 @@ impl Log for Collector {
 impl Collector {
     /// Queues a reply that comes from Slotlab and not from a server. It must be the same in RESP2 and RESP3.
     fn queue_reply(&mut self, client: ClientId, reply: &Reply) {
-        reply.encode_into(Protocol::Resp2, self.answers.entry(client).or_default());
+        reply.encode_into(Protocol::Resp2, self.replies.entry(client).or_default());
     }
 }
 
@@ -184,24 +184,24 @@ impl Collector {
 pub(crate) struct Simulation {
     pub(crate) world: World,
     pub(crate) clock: PacedClock,
-    pub(crate) record: Recorder,
+    pub(crate) recorder: Recorder,
     pub(crate) host: Host,
     collector: Collector,
     /// The history of which slots were served, since `Stories` last read it.
-    services: Samples,
+    service_history: AvailabilitySamples,
     stories: Stories,
     connections: BTreeMap<SocketId, RealConnection>,
     sockets: BTreeMap<ClientId, SocketId>,
     ports: Vec<(PortMap, bool)>,
     /// See [`ServePlan::bind`].
     bind: std::net::IpAddr,
-    /// See [`ServePlan::kept_ports`].
-    kept_ports: BTreeMap<ContainerIx, u16>,
+    /// See [`ServePlan::assigned_ports`].
+    assigned_ports: BTreeMap<ContainerIx, u16>,
     /// Whether address translation begins when a node leaves the address that is served.
     pub(crate) translates_new_addresses: bool,
     port_changes: UnboundedSender<PortChange>,
     /// The clients that wait for a packet, each with the packet to catch and a deadline.
-    catches: Vec<(ClientId, Catch, Time)>,
+    packet_waiters: Vec<(ClientId, PacketWait, Time)>,
 }
 
 impl Simulation {
@@ -210,32 +210,32 @@ impl Simulation {
         plan: &ServePlan,
         seed: Seed,
         speed: f64,
-        prints: PrintMode,
+        print_mode: PrintMode,
         port_changes: UnboundedSender<PortChange>,
     ) -> Result<Simulation, String> {
         let hosts = plan.hosts.iter().map(|host| host.servers.clone()).collect();
         let world = World::new(&plan.spec, seed).with_hosts(hosts);
         let mut simulation = Simulation {
             clock: PacedClock::start(world.now(), speed),
-            record: Recorder::new(&plan.spec, seed),
+            recorder: Recorder::new(&plan.spec, seed),
             host: Host::default(),
             world,
             collector: Collector {
-                prints,
+                print_mode,
                 entries: Vec::new(),
                 ports_may_have_changed: true,
                 ..Collector::default()
             },
-            services: Samples::default(),
+            service_history: AvailabilitySamples::default(),
             stories: Stories::default(),
             connections: BTreeMap::new(),
             sockets: BTreeMap::new(),
             ports: plan.port_maps.iter().map(|&port_map| (port_map, false)).collect(),
             bind: plan.bind,
-            kept_ports: plan.kept_ports.clone(),
+            assigned_ports: plan.assigned_ports.clone(),
             translates_new_addresses: false,
             port_changes,
-            catches: Vec::new(),
+            packet_waiters: Vec::new(),
         };
         if let Some(create) = &plan.create {
             simulation.join(create)?;
@@ -252,7 +252,7 @@ impl Simulation {
     /// Runs the main loop until `SocketEvent::Stop`, and returns the recording and the final world.
     pub(crate) fn run(mut self, messages: &Receiver<SocketEvent>) -> (Recorder, World) {
         loop {
-            let first = match self.wait() {
+            let first = match self.time_to_next_event() {
                 Some(wait) => messages.recv_timeout(wait),
                 None => messages.recv().map_err(|_| RecvTimeoutError::Disconnected),
             };
@@ -265,8 +265,8 @@ impl Simulation {
             let began = Instant::now();
             for message in first.into_iter().chain(messages.try_iter().take(MAX_MESSAGES)) {
                 if let SocketEvent::Stop = message {
-                    self.settle();
-                    return (self.record, self.world);
+                    self.run_due_events();
+                    return (self.recorder, self.world);
                 }
                 self.handle_socket_event(message);
                 // A client that sends endlessly must not delay the replies, or its own disconnection.
@@ -279,11 +279,11 @@ impl Simulation {
     }
 
     /// The real time until the next simulation event is due, or `None` if there is none.
-    fn wait(&self) -> Option<Duration> {
+    fn time_to_next_event(&self) -> Option<Duration> {
         if self.collector.ports_may_have_changed {
             return Some(Duration::ZERO);
         }
-        self.clock.until(self.world.next_event_time()?)
+        self.clock.real_time_until(self.world.next_event_time()?)
     }
 
     /// Runs the simulation events that are due, for at most about `TIME_SLICE` of real time.
@@ -292,10 +292,10 @@ impl Simulation {
         let began = Instant::now();
         let mut handled = 0;
         while self.world.step_event(due, &mut self.collector) {
-            self.services.look(&self.world);
+            self.service_history.sample(&self.world);
             handled += 1;
-            if !self.catches.is_empty() {
-                self.catch();
+            if !self.packet_waiters.is_empty() {
+                self.poll_packet_waiters();
             }
             if handled % EVENTS_PER_CLOCK_CHECK == 0 && TIME_SLICE < began.elapsed() {
                 let late = due.micros_since(self.world.now()) as f64 / 1e6 / self.clock.speed();
@@ -311,9 +311,9 @@ impl Simulation {
     fn handle_socket_event(&mut self, message: SocketEvent) {
         match message {
             SocketEvent::Opened { socket, to, local, line } => {
-                let (client, reader) = match to.map(|to| self.act(&Action::Dial { to })) {
+                let (client, reader) = match to.map(|to| self.apply_action(&Action::Dial { to })) {
                     None => (control::client_id(socket), Reader::Control(Default::default())),
-                    Some(Ok(Done { client: Some(client), .. })) => {
+                    Some(Ok(ActionResult { client: Some(client), .. })) => {
                         (client, Reader::Server(Splitter::default()))
                     }
                     Some(_) => return,
@@ -332,8 +332,8 @@ impl Simulation {
                 for piece in splitter.split(bytes) {
                     match piece {
                         // If the world has disconnected this client, its socket is closed at the end of the turn.
-                        RequestPiece::Through(bytes) => {
-                            _ = self.act(&Action::Bytes { client, bytes })
+                        RequestPiece::Passthrough(bytes) => {
+                            _ = self.apply_action(&Action::Bytes { client, bytes })
                         }
                         RequestPiece::Command(argv) => self.run_command(client, &argv),
                     }
@@ -345,7 +345,7 @@ impl Simulation {
                     self.connections.get(&socket)
                 {
                     // The world may already have disconnected the client.
-                    _ = self.act(&Action::Took { client, bytes });
+                    _ = self.apply_action(&Action::BytesAccepted { client, bytes });
                 }
             }
             SocketEvent::Closed { socket } => {
@@ -363,7 +363,7 @@ impl Simulation {
             self.sockets.remove(&connection.client);
             if let Reader::Server(_) = connection.reader {
                 // The world may have closed it at the same time.
-                _ = self.act(&Action::CloseClient(connection.client));
+                _ = self.apply_action(&Action::CloseClient(connection.client));
             }
         }
     }
@@ -375,17 +375,17 @@ impl Simulation {
     }
 
     /// Replies to `client` when `catch` matches a packet, or with an error at `until`.
-    pub(crate) fn wait_for(&mut self, client: ClientId, catch: Catch, until: Time) {
-        self.catches.push((client, catch, until));
-        self.catch();
+    pub(crate) fn wait_for_packet(&mut self, client: ClientId, catch: PacketWait, until: Time) {
+        self.packet_waiters.push((client, catch, until));
+        self.poll_packet_waiters();
     }
 
     /// Checks whether an awaited packet is in flight, and replies to the clients whose wait is over.
-    fn catch(&mut self) {
-        for (client, catch, until) in std::mem::take(&mut self.catches) {
-            match catch.in_flight(&self.world) {
+    fn poll_packet_waiters(&mut self) {
+        for (client, catch, until) in std::mem::take(&mut self.packet_waiters) {
+            match catch.action_if_in_flight(&self.world) {
                 Some((action, said)) => {
-                    let done = self.act(&action);
+                    let done = self.apply_action(&action);
                     let refused = |why: Refusal| commands::error(&why.to_string());
                     let reply = done.map_or_else(refused, |_| commands::lines(&said));
                     self.collector.queue_reply(client, &reply);
@@ -394,15 +394,15 @@ impl Simulation {
                     self.collector
                         .queue_reply(client, &commands::error("no such packet within a minute"));
                 }
-                None => self.catches.push((client, catch, until)),
+                None => self.packet_waiters.push((client, catch, until)),
             }
         }
     }
 
     /// Applies and records an action, and runs the events that it causes at this moment.
-    pub(crate) fn act(&mut self, action: &Action) -> Result<Done, Refusal> {
-        let done = self.record.act(&mut self.world, action, &mut self.collector);
-        self.services.look(&self.world);
+    pub(crate) fn apply_action(&mut self, action: &Action) -> Result<ActionResult, Refusal> {
+        let done = self.recorder.apply_action(&mut self.world, action, &mut self.collector);
+        self.service_history.sample(&self.world);
         if std::mem::take(&mut self.collector.has_new_addresses) {
             self.translate_new_addresses();
         }
@@ -412,20 +412,20 @@ impl Simulation {
     /// The stories of the failures so far, brought up to date.
     pub(crate) fn stories(&mut self) -> &Stories {
         let fresh = std::mem::take(&mut self.collector.story_entries);
-        self.stories.read(&self.world, &fresh, &self.services.list);
+        self.stories.read(&self.world, &fresh, &self.service_history.list);
         // Keep the last sample, since the next change is relative to it.
-        let last = self.services.list.len().saturating_sub(1);
-        self.services.list.drain(..last);
+        let last = self.service_history.list.len().saturating_sub(1);
+        self.service_history.list.drain(..last);
         &self.stories
     }
 
     /// The recording so far. Events that are due now are run first, as they will be in a replay.
     pub(crate) fn recording(&mut self) -> Recording {
-        self.settle();
-        self.record.snapshot(&self.world)
+        self.run_due_events();
+        self.recorder.snapshot(&self.world)
     }
 
-    fn settle(&mut self) {
+    fn run_due_events(&mut self) {
         let now = self.world.now();
         self.world.run_until(now, &mut self.collector);
     }
@@ -441,31 +441,31 @@ impl Simulation {
         for (from, printed) in self.collector.programs.take_replies(&self.world) {
             self.collector.queue_reply(from, &Reply::bulk(printed));
         }
-        for (client, said) in std::mem::take(&mut self.collector.answers) {
+        for (client, said) in std::mem::take(&mut self.collector.replies) {
             let Some(&socket) = self.sockets.get(&client) else { continue };
             let Some(connection) = self.connections.get(&socket) else { continue };
-            connection.replies.unsent.fetch_add(said.len(), Ordering::Relaxed);
+            connection.replies.unsent_bytes.fetch_add(said.len(), Ordering::Relaxed);
             // The connection may already be closed.
             _ = connection.replies.sender.send(said.into());
         }
         for (client, cut) in std::mem::take(&mut self.collector.disconnected) {
             let is_reset = self.collector.reset.remove(&client);
             // A line that stops the server of its own connection still gets its reply.
-            if self.collector.programs.owes_reply(client) {
+            if self.collector.programs.has_pending_reply(client) {
                 self.collector.disconnected.push((client, false));
                 continue;
             }
             let Some(socket) = self.sockets.remove(&client) else { continue };
             let Some(connection) = self.connections.remove(&socket) else { continue };
-            connection.replies.reset.store(is_reset, Ordering::Release);
+            connection.replies.is_reset.store(is_reset, Ordering::Release);
             if cut {
-                connection.replies.cut.notify_one();
+                connection.replies.abort.notify_one();
             }
         }
         for entry in std::mem::take(&mut self.collector.entries) {
             // The reader may have closed the pipe (`slotlab serve ... | head`). Keep serving without printing.
             if writeln!(io::stdout(), "{}", line(&self.world, &entry)).is_err() {
-                self.collector.prints = PrintMode::Nothing;
+                self.collector.print_mode = PrintMode::Nothing;
             }
         }
     }

@@ -7,7 +7,7 @@ mod real_moodle;
 use slotlab_common::model::files::zip;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::sim::Action;
-use slotlab_app::formats::{HandIn, Handout, Homework, Submission, Work, parse_exercise, seed_of};
+use slotlab_app::formats::{HandIn, Handout, Assignment, Submission, PartWork, parse_exercise, seed_of};
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -21,10 +21,10 @@ fn lesson() -> String {
 fn hand_in(name: &str, act: Option<Action>) -> String {
     let file = fs::read_to_string(lesson()).expect("the lesson");
     let exercise = parse_exercise(&file).expect("it is one").digest;
-    let acts = act.into_iter().map(|act| (10_000_000, act)).collect();
-    let works = vec![Work { part: 1, acts, at: 50_000_000, ..Work::default() }];
+    let actions = act.into_iter().map(|act| (10_000_000, act)).collect();
+    let parts = vec![PartWork { part: 1, actions, at: 50_000_000, ..PartWork::default() }];
     let (name, seed) = (name.to_owned(), seed_of(name, &exercise));
-    HandIn { name, exercise, seed, works, ..HandIn::default() }.to_text()
+    HandIn { name, exercise, seed, parts, ..HandIn::default() }.to_text()
 }
 
 fn grade(words: &[&str]) -> (String, bool) {
@@ -108,11 +108,11 @@ fn set(name: &str, solves: [bool; 2]) -> String {
     let mut first = HandIn::read(&hand_in(name, start(solves[0]))).expect("it is one");
     // Give each student's action its own microsecond.
     let at = 10_000_000 + first.seed % 100_000;
-    first.works[0].acts.iter_mut().for_each(|act| act.0 = at);
+    first.parts[0].actions.iter_mut().for_each(|act| act.0 = at);
     let exercise = parse_exercise(OWN).expect("it is one").digest;
     let acts = start(solves[1]).into_iter().map(|act| (at, act)).collect();
-    let works = vec![Work { acts, at: 12_000_000, ..Work::default() }];
-    let second = HandIn { seed: seed_of(name, &exercise), exercise, works, ..first.clone() };
+    let works = vec![PartWork { actions: acts, at: 12_000_000, ..PartWork::default() }];
+    let second = HandIn { seed: seed_of(name, &exercise), exercise, parts: works, ..first.clone() };
     Submission::new("Week 1", vec![first, second]).to_text()
 }
 
@@ -133,8 +133,8 @@ fn an_assignment_from_folders_zips_and_mail_becomes_one_gradebook_anywhere() {
         ("in/photo.png", b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR\0\0\0\x01".to_vec()),
         ("roster.txt", utf16("Name\r\nAda\r\nBob\r\nCy\r\nDee\r\n")),
     ];
-    let handouts = vec![Handout::Known("two-masters".into()), Handout::File(OWN.into())];
-    let link = Homework::new("Week 1", handouts).to_link();
+    let handouts = vec![Handout::BuiltIn("two-masters".into()), Handout::File(OWN.into())];
+    let link = Assignment::new("Week 1", handouts).to_link();
     let words = ["in", "--exercise", &link, "--roster", "roster.txt", "--csv"];
     let (csv, account) = grade_in("set", &files, &words);
     assert_eq!(
@@ -250,7 +250,7 @@ fn wrong_answers_and_feedback_links_are_printed() {
 #[test]
 fn nothing_is_uploaded_if_an_assignment_cannot_be_read_whole() {
     let link = |second: &str| {
-        Homework::new("Week", ["two-masters", second].map(|it| Handout::Known(it.into())).into())
+        Assignment::new("Week", ["two-masters", second].map(|it| Handout::BuiltIn(it.into())).into())
             .to_link()
     };
     for assignment in [&link("newer-lesson"), &link("hashing")[..60]] {
@@ -268,7 +268,7 @@ fn nothing_is_uploaded_if_an_assignment_cannot_be_read_whole() {
 #[test]
 fn work_outside_an_assignment_is_noted_when_the_assignment_is_selected() {
     let file = include_str!("../../../crates/app/tests/page/samples/individual.md");
-    let mut assignment = Homework::new("Week", vec![Handout::File(file.into())]);
+    let mut assignment = Assignment::new("Week", vec![Handout::File(file.into())]);
     assignment.id = 77;
     let files = [("a.txt", include_bytes!("../../../crates/app/tests/page/samples/handin-3.txt").to_vec())];
     let (table, _) =
@@ -278,7 +278,7 @@ fn work_outside_an_assignment_is_noted_when_the_assignment_is_selected() {
 
 #[test]
 fn a_selected_assignment_gets_a_column_of_its_own() {
-    let link = Homework::new("Week 2", vec![Handout::Known("two-masters".into())]).to_link();
+    let link = Assignment::new("Week 2", vec![Handout::BuiltIn("two-masters".into())]).to_link();
     let files =
         [("a.txt", hand_in("Ada", None).into_bytes()), ("r.csv", "Name,Slotlab\nAda,100".into())];
     let (csv, _) =

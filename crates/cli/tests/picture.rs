@@ -26,7 +26,7 @@ fn skipped_without_font() -> bool {
 fn picture(flags: &[&str]) -> Output {
     let mut session = Session::start(&BrowserState::default(), Page::default());
     session.update(Message::Act(Action::KillProcess(ContainerIx(4))));
-    session.update(PlaybackMessage::Nudge(10_000_000));
+    session.update(PlaybackMessage::SeekBy(10_000_000));
     let link = session.recording().expect("it runs").to_link();
     Command::new(env!("CARGO_BIN_EXE_slotlab"))
         .args(["picture", &link])
@@ -65,8 +65,8 @@ fn a_gif_moves_and_a_png_cannot() {
 #[test]
 fn a_picture_has_the_finished_hops_of_the_last_request() {
     let mut session = Session::start(&BrowserState::default(), Page::default());
-    session.update(ConsoleMessage::Say("set order:hat paid".into()));
-    session.update(PlaybackMessage::Nudge(1_000_000));
+    session.update(ConsoleMessage::RunLine("set order:hat paid".into()));
+    session.update(PlaybackMessage::SeekBy(1_000_000));
     let link = session.recording().expect("it runs").to_link();
     let output = Command::new(env!("CARGO_BIN_EXE_slotlab")).args(["picture", &link]).output();
     let svg = String::from_utf8(output.expect("it runs").stdout).expect("SVG is text");

@@ -10,7 +10,7 @@ fn steady_clusters_send_as_much_as_real_ones() {
         return;
     }
     for (scenario, seeds) in bus::STEADY.into_iter().zip([12, 12, 4]) {
-        let (real, ours) = (bus::real(scenario), bus::ours(scenario, seeds));
+        let (real, ours) = (bus::real(scenario), bus::simulated_rates(scenario, seeds));
         for (what, pick) in bus::RATES {
             let (real, ours) = (pick(&real), bus::mean(&ours, pick));
             let ratio = ours / real;
@@ -29,7 +29,7 @@ fn things_happen_on_the_bus_in_the_real_order() {
     let mut usual = 0;
     for scenario in message_order::EVENTS {
         let real = message_order::real(scenario);
-        let runs = (0..10).map(|seed| message_order::ours(scenario, seed));
+        let runs = (0..10).map(|seed| message_order::simulated_steps(scenario, seed));
         let same = runs.filter(|ours| message_order::same_order(&real, ours)).count();
         assert!(1 <= same, "{scenario}: never the order of {real:?}");
         usual += usize::from(8 <= same);
@@ -111,8 +111,8 @@ fn outcomes_are_as_frequent_as_in_real_runs() {
         return;
     }
     check_rows(&["f05", "f07", "f08", "f09", "f19", "f20", "f38"], &TOLD, 60, |name, row| {
-        let failover::Row { quantity, real, ours, p, .. } = row;
-        assert!(0.01 <= *p, "{name}: {quantity} is {ours}, really {real}; p = {p}");
+        let failover::Row { quantity, real, simulated, p_value, .. } = row;
+        assert!(0.01 <= *p_value, "{name}: {quantity} is {simulated}, really {real}; p = {p_value}");
     });
 }
 

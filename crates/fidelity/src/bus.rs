@@ -7,7 +7,7 @@ use super::recorded;
 use super::statistics;
 use serde_json::Value;
 use slotlab_common::model::message::MessageKind;
-use slotlab_common::model::spec::{Latency, Wait};
+use slotlab_common::model::spec::{Latency, RandomDelay};
 use slotlab_engine::sim::Action;
 use std::fmt::Write;
 
@@ -40,24 +40,24 @@ pub(crate) fn real(scenario: &str) -> Rates {
 }
 
 /// The simulated rates over the recorded duration, one per seed.
-pub(crate) fn ours(scenario: &str, seeds: u64) -> Vec<Rates> {
+pub(crate) fn simulated_rates(scenario: &str, seeds: u64) -> Vec<Rates> {
     let recording = recorded::bus(scenario);
     let node_timeout = recording["config"]["node_timeout_ms"].as_u64().expect("a node timeout");
     let seconds = recording["seconds"].as_f64().expect("how long it was recorded");
     let members = recorded::members(&recording["nodes"]);
     let play = |seed| {
-        let mut lab = Lab::build(&members, &lab::config(node_timeout), Wait::none(), seed);
+        let mut lab = Lab::build(&members, &lab::config(node_timeout), RandomDelay::none(), seed);
         lab.act(&Action::Latency(latency(&recording)));
-        lab.run_about(2 * node_timeout, 1000);
-        lab.watch.on = true;
+        lab.run_with_jitter(2 * node_timeout, 1000);
+        lab.collector.records_packets = true;
         lab.run((seconds * 1000.0) as u64);
         let counts = lab.count_packets();
         let rate = |kind| counts.get(&kind).map_or(0.0, |&n| n as f64 / seconds);
-        let entries: u64 = lab.watch.packets.iter().map(|sent| u64::from(sent.gossip)).sum();
+        let entries: u64 = lab.collector.packets.iter().map(|sent| u64::from(sent.gossip)).sum();
         Rates {
             pings: rate(MessageKind::Ping),
             pongs: rate(MessageKind::Pong),
-            entries: entries as f64 / lab.watch.packets.len() as f64,
+            entries: entries as f64 / lab.collector.packets.len() as f64,
         }
     };
     (0..seeds).map(play).collect()
@@ -71,10 +71,10 @@ pub(crate) fn latency(recording: &Value) -> Latency {
 }
 
 /// A rate's name, and its accessor.
-type Pick = (&'static str, fn(&Rates) -> f64);
+type RateAccessor = (&'static str, fn(&Rates) -> f64);
 
 /// The rates that are compared.
-pub(crate) const RATES: [Pick; 3] = [
+pub(crate) const RATES: [RateAccessor; 3] = [
     ("PING / s", |rates| rates.pings),
     ("PONG / s", |rates| rates.pongs),
     ("gossip entries per packet", |rates| rates.entries),
@@ -89,7 +89,7 @@ pub(crate) fn mean(rates: &[Rates], pick: fn(&Rates) -> f64) -> f64 {
 pub(crate) fn report(seeds: u64) -> String {
     let mut text = format!("{TITLE}The simulation uses {seeds} seeds.\n{STEADY_HEAD}");
     for scenario in STEADY {
-        let (real, ours) = (real(scenario), ours(scenario, seeds));
+        let (real, ours) = (real(scenario), simulated_rates(scenario, seeds));
         for (what, pick) in RATES {
             let (real, mean) = (pick(&real), mean(&ours, pick));
             let percent = 100.0 * (mean / real - 1.0);
@@ -122,9 +122,9 @@ fn scale() -> String {
             .filter_map(serde_json::Value::as_f64)
             .collect();
         let real = samples.iter().sum::<f64>() / samples.len() as f64;
-        let members = recorded::halves(servers as usize);
+        let members = recorded::half_replica_members(servers as usize);
         write!(text, "| {servers} | {node_timeout} | {real:.0} |").expect("a String");
-        for latency in [Latency::default(), LATE] {
+        for latency in [Latency::default(), SLOW_LATENCY] {
             let ours = messages_per_s(&members, node_timeout, latency);
             let percent = 100.0 * (ours / real - 1.0);
             write!(text, " {ours:.0} ({percent:+.1} %) |").expect("a String");
@@ -135,10 +135,10 @@ fn scale() -> String {
 }
 
 /// A latency at which replies take 20 ms on average, as from servers that wait for a CPU.
-const LATE: Latency = Latency { base_us: 30, jitter_us: 19_940 };
+const SLOW_LATENCY: Latency = Latency { base_us: 30, jitter_us: 19_940 };
 
 fn messages_per_s(members: &[recorded::Member], node_timeout: u64, latency: Latency) -> f64 {
-    let mut lab = Lab::build(members, &lab::config(node_timeout), Wait::none(), 1);
+    let mut lab = Lab::build(members, &lab::config(node_timeout), RandomDelay::none(), 1);
     lab.act(&Action::Latency(latency));
     lab.run(2 * node_timeout);
     let before = lab.bus_messages();

@@ -8,11 +8,11 @@ use super::recorded::{self, Member};
 use serde_json::Value;
 use slotlab_common::model::config::Allowed;
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_common::model::{Config, Fact};
+use slotlab_common::model::{Config, ServerEvent};
 use slotlab_engine::node::Node;
 use slotlab_engine::node::io::Port;
 use slotlab_common::primitives::{Reply, Slot, Time};
-use slotlab_engine::sim::{Action, Group, Rule, Verdict};
+use slotlab_engine::sim::{Action, PlaceSet, Rule, RuleEffect};
 use std::collections::BTreeMap;
 
 /// Scripts by experiment. `;` separates steps; times are the recorded ones, in ms.
@@ -154,17 +154,17 @@ fn build_cluster(experiment: &Value, key: &str, seed: u64) -> Lab {
     };
     if config.profile().rules().ranked_elections {
         // The best of several replicas starts at its next tick, so the phases of the timers are what is measured.
-        lab.scatter_timers();
+        lab.randomize_timers();
     }
-    lab.run_about(2000, config.cluster_node_timeout.0.max(2000));
+    lab.run_with_jitter(2000, config.cluster_node_timeout.0.max(2000));
     lab.command("A", &format!("SET {key} v1"));
-    write_to_the_others(&mut lab);
+    write_to_other_shards(&mut lab);
     lab.run(1500);
     lab
 }
 
 /// Writes one key to each other master, as the recorder's client did.
-fn write_to_the_others(lab: &mut Lab) {
+fn write_to_other_shards(lab: &mut Lab) {
     let masters: Vec<Member> =
         lab.members.iter().filter(|member| member.master.is_none()).cloned().collect();
     for (n, member) in masters.iter().enumerate().skip(1) {
@@ -208,8 +208,8 @@ fn perform(lab: &mut Lab, step: &str, start: Time) {
         _ => rest.split(' ').map(|name| lab.ix(name)).collect(),
     };
     let rule = |port, verdict| Rule {
-        from: Group::of(places[..1].to_vec()),
-        to: Group::of(places[1..].to_vec()),
+        from: PlaceSet::of(places[..1].to_vec()),
+        to: PlaceSet::of(places[1..].to_vec()),
         port,
         verdict,
         both_ways: true,
@@ -227,13 +227,13 @@ fn perform(lab: &mut Lab, step: &str, start: Time) {
         "pause" => Action::Pause(places[0]),
         "resume" => Action::Resume(places[0]),
         "isolate" => {
-            Action::partition(Group::of(places.clone()), Group::all_but(places.clone()), true)
+            Action::partition(PlaceSet::of(places.clone()), PlaceSet::all_but(places.clone()), true)
         }
         "reject" => {
-            Action::Rule(Rule { to: Group::all_but(places.clone()), ..rule(None, Verdict::Reject) })
+            Action::Rule(Rule { to: PlaceSet::all_but(places.clone()), ..rule(None, RuleEffect::Reject) })
         }
-        "cut" => Action::Rule(rule(None, Verdict::Drop)),
-        "link" => Action::Rule(rule(Some(Port::Client), Verdict::Drop)),
+        "cut" => Action::Rule(rule(None, RuleEffect::Drop)),
+        "link" => Action::Rule(rule(Some(Port::Client), RuleEffect::Drop)),
         _ => panic!("no such step: {step}"),
     };
     lab.act(&action);
@@ -257,21 +257,21 @@ fn start_servers(lab: &mut Lab, places: &[ContainerIx]) {
 
 fn wait_for_promotion(lab: &mut Lab) {
     let now = lab.world.now();
-    lab.waits_for(90_000, |lab| winner(lab, now).is_some());
+    lab.try_wait_for(90_000, |lab| winner(lab, now).is_some());
 }
 
 fn winner(lab: &Lab, since: Time) -> Option<ContainerIx> {
-    let promoted = lab.watch.facts.iter().rev();
+    let promoted = lab.collector.events.iter().rev();
     let mut promoted =
-        promoted.filter(|(at, _, fact)| since <= *at && matches!(fact, Fact::Promoted { .. }));
+        promoted.filter(|(at, _, fact)| since <= *at && matches!(fact, ServerEvent::Promoted { .. }));
     promoted.next().map(|&(_, ix, _)| ix)
 }
 
 fn outcome(lab: &mut Lab, start: Time, key: &str) -> Outcome {
-    let since = |(at, _, _): &&(Time, ContainerIx, Fact)| start <= *at;
-    let facts = || lab.watch.facts.iter().filter(since);
+    let since = |(at, _, _): &&(Time, ContainerIx, ServerEvent)| start <= *at;
+    let facts = || lab.collector.events.iter().filter(since);
     let won = facts().find_map(|(_, ix, fact)| match fact {
-        Fact::ElectionWon { .. } => Some(lab.name(*ix).to_owned()),
+        ServerEvent::ElectionWon { .. } => Some(lab.name(*ix).to_owned()),
         _ => None,
     });
     let value = owner(lab, Slot::of(key.as_bytes()))

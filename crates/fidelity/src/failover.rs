@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 /// Times within this many milliseconds count as equal, given the resolution of the logs and the network.
 pub(crate) const CLOSE_MS: f64 = 5.0;
 /// A count with more values than this is compared like a time.
-const FEW_KINDS: usize = 8;
+const MAX_DISTINCT_VALUES: usize = 8;
 
 /// How close the simulated median of a quantity is to the real one.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -29,7 +29,7 @@ pub(crate) enum Closeness {
 
 impl Closeness {
     /// The text in the report's "Within 10%" column.
-    pub(crate) fn word(self) -> &'static str {
+    pub(crate) fn label(self) -> &'static str {
         match self {
             Closeness::WithinTenPercent => "yes",
             Closeness::WithinFiveMs => "5 ms",
@@ -46,15 +46,15 @@ pub(crate) struct Row {
     /// The recorded values, formatted for the report.
     pub(crate) real: String,
     /// The simulated values, formatted for the report.
-    pub(crate) ours: String,
+    pub(crate) simulated: String,
     /// Our median divided by the real one.
     pub(crate) ratio: Option<f64>,
     /// How near the medians are.
-    pub(crate) near: Closeness,
+    pub(crate) closeness: Closeness,
     /// Whether the ranges overlap or, for an outcome, whether any value occurs on both sides.
     pub(crate) overlap: bool,
     /// The p-value for the hypothesis that both samples have the same distribution.
-    pub(crate) p: f64,
+    pub(crate) p_value: f64,
 }
 
 /// An experiment played with many seeds.
@@ -113,7 +113,7 @@ pub(crate) fn row(
     }
     let say = |sample: &Sample, all: usize| match sample.spread() {
         None => "never".to_owned(),
-        Some(_) if !is_time && kinds(sample).len() <= FEW_KINDS => format_counts(&kinds(sample)),
+        Some(_) if !is_time && value_counts(sample).len() <= MAX_DISTINCT_VALUES => format_counts(&value_counts(sample)),
         Some(spread) if sample.len() == all => spread.to_string(),
         Some(spread) => format!("{spread} (in {})", sample.len()),
     };
@@ -135,7 +135,7 @@ pub(crate) fn row(
     };
     let p = p_value(real, ours, all, is_time);
     let (real, ours) = (say(real, all[0]), say(ours, all[1]));
-    Some(Row { quantity, real, ours, ratio, near, overlap, p })
+    Some(Row { quantity, real, simulated: ours, ratio, closeness: near, overlap, p_value: p })
 }
 
 /// The p-value for a quantity. If some runs lack it, its frequency is tested too, and the smaller p-value is doubled.
@@ -156,8 +156,8 @@ fn p_value(real: &Sample, ours: &Sample, all: [usize; 2], is_time: bool) -> f64 
 }
 
 fn same_counts(real: &Sample, ours: &Sample) -> f64 {
-    let (real_kinds, our_kinds) = (kinds(real), kinds(ours));
-    if our_kinds.len() <= FEW_KINDS {
+    let (real_kinds, our_kinds) = (value_counts(real), value_counts(ours));
+    if our_kinds.len() <= MAX_DISTINCT_VALUES {
         statistics::fisher_exact(&real_kinds, &our_kinds)
     } else {
         statistics::kolmogorov_smirnov(&real.0, &ours.0)
@@ -165,7 +165,7 @@ fn same_counts(real: &Sample, ours: &Sample) -> f64 {
 }
 
 /// The number of runs with each value.
-fn kinds(sample: &Sample) -> BTreeMap<i64, usize> {
+fn value_counts(sample: &Sample) -> BTreeMap<i64, usize> {
     let mut kinds: BTreeMap<i64, usize> = BTreeMap::new();
     sample.0.iter().for_each(|value| *kinds.entry(*value as i64).or_default() += 1);
     kinds
@@ -184,15 +184,15 @@ fn outcome(
     pick: fn(&Outcome) -> &String,
 ) -> Option<Row> {
     let real = experiments::recorded_outcomes(experiment, what);
-    let mut ours: BTreeMap<String, usize> = BTreeMap::new();
-    outcomes.iter().for_each(|(outcome, n)| *ours.entry(pick(outcome).clone()).or_default() += n);
+    let mut simulated: BTreeMap<String, usize> = BTreeMap::new();
+    outcomes.iter().for_each(|(outcome, n)| *simulated.entry(pick(outcome).clone()).or_default() += n);
     if real.is_empty() {
         return None;
     }
-    let p = statistics::fisher_exact(&real, &ours);
-    let overlap = real.keys().any(|kind| ours.contains_key(kind));
-    let (real, ours) = (format_counts(&real), format_counts(&ours));
-    Some(Row { quantity: what, real, ours, ratio: None, near: Closeness::NoMedian, overlap, p })
+    let p_value = statistics::fisher_exact(&real, &simulated);
+    let overlap = real.keys().any(|kind| simulated.contains_key(kind));
+    let (real, simulated) = (format_counts(&real), format_counts(&simulated));
+    Some(Row { quantity: what, real, simulated, ratio: None, closeness: Closeness::NoMedian, overlap, p_value })
 }
 
 impl Row {
@@ -201,8 +201,8 @@ impl Row {
         let ratio = self.ratio.map_or("-".to_owned(), |ratio| format!("{ratio:.2}"));
         let overlap = if self.overlap { "yes" } else { "**no**" };
         let p =
-            if self.p <= believed { format!("**{}**", format_p(self.p)) } else { format_p(self.p) };
-        let Row { quantity, real, ours, near, .. } = self;
-        format!("| {quantity} | {real} | {ours} | {ratio} | {} | {overlap} | {p} |", near.word())
+            if self.p_value <= believed { format!("**{}**", format_p(self.p_value)) } else { format_p(self.p_value) };
+        let Row { quantity, real, simulated, closeness, .. } = self;
+        format!("| {quantity} | {real} | {simulated} | {ratio} | {} | {overlap} | {p} |", closeness.label())
     }
 }

@@ -2,12 +2,12 @@
 
 use super::recorded::Member;
 use slotlab_common::model::message::MessageKind;
-use slotlab_common::model::spec::{ContainerIx, Latency, Wait};
-use slotlab_common::model::{Config, Fact, Spec};
+use slotlab_common::model::spec::{ContainerIx, Latency, RandomDelay};
+use slotlab_common::model::{Config, ServerEvent, Spec};
 use slotlab_engine::node::Node;
 use slotlab_engine::node::log::Line;
 use slotlab_common::primitives::{Millis, NodeId, Reply, Rng, Seed, Time};
-use slotlab_engine::sim::{Action, Entry, EntryKind, Log, PacketEvent, Place, Who, World};
+use slotlab_engine::sim::{Action, Entry, EntryKind, Log, PacketEvent, Place, EntrySource, World};
 use std::collections::BTreeMap;
 
 /// A packet of the bus that was sent.
@@ -22,14 +22,14 @@ pub(crate) struct SentPacket {
     /// How many nodes it gossips about.
     pub(crate) gossip: u16,
     /// Whether it answers a ping or a MEET.
-    pub(crate) is_answer: bool,
+    pub(crate) is_reply: bool,
 }
 
 /// Collects the facts, log lines and replies of a run, and optionally its bus packets.
 #[derive(Default)]
 pub(crate) struct EventCollector {
     /// The facts that the nodes reported, with their time and node.
-    pub(crate) facts: Vec<(Time, ContainerIx, Fact)>,
+    pub(crate) events: Vec<(Time, ContainerIx, ServerEvent)>,
     /// Lines of the servers' logs.
     pub(crate) logged: Vec<(Time, ContainerIx, Line)>,
     /// Replies to commands.
@@ -37,22 +37,22 @@ pub(crate) struct EventCollector {
     /// The packets sent while `on` was true.
     pub(crate) packets: Vec<SentPacket>,
     /// Whether packets are remembered.
-    pub(crate) on: bool,
+    pub(crate) records_packets: bool,
     /// The number of delivered pings that are not answered yet, by sender and receiver.
-    asked: BTreeMap<(ContainerIx, ContainerIx), u32>,
+    unanswered_pings: BTreeMap<(ContainerIx, ContainerIx), u32>,
 }
 
 impl Log for EventCollector {
     fn entry(&mut self, entry: Entry) {
         match (entry.source, entry.kind.clone()) {
-            (Who::Container(ix), EntryKind::Fact(fact)) => self.facts.push((entry.at, ix, fact)),
-            (Who::Container(ix), EntryKind::Logged(line)) => self.logged.push((entry.at, ix, line)),
+            (EntrySource::Container(ix), EntryKind::Server(fact)) => self.events.push((entry.at, ix, fact)),
+            (EntrySource::Container(ix), EntryKind::Logged(line)) => self.logged.push((entry.at, ix, line)),
             (_, EntryKind::Reply(reply)) => self.replies.push(reply),
             _ => {}
         }
     }
     fn wants_packets(&self) -> bool {
-        self.on
+        self.records_packets
     }
     fn packet(&mut self, at: Time, event: PacketEvent<'_>) {
         let (note, message, sent) = match event {
@@ -66,15 +66,15 @@ impl Log for EventCollector {
         let kind = message.kind();
         if !sent {
             if matches!(kind, MessageKind::Ping | MessageKind::Meet) {
-                *self.asked.entry((from, to)).or_default() += 1;
+                *self.unanswered_pings.entry((from, to)).or_default() += 1;
             }
             return;
         }
         let gossip = message.gossip().len() as u16;
         let open =
-            self.asked.get_mut(&(to, from)).filter(|open| kind == MessageKind::Pong && 0 < **open);
-        let is_answer = open.map(|open| *open -= 1).is_some();
-        self.packets.push(SentPacket { at, from, kind, gossip, is_answer });
+            self.unanswered_pings.get_mut(&(to, from)).filter(|open| kind == MessageKind::Pong && 0 < **open);
+        let is_reply = open.map(|open| *open -= 1).is_some();
+        self.packets.push(SentPacket { at, from, kind, gossip, is_reply });
     }
 }
 
@@ -86,7 +86,7 @@ pub(crate) struct Lab {
     /// The world it runs in.
     pub(crate) world: World,
     /// The events collected so far.
-    pub(crate) watch: EventCollector,
+    pub(crate) collector: EventCollector,
     /// Its members, in the order of their containers.
     pub(crate) members: Vec<Member>,
     /// The random number generator that decides when the experiment acts.
@@ -95,7 +95,7 @@ pub(crate) struct Lab {
 
 impl Lab {
     /// Builds a cluster in which all nodes know each other, all replicas are in sync and every state is ok.
-    pub(crate) fn build(members: &[Member], config: &Config, wake_up: Wait, seed: u64) -> Lab {
+    pub(crate) fn build(members: &[Member], config: &Config, wake_up: RandomDelay, seed: u64) -> Lab {
         let mut lab = Lab::without_meeting(members, config, wake_up, seed, |n| n + 1);
         lab.introduce();
         lab.attach_replicas();
@@ -106,7 +106,7 @@ impl Lab {
     pub(crate) fn without_meeting(
         members: &[Member],
         config: &Config,
-        wake_up: Wait,
+        wake_up: RandomDelay,
         seed: u64,
         epoch: fn(usize) -> usize,
     ) -> Lab {
@@ -117,12 +117,12 @@ impl Lab {
         } else {
             DISK_SYNC
         };
-        spec.wake_up = wake_up;
+        spec.wake_up_delay = wake_up;
         spec.latency = LOOPBACK;
         let world = World::new(&spec, Seed(seed));
         let rng = Rng::new(Seed(seed), 77);
         let mut lab =
-            Lab { world, watch: EventCollector::default(), members: members.to_vec(), rng };
+            Lab { world, collector: EventCollector::default(), members: members.to_vec(), rng };
         lab.run(2000);
         lab.assign_slots(epoch);
         lab
@@ -149,7 +149,7 @@ impl Lab {
         }
         let count = self.members.len();
         self.wait_for(60_000, "all to know all", |node| {
-            node.cluster().known() == count
+            node.cluster().known_count() == count
                 && node.cluster().peers().all(|(_, peer)| !peer.in_handshake())
         });
     }
@@ -172,41 +172,41 @@ impl Lab {
     /// Runs the simulation for `ms` milliseconds.
     pub(crate) fn run(&mut self, ms: u64) {
         let until = self.world.now() + Millis(ms);
-        self.world.run_until(until, &mut self.watch);
+        self.world.run_until(until, &mut self.collector);
     }
 
     /// Runs for `least_ms` plus a random part of `more_ms`, so that the next action hits the timers at a random phase.
-    pub(crate) fn run_about(&mut self, least_ms: u64, more_ms: u64) {
+    pub(crate) fn run_with_jitter(&mut self, least_ms: u64, more_ms: u64) {
         let us = self.rng.below(more_ms * 1000);
         let until = (self.world.now() + Millis(least_ms)).plus_micros(us);
-        self.world.run_until(until, &mut self.watch);
+        self.world.run_until(until, &mut self.collector);
     }
 
     /// Gives each server's timer a random phase, as servers have that were started one after another.
-    pub(crate) fn scatter_timers(&mut self) {
+    pub(crate) fn randomize_timers(&mut self) {
         for ix in (0..self.members.len() as u16).map(ContainerIx) {
-            self.world.apply(&Action::Pause(ix), &mut self.watch).expect("it runs");
-            self.run_about(100, 100);
-            self.world.apply(&Action::Resume(ix), &mut self.watch).expect("it is paused");
+            self.world.apply(&Action::Pause(ix), &mut self.collector).expect("it runs");
+            self.run_with_jitter(100, 100);
+            self.world.apply(&Action::Resume(ix), &mut self.collector).expect("it is paused");
         }
     }
 
     /// Runs until `ms` milliseconds after `start`, unless that time has passed.
     pub(crate) fn run_to(&mut self, start: Time, ms: f64) {
         let until = start.plus_micros((ms * 1000.0) as u64);
-        self.world.run_until(until.max(self.world.now()), &mut self.watch);
+        self.world.run_until(until.max(self.world.now()), &mut self.collector);
     }
 
     /// Waits until `ready` holds for every running server.
     pub(crate) fn wait_for(&mut self, most_ms: u64, what: &str, ready: impl Fn(&Node) -> bool) {
         assert!(
-            self.waits_for(most_ms, |lab| lab.world.nodes().all(|(_, node)| ready(node))),
+            self.try_wait_for(most_ms, |lab| lab.world.nodes().all(|(_, node)| ready(node))),
             "no {what}"
         );
     }
 
     /// Runs until `ready` holds, checking every 20 ms. Returns false on a timeout.
-    pub(crate) fn waits_for(&mut self, most_ms: u64, ready: impl Fn(&Lab) -> bool) -> bool {
+    pub(crate) fn try_wait_for(&mut self, most_ms: u64, ready: impl Fn(&Lab) -> bool) -> bool {
         let end = self.world.now() + Millis(most_ms);
         while self.world.now() < end {
             if ready(self) {
@@ -219,11 +219,11 @@ impl Lab {
 
     /// Sends a command and waits a moment for the reply, if one comes.
     pub(crate) fn command(&mut self, name: &str, line: &str) -> Option<Reply> {
-        self.watch.replies.clear();
+        self.collector.replies.clear();
         self.send(name, line);
         for _ in 0..TIMEOUT_MS {
             self.run(1);
-            if let Some(reply) = self.watch.replies.pop() {
+            if let Some(reply) = self.collector.replies.pop() {
                 return Some(reply);
             }
         }
@@ -245,7 +245,7 @@ impl Lab {
 
     /// Applies an action to the world.
     pub(crate) fn act(&mut self, action: &Action) {
-        self.world.apply(action, &mut self.watch).expect("the action is possible");
+        self.world.apply(action, &mut self.collector).expect("the action is possible");
     }
 
     /// The container of a member.
@@ -273,7 +273,7 @@ impl Lab {
     /// The number of collected packets of each type.
     pub(crate) fn count_packets(&self) -> BTreeMap<MessageKind, u64> {
         let mut counts = BTreeMap::new();
-        for sent in &self.watch.packets {
+        for sent in &self.collector.packets {
             *counts.entry(sent.kind).or_default() += 1;
         }
         counts
@@ -284,12 +284,12 @@ impl Lab {
 const LOOPBACK: Latency = Latency { base_us: 30, jitter_us: 0 };
 /// The wake-up delay, fitted to the time that the recorded servers took to answer a ping on two shared cores: a median
 /// of 0.3 ms, 0.7 at the 75th percentile, 1.4 at the 90th and 3.0 at the 99th.
-pub(crate) const WAKE_UP: Wait = Wait { base_us: 20, half_us: 380 };
+pub(crate) const WAKE_UP: RandomDelay = RandomDelay { base_us: 20, median_us: 380 };
 /// The disk sync delay, fitted to the recorded time from a vote request to the vote, which includes the voter's
 /// wake-up: 0.7 to 3.3 ms, with a median of 1.1.
-const DISK_SYNC: Wait = Wait { base_us: 200, half_us: 600 };
+const DISK_SYNC: RandomDelay = RandomDelay { base_us: 200, median_us: 600 };
 /// Valkey was recorded on a slower disk: a round of votes, with its two syncs, took at least 2 ms and usually 4 to 5.
-const VALKEY_DISK_SYNC: Wait = Wait { base_us: 1000, half_us: 800 };
+const VALKEY_DISK_SYNC: RandomDelay = RandomDelay { base_us: 1000, median_us: 800 };
 
 /// The configuration of the recorded servers.
 pub(crate) fn config(node_timeout_ms: u64) -> Config {

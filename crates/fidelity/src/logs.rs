@@ -21,18 +21,18 @@ pub(crate) struct SimulatedLogs {
 }
 
 /// Plays an experiment with each of the seeds.
-pub(crate) fn ours(experiment: &Value, script: &str, seeds: u64) -> SimulatedLogs {
+pub(crate) fn simulated_logs(experiment: &Value, script: &str, seeds: u64) -> SimulatedLogs {
     let mut written = SimulatedLogs { lines: BTreeMap::new(), pairs: BTreeSet::new() };
     for seed in 0..seeds {
         let (lab, start) = experiments::run(experiment, script, seed);
         let mut last: BTreeMap<&str, (Time, String)> = BTreeMap::new();
         let mut seen = BTreeSet::new();
-        for (at, ix, line) in &lab.watch.logged {
+        for (at, ix, line) in &lab.collector.logged {
             if *at < start || line.level < Level::Notice {
                 continue;
             }
             let node = lab.members[usize::from(ix.0)].name.as_str();
-            let text = masked(&line.shown(*at));
+            let text = masked(&line.format(*at));
             let before = last.insert(node, (*at, text.clone()));
             if let Some((then, before)) = before
                 && then == *at
@@ -66,13 +66,13 @@ fn masked_word(word: &str) -> String {
     let bare = word.trim_matches(|c: char| !c.is_ascii_alphanumeric());
     let (id, rest) = bare.split_at(bare.len().min(40));
     if id.len() == 40 && id.chars().all(hex) {
-        return word.replacen(id, "<id>", 1).replacen(rest, &numbers(rest), 1);
+        return word.replacen(id, "<id>", 1).replacen(rest, &mask_numbers(rest), 1);
     }
-    numbers(word)
+    mask_numbers(word)
 }
 
 /// Runs of digits, with the dots and the colon of an address, become one `9`.
-fn numbers(word: &str) -> String {
+fn mask_numbers(word: &str) -> String {
     let mut out = String::new();
     let chars: Vec<char> = word.chars().collect();
     let mut at = 0;
@@ -128,7 +128,7 @@ pub(crate) fn differences(recorded: &Logs, mut each: impl FnMut(&SimulatedLogs))
     let mut told = Vec::new();
     for (name, script) in experiments::EXPERIMENTS {
         let experiment = all.iter().find(|e| e["experiment"] == *name).expect("it was recorded");
-        let written = ours(experiment, script, SEEDS);
+        let written = simulated_logs(experiment, script, SEEDS);
         each(&written);
         told.extend(compare(recorded, name, &written, SEEDS).descriptions());
     }
@@ -179,19 +179,19 @@ pub(crate) fn compare(logs: &Logs, name: &str, written: &SimulatedLogs, seeds: u
     let (runs, recorded) = &logs.experiments[name];
     let mut found = Differences::default();
     for own in recorded.iter().filter(|own| own.runs == *runs) {
-        let said = |(node, line): &(String, String)| *node == own.node && same(&own.line, line);
+        let said = |(node, line): &(String, String)| *node == own.node && lines_match(&own.line, line);
         if !written.lines.keys().any(said) {
             found.missing.push(format!("{name} {}: {}", own.node, own.line));
         }
     }
     for ((node, line), count) in &written.lines {
-        let known = recorded.iter().any(|own| own.node == *node && same(&own.line, line));
+        let known = recorded.iter().any(|own| own.node == *node && lines_match(&own.line, line));
         if u64::from(*count) == seeds && !known {
             found.unexpected.push(format!("{name} {node}: {line}"));
         }
     }
     for (before, after) in &written.pairs {
-        let known = |(a, b): &(String, String)| same(a, before) && same(b, after);
+        let known = |(a, b): &(String, String)| lines_match(a, before) && lines_match(b, after);
         if !logs.pairs.iter().any(known) {
             found.out_of_order.insert((before.clone(), after.clone()));
         }
@@ -200,6 +200,6 @@ pub(crate) fn compare(logs: &Logs, name: &str, written: &SimulatedLogs, seeds: u
 }
 
 /// The recordings name nodes of the cluster `<N>` and any other id `<id>`; ours has only ids.
-fn same(recorded: &str, ours: &str) -> bool {
+fn lines_match(recorded: &str, ours: &str) -> bool {
     recorded.replace("<N>", "<id>") == ours
 }

@@ -11,9 +11,9 @@ use super::recorded;
 use super::statistics;
 use serde_json::Value;
 use slotlab_common::model::message::MessageKind;
-use slotlab_common::model::spec::Wait;
+use slotlab_common::model::spec::RandomDelay;
 use slotlab_common::primitives::Time;
-use slotlab_engine::sim::{Action, Group};
+use slotlab_engine::sim::{Action, PlaceSet};
 use std::collections::BTreeMap;
 use std::fmt::Write;
 
@@ -59,18 +59,18 @@ pub(crate) fn real(scenario: &str) -> Vec<Step> {
 }
 
 /// The steps of the same scenario in the simulation.
-pub(crate) fn ours(scenario: &str, seed: u64) -> Vec<Step> {
+pub(crate) fn simulated_steps(scenario: &str, seed: u64) -> Vec<Step> {
     let recording = recorded::bus(scenario);
     let node_timeout = recording["config"]["node_timeout_ms"].as_u64().expect("a node timeout");
     let members = recorded::members(&recording["nodes"]);
     let config = lab::config(node_timeout);
     let mut lab = match scenario {
-        "meet_6" => Lab::without_meeting(&members, &config, Wait::none(), seed, |n| n + 1),
-        _ => Lab::build(&members, &config, Wait::none(), seed),
+        "meet_6" => Lab::without_meeting(&members, &config, RandomDelay::none(), seed, |n| n + 1),
+        _ => Lab::build(&members, &config, RandomDelay::none(), seed),
     };
     lab.act(&Action::Latency(latency(&recording)));
-    lab.run_about(3000, 2000);
-    lab.watch.on = true;
+    lab.run_with_jitter(3000, 2000);
+    lab.collector.records_packets = true;
     let start = lab.world.now();
     let marks = marks(&recording);
     for (at, what) in &marks {
@@ -78,15 +78,15 @@ pub(crate) fn ours(scenario: &str, seed: u64) -> Vec<Step> {
         act(&mut lab, what);
     }
     lab.run_to(start, recording["seconds"].as_f64().unwrap_or(5.0) * 1000.0);
-    let news = lab.watch.packets.iter().filter(|sent| is_news(sent));
+    let news = lab.collector.packets.iter().filter(|sent| is_unsolicited(sent));
     let ms = |at: Time| at.micros_since(start) as f64 / 1000.0;
     steps(
-        news.map(|sent| (ms(sent.at), word(sent.kind).to_owned(), lab.name(sent.from).to_owned())),
+        news.map(|sent| (ms(sent.at), kind_name(sent.kind).to_owned(), lab.name(sent.from).to_owned())),
     )
 }
 
-fn is_news(sent: &SentPacket) -> bool {
-    sent.kind != MessageKind::Ping && !sent.is_answer
+fn is_unsolicited(sent: &SentPacket) -> bool {
+    sent.kind != MessageKind::Ping && !sent.is_reply
 }
 
 fn marks(recording: &Value) -> Vec<(f64, String)> {
@@ -120,7 +120,7 @@ fn act(lab: &mut Lab, what: &str) {
         "SIGCONT" => Action::Resume(lab.ix(whom)),
         "partition" => {
             let alone = lab.ix(whom);
-            Action::partition(Group::of([alone]), Group::all_but([alone]), true)
+            Action::partition(PlaceSet::of([alone]), PlaceSet::all_but([alone]), true)
         }
         "heal" => Action::Heal,
         _ => panic!("no such mark: {what}"),
@@ -152,7 +152,7 @@ fn role<'a>(kind: &str, from: &'a str) -> &'a str {
     }
 }
 
-fn word(kind: MessageKind) -> &'static str {
+fn kind_name(kind: MessageKind) -> &'static str {
     match kind {
         MessageKind::Ping => "PING",
         MessageKind::Pong => "PONG",
@@ -186,7 +186,7 @@ pub(crate) fn report(seeds: u64) -> String {
     let mut text = String::from(TITLE);
     for scenario in EVENTS {
         let real = real(scenario);
-        let runs: Vec<Vec<Step>> = (0..seeds).map(|seed| ours(scenario, seed)).collect();
+        let runs: Vec<Vec<Step>> = (0..seeds).map(|seed| simulated_steps(scenario, seed)).collect();
         let same = runs.iter().filter(|run| same_order(&real, run)).count();
         let about = recorded::bus(scenario)["about"].as_str().unwrap_or_default().to_owned();
         let p = format_p(likelihood(&real, &runs));

@@ -39,7 +39,7 @@ pub(crate) fn scale() -> Value {
 }
 
 /// The members of a cluster of half masters and half replicas, spread over six IP addresses.
-pub(crate) fn halves(servers: usize) -> Vec<Member> {
+pub(crate) fn half_replica_members(servers: usize) -> Vec<Member> {
     let masters = servers / 2;
     let member = |n: usize| Member {
         name: if n < masters { format!("M{n}") } else { format!("R{}", n - masters) },

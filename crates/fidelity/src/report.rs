@@ -20,7 +20,7 @@ pub(crate) fn report(seeds: u64) -> String {
     let played: Vec<(&str, &Value, Comparison)> = EXPERIMENTS.iter().map(play).collect();
     let rows =
         || played.iter().flat_map(|(name, _, played)| played.rows.iter().map(move |r| (*name, r)));
-    let p_values: Vec<f64> = rows().map(|(_, row)| row.p).collect();
+    let p_values: Vec<f64> = rows().map(|(_, row)| row.p_value).collect();
     let threshold = statistics::significance_threshold(&p_values, FALSE_DISCOVERY_RATE);
     let mut text = format!("{TITLE}Each experiment is simulated with its own {seeds} seeds.\n");
     text += &tally(&rows().map(|(_, row)| row).collect::<Vec<_>>(), threshold);
@@ -28,7 +28,7 @@ pub(crate) fn report(seeds: u64) -> String {
     text += HEAD;
     text.push_str("|---");
     text += RULE;
-    for (name, row) in rows().filter(|(_, row)| row.p <= threshold || !row.overlap) {
+    for (name, row) in rows().filter(|(_, row)| row.p_value <= threshold || !row.overlap) {
         writeln!(text, "| {name} {}", row.cells(threshold)).expect("a String");
     }
     text += WHY;
@@ -40,13 +40,13 @@ pub(crate) fn report(seeds: u64) -> String {
 
 fn tally(rows: &[&Row], threshold: f64) -> String {
     let count = |what: &dyn Fn(&Row) -> bool| rows.iter().filter(|row| what(row)).count();
-    let quantities = count(&|row| row.near != Closeness::NoMedian);
-    let tenth = count(&|row| row.near == Closeness::WithinTenPercent);
-    let close = count(&|row| row.near == Closeness::WithinFiveMs);
-    let far = count(&|row| row.near == Closeness::Far);
-    let far_by_chance = count(&|row| row.near == Closeness::Far && threshold < row.p);
-    let unlikely = count(&|row| row.p < 0.05);
-    let apart = count(&|row| row.p <= threshold);
+    let quantities = count(&|row| row.closeness != Closeness::NoMedian);
+    let tenth = count(&|row| row.closeness == Closeness::WithinTenPercent);
+    let close = count(&|row| row.closeness == Closeness::WithinFiveMs);
+    let far = count(&|row| row.closeness == Closeness::Far);
+    let far_by_chance = count(&|row| row.closeness == Closeness::Far && threshold < row.p_value);
+    let unlikely = count(&|row| row.p_value < 0.05);
+    let apart = count(&|row| row.p_value <= threshold);
     let overlap = count(&|row| row.overlap);
     let tests = rows.len();
     let by_chance = tests as f64 * 0.05;

@@ -22,7 +22,7 @@ extern "C" fn parse_key_set() -> u32 {
     });
     SLOTS.set(keys_per_slot(&keys));
     KEYS.set(keys);
-    read(KeySet::count)
+    read_key_set(KeySet::count)
 }
 
 #[unsafe(no_mangle)]
@@ -42,20 +42,20 @@ extern "C" fn keys_in_used_slot(index: usize) -> u32 {
 
 #[unsafe(no_mangle)]
 extern "C" fn duplicates() -> u32 {
-    read(KeySet::duplicates)
+    read_key_set(KeySet::duplicates)
 }
 
 #[unsafe(no_mangle)]
 extern "C" fn skipped_lines() -> usize {
-    read(KeySet::skipped_lines)
+    read_key_set(KeySet::skipped_lines)
 }
 
 /// The byte at `index` of the range that the user probably meant to type, or 0 past its end.
 #[unsafe(no_mangle)]
 extern "C" fn intended_range_byte(index: usize) -> u8 {
-    read(KeySet::intended_range).and_then(|it| it.as_bytes().get(index).copied()).unwrap_or(0)
+    read_key_set(KeySet::intended_range).and_then(|it| it.as_bytes().get(index).copied()).unwrap_or(0)
 }
 
-fn read<T: Default>(property: fn(&KeySet) -> T) -> T {
+fn read_key_set<T: Default>(property: fn(&KeySet) -> T) -> T {
     KEYS.with_borrow(|keys| keys.as_ref().map(property).unwrap_or_default())
 }

@@ -6,7 +6,7 @@ use slotlab_common::primitives::{Argv, Millis, Time};
 use bytes::Bytes;
 
 /// Whether an argument equals `name`, ignoring ASCII case.
-pub fn is(word: &[u8], name: &str) -> bool {
+pub fn is_keyword(word: &[u8], name: &str) -> bool {
     word.eq_ignore_ascii_case(name.as_bytes())
 }
 
@@ -52,7 +52,7 @@ pub fn deadline(now: Time, word: &[u8]) -> Result<Option<Time>, CommandError> {
 
 /// Converts inclusive indices, where negative ones count from the end, into a range within `len`. `None` if it is
 /// empty.
-pub fn clip(start: i64, end: i64, len: usize) -> Option<std::ops::Range<usize>> {
+pub fn clamp_range(start: i64, end: i64, len: usize) -> Option<std::ops::Range<usize>> {
     let len = len as i64;
     let from_end = |place: i64| if place < 0 { (len + place).max(0) } else { place };
     let end = if end < 0 { len + end } else { end.min(len - 1) };
@@ -64,14 +64,14 @@ pub fn clip(start: i64, end: i64, len: usize) -> Option<std::ops::Range<usize>> 
     }
 }
 
-/// Like [`clip`], for the bytes of a string: an `end` that lies before the beginning of the string selects the first
+/// Like [`clamp_range`], for the bytes of a string: an `end` that lies before the beginning of the string selects the first
 /// byte.
-pub fn clip_bytes(start: i64, end: i64, len: usize) -> Option<std::ops::Range<usize>> {
+pub fn clamp_byte_range(start: i64, end: i64, len: usize) -> Option<std::ops::Range<usize>> {
     if start < 0 && end < start {
         return None;
     }
     let from_end = |place: i64| if place < 0 { (len as i64 + place).max(0) } else { place };
-    clip(from_end(start), from_end(end), len)
+    clamp_range(from_end(start), from_end(end), len)
 }
 
 /// Builds a command from its arguments.

@@ -15,13 +15,13 @@ use bytes::Bytes;
 
 /// How a lookup treats an expired key.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Expired {
+pub enum ExpiredKeyPolicy {
     /// A master deletes the key and propagates a `DEL`.
-    IsDeleted,
+    Delete,
     /// A replica (or a paused master) treats it as missing.
-    IsHidden,
+    Hide,
     /// Commands from the master or the append-only file see the key as if it had not expired.
-    IsThere,
+    Keep,
 }
 
 /// The keyspace during one command, with the command's context and side effects.
@@ -33,15 +33,15 @@ pub struct Db<'a> {
     /// The process's random number generator, for commands such as `RANDOMKEY` and `SPOP`.
     pub rng: &'a mut Rng,
     /// What is done with expired keys.
-    pub expired: Expired,
+    pub expired_policy: ExpiredKeyPolicy,
     /// Whether this is a cluster node: some options are refused there.
     pub in_cluster: bool,
     /// The maximum length of a string in bytes (`proto-max-bulk-len`). Unlimited for commands from the master.
-    pub longest: u64,
+    pub max_string_len: u64,
     /// Whether lookups count as keyspace hits and misses. Those of write commands do not.
     pub counts_lookups: bool,
     /// The enabled keyspace notifications.
-    pub published: Events,
+    pub enabled_events: Events,
     /// Whether a script runs the command, which rules out some options.
     pub in_script: bool,
     /// Whether the user's ACL allows reading every key, as the patterns of `SORT` require.
@@ -54,7 +54,7 @@ pub struct Db<'a> {
     pub rules: &'static Rules,
     lookups: Lookups,
     changes: u64,
-    forced: bool,
+    force_propagation: bool,
     rewritten: Option<Vec<Argv>>,
     deleted: Vec<Argv>,
     expired_keys: Vec<Bytes>,
@@ -74,7 +74,7 @@ pub struct Effects {
     /// The commands to propagate to replicas and the append-only file, in order.
     pub commands: Vec<Argv>,
     /// Keys that were deleted because they had expired. This precedes the changes in `touched`.
-    pub ended: Vec<Bytes>,
+    pub expired_keys: Vec<Bytes>,
     /// Keys that were modified, for clients that watch them.
     pub touched: Vec<Bytes>,
     /// Whether the whole keyspace was flushed.
@@ -104,18 +104,18 @@ impl<'a> Db<'a> {
         keys: &'a mut Keyspace,
         now: Time,
         rng: &'a mut Rng,
-        expired: Expired,
+        expired_policy: ExpiredKeyPolicy,
         in_cluster: bool,
     ) -> Db<'a> {
         Db {
             keys,
             now,
             rng,
-            expired,
+            expired_policy,
             in_cluster,
-            longest: u64::MAX,
+            max_string_len: u64::MAX,
             counts_lookups: false,
-            published: Events::default(),
+            enabled_events: Events::default(),
             in_script: false,
             may_read_all_keys: true,
             reads_any_rdb_version: false,
@@ -123,7 +123,7 @@ impl<'a> Db<'a> {
             rules: Profile::Redis70.rules(),
             lookups: Lookups::default(),
             changes: 0,
-            forced: false,
+            force_propagation: false,
             rewritten: None,
             deleted: Vec::new(),
             expired_keys: Vec::new(),
@@ -136,15 +136,15 @@ impl<'a> Db<'a> {
     /// Returns the side effects of `command`, which has just run on this `Db`.
     pub fn finish(self, command: &Argv) -> Effects {
         let mut commands = self.deleted;
-        if 0 < self.changes || self.forced {
+        if 0 < self.changes || self.force_propagation {
             match self.rewritten {
                 Some(others) => commands.extend(others),
                 None => commands.push(command.clone()),
             }
         }
-        let Db { expired_keys: ended, touched, ready, events, flushed, changes, lookups, .. } =
+        let Db { expired_keys, touched, ready, events, flushed, changes, lookups, .. } =
             self;
-        Effects { commands, ended, touched, flushed, ready, events, changes, lookups }
+        Effects { commands, expired_keys, touched, flushed, ready, events, changes, lookups }
     }
 
     /// The time in Unix ms.
@@ -167,7 +167,7 @@ impl<'a> Db<'a> {
     }
     /// Publishes what happened to `key`, if keyspace notifications are enabled for it. In Redis: `notifyKeyspaceEvent`.
     pub fn notify(&mut self, event: &'static str, key: &Bytes) {
-        if self.published.is_enabled_for(event) {
+        if self.enabled_events.is_enabled_for(event) {
             self.events.push((event, key.clone()));
         }
     }
@@ -184,16 +184,16 @@ impl<'a> Db<'a> {
         self.changes += 1;
     }
     /// Propagates the command even if it changed nothing. In Redis: `forceCommandPropagation`.
-    pub fn force(&mut self) {
-        self.forced = true;
+    pub fn force_propagation(&mut self) {
+        self.force_propagation = true;
     }
     /// Whether the command comes from the master or the append-only file.
     pub fn is_from_master_or_aof(&self) -> bool {
-        self.expired == Expired::IsThere
+        self.expired_policy == ExpiredKeyPolicy::Keep
     }
     /// Whether expired keys are treated as missing without being deleted.
     pub fn hides_expired_keys(&self) -> bool {
-        self.expired == Expired::IsHidden
+        self.expired_policy == ExpiredKeyPolicy::Hide
     }
     /// Propagates `command` instead of the original command.
     pub fn rewrite(&mut self, command: Argv) {
@@ -210,25 +210,25 @@ impl<'a> Db<'a> {
     }
 
     /// Whether the deadline of `key` has passed.
-    fn is_past(&self, key: &[u8]) -> bool {
+    fn is_expired(&self, key: &[u8]) -> bool {
         let deadline = self.keys.get(key).and_then(|entry| entry.expires);
         deadline.is_some_and(|at| at < self.now_ms())
     }
     /// Whether setting the expiry time `at` should delete the key at once: the time has passed, and this node deletes
     /// expired keys itself. In Redis: `checkAlreadyExpired`.
     pub fn is_already_expired(&self, at: u64) -> bool {
-        at <= self.now_ms() && self.expired == Expired::IsDeleted
+        at <= self.now_ms() && self.expired_policy == ExpiredKeyPolicy::Delete
     }
     /// Whether `key` exists and has not expired. Never deletes it.
     pub fn is_alive(&self, key: &[u8]) -> bool {
-        self.keys.get(key).is_some() && (self.expired == Expired::IsThere || !self.is_past(key))
+        self.keys.get(key).is_some() && (self.expired_policy == ExpiredKeyPolicy::Keep || !self.is_expired(key))
     }
     /// Whether `key` exists for this command. On a master, an expired key is deleted here.
     pub fn has(&mut self, key: &Bytes) -> bool {
-        if self.expired == Expired::IsThere || !self.is_past(key) {
+        if self.expired_policy == ExpiredKeyPolicy::Keep || !self.is_expired(key) {
             return self.keys.get(key).is_some();
         }
-        if self.expired == Expired::IsDeleted {
+        if self.expired_policy == ExpiredKeyPolicy::Delete {
             self.keys.remove(key);
             self.lookups.expired += 1;
             self.deleted.push(Argv::new([Bytes::from_static(b"DEL"), key.clone()]));
@@ -287,7 +287,7 @@ impl<'a> Db<'a> {
         Ok(self.keys.value_mut(key).and_then(T::of_mut))
     }
     /// The value of `key` to be changed, made empty first if it is not there.
-    pub fn get_or_make<T: Typed>(&mut self, key: &Bytes) -> Result<&mut T, CommandError> {
+    pub fn get_or_create<T: Typed>(&mut self, key: &Bytes) -> Result<&mut T, CommandError> {
         if self.get::<T>(key)?.is_none() {
             self.put(key, T::default().into_value(), None);
         }
@@ -357,7 +357,7 @@ impl<'a> Db<'a> {
 
     /// Deletes `key` if it holds an empty collection, since Redis keeps none.
     pub fn drop_if_empty(&mut self, key: &Bytes) {
-        if self.keys.get(key).is_some_and(|entry| entry.value.parts() == 0) {
+        if self.keys.get(key).is_some_and(|entry| entry.value.element_count() == 0) {
             self.keys.remove(key);
             self.notify("del", key);
         }

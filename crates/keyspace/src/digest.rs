@@ -5,7 +5,7 @@
 //! The parts of unordered data are combined by XOR. The result matches Redis bit for bit: `computeDatasetDigest`,
 //! `xorObjectDigest` (debug.c).
 
-use super::number::show_float;
+use super::number::format_float;
 use super::{KeyEntry, Keyspace, StreamId, Value};
 use bytes::Bytes;
 use sha1::{Digest as _, Sha1};
@@ -45,7 +45,7 @@ impl Digest {
                 hash.fields.iter().for_each(|(field, value)| digest.add_pair(field, value));
             }
             Value::Zset(zset) => zset.iter().for_each(|(score, member)| {
-                digest.add_pair(member, show_float(score.get()).as_bytes());
+                digest.add_pair(member, format_float(score.get()).as_bytes());
             }),
             Value::Stream(stream) => {
                 for entry in stream.range(StreamId::MIN, StreamId::MAX) {

@@ -23,11 +23,11 @@ pub enum CommandError {
     WrongArity(String),
     UnknownSubcommand {
         sub: String,
-        of: &'static str,
+        container: &'static str,
     },
     UnknownOrArity {
         sub: String,
-        of: &'static str,
+        container: &'static str,
     },
     InvalidExpire(String),
     ClusterOff,
@@ -62,13 +62,13 @@ impl fmt::Display for CommandError {
             CommandError::WrongArity(name) => {
                 write!(f, "ERR wrong number of arguments for '{name}' command")
             }
-            CommandError::UnknownSubcommand { sub, of } => {
-                let of = of.to_ascii_uppercase();
-                write!(f, "ERR unknown subcommand '{sub}'. Try {of} HELP.")
+            CommandError::UnknownSubcommand { sub, container } => {
+                let container = container.to_ascii_uppercase();
+                write!(f, "ERR unknown subcommand '{sub}'. Try {container} HELP.")
             }
-            CommandError::UnknownOrArity { sub, of } => write!(
+            CommandError::UnknownOrArity { sub, container } => write!(
                 f,
-                "ERR unknown subcommand or wrong number of arguments for '{sub}'. Try {of} HELP."
+                "ERR unknown subcommand or wrong number of arguments for '{sub}'. Try {container} HELP."
             ),
             CommandError::InvalidExpire(name) => {
                 write!(f, "ERR invalid expire time in '{name}' command")

@@ -13,11 +13,11 @@ pub struct GeoPoint {
 }
 
 /// The greatest longitude.
-pub const LONGITUDE: f64 = 180.0;
+pub const MAX_LONGITUDE: f64 = 180.0;
 /// The greatest latitude that the Mercator projection shows.
-pub const LATITUDE: f64 = 85.05112878;
+pub const MAX_LATITUDE: f64 = 85.05112878;
 /// The maximum precision, in bits per coordinate.
-pub const STEPS: u32 = 26;
+pub const MAX_STEPS: u32 = 26;
 
 const EARTH_RADIUS_M: f64 = 6_372_797.560856;
 /// Half of what the Mercator projection is wide, in metres.
@@ -47,19 +47,19 @@ pub struct BoundingBox {
 impl GeoPoint {
     /// The cell that it lies in.
     pub fn cell(self, steps: u32) -> Cell {
-        self.cell_within(LATITUDE, steps)
+        self.cell_within(MAX_LATITUDE, steps)
     }
 
     fn cell_within(self, latitude: f64, steps: u32) -> Cell {
         let cells = f64::from(1u32 << steps);
-        let x = (self.longitude + LONGITUDE) / (2.0 * LONGITUDE) * cells;
+        let x = (self.longitude + MAX_LONGITUDE) / (2.0 * MAX_LONGITUDE) * cells;
         let y = (self.latitude + latitude) / (2.0 * latitude) * cells;
         Cell { steps, x: x as u32, y: y as u32 }
     }
 
     /// The score of a member at this place.
     pub fn score(self) -> u64 {
-        self.cell(STEPS).bits()
+        self.cell(MAX_STEPS).bits()
     }
 
     /// The place that a score stands for: the middle of its cell.
@@ -67,8 +67,8 @@ impl GeoPoint {
         let edges = Cell::of_bits(score as u64).edges();
         let middle = |low: f64, high: f64, most: f64| ((low + high) / 2.0).clamp(-most, most);
         GeoPoint {
-            longitude: middle(edges.west, edges.east, LONGITUDE),
-            latitude: middle(edges.south, edges.north, LATITUDE),
+            longitude: middle(edges.west, edges.east, MAX_LONGITUDE),
+            latitude: middle(edges.south, edges.north, MAX_LATITUDE),
         }
     }
 
@@ -87,13 +87,13 @@ impl GeoPoint {
     /// The standard 11-character geohash string, which uses the full latitude range of -90 to 90.
     pub fn geohash_string(self) -> String {
         const ALPHABET: &[u8; 32] = b"0123456789bcdefghjkmnpqrstuvwxyz";
-        let bits = self.cell_within(90.0, STEPS).bits();
+        let bits = self.cell_within(90.0, MAX_STEPS).bits();
         let letter = |at: u32| if at == 10 { 0 } else { bits >> (52 - (at + 1) * 5) & 31 };
         (0..11).map(|at| char::from(ALPHABET[letter(at) as usize])).collect()
     }
 
     /// The bounding box that extends `width` and `height` metres to each side of the point.
-    fn around(self, width: f64, height: f64) -> BoundingBox {
+    fn bounding_box(self, width: f64, height: f64) -> BoundingBox {
         let up = (height / EARTH_RADIUS_M).to_degrees();
         let across =
             |latitude: f64| (width / EARTH_RADIUS_M / latitude.to_radians().cos()).to_degrees();
@@ -110,7 +110,7 @@ impl GeoPoint {
     /// The cells to search for a shape around this point: the centre cell and its relevant neighbours, in Redis's
     /// order. `radius` chooses the cell size; the shape extends `width` and `height` to each side. All are in metres.
     pub fn cells(self, radius: f64, width: f64, height: f64) -> Vec<Cell> {
-        let edges = self.around(width, height);
+        let edges = self.bounding_box(width, height);
         let mut steps = self.steps_for(radius);
         let middle = self.cell(steps);
         let short = middle.neighbour(0, 1).edges().north < edges.north
@@ -144,7 +144,7 @@ impl GeoPoint {
 
     fn steps_for(self, mut radius: f64) -> u32 {
         if radius == 0.0 {
-            return STEPS;
+            return MAX_STEPS;
         }
         let mut steps = 1;
         while radius < MERCATOR_M {
@@ -154,7 +154,7 @@ impl GeoPoint {
         // Cells are narrower towards the poles.
         let towards_poles =
             i32::from(66.0 < self.latitude.abs()) + i32::from(80.0 < self.latitude.abs());
-        (steps - 2 - towards_poles).clamp(1, STEPS as i32) as u32
+        (steps - 2 - towards_poles).clamp(1, MAX_STEPS as i32) as u32
     }
 }
 
@@ -166,8 +166,8 @@ impl Cell {
 
     fn of_bits(bits: u64) -> Cell {
         let every_second =
-            |bits: u64| (0..STEPS).map(|at| (bits >> (2 * at) & 1) << at).sum::<u64>() as u32;
-        Cell { steps: STEPS, x: every_second(bits >> 1), y: every_second(bits) }
+            |bits: u64| (0..MAX_STEPS).map(|at| (bits >> (2 * at) & 1) << at).sum::<u64>() as u32;
+        Cell { steps: MAX_STEPS, x: every_second(bits >> 1), y: every_second(bits) }
     }
 
     /// The half-open range of sorted set scores in this cell.
@@ -187,10 +187,10 @@ impl Cell {
         let cells = f64::from(1u32 << self.steps);
         let edge = |at: u32, most: f64| -most + f64::from(at) / cells * (2.0 * most);
         BoundingBox {
-            west: edge(self.x, LONGITUDE),
-            south: edge(self.y, LATITUDE),
-            east: edge(self.x + 1, LONGITUDE),
-            north: edge(self.y + 1, LATITUDE),
+            west: edge(self.x, MAX_LONGITUDE),
+            south: edge(self.y, MAX_LATITUDE),
+            east: edge(self.x + 1, MAX_LONGITUDE),
+            north: edge(self.y + 1, MAX_LATITUDE),
         }
     }
 }

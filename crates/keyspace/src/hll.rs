@@ -15,7 +15,7 @@ const MAGIC: &[u8] = b"HYLL";
 /// The longest run of zero bits that a register can record.
 const MAX_ZERO_RUN: usize = 50;
 /// `hll-sparse-max-bytes`.
-const LARGEST_SPARSE: usize = 3000;
+const MAX_SPARSE_BYTES: usize = 3000;
 /// The bit that marks the cached estimate as invalid.
 const STALE: u64 = 1 << 63;
 
@@ -36,7 +36,7 @@ enum Registers {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum HllParseError {
     /// Its header or length is wrong.
-    Other,
+    InvalidHeader,
     /// It has a sparse header, but its runs do not cover exactly all registers.
     Corrupt,
 }
@@ -50,12 +50,12 @@ impl Default for Hll {
 impl Hll {
     /// Parses the string value in which Redis stores a HyperLogLog.
     pub fn parse(bytes: &[u8]) -> Result<Hll, HllParseError> {
-        let (header, body) = bytes.split_at_checked(HEADER).ok_or(HllParseError::Other)?;
+        let (header, body) = bytes.split_at_checked(HEADER).ok_or(HllParseError::InvalidHeader)?;
         let registers = match header[4] {
-            _ if !header.starts_with(MAGIC) => return Err(HllParseError::Other),
+            _ if !header.starts_with(MAGIC) => return Err(HllParseError::InvalidHeader),
             0 if body.len() == REGISTERS * 6 / 8 => Registers::Dense(unpack(body)),
             1 => Registers::Sparse(Runs::parse(body).ok_or(HllParseError::Corrupt)?),
-            _ => return Err(HllParseError::Other),
+            _ => return Err(HllParseError::InvalidHeader),
         };
         let estimate = header[8..].iter().rev().fold(0, |all, &byte| all << 8 | u64::from(byte));
         Ok(Hll { registers, estimate })
@@ -80,10 +80,10 @@ impl Hll {
     /// Raises register `at` to `value` if it is smaller, and returns whether it changed.
     pub fn raise(&mut self, at: usize, value: u8) -> bool {
         if let Registers::Sparse(runs) = &mut self.registers {
-            match runs.raise(at, value, LARGEST_SPARSE - HEADER) {
+            match runs.raise(at, value, MAX_SPARSE_BYTES - HEADER) {
                 Some(false) => return false,
                 Some(true) => {
-                    self.forget_estimate();
+                    self.invalidate_estimate();
                     return true;
                 }
                 None => _ = self.make_dense(),
@@ -128,7 +128,7 @@ impl Hll {
         self.estimate
     }
     /// Invalidates the cached estimate.
-    pub fn forget_estimate(&mut self) {
+    pub fn invalidate_estimate(&mut self) {
         self.estimate |= STALE;
     }
 }

@@ -2,12 +2,12 @@
 //!
 //! In Redis: `getKeysFromCommand` and the `*GetKeys` functions (db.c).
 
-use super::arguments::{atoi, is};
+use super::arguments::{atoi, is_keyword};
 use bytes::Bytes;
 
 /// The positions of a command's key arguments. The command name is at position 0.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum KeyPlaces {
+pub enum KeyPositions {
     /// The command has no keys.
     None,
     /// Every `step`th argument from `first` to `last`, which counts from the end if negative.
@@ -42,22 +42,22 @@ fn counted_steps(words: &[Bytes], first: usize, step: usize) -> Vec<usize> {
     (first..words.len()).step_by(step).take(usize::try_from(count).unwrap_or(0)).collect()
 }
 
-impl KeyPlaces {
+impl KeyPositions {
     /// The indices of the keys in the command `words`. Empty if they cannot be determined.
-    pub fn places(self, words: &[Bytes]) -> Vec<usize> {
+    pub fn indices(self, words: &[Bytes]) -> Vec<usize> {
         match self {
-            KeyPlaces::None => Vec::new(),
-            KeyPlaces::Range { first, last: 0, step } => counted_steps(words, first, step),
-            KeyPlaces::Range { first, last, step } => {
+            KeyPositions::None => Vec::new(),
+            KeyPositions::Range { first, last: 0, step } => counted_steps(words, first, step),
+            KeyPositions::Range { first, last, step } => {
                 let end = if last < 0 { words.len() as i32 + last } else { last };
                 let end = (end + 1).clamp(0, words.len() as i32) as usize;
                 (first..end).step_by(step).collect()
             }
-            KeyPlaces::Counted { count, store } => counted(words, count, store),
-            KeyPlaces::Sort => [Some(1), sort_target(words)].into_iter().flatten().collect(),
-            KeyPlaces::Radius => [Some(1), radius_target(words)].into_iter().flatten().collect(),
-            KeyPlaces::Migrate => migrated(words),
-            KeyPlaces::Streams => streams(words),
+            KeyPositions::Counted { count, store } => counted(words, count, store),
+            KeyPositions::Sort => [Some(1), sort_target(words)].into_iter().flatten().collect(),
+            KeyPositions::Radius => [Some(1), radius_target(words)].into_iter().flatten().collect(),
+            KeyPositions::Migrate => migrated(words),
+            KeyPositions::Streams => streams(words),
         }
     }
 }
@@ -86,11 +86,11 @@ fn sort_target(words: &[Bytes]) -> Option<usize> {
     let mut at = 2;
     while at < words.len() {
         let word = &words[at];
-        if is(word, "limit") {
+        if is_keyword(word, "limit") {
             at += 2;
-        } else if is(word, "get") || is(word, "by") {
+        } else if is_keyword(word, "get") || is_keyword(word, "by") {
             at += 1;
-        } else if is(word, "store") && at + 1 < words.len() {
+        } else if is_keyword(word, "store") && at + 1 < words.len() {
             // The destination is not skipped, so one that is named like an option is also parsed as that option.
             target = Some(at + 1);
         }
@@ -103,7 +103,7 @@ fn radius_target(words: &[Bytes]) -> Option<usize> {
     let mut target = None;
     let mut at = 5;
     while at + 1 < words.len() {
-        if is(&words[at], "store") || is(&words[at], "storedist") {
+        if is_keyword(&words[at], "store") || is_keyword(&words[at], "storedist") {
             at += 1;
             target = Some(at);
         }
@@ -114,11 +114,11 @@ fn radius_target(words: &[Bytes]) -> Option<usize> {
 
 fn migrated(words: &[Bytes]) -> Vec<usize> {
     let option = |word: &Bytes| {
-        if is(word, "keys") {
+        if is_keyword(word, "keys") {
             None
-        } else if is(word, "auth") {
+        } else if is_keyword(word, "auth") {
             Some(1)
-        } else if is(word, "auth2") {
+        } else if is_keyword(word, "auth2") {
             Some(2)
         } else {
             Some(0)
@@ -137,18 +137,18 @@ fn migrated(words: &[Bytes]) -> Vec<usize> {
 /// A group or a consumer may be called STREAMS, so the options are read one by one.
 fn streams(words: &[Bytes]) -> Vec<usize> {
     let option = |word: &Bytes| {
-        if is(word, "block") || is(word, "count") {
+        if is_keyword(word, "block") || is_keyword(word, "count") {
             Some(1)
-        } else if is(word, "group") {
+        } else if is_keyword(word, "group") {
             Some(2)
-        } else if is(word, "noack") {
+        } else if is_keyword(word, "noack") {
             Some(0)
         } else {
             None
         }
     };
     let at = skip_options(words, 1, option);
-    if !words.get(at).is_some_and(|word| is(word, "streams")) {
+    if !words.get(at).is_some_and(|word| is_keyword(word, "streams")) {
         return Vec::new();
     }
     let several = words.len() - (at + 1);

@@ -145,7 +145,7 @@ impl Keyspace {
     /// milliseconds. An existing key keeps its position in [`Keyspace::slot_keys`].
     pub fn put(&mut self, key: &Bytes, value: Value, expires: Option<u64>) {
         self.note_change(key);
-        self.forget_deadline(key);
+        self.remove_deadline(key);
         if let Some(at) = expires {
             Arc::make_mut(&mut self.deadlines).insert((at, key.clone()));
         }
@@ -176,7 +176,7 @@ impl Keyspace {
     /// Sets or clears a key's expiry time, in Unix milliseconds. A missing key is ignored.
     pub fn set_deadline(&mut self, key: &Bytes, expires: Option<u64>) {
         self.note_change(key);
-        self.forget_deadline(key);
+        self.remove_deadline(key);
         let slot = Slot::of(key);
         let Some(entry) = self.bucket_mut(slot).keys.get_mut(key) else { return };
         let old = std::mem::replace(&mut entry.expires, expires);
@@ -189,7 +189,7 @@ impl Keyspace {
     pub fn remove(&mut self, key: &[u8]) -> Option<KeyEntry> {
         self.get(key)?;
         self.note_change(key);
-        self.forget_deadline(key);
+        self.remove_deadline(key);
         let slot = Slot::of(key);
         let bucket = self.bucket_mut(slot);
         let (key, entry) = bucket.keys.remove_entry(key)?;
@@ -275,7 +275,7 @@ impl Keyspace {
         let buckets = Arc::make_mut(&mut self.buckets);
         Arc::make_mut(&mut buckets[slot.index() / SLOTS_PER_BUCKET])
     }
-    fn forget_deadline(&mut self, key: &[u8]) {
+    fn remove_deadline(&mut self, key: &[u8]) {
         let Some(at) = self.get(key).and_then(|entry| entry.expires) else { return };
         Arc::make_mut(&mut self.deadlines).remove(&(at, Bytes::copy_from_slice(key)));
     }

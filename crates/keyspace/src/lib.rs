@@ -31,7 +31,7 @@ pub use db::Db;
 pub use digest::Digest;
 pub use error::{CommandError, CommandResult};
 pub use hll::{Hll, HllParseError, REGISTERS, estimate};
-pub use key_places::KeyPlaces;
+pub use key_places::KeyPositions;
 pub use keyspace::{KeyEntry, Keyspace};
 pub use stream::{Stream, StreamId};
 pub use value::{Hash, List, Set, StringForm, Text, Typed, Value};

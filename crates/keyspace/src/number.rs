@@ -17,7 +17,7 @@ pub fn float(text: &[u8]) -> Option<f64> {
 }
 
 /// A score as a reply shows it: C's `%.17g`.
-pub fn show_float(number: f64) -> String {
+pub fn format_float(number: f64) -> String {
     const DIGITS: i32 = 17;
     if number.is_infinite() {
         return if number < 0.0 { "-inf" } else { "inf" }.into();
@@ -38,10 +38,10 @@ fn without_zeros(text: &str) -> &str {
 }
 
 /// Decimal places that INCRBYFLOAT shows.
-const PLACES: u32 = 17;
-const ONE: u128 = 10u128.pow(PLACES);
+const DECIMAL_PLACES: u32 = 17;
+const ONE: u128 = 10u128.pow(DECIMAL_PLACES);
 /// Bits of a mantissa.
-const BITS: u32 = 64;
+const MANTISSA_BITS: u32 = 64;
 
 /// Emulates C's x86 `long double`, in which `INCRBYFLOAT` computes: a 64-bit mantissa times a power of two.
 /// So `1.5 + 0.1` is `1.6`, and `3000 + 0.1` is `3000.10000000000000009`.
@@ -85,7 +85,7 @@ impl LongDouble {
         }
         let divisor = 10u128.checked_pow(places as u32)?;
         // Scale by the largest power of two that keeps the quotient within 64 bits.
-        let mut shift = (divisor.ilog2() + BITS) as i32 - digits.ilog2() as i32;
+        let mut shift = (divisor.ilog2() + MANTISSA_BITS) as i32 - digits.ilog2() as i32;
         loop {
             let (over, under) = if shift < 0 {
                 (digits, divisor.checked_shl(shift.unsigned_abs())?)
@@ -93,7 +93,7 @@ impl LongDouble {
                 (digits.checked_mul(1u128.checked_shl(shift as u32)?)?, divisor)
             };
             let quotient = round(over, under);
-            if quotient < 1 << BITS {
+            if quotient < 1 << MANTISSA_BITS {
                 return Some(LongDouble { mantissa: quotient as i128, exponent: -shift });
             }
             shift -= 1;
@@ -112,16 +112,16 @@ impl LongDouble {
             if one.exponent < other.exponent { (other, one) } else { (one, other) }
         };
         let (high, low) = ordered(self, other);
-        let far = i64::from(BITS) - 2 < i64::from(high.exponent - low.exponent);
+        let far = i64::from(MANTISSA_BITS) - 2 < i64::from(high.exponent - low.exponent);
         let (high, low) = ordered(high, if far { low.without_zeros() } else { low });
         let apart = (high.exponent - low.exponent) as u32;
-        if high.mantissa == 0 || BITS - 2 < apart && low.mantissa != 0 {
+        if high.mantissa == 0 || MANTISSA_BITS - 2 < apart && low.mantissa != 0 {
             return if high.mantissa == 0 { low } else { high };
         }
         let sum =
             if low.mantissa == 0 { high.mantissa } else { (high.mantissa << apart) + low.mantissa };
         let exponent = if low.mantissa == 0 { high.exponent } else { low.exponent };
-        let extra = (u128::BITS - sum.unsigned_abs().leading_zeros()).saturating_sub(BITS);
+        let extra = (u128::BITS - sum.unsigned_abs().leading_zeros()).saturating_sub(MANTISSA_BITS);
         let size = round(sum.unsigned_abs(), 1 << extra) as i128;
         LongDouble { mantissa: sum.signum() * size, exponent: exponent + extra as i32 }
     }

@@ -4,7 +4,7 @@
 //! Each file in `commands` lists the entries for its commands. The checks before execution, `COMMAND` and error
 //! messages read them. The arities and flags come from the JSON files in Redis's src/commands (7.0.15).
 
-use super::{CommandResult, Db, KeyPlaces};
+use super::{CommandResult, Db, KeyPositions};
 use slotlab_common::primitives::Argv;
 
 /// A command, or a subcommand of one.
@@ -16,7 +16,7 @@ pub struct CommandRow<E: Executor> {
     /// The command's flags.
     pub flags: CommandFlags,
     /// The positions of its key arguments.
-    pub keys: KeyPlaces,
+    pub keys: KeyPositions,
     /// The implementation.
     pub handler: Handler<E>,
     /// The subcommands of a container command, such as `CLUSTER`.
@@ -97,7 +97,7 @@ impl CommandFlags {
     /// Runs a script, and accesses keys only through the script's commands.
     pub const RUNS_SCRIPT: CommandFlags = CommandFlags(1 << 26);
     /// The key access flags depend on the command's options, not only on its key specifications.
-    pub const TELLS_KEY_USE: CommandFlags = CommandFlags(1 << 27);
+    pub const VARIABLE_KEY_FLAGS: CommandFlags = CommandFlags(1 << 27);
 }
 
 impl CommandFlags {
@@ -128,18 +128,18 @@ pub const GROW_FAST: CommandFlags = GROW.or(CommandFlags::FAST);
 pub const DERIVE: CommandFlags = GROW.or(CommandFlags::COUNTS_LOOKUPS);
 
 /// Two keys, at positions 1 and 2: a source and a destination.
-pub const TWO: KeyPlaces = KeyPlaces::Range { first: 1, last: 2, step: 1 };
+pub const TWO_KEYS: KeyPositions = KeyPositions::Range { first: 1, last: 2, step: 1 };
 /// All arguments are keys except the last, which is a timeout.
-pub const BUT_LAST: KeyPlaces = KeyPlaces::Range { first: 1, last: -2, step: 1 };
+pub const ALL_BUT_LAST: KeyPositions = KeyPositions::Range { first: 1, last: -2, step: 1 };
 
 /// A single key at position `at`.
-pub const fn key(at: usize) -> KeyPlaces {
-    KeyPlaces::Range { first: at, last: at as i32, step: 1 }
+pub const fn key(at: usize) -> KeyPositions {
+    KeyPositions::Range { first: at, last: at as i32, step: 1 }
 }
 
 /// Keys from `first` to the end.
-pub const fn keys_from(first: usize) -> KeyPlaces {
-    KeyPlaces::Range { first, last: -1, step: 1 }
+pub const fn keys_from(first: usize) -> KeyPositions {
+    KeyPositions::Range { first, last: -1, step: 1 }
 }
 
 /// The entry for a command that needs only the keyspace.
@@ -147,7 +147,7 @@ pub const fn data<E: Executor>(
     name: &'static str,
     arity: i32,
     flags: CommandFlags,
-    keys: KeyPlaces,
+    keys: KeyPositions,
     handler: fn(&mut Db<'_>, &Argv) -> CommandResult,
 ) -> CommandRow<E> {
     CommandRow { name, arity, flags, keys, handler: Handler::Data(handler), subcommands: &[] }
@@ -164,7 +164,7 @@ pub const fn group<E: Executor>(
         name,
         arity,
         flags: CommandFlags::NONE,
-        keys: KeyPlaces::None,
+        keys: KeyPositions::None,
         handler,
         subcommands,
     }
@@ -177,7 +177,7 @@ pub const fn help<E: Executor>(name: &'static str) -> CommandRow<E> {
         name,
         arity: 2,
         flags,
-        keys: KeyPlaces::None,
+        keys: KeyPositions::None,
         handler: Handler::Help,
         subcommands: &[],
     }
@@ -185,7 +185,7 @@ pub const fn help<E: Executor>(name: &'static str) -> CommandRow<E> {
 
 impl<E: Executor> CommandRow<E> {
     /// Whether the arity allows `words` arguments, including the name.
-    pub fn takes(&self, words: usize) -> bool {
+    pub fn accepts_arg_count(&self, words: usize) -> bool {
         let words = words as i32;
         if self.arity < 0 { -self.arity <= words } else { self.arity == words }
     }
@@ -196,7 +196,7 @@ impl<E: Executor> CommandRow<E> {
 
     /// Whether the command can have key arguments, and so can be redirected.
     pub fn may_have_keys(&self) -> bool {
-        self.keys != KeyPlaces::None
+        self.keys != KeyPositions::None
     }
     /// The top-level name: `cluster` for `cluster|keyslot`.
     pub fn container(&self) -> &'static str {

@@ -146,7 +146,7 @@ impl Value {
         }
     }
     /// The number of elements of a list, set, hash or sorted set; 1 for a string or stream.
-    pub fn parts(&self) -> usize {
+    pub fn element_count(&self) -> usize {
         match self {
             Value::Text(_) | Value::Stream(_) => 1,
             Value::List(list) => list.len(),

@@ -10,7 +10,7 @@ use bytes::Bytes;
 #[derive(Clone, PartialEq, Debug)]
 pub struct KeyWait {
     /// The operation to perform when a key is ready.
-    pub wants: BlockedOperation,
+    pub operation: BlockedOperation,
     /// The keys to wait for; any one of them unblocks the client.
     pub keys: Vec<Bytes>,
     /// When the wait times out; `None` blocks forever.
@@ -20,7 +20,7 @@ pub struct KeyWait {
 impl KeyWait {
     /// A wait that runs the command `argv` again when one of the keys is ready.
     pub(super) fn to_pop(argv: &Argv, keys: &[Bytes], until: Option<Time>) -> KeyWait {
-        KeyWait { wants: BlockedOperation::Pop(argv.clone()), keys: keys.to_vec(), until }
+        KeyWait { operation: BlockedOperation::Pop(argv.clone()), keys: keys.to_vec(), until }
     }
 }
 
@@ -41,7 +41,7 @@ pub struct StreamReader {
     /// The maximum number of entries to return.
     pub(super) count: usize,
     /// The group and consumer, for `XREADGROUP`.
-    pub by: Option<GroupReader>,
+    pub group: Option<GroupReader>,
 }
 
 /// The group and consumer on whose behalf `XREADGROUP` reads.
@@ -58,7 +58,7 @@ impl BlockedOperation {
     pub fn writes(&self) -> bool {
         match self {
             BlockedOperation::Pop(_) => true,
-            BlockedOperation::Read(reader) => reader.by.is_some(),
+            BlockedOperation::Read(reader) => reader.group.is_some(),
         }
     }
 }

@@ -22,7 +22,7 @@ pub struct Article {
     /// The author's instructions for the reader, as plain text.
     pub task: String,
     /// Whether the introductory steps are shown.
-    pub steps: bool,
+    #[serde(rename = "steps")] pub shows_steps: bool,
     /// A script that is run before the reader takes over.
     pub script: String,
     /// The time to show after the script, unparsed: seconds since the beginning.
@@ -30,9 +30,9 @@ pub struct Article {
     /// The name of the lesson to open.
     pub lesson: String,
     /// Whether only the ring is shown, without the narration beside it.
-    pub ring_alone: bool,
+    #[serde(rename = "ring_alone")] pub is_ring_only: bool,
     /// The controls that are left out.
-    pub without: Vec<Control>,
+    #[serde(rename = "without")] pub hidden_controls: Vec<Control>,
 }
 
 /// A control that an embed can omit.
@@ -64,13 +64,13 @@ impl Control {
 }
 
 /// The maximum length of a task, in characters. It has to fit beside the picture.
-const LONGEST_TASK: usize = 400;
+const MAX_TASK_CHARS: usize = 400;
 
 fn shortened_task(task: String) -> String {
-    if task.chars().count() <= LONGEST_TASK {
+    if task.chars().count() <= MAX_TASK_CHARS {
         return task;
     }
-    task.chars().take(LONGEST_TASK - 1).chain(['…']).collect()
+    task.chars().take(MAX_TASK_CHARS - 1).chain(['…']).collect()
 }
 
 impl Article {
@@ -95,12 +95,12 @@ impl Article {
                 .map(str::to_owned)
                 .collect(),
             task: shortened_task(text("task")),
-            steps: value("steps").is_none_or(|steps| steps != "no"),
+            shows_steps: value("steps").is_none_or(|steps| steps != "no"),
             script: text("script"),
             at: text("at"),
             lesson: text("lesson"),
-            ring_alone: text("view") == "ring",
-            without: Control::ALL.into_iter().filter(unnamed).collect(),
+            is_ring_only: text("view") == "ring",
+            hidden_controls: Control::ALL.into_iter().filter(unnamed).collect(),
         })
     }
     /// Applies the embed's language and theme to the page.
@@ -135,6 +135,6 @@ mod tests {
         let article = read("embed&lab=three-hosts&lang=ko&panels=console,node&steps=no&later=1");
         let article = article.expect("it is one");
         assert_eq!((article.lab.as_str(), article.lang), ("three-hosts", Some(Lang::Ko)));
-        assert_eq!((article.panels.len(), article.steps, article.theme), (2, false, None));
+        assert_eq!((article.panels.len(), article.shows_steps, article.theme), (2, false, None));
     }
 }

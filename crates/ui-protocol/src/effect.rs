@@ -14,39 +14,39 @@ use std::collections::BTreeMap;
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Effect {
     /// Store a value in persistent storage.
-    Keep {
+    SetPreference {
         /// The key, without the `slotlab.` prefix that all of Slotlab's keys have.
         key: String,
         /// The value to store.
         value: String,
     },
     /// Remove this key from persistent storage.
-    Forget(String),
+    RemovePreference(String),
     /// Store a value in this window's session storage, which survives a reload.
-    Note {
+    SetTabValue {
         /// The key, without the `slotlab.` prefix.
         key: String,
         /// The value to store; `None` removes the key.
         value: Option<String>,
     },
     /// Download a text file.
-    Save {
+    DownloadText {
         /// Its name.
         name: String,
         /// Its content.
         text: String,
     },
     /// Give the user a transcript of the run, to paste elsewhere.
-    Transcript,
+    CopyTranscript,
     /// Copy a text to the clipboard, or download it as a file if there is no clipboard.
-    HandOver {
+    CopyOrDownload {
         /// The file's name.
         name: String,
         /// The text.
         text: String,
     },
     /// Download these files as one archive, together with a transcript of the run and a picture of the stage.
-    Pack {
+    DownloadArchive {
         /// Its name.
         name: String,
         /// Paths and texts.
@@ -59,21 +59,21 @@ pub enum Effect {
     /// Focus the field with this ID and select all of its text.
     Select(#[serde(with = "token")] Token),
     /// Scroll the element with this ID into view once it is rendered.
-    See(#[serde(with = "token")] Token),
+    ScrollIntoView(#[serde(with = "token")] Token),
     /// Scroll the element with this ID to the top, so that what follows it can be read.
-    Read(#[serde(with = "token")] Token),
+    ScrollToTop(#[serde(with = "token")] Token),
     /// Focus a node unless one has the focus: one behind the partition line being drawn, or the selected one.
-    Nodes,
+    FocusNode,
     /// Scroll the narration back to its beginning.
-    Top,
+    ResetTextScroll,
     /// Record the lab with this ID in the browser's history, so that Back and Forward lead to it.
-    Address(HistoryUpdate, u64),
+    UpdateHistory(HistoryUpdate, u64),
     /// Apply the page's language and theme to the document.
-    Dress,
+    ApplyTheme,
     /// Open this address in a window of its own.
-    Window(String),
+    OpenWindow(String),
     /// Fetch the lessons in this language.
-    Lessons(Lang),
+    FetchLessons(Lang),
     /// Save or remove a record.
     Store(StorageWrite),
 }
@@ -82,7 +82,7 @@ impl Effect {
     /// The storage key that this effect writes or removes, if any.
     pub fn key(&self) -> Option<&str> {
         match self {
-            Effect::Keep { key, .. } | Effect::Forget(key) | Effect::Note { key, .. } => Some(key),
+            Effect::SetPreference { key, .. } | Effect::RemovePreference(key) | Effect::SetTabValue { key, .. } => Some(key),
             Effect::Store(write) => Some(&write.key),
             _ => None,
         }
@@ -93,27 +93,27 @@ impl Effect {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum HistoryUpdate {
     /// Add a history entry, so that Back leads to the previous lab.
-    Step,
+    Push,
     /// Keep the current entry, and remove any run link from its address.
-    Same,
+    Replace,
     /// This link text was opened. If it came from the address, the entry exists already and keeps the link; otherwise
-    /// this acts like [`HistoryUpdate::Step`].
-    Opened(String),
+    /// this acts like [`HistoryUpdate::Push`].
+    LinkOpened(String),
 }
 
 /// The contents of the browser's storage, and other values that only the browser knows. Read once at startup.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct BrowserState {
     /// Persistent storage, by key without the `slotlab.` prefix.
-    pub always: BTreeMap<String, String>,
+    pub local_storage: BTreeMap<String, String>,
     /// This window's session storage.
-    pub noted: BTreeMap<String, String>,
+    pub session_storage: BTreeMap<String, String>,
     /// The ID of the lab that was open in this entry of the browser's history.
     pub lab: Option<u64>,
     /// The date, in milliseconds since 1970.
     pub date: u64,
     /// A random number that identifies this window.
-    pub luck: u64,
+    pub tab_id: u64,
     /// The run in the page's address, unless it was opened before a reload.
     pub link: Option<String>,
     /// The embed options, if an article shows the page in a frame.
@@ -124,14 +124,14 @@ impl BrowserState {
     /// Applies an effect as the browser would, so that a restarted engine can continue from here even without storage.
     pub fn apply_effect(&mut self, effect: &Effect) {
         match effect {
-            Effect::Keep { key, value } => _ = self.always.insert(key.clone(), value.clone()),
-            Effect::Forget(key) => _ = self.always.remove(key),
-            Effect::Note { key, value: Some(value) } => {
-                _ = self.noted.insert(key.clone(), value.clone())
+            Effect::SetPreference { key, value } => _ = self.local_storage.insert(key.clone(), value.clone()),
+            Effect::RemovePreference(key) => _ = self.local_storage.remove(key),
+            Effect::SetTabValue { key, value: Some(value) } => {
+                _ = self.session_storage.insert(key.clone(), value.clone())
             }
-            Effect::Note { key, value: None } => _ = self.noted.remove(key),
-            Effect::Store(write) => _ = write.apply(&mut self.always),
-            Effect::Address(_, lab) => (self.lab, self.link) = (Some(*lab), None),
+            Effect::SetTabValue { key, value: None } => _ = self.session_storage.remove(key),
+            Effect::Store(write) => _ = write.apply(&mut self.local_storage),
+            Effect::UpdateHistory(_, lab) => (self.lab, self.link) = (Some(*lab), None),
             _ => {}
         }
     }

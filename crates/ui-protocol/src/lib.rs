@@ -30,7 +30,7 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct Hello {
     /// The contents of the browser's storage.
-    pub kept: BrowserState,
+    pub browser_state: BrowserState,
     /// The page's language, theme and sizes.
     pub page: Page,
 }
@@ -40,13 +40,13 @@ pub struct Hello {
 pub enum FrameCadence {
     /// Occasionally, while the page is visible. Simulated time is paused.
     #[default]
-    Rests,
+    Idle,
     /// About every fourth screen frame. Time runs, but only the clock changes.
-    Drifts,
+    Throttled,
     /// On every screen frame, while the page is visible.
-    Plays,
+    EveryFrame,
     /// Immediately, even if the page is hidden: a recording, grading or a reply is being waited for.
-    Works,
+    Immediate,
 }
 
 wire_format::impl_wire_format!(Hello);

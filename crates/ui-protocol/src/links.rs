@@ -1,20 +1,20 @@
 //! Recognises the links that the page can open, and the options that stand beside them in a fragment.
 
 use super::view::challenges::CHALLENGE;
-use slotlab_common::model::history::MARK;
+use slotlab_common::model::history::URL_PREFIX;
 use crate::msg::class::{ASSIGNMENT, EXERCISE, HAND_IN};
 use crate::msg::feedback::FEEDBACK;
 
 /// The prefixes that mark each kind of link.
-pub const LINK_MARKS: [&str; 6] = [MARK, EXERCISE, ASSIGNMENT, HAND_IN, FEEDBACK, CHALLENGE];
+pub const LINK_PREFIXES: [&str; 6] = [URL_PREFIX, EXERCISE, ASSIGNMENT, HAND_IN, FEEDBACK, CHALLENGE];
 
 /// Whether a text contains such a link.
 pub fn has_link(text: &str) -> bool {
-    LINK_MARKS.iter().any(|mark| text.contains(mark))
+    LINK_PREFIXES.iter().any(|mark| text.contains(mark))
 }
 
 /// Begins a fragment that holds options that are private or too long for the query. A link may follow them after `&`.
-const OPTIONS_MARK: &str = "#?";
+const OPTIONS_PREFIX: &str = "#?";
 /// Servers refuse a request line of about 8,000 bytes. `embed/embed.js` has the same two limits.
 const MAX_QUERY_BYTES: usize = 2_000;
 /// In a query over that limit, a longer value moves to the fragment.
@@ -24,11 +24,11 @@ const PRIVATE_OPTIONS: [&str; 3] = ["pin", "key", "keys"];
 
 /// The options in a fragment, still percent-encoded, and the rest of it from `#` on.
 pub fn split_fragment(fragment: &str) -> (&str, String) {
-    let Some(options) = fragment.strip_prefix(OPTIONS_MARK) else {
+    let Some(options) = fragment.strip_prefix(OPTIONS_PREFIX) else {
         return ("", fragment.to_owned());
     };
     let mut starts = options.match_indices('&').map(|(at, _)| at);
-    match starts.find(|at| LINK_MARKS.iter().any(|it| options[at + 1..].starts_with(&it[1..]))) {
+    match starts.find(|at| LINK_PREFIXES.iter().any(|it| options[at + 1..].starts_with(&it[1..]))) {
         Some(at) => (&options[..at], format!("#{}", &options[at + 1..])),
         None => (options, String::new()),
     }
@@ -72,7 +72,7 @@ pub fn with_short_query(url: &str) -> String {
         return url.to_owned();
     }
     moved.extend((!link.is_empty()).then_some(link));
-    format!("{page}?{}{OPTIONS_MARK}{}", kept.join("&"), moved.join("&"))
+    format!("{page}?{}{OPTIONS_PREFIX}{}", kept.join("&"), moved.join("&"))
 }
 
 /// The link in an address, from `#` on, as it was before a mail or chat program encoded it or moved it into the query.
@@ -88,10 +88,10 @@ pub fn link_in(query: &str, fragment: &str) -> Option<String> {
     let bare = fragment.trim_start_matches(['#', '!', '/']);
     let is_named =
         |mark: &&str| bare.to_ascii_lowercase().starts_with(mark.trim_matches(['#', '=']));
-    if LINK_MARKS.iter().any(is_named) || has_payload(bare) {
+    if LINK_PREFIXES.iter().any(is_named) || has_payload(bare) {
         return Some(format!("#{bare}"));
     }
-    LINK_MARKS.iter().find_map(in_query)
+    LINK_PREFIXES.iter().find_map(in_query)
 }
 
 /// Whether a text has a version and compressed data, which begins with zlib's header.

@@ -27,7 +27,7 @@ impl<T: WireFormat> Packed<T> {
         self.0.is_some()
     }
     /// The part, if it is new.
-    pub fn open(&self) -> Option<T> {
+    pub fn unpack(&self) -> Option<T> {
         self.0.as_deref().map(T::from_bytes)
     }
     /// Empties it if it equals `sent`, and otherwise stores it there.

@@ -252,7 +252,7 @@ pub enum Dialog {
     /// The editor that turns the current moment into an exercise.
     Author,
     /// The teacher's dialog, for handing out exercises and grading the class.
-    Desk,
+    #[serde(rename = "Desk")] Classroom,
     /// A cluster to paste.
     Paste,
     /// Questions to practise with.
@@ -314,7 +314,7 @@ pub struct OpenTerm {
     #[serde(with = "token")]
     pub term: Token,
     /// Which occurrence on the page it is, since a term may appear several times.
-    pub place: u32,
+    pub occurrence: u32,
 }
 
 /// The page's settings, sizes and open panels.
@@ -325,7 +325,7 @@ pub struct Page {
     pub theme: Theme,
     pub console: ConsoleTab,
     /// The container whose lines `docker compose logs` shows; `None` for all.
-    pub logs_of: Option<ContainerIx>,
+    pub log_container: Option<ContainerIx>,
     /// The requested height of the console panel, in pixels.
     pub console_height: f64,
     pub inspector: InspectorTab,
@@ -333,17 +333,17 @@ pub struct Page {
     pub dialog: Option<Dialog>,
     pub ledger: LedgerFilter,
     /// The glossary term whose card is open. Time is paused meanwhile.
-    pub asked: Option<OpenTerm>,
+    pub open_term: Option<OpenTerm>,
     /// The page's own address, without the fragment after `#`.
     pub address: String,
     /// Whether the user's system asks for reduced motion.
-    pub still: bool,
+    pub prefers_reduced_motion: bool,
     /// The window in pixels.
-    pub window: (f64, f64),
+    pub window_size: (f64, f64),
     /// The stage in pixels.
-    pub stage: (f64, f64),
+    pub stage_size: (f64, f64),
     /// The timeline's track in pixels.
-    pub track: f64,
+    pub track_width: f64,
 }
 
 impl Default for Page {
@@ -353,53 +353,53 @@ impl Default for Page {
             lang: Lang::En,
             theme: Theme::Dark,
             console: ConsoleTab::default(),
-            logs_of: None,
-            console_height: CONSOLE,
+            log_container: None,
+            console_height: DEFAULT_CONSOLE_HEIGHT,
             inspector: InspectorTab::default(),
             open: Panels::default(),
             dialog: None,
             ledger: LedgerFilter::default(),
-            asked: None,
+            open_term: None,
             address: String::new(),
-            still: false,
-            window: (1440.0, 900.0),
-            stage: (1040.0, 660.0),
-            track: 640.0,
+            prefers_reduced_motion: false,
+            window_size: (1440.0, 900.0),
+            stage_size: (1040.0, 660.0),
+            track_width: 640.0,
         }
     }
 }
 
 /// In windows narrower than this, one panel is open at a time. In pixels, as in the style sheet.
-const ONE_PANEL: f64 = 900.0;
+const ONE_PANEL_WIDTH: f64 = 900.0;
 /// In a narrower window text and cluster share a column (see `narrow.css`).
-const TIGHT: f64 = 640.0;
+const NARROW_WIDTH: f64 = 640.0;
 
 /// The default height of the console panel, in pixels.
-const CONSOLE: f64 = 240.0;
+const DEFAULT_CONSOLE_HEIGHT: f64 = 240.0;
 /// The minimum height of the console panel, in pixels: its tabs and two lines.
 const MIN_CONSOLE_HEIGHT: f64 = 88.0;
 /// The top bar, topics, chapters, timeline and prompt while the panel is open, in pixels.
-const BARS: f64 = 56.0 + 44.0 + 56.0 + 72.0 + 81.0;
-/// In a window lower than this, the bars are compact (`narrow.css`) and take `FLAT_BARS` pixels.
-const LOW: f64 = 560.0;
-const FLAT_BARS: f64 = 44.0 + 48.0 + 49.0;
+const BARS_HEIGHT: f64 = 56.0 + 44.0 + 56.0 + 72.0 + 81.0;
+/// In a window lower than this, the bars are compact (`narrow.css`) and take `COMPACT_BARS_HEIGHT` pixels.
+const COMPACT_HEIGHT: f64 = 560.0;
+const COMPACT_BARS_HEIGHT: f64 = 44.0 + 48.0 + 49.0;
 /// The height that the console leaves to the stage, and at least to the slot bar. In pixels.
-const MIN_STAGE: f64 = 320.0;
-const SLOT_BAR: f64 = 96.0;
+const MIN_STAGE_HEIGHT: f64 = 320.0;
+const SLOT_BAR_HEIGHT: f64 = 96.0;
 
 impl Page {
     /// Whether a panel leaves text and stage in sight.
     pub fn has_room_beside(&self) -> bool {
-        ONE_PANEL <= self.window.0
+        ONE_PANEL_WIDTH <= self.window_size.0
     }
     /// The panel that takes the place of the text, where there is no room beside it.
-    pub fn covering(&self) -> Option<Panel> {
+    pub fn covering_panel(&self) -> Option<Panel> {
         let covers = |panel: &Panel| self.open.has(*panel) && *panel != Panel::Console;
         Panel::ALL.into_iter().find(covers).filter(|_| !self.has_room_beside())
     }
     /// Whether text and cluster share a column, as on a phone.
-    pub fn is_tight(&self) -> bool {
-        self.window.0 < TIGHT
+    pub fn is_narrow(&self) -> bool {
+        self.window_size.0 < NARROW_WIDTH
     }
     /// The names of the open panels, as a link lists them.
     pub fn panels(&self) -> Vec<String> {
@@ -421,32 +421,32 @@ impl Page {
     }
     /// The actual height of the console panel. Until its edge is dragged, it leaves the stage its full height, or half
     /// of the space in a short or narrow window.
-    pub fn shown_console(&self) -> f64 {
-        let (free, is_chosen) = (self.free_height(), 0.5 < (self.console_height - CONSOLE).abs());
-        let most = match free - MIN_STAGE {
+    pub fn shown_console_height(&self) -> f64 {
+        let (free, is_chosen) = (self.free_height(), 0.5 < (self.console_height - DEFAULT_CONSOLE_HEIGHT).abs());
+        let most = match free - MIN_STAGE_HEIGHT {
             _ if is_chosen => self.max_console_height(),
-            rest if MIN_CONSOLE_HEIGHT <= rest && !self.is_tight() => rest,
+            rest if MIN_CONSOLE_HEIGHT <= rest && !self.is_narrow() => rest,
             _ => free / 2.0,
         };
         self.console_height.min(most).max(MIN_CONSOLE_HEIGHT)
     }
     /// The maximum height of the console panel, which leaves room for the bars and the slot bar.
     pub fn max_console_height(&self) -> f64 {
-        (self.free_height() - SLOT_BAR).max(MIN_CONSOLE_HEIGHT)
+        (self.free_height() - SLOT_BAR_HEIGHT).max(MIN_CONSOLE_HEIGHT)
     }
     /// The height that the stage and the console panel share.
     fn free_height(&self) -> f64 {
-        self.window.1 - if self.window.1 < LOW { FLAT_BARS } else { BARS }
+        self.window_size.1 - if self.window_size.1 < COMPACT_HEIGHT { COMPACT_BARS_HEIGHT } else { BARS_HEIGHT }
     }
     /// Takes the sizes of the window and the stage, and the timeline's width, in pixels.
     pub fn resize(&mut self, window: (f64, f64), stage: (f64, f64), track: f64) {
-        self.window = window;
+        self.window_size = window;
         // A stage that is hidden behind a panel keeps its size.
         if 0.0 < stage.0 && 40.0 < stage.1 {
-            self.stage = (stage.0.max(160.0), stage.1.max(120.0));
+            self.stage_size = (stage.0.max(160.0), stage.1.max(120.0));
         }
         if 0.0 < track {
-            self.track = track.max(80.0);
+            self.track_width = track.max(80.0);
         }
     }
     /// Opens the console at this tab.
@@ -460,7 +460,7 @@ impl Page {
     }
     /// Opens or closes a panel. Opening closes those that would share its place.
     pub fn show(&mut self, panel: Panel, open: bool) {
-        if open && self.window.0 < ONE_PANEL {
+        if open && self.window_size.0 < ONE_PANEL_WIDTH {
             self.open = Panels::default();
         }
         // The files are a tab of the console.

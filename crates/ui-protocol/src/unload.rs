@@ -14,17 +14,17 @@ pub struct UnloadEffects(pub Vec<Effect>);
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub enum UnloadUpdate {
     /// Replaces all the effects.
-    Whole(UnloadEffects),
+    ReplaceAll(UnloadEffects),
     /// Replaces the one effect with the same key. Sent when only the clock has moved.
-    Postscript(Effect),
+    ReplaceOne(Effect),
 }
 
 impl UnloadEffects {
     /// Applies a change from the engine.
     pub fn apply_update(&mut self, update: UnloadUpdate) {
         match update {
-            UnloadUpdate::Whole(effects) => *self = effects,
-            UnloadUpdate::Postscript(effect) => {
+            UnloadUpdate::ReplaceAll(effects) => *self = effects,
+            UnloadUpdate::ReplaceOne(effect) => {
                 self.0.retain(|old| old.key() != effect.key());
                 self.0.push(effect);
             }

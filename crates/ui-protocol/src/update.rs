@@ -13,7 +13,7 @@ pub struct Update {
     /// The effects that the browser has to carry out now.
     pub effects: Vec<Effect>,
     /// The effects to carry out when the page closes, if they have changed.
-    pub parting: Option<UnloadUpdate>,
+    pub on_unload: Option<UnloadUpdate>,
     /// What a reload of an embed's frame must restore, sent along with a whole `parting`.
     pub embed_work: Option<EmbedWork>,
     /// Messages for the embedding article.
@@ -48,7 +48,7 @@ pub enum EmbedWork {
 }
 
 impl EmbedWork {
-    /// The key in `BrowserState::noted` of the lab from before a reload of the page around the frame.
+    /// The key in `BrowserState::session_storage` of the lab from before a reload of the page around the frame.
     pub const SAVED_KEY: &str = "frame-saved";
     /// The key of the lab from before the frame alone was reloaded, or its engine was restarted.
     pub const RESUMED_KEY: &str = "frame-resumed";
@@ -63,7 +63,7 @@ macro_rules! with_view_parts {
             outline: view::outline::Outline,
             keymap: view::keymap::Keymap,
             transport: view::transport::Transport,
-            top: view::top::Top,
+            top: view::top::TopBar,
             stage: view::stage::Stage,
             caption: view::caption::Caption,
             timeline: view::timeline::TimelineView,
@@ -72,7 +72,7 @@ macro_rules! with_view_parts {
             console: view::console::Console,
             shelf: view::lab_store::LabMenu,
             partition: Option<view::partition::PartitionNote>,
-            class: Option<view::class::ClassView>,
+            class: Option<view::class::LessonPartView>,
             drill: Option<view::drill::DrillView>,
             offer: Option<view::exercise::ExerciseOffer>,
             hand_in: Option<view::exercise::HandInView>,
@@ -93,7 +93,7 @@ macro_rules! with_view_parts {
             embed: Option<view::embed::EmbedView>,
             pasted: Option<view::paste::Paste>,
             opening: Option<view::share::OpeningView>,
-            guest: Option<view::share::GuestCard>,
+            guest: Option<view::share::SharedRunCard>,
             application: Option<view::application::ApplicationView>,
             lesson: view::lesson::LessonScreenView,
             course: view::course::CourseView,

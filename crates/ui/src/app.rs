@@ -10,7 +10,7 @@ use slotlab_ui_kit::resume;
 use slotlab_ui_kit::view_parts::Parts;
 use slotlab_ui_kit::{browser, keyboard, transfer};
 use slotlab_ui_protocol::effect::{BrowserState, Effect};
-use slotlab_ui_protocol::msg::storage::StorageMsg;
+use slotlab_ui_protocol::msg::storage::StorageMessage;
 use slotlab_ui_protocol::msg::{
     BrowserMessage, ConsoleMessage, Message, Navigation, Request, ShareMessage,
 };
@@ -34,13 +34,13 @@ pub(super) struct App {
     unload_effects: UnloadEffects,
     /// Created once, so that components whose view is unchanged get equal properties and are not rendered again.
     dispatch: Callback<Message>,
-    places: ScreenRefs,
+    refs: ScreenRefs,
     sizes: crate::sizes::SizeWatcher,
     painter: Painter,
     /// The number of components rendered so far behind the static first screen; `None` once all are.
     rendered_components: Option<usize>,
     /// Whether the window's event listeners are installed.
-    listens: bool,
+    has_listeners: bool,
     /// A focus effect to run after the next render.
     focus: Option<Effect>,
     /// The channel to the article that embeds the page.
@@ -79,10 +79,10 @@ impl Component for App {
             storage: kept,
             unload_effects: UnloadEffects::default(),
             dispatch: ctx.link().callback(PageEvent::Message),
-            places: ScreenRefs::default(),
+            refs: ScreenRefs::default(),
             sizes: crate::sizes::SizeWatcher::new(ctx.link().callback(|()| PageEvent::Resized)),
             painter: Painter::default(),
-            listens: false,
+            has_listeners: false,
             focus: None,
             port: None,
             article_listener: None,
@@ -99,10 +99,10 @@ impl Component for App {
         if self.parts.is_none() || self.rendered_components.is_some() {
             return;
         }
-        if !std::mem::replace(&mut self.listens, true) {
+        if !std::mem::replace(&mut self.has_listeners, true) {
             self.begin(ctx);
         }
-        self.sizes.watch([&self.places.stage, &self.places.track]);
+        self.sizes.watch([&self.refs.stage, &self.refs.track]);
         if let Some(effect) = self.focus.take() {
             browser::apply_focus_effect(&effect);
         }
@@ -114,9 +114,9 @@ impl Component for App {
                 if self.parts.is_none() && self.rendered_components.is_some() {
                     schedule_next_component(ctx);
                 }
-                let (acts, mut differs) = (self.connection.acts, false);
+                let (acts, mut differs) = (self.connection.action_count, false);
                 for update in self.connection.receive(*update) {
-                    differs |= self.apply_update(update) || acts != self.connection.acts;
+                    differs |= self.apply_update(update) || acts != self.connection.action_count;
                 }
                 self.paint();
                 return differs || self.focus.is_some();
@@ -164,7 +164,7 @@ impl Component for App {
         html! {
             <ContextProvider<Callback<Message>> context={&self.dispatch}>
                 <CommandPreviewProvider>
-                    <Screen {parts} acts={self.connection.acts} pieces={self.rendered_components} places={self.places.clone()} />
+                    <Screen {parts} action_count={self.connection.action_count} component_limit={self.rendered_components} refs={self.refs.clone()} />
                 </CommandPreviewProvider>
             </ContextProvider<Callback<Message>>>
         }
@@ -184,7 +184,7 @@ fn schedule_next_component(ctx: &Context<App>) {
 
 /// Opens the connection to the engine and sends it the page's settings and stored data.
 fn connect_engine(ctx: &Context<App>, kept: &BrowserState) -> Connection {
-    let hello = Hello { page: browser::page(kept), kept: kept.clone() };
+    let hello = Hello { page: browser::initial_page(kept), browser_state: kept.clone() };
     // Apply the language now, so that its texts are read while the page is idle.
     browser::apply_to_document(hello.page.lang, hello.page.theme);
     Connection::open(
@@ -198,7 +198,7 @@ impl App {
     /// Runs once, after the first view is rendered: installs the listeners, applies the URL and sets the focus.
     fn begin(&mut self, ctx: &Context<Self>) {
         let link = ctx.link();
-        self.run_effect(Effect::Dress);
+        self.run_effect(Effect::ApplyTheme);
         events::listen(&link.callback(|input| input));
         self.measure();
         self.follow_address();
@@ -223,14 +223,14 @@ impl App {
     }
 
     fn measure(&mut self) {
-        if let Some(msg) = browser::sizes(&self.places.stage, &self.places.track) {
+        if let Some(msg) = browser::sizes(&self.refs.stage, &self.refs.track) {
             self.handle_message(msg);
         }
     }
 
     fn handle_key(&mut self, event: &web_sys::KeyboardEvent) {
         let keymap = self.parts.as_ref().map(|parts| &parts.keymap);
-        if let Some(request) = keymap.and_then(|keymap| keyboard::pressed(event, keymap)) {
+        if let Some(request) = keymap.and_then(|keymap| keyboard::request_for_key(event, keymap)) {
             event.prevent_default();
             self.connection.send(&request);
         } else if is_find_key(event)
@@ -250,15 +250,15 @@ impl App {
             // Safari opens the clipboard and the keyboard only while the press is being handled.
             Message::Share(ShareMessage::Copy(text)) => return transfer::copy_text(text),
             Message::Navigate(Navigation::Return(..)) => self.is_returning = true,
-            Message::Console(ConsoleMessage::Prompt) => browser::focus("cli"),
+            Message::Console(ConsoleMessage::FocusPrompt) => browser::focus("cli"),
             Message::Browser(BrowserMessage::Leave) => {
                 self.unload_effects.take().into_iter().for_each(|effect| self.run_effect(effect))
             }
-            Message::Browser(BrowserMessage::Elsewhere { key, value }) => {
+            Message::Browser(BrowserMessage::StorageChanged { key, value }) => {
                 let key = key.clone();
                 self.record_storage_change(&match value.clone() {
-                    Some(value) => Effect::Keep { key, value },
-                    None => Effect::Forget(key),
+                    Some(value) => Effect::SetPreference { key, value },
+                    None => Effect::RemovePreference(key),
                 });
             }
             _ => {}
@@ -282,13 +282,13 @@ impl App {
             slotlab_ui_kit::storage::request_persistence(self.dispatch.clone());
         }
         match &update.embed_work {
-            Some(EmbedWork::Lab { text, is_scripted }) => self.keep_embed_lab(text, *is_scripted),
+            Some(EmbedWork::Lab { text, is_scripted }) => self.save_embed_lab(text, *is_scripted),
             Some(EmbedWork::Options(query)) => resume::remember_options(query),
-            Some(EmbedWork::Nothing) => self.keep_embed_lab("", false),
+            Some(EmbedWork::Nothing) => self.save_embed_lab("", false),
             Some(EmbedWork::Unlinkable) => resume::note_unlinkable_work(),
             None => {}
         }
-        if let Some(parting) = update.parting {
+        if let Some(parting) = update.on_unload {
             self.unload_effects.apply_update(parting);
         }
         if let Some(port) = &self.port {
@@ -304,18 +304,18 @@ impl App {
     }
 
     /// Keeps an embed's lab for a reload and for a new engine, and reports when storing it fails or works again.
-    fn keep_embed_lab(&mut self, text: &str, is_scripted: bool) {
-        self.storage.noted.insert(EmbedWork::RESUMED_KEY.into(), text.into());
+    fn save_embed_lab(&mut self, text: &str, is_scripted: bool) {
+        self.storage.session_storage.insert(EmbedWork::RESUMED_KEY.into(), text.into());
         let is_saved = resume::remember_lab(text, is_scripted);
         if std::mem::replace(&mut self.is_embed_saved, is_saved) != is_saved {
-            self.handle_message(Message::Storage(StorageMsg::FrameSaved(is_saved)));
+            self.handle_message(Message::Storage(StorageMessage::FrameSaved(is_saved)));
         }
     }
 
     /// Opens the topic and the view that the URL names.
     fn follow_address(&mut self) {
         let query = self.initial_query.take().unwrap_or_else(transfer::query_parameters);
-        let stored = self.storage.always.get(NarrationPace::STORAGE_KEY).map(String::as_str);
+        let stored = self.storage.local_storage.get(NarrationPace::STORAGE_KEY).map(String::as_str);
         self.handle_message(Message::Navigate(Navigation::Start(
             query,
             NarrationPace::stored(stored),
@@ -338,7 +338,7 @@ impl App {
 
     fn paint(&mut self) {
         if let Some(parts) = self.parts.as_ref().filter(|parts| parts.diagram.is_none()) {
-            self.painter.paint(&self.places.canvas, parts);
+            self.painter.paint(&self.refs.canvas, parts);
         }
     }
 
@@ -356,31 +356,31 @@ impl App {
         match effect {
             Effect::Focus(_)
             | Effect::Select(_)
-            | Effect::See(_)
-            | Effect::Read(_)
-            | Effect::Nodes => self.focus = Some(effect),
-            Effect::Dress => self
+            | Effect::ScrollIntoView(_)
+            | Effect::ScrollToTop(_)
+            | Effect::FocusNode => self.focus = Some(effect),
+            Effect::ApplyTheme => self
                 .parts
                 .iter()
                 .for_each(|it| browser::apply_to_document(it.outline.lang, it.outline.theme)),
-            Effect::Top => browser::to_top(),
-            Effect::Window(address) => browser::open_window(&address),
-            Effect::Address(update, lab) => {
+            Effect::ResetTextScroll => browser::scroll_panels_to_top(),
+            Effect::OpenWindow(address) => browser::open_window(&address),
+            Effect::UpdateHistory(update, lab) => {
                 let is_step =
                     self.parts.iter().any(|it| it.screen.is_self_study && it.learn.is_none());
                 crate::history::record(&update, lab, is_step, self.storage.article.is_some());
             }
             Effect::Copy(text) => transfer::copy_text(&text),
-            Effect::Save { name, text } => transfer::save(&name, &text),
-            Effect::HandOver { name, text } => transfer::copy_or_download(name, text),
-            Effect::Pack { name, files } => transfer::save_lab(name, files),
-            Effect::Lessons(lang) => transfer::fetch_lessons(lang, self.dispatch.clone()),
-            Effect::Keep { .. } | Effect::Forget(_) | Effect::Note { .. } | Effect::Store(_) => {
+            Effect::DownloadText { name, text } => transfer::save(&name, &text),
+            Effect::CopyOrDownload { name, text } => transfer::copy_or_download(name, text),
+            Effect::DownloadArchive { name, files } => transfer::save_lab(name, files),
+            Effect::FetchLessons(lang) => transfer::fetch_lessons(lang, self.dispatch.clone()),
+            Effect::SetPreference { .. } | Effect::RemovePreference(_) | Effect::SetTabValue { .. } | Effect::Store(_) => {
                 if let Some(answer) = browser::store(effect) {
                     // A closing page cannot wait for the engine's reply.
                     if matches!(
                         answer,
-                        Message::Browser(BrowserMessage::NotKept { wish: Effect::Store(_), .. })
+                        Message::Browser(BrowserMessage::SaveFailed { effect: Effect::Store(_), .. })
                     ) {
                         self.set_unsaved(true);
                     }
@@ -388,7 +388,7 @@ impl App {
                 }
             }
             // The engine converts this to `HandOver`, with the text, before it reaches the page.
-            Effect::Transcript => {}
+            Effect::CopyTranscript => {}
         }
     }
 }

@@ -49,7 +49,7 @@ type EventMapper = fn(Event) -> Option<PageEvent>;
 const EVENTS: [(&str, EventMapper); 10] = [
     ("keydown", |event| event.dyn_into().ok().map(PageEvent::Key)),
     ("paste", |event| {
-        let text = transfer::pasted(&event)?;
+        let text = transfer::pasted_text(&event)?;
         let text = Some(with_plain_separators(&text))
             .filter(|it| has_link(it) && !has_link(&text))
             .unwrap_or(text);

@@ -31,19 +31,19 @@ pub(crate) fn record(update: &HistoryUpdate, lab: u64, is_step: bool, is_embed: 
     match (update, current(), transfer::lab()) {
         _ if is_embed => {}
         // A link has led straight to a step. The session starts with the playground's lab.
-        (HistoryUpdate::Same, Entry::Step, None) => {
+        (HistoryUpdate::Replace, Entry::Step, None) => {
             insert_before_step(lab);
         }
-        (HistoryUpdate::Step, Entry::Step, _) if is_step => {
-            return transfer::visit(&HistoryUpdate::Same, lab);
+        (HistoryUpdate::Push, Entry::Step, _) if is_step => {
+            return transfer::record_visit(&HistoryUpdate::Replace, lab);
         }
-        (HistoryUpdate::Step, Entry::Other, Some(playground)) if is_step => {
-            transfer::visit(&HistoryUpdate::Step, playground);
+        (HistoryUpdate::Push, Entry::Other, Some(playground)) if is_step => {
+            transfer::record_visit(&HistoryUpdate::Push, playground);
             transfer::show_query(LEARN_QUERY);
         }
         _ => {}
     }
-    transfer::visit(update, lab);
+    transfer::record_visit(update, lab);
 }
 
 /// Puts the playground and the Learn page before the current entry.
@@ -52,8 +52,8 @@ fn insert_before_step(playground: u64) {
     let Ok(address) = window.location().href() else { return };
     for query in ["", LEARN_QUERY] {
         transfer::show_query(query);
-        transfer::visit(&HistoryUpdate::Same, playground);
-        transfer::visit(&HistoryUpdate::Step, playground);
+        transfer::record_visit(&HistoryUpdate::Replace, playground);
+        transfer::record_visit(&HistoryUpdate::Push, playground);
     }
     if let Ok(history) = window.history() {
         _ = history.replace_state_with_url(&(playground as f64).into(), "", Some(&address));

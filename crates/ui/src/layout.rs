@@ -59,13 +59,13 @@ pub struct ScreenProps {
     pub parts: Parts,
     /// The number of user actions so far. A change hides the tooltip.
     #[prop_or_default]
-    pub acts: u64,
+    pub action_count: u64,
     /// The number of components to render; `None` for all.
     #[prop_or_default]
-    pub pieces: Option<usize>,
+    pub component_limit: Option<usize>,
     /// References to the elements that are measured or painted on.
     #[prop_or_default]
-    pub places: ScreenRefs,
+    pub refs: ScreenRefs,
 }
 
 /// The screen.
@@ -73,7 +73,7 @@ pub struct ScreenProps {
 pub fn Screen(props: &ScreenProps) -> Html {
     let dispatch = use_dispatch();
     let mut all = layout(props, &dispatch);
-    if let Some(mut kept) = props.pieces {
+    if let Some(mut kept) = props.component_limit {
         take_after(&mut all, &mut kept);
     }
     with_glossary(props, all)
@@ -91,7 +91,7 @@ pub(super) fn with_glossary(ScreenProps { parts, .. }: &ScreenProps, inner: Html
 pub(super) fn layout(props: &ScreenProps, dispatch: &Callback<Message>) -> Html {
     let ScreenProps { parts, .. } = props;
     if parts.screen.is_figure {
-        return html! { <figure::FigureScreen parts={parts.clone()} acts={props.acts} places={props.places.clone()} /> };
+        return html! { <figure::FigureScreen parts={parts.clone()} action_count={props.action_count} refs={props.refs.clone()} /> };
     }
     let (lang, navigation) = (parts.outline.lang, &parts.navigation);
     let class = classes!(
@@ -115,7 +115,7 @@ pub(super) fn layout(props: &ScreenProps, dispatch: &Callback<Message>) -> Html 
     html! {
         <div {class} onpointermove={Callback::from(term::record_pointer_position)}>
             // A link and not a button, so that a space typed by accident does not activate it.
-            <a class="skip to-step" href={if body::shows_step(parts) { "#next-step" } else { "#card" }} onclick={to_next_step}>{ word(lang, "shell-to-step") }</a>
+            <a class="skip to-step" href={if body::shows_step(parts) { "#next-step" } else { "#card" }} onclick={focus_next_step}>{ word(lang, "shell-to-step") }</a>
             <a class="skip" href="#stage">{ word(lang, "skip-to-stage") }</a>
             { header::view(parts, dispatch) }
             if parts.presentation.is_some() { <presentation::Presentation parts={parts.clone()} /> }
@@ -135,7 +135,7 @@ fn has_board(parts: &Parts) -> bool {
 }
 
 /// The ring, a diagram or the design editor.
-pub(super) fn stage(parts: &Parts, acts: u64, places: &ScreenRefs) -> Html {
+pub(super) fn stage(parts: &Parts, action_count: u64, places: &ScreenRefs) -> Html {
     let (lang, navigation) = (parts.outline.lang, &parts.navigation);
     html! {
         <main class="stage" id="stage" tabindex="-1" ref={places.stage.clone()} aria-label={word(lang, "stage")}>
@@ -145,7 +145,7 @@ pub(super) fn stage(parts: &Parts, acts: u64, places: &ScreenRefs) -> Html {
                 <DiagramView key={navigation.view.name()} diagram={&parts.diagram} {lang} />
             } else {
                 <StageView stage={&parts.stage} packets={&parts.packets} data={&parts.data} node_drag={&parts.node_drag}
-                    can_find_key={parts.screen.sections.has(Section::FindKey)} {acts} {lang} />
+                    can_find_key={parts.screen.sections.has(Section::FindKey)} {action_count} {lang} />
             }
             <canvas class="traffic" ref={places.canvas.clone()} aria-hidden="true" />
             { for parts.hashing.iter().map(|it| key_marks::layer(&it.marks)) }
@@ -171,7 +171,7 @@ fn dialog(ScreenProps { parts, .. }: &ScreenProps) -> Html {
         Some(Dialog::Embed) => match &*parts.embed {
             Some(embed) => {
                 html! {
-                    <EmbedDialog embed={embed.clone()} reel={&parts.reel} {lang} />
+                    <EmbedDialog embed={embed.clone()} frames={&parts.reel} {lang} />
                 }
             }
             None => html! {},
@@ -192,14 +192,14 @@ fn dialog(ScreenProps { parts, .. }: &ScreenProps) -> Html {
         },
         Some(Dialog::HandIn) => match &*parts.hand_in {
             Some(hand) => {
-                html! { <HandInDialog hand={hand.clone()} scorm={&parts.scorm} {lang} /> }
+                html! { <HandInDialog hand_in={hand.clone()} scorm={&parts.scorm} {lang} /> }
             }
             None => html! { <FeedbackDialog feedback={&parts.feedback} {lang} /> },
         },
-        Some(Dialog::Desk) => match &*parts.desk {
+        Some(Dialog::Classroom) => match &*parts.desk {
             Some(classroom) => {
                 html! {
-                    <ClassroomDialog desk={classroom.clone()} classes={&parts.classes} hand_out={&parts.hand_out}
+                    <ClassroomDialog classroom={classroom.clone()} classes={&parts.classes} hand_out={&parts.hand_out}
                         scorm={&parts.scorm} roster={&parts.roster} feedback={&parts.feedback} {lang} />
                 }
             }
@@ -218,7 +218,7 @@ fn dialog(ScreenProps { parts, .. }: &ScreenProps) -> Html {
 }
 
 /// Focuses the next button of the tour or lesson. If there is none, CSS hides the skip link.
-fn to_next_step(event: MouseEvent) {
+fn focus_next_step(event: MouseEvent) {
     event.prevent_default();
     browser::focus_on(".main-action, .tour-button, .class .on .pri");
 }
@@ -228,8 +228,8 @@ fn classes(outline: &Outline) -> Classes {
     classes!(
         "app",
         "playground",
-        outline.on_wall.then_some("on-wall"),
-        outline.warns.then_some("warns"),
+        outline.is_presenting.then_some("on-wall"),
+        outline.has_file_warnings.then_some("warns"),
         files.then_some("has-files"),
         console.then_some("has-console"),
         node.then_some("has-node")

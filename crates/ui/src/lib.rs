@@ -24,7 +24,7 @@ pub fn mount() {
         .and_then(|window| window.document())
         .and_then(|document| document.get_element_by_id("app"))
         .expect("index.html has an element with the id app");
-    slotlab_common::i18n::fetch_with(slotlab_ui_kit::connection::text);
+    slotlab_common::i18n::set_fetcher(slotlab_ui_kit::connection::text);
     yew::Renderer::<app::App>::with_root(root).render();
     gloo_timers::callback::Timeout::new(0, warm_up::render_recorded_update).forget();
 }

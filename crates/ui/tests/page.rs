@@ -4,11 +4,10 @@ use futures::executor::block_on;
 use slotlab_app::Session;
 use slotlab_app::controls::view::inspector::TabView;
 use slotlab_app::effects::BrowserState;
-use slotlab_app::labs::editor::Workbench;
+use slotlab_app::labs::editor::Editor;
 use slotlab_app::labs::view::sidebar;
 use slotlab_app::view::{self, View};
-use slotlab_app::backend::{Backend, Gauges};
-use slotlab_app::inspect;
+use slotlab_app::backend::{Backend, HostMetrics};
 use slotlab_client_tools::compose::Files;
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::Hello;
@@ -19,15 +18,15 @@ use slotlab_engine::sim::Action;
 use slotlab_ui::layout::{Screen, ScreenProps};
 use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_kit::view_parts::Parts;
-use slotlab_ui_panels::rail::{RailView, RailViewProps};
+use slotlab_ui_panels::rail::{FilesPanel, FilesPanelProps};
 
 /// The first page a learner sees, as the server would send it.
 fn html(hello: Hello) -> String {
-    html_of(Session::start(&hello.kept, hello.page))
+    html_of(Session::start(&hello.browser_state, hello.page))
 }
 
 fn html_of(session: Session) -> String {
-    let (_, up) = Backend::new(session, Gauges { wall: || 0, memory: || 0 });
+    let (_, up) = Backend::new(session, HostMetrics { wall_clock_us: || 0, memory_bytes: || 0 });
     let parts = Parts::new(&up.changes).expect("the first answer has all parts");
     let props = yew::props!(ScreenProps { parts });
     let renderer = yew::LocalServerRenderer::<Screen>::with_props(props).hydratable(false);
@@ -35,12 +34,12 @@ fn html_of(session: Session) -> String {
 }
 
 fn first_visit(lang: Lang) -> Hello {
-    Hello { kept: BrowserState::default(), page: Page { lang, ..Page::default() } }
+    Hello { browser_state: BrowserState::default(), page: Page { lang, ..Page::default() } }
 }
 
 /// The tutorial after `seconds` at real-time speed.
 fn after(seconds: u64) -> Session {
-    let mut session = Session::new(Workbench::tutorial(), Page::default());
+    let mut session = Session::new(Editor::tutorial(), Page::default());
     pass(&mut session, seconds);
     session
 }
@@ -60,7 +59,7 @@ fn names(view: &View) -> Vec<&str> {
 #[test]
 fn the_first_screen_is_alive_without_a_click() {
     let mut session = after(10);
-    session.update(Message::Console(ConsoleMessage::Console(
+    session.update(Message::Console(ConsoleMessage::ShowTab(
         slotlab_ui_protocol::page::ConsoleTab::Compose,
     )));
     let view = view::of(&session);
@@ -107,17 +106,17 @@ fn every_control_has_a_name_in_both_languages() {
 #[test]
 fn typed_text_is_never_markup() {
     let text = "services: {}\n# </textarea></script><img src=x onerror=alert(1)>\n";
-    let bench = Workbench::new(Files::new().with("docker-compose.yml", text));
-    let session = Session::new(bench, Page::default());
-    let props = RailViewProps {
+    let editor = Editor::new(Files::new().with("docker-compose.yml", text));
+    let session = Session::new(editor, Page::default());
+    let props = FilesPanelProps {
         open: true,
-        rail: Shared::new(sidebar::draw(&session)),
-        guest: Shared::new(None),
+        panel: Shared::new(sidebar::draw(&session)),
+        shared_run: Shared::new(None),
         offers: Shared::default(),
         screen: Default::default(),
         lang: Lang::En,
     };
-    let renderer = yew::LocalServerRenderer::<RailView>::with_props(props).hydratable(false);
+    let renderer = yew::LocalServerRenderer::<FilesPanel>::with_props(props).hydratable(false);
     let html = block_on(renderer.render());
     assert!(!html.contains("<img"), "an element came out of a comment");
     assert!(html.contains("&lt;img"), "the text is gone");
@@ -193,8 +192,8 @@ fn only_the_old_and_the_new_master_change_places() {
 #[test]
 fn a_redirection_is_shown_as_the_terminal_shows_it() {
     let mut session = after(10);
-    session.update(Message::Console(ConsoleMessage::Follow(true)));
-    session.update(Message::Console(ConsoleMessage::Console(
+    session.update(Message::Console(ConsoleMessage::FollowRedirects(true)));
+    session.update(Message::Console(ConsoleMessage::ShowTab(
         slotlab_ui_protocol::page::ConsoleTab::Cli,
     )));
     let second = session.run.as_ref().expect("it runs").servers()[1];
@@ -217,13 +216,13 @@ fn a_redirection_is_shown_as_the_terminal_shows_it() {
             "\"world\"",
         ]
     );
-    assert_eq!(console.entry.prompt, "127.0.0.1:7001> ");
+    assert_eq!(console.prompt.prompt, "127.0.0.1:7001> ");
 }
 
 #[test]
 fn files_that_cannot_run_give_a_notice() {
-    let bench = Workbench::new(Files::new().with("docker-compose.yml", "\t: [broken"));
-    let session = Session::new(bench, Page::default());
+    let editor = Editor::new(Files::new().with("docker-compose.yml", "\t: [broken"));
+    let session = Session::new(editor, Page::default());
     let view = view::of(&session);
     assert!(view.notice.is_some());
     assert_eq!(sidebar::draw(&session).text, "\t: [broken");
@@ -240,8 +239,8 @@ fn a_lost_packet_is_a_cross_between_its_nodes() {
     session.update(Message::Operation(OperationMessage::Isolate(ix)));
     pass(&mut session, 1);
     let view = view::of(&session);
-    let ghosts = moment(&session, &view).packets.ghosts;
-    let lost: Vec<_> = ghosts.iter().filter(|ghost| ghost.held).collect();
+    let ghosts = moment(&session, &view).packets.arrived;
+    let lost: Vec<_> = ghosts.iter().filter(|ghost| ghost.is_dropped).collect();
     assert!(!lost.is_empty(), "nothing was lost in a second of isolation");
     let home = view.stage.discs.iter().find(|disc| disc.ix == ix).expect("7001").at;
     let mut keys: Vec<_> = ghosts.iter().map(|ghost| ghost.key).collect();
@@ -258,7 +257,7 @@ fn a_lost_packet_is_a_cross_between_its_nodes() {
 fn the_menu_of_a_node_offers_what_can_be_done_and_stops_time_meanwhile() {
     let mut session = after(10);
     let ix = session.run.as_ref().expect("it runs").servers()[1];
-    session.update(Message::Selection(SelectionMessage::Menu(ix)));
+    session.update(Message::Selection(SelectionMessage::OpenMenu(ix)));
     assert!(!session.playback.playing, "time runs under an open menu");
     let menu = format!("{:?}", view::of(&session).node_menu.expect("it is open").items);
     assert!(["Kill", "Freeze", "Cut off"].iter().all(|it| menu.contains(it)), "{menu}");
@@ -274,7 +273,7 @@ fn a_packet_is_named_with_its_ends() {
     session.update(Message::Operation(OperationMessage::Isolate(ix)));
     let gossip = (0..400).find_map(|_| {
         session.update(Message::Frame { elapsed: 50_000 });
-        let ghosts = moment(&session, &view::of(&session)).packets.ghosts;
+        let ghosts = moment(&session, &view::of(&session)).packets.arrived;
         let mut titles = ghosts.into_iter().map(|ghost| ghost.title);
         titles.find(|title| title.starts_with("PING ") || title.starts_with("PONG "))
     });
@@ -287,22 +286,22 @@ fn a_long_name_is_drawn_beside_its_disc() {
     let two = "services:\n  \
         first-of-them: {image: redis, command: redis-server --cluster-enabled yes}\n  \
         second-of-them: {image: redis, command: redis-server --cluster-enabled yes}\n";
-    let bench = Workbench::new(Files::new().with("compose.yaml", two));
-    let stage = view::of(&Session::new(bench, Page::default())).stage;
+    let editor = Editor::new(Files::new().with("compose.yaml", two));
+    let stage = view::of(&Session::new(editor, Page::default())).stage;
     for name in ["first", "second"] {
         let lines = || stage.labels.iter().flat_map(|label| &label.lines);
         assert!(stage.discs.iter().any(|disc| disc.name == name), "{name}");
         assert!(
-            stage.discs.iter().all(|disc| disc.face.is_some())
+            stage.discs.iter().all(|disc| disc.typeface.is_some())
                 || lines().any(|line| line.text == name),
             "{name} is nowhere"
         );
     }
     let ports = view::of(&after(1));
-    assert!(ports.stage.discs.iter().all(|disc| disc.face.is_some()), "7001 has room");
+    assert!(ports.stage.discs.iter().all(|disc| disc.typeface.is_some()), "7001 has room");
 }
 
 /// The parts of the view that change on every frame.
-fn moment(session: &Session, view: &slotlab_app::view::View) -> slotlab_app::view::frame::Moment {
+fn moment(session: &Session, view: &slotlab_app::view::View) -> slotlab_ui_protocol::view::moment::Moment {
     slotlab_app::view::frame::draw(session, &view.stage, &view.taken, &view.timeline)
 }

@@ -2,7 +2,7 @@
 
 use slotlab_app::Session;
 use slotlab_app::effects::BrowserState;
-use slotlab_app::labs::editor::Workbench;
+use slotlab_app::labs::editor::Editor;
 use slotlab_app::view::{self, View, keymap};
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::{Config, Spec};
@@ -16,7 +16,7 @@ use std::net::{Ipv4Addr, SocketAddrV4};
 /// A session with a known page URL, after `seconds` of the tutorial.
 fn page(lang: Lang, seconds: u64) -> Session {
     let page = Page { lang, address: "https://here/".into(), ..Page::default() };
-    let mut session = Session::new(Workbench::tutorial(), page);
+    let mut session = Session::new(Editor::tutorial(), page);
     for _ in 0..seconds * 20 {
         session.update(Message::Frame { elapsed: 50_000 });
     }
@@ -42,7 +42,7 @@ fn playback_pauses_while_share_is_open() {
     let share = view::of(&session).share.expect("it is open");
     let link = share.link.expect("it is short");
     assert!(link.starts_with("https://here/#run=2."), "{link}");
-    assert_eq!(share.says, format!("{} characters", link.len()));
+    assert_eq!(share.note, format!("{} characters", link.len()));
     session.update(keymap::message(&session, "Escape").expect("it closes"));
     session.update(Message::Frame { elapsed: 50_000 });
     assert!(before < now(&session) && view::of(&session).share.is_none());
@@ -75,12 +75,12 @@ fn the_rail_says_whose_run_it_is_and_leads_back() {
         let mut session = page(lang, 0);
         let shown = open(&mut session, link);
         let guest = shown.guest.expect("it is no run of ours");
-        assert_eq!(guest.same.map(|(same, _)| same), Some(true));
-        for words in [guest.title, guest.what, guest.files] {
+        assert_eq!(guest.replay_check.map(|(same, _)| same), Some(true));
+        for words in [guest.title, guest.summary, guest.files] {
             assert!(words.contains(' ') && !words.contains('$'), "{words}");
         }
         assert!(!shown.console.lines.is_empty());
-        session.update(guest.back.expect("there is a lab of one's own"));
+        session.update(guest.return_message.expect("there is a lab of one's own"));
         assert!(view::of(&session).guest.is_none());
     }
 }
@@ -97,16 +97,16 @@ fn a_run_too_long_for_a_link_is_offered_as_a_file() {
     session.update(Message::Page(PageMessage::Dialog(Some(Dialog::Share))));
     let share = view::of(&session).share.expect("it is open");
     assert_eq!(share.link, None);
-    assert!(share.works && share.says.contains("32000"), "{}", share.says);
+    assert!(share.can_save && share.note.contains("32000"), "{}", share.note);
 }
 
 #[test]
 fn a_lab_without_a_run_cannot_be_shared() {
     let files = slotlab_client_tools::compose::Files::new().with("docker-compose.yml", "services: {}\n");
-    let mut session = Session::new(Workbench::new(files), Page::default());
+    let mut session = Session::new(Editor::new(files), Page::default());
     session.update(Message::Page(PageMessage::Dialog(Some(Dialog::Share))));
     let share = view::of(&session).share.expect("it is open");
-    assert!(share.link.is_none() && !share.works);
+    assert!(share.link.is_none() && !share.can_save);
 }
 
 #[test]
@@ -115,7 +115,7 @@ fn a_link_that_cannot_be_opened_gets_a_cause_and_a_fix() {
     let shown = open(&mut session, "https://here/#run=1.AAAA".into());
     let opening = shown.opening.expect("it says why");
     assert_eq!(opening.title, "This recording cannot be opened");
-    assert!(!opening.mend.is_empty() && opening.percent.is_none());
+    assert!(!opening.fix.is_empty() && opening.percent.is_none());
     session.update(keymap::message(&session, "Escape").expect("it closes"));
     assert!(view::of(&session).opening.is_none() && session.playback.playing);
 }
@@ -142,7 +142,7 @@ fn served() -> Recording {
 fn the_console_shows_what_programs_outside_said_and_heard() {
     let mut session = page(Lang::En, 0);
     open(&mut session, served().to_json());
-    session.update(Message::Console(ConsoleMessage::Console(
+    session.update(Message::Console(ConsoleMessage::ShowTab(
         slotlab_ui_protocol::page::ConsoleTab::Cli,
     )));
     let console = view::of(&session).console;

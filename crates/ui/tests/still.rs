@@ -11,13 +11,13 @@ use slotlab_ui_stage::still;
 
 fn picture(link: &str, look: PictureOptions) -> Result<String, String> {
     let frames = slotlab_app::view::animation::of_recording(link, look)?;
-    Ok(still::print(&frames).svg())
+    Ok(still::render_frames(&frames).svg())
 }
 
 /// The page's share link to a moment some seconds after 7001 was killed.
 fn link(kills: bool) -> String {
     let mut session = Session::start(&BrowserState::default(), Page::default());
-    session.update(Message::Console(ConsoleMessage::Say("set score 42".into())));
+    session.update(Message::Console(ConsoleMessage::RunLine("set score 42".into())));
     if kills {
         let first = session.run.as_ref().expect("it runs").servers()[0];
         session.update(Message::Act(Action::KillProcess(first)));
@@ -46,7 +46,7 @@ fn a_moment_is_drawn_with_its_colours_and_words() {
 fn an_animation_shows_a_whole_failover_and_repeats() {
     let drawn = picture(
         &link(true),
-        PictureOptions { lang: Lang::En, moves: true, ..PictureOptions::default() },
+        PictureOptions { lang: Lang::En, is_animated: true, ..PictureOptions::default() },
     );
     let drawn = drawn.expect("it opens");
     let told = ["7001 died", "7004 asks for votes", "animation:f0", "infinite"];
@@ -58,16 +58,16 @@ fn an_animation_shows_a_whole_failover_and_repeats() {
 
 #[test]
 fn a_picture_that_cannot_be_drawn_is_reported() {
-    let why = picture(&link(false), PictureOptions { moves: true, ..PictureOptions::default() });
+    let why = picture(&link(false), PictureOptions { is_animated: true, ..PictureOptions::default() });
     assert!(why.is_err_and(|why| why.contains("nothing failed")));
     assert!(picture("#run=1.AAAA", PictureOptions::default()).is_err());
 }
 
 #[test]
 fn a_picture_shows_the_keys_and_their_states() {
-    let look = PictureOptions { moves: true, ..PictureOptions::default() };
+    let look = PictureOptions { is_animated: true, ..PictureOptions::default() };
     let reel = slotlab_app::view::animation::of_recording(&link(true), look).expect("it opens");
-    let drawn = still::print(&reel).svg();
+    let drawn = still::render_frames(&reel).svg();
     for part in ["key-dots served", "key-dots unavailable", ">1 key<", ">score<", ".sh-a.key-mark{"]
     {
         assert!(drawn.contains(part), "no {part}");

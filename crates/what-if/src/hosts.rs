@@ -171,7 +171,7 @@ fn programs_of(spec: &Spec, name: &str, named: &[ContainerIx]) -> Vec<ContainerI
         ix == first || is_service && spec.container(ix).is_some_and(|it| it.service == name)
     };
     let all = (0..).map(ContainerIx).zip(&spec.containers);
-    all.filter(|(ix, it)| is_named(*ix) || it.inside.is_some_and(is_named))
+    all.filter(|(ix, it)| is_named(*ix) || it.parent.is_some_and(is_named))
         .map(|it| it.0)
         .filter(|ix| *ix == first || !named.contains(ix))
         .collect()

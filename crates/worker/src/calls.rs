@@ -8,7 +8,6 @@ use std::cell::{Cell, RefCell};
 use slotlab_app::Session;
 use slotlab_app::classroom::grading_job::GradingJob;
 use slotlab_app::backend::{Backend};
-use slotlab_app::inspect;
 use slotlab_ui_protocol::msg::{Message, Request};
 use slotlab_ui_protocol::{Hello, WireFormat, pack, unpack};
 use slotlab_engine::script;
@@ -36,7 +35,7 @@ extern "C" fn hear() {
         }
         Some(backend) => backend.handle(Request::from_bytes(&said)),
         None => {
-            let Hello { kept, page } = Hello::from_bytes(&said);
+            let Hello { browser_state: kept, page } = Hello::from_bytes(&said);
             let mut session = Session::start(&kept, page);
             session.is_program_partial = IS_PARTIAL.get();
             let (started, update) = Backend::new(session, GAUGES);
@@ -97,7 +96,7 @@ extern "C" fn set_partial() {
 /// A job for a worker of the pool, if there is one. It is JSON, since a spec leaves out fields.
 #[unsafe(no_mangle)]
 extern "C" fn lend_job() {
-    if let Some(job) = BACKEND.with_borrow_mut(|backend| backend.as_mut()?.lend_job()) {
+    if let Some(job) = BACKEND.with_borrow_mut(|backend| backend.as_mut()?.take_job()) {
         write_buffer(
             &serde_json::to_vec(&job).expect("a job has no map with other keys than texts"),
         );

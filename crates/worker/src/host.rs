@@ -5,7 +5,7 @@
 
 #![expect(unsafe_code, reason = "the script reads and writes the program's memory")]
 
-use slotlab_app::backend::Gauges;
+use slotlab_app::backend::HostMetrics;
 use slotlab_common::i18n;
 use slotlab_common::model::files::set_cp949_decoder;
 
@@ -50,7 +50,7 @@ pub(crate) fn connect() {
         write_buffer(panic.to_string().as_bytes());
         script::panicked();
     }));
-    i18n::fetch_with(|name| {
+    i18n::set_fetcher(|name| {
         write_buffer(name.as_bytes());
         script::text();
         String::from_utf8(read_buffer()).expect("a TextEncoder writes UTF-8")
@@ -62,7 +62,7 @@ pub(crate) fn connect() {
     });
 }
 
-pub(crate) const GAUGES: Gauges = Gauges { wall: || (script::now() * 1000.0) as u64, memory };
+pub(crate) const GAUGES: HostMetrics = HostMetrics { wall_clock_us: || (script::now() * 1000.0) as u64, memory_bytes: memory };
 
 fn memory() -> u64 {
     #[cfg(target_arch = "wasm32")]

@@ -4,7 +4,7 @@ use super::run_bounded;
 use slotlab_client_tools::compose::{self, Files};
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::Spec;
-use slotlab_common::model::start::Start;
+use slotlab_common::model::start::StartCommand;
 use slotlab_common::primitives::{Millis, Seed};
 use slotlab_client_tools::shell::{Pause, ScriptRun, Syscall, SyscallResult};
 use slotlab_engine::sim::{Action, Place, World};
@@ -47,16 +47,16 @@ pub(super) fn shell(input: &[u8]) {
     for shell in ["sh", "bash"] {
         let argv = [shell, "-c", &String::from_utf8_lossy(input)].map(str::to_owned).into();
         let mut run =
-            ScriptRun::new(Start { argv, folder: "/data".into(), ..Start::default() }).guessing();
+            ScriptRun::new(StartCommand { argv, folder: "/data".into(), ..StartCommand::default() }).into_dry_run();
         for _ in 0..8 {
             match run.resume() {
-                Pause::Spent => return,
-                Pause::Ended(_) | Pause::Ask(Syscall::Forever) => break,
-                Pause::Ask(Syscall::Resolve(_)) => run.answer(SyscallResult::Found(None)),
-                Pause::Ask(Syscall::Cli { .. } | Syscall::Unknown(_)) => {
+                Pause::LimitExceeded => return,
+                Pause::Ended(_) | Pause::Syscall(Syscall::BlockForever) => break,
+                Pause::Syscall(Syscall::Resolve(_)) => run.answer(SyscallResult::Resolved(None)),
+                Pause::Syscall(Syscall::Cli { .. } | Syscall::Unknown(_)) => {
                     run.answer(SyscallResult::success("PONG\n"))
                 }
-                Pause::Ask(_) => run.answer(SyscallResult::Done(true)),
+                Pause::Syscall(_) => run.answer(SyscallResult::Done(true)),
             }
         }
     }

@@ -9,7 +9,7 @@ use slotlab_common::model::{Config, Spec};
 use slotlab_common::primitives::{Seed, Time};
 use slotlab_engine::script::{Runner, blocks};
 use slotlab_engine::timeline::Recording;
-use slotlab_engine::timeline::link::{MARK, pack};
+use slotlab_engine::timeline::link::{URL_PREFIX, pack};
 use std::collections::BTreeSet;
 use std::fs;
 use std::net::Ipv4Addr;
@@ -128,7 +128,7 @@ pub(super) fn links(root: &Path) -> Inputs {
     let spec = Spec::loopback(Time(0), &Config::default(), &[(Ipv4Addr::LOCALHOST, 7001)]);
     let jsons =
         [texts(root, "www/labs", ".json"), vec![Recording::new(spec, Seed(1)).to_json()]].concat();
-    inputs(jsons.iter().map(|json| format!("https://here/{MARK}{}", pack(json))))
+    inputs(jsons.iter().map(|json| format!("https://here/{URL_PREFIX}{}", pack(json))))
 }
 
 pub(super) fn recordings(root: &Path) -> Inputs {

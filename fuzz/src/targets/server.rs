@@ -7,7 +7,7 @@ use slotlab_common::model::stream::ClientData;
 use slotlab_engine::node::Node;
 use slotlab_engine::node::io::{ConnId, Effect, Input, Outbox, Port};
 use slotlab_engine::node::persistence::Disk;
-use slotlab_common::primitives::request::{Limits, Requests};
+use slotlab_common::primitives::request::{Limits, RequestParser};
 use slotlab_common::primitives::{Argv, Millis, Reply, Seed, Time};
 use std::path::Path;
 
@@ -23,7 +23,7 @@ thread_local! {
 /// Checks that requests parse identically however the input is split into packets.
 pub(super) fn resp(input: &[u8]) {
     let read = |size: usize| {
-        let (mut requests, mut all) = (Requests::default(), Vec::new());
+        let (mut requests, mut all) = (RequestParser::default(), Vec::new());
         for piece in input.chunks(size) {
             requests.feed(piece);
             loop {

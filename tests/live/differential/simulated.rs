@@ -62,7 +62,7 @@ impl SimulatedCluster {
     pub(crate) fn reconnect(&mut self) {
         let old = self.lines.drain(..).map(|line| line.client);
         for client in old.chain(std::mem::take(&mut self.control)).collect::<Vec<_>>() {
-            self.world.hang_up(client);
+            self.world.close_direct(client);
         }
         let fresh = |client| Connection { client, heard: VecDeque::new(), gone: false };
         self.lines = self.open(CONNECTIONS).into_iter().map(fresh).collect();
@@ -70,7 +70,7 @@ impl SimulatedCluster {
     }
     /// Replaces one connection with a new one.
     pub(crate) fn reopen(&mut self, line: usize) {
-        self.world.hang_up(self.lines[line].client);
+        self.world.close_direct(self.lines[line].client);
         let client = self.world.open(ContainerIx((line / CONNECTIONS) as u16));
         self.lines[line] = Connection { client, heard: VecDeque::new(), gone: false };
     }
@@ -172,7 +172,7 @@ impl SimulatedCluster {
             self.traffic[line / CONNECTIONS].received += bytes.len() as u64;
             connection.heard.push_back(whole(&bytes));
         }
-        if self.world.line(connection.client) == DialState::Closed && !connection.gone {
+        if self.world.dial_state(connection.client) == DialState::Closed && !connection.gone {
             connection.gone = true;
             connection.heard.push_back(Value::Closed);
         }

@@ -7,7 +7,7 @@ use slotlab_engine::export;
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::{Millis, Seed};
-use slotlab_engine::sim::{Action, Group, Place, World};
+use slotlab_engine::sim::{Action, PlaceSet, Place, World};
 use std::fs;
 use std::path::PathBuf;
 use std::process::Command;
@@ -202,7 +202,7 @@ fn the_script_leaves_the_hosts_servers_firewall_and_processes_alone() {
         a: {image: redis, container_name: a, network_mode: host, command: redis-server --port 7001}
         b: {image: redis, container_name: b}";
     let [a, b] = [0, 1].map(ContainerIx);
-    let cut = Action::partition(Group::of([b]), Group::of([a]), false);
+    let cut = Action::partition(PlaceSet::of([b]), PlaceSet::of([a]), false);
     let files = Files::new().with("compose.yaml", compose);
     let exported = Exported::after("host", &files, &[cut, Action::Heal, Action::Crash(b)]);
     let config = "name: three-hosts";

@@ -12,7 +12,7 @@ const TARGET: &str = "wasm32-unknown-unknown";
 
 /// The simulation packages, which `profile.release` builds for speed. In wasm they get opt-level `s`: `z` saves under
 /// 3% of the size and takes 10 to 18% more time.
-const SIMULATING: &str =
+const SIMULATION_PACKAGES: &str =
     "common cluster engine clients keyspace context migrate persistence replication";
 
 /// LLVM inlines a function with one caller up to 3,000 instructions, which would pull rarely used code into the engine's
@@ -31,7 +31,7 @@ const MANGLING: &str = "-Csymbol-mangling-version=v0";
 pub(super) fn release() -> Result<Command> {
     let mut cargo = run::cargo(&["build", "--target", TARGET, "--release"]);
     cargo.arg("--config=profile.release.opt-level='z'");
-    for name in SIMULATING.split(' ') {
+    for name in SIMULATION_PACKAGES.split(' ') {
         cargo.arg(format!("--config=profile.release.package.slotlab-{name}.opt-level='s'"));
     }
     let mut flags = vec![MANGLING.to_owned()];

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, Result};
 
 /// All files under a folder, as sorted paths relative to it. A missing folder has none.
-pub(crate) fn under(folder: &Path) -> Result<Vec<PathBuf>> {
+pub(crate) fn list_files(folder: &Path) -> Result<Vec<PathBuf>> {
     let mut found = Vec::new();
     let mut open = vec![folder.to_owned()];
     while let Some(next) = open.pop() {
@@ -30,7 +30,7 @@ pub(crate) fn under(folder: &Path) -> Result<Vec<PathBuf>> {
 
 /// Copies all files under `from`.
 pub(super) fn copy(from: &Path, to: &Path) -> Result<()> {
-    for file in under(from)? {
+    for file in list_files(from)? {
         let target = to.join(&file);
         fs::create_dir_all(target.parent().expect("a file is in a folder"))?;
         fs::copy(from.join(&file), &target)

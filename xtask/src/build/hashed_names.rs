@@ -16,7 +16,7 @@ use super::files;
 /// Renames every referenced file under `folder`, and updates the references.
 pub(super) fn hash(folder: &Path) -> Result<()> {
     let mut page = BTreeMap::new();
-    for path in files::under(folder)? {
+    for path in files::list_files(folder)? {
         let bytes = fs::read(folder.join(&path))?;
         page.insert(path, bytes);
     }
@@ -44,7 +44,7 @@ fn hashed(mut left: Page) -> Result<Page> {
         let renames = named.contains(&path);
         let new = if renames { with_hash(&path, &bytes) } else { path.clone() };
         for (other, text) in &mut left {
-            *text = fixed(text, other, &path, &new);
+            *text = update_references(text, other, &path, &new);
         }
         finished.insert(new, bytes);
     }
@@ -64,7 +64,7 @@ fn references(path: &Path, bytes: &[u8], other: &Path) -> bool {
         .is_some_and(|text| !reference_offsets(text, &relative(path, other)).is_empty())
 }
 
-fn fixed(bytes: &[u8], path: &Path, old: &Path, new: &Path) -> Vec<u8> {
+fn update_references(bytes: &[u8], path: &Path, old: &Path, new: &Path) -> Vec<u8> {
     let Some(text) = text(path, bytes) else { return bytes.to_vec() };
     renamed(text, path, old, &relative(path, new)).into_bytes()
 }

@@ -17,7 +17,7 @@ pub(super) fn write(folder: &Path, home: &str) -> Result<()> {
     let html = fs::read_to_string(&index)?;
     let image = image(&html).context("index.html names no og:image")?;
     fs::write(folder.join(FILE), oembed(&home, image))?;
-    Ok(fs::write(index, addressed(&html, &home, image))?)
+    Ok(fs::write(index, with_url_metadata(&html, &home, image))?)
 }
 
 /// The relative path of the page's `og:image`.
@@ -25,7 +25,7 @@ fn image(html: &str) -> Option<&str> {
     html.split_once("\"og:image\" content=\"./")?.1.split('"').next()
 }
 
-fn addressed(html: &str, home: &str, image: &str) -> String {
+fn with_url_metadata(html: &str, home: &str, image: &str) -> String {
     let known = format!(
         "<meta property=\"og:url\" content=\"{home}\" />\n    \
          <link rel=\"alternate\" type=\"application/json+oembed\" href=\"{home}{FILE}\" title=\"Slotlab\" />\n  </head>"
@@ -55,13 +55,13 @@ fn oembed(home: &str, image: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{addressed, image, oembed};
+    use super::{with_url_metadata, image, oembed};
 
     #[test]
     fn a_link_has_a_picture_with_its_whole_address() {
         let html = "<head><meta property=\"og:image\" content=\"./www/card.0a.png\" /></head>";
         let image = image(html).expect("a picture");
-        let page = addressed(html, "https://here/v0.2/", image);
+        let page = with_url_metadata(html, "https://here/v0.2/", image);
         assert!(page.contains("content=\"https://here/v0.2/www/card.0a.png\""), "{page}");
         assert!(page.contains("href=\"https://here/v0.2/oembed.json\""), "{page}");
         assert!(oembed("https://here/", image).contains("\"https://here/www/card.0a.png\""));

@@ -37,7 +37,7 @@ use crate::run::{self, Stream};
 use crate::{policy, progress, project, setup};
 
 use bind::all_programs;
-pub(crate) use files::under;
+pub(crate) use files::list_files;
 
 /// Folders of `www/` that are not published, because they are compiled in or bundled into other files.
 const UNPUBLISHED_FOLDERS: [&str; 2] = ["labs", "locales"];
@@ -104,7 +104,7 @@ pub(crate) fn dist(home: Option<&str>) -> Result<()> {
     // Pack before the engine is split: a page opened from disk cannot fetch further parts.
     let single =
         progress::step("Packing the page into one file", || single::build_single_file(&next))?;
-    first::draw(&next, &output_dir(RELEASE))?;
+    first::write_screens(&next, &output_dir(RELEASE))?;
     split::engine(&next, &output_dir(RELEASE))?;
     reorder::all(&next)?;
     texts::list_files(&next)?;
@@ -152,7 +152,7 @@ pub(crate) fn trace(arguments: Vec<OsString>) -> Result<()> {
     let folder = project::target().join("page-traced");
     compile_and_assemble(&folder)?;
     texts::join_styles(&folder)?;
-    first::draw(&folder, &output_dir(RELEASE))?;
+    first::write_screens(&folder, &output_dir(RELEASE))?;
     split::trace::write_list(&folder, &output_dir(RELEASE))
 }
 
@@ -186,7 +186,7 @@ fn assemble(profile: &str, folder: &Path) -> Result<()> {
     fs::copy(project::root().join("index.html"), folder.join("index.html"))
         .context("cannot copy index.html")?;
     files::copy(&project::root().join("www"), &folder.join("www"))?;
-    texts::gather(&folder.join("www"))?;
+    texts::write_bundles(&folder.join("www"))?;
     for known in UNPUBLISHED_FOLDERS {
         files::remove(&folder.join("www").join(known))?;
     }

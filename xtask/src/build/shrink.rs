@@ -89,6 +89,6 @@ pub(super) fn texts(page: &Path) -> Result<()> {
     let is_own = |path: &PathBuf| {
         1 < path.iter().count() && path.extension().is_some_and(|it| it == "js" || it == "css")
     };
-    esbuild.args(files::under(page)?.into_iter().filter(is_own).map(|path| page.join(path)));
+    esbuild.args(files::list_files(page)?.into_iter().filter(is_own).map(|path| page.join(path)));
     run::check(esbuild)
 }

@@ -27,7 +27,7 @@ const FALLBACK_HTML: &str = include_str!("single/plain.html");
 /// Builds the file from the page in `folder`, which may be a dev or a release build.
 pub(crate) fn build_single_file(folder: &Path) -> Result<String> {
     let mut parts = Vec::new();
-    for path in files::under(folder)? {
+    for path in files::list_files(folder)? {
         let bytes = fs::read(folder.join(&path))?;
         parts.push((path, bytes));
     }
@@ -87,7 +87,7 @@ fn packed(page: &[Part]) -> Result<String> {
             _ => "text/plain",
         };
         let bytes = match is {
-            "text/javascript" => numbered(&text(path)?, path, &parts).into_bytes(),
+            "text/javascript" => number_references(&text(path)?, path, &parts).into_bytes(),
             _ => bytes.clone(),
         };
         let turn = starts.iter().position(|own| own == path);
@@ -108,7 +108,7 @@ fn packed(page: &[Part]) -> Result<String> {
 }
 
 /// Replaces each reference to an embedded file with `single:N`, where N is its index.
-fn numbered(text: &str, path: &Path, parts: &[&Part]) -> String {
+fn number_references(text: &str, path: &Path, parts: &[&Part]) -> String {
     parts.iter().enumerate().fold(text.to_owned(), |text, (nth, (other, _))| {
         hashed_names::renamed(&text, path, other, &format!("single:{nth}"))
     })

@@ -18,7 +18,7 @@ const FOLDER: &str = "slotlab";
 
 /// Packs every file of `site`.
 pub(super) fn write(site: &Path) -> Result<()> {
-    let paths = files::under(site)?;
+    let paths = files::list_files(site)?;
     let mut zip = ZipWriter::new(File::create(site.join(NAME))?);
     for path in paths {
         let name = format!("{FOLDER}/{}", path.to_string_lossy().replace('\\', "/"));

@@ -13,7 +13,7 @@ use super::files;
 /// Prints a table of the wasm files under `folder`.
 pub(super) fn print(folder: &Path) -> Result<()> {
     println!("{:>12} {:>12}  file", "bytes", "gzip -9");
-    for path in files::under(folder)? {
+    for path in files::list_files(folder)? {
         if path.extension().is_some_and(|it| it == "wasm") {
             let bytes = fs::read(folder.join(&path))?;
             println!("{:>12} {:>12}  {}", bytes.len(), gzipped(&bytes)?.len(), path.display());

@@ -14,7 +14,7 @@ use crate::project;
 const PAGE_SOURCES: [&str; 3] = ["crates/ui", "crates/ui-protocol/src", "crates/common/src/i18n"];
 
 /// Bundles the lessons and locale files under `www` by language.
-pub(super) fn gather(www: &Path) -> Result<()> {
+pub(super) fn write_bundles(www: &Path) -> Result<()> {
     let (lessons, texts) = (www.join("lessons"), www.join("texts"));
     let named = |name: &str, text: &str| format!("=== {name}\n{}\n", text.trim_end());
     by_language(&lessons, "md", &lessons, named)?;
@@ -40,7 +40,7 @@ pub(super) fn gather(www: &Path) -> Result<()> {
 /// formats each file from its name and text.
 fn by_language(from: &Path, kind: &str, to: &Path, piece: fn(&str, &str) -> String) -> Result<()> {
     let mut all: BTreeMap<String, String> = BTreeMap::new();
-    for path in files::under(from)?.iter().filter(|path| path.extension() == Some(kind.as_ref())) {
+    for path in files::list_files(from)?.iter().filter(|path| path.extension() == Some(kind.as_ref())) {
         let language = path.parent().unwrap_or(path).to_string_lossy().replace(['/', '\\'], "-");
         let name = path.file_stem().unwrap_or_default().to_string_lossy();
         *all.entry(language).or_default() += &piece(&name, &fs::read_to_string(from.join(path))?);
@@ -57,7 +57,7 @@ fn by_language(from: &Path, kind: &str, to: &Path, piece: fn(&str, &str) -> Stri
 fn copy_page_messages(texts: &Path) -> Result<()> {
     let mut sources = String::new();
     for folder in PAGE_SOURCES.map(|folder| project::root().join(folder)) {
-        for path in files::under(&folder)? {
+        for path in files::list_files(&folder)? {
             if path.extension() == Some("rs".as_ref()) {
                 sources += &fs::read_to_string(folder.join(path))?;
             }
@@ -65,7 +65,7 @@ fn copy_page_messages(texts: &Path) -> Result<()> {
     }
     // `id.part` is an attribute of the message `id`.
     let ids = sources.split('"').filter_map(|literal| literal.split('.').next()).collect();
-    for path in files::under(texts)? {
+    for path in files::list_files(texts)? {
         if let Some(language) = path.to_string_lossy().strip_suffix("-later.txt") {
             let first = texts.join(language).with_extension("txt");
             let copied = messages_with(&fs::read_to_string(texts.join(&path))?, &ids);
@@ -92,7 +92,7 @@ fn messages_with(fluent: &str, ids: &BTreeSet<&str>) -> String {
 /// Lists the scripts, programs and texts in index.html for `www/loader.js`, as `"path": ["address", bytes]`.
 pub(super) fn list_files(folder: &Path) -> Result<()> {
     let mut entries = Vec::new();
-    for path in files::under(folder)? {
+    for path in files::list_files(folder)? {
         let name = path.to_string_lossy().replace('\\', "/");
         let is_of_page = path.starts_with("pkg") || path.starts_with("www");
         if is_of_page && [".js", ".wasm", ".txt"].iter().any(|end| name.ends_with(end)) {

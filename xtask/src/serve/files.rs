@@ -7,8 +7,8 @@ use super::http::Response;
 use super::reload;
 
 /// The file for a path, or 404. With `reloads`, pages carry the script that waits for the next build.
-pub(super) fn answer(folder: &Path, url_path: &str, reloads: bool) -> Response {
-    let Some(path) = inside(url_path) else { return Response::not_found() };
+pub(super) fn respond(folder: &Path, url_path: &str, reloads: bool) -> Response {
+    let Some(path) = safe_path(url_path) else { return Response::not_found() };
     let kind = content_type(&path);
     match fs::read(folder.join(&path)) {
         Ok(html) if reloads && kind == HTML => {
@@ -30,7 +30,7 @@ pub(super) fn page(html: String) -> Response {
 const HTML: &str = "text/html; charset=utf-8";
 
 /// The relative file path for a URL path, or `None` if it would leave the folder.
-fn inside(url_path: &str) -> Option<PathBuf> {
+fn safe_path(url_path: &str) -> Option<PathBuf> {
     let path = PathBuf::from(url_path.strip_prefix('/')?);
     let stays = path.components().all(|part| matches!(part, Component::Normal(_)));
     let is_folder = url_path.ends_with('/');
@@ -60,15 +60,15 @@ mod tests {
 
     #[test]
     fn a_path_cannot_leave_the_folder() {
-        assert_eq!(inside("/../Cargo.toml"), None);
-        assert_eq!(inside("/www/../../Cargo.toml"), None);
-        assert_eq!(inside("//etc/passwd"), None);
+        assert_eq!(safe_path("/../Cargo.toml"), None);
+        assert_eq!(safe_path("/www/../../Cargo.toml"), None);
+        assert_eq!(safe_path("//etc/passwd"), None);
     }
 
     #[test]
     fn a_folder_means_its_index() {
-        assert_eq!(inside("/"), Some("index.html".into()));
-        assert_eq!(inside("/lab/"), Some("lab/index.html".into()));
-        assert_eq!(inside("/www/boot.js"), Some("www/boot.js".into()));
+        assert_eq!(safe_path("/"), Some("index.html".into()));
+        assert_eq!(safe_path("/lab/"), Some("lab/index.html".into()));
+        assert_eq!(safe_path("/www/boot.js"), Some("www/boot.js".into()));
     }
 }

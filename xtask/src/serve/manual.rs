@@ -16,7 +16,7 @@ pub(super) fn contains(path: &str) -> bool {
     matches!(path.split('/').nth(1), Some(manual::FOLDER | manual::SOURCE))
 }
 
-pub(super) fn answer(path: &str) -> Response {
+pub(super) fn respond(path: &str) -> Response {
     let site = project::target().join("manual-site");
     let mut built = BUILT.lock().unwrap_or_else(PoisonError::into_inner);
     let is_page = path.ends_with('/') || Path::new(path).extension().is_some_and(|it| it == "html");
@@ -32,10 +32,10 @@ pub(super) fn answer(path: &str) -> Response {
         }
         *built = Some(start);
     }
-    files::answer(&site, path, false)
+    files::respond(&site, path, false)
 }
 
 fn last_change() -> Option<SystemTime> {
     let docs = project::root().join("docs");
-    build::under(&docs).ok()?.iter().filter_map(|file| watch::changed(&docs.join(file))).max()
+    build::list_files(&docs).ok()?.iter().filter_map(|file| watch::changed(&docs.join(file))).max()
 }

@@ -31,7 +31,7 @@ pub(crate) fn run(arguments: Vec<OsString>) -> Result<()> {
     let address = listener.local_addr()?;
     let builds = Arc::new(Builds::new());
     let page = Page { folder: project::dev_page(), prefix: "", builds: Some(Arc::clone(&builds)) };
-    thread::spawn(move || http::serve(&listener, move |target| page.answer(target)));
+    thread::spawn(move || http::serve(&listener, move |target| page.respond(target)));
     progress::ready(format_args!(
         "http://{address} is open; the page appears there when it is built"
     ));
@@ -42,7 +42,7 @@ pub(crate) fn run(arguments: Vec<OsString>) -> Result<()> {
     let mut watch = watch::Watch::new();
     loop {
         build_once(&builds, address)?;
-        watch.wait_for_a_change();
+        watch.wait_for_change();
     }
 }
 
@@ -53,7 +53,7 @@ pub(crate) fn folder(folder: PathBuf) -> Result<String> {
     let listener = open(0)?;
     let address = listener.local_addr()?;
     let page = Page { folder, prefix: PREFIX, builds: None };
-    thread::spawn(move || http::serve(&listener, move |target| page.answer(target)));
+    thread::spawn(move || http::serve(&listener, move |target| page.respond(target)));
     Ok(format!("http://{address}{PREFIX}/"))
 }
 
@@ -109,11 +109,11 @@ struct Page {
 }
 
 impl Page {
-    fn answer(&self, target: &str) -> Response {
+    fn respond(&self, target: &str) -> Response {
         let (path, query) = target.split_once('?').unwrap_or((target, ""));
         match &self.builds {
-            Some(builds) if path.starts_with(reload::PREFIX) => builds.answer(path, query),
-            Some(_) if manual::contains(path) => manual::answer(path),
+            Some(builds) if path.starts_with(reload::PREFIX) => builds.respond(path, query),
+            Some(_) if manual::contains(path) => manual::respond(path),
             // A published site has this as a file; the dev server packs it on request.
             Some(_) if path.strip_prefix('/') == Some(single::NAME) => {
                 single::build_single_file(&self.folder)
@@ -121,7 +121,7 @@ impl Page {
             }
             builds => {
                 let path = path.strip_prefix(self.prefix).unwrap_or_default();
-                files::answer(&self.folder, path, builds.is_some())
+                files::respond(&self.folder, path, builds.is_some())
             }
         }
     }

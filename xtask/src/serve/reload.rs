@@ -59,7 +59,7 @@ impl Builds {
     }
 
     /// Serves the reload script and its polling endpoint.
-    pub(super) fn answer(&self, path: &str, query: &str) -> Response {
+    pub(super) fn respond(&self, path: &str, query: &str) -> Response {
         match path.trim_start_matches(PREFIX) {
             "reload.js" => Response::ok("text/javascript; charset=utf-8", SCRIPT),
             "build" => {

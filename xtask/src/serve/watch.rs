@@ -28,7 +28,7 @@ impl Watch {
     }
 
     /// Returns when the files have changed and then stayed the same for one polling interval.
-    pub(super) fn wait_for_a_change(&mut self) {
+    pub(super) fn wait_for_change(&mut self) {
         let mut seen = self.built;
         loop {
             let now = snapshot();
@@ -46,7 +46,7 @@ fn snapshot() -> Snapshot {
     let root = project::root();
     let mut times: Vec<Option<SystemTime>> = Vec::new();
     for folder in WATCHED_FOLDERS.map(|name| root.join(name)) {
-        let files = build::under(&folder).unwrap_or_default();
+        let files = build::list_files(&folder).unwrap_or_default();
         times.extend(files.iter().map(|file| changed(&folder.join(file))));
     }
     times.extend(WATCHED_FILES.iter().map(|name| changed(&root.join(name))));

@@ -62,7 +62,7 @@ impl Tally {
         for line in output.lines().filter(|line| line.starts_with(HARNESS_RESULT)) {
             let [passed, failed, ignored, filtered] =
                 [" passed", " failed", " ignored", " filtered"]
-                    .map(|word| before(line, word).unwrap_or(0));
+                    .map(|word| number_before(line, word).unwrap_or(0));
             tally.skipped.extend(vec!["marked as ignored".to_owned(); ignored]);
             if passed + failed + ignored == 0 && 0 < filtered {
                 tally.skipped.push("a filter matches no test".into());
@@ -103,7 +103,7 @@ fn own_lines(output: &str) -> impl Iterator<Item = &str> {
 fn test_counts(line: &str) -> Option<Tally> {
     let prefixes = [HARNESS_RESULT, "# ", "transcripts: "];
     let counts = prefixes.iter().find_map(|prefix| line.strip_prefix(prefix))?;
-    let (passed, failed) = (before(counts, " passed")?, before(counts, " failed")?);
+    let (passed, failed) = (number_before(counts, " passed")?, number_before(counts, " failed")?);
     Some(Tally { passed, failed, ..Tally::default() })
 }
 
@@ -111,9 +111,9 @@ fn test_counts(line: &str) -> Option<Tally> {
 fn case_counts(line: &str) -> Option<Tally> {
     let counts = line.strip_prefix("recorded cases: ")?;
     let cases = RecordedCases {
-        matching: before(counts, " match")?,
-        known_differences: before(counts, " differ")?,
-        wrong: before(counts, " wrong")?,
+        matching: number_before(counts, " match")?,
+        known_differences: number_before(counts, " differ")?,
+        wrong: number_before(counts, " wrong")?,
     };
     Some(Tally { failed: cases.wrong, cases, ..Tally::default() })
 }
@@ -130,7 +130,7 @@ fn duration(line: &str) -> Option<(f64, String)> {
     Some((seconds.parse().ok()?, name.to_owned()))
 }
 
-fn before(line: &str, word: &str) -> Option<usize> {
+fn number_before(line: &str, word: &str) -> Option<usize> {
     let (left, _) = line.split_once(word)?;
     left.rsplit(' ').next()?.parse().ok()
 }

@@ -2,8 +2,8 @@
 
 use super::best;
 use crate::{memory_mib, seconds};
-use slotlab_app::labs::editor::Workbench;
-use slotlab_app::labs::pasted_cluster::PasteMsg;
+use slotlab_app::labs::editor::Editor;
+use slotlab_app::labs::pasted_cluster::PasteMessage;
 use slotlab_app::{Session, view};
 use slotlab_ui_protocol::msg::{ConsoleMessage, Message, PlaybackMessage, ProjectMessage};
 use slotlab_ui_protocol::page::{ConsoleTab, Page};
@@ -12,7 +12,7 @@ use std::hint::black_box;
 
 /// A tutorial session after one simulated hour, with a command every second and a killed server every ten minutes.
 fn an_hour() -> Session {
-    let mut session = Session::new(Workbench::tutorial(), Page::default());
+    let mut session = Session::new(Editor::tutorial(), Page::default());
     let run = session.run.as_ref().expect("the tutorial boots");
     let (start, first) = (run.start(), run.servers()[0]);
     for second in 1..=3600 {
@@ -33,7 +33,7 @@ pub(crate) fn refresh() -> String {
     let mut session = an_hour();
     let entries = session.run.as_ref().map_or(0, |run| run.log().len());
     let tabs = [ConsoleTab::Cli, ConsoleTab::Log, ConsoleTab::Compose].map(|tab| {
-        session.update(ConsoleMessage::Console(tab));
+        session.update(ConsoleMessage::ShowTab(tab));
         let took = best(5, || {
             for _ in 0..REFRESHES {
                 black_box(view::of(black_box(&session)));
@@ -66,16 +66,16 @@ fn nodes(count: usize) -> String {
 
 /// Measures parsing and opening a pasted cluster of `count` nodes, then its simulation speed and the cost of a refresh.
 pub(crate) fn pasted(count: usize) -> String {
-    let mut session = Session::new(Workbench::tutorial(), Page::default());
+    let mut session = Session::new(Editor::tutorial(), Page::default());
     let began = seconds();
-    session.update(ProjectMessage::Cluster(PasteMsg::Text(nodes(count))));
+    session.update(ProjectMessage::PasteDialog(PasteMessage::Text(nodes(count))));
     let read = seconds() - began;
-    session.update(ProjectMessage::Cluster(PasteMsg::Open));
+    session.update(ProjectMessage::PasteDialog(PasteMessage::Open));
     while session.is_opening() {
         session.update(Message::Frame { elapsed: 16_000 });
     }
     let opened = seconds() - began;
-    session.update(PlaybackMessage::Nudge(5_000_000));
+    session.update(PlaybackMessage::SeekBy(5_000_000));
     let speed = 5.0 / (seconds() - began - opened);
     let memory = memory_mib().unwrap_or_default();
     let refresh = best(12, || {

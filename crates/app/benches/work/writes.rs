@@ -17,12 +17,12 @@ fn per_write(seconds: f64) -> String {
 
 pub(super) fn application() -> String {
     let mut world = settled(3, 3, 2000);
-    let application = Application { every: Millis(1), ..Application::default() };
+    let application = Application { interval: Millis(1), ..Application::default() };
     let start = ApplicationSpec::built_in(&application, vec![MASTER]).start(Place::Host);
     world.apply(&start, &mut ()).expect("it starts");
     per_write(best(3, || {
         let mut world = world.clone();
-        while world.clients().any(|client| client.writes) {
+        while world.clients().any(|client| client.is_writing) {
             world.run_until(world.now() + Millis::from_s(1), &mut ());
         }
     }))
@@ -31,7 +31,7 @@ pub(super) fn application() -> String {
 /// Sends writes as `slotlab serve` does for an external client, but without sockets.
 pub(super) fn external() -> String {
     let mut world = settled(3, 3, 2000);
-    let dial = Action::Dial { to: world.door_from(Place::Host, MASTER) };
+    let dial = Action::Dial { to: world.entry_address(Place::Host, MASTER) };
     let client = world.apply(&dial, &mut ()).expect("it dials").client.expect("a client");
     per_write(best(3, || {
         let mut world = world.clone();
@@ -40,7 +40,7 @@ pub(super) fn external() -> String {
             let bytes = Bytes::from(request);
             world.apply(&Action::Bytes { client, bytes }, &mut ()).expect("it is open");
             world.run_until(world.now() + Millis(1), &mut ());
-            world.apply(&Action::Took { client, bytes: 5 }, &mut ()).expect("it is open");
+            world.apply(&Action::BytesAccepted { client, bytes: 5 }, &mut ()).expect("it is open");
         }
     }))
 }

@@ -19,7 +19,7 @@ use crate::lessons::PartPhase;
 use crate::lessons::resume::WorkRevision;
 use crate::lessons::view::first_steps;
 use crate::lessons::view::first_steps::StepStatus;
-use crate::session::figure::{follow_request, release_time};
+use crate::session::figure::{sync_request, release_time};
 use crate::simulation::console;
 use crate::simulation::run::view::server_state::Members;
 use crate::{Session, view};
@@ -33,7 +33,7 @@ use article::{ArticleRequest, BlockRunner, RunBlockRequest};
 use block::RunningCommand;
 use figure::WorkReply;
 use request::{ApiCommand, RunLine};
-use saved_work::{ResumeRequest, Resumed, SaveEvent};
+use saved_work::{ResumeRequest, ResumedWork, SaveEvent};
 use serde::Serialize;
 use std::collections::VecDeque;
 
@@ -47,7 +47,7 @@ const TIMEOUT_US: u64 = 10_000_000;
 /// The page's end of the connection to an embedding article.
 #[derive(Debug, Default)]
 pub struct ArticleConnection {
-    waiting: VecDeque<ApiRequest>,
+    queue: VecDeque<ApiRequest>,
     /// The command of a code block that is running, with its request's id.
     running: Option<(u64, RunningCommand)>,
     /// The code blocks of the last `article` request.
@@ -61,17 +61,17 @@ pub struct ArticleConnection {
     /// The cluster state last sent to the article.
     reported_status: Option<ClusterStatus>,
     /// The number of completed tour steps already reported.
-    steps: usize,
+    reported_steps: usize,
     /// The solved and total task counts last reported.
-    work: Option<(usize, usize)>,
+    reported_tasks: Option<(usize, usize)>,
     /// The state of the work that the last `save` event reported.
-    saved: Option<WorkRevision>,
-    resumed: Option<Resumed>,
+    saved_revision: Option<WorkRevision>,
+    resumed: Option<ResumedWork>,
     /// The lesson and error events that were sent and still apply, so that they are not sent again.
     reported_events: Vec<ApiEvent>,
     /// The fields of the last `lost` event.
-    lost: (usize, bool),
-    out: Vec<String>,
+    reported_lost: (usize, bool),
+    outgoing: Vec<String>,
 }
 
 impl ArticleConnection {
@@ -80,13 +80,13 @@ impl ArticleConnection {
         match ApiRequest::read(text) {
             Err((id, error)) => self.answer(id, ApiOutcome::Error { error }),
             Ok(request) if request.command.bypasses_queue() => return self.start(request, session),
-            Ok(request) if MAX_WAITING <= self.waiting.len() => {
+            Ok(request) if MAX_WAITING <= self.queue.len() => {
                 let error = format!("{MAX_WAITING} requests wait already");
                 self.answer(request.id, ApiOutcome::Error { error });
             }
-            Ok(request) => self.waiting.push_back(request),
+            Ok(request) => self.queue.push_back(request),
         }
-        self.work(session);
+        self.process_queue(session);
     }
 
     /// Whether a request is waiting for a command's output.
@@ -102,41 +102,41 @@ impl ArticleConnection {
 
     /// Continues the queued requests, and returns the replies and events to send, as JSON.
     pub fn take_outgoing(&mut self, session: &mut Session) -> Vec<String> {
-        self.work(session);
+        self.process_queue(session);
         self.report_work(session);
         self.report_changes(session);
-        std::mem::take(&mut self.out)
+        std::mem::take(&mut self.outgoing)
     }
 
-    fn work(&mut self, session: &mut Session) {
+    fn process_queue(&mut self, session: &mut Session) {
         while !session.is_preparing_article() {
             if let Some((id, since)) = self.console_request {
-                let printed = console::view::printed(session);
+                let printed = console::view::finished_output(session);
                 let open = printed.is_none();
-                if open && session.playback.wall < since + TIMEOUT_US {
+                if open && session.playback.wall_us < since + TIMEOUT_US {
                     return;
                 }
-                let lines = printed.unwrap_or_else(|| console::view::so_far(session));
+                let lines = printed.unwrap_or_else(|| console::view::partial_output(session));
                 self.console_request = None;
                 self.answer(id, ApiOutcome::Printed { lines, open });
             }
             if let Some((id, command)) = &mut self.running {
                 let Some(reply) = command.poll(*id, session) else { return };
                 self.running = None;
-                follow_request(session);
+                sync_request(session);
                 self.send(&reply);
             }
             if let (Some(id), Some(blocks)) = (self.block_request, &mut self.blocks) {
                 let Some(reply) = blocks.poll_request(id, session) else { return };
                 self.block_request = None;
-                follow_request(session);
+                sync_request(session);
                 self.send(&reply);
             }
-            let Some(request) = self.waiting.pop_front() else { return };
+            let Some(request) = self.queue.pop_front() else { return };
             if matches!(request.command, ApiCommand::Begin { .. } | ApiCommand::Resume(_))
                 && is_loading_lessons(session)
             {
-                return self.waiting.push_front(request);
+                return self.queue.push_front(request);
             }
             self.start(request, session);
         }
@@ -147,14 +147,14 @@ impl ArticleConnection {
         let done = |()| ApiOutcome::Done {};
         let outcome = match command {
             ApiCommand::Run { line: RunLine::Text(line) } => {
-                session.update(ConsoleMessage::Say(line));
-                return self.console_request = Some((id, session.playback.wall));
+                session.update(ConsoleMessage::RunLine(line));
+                return self.console_request = Some((id, session.playback.wall_us));
             }
             ApiCommand::Run { line: RunLine::Block(command) } => match command.start(session) {
                 Ok(command) => return self.running = Some((id, command)),
                 Err(error) => Err(error),
             },
-            ApiCommand::Act { what } => act(&what, session),
+            ApiCommand::Act { directive: what } => act(&what, session),
             ApiCommand::Seek { to } => seek(to, session).map(done),
             ApiCommand::Play => Ok(set_playing(true, session)),
             ApiCommand::Pause => Ok(set_playing(false, session)),
@@ -179,16 +179,16 @@ impl ArticleConnection {
     /// Tells the embed and its figure that `command` is about to change the run.
     fn prepare(&mut self, command: &ApiCommand, session: &mut Session) {
         if let ApiCommand::Article(_) | ApiCommand::Run { .. } | ApiCommand::Act { .. } = command {
-            session.frame.note_command();
+            session.embed.frame.note_command();
         }
         match command {
             ApiCommand::Run { .. } | ApiCommand::Block(_) => {
                 // An earlier request of this frame may have been the first change.
-                session.follow_embed_work();
+                session.sync_embed_work();
                 self.work_before_request = session.embed_work();
-                follow_request(session);
+                sync_request(session);
             }
-            ApiCommand::Act { .. } | ApiCommand::Undo => follow_request(session),
+            ApiCommand::Act { .. } | ApiCommand::Undo => sync_request(session),
             ApiCommand::Play | ApiCommand::Seek { .. } => release_time(session),
             _ => {}
         }
@@ -198,7 +198,7 @@ impl ArticleConnection {
         match request.apply(session) {
             Ok(()) => {
                 // The article gets a `ready` event for the lab that it asked for.
-                (self.reported_status, self.steps, self.reported_events, self.resumed) =
+                (self.reported_status, self.reported_steps, self.reported_events, self.resumed) =
                     (None, 0, Vec::new(), None);
                 ApiOutcome::Done {}
             }
@@ -250,27 +250,27 @@ impl ArticleConnection {
         let Some(run) = &session.run else { return };
         let history = run.world().history();
         let (count, partial) = (history.lost_writes().count(), lacks_writes(history));
-        if std::mem::replace(&mut self.lost, (count, partial)) != (count, partial) {
+        if std::mem::replace(&mut self.reported_lost, (count, partial)) != (count, partial) {
             self.send(&ApiEvent::Lost { count, partial });
         }
         let steps = first_steps::draw(session, &Members::of(run))
             .map(|view| view.steps)
             .unwrap_or_default();
-        let done = steps.iter().take_while(|step| step.stands == StepStatus::Done).count();
-        for (nth, step) in steps.iter().enumerate().take(done).skip(self.steps) {
+        let done = steps.iter().take_while(|step| step.status == StepStatus::Done).count();
+        for (nth, step) in steps.iter().enumerate().take(done).skip(self.reported_steps) {
             self.send(&ApiEvent::Step { nth: nth + 1, title: step.title.clone() });
         }
-        self.steps = done;
+        self.reported_steps = done;
     }
 
     fn report_work(&mut self, session: &mut Session) {
         let revision = session.work_revision();
-        let has_changed = self.saved != revision;
-        self.saved = revision;
-        if has_changed && self.saved.is_some() {
+        let has_changed = self.saved_revision != revision;
+        self.saved_revision = revision;
+        if has_changed && self.saved_revision.is_some() {
             self.save(session);
         }
-        if let Some(event) = self.resumed.as_mut().and_then(|it| it.leaving(session, has_changed)) {
+        if let Some(event) = self.resumed.as_mut().and_then(|it| it.leaving_event(session, has_changed)) {
             self.send(&event);
         }
     }
@@ -279,9 +279,9 @@ impl ArticleConnection {
     fn save(&mut self, session: &mut Session) {
         let Some(save) = SaveEvent::of(session, self.resumed.as_ref()) else { return };
         // Recording the work may have changed its points.
-        self.saved = session.work_revision();
-        let (solved, of) = (save.solved, save.of);
-        if self.work.replace((solved, of)) != Some((solved, of)) {
+        self.saved_revision = session.work_revision();
+        let (solved, of) = (save.solved, save.total);
+        if self.reported_tasks.replace((solved, of)) != Some((solved, of)) {
             self.send(&ApiEvent::Work { solved, of, hand_in: save.hand_in.clone() });
         }
         self.send(&save);
@@ -299,42 +299,42 @@ impl ArticleConnection {
 
     fn send(&mut self, what: &impl Serialize) {
         // Serialising cannot fail: the values are only numbers, strings and lists.
-        self.out.extend(serde_json::to_string(what).ok());
+        self.outgoing.extend(serde_json::to_string(what).ok());
     }
 }
 
 /// The event for the result of the lesson part on the screen, if it has one.
 fn lesson_event(session: &Session) -> Option<ApiEvent> {
-    let at = session.class.at.as_ref()?;
+    let at = session.lessons.active.as_ref()?;
     let (lesson, part, nth) = (at.id.clone(), at.part + 1, |choice: usize| choice + 1);
-    match at.stage {
-        PartPhase::Seen(seen) => Some(ApiEvent::Predicted {
+    match at.phase {
+        PartPhase::Watched(seen) => Some(ApiEvent::Predicted {
             lesson,
             part,
             guess: seen.guess.map(nth),
-            happened: seen.happened.map(nth),
+            happened: seen.outcome.map(nth),
         }),
         PartPhase::Solved => Some(ApiEvent::Passed { lesson, part, hints: at.hints }),
-        PartPhase::Read | PartPhase::Ask { .. } | PartPhase::Watch(_) | PartPhase::Work => None,
+        PartPhase::Reading | PartPhase::Predicting { .. } | PartPhase::Watching(_) | PartPhase::Working => None,
     }
 }
 
 /// The event for the error that the page currently shows, if any.
 fn error_event(session: &Session) -> Option<ApiEvent> {
     let unopened = share_dialog::opening(session).filter(|opening| opening.percent.is_none());
-    let message = unopened.map(|opening| opening.says).or_else(|| view::notice(session))?;
+    let message = unopened.map(|opening| opening.status).or_else(|| view::notice(session))?;
     Some(ApiEvent::Error { message })
 }
 
 /// Whether the exercise in the URL is known only by name, because the lessons are still loading.
 fn is_loading_lessons(session: &Session) -> bool {
-    let class = &session.class;
+    let class = &session.lessons;
     (class.offered.is_some() && class.library().is_empty() || class.assignment_lacks_lessons())
-        && !class.failed
+        && !class.has_load_failed
 }
 
 fn seek(seconds: f64, session: &mut Session) -> Result<(), String> {
-    let to = moment(session, seconds).ok_or("nothing runs")?;
+    let to = seek_target(session, seconds).ok_or("nothing runs")?;
     session.update(PlaybackMessage::Seek(to));
     Ok(())
 }
@@ -367,7 +367,7 @@ fn set_theme(name: &str, session: &mut Session) -> Result<(), String> {
 }
 
 /// The time `seconds` after the run's zero, clamped between its start and `MAX_SEEK_AHEAD` past the current time.
-fn moment(session: &Session, seconds: f64) -> Option<Time> {
+fn seek_target(session: &Session, seconds: f64) -> Option<Time> {
     let run = session.run.as_ref()?;
     let millis = Millis((seconds.abs().min(1e9) * 1000.0) as u64);
     let wanted = if seconds < 0.0 {
@@ -388,14 +388,14 @@ fn act(what: &str, session: &mut Session) -> Result<ApiOutcome, String> {
     }
     let run = session.run.as_ref().ok_or("nothing runs")?;
     match run.directive(what)? {
-        ScriptRequest::Said(text) => {
+        ScriptRequest::Output(text) => {
             let lines = text.lines().map(str::to_owned).collect();
             return Ok(ApiOutcome::Printed { lines, open: false });
         }
-        ScriptRequest::Catch(_) => {
+        ScriptRequest::WaitForPacket(_) => {
             return Err("a packet is caught by hand: pause, and press on it".to_owned());
         }
-        ScriptRequest::Act(actions) => {
+        ScriptRequest::Apply(actions) => {
             for action in actions {
                 session.update(Message::Act(action));
             }

@@ -123,7 +123,7 @@ pub enum ApiEvent {
         /// The number of solved tasks.
         solved: usize,
         /// The number of tasks.
-        of: usize,
+        #[serde(rename = "of")] total: usize,
         /// The student's actions, to be replayed for grading. It contains no score.
         #[serde(rename = "handIn")]
         hand_in: String,

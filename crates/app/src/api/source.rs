@@ -5,7 +5,7 @@
 //! repeats the request with those added. The session changes only when everything is there and valid.
 
 use crate::Session;
-use crate::labs::editor::Workbench;
+use crate::labs::editor::Editor;
 use crate::labs::incoming_files;
 use crate::labs::opening::is_compose;
 use crate::labs::uploads::project_files;
@@ -14,11 +14,11 @@ use crate::tools::builder::address::packed_output;
 use crate::warnings::SkipReason;
 use slotlab_client_tools::compose::{Files, Severity};
 use slotlab_common::i18n::{self, Lang, text, word};
-use slotlab_common::model::files::{Upload, UploadError, clean, decode_text};
+use slotlab_common::model::files::{Upload, UploadError, normalize_path, decode_text};
 use slotlab_common::model::history::MAX_FILES;
 use slotlab_ui_protocol::storage::checksum;
 use slotlab_engine::script;
-use crate::formats::{Handout, Homework, parse_exercise};
+use crate::formats::{Handout, Assignment, parse_exercise};
 use slotlab_engine::timeline::{Recording, RecordingError};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD as BASE64;
@@ -70,7 +70,7 @@ impl LoadRequest {
         let source = read(session.page.lang, &self.files)?;
         let texts = self.files.iter().flat_map(|it| [&*it.path, &it.data]);
         let texts: Vec<&str> = texts.chain([&*self.script, &self.at]).collect();
-        session.frame.source = Some(checksum(&texts.join("\n")));
+        session.embed.frame.source = Some(checksum(&texts.join("\n")));
         source.open(session, self.script, self.at);
         Ok(())
     }
@@ -110,14 +110,14 @@ fn read(lang: Lang, downloads: &[Download]) -> Result<EmbedSource, LoadError> {
     let content = main.text(lang)?;
     match Handout::read(&content) {
         Some(Handout::File(file)) => {
-            parse_exercise(&file).map_err(|error| failed(lang, name, error.says(lang)))?;
+            parse_exercise(&file).map_err(|error| failed(lang, name, error.description(lang)))?;
             return Ok(EmbedSource::Exercise(content));
         }
         _ if is_compose(&content) => {
             return project(lang, name, gather(lang, name, &content, others)?);
         }
-        Some(Handout::Known(_)) => return Ok(EmbedSource::Exercise(content)),
-        None if Homework::read(&content).is_some() => return Ok(EmbedSource::Exercise(content)),
+        Some(Handout::BuiltIn(_)) => return Ok(EmbedSource::Exercise(content)),
+        None if Assignment::read(&content).is_some() => return Ok(EmbedSource::Exercise(content)),
         None => {}
     }
     match Recording::read(&content) {
@@ -157,7 +157,7 @@ fn gather(lang: Lang, name: &str, compose: &str, others: &[Download]) -> Result<
         return Err(LoadError::NeedsFiles(vec![ENV_FILE.to_owned()]));
     }
     let mut needed = Vec::new();
-    for path in missing_files(&Workbench::new(files.clone())) {
+    for path in missing_files(&Editor::new(files.clone())) {
         if is_new(&path) && !needed.contains(&path) {
             needed.push(path);
         }
@@ -166,18 +166,18 @@ fn gather(lang: Lang, name: &str, compose: &str, others: &[Download]) -> Result<
 }
 
 /// Paths that leave the project's folder are never downloaded.
-fn missing_files(workbench: &Workbench) -> impl Iterator<Item = String> {
-    let diagnostics = workbench.reading().diagnostics.iter();
-    diagnostics.filter_map(incoming_files::missing_path).filter_map(|path| clean(&path))
+fn missing_files(workbench: &Editor) -> impl Iterator<Item = String> {
+    let diagnostics = workbench.parsed().diagnostics.iter();
+    diagnostics.filter_map(incoming_files::missing_path).filter_map(|path| normalize_path(&path))
 }
 
 /// A project with errors is opened as long as it runs: the article may be about those errors.
 fn project(lang: Lang, name: &str, files: Files) -> Result<EmbedSource, LoadError> {
-    let workbench = Workbench::new(files.clone());
-    if workbench.reading().spec.as_ref().is_some_and(|spec| spec.servers().next().is_some()) {
+    let workbench = Editor::new(files.clone());
+    if workbench.parsed().spec.as_ref().is_some_and(|spec| spec.servers().next().is_some()) {
         return Ok(EmbedSource::Project { name: name.to_owned(), files });
     }
-    let mut diagnostics = workbench.reading().diagnostics.iter();
+    let mut diagnostics = workbench.parsed().diagnostics.iter();
     let Some(error) = diagnostics.find(|diagnostic| diagnostic.severity() == Severity::Error)
     else {
         return Err(failed(lang, name, word(lang, "source-no-servers")));
@@ -187,7 +187,7 @@ fn project(lang: Lang, name: &str, files: Files) -> Result<EmbedSource, LoadErro
         0 => file.to_owned(),
         line => format!("{file}:{line}"),
     };
-    Err(failed(lang, &place, error.localize(lang).says))
+    Err(failed(lang, &place, error.localize(lang).description))
 }
 
 fn unreadable(lang: Lang, file: &str, error: &UploadError) -> LoadError {

@@ -19,7 +19,7 @@ pub struct ClusterStatus {
     /// The availability for clients: `ok`, `part` (some slots are served), `down`, or `none` before there is a cluster.
     pub cluster: &'static str,
     /// The availability as a sentence in the page's language.
-    pub says: String,
+    #[serde(rename = "says")] pub description: String,
     /// Its nodes.
     pub nodes: Vec<NodeStatus>,
 }
@@ -34,7 +34,7 @@ pub struct NodeStatus {
     /// Whether its process responds.
     pub up: bool,
     /// The name of its master, if it is a replica.
-    pub of: Option<String>,
+    #[serde(rename = "of")] pub master: Option<String>,
     /// Its slot ranges, such as `0-5460`.
     pub slots: String,
 }
@@ -45,17 +45,17 @@ impl ClusterStatus {
         let run = session.run.as_ref()?;
         let members = Members::all(run);
         let clients = cluster_status::of(session.page.lang, run);
-        let says = [clients.title, clients.detail].join(", ");
+        let description = [clients.title, clients.detail].join(", ");
         Some(ClusterStatus {
             at: seconds(run),
-            playing: session.playback.playing && !session.is_held(),
-            cluster: match run.world().service().up() {
+            playing: session.playback.playing && !session.is_suspended(),
+            cluster: match run.world().availability().up() {
                 _ if !has_cluster(run) => "none",
                 0 => "down",
                 served if served < u32::from(Slot::COUNT) => "part",
                 _ => "ok",
             },
-            says: says.trim_end_matches(", ").to_owned(),
+            description: description.trim_end_matches(", ").to_owned(),
             nodes: members.0.iter().map(|member| node(member, &members)).collect(),
         })
     }
@@ -72,7 +72,7 @@ fn seconds(run: &Run) -> f64 {
 }
 
 fn node(member: &Member, members: &Members) -> NodeStatus {
-    let own = member.myself().or(member.last.as_ref());
+    let own = member.own_entry().or(member.saved_entry.as_ref());
     let master = own.and_then(|line| line.master);
     let named = |other: &&Member| master.is_some() && other.id == master;
     NodeStatus {
@@ -82,8 +82,8 @@ fn node(member: &Member, members: &Members) -> NodeStatus {
         } else {
             "master"
         },
-        up: member.answers(),
-        of: members.0.iter().find(named).map(|master| master.name.clone()),
+        up: member.is_responsive(),
+        master: members.0.iter().find(named).map(|master| master.name.clone()),
         slots: own.map(|line| line.slots.to_string()).unwrap_or_default(),
     }
 }

@@ -7,10 +7,10 @@ use super::header::split_word;
 use super::wait::{Timing, WaitComment, final_comments};
 use super::{ReadError, plain_line};
 use crate::session::block_command::{NOT_CONNECTED, is_redis};
-use crate::simulation::console::shell::command::is_for_a_shell;
+use crate::simulation::console::shell::command::is_shell_command;
 use slotlab_engine::script::DIRECTIVES;
 use slotlab_client_tools::shell::is_incomplete;
-use slotlab_client_tools::shell::prompt::{Pattern, Prompt, is_comment, split_prompt, without_second_prompt};
+use slotlab_client_tools::shell::prompt::{Pattern, Prompt, is_comment, split_prompt, without_continuation_prompt};
 
 pub(super) const SHELL: &str = "shell";
 pub(super) const MAX_COMMANDS: usize = 2000;
@@ -94,7 +94,7 @@ pub struct Command {
     /// The comments about waiting right above it, such as `# After 10 seconds`.
     pub(super) wait_comments: Vec<WaitComment>,
     /// A comment about waiting at the end of its line.
-    pub(super) wait_remark: Option<WaitComment>,
+    pub(super) trailing_wait_comment: Option<WaitComment>,
     /// Whether it is typed into an interactive redis-cli that was started without `-c`.
     pub ignores_redirects: bool,
 }
@@ -172,7 +172,7 @@ impl Command {
     }
 
     /// Removes a remark that the program would take for arguments, unless the article shows that it does.
-    fn remove_remark(&mut self) {
+    fn remove_comment(&mut self) {
         let name = split_word(&self.text).0.to_ascii_lowercase();
         let shows_error = self.output.first().is_some_and(|it| it.contains("(error) ERR "));
         if shows_error
@@ -268,8 +268,8 @@ fn split(
         warnings.extend(commented_reply(&command));
         while command.output.pop_if(|line| is_comment(line)).is_some() {}
         command.is_compared = !command.prompt.is_empty() || !command.output.is_empty();
-        command.wait_remark = final_remark(&command.text).and_then(WaitComment::read);
-        command.remove_remark();
+        command.trailing_wait_comment = trailing_comment(&command.text).and_then(WaitComment::read);
+        command.remove_comment();
         if command.opens_editor() {
             (command.typed_lines, command.is_compared) =
                 (std::mem::take(&mut command.output), false);
@@ -292,7 +292,7 @@ fn commented_reply(command: &Command) -> Option<(usize, String)> {
 }
 
 /// The comment at the end of a command of one line.
-fn final_remark(text: &str) -> Option<&str> {
+fn trailing_comment(text: &str) -> Option<&str> {
     let (command, remark) = text.rsplit_once(" #").or_else(|| text.rsplit_once(" // "))?;
     (!text.contains('\n') && !is_incomplete(command)).then_some(remark)
 }
@@ -378,7 +378,7 @@ fn is_reply(line: &str) -> bool {
 }
 
 fn is_shell_line(text: &str) -> bool {
-    is_for_a_shell(text)
+    is_shell_command(text)
         || text.starts_with("echo ")
         || text.ends_with(" \\")
         || is_inspection(text)
@@ -410,7 +410,7 @@ fn join_lines(command: &mut Command, following: &[String]) -> Result<usize, Read
                 "continuation lines",
             ));
         }
-        let line = if command.prompt.is_empty() { line } else { without_second_prompt(line) };
+        let line = if command.prompt.is_empty() { line } else { without_continuation_prompt(line) };
         text = match continued.filter(|_| !text.contains("<<")) {
             Some(start) => format!("{} {}", start.trim_end(), line.trim()),
             None => format!("{text}\n{line}"),

@@ -21,7 +21,7 @@ pub(crate) use inspection::is_inspection;
 pub(crate) use log_order::grouped;
 pub use notation::ANY_TEXT;
 pub(crate) use notation::is_omission;
-pub(crate) use notation::{expand_ids, ids_in, is_prose, without_remark};
+pub(crate) use notation::{expand_ids, ids_in, is_prose, without_trailing_comment};
 pub(crate) use source::CommandInfo;
 pub(crate) use tools::{is_confirmation, is_log_event, is_v1_heading, log_text};
 
@@ -60,7 +60,7 @@ pub struct Comparison {
     /// Whether nothing was compared, because the output depends on the author's machine or tools.
     pub is_unchecked: bool,
     /// Whether nothing was compared, because the article shows only remarks and prose.
-    pub has_only_remarks: bool,
+    pub has_only_comments: bool,
     /// How many lines of `redis-cli --cluster` the article leaves out without a mark.
     pub omitted_lines: usize,
 }
@@ -106,9 +106,9 @@ pub(crate) fn compare(
     if inspection::is_unchecked(source, &comparison, shown, printed) {
         return Comparison { is_unchecked: true, ..Comparison::default() };
     }
-    comparison.has_only_remarks = !shown.is_empty()
+    comparison.has_only_comments = !shown.is_empty()
         && judged.iter().all(|it| matches!(it.1, Edit::Unchecked(_)))
-        && own.iter().all(|it| it.is_empty() || notation::is_remark(it) && !printed.contains(it));
+        && own.iter().all(|it| it.is_empty() || notation::is_comment(it) && !printed.contains(it));
     if is_shortened(source, &comparison, shown) {
         comparison.omitted_lines = comparison.distance().1;
         comparison.edits.retain(|it| !it.is_change());
@@ -161,7 +161,7 @@ fn is_shortened(source: &CommandInfo, comparison: &Comparison, shown: &[String])
 fn compare_lines(source: &CommandInfo, shown: &[String], printed: &[String]) -> Comparison {
     let reader = LineNormalizer::new(source, printed);
     let (article, mut ours) = (reader.article(shown), reader.printed(printed, shown));
-    let shows_output = shown.iter().any(|it| !it.trim().is_empty() && !notation::is_remark(it));
+    let shows_output = shown.iter().any(|it| !it.trim().is_empty() && !notation::is_comment(it));
     let has_gaps = article.iter().any(|it| it.presence == Presence::Omission);
     // After an omission, an item of an unordered reply may have any of its positions.
     let may_move = has_gaps && source.is_reordered();
@@ -179,7 +179,7 @@ fn compare_lines(source: &CommandInfo, shown: &[String], printed: &[String]) -> 
             source,
             &article,
             ours,
-            reader.printed(&source.uncut, shown),
+            reader.printed(&source.untruncated, shown),
         );
         steps = steps_to(&ours);
     }

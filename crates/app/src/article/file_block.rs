@@ -4,7 +4,7 @@
 use super::commands::file_command;
 use super::header::split_word;
 use slotlab_client_tools::compose::HOME;
-use slotlab_common::model::files::clean;
+use slotlab_common::model::files::normalize_path;
 use slotlab_common::model::history::MAX_FILES;
 use slotlab_client_tools::shell::prompt::{is_comment, split_prompt};
 
@@ -90,6 +90,6 @@ fn sections(names: &[String], text: &str) -> Option<Vec<String>> {
 fn clean_path(name: &str) -> Option<String> {
     let name = name.strip_prefix("~/").map_or_else(|| name.to_owned(), |it| format!("{HOME}/{it}"));
     let (root, rest) = name.split_at(usize::from(name.starts_with('/')));
-    let path = clean(rest).filter(|path| !path.is_empty() && !name.ends_with('/'))?;
+    let path = normalize_path(rest).filter(|path| !path.is_empty() && !name.ends_with('/'))?;
     Some(format!("{root}{path}"))
 }

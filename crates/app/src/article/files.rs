@@ -71,7 +71,7 @@ pub(crate) fn name_project(session: &mut Session, project: &Project) {
         return;
     };
     let lines = project.commands().flat_map(|it| it.output.iter().chain([&it.text]));
-    let mut files = session.bench.files().clone();
+    let mut files = session.editor.files().clone();
     let texts = lines.chain(project.options.values()).map(String::as_str);
     let has_default_name = |text: &str| text.replace("x-slotlab", "").contains("slotlab");
     if texts.chain(files.iter().map(|it| it.1)).any(has_default_name) {
@@ -112,5 +112,5 @@ fn resolve(session: &Session, blocks: &[Block], path: &str) -> String {
 fn exists(session: &Session, path: &str) -> bool {
     let root = session.run.as_ref().map(|run| run.world().project_folder() + "/");
     let name = stored_path(root.and_then(|it| path.strip_prefix(&it)).unwrap_or(path));
-    has_file(session, path) || session.bench.files().get(&name).is_some()
+    has_file(session, path) || session.editor.files().get(&name).is_some()
 }

@@ -38,7 +38,7 @@ pub(crate) fn apply(session: &mut Session, commands: &[&Command]) -> Result<(), 
         pins.ids.clear();
     }
     // If all ids are those that this seed generates, the output was copied from this very run.
-    let is_own = |id: NodeId| world.had_id(id).is_some();
+    let is_own = |id: NodeId| world.container_of_any_id(id).is_some();
     let has_own_ids = pins.ids.iter().filter_map(|it| it.1.id()).all(is_own);
     let is_preset = CreatePins::of(world.spec()).is_pinned();
     if is_preset || !has_own_ids || ids.shown.is_empty() {
@@ -60,11 +60,11 @@ fn id_events(
 ) -> Vec<(ServerName, IdEvent)> {
     let nodes = || listings.iter().flatten().rev();
     let mut names = BTreeMap::new();
-    names.extend(nodes().filter_map(|it| Some((it.id, it.asked.as_ref()?))));
+    names.extend(nodes().filter_map(|it| Some((it.id, it.queried_server.as_ref()?))));
     names.extend(nodes().filter_map(|it| Some((it.id, it.address.as_ref()?))));
     let mut events = Vec::new();
     for &id in &ids.shown {
-        if let Some(container) = world.had_id(id).and_then(|ix| world.spec().container(ix)) {
+        if let Some(container) = world.container_of_any_id(id).and_then(|ix| world.spec().container(ix)) {
             names.remove(&id);
             events.push((
                 ServerName { host: container.name.clone(), port: None },

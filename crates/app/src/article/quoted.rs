@@ -1,6 +1,6 @@
 //! Finds the printed lines that correspond to those that an article quotes, so that the page keeps them in view.
 
-use super::compare::{ANY_TEXT, is_omission, without_remark};
+use super::compare::{ANY_TEXT, is_omission, without_trailing_comment};
 use super::plain_line;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -14,7 +14,7 @@ pub(crate) fn quoted_lines(shown: &[String], printed: &[String]) -> Vec<usize> {
     }
     let mut found = BTreeSet::new();
     for line in shown.iter().filter(|it| !it.trim().is_empty() && !is_omission(it)) {
-        let line = without_remark(line).trim().to_owned();
+        let line = without_trailing_comment(line).trim().to_owned();
         let matches = |index: &usize| {
             !found.contains(index) && line.split(ANY_TEXT).all(|it| printed[*index].contains(it))
         };

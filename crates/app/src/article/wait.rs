@@ -9,23 +9,23 @@ mod token;
 pub(crate) use comment::WaitComment;
 
 use super::Command;
-use super::compare::{CommandInfo, is_omission, is_prose, log_text, without_remark};
+use super::compare::{CommandInfo, is_omission, is_prose, log_text, without_trailing_comment};
 use crate::session::block_command::is_redis;
 use slotlab_common::primitives::Millis;
 use slotlab_engine::script::DIRECTIVES;
 use slotlab_client_tools::shell::prompt::{Pattern, is_comment, split_prompt};
-use crate::formats::{LessonLine, loose_line};
+use crate::formats::{LessonLine, parse_article_line};
 use comment::Meaning;
 
 /// A command with one of these words starts something that takes time.
-const CHANGES: &str = "stop,kill,pkill,killall,pause,unpause,start,restart,up,down,run,rm,connect,disconnect,\
+const CHANGE_WORDS: &str = "stop,kill,pkill,killall,pause,unpause,start,restart,up,down,run,rm,connect,disconnect,\
     redis-server,valkey-server,make,iptables,yes,shutdown,failover,debug,config,meet,replicate,replicaof,slaveof,\
     forget,reset,addslots,addslotsrange,delslots,delslotsrange,flushslots,setslot,migrateslots,migration,bumpepoch,\
     create,add-node,del-node,reshard,rebalance,fix,bgsave,bgrewriteaof";
 /// A command with one of these words also starts something that takes time: a key's expiry.
-const EXPIRIES: &str = "ex,px,setex,psetex,expire,pexpire";
+const EXPIRY_WORDS: &str = "ex,px,setex,psetex,expire,pexpire";
 /// A comment such as "wait 5 seconds for a reply" describes a command with one of these words.
-const BLOCKING: &str = "wait,waitaof,blpop,brpop,blmove,blmpop,bzpopmin,bzpopmax,block,until,while";
+const BLOCKING_WORDS: &str = "wait,waitaof,blpop,brpop,blmove,blmpop,bzpopmin,bzpopmax,block,until,while";
 /// The words after one of these are only data, as in `grep Up`.
 const READERS: &str = "get,mget,hget,hgetall,exists,ttl,keyslot,grep,egrep";
 /// The maximum length of a single wait, in seconds.
@@ -128,19 +128,19 @@ impl PendingWait {
     fn add_comments(&mut self, command: &Command, later: &mut Vec<WaitComment>) {
         let text = without_comment(&command.text);
         let is_sleep = sleep_us(text).is_some();
-        let is_blocking = !is_sleep && has_word(text, BLOCKING);
+        let is_blocking = !is_sleep && has_word(text, BLOCKING_WORDS);
         let follows = |comment: &WaitComment| {
             comment.earlier_commands.is_some_and(|it| has_word(text, it)) && is_change(text)
         };
         // A comment such as "Stop both and wait" may precede several commands.
         if !(later.iter().all(follows)
             && command.wait_comments.is_empty()
-            && command.wait_remark.is_none())
+            && command.trailing_wait_comment.is_none())
         {
             later.drain(..).for_each(|it| self.add_comment(&it));
         }
-        let remark = command.wait_remark.iter().filter(|_| !is_sleep).map(|it| {
-            let is_next = it.is_instruction || it.is_next_step && has_word(text, comment::STOPS);
+        let remark = command.trailing_wait_comment.iter().filter(|_| !is_sleep).map(|it| {
+            let is_next = it.is_instruction || it.is_next_step && has_word(text, comment::STOP_WORDS);
             (it, is_next && is_change(text))
         });
         for (comment, is_later) in command.wait_comments.iter().map(|it| (it, false)).chain(remark)
@@ -183,7 +183,7 @@ impl PendingWait {
             };
             if is_change(text) {
                 timed.clear();
-                self.history.has_cluster_change = !has_word(text, EXPIRIES);
+                self.history.has_cluster_change = !has_word(text, EXPIRY_WORDS);
                 self.add_sleeps(parts().rev());
             } else if matches!(command.timing, Timing::Stated(_)) {
                 timed.push(text.to_owned());
@@ -224,7 +224,7 @@ pub(super) fn final_comments(lines: &[String]) -> Vec<WaitComment> {
 
 /// An instruction to wait at the end of a line of output. Any other remark there is about that output.
 fn wait_beside_output(line: &str) -> Option<WaitComment> {
-    let comment = WaitComment::read(line.strip_prefix(without_remark(line))?)?;
+    let comment = WaitComment::read(line.strip_prefix(without_trailing_comment(line))?)?;
     (comment.is_stated()
         && comment.is_instruction
         && comment.is_explicit
@@ -282,7 +282,7 @@ fn has_change_word(command: &str) -> bool {
     let command = command.to_ascii_lowercase().replace("config get", "get");
     let words = command.split(' ').take_while(|word| !READERS.split(',').any(|it| it == *word));
     let words = words.collect::<Vec<_>>().join(" ");
-    has_word(&words, CHANGES) || has_word(&words, EXPIRIES)
+    has_word(&words, CHANGE_WORDS) || has_word(&words, EXPIRY_WORDS)
 }
 
 fn has_word(text: &str, names: &str) -> bool {
@@ -306,5 +306,5 @@ pub(crate) fn sleep_us(text: &str) -> Option<u64> {
         }
         _ => text,
     };
-    if let LessonLine::Wait(span) = loose_line(&wait) { Some(span) } else { None }
+    if let LessonLine::Wait(span) = parse_article_line(&wait) { Some(span) } else { None }
 }

@@ -15,7 +15,7 @@ use crate::lessons::saved_progress::SavedProgress;
 use slotlab_ui_protocol::storage::checksum;
 use crate::formats::challenge_link::ChallengeLink;
 use crate::formats::feedback_link::StudentFeedback;
-use crate::formats::{Handout, Homework, Submission};
+use crate::formats::{Handout, Assignment, Submission};
 use slotlab_engine::timeline::Recording;
 use std::collections::BTreeMap;
 use std::fs;
@@ -42,7 +42,7 @@ fn records<T: SavedRecord>(storage: &mut Storage) -> Vec<String> {
 fn storage(mut storage: Storage) -> Vec<String> {
     let mut written = Vec::new();
     for SavedLab { lab, .. } in storage.load() {
-        written.push(UndoHistory::read(&lab.past).to_text());
+        written.push(UndoHistory::read(&lab.undo_history).to_text());
         written.extend(lab.runs.iter().flat_map(|it| run(&it.link)));
     }
     let kinds = [
@@ -70,7 +70,7 @@ fn written(name: &str, text: &str) -> Vec<String> {
         Some("link") => run(text),
         _ if name.starts_with("run-") || name.starts_with("recording-") => run(text),
         _ if has("handin") => submissions(text).iter().map(Submission::to_text).collect(),
-        _ if has("assignment") => vec![Homework::read(text).expect(name).expect(name).to_link()],
+        _ if has("assignment") => vec![Assignment::read(text).expect(name).expect(name).to_link()],
         _ if has("exercise") => vec![Handout::read(text).expect(name).to_link()],
         _ if has("feedback") => vec![StudentFeedback::read(text).expect(name).into_link()],
         _ if has("challenge-") => vec![ChallengeLink::read(text).expect(name).to_text()],

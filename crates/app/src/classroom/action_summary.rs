@@ -7,7 +7,7 @@ use slotlab_common::model::application::{ApplicationSpec, WorkloadKind};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Time;
 use slotlab_engine::sim::history::ClientKind;
-use slotlab_engine::sim::{Action, Entry, Group, Place};
+use slotlab_engine::sim::{Action, Entry, PlaceSet, Place};
 use slotlab_client_tools::workload::keys::spec::describe_traffic;
 
 const DELETE_KEYS: &str = "delete keys";
@@ -50,7 +50,7 @@ pub(crate) fn describe_action(run: &Run, action: &Action) -> Option<String> {
         Action::Clock { node, .. } => on("clock", node),
         Action::AddServer { .. } => Some("add".into()),
         Action::Rule(rule) => Some(format!("partition {}", group(run, &rule.from))),
-        Action::Lift(_) | Action::Heal => Some("heal".into()),
+        Action::RemoveRule(_) | Action::Heal => Some("heal".into()),
         Action::Latency(_) => Some("latency".into()),
         Action::DropPacket(_) => Some("drop".into()),
         Action::DelayPacket(..) => Some("delay".into()),
@@ -75,7 +75,7 @@ pub(crate) fn describe_action(run: &Run, action: &Action) -> Option<String> {
         | Action::StartLoad { .. }
         | Action::Dial { .. }
         | Action::Bytes { .. }
-        | Action::Took { .. }
+        | Action::BytesAccepted { .. }
         | Action::CloseClient(_)
         | Action::Interrupt(_)
         | Action::CopyFiles { .. }
@@ -114,11 +114,11 @@ fn application(spec: &ApplicationSpec) -> String {
     words.join(" ")
 }
 
-fn group(run: &Run, group: &Group) -> String {
+fn group(run: &Run, group: &PlaceSet) -> String {
     let (places, but) = match group {
-        Group::Everyone => return "all".into(),
-        Group::These(places) => (places, ""),
-        Group::AllBut(places) => (places, "all but "),
+        PlaceSet::Everyone => return "all".into(),
+        PlaceSet::Only(places) => (places, ""),
+        PlaceSet::AllBut(places) => (places, "all but "),
     };
     let name = |place: &Place| match place {
         Place::Host => "host".into(),
@@ -128,7 +128,7 @@ fn group(run: &Run, group: &Group) -> String {
 }
 
 /// The first command that was rejected, its error message and its time.
-pub(crate) fn refused(run: &Run, log: &[Entry]) -> Option<(String, String, Time)> {
+pub(crate) fn first_refusal(run: &Run, log: &[Entry]) -> Option<(String, String, Time)> {
     refusals(run, log).find_map(|(action, code, error, at)| {
         // Other errors of a read, such as CLUSTERDOWN, are how a student examines the cluster.
         let read = || command(action).filter(|_| code == Some("CROSSSLOT"));
@@ -137,7 +137,7 @@ pub(crate) fn refused(run: &Run, log: &[Entry]) -> Option<(String, String, Time)
 }
 
 /// The first command that failed with this error code, even if it only reads, and when it was sent.
-pub(super) fn failed_with(run: &Run, log: &[Entry], code: &str) -> Option<(String, Time)> {
+pub(super) fn first_failure_with(run: &Run, log: &[Entry], code: &str) -> Option<(String, Time)> {
     let (action, .., at) = refusals(run, log).find(|(_, own, ..)| *own == Some(code))?;
     Some((describe_action(run, action).or_else(|| command(action))?, at))
 }

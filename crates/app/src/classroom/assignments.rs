@@ -2,7 +2,7 @@
 //!
 //! Invariant: once students may have an assignment, only its title can be edited.
 
-use super::HandOutMsg;
+use super::HandOutMessage;
 use super::gradebook::scoring::Scoring;
 use super::gradebook::{Gradebook, Grader, SavedAssignment};
 use super::own_exercises::copy_title;
@@ -12,7 +12,7 @@ use slotlab_ui_protocol::msg::outside_work::AcceptWork;
 use slotlab_ui_protocol::msg::roster::ScoreSource;
 use slotlab_ui_protocol::storage::checksum;
 use crate::formats::assignment::max_exercises;
-use crate::formats::{Handout, Homework};
+use crate::formats::{Handout, Assignment};
 
 impl SavedAssignment {
     pub(crate) fn max_exercises(&self) -> usize {
@@ -26,14 +26,14 @@ impl SavedAssignment {
 
 impl Grader {
     /// The assignment with this index as students get it; None without exercises.
-    pub(crate) fn homework(&self, index: usize) -> Option<Homework> {
+    pub(crate) fn homework(&self, index: usize) -> Option<Assignment> {
         let saved = self.book.assignments.get(index)?;
         let known = saved.exercises.iter().filter_map(|key| self.catalog.find(key));
-        let homework = Homework {
+        let homework = Assignment {
             id: saved.id,
             withholds_solutions: saved.withholds_solutions,
             has_points: saved.has_points,
-            ..Homework::new(saved.title.trim(), known.map(Handout::of).collect())
+            ..Assignment::new(saved.title.trim(), known.map(Handout::of).collect())
         };
         Some(homework).filter(|it| !it.exercises.is_empty())
     }
@@ -67,32 +67,32 @@ impl Grader {
 }
 
 impl ClassroomHandler<'_> {
-    pub(super) fn on_hand_out(&mut self, msg: HandOutMsg) {
+    pub(super) fn on_hand_out(&mut self, msg: HandOutMessage) {
         let grader = &mut self.classroom.grader;
         let count = grader.book.assignments.len();
         let index = self.classroom.state.assignment.unwrap_or(count).min(count);
         let saved = grader.book.assignments.get(index).cloned();
         let mut assignment = saved.unwrap_or_else(|| grader.new_assignment(self.lab_store.date()));
         match msg {
-            HandOutMsg::Assignment(index) => {
+            HandOutMessage::Assignment(index) => {
                 return self.classroom.state.assignment = Some(index.min(count));
             }
-            HandOutMsg::Course => return self.assign_course(),
-            HandOutMsg::Title(title) => assignment.title = title,
-            HandOutMsg::Shared => {
+            HandOutMessage::Course => return self.assign_course(),
+            HandOutMessage::Title(title) => assignment.title = title,
+            HandOutMessage::Shared => {
                 self.hand_out(index);
                 return;
             }
-            HandOutMsg::Duplicate => return self.duplicate_assignment(assignment),
-            HandOutMsg::Delete => {
+            HandOutMessage::Duplicate => return self.duplicate_assignment(assignment),
+            HandOutMessage::Delete => {
                 assignment = grader.new_assignment(0);
                 self.cx.effects.push(Effect::Focus("hand-out-title"));
             }
-            HandOutMsg::WithholdSolutions(_) | HandOutMsg::Toggle(_) if grader.is_fixed(index) => {
+            HandOutMessage::WithholdSolutions(_) | HandOutMessage::Toggle(_) if grader.is_fixed(index) => {
                 return;
             }
-            HandOutMsg::WithholdSolutions(withholds) => assignment.withholds_solutions = withholds,
-            HandOutMsg::Toggle(key) => {
+            HandOutMessage::WithholdSolutions(withholds) => assignment.withholds_solutions = withholds,
+            HandOutMessage::Toggle(key) => {
                 let before = assignment.exercises.len();
                 assignment.exercises.retain(|other| grader.column(other) != grader.column(&key));
                 if assignment.exercises.len() == before && before < assignment.max_exercises() {
@@ -113,7 +113,7 @@ impl ClassroomHandler<'_> {
     }
 
     /// Fixes the assignment with this index, and returns it as students get it.
-    pub(crate) fn hand_out(&mut self, index: usize) -> Option<Homework> {
+    pub(crate) fn hand_out(&mut self, index: usize) -> Option<Assignment> {
         let homework = self.classroom.grader.homework(index)?;
         if std::mem::take(&mut self.classroom.grader.book.assignments[index].is_draft) {
             self.save_gradebook();
@@ -171,7 +171,7 @@ impl ClassroomHandler<'_> {
 
     /// Opens the assignment of the course: each chapter's steps, and then its individual tasks.
     fn assign_course(&mut self) {
-        let (course, mut exercises) = (&self.class.course, Vec::new());
+        let (course, mut exercises) = (&self.lessons.course, Vec::new());
         for chapter in &course.chapters {
             exercises.extend(chapter.steps.iter().map(|it| course.excerpts[it.0].id.clone()));
             exercises.extend(chapter.homework.iter().map(|it| it.key.clone()));

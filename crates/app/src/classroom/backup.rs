@@ -45,13 +45,13 @@ pub(crate) fn read(text: &str) -> Result<Storage, ReadError> {
     let damaged = |error: serde_json::Error| ReadError::Damaged(error.to_string());
     match from_json::<Versioned>(text).map_err(damaged)?.version {
         ..=VERSION => Ok(Storage::new(&from_json::<Backup>(text).map_err(damaged)?.entries, 0)),
-        newer => Err(ReadError::Newer(newer)),
+        newer => Err(ReadError::NewerVersion(newer)),
     }
 }
 
 fn download(name: String, storage: &Storage) -> Effect {
     let backup = Backup { slotlab: "backup".into(), version: VERSION, entries: storage.export() };
-    Effect::Save { name, text: serde_json::to_string(&backup).unwrap_or_default() }
+    Effect::DownloadText { name, text: serde_json::to_string(&backup).unwrap_or_default() }
 }
 
 impl ClassroomHandler<'_> {
@@ -63,7 +63,7 @@ impl ClassroomHandler<'_> {
         records.save_record(&record_id(&grader.book), &grader.book);
         let assigned = grader.book.assignments.iter().flat_map(|it| &it.exercises);
         let used = assigned.chain(grader.book.entries.iter().map(|it| &it.exercise));
-        for own in &self.classroom.drawer.exercises {
+        for own in &self.classroom.teacher_storage.exercises {
             if used.clone().any(|key| grader.column(key) == own.digest) {
                 records.save_record(&own.digest, own);
             }
@@ -85,7 +85,7 @@ impl ClassroomHandler<'_> {
             backup.load::<OwnExercise>().into_iter().zip(backup.copies(RecordKind::Exercise))
         {
             let is_outdated = present.iter().any(|it| it.id == copy.id && copy.date <= it.date);
-            if !is_outdated && !self.classroom.drawer.exercises.contains(&exercise) {
+            if !is_outdated && !self.classroom.teacher_storage.exercises.contains(&exercise) {
                 self.stage_exercise(&copy.id, Some(exercise), None);
                 added += 1;
             }

@@ -42,7 +42,7 @@ enum Review {
     Waiting,
     /// Each affected gradebook, as it is stored and as it would be.
     Replaying(Vec<[Grader; 2]>),
-    Lowers(GradeQuestion),
+    LowersGrades(GradeQuestion),
 }
 
 /// What the teacher is asked to confirm.
@@ -69,7 +69,7 @@ impl PendingChange {
     }
 
     pub(crate) fn question(&self) -> Option<&GradeQuestion> {
-        let (Review::Lowers(question), None) = (&self.review, self.typed_in) else { return None };
+        let (Review::LowersGrades(question), None) = (&self.review, self.typed_in) else { return None };
         Some(question)
     }
 }
@@ -90,10 +90,10 @@ impl ClassroomHandler<'_> {
         if has_change {
             self.advance_review();
         }
-        let Classroom { change, state, drawer, grader, .. } = &mut self.classroom;
+        let Classroom { change, state, teacher_storage, grader, .. } = &mut self.classroom;
         grader.is_provisional = !change.is_empty();
         if change.is_empty() && (has_change || !is_frame) {
-            change.before = (state.clone(), drawer.taken.clone());
+            change.before = (state.clone(), teacher_storage.last_removed.clone());
         }
     }
 
@@ -107,7 +107,7 @@ impl ClassroomHandler<'_> {
             self.classroom.change.review = Review::Waiting;
         }
         let is_ready =
-            self.class.loaded_library.is_some() && !self.classroom.grader.awaits_scores();
+            self.lessons.loaded_library.is_some() && !self.classroom.grader.awaits_scores();
         if is_ready && matches!(self.classroom.change.review, Review::Waiting) {
             self.classroom.change.review = Review::Replaying(self.graders());
         }
@@ -122,14 +122,14 @@ impl ClassroomHandler<'_> {
                     return self.commit_change();
                 }
                 let id = checksum(&serde_json::to_string(&books).unwrap_or_default());
-                self.classroom.change.review = Review::Lowers(GradeQuestion { books, id });
+                self.classroom.change.review = Review::LowersGrades(GradeQuestion { books, id });
                 // What the action wanted to focus is behind the question.
                 self.cx.effects.0.retain(|it| !matches!(it, Effect::Focus(_)));
             }
         }
         if is_new {
             let value = serde_json::to_string(&self.classroom.change).ok();
-            self.cx.effects.push(Effect::Note { key: CHANGE_KEY.into(), value });
+            self.cx.effects.push(Effect::SetTabValue { key: CHANGE_KEY.into(), value });
         }
     }
 
@@ -144,9 +144,9 @@ impl ClassroomHandler<'_> {
 
     fn graders(&mut self) -> Vec<[Grader; 2]> {
         let stored = latest_wordings(self.storage.load());
-        let catalogs = [&stored, &self.classroom.drawer.exercises].map(|own| self.catalog(own));
+        let catalogs = [&stored, &self.classroom.teacher_storage.exercises].map(|own| self.catalog(own));
         let (changed, affected) = (self.saved_gradebooks(), self.affected_gradebooks());
-        let grader = |book, catalog: &Catalog| self.classroom.grader.with(book, catalog.clone());
+        let grader = |book, catalog: &Catalog| self.classroom.grader.with_book(book, catalog.clone());
         let pair = |old: Gradebook| {
             let new = changed.iter().find(|it| it.id == old.id).cloned().unwrap_or_default();
             [grader(old, &catalogs[0]), grader(new, &catalogs[1])]
@@ -176,7 +176,7 @@ impl ClassroomHandler<'_> {
         let (state, taken) = self.take_change().before;
         let classroom = &mut *self.classroom;
         classroom.state = ClassroomState { is_active: true, tab: classroom.state.tab, ..state };
-        (classroom.drawer.taken, classroom.exercise_notice, classroom.catalog_source) =
+        (classroom.teacher_storage.last_removed, classroom.exercise_notice, classroom.catalog_source) =
             (taken, None, None);
         (classroom.grader.report, classroom.grader.roster_file) = (InputReport::default(), None);
         classroom.feedback.invalid_scores.clear();
@@ -186,7 +186,7 @@ impl ClassroomHandler<'_> {
     }
 
     fn take_change(&mut self) -> PendingChange {
-        self.cx.effects.push(Effect::Note { key: CHANGE_KEY.into(), value: None });
+        self.cx.effects.push(Effect::SetTabValue { key: CHANGE_KEY.into(), value: None });
         let typed_in = self.classroom.change.typed_in;
         std::mem::replace(
             &mut self.classroom.change,

@@ -5,15 +5,15 @@
 use super::handler::ClassroomHandler;
 use super::own_exercises::copy_title;
 use super::teacher_storage::{ClassFile, OwnClass};
-use super::{Classroom, ExerciseEditorMsg, HandOutMsg};
+use super::{Classroom, ExerciseEditorMessage, HandOutMessage};
 use crate::effects::Effect;
 use crate::lessons::Lessons;
 use slotlab_common::model::files::Upload;
-use slotlab_ui_protocol::view::classes::ClassesMsg;
+use slotlab_ui_protocol::view::classes::ClassesMessage;
 use slotlab_ui_protocol::view::teacher::TeacherTab;
 use crate::formats::course::parser::{MAX_CLASS_BYTES, class_text};
 use crate::formats::whitespace::trimmed;
-use crate::formats::{Course, Homework, Lesson, parse_exercise};
+use crate::formats::{Course, Assignment, Lesson, parse_exercise};
 use serde::{Deserialize, Serialize};
 
 /// The state of the tab Teach. It survives a reload.
@@ -42,12 +42,12 @@ pub(crate) enum ImportOutcome {
 /// The text of a built-in or an own class.
 pub(crate) fn file<'a>(class: &'a Lessons, classroom: &'a Classroom, id: &str) -> Option<&'a str> {
     let built_in = class.course_files.iter().find(|it| it.0 == id).map(|it| it.1.as_str());
-    built_in.or_else(|| classroom.drawer.class(id).map(|it| it.text.as_str()))
+    built_in.or_else(|| classroom.teacher_storage.class(id).map(|it| it.text.as_str()))
 }
 
 /// The teacher's exercises, if there is a class that could use them.
 pub(crate) fn own_exercises(classroom: &Classroom) -> Vec<Lesson> {
-    let saved = classroom.drawer.exercises.iter().filter(|_| !classroom.drawer.classes.is_empty());
+    let saved = classroom.teacher_storage.exercises.iter().filter(|_| !classroom.teacher_storage.classes.is_empty());
     saved.filter_map(|it| parse_exercise(&it.text).ok()).collect()
 }
 
@@ -63,24 +63,24 @@ pub(crate) fn course(class: &Lessons, classroom: &Classroom, id: &str) -> Option
 
 impl ClassroomHandler<'_> {
     #[inline(never)]
-    pub(crate) fn on_classes(&mut self, msg: ClassesMsg) {
+    pub(crate) fn on_classes(&mut self, msg: ClassesMessage) {
         self.classroom.state.classes.imports.clear();
         match msg {
-            ClassesMsg::Plan(id) => {
+            ClassesMessage::Plan(id) => {
                 self.classroom.state.classes.plan = id;
                 self.cx.effects.push(Effect::Focus("classes"));
             }
-            ClassesMsg::Homework(id) => {
+            ClassesMessage::Homework(id) => {
                 if let Some(index) = self.assign_homework(&id) {
-                    self.on_hand_out(HandOutMsg::Assignment(index));
+                    self.on_hand_out(HandOutMessage::Assignment(index));
                     self.classroom.state.tab = Some(TeacherTab::HandOut);
                     self.cx.effects.push(Effect::Focus("teacher-tab-hand-out"));
                 }
             }
-            ClassesMsg::Editor(id, msg) => self.edit_class(&id, msg),
-            ClassesMsg::FindSteps(search) => self.classroom.state.classes.search = search,
-            ClassesMsg::Delete(id) => {
-                if let Some(OwnClass { key, text, .. }) = self.classroom.drawer.class(&id).cloned()
+            ClassesMessage::Editor(id, msg) => self.edit_class(&id, msg),
+            ClassesMessage::FindSteps(search) => self.classroom.state.classes.search = search,
+            ClassesMessage::Delete(id) => {
+                if let Some(OwnClass { key, text, .. }) = self.classroom.teacher_storage.class(&id).cloned()
                 {
                     self.classroom.state.classes.deleted = Some(text);
                     self.cx.effects.push(Effect::Store(self.storage.delete(&[key])));
@@ -88,18 +88,18 @@ impl ClassroomHandler<'_> {
                     self.cx.effects.push(Effect::Focus("class-restore"));
                 }
             }
-            ClassesMsg::Restore => {
+            ClassesMessage::Restore => {
                 if let Some(text) = self.classroom.state.classes.deleted.take() {
                     self.add_class(text);
                     self.cx.effects.push(Effect::Focus("classes"));
                 }
             }
         }
-        self.note_classroom();
+        self.save_classroom_state();
     }
 
     /// A class's homework, which is added to the open gradebook unless it is there.
-    pub(crate) fn class_homework(&mut self, id: &str) -> Option<Homework> {
+    pub(crate) fn class_homework(&mut self, id: &str) -> Option<Assignment> {
         let index = self.assign_homework(id)?;
         self.classroom.grader.homework(index)
     }
@@ -107,7 +107,7 @@ impl ClassroomHandler<'_> {
     fn assign_homework(&mut self, id: &str) -> Option<usize> {
         self.classroom.state.is_active = true;
         self.sync_classroom();
-        let course = course(self.class, self.classroom, id)?;
+        let course = course(self.lessons, self.classroom, id)?;
         let exercises: Vec<String> = course.homework().map(|it| it.key.clone()).collect();
         let index =
             (!exercises.is_empty()).then(|| self.add_assignment(course.title, exercises))?;
@@ -133,7 +133,7 @@ impl ClassroomHandler<'_> {
             let is_same = |own: &OwnClass| trimmed(&own.text).trim() == text.trim();
             let outcome = if MAX_CLASS_BYTES < text.len() {
                 ImportOutcome::TooLarge
-            } else if self.classroom.drawer.classes.iter().any(is_same) {
+            } else if self.classroom.teacher_storage.classes.iter().any(is_same) {
                 ImportOutcome::Duplicate
             } else {
                 self.add_class(text);
@@ -152,39 +152,39 @@ impl ClassroomHandler<'_> {
         }
     }
 
-    fn edit_class(&mut self, id: &str, msg: ExerciseEditorMsg) {
-        let Some(text) = file(self.class, self.classroom, id).map(str::to_owned) else { return };
-        let is_own = self.classroom.drawer.class(id).is_some();
+    fn edit_class(&mut self, id: &str, msg: ExerciseEditorMessage) {
+        let Some(text) = file(self.lessons, self.classroom, id).map(str::to_owned) else { return };
+        let is_own = self.classroom.teacher_storage.class(id).is_some();
         match msg {
-            ExerciseEditorMsg::Open if is_own => {
+            ExerciseEditorMessage::Open if is_own => {
                 self.classroom.state.classes.editor = Some((id.into(), text));
                 self.cx.effects.push(Effect::Focus("exercise-text"));
             }
-            ExerciseEditorMsg::Text(text) if is_own => self.save_class(id, text),
-            ExerciseEditorMsg::Save | ExerciseEditorMsg::Cancel => {
+            ExerciseEditorMessage::Text(text) if is_own => self.save_class(id, text),
+            ExerciseEditorMessage::Save | ExerciseEditorMessage::Cancel => {
                 let Some((id, original)) = self.classroom.state.classes.editor.take() else {
                     return;
                 };
-                if msg == ExerciseEditorMsg::Cancel {
+                if msg == ExerciseEditorMessage::Cancel {
                     self.save_class(&id, original);
                 }
                 self.cx.effects.push(Effect::Focus("classes"));
             }
-            ExerciseEditorMsg::Copy => {
-                let saved = self.classroom.drawer.classes.iter();
+            ExerciseEditorMessage::Copy => {
+                let saved = self.classroom.teacher_storage.classes.iter();
                 let taken: Vec<String> =
                     saved.filter_map(|it| Course::title_in(&it.text)).collect();
                 let Some(title) = Course::title_in(&text) else { return };
                 let Some(new_title) = copy_title(self.cx.page.lang, &title, &taken) else { return };
                 let id = self.add_class(text.replacen(&title, &new_title, 1));
-                self.edit_class(&id, ExerciseEditorMsg::Open);
+                self.edit_class(&id, ExerciseEditorMessage::Open);
             }
-            ExerciseEditorMsg::Download => {
+            ExerciseEditorMessage::Download => {
                 let title: String =
                     Course::title_in(&text).unwrap_or_default().chars().take(60).collect();
                 let words = title.split(|c: char| !c.is_alphanumeric()).filter(|it| !it.is_empty());
                 let name = ["class"].into_iter().chain(words).collect::<Vec<_>>().join("-") + ".md";
-                self.cx.effects.push(Effect::Save { name, text });
+                self.cx.effects.push(Effect::DownloadText { name, text });
             }
             _ => {}
         }
@@ -197,7 +197,7 @@ impl ClassroomHandler<'_> {
     }
 
     fn save_class(&mut self, id: &str, text: String) {
-        let replaced = self.classroom.drawer.class(id).map(|it| it.key.clone());
+        let replaced = self.classroom.teacher_storage.class(id).map(|it| it.key.clone());
         self.records().save_copy(id, &ClassFile { text }, replaced.as_slice());
         self.load_classes();
     }

@@ -4,13 +4,13 @@
 //! author's later actions should make it true, or the exercise may be impossible. The suggested checks are in
 //! `classroom::view::draft`.
 
-pub use slotlab_ui_protocol::msg::author::{AuthorMsg, DraftCheck};
+pub use slotlab_ui_protocol::msg::author::{AuthorMessage, DraftCheck};
 
 use crate::effects::{Effect, Effects};
 use crate::labs::sharing::recording::SharedMoment;
-use crate::lessons::{Begin, with_check_context};
+use crate::lessons::{PartStart, with_check_context};
 use crate::simulation::run::Run;
-use crate::simulation::run::replay::played;
+use crate::simulation::run::replay::replay_at_once;
 use slotlab_common::primitives::Time;
 use slotlab_what_if::redact::Secrets;
 use slotlab_engine::sim::World;
@@ -38,8 +38,8 @@ pub struct ExerciseDraft {
     #[serde(skip)]
     world: OnceCell<Option<World>>,
     /// The position of the starting moment in the run that `life` identifies.
-    begin: Begin,
-    pub(crate) life: u64,
+    begin: PartStart,
+    #[serde(rename = "life")] pub(crate) run_instance_id: u64,
     /// Whether the draft has been added to the teacher's dialog for handing out.
     pub(crate) is_handed_out: bool,
 }
@@ -48,10 +48,10 @@ pub struct ExerciseDraft {
 #[derive(Clone, PartialEq, Debug)]
 pub enum CheckStatus {
     /// The check's expression cannot be parsed.
-    Wrong(LessonError),
+    Invalid(LessonError),
     /// Whether the check holds at the start, and whether it holds at the author's cursor. The latter is `None` unless
     /// the cursor is later in the same run.
-    Known(bool, Option<bool>),
+    Evaluated(bool, Option<bool>),
 }
 
 impl ExerciseDraft {
@@ -62,7 +62,7 @@ impl ExerciseDraft {
         moment: SharedMoment,
         words_of: Option<ExerciseDraft>,
     ) -> ExerciseDraft {
-        let begin = Begin { mark: run.mark(), at: run.world().now(), log: run.log().len() };
+        let begin = PartStart { mark: run.mark(), at: run.world().now(), log_len: run.log().len() };
         let (title, task, checks) =
             words_of.map(|it| (it.title, it.task, it.checks)).unwrap_or_default();
         let world = Some(run.world().clone()).into();
@@ -74,53 +74,53 @@ impl ExerciseDraft {
             secrets: moment.secrets,
             world,
             begin,
-            life: run.instance_id(),
+            run_instance_id: run.instance_id(),
             is_handed_out: false,
         }
     }
 
     /// Changes or downloads the draft.
-    pub(crate) fn edit(&mut self, msg: AuthorMsg, effects: &mut Effects) {
+    pub(crate) fn edit(&mut self, msg: AuthorMessage, effects: &mut Effects) {
         match msg {
-            AuthorMsg::Title(title) => self.title = title,
-            AuthorMsg::Task(task) => self.task = task,
-            AuthorMsg::Add(check) => {
+            AuthorMessage::Title(title) => self.title = title,
+            AuthorMessage::Task(task) => self.task = task,
+            AuthorMessage::Add(check) => {
                 // Move the focus: the pressed suggestion is gone, and an empty check still has to be filled in.
-                let is_empty = check.ask.is_empty();
+                let is_empty = check.condition.is_empty();
                 self.checks.push(check);
                 effects.push(if is_empty {
                     Effect::Focus("last-check")
                 } else {
-                    Effect::See("author-other")
+                    Effect::ScrollIntoView("author-other")
                 });
             }
-            AuthorMsg::Says(nth, says) => {
-                self.checks.get_mut(nth).into_iter().for_each(|own| own.says.clone_from(&says));
+            AuthorMessage::SetDescription(nth, description) => {
+                self.checks.get_mut(nth).into_iter().for_each(|own| own.description.clone_from(&description));
             }
-            AuthorMsg::Asks(nth, ask) => {
-                self.checks.get_mut(nth).into_iter().for_each(|own| own.ask.clone_from(&ask));
+            AuthorMessage::SetCondition(nth, ask) => {
+                self.checks.get_mut(nth).into_iter().for_each(|own| own.condition.clone_from(&ask));
             }
-            AuthorMsg::Drop(nth) if nth < self.checks.len() => {
+            AuthorMessage::RemoveCheck(nth) if nth < self.checks.len() => {
                 self.checks.remove(nth);
             }
-            AuthorMsg::Drop(_) => {}
-            AuthorMsg::Save => {
+            AuthorMessage::RemoveCheck(_) => {}
+            AuthorMessage::Save => {
                 let text = self.text();
-                effects.push(Effect::Save { name: "exercise.md".into(), text });
+                effects.push(Effect::DownloadText { name: "exercise.md".into(), text });
             }
-            AuthorMsg::HandOut => self.is_handed_out = true,
-            AuthorMsg::Open | AuthorMsg::Anew => {}
+            AuthorMessage::HandOut => self.is_handed_out = true,
+            AuthorMessage::Open | AuthorMessage::NewDraft => {}
         }
     }
 
     /// Whether the author can try the draft in this run: it began here, has checks and is not handed out.
-    pub(crate) fn is_tried(&self, run: &Run) -> bool {
-        self.life == run.instance_id() && !self.checks.is_empty() && !self.is_handed_out
+    pub(crate) fn can_try(&self, run: &Run) -> bool {
+        self.run_instance_id == run.instance_id() && !self.checks.is_empty() && !self.is_handed_out
     }
 
     /// Whether the author has not acted since the draft's starting moment, so that only time has passed.
-    pub(crate) fn only_waited(&self, run: &Run) -> bool {
-        let acts = run.acts_since(&self.begin.mark, self.begin.at);
+    pub(crate) fn has_only_waited(&self, run: &Run) -> bool {
+        let acts = run.played_actions_since(&self.begin.mark, self.begin.at);
         acts.is_some_and(<[_]>::is_empty)
     }
 
@@ -128,18 +128,18 @@ impl ExerciseDraft {
     pub(crate) fn check_status(&self, run: Option<&Run>, ask: &str) -> CheckStatus {
         let ask = match Expression::read(ask, 1) {
             Ok(ask) => ask,
-            Err(error) => return CheckStatus::Wrong(error),
+            Err(error) => return CheckStatus::Invalid(error),
         };
-        let run = run.filter(|run| run.instance_id() == self.life);
+        let run = run.filter(|run| run.instance_id() == self.run_instance_id);
         let Some((run, world)) = run.zip(self.world()) else {
-            return CheckStatus::Known(false, None);
+            return CheckStatus::Evaluated(false, None);
         };
         let (begin, now) = (self.begin, run.world().now());
         let then = with_check_context(run, begin, |seen| {
             ask.holds(&CheckContext { world, log: &[], now: begin.at, ..*seen })
         });
-        let later = run.acts_since(&begin.mark, begin.at).filter(|_| begin.at < now);
-        CheckStatus::Known(
+        let later = run.played_actions_since(&begin.mark, begin.at).filter(|_| begin.at < now);
+        CheckStatus::Evaluated(
             then,
             later.map(|_| with_check_context(run, begin, |seen| ask.holds(seen))),
         )
@@ -148,7 +148,7 @@ impl ExerciseDraft {
 
 impl ExerciseDraft {
     fn world(&self) -> Option<&World> {
-        let play = || Some(played(Recording::read(&self.link).ok()?)?.world().clone());
+        let play = || Some(replay_at_once(Recording::read(&self.link).ok()?)?.world().clone());
         self.world.get_or_init(play).as_ref()
     }
     /// The moment of the author's run at which it begins.
@@ -161,8 +161,8 @@ impl ExerciseDraft {
             self.secrets.replace(text).split_whitespace().collect::<Vec<_>>().join(" ")
         };
         let checks = self.checks.iter().map(|own| {
-            let (mark, says) = (if own.stays { '!' } else { '-' }, escape_braces(&line(&own.says)));
-            format!("{mark} {says} => {}\n", line(&own.ask))
+            let (mark, description) = (if own.is_invariant { '!' } else { '-' }, escape_braces(&line(&own.description)));
+            format!("{mark} {description} => {}\n", line(&own.condition))
         });
         let title = line(&self.title);
         let task = self

@@ -10,7 +10,7 @@ use super::gradebook::{GradebookEntry, Grader, ScoreTable, StudentScores};
 use crate::lessons::Lessons;
 use crate::simulation::ids::LabId;
 use slotlab_common::i18n::Lang;
-use crate::formats::OWN;
+use crate::formats::CUSTOM_ID;
 use crate::formats::feedback_link::{ExerciseResult, FeedbackError, ReturnedWork, StudentFeedback};
 use review::WorkReview;
 use serde::{Deserialize, Serialize};
@@ -108,7 +108,7 @@ impl FeedbackState {
 
     /// Replays a piece of the report's hand-ins, one hand-in at a time.
     pub(crate) fn replay(&mut self, class: &Lessons) {
-        let lessons = (class.loaded_library.as_ref().map(|(lang, _)| *lang), class.failed);
+        let lessons = (class.loaded_library.as_ref().map(|(lang, _)| *lang), class.has_load_failed);
         if std::mem::replace(&mut self.lessons, lessons) != lessons {
             self.reviews.clear();
         }
@@ -142,7 +142,7 @@ pub(crate) fn feedback_for(
         title: titles[column].clone(),
         lesson: table.columns[column]
             .1
-            .filter(|it| it.id != OWN && student.best[column].is_none())
+            .filter(|it| it.id != CUSTOM_ID && student.best[column].is_none())
             .map(|it| it.key().to_owned()),
         graded: student.graded[column],
         adjusted: student.overrides[column],

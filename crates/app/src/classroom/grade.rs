@@ -8,13 +8,13 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct Grade {
     /// The hand-in that was graded.
-    pub hand: HandIn,
+    #[serde(rename = "hand")] pub hand_in: HandIn,
     /// The result of each part that has an exercise.
     pub tasks: Vec<TaskResult>,
     /// The result of each prediction question.
-    pub guesses: Vec<Guess>,
+    #[serde(rename = "guesses")] pub predictions: Vec<PredictionResult>,
     /// Whether the run's seed belongs to a different student name, which suggests copied work.
-    pub is_borrowed: bool,
+    #[serde(rename = "is_borrowed")] pub has_borrowed_seed: bool,
 }
 
 /// The result of replaying one exercise part.
@@ -28,13 +28,13 @@ pub struct TaskResult {
     /// Whether each rule (a condition that must stay true) holds.
     pub rules: Vec<bool>,
     /// A short description of each action that the student took.
-    pub way: Vec<String>,
+    #[serde(rename = "way")] pub actions: Vec<String>,
     /// The first command that was rejected or action that broke a rule.
-    pub wrong: Option<TaskMistake>,
+    #[serde(rename = "wrong")] pub mistake: Option<TaskMistake>,
     /// The simulated time that the part took, in microseconds.
-    pub took: u64,
+    #[serde(rename = "took")] pub duration_us: u64,
     /// Whether the replay reached the same state that the student saw; `None` if that is not known.
-    pub same: Option<bool>,
+    #[serde(rename = "same")] pub matches_recording: Option<bool>,
     /// A link for watching the replayed run.
     pub link: String,
     /// Why the part could not be graded. With an error, no goal is reached and `way` and `link` are empty.
@@ -48,18 +48,18 @@ pub enum TaskMistake {
     /// A command that was rejected, and its error message.
     Refused(String, String),
     /// An action that broke a rule, and the index of that rule.
-    Broke(String, usize),
+    #[serde(rename = "Broke")] BrokenRule(String, usize),
 }
 
 /// A student's prediction together with the actual outcome.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct Guess {
+pub struct PredictionResult {
     /// The index of the part in the lesson.
     pub part: usize,
     /// The index of the choice that the student predicted, if any.
-    pub guess: Option<usize>,
+    #[serde(rename = "guess")] pub predicted: Option<usize>,
     /// The index of the choice that came true in this run.
-    pub happened: Option<usize>,
+    #[serde(rename = "happened")] pub outcome: Option<usize>,
 }
 
 impl TaskResult {
@@ -87,8 +87,8 @@ impl TaskResult {
 impl Grade {
     /// Whether every part is solved. Steps of the course without an exercise only ask for their predictions.
     pub fn is_solved(&self) -> bool {
-        let has_predicted = LessonRef::decode(&self.hand.exercise).parts.is_some()
-            && self.guesses.iter().all(|it| it.guess.is_some());
+        let has_predicted = LessonRef::decode(&self.hand_in.exercise).parts.is_some()
+            && self.predictions.iter().all(|it| it.predicted.is_some());
         (!self.tasks.is_empty() || has_predicted) && self.tasks.iter().all(TaskResult::is_solved)
     }
     /// The indexes of the solved parts.
@@ -97,10 +97,10 @@ impl Grade {
     }
     /// How many hints were opened.
     pub fn hints(&self) -> usize {
-        self.hand.works.iter().map(|work| work.hints).fold(0, usize::saturating_add)
+        self.hand_in.parts.iter().map(|work| work.hints).fold(0, usize::saturating_add)
     }
     /// The first mistake in any part.
-    pub fn wrong(&self) -> Option<&TaskMistake> {
-        self.tasks.iter().find_map(|task| task.wrong.as_ref())
+    pub fn first_mistake(&self) -> Option<&TaskMistake> {
+        self.tasks.iter().find_map(|task| task.mistake.as_ref())
     }
 }

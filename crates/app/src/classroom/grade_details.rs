@@ -1,7 +1,7 @@
 //! Grades the recorded answers of a hand-in, part by part.
 
 use super::grade::{Grade, TaskResult};
-use crate::lessons::Begin;
+use crate::lessons::PartStart;
 use crate::simulation::run::Run;
 use crate::formats::points::{AttemptPoints, PartPoints, Points, exercise_score};
 use crate::formats::{AnswerLog, AnswerValue, HandIn, Lesson, RecordedAnswer, Task};
@@ -12,9 +12,9 @@ use serde::{Deserialize, Serialize};
 pub struct GradeDetails {
     /// The assignment for which the student's individual values were generated.
     pub variant: String,
-    /// See [`AnswerLog::draw`].
+    /// See [`AnswerLog::attempt_id`].
     #[serde(default)]
-    pub(crate) draw: String,
+    #[serde(rename = "draw")] pub(crate) scorm_attempt: String,
     /// Every answer, by part and then in the order in which they were given.
     pub answers: Vec<GradedAnswer>,
     /// The parts whose solution was opened.
@@ -44,7 +44,7 @@ pub struct GradedAnswer {
     pub is_right: bool,
     /// The normalized form of a typed answer, so that different spellings compare equal.
     #[serde(default)]
-    pub(crate) named: Option<String>,
+    #[serde(rename = "named")] pub(crate) normalized: Option<String>,
     /// The simulated microseconds since the part began.
     pub at: u64,
 }
@@ -55,7 +55,7 @@ impl GradeDetails {
             // Hand-ins without a log count the solution as the last hint.
             Task::Exercise(exercise) if log.is_empty() && !exercise.solution.is_empty() => {
                 let hints = exercise.hints_before_solution();
-                hand.works.iter().any(|work| work.part == *part && hints < work.hints)
+                hand.parts.iter().any(|work| work.part == *part && hints < work.hints)
             }
             _ => log.solutions.contains(part),
         };
@@ -63,7 +63,7 @@ impl GradeDetails {
         let (variant, needs_assignment) = (log.variant.clone(), log.has_points);
         GradeDetails {
             variant,
-            draw: log.draw.clone(),
+            scorm_attempt: log.attempt_id.clone(),
             solutions,
             needs_assignment,
             ..GradeDetails::default()
@@ -75,7 +75,7 @@ impl GradeDetails {
         &mut self,
         lesson: &Lesson,
         result: &TaskResult,
-        (run, begin): (&Run, Begin),
+        (run, begin): (&Run, PartStart),
         survives: bool,
     ) {
         let Task::Exercise(exercise) = &lesson.parts[result.part].task else { return };
@@ -110,6 +110,6 @@ impl GradeDetails {
 
     fn add(&mut self, answer: &RecordedAnswer, expected: Option<AnswerValue>, is_right: bool) {
         let RecordedAnswer { part, response, at } = answer.clone();
-        self.answers.push(GradedAnswer { part, response, expected, is_right, named: None, at });
+        self.answers.push(GradedAnswer { part, response, expected, is_right, normalized: None, at });
     }
 }

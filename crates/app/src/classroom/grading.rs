@@ -4,13 +4,13 @@
 //! Invariants: grading always terminates, because each part has an event budget; and a part that is refused does not
 //! affect the others. The text of the results is in `classroom::view::results`.
 
-pub use super::grade::{Grade, Guess, TaskMistake, TaskResult};
+pub use super::grade::{Grade, PredictionResult, TaskMistake, TaskResult};
 pub use super::grade_details::{GradeDetails, GradedAnswer};
 
-use super::action_summary::{describe_action, describe_actions, failed_with, refused};
+use super::action_summary::{describe_action, describe_actions, first_failure_with, first_refusal};
 use crate::Session;
 use crate::labs::store::LabStore;
-use crate::lessons::{Begin, PartPhase, StudentAttempt, with_check_context};
+use crate::lessons::{PartStart, PartPhase, StudentAttempt, with_check_context};
 use crate::simulation::run::Run;
 use slotlab_common::primitives::Time;
 use slotlab_ui_protocol::page::Page;
@@ -18,9 +18,9 @@ use slotlab_engine::script::fingerprint;
 use crate::formats::hand_in::HandInError;
 use crate::formats::limits::MAX_PART_EVENTS;
 use crate::formats::question::key::AnswerKey;
-use crate::formats::{AnswerLog, AnswerValue, Exercise, ExerciseAttempt, HandIn, Lesson, OWN, PartError, RecordedAnswer, Task, Work, seed_of};
+use crate::formats::{AnswerLog, AnswerValue, Exercise, ExerciseAttempt, HandIn, Lesson, CUSTOM_ID, PartError, RecordedAnswer, Task, PartWork, seed_of};
 use slotlab_what_if::checks::{CheckContext, Expression};
-use slotlab_engine::timeline::{Recording, Setting};
+use slotlab_engine::timeline::{Recording, RecordingContext};
 use slotlab_what_if::analysis::failure_test::FailureTest;
 
 /// The state of one hand-in's replay.
@@ -33,49 +33,49 @@ pub struct Grading {
     details: GradeDetails,
     /// The index of the next part to grade; `None` before grading has started.
     next: Option<usize>,
-    playing: Option<Playing>,
-    replayed: Option<Replayed>,
+    playing: Option<ActiveReplay>,
+    replayed: Option<FinishedReplay>,
     /// The grade with the current version, while work that was carried over is replayed in the archived one.
     current_grade: Option<(Grade, GradeDetails)>,
 }
 
 /// A part whose actions are being replayed.
 #[derive(Debug)]
-struct Playing {
-    work: Work,
-    begin: Begin,
+struct ActiveReplay {
+    work: PartWork,
+    begin: PartStart,
     /// The world's count of handled events at which the part's budget ends.
     last_event: u64,
     played: usize,
     /// The description of the last action. It and `wrong` are paired with the microseconds since the part began.
-    last: Option<(String, u64)>,
-    wrong: Option<(TaskMistake, u64)>,
+    last_action: Option<(String, u64)>,
+    mistake: Option<(TaskMistake, u64)>,
     /// Which graded questions are answered correctly.
     answers: Vec<bool>,
 }
 
 /// A part whose actions have been replayed, while its failures are tried.
 #[derive(Debug)]
-struct Replayed {
+struct FinishedReplay {
     result: TaskResult,
-    begin: Begin,
+    begin: PartStart,
     test: Option<Box<FailureTest>>,
 }
 
 impl Grading {
     /// Prepares the grading of a hand-in and its answers.
     pub fn of(exercise: &Lesson, attempt: impl Into<ExerciseAttempt>) -> Grading {
-        let ExerciseAttempt { hand, log } = attempt.into();
+        let ExerciseAttempt { hand_in, log } = attempt.into();
         let mut session = Session::empty(Page::default(), LabStore::default());
         // An archived version has no hints or solutions, so the current one tells which were opened.
-        let details = GradeDetails::new(exercise, &hand, &log);
-        let exercise = exercise.archived(&hand.exercise).as_ref().unwrap_or(exercise).to_own();
-        (session.class.custom_exercise, session.class.is_headless) = (Some(exercise.clone()), true);
+        let details = GradeDetails::new(exercise, &hand_in, &log);
+        let exercise = exercise.archived(&hand_in.exercise).as_ref().unwrap_or(exercise).to_own();
+        (session.lessons.custom_exercise, session.lessons.is_headless) = (Some(exercise.clone()), true);
         // Work that began in an earlier version keeps that version's seed.
-        let seed = |digest| exercise.seed.unwrap_or_else(|| seed_of(&hand.name, digest));
-        let is_borrowed = exercise.seed_for(&hand.name) != hand.seed
-            && exercise.replaces().all(|digest| seed(digest) != hand.seed);
-        let grade = Grade { hand, is_borrowed, ..Grade::default() };
+        let seed = |digest| exercise.seed.unwrap_or_else(|| seed_of(&hand_in.name, digest));
+        let has_borrowed_seed = exercise.seed_for(&hand_in.name) != hand_in.seed
+            && exercise.replaces().all(|digest| seed(digest) != hand_in.seed);
+        let grade = Grade { hand_in, has_borrowed_seed, ..Grade::default() };
         Grading {
             exercise,
             session,
@@ -130,30 +130,30 @@ impl Grading {
                 }
             }
         }
-        if let Some(why) = own.follow_up() {
+        if let Some(why) = own.why_question() {
             let answers = self.log.answers.iter().filter(|it| it.part == part);
-            self.details.add_choices(answers, AnswerValue::Why, why.choices.len(), Some(why.right));
+            self.details.add_choices(answers, AnswerValue::Why, why.choices.len(), Some(why.correct_index));
         }
         None
     }
 
     /// Opens the exercise. In an individual one, the name decides the values and the seed, whatever the hand-in claims.
     fn start(&mut self) -> Result<(), HandInError> {
-        let HandIn { name, exercise, seed, .. } = &self.grade.hand;
+        let HandIn { name, exercise, seed, .. } = &self.grade.hand_in;
         if self.exercise.versions().all(|digest| digest != exercise) {
-            return Err(HandInError::OtherExercise);
+            return Err(HandInError::WrongExercise);
         }
         let seed = if self.exercise.is_individual() { self.exercise.seed_for(name) } else { *seed };
-        let hand = HandIn { name: name.clone(), seed, ..HandIn::default() };
-        let (variant, draw) = (self.log.variant.clone(), self.log.draw.clone());
-        let log = AnswerLog { variant, draw, ..AnswerLog::default() };
+        let hand_in = HandIn { name: name.clone(), seed, ..HandIn::default() };
+        let (variant, attempt_id) = (self.log.variant.clone(), self.log.attempt_id.clone());
+        let log = AnswerLog { variant, attempt_id, ..AnswerLog::default() };
         self.session.start_lesson(
-            OWN,
-            Some(StudentAttempt { hand, log, ..StudentAttempt::default() }),
+            CUSTOM_ID,
+            Some(StudentAttempt { hand_in, log, ..StudentAttempt::default() }),
             None,
         );
         // An exercise that cannot begin is its author's mistake.
-        self.exercise = self.session.class.open_lesson().ok_or(HandInError::Impossible)?.0.clone();
+        self.exercise = self.session.lessons.open_lesson().ok_or(HandInError::Invalid)?.0.clone();
         self.next = Some(self.exercise.steps().start);
         Ok(())
     }
@@ -161,16 +161,16 @@ impl Grading {
     fn predict(&mut self, part: usize, choices: usize) {
         self.session.replay_to_part(&self.exercise, part);
         self.session.run_prediction();
-        let happened = match self.session.class.at.as_ref().map(|at| at.stage) {
-            Some(PartPhase::Watch(seeing)) => seeing.happened,
+        let outcome = match self.session.lessons.active.as_ref().map(|at| at.phase) {
+            Some(PartPhase::Watching(seeing)) => seeing.outcome,
             _ => None,
         };
-        let guess = self.grade.hand.guesses.iter().find(|(own, _)| *own == part);
-        let guess = guess.map(|(_, choice)| *choice);
-        self.grade.guesses.push(Guess { part, guess, happened });
-        let first = guess.map(|it| RecordedAnswer::new(part, AnswerValue::Prediction(it)));
+        let predicted = self.grade.hand_in.guesses.iter().find(|(own, _)| *own == part);
+        let predicted = predicted.map(|(_, choice)| *choice);
+        self.grade.predictions.push(PredictionResult { part, predicted, outcome });
+        let first = predicted.map(|it| RecordedAnswer::new(part, AnswerValue::Prediction(it)));
         let answers = first.iter().chain(&self.log.answers).filter(|it| it.part == part);
-        self.details.add_choices(answers, AnswerValue::Prediction, choices, happened);
+        self.details.add_choices(answers, AnswerValue::Prediction, choices, outcome);
     }
 
     /// The grade after the last part, or None if another replay begins. Work that was carried over from an archived
@@ -179,7 +179,7 @@ impl Grading {
         let archived = self.earlier_version().and_then(|digest| self.exercise.archived(digest));
         let grade = std::mem::take(&mut self.grade);
         if let Some((mut current, mut details)) = self.current_grade.take() {
-            let rank = |task: &TaskResult| (task.is_solved(), task.same);
+            let rank = |task: &TaskResult| (task.is_solved(), task.matches_recording);
             for (task, earlier) in current.tasks.iter_mut().zip(grade.tasks) {
                 if rank(task) < rank(&earlier) {
                     details.mistakes.retain(|it| it.0 != task.part);
@@ -193,7 +193,7 @@ impl Grading {
             return Some(current);
         }
         let Some(archived) = archived else { return Some(grade) };
-        let hand = HandIn { exercise: archived.digest.clone(), ..grade.hand.clone() };
+        let hand = HandIn { exercise: archived.digest.clone(), ..grade.hand_in.clone() };
         let current_grade = Some((grade, self.take_details()));
         *self = Grading {
             current_grade,
@@ -205,7 +205,7 @@ impl Grading {
     /// The earlier version that the work began in. Work that was carried over has this version's digest, but still the
     /// earlier seed.
     fn earlier_version(&self) -> Option<&str> {
-        let hand = &self.grade.hand;
+        let hand = &self.grade.hand_in;
         self.exercise
             .replaces()
             .find(|old| *old == hand.exercise || seed_of(&hand.name, old) == hand.seed)
@@ -232,31 +232,31 @@ impl Grading {
         if self.log.omitted.prevents_grading(part, checks_actions) {
             return Err(PartError::Omitted);
         }
-        let work = self.grade.hand.works.iter().find(|work| work.part == part).cloned();
+        let work = self.grade.hand_in.parts.iter().find(|work| work.part == part).cloned();
         let answers = || self.log.answers.iter().filter(|it| it.part == part);
         let Some(work) =
-            work.or_else(|| answers().next().map(|_| Work { part, ..Work::default() }))
+            work.or_else(|| answers().next().map(|_| PartWork { part, ..PartWork::default() }))
         else {
             self.grade.tasks.push(TaskResult::unplayed(&self.exercise, part, exercise, None));
             return Ok(());
         };
         self.session.replay_to_part(&self.exercise, part);
         let answers =
-            grade_typed(&self.log, part, &self.session.class.answer_keys(), &mut self.details);
-        let begin = self.session.class.at.as_ref().and_then(|at| at.begin());
+            grade_typed(&self.log, part, &self.session.lessons.answer_keys(), &mut self.details);
+        let begin = self.session.lessons.active.as_ref().and_then(|at| at.part_start());
         let (Some(begin), Some(run)) = (begin, &mut self.session.run) else {
-            return Err(PartError::Impossible);
+            return Err(PartError::NotReplayable);
         };
         work.validate(run.world().spec(), 0)?;
         run.rewind_to_mark(&begin.mark);
         let last_event = run.world().events_handled() + MAX_PART_EVENTS;
         self.playing =
-            Some(Playing { work, begin, last_event, played: 0, last: None, wrong: None, answers });
+            Some(ActiveReplay { work, begin, last_event, played: 0, last_action: None, mistake: None, answers });
         Ok(())
     }
 
     /// Continues the part's failure test. Once its verdict is known, it adds the part's conditions and score.
-    fn finish_part(&mut self, mut own: Replayed, events: u64) {
+    fn finish_part(&mut self, mut own: FinishedReplay, events: u64) {
         if let Some(test) =
             own.test.as_mut().filter(|it| !it.is_done() && it.first_failure().is_none())
         {
@@ -264,7 +264,7 @@ impl Grading {
             self.replayed = Some(own);
             return;
         }
-        let Replayed { mut result, begin, test } = own;
+        let FinishedReplay { mut result, begin, test } = own;
         let Some(run) = &self.session.run else { return };
         let (part, survives) =
             (&self.exercise.parts[result.part], test.is_some_and(|it| it.passed()));
@@ -278,21 +278,21 @@ impl Grading {
     }
 
     /// Replays about `events` events of the student's actions in a part.
-    fn play(&mut self, mut own: Playing, mut events: u64) -> Result<(), PartError> {
+    fn play(&mut self, mut own: ActiveReplay, mut events: u64) -> Result<(), PartError> {
         let Some(Task::Exercise(exercise)) =
             self.exercise.parts.get(own.work.part).map(|part| &part.task)
         else {
-            return Err(PartError::Impossible);
+            return Err(PartError::NotReplayable);
         };
         let former =
             self.exercise.former_goal.as_ref().filter(|_| self.earlier_version().is_some());
-        let Some(run) = &mut self.session.run else { return Err(PartError::Impossible) };
+        let Some(run) = &mut self.session.run else { return Err(PartError::NotReplayable) };
         // A caller's piece may be larger than the whole budget.
         events = events.min(MAX_PART_EVENTS);
         while events != 0 {
-            let next = own.work.acts.get(own.played);
+            let next = own.work.actions.get(own.played);
             let at = own.begin.at.plus_micros(next.map_or(own.work.at, |(at, _)| *at));
-            let has_arrived = run.approach(at, &mut events);
+            let has_arrived = run.advance_towards(at, &mut events);
             if own.last_event < run.world().events_handled() {
                 return Err(PartError::TooManyEvents);
             }
@@ -300,25 +300,25 @@ impl Grading {
                 break;
             }
             run.refresh_derived_state();
-            if own.wrong.is_none() {
-                own.wrong = broken(run, own.begin, exercise, own.last.as_ref());
+            if own.mistake.is_none() {
+                own.mistake = first_broken_rule(run, own.begin, exercise, own.last_action.as_ref());
             }
             let Some((time, action)) = next else {
-                let setting = setting(&self.exercise, &self.grade.hand.name);
+                let setting = setting(&self.exercise, &self.grade.hand_in.name);
                 let (part, begin) = (&self.exercise.parts[own.work.part], own.begin);
-                let (result, mistake) = judge(run, own, exercise, former, setting);
+                let (result, mistake) = evaluate_part(run, own, exercise, former, setting);
                 self.details.mistakes.extend(mistake.map(|at| (result.part, at)));
                 // This also bounds the size of the cluster that is copied.
                 let is_allowed = part.design.iter().all(|it| it.check_world(run.world()).is_ok());
                 let failures = part.failures.as_ref().filter(|_| is_allowed);
                 let test = failures
                     .map(|it| Box::new(FailureTest::interleaved(run.world(), &run.hosts(), it)));
-                self.finish_part(Replayed { result, begin, test }, events);
+                self.finish_part(FinishedReplay { result, begin, test }, events);
                 return Ok(());
             };
             let did = describe_action(run, action);
-            run.replay_action(action).map_err(|_| PartError::Impossible)?;
-            own.last = did.map(|did| (did, *time)).or(own.last);
+            run.replay_action(action).map_err(|_| PartError::NotReplayable)?;
+            own.last_action = did.map(|did| (did, *time)).or(own.last_action);
             own.played += 1;
             events = events.saturating_sub(10);
         }
@@ -350,7 +350,7 @@ fn grade_typed(
                 response: answer.response.clone(),
                 expected: Some(AnswerValue::Typed(index, keys[index].expected.to_string())),
                 is_right: verdict.is_right,
-                named: verdict.canonical,
+                normalized: verdict.canonical,
                 at: answer.at,
             });
         }
@@ -359,14 +359,14 @@ fn grade_typed(
 }
 
 /// The lab in which a student's run is watched.
-fn setting(exercise: &Lesson, student: &str) -> Box<Setting> {
-    let mut setting = match exercise.run.as_ref().and_then(|run| run.setting.clone()) {
+fn setting(exercise: &Lesson, student: &str) -> Box<RecordingContext> {
+    let mut setting = match exercise.run.as_ref().and_then(|run| run.context.clone()) {
         Some(setting) => setting,
-        None if exercise.server.is_some() || exercise.starts_empty() => Box::new(Setting {
+        None if exercise.server.is_some() || exercise.starts_empty() => Box::new(RecordingContext {
             files: exercise.lab_files(slotlab_common::i18n::Lang::En).unwrap_or_default(),
-            ..Setting::default()
+            ..RecordingContext::default()
         }),
-        None => Box::new(Setting { ready: exercise.lab.clone(), ..Setting::default() }),
+        None => Box::new(RecordingContext { built_in_lab: exercise.lab.clone(), ..RecordingContext::default() }),
     };
     // Name the lab after the student, so that a viewer sees whose run it is.
     setting.name = format!("{student}: {}", exercise.title);
@@ -374,60 +374,60 @@ fn setting(exercise: &Lesson, student: &str) -> Box<Setting> {
     setting
 }
 
-fn all(seen: &CheckContext<'_>, list: &[(String, Expression)]) -> Vec<bool> {
+fn evaluate_checks(seen: &CheckContext<'_>, list: &[(String, Expression)]) -> Vec<bool> {
     list.iter().map(|(_, ask)| ask.holds(seen)).collect()
 }
 
 /// The first broken rule, attributed to the command that got a forbidden error or else to the last action.
-fn broken(
+fn first_broken_rule(
     run: &Run,
-    begin: Begin,
+    begin: PartStart,
     exercise: &Exercise,
     last: Option<&(String, u64)>,
 ) -> Option<(TaskMistake, u64)> {
-    let rules = with_check_context(run, begin, |seen| all(seen, &exercise.rules));
+    let rules = with_check_context(run, begin, |seen| evaluate_checks(seen, &exercise.rules));
     let broken = rules.iter().position(|holds| !holds)?;
     let log = run.log();
-    let failed = exercise.rules[broken].1.terms().into_iter().find_map(|term| match term {
-        Expression::Answered(code) => failed_with(run, log.get(begin.log..)?, code),
+    let failed = exercise.rules[broken].1.subexpressions().into_iter().find_map(|term| match term {
+        Expression::Answered(code) => first_failure_with(run, log.get(begin.log_len..)?, code),
         _ => None,
     });
     let failed = failed.map(|(command, at)| (command, at.micros_since(begin.at)));
-    failed.as_ref().or(last).map(|(did, at)| (TaskMistake::Broke(did.clone(), broken), *at))
+    failed.as_ref().or(last).map(|(did, at)| (TaskMistake::BrokenRule(did.clone(), broken), *at))
 }
 
 /// The part's result, and the time of its mistake.
-fn judge(
+fn evaluate_part(
     run: &mut Run,
-    own: Playing,
+    own: ActiveReplay,
     exercise: &Exercise,
     former: Option<&Expression>,
-    setting: Box<Setting>,
+    setting: Box<RecordingContext>,
 ) -> (TaskResult, Option<u64>) {
     run.finish_replay();
     let begin = own.begin;
     let (mut goals, rules) = with_check_context(run, begin, |seen| {
-        (all(seen, &exercise.goals), all(seen, &exercise.rules))
+        (evaluate_checks(seen, &exercise.goals), evaluate_checks(seen, &exercise.rules))
     });
     if former.is_some_and(|goal| with_check_context(run, begin, |seen| goal.holds(seen))) {
         goals.fill(true);
     }
     goals.extend(own.answers);
     let log = run.log();
-    let refused = refused(run, &log[begin.log.min(log.len())..]);
+    let refused = first_refusal(run, &log[begin.log_len.min(log.len())..]);
     let refused =
-        refused.map(|(did, says, at)| (TaskMistake::Refused(did, says), at.micros_since(begin.at)));
+        refused.map(|(did, description, at)| (TaskMistake::Refused(did, description), at.micros_since(begin.at)));
     // If one action is both, the broken rule explains the grade.
-    let (wrong, mistake) = own.wrong.into_iter().chain(refused).min_by_key(|it| it.1).unzip();
-    let way = describe_actions(run, &own.work.acts);
+    let (wrong, mistake) = own.mistake.into_iter().chain(refused).min_by_key(|it| it.1).unzip();
+    let actions = describe_actions(run, &own.work.actions);
     let result = TaskResult {
         part: own.work.part,
         goals,
         rules,
-        way,
-        wrong,
-        took: own.work.at,
-        same: own.work.seen.map(|seen| seen == fingerprint(run.world(), &[])),
+        actions,
+        mistake: wrong,
+        duration_us: own.work.at,
+        matches_recording: own.work.fingerprint.map(|seen| seen == fingerprint(run.world(), &[])),
         link: link(run, begin.at, setting),
         error: None,
     };
@@ -435,9 +435,9 @@ fn judge(
 }
 
 /// A link for watching the run, with its clock starting where the part begins.
-fn link(run: &Run, zero: Time, setting: Box<Setting>) -> String {
+fn link(run: &Run, clock_origin: Time, context: Box<RecordingContext>) -> String {
     let recording = run.timeline().recording();
-    let zero = zero.micros_since(run.start());
-    let setting = Some(setting);
-    Recording { zero, setting, ..recording }.to_link()
+    let clock_origin = clock_origin.micros_since(run.start());
+    let context = Some(context);
+    Recording { clock_origin, context, ..recording }.to_link()
 }

@@ -2,7 +2,7 @@
 
 use super::grading::{Grade, GradeDetails, Grading};
 use crate::formats::hand_in::HandInError;
-use crate::formats::{ExerciseAttempt, Lesson, OWN};
+use crate::formats::{ExerciseAttempt, Lesson, CUSTOM_ID};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 /// A grading job: everything that another thread needs to grade one hand-in.
@@ -12,7 +12,7 @@ pub struct GradingJob {
     /// The exercise's file.
     pub(crate) exercise: String,
     #[serde(serialize_with = "to_json", deserialize_with = "from_json")]
-    pub(crate) hand: Result<ExerciseAttempt, HandInError>,
+    #[serde(rename = "hand")] pub(crate) hand_in: Result<ExerciseAttempt, HandInError>,
 }
 
 /// Serializes the hand-in as a JSON string. It omits empty fields, which the binary format between workers cannot do.
@@ -34,7 +34,7 @@ fn from_json<'de, D: Deserializer<'de>>(
 pub struct GradingResult {
     pub(crate) number: u64,
     /// The grade, or why the hand-in could not be graded.
-    pub(crate) came: Result<Grade, HandInError>,
+    #[serde(rename = "came")] pub(crate) result: Result<Grade, HandInError>,
     pub(crate) details: GradeDetails,
 }
 
@@ -46,9 +46,9 @@ impl GradingJob {
     pub fn grade(self) -> GradingResult {
         let number = self.number;
         match self.begin().and_then(|grading| grading.finish(EVENTS_PER_PIECE)) {
-            Ok((grade, details)) => GradingResult { number, came: Ok(grade), details },
+            Ok((grade, details)) => GradingResult { number, result: Ok(grade), details },
             Err(error) => {
-                GradingResult { number, came: Err(error), details: GradeDetails::default() }
+                GradingResult { number, result: Err(error), details: GradeDetails::default() }
             }
         }
     }
@@ -56,14 +56,14 @@ impl GradingJob {
     pub fn refusal(&self) -> GradingResult {
         GradingResult {
             number: self.number,
-            came: Err(HandInError::Impossible),
+            result: Err(HandInError::Invalid),
             details: GradeDetails::default(),
         }
     }
     pub(crate) fn begin(self) -> Result<Grading, HandInError> {
-        let attempt = self.hand?;
-        let exercise = Lesson::parse(OWN, &self.exercise).expect("it was read before it was lent");
+        let attempt = self.hand_in?;
+        let exercise = Lesson::parse(CUSTOM_ID, &self.exercise).expect("it was read before it was lent");
         // The hand-in may be for an earlier version, whose digest also gave the student their seed.
-        Ok(Grading::of(&exercise.with_digest(&attempt.hand.exercise), attempt))
+        Ok(Grading::of(&exercise.with_digest(&attempt.hand_in.exercise), attempt))
     }
 }

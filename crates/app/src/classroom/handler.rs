@@ -13,14 +13,14 @@ use crate::lessons::Lessons;
 use slotlab_common::model::files::Upload;
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::teacher::TeacherTab;
-use crate::formats::{Lesson, OWN, parse_exercise};
-use slotlab_ui_protocol::msg::classroom::{ClassroomMsg, GradebookMsg};
+use crate::formats::{Lesson, CUSTOM_ID, parse_exercise};
+use slotlab_ui_protocol::msg::classroom::{ClassroomMessage, GradebookMessage};
 
 /// Handles the teacher's messages. Its methods for one part of the dialog are in that part's file.
 pub(crate) struct ClassroomHandler<'a> {
     pub(crate) classroom: &'a mut Classroom,
     /// The lesson state, which provides the built-in exercises.
-    pub(crate) class: &'a mut Lessons,
+    pub(crate) lessons: &'a mut Lessons,
     /// The lab store, which provides the date and new ids.
     pub(crate) lab_store: &'a mut LabStore,
     pub(crate) storage: &'a mut Storage,
@@ -32,38 +32,38 @@ impl ClassroomHandler<'_> {
         Records { storage: self.storage, effects: self.cx.effects, date: self.lab_store.date() }
     }
 
-    pub(crate) fn on_classroom(&mut self, step: ClassroomMsg) {
-        let is_typed = matches!(step, ClassroomMsg::Gradebook(GradebookMsg::Roster(_)));
+    pub(crate) fn on_classroom(&mut self, step: ClassroomMessage) {
+        let is_typed = matches!(step, ClassroomMessage::Gradebook(GradebookMessage::Roster(_)));
         self.classroom.change.typed_in = self.cx.page.dialog.filter(|_| is_typed);
         match step {
-            ClassroomMsg::Take(text) => self.receive(&[Upload::of_text("", text)]),
-            ClassroomMsg::Files(uploads) => self.receive(&uploads),
-            ClassroomMsg::Choose(key) => {
+            ClassroomMessage::ImportText(text) => self.receive(&[Upload::of_text("", text)]),
+            ClassroomMessage::Files(uploads) => self.receive(&uploads),
+            ClassroomMessage::Choose(key) => {
                 (self.classroom.found_none, self.classroom.exercise_notice) = (false, None);
                 self.choose_exercise(key);
             }
-            ClassroomMsg::Sort(column) => {
-                let (by, turned) = self.classroom.sorted;
-                self.classroom.sorted = (column, by == column && !turned);
+            ClassroomMessage::Sort(column) => {
+                let (by, turned) = self.classroom.sort_order;
+                self.classroom.sort_order = (column, by == column && !turned);
             }
-            ClassroomMsg::Save(text) => self.download_grades("slotlab-class", text),
+            ClassroomMessage::Save(text) => self.download_grades("slotlab-class", text),
             // The session handles this, because it opens another lab.
-            ClassroomMsg::Watch(_) => {}
-            ClassroomMsg::Clear => self.clear_exercise(),
-            ClassroomMsg::Remove => self.remove_exercise(),
-            ClassroomMsg::Restore => {
+            ClassroomMessage::Watch(_) => {}
+            ClassroomMessage::Clear => self.clear_exercise(),
+            ClassroomMessage::Remove => self.remove_exercise(),
+            ClassroomMessage::Restore => {
                 self.restore_removed();
                 self.cx.effects.push(Effect::Focus("teacher-panel"));
             }
-            ClassroomMsg::Gradebook(msg) => self.on_gradebook(msg),
-            ClassroomMsg::HandOut(msg) => {
+            ClassroomMessage::Gradebook(msg) => self.on_gradebook(msg),
+            ClassroomMessage::HandOut(msg) => {
                 self.classroom.state.tab = Some(TeacherTab::HandOut);
                 self.on_hand_out(msg);
             }
-            ClassroomMsg::Editor(msg) => self.on_exercise_editor(msg),
-            ClassroomMsg::ConfirmChange(id) => self.confirm_change(id),
-            ClassroomMsg::CancelChange => self.cancel_change(),
-            ClassroomMsg::EndTyping => {}
+            ClassroomMessage::Editor(msg) => self.on_exercise_editor(msg),
+            ClassroomMessage::ConfirmChange(id) => self.confirm_change(id),
+            ClassroomMessage::CancelChange => self.cancel_change(),
+            ClassroomMessage::EndTyping => {}
         }
     }
 
@@ -75,7 +75,7 @@ impl ClassroomHandler<'_> {
             state.assignment.get_or_insert(grader.book.assignments.len().saturating_sub(1));
         }
         state.tab = Some(tab);
-        self.note_classroom();
+        self.save_classroom_state();
     }
 
     /// Imports what was dropped or pasted on any tab. Input with only exercises opens Hand out, unless Grade is open.
@@ -96,10 +96,10 @@ impl ClassroomHandler<'_> {
         }
     }
 
-    pub(crate) fn note_classroom(&mut self) {
+    pub(crate) fn save_classroom_state(&mut self) {
         let value = serde_json::to_string(&self.classroom.state).ok();
-        self.cx.effects.push(Effect::Note { key: STATE_KEY.into(), value });
-        self.cx.effects.push(self.classroom.drawer.note_hand_ins());
+        self.cx.effects.push(Effect::SetTabValue { key: STATE_KEY.into(), value });
+        self.cx.effects.push(self.classroom.teacher_storage.save_hand_ins());
     }
 
     pub(super) fn choose_exercise(&mut self, key: String) {
@@ -109,7 +109,7 @@ impl ClassroomHandler<'_> {
 
     /// Runs after every message. Updates the catalog, because lessons may have loaded or another tab may have saved.
     pub(crate) fn sync_classroom(&mut self) {
-        self.classroom.state.is_active |= self.cx.page.dialog == Some(Dialog::Desk);
+        self.classroom.state.is_active |= self.cx.page.dialog == Some(Dialog::Classroom);
         if self.classroom.state.is_active {
             let book = &self.classroom.grader.book;
             let is_new = book.entries.is_empty() && book.assignments.is_empty();
@@ -124,11 +124,11 @@ impl ClassroomHandler<'_> {
 
     #[inline(never)]
     fn update_catalog(&mut self) {
-        let given = self.class.named(OWN);
-        let lang = self.class.loaded_library.as_ref().map(|(lang, _)| *lang);
+        let given = self.lessons.named(CUSTOM_ID);
+        let lang = self.lessons.loaded_library.as_ref().map(|(lang, _)| *lang);
         let source = Some((lang, given.map(|exercise| exercise.digest.clone())));
         if self.classroom.catalog_source != source {
-            self.classroom.grader.catalog = self.catalog(&self.classroom.drawer.exercises);
+            self.classroom.grader.catalog = self.catalog(&self.classroom.teacher_storage.exercises);
             self.classroom.catalog_source = source;
             self.classroom.refresh();
         }
@@ -139,14 +139,14 @@ impl ClassroomHandler<'_> {
         // Trying a corrected exercise as a student regrades nothing.
         let is_separate =
             |it: &&Lesson| it.replaces().all(|old| saved.iter().all(|own| own.digest != old));
-        let given = self.class.named(OWN).filter(is_separate);
-        let lang = self.class.loaded_library.as_ref().map(|(lang, _)| *lang);
+        let given = self.lessons.named(CUSTOM_ID).filter(is_separate);
+        let lang = self.lessons.loaded_library.as_ref().map(|(lang, _)| *lang);
         let practice = lang.map(crate::formats::drill::templates).unwrap_or_default();
         let own = saved.iter().filter_map(|it| parse_exercise(&it.text).ok());
         Catalog::new(
             given
                 .into_iter()
-                .chain(self.class.built_in())
+                .chain(self.lessons.built_in())
                 .chain(practice)
                 .cloned()
                 .chain(own)
@@ -176,7 +176,7 @@ impl ClassroomHandler<'_> {
             // The exercise that is being handed out has no hand-ins yet: show one that has.
             self.choose_exercise(String::new());
         }
-        self.cx.effects.push(Effect::Read("marks"));
+        self.cx.effects.push(Effect::ScrollToTop("marks"));
     }
 
     /// Replays a piece of the waiting hand-ins, and saves the scores once all are graded.
@@ -188,13 +188,13 @@ impl ClassroomHandler<'_> {
 
     #[inline(never)]
     fn grade_piece(&mut self) {
-        let Classroom { grader, details, marks, .. } = &mut self.classroom;
+        let Classroom { grader, details, results, .. } = &mut self.classroom;
         grader.step();
-        details.fill(grader, marks);
+        details.fill(grader, results);
         if grader.progress().is_none() && grader.has_new_scores {
             self.adopt_assignments();
             self.save_gradebook();
-            self.cx.effects.push(Effect::Read("marks"));
+            self.cx.effects.push(Effect::ScrollToTop("marks"));
         }
     }
 }

@@ -32,7 +32,7 @@ pub mod teacher_storage;
 pub mod view;
 
 pub use slotlab_ui_protocol::msg::classroom::{
-    ClassroomMsg, ExerciseEditorMsg, GradebookMsg, HandOutMsg,
+    ClassroomMessage, ExerciseEditorMessage, GradebookMessage, HandOutMessage,
 };
 
 pub(crate) use own_exercises::ExerciseNotice;
@@ -45,9 +45,9 @@ use slotlab_ui_protocol::view::teacher::TeacherTab;
 use crate::formats::Lesson;
 use gradebook::{DetailRows, Gradebook, Grader};
 use grading_job::{GradingJob, GradingResult};
-use results::ClassMarks;
+use results::ClassResults;
 use serde::{Deserialize, Serialize};
-use teacher_storage::{TeacherStorage, noted};
+use teacher_storage::{TeacherStorage, read_tab_value};
 
 const STATE_KEY: &str = "desk";
 
@@ -57,13 +57,13 @@ pub struct Classroom {
     /// The selected exercise, which is offered for handing out and whose details are shown.
     pub chosen: Option<Lesson>,
     /// The results of the hand-ins for the selected exercise that have been replayed so far.
-    pub marks: ClassMarks,
+    pub results: ClassResults,
     /// The column by which those results are sorted, and whether the order is reversed.
-    pub sorted: (usize, bool),
+    pub sort_order: (usize, bool),
     /// Whether the last pasted or uploaded input contained nothing recognizable.
     pub found_none: bool,
     /// The teacher's own exercises and classes, and the last removal.
-    pub drawer: TeacherStorage,
+    pub teacher_storage: TeacherStorage,
     /// The open gradebook.
     pub(crate) grader: Grader,
     /// The saved gradebooks, the oldest first: id and title.
@@ -111,17 +111,17 @@ impl Classroom {
     /// Restores the state from before a reload.
     pub(crate) fn of(kept: &BrowserState) -> Classroom {
         Classroom {
-            drawer: TeacherStorage::of(kept),
-            state: noted(kept, STATE_KEY),
-            change: noted(kept, change_review::CHANGE_KEY),
-            feedback: noted(kept, feedback::FEEDBACK_KEY),
+            teacher_storage: TeacherStorage::of(kept),
+            state: read_tab_value(kept, STATE_KEY),
+            change: read_tab_value(kept, change_review::CHANGE_KEY),
+            feedback: read_tab_value(kept, feedback::FEEDBACK_KEY),
             ..Classroom::default()
         }
     }
     /// The selected exercise, if it is one of the teacher's own that this browser has saved.
     pub(crate) fn chosen_own(&self) -> Option<&Lesson> {
         let is_kept =
-            |own: &&Lesson| self.drawer.exercises.iter().any(|kept| kept.digest == own.digest);
+            |own: &&Lesson| self.teacher_storage.exercises.iter().any(|kept| kept.digest == own.digest);
         self.chosen.as_ref().filter(is_kept)
     }
     /// Whether hand-ins are being replayed, or their results are not yet shown and saved.
@@ -130,7 +130,7 @@ impl Classroom {
             || self.grader.has_new_scores
             || self.change.is_replaying()
             || self.feedback.is_replaying()
-            || self.marks.0.len() < self.details.len()
+            || self.results.0.len() < self.details.len()
     }
     /// The number of hand-ins for the selected exercise, replayed or not. Without a selection, the total number.
     pub fn count(&self) -> usize {
@@ -171,7 +171,7 @@ impl Classroom {
         self.chosen = shown.cloned();
         grader.schedule(self.chosen.as_ref().map(|exercise| exercise.digest.as_str()));
         self.details = self.chosen.as_ref().map(|it| grader.details(it)).unwrap_or_default();
-        self.marks = ClassMarks::default();
-        self.details.fill(grader, &mut self.marks);
+        self.results = ClassResults::default();
+        self.details.fill(grader, &mut self.results);
     }
 }

@@ -3,7 +3,7 @@
 //! A version with other checks replaces the earlier one, whose hand-ins are graded again. A version that starts
 //! differently cannot replay them, so it is saved beside the earlier one.
 
-use super::ExerciseEditorMsg;
+use super::ExerciseEditorMessage;
 use crate::Notice;
 use crate::classroom::handler::ClassroomHandler;
 use crate::effects::Effect;
@@ -22,26 +22,26 @@ pub(crate) enum ExerciseNotice {
 }
 
 impl ClassroomHandler<'_> {
-    pub(super) fn on_exercise_editor(&mut self, msg: ExerciseEditorMsg) {
+    pub(super) fn on_exercise_editor(&mut self, msg: ExerciseEditorMessage) {
         let chosen = self.classroom.chosen.as_ref().map(|it| (it.digest.clone(), it.text.clone()));
         match (msg, chosen) {
-            (ExerciseEditorMsg::Open, chosen) => {
+            (ExerciseEditorMessage::Open, chosen) => {
                 (self.classroom.state.editor, self.classroom.exercise_notice) = (chosen, None);
                 self.cx.effects.push(Effect::Focus("exercise-text"));
             }
-            (ExerciseEditorMsg::Text(text), _) => {
+            (ExerciseEditorMessage::Text(text), _) => {
                 if let Some((_, draft)) = &mut self.classroom.state.editor {
                     *draft = text;
                 }
             }
-            (ExerciseEditorMsg::Save, _) => self.save_edited_exercise(),
-            (ExerciseEditorMsg::Copy, _) => self.copy_exercise(),
-            (ExerciseEditorMsg::Cancel, _) => {
+            (ExerciseEditorMessage::Save, _) => self.save_edited_exercise(),
+            (ExerciseEditorMessage::Copy, _) => self.copy_exercise(),
+            (ExerciseEditorMessage::Cancel, _) => {
                 self.classroom.state.editor = None;
                 self.cx.effects.push(Effect::Focus("exercise-edit"));
             }
-            (ExerciseEditorMsg::Download, Some((digest, text))) => {
-                self.cx.effects.push(Effect::Save { name: own_file_stem(&digest) + ".md", text });
+            (ExerciseEditorMessage::Download, Some((digest, text))) => {
+                self.cx.effects.push(Effect::DownloadText { name: own_file_stem(&digest) + ".md", text });
             }
             _ => {}
         }
@@ -56,19 +56,19 @@ impl ClassroomHandler<'_> {
         else {
             return;
         };
-        let saved = &self.classroom.drawer.exercises;
+        let saved = &self.classroom.teacher_storage.exercises;
         let taken: Vec<String> = saved.iter().map(|it| it.title.clone()).collect();
         let Some(title) = copy_title(self.cx.page.lang, &original.title, &taken) else { return };
         let digests: String = saved.iter().map(|it| it.digest.as_str()).collect();
         let id = checksum(&format!("{} {digests}", self.lab_store.date())) as u32;
         let Some(Ok(copy)) = copied_file(&original.text, &title, id).map(|it| parse_exercise(&it))
         else {
-            *self.cx.notice = Some(Notice::Miscued(word(self.cx.page.lang, "editor-copy-failed")));
+            *self.cx.notice = Some(Notice::InvalidOption(word(self.cx.page.lang, "editor-copy-failed")));
             return;
         };
         self.save_exercise(&copy, None);
         self.choose_exercise(copy.digest);
-        self.on_exercise_editor(ExerciseEditorMsg::Open);
+        self.on_exercise_editor(ExerciseEditorMessage::Open);
     }
 
     fn save_edited_exercise(&mut self) {
@@ -97,7 +97,7 @@ impl ClassroomHandler<'_> {
     /// The saved exercise of which this is another version: it has the same digest, or the same title and start.
     pub(super) fn earlier_version(&self, new: &Lesson) -> Option<Lesson> {
         let saved =
-            self.classroom.drawer.exercises.iter().filter_map(|it| parse_exercise(&it.text).ok());
+            self.classroom.teacher_storage.exercises.iter().filter_map(|it| parse_exercise(&it.text).ok());
         let is_version = |old: &Lesson| {
             old.digest == new.digest || (old.title == new.title && old.starts_like(new))
         };
@@ -121,7 +121,7 @@ impl ClassroomHandler<'_> {
         let replaced = earlier.filter(|_| notice == Some(ExerciseNotice::Regraded));
         let mut saved = new.clone();
         saved.text = text;
-        self.keep_exercise(&saved, replaced.map(|old| &*old.digest));
+        self.store_exercise(&saved, replaced.map(|old| &*old.digest));
         self.classroom.exercise_notice = notice.or(self.classroom.exercise_notice);
         self.classroom.catalog_source = None;
         self.sync_classroom();

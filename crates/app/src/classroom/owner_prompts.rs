@@ -5,7 +5,7 @@ use super::labels::names;
 use slotlab_common::i18n::{Lang, text};
 
 /// The message that blocks an export, if a score in these columns depends on an unanswered ownership question.
-pub(crate) fn unmatched_obstacle(
+pub(crate) fn unmatched_export_error(
     lang: Lang,
     grader: &Grader,
     table: &ScoreTable<'_>,
@@ -23,7 +23,7 @@ pub(crate) fn unmatched_obstacle(
 
 /// A sentence that states the open question or the decision, and for whom the hand-in counts.
 pub(crate) fn sentence(lang: Lang, owners: &Owners, question: &OwnerQuestion) -> String {
-    let OwnerQuestion { label, typed, path, submitters, counts_for, .. } = question;
+    let OwnerQuestion { label, typed_name, path, submitters, counts_for, .. } = question;
     let authors = counts_for.as_deref().unwrap_or_default();
     let others: Vec<usize> =
         submitters.iter().copied().filter(|it| !authors.contains(it)).collect();
@@ -39,7 +39,7 @@ pub(crate) fn sentence(lang: Lang, owners: &Owners, question: &OwnerQuestion) ->
     };
     let args = [
         ("label", label.as_str().into()),
-        ("typed", typed.as_str().into()),
+        ("typed", typed_name.as_str().into()),
         ("file", path.as_str().into()),
         ("authors", row_names(owners, authors).into()),
         ("others", row_names(owners, &others).into()),
@@ -48,7 +48,7 @@ pub(crate) fn sentence(lang: Lang, owners: &Owners, question: &OwnerQuestion) ->
 }
 
 /// The message that blocks an export, if some work was submitted by groups.
-pub fn group_obstacle(lang: Lang, grader: &Grader) -> Option<String> {
+pub fn group_export_error(lang: Lang, grader: &Grader) -> Option<String> {
     let groups = &grader.owners().groups;
     let list = names(groups.iter().map(String::as_str), groups.len());
     (!groups.is_empty()).then(|| text(lang, "submitters-groups", &[("list", list.into())]))

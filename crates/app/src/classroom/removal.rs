@@ -17,7 +17,7 @@ impl ClassroomHandler<'_> {
             None => true,
         });
         if !hand_ins.is_empty() {
-            self.classroom.drawer.taken = Some(RemovedWork::of(chosen.as_ref(), hand_ins));
+            self.classroom.teacher_storage.last_removed = Some(RemovedWork::of(chosen.as_ref(), hand_ins));
             self.cx.effects.push(Effect::Focus("desk-restore"));
         }
     }
@@ -35,7 +35,7 @@ impl ClassroomHandler<'_> {
         let hand_ins = entries.map(|it| (it.name.clone(), it.text.clone())).collect();
         self.remove_entries(&|_, entry| ids.contains(&entry.id) && !kept.contains(&entry.id));
         self.classroom.state.removed_receipts.extend(removed);
-        self.classroom.drawer.taken =
+        self.classroom.teacher_storage.last_removed =
             Some(RemovedWork { title: owners.label(row), text: None, hand_ins });
         self.cx.effects.push(Effect::Focus("desk-restore"));
     }
@@ -45,10 +45,10 @@ impl ClassroomHandler<'_> {
         let Some(exercise) = self.classroom.chosen_own().cloned() else { return };
         let hand_ins =
             self.remove_entries(&|grader, entry| grader.column(&entry.exercise) == exercise.digest);
-        self.classroom.drawer.taken = Some(RemovedWork::of(Some(&exercise), hand_ins));
+        self.classroom.teacher_storage.last_removed = Some(RemovedWork::of(Some(&exercise), hand_ins));
         self.classroom.state.editor = None;
         self.stage_exercise(&exercise.digest, None, None);
-        self.class.forget_custom_exercise(&exercise.digest);
+        self.lessons.forget_custom_exercise(&exercise.digest);
         self.cx.effects.push(Effect::Focus("desk-restore"));
     }
 
@@ -76,7 +76,7 @@ impl ClassroomHandler<'_> {
     }
 
     pub(super) fn restore_removed(&mut self) {
-        let Some(RemovedWork { text, hand_ins, .. }) = self.classroom.drawer.taken.take() else {
+        let Some(RemovedWork { text, hand_ins, .. }) = self.classroom.teacher_storage.last_removed.take() else {
             return;
         };
         if let Some(own) = text.and_then(|text| parse_exercise(&text).ok()) {

@@ -5,18 +5,18 @@ use super::roster_upload::{FeedbackTarget, choose, upload_csv, worksheet_with_ha
 use crate::effects::Effect;
 use crate::links;
 use slotlab_common::model::files::Upload;
-use slotlab_ui_protocol::msg::roster::RosterMsg;
+use slotlab_ui_protocol::msg::roster::RosterMessage;
 
 impl ClassroomHandler<'_> {
     #[inline(never)]
-    pub(super) fn on_roster(&mut self, msg: RosterMsg) {
+    pub(super) fn on_roster(&mut self, msg: RosterMessage) {
         match msg {
-            RosterMsg::Files(sheets) => self.load_roster(&sheets),
-            RosterMsg::Choose(choice) => {
+            RosterMessage::Files(sheets) => self.load_roster(&sheets),
+            RosterMessage::Choose(choice) => {
                 choose(self.cx.page.lang, &mut self.classroom.grader, choice);
                 self.save_roster();
             }
-            RosterMsg::Download => {
+            RosterMessage::Download => {
                 let address = Some(&*self.cx.page.address).filter(|it| !it.is_empty());
                 let target = if links::is_file(self.cx.page) {
                     Some(FeedbackTarget::File)
@@ -45,7 +45,7 @@ impl ClassroomHandler<'_> {
                 self.collect(std::slice::from_ref(worksheet));
             }
         }
-        self.cx.effects.push(Effect::See("roster-status"));
+        self.cx.effects.push(Effect::ScrollIntoView("roster-status"));
     }
 
     pub(super) fn save_roster(&mut self) {

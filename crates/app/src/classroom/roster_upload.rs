@@ -11,7 +11,7 @@ use super::gradebook::roster::{
     holds_hand_in,
 };
 use super::labels::{names, title, titles};
-use super::owner_prompts::{group_obstacle, unmatched_obstacle};
+use super::owner_prompts::{group_export_error, unmatched_export_error};
 use crate::classroom::feedback::feedback_for;
 use crate::classroom::gradebook::{ExportedScore, Grader, RosterFile, ScoreTable, StudentScores, exercise_key};
 use slotlab_common::i18n::{Lang, text, word};
@@ -95,7 +95,7 @@ impl<'a> UploadPlan<'a> {
     }
 
     /// The reason why the scores cannot be exported yet, if any.
-    pub(crate) fn score_obstacle(&self, lang: Lang) -> Option<String> {
+    pub(crate) fn score_export_error(&self, lang: Lang) -> Option<String> {
         let (grader, table, columns) = (self.grader, &self.table, &self.source.columns);
         if !table.has_roster || !grader.roster().errors.is_empty() {
             Some(word(lang, "roster-export-unsettled"))
@@ -106,10 +106,10 @@ impl<'a> UploadPlan<'a> {
         } else {
             let is_pending = grader.is_provisional
                 || columns.iter().any(|column| grader.has_ungraded(table, *column));
-            group_obstacle(lang, grader)
+            group_export_error(lang, grader)
                 .or_else(|| missing(lang, grader, table, columns))
                 .or_else(|| is_pending.then(|| word(lang, "roster-export-pending")))
-                .or_else(|| unmatched_obstacle(lang, grader, table, columns))
+                .or_else(|| unmatched_export_error(lang, grader, table, columns))
                 .or_else(|| self.wrong_assignment(lang))
         }
     }
@@ -125,7 +125,7 @@ impl<'a> UploadPlan<'a> {
 
     /// The column and the scale, or why the file cannot be written.
     pub(super) fn checked(&self, lang: Lang) -> Result<(Option<usize>, GradeScale), String> {
-        if let Some(reason) = self.score_obstacle(lang) {
+        if let Some(reason) = self.score_export_error(lang) {
             return Err(reason);
         }
         self.target()
@@ -218,7 +218,7 @@ fn grade_sentence(lang: Lang, scale: &GradeScale, percent: f64) -> String {
     let grade = ("grade", scale.grade(percent).into());
     match scale {
         GradeScale::Points(it) => {
-            text(lang, "roster-result-points", &[grade, ("maximum", it.share(100.0).into())])
+            text(lang, "roster-result-points", &[grade, ("maximum", it.points_for(100.0).into())])
         }
         GradeScale::Levels(_) => text(lang, "roster-result-level", &[grade]),
     }

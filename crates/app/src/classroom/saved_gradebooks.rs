@@ -1,6 +1,6 @@
 //! Saves, loads, opens and deletes gradebooks in the browser's storage, and merges the changes of other tabs.
 
-use super::GradebookMsg;
+use super::GradebookMessage;
 use super::gradebook::{Gradebook, InputReport};
 use crate::classroom::handler::ClassroomHandler;
 use crate::effects::Effect;
@@ -25,36 +25,36 @@ pub(super) fn merged(copies: Vec<Gradebook>) -> Vec<Gradebook> {
 }
 
 impl ClassroomHandler<'_> {
-    pub(super) fn on_gradebook(&mut self, msg: GradebookMsg) {
+    pub(super) fn on_gradebook(&mut self, msg: GradebookMessage) {
         let book = &mut self.classroom.grader.book;
         match msg {
-            GradebookMsg::New => {
+            GradebookMessage::New => {
                 self.open_gradebook(Gradebook::default());
                 self.cx.effects.push(Effect::Focus("gradebook-title"));
             }
-            GradebookMsg::Open(id) => {
+            GradebookMessage::Open(id) => {
                 let found = self.saved_gradebooks().into_iter().find(|book| book.id == id);
                 return found.into_iter().for_each(|book| self.open_gradebook(book));
             }
-            GradebookMsg::Rename(title) => book.title = title,
-            GradebookMsg::Roster(roster) => {
+            GradebookMessage::Rename(title) => book.title = title,
+            GradebookMessage::Roster(roster) => {
                 self.classroom.grader.set_roster(roster);
                 return self.save_roster();
             }
-            GradebookMsg::RosterTable(msg) => return self.on_roster(msg),
-            GradebookMsg::DismissProblems => {
+            GradebookMessage::RosterTable(msg) => return self.on_roster(msg),
+            GradebookMessage::DismissProblems => {
                 self.classroom.grader.dismiss_unreadable();
                 self.classroom.grader.report = InputReport::default();
                 self.classroom.refresh();
-                self.cx.effects.push(Effect::Read("marks"));
+                self.cx.effects.push(Effect::ScrollToTop("marks"));
             }
-            GradebookMsg::Download(text) => return self.download_grades("slotlab-gradebook", text),
-            GradebookMsg::Backup => return self.download_backup(),
-            GradebookMsg::Delete => return self.delete_gradebook(),
-            GradebookMsg::Restore => {
+            GradebookMessage::Download(text) => return self.download_grades("slotlab-gradebook", text),
+            GradebookMessage::Backup => return self.download_backup(),
+            GradebookMessage::Delete => return self.delete_gradebook(),
+            GradebookMessage::Restore => {
                 let Some(deleted) = self.classroom.state.deleted.take() else { return };
                 self.open_gradebook(deleted.with_receipts());
-                self.cx.effects.push(Effect::Read("marks"));
+                self.cx.effects.push(Effect::ScrollToTop("marks"));
             }
         }
         self.save_gradebook();
@@ -76,14 +76,14 @@ impl ClassroomHandler<'_> {
             }
             SubmittersMessage::RemoveRow(row) => {
                 self.remove_row(row);
-                return self.note_classroom();
+                return self.save_classroom_state();
             }
         }
         self.save_gradebook();
     }
 
     pub(crate) fn download_csv(&mut self, prefix: &str, text: String) {
-        self.cx.effects.push(Effect::Save { name: self.file_stem(prefix) + ".csv", text });
+        self.cx.effects.push(Effect::DownloadText { name: self.file_stem(prefix) + ".csv", text });
     }
 
     /// Downloads a file with grades, and then a backup if the browser may delete the gradebook.

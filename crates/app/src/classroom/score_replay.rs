@@ -28,7 +28,7 @@ impl ScoreReplay {
     pub(crate) fn advance(&mut self, events: u64) -> Option<Result<ReplayedSolution, HandInError>> {
         Some(self.0.advance(events)?.and_then(|grade| {
             let task = grade.tasks.into_iter().next().filter(|it| !it.link.is_empty());
-            let task = task.ok_or(HandInError::Impossible)?;
+            let task = task.ok_or(HandInError::Invalid)?;
             let score = self.0.take_details().scores.into_iter().find(|it| it.0 == task.part);
             Ok(ReplayedSolution { score: score.map(|it| it.1), link: task.link })
         }))

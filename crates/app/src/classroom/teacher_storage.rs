@@ -9,7 +9,7 @@ use crate::classroom::handler::ClassroomHandler;
 use crate::effects::{BrowserState, Effect};
 use crate::labs::storage::{RecordKind, SavedRecord};
 use slotlab_common::primitives::from_json;
-use crate::formats::{Lesson, OWN};
+use crate::formats::{Lesson, CUSTOM_ID};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
@@ -26,7 +26,7 @@ pub struct TeacherStorage {
     /// Hand-ins that Slotlab 0.1.0 kept for this tab, until they are moved into a gradebook.
     pub(crate) hand_ins: Vec<(String, String)>,
     /// The exercise or hand-ins that were removed last. They can be restored until the browser tab is closed.
-    pub taken: Option<RemovedWork>,
+    pub last_removed: Option<RemovedWork>,
 }
 
 /// A removed exercise or student with the hand-ins, kept so that the removal can be undone.
@@ -43,7 +43,7 @@ pub struct RemovedWork {
 impl RemovedWork {
     pub(crate) fn of(exercise: Option<&Lesson>, hand_ins: Vec<(String, String)>) -> RemovedWork {
         let title = exercise.map(|own| own.title.clone()).unwrap_or_default();
-        let text = exercise.filter(|own| own.id == OWN).map(|own| own.text.clone());
+        let text = exercise.filter(|own| own.id == CUSTOM_ID).map(|own| own.text.clone());
         RemovedWork { title, text, hand_ins }
     }
 }
@@ -69,21 +69,21 @@ pub(crate) struct OwnClass {
 
 impl TeacherStorage {
     pub(crate) fn of(kept: &BrowserState) -> TeacherStorage {
-        let (hand_ins, taken) = noted(kept, HAND_INS);
-        TeacherStorage { hand_ins, taken, ..TeacherStorage::default() }
+        let (hand_ins, last_removed) = read_tab_value(kept, HAND_INS);
+        TeacherStorage { hand_ins, last_removed, ..TeacherStorage::default() }
     }
     pub(crate) fn class(&self, id: &str) -> Option<&OwnClass> {
         self.classes.iter().find(|class| class.id == id)
     }
-    pub(crate) fn note_hand_ins(&self) -> Effect {
-        let value = serde_json::to_string(&(&self.hand_ins, &self.taken)).ok();
-        Effect::Note { key: HAND_INS.into(), value }
+    pub(crate) fn save_hand_ins(&self) -> Effect {
+        let value = serde_json::to_string(&(&self.hand_ins, &self.last_removed)).ok();
+        Effect::SetTabValue { key: HAND_INS.into(), value }
     }
 }
 
 impl ClassroomHandler<'_> {
     pub(crate) fn load_classes(&mut self) {
-        self.classroom.drawer.classes.clear();
+        self.classroom.teacher_storage.classes.clear();
         if !self.storage.copies(RecordKind::Class).is_empty() {
             self.read_classes();
         }
@@ -94,23 +94,23 @@ impl ClassroomHandler<'_> {
     fn read_classes(&mut self) {
         let files = self.storage.load::<ClassFile>();
         for (copy, file) in self.storage.copies(RecordKind::Class).into_iter().zip(files).rev() {
-            let is_taken = self.classroom.drawer.class(&copy.id).is_some();
+            let is_taken = self.classroom.teacher_storage.class(&copy.id).is_some();
             let id = if is_taken { format!("{:x}", copy.revision) } else { copy.id };
-            self.classroom.drawer.classes.push(OwnClass { id, key: copy.key, text: file.text });
+            self.classroom.teacher_storage.classes.push(OwnClass { id, key: copy.key, text: file.text });
         }
     }
 
     pub(crate) fn load_exercises(&mut self) {
         let exercises = latest_wordings(self.classroom.change.exercises.load(self.storage));
-        if self.classroom.drawer.exercises != exercises {
+        if self.classroom.teacher_storage.exercises != exercises {
             self.classroom.change.restart_review();
-            self.classroom.drawer.exercises = exercises;
+            self.classroom.teacher_storage.exercises = exercises;
             self.classroom.catalog_source = None;
         }
     }
 
     /// Saves an exercise, in one write with the removal of the version with the digest `earlier`.
-    pub(super) fn keep_exercise(&mut self, lesson: &Lesson, earlier: Option<&str>) {
+    pub(super) fn store_exercise(&mut self, lesson: &Lesson, earlier: Option<&str>) {
         let Lesson { digest, title, text, .. } = lesson.clone();
         self.stage_exercise(&lesson.digest, Some(OwnExercise { digest, title, text }), earlier);
     }
@@ -129,14 +129,14 @@ impl ClassroomHandler<'_> {
 
 impl ExerciseDraft {
     pub(crate) fn of(kept: &BrowserState) -> Option<ExerciseDraft> {
-        noted(kept, DRAFT)
+        read_tab_value(kept, DRAFT)
     }
-    pub(crate) fn note(&self) -> Effect {
-        Effect::Note { key: DRAFT.into(), value: serde_json::to_string(self).ok() }
+    pub(crate) fn save_effect(&self) -> Effect {
+        Effect::SetTabValue { key: DRAFT.into(), value: serde_json::to_string(self).ok() }
     }
 }
 
 /// Reads the JSON value that this browser tab saved under `key`, or the default.
-pub(crate) fn noted<T: DeserializeOwned + Default>(kept: &BrowserState, key: &str) -> T {
-    kept.noted.get(key).and_then(|json| from_json(json).ok()).unwrap_or_default()
+pub(crate) fn read_tab_value<T: DeserializeOwned + Default>(kept: &BrowserState, key: &str) -> T {
+    kept.session_storage.get(key).and_then(|json| from_json(json).ok()).unwrap_or_default()
 }

@@ -2,7 +2,7 @@
 
 use crate::context::Context;
 use crate::simulation::console::shell::{self, LineEffect};
-use crate::simulation::run::host_access::{login_options, shell_to};
+use crate::simulation::run::host_access::{login_options, cli_line};
 use slotlab_common::i18n::{Lang, text};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::quote::{for_shell, quoted};
@@ -12,7 +12,7 @@ use slotlab_what_if::analysis::credentials;
 use std::net::SocketAddrV4;
 
 /// The number of keys in one MIGRATE, the same as `redis-cli` uses.
-const KEYS_AT_ONCE: usize = 10;
+const KEYS_PER_BATCH: usize = 10;
 /// The most slots that each get their own command line.
 const MAX_LISTED_SLOTS: u16 = 16;
 /// The most events that one button press simulates while it waits for a command.
@@ -29,7 +29,7 @@ fn auth_options(world: &World, node: ContainerIx) -> String {
 
 /// `redis-cli` with the options that connect it to a node.
 pub(crate) fn cli(world: &World, node: ContainerIx) -> String {
-    shell_to(world, node) + &auth_options(world, node)
+    cli_line(world, node) + &auth_options(world, node)
 }
 
 /// `redis-cli` for a server at this address that has the password of `model`.
@@ -38,7 +38,7 @@ pub(crate) fn cli_at(world: &World, model: ContainerIx, at: SocketAddrV4) -> Str
 }
 
 /// `redis-cli --cluster` for the cluster of a node.
-pub(crate) fn manager(world: &World, node: ContainerIx) -> String {
+pub(crate) fn cluster_manager(world: &World, node: ContainerIx) -> String {
     format!("redis-cli{} --cluster", auth_options(world, node))
 }
 
@@ -79,23 +79,23 @@ pub(crate) fn migrate(
     let (keyspace, target) = (world.node(from)?.keyspace(), world.node(to)?.cluster().me());
     let ip = target.ip().map_or_else(|| "127.0.0.1".to_owned(), |ip| ip.to_string());
     let auth = match &credentials(world.node(to)?.config())[..] {
-        [password] => format!(" auth {}", word(password.as_bytes())),
+        [password] => format!(" auth {}", quote_word(password.as_bytes())),
         [user, password] => {
-            format!(" auth2 {} {}", word(user.as_bytes()), word(password.as_bytes()))
+            format!(" auth2 {} {}", quote_word(user.as_bytes()), quote_word(password.as_bytes()))
         }
         _ => String::new(),
     };
     let start = format!("migrate {ip} {} \"\" 0 5000{auth} keys", target.port());
     let mut lines = Vec::new();
     for slot in slots {
-        let keys: Vec<String> = keyspace.slot_keys(slot).take(limit).map(|it| word(it)).collect();
-        lines.extend(keys.chunks(KEYS_AT_ONCE).map(|keys| format!("{start} {}", keys.join(" "))));
+        let keys: Vec<String> = keyspace.slot_keys(slot).take(limit).map(|it| quote_word(it)).collect();
+        lines.extend(keys.chunks(KEYS_PER_BATCH).map(|keys| format!("{start} {}", keys.join(" "))));
     }
     Some(lines)
 }
 
 /// Quotes arbitrary bytes as one word of `redis-cli`'s input.
-pub(crate) fn word(bytes: &[u8]) -> String {
+pub(crate) fn quote_word(bytes: &[u8]) -> String {
     match std::str::from_utf8(bytes) {
         Ok(text) if !text.contains(char::is_control) => quote_argument(text),
         _ => {
@@ -118,7 +118,7 @@ pub(crate) fn in_shell(world: &World, node: ContainerIx, line: &str) -> String {
 
 /// Runs a command line in the console, and returns its program.
 pub(crate) fn start(cx: &mut Context<'_>, line: String) -> Option<ClientId> {
-    let LineEffect::Act(actions) = shell::answer(cx.run.as_ref()?, &line, Place::Host).then else {
+    let LineEffect::Act(actions) = shell::evaluate(cx.run.as_ref()?, &line, Place::Host).effect else {
         return None;
     };
     cx.act(Action::Shell { at: Place::Host, line })?;
@@ -144,9 +144,9 @@ pub(crate) fn wait_until(cx: &mut Context<'_>, holds: impl Fn(&World) -> bool) -
         && run.world().events_handled() < events + MAX_EVENTS
     {
         let now = run.world().now();
-        run.advance(now.plus_micros(500 + now.micros_since(began) / 8), cx.playback.wall);
+        run.advance(now.plus_micros(500 + now.micros_since(began) / 8), cx.playback.wall_us);
     }
-    cx.playback.director.follow(0, run.beats());
+    cx.playback.auto_speed.mark_all_shown(0, run.narration_steps());
     holds(run.world())
 }
 

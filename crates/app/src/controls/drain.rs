@@ -1,6 +1,6 @@
 //! "Drain and remove": `rebalance` with weight 0 for a node, other masters for its replicas, then `del-node`.
 
-use super::cluster_commands::{self, manager, replicate};
+use super::cluster_commands::{self, cluster_manager, replicate};
 use crate::context::Context;
 use crate::simulation::run::Run;
 use crate::simulation::run::host_access::address;
@@ -14,8 +14,8 @@ pub(crate) fn commands(run: &Run, node: ContainerIx) -> Option<Vec<String>> {
     let cluster = world.node(node)?.cluster();
     let others = world.nodes().map(|(ix, _)| ix).filter(|ix| *ix != node && has_slots(world, *ix));
     let mut masters: Vec<_> = others.map(|ix| (replicas(world, ix).count(), ix)).collect();
-    let (_, entry) = *masters.first().filter(|_| 1 < cluster.known())?;
-    let (manager, entry, id) = (manager(world, entry), address(world, entry), cluster.myself());
+    let (_, entry) = *masters.first().filter(|_| 1 < cluster.known_count())?;
+    let (manager, entry, id) = (cluster_manager(world, entry), address(world, entry), cluster.myself());
     let mut commands = Vec::new();
     if has_slots(world, node) {
         commands.push(format!("{manager} rebalance {entry} --cluster-weight {id}=0"));

@@ -2,19 +2,19 @@
 
 use crate::context::Context;
 use crate::controls::partition_draft::{PartitionDraft, shard};
-use crate::controls::slot_migration::{Arrival, SlotMigration};
+use crate::controls::slot_migration::{CompletedMigration, SlotMigration};
 use crate::controls::slot_selection;
 use crate::controls::slot_selection::{SlotSelection, default_selection};
 use crate::effects::Effect;
-use crate::simulation::partition::Cut;
+use crate::simulation::partition::NetworkPartition;
 use crate::simulation::playback::state::Interaction;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Slot;
 use slotlab_common::primitives::order::Gather;
 use slotlab_ui_protocol::msg::OperationMessage;
-use slotlab_engine::sim::{Action, Group, Rule};
-use slotlab_ui_protocol::msg::partition::PartitionMsg;
-use slotlab_ui_protocol::msg::slot_selection::SlotsMsg;
+use slotlab_engine::sim::{Action, PlaceSet, Rule};
+use slotlab_ui_protocol::msg::partition::PartitionMessage;
+use slotlab_ui_protocol::msg::slot_selection::SlotsMessage;
 
 /// The open context menu of a server.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -34,7 +34,7 @@ pub(crate) struct ControlsHandler<'a> {
     /// The slot migration in progress.
     pub(crate) migration: &'a mut Option<SlotMigration>,
     /// A node of the shard that is expanded on the stage.
-    pub(crate) unfolded: &'a mut Option<ContainerIx>,
+    pub(crate) expanded_shard: &'a mut Option<ContainerIx>,
     pub(crate) open_key: &'a mut Option<String>,
     pub(crate) cx: Context<'a>,
 }
@@ -44,23 +44,23 @@ pub(crate) enum ControlsRequest {
     /// Type this line into the console.
     Type(String),
     /// Show that migrating slots have arrived.
-    Arrived(Arrival),
+    SlotsArrived(CompletedMigration),
 }
 
 impl ControlsHandler<'_> {
     /// Clears the selection, menu, drafts and migration of the previous run.
     pub(crate) fn reset_controls(&mut self) {
         (*self.selected, *self.menu, *self.partition_draft) = (None, None, None);
-        (*self.slot_selection, *self.migration, *self.unfolded) = (None, None, None);
+        (*self.slot_selection, *self.migration, *self.expanded_shard) = (None, None, None);
     }
 
     /// Cuts the node off from all others, or lifts that rule if it already exists.
     pub(crate) fn isolate(&mut self, ix: ContainerIx) {
         let Some(run) = &self.cx.run else { return };
-        let cut = Action::partition(Group::of([ix]), Group::all_but([ix]), true);
+        let cut = Action::partition(PlaceSet::of([ix]), PlaceSet::all_but([ix]), true);
         // Only an identical rule counts: one that delays packets or blocks one direction does not isolate the node.
         let there = run.world().rules().find(|rule| cut == Action::Rule((*rule).clone())).cloned();
-        self.cx.act(there.map_or(cut, Action::Lift));
+        self.cx.act(there.map_or(cut, Action::RemoveRule));
     }
 
     pub(crate) fn open_menu(&mut self, ix: ContainerIx) {
@@ -78,35 +78,35 @@ impl ControlsHandler<'_> {
     }
 
     /// Updates the slot selection. Returns the message that starts the migration when slots are dropped on a master.
-    pub(crate) fn handle_slots(&mut self, step: SlotsMsg) -> Option<OperationMessage> {
+    pub(crate) fn handle_slots(&mut self, step: SlotsMessage) -> Option<OperationMessage> {
         match step {
-            SlotsMsg::Take { at, key, carried } => {
+            SlotsMessage::Select { at, key, is_dragged } => {
                 self.close_menu();
                 self.end_slot_selection();
                 let run = self.cx.run.as_ref()?;
                 self.cx.playback.suspend(Interaction::SlotSelection);
                 *self.slot_selection =
-                    Some(SlotSelection { carried, ..SlotSelection::take(run, at, key) });
+                    Some(SlotSelection { is_dragging: is_dragged, ..SlotSelection::select_at(run, at, key) });
             }
-            SlotsMsg::All(all) => {
+            SlotsMessage::SelectWholeRange(all) => {
                 if let Some(selection) = &mut self.slot_selection {
                     selection.slots = if all {
-                        selection.run
+                        selection.owner_range
                     } else {
-                        default_selection(selection.run, selection.at)
+                        default_selection(selection.owner_range, selection.anchor_slot)
                     };
                 }
             }
-            SlotsMsg::Over(over) => {
+            SlotsMessage::DragOver(drop_target) => {
                 if let Some(selection) = &mut self.slot_selection {
-                    selection.over = over.filter(|ix| selection.takers.contains(ix));
+                    selection.drop_target = drop_target.filter(|ix| selection.targets.contains(ix));
                 }
             }
-            SlotsMsg::Drop => {
-                let SlotSelection { slots: (first, last), over, .. } = self.end_slot_selection()?;
-                return over.map(|to| OperationMessage::MoveSlots { first, last, to });
+            SlotsMessage::Drop => {
+                let SlotSelection { slots: (first, last), drop_target, .. } = self.end_slot_selection()?;
+                return drop_target.map(|to| OperationMessage::MoveSlots { first, last, to });
             }
-            SlotsMsg::Leave => _ = self.end_slot_selection(),
+            SlotsMessage::Cancel => _ = self.end_slot_selection(),
         }
         None
     }
@@ -119,66 +119,66 @@ impl ControlsHandler<'_> {
     }
 
     /// Applies a message to the partition draft or, if there is no draft, to the latest partition.
-    pub(crate) fn partition(&mut self, step: PartitionMsg) {
+    pub(crate) fn partition(&mut self, step: PartitionMessage) {
         match (step, &mut *self.partition_draft) {
-            (PartitionMsg::Draw, None) => self.draw(PartitionDraft::default()),
-            (PartitionMsg::Draw, Some(_)) => self.stop_drawing(),
-            (PartitionMsg::Key, _) => {
-                self.partition(PartitionMsg::Draw);
+            (PartitionMessage::Draw, None) => self.start_drawing(PartitionDraft::default()),
+            (PartitionMessage::Draw, Some(_)) => self.stop_drawing(),
+            (PartitionMessage::DrawWithKeyboard, _) => {
+                self.partition(PartitionMessage::Draw);
                 if self.partition_draft.is_some() {
-                    self.cx.effects.push(Effect::Nodes);
+                    self.cx.effects.push(Effect::FocusNode);
                 }
             }
-            (PartitionMsg::Mark(ix), Some(draft)) => draft.mark(&[ix]),
-            (PartitionMsg::Shard(ix), Some(draft)) => {
+            (PartitionMessage::Mark(ix), Some(draft)) => draft.mark(&[ix]),
+            (PartitionMessage::MarkShard(ix), Some(draft)) => {
                 draft.mark(&self.cx.run.as_ref().map(|run| shard(run, ix)).unwrap_or_default());
             }
-            (PartitionMsg::Slot(slot), Some(draft)) => {
+            (PartitionMessage::MarkSlotOwner(slot), Some(draft)) => {
                 let owner = |run| slot_selection::owner(run, Slot::new(slot)?);
                 draft.mark(self.cx.run.as_ref().and_then(owner).as_slice());
             }
-            (PartitionMsg::Around(nodes), Some(draft)) => draft.marked = nodes.into_iter().gather(),
-            (PartitionMsg::Scope(scope), Some(draft)) => draft.scope = scope,
-            (PartitionMsg::Way(way), Some(draft)) => draft.way = way,
-            (PartitionMsg::Harm(harm), Some(draft)) => draft.harm = harm,
-            (PartitionMsg::Cut, Some(draft)) => {
+            (PartitionMessage::MarkEnclosed(nodes), Some(draft)) => draft.marked = nodes.into_iter().gather(),
+            (PartitionMessage::Scope(scope), Some(draft)) => draft.scope = scope,
+            (PartitionMessage::Direction(direction), Some(draft)) => draft.direction = direction,
+            (PartitionMessage::Effect(effect), Some(draft)) => draft.effect = effect,
+            (PartitionMessage::Apply, Some(draft)) => {
                 let cut = draft.cut();
-                if !cut.behind.is_empty() {
+                if !cut.cut_off.is_empty() {
                     self.stop_drawing();
-                    self.cx.effects.push(Effect::Top);
+                    self.cx.effects.push(Effect::ResetTextScroll);
                     self.cx.act(Action::Rule(cut.rule()));
                 }
             }
-            (PartitionMsg::Scope(scope), None) => self.modify_partition(|cut| cut.scope = scope),
-            (PartitionMsg::Way(way), None) => self.modify_partition(|cut| cut.way = way),
-            (PartitionMsg::Harm(harm), None) => self.modify_partition(|cut| cut.harm = Some(harm)),
-            (PartitionMsg::Heal, _) => {
+            (PartitionMessage::Scope(scope), None) => self.modify_partition(|cut| cut.scope = scope),
+            (PartitionMessage::Direction(direction), None) => self.modify_partition(|cut| cut.direction = direction),
+            (PartitionMessage::Effect(effect), None) => self.modify_partition(|cut| cut.effect = Some(effect)),
+            (PartitionMessage::Heal, _) => {
                 self.heal();
                 // Another button takes the place of the one just pressed. Move the focus so that Space does not press
                 // it.
                 self.cx.effects.push(Effect::Focus("stage"));
             }
-            (PartitionMsg::Move, _) => {
-                let Some(Cut { behind, scope, way, harm }) = self.latest_cut() else { return };
+            (PartitionMessage::Redraw, _) => {
+                let Some(NetworkPartition { cut_off, scope, direction, effect }) = self.latest_cut() else { return };
                 self.heal();
-                let (marked, harm) = (behind.into_iter().gather(), harm.unwrap_or_default());
-                self.draw(PartitionDraft { marked, scope, way, harm, has_client: false });
+                let (marked, effect) = (cut_off.into_iter().gather(), effect.unwrap_or_default());
+                self.start_drawing(PartitionDraft { marked, scope, direction, effect, has_client: false });
             }
             (
-                PartitionMsg::Mark(_)
-                | PartitionMsg::Shard(_)
-                | PartitionMsg::Slot(_)
-                | PartitionMsg::Around(_)
-                | PartitionMsg::Cut,
+                PartitionMessage::Mark(_)
+                | PartitionMessage::MarkShard(_)
+                | PartitionMessage::MarkSlotOwner(_)
+                | PartitionMessage::MarkEnclosed(_)
+                | PartitionMessage::Apply,
                 None,
             ) => {}
         }
     }
 
-    fn draw(&mut self, draft: PartitionDraft) {
+    fn start_drawing(&mut self, draft: PartitionDraft) {
         self.close_menu();
         self.end_slot_selection();
-        self.cx.effects.push(Effect::Top);
+        self.cx.effects.push(Effect::ResetTextScroll);
         *self.partition_draft = Some(draft);
         self.cx.playback.suspend(Interaction::PartitionDraft);
     }
@@ -190,7 +190,7 @@ impl ControlsHandler<'_> {
     }
 
     /// Replaces the latest partition with a modified copy.
-    fn modify_partition(&mut self, change: impl FnOnce(&mut Cut)) {
+    fn modify_partition(&mut self, change: impl FnOnce(&mut NetworkPartition)) {
         let Some(mut cut) = self.latest_cut() else { return };
         self.heal();
         change(&mut cut);
@@ -199,17 +199,17 @@ impl ControlsHandler<'_> {
 
     fn heal(&mut self) {
         if let Some(rule) = self.latest_partition_rule() {
-            self.cx.act(Action::Lift(rule));
+            self.cx.act(Action::RemoveRule(rule));
         }
     }
 
     /// The latest network rule that represents a partition.
     fn latest_partition_rule(&self) -> Option<Rule> {
         let mut rules = self.cx.run.as_ref()?.world().rules();
-        rules.find(|rule| Cut::of(rule).is_some()).cloned()
+        rules.find(|rule| NetworkPartition::of(rule).is_some()).cloned()
     }
 
-    fn latest_cut(&self) -> Option<Cut> {
-        Cut::latest(self.cx.run.as_ref()?.world().rules())
+    fn latest_cut(&self) -> Option<NetworkPartition> {
+        NetworkPartition::latest(self.cx.run.as_ref()?.world().rules())
     }
 }

@@ -4,7 +4,7 @@ use super::cluster_commands::comment;
 use crate::simulation::run::Run;
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::spec::{ContainerIx, Port};
-use slotlab_engine::sim::{Group, Place, Rule, Verdict, World};
+use slotlab_engine::sim::{PlaceSet, Place, Rule, RuleEffect, World};
 use std::net::{IpAddr, Ipv4Addr};
 
 /// Returns the commands that add or remove `rule`, one per line, or a shell comment that explains why there are none.
@@ -34,16 +34,16 @@ struct Commands<'a> {
 impl Commands<'_> {
     fn lines(&self) -> Result<Vec<String>, Reason> {
         let lines = match self.rule.verdict {
-            Verdict::Drop => self.firewall("-j DROP"),
-            Verdict::Reject => self.firewall("-j REJECT"),
-            Verdict::Reset => self.firewall("-j REJECT --reject-with tcp-reset"),
-            Verdict::Pass => self.firewall("-j ACCEPT"),
-            Verdict::Lossy(lost) => self.firewall(&format!(
+            RuleEffect::Drop => self.firewall("-j DROP"),
+            RuleEffect::Reject => self.firewall("-j REJECT"),
+            RuleEffect::Reset => self.firewall("-j REJECT --reject-with tcp-reset"),
+            RuleEffect::Pass => self.firewall("-j ACCEPT"),
+            RuleEffect::Lossy(lost) => self.firewall(&format!(
                 "-m statistic --mode random --probability {}.{:03} -j DROP",
                 lost / 1000,
                 lost % 1000
             )),
-            Verdict::Slow(micros) => self.delay(micros),
+            RuleEffect::Slow(micros) => self.delay(micros),
         }?;
         if lines.is_empty() { Err(NO_EQUIVALENT) } else { Ok(lines) }
     }
@@ -57,7 +57,7 @@ impl Commands<'_> {
             return Err(NO_EQUIVALENT);
         }
         let owners = self.owners(near)?;
-        let is_rest = matches!((near, far), (Group::These(a), Group::AllBut(b)) if a == b);
+        let is_rest = matches!((near, far), (PlaceSet::Only(a), PlaceSet::AllBut(b)) if a == b);
         let [input, output] = if is_rest && owners.len() == 1 {
             ["INPUT ! -i lo".to_owned(), "OUTPUT ! -o lo".to_owned()]
         } else {
@@ -68,7 +68,7 @@ impl Commands<'_> {
         let chains = [(input, is_inbound), (output, !is_inbound)];
         let (flag, ports) = (if self.is_added { "-I" } else { "-D" }, self.ports());
         let mut lines = Vec::new();
-        for enter in owners.into_iter().map(|it| self.enter(it)) {
+        for enter in owners.into_iter().map(|it| self.nsenter_command(it)) {
             for (chain, _) in chains.iter().filter(|(_, is_used)| *is_used || *both_ways) {
                 lines.push(format!("{enter} iptables {flag} {chain} -p tcp {ports}{target}"));
             }
@@ -88,7 +88,7 @@ impl Commands<'_> {
             [(from, to), (to, from)].into_iter().take(1 + usize::from(*both_ways))
         {
             let peers = self.addresses(receivers)?.join(" ");
-            for tc in self.owners(senders)?.into_iter().map(|it| self.enter(it) + " tc") {
+            for tc in self.owners(senders)?.into_iter().map(|it| self.nsenter_command(it) + " tc") {
                 if !self.is_added {
                     lines.push(format!("{tc} qdisc del dev eth0 root"));
                     continue;
@@ -108,24 +108,24 @@ impl Commands<'_> {
         Ok(lines)
     }
 
-    fn enter(&self, container: ContainerIx) -> String {
+    fn nsenter_command(&self, container: ContainerIx) -> String {
         format!("nsenter -t {} -n", main_process(self.run, container))
     }
 
-    fn servers(&self, group: &Group, is_inside: bool) -> impl Iterator<Item = ContainerIx> {
+    fn servers(&self, group: &PlaceSet, is_inside: bool) -> impl Iterator<Item = ContainerIx> {
         let servers = self.run.shown_servers().iter().copied();
         servers.filter(move |ix| group.has(Place::Container(*ix)) == is_inside)
     }
 
     /// The containers that own the network namespaces of a group. Fails if a server outside the group shares one.
-    fn owners(&self, group: &Group) -> Result<Vec<ContainerIx>, Reason> {
+    fn owners(&self, group: &PlaceSet) -> Result<Vec<ContainerIx>, Reason> {
         let owners = self.servers(group, true).map(|ix| self.run.network_owner(ix));
         let owners = distinct(owners.collect::<Option<Vec<_>>>().ok_or(SHARED_ADDRESS)?);
         let mut others = self.servers(group, false).filter_map(|ix| self.run.network_owner(ix));
         if others.any(|it| owners.contains(&it)) { Err(SHARED_ADDRESS) } else { Ok(owners) }
     }
 
-    fn addresses(&self, group: &Group) -> Result<Vec<String>, Reason> {
+    fn addresses(&self, group: &PlaceSet) -> Result<Vec<String>, Reason> {
         let world = self.run.world();
         // Packets to a published port pass through the host, which replaces their addresses.
         let is_behind_host = |ix| {

@@ -14,7 +14,7 @@ use crate::simulation::client_side::{self, applications};
 use crate::simulation::console::terminal::Foreground;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::node::Node;
-use slotlab_ui_protocol::msg::keys::KeysMsg;
+use slotlab_ui_protocol::msg::keys::NodeKeysMessage;
 use slotlab_ui_protocol::page::InspectorTab;
 use slotlab_engine::sim::{Action, Place};
 
@@ -33,7 +33,7 @@ impl ControlsHandler<'_> {
         let Some(like) = like else { return };
         if self.cx.act(Action::AddServer { like }).is_some() {
             // Scroll to the top, where the actions for the new server appear.
-            self.cx.effects.push(Effect::Top);
+            self.cx.effects.push(Effect::ResetTextScroll);
             *self.selected =
                 self.cx.run.as_ref().and_then(|run| run.shown_servers().last().copied());
         }
@@ -80,13 +80,13 @@ impl ControlsHandler<'_> {
             self.cx.act(Action::CloseClient(client));
         }
         let Some(run) = self.cx.run.as_ref().filter(|_| on) else { return };
-        let door =
+        let entry_node =
             run.world().nodes().next().map(|(ix, _)| ix).or(run.shown_servers().first().copied());
-        let cut = client_side::partition(run).filter(|cut| client_side::is_behind(run, cut, front));
+        let cut = client_side::partition(run).filter(|cut| client_side::is_behind_partition(run, cut, front));
         let behind = cut.and_then(|cut| client_side::entry_node(run, &cut, true));
-        let Some(door) = behind.or(door) else { return };
+        let Some(entry_node) = behind.or(entry_node) else { return };
         let start =
-            setup::restarted_at(run, door).start(behind.map_or(Place::Host, Place::Container));
+            setup::restarted_at(run, entry_node).start(behind.map_or(Place::Host, Place::Container));
         self.cx.act(start);
     }
 
@@ -94,16 +94,16 @@ impl ControlsHandler<'_> {
     pub(crate) fn advance_migration(&mut self) -> Option<ControlsRequest> {
         let run = self.cx.run.as_ref()?;
         // A finished migration is only dropped on the next call, so that a one-step migration can still be recorded.
-        *self.migration = self.migration.take().filter(|it| !it.is_over());
+        *self.migration = self.migration.take().filter(|it| !it.is_finished());
         match self.migration.as_mut()?.next(run)? {
             MoveStep::Type(line) if self.migration.as_ref()?.is_piped => {
                 self.migration.as_mut()?.job = cluster_commands::start(&mut self.cx, line);
             }
             MoveStep::Type(line) => return Some(ControlsRequest::Type(line)),
-            MoveStep::Arrived(arrival) => return Some(ControlsRequest::Arrived(arrival)),
+            MoveStep::Completed(arrival) => return Some(ControlsRequest::SlotsArrived(arrival)),
             MoveStep::Pipe(node, lines) => self.migration.as_mut()?.job = self.cx.pipe(node, lines),
-            MoveStep::AskFor(node, key) => self.send_get(node, key),
-            MoveStep::Keys(_) | MoveStep::Ask | MoveStep::Wait => {}
+            MoveStep::GetKey(node, key) => self.send_get(node, key),
+            MoveStep::Keys(_) | MoveStep::ReadMigratedKey | MoveStep::Wait => {}
         }
         None
     }
@@ -111,20 +111,20 @@ impl ControlsHandler<'_> {
     /// Sends `GET` to one server from a background `redis-cli` that does not follow redirects.
     fn send_get(&mut self, node: ContainerIx, key: String) {
         let Some(run) = &self.cx.run else { return };
-        let at = run.world().door_from(Place::Host, node);
+        let at = run.world().entry_address(Place::Host, node);
         let argv = ["-h", &at.ip().to_string(), "-p", &at.port().to_string(), "get", &key];
         let argv = argv.map(str::to_owned).into();
         self.cx.act(Action::RunJob { at: Place::Host, argv, stdin: None });
     }
 
     /// Returns the command to type into the console, if there is one.
-    pub(crate) fn keys_action(&mut self, action: KeysMsg) -> Option<String> {
+    pub(crate) fn keys_action(&mut self, action: NodeKeysMessage) -> Option<String> {
         match action {
-            KeysMsg::Delete(key) => {
+            NodeKeysMessage::Delete(key) => {
                 self.open_key.take_if(|open| *open == key);
                 Some(format!("del {}", cluster_commands::quote_argument(&key)))
             }
-            KeysMsg::Open(key) => {
+            NodeKeysMessage::Open(key) => {
                 key.iter().for_each(|key| self.inspect_key(key));
                 *self.open_key = key;
                 None

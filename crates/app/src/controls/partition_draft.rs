@@ -3,10 +3,10 @@
 //! Playback is suspended during drawing. The finished partition is stored only as a network rule, so it can be changed,
 //! moved and healed like one that was created in any other way.
 
-pub use slotlab_ui_protocol::msg::partition::PartitionMsg;
+pub use slotlab_ui_protocol::msg::partition::PartitionMessage;
 
 use super::slot_selection;
-use crate::simulation::partition::{Cut, CutDirection, PartitionEffect, Scope};
+use crate::simulation::partition::{NetworkPartition, CutDirection, PartitionEffect, Scope};
 use crate::simulation::run::Run;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_ui_protocol::msg::{Message, SelectionMessage};
@@ -20,9 +20,9 @@ pub struct PartitionDraft {
     /// The chosen scope. It only applies when exactly two nodes are marked.
     pub(super) scope: Scope,
     /// The directions of traffic that will be affected.
-    pub way: CutDirection,
+    pub direction: CutDirection,
     /// The effect on packets.
-    pub harm: PartitionEffect,
+    pub effect: PartitionEffect,
     /// Whether the client will be cut off together with the marked nodes.
     pub(crate) has_client: bool,
 }
@@ -32,9 +32,9 @@ impl PartitionDraft {
     pub fn scope(&self) -> Scope {
         if self.marked.len() == 2 { self.scope } else { Scope::Others }
     }
-    pub(super) fn cut(&self) -> Cut {
-        let behind = self.marked.iter().copied().collect();
-        Cut { behind, scope: self.scope(), way: self.way, harm: Some(self.harm) }
+    pub(super) fn cut(&self) -> NetworkPartition {
+        let cut_off = self.marked.iter().copied().collect();
+        NetworkPartition { cut_off, scope: self.scope(), direction: self.direction, effect: Some(self.effect) }
     }
     /// Marks `nodes`, or unmarks them if all of them are already marked.
     pub(super) fn mark(&mut self, nodes: &[ContainerIx]) {
@@ -48,10 +48,10 @@ impl PartitionDraft {
 
 /// Returns all servers of the shard in which the stage draws the server `of`.
 pub(super) fn shard(run: &Run, of: ContainerIx) -> Vec<ContainerIx> {
-    let (parts, servers) = (run.shown_seats().parts(), run.shown_servers());
+    let (parts, servers) = (run.shown_placement().roles(), run.shown_servers());
     let host = |ix: ContainerIx| {
         let place = servers.iter().position(|&server| server == ix)?;
-        parts.get(place).map(|part| part.host(place))
+        parts.get(place).map(|part| part.representative(place))
     };
     servers.iter().copied().filter(|&ix| host(ix) == host(of)).collect()
 }
@@ -59,19 +59,19 @@ pub(super) fn shard(run: &Run, of: ContainerIx) -> Vec<ContainerIx> {
 impl PartitionDraft {
     /// Translates a stage message into an edit of this draft. This is decided here and not in the input handler,
     /// because the view on the screen may lag behind the session.
-    pub(crate) fn intercept(&self, msg: &Message) -> Option<PartitionMsg> {
+    pub(crate) fn intercept(&self, msg: &Message) -> Option<PartitionMessage> {
         Some(match msg {
-            Message::Selection(SelectionMessage::Pick(ix) | SelectionMessage::Menu(ix)) => {
-                PartitionMsg::Mark(*ix)
+            Message::Selection(SelectionMessage::Pick(ix) | SelectionMessage::OpenMenu(ix)) => {
+                PartitionMessage::Mark(*ix)
             }
-            Message::Selection(SelectionMessage::Unfold(Some(ix))) => PartitionMsg::Shard(*ix),
+            Message::Selection(SelectionMessage::ExpandShard(Some(ix))) => PartitionMessage::MarkShard(*ix),
             Message::Selection(SelectionMessage::EnterShard(ix)) if !self.marked.contains(ix) => {
-                PartitionMsg::Shard(*ix)
+                PartitionMessage::MarkShard(*ix)
             }
             Message::Selection(SelectionMessage::Enter(_) | SelectionMessage::EnterShard(_)) => {
-                PartitionMsg::Cut
+                PartitionMessage::Apply
             }
-            Message::Slots(slot_selection::SlotsMsg::Take { at, .. }) => PartitionMsg::Slot(*at),
+            Message::Slots(slot_selection::SlotsMessage::Select { at, .. }) => PartitionMessage::MarkSlotOwner(*at),
             _ => return None,
         })
     }

@@ -10,7 +10,7 @@
 //! A plan is abandoned when the user goes back in time or switches branch. As in a script, replies are not checked: the
 //! console shows a failure, and the next command is sent anyway.
 
-use super::cluster_commands::{self, cli, in_shell, is_running, manager};
+use super::cluster_commands::{self, cli, in_shell, is_running, cluster_manager};
 use super::slot_selection;
 use crate::simulation::run::Run;
 use crate::simulation::run::host_access::address;
@@ -33,7 +33,7 @@ const MAX_PIPED_SLOTS: usize = 1000;
 const WAIT_TIMEOUT: Millis = Millis(120_000);
 
 /// The last step of every move.
-const END: (Millis, MoveStep) = (COMMAND_DELAY, MoveStep::Wait);
+const FINAL_STEP: (Millis, MoveStep) = (COMMAND_DELAY, MoveStep::Wait);
 
 /// One step of a slot migration.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -44,19 +44,19 @@ pub enum MoveStep {
     Pipe(ContainerIx, String),
     /// Run MIGRATE for the keys that these slots hold when the step is due.
     Keys(Vec<Slot>),
-    /// Ask the source for a migrated key. `SlotMigration::next` resolves this to `AskFor`.
-    Ask,
+    /// Ask the source for a migrated key. `SlotMigration::next` resolves this to `GetKey`.
+    ReadMigratedKey,
     /// Send `GET` for this key to this server.
-    AskFor(ContainerIx, String),
+    GetKey(ContainerIx, String),
     /// Wait until the target owns the slots.
     Wait,
     /// Report that the migration is complete.
-    Arrived(Arrival),
+    Completed(CompletedMigration),
 }
 
 /// The result of a completed slot migration.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Arrival {
+pub struct CompletedMigration {
     /// The first and the last slot.
     pub slots: (u16, u16),
     /// The previous owner.
@@ -75,9 +75,9 @@ pub struct SlotMigration {
     from: ContainerIx,
     to: ContainerIx,
     steps: VecDeque<(Millis, MoveStep)>,
-    due: Time,
+    next_step_at: Time,
     /// The time at which the migration was planned.
-    began: Time,
+    started_at: Time,
     /// The timeline branch after the first command. A command issued in the past starts a new branch.
     branch: Option<BranchId>,
     /// A migrated key, used for the reads that show `ASK` and `MOVED`.
@@ -109,17 +109,17 @@ impl SlotMigration {
         let reshard = reshard_command(world, &transfer);
         let is_piped = reshard.is_none() && MAX_TYPED_SLOTS < slots.len();
         let steps = match reshard {
-            Some(line) => [(Millis(0), MoveStep::Type(line)), END].into(),
-            None if is_piped => piped(world, &slots, from, to, ids).into(),
-            None => slots.iter().flat_map(|&slot| typed(run, slot, from, to, ids)).collect(),
+            Some(line) => [(Millis(0), MoveStep::Type(line)), FINAL_STEP].into(),
+            None if is_piped => piped_steps(world, &slots, from, to, ids).into(),
+            None => slots.iter().flat_map(|&slot| typed_steps(run, slot, from, to, ids)).collect(),
         };
         Some(SlotMigration {
             slots: (first.number(), last.number()),
             from,
             to,
             steps,
-            due: world.now(),
-            began: world.now(),
+            next_step_at: world.now(),
+            started_at: world.now(),
             branch: None,
             migrated_key: None,
             is_new: true,
@@ -135,11 +135,11 @@ impl SlotMigration {
 
     /// Leaves out the reads that show `ASK` and `MOVED`.
     pub(crate) fn omit_reads(&mut self) {
-        self.steps.retain(|(_, step)| *step != MoveStep::Ask);
+        self.steps.retain(|(_, step)| *step != MoveStep::ReadMigratedKey);
     }
 
     /// Whether no steps remain.
-    pub fn is_over(&self) -> bool {
+    pub fn is_finished(&self) -> bool {
         self.steps.is_empty()
     }
 
@@ -147,16 +147,16 @@ impl SlotMigration {
     pub fn next(&mut self, run: &Run) -> Option<MoveStep> {
         let now = run.world().now();
         let elsewhere = self.branch.is_some_and(|branch| branch != run.timeline().current_branch());
-        if elsewhere || now + STEP_DELAY < self.due {
+        if elsewhere || now + STEP_DELAY < self.next_step_at {
             self.steps.clear();
         }
-        while self.due <= now && self.job.is_none_or(|job| !is_running(run.world(), job)) {
+        while self.next_step_at <= now && self.job.is_none_or(|job| !is_running(run.world(), job)) {
             let (_, step) = self.steps.pop_front()?;
-            self.due = now + self.steps.front().map_or(Millis(0), |(wait, _)| *wait);
+            self.next_step_at = now + self.steps.front().map_or(Millis(0), |(wait, _)| *wait);
             let step = match step {
                 MoveStep::Keys(slots) => self.migrate(run, &slots),
-                MoveStep::Ask => {
-                    self.migrated_key.clone().map(|key| MoveStep::AskFor(self.from, key))
+                MoveStep::ReadMigratedKey => {
+                    self.migrated_key.clone().map(|key| MoveStep::GetKey(self.from, key))
                 }
                 MoveStep::Wait => self.check_completion(run),
                 step => Some(step),
@@ -168,7 +168,7 @@ impl SlotMigration {
         None
     }
 
-    /// Returns `Arrived` if the target has taken over the slots. Otherwise schedules another check, as long as the run
+    /// Returns `Completed` if the target has taken over the slots. Otherwise schedules another check, as long as the run
     /// is busy and `WAIT_TIMEOUT` has not passed.
     fn check_completion(&mut self, run: &Run) -> Option<MoveStep> {
         let own = |ix| Some(run.world().node(ix)?.cluster().me().slots());
@@ -176,16 +176,16 @@ impl SlotMigration {
         let has_some = |ix| own(ix).is_some_and(|own| within().any(|slot| own.contains(slot)));
         if has_some(self.from) || !has_some(self.to) {
             let now = run.world().now();
-            if now < self.began + WAIT_TIMEOUT && run.busy().is_some() {
-                self.steps.push_back(END);
-                self.due = now + COMMAND_DELAY;
+            if now < self.started_at + WAIT_TIMEOUT && run.busy().is_some() {
+                self.steps.push_back(FINAL_STEP);
+                self.next_step_at = now + COMMAND_DELAY;
             }
             return None;
         }
         let keyspace = run.world().node(self.to)?.keyspace();
         let keys = within().map(|slot| keyspace.slot_keys(slot).count()).sum();
         let (slots, from, to) = (self.slots, self.from, self.to);
-        Some(MoveStep::Arrived(Arrival { slots, from, to, keys }))
+        Some(MoveStep::Completed(CompletedMigration { slots, from, to, keys }))
     }
 
     /// Returns the step that runs MIGRATE for the keys left in `slots`, or `None` if there are none.
@@ -220,14 +220,14 @@ pub(crate) fn reshard_command(
     (MAX_PIPED_SLOTS < count && own.iter().take(count).eq(slots.iter())).then(|| {
         format!(
             "{} reshard {} --cluster-from {source} --cluster-to {target} --cluster-slots {count} --cluster-yes",
-            manager(world, *from),
+            cluster_manager(world, *from),
             address(world, *from),
         )
     })
 }
 
 /// The steps that migrate one slot, typed into the console line by line.
-fn typed(
+fn typed_steps(
     run: &Run,
     slot: Slot,
     from: ContainerIx,
@@ -242,16 +242,16 @@ fn typed(
         (COMMAND_DELAY, set(to, "importing", theirs)),
         (COMMAND_DELAY, set(from, "migrating", ours)),
         (STEP_DELAY, MoveStep::Keys(vec![slot])),
-        (COMMAND_DELAY, MoveStep::Ask),
+        (COMMAND_DELAY, MoveStep::ReadMigratedKey),
         (STEP_DELAY, set(to, "node", ours)),
         (COMMAND_DELAY, set(from, "node", ours)),
-        (COMMAND_DELAY, MoveStep::Ask),
-        END,
+        (COMMAND_DELAY, MoveStep::ReadMigratedKey),
+        FINAL_STEP,
     ]
 }
 
 /// The steps that migrate many slots at once.
-fn piped(
+fn piped_steps(
     world: &World,
     slots: &[Slot],
     from: ContainerIx,
@@ -270,10 +270,10 @@ fn piped(
         (COMMAND_DELAY, set(to, "importing", theirs)),
         (COMMAND_DELAY, set(from, "migrating", ours)),
         (STEP_DELAY, MoveStep::Keys(slots.to_vec())),
-        (COMMAND_DELAY, MoveStep::Ask),
+        (COMMAND_DELAY, MoveStep::ReadMigratedKey),
         (STEP_DELAY, set(to, "node", ours)),
         (COMMAND_DELAY, set(from, "node", ours)),
-        (COMMAND_DELAY, MoveStep::Ask),
-        END,
+        (COMMAND_DELAY, MoveStep::ReadMigratedKey),
+        FINAL_STEP,
     ]
 }

@@ -3,7 +3,7 @@
 //! The user drags them to the target or picks the target in a card. Playback is suspended meanwhile. The migration
 //! itself is in `slot_migration`.
 
-pub use slotlab_ui_protocol::msg::slot_selection::SlotsMsg;
+pub use slotlab_ui_protocol::msg::slot_selection::SlotsMessage;
 
 use crate::simulation::run::Run;
 use slotlab_common::model::spec::ContainerIx;
@@ -23,62 +23,62 @@ pub struct SlotSelection {
     /// The first and last selected slot.
     pub slots: (u16, u16),
     /// The owner's contiguous slot range that contains the selection.
-    pub run: (u16, u16),
+    pub owner_range: (u16, u16),
     /// The selected key, if the user picked a key instead of slots.
     pub key: Option<String>,
     /// The master that owns the slots, or `None` if no running node claims them.
     pub owner: Option<ContainerIx>,
     /// The masters that can receive the slots.
-    pub takers: Vec<ContainerIx>,
+    pub targets: Vec<ContainerIx>,
     /// The master among `takers` that is currently the drop target.
-    pub over: Option<ContainerIx>,
+    pub drop_target: Option<ContainerIx>,
     /// Whether the slots are being dragged with a pointer.
-    pub carried: bool,
+    pub is_dragging: bool,
     /// The slot at which the selection was made.
-    pub(super) at: u16,
+    pub(super) anchor_slot: u16,
 }
 
 impl SlotSelection {
-    pub(super) fn take(run: &Run, at: u16, key: Option<String>) -> SlotSelection {
-        let at = at.min(Slot::COUNT - 1);
-        let owner = Slot::new(at).and_then(|slot| owner(run, slot));
+    pub(super) fn select_at(run: &Run, anchor_slot: u16, key: Option<String>) -> SlotSelection {
+        let anchor_slot = anchor_slot.min(Slot::COUNT - 1);
+        let owner = Slot::new(anchor_slot).and_then(|slot| owner(run, slot));
         let ranges = owner.and_then(|ix| run.world().node(ix)).map(|node| {
             let ranges = node.cluster().me().slots().ranges();
             ranges.into_iter().map(|(first, last)| (first.number(), last.number()))
         });
         let own =
-            ranges.and_then(|mut all| all.find(|(first, last)| (*first..=*last).contains(&at)));
-        let run_of = own.unwrap_or((at, at));
+            ranges.and_then(|mut all| all.find(|(first, last)| (*first..=*last).contains(&anchor_slot)));
+        let run_of = own.unwrap_or((anchor_slot, anchor_slot));
         SlotSelection {
-            slots: if key.is_some() { (at, at) } else { default_selection(run_of, at) },
-            run: run_of,
+            slots: if key.is_some() { (anchor_slot, anchor_slot) } else { default_selection(run_of, anchor_slot) },
+            owner_range: run_of,
             key,
             owner,
-            takers: owner.map(|from| eligible_targets(run, from)).unwrap_or_default(),
-            over: None,
-            carried: false,
-            at,
+            targets: owner.map(|from| eligible_targets(run, from)).unwrap_or_default(),
+            drop_target: None,
+            is_dragging: false,
+            anchor_slot,
         }
     }
     /// Selects the slots that change their master if the boundary at which these were taken moves by `offset`.
     pub(crate) fn shift_boundary(&mut self, run: &Run, offset: i16) {
-        let (after, before) = (self.at, self.at.checked_sub(1).unwrap_or(Slot::COUNT - 1));
+        let (after, before) = (self.anchor_slot, self.anchor_slot.checked_sub(1).unwrap_or(Slot::COUNT - 1));
         let (from, to) = if offset < 0 { (before, after) } else { (after, before) };
         let (taken, more) =
-            (SlotSelection::take(run, from, None), offset.unsigned_abs().saturating_sub(1));
+            (SlotSelection::select_at(run, from, None), offset.unsigned_abs().saturating_sub(1));
         let slots = if offset < 0 {
-            (from.saturating_sub(more).max(taken.run.0), from)
+            (from.saturating_sub(more).max(taken.owner_range.0), from)
         } else {
-            (from, (from + more).min(taken.run.1))
+            (from, (from + more).min(taken.owner_range.1))
         };
         let target =
-            Slot::new(to).and_then(|slot| owner(run, slot)).filter(|it| taken.takers.contains(it));
-        let (takers, over) = (target.into_iter().collect(), target.filter(|_| offset != 0));
-        *self = SlotSelection { slots, takers, over, carried: true, at: after, ..taken };
+            Slot::new(to).and_then(|slot| owner(run, slot)).filter(|it| taken.targets.contains(it));
+        let (targets, drop_target) = (target.into_iter().collect(), target.filter(|_| offset != 0));
+        *self = SlotSelection { slots, targets, drop_target, is_dragging: true, anchor_slot: after, ..taken };
     }
     /// Whether the default selection covers only a part of the owner's contiguous range.
-    pub fn is_part(&self) -> bool {
-        self.key.is_none() && default_selection(self.run, self.at) != self.run
+    pub fn is_partial(&self) -> bool {
+        self.key.is_none() && default_selection(self.owner_range, self.anchor_slot) != self.owner_range
     }
 }
 

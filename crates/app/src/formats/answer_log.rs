@@ -20,7 +20,7 @@ pub struct AnswerLog {
     pub variant: String,
     /// The attempt in a learning system, which also seeds the individual values. Otherwise it is empty.
     #[serde(skip_serializing_if = "String::is_empty")]
-    pub(crate) draw: String,
+    #[serde(rename = "draw")] pub(crate) attempt_id: String,
     /// The distinct answers in order, except for each part's first prediction, which is in `HandIn::guesses`.
     pub answers: Vec<RecordedAnswer>,
     /// The parts whose solution was opened.
@@ -73,7 +73,7 @@ pub(crate) fn value_seed(variant: &str, draw: &str) -> String {
 impl AnswerLog {
     /// See [`value_seed`].
     pub(crate) fn value_seed(&self) -> String {
-        value_seed(&self.variant, &self.draw)
+        value_seed(&self.variant, &self.attempt_id)
     }
 
     pub(crate) fn is_empty(&self) -> bool {
@@ -121,7 +121,7 @@ impl AnswerLog {
         };
         self.answers.len().max(self.solutions.len()) <= MAX_ANSWERS
             && is_plain(&self.variant)
-            && is_plain(&self.draw)
+            && is_plain(&self.attempt_id)
             && self.answers.iter().all(|it| match &it.response {
                 AnswerValue::Typed(_, text) => is_plain(text),
                 AnswerValue::Prediction(_) | AnswerValue::Why(_) => true,
@@ -131,9 +131,9 @@ impl AnswerLog {
 
 impl super::Part {
     /// Its `why` question.
-    pub(crate) fn follow_up(&self) -> Option<&super::Why> {
-        self.before.iter().chain(&self.after).find_map(|piece| match piece {
-            super::Piece::Why(why) => Some(why),
+    pub(crate) fn why_question(&self) -> Option<&super::WhyQuestion> {
+        self.above_task.iter().chain(&self.after_task).find_map(|piece| match piece {
+            super::ContentBlock::Why(why) => Some(why),
             _ => None,
         })
     }

@@ -24,7 +24,7 @@ pub(crate) fn max_exercises(has_points: bool) -> usize {
 /// An assignment: exercises that are handed out and submitted together.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 #[non_exhaustive]
-pub struct Homework {
+pub struct Assignment {
     /// The title that the teacher gave it; may be empty.
     pub title: String,
     /// Its exercises, in order.
@@ -46,14 +46,14 @@ pub enum AssignmentError {
     /// Characters are missing or were changed.
     Damaged,
     /// It was made by a newer version of Slotlab.
-    Newer,
+    NewerVersion,
     /// It has more than `MAX_EXERCISES` exercises, or twice as many with points.
     TooLarge,
 }
 
 /// The stored form. Its names are part of the format.
 #[derive(Serialize, Deserialize)]
-struct Packed {
+struct PackedAssignment {
     title: String,
     exercises: Vec<PackedExercise>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -69,21 +69,21 @@ enum PackedExercise {
     File(String),
 }
 
-impl Homework {
+impl Assignment {
     /// An assignment with this title and these exercises.
-    pub fn new(title: impl Into<String>, exercises: Vec<Handout>) -> Homework {
-        Homework { title: title.into(), exercises, ..Homework::default() }
+    pub fn new(title: impl Into<String>, exercises: Vec<Handout>) -> Assignment {
+        Assignment { title: title.into(), exercises, ..Assignment::default() }
     }
     /// The link's URL fragment, including the `#`.
     pub fn to_link(&self) -> String {
         let pack = |handout: &Handout| match handout {
-            Handout::Known(id) => PackedExercise::Lesson(id.clone()),
+            Handout::BuiltIn(id) => PackedExercise::Lesson(id.clone()),
             Handout::File(text) if self.withholds_solutions => {
                 PackedExercise::File(without_solutions(text))
             }
             Handout::File(text) => PackedExercise::File(text.clone()),
         };
-        let packed = Packed {
+        let packed = PackedAssignment {
             title: self.title.clone(),
             exercises: self.exercises.iter().map(pack).collect(),
             id: Some(self.id).filter(|id| *id != 0),
@@ -98,26 +98,26 @@ impl Homework {
         format!("{ASSIGNMENT}{}", pack_version(version, &json))
     }
     /// Reads the assignment link in a text; None if there is none.
-    pub fn read(text: &str) -> Option<Result<Homework, AssignmentError>> {
-        text.split_once(ASSIGNMENT).map(|(_, packed)| Homework::unpack(packed))
+    pub fn read(text: &str) -> Option<Result<Assignment, AssignmentError>> {
+        text.split_once(ASSIGNMENT).map(|(_, packed)| Assignment::unpack(packed))
     }
 
-    fn unpack(text: &str) -> Result<Homework, AssignmentError> {
+    fn unpack(text: &str) -> Result<Assignment, AssignmentError> {
         let (version, json) = unpack_version(text, VERSION).map_err(|error| match error {
-            RecordingError::OtherForm { .. } => AssignmentError::Newer,
+            RecordingError::NewerVersion { .. } => AssignmentError::NewerVersion,
             RecordingError::TooLarge { .. } => AssignmentError::TooLarge,
             _ => AssignmentError::Damaged,
         })?;
-        let packed: Packed = serde_json::from_slice(&json).map_err(|_| AssignmentError::Damaged)?;
+        let packed: PackedAssignment = serde_json::from_slice(&json).map_err(|_| AssignmentError::Damaged)?;
         let unpack = |exercise| match exercise {
-            PackedExercise::Lesson(id) => Handout::Known(id),
+            PackedExercise::Lesson(id) => Handout::BuiltIn(id),
             PackedExercise::File(text) => Handout::File(text),
         };
         let (has_points, id) = (version == VERSION, packed.id.unwrap_or(0));
         match packed.exercises.len() {
             0 => Err(AssignmentError::Damaged),
             _ if has_points && id == 0 => Err(AssignmentError::Damaged),
-            count if count <= max_exercises(has_points) => Ok(Homework {
+            count if count <= max_exercises(has_points) => Ok(Assignment {
                 title: packed.title,
                 exercises: packed.exercises.into_iter().map(unpack).collect(),
                 id,
@@ -131,20 +131,20 @@ impl Homework {
 
 #[cfg(test)]
 mod tests {
-    use super::{AssignmentError, Handout, Homework};
+    use super::{AssignmentError, Handout, Assignment};
 
     #[test]
     fn a_link_carries_lessons_and_files_and_damage_is_reported() {
-        let exercises = vec![Handout::Known("moved".into()), Handout::File("---\n".into())];
-        let assignment = Homework::new("Week 1", exercises);
+        let exercises = vec![Handout::BuiltIn("moved".into()), Handout::File("---\n".into())];
+        let assignment = Assignment::new("Week 1", exercises);
         let link = assignment.to_link();
-        let read = |text: &str| Homework::read(text).expect("a link");
+        let read = |text: &str| Assignment::read(text).expect("a link");
         assert_eq!(read(&format!("See https://x.org/{link}. Thanks")), Ok(assignment));
         assert_eq!(read(&link[..link.len() - 4]), Err(AssignmentError::Damaged));
-        assert_eq!(read("#assignment=9.abc"), Err(AssignmentError::Newer));
-        let many = Homework::new("", vec![Handout::Known("moved".into()); 21]);
+        assert_eq!(read("#assignment=9.abc"), Err(AssignmentError::NewerVersion));
+        let many = Assignment::new("", vec![Handout::BuiltIn("moved".into()); 21]);
         assert_eq!(read(&many.to_link()), Err(AssignmentError::TooLarge));
-        let many = Homework { id: 1, has_points: true, ..many };
+        let many = Assignment { id: 1, has_points: true, ..many };
         assert_eq!(read(&many.to_link()), Ok(many));
     }
 }

@@ -1,4 +1,4 @@
-//! Parses the lines of a lesson that name a client library. They are stored as [`LessonLine::Do`].
+//! Parses the lines of a lesson that name a client library. They are stored as [`LessonLine::Directive`].
 
 use slotlab_what_if::checks::LessonError;
 use super::LessonLine;
@@ -44,7 +44,7 @@ impl ClientLine {
     }
 
     pub(crate) fn of(line: &LessonLine) -> Option<ClientLine> {
-        let LessonLine::Do(text) = line else { return None };
+        let LessonLine::Directive(text) = line else { return None };
         ClientLine::parse(0, text).ok()?
     }
 }

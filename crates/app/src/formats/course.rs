@@ -6,7 +6,7 @@
 pub mod parser;
 
 use super::drill::Topic;
-use super::{Handout, Lesson, OWN};
+use super::{Handout, Lesson, CUSTOM_ID};
 use std::ops::Range;
 
 /// Separates the key of a lesson's edition from the first and the last part of an excerpt, as in `ask--1-2`.
@@ -154,14 +154,14 @@ pub(crate) fn own_file_stem(digest: &str) -> String {
 impl Lesson {
     /// The name of its file without `.md`, by which a course refers to it.
     pub(crate) fn file_stem(&self) -> String {
-        if self.id == OWN { own_file_stem(&self.digest) } else { self.id.clone() }
+        if self.id == CUSTOM_ID { own_file_stem(&self.digest) } else { self.id.clone() }
     }
 
     /// Whether a course can refer to it by `name`. A teacher's own exercise keeps its earlier names when it is
     /// corrected.
     pub(crate) fn is_named(&self, name: &str) -> bool {
         match self.id.as_str() {
-            OWN => self.versions().any(|digest| own_file_stem(digest) == name),
+            CUSTOM_ID => self.versions().any(|digest| own_file_stem(digest) == name),
             id => id == name,
         }
     }

@@ -1,5 +1,5 @@
 //! Parses the lines of a lesson that add keys, set traffic, change settings, send commands or submit its form. They are
-//! stored as [`LessonLine::Do`].
+//! stored as [`LessonLine::Directive`].
 
 use slotlab_what_if::checks::LessonError;
 use super::LessonLine;
@@ -58,7 +58,7 @@ impl DataLine {
     }
 
     pub(crate) fn of(line: &LessonLine) -> Option<DataLine> {
-        let LessonLine::Do(text) = line else { return None };
+        let LessonLine::Directive(text) = line else { return None };
         DataLine::parse(0, text).ok()?
     }
 

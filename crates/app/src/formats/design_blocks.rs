@@ -1,7 +1,7 @@
 //! Reads the `design` and `failures` blocks, and the line that states a design.
 
 use slotlab_what_if::checks::error::LessonError;
-use slotlab_what_if::checks::tokens::span;
+use slotlab_what_if::checks::tokens::parse_duration;
 use slotlab_what_if::design::{Design, DesignError, DesignSpec, MAX_HOSTS, MAX_NODES, Setting};
 use slotlab_client_tools::key_set::KeySet;
 use slotlab_common::primitives::Millis;
@@ -29,7 +29,7 @@ const SERVES_KEYS: &str = "! keys are served";
 const KEEPS_WRITES: &str = "! no confirmed write is lost";
 const RESUMES_WRITES: &str = "! writes resume within";
 
-fn located(line: usize, error: &DesignError) -> LessonError {
+fn error_at(line: usize, error: &DesignError) -> LessonError {
     let (id, args) = error.message();
     args.into_iter().fold(LessonError::new(line, id), |error, (name, arg)| error.with(name, arg))
 }
@@ -38,11 +38,11 @@ fn located(line: usize, error: &DesignError) -> LessonError {
 #[inline(never)]
 pub(crate) fn line(line: usize, text: &str) -> Result<Design, LessonError> {
     let design = text.strip_suffix(IF_EMPTY).unwrap_or(text).parse::<Design>();
-    design.and_then(|it| it.validate().map(|()| it)).map_err(|error| located(line, &error))
+    design.and_then(|it| it.validate().map(|()| it)).map_err(|error| error_at(line, &error))
 }
 
 /// `None` unless `text` is a `design` line; then the design to build in this world, or `Some(None)` if it is skipped.
-pub(crate) fn stated(text: &str, world: &World) -> Option<Option<Design>> {
+pub(crate) fn design_of_line(text: &str, world: &World) -> Option<Option<Design>> {
     let design = line(0, text.strip_prefix("design ")?).ok()?;
     Some((!text.ends_with(IF_EMPTY) || world.spec().servers().next().is_none()).then_some(design))
 }
@@ -53,13 +53,13 @@ pub(crate) fn design(line: usize, lines: &[(usize, &str)]) -> Result<DesignSpec,
     for &(line, text) in lines {
         let (name, value) = text.trim().split_once(':').unwrap_or((text, ""));
         if names.contains(&name) {
-            return Err(located(line, &DesignError::Repeated(name.into())));
+            return Err(error_at(line, &DesignError::Repeated(name.into())));
         }
         names.push(name);
         set_field(&mut spec, line, name, value.trim())?;
     }
     if let Some(start) = spec.start.clone() {
-        spec.check_limits(&spec.draft_of(start)).map_err(|error| located(line, &error))?;
+        spec.check_limits(&spec.draft_of(start)).map_err(|error| error_at(line, &error))?;
     }
     Ok(spec)
 }
@@ -75,7 +75,7 @@ fn set_field(
         let count = value.parse().ok().filter(|count| (1..=max).contains(count));
         count.ok_or_else(|| error.with("min", 1_usize).with("max", max))
     };
-    let invalid = |error: DesignError| located(line, &error);
+    let invalid = |error: DesignError| error_at(line, &error);
     match (name, Setting::named(name)) {
         ("hosts", _) => spec.hosts = count(MAX_HOSTS)?,
         ("nodes", _) => spec.max_nodes = count(MAX_NODES)?,
@@ -115,7 +115,7 @@ pub(crate) fn failures(line: usize, lines: &[(usize, &str)]) -> Result<FailureSp
             is_known
         } else if let Some(limit) = text.strip_prefix(RESUMES_WRITES) {
             let error = || LessonError::new(line, "wrong-no-span").with("name", "within");
-            let micros = span(limit.trim()).ok_or_else(error)?;
+            let micros = parse_duration(limit.trim()).ok_or_else(error)?;
             spec.max_write_outage.replace(Millis(micros / 1000)).is_some()
         } else if text == KEEPS_WRITES {
             std::mem::replace(&mut spec.keeps_writes, true)
@@ -127,7 +127,7 @@ pub(crate) fn failures(line: usize, lines: &[(usize, &str)]) -> Result<FailureSp
             return Err(LessonError::unknown(line, "wrong-failure", text, known));
         };
         if is_repeated {
-            return Err(located(line, &DesignError::Repeated(text.into())));
+            return Err(error_at(line, &DesignError::Repeated(text.into())));
         }
     }
     if spec.failures.is_empty() {

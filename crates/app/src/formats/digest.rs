@@ -11,7 +11,7 @@ use sha1::{Digest, Sha1};
 use std::fmt::Write;
 
 /// The front matter fields that affect the run.
-const HEAD: [&str; 6] = ["id:", "server:", "lab:", "start:", "seed:", "run:"];
+const FRONT_MATTER_FIELDS: [&str; 6] = ["id:", "server:", "lab:", "start:", "seed:", "run:"];
 
 /// The digest of an exercise, as eight hex digits, from its front matter and its body.
 pub(super) fn digest(head: &str, body: &str) -> String {
@@ -20,7 +20,7 @@ pub(super) fn digest(head: &str, body: &str) -> String {
         content += line.trim();
         content.push('\n');
     };
-    head.lines().filter(|line| HEAD.iter().any(|own| line.starts_with(own))).for_each(&mut add);
+    head.lines().filter(|line| FRONT_MATTER_FIELDS.iter().any(|own| line.starts_with(own))).for_each(&mut add);
     for block in blocks(body, 1).unwrap_or_default() {
         match block.kind {
             BlockKind::Heading(_) => add("##"),
@@ -30,7 +30,7 @@ pub(super) fn digest(head: &str, body: &str) -> String {
             BlockKind::Fence("predict" | "check", lines) => {
                 for (_, line) in lines {
                     match split_at_arrow(line) {
-                        Some((says, ask)) => add(&format!("{says:.1}{ask}")),
+                        Some((description, ask)) => add(&format!("{description:.1}{ask}")),
                         None if line.starts_with('>') => add(line),
                         None => {}
                     }

@@ -15,15 +15,15 @@ pub struct Drill {
     /// The topic that it practises.
     pub topic: Topic,
     /// The question's message id. The same id with `.why` is the explanation of the answer.
-    pub asks: &'static str,
+    pub question_id: &'static str,
     /// The arguments of those two messages.
     pub args: Vec<(&'static str, String)>,
     /// The text to read first: a node's output, or the owners of the slots.
-    pub shown: String,
+    pub preamble: String,
     /// The possible answers.
     pub choices: Vec<String>,
     /// The index of the right answer.
-    pub right: usize,
+    pub correct_index: usize,
 }
 
 /// The start of each exercise's name.
@@ -41,10 +41,10 @@ impl PracticeFile {
         let (name, template, questions): (_, _, &[_]) = match topic {
             Topic::Route => ("route", include_str!("practice/route.md"), &["drill-ask-route"]),
             Topic::Tags => ("tags", include_str!("practice/tags.md"), &["drill-ask-tags"]),
-            Topic::Together => {
+            Topic::MultiKey => {
                 ("together", include_str!("practice/together.md"), &["drill-ask-together"])
             }
-            Topic::Moving => ("moving", include_str!("practice/moving.md"), &["drill-ask-moving"]),
+            Topic::Migration => ("moving", include_str!("practice/moving.md"), &["drill-ask-moving"]),
             Topic::Nodes => (
                 "nodes",
                 include_str!("practice/nodes.md"),

@@ -4,17 +4,17 @@
 
 use super::handout::without_solutions;
 use super::points::Points;
-use super::{Lesson, OWN};
+use super::{Lesson, CUSTOM_ID};
 use slotlab_ui_protocol::msg::feedback::{FEEDBACK, MAX_COMMENT_CHARS};
 use slotlab_engine::timeline::RecordingError;
-use slotlab_engine::timeline::link::{LONGEST_LINK, pack_version, unpack_version};
+use slotlab_engine::timeline::link::{MAX_LINK_LEN, pack_version, unpack_version};
 use serde::{Deserialize, Serialize};
 
 const VERSION: u32 = 1;
 const MAX_EXERCISES: usize = 500;
 const MAX_JSON_BYTES: usize = 2 << 20;
 /// The maximum length of a link, because one spreadsheet cell must hold both the comment and the link.
-const MAX_LINK_CHARS: usize = LONGEST_LINK - MAX_COMMENT_CHARS;
+const MAX_LINK_CHARS: usize = MAX_LINK_LEN - MAX_COMMENT_CHARS;
 
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub(crate) struct StudentFeedback {
@@ -59,13 +59,13 @@ pub(crate) enum ExerciseSource {
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(crate) enum FeedbackError {
     Damaged,
-    Newer,
+    NewerVersion,
 }
 
 impl ReturnedWork {
     pub(crate) fn new(exercise: &Lesson, hand_in: &str) -> ReturnedWork {
         let exercise = match exercise.id.as_str() {
-            OWN => ExerciseSource::File(without_solutions(&exercise.text)),
+            CUSTOM_ID => ExerciseSource::File(without_solutions(&exercise.text)),
             _ => ExerciseSource::Lesson(exercise.key().to_owned()),
         };
         ReturnedWork { exercise, hand_in: hand_in.to_owned() }
@@ -110,7 +110,7 @@ impl StudentFeedback {
         let (_, packed) = text.split_once(FEEDBACK).ok_or(FeedbackError::Damaged)?;
         let json = match unpack_version(packed, VERSION) {
             Ok((_, json)) if json.len() <= MAX_JSON_BYTES => json,
-            Err(RecordingError::OtherForm { .. }) => return Err(FeedbackError::Newer),
+            Err(RecordingError::NewerVersion { .. }) => return Err(FeedbackError::NewerVersion),
             _ => return Err(FeedbackError::Damaged),
         };
         serde_json::from_slice(&json).ok().filter(Self::is_valid).ok_or(FeedbackError::Damaged)

@@ -20,7 +20,7 @@ const VERSION: u32 = 1;
 pub const MAX_TEXT_BYTES: usize = 200_000;
 
 /// The maximum size of its unpacked JSON, in bytes.
-const MAX_JSON: usize = 2 << 20;
+const MAX_JSON_BYTES: usize = 2 << 20;
 /// The maximum length of a student's name, in characters.
 pub(crate) const MAX_NAME_CHARS: usize = 80;
 
@@ -41,7 +41,7 @@ pub struct HandIn {
     pub guesses: Vec<(usize, usize)>,
     /// The recorded work for each part that has a task.
     #[serde(default)]
-    pub works: Vec<Work>,
+    #[serde(rename = "works")] pub parts: Vec<PartWork>,
     /// How long the exercise was on the screen, in seconds.
     #[serde(default)]
     pub seconds: u64,
@@ -49,36 +49,36 @@ pub struct HandIn {
 
 /// A student's recorded work in one part.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
-pub struct Work {
+pub struct PartWork {
     /// The index of the part.
     pub part: usize,
     /// The number of hints that were opened.
     #[serde(default)]
     pub hints: usize,
     /// The actions, each with its time in microseconds since the part began.
-    pub acts: Vec<(u64, Action)>,
+    #[serde(rename = "acts")] pub actions: Vec<(u64, Action)>,
     /// The time at which the task was solved or given up, in microseconds since the part began.
     pub at: u64,
     /// A fingerprint of the run at that time. Another version of Slotlab may replay it to a different state.
     #[serde(default)]
-    pub seen: Option<u64>,
+    #[serde(rename = "seen")] pub fingerprint: Option<u64>,
 }
 
 /// The reason why a text is not a usable hand-in.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum HandInError {
     /// The text contains no hand-in.
-    None,
+    #[serde(rename = "None")] NotFound,
     /// Characters are missing or were changed.
     Damaged,
     /// It was made by a version of Slotlab that uses another format.
-    OtherForm,
+    #[serde(rename = "OtherForm")] NewerVersion,
     /// It exceeds the size limits.
-    TooMuch,
+    #[serde(rename = "TooMuch")] TooLarge,
     /// Its content is invalid, or cannot be replayed.
-    Impossible,
+    #[serde(rename = "Impossible")] Invalid,
     /// It is for another exercise.
-    OtherExercise,
+    #[serde(rename = "OtherExercise")] WrongExercise,
 }
 
 impl HandIn {
@@ -95,18 +95,18 @@ impl HandIn {
         let mut own = self;
         own.name = name(&own.name);
         if own.name.is_empty() {
-            return Err(HandInError::Impossible);
+            return Err(HandInError::Invalid);
         }
         Ok(own)
     }
 
     /// The work in a part, which is added if there is none yet.
-    pub fn work_mut(&mut self, part: usize) -> &mut Work {
-        let at = self.works.iter().position(|work| work.part == part).unwrap_or_else(|| {
-            self.works.push(Work { part, ..Work::default() });
-            self.works.len() - 1
+    pub fn work_mut(&mut self, part: usize) -> &mut PartWork {
+        let at = self.parts.iter().position(|work| work.part == part).unwrap_or_else(|| {
+            self.parts.push(PartWork { part, ..PartWork::default() });
+            self.parts.len() - 1
         });
-        &mut self.works[at]
+        &mut self.parts[at]
     }
     /// Records a prediction. Only the first guess counts, because the outcome is known afterwards.
     pub fn guess(&mut self, part: usize, choice: usize) {
@@ -122,28 +122,28 @@ pub(crate) fn unpack_json(
     mark: &str,
     newest: u32,
 ) -> Result<(u32, Vec<u8>), HandInError> {
-    let (_, text) = text.split_once(mark).ok_or(HandInError::None)?;
+    let (_, text) = text.split_once(mark).ok_or(HandInError::NotFound)?;
     if MAX_TEXT_BYTES < text.len() {
-        return Err(HandInError::TooMuch);
+        return Err(HandInError::TooLarge);
     }
     match unpack_version(text, newest) {
-        Ok((_, json)) if MAX_JSON < json.len() => Err(HandInError::TooMuch),
+        Ok((_, json)) if MAX_JSON_BYTES < json.len() => Err(HandInError::TooLarge),
         Ok(read) => Ok(read),
-        Err(timeline::RecordingError::OtherForm { .. }) => Err(HandInError::OtherForm),
-        Err(timeline::RecordingError::TooLarge { .. }) => Err(HandInError::TooMuch),
+        Err(timeline::RecordingError::NewerVersion { .. }) => Err(HandInError::NewerVersion),
+        Err(timeline::RecordingError::TooLarge { .. }) => Err(HandInError::TooLarge),
         Err(_) => Err(HandInError::Damaged),
     }
 }
 
-impl Work {
+impl PartWork {
     /// Checks that the actions can be replayed on these servers, as far as that is possible without replaying them.
     pub fn check(&self, spec: &Spec) -> Result<(), HandInError> {
         let recording = Recording {
-            actions: self.acts.clone(),
+            actions: self.actions.clone(),
             at: self.at,
             ..Recording::new(spec.clone(), Seed(0))
         };
-        recording.check().map_err(|_| HandInError::Impossible)
+        recording.check().map_err(|_| HandInError::Invalid)
     }
 }
 
@@ -176,8 +176,8 @@ mod tests {
         let (start, end) = text.split_at(text.len() / 2);
         assert_eq!(HandIn::read(&format!("{start}\n{end}")), Ok(ada()));
         assert_eq!(HandIn::read(&text[..text.len() - 3]), Err(HandInError::Damaged));
-        assert_eq!(HandIn::read("I did it, really"), Err(HandInError::None));
-        assert_eq!(HandIn::read("handin=7.abc"), Err(HandInError::OtherForm));
+        assert_eq!(HandIn::read("I did it, really"), Err(HandInError::NotFound));
+        assert_eq!(HandIn::read("handin=7.abc"), Err(HandInError::NewerVersion));
     }
 
     #[test]

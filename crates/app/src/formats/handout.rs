@@ -11,7 +11,7 @@ use slotlab_engine::timeline::link::{pack_version, split_version, unpack_version
 /// The version of packed exercise links. The file inside, and its run, have versions of their own.
 const VERSION: u32 = 1;
 /// The id of an exercise that came with its own file and is not built in.
-pub const OWN: &str = "own";
+pub const CUSTOM_ID: &str = "own";
 /// The maximum size of an exercise file, in bytes.
 const MAX_FILE_BYTES: usize = 400_000;
 
@@ -19,7 +19,7 @@ const MAX_FILE_BYTES: usize = 400_000;
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Handout {
     /// A built-in lesson, by its name.
-    Known(String),
+    BuiltIn(String),
     /// The text of a file. [`parse_exercise`](super::parse_exercise) parses it, or reports why its link cannot be
     /// opened.
     File(String),
@@ -28,14 +28,14 @@ pub enum Handout {
 impl Handout {
     pub(crate) fn of(exercise: &Lesson) -> Handout {
         match exercise.id.as_str() {
-            OWN => Handout::File(exercise.text.clone()),
-            _ => Handout::Known(exercise.key().to_owned()),
+            CUSTOM_ID => Handout::File(exercise.text.clone()),
+            _ => Handout::BuiltIn(exercise.key().to_owned()),
         }
     }
     /// The link's URL fragment.
     pub fn to_link(&self) -> String {
         match self {
-            Handout::Known(id) => format!("{EXERCISE}{id}"),
+            Handout::BuiltIn(id) => format!("{EXERCISE}{id}"),
             Handout::File(text) => format!("{EXERCISE}{}", pack_version(VERSION, text)),
         }
     }
@@ -49,7 +49,7 @@ impl Handout {
         if split_version(rest).is_none() {
             let is_part = |c: char| c.is_ascii_alphanumeric() || c == '-';
             let end = rest.find(|c| !is_part(c)).unwrap_or(rest.len());
-            return Some(Handout::Known(rest[..end].to_owned()));
+            return Some(Handout::BuiltIn(rest[..end].to_owned()));
         }
         Some(Handout::File(match unpack_file(rest) {
             Ok(file) => file,
@@ -62,9 +62,9 @@ impl Handout {
 /// Parses an exercise from its file or its packed link. It must have a task to solve.
 pub fn parse_exercise(text: &str) -> Result<Lesson, LessonError> {
     let lesson = match text.strip_prefix(EXERCISE) {
-        Some(packed) => Lesson::parse(OWN, &unpack_file(packed).map_err(link_error)?)?,
+        Some(packed) => Lesson::parse(CUSTOM_ID, &unpack_file(packed).map_err(link_error)?)?,
         None if text.is_empty() => return Err(link_error(RecordingError::Damaged)),
-        None => Lesson::parse(OWN, text)?,
+        None => Lesson::parse(CUSTOM_ID, text)?,
     };
     if lesson.is_exercise() { Ok(lesson) } else { Err(LessonError::new(1, "wrong-no-task")) }
 }
@@ -96,7 +96,7 @@ fn unpack_file(packed: &str) -> Result<String, RecordingError> {
 
 fn link_error(error: RecordingError) -> LessonError {
     match error {
-        RecordingError::OtherForm { form } => LessonError::newer(1, form),
+        RecordingError::NewerVersion { version } => LessonError::newer_version(1, version),
         RecordingError::TooLarge { .. } => {
             LessonError::new(1, "wrong-too-large").with("most", MAX_FILE_BYTES / 1000)
         }
@@ -117,7 +117,7 @@ mod tests {
 
     #[test]
     fn a_link_carries_a_name_or_a_file() {
-        let known = Handout::Known("two-masters".into());
+        let known = Handout::BuiltIn("two-masters".into());
         assert_eq!(known.to_link(), "#exercise=two-masters");
         assert_eq!(Handout::read("https://x.org/#exercise=two-masters , please"), Some(known));
         let file = Handout::File("---\ntitle: One\n---\n".into());

@@ -49,7 +49,7 @@ impl Lesson {
     }
 
     /// Whether every student gets the same values in both lessons.
-    pub(super) fn draws_like(&self, other: &Lesson) -> bool {
+    pub(super) fn has_same_values(&self, other: &Lesson) -> bool {
         self.values.iter().map(|it| &it.1).eq(other.values.iter().map(|it| &it.1))
     }
 }

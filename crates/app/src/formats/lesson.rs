@@ -4,7 +4,7 @@ use super::challenge::{Challenge, Mechanism};
 use super::input::InputForm;
 use super::score::Score;
 use slotlab_what_if::checks::Expression;
-use super::{LessonLine, OWN, PartView, Piece, Task, TypedQuestion};
+use super::{LessonLine, CUSTOM_ID, PartView, ContentBlock, Task, TypedQuestion};
 use slotlab_what_if::design::DesignSpec;
 use slotlab_engine::timeline::Recording;
 use slotlab_what_if::analysis::failure_test::FailureSpec;
@@ -35,7 +35,7 @@ pub struct Lesson {
     /// Whether it begins when the containers start, before the cluster has formed.
     pub from_boot: bool,
     pub seed: Option<u64>,
-    pub begin: Vec<LessonLine>,
+    pub setup: Vec<LessonLine>,
     pub run: Option<Box<Recording>>,
     /// The lines of its `values` block, with their numbers.
     pub(super) values: Vec<(usize, String)>,
@@ -66,7 +66,7 @@ impl Lesson {
 
     /// A copy that a session can open without the library.
     pub(crate) fn to_own(&self) -> Lesson {
-        Lesson { id: OWN.into(), ..self.clone() }
+        Lesson { id: CUSTOM_ID.into(), ..self.clone() }
     }
 
     pub(crate) fn part_names(&self) -> Vec<&str> {
@@ -117,12 +117,12 @@ pub struct Part {
     pub title: String,
     /// The line of its heading.
     pub(super) line: usize,
-    pub begin: Vec<LessonLine>,
+    pub setup: Vec<LessonLine>,
     /// Shown above the task.
-    pub before: Vec<Piece>,
+    pub above_task: Vec<ContentBlock>,
     pub task: Task,
     /// Shown once the task is done.
-    pub after: Vec<Piece>,
+    pub after_task: Vec<ContentBlock>,
     /// The one sentence that it teaches. Like `commands` and `details`, it is shown once the task is done.
     pub(crate) rule: Option<String>,
     /// The commands that do the same on a real cluster.

@@ -3,7 +3,7 @@
 //! They bound the time and memory of a replay. The student's page and the grader call the same function, and only the
 //! part that exceeds a limit is rejected.
 
-use super::hand_in::{MAX_PART_US, Work};
+use super::hand_in::{MAX_PART_US, PartWork};
 use slotlab_common::model::Spec;
 use slotlab_common::model::action::ActionCategory;
 use slotlab_engine::sim::Action;
@@ -31,34 +31,34 @@ pub enum PartError {
     /// Its commands would allocate too much memory.
     TooMuchData,
     /// Its actions cannot be replayed from the start of the part.
-    Impossible,
+    #[serde(rename = "Impossible")] NotReplayable,
     /// Its work did not fit into the data that a learning management system stores.
     Omitted,
 }
 
-impl Work {
+impl PartWork {
     /// Checks everything that needs no replay. `events` is the number of events that its run has handled, as far as
     /// that is known.
     pub(crate) fn validate(&self, spec: &Spec, events: u64) -> Result<(), PartError> {
         self.check_limits(events)?;
-        self.check(spec).map_err(|_| PartError::Impossible)
+        self.check(spec).map_err(|_| PartError::NotReplayable)
     }
 
     /// The checks that need no cluster.
     pub(crate) fn check_limits(&self, events: u64) -> Result<(), PartError> {
-        let texts = || self.acts.iter().map(|(_, action)| typed_text(action));
+        let texts = || self.actions.iter().map(|(_, action)| typed_text(action));
         if MAX_PART_US < self.at {
             return Err(PartError::TooLong);
         }
         if MAX_PART_EVENTS < events {
             return Err(PartError::TooManyEvents);
         }
-        if MAX_PART_ACTIONS < self.acts.len()
+        if MAX_PART_ACTIONS < self.actions.len()
             || MAX_PART_TEXT < texts().map(|text| text.len()).sum()
         {
             return Err(PartError::TooLarge);
         }
-        let key_sets = self.acts.iter().map(|(_, action)| key_set_bytes(action));
+        let key_sets = self.actions.iter().map(|(_, action)| key_set_bytes(action));
         let allocated = texts().map(|text| allocated_bytes(&text)).chain(key_sets);
         if MAX_PART_DATA < allocated.fold(0, u64::saturating_add) {
             return Err(PartError::TooMuchData);
@@ -150,12 +150,12 @@ fn unquote(text: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{PartError, Work};
+    use super::{PartError, PartWork};
     use slotlab_engine::sim::{Action, Place};
 
     fn check(line: &str, times: usize) -> Result<(), PartError> {
         let action = Action::Shell { at: Place::Host, line: line.into() };
-        Work { acts: vec![(0, action); times], ..Work::default() }.check_limits(0)
+        PartWork { actions: vec![(0, action); times], ..PartWork::default() }.check_limits(0)
     }
 
     #[test]

@@ -8,7 +8,7 @@ use super::design_blocks;
 use slotlab_what_if::checks::error::LessonError;
 use super::hand_in::MAX_PART_US;
 use super::node_line::NodeLine;
-use slotlab_what_if::checks::tokens::span;
+use slotlab_what_if::checks::tokens::parse_duration;
 use slotlab_engine::node::commands;
 use slotlab_engine::script::DIRECTIVES;
 
@@ -40,9 +40,9 @@ fn too_long(line: usize) -> LessonError {
 pub(super) fn buttons(lines: &Lines<'_>) -> Result<Vec<LessonLine>, LessonError> {
     let button = |line: usize, text: &str| match ClientLine::parse(line, text)? {
         Some(ClientLine::Settings(_) | ClientLine::Playground(_)) => {
-            Ok(LessonLine::Do(text.to_owned()))
+            Ok(LessonLine::Directive(text.to_owned()))
         }
-        None if text == EXPORT_LINE => Ok(LessonLine::Do(text.to_owned())),
+        None if text == EXPORT_LINE => Ok(LessonLine::Directive(text.to_owned())),
         Some(ClientLine::Application(_)) | None => parse_line(line, text),
     };
     parse_block(lines, button)
@@ -62,26 +62,26 @@ fn parse_any_line(line: usize, text: &str) -> Result<LessonLine, LessonError> {
     }
     let (name, rest) = text.split_once(' ').unwrap_or((text, ""));
     match name {
-        "again" => Ok(LessonLine::Again),
+        "again" => Ok(LessonLine::Restart),
         "application" => Ok(match ClientLine::parse(line, text)? {
-            Some(_) if !rest.trim().is_empty() => LessonLine::Do(text.to_owned()),
+            Some(_) if !rest.trim().is_empty() => LessonLine::Directive(text.to_owned()),
             _ => LessonLine::Application,
         }),
         "settings" | "playground" => {
             Err(LessonError::new(line, "wrong-outside-do").with("name", name))
         }
-        WHAT_IF if ["", "compare", "search"].contains(&rest) => Ok(LessonLine::Do(text.to_owned())),
+        WHAT_IF if ["", "compare", "search"].contains(&rest) => Ok(LessonLine::Directive(text.to_owned())),
         "wait" => {
             let why = || LessonError::new(line, "wrong-no-span").with("name", name);
-            span(rest).map(LessonLine::Wait).ok_or_else(why)
+            parse_duration(rest).map(LessonLine::Wait).ok_or_else(why)
         }
-        TEST_LINE if rest.is_empty() => Ok(LessonLine::Do(text.to_owned())),
-        "design" => design_blocks::line(line, rest).map(|_| LessonLine::Do(text.to_owned())),
+        TEST_LINE if rest.is_empty() => Ok(LessonLine::Directive(text.to_owned())),
+        "design" => design_blocks::line(line, rest).map(|_| LessonLine::Directive(text.to_owned())),
         _ if DataLine::parse(line, text)?.is_some() || NodeLine::parse(line, text)?.is_some() => {
-            Ok(LessonLine::Do(text.to_owned()))
+            Ok(LessonLine::Directive(text.to_owned()))
         }
         _ if DIRECTIVES.iter().any(|own| own.name == name && own.is_live()) => {
-            Ok(LessonLine::Do(text.to_owned()))
+            Ok(LessonLine::Directive(text.to_owned()))
         }
         _ => {
             let live = DIRECTIVES.iter().filter(|own| own.is_live()).map(|own| own.name);
@@ -113,15 +113,15 @@ pub(crate) fn what_if_tool(directive: &str) -> Option<&str> {
 
 /// Parses a line as an article writes it, without `$`. A Redis command, or anything that is not a directive, is typed
 /// into the console.
-pub fn loose_line(text: &str) -> LessonLine {
+pub fn parse_article_line(text: &str) -> LessonLine {
     let name = text.split(' ').next().unwrap_or_default();
     let for_redis = |line: &LessonLine| {
-        matches!(line, LessonLine::Do(_)) && commands::find(name.as_bytes()).is_some()
+        matches!(line, LessonLine::Directive(_)) && commands::find(name.as_bytes()).is_some()
     };
     parse_any_line(1, text)
         .ok()
         // Running it reports what is wrong with its arguments.
-        .or_else(|| (name == "application").then(|| LessonLine::Do(text.to_owned())))
+        .or_else(|| (name == "application").then(|| LessonLine::Directive(text.to_owned())))
         .filter(|line| !for_redis(line))
         .unwrap_or_else(|| LessonLine::Type(text.to_owned()))
 }

@@ -50,19 +50,19 @@ pub(crate) mod whitespace;
 pub use slotlab_ui_protocol::msg::class::LessonLine;
 
 pub use answer_log::{AnswerLog, AnswerValue, RecordedAnswer};
-pub use assignment::Homework;
+pub use assignment::Assignment;
 pub use blocks::bundle;
 pub(crate) use blocks::bundled_files;
 pub(crate) use client_line::ClientLine;
 pub use course::Course;
 pub use digest::seed_of;
 pub use fill::fill;
-pub use hand_in::{HandIn, Work};
+pub use hand_in::{HandIn, PartWork};
 pub use handout::parse_exercise;
-pub use handout::{EXERCISE, Handout, OWN};
+pub use handout::{EXERCISE, Handout, CUSTOM_ID};
 pub use lesson::{Lesson, Part};
 pub use limits::PartError;
-pub use lines::loose_line;
+pub use lines::parse_article_line;
 pub(crate) use lines::{EXPORT_LINE, TEST_LINE, what_if_tool};
 use part_view::PartView;
 use slotlab_what_if::checks::Expression;
@@ -80,14 +80,14 @@ pub enum Task {
     #[default]
     Read,
     /// Predicting an outcome and then watching it.
-    Predict(Predict),
+    Predict(Prediction),
     /// Reaching goals by acting on the cluster.
     Exercise(Exercise),
 }
 
 /// A piece of a part's content.
 #[derive(Clone, PartialEq, Debug)]
-pub enum Piece {
+pub enum ContentBlock {
     /// A paragraph, with marks as in a locale file and values of the run in braces.
     Text(String),
     /// Commands or actions, each with a button that runs it.
@@ -95,12 +95,12 @@ pub enum Piece {
     /// The output lines printed so far that contain one of these texts.
     Output(Vec<String>),
     /// A multiple-choice question about the cause, whose right answer the author states.
-    Why(Why),
+    Why(WhyQuestion),
 }
 
 /// A prediction: a question whose answer is read from the run.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Predict {
+pub struct Prediction {
     /// The question.
     pub question: String,
     /// The choices, each with the condition under which it is right.
@@ -121,18 +121,18 @@ pub struct Exercise {
     /// One solution, shown as the last hint.
     pub solution: Vec<LessonLine>,
     /// A plausible but wrong solution. Tests run it, and learners never see it.
-    pub wrong: Vec<LessonLine>,
+    pub wrong_solution: Vec<LessonLine>,
 }
 
 /// A multiple-choice question about the cause.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Why {
+pub struct WhyQuestion {
     /// The question.
     pub question: String,
     /// The possible answers.
     pub choices: Vec<String>,
     /// The index of the right answer.
-    pub right: usize,
+    pub correct_index: usize,
     /// The explanation, shown whichever answer was chosen.
-    pub says: String,
+    pub explanation: String,
 }

@@ -1,5 +1,5 @@
 //! Parses the lines of a lesson that do what the Nodes panel does, such as `add-master` or `move-slots`. They are
-//! stored as `LessonLine::Do`.
+//! stored as `LessonLine::Directive`.
 
 use slotlab_what_if::checks::error::LessonError;
 use slotlab_common::primitives::{Slot, quote};

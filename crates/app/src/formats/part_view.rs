@@ -150,7 +150,7 @@ const DETAILS: [(&str, Detail); 5] = [
 
 /// A fact with which a part labels its nodes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum NodeFact {
+pub(crate) enum NodeLabelKind {
     Address,
     BusPort,
     Epoch,
@@ -162,16 +162,16 @@ pub(crate) enum NodeFact {
     Readded,
 }
 
-const FACTS: [(&str, Option<NodeFact>); 10] = [
-    ("address", Some(NodeFact::Address)),
-    ("bus-port", Some(NodeFact::BusPort)),
-    ("epoch", Some(NodeFact::Epoch)),
-    ("peers", Some(NodeFact::Peers)),
-    ("subscribers", Some(NodeFact::Subscribers)),
-    ("election-delay", Some(NodeFact::ElectionDelay)),
-    ("outage", Some(NodeFact::Outage)),
-    ("snapshot", Some(NodeFact::Snapshot)),
-    ("re-added", Some(NodeFact::Readded)),
+const NODE_LABELS: [(&str, Option<NodeLabelKind>); 10] = [
+    ("address", Some(NodeLabelKind::Address)),
+    ("bus-port", Some(NodeLabelKind::BusPort)),
+    ("epoch", Some(NodeLabelKind::Epoch)),
+    ("peers", Some(NodeLabelKind::Peers)),
+    ("subscribers", Some(NodeLabelKind::Subscribers)),
+    ("election-delay", Some(NodeLabelKind::ElectionDelay)),
+    ("outage", Some(NodeLabelKind::Outage)),
+    ("snapshot", Some(NodeLabelKind::Snapshot)),
+    ("re-added", Some(NodeLabelKind::Readded)),
     ("none", None),
 ];
 
@@ -196,9 +196,9 @@ pub(crate) struct PartView {
     pub(crate) hidden: Vec<Detail>,
     /// Whether the file says what to hide, even if that is nothing.
     has_own_hidden: bool,
-    pub(crate) fact: Option<NodeFact>,
+    pub(crate) node_label: Option<NodeLabelKind>,
     /// The names of the nodes that are drawn; empty for all.
-    pub(crate) only: Vec<String>,
+    pub(crate) visible_nodes: Vec<String>,
     pub(crate) controls: Vec<Control>,
     /// The sections of the playground's panels and node menu.
     pub(crate) sections: Vec<Section>,
@@ -273,7 +273,7 @@ impl PartView {
 
     /// Whether `only` lets this node be drawn.
     pub(crate) fn includes(&self, name: &str) -> bool {
-        self.only.is_empty() || self.only.iter().any(|it| it == name)
+        self.visible_nodes.is_empty() || self.visible_nodes.iter().any(|it| it == name)
     }
 
     pub(crate) fn highlights(&self, name: &str) -> bool {
@@ -302,7 +302,7 @@ impl PartView {
                 self.pins =
                     parse_pins(value).ok_or_else(|| LessonError::new(line, "wrong-view-pin"))?
             }
-            "only" => self.only = list(value).map(str::to_owned).collect(),
+            "only" => self.visible_nodes = list(value).map(str::to_owned).collect(),
             "action" => self.action = Some(value.to_owned()).filter(|label| !label.is_empty()),
             "buttons" => {
                 self.buttons = value.split_terminator('|').map(|it| it.trim().to_owned()).collect()
@@ -312,7 +312,7 @@ impl PartView {
             "hide" => {
                 (self.hidden, self.has_own_hidden) = (choices(line, name, value, &DETAILS)?, true)
             }
-            "show" => self.fact = FACTS[position(line, name, value, &FACTS.map(|it| it.0))?].1,
+            "show" => self.node_label = NODE_LABELS[position(line, name, value, &NODE_LABELS.map(|it| it.0))?].1,
             "controls" => self.set_controls(line, value)?,
             "pace" => {
                 self.pace = Some(PACES[position(line, name, value, &PACES.map(|it| it.0))?].1)
@@ -472,7 +472,7 @@ pub(super) fn set_views(
 impl Part {
     /// Hides the links of replicas while a question asks for one, unless the file says what to hide.
     fn hide_answers(&mut self) {
-        let mut terms = self.questions.iter().flat_map(|it| it.value.terms());
+        let mut terms = self.questions.iter().flat_map(|it| it.value.subexpressions());
         let asks = terms
             .any(|it| matches!(it, slotlab_what_if::checks::Expression::Call(word, _) if word.name == "replica_of"));
         if asks && !self.view.has_own_hidden {

@@ -27,7 +27,7 @@ pub(crate) struct PartPoints {
 pub(crate) struct AttemptPoints {
     pub(crate) parts: BTreeMap<usize, PartPoints>,
     /// Which goals and conditions hold without any action. A cache, because finding out takes a simulation.
-    pub(crate) unaided: BTreeMap<usize, Vec<bool>>,
+    #[serde(rename = "unaided")] pub(crate) initially_met: BTreeMap<usize, Vec<bool>>,
 }
 
 impl PartPoints {

@@ -8,8 +8,8 @@ pub(crate) mod words;
 
 use slotlab_what_if::checks::ask::Expression;
 use slotlab_what_if::checks::error::LessonError;
-use slotlab_what_if::checks::evaluated::Evaluated;
-use slotlab_what_if::checks::tokens::{span, split_at_arrow};
+use slotlab_what_if::checks::evaluated::CheckValue;
+use slotlab_what_if::checks::tokens::{parse_duration, split_at_arrow};
 use super::{Lesson, Task};
 use serde::{Deserialize, Serialize};
 use std::fmt;
@@ -102,10 +102,10 @@ pub enum ExpectedAnswer {
 
 impl TypedQuestion {
     /// The right answer, given the value of the question's expression.
-    pub(crate) fn expected(&self, value: Evaluated) -> ExpectedAnswer {
+    pub(crate) fn expected(&self, value: CheckValue) -> ExpectedAnswer {
         match (&self.value, value) {
-            (Expression::Call(word, _), Evaluated::Text(text))
-                if word.gives_data && !unquoted(&text).is_empty() =>
+            (Expression::Call(word, _), CheckValue::Text(text))
+                if word.returns_data && !unquoted(&text).is_empty() =>
             {
                 ExpectedAnswer::Exact(text)
             }
@@ -116,15 +116,15 @@ impl TypedQuestion {
 
 impl ExpectedAnswer {
     /// The answer for the value of a question's expression.
-    pub fn new(value: Evaluated) -> ExpectedAnswer {
+    pub fn new(value: CheckValue) -> ExpectedAnswer {
         match value {
-            Evaluated::Truth(holds) => ExpectedAnswer::YesOrNo(holds),
-            Evaluated::Number(number) => ExpectedAnswer::Number(number),
-            Evaluated::Span(micros) => ExpectedAnswer::Duration(micros),
-            Evaluated::Text(text) if normalized_answer(&text).is_empty() => {
+            CheckValue::Bool(holds) => ExpectedAnswer::YesOrNo(holds),
+            CheckValue::Number(number) => ExpectedAnswer::Number(number),
+            CheckValue::Duration(micros) => ExpectedAnswer::Duration(micros),
+            CheckValue::Text(text) if normalized_answer(&text).is_empty() => {
                 ExpectedAnswer::Text(NONE.into())
             }
-            Evaluated::Text(text) => ExpectedAnswer::Text(text),
+            CheckValue::Text(text) => ExpectedAnswer::Text(text),
         }
     }
 
@@ -138,7 +138,7 @@ impl ExpectedAnswer {
             }
             ExpectedAnswer::Number(number) => Some(whole_number(&typed)? == *number),
             ExpectedAnswer::Duration(micros) => {
-                Some(span(&typed)?.abs_diff(*micros) <= TOLERANCE_US.min(micros / 2))
+                Some(parse_duration(&typed)?.abs_diff(*micros) <= TOLERANCE_US.min(micros / 2))
             }
             ExpectedAnswer::Exact(text) => Some(unquoted(answer) == unquoted(text)),
             ExpectedAnswer::Text(text) => {
@@ -152,9 +152,9 @@ impl ExpectedAnswer {
 impl fmt::Display for ExpectedAnswer {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            ExpectedAnswer::YesOrNo(holds) => Evaluated::Truth(*holds).to_plain().fmt(f),
+            ExpectedAnswer::YesOrNo(holds) => CheckValue::Bool(*holds).to_plain().fmt(f),
             ExpectedAnswer::Number(number) => number.fmt(f),
-            ExpectedAnswer::Duration(micros) => Evaluated::Span(*micros).to_plain().fmt(f),
+            ExpectedAnswer::Duration(micros) => CheckValue::Duration(*micros).to_plain().fmt(f),
             ExpectedAnswer::Text(text) | ExpectedAnswer::Exact(text) => text.fmt(f),
         }
     }

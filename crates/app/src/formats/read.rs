@@ -13,7 +13,7 @@ use super::score::Score;
 use super::tasks::{check, check_values, mistakes, predict, why};
 use super::values::{SAMPLE, definitions, substitute};
 use super::whitespace::{trimmed, with_plain_spaces};
-use super::{CHAPTERS, Exercise, Lesson, Part, Piece, Task};
+use super::{CHAPTERS, Exercise, Lesson, Part, ContentBlock, Task};
 use super::{design_blocks, input, labs, question};
 use slotlab_client_tools::compose::labs::LABS;
 use slotlab_common::model::Profile;
@@ -26,7 +26,7 @@ const BLOCK_NAMES: [&str; 20] = [
     "details",
 ];
 /// The names of the front matter fields.
-const HEAD: [&str; 16] = [
+const FRONT_MATTER_FIELDS: [&str; 16] = [
     "version", "id", "title", "chapter", "order", "minutes", "symptoms", "lab", "start", "seed",
     "run", "replaces", "formerly", "server", "keywords", "manual",
 ];
@@ -99,7 +99,7 @@ fn check_version(head: &str) -> Result<(), LessonError> {
             && let Ok(version) = value.trim().parse::<u32>()
             && VERSION < version
         {
-            return Err(LessonError::newer(line, version.to_string()));
+            return Err(LessonError::newer_version(line, version.to_string()));
         }
     }
     Ok(())
@@ -140,7 +140,7 @@ fn parse_front_matter_line(
         "seed" => lesson.seed = Some(u64::from(number()?)),
         "run" => {
             let why = |error| match error {
-                RecordingError::OtherForm { form } => LessonError::newer(line, form),
+                RecordingError::NewerVersion { version } => LessonError::newer_version(line, version),
                 RecordingError::Damaged => LessonError::new(line, "wrong-link"),
                 _ => LessonError::new(line, "wrong-run"),
             };
@@ -161,7 +161,7 @@ fn parse_front_matter_line(
             lesson.server.get_or_insert(value.parse().map_err(unknown)?);
         }
         other => {
-            let known = HEAD.into_iter().chain(PartView::FIELDS).chain(Challenge::FIELDS);
+            let known = FRONT_MATTER_FIELDS.into_iter().chain(PartView::FIELDS).chain(Challenge::FIELDS);
             return Err(LessonError::unknown(line, "wrong-name", other, known));
         }
     }
@@ -177,7 +177,7 @@ fn add_block(lesson: &mut Lesson, block: &LessonBlock<'_>) -> Result<(), LessonE
     match &block.kind {
         BlockKind::Heading(heading) => add_part(lesson, line, heading),
         BlockKind::Fence("begin", lines) if lesson.parts.is_empty() => {
-            lesson.begin = script(lines)?
+            lesson.setup = script(lines)?
         }
         BlockKind::Fence("values", _) if lesson.parts.is_empty() => {}
         BlockKind::Fence("values", _) => return Err(LessonError::new(line, "wrong-values-place")),
@@ -186,7 +186,7 @@ fn add_block(lesson: &mut Lesson, block: &LessonBlock<'_>) -> Result<(), LessonE
         }
         BlockKind::Paragraph(text) => {
             check_values(text, line)?;
-            add_piece(lesson, Piece::Text(text.clone()));
+            add_content(lesson, ContentBlock::Text(text.clone()));
         }
         BlockKind::Fence(name, lines) => fence(lesson, line, name, lines)?,
     }
@@ -210,9 +210,9 @@ fn add_part(lesson: &mut Lesson, line: usize, heading: &str) {
 }
 
 /// Adds a piece to the last part. Content below a task is shown only once the task is done.
-fn add_piece(lesson: &mut Lesson, piece: Piece) {
+fn add_content(lesson: &mut Lesson, piece: ContentBlock) {
     if let Some(part) = lesson.parts.last_mut() {
-        let list = if part.task == Task::Read { &mut part.before } else { &mut part.after };
+        let list = if part.task == Task::Read { &mut part.above_task } else { &mut part.after_task };
         list.push(piece);
     }
 }
@@ -224,15 +224,15 @@ fn fence(
     lines: &Lines<'_>,
 ) -> Result<(), LessonError> {
     let piece = match name {
-        "do" => Some(Piece::Do(buttons(lines)?)),
+        "do" => Some(ContentBlock::Do(buttons(lines)?)),
         "output" => {
-            Some(Piece::Output(lines.iter().map(|(_, text)| text.trim().to_owned()).collect()))
+            Some(ContentBlock::Output(lines.iter().map(|(_, text)| text.trim().to_owned()).collect()))
         }
-        "why" => Some(Piece::Why(why(line, lines)?)),
+        "why" => Some(ContentBlock::Why(why(line, lines)?)),
         _ => None,
     };
     if let Some(piece) = piece {
-        add_piece(lesson, piece);
+        add_content(lesson, piece);
         return Ok(());
     }
     let Some(part) = lesson.parts.last_mut() else { return Ok(()) };
@@ -270,12 +270,12 @@ fn set_detail(
     lines: &Lines<'_>,
 ) -> Result<(), LessonError> {
     match (name, &mut part.task) {
-        ("begin", _) => part.begin = script(lines)?,
+        ("begin", _) => part.setup = script(lines)?,
         // Read by `set_views`, once the task is known.
         ("view", _) => {}
         ("hint", Task::Exercise(own)) => own.hints.push(paragraph(lines)),
         ("solution", Task::Exercise(own)) => own.solution = script(lines)?,
-        ("wrong", Task::Exercise(own)) => own.wrong = script(lines)?,
+        ("wrong", Task::Exercise(own)) => own.wrong_solution = script(lines)?,
         ("mistake", Task::Exercise(_)) => part.mistakes.extend(mistakes(lines)?),
         ("rule", _) => set_once(&mut part.rule, line, name, || Ok(paragraph(lines)))?,
         ("command", _) => part.commands.extend(lines.iter().map(|it| it.1.to_owned())),
@@ -347,9 +347,9 @@ mod tests {
             > kill 7001\n> wait 20 s\n```\n\nThen.\n";
         let lesson = Lesson::parse("one", &format!("{HEAD}{text}")).expect("it is right");
         let part = &lesson.parts[0];
-        assert_eq!((lesson.chapter, part.before.len(), part.after.len()), (2, 1, 1));
+        assert_eq!((lesson.chapter, part.above_task.len(), part.after_task.len()), (2, 1, 1));
         let Task::Predict(predict) = &part.task else { panic!("it asks") };
-        assert_eq!(predict.run, [LessonLine::Do("kill 7001".into()), LessonLine::Wait(20_000_000)]);
+        assert_eq!(predict.run, [LessonLine::Directive("kill 7001".into()), LessonLine::Wait(20_000_000)]);
         assert_eq!(predict.choices[1].0, "nobody");
     }
 
@@ -358,7 +358,7 @@ mod tests {
         let begin = |line: &str| format!("```begin\napplication {line}\n```\n");
         let lesson =
             Lesson::parse("one", &format!("{HEAD}{}", begin("keeps writing"))).expect("it parses");
-        assert_eq!(lesson.parts[0].begin, [LessonLine::Application]);
+        assert_eq!(lesson.parts[0].setup, [LessonLine::Application]);
         assert!(wrong(&begin("client letuce")).contains("lettuce:6.8"));
     }
 

@@ -34,7 +34,7 @@ impl Lesson {
     pub(crate) fn continues_run(&self, digest: &str, part: usize) -> bool {
         self.archived(digest).is_none_or(|archived| {
             let parts = archived.parts.get(part).zip(self.parts.get(part));
-            archived.begin == self.begin && parts.is_some_and(runs_same_lines)
+            archived.setup == self.setup && parts.is_some_and(runs_same_lines)
         })
     }
 
@@ -51,8 +51,8 @@ impl Lesson {
     /// Whether a student's work in `other` replays identically here, because only checks and wording differ.
     pub(crate) fn starts_like(&self, other: &Lesson) -> bool {
         (&self.lab, self.from_boot, self.seed) == (&other.lab, other.from_boot, other.seed)
-            && (&self.begin, &self.run, self.server) == (&other.begin, &other.run, other.server)
-            && self.draws_like(other)
+            && (&self.setup, &self.run, self.server) == (&other.setup, &other.run, other.server)
+            && self.has_same_values(other)
             && self.parts.len() == other.parts.len()
             && self.parts.iter().zip(&other.parts).all(runs_same_lines)
             && (0..self.parts.len())
@@ -98,7 +98,7 @@ fn has_same_order(old: &[TypedQuestion], new: &[TypedQuestion]) -> bool {
 }
 
 fn runs_same_lines((a, b): (&Part, &Part)) -> bool {
-    a.begin == b.begin
+    a.setup == b.setup
         && match (&a.task, &b.task) {
             (Task::Predict(a), Task::Predict(b)) => a.run == b.run,
             (a, b) => std::mem::discriminant(a) == std::mem::discriminant(b),

@@ -4,7 +4,7 @@ use slotlab_what_if::checks::ask::Expression;
 use super::blocks::Lines;
 use slotlab_what_if::checks::error::LessonError;
 use slotlab_what_if::checks::tokens::split_at_arrow;
-use slotlab_what_if::checks::{CheckContext, Evaluated, ExpressionType};
+use slotlab_what_if::checks::{CheckContext, CheckValue, ExpressionType};
 
 /// The placeholder for the number in a unit.
 const NUMBER: &str = "{n}";
@@ -69,7 +69,7 @@ impl Score {
 
     /// The run's score, or `None` if it is unknown or negative.
     pub(crate) fn of(&self, seen: &CheckContext<'_>) -> Option<u64> {
-        let Evaluated::Number(score) = self.value.value(seen) else { return None };
+        let CheckValue::Number(score) = self.value.value(seen) else { return None };
         u64::try_from(score).ok().filter(|_| !self.value.is_unknown(seen))
     }
 
@@ -94,7 +94,7 @@ fn parse_measure(line: usize, text: &str) -> Result<(String, Expression), Lesson
         .filter(|it| !it.0.trim().is_empty())
         .ok_or_else(|| LessonError::new(line, "wrong-score"))?;
     match Expression::read_value(value, line)? {
-        value @ Expression::Call(function, _) if function.gives == ExpressionType::Number => {
+        value @ Expression::Call(function, _) if function.result_type == ExpressionType::Number => {
             Ok((label.trim().to_owned(), value))
         }
         _ => Err(LessonError::new(line, "wrong-score-type")),

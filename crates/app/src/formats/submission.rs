@@ -24,27 +24,27 @@ pub(crate) const DRAW_VERSION: u32 = 6;
 #[non_exhaustive]
 pub struct ExerciseAttempt {
     /// The student, the exercise and the actions.
-    pub hand: HandIn,
+    #[serde(rename = "hand")] pub hand_in: HandIn,
     /// The answers.
     pub log: AnswerLog,
 }
 
 impl ExerciseAttempt {
     /// A hand-in with its answers.
-    pub fn new(hand: HandIn, log: AnswerLog) -> ExerciseAttempt {
-        ExerciseAttempt { hand, log }
+    pub fn new(hand_in: HandIn, log: AnswerLog) -> ExerciseAttempt {
+        ExerciseAttempt { hand_in, log }
     }
     /// Text that can be copied, in the oldest version that holds it.
     pub fn to_text(&self) -> String {
         if self.log.is_empty() {
-            return self.hand.to_text();
+            return self.hand_in.to_text();
         }
         Submission::of_attempts("", vec![self.clone()]).to_text()
     }
     /// Reads the first hand-in link in a text, if it is for one exercise.
     pub fn read(text: &str) -> Result<ExerciseAttempt, HandInError> {
         let attempts = Submission::read(text)?.attempts();
-        <[_; 1]>::try_from(attempts).map(|[one]| one).map_err(|_| HandInError::OtherForm)
+        <[_; 1]>::try_from(attempts).map(|[one]| one).map_err(|_| HandInError::NewerVersion)
     }
 }
 
@@ -58,7 +58,7 @@ impl HandIn {
     /// Parses a link, or its packed text alone, ignoring any words around it. [`ExerciseAttempt::read`] also keeps the
     /// recorded answers, which grading needs.
     pub fn read(text: &str) -> Result<HandIn, HandInError> {
-        ExerciseAttempt::read(text).map(|attempt| attempt.hand)
+        ExerciseAttempt::read(text).map(|attempt| attempt.hand_in)
     }
 }
 
@@ -86,11 +86,11 @@ impl Submission {
         attempts: Vec<ExerciseAttempt>,
     ) -> Submission {
         let mut submission = Submission::new(assignment, Vec::new());
-        for ExerciseAttempt { hand, log } in attempts {
+        for ExerciseAttempt { hand_in, log } in attempts {
             if !log.is_empty() {
-                submission.logs.insert(hand.exercise.clone(), log);
+                submission.logs.insert(hand_in.exercise.clone(), log);
             }
-            submission.hand_ins.push(hand);
+            submission.hand_ins.push(hand_in);
         }
         submission
     }
@@ -103,7 +103,7 @@ impl Submission {
     pub fn to_text(&self) -> String {
         let json = serde_json::to_string(self).unwrap_or_default();
         let version = match self.logs.values().any(|log| log.has_points) {
-            _ if self.logs.values().any(|log| !log.omitted.is_empty() || !log.draw.is_empty()) => {
+            _ if self.logs.values().any(|log| !log.omitted.is_empty() || !log.attempt_id.is_empty()) => {
                 self.state_version()
             }
             true => POINTS_VERSION,
@@ -114,7 +114,7 @@ impl Submission {
     }
     /// The oldest version of SCORM's saved state that holds it.
     pub(crate) fn state_version(&self) -> u32 {
-        if self.logs.values().all(|log| log.draw.is_empty()) { STATE_VERSION } else { DRAW_VERSION }
+        if self.logs.values().all(|log| log.attempt_id.is_empty()) { STATE_VERSION } else { DRAW_VERSION }
     }
     /// Reads the first hand-in link of any version in a text.
     pub fn read(text: &str) -> Result<Submission, HandInError> {
@@ -124,15 +124,15 @@ impl Submission {
             _ => serde_json::from_slice(&json).map(|one| Submission::new("", vec![one])),
         };
         let Submission { assignment, hand_ins, logs } =
-            read.map_err(|_| HandInError::Impossible)?;
+            read.map_err(|_| HandInError::Invalid)?;
         match hand_ins.len() {
-            _ if !logs.values().all(AnswerLog::is_valid) => Err(HandInError::Impossible),
-            0 => Err(HandInError::Impossible),
+            _ if !logs.values().all(AnswerLog::is_valid) => Err(HandInError::Invalid),
+            0 => Err(HandInError::Invalid),
             count if count <= max_exercises(POINTS_VERSION <= version) => {
                 let checked = hand_ins.into_iter().map(HandIn::checked);
                 Ok(Submission { assignment, hand_ins: checked.collect::<Result<_, _>>()?, logs })
             }
-            _ => Err(HandInError::TooMuch),
+            _ => Err(HandInError::TooLarge),
         }
     }
 }
@@ -154,6 +154,6 @@ mod tests {
             Submission::read(&hand("aa").to_text()),
             Ok(Submission::new("", vec![hand("aa")]))
         );
-        assert_eq!(Submission::read("handin=9.abc"), Err(HandInError::OtherForm));
+        assert_eq!(Submission::read("handin=9.abc"), Err(HandInError::NewerVersion));
     }
 }

@@ -6,7 +6,7 @@ use slotlab_what_if::checks::error::LessonError;
 use super::fill::fill;
 use super::lesson::Mistake;
 use super::lines::script;
-use super::{Exercise, Predict, Why};
+use super::{Exercise, Prediction, WhyQuestion};
 
 /// Validates the `{…}` expressions in a text, so that errors are found when the file is parsed.
 pub(super) fn check_values(text: &str, line: usize) -> Result<(), LessonError> {
@@ -19,14 +19,14 @@ pub(super) fn check_values(text: &str, line: usize) -> Result<(), LessonError> {
 
 /// Parses a line of the form `text => check`.
 pub(super) fn labelled_check(line: usize, text: &str) -> Result<(String, Expression), LessonError> {
-    let (says, ask) = slotlab_what_if::checks::tokens::split_at_arrow(text)
+    let (description, ask) = slotlab_what_if::checks::tokens::split_at_arrow(text)
         .ok_or_else(|| LessonError::new(line, "wrong-no-arrow"))?;
-    check_values(says, line)?;
-    Ok((says.trim().to_owned(), Expression::read(ask, line)?))
+    check_values(description, line)?;
+    Ok((description.trim().to_owned(), Expression::read(ask, line)?))
 }
 
-pub(super) fn predict(line: usize, lines: &Lines<'_>) -> Result<Predict, LessonError> {
-    let mut predict = Predict { question: String::new(), choices: Vec::new(), run: Vec::new() };
+pub(super) fn predict(line: usize, lines: &Lines<'_>) -> Result<Prediction, LessonError> {
+    let mut predict = Prediction { question: String::new(), choices: Vec::new(), run: Vec::new() };
     let mut run = Vec::new();
     for &(line, text) in lines {
         if let Some(choice) = text.strip_prefix("- ") {
@@ -62,12 +62,12 @@ pub(super) fn check(lines: &Lines<'_>) -> Result<Exercise, LessonError> {
     Ok(exercise)
 }
 
-pub(super) fn why(line: usize, lines: &Lines<'_>) -> Result<Why, LessonError> {
-    let mut why = Why::default();
+pub(super) fn why(line: usize, lines: &Lines<'_>) -> Result<WhyQuestion, LessonError> {
+    let mut why = WhyQuestion::default();
     let mut right = None;
     for (_, text) in lines {
-        if let Some(says) = text.strip_prefix("> ") {
-            why.says = format!("{} {}", why.says, says.trim()).trim().to_owned();
+        if let Some(description) = text.strip_prefix("> ") {
+            why.explanation = format!("{} {}", why.explanation, description.trim()).trim().to_owned();
         } else if let Some(choice) = text.strip_prefix("- ").or(text.strip_prefix("* ")) {
             if text.starts_with('*') {
                 right = Some(why.choices.len());
@@ -77,7 +77,7 @@ pub(super) fn why(line: usize, lines: &Lines<'_>) -> Result<Why, LessonError> {
             why.question = format!("{} {}", why.question, text.trim()).trim().to_owned();
         }
     }
-    why.right = right.ok_or_else(|| LessonError::new(line, "wrong-no-right"))?;
+    why.correct_index = right.ok_or_else(|| LessonError::new(line, "wrong-no-right"))?;
     Ok(why)
 }
 

@@ -9,7 +9,7 @@ mod functions;
 use super::blocks::{BlockKind, blocks};
 use super::digest::seed_of;
 use slotlab_what_if::checks::error::LessonError;
-use slotlab_what_if::checks::evaluated::Evaluated;
+use slotlab_what_if::checks::evaluated::CheckValue;
 use super::student_name::canonical_name;
 use slotlab_what_if::checks::tokens::{ExpressionToken, tokens};
 use slotlab_common::primitives::{Rng, Seed};
@@ -113,7 +113,7 @@ fn is_name(text: &str) -> bool {
 }
 
 #[derive(Default)]
-struct DrawnValues<'a>(Vec<(&'a str, Evaluated)>);
+struct DrawnValues<'a>(Vec<(&'a str, CheckValue)>);
 
 impl<'a> DrawnValues<'a> {
     fn of(
@@ -133,8 +133,8 @@ impl<'a> DrawnValues<'a> {
             for statement in statements {
                 match (statement.name, formula::evaluate(statement, &values, &mut rng)?) {
                     (Some(name), value) => values.0.push((name, value)),
-                    (None, Evaluated::Truth(true)) => {}
-                    (None, Evaluated::Truth(false)) => {
+                    (None, CheckValue::Bool(true)) => {}
+                    (None, CheckValue::Bool(false)) => {
                         unmet_line = unmet_line.max(statement.line);
                         continue 'round;
                     }
@@ -146,7 +146,7 @@ impl<'a> DrawnValues<'a> {
         Err(LessonError::new(unmet_line, "wrong-values-require").with("most", MAX_ROUNDS))
     }
 
-    fn get(&self, line: usize, name: &str) -> Result<&Evaluated, LessonError> {
+    fn get(&self, line: usize, name: &str) -> Result<&CheckValue, LessonError> {
         let known = self.0.iter().map(|it| it.0);
         let value = self.0.iter().find(|it| it.0 == name).map(|it| &it.1);
         value.ok_or_else(|| LessonError::unknown(line, "wrong-values-name", name, known))

@@ -4,7 +4,7 @@
 //! Changes are compared by setting, not by line. A change is only copied to a file that had the same value before,
 //! because ports and names differ on purpose. Compose files are not handled.
 
-use crate::labs::editor::Workbench;
+use crate::labs::editor::Editor;
 use crate::labs::undo::history::{Transition, UndoHistory};
 use crate::labs::undo::user_action::UserAction;
 use std::collections::BTreeSet;
@@ -15,7 +15,7 @@ pub struct ConfigSync {
     /// The path and new text of each file that would change.
     pub files: Vec<(String, String)>,
     /// The total number of configuration files, if all of them would then agree on the changed settings.
-    pub all: Option<usize>,
+    pub total_files: Option<usize>,
     /// The changed settings as configuration lines. A removed setting appears as its name alone.
     pub settings: Vec<String>,
 }
@@ -29,40 +29,40 @@ struct Change<'a> {
 }
 
 /// Finds the changes in the open file that can be copied to the other servers' files.
-pub(crate) fn spread(bench: &Workbench, past: &UndoHistory) -> Option<ConfigSync> {
-    let open = bench.open_file();
-    let configs: BTreeSet<&str> = bench.reading().configs.values().map(String::as_str).collect();
+pub(crate) fn find_changes(editor: &Editor, past: &UndoHistory) -> Option<ConfigSync> {
+    let open = editor.open_file();
+    let configs: BTreeSet<&str> = editor.parsed().configs.values().map(String::as_str).collect();
     let others: Vec<&str> = configs.iter().copied().filter(|path| *path != open).collect();
     if others.len() == configs.len() {
         return None;
     }
-    let now = bench.files().get(open)?;
-    let changes = changes(before(past, open)?, now);
+    let now = editor.files().get(open)?;
+    let changes = changes(text_before_edits(past, open)?, now);
     let (mut files, mut agree, mut settings) = (Vec::new(), 0, Vec::new());
     for path in &others {
-        let Some(text) = bench.files().get(path) else { continue };
-        let applied: Vec<&Change<'_>> = changes.iter().filter(|change| change.fits(text)).collect();
+        let Some(text) = editor.files().get(path) else { continue };
+        let applied: Vec<&Change<'_>> = changes.iter().filter(|change| change.can_apply_to(text)).collect();
         let new = applied.iter().fold(text.to_owned(), |text, change| change.apply(&text, now));
         for said in applied.iter().flat_map(|change| change.new_lines()) {
             if !settings.contains(&said) {
                 settings.push(said);
             }
         }
-        agree += usize::from(changes.iter().all(|change| change.is_in(&new)));
+        agree += usize::from(changes.iter().all(|change| change.is_applied_in(&new)));
         if !applied.is_empty() {
             files.push(((*path).to_owned(), new));
         }
     }
-    let all = (agree == others.len()).then_some(configs.len());
-    (!files.is_empty()).then_some(ConfigSync { files, all, settings })
+    let total_files = (agree == others.len()).then_some(configs.len());
+    (!files.is_empty()).then_some(ConfigSync { files, total_files, settings })
 }
 
 /// The text of a file before the user's first edit since changes were last copied to the other files.
-fn before<'a>(past: &'a UndoHistory, file: &str) -> Option<&'a str> {
-    let spread = past.done.iter().rposition(|step| matches!(step.deed, UserAction::Spread(_)));
+fn text_before_edits<'a>(past: &'a UndoHistory, file: &str) -> Option<&'a str> {
+    let spread = past.done.iter().rposition(|step| matches!(step.action, UserAction::SyncedConfigs(_)));
     past.done.iter().skip(spread.map_or(0, |at| at + 1)).find_map(|step| {
-        match (&step.deed, &step.way) {
-            (UserAction::Edited(edited), Transition::Files(snapshot)) if edited == file => {
+        match (&step.action, &step.transition) {
+            (UserAction::EditedFile(edited), Transition::RestoreFiles(snapshot)) if edited == file => {
                 snapshot.text(file)
             }
             _ => None,
@@ -93,10 +93,10 @@ fn changes<'a>(before: &'a str, after: &'a str) -> Vec<Change<'a>> {
 }
 
 impl Change<'_> {
-    fn is_in(&self, text: &str) -> bool {
+    fn is_applied_in(&self, text: &str) -> bool {
         lines_of(text, &self.name) == self.after
     }
-    fn fits(&self, text: &str) -> bool {
+    fn can_apply_to(&self, text: &str) -> bool {
         lines_of(text, &self.name) == self.before
     }
     fn new_lines(&self) -> Vec<String> {
@@ -135,7 +135,7 @@ mod tests {
     /// Returns `other` after applying the change from `before` to `after` to it.
     fn same(before: &str, after: &str, other: &str) -> String {
         let changes = changes(before, after);
-        let fitting = changes.iter().filter(|change| change.fits(other));
+        let fitting = changes.iter().filter(|change| change.can_apply_to(other));
         fitting.fold(other.to_owned(), |text, change| change.apply(&text, after))
     }
 

@@ -7,7 +7,7 @@ pub use slotlab_ui_protocol::msg::lab::FileChange;
 pub(crate) use crate::simulation::run::seed::SEED;
 
 use slotlab_client_tools::compose::labs::{self, LABS};
-use slotlab_client_tools::compose::{self, Files, Reading};
+use slotlab_client_tools::compose::{self, Files, LoadedProject};
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::Spec;
 use slotlab_common::model::spec::ContainerIx;
@@ -16,31 +16,31 @@ use serde::{Deserialize, Serialize};
 
 /// The files of a lab, the one that is open in the editor, and the project parsed from them.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Workbench {
+pub struct Editor {
     files: Files,
-    open: String,
+    open_file: String,
     /// The line to jump to, starting at 1, or 0 for none.
     line: u32,
-    reading: Reading,
+    parsed: LoadedProject,
     /// A counter that is incremented whenever the Lab sidebar must be redrawn.
     revision: u64,
 }
 
 /// The files and the open file, as saved for Undo.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub(crate) struct WorkbenchSnapshot {
+pub(crate) struct EditorSnapshot {
     files: Files,
-    open: String,
+    #[serde(rename = "open")] open_file: String,
 }
 
-impl WorkbenchSnapshot {
+impl EditorSnapshot {
     pub(crate) fn text(&self, file: &str) -> Option<&str> {
         self.files.get(file)
     }
 }
 
 /// Parses the files. A lab without files gets no diagnostics, since its servers are started from the console.
-fn read(files: &Files) -> Reading {
+fn parse_files(files: &Files) -> LoadedProject {
     let mut reading = compose::read(files);
     if is_blank(files) {
         reading.diagnostics.clear();
@@ -52,27 +52,27 @@ fn is_blank(files: &Files) -> bool {
     files.iter().all(|(path, _)| path == compose::lab::LAB_FILE)
 }
 
-impl Workbench {
-    pub(crate) fn of(snapshot: WorkbenchSnapshot) -> Workbench {
-        Workbench { open: snapshot.open, ..Workbench::new(snapshot.files) }
+impl Editor {
+    pub(crate) fn of(snapshot: EditorSnapshot) -> Editor {
+        Editor { open_file: snapshot.open_file, ..Editor::new(snapshot.files) }
     }
-    pub(crate) fn snapshot(&self) -> WorkbenchSnapshot {
-        WorkbenchSnapshot { files: self.files.clone(), open: self.open.clone() }
+    pub(crate) fn snapshot(&self) -> EditorSnapshot {
+        EditorSnapshot { files: self.files.clone(), open_file: self.open_file.clone() }
     }
     /// Creates a workbench for these files, with the Compose file open.
-    pub fn new(files: Files) -> Workbench {
+    pub fn new(files: Files) -> Editor {
         // Without files, what is typed becomes the compose file.
         let first = if is_blank(&files) {
             Some("docker-compose.yml")
         } else {
             files.compose_file().map(|(path, _)| path)
         };
-        let (open, reading) = (first.unwrap_or_default().to_owned(), read(&files));
-        Workbench { files, open, line: 0, reading, revision: 0 }
+        let (open_file, parsed) = (first.unwrap_or_default().to_owned(), parse_files(&files));
+        Editor { files, open_file, line: 0, parsed, revision: 0 }
     }
     /// Creates a workbench with the files of the built-in tutorial lab.
-    pub fn tutorial() -> Workbench {
-        Workbench::new(LABS[0].files())
+    pub fn tutorial() -> Editor {
+        Editor::new(LABS[0].files())
     }
     /// Whether there are no files other than `lab.json`, as in the empty lab or a run from the command line.
     pub(crate) fn is_blank(&self) -> bool {
@@ -84,23 +84,23 @@ impl Workbench {
     }
     /// The path of the open file.
     pub fn open_file(&self) -> &str {
-        &self.open
+        &self.open_file
     }
     /// The line that the editor should jump to, starting at 1, or 0 for none.
     pub fn line(&self) -> u32 {
         self.line
     }
     /// The result of parsing the files: the cluster's specification and the diagnostics.
-    pub fn reading(&self) -> &Reading {
-        &self.reading
+    pub fn parsed(&self) -> &LoadedProject {
+        &self.parsed
     }
     /// The names of the servers that use the open file as their configuration, and the names of those that do not.
-    pub fn readers(&self) -> (Vec<String>, Vec<String>) {
-        let Some(spec) = &self.reading.spec else { return Default::default() };
+    pub fn config_users(&self) -> (Vec<String>, Vec<String>) {
+        let Some(spec) = &self.parsed.spec else { return Default::default() };
         let servers: Vec<ContainerIx> = spec.servers().map(|(ix, _)| ix).collect();
         let named = servers.iter().zip(server_names::of(spec, &servers));
         let reads =
-            |ix: &ContainerIx| self.reading.configs.get(ix).is_some_and(|it| *it == self.open);
+            |ix: &ContainerIx| self.parsed.configs.get(ix).is_some_and(|it| *it == self.open_file);
         let (mine, others): (Vec<_>, Vec<_>) = named.partition(|(ix, _)| reads(ix));
         let names =
             |list: Vec<(&ContainerIx, String)>| list.into_iter().map(|(_, name)| name).collect();
@@ -112,14 +112,14 @@ impl Workbench {
     }
 
     /// Returns `other` with the next revision after this one, so that the replacement is noticed.
-    pub(crate) fn replaced_by(&self, other: Workbench) -> Workbench {
-        Workbench { revision: self.revision + 1, ..other }
+    pub(crate) fn replaced_by(&self, other: Editor) -> Editor {
+        Editor { revision: self.revision + 1, ..other }
     }
     /// Translates the comments in a built-in lab's files. Files that the user has edited are left unchanged.
     pub(crate) fn translate(&mut self, lang: Lang) {
         let translated = labs::translated(&self.files, lang);
         if let Some(files) = translated.filter(|files| *files != self.files) {
-            self.reading = compose::read(&files);
+            self.parsed = compose::read(&files);
             self.files = files;
             self.revision += 1;
         }
@@ -129,21 +129,21 @@ impl Workbench {
     }
     pub(crate) fn show(&mut self, file: &str, line: u32) {
         if self.files.get(file).is_some() {
-            self.open = file.to_owned();
+            self.open_file = file.to_owned();
             self.line = line;
             self.revision += 1;
         }
     }
     pub(crate) fn edit(&mut self, file: &str, text: String) {
         self.files.insert(file, text);
-        self.read();
+        self.reparse();
     }
     /// Creates an empty file unless it exists, and opens it. Returns whether it was created.
     pub(crate) fn create_file(&mut self, file: &str) -> bool {
         let is_new = self.files.get(file).is_none();
         if is_new {
             self.files.insert(file, "");
-            self.read();
+            self.reparse();
         }
         self.open(file);
         is_new
@@ -161,7 +161,7 @@ impl Workbench {
         }
         self.files = files;
         self.files.remove(from);
-        self.read();
+        self.reparse();
         self.open(to);
         true
     }
@@ -169,11 +169,11 @@ impl Workbench {
     pub(crate) fn delete(&mut self, file: &str) -> bool {
         let gone = self.files.remove(file).is_some();
         if gone {
-            self.read();
+            self.reparse();
         }
-        if gone && self.open == file {
+        if gone && self.open_file == file {
             let next = self.files.compose_file().or(self.files.iter().next());
-            self.open = next.map(|(path, _)| path.to_owned()).unwrap_or_default();
+            self.open_file = next.map(|(path, _)| path.to_owned()).unwrap_or_default();
         }
         gone
     }
@@ -182,7 +182,7 @@ impl Workbench {
         for (path, text) in files.iter() {
             self.files.insert(path, text);
         }
-        self.read();
+        self.reparse();
         if let Some((path, _)) = files.iter().next() {
             self.open(path);
         }
@@ -192,22 +192,22 @@ impl Workbench {
         for (path, text) in files {
             self.files.insert(path, text);
         }
-        self.read();
+        self.reparse();
     }
     /// Replaces all files, without changing which one is open.
     pub(crate) fn replace_files(&mut self, files: Files) {
         self.files = files;
-        self.read();
+        self.reparse();
     }
-    fn read(&mut self) {
-        self.reading = read(&self.files);
+    fn reparse(&mut self) {
+        self.parsed = parse_files(&self.files);
         self.revision += 1;
     }
     /// Returns the specification of the cluster to boot.
     pub(crate) fn spec(&mut self) -> Option<Spec> {
         // Booting changes the Boot button's label, so the sidebar must be redrawn.
         self.revision += 1;
-        self.reading.spec.clone()
+        self.parsed.spec.clone()
     }
 }
 

@@ -3,9 +3,9 @@
 //! Files that are dropped one by one arrive without their directory. Each is moved to the path at which the project
 //! lacks a file of that name. Files that arrived before their Compose file are added once it arrives.
 
-use crate::labs::editor::Workbench;
+use crate::labs::editor::Editor;
 use slotlab_client_tools::compose::lab::LAB_FILE;
-use slotlab_client_tools::compose::{self, Diagnostic, DiagnosticCode, Files, Reading};
+use slotlab_client_tools::compose::{self, Diagnostic, DiagnosticCode, Files, LoadedProject};
 
 /// The path of the file whose absence a diagnostic reports.
 pub(crate) fn missing_path(diagnostic: &Diagnostic) -> Option<String> {
@@ -16,12 +16,12 @@ pub(crate) fn missing_path(diagnostic: &Diagnostic) -> Option<String> {
 }
 
 /// The paths of the files that a project refers to but lacks.
-fn missing_paths(project: &Reading) -> Vec<String> {
+fn missing_paths(project: &LoadedProject) -> Vec<String> {
     project.diagnostics.iter().filter_map(missing_path).collect()
 }
 
 /// Finds the path in `missed` that equals `path`, or else the only one that ends with it.
-fn place<'a>(path: &str, missed: &'a [String]) -> Option<&'a String> {
+fn matching_path<'a>(path: &str, missed: &'a [String]) -> Option<&'a String> {
     if let Some(same) = missed.iter().find(|missed| *missed == path) {
         return Some(same);
     }
@@ -31,17 +31,17 @@ fn place<'a>(path: &str, missed: &'a [String]) -> Option<&'a String> {
 }
 
 /// Moves each file to its matching path in `missed`, if there is one.
-fn in_place(files: &Files, missed: &[String]) -> Files {
+fn move_to_missing_paths(files: &Files, missed: &[String]) -> Files {
     files.iter().fold(Files::new(), |placed, (path, text)| {
-        placed.with(place(path, missed).map_or(path, String::as_str), text)
+        placed.with(matching_path(path, missed).map_or(path, String::as_str), text)
     })
 }
 
 /// Adds those of the previously dropped `loose` files that the project lacks.
-pub(crate) fn with_loose(mut files: Files, loose: &Files) -> Files {
+pub(crate) fn with_loose_files(mut files: Files, loose: &Files) -> Files {
     if !loose.is_empty() {
         let missed = missing_paths(&compose::read(&files));
-        for (path, text) in in_place(loose, &missed).iter() {
+        for (path, text) in move_to_missing_paths(loose, &missed).iter() {
             if missed.iter().any(|missed| missed == path) {
                 files.insert(path, text);
             }
@@ -51,10 +51,10 @@ pub(crate) fn with_loose(mut files: Files, loose: &Files) -> Files {
 }
 
 /// Moves incoming files to the paths at which the project lacks them or has an older version.
-pub(crate) fn placed(files: &Files, bench: &Workbench) -> Files {
-    let files = in_place(files, &missing_paths(bench.reading()));
-    let own: Vec<String> = bench.files().iter().map(|(path, _)| path.to_owned()).collect();
-    in_place(&files, &own)
+pub(crate) fn place_files(files: &Files, editor: &Editor) -> Files {
+    let files = move_to_missing_paths(files, &missing_paths(editor.parsed()));
+    let own: Vec<String> = editor.files().iter().map(|(path, _)| path.to_owned()).collect();
+    move_to_missing_paths(&files, &own)
 }
 
 /// Records the folder's name in `lab.json` as the project name, if the names of containers or networks depend on it.

@@ -1,9 +1,9 @@
 //! Handles configuration files that a Compose file mounts but the project lacks: reports them as one diagnostic, and
 //! generates them from another server's file.
 
-use super::editor::Workbench;
+use super::editor::Editor;
 use super::incoming_files::missing_path;
-use slotlab_client_tools::compose::{Diagnostic, DiagnosticCode, Files, Reading};
+use slotlab_client_tools::compose::{Diagnostic, DiagnosticCode, Files, LoadedProject};
 use slotlab_common::model::Spec;
 use slotlab_common::model::spec::{Container, Program};
 
@@ -20,7 +20,7 @@ const CONSEQUENCES: [DiagnosticCode; 7] = [
 const BUS_OFFSET: u32 = 10_000;
 
 /// The missing files, in the order of the Compose file.
-fn paths(reading: &Reading) -> Vec<String> {
+fn paths(reading: &LoadedProject) -> Vec<String> {
     let mut paths = Vec::new();
     let diagnostics = reading
         .diagnostics
@@ -36,7 +36,7 @@ fn paths(reading: &Reading) -> Vec<String> {
 
 /// The diagnostics to show. The first missing file comes first and replaces the other missing files and their
 /// consequences.
-pub(crate) fn diagnoses(project: &Reading) -> Vec<Diagnostic> {
+pub(crate) fn diagnostics(project: &LoadedProject) -> Vec<Diagnostic> {
     let Some(first) =
         project.diagnostics.iter().find(|it| it.code == DiagnosticCode::ConfigMissing)
     else {
@@ -47,7 +47,7 @@ pub(crate) fn diagnoses(project: &Reading) -> Vec<Diagnostic> {
 }
 
 /// If `text` looks like a `redis.conf`, returns it under the path of the first missing file.
-pub(crate) fn pasted(reading: &Reading, text: &str) -> Option<Files> {
+pub(crate) fn from_pasted_text(reading: &LoadedProject, text: &str) -> Option<Files> {
     let is_conf = text.lines().any(|line| line.trim_start().starts_with("cluster-enabled "))
         && !text.contains(['<', '>']);
     let path = paths(reading).into_iter().next().filter(|_| is_conf)?;
@@ -55,7 +55,7 @@ pub(crate) fn pasted(reading: &Reading, text: &str) -> Option<Files> {
 }
 
 /// Copies of one server's file for the servers that have none.
-pub(crate) struct Copies {
+pub(crate) struct ConfCopies {
     pub(crate) source: String,
     pub(crate) ports: Vec<u16>,
     pub(crate) files: Files,
@@ -102,17 +102,17 @@ fn with_port(text: &str, old: u16, new: u16) -> String {
     if has_port || old == new { copy } else { format!("{}\nport {new}\n", copy.trim_end()) }
 }
 
-impl Workbench {
+impl Editor {
     /// The paths of the configuration files that the project names but lacks.
     pub(crate) fn missing_confs(&self) -> Vec<String> {
-        paths(self.reading())
+        paths(self.parsed())
     }
 
     /// Generates the missing files, each with its own port. Returns `None` unless a server in cluster mode has a file
     /// to copy and each missing file belongs to one server.
     #[inline(never)]
-    pub(crate) fn missing_conf_copies(&self) -> Option<Copies> {
-        let (reading, paths) = (self.reading(), paths(self.reading()));
+    pub(crate) fn missing_conf_copies(&self) -> Option<ConfCopies> {
+        let (reading, paths) = (self.parsed(), paths(self.parsed()));
         let spec = reading.spec.as_ref()?;
         let (mut source, mut taken, mut lacking) = (None, Vec::new(), Vec::new());
         for (ix, server) in spec.servers() {
@@ -128,7 +128,7 @@ impl Workbench {
         let (source, old) = source.filter(|_| !paths.is_empty() && paths.len() == lacking.len())?;
         let text = self.files().get(source)?;
         let mut copies =
-            Copies { source: source.to_string(), ports: Vec::new(), files: Files::new() };
+            ConfCopies { source: source.to_string(), ports: Vec::new(), files: Files::new() };
         for (path, container) in paths.iter().zip(lacking) {
             let mut candidates = expected_ports(spec, container).into_iter().chain(old..=u16::MAX);
             let port = candidates.find(|port| !taken.contains(&(container.namespace, *port)))?;

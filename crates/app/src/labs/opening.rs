@@ -8,24 +8,24 @@ use slotlab_client_tools::compose::Files;
 use slotlab_client_tools::paste;
 use slotlab_client_tools::paste::PasteSource;
 use slotlab_common::primitives::from_json;
-use slotlab_engine::timeline::{Recording, RecordingError, Setting};
+use slotlab_engine::timeline::{Recording, RecordingError, RecordingContext};
 
 /// A recording that is being opened.
 #[derive(Debug)]
 pub enum Opening {
     /// The replay is in progress.
-    Playing(Box<Playing>),
+    Replaying(Box<OpeningReplay>),
     /// The recording could not be opened.
     Failed(RecordingError),
 }
 
 /// A replay in progress.
 #[derive(Debug)]
-pub struct Playing {
+pub struct OpeningReplay {
     /// The replay and its progress.
     pub replay: Replay,
     /// The wall time spent so far, in microseconds.
-    pub waited: u64,
+    pub elapsed_us: u64,
     pub(crate) origin: RecordingOrigin,
 }
 
@@ -33,26 +33,26 @@ pub struct Playing {
 #[derive(Debug)]
 pub(crate) enum RecordingOrigin {
     /// A run shared by someone else, with the text that it was read from.
-    Shared { text: String, setting: Option<Box<Setting>> },
+    Shared { text: String, setting: Option<Box<RecordingContext>> },
     /// A new run of a cluster that the user pasted, with its generated files.
     Pasted(Files),
     /// A copy made by the topic "What if", with its title.
     Copy(String),
     /// One of the user's own saved runs.
-    Saved { spot: RunRef, told: Box<SavedRun> },
+    Saved { run_ref: RunRef, saved_run: Box<SavedRun> },
 }
 
-impl Playing {
+impl OpeningReplay {
     /// Whether this starts a pasted cluster instead of replaying a recorded run.
-    pub fn begins(&self) -> bool {
+    pub fn is_new_run(&self) -> bool {
         matches!(self.origin, RecordingOrigin::Pasted(_))
     }
 }
 
 impl Opening {
-    pub(crate) fn playing(recording: Recording, origin: RecordingOrigin) -> Opening {
+    pub(crate) fn replaying(recording: Recording, origin: RecordingOrigin) -> Opening {
         let replay = Replay::new(recording);
-        Opening::Playing(Box::new(Playing { replay, waited: 0, origin }))
+        Opening::Replaying(Box::new(OpeningReplay { replay, elapsed_us: 0, origin }))
     }
 }
 

@@ -1,7 +1,7 @@
 //! State of the dialog for pasting a cluster's description: what was recognised in the text, and the lab generated from
 //! it.
 
-pub use slotlab_ui_protocol::msg::paste::PasteMsg;
+pub use slotlab_ui_protocol::msg::paste::PasteMessage;
 
 use slotlab_common::i18n::Lang;
 use slotlab_client_tools::paste::lab::PastedProject;
@@ -12,13 +12,13 @@ use std::rc::Rc;
 #[derive(Clone, PartialEq, Debug)]
 pub struct PasteDraft {
     /// The initial text of the dialog.
-    pub given: Rc<str>,
+    pub initial_text: Rc<str>,
     /// A summary of the recognised cluster, if there is one.
     pub summary: Option<Summary>,
     /// Notes on the parts of the text that could not be parsed.
     pub notes: Vec<PasteNote>,
     /// Notes on contradictions between the views of several nodes.
-    pub quarrels: Vec<PasteNote>,
+    pub conflicts: Vec<PasteNote>,
     /// The lab project generated from the text.
     pub project: PastedProject,
 }
@@ -27,10 +27,10 @@ impl PasteDraft {
     pub(crate) fn new(given: &str, listing: &Listing, lang: Lang) -> PasteDraft {
         let pasted = &listing.pasted;
         PasteDraft {
-            given: given.into(),
+            initial_text: given.into(),
             summary: Summary::of(pasted),
             notes: pasted.notes.clone(),
-            quarrels: paste::disagreements(pasted),
+            conflicts: paste::disagreements(pasted),
             project: listing.project(lang),
         }
     }

@@ -5,11 +5,11 @@
 //!
 //! Invariants: opening, booting or reloading never loses or replaces a lab, and two windows never write the same lab.
 
-pub use slotlab_ui_protocol::msg::lab_store::LabStoreMsg;
+pub use slotlab_ui_protocol::msg::lab_store::LabStoreMessage;
 
-use super::editor::Workbench;
+use super::editor::Editor;
 use crate::effects::{BrowserState, Effects};
-use crate::labs::sharing::guest::Guest;
+use crate::labs::sharing::guest::SharedRun;
 use crate::labs::storage::lab_format::{Lab, SavedRun};
 use crate::labs::storage::part_snapshots::PartSnapshots;
 use crate::labs::undo::history::UndoHistory;
@@ -23,11 +23,11 @@ use std::collections::BTreeMap;
 /// A run that the user has left, kept in memory together with its editor state.
 #[derive(Debug)]
 pub(crate) struct ParkedRun {
-    pub(crate) spot: RunRef,
-    pub(crate) bench: Workbench,
+    pub(crate) run_ref: RunRef,
+    pub(crate) editor: Editor,
     pub(crate) run: Run,
-    pub(crate) guest: Option<Guest>,
-    pub(crate) asked: Option<ContainerIx>,
+    pub(crate) shared_run: Option<SharedRun>,
+    pub(crate) console_node: Option<ContainerIx>,
 }
 
 /// The number of left runs kept in memory. Older ones are replayed when they are reopened.
@@ -40,9 +40,9 @@ const MAX_RUNS: usize = 6;
 pub struct LabStore {
     labs: BTreeMap<LabId, Lab>,
     /// The open lab and run.
-    pub(crate) spot: RunRef,
+    pub(crate) open_run: RunRef,
     /// Whether the list of labs is shown.
-    pub listed: bool,
+    pub is_list_open: bool,
     pub(crate) parked_runs: Vec<ParkedRun>,
     pub(crate) snapshots: PartSnapshots,
     /// The counter from which new lab numbers are taken.
@@ -55,7 +55,7 @@ pub struct LabStore {
     /// until a lab is removed, since it would be refused, dropped and rewritten endlessly.
     without_history: Option<LabId>,
     /// The date at which pending changes are to be saved.
-    due: Option<u64>,
+    save_due_at: Option<u64>,
     /// The date of the last save.
     saved_at: u64,
 }
@@ -69,28 +69,28 @@ impl LabStore {
     /// Creates an empty store. `storage::lab_records` loads the labs into it.
     pub(crate) fn new(kept: &BrowserState) -> LabStore {
         LabStore {
-            last_id: kept.luck % MAX_LABS,
+            last_id: kept.tab_id % MAX_LABS,
             date: (kept.date, 0),
             snapshots: PartSnapshots::restore(kept),
             ..LabStore::default()
         }
     }
     /// The labs that the user has worked in, most recent first.
-    pub fn used(&self) -> Vec<(LabId, &Lab)> {
+    pub fn used_labs(&self) -> Vec<(LabId, &Lab)> {
         let labs = self.labs.iter().map(|(&id, lab)| (id, lab));
         let mut used: Vec<(LabId, &Lab)> = labs.filter(|(_, lab)| lab.is_used()).collect();
         used.arrange_by(|(id, lab)| (std::cmp::Reverse(lab.date), *id));
         used
     }
     /// The last run of the most recently used lab.
-    pub(crate) fn latest(&self) -> Option<RunRef> {
-        self.used().iter().find_map(|(lab, _)| self.last_run(*lab))
+    pub(crate) fn latest_run(&self) -> Option<RunRef> {
+        self.used_labs().iter().find_map(|(lab, _)| self.last_run(*lab))
     }
     /// The labs with an unfinished part of this lesson, one for each tab that had it open. The furthest comes last.
     pub(crate) fn unfinished(&self, lesson: &str) -> Vec<LabId> {
         let progress = |lab: &Lab| {
             let part = lab.lesson.as_ref().filter(|visit| visit.id == lesson)?.unfinished_part()?;
-            Some((part, lab.runs.last().map(|run| run.acts), lab.date))
+            Some((part, lab.runs.last().map(|run| run.action_count), lab.date))
         };
         let mut labs: Vec<_> =
             self.labs.iter().filter_map(|(id, lab)| Some((progress(lab)?, *id))).collect();
@@ -109,7 +109,7 @@ impl LabStore {
     }
     /// The lab and the run that are open.
     pub fn open(&self) -> RunRef {
-        self.spot
+        self.open_run
     }
     /// The date, in milliseconds since 1970.
     pub fn date(&self) -> u64 {
@@ -131,22 +131,22 @@ impl LabStore {
     }
     /// The identifier for a new run of the open lab.
     pub(crate) fn next_run(&self) -> RunRef {
-        let lab = self.spot.lab;
-        let kept = self.get(lab).into_iter().flat_map(|lab| lab.runs.iter().map(|run| run.nth));
+        let lab = self.open_run.lab;
+        let kept = self.get(lab).into_iter().flat_map(|lab| lab.runs.iter().map(|run| run.number));
         let parked =
-            self.parked_runs.iter().map(|parked| parked.spot).filter(|spot| spot.lab == lab);
-        let known = kept.chain(parked.map(|spot| spot.run)).chain([self.spot.run]);
+            self.parked_runs.iter().map(|parked| parked.run_ref).filter(|spot| spot.lab == lab);
+        let known = kept.chain(parked.map(|spot| spot.run)).chain([self.open_run.run]);
         RunRef { lab, run: known.max().unwrap_or(0) + 1 }
     }
     /// Schedules a save for the next frame, or `MIN_SAVE_INTERVAL_MS` after the previous save if that is later.
     /// Saving cannot wait until the page closes, since a browser that crashes gives no warning.
     pub(crate) fn schedule_save(&mut self) {
-        self.due.get_or_insert(self.date.0.max(self.saved_at + MIN_SAVE_INTERVAL_MS));
+        self.save_due_at.get_or_insert(self.date.0.max(self.saved_at + MIN_SAVE_INTERVAL_MS));
     }
     /// Whether a scheduled save is due. Returns true only once for each.
-    pub(crate) fn is_due(&mut self) -> bool {
+    pub(crate) fn take_due_save(&mut self) -> bool {
         let now = self.date.0;
-        let is_due = self.due.take_if(|due| *due <= now).is_some();
+        let is_due = self.save_due_at.take_if(|due| *due <= now).is_some();
         if is_due {
             self.saved_at = now;
         }
@@ -154,8 +154,8 @@ impl LabStore {
     }
     /// Updates this window's references to a lab whose ID has changed.
     pub(crate) fn renumber(&mut self, from: LabId, to: LabId) {
-        let parked = self.parked_runs.iter_mut().map(|parked| &mut parked.spot);
-        for spot in parked.chain([&mut self.spot]).filter(|spot| spot.lab == from) {
+        let parked = self.parked_runs.iter_mut().map(|parked| &mut parked.run_ref);
+        for spot in parked.chain([&mut self.open_run]).filter(|spot| spot.lab == from) {
             spot.lab = to;
         }
     }
@@ -164,16 +164,16 @@ impl LabStore {
         let lab = Lab { name, ..self.labs.get(&id)?.clone() };
         let nth = self.name_ordinal(id, &lab);
         let own = self.labs.get_mut(&id)?;
-        own.nth = nth;
+        own.name_ordinal = nth;
         Some(std::mem::replace(&mut own.name, lab.name))
     }
     /// The number that distinguishes `lab` from other used labs with the same name. It is 0 if there are none.
     pub(crate) fn name_ordinal(&self, id: LabId, lab: &Lab) -> u32 {
         let same = |other: &Lab| {
-            other.name == lab.name && (!lab.name.is_empty() || other.ready == lab.ready)
+            other.name == lab.name && (!lab.name.is_empty() || other.built_in_name == lab.built_in_name)
         };
         let others = self.labs.iter().filter(|(own, other)| **own != id && other.is_used());
-        others.filter(|(_, other)| same(other)).map(|(_, other)| other.nth + 1).max().unwrap_or(0)
+        others.filter(|(_, other)| same(other)).map(|(_, other)| other.name_ordinal + 1).max().unwrap_or(0)
     }
     /// Numbers the open lab's name if another browser tab has saved `other` under the same one. Only the tab with the
     /// higher id does so, so that both agree.
@@ -181,10 +181,10 @@ impl LabStore {
         let id = self.open().lab;
         let (Some(mine), Some(theirs)) = (self.get(id), self.get(other)) else { return };
         let is_same =
-            (&mine.name, &mine.ready, mine.nth) == (&theirs.name, &theirs.ready, theirs.nth);
+            (&mine.name, &mine.built_in_name, mine.name_ordinal) == (&theirs.name, &theirs.built_in_name, theirs.name_ordinal);
         if is_same && theirs.is_used() && (other < id || other != id && !mine.is_used()) {
             let nth = self.name_ordinal(id, mine);
-            self.get_mut(id).into_iter().for_each(|lab| lab.nth = nth);
+            self.get_mut(id).into_iter().for_each(|lab| lab.name_ordinal = nth);
             self.schedule_save();
         }
     }
@@ -203,30 +203,30 @@ impl LabStore {
     pub(crate) fn write(&mut self, id: LabId, files: &Files, past: String, run: Option<SavedRun>) {
         let date = self.date();
         let Some(lab) = self.labs.get_mut(&id) else { return };
-        (lab.files, lab.date, lab.past) = (files.clone(), date, past);
+        (lab.files, lab.date, lab.undo_history) = (files.clone(), date, past);
         if let Some(run) = run {
-            lab.runs.retain(|old| old.nth != run.nth && 0 < old.acts);
+            lab.runs.retain(|old| old.number != run.number && 0 < old.action_count);
             lab.runs.push(run);
             let extra = lab.runs.len().saturating_sub(MAX_RUNS);
             lab.runs.drain(..extra);
         }
         if self.without_history == Some(id) {
-            lab.forget_past();
+            lab.clear_undo_history();
         }
     }
     /// Removes a lab that is identical to the open one and has no work in it, which happens when a link is opened
     /// again.
     pub(crate) fn drop_duplicate(&mut self) -> Option<LabId> {
-        let open = self.get(self.spot.lab)?;
+        let open = self.get(self.open_run.lab)?;
         let saved_runs =
             |lab: &Lab| -> Vec<String> { lab.runs.iter().map(|run| run.link.clone()).collect() };
         let same = |lab: &Lab| {
             (&lab.name, &lab.files) == (&open.name, &open.files)
                 && saved_runs(lab) == saved_runs(open)
-                && !UndoHistory::read(&lab.past).has_work()
+                && !UndoHistory::read(&lab.undo_history).has_work()
         };
         let duplicate =
-            |(id, lab): (&LabId, &Lab)| (*id != self.spot.lab && same(lab)).then_some(*id);
+            |(id, lab): (&LabId, &Lab)| (*id != self.open_run.lab && same(lab)).then_some(*id);
         let duplicate = self.labs.iter().find_map(duplicate)?;
         self.labs.remove(&duplicate);
         Some(duplicate)
@@ -237,7 +237,7 @@ impl LabStore {
         if MAX_PARKED_RUNS < self.parked_runs.len() {
             // A lesson's run is short, while the user's own may be too long to be saved.
             let is_lesson =
-                |it: &ParkedRun| self.get(it.spot.lab).is_some_and(|lab| lab.lesson.is_some());
+                |it: &ParkedRun| self.get(it.run_ref.lab).is_some_and(|lab| lab.lesson.is_some());
             let oldest =
                 self.parked_runs[..MAX_PARKED_RUNS].iter().position(is_lesson).unwrap_or(0);
             self.parked_runs.remove(oldest);
@@ -245,30 +245,30 @@ impl LabStore {
     }
     /// Removes and returns a run that was kept in memory.
     pub(crate) fn take_parked_run(&mut self, spot: RunRef) -> Option<ParkedRun> {
-        let at = self.parked_runs.iter().position(|parked| parked.spot == spot)?;
+        let at = self.parked_runs.iter().position(|parked| parked.run_ref == spot)?;
         Some(self.parked_runs.remove(at))
     }
     /// The last run of a lab, unless the page stopped unexpectedly in it.
     pub(crate) fn last_run(&self, lab: LabId) -> Option<RunRef> {
         let run = self.get(lab)?.runs.last();
-        let stopped = run.is_some_and(|run| run.stopped);
-        (!stopped).then(|| RunRef { lab, run: run.map_or(0, |run| run.nth) })
+        let stopped = run.is_some_and(|run| run.has_crashed);
+        (!stopped).then(|| RunRef { lab, run: run.map_or(0, |run| run.number) })
     }
     /// Marks the run in which the page stopped unexpectedly.
-    pub(crate) fn stop(&mut self, spot: RunRef) {
+    pub(crate) fn mark_crashed(&mut self, spot: RunRef) {
         let runs = self.labs.get_mut(&spot.lab).map(|lab| &mut lab.runs);
-        for run in runs.into_iter().flatten().filter(|run| run.nth == spot.run) {
-            run.stopped = true;
+        for run in runs.into_iter().flatten().filter(|run| run.number == spot.run) {
+            run.has_crashed = true;
         }
     }
     /// Drops a lab's undo history to free space. Returns whether it had any.
-    pub(crate) fn drop_past(&mut self, id: LabId) -> bool {
+    pub(crate) fn drop_undo_history(&mut self, id: LabId) -> bool {
         let has_history = |lab: &&mut Lab| {
-            !lab.past.is_empty() || lab.runs.iter().any(|run| !run.lanes.is_empty())
+            !lab.undo_history.is_empty() || lab.runs.iter().any(|run| !run.branches.is_empty())
         };
         let Some(lab) = self.labs.get_mut(&id).filter(has_history) else { return false };
-        lab.forget_past();
-        if id == self.spot.lab {
+        lab.clear_undo_history();
+        if id == self.open_run.lab {
             self.without_history = Some(id);
         }
         true

@@ -1,7 +1,7 @@
 //! Collects chosen or dropped files into one project, and reports those that had to be skipped.
 
 use crate::warnings::SkipReason;
-use slotlab_common::model::files::{Files, Upload, clean};
+use slotlab_common::model::files::{Files, Upload, normalize_path};
 use slotlab_common::model::history::MAX_FILES;
 use slotlab_common::primitives::order::Arrange;
 
@@ -12,7 +12,7 @@ pub(crate) fn project_files(mut uploads: Vec<Upload>) -> (Files, Vec<(String, Sk
     let (mut files, mut skipped, mut loose) = (Files::new(), Vec::new(), 0);
     for Upload { path, text, .. } in uploads {
         let entry = path_in_zip(&path);
-        let reason = match (text, clean(entry.unwrap_or(&path))) {
+        let reason = match (text, normalize_path(entry.unwrap_or(&path))) {
             (Err(error), _) => SkipReason::Unreadable(error),
             (_, None) => SkipReason::OutsideProject,
             (_, Some(inside)) if files.get(&inside).is_some() => SkipReason::Duplicate,

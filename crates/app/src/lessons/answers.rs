@@ -21,7 +21,7 @@ pub(crate) struct QuestionState<'a> {
     /// None outside of assigned work, where tries are unlimited.
     pub(crate) tries_left: Option<usize>,
     /// The values that the recorded answers name, used to ignore a repeated answer.
-    named: Vec<String>,
+    answered_values: Vec<String>,
 }
 
 impl QuestionState<'_> {
@@ -32,19 +32,19 @@ impl QuestionState<'_> {
     /// Whether an answer was not tried before. `None` if it is too long or ambiguous.
     pub(super) fn is_new(&self, text: &str) -> Option<bool> {
         let is_short = text.chars().count() <= MAX_ANSWER_CHARS;
-        is_short.then(|| self.key.read(text).ok())?.map(|it| !self.named.contains(&it))
+        is_short.then(|| self.key.read(text).ok())?.map(|it| !self.answered_values.contains(&it))
     }
 }
 
 /// An answer as it is recorded.
-pub(super) fn plain(text: &str) -> String {
+pub(super) fn normalize(text: &str) -> String {
     text.trim().replace(char::is_control, " ")
 }
 
 impl Lessons {
     /// The right answers to the open part's graded questions.
     pub fn expected_answers(&self) -> &[ExpectedAnswer] {
-        self.at.as_ref().map_or(&[], |at| &at.expected)
+        self.active.as_ref().map_or(&[], |at| &at.expected)
     }
 
     /// The answer key for each of the open part's graded questions.
@@ -61,14 +61,14 @@ impl Lessons {
 impl<'a> LessonState<'a> {
     #[inline(never)]
     pub(crate) fn questions(self) -> Vec<QuestionState<'a>> {
-        let Some(at) = self.class.at.as_ref().filter(|at| !at.expected.is_empty()) else {
+        let Some(at) = self.lessons.active.as_ref().filter(|at| !at.expected.is_empty()) else {
             return Vec::new();
         };
-        let log = self.given().map_or(&at.answers, |given| &given.log);
-        let keys = self.class.answer_keys().into_iter().enumerate();
+        let log = self.open_attempt().map_or(&at.answers, |given| &given.log);
+        let keys = self.lessons.answer_keys().into_iter().enumerate();
         keys.map(|(index, key)| {
             let (omitted, was_right) = log.omitted.tries(at.part, index);
-            let tries = self.given().map(|_| key.question.tries.saturating_sub(omitted));
+            let tries = self.open_attempt().map(|_| key.question.tries.saturating_sub(omitted));
             let verdicts = key.judge(log.typed(at.part, index), tries.unwrap_or(usize::MAX));
             let right = verdicts.iter().position(|it| it.is_right);
             let shown = right.or(verdicts.iter().rposition(|it| it.canonical.is_some()));
@@ -76,27 +76,27 @@ impl<'a> LessonState<'a> {
                 key,
                 answer: shown.and_then(|nth| log.typed(at.part, index).nth(nth)),
                 draft: self
-                    .given()
+                    .open_attempt()
                     .and_then(|it| it.draft((at.part, index)))
                     .filter(|it| !it.is_empty()),
                 is_right: was_right || right.is_some(),
                 tries_left: tries.map(|all| all - verdicts.iter().filter(|it| it.uses_try).count()),
-                named: verdicts.into_iter().filter_map(|it| it.canonical).collect(),
+                answered_values: verdicts.into_iter().filter_map(|it| it.canonical).collect(),
             }
         })
         .collect()
     }
 
     /// An answer in the open part, at the cursor's time.
-    pub(super) fn recorded(self, response: AnswerValue) -> Option<RecordedAnswer> {
-        let (at, now) = (self.class.at.as_ref()?, self.run.as_ref()?.world().now());
-        let since = at.begin().map_or(0, |begin| now.max(begin.at).micros_since(begin.at));
+    pub(super) fn recorded_answer(self, response: AnswerValue) -> Option<RecordedAnswer> {
+        let (at, now) = (self.lessons.active.as_ref()?, self.run.as_ref()?.world().now());
+        let since = at.part_start().map_or(0, |begin| now.max(begin.at).micros_since(begin.at));
         Some(RecordedAnswer { part: at.part, response, at: since })
     }
 
     /// Whether the open exercise belongs to an assignment that shows no solutions.
     pub(crate) fn withholds_solutions(self) -> bool {
-        self.given().is_some_and(|given| given.withholds_solutions)
+        self.open_attempt().is_some_and(|given| given.withholds_solutions)
     }
 }
 
@@ -106,15 +106,15 @@ impl LessonHandler<'_> {
     pub(crate) fn submit_answer(&mut self, index: usize, text: &str) {
         // Another tab may have used tries.
         self.save_attempt();
-        let text = plain(text);
-        let Some(at) = self.class.at.as_mut().filter(|at| at.stage == PartPhase::Work) else {
+        let text = normalize(text);
+        let Some(at) = self.lessons.active.as_mut().filter(|at| at.phase == PartPhase::Working) else {
             return;
         };
-        at.looked = (BranchId(0), 0, 0);
+        at.checked_at = (BranchId(0), 0, 0);
         let questions = self.lesson_state().questions();
         let Some(state) = questions.get(index).filter(|it| it.is_open()) else { return };
         let is_new = state.is_new(&text) == Some(true);
-        self.class.screen.submitted = Some((index, text.clone()));
+        self.lessons.screen.submitted = Some((index, text.clone()));
         if is_new {
             self.record_answer(AnswerValue::Typed(index, text));
             self.save_draft(index, "");
@@ -124,7 +124,7 @@ impl LessonHandler<'_> {
     /// Saves an answer without using a try.
     #[inline(never)]
     pub(crate) fn save_draft(&mut self, index: usize, text: &str) {
-        let Some(question) = self.class.at.as_ref().map(|at| (at.part, index)) else { return };
+        let Some(question) = self.lessons.active.as_ref().map(|at| (at.part, index)) else { return };
         let Some(given) = self.attempt_mut() else { return };
         if given.draft(question).unwrap_or_default() != text {
             given.drafts.retain(|it| it.0 != question);
@@ -138,7 +138,7 @@ impl LessonHandler<'_> {
     pub(crate) fn reveal_answer(&mut self) {
         let questions = self.lesson_state().questions();
         let open = questions.iter().position(QuestionState::is_open);
-        if let Some(index) = open.filter(|_| self.class.presented().is_some()) {
+        if let Some(index) = open.filter(|_| self.lessons.presented().is_some()) {
             let text = questions[index].key.expected.to_string();
             self.submit_answer(index, &text);
         }
@@ -147,17 +147,17 @@ impl LessonHandler<'_> {
     /// Records a prediction. The first one in a part counts, and the others are only listed.
     pub(crate) fn record_prediction(&mut self, part: usize, choice: usize) {
         let Some(given) = self.attempt_mut() else { return };
-        given.hand.guess(part, choice);
-        if !given.hand.guesses.contains(&(part, choice)) {
+        given.hand_in.guess(part, choice);
+        if !given.hand_in.guesses.contains(&(part, choice)) {
             self.record_answer(AnswerValue::Prediction(choice));
         }
     }
 
     #[inline(never)]
     pub(crate) fn record_answer(&mut self, response: AnswerValue) {
-        let answer = self.lesson_state().recorded(response);
-        let (Some(at), Some(answer)) = (&mut self.class.at, answer) else { return };
-        let given = self.visit.as_mut().and_then(|visit| visit.given.as_mut());
+        let answer = self.lesson_state().recorded_answer(response);
+        let (Some(at), Some(answer)) = (&mut self.lessons.active, answer) else { return };
+        let given = self.visit.as_mut().and_then(|visit| visit.attempt.as_mut());
         let log = given.map_or(&mut at.answers, |given| &mut given.log);
         log.record(answer);
         self.save_attempt();

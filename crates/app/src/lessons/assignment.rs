@@ -11,7 +11,7 @@ use crate::lessons::query::LessonState;
 use crate::formats::course::CourseStep;
 pub(crate) use crate::formats::points::tasks;
 use crate::formats::points::{assignment_score, exact_percent, exercise_score};
-use crate::formats::{ExerciseAttempt, HandIn, Handout, Homework, Lesson, OWN, Submission, parse_exercise};
+use crate::formats::{ExerciseAttempt, HandIn, Handout, Assignment, Lesson, CUSTOM_ID, Submission, parse_exercise};
 use slotlab_what_if::checks::LessonError;
 
 /// The key of the link, in `localStorage` and `sessionStorage`.
@@ -62,11 +62,11 @@ pub(crate) enum UnavailableExercise<'a> {
 }
 
 impl OpenAssignment {
-    pub(crate) fn new(assignment: Homework) -> OpenAssignment {
+    pub(crate) fn new(assignment: Assignment) -> OpenAssignment {
         let link = assignment.to_link();
         let title = assignment.title.chars().take(MAX_TITLE).collect();
         let exercises = assignment.exercises.into_iter().map(AssignedExercise::new).collect();
-        let Homework { id, withholds_solutions, has_points, .. } = assignment;
+        let Assignment { id, withholds_solutions, has_points, .. } = assignment;
         OpenAssignment {
             title,
             exercises,
@@ -79,8 +79,8 @@ impl OpenAssignment {
     }
     /// The assignment of this tab before a reload; else the last one of this browser.
     pub(crate) fn restore(kept: &BrowserState) -> Option<OpenAssignment> {
-        let link = kept.noted.get(LINK_KEY).or(kept.always.get(LINK_KEY))?;
-        OpenAssignment::read(link, kept.noted.get(STUDENT_KEY))
+        let link = kept.session_storage.get(LINK_KEY).or(kept.local_storage.get(LINK_KEY))?;
+        OpenAssignment::read(link, kept.session_storage.get(STUDENT_KEY))
     }
     /// The tag that separates work in this assignment from other work on the lesson, and seeds its individual values.
     /// Empty if the work is not kept separately.
@@ -90,7 +90,7 @@ impl OpenAssignment {
     }
     /// Whether an attempt belongs to this lesson and has this assignment's variant.
     pub(crate) fn matches(&self, lesson: &Lesson, given: &StudentAttempt) -> bool {
-        lesson.digest == given.hand.exercise && self.variant(lesson) == given.log.variant
+        lesson.digest == given.hand_in.exercise && self.variant(lesson) == given.log.variant
     }
     /// The score with the attempt that `attempt_at` gives for each exercise and its index; None without a task.
     pub(crate) fn percent<'a>(
@@ -107,7 +107,7 @@ impl OpenAssignment {
     /// Parses a stored link. It is separate from `restore`, which runs at every start and must stay small.
     #[inline(never)]
     fn read(link: &str, student: Option<&String>) -> Option<OpenAssignment> {
-        let assignment = OpenAssignment::new(Homework::read(link)?.ok()?);
+        let assignment = OpenAssignment::new(Assignment::read(link)?.ok()?);
         Some(OpenAssignment { student: student.cloned(), ..assignment })
     }
 }
@@ -126,8 +126,8 @@ impl AssignedExercise {
         if let Some(file) = &self.file {
             return file.as_ref().map_err(UnavailableExercise::BadFile);
         }
-        let id = if let Handout::Known(id) = &self.handout { id.as_str() } else { "" };
-        let found = class.assigned(id).filter(|_| id != OWN);
+        let id = if let Handout::BuiltIn(id) = &self.handout { id.as_str() } else { "" };
+        let found = class.assigned(id).filter(|_| id != CUSTOM_ID);
         found.ok_or(UnavailableExercise::UnknownLesson(id))
     }
     /// How many of the lesson's tasks are solved, and how many it has.
@@ -160,22 +160,22 @@ impl Lessons {
 impl<'a> LessonState<'a> {
     /// The index of the open exercise in the assignment, if the assignment's student is working on it.
     pub(crate) fn assigned_position(self) -> Option<usize> {
-        let assignment = self.class.assignment.as_ref()?;
+        let assignment = self.lessons.assignment.as_ref()?;
         let student = assignment.student.as_ref()?;
-        let given = self.given().filter(|given| given.is_by(student))?;
+        let given = self.open_attempt().filter(|given| given.belongs_to(student))?;
         assignment.exercises.iter().position(|assigned| {
-            assigned.lesson(self.class).is_ok_and(|lesson| assignment.matches(lesson, given))
+            assigned.lesson(self.lessons).is_ok_and(|lesson| assignment.matches(lesson, given))
         })
     }
 
     /// The student's score in the assignment so far; None if it has no task, or its lessons are not loaded.
     pub(crate) fn assignment_percent(self) -> Option<usize> {
         let assignment =
-            self.class.assignment.as_ref().filter(|_| !self.class.assignment_lacks_lessons())?;
+            self.lessons.assignment.as_ref().filter(|_| !self.lessons.assignment_lacks_lessons())?;
         let open = self.assigned_position();
-        assignment.percent(self.class, |nth, _| {
+        assignment.percent(self.lessons, |nth, _| {
             if open == Some(nth) {
-                self.given()
+                self.open_attempt()
             } else {
                 assignment.exercises[nth].attempt.as_ref()
             }
@@ -184,8 +184,8 @@ impl<'a> LessonState<'a> {
 
     /// The unfinished exercise that directly follows the open step in its assignment, unless it is part of the course.
     pub(crate) fn closing_task(self) -> Option<usize> {
-        self.class.assignment.as_ref().filter(|it| it.has_points)?;
-        self.class.open_lesson().filter(|(lesson, at)| at.part + 1 == lesson.steps().end)?;
+        self.lessons.assignment.as_ref().filter(|it| it.has_points)?;
+        self.lessons.open_lesson().filter(|(lesson, at)| at.part + 1 == lesson.steps().end)?;
         let (next, lesson) = self.next_assigned()?;
         (next == self.assigned_position()? + 1 && !lesson.is_excerpt()).then_some(next)
     }
@@ -193,23 +193,23 @@ impl<'a> LessonState<'a> {
     /// The position of a built-in exercise in the assignment that the student is working on.
     pub(crate) fn assigned_index(self, id: &str) -> Option<usize> {
         self.assigned_position()?;
-        let mut exercises = self.class.assignment.as_ref()?.exercises.iter();
-        exercises.position(|it| matches!(&it.handout, Handout::Known(own) if own == id))
+        let mut exercises = self.lessons.assignment.as_ref()?.exercises.iter();
+        exercises.position(|it| matches!(&it.handout, Handout::BuiltIn(own) if own == id))
     }
 
     /// Whether this built-in exercise is part of what the student is working on.
     pub(crate) fn is_assigned(self, id: &str) -> bool {
-        let is_open = self.visit.is_some_and(|visit| visit.given.is_some() && visit.id == id);
+        let is_open = self.visit.is_some_and(|visit| visit.attempt.is_some() && visit.id == id);
         is_open || self.assigned_index(id).is_some()
     }
 
     /// The steps of the course before and after the open one. A student gets only those that were assigned.
     pub(crate) fn adjacent_steps(self) -> (Option<CourseStep>, Option<CourseStep>) {
-        let (Some(open), course) = (self.class.course_step(), &self.class.course) else {
+        let (Some(open), course) = (self.lessons.course_step(), &self.lessons.course) else {
             return (None, None);
         };
         let is_offered = |at: &CourseStep| {
-            self.given().is_none() || course.part(*at).is_some_and(|it| self.is_assigned(&it.0.id))
+            self.open_attempt().is_none() || course.part(*at).is_some_and(|it| self.is_assigned(&it.0.id))
         };
         let (before, after): (Vec<_>, Vec<_>) = course.steps().partition(|at| *at < open);
         let next = after.into_iter().skip(1).find(is_offered);
@@ -218,24 +218,24 @@ impl<'a> LessonState<'a> {
 
     /// The first unfinished exercise after the open one, wrapping around.
     pub(crate) fn next_assigned(self) -> Option<(usize, &'a Lesson)> {
-        let (open, given) = (self.assigned_position()?, self.given()?);
-        let exercises = &self.class.assignment.as_ref()?.exercises;
+        let (open, given) = (self.assigned_position()?, self.open_attempt()?);
+        let exercises = &self.lessons.assignment.as_ref()?.exercises;
         (open + 1..exercises.len()).chain(0..open).find_map(|nth| {
-            let lesson = exercises[nth].lesson(self.class).ok()?;
-            let is_other = lesson.digest != given.hand.exercise;
+            let lesson = exercises[nth].lesson(self.lessons).ok()?;
+            let is_other = lesson.digest != given.hand_in.exercise;
             (is_other && !exercises[nth].is_finished(lesson)).then_some((nth, lesson))
         })
     }
 
     /// The hand-in for the assignment, if that is what the hand-in dialog is for and any exercise was begun.
     pub(crate) fn submission(self) -> Option<Submission> {
-        let assignment = self.class.assignment.as_ref().filter(|it| it.is_handing_in)?;
+        let assignment = self.lessons.assignment.as_ref().filter(|it| it.is_handing_in)?;
         let name = assignment.student.as_ref()?;
         let mut hand_ins: Vec<ExerciseAttempt> = Vec::new();
         for attempt in assignment.exercises.iter().filter_map(|it| it.attempt.as_ref()) {
             // An exercise may be listed twice, and the name may have been typed in another case before.
-            if hand_ins.iter().all(|it| it.hand.exercise != attempt.hand.exercise) {
-                let hand = HandIn { name: name.clone(), ..attempt.hand.clone() };
+            if hand_ins.iter().all(|it| it.hand_in.exercise != attempt.hand_in.exercise) {
+                let hand = HandIn { name: name.clone(), ..attempt.hand_in.clone() };
                 hand_ins.push(ExerciseAttempt::new(hand, attempt.log.clone()));
             }
         }
@@ -246,8 +246,8 @@ impl<'a> LessonState<'a> {
 impl LessonHandler<'_> {
     /// Leaving an exercise from its last part counts as having been through it, unless a prediction waits there.
     pub(crate) fn note_end_reached(&mut self) {
-        let is_at_end = self.class.open_lesson().is_some_and(|(lesson, at)| {
-            at.part + 1 == lesson.parts.len() && !matches!(at.stage, PartPhase::Ask { .. })
+        let is_at_end = self.lessons.open_lesson().is_some_and(|(lesson, at)| {
+            at.part + 1 == lesson.parts.len() && !matches!(at.phase, PartPhase::Predicting { .. })
         });
         if let Some(given) = self.attempt_mut() {
             given.was_at_end |= is_at_end;

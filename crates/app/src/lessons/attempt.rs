@@ -11,7 +11,7 @@ use slotlab_engine::script::fingerprint;
 use crate::formats::omitted::AnswerVerdict;
 use crate::formats::points::AttemptPoints;
 use crate::formats::question::TypedQuestion;
-use crate::formats::{AnswerLog, ExerciseAttempt, HandIn, Handout, Lesson, OWN, Task, Work, parse_exercise};
+use crate::formats::{AnswerLog, ExerciseAttempt, HandIn, Handout, Lesson, CUSTOM_ID, Task, PartWork, parse_exercise};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
@@ -21,7 +21,7 @@ pub struct StudentAttempt {
     /// The text of the exercise file. Empty for a built-in lesson.
     pub(crate) text: String,
     /// The hand-in: the student's name, predictions and work on each part.
-    pub hand: HandIn,
+    #[serde(rename = "hand")] pub hand_in: HandIn,
     #[serde(default, skip_serializing_if = "AnswerLog::is_empty")]
     pub(crate) log: AnswerLog,
     /// Copied from the assignment, so that it holds after the student has left that.
@@ -48,7 +48,7 @@ pub struct StudentAttempt {
     #[serde(default)]
     pub was_at_end: bool,
     /// The time that the exercise has been on the screen, in microseconds.
-    pub(crate) micros: u64,
+    #[serde(rename = "micros")] pub(crate) time_spent_us: u64,
 }
 
 /// The most time counted for one frame, in microseconds. A longer frame means that the page was not visible.
@@ -57,7 +57,7 @@ const MAX_FRAME_US: u64 = 1_000_000;
 impl StudentAttempt {
     /// The hand-in with its answers.
     pub fn attempt(&self) -> ExerciseAttempt {
-        ExerciseAttempt::new(self.hand.clone(), self.log.clone())
+        ExerciseAttempt::new(self.hand_in.clone(), self.log.clone())
     }
     /// Whether this part was solved.
     pub fn has_solved(&self, part: usize) -> bool {
@@ -89,7 +89,7 @@ impl StudentAttempt {
         &mut self,
         part: usize,
         hints: usize,
-        work: Option<Work>,
+        work: Option<PartWork>,
         score: Option<u64>,
     ) {
         if !self.has_solved(part) {
@@ -98,13 +98,13 @@ impl StudentAttempt {
         self.scores.extend(score.map(|it| (part, it)));
         self.set_work(part, hints, work);
     }
-    fn set_work(&mut self, part: usize, hints: usize, work: Option<Work>) {
-        if work.as_ref().is_some_and(|it| !it.acts.is_empty() || self.has_solved(part)) {
+    fn set_work(&mut self, part: usize, hints: usize, work: Option<PartWork>) {
+        if work.as_ref().is_some_and(|it| !it.actions.is_empty() || self.has_solved(part)) {
             self.log.omitted.set_actions(part, false);
         }
-        let known = self.hand.work_mut(part);
+        let known = self.hand_in.work_mut(part);
         let hints = hints.max(known.hints);
-        *known = Work { part, hints, ..work.unwrap_or_else(|| known.clone()) };
+        *known = PartWork { part, hints, ..work.unwrap_or_else(|| known.clone()) };
     }
     /// Adds verdicts without duplicates. A verdict whose answer is missing from the log is listed as omitted.
     pub(super) fn add_verdicts(&mut self, mut verdicts: Vec<AnswerVerdict>) {
@@ -121,33 +121,33 @@ impl StudentAttempt {
         }
     }
     /// Whether the attempt belongs to the student with this name, ignoring case.
-    pub(crate) fn is_by(&self, name: &str) -> bool {
-        self.hand.name.to_lowercase() == name.to_lowercase()
+    pub(crate) fn belongs_to(&self, name: &str) -> bool {
+        self.hand_in.name.to_lowercase() == name.to_lowercase()
     }
 }
 
 impl LessonHandler<'_> {
     pub(crate) fn attempt_mut(&mut self) -> Option<&mut StudentAttempt> {
-        self.visit.as_mut()?.given.as_deref_mut()
+        self.visit.as_mut()?.attempt.as_deref_mut()
     }
 
     /// Adds `micros` to the time spent on the exercise.
     pub(crate) fn add_time_spent(&mut self, micros: u64) {
         if let Some(given) = self.attempt_mut() {
-            given.micros += micros.min(MAX_FRAME_US);
-            given.hand.seconds = given.micros / 1_000_000;
+            given.time_spent_us += micros.min(MAX_FRAME_US);
+            given.hand_in.seconds = given.time_spent_us / 1_000_000;
         }
     }
 
     /// Records the work on an unsolved part in the hand-in. Work that cannot be graded is not recorded, so the hand-in
     /// keeps the last gradable state.
     pub(crate) fn record_work(&mut self) {
-        let Some(at) = self.class.at.as_ref().filter(|at| at.stage == PartPhase::Work) else {
+        let Some(at) = self.lessons.active.as_ref().filter(|at| at.phase == PartPhase::Working) else {
             return;
         };
         let (part, hints) = (at.part, at.hints);
-        let seen = |work| Work {
-            seen: self.cx.run.as_ref().map(|run| fingerprint(run.world(), &[])),
+        let seen = |work| PartWork {
+            fingerprint: self.cx.run.as_ref().map(|run| fingerprint(run.world(), &[])),
             ..work
         };
         let work = self.lesson_state().current_work().and_then(Result::ok).map(seen);
@@ -159,7 +159,7 @@ impl LessonHandler<'_> {
 
     /// Opens the next hint or the solution. The hand-in records it, however often the part is restarted.
     pub(crate) fn open_hint(&mut self) {
-        let Some((lesson, at)) = self.class.open_lesson() else { return };
+        let Some((lesson, at)) = self.lessons.open_lesson() else { return };
         let Some(Task::Exercise(exercise)) = lesson.parts.get(at.part).map(|it| &it.task) else {
             return;
         };
@@ -170,11 +170,11 @@ impl LessonHandler<'_> {
             return;
         }
         let scroll =
-            if at.presented.is_some() { Effect::See("hints") } else { Effect::Read("last-hint") };
+            if at.presented.is_some() { Effect::ScrollIntoView("hints") } else { Effect::ScrollToTop("last-hint") };
         self.cx.effects.push(scroll);
-        self.class.at.iter_mut().for_each(|at| at.hints = hints);
+        self.lessons.active.iter_mut().for_each(|at| at.hints = hints);
         let Some(given) = self.attempt_mut() else { return };
-        let work = given.hand.work_mut(part);
+        let work = given.hand_in.work_mut(part);
         work.hints = work.hints.max(hints);
         if is_solution {
             given.log.record_solution(part);
@@ -190,14 +190,14 @@ impl LessonHandler<'_> {
             .map(|set| (set.hand_ins[0].name.clone(), set.to_text()));
         let single = || {
             self.lesson_state()
-                .given()
-                .map(|given| (given.hand.name.clone(), given.attempt().to_text()))
+                .open_attempt()
+                .map(|given| (given.hand_in.name.clone(), given.attempt().to_text()))
         };
         let Some((name, code)) = set.or_else(single) else { return };
         let letter = |c: char| if c.is_alphanumeric() { c } else { '-' };
         let name: String = name.chars().map(letter).collect();
         let text = code + "\n";
-        self.cx.effects.push(Effect::Save { name: format!("{name}.handin.txt"), text });
+        self.cx.effects.push(Effect::DownloadText { name: format!("{name}.handin.txt"), text });
     }
 }
 
@@ -205,7 +205,7 @@ impl super::Lessons {
     /// Parses an exercise that was handed out as a file, and stores the lesson or its error.
     pub(crate) fn set_custom_exercise(&mut self, handout: &Handout) {
         if let Handout::File(text) = handout {
-            (self.custom_exercise, self.flaw) = match parse_exercise(text) {
+            (self.custom_exercise, self.exercise_error) = match parse_exercise(text) {
                 Ok(lesson) => (Some(lesson), None),
                 Err(error) => (None, Some(error)),
             };
@@ -217,12 +217,12 @@ impl super::Lessons {
         self.custom_exercise.take_if(|own| own.digest == digest && !is_open);
     }
     pub(crate) fn is_custom_exercise_open(&self) -> bool {
-        self.at.as_ref().is_some_and(|at| at.id == OWN)
+        self.active.as_ref().is_some_and(|at| at.id == CUSTOM_ID)
     }
     /// The exercise that was handed out and not started yet, once its lesson is loaded.
     pub fn offered_lesson(&self) -> Option<&Lesson> {
         match self.offered.as_ref()? {
-            Handout::Known(id) => self.assigned(id),
+            Handout::BuiltIn(id) => self.assigned(id),
             Handout::File(_) => self.offered_file.as_ref(),
         }
     }

@@ -13,9 +13,9 @@ use serde::{Deserialize, Serialize};
 pub(crate) struct Bookmark {
     /// The digest of the lesson, which detects that the page has a newer version of it.
     pub(crate) digest: String,
-    pub(crate) at: ActiveLesson,
+    #[serde(rename = "at")] pub(crate) active: ActiveLesson,
     /// The node that the prompt sends commands to while no terminal is open.
-    pub(crate) asked: Option<ContainerIx>,
+    #[serde(rename = "asked")] pub(crate) console_node: Option<ContainerIx>,
     /// Absent in what earlier builds saved.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) screen: Option<SavedScreen>,
@@ -50,30 +50,30 @@ impl LessonVisit {
     /// Whether the learner studies alone. An assigned exercise is saved as an attempt instead, and a presentation only
     /// by its position.
     pub(crate) fn is_self_study(&self) -> bool {
-        self.given.is_none() && self.presents.is_none()
+        self.attempt.is_none() && self.presented_part.is_none()
     }
 
     /// The part whose work makes the lab worth saving: an unsolved exercise, a result that is kept, a solution whose
     /// score can still be improved or shared, or a prediction that was run and not left.
     pub(crate) fn unfinished_part(&self) -> Option<usize> {
-        let at = &self.bookmark.as_ref().filter(|_| self.is_self_study())?.at;
-        let is_unfinished = match at.stage {
-            PartPhase::Work => true,
-            PartPhase::Watch(_) | PartPhase::Seen(_) => at.passed <= at.part,
+        let at = &self.bookmark.as_ref().filter(|_| self.is_self_study())?.active;
+        let is_unfinished = match at.phase {
+            PartPhase::Working => true,
+            PartPhase::Watching(_) | PartPhase::Watched(_) => at.parts_passed <= at.part,
             PartPhase::Solved => !at.best.is_empty(),
-            PartPhase::Read | PartPhase::Ask { .. } => false,
+            PartPhase::Reading | PartPhase::Predicting { .. } => false,
         };
         (is_unfinished || at.result.is_some()).then_some(at.part)
     }
 
     /// Whether the lab was saved in an exercise that is not solved.
     pub(crate) fn is_unsolved(&self) -> bool {
-        self.bookmark.as_ref().is_some_and(|it| it.at.stage == PartPhase::Work)
+        self.bookmark.as_ref().is_some_and(|it| it.active.phase == PartPhase::Working)
     }
 
     /// Sets the lab that opens when the lesson is left.
-    pub(crate) fn set_back(&mut self, back: Option<RunRef>) {
-        self.back = back;
-        self.bookmark.iter_mut().for_each(|it| it.at.back = back);
+    pub(crate) fn set_return_to(&mut self, back: Option<RunRef>) {
+        self.return_to = back;
+        self.bookmark.iter_mut().for_each(|it| it.active.return_to = back);
     }
 }

@@ -7,14 +7,14 @@ use super::saved_progress::{ProgressKey, SavedLesson, chapter_key};
 use super::{LessonProgress, Lessons, PartPhase, Progress};
 use crate::simulation::ids::LabId;
 use slotlab_common::primitives::order::Arrange;
-use slotlab_ui_protocol::msg::course::CourseMsg;
+use slotlab_ui_protocol::msg::course::CourseMessage;
 use crate::formats::course::{CourseStep, step_name};
-use crate::formats::{Lesson, Part, Piece, Task};
+use crate::formats::{Lesson, Part, ContentBlock, Task};
 
 /// The step or screen to open, as requested by a button or a URL.
 #[derive(Clone, PartialEq, Debug)]
 pub(crate) enum Destination {
-    Button(CourseMsg),
+    Button(CourseMessage),
     /// The value of `course=`.
     CourseAddress(String),
     /// The values of `lesson=` and `step=`.
@@ -50,17 +50,17 @@ pub(crate) struct CourseState {
     /// Where to go once the lessons are loaded.
     pub(crate) pending: Option<Destination>,
     /// Whether the Learn page is open because the address is `?course`.
-    pub(crate) is_addressed: bool,
+    pub(crate) is_opened_by_address: bool,
     /// The lab and the part that were recorded last, and whether that part was complete.
     recorded: Option<(LabId, usize, bool)>,
 }
 
-fn has_why(part: &Part) -> bool {
-    part.before.iter().chain(&part.after).any(|piece| matches!(piece, Piece::Why(_)))
+fn has_follow_up(part: &Part) -> bool {
+    part.above_task.iter().chain(&part.after_task).any(|piece| matches!(piece, ContentBlock::Why(_)))
 }
 
-fn asks_nothing(part: &Part) -> bool {
-    part.task == Task::Read && !has_why(part)
+fn is_reading_only(part: &Part) -> bool {
+    part.task == Task::Read && !has_follow_up(part)
 }
 
 impl Progress {
@@ -70,7 +70,7 @@ impl Progress {
 
     pub(crate) fn is_step_done(&self, at: CourseStep) -> bool {
         self.chapter(at.chapter)
-            .is_some_and(|it| at.step < it.of && !it.unsolved.contains(&at.step))
+            .is_some_and(|it| at.step < it.part_count && !it.unsolved.contains(&at.step))
     }
 
     /// The step at which the course was left; None if it was not begun.
@@ -86,7 +86,7 @@ impl Progress {
 impl Lessons {
     /// The open step of the course.
     pub(crate) fn course_step(&self) -> Option<CourseStep> {
-        let at = self.at.as_ref().filter(|at| at.presented.is_none())?;
+        let at = self.active.as_ref().filter(|at| at.presented.is_none())?;
         self.course.step_of(&at.id, at.part)
     }
 
@@ -166,35 +166,35 @@ impl LessonHandler<'_> {
         if !self.visit.as_ref().is_some_and(|visit| visit.is_self_study()) {
             return;
         }
-        let Some((lesson, at)) = self.class.open_lesson() else { return };
+        let Some((lesson, at)) = self.lessons.open_lesson() else { return };
         let Some((part, later)) = lesson.parts.get(at.part..).and_then(|it| it.split_first())
         else {
             return;
         };
-        let is_complete = match at.stage {
+        let is_complete = match at.phase {
             PartPhase::Solved => true,
-            PartPhase::Read | PartPhase::Seen(_) => at.why.is_some() || !has_why(part),
-            PartPhase::Ask { .. } | PartPhase::Watch(_) | PartPhase::Work => false,
+            PartPhase::Reading | PartPhase::Watched(_) => at.follow_up_answer.is_some() || !has_follow_up(part),
+            PartPhase::Predicting { .. } | PartPhase::Watching(_) | PartPhase::Working => false,
         };
         let state = Some((at.lab, at.part, is_complete));
-        let (next, is_text) = (at.part + 1, asks_nothing(part));
-        let (is_last, is_last_answer) = (later.is_empty(), later.iter().all(asks_nothing));
-        if std::mem::replace(&mut self.class.course_state.recorded, state) == state {
+        let (next, is_text) = (at.part + 1, is_reading_only(part));
+        let (is_last, is_last_answer) = (later.is_empty(), later.iter().all(is_reading_only));
+        if std::mem::replace(&mut self.lessons.course_state.recorded, state) == state {
             return;
         }
-        match self.class.course_step() {
+        match self.lessons.course_step() {
             Some(step) if is_complete => {
                 self.note_progress(next);
                 self.complete_step(step);
                 // A text step is complete as soon as it opens, but it is still being read, so continue here.
-                let following = self.class.next_open_step(step).filter(|_| !is_text);
+                let following = self.lessons.next_open_step(step).filter(|_| !is_text);
                 self.continue_at(following.unwrap_or(step));
             }
             Some(step) => self.continue_at(step),
             None if is_text && is_last => self.note_progress(next),
             None if is_complete && is_last_answer => {
-                let Some(id) = self.class.at.as_ref().map(|it| it.id.clone()) else { return };
-                let Some(saved) = self.class.saved_progress.lessons.get_mut(&id) else { return };
+                let Some(id) = self.lessons.active.as_ref().map(|it| it.id.clone()) else { return };
+                let Some(saved) = self.lessons.saved_progress.lessons.get_mut(&id) else { return };
                 saved.done = true;
                 self.touch_progress(&id);
             }
@@ -211,8 +211,8 @@ impl LessonHandler<'_> {
     /// Marks a step as done, and its lesson too once every part of that was done as a step. Does not save.
     pub(crate) fn complete_step(&mut self, step: CourseStep) {
         let Some(date) = self.visit_step(step, true) else { return };
-        self.class.refresh_progress();
-        let class = &*self.class;
+        self.lessons.refresh_progress();
+        let class = &*self.lessons;
         let Some(lesson) = class.course.part(step).and_then(|it| class.named(it.0.source_id()))
         else {
             return;
@@ -224,18 +224,18 @@ impl LessonHandler<'_> {
                 .get(&step_name(&lesson.id, &part.name))
                 .is_some_and(|it| it.done)
         };
-        let (id, of) = (lesson.id.clone(), lesson.parts.len());
+        let (id, part_count) = (lesson.id.clone(), lesson.parts.len());
         if lesson.parts.iter().all(is_done) {
-            let done = LessonProgress { of, done: true, date, ..LessonProgress::default() };
-            self.class.saved_progress.lessons.insert(id, SavedLesson::new(&done, &[]));
+            let done = LessonProgress { part_count, done: true, date, ..LessonProgress::default() };
+            self.lessons.saved_progress.lessons.insert(id, SavedLesson::new(&done, &[]));
         }
     }
 
     /// Makes `step` the one at which the course continues, and returns the date of that change.
     fn visit_step(&mut self, step: CourseStep, is_done: bool) -> Option<u64> {
-        let progress = &mut self.class.saved_progress;
+        let progress = &mut self.lessons.saved_progress;
         let date = progress.next_date(self.date);
-        let saved = progress.steps.entry(self.class.course.name_of(step)?).or_default();
+        let saved = progress.steps.entry(self.lessons.course.name_of(step)?).or_default();
         (saved.date, saved.done) = (date, saved.done || is_done);
         Some(date)
     }

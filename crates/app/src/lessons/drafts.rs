@@ -19,7 +19,7 @@ pub(crate) struct CheckedDrafts {
     unreadable: Vec<usize>,
     verdicts: Vec<AnswerVerdict>,
     /// How many of the part's questions are then answered correctly.
-    right: usize,
+    right_count: usize,
     solution: Option<Solution>,
 }
 
@@ -33,7 +33,7 @@ impl StudentAttempt {
     }
 
     pub(crate) fn add_checked(&mut self, checked: CheckedDrafts) {
-        let CheckedDrafts { part, hints, answers, unreadable, verdicts, right, solution } = checked;
+        let CheckedDrafts { part, hints, answers, unreadable, verdicts, right_count, solution } = checked;
         answers.into_iter().for_each(|answer| self.log.record(answer));
         self.add_verdicts(verdicts);
         for ((own, question), draft) in &mut self.drafts {
@@ -42,7 +42,7 @@ impl StudentAttempt {
             }
         }
         if self.log.has_points {
-            self.points.parts.entry(part).or_default().answers = right;
+            self.points.parts.entry(part).or_default().answers = right_count;
         }
         if let Some(Solution { score, work }) = solution {
             self.solve(part, hints, work, score);
@@ -54,28 +54,28 @@ impl LessonState<'_> {
     /// Checks the drafts of the open part, without changing anything.
     #[inline(never)]
     pub(crate) fn check_drafts(self) -> Option<CheckedDrafts> {
-        let at = self.class.at.as_ref().filter(|at| at.stage == PartPhase::Work)?;
+        let at = self.lessons.active.as_ref().filter(|at| at.phase == PartPhase::Working)?;
         let (mut answers, mut unreadable) = (Vec::new(), Vec::new());
         for (index, question) in self.questions().iter().enumerate().filter(|it| it.1.is_open()) {
-            let text = super::answers::plain(question.draft.unwrap_or_default());
+            let text = super::answers::normalize(question.draft.unwrap_or_default());
             match question.is_new(&text) {
-                Some(true) => answers.extend(self.recorded(AnswerValue::Typed(index, text))),
+                Some(true) => answers.extend(self.recorded_answer(AnswerValue::Typed(index, text))),
                 Some(false) => {}
                 None => unreadable.push(index),
             }
         }
-        let mut given = self.given()?.clone();
+        let mut given = self.open_attempt()?.clone();
         answers.iter().for_each(|answer| given.log.record(answer.clone()));
-        let visit = LessonVisit { given: Some(Box::new(given)), ..LessonVisit::default() };
+        let visit = LessonVisit { attempt: Some(Box::new(given)), ..LessonVisit::default() };
         let after = LessonState { visit: Some(&visit), ..self };
-        let has_passed = !self.has_failures() || self.given()?.points.of(at.part).survives;
+        let has_passed = !self.has_failures() || self.open_attempt()?.points.of(at.part).survives;
         Some(CheckedDrafts {
             part: at.part,
             hints: at.hints,
             answers,
             unreadable,
             verdicts: after.verdicts(at.part),
-            right: after.questions().iter().filter(|it| it.is_right).count(),
+            right_count: after.questions().iter().filter(|it| it.is_right).count(),
             solution: after.candidate().filter(|_| has_passed),
         })
     }

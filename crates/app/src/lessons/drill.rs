@@ -1,6 +1,6 @@
 //! State and message handling for drills: an endless series of generated multiple-choice questions.
 
-pub use slotlab_ui_protocol::msg::drill::DrillMsg;
+pub use slotlab_ui_protocol::msg::drill::DrillMessage;
 
 use slotlab_common::primitives::Seed;
 use crate::formats::drill::{Drill, Topic};
@@ -15,9 +15,9 @@ pub struct Practice {
     /// The index of the chosen answer, once the question is answered.
     pub answer: Option<usize>,
     /// The number of questions answered.
-    pub answered: u32,
+    pub answered_count: u32,
     /// The number of questions answered correctly.
-    pub right: u32,
+    pub right_count: u32,
 }
 
 /// Handles the messages of a drill.
@@ -32,33 +32,33 @@ pub(crate) struct DrillHandler<'a> {
 }
 
 impl DrillHandler<'_> {
-    pub(crate) fn practise(&mut self, step: DrillMsg) {
+    pub(crate) fn update(&mut self, step: DrillMessage) {
         match (step, &mut *self.practice) {
-            (DrillMsg::Begin(topic), before) => {
+            (DrillMessage::Begin(topic), before) => {
                 // Changing the topic keeps the score.
                 let (answered, right) =
-                    before.as_ref().map_or((0, 0), |before| (before.answered, before.right));
+                    before.as_ref().map_or((0, 0), |before| (before.answered_count, before.right_count));
                 self.next_drill(topic, answered, right);
             }
-            (DrillMsg::Answer(answer), Some(practice)) if practice.answer.is_none() => {
+            (DrillMessage::Answer(answer), Some(practice)) if practice.answer.is_none() => {
                 practice.answer = Some(answer);
-                practice.answered += 1;
-                practice.right += u32::from(answer == practice.drill.right);
+                practice.answered_count += 1;
+                practice.right_count += u32::from(answer == practice.drill.correct_index);
             }
-            (DrillMsg::Next, Some(practice)) => {
-                let (topic, answered, right) = (practice.topic, practice.answered, practice.right);
+            (DrillMessage::Next, Some(practice)) => {
+                let (topic, answered, right) = (practice.topic, practice.answered_count, practice.right_count);
                 self.next_drill(topic, answered, right);
             }
-            (DrillMsg::Answer(_) | DrillMsg::Next, _) => {}
+            (DrillMessage::Answer(_) | DrillMessage::Next, _) => {}
         }
     }
 
-    fn next_drill(&mut self, topic: Option<Topic>, answered: u32, right: u32) {
+    fn next_drill(&mut self, topic: Option<Topic>, answered_count: u32, right_count: u32) {
         *self.question_count += 1;
-        let of = topic.unwrap_or(Topic::ALL[answered as usize % Topic::ALL.len()]);
+        let of = topic.unwrap_or(Topic::ALL[answered_count as usize % Topic::ALL.len()]);
         // The seed includes the date, so that each visit gets different questions.
         let seed = Seed(self.date.wrapping_mul(1000).wrapping_add(*self.question_count));
         let drill = (self.question)(of, seed);
-        *self.practice = Some(Practice { topic, drill, answer: None, answered, right });
+        *self.practice = Some(Practice { topic, drill, answer: None, answered_count, right_count });
     }
 }

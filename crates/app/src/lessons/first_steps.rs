@@ -19,18 +19,18 @@ const STORAGE_KEY: &str = "tour";
 
 /// Whether the tours are shown.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Steps {
+pub struct TourState {
     /// Whether the tour's steps are on the screen.
-    pub shown: bool,
+    pub is_shown: bool,
     /// Whether the first tour was closed in this browser. The labs' own tours still appear.
     pub(crate) is_dismissed: bool,
     /// The run in which the first tour was finished. Its last step stays in that run.
-    finished_in: Option<u64>,
+    finished_in_run: Option<u64>,
 }
 
-impl Default for Steps {
-    fn default() -> Steps {
-        Steps { shown: true, is_dismissed: false, finished_in: None }
+impl Default for TourState {
+    fn default() -> TourState {
+        TourState { is_shown: true, is_dismissed: false, finished_in_run: None }
     }
 }
 
@@ -51,7 +51,7 @@ pub(crate) enum TourStep {
 
 /// The learner's progress in the first tour, described by one example key.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum StepsProgress {
+pub enum TourProgress {
     /// No key has been written yet.
     Write,
     /// The key is on a running master, which the learner should kill next.
@@ -85,18 +85,18 @@ pub enum StepsProgress {
 }
 
 /// The number of recently typed lines that are searched for a written key.
-const LAST_LINES: usize = 64;
+const RECENT_LINES: usize = 64;
 
-impl Steps {
-    pub(crate) fn restore(kept: &BrowserState) -> Steps {
-        Steps { is_dismissed: kept.always.contains_key(STORAGE_KEY), ..Steps::default() }
+impl TourState {
+    pub(crate) fn restore(kept: &BrowserState) -> TourState {
+        TourState { is_dismissed: kept.local_storage.contains_key(STORAGE_KEY), ..TourState::default() }
     }
 
     /// Shows or closes the tour. Only the first tour stays closed at the next visit.
     pub(crate) fn show(&mut self, shown: bool, is_first_tour: bool, effects: &mut Effects) {
-        (self.shown, self.finished_in) = (shown, None);
+        (self.is_shown, self.finished_in_run) = (shown, None);
         if shown && std::mem::take(&mut self.is_dismissed) {
-            effects.push(Effect::Forget(STORAGE_KEY.into()));
+            effects.push(Effect::RemovePreference(STORAGE_KEY.into()));
         } else if !shown && is_first_tour {
             self.dismiss_first_tour(effects);
         }
@@ -108,29 +108,29 @@ impl Steps {
     }
 
     /// Notes that the first tour is finished, and closes it for good once another run opens.
-    pub(crate) fn follow(&mut self, run: &Run, effects: &mut Effects) {
-        if !self.shown || self.is_dismissed {
+    pub(crate) fn sync(&mut self, run: &Run, effects: &mut Effects) {
+        if !self.is_shown || self.is_dismissed {
             return;
         }
         let has_failed = || run.stories().all().next().is_some();
-        match self.finished_in {
+        match self.finished_in_run {
             Some(finished) if finished != run.instance_id() => self.dismiss_first_tour(effects),
             None if has_failed() && matches!(TourStep::of(run), Some(TourStep::Done { .. })) => {
-                self.finished_in = Some(run.instance_id());
+                self.finished_in_run = Some(run.instance_id());
             }
             _ => {}
         }
     }
 
     /// The learner's progress in this run, or `None` if no step describes the run.
-    pub fn progress(&self, run: &Run) -> Option<StepsProgress> {
+    pub fn progress(&self, run: &Run) -> Option<TourProgress> {
         Some(match TourStep::of(run)? {
-            TourStep::AddKeys | TourStep::Adding => StepsProgress::Write,
-            TourStep::Kill(master) => StepsProgress::Kill { key: key_of(run, master)?, master },
-            TourStep::Watch(master) => StepsProgress::Watch { key: key_of(run, master)?, master },
+            TourStep::AddKeys | TourStep::Adding => TourProgress::Write,
+            TourStep::Kill(master) => TourProgress::Kill { key: key_of(run, master)?, master },
+            TourStep::Watch(master) => TourProgress::Watch { key: key_of(run, master)?, master },
             TourStep::Done { successor, .. } => match key_of(run, successor)? {
-                key if was_read(run, &key, successor) => StepsProgress::Done { key, successor },
-                key => StepsProgress::Read { key, successor },
+                key if was_read(run, &key, successor) => TourProgress::Done { key, successor },
+                key => TourProgress::Read { key, successor },
             },
         })
     }
@@ -144,7 +144,7 @@ impl TourStep {
         if let Some(story) = stories.iter().find(|it| has_keys && is_tour_failure(run, it)) {
             return TourStep::after_failure(run, story, &stories);
         }
-        let service = run.world().service();
+        let service = run.world().availability();
         if service.served() != u32::from(Slot::COUNT) {
             return None;
         }
@@ -163,28 +163,28 @@ impl TourStep {
         if all.iter().any(|it| matches!(it.outcome, StoryOutcome::Stuck { .. })) {
             return None;
         }
-        let (StoryOutcome::TookOver { by, .. }, Some(end)) = (&story.outcome, story.settled())
+        let (StoryOutcome::TookOver { by, .. }, Some(end)) = (&story.outcome, story.settled_at())
         else {
-            return Some(TourStep::Watch(story.of));
+            return Some(TourStep::Watch(story.node));
         };
-        let operations = run.operations().all().map(|(_, it)| it.began());
+        let operations = run.operations().all().map(|(_, it)| it.started_at());
         let mut starts = all.iter().map(|it| it.began).chain(operations);
         if starts.any(|at| end < at && at <= run.world().now()) {
             return None;
         }
         if run.key_census().total().unavailable == 0 {
-            return Some(TourStep::Done { master: story.of, successor: *by });
+            return Some(TourStep::Done { master: story.node, successor: *by });
         }
-        let is_down = story.down.is_some_and(|it| it.to.is_none());
-        (is_down || all.iter().any(|it| !it.is_told())).then_some(TourStep::Watch(story.of))
+        let is_down = story.cluster_outage.is_some_and(|it| it.to.is_none());
+        (is_down || all.iter().any(|it| !it.is_resolved())).then_some(TourStep::Watch(story.node))
     }
 }
 
 /// Whether a master failed after keys were written, and did not simply come back.
 fn is_tour_failure(run: &Run, story: &Story) -> bool {
     !story.slots.is_empty()
-        && story.fault != Fault::Handover
-        && !matches!(story.outcome, StoryOutcome::CameBack { .. } | StoryOutcome::Spare)
+        && story.fault != Fault::ManualFailover
+        && !matches!(story.outcome, StoryOutcome::Recovered { .. } | StoryOutcome::NoSlots)
         && was_written_by(run, story.began)
 }
 
@@ -213,19 +213,19 @@ fn replicated_masters(run: &Run) -> BTreeSet<ContainerIx> {
 
 /// A key in this master's slots, the last typed one if possible; failing that, any key.
 fn key_of(run: &Run, master: ContainerIx) -> Option<String> {
-    let service = run.world().service();
+    let service = run.world().availability();
     let is_own = |slot: Slot| service.of(slot).owner == Some(master);
-    written(run).filter(|key| is_own(Slot::of(key.as_bytes()))).or_else(|| {
+    last_written_key(run).filter(|key| is_own(Slot::of(key.as_bytes()))).or_else(|| {
         let (slot, _) = run.key_census().slots().min_by_key(|(slot, _)| !is_own(*slot))?;
         Some(String::from_utf8_lossy(&run.list_keys(slot, slot, 1).first()?.name).into_owned())
     })
 }
 
 /// The key of the last typed write that succeeded and whose key still exists on a running node.
-pub(crate) fn written(run: &Run) -> Option<String> {
+pub(crate) fn last_written_key(run: &Run) -> Option<String> {
     let typed = until(run.index().typed(), run.log().len());
     let mut operations = run.world().history().operations().rev().peekable();
-    typed.iter().rev().take(LAST_LINES).find_map(|&place| {
+    typed.iter().rev().take(RECENT_LINES).find_map(|&place| {
         let of_line =
             std::iter::from_fn(|| operations.next_if(|it| run.log()[place].id <= it.after));
         // If a line writes several keys, use the first.

@@ -5,15 +5,15 @@ use crate::effects::Effect;
 use crate::lessons::handler::LessonHandler;
 use crate::lessons::query::LessonState;
 use crate::simulation::run::Run;
-use crate::formats::{PartError, Work};
+use crate::formats::{PartError, PartWork};
 use slotlab_engine::timeline::BranchId;
 
 impl LessonState<'_> {
     /// What was done in the open part up to the cursor; None unless it is an unsolved task that was handed out.
-    pub(crate) fn current_work(self) -> Option<Result<Work, PartError>> {
-        let at = self.class.at.as_ref().filter(|at| at.stage == PartPhase::Work)?;
-        self.given().filter(|given| !given.has_solved(at.part) || self.is_scored())?;
-        Some(work(self.run.as_ref()?, at))
+    pub(crate) fn current_work(self) -> Option<Result<PartWork, PartError>> {
+        let at = self.lessons.active.as_ref().filter(|at| at.phase == PartPhase::Working)?;
+        self.open_attempt().filter(|given| !given.has_solved(at.part) || self.is_scored())?;
+        Some(recorded_work(self.run.as_ref()?, at))
     }
 }
 
@@ -21,26 +21,26 @@ impl LessonHandler<'_> {
     /// Updates [`ActiveLesson::error`], and scrolls to the warning when one appears.
     pub(crate) fn check_gradable(&mut self) {
         let error = self.lesson_state().current_work().and_then(Result::err);
-        let Some(at) = self.class.at.as_mut().filter(|at| at.error != error) else { return };
+        let Some(at) = self.lessons.active.as_mut().filter(|at| at.error != error) else { return };
         // The checks may hold at a moment that has just become gradable.
-        (at.error, at.looked) = (error, (BranchId(0), 0, 0));
+        (at.error, at.checked_at) = (error, (BranchId(0), 0, 0));
         if error.is_some() {
-            self.cx.effects.push(Effect::See("work-warnings"));
+            self.cx.effects.push(Effect::ScrollIntoView("work-warnings"));
         }
     }
 }
 
-pub(super) fn work(run: &Run, at: &ActiveLesson) -> Result<Work, PartError> {
+pub(super) fn recorded_work(run: &Run, at: &ActiveLesson) -> Result<PartWork, PartError> {
     let now = run.world().now();
-    let begin = at.begin().filter(|begin| !at.is_rebooted && begin.at <= now);
-    let begin = begin.ok_or(PartError::Impossible)?;
-    let acts = run.acts_since(&begin.mark, begin.at).ok_or(PartError::Impossible)?;
+    let begin = at.part_start().filter(|begin| !at.is_rebooted && begin.at <= now);
+    let begin = begin.ok_or(PartError::NotReplayable)?;
+    let acts = run.played_actions_since(&begin.mark, begin.at).ok_or(PartError::NotReplayable)?;
     let acts = acts.iter().map(|(time, action)| (time.micros_since(begin.at), action.clone()));
-    let work = Work {
+    let work = PartWork {
         part: at.part,
-        acts: acts.collect(),
+        actions: acts.collect(),
         at: now.micros_since(begin.at),
-        ..Work::default()
+        ..PartWork::default()
     };
     let events = run.world().events_handled().saturating_sub(at.events_before);
     work.validate(run.world().spec(), events)?;

@@ -6,7 +6,7 @@ use crate::effects::Effect;
 use crate::labs::storage::Storage;
 use crate::labs::storage::records::Records;
 use crate::lessons::query::LessonState;
-use crate::lessons::{Begin, LessonVisit, Lessons, PartPhase, Presented, with_check_context};
+use crate::lessons::{PartStart, LessonVisit, Lessons, PartPhase, Presented, with_check_context};
 use crate::simulation::run::Run;
 use slotlab_common::i18n::Lang;
 use slotlab_common::primitives::Millis;
@@ -17,7 +17,7 @@ use slotlab_engine::timeline::BranchId;
 
 /// Mutable access to the lesson state. Its methods for progress and attempts are in the modules of those names.
 pub(crate) struct LessonHandler<'a> {
-    pub(crate) class: &'a mut Lessons,
+    pub(crate) lessons: &'a mut Lessons,
     /// Present if the open lab belongs to a lesson.
     pub(crate) visit: Option<&'a mut LessonVisit>,
     pub(crate) storage: &'a mut Storage,
@@ -38,7 +38,7 @@ const LEAD_IN: Millis = Millis(300);
 impl LessonHandler<'_> {
     pub(super) fn lesson_state(&self) -> LessonState<'_> {
         LessonState {
-            class: self.class,
+            lessons: self.lessons,
             visit: self.visit.as_deref(),
             run: self.cx.run,
             storage: self.storage,
@@ -52,24 +52,24 @@ impl LessonHandler<'_> {
 
     /// Loads the lessons of a language. `text` is `None` if fetching them failed.
     pub(crate) fn load_library(&mut self, lang: Lang, text: Option<&str>) {
-        self.class.requested_lang = None;
-        self.class.failed = text.is_none();
+        self.lessons.requested_lang = None;
+        self.lessons.has_load_failed = text.is_none();
         let Some(text) = text else {
             // Leave the request marked as made, so that it is only repeated when the user asks again.
-            self.class.requested_lang = Some(lang);
+            self.lessons.requested_lang = Some(lang);
             return;
         };
         let LessonLibrary { lessons, course, retired } = LessonLibrary::parse(bundled_files(text));
-        (self.class.course, self.class.retired) = (course, retired);
-        self.class.course_files = course_files(text);
-        self.class.loaded_library = Some((lang, lessons));
-        self.class.refresh_progress();
-        self.class.reinstantiate();
+        (self.lessons.course, self.lessons.retired) = (course, retired);
+        self.lessons.course_files = course_files(text);
+        self.lessons.loaded_library = Some((lang, lessons));
+        self.lessons.refresh_progress();
+        self.lessons.reinstantiate();
     }
 
     pub(crate) fn set_stage(&mut self, stage: PartPhase) {
-        if let Some(at) = &mut self.class.at {
-            at.stage = stage;
+        if let Some(at) = &mut self.lessons.active {
+            at.phase = stage;
         }
     }
 
@@ -78,62 +78,62 @@ impl LessonHandler<'_> {
         if let Some(given) = self.attempt_mut() {
             given.part = part;
         }
-        if let Some((presented, visit)) = self.class.presented_mut().zip(self.visit.as_mut()) {
-            (*presented, visit.presents) = (Presented::default(), Some(part));
+        if let Some((presented, visit)) = self.lessons.presented_mut().zip(self.visit.as_mut()) {
+            (*presented, visit.presented_part) = (Presented::default(), Some(part));
         }
         let run = self.cx.run.as_mut()?;
         // A part that is restarted on another branch gets a new start.
-        let begin = Begin { mark: run.mark(), at: run.world().now(), log: run.log().len() };
+        let begin = PartStart { mark: run.mark(), at: run.world().now(), log_len: run.log().len() };
         let events_before = run.world().events_handled();
         let questions = lesson.questions(part).iter();
         let expected: Vec<_> = questions
             .map(|it| it.expected(with_check_context(run, begin, |seen| it.value.value(seen))))
             .collect();
         let servers = server_names(run, begin, &expected);
-        if !self.class.is_headless {
+        if !self.lessons.is_headless {
             run.seek(begin.at + PART_START_GAP);
         }
-        let at = self.class.at.as_mut()?;
-        at.begins.truncate(part);
-        at.begins.push(begin);
+        let at = self.lessons.active.as_mut()?;
+        at.part_starts.truncate(part);
+        at.part_starts.push(begin);
         // A learner who restarts the part keeps the hints already opened.
         let hints = if at.part == part && at.presented.is_none() { at.hints } else { 0 };
-        (at.part, at.hints, at.why, at.is_spoilt) = (part, hints, None, false);
+        (at.part, at.hints, at.follow_up_answer, at.has_timed_out) = (part, hints, None, false);
         (at.expected, at.servers, at.answers) = (expected, servers, AnswerLog::default());
-        at.passed = at.passed.max(part);
+        at.parts_passed = at.parts_passed.max(part);
         (at.events_before, at.error) = (events_before, None);
-        at.looked = (BranchId(0), 0, 0);
-        at.stage = match lesson.parts[part].task {
-            Task::Read => PartPhase::Read,
-            Task::Predict(_) => PartPhase::Ask { guess: None },
-            Task::Exercise(_) => PartPhase::Work,
+        at.checked_at = (BranchId(0), 0, 0);
+        at.phase = match lesson.parts[part].task {
+            Task::Read => PartPhase::Reading,
+            Task::Predict(_) => PartPhase::Predicting { guess: None },
+            Task::Exercise(_) => PartPhase::Working,
         };
         (at.solved_try, at.mistakes, at.design) = (None, Vec::new(), None);
         (at.test_mistakes, at.result) = (Vec::new(), None);
         let is_over_budget = self.lesson_state().is_over_budget();
-        let at = self.class.at.as_mut()?;
+        let at = self.lessons.active.as_mut()?;
         at.starts_over_budget = is_over_budget;
-        Some(at.stage)
+        Some(at.phase)
     }
 
     /// Evaluates the part's checks if the run has changed, and records a solution.
     pub(crate) fn check_work(&mut self) {
-        let (Some(run), Some(at)) = (&self.cx.run, &self.class.at) else { return };
+        let (Some(run), Some(at)) = (&self.cx.run, &self.lessons.active) else { return };
         let now =
-            (run.timeline().current_branch(), run.log().len(), run.timeline().services().len());
+            (run.timeline().current_branch(), run.log().len(), run.timeline().availability().len());
         // Check again while a call is waiting: it logs nothing, but the application's downtime grows.
-        if at.looked == now && run.world().applications().all(|it| it.waiting.is_none()) {
+        if at.checked_at == now && run.world().applications().all(|it| it.waiting.is_none()) {
             return;
         }
         let is_spoilt = self.lesson_state().took_too_long().unwrap_or(false);
         // The end of a slot migration logs nothing either, so keep checking until then.
         let is_final = !self.lesson_state().is_between_slots();
-        let Some(at) = &mut self.class.at else { return };
+        let Some(at) = &mut self.lessons.active else { return };
         if is_final {
-            at.looked = now;
+            at.checked_at = now;
         }
-        if !std::mem::replace(&mut at.is_spoilt, is_spoilt) && is_spoilt {
-            self.cx.effects.push(Effect::Read("checks"));
+        if !std::mem::replace(&mut at.has_timed_out, is_spoilt) && is_spoilt {
+            self.cx.effects.push(Effect::ScrollToTop("checks"));
         }
         self.evaluate();
     }
@@ -149,7 +149,7 @@ impl LessonHandler<'_> {
 /// The servers' names at the cursor, if one of the expected answers may be a name.
 pub(crate) fn server_names(
     run: &Run,
-    begin: Begin,
+    begin: PartStart,
     expected: &[ExpectedAnswer],
 ) -> Vec<ServerNames> {
     let has_text = expected.iter().any(|it| matches!(it, ExpectedAnswer::Text(_)));

@@ -27,7 +27,7 @@ impl Lessons {
             return Some(Ok((template.clone(), None)));
         }
         let (name, variant) = match (given, self.progress.of(id)) {
-            (Some(given), _) => (given.hand.name.clone(), given.log.value_seed()),
+            (Some(given), _) => (given.hand_in.name.clone(), given.log.value_seed()),
             (None, Some(progress)) if !is_presented => (progress.date.to_string(), SAMPLE.1.into()),
             (None, _) => (SAMPLE.0.into(), SAMPLE.1.into()),
         };
@@ -37,7 +37,7 @@ impl Lessons {
 
     /// Instantiates the open lesson from its template again, after a reload or a change of language.
     pub(crate) fn reinstantiate(&mut self) {
-        self.instantiated = self.at.as_ref().and_then(|at| {
+        self.instantiated = self.active.as_ref().and_then(|at| {
             let ValueSource { name, variant } = at.values.as_ref()?;
             self.named(&at.id)?.for_student(name, variant).ok()
         });

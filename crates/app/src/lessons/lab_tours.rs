@@ -3,16 +3,16 @@
 //! Goals are derived from the run's history up to the cursor, so rewinding past one unticks it. Reaching a later goal
 //! also completes the earlier ones. Their texts and buttons are in `lessons::view::first_steps::lab_tours`.
 
-use super::first_steps::written;
-use crate::labs::editor::Workbench;
+use super::first_steps::last_written_key;
+use crate::labs::editor::Editor;
 use crate::simulation::run::Run;
 use crate::simulation::run::log_index::until;
 use slotlab_client_tools::compose::DiagnosticCode;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::{Slot, Time};
-use slotlab_engine::sim::service::{Service, SlotAnswer};
+use slotlab_engine::sim::service::{SlotAvailability, SlotStatus};
 use slotlab_engine::sim::{Action, EntryKind};
-use slotlab_engine::story::{ChapterKind, Fault, Hindrance, Story, StoryOutcome};
+use slotlab_engine::story::{ChapterKind, Fault, FailoverObstacle, Story, StoryOutcome};
 
 /// One step of a lab's tour: something for the user to do or observe.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -24,15 +24,15 @@ pub enum Goal {
     /// Too many masters are down for any replica to win an election.
     LoseMajority,
     /// The user asked a server for its view of the cluster, for example with `CLUSTER NODES`.
-    AskNode,
+    QueryNode,
     /// The files publish the ports of the cluster bus.
-    OpenBus,
+    PublishBusPorts,
     /// All slots are served by one cluster.
     Join,
     /// `redis-cli --cluster create` has shown its plan.
-    Plan,
+    ShowPlan,
     /// The user accepted that plan, and all slots are served.
-    Agree,
+    AcceptPlan,
     /// A key was written.
     Write,
     /// A master failed.
@@ -40,15 +40,15 @@ pub enum Goal {
     /// The other nodes refuse commands because of the failed master.
     AllRefuse,
     /// The other masters serve their own slots although one master has failed.
-    ServeRest,
+    ServeOtherSlots,
 }
 
 /// The goals of each lab that has a tour, by lab name.
 const TOURS: [(&str, &[Goal]); 4] = [
     ("three-hosts", &[Goal::LoseMachine, Goal::TakeOver, Goal::LoseMajority]),
-    ("bus-port-forgotten", &[Goal::AskNode, Goal::OpenBus, Goal::Join]),
-    ("by-hand", &[Goal::Plan, Goal::Agree, Goal::Write]),
-    ("three-masters", &[Goal::LoseMaster, Goal::AllRefuse, Goal::ServeRest]),
+    ("bus-port-forgotten", &[Goal::QueryNode, Goal::PublishBusPorts, Goal::Join]),
+    ("by-hand", &[Goal::ShowPlan, Goal::AcceptPlan, Goal::Write]),
+    ("three-masters", &[Goal::LoseMaster, Goal::AllRefuse, Goal::ServeOtherSlots]),
 ];
 
 /// The tour of the open lab and the user's progress in it.
@@ -59,15 +59,15 @@ pub struct Tour {
     /// The tour's goals, in order.
     pub goals: &'static [Goal],
     /// The number of completed goals.
-    pub done: usize,
+    pub done_count: usize,
 }
 
 /// Returns the tour of the built-in lab named `ready`, if it has one.
-pub(crate) fn of(run: &Run, ready: &str, bench: &Workbench) -> Option<Tour> {
+pub(crate) fn of(run: &Run, ready: &str, editor: &Editor) -> Option<Tour> {
     let &(lab, goals) = TOURS.iter().find(|(lab, _)| *lab == ready)?;
     let failures = RunFailures::of(run);
-    let done = goals.iter().rposition(|goal| goal.is_reached(&failures, bench));
-    Some(Tour { lab, goals, done: done.map_or(0, |last| last + 1) })
+    let done = goals.iter().rposition(|goal| goal.is_reached(&failures, editor));
+    Some(Tour { lab, goals, done_count: done.map_or(0, |last| last + 1) })
 }
 
 /// A run and its failures up to the cursor.
@@ -77,7 +77,7 @@ struct RunFailures<'a> {
 }
 
 impl Goal {
-    fn is_reached(self, failures: &RunFailures<'_>, bench: &Workbench) -> bool {
+    fn is_reached(self, failures: &RunFailures<'_>, editor: &Editor) -> bool {
         let run = failures.run;
         match self {
             Goal::LoseMachine => {
@@ -87,24 +87,24 @@ impl Goal {
                 StoryOutcome::TookOver { at, .. } => failures.was_machine_down(own, at),
                 _ => false,
             }),
-            Goal::LoseMajority => failures.stories.iter().any(|own| own.was(is_without_majority)),
-            Goal::AskNode => typed(run).any(is_topology_query),
-            Goal::OpenBus => {
-                let reading = bench.reading();
+            Goal::LoseMajority => failures.stories.iter().any(|own| own.had_outcome(is_without_majority)),
+            Goal::QueryNode => typed_lines(run).any(is_topology_query),
+            Goal::PublishBusPorts => {
+                let reading = editor.parsed();
                 let closed = [DiagnosticCode::BusPortClosed, DiagnosticCode::BusPortNotPublished];
                 reading.spec.is_some()
                     && !reading.diagnostics.iter().any(|own| closed.contains(&own.code))
             }
-            Goal::Join | Goal::Agree => run
+            Goal::Join | Goal::AcceptPlan => run
                 .timeline()
-                .services()
+                .availability()
                 .iter()
                 .any(|(_, service)| service.served() == u32::from(Slot::COUNT)),
-            Goal::Plan => was_asked(run),
-            Goal::Write => written(run).is_some(),
-            Goal::LoseMaster => failures.masters().next().is_some(),
-            Goal::AllRefuse => failures.masters().any(|own| own.down.is_some()),
-            Goal::ServeRest => failures.masters().any(|own| served_rest(run, own)),
+            Goal::ShowPlan => was_plan_prompted(run),
+            Goal::Write => last_written_key(run).is_some(),
+            Goal::LoseMaster => failures.master_failures().next().is_some(),
+            Goal::AllRefuse => failures.master_failures().any(|own| own.cluster_outage.is_some()),
+            Goal::ServeOtherSlots => failures.master_failures().any(|own| served_other_slots(run, own)),
         }
     }
 }
@@ -113,53 +113,53 @@ impl RunFailures<'_> {
     fn of(run: &Run) -> RunFailures<'_> {
         let now = run.world().now();
         let stories = run.stories().all().filter_map(|story| story.until(now));
-        RunFailures { run, stories: stories.filter(|own| own.fault != Fault::Handover).collect() }
+        RunFailures { run, stories: stories.filter(|own| own.fault != Fault::ManualFailover).collect() }
     }
     /// The failures of masters.
-    fn masters(&self) -> impl Iterator<Item = &Story> {
+    fn master_failures(&self) -> impl Iterator<Item = &Story> {
         self.stories.iter().filter(|own| !own.slots.is_empty())
     }
     /// Whether all servers on the failed node's machine, among them a master, were down at `at`.
     fn was_machine_down(&self, own: &Story, at: Time) -> bool {
-        let machine = self.run.servers_beside(own.of);
+        let machine = self.run.servers_on_same_host(own.node);
         1 < machine.len()
-            && self.masters().any(|other| machine.contains(&other.of))
-            && machine.iter().all(|&ix| self.was_away(ix, at))
+            && self.master_failures().any(|other| machine.contains(&other.node))
+            && machine.iter().all(|&ix| self.was_down_at(ix, at))
     }
-    fn was_away(&self, ix: ContainerIx, at: Time) -> bool {
-        self.stories.iter().filter(|own| own.of == ix && own.began <= at).any(|own| {
+    fn was_down_at(&self, ix: ContainerIx, at: Time) -> bool {
+        self.stories.iter().filter(|own| own.node == ix && own.began <= at).any(|own| {
             !own.chapters.iter().any(|part| part.kind == ChapterKind::Returned && part.at <= at)
         })
     }
 }
 
 fn is_without_majority(outcome: &StoryOutcome) -> bool {
-    matches!(outcome, StoryOutcome::Stuck { why: Hindrance::FewMasters { .. }, .. })
+    matches!(outcome, StoryOutcome::Stuck { obstacle: FailoverObstacle::NoMajority { .. }, .. })
 }
 
 /// Whether the other masters served their own slots while this one was marked FAIL. Nodes that require full coverage
 /// also do so briefly, until they learn of the failure, which does not count.
-fn served_rest(run: &Run, own: &Story) -> bool {
-    let Some(agreed) = own.first(|kind| kind == ChapterKind::Agreed) else { return false };
+fn served_other_slots(run: &Run, own: &Story) -> bool {
+    let Some(agreed) = own.first_chapter(|kind| kind == ChapterKind::MarkedFail) else { return false };
     let content = run.world().nodes().any(|(_, node)| !node.config().require_full_coverage);
-    let is_gap = |service: &Service| {
-        own.slots.iter().any(|(first, _)| service.of(*first).answer != SlotAnswer::Served)
+    let is_gap = |service: &SlotAvailability| {
+        own.slots.iter().any(|(first, _)| service.of(*first).status != SlotStatus::Served)
             && 0 < service.served()
     };
-    let services = run.timeline().services();
+    let services = run.timeline().availability();
     let since = services.partition_point(|(at, _)| *at <= agreed.at).saturating_sub(1);
     content && services[since..].iter().any(|(_, service)| is_gap(service))
 }
 
 /// The learner's last key, and the master that has its slot.
 pub fn key(run: &Run) -> Option<(String, Option<ContainerIx>)> {
-    let key = written(run)?;
-    let owner = run.world().service().of(Slot::of(key.as_bytes())).owner;
+    let key = last_written_key(run)?;
+    let owner = run.world().availability().of(Slot::of(key.as_bytes())).owner;
     Some((key, owner))
 }
 
 /// The lines that the learner typed, to a node or to a shell.
-fn typed(run: &Run) -> impl Iterator<Item = &str> {
+fn typed_lines(run: &Run) -> impl Iterator<Item = &str> {
     let log = run.log();
     let places = until(run.index().typed(), log.len()).iter();
     places.filter_map(|&place| match &log[place].kind {
@@ -180,7 +180,7 @@ fn is_topology_query(line: &str) -> bool {
 }
 
 /// Whether `redis-cli` has asked the learner to accept its plan.
-fn was_asked(run: &Run) -> bool {
+fn was_plan_prompted(run: &Run) -> bool {
     const QUESTION: &str = "Can I set the above configuration?";
     let log = run.log();
     until(run.index().terminals(), log.len()).iter().any(|&place| match &log[place].kind {

@@ -35,7 +35,7 @@ pub(crate) mod screen;
 mod settling;
 pub mod view;
 
-pub use slotlab_ui_protocol::msg::class::ClassMsg;
+pub use slotlab_ui_protocol::msg::class::LessonsMessage;
 
 pub use attempt::StudentAttempt;
 pub use presentation::Presented;
@@ -49,7 +49,7 @@ use slotlab_common::i18n::Lang;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Time;
 use crate::formats::assignment::AssignmentError;
-use crate::formats::{AnswerLog, Course, ExpectedAnswer, Handout, Lesson, OWN, PartError};
+use crate::formats::{AnswerLog, Course, ExpectedAnswer, Handout, Lesson, CUSTOM_ID, PartError};
 use slotlab_what_if::checks::{CheckContext, LessonError};
 use slotlab_engine::timeline::BranchId;
 use slotlab_what_if::analysis::survival;
@@ -70,23 +70,23 @@ pub struct Lessons {
     retired: Vec<Lesson>,
     pub(crate) course_state: course_progress::CourseState,
     /// The host's name for the student's attempt, from which newly begun exercises draw their values.
-    pub(crate) draw: String,
+    pub(crate) attempt_seed: String,
     /// The language whose lessons have been requested but not loaded yet.
     pub(crate) requested_lang: Option<Lang>,
     /// Whether loading the lessons failed.
-    pub failed: bool,
+    pub has_load_failed: bool,
     /// The text in the lesson search field.
-    pub wanted: String,
+    pub search_text: String,
     /// The learner's progress in each lesson, by part index. It is derived from the saved progress, which uses part
     /// names.
     pub progress: Progress,
     saved_progress: saved_progress::SavedProgress,
     /// The number of entries that an imported progress file changed. Cleared by the next search.
-    pub came: Option<usize>,
+    pub imported_count: Option<usize>,
     /// Whether the last progress file that was chosen is damaged.
     pub(crate) has_damaged_file: bool,
     /// The open lesson and the learner's position in it.
-    pub at: Option<ActiveLesson>,
+    pub active: Option<ActiveLesson>,
     /// The open lesson instantiated with the learner's own values, if it is an individual exercise.
     pub(crate) instantiated: Option<Lesson>,
     pub(crate) screen: screen::ScreenState,
@@ -94,11 +94,11 @@ pub struct Lessons {
     /// The class or assignment that was presented last in this browser.
     pub(crate) last_presentation: Option<SavedPresentation>,
     /// The error from a line of the lesson's script that failed, which is a mistake by the lesson's author.
-    pub trouble: Option<String>,
+    pub script_error: Option<String>,
     /// An exercise that was supplied as a file instead of being built in.
     pub(crate) custom_exercise: Option<Lesson>,
     /// The parse error of that exercise file, if it is invalid.
-    pub flaw: Option<LessonError>,
+    pub exercise_error: Option<LessonError>,
     /// Whether the lesson runs without a viewer, as when a hand-in is replayed.
     pub(crate) is_headless: bool,
     /// An exercise that was handed out to the student and has not been started yet.
@@ -124,22 +124,22 @@ pub struct ActiveLesson {
     /// The lab in which the lesson runs.
     pub(crate) lab: LabId,
     /// The number that identifies the lab's run.
-    pub(crate) life: u64,
+    #[serde(rename = "life")] pub(crate) run_instance_id: u64,
     /// The lab and run that were open before the lesson.
-    pub back: Option<RunRef>,
+    #[serde(rename = "back")] pub return_to: Option<RunRef>,
     /// The index of the open part.
     pub part: usize,
     /// The number of parts passed, which does not decrease when the learner goes back.
     #[serde(default)]
-    pub passed: usize,
+    #[serde(rename = "passed")] pub parts_passed: usize,
     /// The start of each part that has been reached.
-    pub(crate) begins: Vec<Begin>,
+    #[serde(rename = "begins")] pub(crate) part_starts: Vec<PartStart>,
     /// The phase of the open part.
-    pub stage: PartPhase,
+    #[serde(rename = "stage")] pub phase: PartPhase,
     /// The number of hints opened in this part.
     pub hints: usize,
     /// The chosen answer to the follow-up question about the cause.
-    pub why: Option<usize>,
+    #[serde(rename = "why")] pub follow_up_answer: Option<usize>,
     /// The source of the learner's values. Present only in an individual exercise.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) values: Option<individual_exercise::ValueSource>,
@@ -182,7 +182,7 @@ pub struct ActiveLesson {
     #[serde(skip)]
     pub presented: Option<Presented>,
     /// Whether this try has exceeded a check's time limit, and the learner has been shown that.
-    pub(crate) is_spoilt: bool,
+    #[serde(rename = "is_spoilt")] pub(crate) has_timed_out: bool,
     /// How many events the world had handled when this part began.
     #[serde(default)]
     pub(crate) events_before: u64,
@@ -193,35 +193,35 @@ pub struct ActiveLesson {
     #[serde(skip)]
     pub(crate) error: Option<PartError>,
     /// The branch, log length and number of service changes at the last evaluation of the checks.
-    pub(crate) looked: (BranchId, usize, usize),
+    #[serde(rename = "looked")] pub(crate) checked_at: (BranchId, usize, usize),
 }
 
 /// The point in the run at which a part begins.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct Begin {
+pub struct PartStart {
     pub(crate) mark: RunMark,
     /// The virtual time.
     pub at: Time,
     /// The number of log entries at that time.
-    pub(crate) log: usize,
+    #[serde(rename = "log")] pub(crate) log_len: usize,
 }
 
 /// The phase of a lesson part.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum PartPhase {
     /// The part has only text to read.
-    Read,
+    #[serde(rename = "Read")] Reading,
     /// A prediction is waiting for the learner's guess.
-    Ask {
+    #[serde(rename = "Ask")] Predicting {
         /** The choice. */
         guess: Option<usize>,
     },
     /// The prediction's run is being played.
-    Watch(PredictionRun),
+    #[serde(rename = "Watch")] Watching(PredictionRun),
     /// The prediction's run has been played to its end.
-    Seen(PredictionRun),
+    #[serde(rename = "Seen")] Watched(PredictionRun),
     /// The exercise is not solved yet.
-    Work,
+    #[serde(rename = "Work")] Working,
     /// The exercise is solved.
     Solved,
 }
@@ -232,18 +232,18 @@ pub struct PredictionRun {
     /// The index of the choice that the learner guessed, if any.
     pub guess: Option<usize>,
     /// The index of the correct choice, or `None` if none of them happened.
-    pub happened: Option<usize>,
+    #[serde(rename = "happened")] pub outcome: Option<usize>,
     /// The timeline branch in which the prediction was simulated.
-    pub(crate) lane: BranchId,
+    #[serde(rename = "lane")] pub(crate) branch: BranchId,
     /// The time at which the prediction's run ends.
     pub end: Time,
 }
 
 /// The moment of the run from which a lesson's text takes its values.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum When {
+pub enum ValuesAt {
     /// The start of the part, so that the introductory text does not change.
-    Begin,
+    PartStart,
     /// At the cursor.
     Now,
     /// The end of the prediction's run.
@@ -256,18 +256,18 @@ pub struct LessonVisit {
     /// The lesson's ID.
     pub(crate) id: String,
     /// The lab and run that were open before the lesson.
-    pub(crate) back: Option<RunRef>,
+    #[serde(rename = "back")] pub(crate) return_to: Option<RunRef>,
     /// The index of the part that is being presented to a class, if any.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub(crate) presents: Option<usize>,
+    #[serde(rename = "presents")] pub(crate) presented_part: Option<usize>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) presentation: Option<Box<SavedPresentation>>,
     /// The votes that earlier releases saved, by part and choice.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub(crate) hands: Vec<((usize, usize), u32)>,
+    #[serde(rename = "hands")] pub(crate) legacy_votes: Vec<((usize, usize), u32)>,
     /// The student's attempt, if the lesson was handed out as an exercise.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub(crate) given: Option<Box<StudentAttempt>>,
+    #[serde(rename = "given")] pub(crate) attempt: Option<Box<StudentAttempt>>,
     /// Where the learner is in the lab's run.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) bookmark: Option<Box<bookmark::Bookmark>>,
@@ -276,12 +276,12 @@ pub struct LessonVisit {
 impl Lessons {
     /// Sets the search, whose result takes the place of what was said about a progress file.
     pub(crate) fn search(&mut self, words: String) {
-        (self.wanted, self.came, self.has_damaged_file) = (words, None, false);
+        (self.search_text, self.imported_count, self.has_damaged_file) = (words, None, false);
     }
 
     /// Restores the student's name, the assignment and the last presentation from the browser's storage.
     pub(crate) fn restore(&mut self, kept: &BrowserState) {
-        self.student = kept.always.get("student").cloned().unwrap_or_default();
+        self.student = kept.local_storage.get("student").cloned().unwrap_or_default();
         self.assignment = assignment::OpenAssignment::restore(kept);
         self.last_presentation = SavedPresentation::restore(kept);
     }
@@ -299,7 +299,7 @@ impl Lessons {
     }
     /// The lesson, or the excerpt of the course, with this name.
     pub fn named(&self, id: &str) -> Option<&Lesson> {
-        if id == OWN {
+        if id == CUSTOM_ID {
             return self.custom_exercise.as_ref();
         }
         self.built_in()
@@ -309,7 +309,7 @@ impl Lessons {
     }
     /// The open lesson and the learner's state in it.
     pub fn open_lesson(&self) -> Option<(&Lesson, &ActiveLesson)> {
-        let at = self.at.as_ref()?;
+        let at = self.active.as_ref()?;
         let lesson =
             if at.values.is_some() { self.instantiated.as_ref() } else { self.named(&at.id) };
         Some((lesson?, at))
@@ -318,22 +318,22 @@ impl Lessons {
 
 impl PartPhase {
     /// Whether the part's task, if it has one, is finished.
-    pub(crate) fn is_over(self) -> bool {
-        matches!(self, PartPhase::Read | PartPhase::Seen(_) | PartPhase::Solved)
+    pub(crate) fn is_finished(self) -> bool {
+        matches!(self, PartPhase::Reading | PartPhase::Watched(_) | PartPhase::Solved)
     }
 }
 
 impl PredictionRun {
     /// The timeline branch in which the prediction was simulated.
     pub fn branch_id(&self) -> BranchId {
-        self.lane
+        self.branch
     }
 }
 
 impl ActiveLesson {
     /// The start of the open part.
-    pub fn begin(&self) -> Option<Begin> {
-        self.begins.get(self.part).copied()
+    pub fn part_start(&self) -> Option<PartStart> {
+        self.part_starts.get(self.part).copied()
     }
 }
 
@@ -342,21 +342,21 @@ impl ActiveLesson {
     pub(crate) fn new(
         id: &str,
         lab: LabId,
-        life: u64,
-        back: Option<RunRef>,
+        run_instance_id: u64,
+        return_to: Option<RunRef>,
         is_presented: bool,
     ) -> ActiveLesson {
         ActiveLesson {
             id: id.to_owned(),
             lab,
-            life,
-            back,
+            run_instance_id,
+            return_to,
             part: 0,
-            passed: 0,
-            begins: Vec::new(),
-            stage: PartPhase::Read,
+            parts_passed: 0,
+            part_starts: Vec::new(),
+            phase: PartPhase::Reading,
             hints: 0,
-            why: None,
+            follow_up_answer: None,
             values: None,
             expected: Vec::new(),
             servers: Vec::new(),
@@ -370,12 +370,12 @@ impl ActiveLesson {
             key_field: None,
             design: None,
             test_mistakes: Vec::new(),
-            is_spoilt: false,
+            has_timed_out: false,
             events_before: 0,
             is_rebooted: false,
             error: None,
             presented: is_presented.then(Presented::default),
-            looked: (BranchId(0), 0, 0),
+            checked_at: (BranchId(0), 0, 0),
         }
     }
 }
@@ -383,7 +383,7 @@ impl ActiveLesson {
 /// Calls `look` with the run as a lesson's checks see it: the world at the cursor and the log since `begin`.
 pub(crate) fn with_check_context<T>(
     run: &Run,
-    begin: Begin,
+    begin: PartStart,
     look: impl FnOnce(&CheckContext<'_>) -> T,
 ) -> T {
     let name = |ix: ContainerIx| run.name_of(ix);
@@ -398,8 +398,8 @@ pub(crate) fn with_check_context<T>(
     survival::attach(&mut world, hosts, run.survival.clone());
     look(&CheckContext {
         world: &world,
-        log: &log[begin.log.min(log.len())..],
-        services: run.timeline().services(),
+        log: &log[begin.log_len.min(log.len())..],
+        service_history: run.timeline().availability(),
         since: begin.at,
         now: run.world().now(),
         name: &name,

@@ -5,12 +5,12 @@ use super::query::LessonState;
 use crate::simulation::run::Run;
 use slotlab_common::primitives::Time;
 use slotlab_common::primitives::order::Arrange;
-use slotlab_engine::sim::{Action, EntryKind, Who};
+use slotlab_engine::sim::{Action, EntryKind, EntrySource};
 use slotlab_engine::story::{ChapterKind, Story};
 use std::rc::Rc;
 
 /// The maximum number of moments shown. A longer run shows only its last ones.
-pub(crate) const MAX: usize = 12;
+pub(crate) const MAX_MOMENTS: usize = 12;
 const MAX_REPLY_LINES: usize = 2;
 
 pub(crate) enum RunMoment {
@@ -22,33 +22,33 @@ pub(crate) enum RunMoment {
 
 /// Returns the moments of a prediction's run in chronological order.
 pub(crate) fn of(state: LessonState<'_>, seeing: &PredictionRun) -> Vec<(Time, RunMoment)> {
-    let (Some(run), Some(begin)) = (state.run, state.class.at.as_ref().and_then(|at| at.begin()))
+    let (Some(run), Some(begin)) = (state.run, state.lessons.active.as_ref().and_then(|at| at.part_start()))
     else {
         return Vec::new();
     };
     let within = |at: Time| begin.at < at && at <= seeing.end;
     let mut found = Vec::new();
-    let stories = run.stories_of(seeing.branch_id()).filter(|_| !state.class.hides_replicas());
+    let stories = run.stories_of(seeing.branch_id()).filter(|_| !state.lessons.hides_replicas());
     for story in stories.into_iter().flat_map(|all| all.all()) {
         let Some(story) = story.until(seeing.end).filter(|it| within(it.began)).map(Rc::new) else {
             continue;
         };
         for (index, chapter) in story.chapters.iter().enumerate() {
-            let is_vote = matches!(chapter.kind, ChapterKind::Vote | ChapterKind::Refusal(_));
+            let is_vote = matches!(chapter.kind, ChapterKind::Vote | ChapterKind::VoteDenied(_));
             if !is_vote && within(chapter.at) {
                 found.push((chapter.at, RunMoment::Chapter(story.clone(), index)));
             }
         }
     }
     found.extend(
-        typed(run, seeing, within).into_iter().map(|(at, text)| (at, RunMoment::Command(text))),
+        typed_commands(run, seeing, within).into_iter().map(|(at, text)| (at, RunMoment::Command(text))),
     );
     found.arrange_by(|(at, _)| *at);
     found
 }
 
 /// The typed lines, each with the beginning of its reply.
-fn typed(run: &Run, seeing: &PredictionRun, within: impl Fn(Time) -> bool) -> Vec<(Time, String)> {
+fn typed_commands(run: &Run, seeing: &PredictionRun, within: impl Fn(Time) -> bool) -> Vec<(Time, String)> {
     let log = run.timeline().log_of(seeing.branch_id());
     let mut found: Vec<(Time, String)> = Vec::new();
     let mut waits = false;
@@ -58,12 +58,12 @@ fn typed(run: &Run, seeing: &PredictionRun, within: impl Fn(Time) -> bool) -> Ve
                 waits = true;
                 found.push((entry.at, line.clone()));
             }
-            (EntryKind::Output(output), Who::Client(_)) if waits => {
+            (EntryKind::Output(output), EntrySource::Client(_)) if waits => {
                 let Some((at, said)) = found.last_mut() else { continue };
                 let text = String::from_utf8_lossy(&output.bytes);
                 // Skip blank lines and the prompt.
-                let says = |line: &&str| !line.trim().is_empty() && !line.ends_with("> ");
-                for line in text.lines().filter(says) {
+                let description = |line: &&str| !line.trim().is_empty() && !line.ends_with("> ");
+                for line in text.lines().filter(description) {
                     // Use the time of the command's last output, when its effect is visible.
                     *at = entry.at;
                     match said.lines().count() {

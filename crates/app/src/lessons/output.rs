@@ -1,14 +1,14 @@
 //! Fills a lesson's text with data from the run: the lines of an `output` block, and the values of expressions in
 //! braces.
 
-use super::When;
+use super::ValuesAt;
 use super::handler::LessonHandler;
 use super::query::LessonState;
 use crate::simulation::run::Run;
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_engine::sim::EntryKind;
-use slotlab_what_if::checks::{Evaluated, Expression};
-use crate::formats::{Piece, fill};
+use slotlab_what_if::checks::{CheckValue, Expression};
+use crate::formats::{ContentBlock, fill};
 use std::collections::BTreeMap;
 use std::convert::Infallible;
 
@@ -25,7 +25,7 @@ pub(crate) fn matching_lines(run: &Run, words: &[String]) -> Vec<String> {
     }
     let is_meant = |line: &&str| words.iter().any(|word| line.contains(word.as_str()));
     let mut lines: Vec<String> = Vec::new();
-    for line in text.lines().filter(is_meant).map(plain) {
+    for line in text.lines().filter(is_meant).map(strip_ansi) {
         if !lines.contains(&line) {
             lines.push(line);
         }
@@ -38,7 +38,7 @@ pub(crate) fn matching_lines(run: &Run, words: &[String]) -> Vec<String> {
 }
 
 /// Removes ANSI colour codes from a line.
-fn plain(line: &str) -> String {
+fn strip_ansi(line: &str) -> String {
     let mut said = String::new();
     let mut inside = false;
     for letter in line.chars() {
@@ -53,23 +53,23 @@ fn plain(line: &str) -> String {
 }
 
 /// The values in a part's explanation, by the text in their braces. An unknown value is `None`.
-pub(crate) type ResultValues = BTreeMap<String, Option<Evaluated>>;
+pub(crate) type ResultValues = BTreeMap<String, Option<CheckValue>>;
 
 impl LessonState<'_> {
     /// Replaces the expressions in braces with their values in the run.
-    pub(crate) fn filled(self, lang: Lang, when: When, sentence: &str) -> String {
-        fill_with(lang, sentence, |source| self.evaluate(when, source))
+    pub(crate) fn interpolate(self, lang: Lang, when: ValuesAt, sentence: &str) -> String {
+        interpolate_with(lang, sentence, |source| self.evaluate(when, source))
     }
 
     /// Like `filled`, but uses the values that were frozen when the part was finished.
-    pub(crate) fn filled_result(self, lang: Lang, when: When, sentence: &str) -> String {
-        let kept = |source: &str| self.class.at.as_ref()?.result.as_ref()?.get(source).cloned();
-        fill_with(lang, sentence, |source| kept(source).or_else(|| self.evaluate(when, source)))
+    pub(crate) fn interpolate_result(self, lang: Lang, when: ValuesAt, sentence: &str) -> String {
+        let kept = |source: &str| self.lessons.active.as_ref()?.result.as_ref()?.get(source).cloned();
+        interpolate_with(lang, sentence, |source| kept(source).or_else(|| self.evaluate(when, source)))
     }
 
-    fn evaluate(self, when: When, source: &str) -> Option<Option<Evaluated>> {
+    fn evaluate(self, when: ValuesAt, source: &str) -> Option<Option<CheckValue>> {
         let value = Expression::read_value(source, 0).ok()?;
-        self.with_seen_at(when, |seen| (!value.is_unknown(seen)).then(|| value.value(seen)))
+        self.with_check_context_at(when, |seen| (!value.is_unknown(seen)).then(|| value.value(seen)))
     }
 
     /// Evaluates the values in the part's explanation. `None` for a part without a rule or score, whose explanation
@@ -77,13 +77,13 @@ impl LessonState<'_> {
     fn result_values(self) -> Option<ResultValues> {
         let part = self.part().filter(|it| it.rule.is_some() || it.score.is_some())?;
         let paragraphs = part
-            .after
+            .after_task
             .iter()
-            .filter_map(|it| if let Piece::Text(it) = it { Some(it) } else { None });
+            .filter_map(|it| if let ContentBlock::Text(it) = it { Some(it) } else { None });
         let mut values = ResultValues::new();
         for paragraph in paragraphs.chain(&part.details) {
-            fill_with(Lang::En, paragraph, |source| {
-                values.extend(self.evaluate(When::Now, source).map(|it| (source.to_owned(), it)));
+            interpolate_with(Lang::En, paragraph, |source| {
+                values.extend(self.evaluate(ValuesAt::Now, source).map(|it| (source.to_owned(), it)));
                 None
             });
         }
@@ -93,45 +93,45 @@ impl LessonState<'_> {
 
 impl LessonHandler<'_> {
     /// Keeps the values of the open part's explanation as they are at the cursor.
-    pub(crate) fn keep_result(&mut self) {
-        if !self.class.is_headless {
+    pub(crate) fn freeze_result(&mut self) {
+        if !self.lessons.is_headless {
             let values = self.lesson_state().result_values();
-            self.class.at.iter_mut().for_each(|at| at.result.clone_from(&values));
+            self.lessons.active.iter_mut().for_each(|at| at.result.clone_from(&values));
         }
     }
 }
 
 /// Replaces the expressions in braces. `value` returns `None` for one that cannot be evaluated, and `Some(None)` for an
 /// unknown value.
-fn fill_with(
+fn interpolate_with(
     lang: Lang,
     sentence: &str,
-    mut value: impl FnMut(&str) -> Option<Option<Evaluated>>,
+    mut value: impl FnMut(&str) -> Option<Option<CheckValue>>,
 ) -> String {
-    let as_text = |it: Option<Evaluated>| it.map_or_else(|| "?".into(), |it| shown(lang, &it));
+    let as_text = |it: Option<CheckValue>| it.map_or_else(|| "?".into(), |it| shown(lang, &it));
     let filled =
         fill(sentence, |it| Ok::<_, Infallible>(value(it).map(as_text).unwrap_or_default()));
     filled.ok().flatten().unwrap_or_else(|| sentence.to_owned())
 }
 
-pub(crate) fn shown(lang: Lang, value: &Evaluated) -> String {
+pub(crate) fn shown(lang: Lang, value: &CheckValue) -> String {
     match value {
-        Evaluated::Text(text) if text.is_empty() => word(lang, "lesson-nobody"),
-        Evaluated::Text(text) => text.clone(),
-        Evaluated::Number(number) => number.to_string(),
+        CheckValue::Text(text) if text.is_empty() => word(lang, "lesson-nobody"),
+        CheckValue::Text(text) => text.clone(),
+        CheckValue::Number(number) => number.to_string(),
         // Use milliseconds, since the short wait of a manual failover would read as 0.0 seconds.
-        Evaluated::Span(micros @ 1..100_000) => text(
+        CheckValue::Duration(micros @ 1..100_000) => text(
             lang,
             "story-milliseconds",
             &[("n", format!("{:.1}", *micros as f64 / 1e3).into())],
         ),
-        Evaluated::Span(micros) => {
+        CheckValue::Duration(micros) => {
             let number = match micros % 1_000_000 {
                 0 => format!("{}", micros / 1_000_000),
                 _ => format!("{:.1}", *micros as f64 / 1e6),
             };
             text(lang, "story-seconds", &[("n", number.into())])
         }
-        Evaluated::Truth(_) => String::new(),
+        CheckValue::Bool(_) => String::new(),
     }
 }

@@ -14,7 +14,7 @@ use deck::{Deck, Slide, SlideKind};
 use saved::{Ballot, Cursor, Round, SavedPresentation};
 use std::collections::BTreeMap;
 
-const MAX_HANDS: u32 = 999;
+const MAX_VOTES: u32 = 999;
 /// A timer that is left within this many milliseconds was opened by accident, and is reset.
 const TIMER_GRACE_MS: u64 = 10_000;
 
@@ -27,14 +27,14 @@ pub(crate) struct Presentation {
 /// The presentation state of the open part: what has been revealed to the class so far.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Presented {
-    /// The first votes on this lesson's predictions, by part and choice. Derived, for [`Presented::hands`].
-    hands: BTreeMap<(usize, usize), u32>,
+    /// The first votes on this lesson's predictions, by part and choice. Derived, for [`Presented::votes`].
+    votes: BTreeMap<(usize, usize), u32>,
     /// How many parts of the result and its explanation were shown.
-    pub shown: usize,
+    pub reveals_shown: usize,
     /// Whether the follow-up question was put to the class.
-    pub asked: bool,
+    pub is_follow_up_asked: bool,
     /// How many lines of the solution were run.
-    pub lines: usize,
+    pub lines_run: usize,
     pub(crate) round: Round,
     /// When the solution's next line is due. Time stops there, so a long explanation cannot spoil the solution.
     pub(crate) next_line_at: Option<Time>,
@@ -42,8 +42,8 @@ pub struct Presented {
 
 impl Presented {
     /// How many voted for this choice in the first vote.
-    pub fn hands(&self, part: usize, choice: usize) -> u32 {
-        self.hands.get(&(part, choice)).copied().unwrap_or(0)
+    pub fn votes(&self, part: usize, choice: usize) -> u32 {
+        self.votes.get(&(part, choice)).copied().unwrap_or(0)
     }
 }
 
@@ -57,7 +57,7 @@ impl Presentation {
     }
 
     /// Records the number of votes for a choice in the open round.
-    pub(crate) fn count(&mut self, choice: usize, hands: u32) {
+    pub(crate) fn set_votes(&mut self, choice: usize, hands: u32) {
         let (is_follow_up, round) = match self.saved.cursor {
             Cursor::Vote(round) => (false, round),
             Cursor::FollowUp(round) => (true, round),
@@ -66,7 +66,7 @@ impl Presentation {
         if round != Round::Discussion && self.is_at_step() {
             let ballot = Ballot { slide: self.saved.slide, is_follow_up, round, choice };
             self.saved.votes.retain(|it| it.0 != ballot);
-            self.saved.votes.push((ballot, hands.min(MAX_HANDS)));
+            self.saved.votes.push((ballot, hands.min(MAX_VOTES)));
         }
     }
 
@@ -104,28 +104,28 @@ impl Presentation {
 impl Lessons {
     /// What a class has seen, if the lesson is being presented.
     pub fn presented(&self) -> Option<&Presented> {
-        self.at.as_ref()?.presented.as_ref()
+        self.active.as_ref()?.presented.as_ref()
     }
 
     pub(crate) fn presented_mut(&mut self) -> Option<&mut Presented> {
-        self.at.as_mut()?.presented.as_mut()
+        self.active.as_mut()?.presented.as_mut()
     }
 
-    pub(crate) fn derive_hands(&mut self) {
+    pub(crate) fn derive_votes(&mut self) {
         if let Some(hands) = self.presentation.as_ref().map(|it| it.first_votes())
             && let Some(presented) = self.presented_mut()
         {
-            presented.hands = hands;
+            presented.votes = hands;
         }
     }
 
     /// Opens the follow-up question. A class can be asked it again.
     pub(crate) fn open_follow_up(&mut self) {
         self.screen.is_follow_up_open = true;
-        if let Some(at) = &mut self.at
+        if let Some(at) = &mut self.active
             && let Some(presented) = &mut at.presented
         {
-            (presented.asked, presented.round, at.why) = (true, Round::First, None);
+            (presented.is_follow_up_asked, presented.round, at.follow_up_answer) = (true, Round::First, None);
         }
     }
 }

@@ -20,7 +20,7 @@ pub struct LessonProgress {
     /// The index of the next part.
     pub part: usize,
     /// The total number of parts.
-    pub of: usize,
+    #[serde(rename = "of")] pub part_count: usize,
     /// Whether the learner has reached the end of the lesson.
     pub done: bool,
     /// The parts whose exercise was skipped and has not been solved since.
@@ -65,11 +65,11 @@ impl Progress {
 impl LessonState<'_> {
     /// Whether an earlier part has an exercise that was left unsolved.
     pub(crate) fn has_skipped(self, part: usize) -> bool {
-        let Some((lesson, at)) = self.class.open_lesson() else { return false };
-        match self.given() {
+        let Some((lesson, at)) = self.lessons.open_lesson() else { return false };
+        match self.open_attempt() {
             Some(given) => tasks(lesson).any(|task| task == part) && !given.has_solved(part),
             None if at.presented.is_some() => false,
-            None => self.class.progress.of(&at.id).is_some_and(|own| own.unsolved.contains(&part)),
+            None => self.lessons.progress.of(&at.id).is_some_and(|own| own.unsolved.contains(&part)),
         }
     }
 }
@@ -78,20 +78,20 @@ impl LessonHandler<'_> {
     /// Loads and merges the saved copies. For each lesson the latest entry wins.
     pub(crate) fn load_progress(&mut self) {
         for saved in self.storage.load::<SavedProgress>().into_iter().rev() {
-            self.class.merge_progress(saved);
+            self.lessons.merge_progress(saved);
         }
     }
 
     /// Downloads the progress as a file, so that the learner can continue in another browser.
     pub(crate) fn export_progress(&mut self) {
-        let (name, text) = ("slotlab-progress.json".into(), self.class.saved_progress.to_file());
-        self.cx.effects.push(Effect::Save { name, text });
+        let (name, text) = ("slotlab-progress.json".into(), self.lessons.saved_progress.to_file());
+        self.cx.effects.push(Effect::DownloadText { name, text });
     }
 
     /// Saves a lesson as the one that the learner worked on last.
     pub(crate) fn touch_progress(&mut self, id: &str) {
-        let date = self.class.saved_progress.next_date(self.date);
-        if let Some(known) = self.class.saved_progress.lessons.get_mut(id) {
+        let date = self.lessons.saved_progress.next_date(self.date);
+        if let Some(known) = self.lessons.saved_progress.lessons.get_mut(id) {
             known.date = date;
             self.persist_progress();
         }
@@ -99,39 +99,39 @@ impl LessonHandler<'_> {
 
     /// Updates the derived progress and writes the saved progress to the browser's storage.
     pub(crate) fn persist_progress(&mut self) {
-        self.class.refresh_progress();
-        let progress = self.class.saved_progress.clone();
+        self.lessons.refresh_progress();
+        let progress = self.lessons.saved_progress.clone();
         self.records().save_record(ID, &progress);
     }
 
     /// Records that the parts before `part` are passed. Assigned exercises and presentations are not saved as the
     /// learner's own progress.
     pub(crate) fn note_progress(&mut self, part: usize) {
-        let Some(at) = &mut self.class.at else { return };
-        let (was_behind, part) = (at.part < at.passed, part.max(at.passed));
-        at.passed = part;
-        if self.lesson_state().given().is_some() || self.class.presented().is_some() {
+        let Some(at) = &mut self.lessons.active else { return };
+        let (was_behind, part) = (at.part < at.parts_passed, part.max(at.parts_passed));
+        at.parts_passed = part;
+        if self.lesson_state().open_attempt().is_some() || self.lessons.presented().is_some() {
             return;
         }
-        let Some((lesson, at)) = self.class.open_lesson().filter(|it| !it.0.is_excerpt()) else {
+        let Some((lesson, at)) = self.lessons.open_lesson().filter(|it| !it.0.is_excerpt()) else {
             return;
         };
-        let (id, of) = (at.id.clone(), lesson.parts.len());
-        let mut known = self.class.progress.of(&id).cloned().unwrap_or_default();
-        match at.stage {
-            PartPhase::Work if at.part < part && !was_behind => _ = known.unsolved.insert(at.part),
-            stage if stage.is_over() => _ = known.unsolved.remove(&at.part),
+        let (id, part_count) = (at.id.clone(), lesson.parts.len());
+        let mut known = self.lessons.progress.of(&id).cloned().unwrap_or_default();
+        match at.phase {
+            PartPhase::Working if at.part < part && !was_behind => _ = known.unsolved.insert(at.part),
+            stage if stage.is_finished() => _ = known.unsolved.remove(&at.part),
             _ => {}
         }
         let done = LessonProgress {
-            part: part % of,
-            of,
-            done: known.done || of <= part,
+            part: part % part_count,
+            part_count,
+            done: known.done || part_count <= part,
             unsolved: known.unsolved,
-            date: self.class.saved_progress.next_date(self.date),
+            date: self.lessons.saved_progress.next_date(self.date),
         };
         let saved = SavedLesson::new(&done, &lesson.part_names());
-        self.class.saved_progress.lessons.insert(id, saved);
+        self.lessons.saved_progress.lessons.insert(id, saved);
         self.persist_progress();
     }
 }

@@ -1,7 +1,7 @@
 //! Read-only queries about the open lesson: its checks, its parts and the student's attempt.
 
 use crate::labs::storage::Storage;
-use crate::lessons::{LessonVisit, Lessons, PartPhase, StudentAttempt, When, with_check_context};
+use crate::lessons::{LessonVisit, Lessons, PartPhase, StudentAttempt, ValuesAt, with_check_context};
 use crate::simulation::run::Run;
 use slotlab_what_if::checks::CheckContext;
 use crate::formats::Task;
@@ -9,7 +9,7 @@ use crate::formats::Task;
 /// Read-only access to the lesson state and the run.
 #[derive(Clone, Copy)]
 pub(crate) struct LessonState<'a> {
-    pub(crate) class: &'a Lessons,
+    pub(crate) lessons: &'a Lessons,
     /// Present if the open lab belongs to a lesson.
     pub(crate) visit: Option<&'a LessonVisit>,
     pub(crate) run: &'a Option<Run>,
@@ -20,52 +20,52 @@ pub(crate) struct LessonState<'a> {
 
 impl<'a> LessonState<'a> {
     /// The student's attempt, if the open lesson is an exercise that was handed out.
-    pub(crate) fn given(self) -> Option<&'a StudentAttempt> {
-        self.visit?.given.as_deref()
+    pub(crate) fn open_attempt(self) -> Option<&'a StudentAttempt> {
+        self.visit?.attempt.as_deref()
     }
 
     /// Whether a prediction's pre-simulated run is being played, during which nothing may reveal its outcome.
     pub(crate) fn is_watching_prediction(self) -> bool {
-        self.class.at.as_ref().is_some_and(|at| matches!(at.stage, PartPhase::Watch(_)))
+        self.lessons.active.as_ref().is_some_and(|at| matches!(at.phase, PartPhase::Watching(_)))
     }
 
     /// Calls `look` with the run at the cursor, as this part's checks see it.
-    pub(crate) fn with_seen<T>(self, look: impl FnOnce(&CheckContext<'_>) -> T) -> Option<T> {
-        let (run, at) = (self.run.as_ref()?, self.class.at.as_ref()?);
-        Some(with_check_context(run, at.begin()?, look))
+    pub(crate) fn with_check_context<T>(self, look: impl FnOnce(&CheckContext<'_>) -> T) -> Option<T> {
+        let (run, at) = (self.run.as_ref()?, self.lessons.active.as_ref()?);
+        Some(with_check_context(run, at.part_start()?, look))
     }
 
-    /// Like `with_seen`, but for the moment `when`, wherever the cursor is.
-    pub(crate) fn with_seen_at<T>(
+    /// Like `with_check_context`, but for the moment `when`, wherever the cursor is.
+    pub(crate) fn with_check_context_at<T>(
         self,
-        when: When,
+        when: ValuesAt,
         look: impl FnOnce(&CheckContext<'_>) -> T,
     ) -> Option<T> {
         let seeing = match when {
-            When::Now => return self.with_seen(look),
-            When::Begin => {
+            ValuesAt::Now => return self.with_check_context(look),
+            ValuesAt::PartStart => {
                 return self
-                    .with_seen(|seen| look(&CheckContext { now: seen.since, log: &[], ..*seen }));
+                    .with_check_context(|seen| look(&CheckContext { now: seen.since, log: &[], ..*seen }));
             }
-            When::End(seeing) => seeing,
+            ValuesAt::End(seeing) => seeing,
         };
         let run = self.run.as_ref()?;
-        let (log, services) =
-            (run.timeline().log_of(seeing.lane), run.timeline().services_of(seeing.lane));
+        let (log, service_history) =
+            (run.timeline().log_of(seeing.branch), run.timeline().availability_of(seeing.branch));
         let end = log.partition_point(|entry| entry.at <= seeing.end);
-        self.with_seen(|seen| {
+        self.with_check_context(|seen| {
             let begin = (run.log().len() - seen.log.len()).min(end);
             let log = &log[begin..end];
-            let world = &seen.world.with_history(run.timeline().history_of(seeing.lane));
-            look(&CheckContext { world, log, services, now: seeing.end, ..*seen })
+            let world = &seen.world.with_history(run.timeline().history_of(seeing.branch));
+            look(&CheckContext { world, log, service_history, now: seeing.end, ..*seen })
         })
     }
 
     /// Evaluates the part's goals (which must become true) and rules (which must stay true) at the cursor.
     pub(crate) fn checks(self) -> Option<(Vec<bool>, Vec<bool>)> {
-        let (lesson, at) = self.class.open_lesson()?;
+        let (lesson, at) = self.lessons.open_lesson()?;
         let Task::Exercise(exercise) = &lesson.parts.get(at.part)?.task else { return None };
-        self.with_seen(|seen| {
+        self.with_check_context(|seen| {
             let all = |list: &[(String, slotlab_what_if::checks::Expression)]| {
                 list.iter().map(|(_, ask)| ask.holds(seen)).collect()
             };
@@ -74,26 +74,26 @@ impl<'a> LessonState<'a> {
     }
 
     pub(super) fn took_too_long(self) -> Option<bool> {
-        let (lesson, at) = self.class.open_lesson()?;
+        let (lesson, at) = self.lessons.open_lesson()?;
         let Task::Exercise(exercise) = &lesson.parts.get(at.part)?.task else { return None };
         let mut checks = exercise.goals.iter().chain(&exercise.rules);
-        self.with_seen(|seen| checks.any(|(_, ask)| matches!(ask.miss(seen), Some((.., true)))))
+        self.with_check_context(|seen| checks.any(|(_, ask)| matches!(ask.failing_comparison(seen), Some((.., true)))))
     }
 
     /// The number of parts passed. A student who has reached the hand-in has passed all of them.
     pub(crate) fn parts_passed(self) -> usize {
-        let Some((lesson, at)) = self.class.open_lesson() else { return 0 };
-        match self.given() {
+        let Some((lesson, at)) = self.lessons.open_lesson() else { return 0 };
+        match self.open_attempt() {
             Some(given) if given.was_at_end => lesson.parts.len(),
             _ if at.presented.is_some() => at.part,
-            _ => at.passed.max(at.part),
+            _ => at.parts_passed.max(at.part),
         }
     }
 
     /// In a replay without a viewer, the index of the part that follows a running prediction. No action can come after
     /// the prediction there, so that part starts from its end.
-    pub(crate) fn foreseen(self) -> Option<usize> {
-        let at = self.class.at.as_ref().filter(|_| self.class.is_headless)?;
-        matches!(at.stage, PartPhase::Watch(_)).then_some(at.part + 1)
+    pub(crate) fn part_after_prediction(self) -> Option<usize> {
+        let at = self.lessons.active.as_ref().filter(|_| self.lessons.is_headless)?;
+        matches!(at.phase, PartPhase::Watching(_)).then_some(at.part + 1)
     }
 }

@@ -31,14 +31,14 @@ pub(crate) struct WorkRevision {
 impl LessonState<'_> {
     /// The revision of the work on the open exercise, if there is one.
     pub(crate) fn work_revision(self) -> Option<WorkRevision> {
-        let (given, at) = (self.given()?, self.class.at.as_ref()?);
+        let (given, at) = (self.open_attempt()?, self.lessons.active.as_ref()?);
         let timeline = self.run.as_ref()?.timeline();
-        let assigned = self.class.assignment.iter().flat_map(|it| &it.exercises);
+        let assigned = self.lessons.assignment.iter().flat_map(|it| &it.exercises);
         Some(WorkRevision {
-            attempt: (given.hand.name.clone(), given.hand.exercise.clone()),
+            attempt: (given.hand_in.name.clone(), given.hand_in.exercise.clone()),
             part: at.part,
             hints: at.hints,
-            guesses: given.hand.guesses.len(),
+            guesses: given.hand_in.guesses.len(),
             answers: given.log.answers.len(),
             assigned_answers: assigned
                 .flat_map(|it| &it.attempt)
@@ -68,7 +68,7 @@ impl LessonState<'_> {
 impl LessonHandler<'_> {
     /// Notes the open part's [verdicts](LessonState::verdicts) in the attempt.
     pub(crate) fn record_verdicts(&mut self) {
-        let Some(at) = &self.class.at else { return };
+        let Some(at) = &self.lessons.active else { return };
         let verdicts = self.lesson_state().verdicts(at.part);
         let Some(attempt) = self.attempt_mut() else { return };
         attempt.add_verdicts(verdicts);

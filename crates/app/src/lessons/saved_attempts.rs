@@ -29,11 +29,11 @@ fn attempt_id(name: &str, exercise: &str, variant: &str) -> String {
 
 impl StudentAttempt {
     pub(crate) fn id(&self) -> String {
-        attempt_id(&self.hand.name, &self.hand.exercise, &self.log.variant)
+        attempt_id(&self.hand_in.name, &self.hand_in.exercise, &self.log.variant)
     }
     /// Marks parts that exceed the grader's limits as unsolved. Slotlab 0.1.0 saved such parts as solved.
     fn unsolve_ungradable(&mut self) {
-        let refused = self.hand.works.iter().filter(|work| work.check_limits(0).is_err());
+        let refused = self.hand_in.parts.iter().filter(|work| work.check_limits(0).is_err());
         refused.for_each(|work| self.solved.retain(|part| *part != work.part));
     }
     /// Orders copies of a part whose actions cannot be compared, because one omits them.
@@ -44,26 +44,26 @@ impl StudentAttempt {
     /// Adds a browser's copy to that of a server, whose answers and predictions count first.
     pub(crate) fn merge_local(&mut self, mut local: StudentAttempt) {
         std::mem::swap(&mut self.log.answers, &mut local.log.answers);
-        std::mem::swap(&mut self.hand.guesses, &mut local.hand.guesses);
+        std::mem::swap(&mut self.hand_in.guesses, &mut local.hand_in.guesses);
         self.merge(local);
     }
     /// Adds another copy's work. Where both have different unsolved work on a part, this copy's stays.
     fn merge(&mut self, other: StudentAttempt) {
-        for theirs in &other.hand.works {
+        for theirs in &other.hand_in.parts {
             let solved = (self.has_solved(theirs.part), other.has_solved(theirs.part));
             let ranks = (self.rank(theirs.part), other.rank(theirs.part));
             let omits = [&*self, &other].map(|it| it.log.omitted.actions.contains(&theirs.part));
-            let mine = self.hand.work_mut(theirs.part);
+            let mine = self.hand_in.work_mut(theirs.part);
             let hints = mine.hints.max(theirs.hints);
             let is_further =
-                mine.acts.len() < theirs.acts.len() && theirs.acts.starts_with(&mine.acts);
+                mine.actions.len() < theirs.actions.len() && theirs.actions.starts_with(&mine.actions);
             let score = other.scores.get(&theirs.part);
             let is_better = score.is_some() && score < self.scores.get(&theirs.part);
-            let earns_more = !mine.acts.starts_with(&theirs.acts)
+            let earns_more = !mine.actions.starts_with(&theirs.actions)
                 && self.points.of(theirs.part).goals < other.points.of(theirs.part).goals;
             let takes_theirs = match omits {
                 [false, false] => is_better || !solved.0 && (solved.1 || is_further || earns_more),
-                _ => ranks.0 < ranks.1 || mine.acts.is_empty() && ranks.0.0 == 0,
+                _ => ranks.0 < ranks.1 || mine.actions.is_empty() && ranks.0.0 == 0,
             };
             if takes_theirs {
                 self.log.omitted.set_actions(theirs.part, omits[1]);
@@ -79,8 +79,8 @@ impl StudentAttempt {
             }
         }
         // The other copy was saved first, so its predictions were made first.
-        let later = std::mem::replace(&mut self.hand.guesses, other.hand.guesses);
-        later.into_iter().for_each(|(part, choice)| self.hand.guess(part, choice));
+        let later = std::mem::replace(&mut self.hand_in.guesses, other.hand_in.guesses);
+        later.into_iter().for_each(|(part, choice)| self.hand_in.guess(part, choice));
         let verdicts = [&other.long_answers[..], &other.log.omitted.answers[..]].concat();
         self.log.merge(other.log);
         self.add_verdicts(verdicts);
@@ -91,8 +91,8 @@ impl StudentAttempt {
         }
         self.part = self.part.max(other.part);
         self.was_at_end |= other.was_at_end;
-        self.micros = self.micros.max(other.micros);
-        self.hand.seconds = self.hand.seconds.max(other.hand.seconds);
+        self.time_spent_us = self.time_spent_us.max(other.time_spent_us);
+        self.hand_in.seconds = self.hand_in.seconds.max(other.hand_in.seconds);
     }
 }
 
@@ -100,10 +100,10 @@ impl LessonState<'_> {
     /// Whether this student has saved work on any version of the exercise.
     pub(crate) fn has_attempt(self, name: &str, exercise: &Lesson) -> bool {
         let copies = self.storage.copies(RecordKind::Attempt);
-        let assignment = self.class.assignment.as_ref().filter(|_| self.class.offered.is_none());
+        let assignment = self.lessons.assignment.as_ref().filter(|_| self.lessons.offered.is_none());
         let variant = assignment.map(|it| it.variant(exercise)).unwrap_or_default();
         exercise.versions().map(|digest| attempt_id(name, digest, &variant)).any(|id| {
-            self.class.legacy_attempts.contains(&id) || copies.iter().any(|copy| copy.id == id)
+            self.lessons.legacy_attempts.contains(&id) || copies.iter().any(|copy| copy.id == id)
         })
     }
 }
@@ -114,7 +114,7 @@ impl LessonHandler<'_> {
         let copies = self.storage.copies(RecordKind::Attempt).into_iter();
         let legacy = copies.filter(|copy| copy.id == legacy::ATTEMPT_ID);
         let read = legacy.filter_map(|copy| self.storage.read::<StudentAttempt>(&copy.key));
-        self.class.legacy_attempts = read.map(|given| given.id()).collect();
+        self.lessons.legacy_attempts = read.map(|given| given.id()).collect();
     }
 
     pub(crate) fn merged_attempt(
@@ -133,7 +133,7 @@ impl LessonHandler<'_> {
     /// Saves the work on the open exercise, merged with what other tabs have saved.
     pub(crate) fn save_attempt(&mut self) {
         self.record_work();
-        let Some(mut given) = self.lesson_state().given().cloned() else { return };
+        let Some(mut given) = self.lesson_state().open_attempt().cloned() else { return };
         given.unsolve_ungradable();
         let (id, mut replaced) = (given.id(), Vec::new());
         // The oldest is merged last, so that its predictions count.

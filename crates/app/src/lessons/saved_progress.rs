@@ -38,7 +38,7 @@ pub(super) struct SavedLesson {
     passed: Vec<String>,
     unsolved: Vec<String>,
     /// The number of parts, for an exercise that is not in the library.
-    of: usize,
+    #[serde(rename = "of")] part_count: usize,
     pub(super) done: bool,
     pub(super) date: u64,
 }
@@ -97,7 +97,7 @@ pub(super) fn chapter_key(chapter: usize) -> String {
 impl SavedLesson {
     /// Converts part indexes to names. A part beyond `names` is identified by its number.
     pub(super) fn new(progress: &LessonProgress, names: &[&str]) -> SavedLesson {
-        let LessonProgress { part, of, done, date, ref unsolved } = *progress;
+        let LessonProgress { part, part_count, done, date, ref unsolved } = *progress;
         let name = |part: usize| {
             names
                 .get(part)
@@ -107,7 +107,7 @@ impl SavedLesson {
             next: (part != 0).then(|| name(part)),
             passed: (0..part.min(names.len())).map(name).collect(),
             unsolved: unsolved.iter().copied().map(name).collect(),
-            of,
+            part_count,
             done,
             date,
         }
@@ -117,10 +117,10 @@ impl SavedLesson {
         let index =
             |name: &String| names.iter().position(|it| it == name).or_else(|| index_of(name));
         let part = self.next.as_ref().and_then(index).unwrap_or(0);
-        let of = if names.is_empty() { self.of } else { names.len() };
+        let part_count = if names.is_empty() { self.part_count } else { names.len() };
         let mut progress = LessonProgress {
             part,
-            of,
+            part_count,
             done: self.done,
             date: self.date,
             ..LessonProgress::default()
@@ -160,7 +160,7 @@ impl SavedProgress {
         };
         let read = match header.version.unwrap_or(1) {
             version if Self::KIND.version() < version => {
-                return Some(Err(ReadError::Newer(version)));
+                return Some(Err(ReadError::NewerVersion(version)));
             }
             ..=1 => from_json::<FileVersion1>(text).map(|file| Self::migrate(file.lessons)),
             _ => from_json(text),
@@ -177,7 +177,7 @@ impl SavedProgress {
                 saved.lessons.insert(key, SavedLesson::new(&entry, &names));
                 continue;
             };
-            let names = (0..entry.of)
+            let names = (0..entry.part_count)
                 .map_while(|step| editions::first_step_at(CourseStep { chapter, step }));
             for (step, name) in names.enumerate() {
                 let (done, is_current) = (!entry.unsolved.contains(&step), step == entry.part);
@@ -246,7 +246,7 @@ fn carry_finished_chapters(steps: &mut BTreeMap<String, SavedStep>) {
 fn chapter(steps: &BTreeMap<String, SavedStep>, names: &[String]) -> Option<LessonProgress> {
     let steps = names.iter().map(|name| steps.get(name)).enumerate();
     let (date, part) = steps.clone().filter_map(|(index, it)| Some((it?.date, index))).max()?;
-    let mut chapter = LessonProgress { part, of: names.len(), date, ..LessonProgress::default() };
+    let mut chapter = LessonProgress { part, part_count: names.len(), date, ..LessonProgress::default() };
     chapter.unsolved.extend(steps.filter(|it| it.1.is_none_or(|it| !it.done)).map(|it| it.0));
     chapter.done = chapter.unsolved.is_empty();
     Some(chapter)

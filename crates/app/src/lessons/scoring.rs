@@ -9,7 +9,7 @@ use crate::controls::nodes::cluster::{self, Blocker};
 use crate::effects::Effect;
 use crate::simulation::run::operations::sample::open_transfers;
 use slotlab_engine::script::fingerprint;
-use crate::formats::{HandIn, Part, Work};
+use crate::formats::{HandIn, Part, PartWork};
 use slotlab_engine::timeline::BranchId;
 use serde::{Deserialize, Serialize};
 
@@ -18,7 +18,7 @@ use serde::{Deserialize, Serialize};
 pub(crate) struct Solution {
     pub(super) score: Option<u64>,
     /// The actions that lead to the solution. `None` if they are not needed, or exceed the limits of a replay.
-    pub(super) work: Option<Work>,
+    pub(super) work: Option<PartWork>,
 }
 
 /// The try in which a scored task is solved.
@@ -31,7 +31,7 @@ pub(crate) struct SolvedTry {
 
 impl<'a> LessonState<'a> {
     pub(crate) fn part(self) -> Option<&'a Part> {
-        let (lesson, at) = self.class.open_lesson()?;
+        let (lesson, at) = self.lessons.open_lesson()?;
         lesson.parts.get(at.part)
     }
 
@@ -42,19 +42,19 @@ impl<'a> LessonState<'a> {
     /// The score at the cursor; None if the task has none or it is unknown.
     pub(crate) fn live_score(self) -> Option<u64> {
         let score = self.part()?.score.as_ref()?;
-        self.with_seen(|seen| score.of(seen))?
+        self.with_check_context(|seen| score.of(seen))?
     }
 
     /// The score of this try, if it solves the task.
     pub(crate) fn solved_score(self) -> Option<u64> {
-        let at = self.class.at.as_ref().filter(|at| at.stage == PartPhase::Solved)?;
+        let at = self.lessons.active.as_ref().filter(|at| at.phase == PartPhase::Solved)?;
         Some(at.solved_try?.score)
     }
 
     /// The lowest score of the open part, in this visit or in the hand-in.
     pub(crate) fn best_score(self) -> Option<u64> {
-        let at = self.class.at.as_ref()?;
-        match self.given() {
+        let at = self.lessons.active.as_ref()?;
+        match self.open_attempt() {
             Some(given) => given.scores.get(&at.part).copied(),
             None => at.best.get(&at.part)?.score,
         }
@@ -62,29 +62,29 @@ impl<'a> LessonState<'a> {
 
     /// Whether the open task has a score or a saved result, from this try or an earlier one.
     pub(crate) fn has_result(self) -> bool {
-        self.best_score().is_some() || self.class.at.as_ref().is_some_and(|at| at.result.is_some())
+        self.best_score().is_some() || self.lessons.active.as_ref().is_some_and(|at| at.result.is_some())
     }
 
     /// An anonymous hand-in that replays to the best score. Individual values cannot be drawn again without a name.
     pub(crate) fn best_solution(self) -> Option<HandIn> {
-        let (lesson, at) = self.class.open_lesson().filter(|it| it.1.values.is_none())?;
+        let (lesson, at) = self.lessons.open_lesson().filter(|it| it.1.values.is_none())?;
         self.best_score()?;
-        let work = match self.given() {
-            Some(given) => given.hand.works.iter().find(|it| it.part == at.part)?,
+        let work = match self.open_attempt() {
+            Some(given) => given.hand_in.parts.iter().find(|it| it.part == at.part)?,
             None => at.best.get(&at.part)?.work.as_ref()?,
         };
         Some(HandIn {
             name: "-".into(),
             exercise: crate::formats::course::LessonRef::decode(&lesson.digest).lesson.to_owned(),
             seed: self.run.as_ref()?.world().seed().0,
-            works: vec![work.clone()],
+            parts: vec![work.clone()],
             ..HandIn::default()
         })
     }
 
     /// The indexes of the `mistake` lines that are shown. A design that has not been tested may be unfinished.
     pub(crate) fn mistake_indexes(self) -> Vec<usize> {
-        match &self.class.at {
+        match &self.lessons.active {
             Some(at) if self.has_failures() => at.test_mistakes.clone(),
             _ => self.mistakes_at_cursor(),
         }
@@ -96,12 +96,12 @@ impl<'a> LessonState<'a> {
 
     fn mistakes_at_cursor(self) -> Vec<usize> {
         let is_open =
-            self.is_scored() || self.class.at.iter().any(|at| at.stage == PartPhase::Work);
+            self.is_scored() || self.lessons.active.iter().any(|at| at.phase == PartPhase::Working);
         let Some(part) = self.part().filter(|it| is_open && !it.mistakes.is_empty()) else {
             return Vec::new();
         };
         let all = 0..part.mistakes.len();
-        self.with_seen(|seen| all.filter(|it| part.mistakes[*it].check.holds(seen)).collect())
+        self.with_check_context(|seen| all.filter(|it| part.mistakes[*it].check.holds(seen)).collect())
             .unwrap_or_default()
     }
 
@@ -120,7 +120,7 @@ impl<'a> LessonState<'a> {
 
     /// Whether an unsolved task has a broken rule or a mistake, or the learner has taken it over its budget.
     pub(crate) fn has_mistake(self) -> bool {
-        let Some(at) = self.class.at.as_ref().filter(|at| at.stage == PartPhase::Work) else {
+        let Some(at) = self.lessons.active.as_ref().filter(|at| at.phase == PartPhase::Working) else {
             return false;
         };
         // Exploring after a solution is no mistake, but a design that fails its test has one.
@@ -138,11 +138,11 @@ impl<'a> LessonState<'a> {
     }
 
     /// Whether the task is solved at the cursor, apart from its failures.
-    fn meets_task(self) -> bool {
+    fn is_task_met(self) -> bool {
         let Some((part, (goals, rules))) = self.part().zip(self.checks()) else { return false };
         goals.iter().chain(&rules).all(|holds| *holds)
             && self.questions().iter().all(|it| it.is_right)
-            && self.with_seen(|seen| part.conditions().all(|it| it.holds(seen, true))) == Some(true)
+            && self.with_check_context(|seen| part.conditions().all(|it| it.holds(seen, true))) == Some(true)
     }
 
     /// Whether a migration of several slots has finished one and not yet begun the next. That temporary layout does not
@@ -156,18 +156,18 @@ impl<'a> LessonState<'a> {
 
     /// The solution at the cursor. If the task has failures, it counts once they pass from this moment.
     pub(crate) fn candidate(self) -> Option<Solution> {
-        let (run, at) = (self.run.as_ref()?, self.class.at.as_ref()?);
-        if !self.meets_task() || self.is_between_slots() {
+        let (run, at) = (self.run.as_ref()?, self.lessons.active.as_ref()?);
+        if !self.is_task_met() || self.is_between_slots() {
             return None;
         }
         let score = self.live_score();
         let is_needed = match score {
             Some(score) => self.best_score().is_none_or(|best| score < best),
-            None => self.given().is_some_and(|given| !given.has_solved(at.part)),
+            None => self.open_attempt().is_some_and(|given| !given.has_solved(at.part)),
         };
-        let work = match is_needed.then(|| gradable::work(run, at)) {
-            Some(Ok(work)) => Some(Work { seen: Some(fingerprint(run.world(), &[])), ..work }),
-            Some(Err(_)) if self.given().is_some() => return None,
+        let work = match is_needed.then(|| gradable::recorded_work(run, at)) {
+            Some(Ok(work)) => Some(PartWork { fingerprint: Some(fingerprint(run.world(), &[])), ..work }),
+            Some(Err(_)) if self.open_attempt().is_some() => return None,
             Some(Err(_)) | None => None,
         };
         Some(Solution { score, work })
@@ -180,7 +180,7 @@ impl<'a> LessonState<'a> {
 
     /// Whether the learner has acted or undone something since the task became solved.
     fn has_changed_solution(self) -> bool {
-        let solved = self.class.at.as_ref().and_then(|at| at.solved_try);
+        let solved = self.lessons.active.as_ref().and_then(|at| at.solved_try);
         solved.is_some_and(|it| Some(it.actions) != self.action_count())
     }
 }
@@ -189,7 +189,7 @@ impl LessonHandler<'_> {
     /// Records the mistakes and the solution at the cursor.
     pub(super) fn evaluate(&mut self) {
         for index in self.lesson_state().mistake_indexes() {
-            if let Some(at) = self.class.at.as_mut().filter(|at| !at.mistakes.contains(&index)) {
+            if let Some(at) = self.lessons.active.as_mut().filter(|at| !at.mistakes.contains(&index)) {
                 at.mistakes.push(index);
             }
         }
@@ -201,7 +201,7 @@ impl LessonHandler<'_> {
         match state.candidate() {
             Some(solution) => self.accept(solution),
             None if state.has_changed_solution() => self.reopen(),
-            None => self.follow_points(),
+            None => self.sync_points(),
         }
     }
 
@@ -214,12 +214,12 @@ impl LessonHandler<'_> {
         let earlier = state.solved_score().filter(|_| !state.has_changed_solution());
         let score = solution.score.into_iter().chain(earlier).min();
         let actions = state.action_count();
-        let Some(at) = &mut self.class.at else { return };
-        let is_new = std::mem::replace(&mut at.stage, PartPhase::Solved) != PartPhase::Solved;
+        let Some(at) = &mut self.lessons.active else { return };
+        let is_new = std::mem::replace(&mut at.phase, PartPhase::Solved) != PartPhase::Solved;
         let actions = at.solved_try.filter(|_| !is_new).map(|it| it.actions).or(actions);
         at.solved_try = score.zip(actions).map(|(score, actions)| SolvedTry { score, actions });
         let (part, hints) = (at.part, at.hints);
-        match self.visit.as_mut().and_then(|visit| visit.given.as_mut()) {
+        match self.visit.as_mut().and_then(|visit| visit.attempt.as_mut()) {
             Some(given) if is_best || !given.has_solved(part) => {
                 given.solve(part, hints, solution.work, solution.score)
             }
@@ -227,11 +227,11 @@ impl LessonHandler<'_> {
             _ => {}
         }
         if is_new {
-            self.cx.effects.push(Effect::Read("checks"));
+            self.cx.effects.push(Effect::ScrollToTop("checks"));
             self.note_progress(part + 1);
         }
         if is_new || is_best {
-            self.keep_result();
+            self.freeze_result();
             self.save_attempt();
         }
     }
@@ -240,15 +240,15 @@ impl LessonHandler<'_> {
     pub(crate) fn reject(&mut self) {
         self.reopen();
         let mistakes = self.lesson_state().mistakes_at_cursor();
-        self.class.at.iter_mut().for_each(|at| at.test_mistakes.clone_from(&mistakes));
+        self.lessons.active.iter_mut().for_each(|at| at.test_mistakes.clone_from(&mistakes));
         self.evaluate();
     }
 
     /// Withdraws the last verdict. The best solution is kept.
     pub(crate) fn reopen(&mut self) {
-        self.class.at.iter_mut().for_each(|at| at.test_mistakes.clear());
-        if let Some(at) = self.class.at.as_mut().filter(|at| at.stage == PartPhase::Solved) {
-            (at.stage, at.solved_try) = (PartPhase::Work, None);
+        self.lessons.active.iter_mut().for_each(|at| at.test_mistakes.clear());
+        if let Some(at) = self.lessons.active.as_mut().filter(|at| at.phase == PartPhase::Solved) {
+            (at.phase, at.solved_try) = (PartPhase::Working, None);
         }
     }
 }

@@ -6,7 +6,7 @@ use crate::simulation::ids::{LabId, RunRef};
 use slotlab_ui_protocol::page::StageKind;
 use slotlab_ui_protocol::view::bar::ControlTab;
 use crate::formats::part_view::{Control, Detail, Pace, PartView};
-use crate::formats::{Task, Why};
+use crate::formats::{Task, WhyQuestion};
 
 #[derive(Clone, PartialEq, Debug, Default)]
 pub(crate) struct ScreenState {
@@ -52,12 +52,12 @@ impl Lessons {
 
     /// How the open part plays a failure.
     pub(crate) fn pace(&self) -> Option<Pace> {
-        let (at, view) = (self.at.as_ref()?, self.part_view()?);
-        Some(match (at.stage, view.pace) {
+        let (at, view) = (self.active.as_ref()?, self.part_view()?);
+        Some(match (at.phase, view.pace) {
             (PartPhase::Solved, _) if !view.offers_all() => Pace::Fast,
-            (PartPhase::Work, _) if self.has_changed_replay() => Pace::Fast,
+            (PartPhase::Working, _) if self.has_changed_replay() => Pace::Fast,
             (_, Some(pace)) => pace,
-            (PartPhase::Work, None) if !view.offers_all() => Pace::Fast,
+            (PartPhase::Working, None) if !view.offers_all() => Pace::Fast,
             _ if view.kind == StageKind::Requests => Pace::Fast,
             _ => Pace::Slow,
         })
@@ -73,8 +73,8 @@ impl Lessons {
     }
 
     /// Whether a prediction, a vote or a follow-up question waits for its answer.
-    pub(crate) fn is_asking(&self) -> bool {
-        self.at.iter().any(|at| matches!(at.stage, PartPhase::Ask { .. }))
+    pub(crate) fn awaits_answer(&self) -> bool {
+        self.active.iter().any(|at| matches!(at.phase, PartPhase::Predicting { .. }))
             || self.pending_follow_up().is_some() && self.shows_follow_up()
     }
 
@@ -86,25 +86,25 @@ impl Lessons {
     /// Whether an explanation of the run would give away what the open part asks, or has yet to introduce.
     #[inline(never)]
     pub(crate) fn withholds_explanations(&self) -> bool {
-        let Some((lesson, at)) = self.open_lesson() else { return self.at.is_some() };
+        let Some((lesson, at)) = self.open_lesson() else { return self.active.is_some() };
         self.hides_replicas()
-            || self.is_asking()
+            || self.awaits_answer()
             || self.has_graded_questions()
             || lesson.parts.get(at.part).is_none_or(|it| matches!(it.task, Task::Predict(_)))
     }
 
     /// The open part's follow-up question, if it has not been answered.
-    pub(crate) fn pending_follow_up(&self) -> Option<&Why> {
-        let (lesson, at) = self.open_lesson().filter(|(_, at)| at.why.is_none())?;
-        lesson.parts.get(at.part)?.follow_up()
+    pub(crate) fn pending_follow_up(&self) -> Option<&WhyQuestion> {
+        let (lesson, at) = self.open_lesson().filter(|(_, at)| at.follow_up_answer.is_none())?;
+        lesson.parts.get(at.part)?.why_question()
     }
 
     /// Whether that question is on the screen. In a part without a task it is there from the start.
     pub(crate) fn shows_follow_up(&self) -> bool {
-        self.at.as_ref().is_some_and(|at| match &at.presented {
-            _ if at.why.is_some() => true,
-            Some(presented) => presented.asked,
-            None => self.screen.is_follow_up_open || at.stage == PartPhase::Read,
+        self.active.as_ref().is_some_and(|at| match &at.presented {
+            _ if at.follow_up_answer.is_some() => true,
+            Some(presented) => presented.is_follow_up_asked,
+            None => self.screen.is_follow_up_open || at.phase == PartPhase::Reading,
         })
     }
 }

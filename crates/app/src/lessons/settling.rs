@@ -19,11 +19,11 @@ impl LessonState<'_> {
     /// Simulates a copy of the run without further actions, and returns the time from which it reaches more goals than
     /// now.
     fn settled_at(self) -> Option<Time> {
-        self.current_work()?.ok()?.acts.last()?;
-        let ((lesson, at), run) = (self.class.open_lesson()?, self.run.as_ref()?);
+        self.current_work()?.ok()?.actions.last()?;
+        let ((lesson, at), run) = (self.lessons.open_lesson()?, self.run.as_ref()?);
         // After a rewind, waiting would repeat the actions that the student went back from.
         let (last, _) = run.timeline().actions().last().filter(|it| it.0 <= run.world().now())?;
-        let (begin, mut points) = (at.begin()?, self.given()?.points.clone());
+        let (begin, mut points) = (at.part_start()?, self.open_attempt()?.points.clone());
         let mut goals =
             |run: &Run| points.assess((lesson, at.part), run, begin, PartPoints::default()).goals;
         let (before, all) =
@@ -35,7 +35,7 @@ impl LessonState<'_> {
         {
             let next = copy.world().now() + CHECK_INTERVAL;
             copy.seek_before_flood(next);
-            if copy.world().now() < next || gradable::work(&copy, at).is_err() {
+            if copy.world().now() < next || gradable::recorded_work(&copy, at).is_err() {
                 break;
             }
             let count = goals(&copy);

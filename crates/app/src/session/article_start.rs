@@ -2,45 +2,45 @@
 
 use crate::controls::keys::actions::progress;
 use crate::labs::sharing::article_script;
-use crate::labs::sharing::article_script::{ANSWER_US, REPLAY, REPLAY_LEAD_IN_US};
-use crate::lessons::ClassMsg;
+use crate::labs::sharing::article_script::{REPLY_TIMEOUT_US, REPLAY, REPLAY_LEAD_IN_US};
+use crate::lessons::LessonsMessage;
 use crate::simulation::run::Run;
 use crate::{Notice, Session};
 use slotlab_common::i18n::text;
 use slotlab_common::primitives::Time;
 use slotlab_ui_protocol::article::Article;
-use slotlab_ui_protocol::msg::builder::CreateStepsMsg;
+use slotlab_ui_protocol::msg::builder::CreateStepsMessage;
 use slotlab_ui_protocol::page::Topic;
 use crate::formats::LessonLine;
 
 impl Session {
     /// Applies the address's options that had to wait until the run was open.
     pub(super) fn apply_pending_options(&mut self) {
-        super::keys::follow_address(self);
+        super::keys::apply_address(self);
         self.prepare_article();
-        let is_ready = self.opening.is_none() && self.pending_article.is_none();
-        let Some(request) = self.builder.requested_steps.take_if(|_| is_ready) else { return };
+        let is_ready = self.opening.is_none() && self.embed.pending_article.is_none();
+        let Some(request) = self.tools.builder.requested_steps.take_if(|_| is_ready) else { return };
         self.navigation.open(Topic::Build);
         if request.is_of_lab() {
-            self.recorder.create_steps = Some(CreateStepsMsg::OfLab(String::new()));
+            self.undo.recorder.create_steps = Some(CreateStepsMessage::OpenForLab(String::new()));
         }
-        if let Err(why) = self.builder.open_requested(&request, self.run.as_ref(), self.page.lang) {
-            self.notice = Some(Notice::Miscued(why));
+        if let Err(why) = self.tools.builder.open_requested(&request, self.run.as_ref(), self.page.lang) {
+            self.notice = Some(Notice::InvalidOption(why));
         }
     }
 
     /// Whether an embed's `script` or `at` waits for keys that are being written.
     pub(crate) fn awaits_keys(&self) -> bool {
-        self.pending_article.as_ref().is_some_and(super::keys::needs_keys)
+        self.embed.pending_article.as_ref().is_some_and(super::keys::needs_keys)
             && self.run.as_ref().and_then(progress).is_some_and(|it| it.is_running())
     }
 
     fn prepare_article(&mut self) {
-        let has_book = !self.class.library().is_empty() || self.class.failed;
+        let has_book = !self.lessons.library().is_empty() || self.lessons.has_load_failed;
         let is_ready = self.opening.is_none() && !self.awaits_keys();
         let can = |article: &mut Article| is_ready && (article.lesson.is_empty() || has_book);
-        let Some(article) = self.pending_article.take_if(can) else { return };
-        let notice = self.notice.take_if(|it| matches!(it, Notice::Miscued(_)));
+        let Some(article) = self.embed.pending_article.take_if(can) else { return };
+        let notice = self.notice.take_if(|it| matches!(it, Notice::InvalidOption(_)));
         let done = match article.lesson.as_str() {
             "" => self
                 .play_script(&article.script)
@@ -48,16 +48,16 @@ impl Session {
             lesson => self.open_lesson(lesson),
         };
         self.page.show_panels(&article.panels);
-        self.notice = done.err().map(Notice::Miscued).or(notice).or(self.notice.take());
+        self.notice = done.err().map(Notice::InvalidOption).or(notice).or(self.notice.take());
     }
 
     fn open_lesson(&mut self, name: &str) -> Result<(), String> {
-        if self.class.named(name).is_none() {
-            let all: Vec<&str> = self.class.library().iter().map(|own| own.id.as_str()).collect();
+        if self.lessons.named(name).is_none() {
+            let all: Vec<&str> = self.lessons.library().iter().map(|own| own.id.as_str()).collect();
             let args = [("name", name.into()), ("all", all.join(", ").into())];
             return Err(text(self.page.lang, "cue-no-lesson", &args));
         }
-        self.on_lesson_message(ClassMsg::Enter(name.to_owned()));
+        self.on_lesson_message(LessonsMessage::Enter(name.to_owned()));
         Ok(())
     }
 
@@ -74,7 +74,7 @@ impl Session {
                 super::figure::place_client(self, line, mark.as_ref());
             }
             if matches!(line, LessonLine::Type(_)) {
-                self.perform(&LessonLine::Wait(ANSWER_US));
+                self.perform(&LessonLine::Wait(REPLY_TIMEOUT_US));
             }
         }
         if let Some(now) =
@@ -83,7 +83,7 @@ impl Session {
             // Keep playing, so that the reader sees the effects of the script's last line.
             self.playback_handler().seek(now);
             self.playback.play();
-            self.waits = false;
+            self.simulation.awaits_first_action = false;
         }
         Ok(())
     }
@@ -92,19 +92,19 @@ impl Session {
     /// end.
     pub(super) fn replay(&mut self) {
         let Some(run) = &mut self.run else { return };
-        let (beats, acts) = (run.all_beats(), run.timeline().actions());
-        let first = beats
+        let (steps, acts) = (run.all_narration_steps(), run.timeline().actions());
+        let first = steps
             .first()
-            .map_or(run.zero(), |beat| Time(beat.at.0.saturating_sub(REPLAY_LEAD_IN_US)));
-        let last = beats.last().map(|beat| beat.at).max(acts.last().map(|(at, _)| *at));
-        run.seek(last.unwrap_or(first).plus_micros(ANSWER_US));
+            .map_or(run.zero(), |step| Time(step.at.0.saturating_sub(REPLAY_LEAD_IN_US)));
+        let last = steps.last().map(|step| step.at).max(acts.last().map(|(at, _)| *at));
+        run.seek(last.unwrap_or(first).plus_micros(REPLY_TIMEOUT_US));
         run.rewind_to_mark(&run.mark());
         run.refresh_derived_state();
         let first = first.max(run.zero());
         self.playback_handler().seek(first);
-        self.card.again();
+        self.simulation.narration.restart();
         self.playback.play();
-        (self.waits, self.steps.shown) = (false, false);
+        (self.simulation.awaits_first_action, self.learning.tour.is_shown) = (false, false);
     }
 
     fn seek_to_article_start(&mut self, at: &str) -> Result<(), String> {
@@ -113,12 +113,12 @@ impl Session {
             return Ok(());
         }
         let Some(run) = self.run.as_mut().filter(|_| !at.is_empty()) else { return Ok(()) };
-        let moment = run.zero().plus_micros(article_script::moment(at, self.page.lang)?);
+        let moment = run.zero().plus_micros(article_script::parse_time(at, self.page.lang)?);
         run.seek(moment);
         self.playback_handler().seek(moment);
         // Narrate from here, because a summary would reveal the outcome.
-        self.card.again();
-        self.waits = true;
+        self.simulation.narration.restart();
+        self.simulation.awaits_first_action = true;
         Ok(())
     }
 }

@@ -9,8 +9,8 @@ use slotlab_ui_protocol::view::bar::{BarMessage, ControlTab, PanelPlacement};
 use slotlab_ui_protocol::view::navigation::SideTab;
 
 pub(super) fn restore(session: &mut Session, kept: &BrowserState) {
-    session.playground = Playground::restore(kept);
-    session.navigation.tab = session.playground.stored_tab();
+    session.controls.playground = Playground::restore(kept);
+    session.navigation.tab = session.controls.playground.stored_tab();
 }
 
 /// Limits an embed to the tabs that its address lists, and opens the first of them.
@@ -21,44 +21,44 @@ pub(super) fn limit_tabs(session: &mut Session, list: &str) {
             session.navigation.tab = *first;
             session.navigation.allowed_tabs = Some(tabs.iter().copied().collect());
             // A tour would press controls that the author has left out.
-            session.steps.shown &= ControlTab::ALL.iter().all(|tab| tabs.contains(tab));
+            session.learning.tour.is_shown &= ControlTab::ALL.iter().all(|tab| tabs.contains(tab));
         }
-        Err(error) => session.notice = Some(Notice::Miscued(error.clone())),
+        Err(error) => session.notice = Some(Notice::InvalidOption(error.clone())),
     }
 }
 
 pub(super) fn update(session: &mut Session, message: BarMessage) {
     match message {
         BarMessage::Open(tab) => press_tab(session, tab),
-        BarMessage::ToggleTimeline => session.playground.shows_timeline ^= true,
-        BarMessage::TogglePinRow => session.playground.shows_pin_row ^= true,
+        BarMessage::ToggleTimeline => session.controls.playground.shows_timeline ^= true,
+        BarMessage::TogglePinRow => session.controls.playground.shows_pin_row ^= true,
     }
 }
 
 fn press_tab(session: &mut Session, tab: ControlTab) {
     let is_open = session.navigation.tab == tab && session.shows_cluster();
-    let is_over_card = screen::controls_give_way(session) && session.navigation.is_panel_requested;
+    let is_over_card = screen::are_controls_collapsed(session) && session.navigation.is_panel_requested;
     if is_open && (is_over_card || screen::panel_placement(session) == PanelPlacement::Overlay) {
-        (session.navigation.is_panel_requested, session.drawing) = (false, None);
+        (session.navigation.is_panel_requested, session.controls.partition_draft) = (false, None);
     } else if session.screen().tabs.has(tab) {
         open(session, tab);
     }
 }
 
 pub(super) fn open(session: &mut Session, tab: ControlTab) {
-    session.playground.is_first_screen = false;
+    session.controls.playground.is_first_screen = false;
     session.navigation.show_tab(tab);
-    if std::mem::take(&mut session.application.is_open) {
+    if std::mem::take(&mut session.simulation.application.is_open) {
         session.navigation.set_view(StageKind::Ring);
     }
     if tab != ControlTab::Failures {
-        session.drawing = None;
+        session.controls.partition_draft = None;
     }
     if session.is_behind_tab(SideTab::Node) {
         session.page.open.node = false;
     }
     // In a small window the console and the files take the panel's place.
-    if session.page.is_tight() || session.page.window.1 < screen::MIN_HEIGHT_FOR_ROWS {
+    if session.page.is_narrow() || session.page.window_size.1 < screen::MIN_HEIGHT_FOR_ROWS {
         session.page.open = Panels::default();
     }
 }
@@ -70,22 +70,22 @@ pub(super) fn sync(session: &mut Session) {
         return;
     }
     if let Some(run) = session.run.as_ref().filter(|_| screen.is_saved) {
-        session.steps.follow(run, &mut session.effects);
+        session.learning.tour.sync(run, &mut session.effects);
     }
-    let is_copy = session.guest.as_ref().is_some_and(|guest| guest.greets)
-        || session.what_if.watching.is_some()
-        || session.class.screen.original(&session.shelf).is_some();
-    let news = session.run.as_ref().and_then(|run| session.playground.follow_run(run, is_copy));
+    let is_copy = session.sharing.shared_run.as_ref().is_some_and(|guest| guest.shows_notice)
+        || session.tools.what_if.watching.is_some()
+        || session.lessons.screen.original(&session.labs).is_some();
+    let news = session.run.as_ref().and_then(|run| session.controls.playground.follow_run(run, is_copy));
     // The controls that complete a drawn partition are in the Failures tab.
-    let wanted = session.drawing.as_ref().map(|_| ControlTab::Failures).or(news);
+    let wanted = session.controls.partition_draft.as_ref().map(|_| ControlTab::Failures).or(news);
     let tabs = session.screen().tabs;
     let mut candidates = wanted.into_iter().chain([session.navigation.tab]).chain(tabs.iter());
     if let Some(tab) = candidates.find(|tab| tabs.has(*tab)) {
         session.navigation.tab = tab;
     }
-    session.playground.store_tab(session.navigation.tab, &mut session.effects);
-    if session.playground.is_first_screen && !is_untouched(session) {
-        session.playground.is_first_screen = false;
+    session.controls.playground.store_tab(session.navigation.tab, &mut session.effects);
+    if session.controls.playground.is_first_screen && !is_untouched(session) {
+        session.controls.playground.is_first_screen = false;
     }
 }
 
@@ -99,7 +99,7 @@ fn is_untouched(session: &Session) -> bool {
     });
     is_at_start
         && !session.playback.playing
-        && session.guest.is_none()
+        && session.sharing.shared_run.is_none()
         && session.undo_depth() == (0, 0)
         && session.page.open == Panels::default()
         && (navigation.topic, navigation.tab) == (Topic::Failover, ControlTab::Keys)

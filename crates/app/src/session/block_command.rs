@@ -2,17 +2,17 @@
 //! writes the article's files.
 
 use crate::Session;
-use crate::simulation::console::pasted_lines::{Command, Reader};
-use crate::simulation::console::shell::command::{is_docker, is_for_a_shell};
+use crate::simulation::console::pasted_lines::{Command, Recipient};
+use crate::simulation::console::shell::command::{is_docker, is_shell_command};
 use crate::simulation::console::shell::{address, availability, suggest};
 use crate::simulation::console::terminal::Foreground;
 use crate::simulation::run::{Run, host_access};
 use slotlab_client_tools::compose::{HOME, stored_path};
-use slotlab_common::model::files::clean;
+use slotlab_common::model::files::normalize_path;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::node::commands;
 use slotlab_ui_protocol::msg::ConsoleMessage;
-use slotlab_engine::sim::{Action, EntryKind, Place, Who};
+use slotlab_engine::sim::{Action, EntryKind, Place, EntrySource};
 
 /// The prompt of a redis-cli that has lost its server.
 pub(crate) const NOT_CONNECTED: &str = "not connected>";
@@ -24,7 +24,7 @@ pub(crate) fn is_redis(name: &str) -> bool {
 /// Whether the text is a Redis command rather than a shell command.
 fn is_request(text: &str) -> bool {
     let name = text.split_whitespace().next().unwrap_or_default();
-    name != "echo" && is_redis(name) && !is_for_a_shell(text)
+    name != "echo" && is_redis(name) && !is_shell_command(text)
 }
 
 /// If `text` is a Redis command and the redis-cli that would receive it points to a server that is not running, returns
@@ -33,8 +33,8 @@ pub(crate) fn lost_server(run: &Run, text: &str) -> Option<String> {
     let (world, front) = (run.world(), run.foreground().filter(|_| is_request(text))?);
     let is_stopped = |node: &ContainerIx| world.node(*node).is_none();
     match (ended_terminal(run).filter(is_stopped), front) {
-        (Some(node), _) | (None, Foreground::Fresh(node)) => {
-            let (host, port) = address::inside(world.spec(), node)?;
+        (Some(node), _) | (None, Foreground::NewCli(node)) => {
+            let (host, port) = address::internal_address(world.spec(), node)?;
             is_stopped(&node).then(|| format!("{host}:{port}"))
         }
         (None, Foreground::Cli(client)) => {
@@ -58,7 +58,7 @@ pub(crate) fn unconnected_server(run: &Run, text: &str) -> Option<String> {
     let last = || {
         let mut exits = run.log().iter().rev().filter(|it| it.exit_code().is_some());
         exits.find_map(|entry| match entry.source {
-            Who::Container(ix) if run.shown_servers().contains(&ix) => {
+            EntrySource::Container(ix) if run.shown_servers().contains(&ix) => {
                 Some(host_access::address(world, ix))
             }
             _ => None,
@@ -95,41 +95,41 @@ pub(crate) fn type_command(
     if target == "shell" && !is_command || target.is_empty() && in_shell && is_docker(&text) {
         // The console starts a redis-cli next to the server that it used last. Without Docker networks all servers
         // share one machine, so any running server can replace a stopped one.
-        if let (Some(Foreground::Fresh(node)), Some(run)) = (session.foreground(), &session.run)
+        if let (Some(Foreground::NewCli(node)), Some(run)) = (session.foreground(), &session.run)
             && run.world().node(node).is_none()
             && run.world().spec().networks.is_empty()
             && text.contains("-cli")
         {
-            session.asked = suggest::default_server(run);
+            session.console.node = suggest::default_server(run);
         }
-        return enter(session, Command { text, reader: Reader::Shell });
+        return enter(session, Command { text, recipient: Recipient::Shell });
     }
     let Some(run) = &session.run else { return };
     let Some(node) = node_at(run, target) else {
         // The article started redis-cli in its text, not in a code block.
         if in_shell && is_command {
-            session.asked = suggest::default_server(run);
+            session.console.node = suggest::default_server(run);
         }
-        return session.update(ConsoleMessage::Say(text));
+        return session.update(ConsoleMessage::RunLine(text));
     };
     // A redis-cli that the article has started keeps its options, such as a password or the lack of -c.
     let is_connected = is_at_prompt_of(run, session.foreground(), node);
     let is_stopped = run.world().node(node).is_none();
-    let follow = session.follow;
-    session.follow &= !ignores_redirects;
+    let follow = session.console.follows_redirects;
+    session.console.follows_redirects &= !ignores_redirects;
     if !is_connected {
-        session.asked = Some(node);
+        session.console.node = Some(node);
     }
     if !is_connected && is_stopped {
         // Start redis-cli first, so that its connection error is not taken for this command's output. The console waits
         // for that error only while playback is paused.
         let was_playing = session.playback.playing;
         session.playback.pause();
-        session.console().open(node);
+        session.console_handler().open(node);
         session.playback.play_if(was_playing);
     }
-    enter(session, Command { text, reader: Reader::Any });
-    session.follow = follow;
+    enter(session, Command { text, recipient: Recipient::Any });
+    session.console.follows_redirects = follow;
 }
 
 /// Whether a prompt has an address at which the cluster has no node.
@@ -185,7 +185,7 @@ fn node_at(run: &Run, target: &str) -> Option<ContainerIx> {
             run.world().clients().find(|view| view.id == client).map(|view| view.place)
         }
         Foreground::Shell(place) => Some(place),
-        Foreground::Fresh(_) => None,
+        Foreground::NewCli(_) => None,
     });
     let mut places = here.into_iter().chain([Place::Host]);
     places.find_map(|place| address::server_at(run.world().spec(), place, host, port))
@@ -193,29 +193,29 @@ fn node_at(run: &Run, target: &str) -> Option<ContainerIx> {
 
 /// Runs a command as a step that the reader can undo. Unlike a pasted one, it opens no panel.
 pub(crate) fn enter(session: &mut Session, command: Command) {
-    let (mark, unfold) = (session.run.as_ref().map(Run::mark), session.unfold);
+    let (mark, unfold) = (session.run.as_ref().map(Run::mark), session.console.panel_auto_open);
     session.leave_builder();
-    session.typing.remember(&command.text);
-    session.console().run_command(command);
-    session.unfold = unfold;
+    session.console.line_editor.remember(&command.text);
+    session.console_handler().run_command(command);
+    session.console.panel_auto_open = unfold;
     session.record_run_change(mark);
 }
 
 /// The absolute form of a path that starts at `folder`.
-fn absolute(folder: &str, path: &str) -> String {
+fn absolute_path(folder: &str, path: &str) -> String {
     let whole = match path.strip_prefix("~/") {
         Some(rest) => format!("{HOME}/{rest}"),
         None if path.starts_with('/') => path.to_owned(),
         None => format!("{folder}/{path}"),
     };
-    clean(whole.trim_start_matches('/')).map_or(whole, |it| format!("/{it}"))
+    normalize_path(whole.trim_start_matches('/')).map_or(whole, |it| format!("/{it}"))
 }
 
 /// The absolute path that a name has in the host's shell.
 pub(crate) fn shell_path(session: &Session, name: &str) -> String {
     let Some(world) = session.run.as_ref().map(Run::world) else { return name.to_owned() };
     let root = world.project_folder();
-    absolute(world.shell_session(Place::Host).map_or(root.as_str(), |it| it.folder()), name)
+    absolute_path(world.shell_session(Place::Host).map_or(root.as_str(), |it| it.folder()), name)
 }
 
 /// Whether the host's shell has a file of this name.
@@ -227,9 +227,9 @@ pub(crate) fn has_file(session: &Session, name: &str) -> bool {
 /// Writes a file in the editor and on the host. A relative path starts at the lab's folder.
 pub(crate) fn write_file(session: &mut Session, path: &str, text: &str) {
     let Some(root) = session.run.as_ref().map(|run| run.world().project_folder()) else { return };
-    let path = absolute(&root, path);
+    let path = absolute_path(&root, path);
     let stored = stored_path(path.strip_prefix(&format!("{root}/")).unwrap_or(&path));
-    session.bench.edit(&stored, text.to_owned());
+    session.editor.edit(&stored, text.to_owned());
     for action in Action::mount_files(vec![(path, Some(text.to_owned()))]) {
         session.context().act(action);
     }
@@ -237,11 +237,11 @@ pub(crate) fn write_file(session: &mut Session, path: &str, text: &str) {
 
 /// Interrupts programs whose output would fill the log.
 pub(crate) fn enforce_log_limit(session: &mut Session) {
-    session.console().enforce_limits(true);
+    session.console_handler().enforce_limits(true);
 }
 
 /// Skips the narration ahead to the moment at which a long command ended.
 pub(crate) fn skip_narration(session: &mut Session) {
     session.playback_handler().follow_cursor();
-    session.playback_handler().recall();
+    session.playback_handler().restore_narration();
 }

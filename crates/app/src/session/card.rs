@@ -12,32 +12,32 @@ use slotlab_ui_protocol::view::nodes_panel::NodesMessage;
 pub(super) fn update(session: &mut Session, message: CardMessage) {
     match message {
         CardMessage::ShowDetails(is_open) => {
-            session.card_state.shows_details = is_open;
+            session.controls.card.shows_details = is_open;
             // In a lesson, Back leads from the diagnosis to the step.
-            session.diagnosis.is_requested &= is_open || session.screen().follows_run;
+            session.controls.diagnosis.is_requested &= is_open || session.screen().follows_run;
         }
         CardMessage::ShowSetup(is_open) => {
-            (session.card_state.shows_setup, session.card_state.shows_details) = (is_open, false);
+            (session.controls.card.shows_setup, session.controls.card.shows_details) = (is_open, false);
             (session.page.open.console, session.page.open.files) = (false, false);
         }
         CardMessage::ShowCreateLog => {
-            session.page.logs_of = session.run.as_ref().and_then(Run::create_service);
-            session.route(ConsoleMessage::Console(ConsoleTab::Compose).into());
+            session.page.log_container = session.run.as_ref().and_then(Run::create_service);
+            session.route(ConsoleMessage::ShowTab(ConsoleTab::Compose).into());
         }
         CardMessage::CloseList => {
-            session.failures_panel.lists_nodes = false;
-            session.keys_panel.sector = None;
+            session.controls.failures.lists_nodes = false;
+            session.controls.keys.sector = None;
         }
     }
 }
 
 /// Runs before every message. Pressing a control closes Details and finishes the drawing of a request, so that the card
 /// can show the result.
-pub(super) fn before(session: &mut Session, message: &Message) {
+pub(super) fn before_message(session: &mut Session, message: &Message) {
     let is_press = match message {
         Message::Nodes(NodesMessage::Sort(_)) => false,
-        Message::Pins(_) | Message::Console(ConsoleMessage::Submit | ConsoleMessage::Say(_)) => {
-            session.card_state.shows_setup = false;
+        Message::Pins(_) | Message::Console(ConsoleMessage::Submit | ConsoleMessage::RunLine(_)) => {
+            session.controls.card.shows_setup = false;
             false
         }
         Message::Diagnosis(it) => {
@@ -59,7 +59,7 @@ pub(super) fn before(session: &mut Session, message: &Message) {
         | Message::Playback(PlaybackMessage::Watch(_))
         | Message::Project(ProjectMessage::Boot | ProjectMessage::OpenLab(_))
         | Message::Share(ShareMessage::Open(_))
-        | Message::Shelf(_)
+        | Message::LabStore(_)
         | Message::Topic(_)
         | Message::Page(PageMessage::Steps(_)) => true,
         _ => false,
@@ -68,6 +68,6 @@ pub(super) fn before(session: &mut Session, message: &Message) {
         session.navigation.requests.finish_drawing();
         session.notice.take_if(|it| it.is_refusal());
         let is_tour_requested = matches!(message, Message::Page(PageMessage::Steps(true)));
-        session.card_state = CardState { is_tour_requested, ..CardState::default() };
+        session.controls.card = CardState { is_tour_requested, ..CardState::default() };
     }
 }

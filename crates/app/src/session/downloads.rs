@@ -10,7 +10,7 @@ impl Session {
     pub(super) fn save(&mut self) {
         if let Some(recording) = self.recording() {
             self.effects
-                .push(Effect::Save { name: "slotlab-run.json".into(), text: recording.to_json() });
+                .push(Effect::DownloadText { name: "slotlab-run.json".into(), text: recording.to_json() });
         }
     }
 
@@ -18,16 +18,16 @@ impl Session {
     pub(crate) fn export(&mut self) {
         let Some(run) = &self.run else { return };
         let lang = self.page.lang;
-        let files = export::folder(self.bench.files(), run.world(), run.log(), lang);
-        self.effects.push(Effect::Pack { name: "slotlab-lab.zip".into(), files });
+        let files = export::folder(self.editor.files(), run.world(), run.log(), lang);
+        self.effects.push(Effect::DownloadArchive { name: "slotlab-lab.zip".into(), files });
     }
 
     /// Opens this moment in the full page in a new window, where the run is saved.
     pub(crate) fn open_in_new_window(&mut self) {
         let link =
             self.own_recording().map(|recording| recording.to_short_link()).unwrap_or_default();
-        let pins = self.pins.query('?');
+        let pins = self.controls.pins.query('?');
         self.effects
-            .push(Effect::Window(with_short_query(&format!("{}{pins}{link}", self.page.address))));
+            .push(Effect::OpenWindow(with_short_query(&format!("{}{pins}{link}", self.page.address))));
     }
 }

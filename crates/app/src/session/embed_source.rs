@@ -28,7 +28,7 @@ impl EmbedSource {
     pub(crate) fn open(self, session: &mut Session, script: String, at: String) {
         let mut address = session.navigation.embed_address.clone();
         // Opening a lab clears the error about an option of the address.
-        let address_error = session.notice.take_if(|it| matches!(it, Notice::Miscued(_)));
+        let address_error = session.notice.take_if(|it| matches!(it, Notice::InvalidOption(_)));
         match self {
             EmbedSource::Project { name, files } => {
                 discard_initial_lab(session);
@@ -37,7 +37,7 @@ impl EmbedSource {
                     None => server_version::for_new_project(files),
                 };
                 session.open_pasted_lab(files, None);
-                session.shelf.rename(session.shelf.open().lab, name);
+                session.labs.rename(session.labs.open().lab, name);
             }
             EmbedSource::Recording(text) => {
                 discard_initial_lab(session);
@@ -52,9 +52,9 @@ impl EmbedSource {
         }
         session.open_screen(&address);
         let is_replay = at == REPLAY;
-        session.pending_article =
-            session.article.clone().map(|article| Article { script, at, ..article });
-        super::figure::follow_source(session, is_replay);
+        session.embed.pending_article =
+            session.embed.article.clone().map(|article| Article { script, at, ..article });
+        super::figure::on_source_loaded(session, is_replay);
         session.update(Message::Frame { elapsed: 0 });
         session.notice = session.notice.take().or(address_error);
     }
@@ -63,5 +63,5 @@ impl EmbedSource {
 /// Neither undo nor the list of labs may lead back to a lab that the reader never saw.
 pub(super) fn discard_initial_lab(session: &mut Session) {
     session.run = None;
-    session.shelf.put(session.shelf.open().lab, None);
+    session.labs.put(session.labs.open().lab, None);
 }

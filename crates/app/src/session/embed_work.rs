@@ -46,7 +46,7 @@ enum Work {
 /// Changes with each of the reader's steps, but not when time merely passes.
 #[derive(PartialEq, Debug)]
 struct LabRevision {
-    spot: RunRef,
+    run_ref: RunRef,
     files: u64,
     actions: Option<(BranchId, usize)>,
     /// The part of the open lesson, its phase, and the number of its answers.
@@ -57,7 +57,7 @@ struct LabRevision {
 struct SavedFrame {
     source: Option<u64>,
     is_scripted: bool,
-    spot: RunRef,
+    #[serde(rename = "spot")] run_ref: RunRef,
     lab: Lab,
 }
 
@@ -76,51 +76,51 @@ impl FrameState {
 impl Session {
     /// Reads what an embed has saved.
     pub(super) fn load_embed_work(&mut self, kept: &BrowserState) {
-        let attempts = kept.always.iter().filter(|it| RecordKind::Attempt.has_key(it.0));
+        let attempts = kept.local_storage.iter().filter(|it| RecordKind::Attempt.has_key(it.0));
         let attempts = attempts.map(|(key, text)| (key.clone(), text.clone())).gather();
-        self.storage = Storage::new(&attempts, kept.luck);
-        self.class.student = kept.noted.get(FRAME_STUDENT_KEY).cloned().unwrap_or_default();
-        let resumed = kept.noted.get(EmbedWork::RESUMED_KEY);
-        if let Some(text) = resumed.or(kept.noted.get(EmbedWork::SAVED_KEY)) {
-            self.frame.saved = from_json(text).ok();
+        self.storage = Storage::new(&attempts, kept.tab_id);
+        self.lessons.student = kept.session_storage.get(FRAME_STUDENT_KEY).cloned().unwrap_or_default();
+        let resumed = kept.session_storage.get(EmbedWork::RESUMED_KEY);
+        if let Some(text) = resumed.or(kept.session_storage.get(EmbedWork::SAVED_KEY)) {
+            self.embed.frame.saved = from_json(text).ok();
             // The page does not send `src` again.
-            self.frame.source = resumed.and(self.frame.saved.as_ref()).and_then(|it| it.source);
+            self.embed.frame.source = resumed.and(self.embed.frame.saved.as_ref()).and_then(|it| it.source);
         }
     }
 
     /// Whether this page reads and writes the record under a key.
     pub(super) fn stores(&self, key: &str) -> bool {
-        self.article.is_none() || !self.warnings.is_hosted && RecordKind::Attempt.has_key(key)
+        self.embed.article.is_none() || !self.warnings.is_hosted && RecordKind::Attempt.has_key(key)
     }
 
     /// Whether the browser is to carry out an effect. An embed stores little, and leaves the address alone.
     pub(super) fn performs(&self, effect: &Effect) -> bool {
         match effect {
-            _ if self.article.is_none() => true,
+            _ if self.embed.article.is_none() => true,
             Effect::Store(write) => self.stores(&write.key),
-            Effect::Note { key, .. } => key == FRAME_STUDENT_KEY && !self.warnings.is_hosted,
-            Effect::Keep { .. } | Effect::Forget(_) | Effect::Address(..) => false,
+            Effect::SetTabValue { key, .. } => key == FRAME_STUDENT_KEY && !self.warnings.is_hosted,
+            Effect::SetPreference { .. } | Effect::RemovePreference(_) | Effect::UpdateHistory(..) => false,
             _ => true,
         }
     }
 
     /// Opens an embed's saved lab once that is possible, and notices the reader's first step. Returns whether the embed
     /// has become ready.
-    pub(crate) fn follow_embed_work(&mut self) -> bool {
+    pub(crate) fn sync_embed_work(&mut self) -> bool {
         let address = &self.navigation.embed_address;
-        let awaits_source = address::value(address, "src").is_some() && self.frame.source.is_none();
-        let is_busy = self.pending_article.is_some() || self.opening.is_some();
+        let awaits_source = address::value(address, "src").is_some() && self.embed.frame.source.is_none();
+        let is_busy = self.embed.pending_article.is_some() || self.opening.is_some();
         if address.is_empty() || awaits_source || is_busy {
             return false;
         }
-        match &self.frame.work {
+        match &self.embed.frame.work {
             Work::Preparing => self.restore_embed(),
             // The first action starts playback, because an embed may have no Play button.
             Work::Restoring => {
-                (self.frame.work, self.waits) = (Work::Changed, self.figure.is_none())
+                (self.embed.frame.work, self.simulation.awaits_first_action) = (Work::Changed, self.embed.figure.is_none())
             }
             Work::Untouched(first) if *first != self.lab_revision() => {
-                self.frame.work = Work::Changed;
+                self.embed.frame.work = Work::Changed;
                 return false;
             }
             Work::Untouched(_) | Work::Changed => return false,
@@ -129,53 +129,53 @@ impl Session {
     }
 
     fn restore_embed(&mut self) {
-        match self.frame.saved.take().filter(|it| it.source == self.frame.source) {
+        match self.embed.frame.saved.take().filter(|it| it.source == self.embed.frame.source) {
             Some(saved) => self.open_saved_frame(saved),
-            None => self.frame.work = Work::Untouched(self.lab_revision()),
+            None => self.embed.frame.work = Work::Untouched(self.lab_revision()),
         }
     }
 
     #[inline(never)]
-    fn open_saved_frame(&mut self, SavedFrame { is_scripted, spot, lab, .. }: SavedFrame) {
+    fn open_saved_frame(&mut self, SavedFrame { is_scripted, run_ref: spot, lab, .. }: SavedFrame) {
         discard_initial_lab(self);
-        self.class.at = None;
-        super::figure::follow_saved_lab(self);
-        self.shelf.put(spot.lab, Some(lab));
+        self.lessons.active = None;
+        super::figure::sync_saved_lab(self);
+        self.labs.put(spot.lab, Some(lab));
         self.go_to(spot);
         // Requests wait until it is open.
-        let panels = self.article.iter().flat_map(|it| it.panels.clone()).collect();
-        self.pending_article = Some(Article { panels, ..Article::default() });
-        (self.frame.work, self.frame.is_scripted) = (Work::Restoring, is_scripted);
+        let panels = self.embed.article.iter().flat_map(|it| it.panels.clone()).collect();
+        self.embed.pending_article = Some(Article { panels, ..Article::default() });
+        (self.embed.frame.work, self.embed.frame.is_scripted) = (Work::Restoring, is_scripted);
     }
 
     fn lab_revision(&self) -> LabRevision {
         let timeline = self.run.as_ref().map(|run| run.timeline());
         LabRevision {
-            spot: self.shelf.open(),
-            files: self.bench.revision(),
+            run_ref: self.labs.open(),
+            files: self.editor.revision(),
             actions: timeline.map(|it| (it.current_branch(), it.actions().len())),
-            part: self.class.at.as_ref().map(|at| (at.part, at.stage, at.answers.answers.len())),
+            part: self.lessons.active.as_ref().map(|at| (at.part, at.phase, at.answers.answers.len())),
         }
     }
 
     /// Whether an embed offers to discard the reader's lab, which a reload does not.
     pub(super) fn can_start_over(&self) -> bool {
-        matches!(self.frame.work, Work::Changed)
-            && !self.frame.is_scripted
+        matches!(self.embed.frame.work, Work::Changed)
+            && !self.embed.frame.is_scripted
             && !self.is_assigned_work()
     }
 
     fn is_assigned_work(&self) -> bool {
-        self.open_attempt().is_some() || self.class.assignment.is_some()
+        self.open_attempt().is_some() || self.lessons.assignment.is_some()
     }
 
     /// What a reload of an embed's frame must restore. `None` outside an embed, and until it is prepared.
     pub(crate) fn embed_work(&mut self) -> Option<EmbedWork> {
-        self.article.as_ref()?;
-        if let Some(query) = super::figure::work(self) {
+        self.embed.article.as_ref()?;
+        if let Some(query) = super::figure::press_options(self) {
             return Some(EmbedWork::Options(query));
         }
-        match self.frame.work {
+        match self.embed.frame.work {
             _ if self.is_assigned_work() => Some(EmbedWork::Unlinkable),
             Work::Preparing | Work::Restoring => None,
             Work::Untouched(_) => Some(EmbedWork::Nothing),
@@ -187,18 +187,18 @@ impl Session {
     fn saved_frame(&mut self) -> Option<EmbedWork> {
         self.update_lab_store();
         // If a "What if" copy is open, a reload opens the lab that it was copied from.
-        let open = self.shelf.open();
+        let open = self.labs.open();
         let copy = self
-            .what_if
+            .tools.what_if
             .watching
             .as_ref()
-            .filter(|_| self.shelf.get(open.lab).is_some_and(|it| it.is_hand_in));
-        let spot = copy.map_or(open, |it| it.back);
-        let lab = self.shelf.get(spot.lab).filter(|_| !self.storage.long_runs.contains(&spot))?;
+            .filter(|_| self.labs.get(open.lab).is_some_and(|it| it.is_hand_in));
+        let run_ref = copy.map_or(open, |it| it.return_to);
+        let lab = self.labs.get(run_ref.lab).filter(|_| !self.storage.long_runs.contains(&run_ref))?;
         // A figure has a lab only once a script has driven it.
         let (source, is_scripted) =
-            (self.frame.source, self.frame.is_scripted || self.figure.is_some());
-        let saved = SavedFrame { source, is_scripted, spot, lab: lab.clone() };
+            (self.embed.frame.source, self.embed.frame.is_scripted || self.embed.figure.is_some());
+        let saved = SavedFrame { source, is_scripted, run_ref, lab: lab.clone() };
         Some(EmbedWork::Lab { text: serde_json::to_string(&saved).ok()?, is_scripted })
     }
 }

@@ -4,19 +4,19 @@ use crate::Session;
 use crate::controls::failures::active;
 use crate::effects::Effect;
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_ui_protocol::msg::partition::PartitionMsg;
+use slotlab_ui_protocol::msg::partition::PartitionMessage;
 use slotlab_ui_protocol::msg::{Message, SelectionMessage};
 use slotlab_ui_protocol::view::bar::ControlTab;
 use slotlab_ui_protocol::view::failures_panel::FailuresMessage;
-use slotlab_engine::sim::{Action, Group};
+use slotlab_engine::sim::{Action, PlaceSet};
 
 /// The element that takes the focus when the pressed button disappears.
 const PANEL_ID: &str = "failures-panel";
 
 pub(super) fn update(session: &mut Session, msg: FailuresMessage) {
-    session.controls().close_menu();
-    if session.drawing.is_some() || msg == FailuresMessage::TogglePartition {
-        session.route(Message::Partition(PartitionMsg::Draw));
+    session.controls_handler().close_menu();
+    if session.controls.partition_draft.is_some() || msg == FailuresMessage::TogglePartition {
+        session.route(Message::Partition(PartitionMessage::Draw));
     }
     let (panel, mut cx) = session.failures_panel();
     match msg {
@@ -25,7 +25,7 @@ pub(super) fn update(session: &mut Session, msg: FailuresMessage) {
         FailuresMessage::CutOff(node) => cut_off(session, node),
         FailuresMessage::PowerOff(node) => {
             panel.lists_nodes = false;
-            let servers = cx.run.iter().flat_map(|run| run.servers_beside(node)).collect();
+            let servers = cx.run.iter().flat_map(|run| run.servers_on_same_host(node)).collect();
             cx.effects.push(Effect::Focus(PANEL_ID));
             session.route(Message::Act(Action::LosePower(servers)));
         }
@@ -48,23 +48,23 @@ pub(super) fn close_list_on_menu(session: &mut Session, message: &Message) {
     if matches!(
         message,
         Message::Selection(
-            SelectionMessage::Menu(_) | SelectionMessage::Pick(_) | SelectionMessage::Enter(_)
+            SelectionMessage::OpenMenu(_) | SelectionMessage::Pick(_) | SelectionMessage::Enter(_)
         )
     ) {
-        session.failures_panel.lists_nodes = false;
+        session.controls.failures.lists_nodes = false;
     }
 }
 
 fn cut_off(session: &mut Session, node: ContainerIx) {
     let Some(run) = &session.run else { return };
-    let cut = Action::partition(Group::of([node]), Group::all_but([node]), true);
+    let cut = Action::partition(PlaceSet::of([node]), PlaceSet::all_but([node]), true);
     if run.world().rules().any(|rule| matches!(&cut, Action::Rule(own) if own == rule)) {
         return;
     }
     session.context().act(cut);
-    if super::pins::follow_cut_off(session) {
+    if super::pins::sync_cut_off(session) {
         // The master accepts writes only until its node timeout ends.
-        session.waits = false;
+        session.simulation.awaits_first_action = false;
         session.playback.pause();
         session.navigation.show_tab(ControlTab::Failures);
         session.effects.push(Effect::Focus(PANEL_ID));

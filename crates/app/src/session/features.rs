@@ -23,7 +23,7 @@ use slotlab_client_tools::compose::Files;
 use slotlab_common::i18n::word;
 use slotlab_common::primitives::Millis;
 use slotlab_ui_protocol::msg::PlaybackMessage;
-use slotlab_ui_protocol::msg::what_if::WhatIfMsg;
+use slotlab_ui_protocol::msg::what_if::WhatIfMessage;
 use slotlab_ui_protocol::page::{Dialog, Topic};
 
 /// Builds a `Context` from the session's fields. It is a macro because a method would borrow the whole session.
@@ -45,126 +45,126 @@ impl Session {
     }
 
     pub(super) fn hashing(&mut self) -> (&mut Hashing, Context<'_>) {
-        (&mut self.hashing, context!(self))
+        (&mut self.controls.hashing, context!(self))
     }
 
     pub(super) fn keys_panel(&mut self) -> (&mut KeysPanel, Context<'_>) {
-        (&mut self.keys_panel, context!(self))
+        (&mut self.controls.keys, context!(self))
     }
 
     pub(super) fn failures_panel(&mut self) -> (&mut FailuresPanel, Context<'_>) {
-        (&mut self.failures_panel, context!(self))
+        (&mut self.controls.failures, context!(self))
     }
 
     pub(crate) fn builder(&mut self) -> (&mut Builder, Context<'_>) {
-        (&mut self.builder, context!(self))
+        (&mut self.tools.builder, context!(self))
     }
 
     pub(super) fn what_if(&mut self) -> (&mut WhatIf, &Files, Context<'_>) {
-        (&mut self.what_if, self.bench.files(), context!(self))
+        (&mut self.tools.what_if, self.editor.files(), context!(self))
     }
 
     pub fn playback_handler(&mut self) -> PlaybackHandler<'_> {
-        PlaybackHandler { zoom: &mut self.lens, card: &mut self.card, cx: context!(self) }
+        PlaybackHandler { zoom: &mut self.simulation.zoom, narration: &mut self.simulation.narration, cx: context!(self) }
     }
 
     pub(super) fn prompt(&self) -> Prompt<'_> {
         Prompt {
             run: &self.run,
             page: &self.page,
-            chosen: self.asked,
-            follow: self.follow,
-            fallback_node: self.fallback_node,
-            typing: &self.typing,
-            in_lesson: self.class.at.is_some(),
+            console_node: self.console.node,
+            follows_redirects: self.console.follows_redirects,
+            fallback_node: self.console.fallback_node,
+            line_editor: &self.console.line_editor,
+            in_lesson: self.lessons.active.is_some(),
         }
     }
 
-    pub(crate) fn console(&mut self) -> ConsoleHandler<'_> {
+    pub(crate) fn console_handler(&mut self) -> ConsoleHandler<'_> {
         ConsoleHandler {
-            asked: &mut self.asked,
-            follow: self.follow,
-            fallback_node: &mut self.fallback_node,
-            typing: &mut self.typing,
-            queue: &mut self.queue,
-            files: self.bench.files(),
-            panel_auto_open: &mut self.unfold,
-            wiped: &mut self.wiped,
-            remarks: &mut self.remarks,
-            in_lesson: self.class.at.is_some(),
+            console_node: &mut self.console.node,
+            follows_redirects: self.console.follows_redirects,
+            fallback_node: &mut self.console.fallback_node,
+            line_editor: &mut self.console.line_editor,
+            queue: &mut self.console.queue,
+            files: self.editor.files(),
+            panel_auto_open: &mut self.console.panel_auto_open,
+            cleared_until: &mut self.console.cleared_until,
+            tips: &mut self.console.tips,
+            in_lesson: self.lessons.active.is_some(),
             cx: context!(self),
         }
     }
 
-    pub(super) fn controls(&mut self) -> ControlsHandler<'_> {
+    pub(super) fn controls_handler(&mut self) -> ControlsHandler<'_> {
         ControlsHandler {
-            selected: &mut self.selected,
-            menu: &mut self.menu,
-            partition_draft: &mut self.drawing,
-            slot_selection: &mut self.hand,
-            migration: &mut self.moving,
-            unfolded: &mut self.unfolded,
-            open_key: &mut self.open_key,
+            selected: &mut self.controls.selected,
+            menu: &mut self.controls.menu,
+            partition_draft: &mut self.controls.partition_draft,
+            slot_selection: &mut self.controls.slot_selection,
+            migration: &mut self.controls.migration,
+            expanded_shard: &mut self.controls.expanded_shard,
+            open_key: &mut self.controls.open_key,
             cx: context!(self),
         }
     }
 
     pub(crate) fn records(&mut self) -> Records<'_> {
-        Records { storage: &mut self.storage, effects: &mut self.effects, date: self.shelf.date() }
+        Records { storage: &mut self.storage, effects: &mut self.effects, date: self.labs.date() }
     }
 
     pub(crate) fn lesson_state(&self) -> LessonState<'_> {
         LessonState {
-            class: &self.class,
+            lessons: &self.lessons,
             visit: self.lesson_visit(),
             run: &self.run,
             storage: &self.storage,
-            is_moving_range: self.moving.is_some(),
+            is_moving_range: self.controls.migration.is_some(),
         }
     }
 
-    pub(crate) fn lessons(&mut self) -> LessonHandler<'_> {
-        let (lab, date) = (self.shelf.open().lab, self.shelf.date());
-        let visit = self.shelf.get_mut(lab).and_then(|lab| lab.lesson.as_mut());
+    pub(crate) fn lesson_handler(&mut self) -> LessonHandler<'_> {
+        let (lab, date) = (self.labs.open().lab, self.labs.date());
+        let visit = self.labs.get_mut(lab).and_then(|lab| lab.lesson.as_mut());
         LessonHandler {
-            class: &mut self.class,
+            lessons: &mut self.lessons,
             visit,
             storage: &mut self.storage,
             date,
-            is_moving_range: self.moving.is_some(),
+            is_moving_range: self.controls.migration.is_some(),
             cx: context!(self),
         }
     }
 
-    pub(crate) fn classroom(&mut self) -> ClassroomHandler<'_> {
+    pub(crate) fn classroom_handler(&mut self) -> ClassroomHandler<'_> {
         ClassroomHandler {
-            classroom: &mut self.desk,
-            class: &mut self.class,
-            lab_store: &mut self.shelf,
+            classroom: &mut self.classroom,
+            lessons: &mut self.lessons,
+            lab_store: &mut self.labs,
             storage: &mut self.storage,
             cx: context!(self),
         }
     }
 }
 
-/// How far [`WhatIfMsg::Wait`] advances simulated time.
+/// How far [`WhatIfMessage::Wait`] advances simulated time.
 const WAIT: Millis = Millis::from_s(10);
 
 // The "What if" messages that affect other features: playback, labs and dialogs.
 impl Session {
     #[inline(never)]
-    pub(crate) fn on_what_if(&mut self, msg: WhatIfMsg) {
+    pub(crate) fn on_what_if(&mut self, msg: WhatIfMessage) {
         self.navigation.open(Topic::WhatIf);
         let (what_if, files, mut cx) = self.what_if();
         match msg {
-            WhatIfMsg::Wait => self.wait_for_cluster(),
-            WhatIfMsg::OpenExampleProject => self.open_example_project(),
-            WhatIfMsg::Share => self.show_dialog(Some(Dialog::Share)),
+            WhatIfMessage::Wait => self.wait_for_cluster(),
+            WhatIfMessage::OpenExampleProject => self.open_example_project(),
+            WhatIfMessage::Share => self.show_dialog(Some(Dialog::Share)),
             msg => {
-                let applies = msg == WhatIfMsg::ApplyFix;
+                let applies = msg == WhatIfMessage::ApplyFix;
                 if let Some((recording, title)) = what_if.update(msg, files, &mut cx) {
-                    self.diagnosis.copy_start = None;
-                    self.opening = Some(Opening::playing(recording, RecordingOrigin::Copy(title)));
+                    self.controls.diagnosis.copy_start = None;
+                    self.opening = Some(Opening::replaying(recording, RecordingOrigin::Copy(title)));
                 } else if applies {
                     self.playback_handler().follow_cursor();
                 }
@@ -175,12 +175,12 @@ impl Session {
     fn wait_for_cluster(&mut self) {
         let Some(run) = &self.run else { return };
         self.route(PlaybackMessage::Seek(run.world().now() + WAIT).into());
-        self.what_if.refresh();
+        self.tools.what_if.refresh();
         self.effects.push(Effect::Focus("what-if-title"));
     }
 
     fn open_example_project(&mut self) {
-        let Some(files) = self.what_if.example_project() else { return };
+        let Some(files) = self.tools.what_if.example_project() else { return };
         self.open_named(files, word(self.page.lang, "what-if-example-project"), None);
         self.run.iter_mut().for_each(finish_creation);
         self.playback_handler().follow_cursor();

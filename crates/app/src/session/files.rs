@@ -2,7 +2,7 @@
 
 use crate::Notice;
 use crate::Session;
-use crate::classroom::ClassroomMsg;
+use crate::classroom::ClassroomMessage;
 use crate::classroom::backup;
 use crate::classroom::backup::is_backup;
 use crate::effects::Effect;
@@ -28,7 +28,7 @@ use slotlab_common::model::Profile;
 use slotlab_common::model::files::Upload;
 use slotlab_common::primitives::Millis;
 use slotlab_ui_protocol::links::has_link;
-use slotlab_ui_protocol::msg::builder::{BuildMsg, CreateStepsMsg, HostMsg};
+use slotlab_ui_protocol::msg::builder::{BuildMessage, CreateStepsMessage, HostMessage};
 use slotlab_ui_protocol::msg::feedback::FEEDBACK;
 use slotlab_ui_protocol::msg::why::CREATE_LINES;
 use slotlab_ui_protocol::msg::{Message, PageMessage};
@@ -38,11 +38,11 @@ use slotlab_ui_protocol::view::challenges::CHALLENGE;
 use slotlab_engine::sim::{Place, World};
 use crate::formats::assignment::ASSIGNMENT;
 use crate::formats::hand_in::HAND_IN;
-use crate::formats::{Handout, Homework};
+use crate::formats::{Handout, Assignment};
 use slotlab_engine::timeline::Recording;
 use slotlab_client_tools::{compose, paste};
 use slotlab_ui_protocol::msg::lab::FileChange;
-use slotlab_ui_protocol::msg::paste::PasteMsg;
+use slotlab_ui_protocol::msg::paste::PasteMessage;
 
 /// The most servers that are started within one frame. Larger pasted clusters start over several frames.
 const MAX_SERVERS_PER_FRAME: usize = 100;
@@ -53,20 +53,20 @@ const SETTLE_TIME: Millis = Millis(7500);
 impl Session {
     /// Replaces the text of a project file, as an undoable edit.
     pub(crate) fn write(&mut self, file: &str, text: String) {
-        let before = self.bench.clone();
-        self.bench.edit(file, text);
-        if let Some(files) = server_version::after_edit(before.files(), self.bench.files(), file)
+        let before = self.editor.clone();
+        self.editor.edit(file, text);
+        if let Some(files) = server_version::after_edit(before.files(), self.editor.files(), file)
             .filter(|_| self.lesson_visit().is_none())
         {
-            self.bench.replace_files(files);
+            self.editor.replace_files(files);
         }
-        self.changed_files(UserAction::Edited(file.to_owned()), before);
+        self.record_file_change(UserAction::EditedFile(file.to_owned()), before);
     }
 
     /// Starts the lab again on another version, or changes the version in the builder.
     pub(super) fn choose_server(&mut self, name: &str) {
         let Ok(profile) = name.parse::<Profile>() else {
-            self.notice = Some(Notice::Miscued(server_version::unknown(self.page.lang, name)));
+            self.notice = Some(Notice::InvalidOption(server_version::unknown(self.page.lang, name)));
             return;
         };
         if self.navigation.topic == Topic::Build {
@@ -76,39 +76,39 @@ impl Session {
         if !self.can_switch_server() {
             return;
         }
-        let without_files = self.run.as_ref().filter(|_| self.bench.is_blank());
-        let spec = without_files.map(|run| run.built().clone().with_profile(profile));
-        let (spot, before) = (self.shelf.next_run(), self.leave_run());
+        let without_files = self.run.as_ref().filter(|_| self.editor.is_blank());
+        let spec = without_files.map(|run| run.initial_spec().clone().with_profile(profile));
+        let (spot, before) = (self.labs.next_run(), self.leave_run());
         if let Some(spec) = spec {
-            self.enter_run(spot, Run::whole(&spec, self.seed, Vec::new()));
+            self.enter_run(spot, Run::formed(&spec, self.seed, Vec::new()));
         } else {
-            self.bench.replace_files(server_choice::switch(self.bench.files(), profile));
+            self.editor.replace_files(server_choice::switch(self.editor.files(), profile));
             self.start_formed_cluster(spot);
         }
         if let Some(before) = before {
             self.record_undo_step(
-                UserAction::Server(server_version::label(profile)),
-                Transition::Spot(before),
+                UserAction::ChangedVersion(server_version::label(profile)),
+                Transition::OpenRun(before),
             );
         }
-        self.effects.push(Effect::Address(HistoryUpdate::Same, spot.lab.0));
+        self.effects.push(Effect::UpdateHistory(HistoryUpdate::Replace, spot.lab.0));
     }
 
     /// Shows in the editor what the shell has changed in a file, unless the user has edited it since.
-    pub(super) fn follow_shell_edits(&mut self) {
+    pub(super) fn sync_shell_edits(&mut self) {
         let Some(run) =
             self.run.as_ref().filter(|run| run.timeline().horizon() <= run.world().now())
         else {
             return;
         };
-        for (path, text) in run.world().shell_edits(self.bench.files()) {
-            self.bench.edit(&path, text);
-            self.shelf.schedule_save();
+        for (path, text) in run.world().shell_edits(self.editor.files()) {
+            self.editor.edit(&path, text);
+            self.labs.schedule_save();
             // Sync the file to the simulated host, so that the user can revert the change later.
             let copies = self
                 .run
                 .iter()
-                .flat_map(|run| run.world().file_updates(self.bench.files(), "cat", Place::Host));
+                .flat_map(|run| run.world().file_updates(self.editor.files(), "cat", Place::Host));
             for action in copies.collect::<Vec<_>>() {
                 self.context().act(action);
             }
@@ -117,34 +117,34 @@ impl Session {
 
     /// Applies a change, such as a new, renamed or deleted file, to the project.
     pub(super) fn change(&mut self, change: FileChange) {
-        let before = self.bench.clone();
+        let before = self.editor.clone();
         let (done, action) = match change {
             FileChange::New(path) => {
-                self.route(PageMessage::Show(Panel::Files).into());
+                self.route(PageMessage::ShowPanel(Panel::Files).into());
                 self.effects.push(Effect::Focus("file-text"));
-                (self.bench.create_file(&compose::stored_path(&path)), UserAction::Made(path))
+                (self.editor.create_file(&compose::stored_path(&path)), UserAction::CreatedFile(path))
             }
             FileChange::Rename { from, to } => {
-                (self.bench.rename(&from, &to), UserAction::Moved(from, to))
+                (self.editor.rename(&from, &to), UserAction::MovedFile(from, to))
             }
-            FileChange::Delete(path) => (self.bench.delete(&path), UserAction::Removed(path)),
-            FileChange::Take(files) => return self.take_files(files),
-            FileChange::Spread => return self.copy_edit_to_other_configs(),
-            FileChange::OpenBus => return self.add_bus_ports(),
+            FileChange::Delete(path) => (self.editor.delete(&path), UserAction::DeletedFile(path)),
+            FileChange::Import(files) => return self.take_files(files),
+            FileChange::ApplyToOthers => return self.copy_edit_to_other_configs(),
+            FileChange::PublishBusPorts => return self.add_bus_ports(),
         };
         if done {
-            self.changed_files(action, before);
+            self.record_file_change(action, before);
         }
     }
 
     /// Changes the preview in the builder; otherwise the open lab's `lab.json`, or the power of one of its hosts.
-    pub(super) fn on_host(&mut self, msg: HostMsg) {
-        if let (Topic::Build, HostMsg::Move(node, host)) = (self.navigation.topic, &msg) {
+    pub(super) fn on_host(&mut self, msg: HostMessage) {
+        if let (Topic::Build, HostMessage::Move(node, host)) = (self.navigation.topic, &msg) {
             let (builder, mut cx) = self.builder();
             return builder.move_node(*node, *host, &mut cx);
         }
-        if let HostMsg::Power(host, is_on) = msg {
-            return self.controls().power_host(host, is_on);
+        if let HostMessage::Power(host, is_on) = msg {
+            return self.controls_handler().power_host(host, is_on);
         }
         let run = self.run.as_ref().filter(|_| self.can_edit_hosts());
         let hosts = run.and_then(|run| run.regrouped(msg));
@@ -153,7 +153,7 @@ impl Session {
 
     fn write_hosts(&mut self, hosts: Option<Vec<compose::hosts::DeclaredHost>>) {
         if let Some(text) =
-            hosts.and_then(|hosts| compose::hosts::write(self.bench.files(), &hosts))
+            hosts.and_then(|hosts| compose::hosts::write(self.editor.files(), &hosts))
         {
             self.write(LAB_FILE, text);
         }
@@ -167,12 +167,12 @@ impl Session {
 
     /// Opens the builder's layout as a new lab.
     pub(super) fn create_cluster(&mut self) {
-        let (lang, layout) = (self.page.lang, self.builder.layout());
+        let (lang, layout) = (self.page.lang, self.tools.builder.layout());
         let args = [("nodes", layout.nodes().into()), ("hosts", layout.hosts.into())];
         self.leave_lesson();
         // The preview's master-replica pairs are only valid for the default seed.
         let requested = std::mem::replace(&mut self.seed.0, crate::labs::editor::SEED);
-        self.open_named(self.builder.project(lang), text(lang, "build-size", &args), None);
+        self.open_named(self.tools.builder.project(lang), text(lang, "build-size", &args), None);
         self.seed.0 = requested;
         self.navigation.show_cluster(StageKind::Hosts);
         self.effects.push(Effect::Focus("stage"));
@@ -183,28 +183,28 @@ impl Session {
         let before = self.leave_run();
         self.new_lab(files);
         self.make_hosts_explicit();
-        let spot = self.shelf.open();
-        self.shelf.rename(spot.lab, name);
+        let spot = self.labs.open();
+        self.labs.rename(spot.lab, name);
         match run {
             Some(run) => {
                 self.enter_run(spot, run);
-                self.waits = true;
+                self.simulation.awaits_first_action = true;
             }
             None => self.start_formed_cluster(spot),
         }
         if let Some(before) = before {
-            self.record_undo_step(UserAction::Opened, Transition::Spot(before));
+            self.record_undo_step(UserAction::OpenedLab, Transition::OpenRun(before));
         }
-        self.effects.push(Effect::Address(HistoryUpdate::Step, spot.lab.0));
+        self.effects.push(Effect::UpdateHistory(HistoryUpdate::Push, spot.lab.0));
     }
 
     /// Adds the cluster bus ports to the compose file, and shows the edit if there is room beside the stage.
     fn add_bus_ports(&mut self) {
-        let Some((path, text)) = self.bench.files().compose_file() else { return };
+        let Some((path, text)) = self.editor.files().compose_file() else { return };
         let Some((text, line)) = with_bus_ports(text) else { return };
         let path = path.to_owned();
         self.write(&path, text);
-        self.bench.show(&path, line);
+        self.editor.show(&path, line);
         if self.page.has_room_beside() {
             self.page.show(Panel::Files, true);
         }
@@ -213,29 +213,29 @@ impl Session {
     /// Copies the edit of the open config file to the other servers' config files.
     fn copy_edit_to_other_configs(&mut self) {
         let Some(ConfigSync { files, .. }) = self.config_edit_to_copy() else { return };
-        let before = self.bench.clone();
-        self.bench.rewrite(&files);
-        self.changed_files(UserAction::Spread(files.len() + 1), before);
+        let before = self.editor.clone();
+        self.editor.rewrite(&files);
+        self.record_file_change(UserAction::SyncedConfigs(files.len() + 1), before);
     }
 
     pub(super) fn copy_conf(&mut self) {
-        if let Some(copies) = self.bench.missing_conf_copies() {
+        if let Some(copies) = self.editor.missing_conf_copies() {
             self.add_files(&copies.files);
         }
     }
 
     fn add_files(&mut self, files: &Files) {
-        let before = self.bench.clone();
-        self.bench.add_files(files);
-        self.changed_files(UserAction::Joined(files.iter().count()), before);
+        let before = self.editor.clone();
+        self.editor.add_files(files);
+        self.record_file_change(UserAction::AddedFiles(files.iter().count()), before);
     }
 
     pub(super) fn take_uploads(&mut self, uploads: Vec<Upload>) {
         if crate::formats::course::parser::are_classes(&uploads) {
-            self.show_dialog(Some(Dialog::Desk));
+            self.show_dialog(Some(Dialog::Classroom));
         }
-        if self.page.dialog == Some(Dialog::Desk) {
-            return self.update_classroom(ClassroomMsg::Files(uploads));
+        if self.page.dialog == Some(Dialog::Classroom) {
+            return self.update_classroom(ClassroomMessage::Files(uploads));
         }
         let uploads = slotlab_ui_protocol::workbook::without_sheets(uploads);
         if self.shows_key_list() {
@@ -248,13 +248,13 @@ impl Session {
             && self.is_create_output(text)
         {
             return self
-                .route(Message::Build(BuildMsg::Steps(CreateStepsMsg::Paste(text.clone()))));
+                .route(Message::Build(BuildMessage::Steps(CreateStepsMessage::Paste(text.clone()))));
         }
         let (files, skipped) = project_files(uploads);
         if files.is_empty() {
             // A dialog would cover the warning.
             self.show_dialog(None);
-            self.shelf.listed = false;
+            self.labs.is_list_open = false;
             self.warnings.skipped = Some(skipped);
         } else {
             self.warnings.skipped = Some(skipped).filter(|skipped| !skipped.is_empty());
@@ -264,7 +264,7 @@ impl Session {
 
     /// Handles dropped or pasted files, which may be a recording, a new project or more files for this one.
     fn take_files(&mut self, files: Files) {
-        let home = files.home().map(str::to_owned);
+        let home = files.common_folder().map(str::to_owned);
         let files = files.without_common_folder();
         let all: Vec<(&str, &str)> = files.iter().collect();
         if let [(_, text)] = all[..]
@@ -303,8 +303,8 @@ impl Session {
         {
             return self.open_project(files, home);
         }
-        files.iter().for_each(|(path, text)| self.loose_files.insert(path, text));
-        self.add_files(&incoming_files::placed(&files, &self.bench));
+        files.iter().for_each(|(path, text)| self.import.loose_files.insert(path, text));
+        self.add_files(&incoming_files::place_files(&files, &self.editor));
     }
 
     /// Opens the user's own project, named after its folder. If it has errors, the Files panel shows them.
@@ -316,9 +316,9 @@ impl Session {
         }
         self.open_files(files);
         if let Some(name) = name {
-            self.rename_lab(self.shelf.open().lab, name);
+            self.rename_lab(self.labs.open().lab, name);
         }
-        let mut diagnostics = self.bench.reading().diagnostics.iter();
+        let mut diagnostics = self.editor.parsed().diagnostics.iter();
         let fails = diagnostics.any(|diagnostic| diagnostic.code.severity() == Severity::Error);
         if fails && self.page.has_room_beside() {
             self.page.show(Panel::Files, true);
@@ -329,7 +329,7 @@ impl Session {
     pub(crate) fn open_recording(&mut self, text: &str) {
         self.navigation.showed_link_error = false;
         self.show_dialog(None);
-        self.controls().close_menu();
+        self.controls_handler().close_menu();
         self.leave_builder();
         if !text.starts_with('{') && text.contains(HAND_IN) {
             return self.open_hand_in(text);
@@ -337,7 +337,7 @@ impl Session {
         if !text.starts_with('{') && text.contains(FEEDBACK) {
             return crate::learning::flow::feedback::open_link(self, text);
         }
-        if let Some(read) = Homework::read(text).filter(|_| !text.starts_with('{')) {
+        if let Some(read) = Assignment::read(text).filter(|_| !text.starts_with('{')) {
             return self.open_assignment(read);
         }
         if let Some(handout) = Handout::read(text) {
@@ -348,8 +348,8 @@ impl Session {
         }
         self.opening = Some(match Recording::read(text) {
             Ok(mut recording) => {
-                let setting = recording.setting.take();
-                Opening::playing(recording, RecordingOrigin::Shared { text: text.into(), setting })
+                let setting = recording.context.take();
+                Opening::replaying(recording, RecordingOrigin::Shared { text: text.into(), setting })
             }
             Err(_) if is_compose(text) => {
                 return self.open_files(Files::new().with("docker-compose.yml", text));
@@ -363,12 +363,12 @@ impl Session {
         if has_link(text) || is_compose(text) {
             self.open_recording(text);
         } else if self.is_create_output(text) {
-            self.route(Message::Build(BuildMsg::Steps(CreateStepsMsg::Paste(text.to_owned()))));
+            self.route(Message::Build(BuildMessage::Steps(CreateStepsMessage::Paste(text.to_owned()))));
         } else if is_cluster(text) {
             self.offer_cluster(text);
         } else if let Some(hosts) = self.hosts_from_pods(text) {
             self.write_hosts(Some(hosts));
-        } else if let Some(files) = missing_conf::pasted(self.bench.reading(), text) {
+        } else if let Some(files) = missing_conf::from_pasted_text(self.editor.parsed(), text) {
             self.add_files(&files);
         }
     }
@@ -377,67 +377,67 @@ impl Session {
     #[inline(never)]
     fn hosts_from_pods(&self, text: &str) -> Option<Vec<compose::hosts::DeclaredHost>> {
         let run =
-            self.run.as_ref().filter(|run| self.can_edit_hosts() && !run.built().is_fresh())?;
+            self.run.as_ref().filter(|run| self.can_edit_hosts() && !run.initial_spec().is_fresh())?;
         run.regrouped_by_pods(&paste::Listing::read(text))
     }
 
     /// In the topic "Build a cluster", the output of create opens its steps, not a lab.
     fn is_create_output(&self, text: &str) -> bool {
         let is_asked = self.navigation.topic == Topic::Build && self.page.dialog.is_none();
-        is_asked && (self.builder.awaits_output() || text.contains(CREATE_LINES[0].0))
+        is_asked && (self.tools.builder.awaits_output() || text.contains(CREATE_LINES[0].0))
     }
 
     /// Handles text pasted into the prompt after `before`. A cluster listing, a compose file or a link is opened.
     /// Several lines run as commands; a single line stays in the field.
     pub(super) fn paste_in_prompt(&mut self, text: &str, before: String) {
         let is_file = is_compose(text) && !text.contains("<<") && !text.contains("cat ")
-            || missing_conf::pasted(self.bench.reading(), text).is_some();
+            || missing_conf::from_pasted_text(self.editor.parsed(), text).is_some();
         // A quoted link is a command's argument.
         let is_link = before.trim().is_empty()
             && text.split_whitespace().any(|word| has_link(word) && !word.contains(['"', '\'']));
         if is_link || is_cluster(text) || is_file || self.hosts_from_pods(text).is_some() {
-            self.typing.set(before);
+            self.console.line_editor.set(before);
             return self.paste(text);
         }
         if text.trim_end().contains(['\n', '\r']) {
             self.leave_builder();
             self.ensure_run();
             let text = before + text;
-            self.typing.set(String::new());
-            text.lines().for_each(|line| self.typing.remember(line));
-            self.console().enqueue(text.trim_end());
-            self.queue.was_pasted = true;
+            self.console.line_editor.set(String::new());
+            text.lines().for_each(|line| self.console.line_editor.remember(line));
+            self.console_handler().enqueue(text.trim_end());
+            self.console.queue.was_pasted = true;
         }
     }
 
     /// Opens the dialog for pasting a cluster, filled with `text`.
     fn offer_cluster(&mut self, text: &str) {
         self.show_dialog(Some(Dialog::Paste));
-        self.pasted = Some(PasteDraft::new(text, &paste::Listing::read(text), self.page.lang));
+        self.import.pasted = Some(PasteDraft::new(text, &paste::Listing::read(text), self.page.lang));
     }
 
-    pub(super) fn paste_cluster(&mut self, step: PasteMsg) {
+    pub(super) fn paste_cluster(&mut self, step: PasteMessage) {
         match step {
-            PasteMsg::Text(text) => {
-                let given = self.pasted.as_ref().map(|draft| draft.given.clone());
+            PasteMessage::Text(text) => {
+                let given = self.import.pasted.as_ref().map(|draft| draft.initial_text.clone());
                 let draft = PasteDraft::new("", &paste::Listing::read(&text), self.page.lang);
-                self.pasted = Some(PasteDraft { given: given.unwrap_or_default(), ..draft });
+                self.import.pasted = Some(PasteDraft { initial_text: given.unwrap_or_default(), ..draft });
             }
-            PasteMsg::Open => self.open_cluster(),
+            PasteMessage::Open => self.open_cluster(),
         }
     }
 
     /// Opens the pasted cluster as a new lab. A large cluster takes a while to start, so it is simulated over several
     /// frames like a recording, while the open lab stays on the page.
     fn open_cluster(&mut self) {
-        let Some(files) = self.pasted.take().and_then(|draft| draft.project.files) else { return };
+        let Some(files) = self.import.pasted.take().and_then(|draft| draft.project.files) else { return };
         self.show_dialog(None);
         let spec = compose::read(&files).spec;
         match spec.filter(|spec| MAX_SERVERS_PER_FRAME < spec.servers().count()) {
             Some(spec) => {
-                let at = (World::made_within(&spec).0 + SETTLE_TIME.0) * 1000;
-                let recording = Recording { at, zero: at, ..Recording::new(spec, self.seed) };
-                self.opening = Some(Opening::playing(recording, RecordingOrigin::Pasted(files)));
+                let at = (World::creation_deadline(&spec).0 + SETTLE_TIME.0) * 1000;
+                let recording = Recording { at, clock_origin: at, ..Recording::new(spec, self.seed) };
+                self.opening = Some(Opening::replaying(recording, RecordingOrigin::Pasted(files)));
             }
             None => self.open_pasted_lab(files, None),
         }
@@ -446,7 +446,7 @@ impl Session {
     /// Imports a backup file and shows the result in the list of labs.
     pub(crate) fn import_backup(&mut self, text: &str) {
         let before = self.storage.lab_copies();
-        let result = backup::read(text).map(|backup| self.classroom().import_all(backup));
+        let result = backup::read(text).map(|backup| self.classroom_handler().import_all(backup));
         if result.is_ok() {
             self.load_records(&before);
         }
@@ -456,8 +456,8 @@ impl Session {
     /// Opens the list of labs, which says how many records a file added or why it cannot be read.
     fn show_import_result(&mut self, result: Result<usize, ReadError>) {
         self.show_dialog(None);
-        (self.storage.imported, self.shelf.listed) = (Some(result), true);
-        self.effects.push(Effect::See("storage-status"));
+        (self.storage.imported, self.labs.is_list_open) = (Some(result), true);
+        self.effects.push(Effect::ScrollIntoView("storage-status"));
     }
 
     /// Merges progress from another browser, where the later entry wins. The list of lessons shows the result.
@@ -465,14 +465,14 @@ impl Session {
         let theirs = match theirs {
             Ok(theirs) => theirs,
             Err(ReadError::Damaged(_)) => {
-                (self.class.came, self.class.has_damaged_file) = (None, true);
+                (self.lessons.imported_count, self.lessons.has_damaged_file) = (None, true);
                 return self.show_dialog(Some(Dialog::Lessons));
             }
             Err(error) => return self.show_import_result(Err(error)),
         };
-        self.class.has_damaged_file = false;
-        self.class.came = Some(self.class.merge_progress(theirs));
-        self.lessons().persist_progress();
+        self.lessons.has_damaged_file = false;
+        self.lessons.imported_count = Some(self.lessons.merge_progress(theirs));
+        self.lesson_handler().persist_progress();
         self.show_dialog(Some(Dialog::Lessons));
     }
 }

@@ -10,10 +10,10 @@ use crate::learning::flow::design;
 use crate::picture::navigation::default_view;
 use crate::simulation::ids::{LabId, RunRef};
 use crate::tools::builder::Builder;
-use slotlab_ui_protocol::msg::builder::{BuildMsg, CreateStepsMsg};
-use slotlab_ui_protocol::msg::hashing::HashMsg;
-use slotlab_ui_protocol::msg::lab_store::LabStoreMsg;
-use slotlab_ui_protocol::msg::what_if::WhatIfMsg;
+use slotlab_ui_protocol::msg::builder::{BuildMessage, CreateStepsMessage};
+use slotlab_ui_protocol::msg::hashing::HashMessage;
+use slotlab_ui_protocol::msg::lab_store::LabStoreMessage;
+use slotlab_ui_protocol::msg::what_if::WhatIfMessage;
 use slotlab_ui_protocol::msg::why::Question;
 use slotlab_ui_protocol::msg::{BrowserMessage, Message, Navigation, UndoMessage};
 use slotlab_ui_protocol::page::{StageKind, Topic};
@@ -33,7 +33,7 @@ struct Before {
     field: Option<Field>,
     state: PageState,
     address: String,
-    spot: RunRef,
+    run_ref: RunRef,
     part: Option<usize>,
     undone: usize,
     depth: Depth,
@@ -42,47 +42,47 @@ struct Before {
 
 /// Handles a message, and records what it changes on the page.
 pub(super) fn record(session: &mut Session, msg: Message, handle: fn(&mut Session, Message)) {
-    if std::mem::replace(&mut session.recorder.is_recording, true) {
+    if std::mem::replace(&mut session.undo.recorder.is_recording, true) {
         return handle(session, msg);
     }
-    let before = before(session, &msg);
+    let before = before_message(session, &msg);
     handle(session, msg);
-    session.recorder.is_recording = false;
+    session.undo.recorder.is_recording = false;
     if let Some(before) = before {
-        after(session, before);
+        after_message(session, before);
     }
 }
 
-fn before(session: &mut Session, msg: &Message) -> Option<Before> {
+fn before_message(session: &mut Session, msg: &Message) -> Option<Before> {
     let cause = match msg {
         Message::Frame { .. }
-        | Message::Browser(BrowserMessage::Resized { .. } | BrowserMessage::Elsewhere { .. })
-        | Message::Class(_) => {
+        | Message::Browser(BrowserMessage::Resized { .. } | BrowserMessage::StorageChanged { .. })
+        | Message::Lessons(_) => {
             return None;
         }
         Message::Undo(UndoMessage::Undo | UndoMessage::Redo) => Cause::UndoOrRedo,
         Message::Navigate(Navigation::Start(..)) => Cause::PageLoad,
-        Message::Navigate(Navigation::Return(..)) | Message::Shelf(LabStoreMsg::Return(_)) => {
+        Message::Navigate(Navigation::Return(..)) | Message::LabStore(LabStoreMessage::Return(_)) => {
             Cause::BackOrForward
         }
         _ => Cause::User,
     };
-    if session.builder.steps().is_none() {
+    if session.tools.builder.steps().is_none() {
         match msg {
-            Message::Build(BuildMsg::Steps(msg)) => {
-                session.recorder.create_steps = Some(msg.clone())
+            Message::Build(BuildMessage::Steps(msg)) => {
+                session.undo.recorder.create_steps = Some(msg.clone())
             }
             Message::Why(Some(Question::Line(line, _))) => {
-                session.recorder.create_steps = Some(CreateStepsMsg::OfLab(line.clone()));
+                session.undo.recorder.create_steps = Some(CreateStepsMessage::OpenForLab(line.clone()));
             }
             _ => {}
         }
     }
     let field = match msg {
-        Message::Build(BuildMsg::Set(field, _)) => Some(Field::Layout(*field)),
-        Message::Hash(HashMsg::Key(index, _)) => Some(Field::Key(*index)),
-        Message::Hash(HashMsg::List(_)) => Some(Field::KeyList),
-        Message::WhatIf(WhatIfMsg::Type(name, _)) => Some(Field::Option(name.clone())),
+        Message::Build(BuildMessage::Set(field, _)) => Some(Field::Layout(*field)),
+        Message::Hash(HashMessage::Key(index, _)) => Some(Field::Key(*index)),
+        Message::Hash(HashMessage::List(_)) => Some(Field::KeyList),
+        Message::WhatIf(WhatIfMessage::Type(name, _)) => Some(Field::Option(name.clone())),
         _ => None,
     };
     Some(Before {
@@ -90,44 +90,44 @@ fn before(session: &mut Session, msg: &Message) -> Option<Before> {
         field,
         state: state(session),
         address: session.page_address(),
-        spot: session.shelf.open(),
-        part: session.class.at.as_ref().map(|at| at.part),
-        undone: session.past.page.undone.len(),
+        run_ref: session.labs.open(),
+        part: session.lessons.active.as_ref().map(|at| at.part),
+        undone: session.undo.history.page_steps.undone.len(),
         depth: session.undo_depth(),
         effects: session.effects.0.len(),
     })
 }
 
-fn after(session: &mut Session, before: Before) {
+fn after_message(session: &mut Session, before: Before) {
     let (now, depth) = (state(session), session.undo_depth());
     let has_changed = now != before.state;
     let continues = before.field.is_some()
-        && before.field == session.recorder.field
-        && session.past.page.last(depth).is_some();
+        && before.field == session.undo.recorder.field
+        && session.undo.history.page_steps.last(depth).is_some();
     update_browser_history(session, &before, has_changed && !continues);
     // After a reload in another topic, Undo first returns to the cluster that it would change.
-    let hides_steps = now.location.topic != Topic::Failover && session.past.has_work();
+    let hides_steps = now.location.topic != Topic::Failover && session.undo.history.has_work();
     let is_step = match before.cause {
         // A button that undoes a mistake does not create an undo step either.
-        Cause::User | Cause::BackOrForward => session.past.page.undone.len() <= before.undone,
-        Cause::PageLoad => hides_steps && session.article.is_none(),
+        Cause::User | Cause::BackOrForward => session.undo.history.page_steps.undone.len() <= before.undone,
+        Cause::PageLoad => hides_steps && session.embed.article.is_none(),
         Cause::UndoOrRedo => false,
     };
-    let is_only_change = (before.spot, before.depth) == (session.shelf.open(), depth)
-        && before.part == session.class.at.as_ref().map(|at| at.part);
+    let is_only_change = (before.run_ref, before.depth) == (session.labs.open(), depth)
+        && before.part == session.lessons.active.as_ref().map(|at| at.part);
     if has_changed {
-        session.recorder.field = before.field;
+        session.undo.recorder.field = before.field;
     }
     if has_changed && is_step && is_only_change {
         // Hide the toast, because its button would undo this step instead of the action that it names.
-        session.past.hide_toast();
-        let steps = &mut session.past.page;
+        session.undo.history.hide_toast();
+        let steps = &mut session.undo.history.page_steps;
         let before = steps.done.pop_if(|_| continues).map_or(before.state, |step| step.before);
         steps.done.push(PageStep { before, after: now.clone(), depth });
         steps.done.drain(..steps.done.len().saturating_sub(MAX_STEPS));
         steps.undone.clear();
     }
-    let steps = &mut session.past.page;
+    let steps = &mut session.undo.history.page_steps;
     steps.done.iter_mut().for_each(|step| step.depth = step.depth.min(depth));
     let is_reversed = |step: &PageStep| !step.is_edit() && step.before.location == now.location;
     while steps.last(depth).is_some_and(is_reversed) {
@@ -139,34 +139,34 @@ fn update_browser_history(session: &mut Session, before: &Before, is_new: bool) 
     let follows_browser = matches!(before.cause, Cause::BackOrForward | Cause::PageLoad);
     let mut has_entry = follows_browser;
     for effect in session.effects.0.iter_mut().skip(before.effects) {
-        if let Effect::Address(visit, _) = effect {
+        if let Effect::UpdateHistory(visit, _) = effect {
             has_entry = true;
-            if follows_browser && *visit == HistoryUpdate::Step {
-                *visit = HistoryUpdate::Same;
+            if follows_browser && *visit == HistoryUpdate::Push {
+                *visit = HistoryUpdate::Replace;
             }
         }
     }
     // A lesson has one entry for each of its steps.
-    if has_entry || session.class.at.is_some() {
+    if has_entry || session.lessons.active.is_some() {
         return;
     }
-    let lab = session.shelf.open().lab;
-    let is_other_lab = before.cause == Cause::UndoOrRedo && lab != before.spot.lab;
+    let lab = session.labs.open().lab;
+    let is_other_lab = before.cause == Cause::UndoOrRedo && lab != before.run_ref.lab;
     if is_other_lab || is_new && session.page_address() != before.address {
-        session.effects.push(Effect::Address(HistoryUpdate::Step, lab.0));
+        session.effects.push(Effect::UpdateHistory(HistoryUpdate::Push, lab.0));
     }
 }
 
 fn state(session: &Session) -> PageState {
     let (topic, view) = (session.navigation.topic, session.navigation.view());
-    let has_create_steps = topic == Topic::Build && session.builder.steps().is_some();
+    let has_create_steps = topic == Topic::Build && session.tools.builder.steps().is_some();
     let settings = match topic {
-        Topic::Hash => Settings::Hash(session.hashing.snapshot()),
-        Topic::Build => Settings::Build(session.builder.layout().clone()),
-        Topic::WhatIf => Settings::WhatIf(session.what_if.snapshot()),
+        Topic::Hash => Settings::Hash(session.controls.hashing.snapshot()),
+        Topic::Build => Settings::Build(session.tools.builder.layout().clone()),
+        Topic::WhatIf => Settings::WhatIf(session.tools.what_if.snapshot()),
         _ => match design::draft(session) {
             Some(draft) => Settings::Design(draft.clone()),
-            None => Settings::Failover { shows_application: session.application.is_open },
+            None => Settings::Failover { shows_application: session.simulation.application.is_open },
         },
     };
     let is_text = session.navigation.is_text;
@@ -183,11 +183,11 @@ pub(super) fn undo_action(session: &mut Session) {
 
 #[inline(never)]
 pub(super) fn redo(session: &mut Session) {
-    if let Some(step) = session.past.page.next(session.undo_depth()).cloned() {
+    if let Some(step) = session.undo.history.page_steps.next(session.undo_depth()).cloned() {
         restore(session, &step.after, step.is_edit());
-        session.past.page.undone.pop();
-        session.past.page.done.push(step);
-    } else if session.past.next().is_some() || !session.replays.undone.is_empty() {
+        session.undo.history.page_steps.undone.pop();
+        session.undo.history.page_steps.done.push(step);
+    } else if session.undo.history.next().is_some() || !session.simulation.replays.undone.is_empty() {
         session.leave_builder();
         session.redo();
     }
@@ -197,7 +197,7 @@ fn restore(session: &mut Session, state: &PageState, is_edit: bool) {
     match &state.settings {
         _ if !is_edit => {}
         Settings::Failover { shows_application } => {
-            session.application.is_open = *shows_application;
+            session.simulation.application.is_open = *shows_application;
         }
         Settings::Hash(snapshot) => {
             let (hashing, mut cx) = session.hashing();
@@ -214,7 +214,7 @@ fn restore(session: &mut Session, state: &PageState, is_edit: bool) {
         }
     }
     open(session, state.location);
-    session.past.hide_toast();
+    session.undo.history.hide_toast();
 }
 
 fn open(session: &mut Session, location: Location) {
@@ -224,22 +224,22 @@ fn open(session: &mut Session, location: Location) {
     session.navigation.set_view(location.view);
     session.navigation.is_text = location.is_text;
     if location.topic == Topic::Build
-        && location.has_create_steps != session.builder.steps().is_some()
+        && location.has_create_steps != session.tools.builder.steps().is_some()
     {
-        let reopen = session.recorder.create_steps.clone().unwrap_or(CreateStepsMsg::OfLayout);
-        let msg = if location.has_create_steps { reopen } else { CreateStepsMsg::Close };
+        let reopen = session.undo.recorder.create_steps.clone().unwrap_or(CreateStepsMessage::OpenForLayout);
+        let msg = if location.has_create_steps { reopen } else { CreateStepsMessage::Close };
         let (builder, mut cx) = session.builder();
-        builder.update(BuildMsg::Steps(msg), &mut cx);
+        builder.update(BuildMessage::Steps(msg), &mut cx);
     }
 }
 
 /// Opens the history entry that Back or Forward has led to.
 #[inline(never)]
 pub(super) fn on_return(session: &mut Session, lab: LabId, pairs: &[(String, String)]) {
-    if lab != session.shelf.open().lab {
-        session.on_lab_store_message(LabStoreMsg::Return(lab));
+    if lab != session.labs.open().lab {
+        session.on_lab_store_message(LabStoreMessage::Return(lab));
     }
-    if session.shelf.get(lab).is_some_and(|lab| lab.lesson.is_some()) {
+    if session.labs.get(lab).is_some_and(|lab| lab.lesson.is_some()) {
         return session.navigation.open(Topic::Failover);
     }
     let value = |name: &str| pairs.iter().find(|(own, _)| own == name).map(|(_, it)| it.as_str());
@@ -258,7 +258,7 @@ pub(super) fn on_return(session: &mut Session, lab: LabId, pairs: &[(String, Str
             let (what_if, _, mut cx) = session.what_if();
             what_if.return_to(pairs, &mut cx);
         }
-        _ => session.application.is_open = value("client").is_some(),
+        _ => session.simulation.application.is_open = value("client").is_some(),
     }
     let view = value("view").and_then(StageKind::named).unwrap_or(default_view(topic));
     let has_create_steps = value("create").is_some();
@@ -269,11 +269,11 @@ impl Session {
     /// Undoes the last change, whether of the page or of the lab.
     #[inline(never)]
     pub(crate) fn undo_step(&mut self) {
-        let Some(step) = self.past.page.last(self.undo_depth()).cloned() else {
+        let Some(step) = self.undo.history.page_steps.last(self.undo_depth()).cloned() else {
             return undo_action(self);
         };
         restore(self, &step.before, step.is_edit());
-        self.past.page.done.pop();
-        self.past.page.undone.push(step);
+        self.undo.history.page_steps.done.pop();
+        self.undo.history.page_steps.undone.push(step);
     }
 }

@@ -23,14 +23,14 @@ pub(super) fn update(session: &mut Session, msg: KeysMessage) {
     if matches!(msg, KeysMessage::FocusFind | KeysMessage::Sector(..)) {
         session.navigation.show_tab(ControlTab::Keys);
     }
-    session.keys_panel.is_in_lesson = session.class.at.is_some();
-    let (only_pins, pinned) = (session.only_pins(), session.pins.selected().map(<[u8]>::to_vec));
+    session.controls.keys.is_in_lesson = session.lessons.active.is_some();
+    let (only_pins, pinned) = (session.is_pin_only(), session.controls.pins.selected().map(<[u8]>::to_vec));
     let (panel, mut cx) = session.keys_panel();
     match msg {
         KeysMessage::Type(text) => {
             panel.set_text(text, cx.effects);
             if session.can_pin() {
-                session.keys_panel.find(session.run.as_ref());
+                session.controls.keys.find(session.run.as_ref());
             }
         }
         KeysMessage::Add => {
@@ -45,14 +45,14 @@ pub(super) fn update(session: &mut Session, msg: KeysMessage) {
         KeysMessage::FocusFind => cx.effects.push(Effect::Select("add-keys")),
         KeysMessage::Select(key) => pin(session, &key),
         KeysMessage::Sector(first, last) => {
-            panel.list(first, last);
-            cx.effects.push(Effect::See(CARD_ID));
+            panel.list_sector(first, last);
+            cx.effects.push(Effect::ScrollIntoView(CARD_ID));
         }
         KeysMessage::Traffic(mode) => panel.set_traffic(mode, pinned.as_deref(), &mut cx),
         KeysMessage::ReplicaReads(is_on) => panel.set_replica_reads(is_on, &mut cx),
         KeysMessage::Wait(is_on) => {
-            session.pins.waits_for_replica = is_on;
-            session.shelf.schedule_save();
+            session.controls.pins.waits_for_replica = is_on;
+            session.labs.schedule_save();
         }
         KeysMessage::TopologyRefresh(is_on) => {
             crate::learning::flow::topology_refresh::set(session, is_on)
@@ -61,12 +61,12 @@ pub(super) fn update(session: &mut Session, msg: KeysMessage) {
 }
 
 /// Keeps the traffic on the client's side of a partition, after a message that has changed the run or that side.
-pub(super) fn follow_client_side(
+pub(super) fn sync_client_side(
     session: &mut Session,
     before: Option<&RunMark>,
     moves_client: bool,
 ) {
-    let is_own = |run: &&Run| session.class.at.is_none() && actions::traffic(run).is_some();
+    let is_own = |run: &&Run| session.lessons.active.is_none() && actions::traffic(run).is_some();
     let Some((run, before)) = session.run.as_ref().filter(is_own).zip(before) else { return };
     if moves_client || run.change_since(before).is_some_and(|it| it.0.is_some()) {
         let beside = client_side::node_beside(run, session.foreground());
@@ -76,26 +76,26 @@ pub(super) fn follow_client_side(
 
 fn pin(session: &mut Session, key: &[u8]) {
     if session.can_pin() {
-        session.pins.pin(key);
-        session.keys_panel.selected = None;
+        session.controls.pins.pin(key);
+        session.controls.keys.selected = None;
         // The pressed button disappears with the list.
-        if session.keys_panel.sector.take().is_some() {
+        if session.controls.keys.sector.take().is_some() {
             session.effects.push(Effect::Focus(SELECTED_KEY_ID));
         }
     }
 }
 
 /// Adds the keys and starts the traffic of the address, once the run has opened.
-pub(super) fn follow_address(session: &mut Session) {
-    let is_ready = session.opening.is_none() && session.class.at.is_none();
+pub(super) fn apply_address(session: &mut Session) {
+    let is_ready = session.opening.is_none() && session.lessons.active.is_none();
     let (Some(KeysRequest { keys, traffic }), Some(run)) =
-        (session.keys_panel.requested.take_if(|_| is_ready), &session.run)
+        (session.controls.keys.requested.take_if(|_| is_ready), &session.run)
     else {
         return;
     };
     let is_empty = run.key_census().total().existing() == 0;
     // An embed's script must not run, and its figure must not start, before its keys are written.
-    let (article, figure) = (session.pending_article.take(), session.figure.take());
+    let (article, figure) = (session.embed.pending_article.take(), session.embed.figure.take());
     // Adding keys would clear the error about another option of the address.
     let notice = session.notice.take();
     let is_awaited = article.as_ref().is_some_and(needs_keys);
@@ -107,9 +107,9 @@ pub(super) fn follow_address(session: &mut Session) {
     if traffic != TrafficMode::Off {
         session.update(Message::Keys(KeysMessage::Traffic(traffic)));
     }
-    session.past.hide_toast();
+    session.undo.history.hide_toast();
     session.notice = notice.or(session.notice.take());
-    (session.pending_article, session.figure) = (article, figure);
+    (session.embed.pending_article, session.embed.figure) = (article, figure);
 }
 
 pub(super) fn needs_keys(article: &Article) -> bool {

@@ -23,17 +23,17 @@ pub(crate) fn take_request(session: &mut Session) -> bool {
 /// Whether the page shows an error that a newer link could cause. It is read from the state, because a lesson's name
 /// turns out to be unknown only after the lessons have loaded.
 fn shows_error(session: &Session) -> bool {
-    use RecordingError::{NotARecording, OtherForm as NewerVersion, Refused};
-    let Session { class: lessons, challenges, desk: classroom, .. } = session;
+    use RecordingError::{NotARecording, NewerVersion, Refused};
+    let (lessons, challenges, classroom) = (&session.lessons, &session.learning.challenges, &session.classroom);
     if let Some(Opening::Failed(error)) = &session.opening {
         return matches!(error, NewerVersion { .. } | NotARecording(_) | Refused { .. });
     }
     match session.page.dialog {
         Some(Dialog::Exercise) => is_unknown_exercise(lessons),
         Some(Dialog::HandIn) => {
-            classroom.feedback.is_shown && classroom.feedback.error == Some(FeedbackError::Newer)
+            classroom.feedback.is_shown && classroom.feedback.error == Some(FeedbackError::NewerVersion)
         }
-        Some(Dialog::Desk) => classroom.grader.report.items.iter().any(|it| is_newer_input(&it.1)),
+        Some(Dialog::Classroom) => classroom.grader.report.items.iter().any(|it| is_newer_input(&it.1)),
         Some(Dialog::Lessons) if challenges.screen == Some(ChallengeScreen::Received) => {
             challenges.received.as_ref().is_some_and(|it| is_unknown_challenge(it, lessons))
         }
@@ -43,8 +43,8 @@ fn shows_error(session: &Session) -> bool {
 
 /// A file that does not parse may use a newer lab or directive.
 fn is_unknown_exercise(lessons: &Lessons) -> bool {
-    let has_parse_error = lessons.flaw.is_some();
-    if has_parse_error || lessons.assignment_error == Some(AssignmentError::Newer) {
+    let has_parse_error = lessons.exercise_error.is_some();
+    if has_parse_error || lessons.assignment_error == Some(AssignmentError::NewerVersion) {
         return true;
     }
     let mut assigned = lessons.assignment.iter().flat_map(|it| &it.exercises);
@@ -55,19 +55,19 @@ fn is_unknown_exercise(lessons: &Lessons) -> bool {
         }
 }
 
-/// `HandInError::OtherForm` means a newer version of the format.
+/// `HandInError::NewerVersion` means a newer version of the format.
 fn is_newer_input(outcome: &InputOutcome) -> bool {
     matches!(
         outcome,
-        InputOutcome::Unreadable(InputError::HandIn(HandInError::OtherForm))
-            | InputOutcome::BadAssignment(AssignmentError::Newer)
+        InputOutcome::Unreadable(InputError::HandIn(HandInError::NewerVersion))
+            | InputOutcome::BadAssignment(AssignmentError::NewerVersion)
     )
 }
 
 fn is_unknown_challenge(received: &Received, lessons: &Lessons) -> bool {
     match received.challenge(lessons) {
-        Ok(_) => matches!(received.replayed, Some(Err(HandInError::OtherExercise))),
-        Err(LinkError::Unreadable(trouble)) => trouble == HandInError::OtherForm,
+        Ok(_) => matches!(received.replayed, Some(Err(HandInError::WrongExercise))),
+        Err(LinkError::Unreadable(trouble)) => trouble == HandInError::NewerVersion,
         Err(LinkError::InvalidFile(_)) => true,
         Err(LinkError::NoChallenge) => lessons.loaded_library.is_some(),
     }

@@ -18,13 +18,13 @@ use crate::simulation::run::host_access::is_reachable;
 use crate::simulation::run::operations::sample::{Transfer, open_transfers, running_manager};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::{Millis, Slot};
-use slotlab_ui_protocol::msg::slot_selection::SlotsMsg;
+use slotlab_ui_protocol::msg::slot_selection::SlotsMessage;
 use slotlab_ui_protocol::msg::speed::PlaybackSpeed;
 use slotlab_ui_protocol::msg::{Message, SelectionMessage};
 use slotlab_ui_protocol::view::bar::ControlTab;
 use slotlab_ui_protocol::view::card::CARD_ID;
 use slotlab_ui_protocol::view::nodes_panel::{NodesMessage, Role};
-use slotlab_engine::sim::service::{Silence, SlotAnswer};
+use slotlab_engine::sim::service::{NoReplyReason, SlotStatus};
 use slotlab_engine::sim::{Action, ClientId, World};
 use crate::formats::part_view::Control;
 
@@ -33,17 +33,17 @@ const IN_FLIGHT: Millis = Millis(10);
 
 #[inline(never)]
 pub(super) fn update(session: &mut Session, msg: NodesMessage) {
-    session.controls().close_menu();
-    follow(session);
-    let panel = &mut session.nodes_panel;
+    session.controls_handler().close_menu();
+    sync(session);
+    let panel = &mut session.controls.nodes;
     match msg {
         NodesMessage::Add(role) => request(session, Request::Add(role)),
         NodesMessage::Join(node, role) => request(session, Request::Join(node, role)),
         NodesMessage::Rebalance => request(session, Request::Rebalance),
         NodesMessage::Stop => stop(session),
-        NodesMessage::MoveNextKey => step(session, open_slots::move_next_key),
+        NodesMessage::MoveNextKey => act_on_open_transfer(session, open_slots::move_next_key),
         NodesMessage::FinishMove => {
-            step(session, open_slots::finish);
+            act_on_open_transfer(session, open_slots::finish);
             session.effects.push(Effect::Focus("nodes-panel"));
         }
         NodesMessage::OpenForm(master) => open_form(session, master),
@@ -72,7 +72,7 @@ pub(super) fn update(session: &mut Session, msg: NodesMessage) {
             drop_replica(session, master);
         }
         NodesMessage::ShiftBoundary(offset) => session
-            .hand
+            .controls.slot_selection
             .iter_mut()
             .zip(&session.run)
             .for_each(|(hand, run)| hand.shift_boundary(run, offset)),
@@ -82,17 +82,17 @@ pub(super) fn update(session: &mut Session, msg: NodesMessage) {
 
 /// While a replica is held, a press on a node chooses its master. Returns whether the message was used for that.
 pub(super) fn intercept(session: &mut Session, msg: &Message) -> bool {
-    if session.nodes_panel.held.is_none() {
+    if session.controls.nodes.held.is_none() {
         return false;
     }
     match msg {
         Message::Selection(SelectionMessage::Pick(node) | SelectionMessage::Enter(node))
         | Message::Selection(
-            SelectionMessage::Menu(node)
+            SelectionMessage::OpenMenu(node)
             | SelectionMessage::EnterShard(node)
-            | SelectionMessage::Unfold(Some(node)),
+            | SelectionMessage::ExpandShard(Some(node)),
         ) => drop_replica(session, Some(*node)),
-        Message::Slots(_) | Message::Selection(SelectionMessage::Unfold(None)) => {
+        Message::Slots(_) | Message::Selection(SelectionMessage::ExpandShard(None)) => {
             drop_replica(session, None)
         }
         _ => return false,
@@ -101,28 +101,28 @@ pub(super) fn intercept(session: &mut Session, msg: &Message) -> bool {
 }
 
 /// Clears the panel state, selection and menu that an undo, a rewind or another run has made stale.
-pub(super) fn follow(session: &mut Session) {
+pub(super) fn sync(session: &mut Session) {
     let Some(run) = &mut session.run else { return };
-    run.set_hides_removed(session.class.at.is_none());
-    session.nodes_panel.follow(run);
-    session.nodes_panel.held.take_if(|(ix, _)| run.is_removed(*ix));
-    session.selected.take_if(|ix| run.is_removed(*ix));
-    if session.menu.as_ref().is_some_and(|menu| run.is_removed(menu.node)) {
-        session.controls().close_menu();
+    run.set_hides_removed(session.lessons.active.is_none());
+    session.controls.nodes.follow(run);
+    session.controls.nodes.held.take_if(|(ix, _)| run.is_removed(*ix));
+    session.controls.selected.take_if(|ix| run.is_removed(*ix));
+    if session.controls.menu.as_ref().is_some_and(|menu| run.is_removed(menu.node)) {
+        session.controls_handler().close_menu();
     }
 }
 
 /// The playback speed in percent during a layout change, if it overrides the narration's speed.
 pub(super) fn speed_percent(session: &Session) -> Option<u64> {
-    let is_auto = session.playback.playing && session.playback.tempo == PlaybackSpeed::Auto;
-    let run = session.run.as_ref().filter(|_| is_auto && !session.class.ignores_operations())?;
-    speed::percent(run, session.nodes_panel.is_changing(), session.moving.is_some())
+    let is_auto = session.playback.playing && session.playback.speed == PlaybackSpeed::Auto;
+    let run = session.run.as_ref().filter(|_| is_auto && !session.lessons.ignores_operations())?;
+    speed::percent(run, session.controls.nodes.is_changing(), session.controls.migration.is_some())
 }
 
 /// Runs after each frame. Tracks the running layout change and starts the next queued one.
 pub(super) fn advance(session: &mut Session) {
-    follow_change(session);
-    if !session.nodes_panel.queue.is_empty() {
+    sync_change(session);
+    if !session.controls.nodes.queue.is_empty() {
         // Each press gets its own undo step.
         let mark = session.run.as_ref().map(Run::mark);
         start_next(session);
@@ -131,24 +131,24 @@ pub(super) fn advance(session: &mut Session) {
 }
 
 /// Removes a node that has been drained, and notes the end of a change.
-fn follow_change(session: &mut Session) {
-    let (Some(run), Some(change)) = (&session.run, &mut session.nodes_panel.change) else { return };
+fn sync_change(session: &mut Session) {
+    let (Some(run), Some(change)) = (&session.run, &mut session.controls.nodes.change) else { return };
     if change.is_over || change.program.is_some_and(|it| is_running(run.world(), it)) {
         return;
     }
-    let exit_code = change.program.and_then(|it| run.index().ended(it, run.log().len()));
+    let exit_code = change.program.and_then(|it| run.index().exit_code(it, run.log().len()));
     let drained = change
         .draining
         .take()
         .filter(|it| !change.has_failed && drain::is_drained(run.world(), *it));
     change.has_failed |= exit_code == Some(1) && drained.is_none();
     if change.has_failed {
-        session.nodes_panel.cancel_queue();
+        session.controls.nodes.cancel_queue();
     }
     if let Some(node) = drained {
         remove(session, node);
     } else if !Request::Add(Role::Master).blocker(session).is_some_and(Blocker::is_temporary) {
-        session.nodes_panel.change.iter_mut().for_each(|change| change.is_over = true);
+        session.controls.nodes.change.iter_mut().for_each(|change| change.is_over = true);
     }
 }
 
@@ -163,7 +163,7 @@ impl Request {
     /// Why the request cannot start now. A lesson's controls do not work around a node that cannot be reached.
     pub(crate) fn blocker(self, session: &Session) -> Option<Blocker> {
         let Some(run) = &session.run else { return Some(Blocker::NoCluster) };
-        let (world, in_lesson) = (run.world(), session.class.at.is_some());
+        let (world, in_lesson) = (run.world(), session.lessons.active.is_some());
         match self {
             Request::Remove(_) if in_lesson && !session.has_tab(ControlTab::Nodes) => {
                 run.busy().map(|_| Blocker::Busy)
@@ -173,7 +173,7 @@ impl Request {
             Request::Add(Role::Replica(Some(master))) if !cluster::is_connected(world, master) => {
                 Some(Blocker::Unreachable(master))
             }
-            _ => cluster::membership_blocker(run, session.moving.is_some()),
+            _ => cluster::membership_blocker(run, session.controls.migration.is_some()),
         }
     }
 }
@@ -181,10 +181,10 @@ impl Request {
 /// Starts a change, or queues it behind those that have not finished.
 #[inline(never)]
 fn request(session: &mut Session, request: Request) {
-    follow(session);
+    sync(session);
     show_panel(session);
     if request.blocker(session).is_none_or(Blocker::is_temporary) {
-        session.nodes_panel.queue.push_back(request);
+        session.controls.nodes.queue.push_back(request);
         start_next(session);
         session.playback.play();
     }
@@ -192,15 +192,15 @@ fn request(session: &mut Session, request: Request) {
 
 #[inline(never)]
 fn start_next(session: &mut Session) {
-    let panel = &session.nodes_panel;
+    let panel = &session.controls.nodes;
     let (Some(run), Some(&request)) = (&session.run, panel.queue.front()) else { return };
     match request.blocker(session) {
-        Some(blocker) if !blocker.is_temporary() => return session.nodes_panel.cancel_queue(),
+        Some(blocker) if !blocker.is_temporary() => return session.controls.nodes.cancel_queue(),
         None if panel.change.as_ref().is_none_or(|it| it.draining.is_none()) => {}
         _ => return,
     }
     // Acting in the past begins a branch, which would empty the queue.
-    let rest = std::mem::take(&mut session.nodes_panel.queue).split_off(1);
+    let rest = std::mem::take(&mut session.controls.nodes.queue).split_off(1);
     match request {
         Request::Add(role) => change(session, |cx| add(cx, role)),
         Request::Join(node, role) => change(session, |cx| join(cx, node, role)),
@@ -212,7 +212,7 @@ fn start_next(session: &mut Session) {
         // An earlier request has already done this.
         Request::Rebalance | Request::Remove(_) => {}
     }
-    session.nodes_panel.queue = rest;
+    session.controls.nodes.queue = rest;
 }
 
 /// Removes a node, or starts the drain after which it is removed.
@@ -225,7 +225,7 @@ fn remove(session: &mut Session, node: ContainerIx) {
         return record(session, None, is_done);
     }
     change(session, |cx| drain::advance(cx, node));
-    session.nodes_panel.change.iter_mut().for_each(|it| it.draining = draining);
+    session.controls.nodes.change.iter_mut().for_each(|it| it.draining = draining);
 }
 
 /// Starts to move slots. If they have to wait, the form keeps them and gives the reason.
@@ -234,20 +234,20 @@ pub(super) fn move_slots(session: &mut Session, first: u16, last: u16, to: Conta
     let form = MoveForm::new(first.min(last), first.max(last), Some(to));
     show_panel(session);
     if session.has_tab(ControlTab::Nodes) && session.layout_blocker().is_some() {
-        session.nodes_panel.form = Some(form);
+        session.controls.nodes.form = Some(form);
         return;
     }
     close_form(session);
-    let is_key_by_key = session.has_tab(ControlTab::Nodes) && session.nodes_panel.is_key_by_key;
+    let is_key_by_key = session.has_tab(ControlTab::Nodes) && session.controls.nodes.is_key_by_key;
     let run = session.run.as_ref().filter(|_| is_key_by_key);
     if let Some(transfer) = run.and_then(|run| form.transfer(run).ok()) {
         let is_done = open_slots::open(&mut session.context(), &transfer);
         session.effects.push(Effect::Focus(CARD_ID));
         return record(session, None, is_done);
     }
-    session.controls().move_slots(first, last, to);
+    session.controls_handler().move_slots(first, last, to);
     session.advance_migration();
-    if session.class.part_view().is_some_and(|it| it.offers(Control::Pins)) {
+    if session.lessons.part_view().is_some_and(|it| it.offers(Control::Pins)) {
         finish_move(session);
     }
     record(session, None, true);
@@ -257,9 +257,9 @@ pub(super) fn move_slots(session: &mut Session, first: u16, last: u16, to: Conta
 fn finish_move(session: &mut Session) {
     const STEP: Millis = Millis(200);
     const MAX_STEPS: usize = 600;
-    session.moving.iter_mut().for_each(SlotMigration::omit_reads);
+    session.controls.migration.iter_mut().for_each(SlotMigration::omit_reads);
     for _ in 0..MAX_STEPS {
-        let Some(run) = session.run.as_mut().filter(|_| session.moving.is_some()) else { break };
+        let Some(run) = session.run.as_mut().filter(|_| session.controls.migration.is_some()) else { break };
         run.seek(run.world().now() + STEP);
         session.advance_migration();
     }
@@ -269,15 +269,15 @@ fn finish_move(session: &mut Session) {
 fn show_panel(session: &mut Session) {
     if session.has_tab(ControlTab::Nodes) {
         session.navigation.show_tab(ControlTab::Nodes);
-        session.effects.push(Effect::Top);
+        session.effects.push(Effect::ResetTextScroll);
     }
 }
 
 fn record(session: &mut Session, program: Option<ClientId>, is_ok: bool) {
-    follow(session);
+    sync(session);
     let change = |run| LayoutChange::new(run, program, !is_ok);
-    session.nodes_panel.change = session.run.as_ref().map(change);
-    session.nodes_panel.is_cancelled = false;
+    session.controls.nodes.change = session.run.as_ref().map(change);
+    session.controls.nodes.is_cancelled = false;
 }
 
 /// Starts a program that changes the layout.
@@ -287,8 +287,8 @@ fn change(session: &mut Session, start: impl FnOnce(&mut Context<'_>) -> Option<
 }
 
 fn stop(session: &mut Session) {
-    session.nodes_panel.queue.clear();
-    let job = session.moving.take().and_then(|moving| moving.job);
+    session.controls.nodes.queue.clear();
+    let job = session.controls.migration.take().and_then(|moving| moving.job);
     let is_done = interrupt_and_close(&mut session.context(), job);
     record(session, None, is_done);
     session.playback.play();
@@ -305,7 +305,7 @@ fn interrupt_and_close(cx: &mut Context<'_>, job: Option<ClientId>) -> bool {
     let now = run.world().now();
     if run.timeline().horizon() <= now {
         let is_busy =
-            |world: &World, ix| world.answer_beside(ix) == SlotAnswer::Silent(Silence::Busy);
+            |world: &World, ix| world.local_slot_status(ix) == SlotStatus::Silent(NoReplyReason::Busy);
         if !wait_until(cx, |it| {
             now + IN_FLIGHT <= it.now() && !it.nodes().any(|(ix, _)| is_busy(it, ix))
         }) {
@@ -318,7 +318,7 @@ fn interrupt_and_close(cx: &mut Context<'_>, job: Option<ClientId>) -> bool {
 }
 
 /// Applies `act` to the first unfinished transfer of open (migrating or importing) slots.
-fn step(session: &mut Session, act: fn(&mut Context<'_>, &Transfer) -> bool) {
+fn act_on_open_transfer(session: &mut Session, act: fn(&mut Context<'_>, &Transfer) -> bool) {
     let run = session.run.as_ref().filter(|_| session.layout_blocker() == Some(Blocker::OpenSlots));
     if let Some(transfer) = run.and_then(|run| open_transfers(run.world()).into_iter().next()) {
         let is_done = act(&mut session.context(), &transfer);
@@ -330,28 +330,28 @@ fn step(session: &mut Session, act: fn(&mut Context<'_>, &Transfer) -> bool) {
 fn open_form(session: &mut Session, master: ContainerIx) {
     let form = session.run.as_ref().and_then(|run| MoveForm::for_master(run, master));
     if session.has_tab(ControlTab::Nodes) {
-        session.nodes_panel.form = form;
+        session.controls.nodes.form = form;
         show_panel(session);
         session.effects.push(Effect::Select("move-first"));
     } else if let Some(at) = form.and_then(|form| form.first.parse().ok()) {
-        session.controls().handle_slots(SlotsMsg::Take { at, key: None, carried: false });
+        session.controls_handler().handle_slots(SlotsMessage::Select { at, key: None, carried: false });
     }
 }
 
 /// Opens the form for one slot, with the next master as its target.
 pub(super) fn propose_move(session: &mut Session, slot: Slot) {
-    let Some(service) = session.run.as_ref().map(|run| run.world().service()) else { return };
+    let Some(service) = session.run.as_ref().map(|run| run.world().availability()) else { return };
     let (owner, mut masters) = (service.of(slot).owner, service.owners());
     let next = masters.iter().position(|it| Some(*it) == owner).map_or(0, |index| index + 1);
     masters.rotate_left(next);
     let form = MoveForm::new(slot.number(), slot.number(), masters.first().copied());
-    session.nodes_panel.form = Some(form);
+    session.controls.nodes.form = Some(form);
     show_panel(session);
     session.effects.push(Effect::Focus("move-first"));
 }
 
 fn submit_form(session: &mut Session) {
-    let form = session.nodes_panel.form.as_ref().zip(session.run.as_ref());
+    let form = session.controls.nodes.form.as_ref().zip(session.run.as_ref());
     if let Some(Ok(Transfer { to, slots, .. })) = form.map(|(form, run)| form.transfer(run)) {
         let (first, last) = slots.ranges()[0];
         move_slots(session, first.number(), last.number(), to);
@@ -359,13 +359,13 @@ fn submit_form(session: &mut Session) {
 }
 
 fn close_form(session: &mut Session) {
-    if session.nodes_panel.form.take().is_some() {
+    if session.controls.nodes.form.take().is_some() {
         session.effects.push(Effect::Focus("nodes-panel"));
     }
 }
 
 fn drop_replica(session: &mut Session, master: Option<ContainerIx>) {
-    let (Some((replica, _)), Some(run)) = (session.nodes_panel.held.take(), &session.run) else {
+    let (Some((replica, _)), Some(run)) = (session.controls.nodes.held.take(), &session.run) else {
         return;
     };
     let targets =

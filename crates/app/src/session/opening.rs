@@ -4,10 +4,10 @@
 //! remains if the replay fails. A reopened run is paused.
 
 use crate::effects::{Effect, HistoryUpdate};
-use crate::labs::editor::Workbench;
+use crate::labs::editor::Editor;
 use crate::labs::incoming_files;
-use crate::labs::opening::{Opening, Playing, RecordingOrigin};
-use crate::labs::sharing::guest::Guest;
+use crate::labs::opening::{Opening, OpeningReplay, RecordingOrigin};
+use crate::labs::sharing::guest::SharedRun;
 use crate::labs::storage::lab_format::Lab;
 use crate::labs::store::ParkedRun;
 use crate::labs::undo::history::Transition;
@@ -24,7 +24,7 @@ use crate::simulation::server_version;
 use crate::tools::what_if::Watching;
 use crate::{Notice, Session};
 use slotlab_client_tools::compose::lab::LAB_FILE;
-use slotlab_client_tools::compose::labs::{LABS, ReadyLab};
+use slotlab_client_tools::compose::labs::{LABS, BuiltInLab};
 use slotlab_client_tools::compose::server_choice::{self, ServerChoice};
 use slotlab_client_tools::compose::{Files, hosts, labs, print};
 use slotlab_common::i18n::Lang;
@@ -34,7 +34,7 @@ use slotlab_ui_protocol::page::{ConsoleTab, Panel, StageKind, Topic};
 use slotlab_engine::script::fingerprint;
 use slotlab_engine::sim::{Action, Place};
 
-use slotlab_engine::timeline::{Recording, Setting};
+use slotlab_engine::timeline::{Recording, RecordingContext};
 
 /// The maximum number of pieces of a run that are replayed before the page is first drawn.
 const MAX_INITIAL_PIECES: usize = 120;
@@ -48,35 +48,35 @@ impl Session {
     /// it restarts the open run.
     pub(super) fn boot(&mut self) {
         super::replay::close(self);
-        let (spec, warnings) = match self.bench.spec() {
-            Some(spec) => (Some(spec.clone()), print::warnings(self.bench.reading(), &spec)),
-            None if self.bench.is_blank() => (self.own_spec(), Vec::new()),
+        let (spec, warnings) = match self.editor.spec() {
+            Some(spec) => (Some(spec.clone()), print::warnings(self.editor.parsed(), &spec)),
+            None if self.editor.is_blank() => (self.own_spec(), Vec::new()),
             None => (None, Vec::new()),
         };
         let Some(spec) = spec else {
-            (self.menu, self.notice) = (None, Some(Notice::NothingToRun));
+            (self.controls.menu, self.notice) = (None, Some(Notice::NothingToRun));
             return;
         };
-        if self.run.as_ref().is_none_or(|run| !guess_matters(run.built())) {
+        if self.run.as_ref().is_none_or(|run| !guess_matters(run.initial_spec())) {
             self.make_hosts_explicit();
         }
-        let spot = self.shelf.next_run();
+        let spot = self.labs.next_run();
         let before = self.leave_run();
         self.enter_run(spot, Run::new(&spec, self.seed, warnings));
         self.playback.play();
         if let Some(before) = before {
-            self.record_undo_step(UserAction::Booted, Transition::Spot(before));
+            self.record_undo_step(UserAction::Booted, Transition::OpenRun(before));
         }
-        self.effects.push(Effect::Address(HistoryUpdate::Same, spot.lab.0));
+        self.effects.push(Effect::UpdateHistory(HistoryUpdate::Replace, spot.lab.0));
     }
 
     /// Writes an empty host list into a new lab, so that hosts are not guessed as they are for older labs.
     pub(super) fn make_hosts_explicit(&mut self) {
-        let files = self.bench.files();
+        let files = self.editor.files();
         let is_guessed =
-            hosts::read(files).is_none() && self.bench.reading().spec.iter().any(guess_matters);
+            hosts::read(files).is_none() && self.editor.parsed().spec.iter().any(guess_matters);
         if let Some(text) = is_guessed.then(|| hosts::write(files, &[])).flatten() {
-            self.bench.edit(LAB_FILE, text);
+            self.editor.edit(LAB_FILE, text);
         }
     }
 
@@ -119,29 +119,29 @@ impl Session {
     /// Gives the console a run without containers, if there is none.
     pub(super) fn ensure_run(&mut self) {
         if self.run.is_none() && self.opening.is_none() {
-            let lab = &self.bench.reading().lab;
+            let lab = &self.editor.parsed().lab;
             let spec = Spec {
                 project: lab.project.clone(),
-                ..Spec::loopback(lab.starts(), &Config::default(), &[])
+                ..Spec::loopback(lab.start_time(), &Config::default(), &[])
             };
-            self.enter_run(self.shelf.open(), Run::new(&spec, self.seed, Vec::new()));
-            self.waits = true;
+            self.enter_run(self.labs.open(), Run::new(&spec, self.seed, Vec::new()));
+            self.simulation.awaits_first_action = true;
         }
     }
 
     /// Runs the queued console commands that are ready. Returns the mark to which undo reverts them.
     pub(super) fn run_queue(&mut self, mut mark: Option<RunMark>) -> Option<RunMark> {
-        while let Some(command) = self.console().next_command() {
+        while let Some(command) = self.console_handler().next_command() {
             if !self.needs_new_run(&command.text) {
                 mark = mark.or_else(|| self.run.as_ref().map(Run::mark));
-                self.console().run_command(command);
+                self.console_handler().run_command(command);
                 continue;
             }
-            let queue = std::mem::take(&mut self.queue);
+            let queue = std::mem::take(&mut self.console.queue);
             self.boot();
             // The new run starts its containers itself; the line only shows their progress.
             self.context().act(Action::Shell { at: Place::Host, line: command.text });
-            (self.queue, mark) = (queue, None);
+            (self.console.queue, mark) = (queue, None);
         }
         mark
     }
@@ -149,8 +149,8 @@ impl Session {
     /// Whether `line` is the `docker compose up` that begins the user's work. It then needs a new run, so that a
     /// cluster started by the page or from other files is not in its way.
     fn needs_new_run(&self, line: &str) -> bool {
-        let (Some(run), Some(spec)) = (&self.run, &self.bench.reading().spec) else { return false };
-        let is_own_lab = self.class.at.is_none() && self.article.is_none();
+        let (Some(run), Some(spec)) = (&self.run, &self.editor.parsed().spec) else { return false };
+        let is_own_lab = self.lessons.active.is_none() && self.embed.article.is_none();
         let did_something = |(_, action): &(_, Action)| {
             action_impact::changes(action)
                 || matches!(action, Action::Shell { line, .. } if is_plain_up(line))
@@ -161,12 +161,12 @@ impl Session {
         let is_replaced = is_other_project && run.world().spec_revision() == 0;
         is_plain_up(line)
             && is_own_lab
-            && (is_replaced || !run.timeline().actions_played().iter().any(did_something))
+            && (is_replaced || !run.timeline().applied_actions().iter().any(did_something))
     }
 
     /// Opens imported files as a new lab and boots it.
     pub(super) fn open_files(&mut self, files: Files) {
-        let files = incoming_files::with_loose(files, &std::mem::take(&mut self.loose_files));
+        let files = incoming_files::with_loose_files(files, &std::mem::take(&mut self.import.loose_files));
         let before = self.leave_run();
         self.new_lab(server_version::for_new_project(files));
         self.boot();
@@ -174,45 +174,45 @@ impl Session {
     }
 
     /// Opens a built-in lab with its cluster formed and playback waiting. Returns the run that was open.
-    pub(crate) fn begin_built_in_lab(&mut self, project: &ReadyLab) -> Option<RunRef> {
+    pub(crate) fn begin_built_in_lab(&mut self, project: &BuiltInLab) -> Option<RunRef> {
         let before = self.leave_run();
         self.new_lab(project.files_in(self.page.lang));
-        self.start_formed_cluster(self.shelf.open());
+        self.start_formed_cluster(self.labs.open());
         before
     }
 
     /// Creates a lab with these files in the lab store and makes it the open one.
     pub(crate) fn new_lab(&mut self, files: Files) {
-        let ready =
-            labs::find_unmodified(&files).map(|ready| ready.name.to_owned()).unwrap_or_default();
-        let mut lab = Lab { ready, files: files.clone(), ..Lab::default() };
-        let id = self.shelf.allocate_id();
-        lab.nth = self.shelf.name_ordinal(id, &lab);
-        self.shelf.put(id, Some(lab));
-        self.shelf.spot = RunRef { lab: id, run: 0 };
+        let built_in_name =
+            labs::find_unmodified(&files).map(|built_in_name| built_in_name.name.to_owned()).unwrap_or_default();
+        let mut lab = Lab { built_in_name, files: files.clone(), ..Lab::default() };
+        let id = self.labs.allocate_id();
+        lab.name_ordinal = self.labs.name_ordinal(id, &lab);
+        self.labs.put(id, Some(lab));
+        self.labs.open_run = RunRef { lab: id, run: 0 };
         self.switch_undo_history(id);
-        self.bench = self.bench.replaced_by(Workbench::new(files));
+        self.editor = self.editor.replaced_by(Editor::new(files));
     }
 
     /// Starts the cluster that the files describe, at the moment when it has formed.
     pub(super) fn start_formed_cluster(&mut self, spot: RunRef) {
-        self.shelf.spot = spot;
-        let Some(spec) = self.bench.spec() else {
+        self.labs.open_run = spot;
+        let Some(spec) = self.editor.spec() else {
             self.notice = Some(Notice::NothingToRun);
             return;
         };
-        let warnings = print::warnings(self.bench.reading(), &spec);
-        self.enter_run(spot, Run::whole(&spec, self.seed, warnings));
-        self.waits = true;
+        let warnings = print::warnings(self.editor.parsed(), &spec);
+        self.enter_run(spot, Run::formed(&spec, self.seed, warnings));
+        self.simulation.awaits_first_action = true;
     }
 
     /// Records that another lab was opened, so that undo and the browser's Back return to the previous one.
     fn record_lab_opened(&mut self, before: Option<RunRef>) {
         self.leave_builder();
         if let Some(before) = before {
-            self.record_undo_step(UserAction::Opened, Transition::Spot(before));
+            self.record_undo_step(UserAction::OpenedLab, Transition::OpenRun(before));
         }
-        self.effects.push(Effect::Address(HistoryUpdate::Step, self.shelf.open().lab.0));
+        self.effects.push(Effect::UpdateHistory(HistoryUpdate::Push, self.labs.open().lab.0));
     }
 
     /// Leaves the builder, whose preview would hide the lab that was just opened.
@@ -225,68 +225,68 @@ impl Session {
     /// Saves the open run and keeps it in memory for a quick return. Returns its place in the lab store.
     pub(crate) fn leave_run(&mut self) -> Option<RunRef> {
         super::replay::close(self);
-        self.lessons().save_attempt();
+        self.lesson_handler().save_attempt();
         self.update_lab_store();
-        let spot = self.shelf.open();
-        self.persist_lab(spot.lab);
+        let run_ref = self.labs.open();
+        self.persist_lab(run_ref.lab);
         let run = self.run.take()?;
-        self.shelf.save_snapshot(spot.lab, &mut self.effects);
-        let (bench, guest, asked) = (self.bench.clone(), self.guest.take(), self.asked.take());
-        self.shelf.park_run(ParkedRun { spot, bench, run, guest, asked });
-        Some(spot)
+        self.labs.save_snapshot(run_ref.lab, &mut self.effects);
+        let (editor, shared_run, console_node) = (self.editor.clone(), self.sharing.shared_run.take(), self.console.node.take());
+        self.labs.park_run(ParkedRun { run_ref, editor, run, shared_run, console_node });
+        Some(run_ref)
     }
 
     /// Makes `run` the open run, with playback paused.
     pub(crate) fn enter_run(&mut self, spot: RunRef, mut run: Run) {
-        run.assign_instance_id(|| self.shelf.allocate_id().0);
-        run.declare_hosts(self.bench.files());
-        self.application.is_open &=
-            self.shelf.parked_runs.last().is_some_and(|it| it.spot.lab == spot.lab);
-        self.shelf.spot = spot;
-        self.shelf.listed = false;
-        (self.guest, self.replays) = (None, Default::default());
+        run.assign_instance_id(|| self.labs.allocate_id().0);
+        run.declare_hosts(self.editor.files());
+        self.simulation.application.is_open &=
+            self.labs.parked_runs.last().is_some_and(|it| it.run_ref.lab == spot.lab);
+        self.labs.open_run = spot;
+        self.labs.is_list_open = false;
+        (self.sharing.shared_run, self.simulation.replays) = (None, Default::default());
         self.reset_for_run();
         self.run = Some(run);
-        self.shelf.schedule_save();
+        self.labs.schedule_save();
     }
 
     /// Clears the state that refers to the previous run.
     pub(super) fn reset_for_run(&mut self) {
-        (self.question, self.navigation.event) = (None, None);
-        self.controls().reset_controls();
-        (self.notice, self.asked, self.queue) = (None, None, CommandQueue::default());
-        (self.waits, self.page.logs_of, self.wiped) = (false, None, None);
-        (self.card, self.lens) = (NarrationState::default(), TimelineZoom::default());
-        self.remarks = Default::default();
-        self.playback.renew();
+        (self.simulation.why_question, self.navigation.event) = (None, None);
+        self.controls_handler().reset_controls();
+        (self.notice, self.console.node, self.console.queue) = (None, None, CommandQueue::default());
+        (self.simulation.awaits_first_action, self.page.log_container, self.console.cleared_until) = (false, None, None);
+        (self.simulation.narration, self.simulation.zoom) = (NarrationState::default(), TimelineZoom::default());
+        self.console.tips = Default::default();
+        self.playback.reset();
     }
 
     /// Opens a saved run as it was left: from memory if it is still there, otherwise by replaying it.
-    pub(crate) fn go_to(&mut self, spot: RunRef) {
-        if self.shelf.get(spot.lab).is_none() {
+    pub(crate) fn go_to(&mut self, run_ref: RunRef) {
+        if self.labs.get(run_ref.lab).is_none() {
             return;
         }
-        self.switch_undo_history(spot.lab);
-        if let Some(parked) = self.shelf.take_parked_run(spot) {
-            let ParkedRun { spot, bench, run, guest, asked } = parked;
+        self.switch_undo_history(run_ref.lab);
+        if let Some(parked) = self.labs.take_parked_run(run_ref) {
+            let ParkedRun { run_ref, editor, run, shared_run, console_node } = parked;
             self.leave_run();
-            self.bench = self.bench.replaced_by(bench);
-            self.enter_run(spot, run);
-            (self.guest, self.asked) = (guest, asked);
-            self.playback_handler().recall();
+            self.editor = self.editor.replaced_by(editor);
+            self.enter_run(run_ref, run);
+            (self.sharing.shared_run, self.console.node) = (shared_run, console_node);
+            self.playback_handler().restore_narration();
             return;
         }
-        let Some(lab) = self.shelf.get(spot.lab) else { return };
-        let told = lab.runs.iter().find(|run| run.nth == spot.run).or(lab.runs.last());
+        let Some(lab) = self.labs.get(run_ref.lab) else { return };
+        let told = lab.runs.iter().find(|run| run.number == run_ref.run).or(lab.runs.last());
         let Some(told) = told else {
             let files = lab.files.clone();
             self.leave_run();
-            self.bench = self.bench.replaced_by(Workbench::new(files));
-            return self.start_formed_cluster(spot);
+            self.editor = self.editor.replaced_by(Editor::new(files));
+            return self.start_formed_cluster(run_ref);
         };
-        let (spot, told) = (RunRef { run: told.nth, ..spot }, Box::new(told.clone()));
+        let (run_ref, told) = (RunRef { run: told.number, ..run_ref }, Box::new(told.clone()));
         self.opening = Some(match Recording::read(&told.link) {
-            Ok(recording) => Opening::playing(recording, RecordingOrigin::Saved { spot, told }),
+            Ok(recording) => Opening::replaying(recording, RecordingOrigin::Saved { run_ref, told }),
             Err(error) => Opening::Failed(error),
         });
     }
@@ -294,22 +294,22 @@ impl Session {
     /// Cancels the opening of a recording, or dismisses its error.
     pub(super) fn close_opening(&mut self) {
         self.opening = None;
-        self.effects.push(Effect::Note { key: REPLAYING_KEY.into(), value: None });
-        self.switch_undo_history(self.shelf.open().lab);
+        self.effects.push(Effect::SetTabValue { key: REPLAYING_KEY.into(), value: None });
+        self.switch_undo_history(self.labs.open().lab);
         if self.run.is_none() {
             self.begin_built_in_lab(&LABS[0]);
         }
-        self.effects.push(Effect::Address(HistoryUpdate::Same, self.shelf.open().lab.0));
+        self.effects.push(Effect::UpdateHistory(HistoryUpdate::Replace, self.labs.open().lab.0));
     }
 
     /// Replays the next piece of the recording that is being opened.
     pub(super) fn advance_opening(&mut self, elapsed: u64) {
-        let Some(Opening::Playing(playing)) = &mut self.opening else { return };
-        playing.waited += elapsed;
+        let Some(Opening::Replaying(playing)) = &mut self.opening else { return };
+        playing.elapsed_us += elapsed;
         match playing.replay.play() {
             Ok(None) => {}
             Ok(Some(run)) => {
-                if let Some(Opening::Playing(playing)) = self.opening.take() {
+                if let Some(Opening::Replaying(playing)) = self.opening.take() {
                     self.finish_opening(*run, *playing);
                 }
             }
@@ -318,7 +318,7 @@ impl Session {
     }
 
     /// Replays the run that is being opened without waiting for frames, so that a short one is ready at once.
-    pub(crate) fn play_at_once(&mut self) {
+    pub(crate) fn replay_immediately(&mut self) {
         for _ in 0..MAX_INITIAL_PIECES {
             match self.opening {
                 Some(_) => self.advance_opening(0),
@@ -328,161 +328,161 @@ impl Session {
         if self.is_opening() {
             // If the page hangs or crashes during the replay, this flag keeps the run from reopening automatically.
             self.effects
-                .push(Effect::Note { key: REPLAYING_KEY.into(), value: Some(String::new()) });
+                .push(Effect::SetTabValue { key: REPLAYING_KEY.into(), value: Some(String::new()) });
         }
     }
 
     /// Replaces the open run with the one whose replay has finished.
-    fn finish_opening(&mut self, mut run: Run, playing: Playing) {
-        self.effects.push(Effect::Note { key: REPLAYING_KEY.into(), value: None });
+    fn finish_opening(&mut self, mut run: Run, playing: OpeningReplay) {
+        self.effects.push(Effect::SetTabValue { key: REPLAYING_KEY.into(), value: None });
         match playing.origin {
             RecordingOrigin::Pasted(files) => self.open_pasted_lab(files, Some(run)),
             RecordingOrigin::Copy(title) => self.watch_copy(run, title),
-            RecordingOrigin::Saved { spot, told } => {
+            RecordingOrigin::Saved { run_ref, saved_run } => {
                 self.leave_run();
-                run.restore_branches(&told);
-                let files = self.shelf.get(spot.lab).map(|lab| lab.files.clone());
-                self.bench = self.bench.replaced_by(Workbench::new(files.unwrap_or_default()));
-                self.enter_run(spot, run);
+                run.restore_branches(&saved_run);
+                let files = self.labs.get(run_ref.lab).map(|lab| lab.files.clone());
+                self.editor = self.editor.replaced_by(Editor::new(files.unwrap_or_default()));
+                self.enter_run(run_ref, run);
                 if let Some(run) = &mut self.run {
-                    run.seek(run.start().plus_micros(told.at));
+                    run.seek(run.start().plus_micros(saved_run.at));
                 }
                 // As on a first visit, the first action starts playback so that its consequences are seen.
-                self.waits = told.acts == 0;
-                self.guest = self.restored_guest.take_if(|(own, _)| *own == spot).map(|own| own.1);
-                self.playback_handler().recall();
+                self.simulation.awaits_first_action = saved_run.action_count == 0;
+                self.sharing.shared_run = self.sharing.restored_shared_run.take_if(|(own, _)| *own == run_ref).map(|own| own.1);
+                self.playback_handler().restore_narration();
             }
             RecordingOrigin::Shared { text, setting } => {
                 let before = self.leave_run();
                 self.new_lab_from_setting(setting.as_deref());
-                self.enter_run(self.shelf.open(), run);
+                self.enter_run(self.labs.open(), run);
                 self.mark_as_shared(playing.replay.fingerprint(), before);
-                self.playback_handler().recall();
+                self.playback_handler().restore_narration();
                 self.watch_from_start();
                 if let Some(before) = before {
-                    self.record_undo_step(UserAction::Opened, Transition::Spot(before));
+                    self.record_undo_step(UserAction::OpenedLab, Transition::OpenRun(before));
                 }
                 self.effects
-                    .push(Effect::Address(HistoryUpdate::Opened(text), self.shelf.open().lab.0));
+                    .push(Effect::UpdateHistory(HistoryUpdate::LinkOpened(text), self.labs.open().lab.0));
             }
         }
     }
 
     /// Creates a lab from the files, name and panels that came with a shared run, if any.
-    pub(crate) fn new_lab_from_setting(&mut self, setting: Option<&Setting>) {
-        let ready = setting.and_then(|setting| labs::find(&setting.ready));
+    pub(crate) fn new_lab_from_setting(&mut self, setting: Option<&RecordingContext>) {
+        let ready = setting.and_then(|setting| labs::find(&setting.built_in_lab));
         let own = || setting.map(|setting| setting.files.clone()).unwrap_or_default();
         let files = ready.map_or_else(own, |ready| ready.files_in(self.page.lang));
         self.new_lab(files);
         let Some(setting) = setting else { return };
-        let open = self.shelf.open().lab;
-        self.shelf.rename(open, setting.name.clone());
+        let open = self.labs.open().lab;
+        self.labs.rename(open, setting.name.clone());
         self.page.show_panels(&setting.panels);
         // A visitor keeps their own language. An embed without `lang` has that of its author's run.
-        if self.article.is_some() && !self.has_chosen_language && !setting.lang.is_empty() {
+        if self.embed.article.is_some() && !self.has_chosen_language && !setting.lang.is_empty() {
             self.page.lang = Lang::of_tag(&setting.lang);
-            self.effects.push(Effect::Dress);
+            self.effects.push(Effect::ApplyTheme);
         }
     }
 
     /// Marks the open run as shared by another user, and checks that its replay matches the recorded fingerprint.
-    fn mark_as_shared(&mut self, recorded: Option<u64>, before: Option<RunRef>) {
-        let last = || self.shelf.used().into_iter().map(|(id, _)| id).next();
-        let before = before.map(|spot| spot.lab).or_else(last);
+    fn mark_as_shared(&mut self, recorded: Option<u64>, previous_lab: Option<RunRef>) {
+        let last = || self.labs.used_labs().into_iter().map(|(id, _)| id).next();
+        let previous_lab = previous_lab.map(|spot| spot.lab).or_else(last);
         let Some(run) = &self.run else { return };
-        let same = recorded.map(|recorded| recorded == fingerprint(run.world(), &[]));
-        self.navigation.needs_update |= same == Some(false);
-        self.guest = Some(Guest {
-            actions: run.timeline().actions_played().len(),
+        let matches_fingerprint = recorded.map(|recorded| recorded == fingerprint(run.world(), &[]));
+        self.navigation.needs_update |= matches_fingerprint == Some(false);
+        self.sharing.shared_run = Some(SharedRun {
+            action_count: run.timeline().applied_actions().len(),
             at: run.world().now(),
-            same,
-            before,
+            matches_fingerprint,
+            previous_lab,
             // An embed needs no banner, because the article around it introduces the lab.
-            greets: self.article.is_none(),
+            shows_notice: self.embed.article.is_none(),
             student: None,
         });
         let typed = run.index().typed().is_empty();
         self.page.console = if typed { ConsoleTab::Log } else { ConsoleTab::Cli };
         self.update_lab_store();
-        if let Some(duplicate) = self.shelf.drop_duplicate() {
+        if let Some(duplicate) = self.labs.drop_duplicate() {
             self.persist_lab(duplicate);
-            let open = self.shelf.open().lab;
-            let name = self.shelf.get(open).map(|lab| lab.name.clone()).unwrap_or_default();
-            self.shelf.rename(open, name);
+            let open = self.labs.open().lab;
+            let name = self.labs.get(open).map(|lab| lab.name.clone()).unwrap_or_default();
+            self.labs.rename(open, name);
         }
     }
 
     /// Plays a remedy or a run of the topic "What if" from its beginning, in a lab that is in no list.
     fn watch_copy(&mut self, mut run: Run, title: String) {
-        let Some(back) = self.leave_run() else { return };
+        let Some(return_to) = self.leave_run() else { return };
         self.new_lab(Files::new());
-        let spot = self.shelf.open();
-        self.shelf.rename(spot.lab, title.clone());
-        self.shelf.get_mut(spot.lab).into_iter().for_each(|lab| lab.is_hand_in = true);
-        let (actions, at) = (run.timeline().actions_played().len(), run.world().now());
-        let has_client = self.diagnosis.copy_start.is_none() && run.last_application(at).is_some();
-        run.seek(self.diagnosis.copy_start.unwrap_or(run.zero()));
+        let spot = self.labs.open();
+        self.labs.rename(spot.lab, title.clone());
+        self.labs.get_mut(spot.lab).into_iter().for_each(|lab| lab.is_hand_in = true);
+        let (action_count, at) = (run.timeline().applied_actions().len(), run.world().now());
+        let has_client = self.controls.diagnosis.copy_start.is_none() && run.last_application(at).is_some();
+        run.seek(self.controls.diagnosis.copy_start.unwrap_or(run.zero()));
         self.enter_run(spot, run);
 
-        self.guest = Some(Guest {
-            actions,
+        self.sharing.shared_run = Some(SharedRun {
+            action_count,
             at,
-            same: None,
-            before: Some(back.lab),
-            greets: true,
+            matches_fingerprint: None,
+            previous_lab: Some(return_to.lab),
+            shows_notice: true,
             student: None,
         });
-        self.what_if.watching = Some(Watching { title, copy: spot.lab, back });
+        self.tools.what_if.watching = Some(Watching { title, copy: spot.lab, return_to });
         self.navigation.open(Topic::Failover);
         if has_client {
             self.navigation.show_cluster(StageKind::Requests);
         }
-        self.effects.push(Effect::Address(HistoryUpdate::Step, spot.lab.0));
+        self.effects.push(Effect::UpdateHistory(HistoryUpdate::Push, spot.lab.0));
         self.play_from_cursor();
     }
 
     /// Leaves a watched copy when "What if" is opened again, and removes the copy once another lab is open.
-    pub(super) fn follow_what_if(&mut self) {
-        if let Some(&Watching { copy, back, .. }) =
-            self.what_if.watching.as_ref().filter(|_| self.opening.is_none())
+    pub(super) fn sync_what_if(&mut self) {
+        if let Some(&Watching { copy, return_to, .. }) =
+            self.tools.what_if.watching.as_ref().filter(|_| self.opening.is_none())
         {
-            if self.shelf.open().lab == copy && self.navigation.topic == Topic::WhatIf {
-                self.go_to(back);
-                self.effects.push(Effect::Address(HistoryUpdate::Same, back.lab.0));
+            if self.labs.open().lab == copy && self.navigation.topic == Topic::WhatIf {
+                self.go_to(return_to);
+                self.effects.push(Effect::UpdateHistory(HistoryUpdate::Replace, return_to.lab.0));
             }
-            if self.shelf.open().lab == back.lab {
-                self.waits = true;
-                if self.diagnosis.copy_start.is_some() && self.navigation.topic != Topic::WhatIf {
+            if self.labs.open().lab == return_to.lab {
+                self.simulation.awaits_first_action = true;
+                if self.controls.diagnosis.copy_start.is_some() && self.navigation.topic != Topic::WhatIf {
                     super::diagnosis::open(self);
                 } else {
                     self.navigation.open(Topic::WhatIf);
-                    self.effects.push(Effect::Focus(self.what_if.focus()));
+                    self.effects.push(Effect::Focus(self.tools.what_if.focus()));
                 }
             }
-            if self.shelf.open().lab != copy {
-                self.what_if.watching = None;
-                if self.shelf.get(copy).is_some_and(|lab| lab.is_hand_in) {
-                    self.shelf.put(copy, None);
+            if self.labs.open().lab != copy {
+                self.tools.what_if.watching = None;
+                if self.labs.get(copy).is_some_and(|lab| lab.is_hand_in) {
+                    self.labs.put(copy, None);
                 }
             }
         }
-        let is_open = self.navigation.topic == Topic::WhatIf && self.what_if.watching.is_none();
+        let is_open = self.navigation.topic == Topic::WhatIf && self.tools.what_if.watching.is_none();
         let run = self.run.as_ref().filter(|_| is_open && self.opening.is_none());
-        self.what_if.follow(run, self.bench.files());
+        self.tools.what_if.sync(run, self.editor.files());
     }
 
     /// If the opened run is a student's, rewinds it and plays it from the start.
     fn watch_from_start(&mut self) {
         let (Some(student), Some(run), Some(guest)) =
-            (self.desk.watched_student.take(), &mut self.run, &mut self.guest)
+            (self.classroom.watched_student.take(), &mut self.run, &mut self.sharing.shared_run)
         else {
             return;
         };
-        if let Some(lab) = self.shelf.get_mut(self.shelf.open().lab) {
+        if let Some(lab) = self.labs.get_mut(self.labs.open().lab) {
             lab.is_hand_in = true;
         }
         guest.student = Some(student);
-        guest.before = self.desk.lab_before_watching.or(guest.before);
+        guest.previous_lab = self.classroom.lab_before_watching.or(guest.previous_lab);
         run.seek(run.zero());
         self.play_from_cursor();
     }
@@ -490,7 +490,7 @@ impl Session {
     fn play_from_cursor(&mut self) {
         self.playback_handler().follow_cursor();
         // Narrate the events as they happen, because a summary would reveal the outcome.
-        self.card.again();
+        self.simulation.narration.restart();
         self.playback.play();
         self.effects.push(Effect::Focus("stage"));
     }

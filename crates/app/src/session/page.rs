@@ -12,73 +12,73 @@ impl Session {
         // These show the running cluster, which the builder's preview hides.
         if matches!(
             msg,
-            ConsoleMessage::Console(_) | ConsoleMessage::Submit | ConsoleMessage::Say(_)
+            ConsoleMessage::ShowTab(_) | ConsoleMessage::Submit | ConsoleMessage::RunLine(_)
         ) {
             self.leave_builder();
         }
         match msg {
             ConsoleMessage::OpenTerminal(ix) => {
-                self.controls().close_menu();
-                self.console().talk_to(ix);
+                self.controls_handler().close_menu();
+                self.console_handler().select_node(ix);
             }
-            ConsoleMessage::Prompt => self.effects.push(Effect::Focus("cli")),
-            ConsoleMessage::Input(line) => self.typing.set(line),
+            ConsoleMessage::FocusPrompt => self.effects.push(Effect::Focus("cli")),
+            ConsoleMessage::Input(line) => self.console.line_editor.set(line),
             ConsoleMessage::Submit => {
                 self.ensure_run();
-                self.console().submit();
+                self.console_handler().submit();
             }
-            ConsoleMessage::Say(line) => self.console().run_line(&line),
-            ConsoleMessage::Press(press) => self.console().press(press),
-            ConsoleMessage::Follow(follow) => (self.asked, self.follow) = (self.asked(), follow),
+            ConsoleMessage::RunLine(line) => self.console_handler().run_line(&line),
+            ConsoleMessage::Press(press) => self.console_handler().press(press),
+            ConsoleMessage::FollowRedirects(follow) => (self.console.node, self.console.follows_redirects) = (self.console_target(), follow),
             ConsoleMessage::ConsoleHeight(height) => {
                 self.page.resize_console(height);
                 self.effects.persist(input::HEIGHT, format!("{:.0}", self.page.console_height));
             }
-            ConsoleMessage::WatchBoot => self.console().watch_boot(),
-            ConsoleMessage::Console(tab) => self.console().show_tab(tab),
+            ConsoleMessage::WatchBoot => self.console_handler().watch_boot(),
+            ConsoleMessage::ShowTab(tab) => self.console_handler().show_tab(tab),
         }
     }
 
     pub(super) fn on_page(&mut self, msg: PageMessage) {
         // The inspector shows the running cluster, which the builder's preview hides.
-        if matches!(msg, PageMessage::Panel(Panel::Node)) {
+        if matches!(msg, PageMessage::TogglePanel(Panel::Node)) {
             self.leave_builder();
         }
         match msg {
-            PageMessage::Panel(Panel::Node) | PageMessage::Show(Panel::Node)
+            PageMessage::TogglePanel(Panel::Node) | PageMessage::ShowPanel(Panel::Node)
                 if self.is_behind_tab(SideTab::Node) =>
             {
-                self.navigation.front = SideTab::Node;
+                self.navigation.front_tab = SideTab::Node;
             }
-            PageMessage::Panel(Panel::Console) => self.console().toggle_panel(),
-            PageMessage::Panel(panel) => self.page.toggle(panel),
-            PageMessage::Show(panel) => self.page.show(panel, true),
-            PageMessage::LogsOf(container) => self.page.logs_of = container,
+            PageMessage::TogglePanel(Panel::Console) => self.console_handler().toggle_panel(),
+            PageMessage::TogglePanel(panel) => self.page.toggle(panel),
+            PageMessage::ShowPanel(panel) => self.page.show(panel, true),
+            PageMessage::FilterLogs(container) => self.page.log_container = container,
             PageMessage::Inspector(tab) => self.page.inspector = tab,
             PageMessage::Dialog(dialog) => self.show_dialog(dialog),
-            PageMessage::LedgerWords(words) => self.page.ledger.words = words,
-            PageMessage::LedgerState(state) => self.page.ledger.state = state,
-            PageMessage::Explain(term) => self.page.asked = Some(term),
+            PageMessage::SearchLedger(words) => self.page.ledger.words = words,
+            PageMessage::FilterLedger(state) => self.page.ledger.state = state,
+            PageMessage::OpenTerm(term) => self.page.open_term = Some(term),
             // Another term may have been opened in the meantime.
-            PageMessage::CloseTerm(place) => _ = self.page.asked.take_if(|it| it.place == place),
+            PageMessage::CloseTerm(place) => _ = self.page.open_term.take_if(|it| it.occurrence == place),
             PageMessage::Dismiss => self.dismiss_warnings(),
-            PageMessage::Greeted => self.guest.iter_mut().for_each(|guest| guest.greets = false),
+            PageMessage::DismissGreeting => self.sharing.shared_run.iter_mut().for_each(|guest| guest.shows_notice = false),
             PageMessage::Steps(shown) => {
-                let is_first_tour = self.lab_tour().is_none() && self.article.is_none();
-                self.steps.show(shown, is_first_tour, &mut self.effects);
+                let is_first_tour = self.lab_tour().is_none() && self.embed.article.is_none();
+                self.learning.tour.show(shown, is_first_tour, &mut self.effects);
                 self.navigation.open(Topic::Failover);
             }
             PageMessage::Lang(lang) => {
                 self.has_chosen_language = true;
                 self.page.lang = lang;
-                self.bench.translate(lang);
+                self.editor.translate(lang);
                 self.effects.persist("lang", lang.tag());
-                self.effects.push(Effect::Dress);
+                self.effects.push(Effect::ApplyTheme);
             }
             PageMessage::Theme(theme) => {
                 self.page.theme = theme;
                 self.effects.persist("theme", theme.name());
-                self.effects.push(Effect::Dress);
+                self.effects.push(Effect::ApplyTheme);
             }
         }
     }

@@ -3,7 +3,7 @@
 
 use crate::Session;
 use crate::controls::pins::cut_off;
-use crate::controls::pins::request::{Origin, Request, Verb, mapped_master};
+use crate::controls::pins::request::{Origin, Request, KeyOperation, mapped_master};
 use crate::simulation::client_side;
 use slotlab_common::primitives::Slot;
 use slotlab_ui_protocol::view::bar::{ControlTab, Section};
@@ -16,7 +16,7 @@ impl Session {
 
     /// Whether keys may be read, written and deleted at any time.
     pub(crate) fn can_send_to_pin(&self) -> bool {
-        self.can_pin() || self.class.allows(Control::Prompt) || self.class.allows(Control::Pins)
+        self.can_pin() || self.lessons.allows(Control::Prompt) || self.lessons.allows(Control::Pins)
     }
 
     /// Whether keys may be written. If only the Failures panel is offered, this requires a master that is cut off.
@@ -27,12 +27,12 @@ impl Session {
     }
 
     /// Whether the field's button is Pin: its key is already on the ring, or none may be added.
-    pub(crate) fn only_pins(&self) -> bool {
-        let found = || self.run.as_ref()?.find_key(&self.keys_panel.name()?);
+    pub(crate) fn is_pin_only(&self) -> bool {
+        let found = || self.run.as_ref()?.find_key(&self.controls.keys.name()?);
         self.can_pin() && (!self.sections().has(Section::AddKeys) || found().is_some())
     }
 
-    pub(crate) fn pin_request(&self, key: &[u8], verb: Verb) -> Option<Request> {
+    pub(crate) fn pin_request(&self, key: &[u8], verb: KeyOperation) -> Option<Request> {
         let run = self.run.as_ref()?;
         // If only the cut-off master may be written to, the console's side of the partition does not matter.
         let beside = if self.can_send_to_pin() {
@@ -40,14 +40,14 @@ impl Session {
         } else {
             cut_off::master(run)
         };
-        let has_map = self.class.part_view().is_some_and(|it| it.offers(Control::Pins));
+        let has_map = self.lessons.part_view().is_some_and(|it| it.offers(Control::Pins));
         let prompt =
-            if has_map { mapped_master(run, Slot::of(key), self.asked()) } else { self.asked() };
-        let request = Request::new(run, Origin { beside, prompt }, key, verb, self.pins.value())?;
+            if has_map { mapped_master(run, Slot::of(key), self.console_target()) } else { self.console_target() };
+        let request = Request::new(run, Origin { beside, prompt }, key, verb, self.controls.pins.value())?;
         let request =
-            if self.class.pace() == Some(Pace::Wait) { request.paused() } else { request };
-        Some(if verb == Verb::Write && self.pins.waits_for_replica {
-            request.waiting()
+            if self.lessons.pace() == Some(Pace::Wait) { request.paused() } else { request };
+        Some(if verb == KeyOperation::Write && self.controls.pins.waits_for_replica {
+            request.with_wait()
         } else {
             request
         })

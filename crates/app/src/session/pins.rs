@@ -2,7 +2,7 @@
 //! for.
 
 use crate::address;
-use crate::controls::pins::request::Verb;
+use crate::controls::pins::request::KeyOperation;
 use crate::controls::pins::{Scope, cut_off};
 use crate::effects::Effect;
 use crate::simulation::client_side;
@@ -10,7 +10,7 @@ use crate::simulation::requests::text::argument;
 use crate::{Notice, Session};
 use slotlab_common::i18n::word;
 use slotlab_common::primitives::Slot;
-use slotlab_ui_protocol::msg::slot_selection::SlotsMsg;
+use slotlab_ui_protocol::msg::slot_selection::SlotsMessage;
 use slotlab_ui_protocol::msg::{Message, OperationMessage};
 use slotlab_ui_protocol::page::StageKind;
 use slotlab_ui_protocol::view::bar::ControlTab;
@@ -19,20 +19,20 @@ use crate::formats::part_view::parse_pins;
 
 #[inline(never)]
 pub(super) fn update(session: &mut Session, msg: PinsMessage) {
-    let selected = session.pins.selected().map(<[u8]>::to_vec);
+    let selected = session.controls.pins.selected().map(<[u8]>::to_vec);
     match msg {
-        PinsMessage::Select(key, replica) => session.pins.select(&key, replica),
+        PinsMessage::Select(key, replica) => session.controls.pins.select(&key, replica),
         PinsMessage::Switch(key) => {
-            session.pins.select(&key, None);
+            session.controls.pins.select(&key, None);
             session.effects.push(Effect::Focus(SELECTED_KEY_ID));
         }
-        PinsMessage::TypeValue(value) => session.pins.typed_value = Some(value),
-        PinsMessage::Write => send(session, selected, Verb::Write),
-        PinsMessage::Read(replica) => send(session, selected, Verb::Read(replica)),
-        PinsMessage::Delete(key) => send(session, Some(key), Verb::Delete),
+        PinsMessage::TypeValue(value) => session.controls.pins.typed_value = Some(value),
+        PinsMessage::Write => send(session, selected, KeyOperation::Write),
+        PinsMessage::Read(replica) => send(session, selected, KeyOperation::Read(replica)),
+        PinsMessage::Delete(key) => send(session, Some(key), KeyOperation::Delete),
         // A lesson step may show a diagram, which has no ring to drag the slot on, so open the form instead.
         PinsMessage::Move(key)
-            if session.class.at.is_some()
+            if session.lessons.active.is_some()
                 && !session.screen().has_views
                 && session.has_tab(ControlTab::Nodes) =>
         {
@@ -41,73 +41,73 @@ pub(super) fn update(session: &mut Session, msg: PinsMessage) {
         PinsMessage::Move(key) => {
             session.navigation.set_view(StageKind::Ring);
             let (at, key) = (Slot::of(&key).number(), Some(argument(&key)));
-            session.route(Message::Slots(SlotsMsg::Take { at, key, carried: false }));
+            session.route(Message::Slots(SlotsMessage::Select { at, key, carried: false }));
         }
         PinsMessage::Unpin(key) => {
-            session.pins.unpin(&key);
-            let next = session.pins.selected().map_or("stage", |_| SELECTED_KEY_ID);
+            session.controls.pins.unpin(&key);
+            let next = session.controls.pins.selected().map_or("stage", |_| SELECTED_KEY_ID);
             session.effects.push(Effect::Focus(next));
         }
     }
 }
 
-fn send(session: &mut Session, key: Option<Vec<u8>>, verb: Verb) {
+fn send(session: &mut Session, key: Option<Vec<u8>>, verb: KeyOperation) {
     let is_allowed =
-        if verb == Verb::Write { session.can_write_pin() } else { session.can_send_to_pin() };
+        if verb == KeyOperation::Write { session.can_write_pin() } else { session.can_send_to_pin() };
     if let Some(request) = key.filter(|_| is_allowed).and_then(|it| session.pin_request(&it, verb))
     {
         let front = session.foreground();
         request.send(&mut session.context(), front);
-        session.asked = None;
+        session.console.node = None;
     }
 }
 
 /// Reads the option `pin`.
-pub(super) fn follow_address(session: &mut Session, pairs: &[(String, String)]) {
+pub(super) fn apply_address(session: &mut Session, pairs: &[(String, String)]) {
     let Some(names) = address::value(pairs, "pin") else { return };
-    session.pins.requested = parse_pins(names);
-    if session.pins.requested.is_none() {
-        session.notice = Some(Notice::Miscued(word(session.page.lang, "address-bad-pin")));
+    session.controls.pins.requested = parse_pins(names);
+    if session.controls.pins.requested.is_none() {
+        session.notice = Some(Notice::InvalidOption(word(session.page.lang, "address-bad-pin")));
     }
 }
 
 /// Runs after every message. Sets the pins for the open lab or lesson part.
-pub(super) fn follow(session: &mut Session) {
-    let part = session.class.at.as_ref().map(|at| at.part);
-    let view = session.class.part_view();
+pub(super) fn sync(session: &mut Session) {
+    let part = session.lessons.active.as_ref().map(|at| at.part);
+    let view = session.lessons.part_view();
     let awaits_lesson =
-        session.class.course_state.pending.is_some() || part.is_some() && view.is_none();
-    if session.opening.is_some() || session.pending_article.is_some() || awaits_lesson {
+        session.lessons.course_state.pending.is_some() || part.is_some() && view.is_none();
+    if session.opening.is_some() || session.embed.pending_article.is_some() || awaits_lesson {
         return;
     }
     let preset = view.map(|it| it.pins.clone()).unwrap_or_default();
     let first = view.and_then(|it| it.followed_key.clone()).map(String::into_bytes);
-    session.pins.enter(Scope { lab: Some(session.shelf.open().lab), part, preset, first });
+    session.controls.pins.enter(Scope { lab: Some(session.labs.open().lab), part, preset, first });
     // Even where the reader cannot pin, the address may hold pins set by an embed's author or by the Cut off button.
     let is_allowed = part.is_none()
         || session.can_pin()
         || session.has_tab(ControlTab::Failures)
         || session.run.as_ref().and_then(client_side::partition).is_some();
-    if let Some(keys) = session.pins.requested.take().filter(|_| is_allowed) {
-        session.pins.set(keys);
+    if let Some(keys) = session.controls.pins.requested.take().filter(|_| is_allowed) {
+        session.controls.pins.set(keys);
     }
     // Without a prompt or a key field, this pin is the only way to write after a drawn partition.
-    if session.pins.selected().is_none() && !session.can_send_to_pin() {
+    if session.controls.pins.selected().is_none() && !session.can_send_to_pin() {
         pin_cut_off_key(session);
     }
-    session.pins.save(&mut session.effects);
+    session.controls.pins.save(&mut session.effects);
 }
 
 /// Prepares a write on the master that was just cut off. False if there is none, or no write is allowed.
 #[inline(never)]
-pub(super) fn follow_cut_off(session: &mut Session) -> bool {
+pub(super) fn sync_cut_off(session: &mut Session) -> bool {
     if !pin_cut_off_key(session) {
         return false;
     }
-    if session.class.at.is_some() {
+    if session.lessons.active.is_some() {
         // A lesson's application stays where its author put it.
         client_side::open_prompt_behind(&mut session.context());
-        session.asked = None;
+        session.console.node = None;
     } else {
         session.route(OperationMessage::ClientBehind(true).into());
     }
@@ -116,6 +116,6 @@ pub(super) fn follow_cut_off(session: &mut Session) -> bool {
 
 fn pin_cut_off_key(session: &mut Session) -> bool {
     let run = session.run.as_ref().filter(|_| session.can_write_pin());
-    let key = run.and_then(|run| cut_off::key(run, &session.pins));
-    key.map(|key| session.pins.pin(&key)).is_some()
+    let key = run.and_then(|run| cut_off::key(run, &session.controls.pins));
+    key.map(|key| session.controls.pins.pin(&key)).is_some()
 }

@@ -12,21 +12,21 @@ impl Session {
     pub(super) fn on_project(&mut self, msg: ProjectMessage) {
         match msg {
             ProjectMessage::Boot => self.boot(),
-            ProjectMessage::Server(name) => self.choose_server(&name),
-            ProjectMessage::Files(FileChange::Take(files))
-                if self.page.dialog == Some(Dialog::Desk) =>
+            ProjectMessage::SetServerVersion(name) => self.choose_server(&name),
+            ProjectMessage::Files(FileChange::Import(files))
+                if self.page.dialog == Some(Dialog::Classroom) =>
             {
                 self.upload_to_classroom(&files);
             }
             ProjectMessage::Files(change) => self.change(change),
-            ProjectMessage::OpenFile(file) => self.bench.open(&file),
-            ProjectMessage::ShowRemark { file, line } => self.bench.show(&file, line),
+            ProjectMessage::OpenFile(file) => self.editor.open(&file),
+            ProjectMessage::ShowDiagnostic { file, line } => self.editor.show(&file, line),
             ProjectMessage::Edit { file, text } => self.write(&file, text),
             ProjectMessage::CopyConf => self.copy_conf(),
             ProjectMessage::OpenLab(name) => self.open_lab(&name),
             ProjectMessage::Paste(text) => teacher::paste(self, text),
             ProjectMessage::PasteInPrompt { text, before } => self.paste_in_prompt(&text, before),
-            ProjectMessage::Cluster(step) => self.paste_cluster(step),
+            ProjectMessage::PasteDialog(step) => self.paste_cluster(step),
             ProjectMessage::Uploads(uploads) => self.take_uploads(uploads),
         }
     }
@@ -34,26 +34,26 @@ impl Session {
     pub(super) fn on_share(&mut self, msg: ShareMessage) {
         match msg {
             ShareMessage::Copy(text) => self.effects.push(Effect::Copy(text)),
-            ShareMessage::Window => self.open_in_new_window(),
+            ShareMessage::OpenInWindow => self.open_in_new_window(),
             ShareMessage::Open(text) => self.open_recording(&text),
             ShareMessage::Fail(error) => self.opening = Some(Opening::Failed(error)),
             ShareMessage::CloseOpening => self.close_opening(),
             ShareMessage::Embed(pick) => self.choose_for_embed(pick),
             // `Backend` answers these with frames that a separate session renders.
-            ShareMessage::Shoot { .. } | ShareMessage::SaveStill => {}
+            ShareMessage::ExportPicture { .. } | ShareMessage::SaveStill => {}
             ShareMessage::Save => self.save(),
             ShareMessage::Export => self.export(),
-            ShareMessage::Transcript => self.effects.push(Effect::Transcript),
+            ShareMessage::Transcript => self.effects.push(Effect::CopyTranscript),
         }
     }
 
     pub(super) fn on_browser(&mut self, msg: BrowserMessage) {
         match msg {
             BrowserMessage::Leave => self.save_open_lab(),
-            BrowserMessage::Elsewhere { key, value } => {
+            BrowserMessage::StorageChanged { key, value } => {
                 self.on_external_storage_change(&key, value.as_deref());
             }
-            BrowserMessage::NotKept { wish: effect, full } => self.on_save_failed(&effect, full),
+            BrowserMessage::SaveFailed { effect, is_full } => self.on_save_failed(&effect, is_full),
             BrowserMessage::Resized { window, stage, track } => {
                 self.page.resize(window, stage, track)
             }

@@ -26,7 +26,7 @@ use crate::simulation::console::terminal::Foreground;
 use crate::simulation::current_client::CurrentClient;
 use crate::simulation::ids::RunRef;
 use crate::simulation::narration::current_story::NarrationItem;
-use crate::simulation::partition::Cut;
+use crate::simulation::partition::NetworkPartition;
 use crate::simulation::run::Run;
 use crate::simulation::run::incident::Incident;
 use slotlab_client_tools::client::ClientConfig;
@@ -39,17 +39,17 @@ use slotlab_ui_protocol::view::navigation::SideTab;
 use slotlab_ui_protocol::view::screen::ScreenOptions;
 use slotlab_what_if::checks::CheckContext;
 use crate::formats::{Lesson, LessonLine, Submission, Task};
-use slotlab_engine::timeline::link::LONGEST_LINK;
+use slotlab_engine::timeline::link::MAX_LINK_LEN;
 use slotlab_what_if::analysis::remedy::Remedies;
 
 impl Session {
     /// The narration chapter or summary card to show beside the stage, if any.
     pub fn side_card(&self) -> Option<NarrationItem> {
-        self.card.beside(self.run.as_ref()?, &self.playback)
+        self.simulation.narration.side_item(self.run.as_ref()?, &self.playback)
     }
     /// The active network partition; the latest one if there are several.
-    pub fn active_partition(&self) -> Option<Cut> {
-        Cut::latest(self.run.as_ref()?.world().rules())
+    pub fn active_partition(&self) -> Option<NetworkPartition> {
+        NetworkPartition::latest(self.run.as_ref()?.world().rules())
     }
     /// Whether a simulated client application is running.
     pub fn is_writing(&self) -> bool {
@@ -57,38 +57,38 @@ impl Session {
     }
     /// The effect that saves the cursor's position. `None` without a run, and in an embed, whose saved lab has it.
     pub(crate) fn save_cursor_effect(&self) -> Option<Effect> {
-        let run = self.original_run().filter(|_| self.article.is_none())?;
-        Some(last_moment::note(run, self.shelf.open()))
+        let run = self.original_run().filter(|_| self.embed.article.is_none())?;
+        Some(last_moment::save_effect(run, self.labs.open()))
     }
     /// Whether the files describe a different cluster than the running one. Comments do not count.
     pub fn is_changed(&self) -> bool {
-        let built = self.original_run().map(Run::built);
-        built.is_some_and(|built| Some(built) != self.bench.reading().spec.as_ref())
-            && !self.bench.is_blank()
+        let built = self.original_run().map(Run::initial_spec);
+        built.is_some_and(|built| Some(built) != self.editor.parsed().spec.as_ref())
+            && !self.editor.is_blank()
     }
     /// The edit of the open config file that can be copied to the other servers' files.
     pub(crate) fn config_edit_to_copy(&self) -> Option<ConfigSync> {
-        config_sync::spread(&self.bench, &self.past)
+        config_sync::find_changes(&self.editor, &self.undo.history)
     }
     /// The guided tour of the open lab, if it has one.
     pub(crate) fn lab_tour(&self) -> Option<Tour> {
-        let ready = &self.shelf.get(self.shelf.open().lab)?.ready;
-        lab_tours::of(self.run.as_ref()?, ready, &self.bench)
+        let ready = &self.labs.get(self.labs.open().lab)?.built_in_name;
+        lab_tours::of(self.run.as_ref()?, ready, &self.editor)
     }
     /// Whether the first tour is open. The page then leaves out figures that only an expert reads.
     pub(crate) fn is_in_first_tour(&self) -> bool {
-        self.steps.shown && self.lab_tour().is_none() && self.article.is_none()
+        self.learning.tour.is_shown && self.lab_tour().is_none() && self.embed.article.is_none()
     }
     /// Whether the author has left the dialog of an exercise draft in order to try the exercise in this run.
-    pub fn tries_draft(&self) -> bool {
-        self.draft.as_ref().zip(self.run.as_ref()).is_some_and(|(draft, run)| draft.is_tried(run))
+    pub fn is_trying_draft(&self) -> bool {
+        self.exercise_draft.as_ref().zip(self.run.as_ref()).is_some_and(|(draft, run)| draft.can_try(run))
     }
     /// Whether the author has not acted since the draft's starting moment, so that only time has passed.
-    pub(crate) fn only_waited(&self) -> bool {
-        self.draft
+    pub(crate) fn has_only_waited(&self) -> bool {
+        self.exercise_draft
             .as_ref()
             .zip(self.run.as_ref())
-            .is_some_and(|(draft, run)| draft.only_waited(run))
+            .is_some_and(|(draft, run)| draft.has_only_waited(run))
     }
     /// The status of the draft's check `ask` in the open run.
     pub(crate) fn draft_check_status(&self, draft: &ExerciseDraft, ask: &str) -> CheckStatus {
@@ -96,7 +96,7 @@ impl Session {
     }
     /// The student's work, if the open lesson is a handed-out exercise.
     pub fn open_attempt(&self) -> Option<&StudentAttempt> {
-        self.lesson_state().given()
+        self.lesson_state().open_attempt()
     }
     /// Whether an earlier part has an exercise that was left unsolved.
     pub(crate) fn has_skipped(&self, part: usize) -> bool {
@@ -111,8 +111,8 @@ impl Session {
         self.lesson_state().is_watching_prediction()
     }
     /// Calls `look` with the run as the open part's checks see it.
-    pub fn with_seen<T>(&self, look: impl FnOnce(&CheckContext<'_>) -> T) -> Option<T> {
-        self.lesson_state().with_seen(look)
+    pub fn with_check_context<T>(&self, look: impl FnOnce(&CheckContext<'_>) -> T) -> Option<T> {
+        self.lesson_state().with_check_context(look)
     }
     /// Whether each goal and each rule of the open part holds at the cursor, in that order.
     pub fn checks(&self) -> Option<(Vec<bool>, Vec<bool>)> {
@@ -155,12 +155,12 @@ impl Session {
         CurrentClient::of(run, &self.navigation.requests, self.foreground())
     }
     /// The node that the console sends commands to.
-    pub fn asked(&self) -> Option<ContainerIx> {
+    pub fn console_target(&self) -> Option<ContainerIx> {
         self.prompt().target()
     }
     /// The suggestion that the prompt shows while its input is empty.
     pub(crate) fn prompt_suggestion(&self) -> Option<Suggestion> {
-        self.prompt().offer()
+        self.prompt().suggestion()
     }
     /// Whether typed input goes to a Redis node rather than a shell.
     pub(crate) fn types_to_redis(&self) -> bool {
@@ -168,13 +168,13 @@ impl Session {
     }
     /// The status of each check in the exercise draft.
     pub(crate) fn draft_check_statuses(&self) -> Vec<CheckStatus> {
-        let Some(draft) = &self.draft else { return Vec::new() };
-        draft.checks.iter().map(|check| self.draft_check_status(draft, &check.ask)).collect()
+        let Some(draft) = &self.exercise_draft else { return Vec::new() };
+        draft.checks.iter().map(|check| self.draft_check_status(draft, &check.condition)).collect()
     }
 
     /// Whether the key list's panel is open.
     pub(crate) fn shows_key_list(&self) -> bool {
-        self.navigation.topic == Topic::Hash && self.hashing.is_list_open
+        self.navigation.topic == Topic::Hash && self.controls.hashing.is_list_open
     }
 
     /// The side panels that are open.
@@ -188,7 +188,7 @@ impl Session {
         let panels = self.side_panels();
         let layout = navigation::panel_layout(&self.page, &panels);
         let tabs = navigation::tabs(layout, &panels);
-        let front = Some(self.navigation.front).filter(|front| tabs.contains(front));
+        let front = Some(self.navigation.front_tab).filter(|front| tabs.contains(front));
         let front = front.or(tabs.last().copied()).unwrap_or_default();
         (tabs, front)
     }
@@ -201,41 +201,41 @@ impl Session {
 
     /// The view on the stage. A partition is drawn on the ring.
     pub(crate) fn stage_kind(&self) -> StageKind {
-        if self.drawing.is_some() { StageKind::Ring } else { self.navigation.view() }
+        if self.controls.partition_draft.is_some() { StageKind::Ring } else { self.navigation.view() }
     }
 
     /// Whether the hosts can be regrouped: they are written to the lab's files, and a lesson's are fixed.
     pub(crate) fn can_edit_hosts(&self) -> bool {
-        !self.bench.is_blank() && self.lesson_visit().is_none()
+        !self.editor.is_blank() && self.lesson_visit().is_none()
     }
 
     /// Whether the server version can be changed. It cannot in a lesson, in a watched run, or for containers started
     /// with `docker run`, which are in no file.
     pub(crate) fn can_switch_server(&self) -> bool {
-        let lab = self.shelf.get(self.shelf.open().lab);
+        let lab = self.labs.get(self.labs.open().lab);
         let has_servers = |spec: &slotlab_common::model::Spec| spec.servers().next().is_some();
-        let is_described = self.bench.reading().spec.as_ref().is_some_and(has_servers)
-            || self.bench.is_blank()
-                && self.run.as_ref().is_some_and(|run| has_servers(run.built()));
+        let is_described = self.editor.parsed().spec.as_ref().is_some_and(has_servers)
+            || self.editor.is_blank()
+                && self.run.as_ref().is_some_and(|run| has_servers(run.initial_spec()));
         is_described && lab.is_some_and(|lab| lab.lesson.is_none() && !lab.is_hand_in)
     }
 
     /// Whether something has failed by this moment.
     pub(crate) fn has_failure_to_animate(&self) -> bool {
-        self.run.as_ref().is_some_and(|run| !run.beats().is_empty())
+        self.run.as_ref().is_some_and(|run| !run.narration_steps().is_empty())
     }
 
     /// Whether the shared moment is short enough for a link.
     pub(crate) fn share_fits_in_link(&self) -> bool {
-        self.share.as_ref().is_some_and(|share| share.link.len() <= LONGEST_LINK)
+        self.sharing.moment.as_ref().is_some_and(|share| share.link.len() <= MAX_LINK_LEN)
     }
 
     /// Whether playback is suspended without a pause by the user, because a menu, dialog or list is open.
-    pub(crate) fn is_held(&self) -> bool {
-        let has_dialog = self.page.dialog.is_some() || self.question.is_some();
+    pub(crate) fn is_suspended(&self) -> bool {
+        let has_dialog = self.page.dialog.is_some() || self.simulation.why_question.is_some();
         // The builder shows its preview instead of the cluster.
         let is_hidden = self.navigation.topic == Topic::Build;
-        self.menu.is_some() || has_dialog || is_hidden || self.shelf.listed || self.playback.held
+        self.controls.menu.is_some() || has_dialog || is_hidden || self.labs.is_list_open || self.playback.is_suspended
     }
 
     /// The tabs, sections and controls that the screen offers.
@@ -255,13 +255,13 @@ impl Session {
 
     pub(crate) fn layout_blocker(&self) -> Option<Blocker> {
         let Some(run) = &self.run else { return Some(Blocker::NoCluster) };
-        cluster::blocker(run, self.moving.is_some())
+        cluster::blocker(run, self.controls.migration.is_some())
     }
 
     /// Whether the user has paused playback, so that only Play resumes it.
     pub fn is_paused(&self) -> bool {
         let waits =
-            self.waits || self.menu.is_some() || self.drawing.is_some() || self.hand.is_some();
+            self.simulation.awaits_first_action || self.controls.menu.is_some() || self.controls.partition_draft.is_some() || self.controls.slot_selection.is_some();
         !self.playback.playing && !waits
     }
 
@@ -270,14 +270,14 @@ impl Session {
         let screen = self.screen();
         screen.follows_run
             && screen.has_text
-            && !self.application.is_open
+            && !self.simulation.application.is_open
             && self.navigation.topic == Topic::Failover
     }
 
     /// Whether time is paused, and the page does not already offer Next as the way on.
     pub(crate) fn waits_for_play(&self) -> bool {
         let is_stepping =
-            self.playback.pace == NarrationPace::Step && self.playback.tempo == PlaybackSpeed::Auto;
+            self.playback.pace == NarrationPace::Step && self.playback.speed == PlaybackSpeed::Auto;
         let shows_next = || {
             self.has_next_button() && matches!(self.side_card(), Some(NarrationItem::Chapter(..)))
         };
@@ -286,38 +286,38 @@ impl Session {
 
     /// Whether a recording is being replayed in order to open it.
     pub fn is_opening(&self) -> bool {
-        matches!(self.opening, Some(Opening::Playing(_)))
+        matches!(self.opening, Some(Opening::Replaying(_)))
     }
 
     /// The saved run that is being replayed in order to open it, if any.
-    pub(super) fn opening_spot(&self) -> Option<RunRef> {
-        let Some(Opening::Playing(playing)) = &self.opening else { return None };
-        if let RecordingOrigin::Saved { spot, .. } = playing.origin { Some(spot) } else { None }
+    pub(super) fn opening_run_ref(&self) -> Option<RunRef> {
+        let Some(Opening::Replaying(playing)) = &self.opening else { return None };
+        if let RecordingOrigin::Saved { run_ref, .. } = playing.origin { Some(run_ref) } else { None }
     }
 
     /// Whether the embedding article's lab is still being prepared.
     pub fn is_preparing_article(&self) -> bool {
-        let is_pending = self.pending_article.is_some()
-            || self.frame.has_saved_lab()
+        let is_pending = self.embed.pending_article.is_some()
+            || self.embed.frame.has_saved_lab()
             || super::figure::is_preparing(self);
         is_pending && (self.is_opening() || self.opening.is_none())
     }
 
     /// Whether the run on the page is a student's.
     pub(crate) fn shows_hand_in(&self) -> bool {
-        self.guest.as_ref().is_some_and(|guest| guest.student.is_some())
+        self.sharing.shared_run.as_ref().is_some_and(|guest| guest.student.is_some())
     }
 
     /// Whether a run of this visit, with its branches, has too many actions to be saved.
     pub(crate) fn has_unsaved_run(&self) -> bool {
         let is_own_lab =
-            |spot: &RunRef| self.shelf.get(spot.lab).is_some_and(|lab| lab.lesson.is_none());
+            |spot: &RunRef| self.labs.get(spot.lab).is_some_and(|lab| lab.lesson.is_none());
         self.storage.long_runs.iter().any(is_own_lab)
     }
 
     /// Whether the reader is to be told that the lab in this frame could not be saved.
     pub(crate) fn warns_unsaved(&self) -> bool {
-        self.frame.is_unsaved && !self.warnings.hides_unsaved
+        self.embed.frame.is_unsaved && !self.warnings.hides_unsaved
     }
 
     /// Whether there is a notice or a warning to dismiss.
@@ -328,23 +328,23 @@ impl Session {
     /// Whether to hide remedies. They would solve an exercise, even in its copy in the playground, and a copy that is
     /// being watched is not copied again.
     pub(crate) fn hides_remedies(&self) -> bool {
-        let part = self.class.open_lesson().and_then(|(lesson, at)| lesson.parts.get(at.part));
-        let spot = self.class.screen.original(&self.shelf).unwrap_or(self.shelf.open());
-        let visit = self.shelf.get(spot.lab).and_then(|lab| lab.lesson.as_ref());
+        let part = self.lessons.open_lesson().and_then(|(lesson, at)| lesson.parts.get(at.part));
+        let spot = self.lessons.screen.original(&self.labs).unwrap_or(self.labs.open());
+        let visit = self.labs.get(spot.lab).and_then(|lab| lab.lesson.as_ref());
         part.is_some_and(|it| !matches!(it.task, Task::Read))
-            || visit.is_some_and(|it| it.given.is_some() || part.is_none() && it.is_unsolved())
-            || self.class.assignment_withholds_solutions()
-            || self.what_if.watching.is_some()
+            || visit.is_some_and(|it| it.attempt.is_some() || part.is_none() && it.is_unsolved())
+            || self.lessons.assignment_withholds_solutions()
+            || self.tools.what_if.watching.is_some()
     }
 
     /// The results on the open card "Why is it down?".
     pub(crate) fn remedies(&self) -> Option<&Remedies> {
-        self.diagnosis.trials.as_ref()?.results()
+        self.controls.diagnosis.trials.as_ref()?.results()
     }
 
     /// The lesson state stored in the open lab, if it is a lesson's lab.
     pub(crate) fn lesson_visit(&self) -> Option<&LessonVisit> {
-        self.shelf.get(self.shelf.open().lab)?.lesson.as_ref()
+        self.labs.get(self.labs.open().lab)?.lesson.as_ref()
     }
 }
 
@@ -352,16 +352,16 @@ impl Session {
 impl Session {
     /// The run that is saved and shared, also while a replay is on the stage.
     pub(crate) fn original_run(&self) -> Option<&Run> {
-        self.replays.hidden_original().or(self.run.as_ref())
+        self.simulation.replays.hidden_original().or(self.run.as_ref())
     }
 
     /// Whether the topic "Fail over" is open, outside a lesson.
     pub(crate) fn offers_replay(&self) -> bool {
-        self.navigation.topic == Topic::Failover && self.class.at.is_none()
+        self.navigation.topic == Topic::Failover && self.lessons.active.is_none()
     }
 
     pub(crate) fn shows_application(&self) -> bool {
-        self.application.is_open && self.offers_replay()
+        self.simulation.application.is_open && self.offers_replay()
     }
 
     /// The incident whose summary is open.
@@ -374,8 +374,8 @@ impl Session {
 
     /// The incident of the original run that is replayed, or would be.
     pub(crate) fn incident(&self) -> Option<Incident> {
-        let compared = self.replays.comparison.as_ref().map(|it| it.incident);
-        let is_summary_meant = !self.application.is_open || self.card.is_chosen();
+        let compared = self.simulation.replays.comparison.as_ref().map(|it| it.incident);
+        let is_summary_meant = !self.simulation.application.is_open || self.simulation.narration.is_chosen();
         compared
             .or_else(|| self.summarized_incident().filter(|_| is_summary_meant))
             .or_else(|| Incident::latest(self.run.as_ref()?))
@@ -385,7 +385,7 @@ impl Session {
     pub(crate) fn client_incident(&self) -> Option<Incident> {
         let run = self.original_run()?;
         self.incident().filter(|incident| {
-            self.replays.comparison.is_some()
+            self.simulation.replays.comparison.is_some()
                 || !self.is_writing()
                 || incident.application(run).is_some()
         })
@@ -405,17 +405,17 @@ impl Session {
         }
         match state.topic {
             Topic::Hash => {
-                pairs.push(("key", self.hashing.key().to_owned()));
-                pairs.extend(self.hashing.keys_option().map(|keys| ("keys", keys)));
+                pairs.push(("key", self.controls.hashing.key().to_owned()));
+                pairs.extend(self.controls.hashing.keys_option().map(|keys| ("keys", keys)));
             }
             Topic::Build if audience == Audience::Others => {
-                pairs.extend(self.builder.shared_address().unwrap_or_default());
+                pairs.extend(self.tools.builder.shared_address().unwrap_or_default());
             }
-            Topic::Build => pairs.extend(self.builder.address()),
+            Topic::Build => pairs.extend(self.tools.builder.address()),
             Topic::WhatIf => {
-                let shared = self.share.as_ref().filter(|_| audience == Audience::Others);
+                let shared = self.sharing.moment.as_ref().filter(|_| audience == Audience::Others);
                 pairs.extend(
-                    self.what_if.address(&shared.map(|it| it.secrets.clone()).unwrap_or_default()),
+                    self.tools.what_if.address(&shared.map(|it| it.secrets.clone()).unwrap_or_default()),
                 );
             }
             _ => pairs.extend(self.application_address()),
@@ -423,7 +423,7 @@ impl Session {
         if state.view() != default_view(state.topic) {
             pairs.push(("view", state.view().name().to_owned()));
         }
-        pairs.extend(self.pins.address());
+        pairs.extend(self.controls.pins.address());
         pairs
     }
 
@@ -435,13 +435,13 @@ impl Session {
 
     /// How many steps of the lab and of its replay can be undone.
     pub(crate) fn undo_depth(&self) -> Depth {
-        let replays = &self.replays;
-        (self.past.done.len(), replays.earlier.len() + usize::from(replays.comparison.is_some()))
+        let replays = &self.simulation.replays;
+        (self.undo.history.done.len(), replays.earlier.len() + usize::from(replays.comparison.is_some()))
     }
 
     /// The client of the original run.
     pub(crate) fn client(&self) -> Option<ClientConfig> {
-        if let Some(branch) = &self.replays.branch {
+        if let Some(branch) = &self.simulation.replays.branch {
             return Some(branch.config.clone());
         }
         let run = self.original_run()?;
@@ -453,32 +453,32 @@ impl Session {
 
     /// The client whose options the panel edits.
     pub(crate) fn edited_client(&self) -> Option<ClientConfig> {
-        let replayed = self.replays.change().and_then(|it| it.client());
+        let replayed = self.simulation.replays.change().and_then(|it| it.client());
         replayed.or_else(|| self.saved_replay_client()).cloned().or_else(|| self.client())
     }
 
     /// The options of an earlier visit's replay, if they apply to the incident's library.
     pub(crate) fn saved_replay_client(&self) -> Option<&ClientConfig> {
-        let saved = self.application.saved_replay.as_ref()?;
+        let saved = self.simulation.application.saved_replay.as_ref()?;
         let own = self.client_incident().and(self.client())?;
         (own.preset() == saved.preset() && own != *saved).then_some(saved)
     }
 
     /// The version that the lab was just switched to, if the run before had an incident.
     pub(crate) fn version_to_replay(&self) -> Option<Profile> {
-        let (UserAction::Server(_), Transition::Spot(spot)) =
-            (self.past.last()?, self.past.undo_transition()?)
+        let (UserAction::ChangedVersion(_), Transition::OpenRun(spot)) =
+            (self.undo.history.last()?, self.undo.history.undo_transition()?)
         else {
             return None;
         };
-        Incident::latest(&self.shelf.parked_runs.iter().find(|parked| parked.spot == *spot)?.run)?;
-        self.run.as_ref()?.built().profiles().first().copied()
+        Incident::latest(&self.labs.parked_runs.iter().find(|parked| parked.run_ref == *spot)?.run)?;
+        self.run.as_ref()?.initial_spec().profiles().first().copied()
     }
 
     /// The open panel's client and the replay's change, for the page's address.
     pub(crate) fn application_address(&self) -> Vec<(&'static str, String)> {
         let client = self.shows_application().then(|| self.client()).flatten();
-        let replay = self.replays.change().map(|change| ("replay", change.to_string()));
+        let replay = self.simulation.replays.change().map(|change| ("replay", change.to_string()));
         client.iter().flat_map(application::address_of).chain(replay).collect()
     }
 }

@@ -8,8 +8,8 @@ use crate::learning::flow::{challenges, controls, design, input as lesson_input}
 use crate::learning::flow::{course_steps, feedback, screen};
 use crate::simulation::explanation;
 use crate::simulation::run::pending_branches;
-use slotlab_ui_protocol::msg::builder::{BuildMsg, CreateStepsMsg};
-use slotlab_ui_protocol::msg::hashing::HashMsg;
+use slotlab_ui_protocol::msg::builder::{BuildMessage, CreateStepsMessage};
+use slotlab_ui_protocol::msg::hashing::HashMessage;
 use slotlab_ui_protocol::msg::why::Question;
 use slotlab_ui_protocol::msg::{Message, OperationMessage, PlaybackMessage, UndoMessage};
 use slotlab_ui_protocol::page::{StageKind, Topic};
@@ -25,81 +25,81 @@ impl Session {
     }
 
     fn handle(&mut self, msg: Message) {
-        replay::before(self, &msg);
-        controls::before(self, &msg);
+        replay::before_message(self, &msg);
+        controls::before_message(self, &msg);
         let (before, is_frame) = (self.mark(&msg), matches!(msg, Message::Frame { .. }));
         // A refusal concerns the previous press, so a new press dismisses it.
         self.notice.take_if(|it| before.is_some() && it.is_refusal());
         let seeks = matches!(msg, Message::Playback(PlaybackMessage::Seek(_)));
         let moves_client = matches!(msg, Message::Operation(OperationMessage::ClientBehind(_)));
-        let (panels, files) = (self.side_panels(), self.bench.revision());
+        let (panels, files) = (self.side_panels(), self.editor.revision());
         failures::close_list_on_menu(self, &msg);
-        card::before(self, &msg);
+        card::before_message(self, &msg);
         let had_files = self.page.open.files;
         self.route(msg);
         // On a phone the files and the console share the same space.
-        self.page.open.console &= had_files || !self.page.open.files || !self.page.is_tight();
-        keys::follow_client_side(self, before.as_ref(), moves_client);
+        self.page.open.console &= had_files || !self.page.open.files || !self.page.is_narrow();
+        keys::sync_client_side(self, before.as_ref(), moves_client);
         let before = self.run_queue(before);
-        self.follow_shell_edits();
-        self.follow_changes(&panels, files);
-        self.console().enforce_limits(seeks);
-        self.console().open_panel_for_long_reply();
-        replay::after(self);
-        let is_same_run = !std::mem::take(&mut self.design.has_replaced_run);
+        self.sync_shell_edits();
+        self.sync_changes(&panels, files);
+        self.console_handler().enforce_limits(seeks);
+        self.console_handler().open_panel_for_long_reply();
+        replay::after_message(self);
+        let is_same_run = !std::mem::take(&mut self.learning.design.has_replaced_run);
         self.record_run_change(before.filter(|_| is_same_run));
         self.apply_pending_options();
         figure::prepare(self);
-        replay::follow_address(self);
-        self.follow_what_if();
-        nodes::follow(self);
+        replay::apply_address(self);
+        self.sync_what_if();
+        nodes::sync(self);
         if let Some(run) = &mut self.run {
-            if self.class.ignores_operations() {
+            if self.lessons.ignores_operations() {
                 run.ignore_operations();
             }
-            self.playback.director.check(run.beats());
+            self.playback.auto_speed.resync(run.narration_steps());
         }
         self.sync_lessons();
-        controls::follow(self);
-        pins::follow(self);
-        lesson_input::follow(self);
-        challenges::follow(self);
-        design::follow(self);
-        self.classroom().sync_classroom();
-        self.classroom().review_change(is_frame);
-        if self.desk.feedback.is_active() {
+        controls::sync(self);
+        pins::sync(self);
+        lesson_input::sync(self);
+        challenges::sync(self);
+        design::sync(self);
+        self.classroom_handler().sync_classroom();
+        self.classroom_handler().review_change(is_frame);
+        if self.classroom.feedback.is_active() {
             feedback::sync(self);
         }
         bar::sync(self);
         if !is_frame {
             diagnosis::sync(self);
         }
-        self.console().update_fallback_node(is_frame);
-        self.console().find_remark();
+        self.console_handler().update_fallback_node(is_frame);
+        self.console_handler().find_tip();
         self.navigation.sync(
             self.run.as_ref(),
             &self.playback,
             &self.page,
-            &self.class,
-            self.pins.selected().is_some(),
-            self.figure.as_ref(),
+            &self.lessons,
+            self.controls.pins.selected().is_some(),
+            self.embed.figure.as_ref(),
         );
         figure::limit_time(self);
     }
 
     /// A panel that has just opened comes to the front, and edited hosts apply without a restart.
-    fn follow_changes(&mut self, panels: &[SideTab], files: u64) {
+    fn sync_changes(&mut self, panels: &[SideTab], files: u64) {
         let opened = self.side_panels().into_iter().rfind(|panel| !panels.contains(panel));
-        self.navigation.front = opened.unwrap_or(self.navigation.front);
-        if files != self.bench.revision() && self.can_edit_hosts() {
-            self.run.iter_mut().for_each(|run| run.declare_hosts(self.bench.files()));
+        self.navigation.front_tab = opened.unwrap_or(self.navigation.front_tab);
+        if files != self.editor.revision() && self.can_edit_hosts() {
+            self.run.iter_mut().for_each(|run| run.declare_hosts(self.editor.files()));
         }
     }
 
     /// Passes a message to its feature.
     #[expect(clippy::too_many_lines, reason = "a table: one line for each feature")]
     pub(crate) fn route(&mut self, msg: Message) {
-        if self.must_wait(&msg) || self.intercept(&msg) {
+        if self.defer_if_pending(&msg) || self.intercept(&msg) {
             return;
         }
         match msg {
@@ -119,11 +119,11 @@ impl Session {
             Message::Selection(msg) => self.on_selection(msg),
             Message::Console(msg) => self.on_console(msg),
             Message::Page(msg) => self.on_page(msg),
-            Message::Shelf(msg) => self.on_lab_store_message(msg),
+            Message::LabStore(msg) => self.on_lab_store_message(msg),
             Message::Storage(msg) => self.on_storage(msg),
             Message::Act(action) => _ = self.context().act(action),
             Message::Slots(step) => {
-                if let Some(migration) = self.controls().handle_slots(step) {
+                if let Some(migration) = self.controls_handler().handle_slots(step) {
                     self.on_operation(migration);
                 }
             }
@@ -135,9 +135,9 @@ impl Session {
             Message::WhatIf(msg) => self.on_what_if(msg),
             Message::Host(msg) => self.on_host(msg),
             Message::Why(question) => self.ask_why(question),
-            Message::Class(msg) => self.on_lesson_message(msg),
-            Message::Desk(msg) => self.update_classroom(msg),
-            Message::Drill(msg) => self.practise(msg),
+            Message::Lessons(msg) => self.on_lesson_message(msg),
+            Message::Classroom(msg) => self.update_classroom(msg),
+            Message::Drill(msg) => self.on_practice(msg),
             Message::Author(msg) => self.update_exercise_draft(msg),
             Message::Bar(msg) => bar::update(self, msg),
             Message::Card(msg) => card::update(self, msg),
@@ -153,24 +153,24 @@ impl Session {
             Message::Design(msg) => design::update(self, msg),
             Message::Application(msg) => replay::on_application(self, msg),
             Message::Replay(msg) => replay::on_replay(self, msg),
-            Message::Lesson(msg) => screen::update(self, msg),
-            Message::Answer(question, text) => self.lessons().submit_answer(question, &text),
-            Message::DraftAnswer(question, text) => self.lessons().save_draft(question, &text),
+            Message::LessonScreen(msg) => screen::update(self, msg),
+            Message::Answer(question, text) => self.lesson_handler().submit_answer(question, &text),
+            Message::DraftAnswer(question, text) => self.lesson_handler().save_draft(question, &text),
             Message::Course(msg) => course_steps::on_course(self, msg),
-            Message::TeacherTab(msg) => self.classroom().open_tab(msg),
-            Message::AcceptWork(msg) => self.classroom().accept_work(&msg),
+            Message::TeacherTab(msg) => self.classroom_handler().open_tab(msg),
+            Message::AcceptWork(msg) => self.classroom_handler().accept_work(&msg),
             Message::Presentation(msg) => {
                 crate::learning::flow::presentation::update(self, msg)
             }
-            Message::Classes(msg) => self.classroom().on_classes(msg),
-            Message::Submitters(msg) => self.classroom().on_submitters(msg),
+            Message::Classes(msg) => self.classroom_handler().on_classes(msg),
+            Message::Submitters(msg) => self.classroom_handler().on_submitters(msg),
             Message::Feedback(msg) => feedback::update(self, msg),
         }
     }
 
     /// While a partition is drawn or a replica is held, a press on the ring continues that. Returns whether it did.
     fn intercept(&mut self, msg: &Message) -> bool {
-        if let Some(step) = self.drawing.as_ref().and_then(|draft| draft.intercept(msg)) {
+        if let Some(step) = self.controls.partition_draft.as_ref().and_then(|draft| draft.intercept(msg)) {
             self.on_partition(step);
             return true;
         }
@@ -179,46 +179,46 @@ impl Session {
 
     /// Handles a frame of `elapsed` wall-clock microseconds. While a recording opens, only that advances.
     fn advance_frame(&mut self, elapsed: u64) {
-        self.shelf.advance_date(elapsed);
-        self.past.expire_toast(self.shelf.date(), self.waits_for_play(), self.page.is_tight());
+        self.labs.advance_date(elapsed);
+        self.undo.history.expire_toast(self.labs.date(), self.waits_for_play(), self.page.is_narrow());
         if self.opening.is_some() {
             return self.advance_opening(elapsed);
         }
         if self.awaits_keys() {
             return keys::write_awaited(self);
         }
-        if self.replays.is_computing() {
+        if self.simulation.replays.is_computing() {
             return replay::advance(self);
         }
         self.catch_up(pending_branches::EVENTS_PER_FRAME);
-        self.classroom().advance_grading();
-        if self.what_if.needs_frames() {
-            self.what_if.run_job();
+        self.classroom_handler().advance_grading();
+        if self.tools.what_if.needs_frames() {
+            self.tools.what_if.run_job();
         }
-        if self.shelf.is_due() {
+        if self.labs.take_due_save() {
             self.save_open_lab();
         }
-        self.lessons().add_time_spent(elapsed);
-        self.builder.advance(elapsed);
-        if self.design.task.is_some() {
+        self.lesson_handler().add_time_spent(elapsed);
+        self.tools.builder.advance(elapsed);
+        if self.learning.design.task.is_some() {
             design::advance_frame(self, elapsed);
         }
         let can_wait = self.has_next_button();
         self.playback.hides_chapters = self.shows_application();
-        if self.is_held() {
-            self.playback.wall += elapsed;
+        if self.is_suspended() {
+            self.playback.wall_us += elapsed;
         } else if let Some(percent) = nodes::speed_percent(self) {
             self.playback_handler().steady_frame(elapsed, percent);
         } else {
             self.playback_handler().frame(elapsed, can_wait);
-            screen::hurry_command(self, elapsed);
+            screen::advance_for_command(self, elapsed);
         }
     }
 
-    fn on_hash(&mut self, msg: HashMsg) {
+    fn on_hash(&mut self, msg: HashMessage) {
         match msg {
-            HashMsg::OpenList(true) => self.navigation.front = SideTab::KeyList,
-            HashMsg::Show(_) | HashMsg::OpenList(false) => self.navigation.front = SideTab::Text,
+            HashMessage::OpenList(true) => self.navigation.front_tab = SideTab::KeyList,
+            HashMessage::Show(_) | HashMessage::OpenList(false) => self.navigation.front_tab = SideTab::Text,
             _ => {}
         }
         (self.navigation.topic, self.navigation.slot) = (Topic::Hash, None);
@@ -226,13 +226,13 @@ impl Session {
         hashing.update(msg, &mut cx);
     }
 
-    fn on_build(&mut self, msg: BuildMsg) {
-        let creates = msg == BuildMsg::Create && self.builder.field_error().is_none();
+    fn on_build(&mut self, msg: BuildMessage) {
+        let creates = msg == BuildMessage::Create && self.tools.builder.field_error().is_none();
         // The steps of the lab's own cluster lead back to it, and not to the builder's other layout.
-        let returns = msg == BuildMsg::Steps(CreateStepsMsg::Close)
-            && self.builder.steps().is_some_and(|it| it.is_of_lab());
+        let returns = msg == BuildMessage::Steps(CreateStepsMessage::Close)
+            && self.tools.builder.steps().is_some_and(|it| it.is_of_lab());
         self.navigation.open(Topic::Build);
-        if matches!(msg, BuildMsg::Steps(_)) {
+        if matches!(msg, BuildMessage::Steps(_)) {
             self.navigation.set_view(StageKind::Hosts);
         }
         let (builder, mut cx) = self.builder();
@@ -241,7 +241,7 @@ impl Session {
             self.create_cluster();
         } else if returns {
             self.leave_builder();
-            self.page.open.console = std::mem::take(&mut self.card_state.left_console);
+            self.page.open.console = std::mem::take(&mut self.controls.card.left_console);
         }
     }
 
@@ -251,10 +251,10 @@ impl Session {
             Some(Question::Line(line, at))
                 if explanation::is_of_create(self.run.as_ref(), &line, at) =>
             {
-                self.card_state.left_console = std::mem::take(&mut self.page.open.console);
-                self.on_build(BuildMsg::Steps(CreateStepsMsg::OfLab(line)));
+                self.controls.card.left_console = std::mem::take(&mut self.page.open.console);
+                self.on_build(BuildMessage::Steps(CreateStepsMessage::OpenForLab(line)));
             }
-            question => self.question = question,
+            question => self.simulation.why_question = question,
         }
     }
 }

@@ -3,8 +3,8 @@
 use crate::Session;
 use crate::lessons::PartPhase;
 use slotlab_common::i18n::{Lang, text};
-use slotlab_ui_protocol::msg::class::{AssignmentMsg, ClassMsg};
-use slotlab_ui_protocol::msg::lesson::LessonMsg;
+use slotlab_ui_protocol::msg::class::{AssignmentMessage, LessonsMessage};
+use slotlab_ui_protocol::msg::lesson::LessonScreenMessage;
 use slotlab_ui_protocol::msg::{Message, PageMessage, ProjectMessage, ShareMessage};
 use slotlab_ui_protocol::page::{Dialog, StageKind, Topic};
 use slotlab_ui_protocol::view::bar::{ControlTab, PanelPlacement, Section, Tabs};
@@ -15,23 +15,23 @@ use crate::formats::part_view::{Control, PartView, sections_of};
 pub(super) const MIN_HEIGHT_FOR_ROWS: f64 = 600.0;
 
 pub(super) fn options(session: &Session) -> ScreenOptions {
-    if session.figure.is_some() {
+    if session.embed.figure.is_some() {
         return ScreenOptions::figure();
     }
-    let mut options = ScreenOptions::new(session.article.as_ref());
+    let mut options = ScreenOptions::new(session.embed.article.as_ref());
     options.has_exits = !session.warnings.is_hosted;
     options.has_start_over = session.can_start_over();
     // A narrow frame has the menu under More, which is in the header.
-    let has_room = options.has_header || !session.page.is_tight();
-    let is_playground = options.has_tools && options.has_text && session.class.at.is_none();
+    let has_room = options.has_header || !session.page.is_narrow();
+    let is_playground = options.has_tools && options.has_text && session.lessons.active.is_none();
     options.has_views |= session.navigation.was_requested || has_room && is_playground;
-    options.is_self_study = session.class.at.is_some()
-        && session.class.presented().is_none()
+    options.is_self_study = session.lessons.active.is_some()
+        && session.lessons.presented().is_none()
         && session.lesson_visit().is_some_and(|it| it.is_self_study());
-    if session.class.at.is_some() {
+    if session.lessons.active.is_some() {
         (options.follows_run, options.has_text) = (false, true);
         (options.tabs, options.whole_tabs) = (Tabs::default(), Tabs::default());
-        if let Some(part) = session.class.part_view() {
+        if let Some(part) = session.lessons.part_view() {
             limit_to_step(&mut options, session, part);
         }
     } else if let Some(tabs) = session.navigation.allowed_tabs {
@@ -58,14 +58,14 @@ fn limit_to_step(options: &mut ScreenOptions, session: &Session, part: &PartView
     if !matches!(session.navigation.topic, Topic::Failover | Topic::WhatIf) {
         return;
     }
-    let class = &session.class;
+    let class = &session.lessons;
     options.has_status = part.picture.is_none()
         && !crate::learning::flow::design::shows_board(session)
         && !class.hides_replicas()
-        && !class.is_asking()
+        && !class.awaits_answer()
         && !class.has_graded_questions();
     options.has_undo =
-        class.at.iter().any(|at| matches!(at.stage, PartPhase::Work | PartPhase::Solved));
+        class.active.iter().any(|at| matches!(at.phase, PartPhase::Working | PartPhase::Solved));
     options.has_timeline &= part.offers(Control::Timeline);
     options.has_prompt &= part.offers(Control::Prompt);
     options.has_views &= part.offers(Control::Views);
@@ -80,20 +80,20 @@ pub(super) fn leaves_hosted_work(session: &Session, msg: &Message) -> bool {
     session.warnings.is_hosted
         && matches!(
             msg,
-            Message::Lesson(LessonMsg::OpenInPlayground)
-                | Message::Share(ShareMessage::Window | ShareMessage::Open(_))
+            Message::LessonScreen(LessonScreenMessage::OpenInPlayground)
+                | Message::Share(ShareMessage::OpenInWindow | ShareMessage::Open(_))
                 | Message::Project(ProjectMessage::Paste(_) | ProjectMessage::Uploads(_))
                 | Message::Author(_)
                 | Message::Page(PageMessage::Dialog(Some(
                     Dialog::Lessons
-                        | Dialog::Desk
+                        | Dialog::Classroom
                         | Dialog::Share
                         | Dialog::Embed
                         | Dialog::Author
                         | Dialog::Paste
                         | Dialog::Drill
                 )))
-                | Message::Class(ClassMsg::Leave | ClassMsg::Assignment(AssignmentMsg::Leave))
+                | Message::Lessons(LessonsMessage::Leave | LessonsMessage::Assignment(AssignmentMessage::Leave))
         )
 }
 
@@ -113,13 +113,13 @@ pub(crate) fn panel_placement(session: &Session) -> PanelPlacement {
     /// The least height, in pixels, at which a panel fits below the picture.
     const MIN_STACKED_HEIGHT: f64 = 440.0;
     let (screen, page) = (session.screen(), &session.page);
-    let is_small = screen.is_framed && page.is_tight() && page.window.1 < MIN_STACKED_HEIGHT;
+    let is_small = screen.is_framed && page.is_narrow() && page.window_size.1 < MIN_STACKED_HEIGHT;
     let needs_column = !screen.follows_run
         || !session.side_panels().is_empty()
         || screen.has_text && !(is_small && screen.has_bar() && session.shows_cluster());
     if needs_column {
         PanelPlacement::Column
-    } else if screen.has_bar() && session.navigation.is_panel_requested || session.drawing.is_some()
+    } else if screen.has_bar() && session.navigation.is_panel_requested || session.controls.partition_draft.is_some()
     {
         PanelPlacement::Overlay
     } else {
@@ -129,30 +129,30 @@ pub(crate) fn panel_placement(session: &Session) -> PanelPlacement {
 
 /// Whether a narrow window has no room for the tab's controls beside the card, so that a press on the tab opens them
 /// over it. The Requests view needs more room than the ring. A step's controls never give way.
-pub(crate) fn controls_give_way(session: &Session) -> bool {
+pub(crate) fn are_controls_collapsed(session: &Session) -> bool {
     /// The least height, in pixels, for the Requests view with the card and the controls below it.
     const MIN_HEIGHT_FOR_REQUESTS: f64 = 760.0;
     let is_requests = session.stage_kind() == StageKind::Requests;
     let needed = if is_requests { MIN_HEIGHT_FOR_REQUESTS } else { MIN_HEIGHT_FOR_ROWS };
     let screen = session.screen();
-    session.page.is_tight()
-        && session.page.window.1 < needed
+    session.page.is_narrow()
+        && session.page.window_size.1 < needed
         && screen.follows_run
         && !screen.is_framed
-        && session.drawing.is_none()
+        && session.controls.partition_draft.is_none()
 }
 
 impl Session {
     /// Whether the window is too low for the row of the pinned key, so that the key's label on the ring opens it. A step
     /// that offers to write or read the key keeps the row.
-    pub(crate) fn pin_row_gives_way(&self) -> bool {
+    pub(crate) fn is_pin_row_collapsed(&self) -> bool {
         /// The least height, in pixels, for the ring with the row below it, while the column is beside them.
         const MIN_HEIGHT_BESIDE: f64 = 440.0;
-        let needed = if self.page.is_tight() { MIN_HEIGHT_FOR_ROWS } else { MIN_HEIGHT_BESIDE };
+        let needed = if self.page.is_narrow() { MIN_HEIGHT_FOR_ROWS } else { MIN_HEIGHT_BESIDE };
         let screen = self.screen();
-        self.page.window.1 < needed
+        self.page.window_size.1 < needed
             && self.stage_kind() == StageKind::Ring
-            && self.class.part_view().is_none_or(|part| part.picture.is_none())
+            && self.lessons.part_view().is_none_or(|part| part.picture.is_none())
             && !self.navigation.is_text
             && !screen.is_framed
             && (screen.follows_run || !self.can_send_to_pin())

@@ -17,11 +17,11 @@ impl Session {
     }
     /// The run up to the cursor with all of its files and passwords, for the user's own labs.
     pub(crate) fn own_recording(&self) -> Option<Recording> {
-        let name = self.shelf.get(self.shelf.open().lab).map_or("", |lab| &lab.name);
-        Some(recording::of(self.original_run()?, name, self.bench.files(), &self.page))
+        let name = self.labs.get(self.labs.open().lab).map_or("", |lab| &lab.name);
+        Some(recording::of(self.original_run()?, name, self.editor.files(), &self.page))
     }
     /// The run as a link for a bug report. `None` without a run, or if it has too many actions.
-    pub fn report(&self) -> Option<String> {
-        recording::report(self.run.as_ref()?)
+    pub fn bug_report_link(&self) -> Option<String> {
+        recording::crash_report_link(self.run.as_ref()?)
     }
 }

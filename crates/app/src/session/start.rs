@@ -9,17 +9,17 @@ use crate::controls::keys::address::KeysRequest;
 use crate::controls::pins::Pins;
 use crate::effects::{BrowserState, Effect, Effects, HistoryUpdate};
 use crate::labs::editor;
-use crate::labs::editor::Workbench;
+use crate::labs::editor::Editor;
 use crate::labs::sharing::embed_draft::EmbedDraft;
-use crate::labs::storage::open_lab::Open;
+use crate::labs::storage::open_lab::OpenLab;
 use crate::labs::storage::{Storage, last_moment};
 use crate::labs::store::LabStore;
 use crate::labs::trash::Trash;
 use crate::labs::undo::history::UndoHistory;
-use crate::labs::undo::history::saved::Histories;
+use crate::labs::undo::history::saved::UndoHistories;
 use crate::learning::challenges::Challenges;
 use crate::lessons::Lessons;
-use crate::lessons::first_steps::Steps;
+use crate::lessons::first_steps::TourState;
 use crate::simulation::application::ApplicationPanel;
 use crate::simulation::console::fallback_node::FallbackNode;
 use crate::simulation::console::input::PanelAutoOpen;
@@ -40,7 +40,7 @@ use slotlab_client_tools::compose::{Files, labs};
 use slotlab_common::i18n::text;
 use slotlab_common::primitives::{Seed, from_json};
 use slotlab_ui_protocol::article::Article;
-use slotlab_ui_protocol::msg::hashing::HashMsg;
+use slotlab_ui_protocol::msg::hashing::HashMessage;
 use slotlab_ui_protocol::msg::lab::EMPTY_LAB;
 use slotlab_ui_protocol::msg::speed::PlaybackSpeed;
 use slotlab_ui_protocol::msg::{Message, Navigation};
@@ -53,74 +53,74 @@ impl Session {
     #[expect(clippy::too_many_lines, reason = "a table: one line for each field")]
     pub(crate) fn empty(page: Page, lab_store: LabStore) -> Session {
         Session {
-            bench: Workbench::new(Files::new()),
+            editor: Editor::new(Files::new()),
             run: None,
             playback: Playback::new(PlaybackSpeed::Auto),
-            lens: TimelineZoom::default(),
-            card: NarrationState::default(),
-            selected: None,
-            asked: None,
-            follow: true,
-            fallback_node: FallbackNode::default(),
-            typing: LineEditor::default(),
-            queue: Default::default(),
-            unfold: PanelAutoOpen::default(),
-            wiped: None,
-            remarks: Default::default(),
+            simulation.zoom: TimelineZoom::default(),
+            simulation.narration: NarrationState::default(),
+            controls.selected: None,
+            console.node: None,
+            console.follows_redirects: true,
+            console.fallback_node: FallbackNode::default(),
+            console.line_editor: LineEditor::default(),
+            console.queue: Default::default(),
+            console.panel_auto_open: PanelAutoOpen::default(),
+            console.cleared_until: None,
+            console.tips: Default::default(),
             page,
             navigation: Default::default(),
-            playground: Default::default(),
-            card_state: Default::default(),
-            keys_panel: Default::default(),
-            pins: Default::default(),
-            nodes_panel: Default::default(),
-            failures_panel: Default::default(),
-            diagnosis: Default::default(),
+            controls.playground: Default::default(),
+            controls.card: Default::default(),
+            controls.keys: Default::default(),
+            controls.pins: Default::default(),
+            controls.nodes: Default::default(),
+            controls.failures: Default::default(),
+            controls.diagnosis: Default::default(),
             is_program_partial: false,
-            lesson_controls: Default::default(),
-            lesson_input: Default::default(),
-            challenges: Default::default(),
-            design: Default::default(),
-            hashing: Hashing::default(),
-            builder: Builder::default(),
-            what_if: WhatIf::default(),
-            application: Default::default(),
-            replays: Default::default(),
-            question: None,
-            class: Lessons::default(),
-            desk: Classroom::default(),
-            draft: None,
-            steps: Steps::default(),
-            menu: None,
-            drawing: None,
+            learning.controls: Default::default(),
+            learning.input: Default::default(),
+            learning.challenges: Default::default(),
+            learning.design: Default::default(),
+            controls.hashing: Hashing::default(),
+            tools.builder: Builder::default(),
+            tools.what_if: WhatIf::default(),
+            simulation.application: Default::default(),
+            simulation.replays: Default::default(),
+            simulation.why_question: None,
+            lessons: Lessons::default(),
+            classroom: Classroom::default(),
+            exercise_draft: None,
+            learning.tour: TourState::default(),
+            controls.menu: None,
+            controls.partition_draft: None,
             notice: None,
-            share: None,
-            pasted: None,
-            loose_files: Files::new(),
+            sharing.moment: None,
+            import.pasted: None,
+            import.loose_files: Files::new(),
             warnings: Default::default(),
             opening: None,
-            guest: None,
-            restored_guest: None,
-            article: None,
-            pending_article: None,
-            frame: Default::default(),
-            embedding: None,
-            embed_draft: Default::default(),
-            figure: None,
-            shelf: lab_store,
-            bin: Trash::default(),
+            sharing.shared_run: None,
+            sharing.restored_shared_run: None,
+            embed.article: None,
+            embed.pending_article: None,
+            embed.frame: Default::default(),
+            sharing.embedding: None,
+            sharing.embed_draft: Default::default(),
+            embed.figure: None,
+            labs: lab_store,
+            trash: Trash::default(),
             storage: Storage::default(),
-            open_key: None,
-            hand: None,
-            moving: None,
-            unfolded: None,
-            past: UndoHistory::default(),
-            recorder: Default::default(),
-            histories: Histories::default(),
-            practice: None,
-            practice_count: 0,
-            deferred_message: None,
-            waits: false,
+            controls.open_key: None,
+            controls.slot_selection: None,
+            controls.migration: None,
+            controls.expanded_shard: None,
+            undo.history: UndoHistory::default(),
+            undo.recorder: Default::default(),
+            undo.other_labs: UndoHistories::default(),
+            learning.practice: None,
+            learning.practice_count: 0,
+            simulation.deferred_message: None,
+            simulation.awaits_first_action: false,
             has_chosen_language: false,
             effects: Effects::default(),
             seed: Seed(editor::SEED),
@@ -128,9 +128,9 @@ impl Session {
     }
 
     /// Creates a session that boots the workbench's files and plays from the start.
-    pub fn new(bench: Workbench, page: Page) -> Session {
+    pub fn new(editor: Editor, page: Page) -> Session {
         let mut session = Session::empty(page, LabStore::default());
-        session.new_lab(bench.files().clone());
+        session.new_lab(editor.files().clone());
         session.boot();
         session
     }
@@ -142,50 +142,50 @@ impl Session {
             return Session::in_article(article, kept, page);
         }
         let mut session = Session::empty(page, LabStore::new(kept));
-        session.storage = Storage::new(&kept.always, kept.luck);
+        session.storage = Storage::new(&kept.local_storage, kept.tab_id);
         super::bar::restore(&mut session, kept);
-        session.keys_panel = KeysPanel::restore(kept);
-        session.pins = Pins::restore(kept);
-        session.embed_draft = EmbedDraft::restore(kept);
-        session.challenges = Challenges::restore(kept);
-        session.steps = Steps::restore(kept);
-        session.playback.seen = SeenChapters::restore(kept);
-        session.hashing = Hashing::restore(kept);
-        session.builder = Builder::restore(kept);
-        session.what_if = WhatIf::restore(kept);
-        session.application = ApplicationPanel::restore(kept);
-        session.desk = Classroom::of(kept);
-        session.draft = ExerciseDraft::of(kept);
+        session.controls.keys = KeysPanel::restore(kept);
+        session.controls.pins = Pins::restore(kept);
+        session.sharing.embed_draft = EmbedDraft::restore(kept);
+        session.learning.challenges = Challenges::restore(kept);
+        session.learning.tour = TourState::restore(kept);
+        session.playback.seen_chapters = SeenChapters::restore(kept);
+        session.controls.hashing = Hashing::restore(kept);
+        session.tools.builder = Builder::restore(kept);
+        session.tools.what_if = WhatIf::restore(kept);
+        session.simulation.application = ApplicationPanel::restore(kept);
+        session.classroom = Classroom::of(kept);
+        session.exercise_draft = ExerciseDraft::of(kept);
         session.load_records(&BTreeMap::new());
         session.resume_classroom();
-        session.class.restore(kept);
-        session.has_chosen_language = kept.always.contains_key("lang");
-        let tempo = kept.always.get("speed").map(|kept| PlaybackSpeed::from_stored(kept));
-        session.playback.tempo = tempo.unwrap_or_default();
+        session.lessons.restore(kept);
+        session.has_chosen_language = kept.local_storage.contains_key("lang");
+        let speed = kept.local_storage.get("speed").map(|kept| PlaybackSpeed::from_stored(kept));
+        session.playback.speed = speed.unwrap_or_default();
         let last = session.last_open(kept);
         match (&kept.link, last) {
             (Some(link), _) => session.open_recording(link),
             (None, Some(spot)) => session.go_to(spot),
             (None, None) => {}
         }
-        session.play_at_once();
+        session.replay_immediately();
         if session.run.is_none() && session.opening.is_none() {
             let notice = session.notice.take();
             session.begin_built_in_lab(&LABS[0]);
             session.notice = notice;
         }
-        let open = last.filter(|_| session.is_opening()).unwrap_or(session.shelf.open());
+        let open = last.filter(|_| session.is_opening()).unwrap_or(session.labs.open());
         if kept.link.is_none() && kept.lab != Some(open.lab.0) {
-            session.effects.push(Effect::Address(HistoryUpdate::Same, open.lab.0));
+            session.effects.push(Effect::UpdateHistory(HistoryUpdate::Replace, open.lab.0));
         }
         session
     }
 
     /// Opens the lab and the screen that the page's address names.
-    pub(super) fn follow_address(&mut self, pairs: &[(String, String)], pace: NarrationPace) {
+    pub(super) fn apply_address(&mut self, pairs: &[(String, String)], pace: NarrationPace) {
         self.playback.pace = pace;
         let value = |name: &str| address::value(pairs, name);
-        let is_embedded = self.article.is_some();
+        let is_embedded = self.embed.article.is_some();
         // The builder's layout has its own server version.
         let shows_lab = value("topic") != Some(Topic::Build.name())
             || is_embedded && StepsRequest::read(pairs).is_some_and(|it| it.is_of_lab());
@@ -209,7 +209,7 @@ impl Session {
             self.open_screen(pairs);
         }
         if is_embedded {
-            super::figure::follow_address(self, pairs);
+            super::figure::apply_address(self, pairs);
         }
         self.navigation.overrides_bookmark = self.navigation.was_requested && !is_embedded;
     }
@@ -220,33 +220,33 @@ impl Session {
         let topic = Topic::ALL.iter().copied().find(|topic| Some(topic.name()) == value("topic"));
         self.navigation.topic = topic.unwrap_or(self.navigation.topic);
         match (topic, value("key")) {
-            (Some(Topic::Hash), Some(key)) => self.route(Message::Hash(HashMsg::Show(key.into()))),
+            (Some(Topic::Hash), Some(key)) => self.route(Message::Hash(HashMessage::Show(key.into()))),
             (Some(Topic::Build), _) => {
                 if has_layout(pairs) || value("server").is_some() {
-                    self.builder = Builder::of_pairs(pairs);
+                    self.tools.builder = Builder::of_pairs(pairs);
                 }
-                self.builder.requested_steps = StepsRequest::read(pairs);
+                self.tools.builder.requested_steps = StepsRequest::read(pairs);
             }
-            (Some(Topic::WhatIf), _) => self.what_if.follow_address(pairs),
-            _ => self.application.follow_address(pairs),
+            (Some(Topic::WhatIf), _) => self.tools.what_if.apply_address(pairs),
+            _ => self.simulation.application.apply_address(pairs),
         }
         if let Some(keys) = value("keys").filter(|it| topic == Some(Topic::Hash) && !it.is_empty())
-            && let Err(error) = self.hashing.show_keys(keys, value("key"), self.page.lang)
+            && let Err(error) = self.controls.hashing.show_keys(keys, value("key"), self.page.lang)
         {
-            self.notice = Some(Notice::Miscued(error));
+            self.notice = Some(Notice::InvalidOption(error));
         }
-        crate::learning::flow::course_steps::follow_address(self, pairs);
-        let needs_keys = self.article.as_ref().is_some_and(super::keys::needs_keys);
+        crate::learning::flow::course_steps::apply_address(self, pairs);
+        let needs_keys = self.embed.article.as_ref().is_some_and(super::keys::needs_keys);
         match KeysRequest::read(pairs, self.page.lang) {
             // The script of a link may have run before the address is read.
             Ok(Some(_)) if needs_keys && self.is_from_link() && value("src").is_none() => {
                 let error = text(self.page.lang, "address-keys-in-run", &[]);
-                self.notice = Some(Notice::Miscued(error));
+                self.notice = Some(Notice::InvalidOption(error));
             }
-            Ok(request) => self.keys_panel.requested = request,
-            Err(error) => self.notice = Some(Notice::Miscued(error)),
+            Ok(request) => self.controls.keys.requested = request,
+            Err(error) => self.notice = Some(Notice::InvalidOption(error)),
         }
-        super::pins::follow_address(self, pairs);
+        super::pins::apply_address(self, pairs);
         let view = match value("view") {
             Some(RING_WITH_TEXT) => Some(StageKind::Ring),
             name => name.and_then(StageKind::named),
@@ -260,8 +260,8 @@ impl Session {
         if let Some(name) = unknown.into_iter().flatten().find(|name| !name.is_empty()) {
             self.navigation.needs_update = true;
             let name: String = name.chars().take(40).collect();
-            let says = text(self.page.lang, "address-unknown", &[("name", name.into())]);
-            self.notice = Some(Notice::Miscued(says));
+            let description = text(self.page.lang, "address-unknown", &[("name", name.into())]);
+            self.notice = Some(Notice::InvalidOption(description));
         }
     }
 
@@ -269,22 +269,22 @@ impl Session {
     /// and lessons keep their own.
     fn start_on(&mut self, lab: Option<&str>, server: Option<&str>, seed: Option<&str>) {
         let Ok(seed) = seed.map_or(Ok(editor::SEED), str::parse) else {
-            self.notice = Some(Notice::Miscued(text(self.page.lang, "address-bad-seed", &[])));
+            self.notice = Some(Notice::InvalidOption(text(self.page.lang, "address-bad-seed", &[])));
             return;
         };
         let Ok(profile) = server.map(str::parse).transpose() else {
             self.navigation.needs_update = true;
             let name = server.unwrap_or_default();
-            self.notice = Some(Notice::Miscued(server_version::unknown(self.page.lang, name)));
+            self.notice = Some(Notice::InvalidOption(server_version::unknown(self.page.lang, name)));
             return;
         };
-        let article = self.article.clone().unwrap_or_default();
+        let article = self.embed.article.clone().unwrap_or_default();
         if self.is_from_link() || !article.lesson.is_empty() {
             return;
         }
         (self.navigation.requested_server, self.seed) = (profile, Seed(seed));
         let lab = lab.unwrap_or(&article.lab);
-        if self.article.is_some() {
+        if self.embed.article.is_some() {
             super::embed_source::discard_initial_lab(self);
         }
         self.opening = None;
@@ -294,53 +294,53 @@ impl Session {
             self.leave_run();
             self.new_lab(labs::find(lab).unwrap_or(&LABS[0]).files_in(self.page.lang));
             if let Some(profile) = profile {
-                self.bench.replace_files(server_choice::switch(self.bench.files(), profile));
+                self.editor.replace_files(server_choice::switch(self.editor.files(), profile));
             }
-            self.start_formed_cluster(self.shelf.open());
+            self.start_formed_cluster(self.labs.open());
         }
-        self.effects.push(Effect::Address(HistoryUpdate::Same, self.shelf.open().lab.0));
-        self.pending_article = self.article.clone();
+        self.effects.push(Effect::UpdateHistory(HistoryUpdate::Replace, self.labs.open().lab.0));
+        self.embed.pending_article = self.embed.article.clone();
     }
 
     fn is_from_link(&self) -> bool {
-        self.guest.is_some() || self.opening.is_some() && self.opening_spot().is_none()
+        self.sharing.shared_run.is_some() || self.opening.is_some() && self.opening_run_ref().is_none()
     }
 
     /// The run to reopen: the one that this tab had open, or else the latest of any tab. A run in which the page
     /// crashed or hung is not reopened automatically.
     fn last_open(&mut self, kept: &BrowserState) -> Option<RunRef> {
-        let noted = |key: &str| kept.noted.contains_key(key);
+        let noted = |key: &str| kept.session_storage.contains_key(key);
         let has_crashed = noted("trial") || noted(super::opening::REPLAYING_KEY);
         for key in
             ["trial", super::opening::REPLAYING_KEY, "fresh"].into_iter().filter(|key| noted(key))
         {
-            self.effects.push(Effect::Note { key: key.into(), value: None });
+            self.effects.push(Effect::SetTabValue { key: key.into(), value: None });
         }
-        let open: Option<Open> = kept.noted.get("open").and_then(|it| from_json(it).ok());
-        let (mut spot, noted_spot) = (None, open.as_ref().map(|open| open.spot));
-        if let Some(Open { spot: open, lab, guest }) = open {
-            self.restored_guest = guest.map(|guest| (open, guest));
+        let open: Option<OpenLab> = kept.session_storage.get("open").and_then(|it| from_json(it).ok());
+        let (mut spot, noted_spot) = (None, open.as_ref().map(|open| open.run_ref));
+        if let Some(OpenLab { run_ref: open, lab, shared_run }) = open {
+            self.sharing.restored_shared_run = shared_run.map(|shared_run| (open, shared_run));
             if let Some(lab) = lab {
-                self.shelf.put(open.lab, Some(lab));
+                self.labs.put(open.lab, Some(lab));
             }
             // The browser's history entry names its lab, which takes precedence.
             spot = Some(open).filter(|open| kept.lab.is_none_or(|lab| LabId(lab) == open.lab));
         }
-        last_moment::restore(&mut self.shelf, kept);
+        last_moment::restore(&mut self.labs, kept);
         if let Some(left) = noted_spot.filter(|_| !has_crashed && !noted("fresh")) {
             // The address may lead to another lab.
-            self.shelf.save_snapshot(left.lab, &mut self.effects);
+            self.labs.save_snapshot(left.lab, &mut self.effects);
         }
-        let of_step = || self.shelf.last_run(LabId(kept.lab?));
-        let known = |spot: &RunRef| self.shelf.get(spot.lab).is_some();
+        let of_step = || self.labs.last_run(LabId(kept.lab?));
+        let known = |spot: &RunRef| self.labs.get(spot.lab).is_some();
         let spot = spot
             .filter(known)
             .or_else(of_step)
             .or(noted_spot.filter(known))
-            .or_else(|| self.shelf.latest())?;
+            .or_else(|| self.labs.latest_run())?;
         if has_crashed {
-            self.notice = Some(Notice::Stopped);
-            self.shelf.stop(spot);
+            self.notice = Some(Notice::Crashed);
+            self.labs.mark_crashed(spot);
             self.persist_lab(spot.lab);
         }
         (!has_crashed && !noted("fresh")).then_some(spot)
@@ -348,15 +348,15 @@ impl Session {
 
     /// Creates the session of an embed: the moment in its link, or else a formed cluster with playback waiting.
     fn in_article(article: &Article, kept: &BrowserState, page: Page) -> Session {
-        let nothing = BrowserState { date: kept.date, luck: kept.luck, ..BrowserState::default() };
+        let nothing = BrowserState { date: kept.date, tab_id: kept.tab_id, ..BrowserState::default() };
         let mut session = Session::empty(page, LabStore::new(&nothing));
         session.has_chosen_language = article.lang.is_some();
-        session.article = Some(article.clone());
+        session.embed.article = Some(article.clone());
         session.load_embed_work(kept);
-        session.steps.shown = article.steps;
+        session.learning.tour.is_shown = article.shows_steps;
         if let Some(link) = &kept.link {
             session.open_recording(link);
-            session.play_at_once();
+            session.replay_immediately();
         }
         let needs_lab = session.run.is_none() && session.opening.is_none();
         if needs_lab && article.lab == EMPTY_LAB {
@@ -368,7 +368,7 @@ impl Session {
                 session.notice = Some(Notice::NoSuchLab(article.lab.clone()));
             }
         }
-        session.pending_article = Some(article.clone());
+        session.embed.pending_article = Some(article.clone());
         session.apply_pending_options();
         session.sync_lessons();
         session
@@ -403,7 +403,7 @@ impl Session {
         &self,
         article: &Article,
         link: Option<&str>,
-        stage: (f64, f64),
+        stage_size: (f64, f64),
         address: Option<Vec<(String, String)>>,
     ) -> Option<Session> {
         const MAX_PIECES: usize = 200;
@@ -411,15 +411,15 @@ impl Session {
         let mut session = Session::in_article(
             article,
             &kept,
-            Page { stage, lang: self.page.lang, ..Page::default() },
+            Page { stage_size, lang: self.page.lang, ..Page::default() },
         );
-        session.class.loaded_library.clone_from(&self.class.loaded_library);
+        session.lessons.loaded_library.clone_from(&self.lessons.loaded_library);
         if let Some(pairs) = address {
             session.page.lang = article.lang.unwrap_or(session.page.lang);
             session.update(Message::Navigate(Navigation::Start(pairs, NarrationPace::default())));
         }
         for _ in 0..MAX_PIECES {
-            if session.pending_article.is_none() && !session.is_preparing_article() {
+            if session.embed.pending_article.is_none() && !session.is_preparing_article() {
                 return Some(session);
             }
             session.update(Message::Frame { elapsed: 0 });

@@ -2,31 +2,31 @@
 
 use crate::Session;
 use crate::address::{TEACHERS, value};
-use crate::classroom::ClassroomMsg;
+use crate::classroom::ClassroomMessage;
 use slotlab_ui_protocol::page::Dialog;
 
 /// Opens the dialog if the address names it, unless a link has already opened another dialog.
-pub(super) fn follow_address(session: &mut Session, pairs: &[(String, String)]) {
+pub(super) fn apply_address(session: &mut Session, pairs: &[(String, String)]) {
     if value(pairs, TEACHERS).is_some()
-        && session.article.is_none()
+        && session.embed.article.is_none()
         && session.page.dialog.is_none()
     {
-        session.show_dialog(Some(Dialog::Desk));
+        session.show_dialog(Some(Dialog::Classroom));
     }
 }
 
 /// Closes the dialog when the browser's Back or Forward is used.
 pub(super) fn close(session: &mut Session) {
-    if session.page.dialog == Some(Dialog::Desk) {
+    if session.page.dialog == Some(Dialog::Classroom) {
         session.show_dialog(None);
     }
 }
 
 /// Handles pasted text. While the teacher's dialog is open it gets all text, which may be a roster or hand-ins.
 pub(super) fn paste(session: &mut Session, text: String) {
-    if session.page.dialog != Some(Dialog::Desk) {
+    if session.page.dialog != Some(Dialog::Classroom) {
         session.paste(&text);
     } else if !text.trim().is_empty() {
-        session.update_classroom(ClassroomMsg::Take(text));
+        session.update_classroom(ClassroomMessage::ImportText(text));
     }
 }

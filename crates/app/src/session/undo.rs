@@ -3,13 +3,13 @@
 use crate::Session;
 use crate::controls::slot_migration::SlotMigration;
 use crate::effects::Effect;
-use crate::labs::editor::Workbench;
+use crate::labs::editor::Editor;
 use crate::labs::undo::history::{Transition, UndoStep, UndoToast};
 use crate::labs::undo::user_action::UserAction;
 use crate::simulation::ids::{LabId, RunRef};
 use crate::simulation::run::branch_switch::RunMark;
 use slotlab_client_tools::compose::labs::LABS;
-use slotlab_ui_protocol::msg::lesson::LessonMsg;
+use slotlab_ui_protocol::msg::lesson::LessonScreenMessage;
 use slotlab_ui_protocol::msg::{BrowserMessage, Message, Navigation, PlaybackMessage, UndoMessage};
 use slotlab_engine::timeline::BranchId;
 
@@ -21,9 +21,9 @@ impl Session {
             | Message::Browser(BrowserMessage::Resized { .. })
             | Message::Undo(_)
             | Message::Presentation(_)
-            | Message::Lesson(LessonMsg::PresentNext | LessonMsg::PresentBack)
+            | Message::LessonScreen(LessonScreenMessage::PresentNext | LessonScreenMessage::PresentBack)
             | Message::Navigate(Navigation::Return(..)) => false,
-            Message::Class(step) => step.is_user_action(),
+            Message::Lessons(step) => step.is_user_action(),
             _ => true,
         };
         self.run.as_ref().filter(|_| may).map(|run| run.mark())
@@ -34,105 +34,105 @@ impl Session {
         let (Some(mark), Some(run)) = (before, &self.run) else { return };
         let Some((entry, parted)) = run.change_since(&mark) else { return };
         let life = run.instance_id();
-        let back = |to| Transition::Lane { life, to, aside: true };
-        let way = parted.map_or(Transition::Without(mark), back);
-        let entry = entry.map(|entry| UserAction::Acted(Box::new(entry.clone())));
-        let begun = self.moving.as_mut().and_then(SlotMigration::take_start);
-        match entry.map(|entry| begun.map_or(entry, |(slots, to)| UserAction::Slots { slots, to }))
+        let back = |to| Transition::SwitchBranch { life, to, aside: true };
+        let way = parted.map_or(Transition::RevertSince(mark), back);
+        let entry = entry.map(|entry| UserAction::RunAction(Box::new(entry.clone())));
+        let begun = self.controls.migration.as_mut().and_then(SlotMigration::take_start);
+        match entry.map(|entry| begun.map_or(entry, |(slots, to)| UserAction::MovedSlots { slots, to }))
         {
             Some(action) => self.record_undo_step(action, way),
             // Read-only commands leave nothing to undo.
             None => {
-                if self.class.at.is_some() {
+                if self.lessons.active.is_some() {
                     crate::learning::flow::undo::record_read(self, mark, way);
                 }
                 // After another read in the past, keep the toast that leads out of the past.
-                let stays = self.past.toast().filter(|_| self.past.sent_command_in_past());
-                let waits = self.is_busy().then_some(UndoToast::Asked);
-                let toast = parted.map(UndoToast::Parted).or(stays).or(waits);
-                self.past.toast = toast.map(|toast| (toast, self.shelf.date()));
-                self.shelf.schedule_save();
+                let stays = self.undo.history.toast().filter(|_| self.undo.history.sent_command_in_past());
+                let waits = self.is_busy().then_some(UndoToast::SentWhilePaused);
+                let toast = parted.map(UndoToast::Forked).or(stays).or(waits);
+                self.undo.history.toast = toast.map(|toast| (toast, self.labs.date()));
+                self.labs.schedule_save();
             }
         }
         // The first action starts playback.
-        self.playback.play_if(std::mem::take(&mut self.waits));
+        self.playback.play_if(std::mem::take(&mut self.simulation.awaits_first_action));
         crate::learning::flow::controls::pause_after_fault(self, &mark);
         // Save a link to the run, so that `www/broken.js` can find it if the page crashes. An embed keeps no notes.
-        if self.article.is_none() {
-            let value = self.report();
-            self.effects.push(Effect::Note { key: "report".into(), value });
+        if self.embed.article.is_none() {
+            let value = self.bug_report_link();
+            self.effects.push(Effect::SetTabValue { key: "report".into(), value });
         }
     }
 
     /// Records an undo step: the action, and the transition that reverts it.
-    pub(super) fn record_undo_step(&mut self, action: UserAction, way: Transition) {
-        self.deferred_message = None;
+    pub(super) fn record_undo_step(&mut self, action: UserAction, transition: Transition) {
+        self.simulation.deferred_message = None;
         // Undo reverts a replay first, so close the replay before a later step is recorded.
         super::replay::close(self);
-        self.replays.undone.clear();
-        if let Some(guest) = self.guest.as_mut().filter(|_| action != UserAction::Opened) {
-            guest.greets = false;
+        self.simulation.replays.undone.clear();
+        if let Some(guest) = self.sharing.shared_run.as_mut().filter(|_| action != UserAction::OpenedLab) {
+            guest.shows_notice = false;
         }
-        self.past.record(UndoStep { deed: action, way }, self.run.as_mut(), self.shelf.date());
-        self.shelf.schedule_save();
+        self.undo.history.record(UndoStep { action, transition }, self.run.as_mut(), self.labs.date());
+        self.labs.schedule_save();
     }
 
-    pub(super) fn switch(&mut self, branch: BranchId) {
+    pub(super) fn switch_branch(&mut self, branch: BranchId) {
         let Some(run) = &mut self.run else { return };
         let (from, life) = (run.timeline().current_branch(), run.instance_id());
         if from != branch && run.switch(branch) {
             self.playback.pause();
-            self.switched(branch, from, life);
+            self.record_branch_switch(branch, from, life);
             self.refresh_after_history_change();
         }
     }
 
     /// Records a switch between branches as an undo step; otherwise undo would revert an action in a branch that is not
     /// on the screen. Consecutive switches are merged into one step.
-    fn switched(&mut self, to: BranchId, from: BranchId, life: u64) {
-        let before = match self.past.done.last() {
-            Some(UndoStep { deed: UserAction::Switched(_), way: Transition::Lane { to, .. } })
-                if self.past.can_extend() =>
+    fn record_branch_switch(&mut self, to: BranchId, from: BranchId, life: u64) {
+        let before = match self.undo.history.done.last() {
+            Some(UndoStep { action: UserAction::SwitchedBranch(_), transition: Transition::SwitchBranch { to, .. } })
+                if self.undo.history.can_extend() =>
             {
                 Some(*to)
             }
             _ => None,
         };
         if before.is_some() {
-            self.past.done.pop();
+            self.undo.history.done.pop();
         }
         let from = before.unwrap_or(from);
         if from != to {
             self.record_undo_step(
-                UserAction::Switched(to),
-                Transition::Lane { life, to: from, aside: false },
+                UserAction::SwitchedBranch(to),
+                Transition::SwitchBranch { life, to: from, aside: false },
             );
         }
         // The toast was about the other branch.
-        if self.past.kept().is_none() {
-            self.past.hide_toast();
+        if self.undo.history.undone_branch().is_none() {
+            self.undo.history.hide_toast();
         }
     }
 
     /// Records a change of the files from `before`. Consecutive edits of one file are merged into one undo step.
-    pub(super) fn changed_files(&mut self, action: UserAction, before: Workbench) {
-        let goes_on = matches!(action, UserAction::Edited(_)) && self.past.last() == Some(&action);
-        if goes_on && self.past.can_extend() {
-            return self.shelf.schedule_save();
+    pub(super) fn record_file_change(&mut self, action: UserAction, before: Editor) {
+        let goes_on = matches!(action, UserAction::EditedFile(_)) && self.undo.history.last() == Some(&action);
+        if goes_on && self.undo.history.can_extend() {
+            return self.labs.schedule_save();
         }
-        self.record_undo_step(action, Transition::Files(Box::new(before.snapshot())));
+        self.record_undo_step(action, Transition::RestoreFiles(Box::new(before.snapshot())));
     }
 
     pub(crate) fn undo(&mut self) {
         if super::replay::undo(self) {
             return;
         }
-        let Some(UndoStep { deed: action, way }) = self.past.done.pop() else { return };
+        let Some(UndoStep { action, transition }) = self.undo.history.done.pop() else { return };
         let ran = self.playback.playing;
-        let Some((way, stays)) = self.apply_transition(way) else { return self.past.done.clear() };
+        let Some((transition, stays)) = self.apply_transition(transition) else { return self.undo.history.done.clear() };
         self.playback.play_if(ran);
-        self.past.undone.push(UndoStep { deed: action, way });
-        self.past.toast = Some((UndoToast::Undone { stays }, self.shelf.date()));
+        self.undo.history.undone.push(UndoStep { action, transition });
+        self.undo.history.toast = Some((UndoToast::Undone { stays }, self.labs.date()));
         self.refresh_after_history_change();
     }
 
@@ -140,84 +140,84 @@ impl Session {
         if super::replay::redo(self) {
             return;
         }
-        let Some(UndoStep { deed: action, way }) = self.past.undone.pop() else { return };
+        let Some(UndoStep { action, transition }) = self.undo.history.undone.pop() else { return };
         let ran = self.playback.playing;
-        let Some((way, _)) = self.apply_transition(way) else { return self.past.undone.clear() };
+        let Some((transition, _)) = self.apply_transition(transition) else { return self.undo.history.undone.clear() };
         self.playback.play_if(ran);
-        self.past.done.push(UndoStep { deed: action, way });
-        self.past.toast = Some((UndoToast::Redone, self.shelf.date()));
+        self.undo.history.done.push(UndoStep { action, transition });
+        self.undo.history.toast = Some((UndoToast::Redone, self.labs.date()));
         self.refresh_after_history_change();
     }
 
     /// Refreshes playback, the card and "What if" after the run's history has changed through undo, redo or a switch.
     fn refresh_after_history_change(&mut self) {
         self.playback_handler().follow_cursor();
-        self.run.iter().for_each(|run| self.card.suppress_return_chapter(run, &self.playback));
-        self.card.leave();
-        self.what_if.refresh();
-        self.shelf.schedule_save();
-        self.effects.push(Effect::Top);
+        self.run.iter().for_each(|run| self.simulation.narration.suppress_return_chapter(run, &self.playback));
+        self.simulation.narration.on_cursor_moved();
+        self.tools.what_if.refresh();
+        self.labs.schedule_save();
+        self.effects.push(Effect::ResetTextScroll);
     }
 
     /// Applies a transition. Returns its inverse, and whether the run could not reach the same time again. `None` if it
     /// cannot be applied: the run had too many branches to be saved, or another version of Slotlab saved it.
     fn apply_transition(&mut self, way: Transition) -> Option<(Transition, bool)> {
-        let open = self.shelf.open();
+        let open = self.labs.open();
         Some(match way {
-            Transition::Without(mark) => {
-                let run = self.run.as_mut().filter(|run| run.instance_id() == mark.life())?;
-                let (life, to) = (run.instance_id(), run.timeline().current_branch());
+            Transition::RevertSince(mark) => {
+                let run = self.run.as_mut().filter(|run| run.instance_id() == mark.run_instance_id())?;
+                let (run_instance_id, to) = (run.instance_id(), run.timeline().current_branch());
                 let arrived = run.undo_since(&mark);
-                (Transition::Lane { life, to, aside: true }, !arrived)
+                (Transition::SwitchBranch { run_instance_id, to, aside: true }, !arrived)
             }
-            Transition::Lane { life, to, aside } => {
-                let run = self.run.as_mut().filter(|run| run.instance_id() == life)?;
+            Transition::SwitchBranch { run_instance_id, to, hides_previous: aside } => {
+                let run = self.run.as_mut().filter(|run| run.instance_id() == run_instance_id)?;
                 let here = run.timeline().current_branch();
                 if !aside && !run.undone_branches.contains(&to) {
                     run.switch(to);
-                    return Some((Transition::Lane { life, to: here, aside }, false));
+                    return Some((Transition::SwitchBranch { run_instance_id, to: here, aside }, false));
                 }
                 let (arrived, aside) = run.switch_at_current_time(to, aside);
-                (Transition::Lane { life, to: here, aside }, !arrived)
+                (Transition::SwitchBranch { run_instance_id, to: here, aside }, !arrived)
             }
-            Transition::Spot(spot) => {
+            Transition::OpenRun(spot) => {
                 self.go_back_to(spot);
-                (Transition::Spot(open), false)
+                (Transition::OpenRun(open), false)
             }
-            Transition::Files(snapshot) => {
-                let now = self.bench.snapshot();
-                self.bench = self.bench.replaced_by(Workbench::of(*snapshot));
-                (Transition::Files(Box::new(now)), false)
+            Transition::RestoreFiles(snapshot) => {
+                let now = self.editor.snapshot();
+                self.editor = self.editor.replaced_by(Editor::of(*snapshot));
+                (Transition::RestoreFiles(Box::new(now)), false)
             }
-            Transition::Name(id, name) => (Transition::Name(id, self.rename_lab(id, name)?), false),
-            Transition::Lab { id, lab, open: to } => {
+            Transition::RestoreName(id, name) => (Transition::RestoreName(id, self.rename_lab(id, name)?), false),
+            Transition::RestoreLab { id, lab, open: to } => {
                 let before = self.replace_lab(id, lab.map(|lab| *lab), to);
-                (Transition::Lab { id, lab: before.map(Box::new), open }, false)
+                (Transition::RestoreLab { id, lab: before.map(Box::new), open }, false)
             }
         })
     }
 
     /// Makes this lab's undo history the current one.
     pub(crate) fn switch_undo_history(&mut self, lab: LabId) {
-        let saved = self.shelf.get(lab).map_or("", |lab| &lab.past);
-        if self.histories.switch(&mut self.past, lab, saved) {
-            self.deferred_message = None;
+        let saved = self.labs.get(lab).map_or("", |lab| &lab.undo_history);
+        if self.undo.other_labs.switch(&mut self.undo.history, lab, saved) {
+            self.simulation.deferred_message = None;
         }
     }
 
     /// Records a switch from the lab `before` as an undo step, unless the opened lab has steps of its own. In that case
     /// the browser's Back and the list of labs lead back.
-    pub(super) fn came_from(&mut self, before: RunRef) {
-        if !self.past.has_work() {
-            self.past.done.clear();
-            self.past.page.done.clear();
-            self.record_undo_step(UserAction::Opened, Transition::Spot(before));
+    pub(super) fn record_lab_switch(&mut self, before: RunRef) {
+        if !self.undo.history.has_work() {
+            self.undo.history.done.clear();
+            self.undo.history.page_steps.done.clear();
+            self.record_undo_step(UserAction::OpenedLab, Transition::OpenRun(before));
         }
     }
 
     /// Returns to a run that was open before. A lab that is gone was unused, so a fresh one opens instead.
     fn go_back_to(&mut self, spot: RunRef) {
-        match self.shelf.get(spot.lab) {
+        match self.labs.get(spot.lab) {
             Some(_) => self.go_to(spot),
             None => _ = self.begin_built_in_lab(&LABS[0]),
         }
@@ -228,26 +228,26 @@ impl Session {
         if let Some(run) = &mut self.run {
             run.catch_up(events);
         }
-        if let Some(msg) = self.deferred_message.take() {
+        if let Some(msg) = self.simulation.deferred_message.take() {
             self.update(msg);
         }
     }
 
     /// Defers a message that leads to a branch that is not restored yet. Returns whether it was deferred.
-    pub(super) fn must_wait(&mut self, msg: &Message) -> bool {
+    pub(super) fn defer_if_pending(&mut self, msg: &Message) -> bool {
         let branch = match msg {
-            Message::Playback(PlaybackMessage::Lane(branch)) => Some(*branch),
+            Message::Playback(PlaybackMessage::SwitchBranch(branch)) => Some(*branch),
             Message::Undo(UndoMessage::Undo | UndoMessage::UndoAction) => {
-                self.past.undo_transition().and_then(Transition::branch_id)
+                self.undo.history.undo_transition().and_then(Transition::branch_id)
             }
             Message::Undo(UndoMessage::Redo) => {
-                self.past.redo_transition().and_then(Transition::branch_id)
+                self.undo.history.redo_transition().and_then(Transition::branch_id)
             }
             _ => return false,
         };
         let waits = self.run.as_mut().is_some_and(|run| run.request_branch(branch));
         if waits {
-            self.deferred_message = Some(msg.clone());
+            self.simulation.deferred_message = Some(msg.clone());
         }
         waits
     }

@@ -1,7 +1,7 @@
 //! Tracks and changes which side of a network partition the client is on. Behind the partition, the prompt and the
 //! application run in a cut-off container.
 
-use super::partition::{Cut, PartitionEffect, Scope};
+use super::partition::{NetworkPartition, PartitionEffect, Scope};
 use crate::context::Context;
 use crate::simulation::application::setup;
 use crate::simulation::console::terminal::Foreground;
@@ -12,53 +12,53 @@ use slotlab_engine::sim::{Action, ClientId, Place};
 
 /// The client applications that are currently writing.
 pub(crate) fn applications(run: &Run) -> Vec<ClientId> {
-    run.world().clients().filter(|client| client.writes).map(|client| client.id).collect()
+    run.world().clients().filter(|client| client.is_writing).map(|client| client.id).collect()
 }
 
 /// The latest partition, if it has two sides between which nothing passes.
-pub(crate) fn partition(run: &Run) -> Option<Cut> {
-    Cut::latest(run.world().rules()).filter(is_split)
+pub(crate) fn partition(run: &Run) -> Option<NetworkPartition> {
+    NetworkPartition::latest(run.world().rules()).filter(is_split)
 }
 
 /// Whether this container is on the far side of a partition from the host.
 pub(crate) fn is_cut_off(run: &Run, container: ContainerIx) -> bool {
     run.world()
         .rules()
-        .filter_map(Cut::of)
-        .any(|cut| is_split(&cut) && cut.behind.contains(&container))
+        .filter_map(NetworkPartition::of)
+        .any(|cut| is_split(&cut) && cut.cut_off.contains(&container))
 }
 
-fn is_split(cut: &Cut) -> bool {
-    cut.scope == Scope::Others && cut.harm == Some(PartitionEffect::Stop)
+fn is_split(cut: &NetworkPartition) -> bool {
+    cut.scope == Scope::Others && cut.effect == Some(PartitionEffect::Block)
 }
 
 /// The time at which the user created this partition.
-pub(crate) fn cut_since(run: &Run, cut: &Cut) -> Option<Time> {
-    let mut actions = run.timeline().actions_played().iter().rev();
+pub(crate) fn cut_since(run: &Run, cut: &NetworkPartition) -> Option<Time> {
+    let mut actions = run.timeline().applied_actions().iter().rev();
     let is_cut =
-        |action: &Action| matches!(action, Action::Rule(it) if Cut::of(it).as_ref() == Some(cut));
+        |action: &Action| matches!(action, Action::Rule(it) if NetworkPartition::of(it).as_ref() == Some(cut));
     actions.find(|(_, action)| is_cut(action)).map(|(at, _)| *at)
 }
 
 /// The node that a client on one side talks to: a master if there is one.
-pub(crate) fn entry_node(run: &Run, cut: &Cut, is_behind: bool) -> Option<ContainerIx> {
-    let side = run.world().nodes().filter(|(ix, _)| cut.behind.contains(ix) == is_behind);
+pub(crate) fn entry_node(run: &Run, cut: &NetworkPartition, is_behind: bool) -> Option<ContainerIx> {
+    let side = run.world().nodes().filter(|(ix, _)| cut.cut_off.contains(ix) == is_behind);
     side.min_by_key(|(_, node)| node.cluster().me().slots().is_empty()).map(|(ix, _)| ix)
 }
 
 /// Whether the console's foreground program runs behind the partition.
-pub(crate) fn is_behind(run: &Run, cut: &Cut, front: Option<Foreground>) -> bool {
+pub(crate) fn is_behind_partition(run: &Run, cut: &NetworkPartition, front: Option<Foreground>) -> bool {
     let place = match front {
         Some(Foreground::Cli(client)) => run.places.get(&client).copied(),
         Some(Foreground::Shell(place)) => Some(place),
-        Some(Foreground::Fresh(_)) | None => None,
+        Some(Foreground::NewCli(_)) | None => None,
     };
-    matches!(place, Some(Place::Container(ix)) if cut.behind.contains(&ix))
+    matches!(place, Some(Place::Container(ix)) if cut.cut_off.contains(&ix))
 }
 
 /// The node beside which the client runs, if it is behind the partition.
 pub(crate) fn node_beside(run: &Run, front: Option<Foreground>) -> Option<ContainerIx> {
-    entry_node(run, &partition(run).filter(|cut| is_behind(run, cut, front))?, true)
+    entry_node(run, &partition(run).filter(|cut| is_behind_partition(run, cut, front))?, true)
 }
 
 /// Moves a running application, and opens a prompt if the side is behind the partition. Returns the node there.
@@ -83,7 +83,7 @@ pub(crate) fn move_client(cx: &mut Context<'_>, is_behind: bool) -> Option<Conta
 pub(crate) fn open_prompt_behind(cx: &mut Context<'_>) -> Option<ClientId> {
     let run = cx.run.as_ref()?;
     let node = entry_node(run, &partition(run)?, true)?;
-    let address = run.world().front_door(node);
+    let address = run.world().local_address(node);
     let mut argv = ["-c", "-h", &address.ip().to_string(), "-p", &address.port().to_string()]
         .map(str::to_owned)
         .to_vec();

@@ -18,7 +18,7 @@ pub(crate) fn choices(selected: Option<Profile>) -> Vec<Button> {
         is_on: Some(profile) == selected,
         ..Button::new(
             label(profile),
-            Message::Project(ProjectMessage::Server(profile.name().into())),
+            Message::Project(ProjectMessage::SetServerVersion(profile.name().into())),
         )
     };
     Profile::ALL.iter().map(choice).collect()

@@ -16,7 +16,7 @@ pub(super) fn missing(part: &Part, exercise: &Exercise) -> Vec<&'static str> {
 }
 
 fn section(line: &LessonLine) -> Option<Section> {
-    let LessonLine::Do(text) = line else { return None };
+    let LessonLine::Directive(text) = line else { return None };
     Some(match NodeLine::parse(0, text).ok()?? {
         NodeLine::AddMaster => Section::AddMaster,
         NodeLine::AddReplica { .. } => Section::AddReplica,

@@ -86,7 +86,7 @@ fn verify_student(
         problems.extend(run.failed_setup().into_iter().map(Problem::FailedCommand));
         let uses_random =
             |it: &LessonLine| matches!(it, LessonLine::Type(line) if line.contains("$RANDOM"));
-        if part.begin.iter().chain(&run.lesson.begin).any(uses_random) {
+        if part.setup.iter().chain(&run.lesson.setup).any(uses_random) {
             problems.push(Problem::ShellRandom);
         }
         match &part.task {
@@ -150,10 +150,10 @@ fn verify_start(run: &mut ExerciseRun, exercise: &Exercise) -> Option<Problem> {
             .map_or_else(|it| Some(Problem::Line("wrong", it)), |is_met| is_met.then_some(problem))
     };
     let waiting = try_lines(&[], Problem::SolvedByWaiting);
-    if waiting.is_some() || exercise.wrong.is_empty() {
+    if waiting.is_some() || exercise.wrong_solution.is_empty() {
         return waiting;
     }
-    try_lines(&exercise.wrong, Problem::SolvedByWrong)
+    try_lines(&exercise.wrong_solution, Problem::SolvedByWrong)
 }
 
 fn verify_solution(run: &mut ExerciseRun, exercise: &Exercise) -> Option<Problem> {

@@ -4,8 +4,8 @@
 use super::report::Problem;
 use super::run::ExerciseRun;
 use slotlab_common::primitives::Slot;
-use slotlab_what_if::checks::{Evaluated, Expression, ExpressionType, NameKind};
-use crate::formats::{Exercise, Lesson, LessonLine, Piece, Task, fill};
+use slotlab_what_if::checks::{CheckValue, Expression, ExpressionType, NameKind};
+use crate::formats::{Exercise, Lesson, LessonLine, ContentBlock, Task, fill};
 
 /// If a rule names an unknown node, adds a node once so that its name becomes known. A rule that forbids adding a node
 /// may name the node that would be added.
@@ -13,7 +13,7 @@ pub(super) fn allow_next_node(run: &mut ExerciseRun, exercise: &Exercise) {
     let known = run.names();
     let mut named = exercise.rules.iter().flat_map(|(_, rule)| rule.names());
     if named.any(|(kind, name)| kind == NameKind::Node && !known.contains(&(kind, name.into()))) {
-        _ = run.play(&[LessonLine::Do("add".into())]);
+        _ = run.play(&[LessonLine::Directive("add".into())]);
         run.restart();
     }
 }
@@ -26,14 +26,14 @@ pub(super) fn unknown(run: &ExerciseRun, part: usize) -> Vec<Problem> {
     // Hosts and zones can be highlighted too.
     let highlighted =
         view.highlighted_names.iter().filter(|name| known.iter().all(|it| it.1 != **name));
-    let drawn = view.only.iter().chain(highlighted).map(|name| (NameKind::Node, name.as_str()));
+    let drawn = view.visible_nodes.iter().chain(highlighted).map(|name| (NameKind::Node, name.as_str()));
     let problem = |(kind, name): (NameKind, &str)| {
         let known: Vec<&str> =
             known.iter().filter(|it| it.0 == kind).map(|it| it.1.as_str()).collect();
         (!known.contains(&name)).then(|| Problem::UnknownName(kind, name.into(), known.join(", ")))
     };
     let names = expressions.iter().flat_map(Expression::names).chain(drawn).filter_map(problem);
-    let terms = expressions.iter().flat_map(Expression::terms);
+    let terms = expressions.iter().flat_map(Expression::subexpressions);
     names.chain(terms.filter_map(|it| unknown_slot(it).or_else(|| ignored_deadline(it)))).collect()
 }
 
@@ -41,8 +41,8 @@ pub(super) fn unknown(run: &ExerciseRun, part: usize) -> Vec<Problem> {
 /// parentheses, so that exercises which were already handed out still open.
 fn ignored_deadline(term: &Expression) -> Option<Problem> {
     let Expression::Within(inner, _) = term else { return None };
-    inner.terms().into_iter().find_map(|it| match it {
-        Expression::Call(function, _) if !function.past => {
+    inner.subexpressions().into_iter().find_map(|it| match it {
+        Expression::Call(function, _) if !function.supports_past => {
             Some(Problem::IgnoredDeadline(function.name))
         }
         _ => None,
@@ -52,7 +52,7 @@ fn ignored_deadline(term: &Expression) -> Option<Problem> {
 fn unknown_slot(term: &Expression) -> Option<Problem> {
     let Expression::Call(function, operands) = term else { return None };
     function.args.iter().zip(operands).find_map(|argument| match argument {
-        (ExpressionType::Place, &Expression::Just(Evaluated::Number(slot)))
+        (ExpressionType::KeyOrSlot, &Expression::Literal(CheckValue::Number(slot)))
             if !term.is_computed() && !(0..i64::from(Slot::COUNT)).contains(&slot) =>
         {
             Some(Problem::UnknownSlot(slot))
@@ -75,9 +75,9 @@ fn expressions(lesson: &Lesson, nth: usize) -> Vec<Expression> {
     let questions = lesson.questions(nth).iter().map(|it| (it.text.clone(), it.value.clone()));
     let (labels, mut all): (Vec<_>, Vec<_>) = checks.into_iter().chain(questions).unzip();
     all.extend(part.score.iter().map(|it| it.value.clone()));
-    let paragraphs = part.before.iter().chain(&part.after).filter_map(|piece| match piece {
-        Piece::Text(text) => Some(text),
-        Piece::Do(_) | Piece::Output(_) | Piece::Why(_) => None,
+    let paragraphs = part.above_task.iter().chain(&part.after_task).filter_map(|piece| match piece {
+        ContentBlock::Text(text) => Some(text),
+        ContentBlock::Do(_) | ContentBlock::Output(_) | ContentBlock::Why(_) => None,
     });
     for text in paragraphs.chain(&labels) {
         _ = fill(text, |value| {

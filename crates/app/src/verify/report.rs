@@ -161,7 +161,7 @@ impl ExerciseFinding {
     pub fn message(&self, lang: Lang) -> String {
         let say = |id: &str, detail: &str| text(lang, id, &[("detail", detail.into())]);
         let why = match &self.problem {
-            Problem::File(error) => error.why(lang),
+            Problem::File(error) => error.reason(lang),
             Problem::NoStart => say("verify-no-start", ""),
             Problem::RepeatedBlock(_, name) => say("verify-repeated-block", name),
             Problem::BlockAsText(_) => say("verify-block-as-text", ""),

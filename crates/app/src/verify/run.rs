@@ -4,13 +4,13 @@ use super::report::{ExerciseFinding, Problem};
 use crate::api::sleep_us;
 use crate::Session;
 use crate::labs::store::LabStore;
-use crate::lessons::{ClassMsg, PartPhase, StudentAttempt};
+use crate::lessons::{LessonsMessage, PartPhase, StudentAttempt};
 use crate::simulation::console::failure::{Failure, failures};
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::msg::Message;
 use slotlab_ui_protocol::page::Page;
 use crate::formats::condition::Condition;
-use crate::formats::{Exercise, HandIn, Lesson, LessonLine, OWN, TEST_LINE, Task};
+use crate::formats::{Exercise, HandIn, Lesson, LessonLine, CUSTOM_ID, TEST_LINE, Task};
 use slotlab_what_if::checks::NameKind;
 use slotlab_what_if::analysis::failure_test::FailureTest;
 use std::collections::BTreeSet;
@@ -54,11 +54,11 @@ impl ExerciseRun {
         let lesson =
             template.for_student(student, "").map_err(|it| finding(Problem::File(it.into())))?;
         let mut session = Session::empty(Page::default(), LabStore::default());
-        (session.class.custom_exercise, session.class.is_headless) = (Some(template.clone()), true);
-        let hand =
+        (session.lessons.custom_exercise, session.lessons.is_headless) = (Some(template.clone()), true);
+        let hand_in =
             HandIn { name: student.into(), seed: template.seed_for(student), ..HandIn::default() };
-        session.start_lesson(OWN, Some(StudentAttempt { hand, ..StudentAttempt::default() }), None);
-        if session.class.at.is_none() {
+        session.start_lesson(CUSTOM_ID, Some(StudentAttempt { hand_in, ..StudentAttempt::default() }), None);
+        if session.lessons.active.is_none() {
             return Err(finding(Problem::NoStart));
         }
         Ok(ExerciseRun {
@@ -85,20 +85,20 @@ impl ExerciseRun {
     /// Returns to the start of the open part.
     pub fn restart(&mut self) {
         (self.earlier_names, self.score, self.failure) = (self.names(), None, None);
-        self.send(Message::Class(ClassMsg::Part(self.part)));
+        self.send(Message::Lessons(LessonsMessage::GoToPart(self.part)));
     }
 
     /// Plays lines until all checks hold, and returns whether they did. A scored task can improve, so all lines are
     /// played. An error says why a line was refused.
     pub fn play(&mut self, lines: &[LessonLine]) -> Result<bool, String> {
         let has_failures = self.lesson.parts[self.part].failures.is_some();
-        let test = LessonLine::Do(TEST_LINE.into());
+        let test = LessonLine::Directive(TEST_LINE.into());
         let last = (has_failures && !lines.contains(&test)).then_some(&test);
         for line in lines.iter().chain(last) {
             if has_failures && *line == test {
                 self.test_failures();
             } else if !matches!(line, LessonLine::Wait(_)) {
-                self.send(Message::Class(ClassMsg::Do(line.clone())));
+                self.send(Message::Lessons(LessonsMessage::RunLine(line.clone())));
                 self.take_error().map_or(Ok(()), Err)?;
             }
             let mut left = duration(line);
@@ -126,17 +126,17 @@ impl ExerciseRun {
         }
         self.failure = test.first_failure().map(|it| test.results()[it].0.label(Lang::En));
         match candidate.filter(|_| test.passed()) {
-            Some(solution) => self.session.lessons().accept(solution),
-            None => self.session.lessons().reject(),
+            Some(solution) => self.session.lesson_handler().accept(solution),
+            None => self.session.lesson_handler().reject(),
         }
     }
 
     /// Lets time pass in steps until the session has something to check, and returns how much has passed.
     fn wait_for_event(&mut self, limit: u64) -> u64 {
         let Some(run) = &mut self.session.run else { return limit };
-        let before = (run.log().len(), run.timeline().services().len());
+        let before = (run.log().len(), run.timeline().availability().len());
         let (limit, mut passed) = (limit.min(100 * STEP_MICROS), 0);
-        while passed < limit && before == (run.log().len(), run.timeline().services().len()) {
+        while passed < limit && before == (run.log().len(), run.timeline().availability().len()) {
             let step = STEP_MICROS.min(limit - passed);
             run.seek(run.world().now().plus_micros(step));
             passed += step;
@@ -144,14 +144,14 @@ impl ExerciseRun {
                 break;
             }
         }
-        self.send(Message::Class(ClassMsg::Do(LessonLine::Wait(0))));
+        self.send(Message::Lessons(LessonsMessage::RunLine(LessonLine::Wait(0))));
         passed
     }
 
     /// Whether this try has solved the open part.
     pub fn is_solved(&self) -> bool {
         self.score.is_some()
-            || self.session.class.at.as_ref().is_some_and(|at| at.stage == PartPhase::Solved)
+            || self.session.lessons.active.as_ref().is_some_and(|at| at.phase == PartPhase::Solved)
     }
 
     /// The lowest score with which this try has solved the task.
@@ -171,7 +171,7 @@ impl ExerciseRun {
 
     /// The first `mistake` line that was shown in this try, except for those that say how to go on.
     pub(super) fn first_mistake(&self) -> Option<String> {
-        let shown = self.session.class.at.as_ref()?.mistakes.iter();
+        let shown = self.session.lessons.active.as_ref()?.mistakes.iter();
         let mut lines = shown.map(|it| &self.lesson.parts[self.part].mistakes[*it]);
         Some(lines.find(|it| !it.is_progress)?.text.clone())
     }
@@ -180,7 +180,7 @@ impl ExerciseRun {
     /// that was not survived.
     pub fn unmet(&self) -> Vec<String> {
         let checks = self.exercise().into_iter().flat_map(|it| it.goals.iter().chain(&it.rules));
-        let unmet = self.session.lesson_state().with_seen(|seen| {
+        let unmet = self.session.lesson_state().with_check_context(|seen| {
             let checks = checks.filter(|(_, check)| !check.holds(seen)).map(|it| it.0.clone());
             let conditions = self.lesson.parts[self.part].conditions();
             let conditions =
@@ -195,11 +195,11 @@ impl ExerciseRun {
 
     /// The right answer to each question of the open part.
     pub fn expected_answers(&self) -> Vec<String> {
-        self.session.class.expected_answers().iter().map(ToString::to_string).collect()
+        self.session.lessons.expected_answers().iter().map(ToString::to_string).collect()
     }
 
     pub(super) fn accepts(&self, typed: &[String]) -> bool {
-        let expected = self.session.class.expected_answers();
+        let expected = self.session.lessons.expected_answers();
         expected.iter().zip(typed).all(|(expected, typed)| expected.accepts(typed) == Some(true))
     }
 
@@ -212,12 +212,12 @@ impl ExerciseRun {
     /// The line of a question whose answer is empty, or is none of its choices.
     pub(super) fn unanswerable_question(&self) -> Option<usize> {
         let mut questions =
-            self.lesson.questions(self.part).iter().zip(self.session.class.expected_answers());
+            self.lesson.questions(self.part).iter().zip(self.session.lessons.expected_answers());
         questions.find_map(|(question, expected)| {
             let own = [expected.to_string()];
             let offered = if question.choices.is_empty() { &own[..] } else { &question.choices };
             let is_right = |it: &String| !it.is_empty() && expected.accepts(it) == Some(true);
-            let value = self.session.with_seen(|seen| question.value.defined_value(seen)).flatten();
+            let value = self.session.with_check_context(|seen| question.value.defined_value(seen)).flatten();
             (value.is_none() || !offered.iter().any(is_right)).then_some(question.line)
         })
     }
@@ -225,8 +225,8 @@ impl ExerciseRun {
     /// Runs the open prediction, and returns whether one of its choices came true.
     pub(super) fn predict(&mut self) -> bool {
         self.session.run_prediction();
-        let phase = self.session.class.at.as_ref().map(|at| at.stage);
-        matches!(phase, Some(PartPhase::Watch(seeing)) if seeing.happened.is_some())
+        let phase = self.session.lessons.active.as_ref().map(|at| at.phase);
+        matches!(phase, Some(PartPhase::Watching(seeing)) if seeing.outcome.is_some())
     }
 
     pub(super) fn exercise(&self) -> Option<&Exercise> {
@@ -241,7 +241,7 @@ impl ExerciseRun {
     }
 
     pub(super) fn exceeds_limits(&self) -> bool {
-        self.session.class.at.as_ref().is_some_and(|at| at.error.is_some())
+        self.session.lessons.active.as_ref().is_some_and(|at| at.error.is_some())
     }
 
     /// The setup commands of the open part that failed. Errors such as `MOVED` are left out, because the part may be
@@ -250,8 +250,8 @@ impl ExerciseRun {
         let Some(run) = &self.session.run else { return Vec::new() };
         let is_setup = |text: &str| {
             let line = LessonLine::Type(text.into());
-            self.lesson.parts[self.part].begin.contains(&line)
-                || self.part == 0 && self.lesson.begin.contains(&line)
+            self.lesson.parts[self.part].setup.contains(&line)
+                || self.part == 0 && self.lesson.setup.contains(&line)
         };
         let mut failed = failures(run, 0);
         failed.retain(|(line, failure)| {
@@ -263,12 +263,12 @@ impl ExerciseRun {
     }
 
     pub(super) fn take_error(&mut self) -> Option<String> {
-        self.session.class.trouble.take()
+        self.session.lessons.script_error.take()
     }
 
     /// The nodes, hosts and zones that have existed in the open part.
     pub(super) fn names(&self) -> BTreeSet<(NameKind, String)> {
-        let present = self.session.lesson_state().with_seen(|seen| seen.names());
+        let present = self.session.lesson_state().with_check_context(|seen| seen.names());
         present.into_iter().flatten().chain(self.earlier_names.iter().cloned()).collect()
     }
 
@@ -277,7 +277,7 @@ impl ExerciseRun {
     }
 
     fn meets_checks(&self) -> bool {
-        let has_questions = !self.session.class.expected_answers().is_empty();
+        let has_questions = !self.session.lessons.expected_answers().is_empty();
         self.is_solved() || has_questions && self.unmet().is_empty()
     }
 

@@ -9,7 +9,7 @@ use slotlab_common::model::history::MAX_FILES;
 const MAX_NAMES: usize = 5;
 
 /// `notice`, followed by the warnings.
-pub(crate) fn after(notice: Option<String>, session: &Session) -> Option<String> {
+pub(crate) fn with_warnings(notice: Option<String>, session: &Session) -> Option<String> {
     let lang = session.page.lang;
     let skipped = session.warnings.skipped.as_ref().map(|files| skipped(lang, files));
     let unsaved = session.warns_unsaved().then(|| word(lang, "frame-not-saved"));

@@ -5,7 +5,7 @@
 //! The module `still` in `crates/ui/stage` draws the frames.
 
 pub(crate) use slotlab_ui_protocol::view::reel::{
-    PictureFrame, PictureFrames, PictureOptions, STAGE,
+    PictureFrame, PictureFrames, PictureOptions, STAGE_SIZE,
 };
 
 use crate::effects::BrowserState;
@@ -33,20 +33,20 @@ pub fn of_recording(recording: &str, look: PictureOptions) -> Result<PictureFram
     capture(open(recording, look)?, look)
 }
 
-fn capture(mut session: Session, look: PictureOptions) -> Result<PictureFrames, String> {
-    let shots = if look.moves { failure(&mut session)? } else { vec![shot(&session)] };
-    Ok(PictureFrames { look, shots, still: None })
+fn capture(mut session: Session, options: PictureOptions) -> Result<PictureFrames, String> {
+    let frames = if options.is_animated { failure(&mut session)? } else { vec![picture_frame(&session)] };
+    Ok(PictureFrames { options, frames, still: None })
 }
 
 /// Like `of_recording`, for the session's current moment, in the language and theme chosen for the embed. A single moment
 /// shows the present view and its pinned keys.
-pub(crate) fn of_session(session: &Session, moves: bool) -> Option<PictureFrames> {
-    let page = session.embedding.as_ref()?.article.apply_to_page(session.page.clone());
-    let look = PictureOptions { lang: page.lang, theme: page.theme, moves };
+pub(crate) fn of_session(session: &Session, is_animated: bool) -> Option<PictureFrames> {
+    let page = session.sharing.embedding.as_ref()?.article.apply_to_page(session.page.clone());
+    let look = PictureOptions { lang: page.lang, theme: page.theme, is_animated };
     let mut copy = open(&session.recording()?.to_json(), look).ok()?;
-    if !moves {
+    if !is_animated {
         copy.navigation.set_view(session.stage_kind());
-        copy.pins.requested = session.pins.address().and_then(|(_, names)| parse_pins(&names));
+        copy.controls.pins.requested = session.controls.pins.address().and_then(|(_, names)| parse_pins(&names));
         copy.update(Message::Frame { elapsed: 0 });
     }
     capture(copy, look).ok()
@@ -55,34 +55,34 @@ pub(crate) fn of_session(session: &Session, moves: bool) -> Option<PictureFrames
 /// The still of a figure that has not been pressed. That of a replay shows its last moment.
 #[inline(never)]
 pub fn still(session: &mut Session, file: String) -> Option<PictureFrames> {
-    if session.figure.is_none() || session.run.is_none() {
+    if session.embed.figure.is_none() || session.run.is_none() {
         return None;
     }
     skip_to_end(session);
     session.navigation.requests.finish_drawing();
-    session.page.still = true;
-    let shots = STILL_SIZES
+    session.page.prefers_reduced_motion = true;
+    let frames = STILL_SIZES
         .into_iter()
         .map(|size| {
             session.update(BrowserMessage::Resized { window: size, stage: size, track: size.0 });
-            shot(session)
+            picture_frame(session)
         })
         .collect();
-    let theme = session.article.as_ref()?.theme;
-    let look = PictureOptions {
+    let theme = session.embed.article.as_ref()?.theme;
+    let options = PictureOptions {
         lang: session.page.lang,
         theme: theme.unwrap_or(Theme::Light),
-        moves: false,
+        is_animated: false,
     };
     let description = view::of(session).figure?.description;
     let still = Some(Still { file, description, has_both_themes: theme.is_none() });
-    Some(PictureFrames { look, shots, still })
+    Some(PictureFrames { options, frames, still })
 }
 
 /// Opens the recording at its last moment in embed mode, which saves nothing and shows no greeting.
 pub(crate) fn open(recording: &str, look: PictureOptions) -> Result<Session, String> {
     let article = Article { lang: Some(look.lang), theme: Some(look.theme), ..Article::default() };
-    let page = Page { stage: STAGE, ..article.apply_to_page(Page::default()) };
+    let page = Page { stage_size: STAGE_SIZE, ..article.apply_to_page(Page::default()) };
     let kept = BrowserState {
         link: Some(recording.to_owned()),
         article: Some(article),
@@ -93,9 +93,9 @@ pub(crate) fn open(recording: &str, look: PictureOptions) -> Result<Session, Str
         session.update(Message::Frame { elapsed: 0 });
     }
     if let Some(trouble) = view::of(&session).opening {
-        return Err(format!("{} {}", trouble.says, trouble.mend));
+        return Err(format!("{} {}", trouble.status, trouble.fix));
     }
-    if let Some(at) = session.guest.as_ref().map(|guest| guest.at) {
+    if let Some(at) = session.sharing.shared_run.as_ref().map(|guest| guest.at) {
         session.update(PlaybackMessage::Seek(at));
     }
     Ok(session)
@@ -107,24 +107,24 @@ fn failure(session: &mut Session) -> Result<Vec<PictureFrame>, String> {
         last_story(session).ok_or("nothing failed in this run, so there is nothing that moves")?;
     session.update(PlaybackMessage::Chapter(story, 0));
     // Start with a frame of the cluster before the failure.
-    session.update(PlaybackMessage::Nudge(-1_000));
+    session.update(PlaybackMessage::SeekBy(-1_000));
     let title = view::of(session).top.state;
     let before =
-        PictureFrame { title, says: String::new(), lasts: LAST_FRAME_MS / 2, ..shot(session) };
+        PictureFrame { title, description: String::new(), duration_ms: LAST_FRAME_MS / 2, ..picture_frame(session) };
     let mut frames = vec![before];
     session.update(PlaybackMessage::Chapter(story, 0));
     if !session.playback.playing {
         session.update(PlaybackMessage::TogglePlay);
     }
     while frames.len() < MAX_FRAMES {
-        frames.push(shot(session));
-        if session.playback.director.is_done() {
+        frames.push(picture_frame(session));
+        if session.playback.auto_speed.is_done() {
             break;
         }
         session.update(Message::Frame { elapsed: STEP });
     }
     if let Some(last) = frames.last_mut() {
-        last.lasts = LAST_FRAME_MS;
+        last.duration_ms = LAST_FRAME_MS;
     }
     Ok(frames)
 }
@@ -134,25 +134,25 @@ fn last_story(session: &Session) -> Option<usize> {
     let run = session.run.as_ref()?;
     let index = match session.side_card() {
         Some(NarrationItem::Chapter(story, _) | NarrationItem::Card(story)) => story,
-        None => session.playback.director.beat()?.of.0,
+        None => session.playback.auto_speed.step()?.chapter_index.0,
     };
-    let is_failure = run.stories().all().nth(index).is_some_and(|it| !run.is_removed(it.of));
+    let is_failure = run.stories().all().nth(index).is_some_and(|it| !run.is_removed(it.node));
     (is_failure || run.operations().get(index).is_some()).then_some(index)
 }
 
-fn shot(session: &Session) -> PictureFrame {
+fn picture_frame(session: &Session) -> PictureFrame {
     let mut view = view::of(session);
     if let Some(ring) = &mut view.data.ring {
         // A picture has no handles, and a hop that is on its way is drawn as if it had arrived.
-        (ring.boundaries, ring.client.travel) = (Vec::new(), None);
+        (ring.boundaries, ring.client.hop_animation) = (Vec::new(), None);
     }
     let packets =
         crate::view::frame::draw(session, &view.stage, &view.taken, &view.timeline).packets;
-    let (title, says) = match (chapter_text::current(session), summary_card::draw(session)) {
-        (Some((title, says)), _) => (title, says.to_text()),
+    let (title, description) = match (chapter_text::current(session), summary_card::draw(session)) {
+        (Some((title, description)), _) => (title, description.to_text()),
         (None, Some(card)) => (card.title, card.reason),
         (None, None) => (view.top.state, view.caption.text),
     };
     let (stage, data, diagram) = (view.stage, view.data, view.diagram);
-    PictureFrame { stage, data, diagram, packets, title, says, lasts: STEP / 1000 }
+    PictureFrame { stage, data, diagram, packets, title, description, duration_ms: STEP / 1000 }
 }

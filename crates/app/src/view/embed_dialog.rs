@@ -5,11 +5,11 @@ pub use slotlab_ui_protocol::view::embed::EmbedView;
 use super::embed_snippets;
 use super::embed_snippets::{EmbedKind, Embedded};
 use crate::Session;
-use crate::labs::sharing::embed_options::{AUTO_HEIGHT, EmbedMsg, Embedding, LoadWhen};
+use crate::labs::sharing::embed_options::{AUTO_HEIGHT, EmbedMessage, Embedding, LoadWhen};
 use crate::labs::sharing::figure::parse_buttons;
 use crate::links;
 use crate::session::block_command::is_redis;
-use crate::simulation::console::shell::command::is_for_a_shell;
+use crate::simulation::console::shell::command::is_shell_command;
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_ui_protocol::article::{Article, Control};
 use slotlab_ui_protocol::msg::{Message, ShareMessage};
@@ -23,23 +23,23 @@ use crate::formats::LessonLine;
 pub fn draw(session: &Session, stage: &Stage) -> Option<EmbedView> {
     let (lang, address) = (session.page.lang, &session.page.address);
     let chosen =
-        session.embedding.as_ref().filter(|_| session.page.dialog == Some(Dialog::Embed))?;
-    let (link, wanted) = (&session.share.as_ref()?.link, &chosen.article);
+        session.sharing.embedding.as_ref().filter(|_| session.page.dialog == Some(Dialog::Embed))?;
+    let (link, wanted) = (&session.sharing.moment.as_ref()?.link, &chosen.article);
     let embedded = Embedded::new(session, chosen, link, stage);
     let free = wanted.lesson.is_empty();
     let topic = embed_snippets::topic(session, wanted);
-    let too_long = if topic == Topic::Build && session.builder.shared_address().is_none() {
+    let too_long = if topic == Topic::Build && session.tools.builder.shared_address().is_none() {
         Some("embed-output-too-long")
     } else {
         (free && embedded.has_link() && !session.share_fits_in_link()).then_some("embed-too-long")
     };
     let fits = too_long.is_none();
-    let lessons = session.class.library().iter().filter(|_| !free);
+    let lessons = session.lessons.library().iter().filter(|_| !free);
     let one_file = links::is_file(&session.page) || address.ends_with("slotlab.html");
     let only_here = links::is_local_address(address).then_some("embed-only-here");
     let buttons = (embedded.kind == EmbedKind::Figure).then(|| chosen.buttons.clone());
     Some(EmbedView {
-        forms: forms(session, chosen),
+        embed_kinds: forms(session, chosen),
         buttons_error: buttons.as_ref().and_then(|it| buttons_error(it, lang)),
         buttons,
         is_widget: embedded.kind == EmbedKind::HashWidget,
@@ -47,8 +47,8 @@ pub fn draw(session: &Session, stage: &Stage) -> Option<EmbedView> {
         preview: (fits && !one_file).then(|| embedded.preview()),
         height: embedded.height,
         rows: rows(session, chosen, &embedded),
-        shows: if embedded.kind == EmbedKind::Playground {
-            shows(lang, wanted, topic)
+        part_toggles: if embedded.kind == EmbedKind::Playground {
+            control_toggles(lang, wanted, topic)
         } else {
             Vec::new()
         },
@@ -56,13 +56,13 @@ pub fn draw(session: &Session, stage: &Stage) -> Option<EmbedView> {
             .map(|own| (own.id.clone(), own.title.clone(), own.id == wanted.lesson))
             .collect(),
         task: free.then(|| wanted.task.clone()),
-        ways: if fits {
+        snippets: if fits {
             embed_snippets::platform_snippets(session, &embedded, link)
         } else {
             Vec::new()
         },
         warning: too_long.or(only_here).map(|id| word(lang, id)),
-        moves: session.has_failure_to_animate(),
+        can_animate: session.has_failure_to_animate(),
     })
 }
 
@@ -74,7 +74,7 @@ fn tabs(session: &Session, chosen: &Embedding) -> Vec<Button> {
         Button {
             label: word(lang, tab.label()),
             message: (!is_last)
-                .then_some(Message::Share(ShareMessage::Embed(EmbedMsg::ToggleTab(tab)))),
+                .then_some(Message::Share(ShareMessage::Embed(EmbedMessage::ToggleTab(tab)))),
             is_on: shown.contains(&tab),
             reason: if is_last { word(lang, "embed-last-tab") } else { String::new() },
             ..Button::default()
@@ -91,7 +91,7 @@ fn forms(session: &Session, chosen: &Embedding) -> Vec<Button> {
     let form = |id: &str, is_compact: bool| {
         choice(
             word(session.page.lang, id),
-            EmbedMsg::Compact(is_compact),
+            EmbedMessage::Compact(is_compact),
             is_compact != chosen.is_playground,
         )
     };
@@ -108,12 +108,12 @@ fn buttons_error(option: &str, lang: Lang) -> Option<String> {
     buttons.iter().flat_map(|it| &it.lines).find_map(|line| {
         let LessonLine::Type(line) = line else { return None };
         let name = line.split_whitespace().next()?;
-        let is_known = is_redis(name) || is_for_a_shell(line) || ["$", "exit"].contains(&name);
+        let is_known = is_redis(name) || is_shell_command(line) || ["$", "exit"].contains(&name);
         (!is_known).then(|| text(lang, "figure-unknown-word", &[("text", name.into())]))
     })
 }
 
-fn choice(label: String, pick: EmbedMsg, on: bool) -> Button {
+fn choice(label: String, pick: EmbedMessage, on: bool) -> Button {
     Button { is_on: on, ..Button::new(label, Message::Share(ShareMessage::Embed(pick))) }
 }
 
@@ -124,38 +124,38 @@ fn rows(
 ) -> Vec<(String, Vec<Button>)> {
     let say = |id: &str| word(session.page.lang, id);
     let Article { at, lesson, lang, theme, .. } = &chosen.article;
-    let class = &session.class;
-    let offered = class.at.as_ref().and_then(|at| class.library().iter().find(|it| it.id == at.id));
+    let class = &session.lessons;
+    let offered = class.active.as_ref().and_then(|at| class.library().iter().find(|it| it.id == at.id));
     let offered = class.named(lesson).or(offered).or(class.library().first());
     let mut begins = vec![
-        choice(say("embed-moment"), EmbedMsg::Moment, at.is_empty() && lesson.is_empty()),
-        choice(say("embed-beginning"), EmbedMsg::Beginning, !at.is_empty()),
+        choice(say("embed-moment"), EmbedMessage::StartAtMoment, at.is_empty() && lesson.is_empty()),
+        choice(say("embed-beginning"), EmbedMessage::StartAtBeginning, !at.is_empty()),
     ];
     begins.extend(offered.map(|own| {
-        choice(say("embed-lesson"), EmbedMsg::Lesson(own.id.clone()), !lesson.is_empty())
+        choice(say("embed-lesson"), EmbedMessage::Lesson(own.id.clone()), !lesson.is_empty())
     }));
     let launches = [
         ("embed-click", LoadWhen::Click),
-        ("embed-seen", LoadWhen::Seen),
+        ("embed-seen", LoadWhen::Visible),
         ("embed-now", LoadWhen::Now),
     ]
-    .map(|(id, own)| choice(say(id), EmbedMsg::Launch(own), own == embedded.launch));
+    .map(|(id, own)| choice(say(id), EmbedMessage::SetLoadWhen(own), own == embedded.load_when));
     let heights = [AUTO_HEIGHT, 300, 360, 420, 480, 600].map(|own| {
         let label = if own == AUTO_HEIGHT { say("embed-height-auto") } else { own.to_string() };
-        choice(label, EmbedMsg::Height(own), own == chosen.height)
+        choice(label, EmbedMessage::Height(own), own == chosen.height)
     });
     let langs = [
         ("embed-readers", None),
         ("embed-english", Some(Lang::En)),
         ("embed-korean", Some(Lang::Ko)),
     ]
-    .map(|(id, own)| choice(say(id), EmbedMsg::Lang(own), own == *lang));
+    .map(|(id, own)| choice(say(id), EmbedMessage::Lang(own), own == *lang));
     let themes = [
         ("embed-readers", None),
         ("embed-light", Some(Theme::Light)),
         ("embed-dark", Some(Theme::Dark)),
     ]
-    .map(|(id, own)| choice(say(id), EmbedMsg::Theme(own), own == *theme));
+    .map(|(id, own)| choice(say(id), EmbedMessage::Theme(own), own == *theme));
     let mut rows = vec![(say("embed-begins"), begins)];
     if embedded.kind == EmbedKind::Playground {
         rows.push((say("embed-starts"), launches.into()));
@@ -167,7 +167,7 @@ fn rows(
     rows
 }
 
-fn shows(lang: Lang, wanted: &Article, topic: Topic) -> Vec<Button> {
+fn control_toggles(lang: Lang, wanted: &Article, topic: Topic) -> Vec<Button> {
     let control = |control| {
         let id = match control {
             Control::Bar => "embed-bar",
@@ -175,14 +175,14 @@ fn shows(lang: Lang, wanted: &Article, topic: Topic) -> Vec<Button> {
             Control::Time => "embed-time",
             Control::Prompt => "embed-prompt",
         };
-        choice(word(lang, id), EmbedMsg::Control(control), !wanted.without.contains(&control))
+        choice(word(lang, id), EmbedMessage::Control(control), !wanted.hidden_controls.contains(&control))
     };
     let mut all: Vec<Button> = Control::ALL.map(control).into();
     if wanted.lesson.is_empty() && topic == Topic::Failover {
-        all.push(choice(word(lang, "embed-story"), EmbedMsg::Story, !wanted.ring_alone));
+        all.push(choice(word(lang, "embed-story"), EmbedMessage::Story, !wanted.is_ring_only));
         all.extend(
-            (!wanted.ring_alone && wanted.at.is_empty())
-                .then(|| choice(word(lang, "embed-steps"), EmbedMsg::Steps, wanted.steps)),
+            (!wanted.is_ring_only && wanted.at.is_empty())
+                .then(|| choice(word(lang, "embed-steps"), EmbedMessage::Steps, wanted.shows_steps)),
         );
     }
     all

@@ -21,7 +21,7 @@ use slotlab_common::primitives::{Slot, Time};
 use slotlab_ui_protocol::page::StageKind;
 use slotlab_engine::script::ScriptRequest;
 use slotlab_engine::sim::{Action, Place};
-use crate::formats::{LessonLine, loose_line};
+use crate::formats::{LessonLine, parse_article_line};
 use slotlab_engine::timeline::Recording;
 
 /// A longer script is no easier to read than a link.
@@ -42,7 +42,7 @@ pub(super) fn content<'a>(
 fn find_content(session: &Session, chosen: &Embedding, link: &str) -> FigureContent {
     let view = Some(session.stage_kind()).filter(|it| *it != StageKind::Ring);
     let mut shared: Options = view.map(|it| ("view", it.name().into())).into_iter().collect();
-    shared.extend(session.pins.address());
+    shared.extend(session.controls.pins.address());
     let describe = |it: &Session| {
         let run = it.run.as_ref()?;
         Some((describe_cluster(it, &Members::of(run)), run.world().history().lost_writes().count()))
@@ -51,12 +51,12 @@ fn find_content(session: &Session, chosen: &Embedding, link: &str) -> FigureCont
         let reader = session.for_figure(options, None).filter(|it| it.notice.is_none());
         reader.is_some_and(|it| describe(&it) == describe(session))
     };
-    let readable = readable(session, link).map(|it| [it, shared.clone()].concat()).filter(is_same);
+    let readable = readable_options(session, link).map(|it| [it, shared.clone()].concat()).filter(is_same);
     let needs_link = readable.is_none();
     let mut options = readable.unwrap_or(shared);
     options.extend((!chosen.article.at.is_empty()).then(|| ("at", chosen.article.at.clone())));
     let mut content = FigureContent { options, needs_link, ..FigureContent::default() };
-    if let Some(mut reader) = reader(session, chosen, &content, link) {
+    if let Some(mut reader) = reader_session(session, chosen, &content, link) {
         skip_to_end(&mut reader);
         if let Some(figure) = super::of(&reader).figure {
             let caption = format!("{} {}", figure.caption.title, figure.caption.text);
@@ -66,7 +66,7 @@ fn find_content(session: &Session, chosen: &Embedding, link: &str) -> FigureCont
     content
 }
 
-fn reader(
+fn reader_session(
     session: &Session,
     chosen: &Embedding,
     content: &FigureContent,
@@ -94,14 +94,14 @@ pub(super) fn file_name(session: &Session, chosen: &Embedding, link: &str) -> St
 
 /// The frames of the still of the dialog's figure.
 pub(crate) fn still(session: &Session) -> Option<PictureFrames> {
-    let (chosen, link) = (session.embedding.as_ref()?, &session.share.as_ref()?.link);
-    let mut reader = reader(session, chosen, content(session, chosen, link), link)?;
+    let (chosen, link) = (session.sharing.embedding.as_ref()?, &session.sharing.moment.as_ref()?.link);
+    let mut reader = reader_session(session, chosen, content(session, chosen, link), link)?;
     animation::still(&mut reader, file_name(session, chosen, link))
 }
 
 /// The options that probably repeat the run, if its lab is a built-in one and every action has a script line.
-fn readable(session: &Session, link: &str) -> Option<Options> {
-    let (lab, run) = (labs::find_unmodified(session.bench.files())?, session.run.as_ref()?);
+fn readable_options(session: &Session, link: &str) -> Option<Options> {
+    let (lab, run) = (labs::find_unmodified(session.editor.files())?, session.run.as_ref()?);
     let mut options = vec![("lab", lab.name.to_owned())];
     let seed = run.world().seed().0;
     options.extend((seed != SEED).then(|| ("seed", seed.to_string())));
@@ -143,13 +143,13 @@ fn line(run: &Run, action: &Action) -> Option<String> {
         Action::Start(node) => on("start", node),
         Action::Resume(node) => on("resume", node),
         Action::Heal => "heal".into(),
-        Action::Lift(_) => "lift".into(),
+        Action::RemoveRule(_) => "lift".into(),
         Action::Rule(_) => {
             let kinds = [FaultKind::CutOff, FaultKind::CutReplication, FaultKind::SlowReplication];
             let mut all = run.shown_servers().iter().flat_map(|it| kinds.map(|kind| (kind, *it)));
             let (kind, node) = all.find(|(kind, node)| {
                 let parsed = run.directive(&fault(*kind, *node));
-                matches!(parsed, Ok(ScriptRequest::Act(own)) if own.first() == Some(action))
+                matches!(parsed, Ok(ScriptRequest::Apply(own)) if own.first() == Some(action))
             })?;
             // In a figure, `cut-off` takes the client along.
             if kind == FaultKind::CutOff && !has_had_client(run, node) {
@@ -162,7 +162,7 @@ fn line(run: &Run, action: &Action) -> Option<String> {
         // Unlike a typed line, this word waits until the slots have moved.
         Action::Shell { ref line, at, .. } if is_rebalance(run, line, at) => "rebalance".into(),
         Action::Type { ref line, .. } | Action::Shell { ref line, .. } => {
-            if matches!(loose_line(line), LessonLine::Type(_)) {
+            if matches!(parse_article_line(line), LessonLine::Type(_)) {
                 line.clone()
             } else {
                 format!("$ {line}")
@@ -176,7 +176,7 @@ fn line(run: &Run, action: &Action) -> Option<String> {
 
 /// Whether a line does what the button Rebalance does.
 fn is_rebalance(run: &Run, line: &str, at: Place) -> bool {
-    let command = command::read(line, run.world().spec(), at).map(|it| it.command);
+    let command = command::parse(line, run.world().spec(), at).map(|it| it.command);
     let Some(ConsoleCommand::Cli { argv, .. }) = command else { return false };
     args::parse(&argv).is_ok_and(|options| {
         options.cluster_options.use_empty_masters
@@ -185,14 +185,14 @@ fn is_rebalance(run: &Run, line: &str, at: Place) -> bool {
 }
 
 fn has_had_client(run: &Run, node: ContainerIx) -> bool {
-    let mut played = run.timeline().actions_played().iter().map(|(_, it)| it);
+    let mut played = run.timeline().applied_actions().iter().map(|(_, it)| it);
     played.any(|it| matches!(it, Action::OpenClient { at, .. } if *at == Place::Container(node)))
 }
 
 /// The wait between two actions. The author's idle time is left out, unless a failure is still going on.
 fn wait(run: &Run, from: Time, to: Time) -> Option<String> {
     let stories = || run.stories().all().filter_map(|it| it.until(Time(to.0.saturating_sub(1))));
-    let tenths = if stories().any(|it| it.settled().is_none()) {
+    let tenths = if stories().any(|it| it.settled_at().is_none()) {
         to.micros_since(from) / 100_000
     } else {
         let last = stories().flat_map(|it| it.chapters).map(|it| it.at).max();

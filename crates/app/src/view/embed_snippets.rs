@@ -1,7 +1,7 @@
 //! Generates the code that an author pastes to embed a lab. Publishing platforms allow different kinds of content, so
 //! each gets its own snippet and a sentence of instructions.
 
-pub use slotlab_ui_protocol::view::article::{PICTURE, Snippet, SnippetPreparation};
+pub use slotlab_ui_protocol::view::article::{PICTURE_FILE_STEM, Snippet, SnippetPreparation};
 
 use super::embed_figure;
 use crate::Session;
@@ -16,7 +16,7 @@ use slotlab_ui_protocol::links::with_short_query;
 use slotlab_ui_protocol::page::{StageKind, Topic};
 use slotlab_ui_protocol::view::bar::ControlTab;
 use slotlab_ui_protocol::view::figure::STILL_SIZES;
-use slotlab_ui_protocol::view::reel::STAGE;
+use slotlab_ui_protocol::view::reel::STAGE_SIZE;
 use slotlab_ui_protocol::view::stage::Stage;
 
 /// The kind of content that a platform accepts.
@@ -54,7 +54,7 @@ const PLATFORMS: [(&str, &str, EmbedMethod); 8] = [
 pub(crate) fn tabs(session: &Session, chosen: &Embedding) -> Vec<ControlTab> {
     let article = &chosen.article;
     let has_bar = article.lesson.is_empty()
-        && !article.without.contains(&Control::Tools)
+        && !article.hidden_controls.contains(&Control::Tools)
         && kind(session, chosen) == EmbedKind::Playground;
     ControlTab::ALL.into_iter().filter(|it| has_bar && !chosen.omitted_tabs.has(*it)).collect()
 }
@@ -85,11 +85,11 @@ pub(crate) fn kind(session: &Session, chosen: &Embedding) -> EmbedKind {
 /// The description of an embed, from which both the HTML element and the frame URL are generated.
 pub(crate) struct Embedded<'a> {
     /// The base URL of Slotlab, without a trailing slash.
-    home: &'a str,
+    base_url: &'a str,
     /// The run link from the `#` on; empty if a lab or lesson name identifies the run.
     run: &'a str,
     options: Vec<(&'static str, String)>,
-    pub(crate) launch: LoadWhen,
+    pub(crate) load_when: LoadWhen,
     /// In pixels. A plain frame needs one even if the element sizes itself.
     pub(crate) height: u32,
     sizes_itself: bool,
@@ -112,8 +112,8 @@ impl<'a> Embedded<'a> {
             EmbedKind::Playground => return Embedded::playground(session, chosen, link, stage),
             EmbedKind::HashWidget => {
                 let masters =
-                    session.run.as_ref().map_or(0, |it| it.world().service().owners().len());
-                options.extend([("figure", String::new()), ("key", session.hashing.key().into())]);
+                    session.run.as_ref().map_or(0, |it| it.world().availability().owners().len());
+                options.extend([("figure", String::new()), ("key", session.controls.hashing.key().into())]);
                 options.extend((0 < masters).then(|| ("masters", masters.to_string())));
                 options.extend(non_empty_options(&[("task", Some(article.task.trim()))]));
                 // `embed/parts/hash-element.js` has the same height.
@@ -145,8 +145,8 @@ impl<'a> Embedded<'a> {
         replace_passwords(session, &mut options);
         let sizes_itself = chosen.height == AUTO_HEIGHT || kind == EmbedKind::HashWidget;
         let height = if sizes_itself { height } else { chosen.height };
-        let (home, launch) = (home(session), LoadWhen::Seen);
-        Embedded { home, run, options, launch, height, sizes_itself, kind, still }
+        let (home, load_when) = (base_url(session), LoadWhen::Visible);
+        Embedded { base_url: home, run, options, load_when, height, sizes_itself, kind, still }
     }
 
     /// A built-in lab without user actions is referenced by name instead of by `link`.
@@ -159,14 +159,14 @@ impl<'a> Embedded<'a> {
         let article = &chosen.article;
         let free = article.lesson.is_empty();
         let untouched = free && session.run.as_ref().is_some_and(|run| run.user_actions() == 0);
-        let ready = labs::find_unmodified(session.bench.files())
+        let ready = labs::find_unmodified(session.editor.files())
             .filter(|_| untouched)
             .map(|ready| ready.name);
-        let shown = Control::ALL.into_iter().filter(|control| !article.without.contains(control));
+        let shown = Control::ALL.into_iter().filter(|control| !article.hidden_controls.contains(control));
         let shown = shown.map(Control::name).collect::<Vec<_>>().join(",");
         let controls = if shown.is_empty() { "none" } else { &shown };
         let first = || {
-            let reader = session.for_reader(article, free.then_some(link), STAGE);
+            let reader = session.for_reader(article, free.then_some(link), STAGE_SIZE);
             reader
                 .map(|reader| poster::of(&crate::view::of(&reader).stage))
                 .unwrap_or_default()
@@ -190,9 +190,9 @@ impl<'a> Embedded<'a> {
         let tabs: Vec<&str> = tabs(session, chosen).into_iter().map(ControlTab::name).collect();
         let tabs = (tabs.len() < ControlTab::ALL.len()).then(|| tabs.join(","));
         let look: [(_, Option<&str>); 7] = [
-            ("controls", (!article.without.is_empty()).then_some(controls)),
+            ("controls", (!article.hidden_controls.is_empty()).then_some(controls)),
             ("tabs", tabs.as_deref()),
-            ("steps", (free && !article.steps).then_some("no")),
+            ("steps", (free && !article.shows_steps).then_some("no")),
             ("task", free.then_some(article.task.trim())),
             ("lang", article.lang.map(|lang| lang.tag())),
             ("theme", article.theme.map(|theme| theme.name())),
@@ -201,13 +201,13 @@ impl<'a> Embedded<'a> {
         let mut options = [non_empty_options(&content), screen, non_empty_options(&look)].concat();
         replace_passwords(session, &mut options);
         Embedded {
-            home: home(session),
+            base_url: base_url(session),
             run: if free && ready.is_none() { link } else { "" },
             options,
-            launch: chosen.launch.unwrap_or(if has_picture {
+            load_when: chosen.load_when.unwrap_or(if has_picture {
                 LoadWhen::Click
             } else {
-                LoadWhen::Seen
+                LoadWhen::Visible
             }),
             height: frame_height(session, chosen),
             sizes_itself: chosen.height == AUTO_HEIGHT,
@@ -221,9 +221,9 @@ impl<'a> Embedded<'a> {
     }
 
     fn start(&self) -> &'static str {
-        match self.launch {
+        match self.load_when {
             LoadWhen::Click => "click",
-            LoadWhen::Seen => "seen",
+            LoadWhen::Visible => "seen",
             LoadWhen::Now => "now",
         }
     }
@@ -242,18 +242,18 @@ impl<'a> Embedded<'a> {
         let options =
             self.options.iter().map(|(name, value)| format!("&{name}={}", url_encode(value)));
         if self.kind == EmbedKind::HashWidget {
-            return format!("{}/hash/?{}", self.home, &options.collect::<String>()[1..]);
+            return format!("{}/hash/?{}", self.base_url, &options.collect::<String>()[1..]);
         }
         with_short_query(&format!(
             "{}/?embed{}&start={start}{}",
-            self.home,
+            self.base_url,
             options.collect::<String>(),
             self.run
         ))
     }
 
     fn element(&self) -> String {
-        let (Embedded { home, run, height, .. }, start) = (self, self.start());
+        let (Embedded { base_url, run, height, .. }, start) = (self, self.start());
         let run = (!run.is_empty()).then(|| ("run", (*run).to_owned()));
         let height =
             if self.sizes_itself { String::new() } else { format!(" height=\"{height}\"") };
@@ -266,7 +266,7 @@ impl<'a> Embedded<'a> {
             .collect();
         let element = match (self.kind, &self.still) {
             (EmbedKind::HashWidget, _) => {
-                format!("<slotlab-hash{options} home=\"{home}/\"></slotlab-hash>")
+                format!("<slotlab-hash{options} home=\"{base_url}/\"></slotlab-hash>")
             }
             (_, Some([file, description, caption])) => {
                 let image = still_image(file, description);
@@ -276,28 +276,28 @@ impl<'a> Embedded<'a> {
                     caption => format!("<p>{caption}</p>"),
                 };
                 format!(
-                    "<slotlab-lab{options}{height} home=\"{home}/\">{image}{caption}</slotlab-lab>"
+                    "<slotlab-lab{options}{height} home=\"{base_url}/\">{image}{caption}</slotlab-lab>"
                 )
             }
             (_, None) => {
                 format!(
-                    "<slotlab-lab home=\"{home}/\"{height} start=\"{start}\"{options}></slotlab-lab>"
+                    "<slotlab-lab home=\"{base_url}/\"{height} start=\"{start}\"{options}></slotlab-lab>"
                 )
             }
         };
-        format!("<script src=\"{home}/embed.js\" async></script>{element}")
+        format!("<script src=\"{base_url}/embed.js\" async></script>{element}")
     }
 }
 
 /// Gives the author's texts the placeholders that the run has.
 fn replace_passwords(session: &Session, options: &mut [(&str, String)]) {
-    let Some(shared) = &session.share else { return };
+    let Some(shared) = &session.sharing.moment else { return };
     for (_, text) in options.iter_mut().filter(|it| ["task", "buttons"].contains(&it.0)) {
         *text = shared.secrets.replace(text);
     }
 }
 
-fn home(session: &Session) -> &str {
+fn base_url(session: &Session) -> &str {
     session.page.address.rsplit_once('/').map_or("", |(home, _)| home)
 }
 
@@ -326,7 +326,7 @@ fn screen(session: &Session, article: &Article) -> Vec<(&'static str, String)> {
     if !article.lesson.is_empty() {
         return Vec::new();
     }
-    if topic == Topic::Failover && article.ring_alone {
+    if topic == Topic::Failover && article.is_ring_only {
         return vec![ring];
     }
     let mut pairs = session.address_pairs(Audience::Others);
@@ -385,7 +385,7 @@ pub(crate) fn platform_snippets(
     embedded: &Embedded<'_>,
     link: &str,
 ) -> Vec<Snippet> {
-    let (home, framed) = (embedded.home, embedded.address(embedded.start()));
+    let (home, framed) = (embedded.base_url, embedded.address(embedded.start()));
     // Some sites reset every frame's height in their CSS, and others remove `style`.
     let frame = |height: &str, unit: &str| {
         let address = escape_html(&framed);
@@ -393,9 +393,9 @@ pub(crate) fn platform_snippets(
             "<iframe width=\"100%\" height=\"{height}\" style=\"height: {height}{unit}\" loading=\"lazy\" title=\"Redis Cluster\" src=\"{address}\"></iframe>"
         )
     };
-    let snippet = |(place, how, method): (&'static str, &str, EmbedMethod)| {
+    let snippet = |(platform, instructions, method): (&'static str, &str, EmbedMethod)| {
         let has_still = embedded.still.is_some() && matches!(method, EmbedMethod::Element);
-        let (code, first) = match method {
+        let (code, preparation) = match method {
             EmbedMethod::Element if has_still => {
                 (embedded.element(), SnippetPreparation::Picture(false))
             }
@@ -405,16 +405,16 @@ pub(crate) fn platform_snippets(
             }
             EmbedMethod::Address => (framed.clone(), SnippetPreparation::Nothing),
             EmbedMethod::Pen(code) => {
-                (code.to_owned(), SnippetPreparation::Pen(pen(&frame("100%", ""))))
+                (code.to_owned(), SnippetPreparation::CodePen(pen(&frame("100%", ""))))
             }
             EmbedMethod::Picture => {
-                let code = format!("[![Redis Cluster]({PICTURE}.svg)]({home}/{link})");
+                let code = format!("[![Redis Cluster]({PICTURE_FILE_STEM}.svg)]({home}/{link})");
                 (code, SnippetPreparation::Picture(session.has_failure_to_animate()))
             }
         };
-        let how = [how].into_iter().chain(has_still.then_some("article-still"));
-        let how = how.map(|id| word(session.page.lang, id)).collect::<Vec<_>>().join(" ");
-        Snippet { place, how, code, first }
+        let instructions = [instructions].into_iter().chain(has_still.then_some("article-still"));
+        let instructions = instructions.map(|id| word(session.page.lang, id)).collect::<Vec<_>>().join(" ");
+        Snippet { platform, instructions, code, preparation }
     };
     PLATFORMS.map(snippet).into()
 }

@@ -13,7 +13,7 @@ use crate::simulation::requests::text::argument;
 use crate::simulation::requests::wording::RequestText;
 use crate::simulation::run::Run;
 use crate::simulation::run::changes::Change;
-use crate::simulation::run::log_importance::{Weight, weight};
+use crate::simulation::run::log_importance::{Importance, importance};
 use crate::simulation::run::view::server_state::{Member, Members};
 use crate::simulation::run::view::timers::{self, Timer, TimerKind};
 use crate::text_width::{Typeface, width};
@@ -45,27 +45,27 @@ pub(super) fn draw(
     members: &Members,
     view: &View,
 ) -> FigureView {
-    let task = session.article.as_ref().map(|it| it.task.clone()).unwrap_or_default();
-    let error = view.opening.as_ref().filter(|it| it.percent.is_none()).map(|it| it.says.clone());
+    let task = session.embed.article.as_ref().map(|it| it.task.clone()).unwrap_or_default();
+    let error = view.opening.as_ref().filter(|it| it.percent.is_none()).map(|it| it.status.clone());
     let result =
         session.run.as_ref().and_then(|run| result(session, figure, run, members, view, &task));
     let caption = match (error.or_else(|| super::notice(session)), result) {
         (Some(text), _) => FigureCaption { text, is_error: true, ..FigureCaption::default() },
-        (None, Some(result)) => fitted(result, session.page.window.0),
+        (None, Some(result)) => fitted(result, session.page.window_size.0),
         (None, None) if figure.is_replay && task.is_empty() => {
             let text = word(session.page.lang, "figure-start");
             FigureCaption { text, ..FigureCaption::default() }
         }
         (None, None) => FigureCaption { text: task.clone(), ..FigureCaption::default() },
     };
-    let has_own_again = figure.buttons.iter().any(|it| it.lines == [LessonLine::Again]);
+    let has_own_again = figure.buttons.iter().any(|it| it.lines == [LessonLine::Restart]);
     let needs_again = !figure.buttons.is_empty() && !has_own_again && !figure.is_replay;
     FigureView {
         description: description(session, members),
         task,
         caption,
         buttons: figure.buttons.iter().map(|it| it.label.clone()).collect(),
-        again: needs_again.then_some(!figure.presses.is_empty()),
+        restart: needs_again.then_some(!figure.presses.is_empty()),
         player: figure.is_replay.then(|| player(session).unwrap_or_default()),
     }
 }
@@ -92,7 +92,7 @@ fn result(
     let (now, latest) = (run.world().now(), subject::newest(session, run)[0]);
     let press = figure.last_press.as_ref().filter(|it| it.before.at <= now);
     let has_begun =
-        press.is_some() || figure.is_driven || figure.is_replay && figure.start?.at < now;
+        press.is_some() || figure.is_script_driven || figure.is_replay && figure.start?.at < now;
     if !has_begun && (!task.is_empty() || figure.is_replay) {
         return None;
     }
@@ -151,7 +151,7 @@ fn is_changing(session: &Session, run: &Run, latest: Candidate, press: &Press) -
         || session.is_writing()
         || traffic(run.world()).is_some()
         || run.last_baseline().is_some_and(|it| is_new(it.at))
-        || logged.any(|it| Weight::Plain <= weight(it))
+        || logged.any(|it| Importance::Minor <= importance(it))
 }
 
 /// The master that has waited longest for the reply to a ping.
@@ -223,7 +223,7 @@ pub(super) fn describe_cluster(session: &Session, members: &Members) -> String {
     if members.0.len() <= MAX_DESCRIBED_NODES {
         sentences.extend(members.0.iter().map(|it| describe_node(lang, it, members)));
     } else {
-        let down = members.0.iter().filter(|it| !it.answers()).count();
+        let down = members.0.iter().filter(|it| !it.is_responsive()).count();
         let counts = [("count", members.0.len().into()), ("down", down.into())];
         sentences.push(text(lang, "figure-nodes", &counts));
     }
@@ -236,13 +236,13 @@ pub(super) fn describe_cluster(session: &Session, members: &Members) -> String {
 }
 
 fn describe_node(lang: Lang, member: &Member, members: &Members) -> String {
-    let own = member.myself();
+    let own = member.own_entry();
     let master = own.and_then(|it| it.master);
     let master = members.0.iter().find(|it| master.is_some() && it.id == master);
     let slots = own.map(|it| it.slots.to_string()).unwrap_or_default();
     let (id, detail) = match master {
-        _ if member.id.is_none() && !member.answers() => ("figure-node.new", String::new()),
-        _ if !member.answers() => ("figure-node.down", String::new()),
+        _ if member.id.is_none() && !member.is_responsive() => ("figure-node.new", String::new()),
+        _ if !member.is_responsive() => ("figure-node.down", String::new()),
         Some(master) => ("figure-node.replica", master.name.clone()),
         None if slots.is_empty() => ("figure-node.empty", slots),
         None => ("figure-node", shortened(&slots)),

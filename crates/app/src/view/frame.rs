@@ -1,6 +1,6 @@
 //! Builds the view data that changes with every frame: the clock, the playhead and the packets.
 
-pub(crate) use slotlab_ui_protocol::view::moment::Moment;
+use slotlab_ui_protocol::view::moment::Moment;
 
 use super::card::subject::promotion_in_caption;
 use crate::Session;
@@ -9,10 +9,10 @@ use crate::picture::stage::view::label_layout::LabelLayout;
 use crate::picture::stage::view::packet_routes::PacketRouter;
 use crate::picture::stage::view::packets;
 use crate::picture::stage::view::packets::VisiblePacket;
-use crate::picture::stage::view::packets::captions::Speech;
+use crate::picture::stage::view::packets::captions::PacketTexts;
 use crate::picture::stage::view::packets::filter::PacketFilter;
 use crate::simulation::playback::view::{buttons, magnifier};
-use crate::simulation::run::{GHOST_US, IMPORTANT_GHOST_US, Run};
+use crate::simulation::run::{FADE_OUT_US, IMPORTANT_FADE_OUT_US, Run};
 use slotlab_common::i18n::{Arg, Lang, text, word};
 use slotlab_common::model::message::MessageKind;
 use slotlab_common::primitives::{Millis, Time};
@@ -22,7 +22,7 @@ use slotlab_ui_protocol::view::curve::Point;
 use slotlab_ui_protocol::view::packets::{Flight, Glyph, Packets};
 use slotlab_ui_protocol::view::stage::Stage;
 use slotlab_ui_protocol::view::timeline::TimelineView;
-use slotlab_engine::sim::{Action, PacketId, PacketKind, PacketNote, Place};
+use slotlab_engine::sim::{Action, PacketId, PacketKind, PacketInfo, Place};
 
 /// Builds the data for the current frame.
 pub fn draw(
@@ -32,13 +32,13 @@ pub fn draw(
     timeline: &TimelineView,
 ) -> Moment {
     let Some(run) = &session.run else { return Moment::default() };
-    let (clock, pace) = buttons::clock(session);
+    let (clock, speed_text) = buttons::clock(session);
     Moment {
         clock,
-        pace,
-        past: buttons::is_past(session),
+        speed_text,
+        is_in_past: buttons::is_past(session),
         loupe: magnifier::draw(session),
-        head: timeline.x(run.world().now()),
+        playhead: timeline.x(run.world().now()),
         packets: packets(session, run, stage, taken),
     }
 }
@@ -58,7 +58,7 @@ impl StagePositions<'_> {
         if self.stage.client.name.is_empty() && !self.is_server(place) {
             return true;
         }
-        let seats = &self.stage.seats;
+        let seats = &self.stage.positions;
         seats.len() < self.run.shown_servers().len()
             && self.is_server(place)
             && seats.iter().all(|(ix, ..)| Place::Container(*ix) != place)
@@ -66,7 +66,7 @@ impl StagePositions<'_> {
     fn at(&self, place: Place) -> (Point, f64) {
         let seat = match place {
             Place::Host => None,
-            Place::Container(ix) => self.stage.seats.iter().find(|(server, ..)| *server == ix),
+            Place::Container(ix) => self.stage.positions.iter().find(|(server, ..)| *server == ix),
         };
         seat.map_or((self.stage.client.at, self.stage.client.frame[2] / 2.0), |&(_, at, radius)| {
             (at, radius)
@@ -77,41 +77,41 @@ impl StagePositions<'_> {
 fn packets(session: &Session, run: &Run, stage: &Stage, taken: &LabelLayout) -> Packets {
     // Packets that stand still would distract from a figure, a lesson's question and its result.
     let is_still = |stage| match stage {
-        PartPhase::Ask { .. } | PartPhase::Solved => true,
-        PartPhase::Seen(seeing) => seeing.end == run.world().now(),
+        PartPhase::Predicting { .. } | PartPhase::Solved => true,
+        PartPhase::Watched(seeing) => seeing.end == run.world().now(),
         _ => false,
     };
     let is_at_rest =
-        session.figure.is_some() || session.class.at.as_ref().is_some_and(|at| is_still(at.stage));
+        session.embed.figure.is_some() || session.lessons.active.as_ref().is_some_and(|at| is_still(at.phase));
     // A figure shows one thing, so a request's hops replace the packets.
-    let has_hops = session.figure.is_some() && session.navigation.requests.drawn(run).is_some();
+    let has_hops = session.embed.figure.is_some() && session.navigation.requests.drawn(run).is_some();
     if has_hops || !session.playback.playing && is_at_rest {
         return Packets::default();
     }
     let map = StagePositions { run, stage };
     let now = run.world().now();
-    let wall = session.playback.wall;
+    let wall = session.playback.wall_us;
     let flying = run.world().packets();
     let filter = PacketFilter::new(session, run, promotion_in_caption(session).is_some());
     // While paused, any packet can be dropped or delayed.
     let flying = flying.iter().filter(|(note, _)| !session.playback.playing || filter.shows(note));
     let flying = flying.filter_map(|(note, _)| visible_packet(&map, note, now)).collect();
     let ghosts =
-        run.arrived().rev().filter(|(_, note)| filter.shows(note)).filter_map(|(arrived, note)| {
+        run.arrived_packets().rev().filter(|(_, note)| filter.shows(note)).filter_map(|(arrived, note)| {
             let packet = visible_packet(&map, note, now)?;
-            let shown = if packet.glyph.is_important() { IMPORTANT_GHOST_US } else { GHOST_US };
+            let shown = if packet.glyph.is_important() { IMPORTANT_FADE_OUT_US } else { FADE_OUT_US };
             // Connection attempts to a dead node come ten a second. They are drawn in flight, but leave no trail unless
             // they were lost on the way.
-            let stays = (packet.held || packet.glyph != Glyph::Handshake) && wall < arrived + shown;
+            let stays = (packet.is_dropped || packet.glyph != Glyph::Handshake) && wall < arrived + shown;
             (note.ended_at() <= now && stays).then_some(packet)
         });
     let labels = PacketLabels { lang: session.page.lang, run };
-    let router = PacketRouter { center: stage.ring.center, walls: &stage.walls, desk: taken };
-    let drawn = packets::draw(flying, ghosts.collect(), router, session.page.still, &labels);
+    let router = PacketRouter { center: stage.ring.center, walls: &stage.partition_lines, labels: taken };
+    let drawn = packets::draw(flying, ghosts.collect(), router, session.page.prefers_reduced_motion, &labels);
     // Packets cannot be manipulated while a partition is being drawn across them.
-    let resting = !session.playback.playing && session.drawing.is_none();
-    let mut packets = Packets { resting, ..drawn };
-    if packets.resting {
+    let is_paused = !session.playback.playing && session.controls.partition_draft.is_none();
+    let mut packets = Packets { is_paused, ..drawn };
+    if packets.is_paused {
         let size = (stage.width, stage.height);
         packets
             .flights
@@ -127,7 +127,7 @@ fn add_packet_menu(lang: Lang, flight: &mut Flight, (width, height): (f64, f64))
     const MENU: (f64, f64) = (232.0, 230.0);
     let id = PacketId(flight.id);
     let act = |label, action| Button::new(word(lang, label), Message::Act(action));
-    flight.acts = vec![
+    flight.actions = vec![
         act("packet-drop", Action::DropPacket(id)),
         act("packet-delay", Action::DelayPacket(id, Millis(1000))),
         act("packet-deliver", Action::DeliverNow(id)),
@@ -138,7 +138,7 @@ fn add_packet_menu(lang: Lang, flight: &mut Flight, (width, height): (f64, f64))
     flight.menu_at = (beside(flight.at.x, MENU.0, width), beside(flight.at.y, MENU.1, height));
 }
 
-fn visible_packet(map: &StagePositions<'_>, note: &PacketNote, now: Time) -> Option<VisiblePacket> {
+fn visible_packet(map: &StagePositions<'_>, note: &PacketInfo, now: Time) -> Option<VisiblePacket> {
     let (from, to) = (map.at(note.from), map.at(note.to));
     // Nothing is drawn for a packet from a node to itself, between clients, or with a hidden end.
     if from.0 == to.0 || map.is_hidden(note.from) || map.is_hidden(note.to) {
@@ -146,7 +146,7 @@ fn visible_packet(map: &StagePositions<'_>, note: &PacketNote, now: Time) -> Opt
     }
     let way = note.arrives_at.micros_since(note.sent_at).max(1) as f64;
     let until = note.lost_at.unwrap_or(now);
-    let done = match (note.lost_at, until.micros_since(note.sent_at)) {
+    let progress = match (note.lost_at, until.micros_since(note.sent_at)) {
         // A packet that was dropped as it was sent is drawn halfway.
         (Some(_), 0) => 0.5,
         (_, gone) => (gone as f64 / way).min(1.0),
@@ -154,15 +154,15 @@ fn visible_packet(map: &StagePositions<'_>, note: &PacketNote, now: Time) -> Opt
     let glyph = glyph(note.kind, map.is_server(note.from) && map.is_server(note.to));
     Some(VisiblePacket {
         ends: (note.from, note.to),
-        about: note.about.and_then(|id| map.run.world().had_id(id)),
+        subject: note.subject.and_then(|id| map.run.world().container_of_any_id(id)),
         id: note.id.0,
         glyph,
         from,
         to,
-        done,
-        bad: false,
-        held: note.lost_at.is_some(),
-        ended: note.ended_at().0,
+        progress,
+        is_error: false,
+        is_dropped: note.lost_at.is_some(),
+        ends_at: note.ended_at().0,
     })
 }
 
@@ -179,7 +179,7 @@ impl PacketLabels<'_> {
         node.is_some_and(|node| !node.cluster().me().slots().is_empty())
     }
     fn args(&self, packet: &VisiblePacket) -> [(&'static str, Arg); 3] {
-        let about = packet.about.map(|ix| self.run.name_of(ix)).unwrap_or_default();
+        let about = packet.subject.map(|ix| self.run.name_of(ix)).unwrap_or_default();
         [
             ("from", self.name(packet.ends.0).into()),
             ("to", self.name(packet.ends.1).into()),
@@ -194,27 +194,27 @@ impl PacketLabels<'_> {
     }
 }
 
-impl Speech for PacketLabels<'_> {
+impl PacketTexts for PacketLabels<'_> {
     /// Formats a packet's title, such as `PING 7001 → 7003`.
     fn title(&self, packet: &VisiblePacket) -> String {
         let what = packet.glyph.name().map_or_else(|id| word(self.lang, id), str::to_owned);
         let title = format!("{what} {} → {}", self.name(packet.ends.0), self.name(packet.ends.1));
-        if packet.held {
+        if packet.is_dropped {
             text(self.lang, "packet-lost", &[("packet", title.into())])
         } else {
             title
         }
     }
     fn means(&self, packet: &VisiblePacket) -> String {
-        text(self.lang, packet.glyph.means(), &self.args(packet))
+        text(self.lang, packet.glyph.explanation_id(), &self.args(packet))
     }
     fn words(&self, packet: &VisiblePacket, arrived: bool) -> Option<[String; 2]> {
-        let [says, flies, there] = packet.glyph.words()?;
+        let [says, flies, there] = packet.glyph.caption_ids()?;
         // Only masters vote, so a vote request to a replica gets no label.
         if packet.glyph == Glyph::AuthRequest && !self.votes(packet.ends.1) {
             return None;
         }
-        let more = match (arrived, packet.held) {
+        let more = match (arrived, packet.is_dropped) {
             // A broadcast also goes to unreachable nodes, so do not label a lost copy as if it had arrived.
             (_, true) if there != flies => "was-lost",
             (true, _) => there,

@@ -7,7 +7,7 @@ use crate::simulation::console::queue::last_line;
 use crate::simulation::console::shell::direct::docker_call;
 use crate::simulation::explanation::command_before;
 use crate::simulation::run::Run;
-use crate::simulation::run::log_importance::Weight;
+use crate::simulation::run::log_importance::Importance;
 use crate::simulation::run::log_index::until;
 use crate::simulation::run::view::atomic_migrations;
 use crate::simulation::server_version;
@@ -17,7 +17,7 @@ use slotlab_client_tools::compose::server_choice::{self, ServerChoice};
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_common::model::profile::AtomicMigration;
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_common::model::{Fact, Profile};
+use slotlab_common::model::{ServerEvent, Profile};
 use slotlab_engine::node::limits::{MAX_EVICTION_SAMPLES, exceeds_eviction_samples};
 use slotlab_common::primitives::Slot;
 use slotlab_common::primitives::{Millis, Time};
@@ -47,7 +47,7 @@ pub(crate) fn draw(session: &Session) -> Hints {
         lost_writes: crate::simulation::narration::view::lost_writes::note(
             lang,
             run,
-            session.what_if.watching.is_some(),
+            session.tools.what_if.watching.is_some(),
         ),
         notes: notes(session, run),
         watching: what_if::view::watching(session),
@@ -73,7 +73,7 @@ pub(crate) fn notes(session: &Session, run: &Run) -> Vec<Rich> {
 }
 
 /// Joins the first `MAX_NAMED` names, followed by an ellipsis if there are more.
-fn named(all: impl ExactSizeIterator<Item = String>) -> String {
+fn join_names(all: impl ExactSizeIterator<Item = String>) -> String {
     let more = if MAX_NAMED < all.len() { ", …" } else { "" };
     let cut = |text: String| text.chars().take(MAX_CHARS).collect::<String>();
     all.take(MAX_NAMED).map(cut).collect::<Vec<_>>().join(", ") + more
@@ -103,7 +103,7 @@ fn eviction_samples(lang: Lang, run: &Run) -> Option<Rich> {
 
 /// The hint that the last command tried to remove a server's data files.
 fn data_removal(lang: Lang, run: &Run) -> Option<Rich> {
-    let (at, _) = run.timeline().actions_played().last()?;
+    let (at, _) = run.timeline().applied_actions().last()?;
     has_skipped_data_removal(run.world(), *at).then(|| rich::text(lang, "hint-data-removal", &[]))
 }
 
@@ -140,20 +140,20 @@ fn other_version(lang: Lang, run: &Run) -> Option<Rich> {
 /// in a project that follows its tags.
 fn nearest_version(session: &Session, run: &Run) -> Option<Rich> {
     let diagnostic = session
-        .bench
-        .reading()
+        .editor
+        .parsed()
         .diagnostics
         .iter()
         .find(|diagnostic| diagnostic.code == DiagnosticCode::ImageOther)?;
     let is_new = run.user_actions() == 0
-        && server_choice::read(session.bench.files()) == Some(ServerChoice::Image);
-    is_new.then(|| Rich::of(&diagnostic.localize(session.page.lang).says))
+        && server_choice::read(session.editor.files()) == Some(ServerChoice::Image);
+    is_new.then(|| Rich::of(&diagnostic.localize(session.page.lang).description))
 }
 
 /// The atomic migrations that are under way, and those that ended after the last fault or repair and a short time ago.
 fn atomic_migrations(lang: Lang, run: &Run) -> Vec<Rich> {
     let major =
-        until(run.index().at_least(Weight::Major), run.log().len()).iter().rev().take(MAX_ENTRIES);
+        until(run.index().at_least(Importance::Major), run.log().len()).iter().rev().take(MAX_ENTRIES);
     let fault = major
         .map(|index| &run.log()[*index])
         .find(|entry| matches!(entry.kind, EntryKind::Action(_)));
@@ -167,7 +167,7 @@ fn atomic_migrations(lang: Lang, run: &Run) -> Vec<Rich> {
 
 /// A node that the last action removed, or that has forgotten all others since then, as after `del-node`.
 fn removed_node(lang: Lang, run: &Run) -> Option<Rich> {
-    let (world, since) = (run.world(), run.timeline().actions_played().last()?.0);
+    let (world, since) = (run.world(), run.timeline().applied_actions().last()?.0);
     if let Some((_, ix)) = run.removal_since(since) {
         return Some(rich::text(lang, "nodes-removed", &[("who", run.name_of(ix).into())]));
     }
@@ -175,16 +175,16 @@ fn removed_node(lang: Lang, run: &Run) -> Option<Rich> {
         let own = until(run.index().of(ix), run.log().len()).iter().rev();
         own.map(|index| &run.log()[*index])
             .take_while(|entry| since <= entry.at)
-            .any(|entry| matches!(entry.fact(), Some(Fact::Forgotten { .. })))
+            .any(|entry| matches!(entry.server_event(), Some(ServerEvent::Forgotten { .. })))
     };
     let is_known = |ix| {
         let others = world.nodes().filter(|(other, _)| *other != ix);
         let mut peers = others.flat_map(|(_, node)| node.cluster().peers());
-        peers.any(|(_, peer)| world.had_id(peer.id()) == Some(ix))
+        peers.any(|(_, peer)| world.container_of_any_id(peer.id()) == Some(ix))
     };
     let (ix, _) = world.nodes().find(|(ix, node)| {
         let own = node.cluster();
-        own.known() == 1 && own.me().slots().is_empty() && has_forgotten(*ix) && !is_known(*ix)
+        own.known_count() == 1 && own.me().slots().is_empty() && has_forgotten(*ix) && !is_known(*ix)
     })?;
     Some(rich::text(lang, "hint-removed", &[("who", run.name_of(ix).into())]))
 }
@@ -192,16 +192,16 @@ fn removed_node(lang: Lang, run: &Run) -> Option<Rich> {
 fn add_client_side(session: &Session, run: &Run, hints: &mut Hints) {
     let lang = session.page.lang;
     let (nodes, is_behind): (Vec<ContainerIx>, bool) =
-        match (&session.drawing, client_side::partition(run)) {
+        match (&session.controls.partition_draft, client_side::partition(run)) {
             (Some(draft), _)
-                if draft.scope() == Scope::Others && draft.harm == PartitionEffect::Stop =>
+                if draft.scope() == Scope::Others && draft.effect == PartitionEffect::Block =>
             {
                 (draft.marked.iter().copied().collect(), draft.has_client)
             }
             (None, Some(cut)) if client_side::entry_node(run, &cut, true).is_some() => {
                 let place = session.current_client(run).place;
-                let is_behind = matches!(place, Place::Container(ix) if cut.behind.contains(&ix));
-                (cut.behind, is_behind)
+                let is_behind = matches!(place, Place::Container(ix) if cut.cut_off.contains(&ix));
+                (cut.cut_off, is_behind)
             }
             _ => return,
         };
@@ -211,7 +211,7 @@ fn add_client_side(session: &Session, run: &Run, hints: &mut Hints) {
     let with = text(
         lang,
         "hint-side-behind",
-        &[("who", named(nodes.iter().map(|ix| run.name_of(*ix))).into())],
+        &[("who", join_names(nodes.iter().map(|ix| run.name_of(*ix))).into())],
     );
     let side = |label: String, side: bool| Button {
         label,
@@ -221,12 +221,12 @@ fn add_client_side(session: &Session, run: &Run, hints: &mut Hints) {
         ..Button::default()
     };
     hints.sides = vec![side(word(lang, "hint-side-rest"), false), side(with, true)];
-    if session.drawing.is_none() && client_side::node_beside(run, session.foreground()).is_some() {
+    if session.controls.partition_draft.is_none() && client_side::node_beside(run, session.foreground()).is_some() {
         hints.write = nodes.iter().find_map(|ix| write_button(lang, run, *ix));
         let is_waiting =
             hints.write.is_some() && !session.playback.playing && session.side_card().is_none();
         // A pinned key has its own Write.
-        hints.write.take_if(|_| session.pins.selected().is_some());
+        hints.write.take_if(|_| session.controls.pins.selected().is_some());
         hints.notes.extend(is_waiting.then(|| rich::text(lang, "hint-write-now", &[])));
     }
 }
@@ -240,5 +240,5 @@ fn write_button(lang: Lang, run: &Run, master: ContainerIx) -> Option<Button> {
         std::iter::once("score".to_owned()).chain((1..10_000).map(|nth| format!("key:{nth}")));
     let command = format!("set {} 99", keys.find(|key| slots.contains(Slot::of(key.as_bytes())))?);
     let label = text(lang, "hint-write", &[("command", command.as_str().into())]);
-    Some(Button::new(label, Message::Console(ConsoleMessage::Say(command))))
+    Some(Button::new(label, Message::Console(ConsoleMessage::RunLine(command))))
 }

@@ -5,22 +5,22 @@
 
 pub use slotlab_ui_protocol::view::keymap::Keymap;
 
-use crate::classroom::ClassroomMsg;
+use crate::classroom::ClassroomMessage;
 use crate::controls::diagnosis::view::leave_copy;
 use crate::controls::slot_selection;
-use crate::labs::store::LabStoreMsg;
+use crate::labs::store::LabStoreMessage;
 use crate::lessons::view::lesson_panel::{presentation, screen};
 use crate::simulation::playback::view::timeline::branches;
 use crate::{Session, lessons};
-use slotlab_ui_protocol::msg::builder::{BuildMsg, CreateStepsMsg};
-use slotlab_ui_protocol::msg::hashing::HashMsg;
-use slotlab_ui_protocol::msg::partition::PartitionMsg;
+use slotlab_ui_protocol::msg::builder::{BuildMessage, CreateStepsMessage};
+use slotlab_ui_protocol::msg::hashing::HashMessage;
+use slotlab_ui_protocol::msg::partition::PartitionMessage;
 use slotlab_ui_protocol::msg::{Message, Navigation, PageMessage, PlaybackMessage, SelectionMessage, ShareMessage};
 use slotlab_ui_protocol::page::{Dialog, Panel, StageKind, Topic};
 
 /// The shortcuts that are active in the current state.
 pub fn draw(session: &Session) -> Keymap {
-    if session.figure.is_some() {
+    if session.embed.figure.is_some() {
         return Keymap(Vec::new());
     }
     let named = ["Enter", "Escape", "Home", "End", "PageDown", "PageUp"].map(String::from);
@@ -34,21 +34,21 @@ pub fn draw(session: &Session) -> Keymap {
 
 /// The message for a key; `None` if it is not bound.
 pub fn message(session: &Session, key: &str) -> Option<Message> {
-    if session.desk.change.question().is_some() {
-        return (key == "Escape").then_some(Message::Desk(ClassroomMsg::CancelChange));
+    if session.classroom.change.question().is_some() {
+        return (key == "Escape").then_some(Message::Classroom(ClassroomMessage::CancelChange));
     }
     if session.opening.is_some() {
         return (key == "Escape").then_some(Message::Share(ShareMessage::CloseOpening));
     }
-    if let Some(asked) = session.page.asked
+    if let Some(asked) = session.page.open_term
         && key == "Escape"
     {
-        return Some(Message::Page(PageMessage::CloseTerm(asked.place)));
+        return Some(Message::Page(PageMessage::CloseTerm(asked.occurrence)));
     }
-    if session.shelf.listed {
-        return (key == "Escape").then_some(Message::Shelf(LabStoreMsg::List(false)));
+    if session.labs.is_list_open {
+        return (key == "Escape").then_some(Message::LabStore(LabStoreMessage::List(false)));
     }
-    if session.page.dialog.is_some() || session.question.is_some() {
+    if session.page.dialog.is_some() || session.simulation.why_question.is_some() {
         return (key == "Escape").then_some(Message::Page(PageMessage::Dialog(None)));
     }
     page_message(session, key)
@@ -66,8 +66,8 @@ fn page_message(session: &Session, key: &str) -> Option<Message> {
     }
     Some(match key {
         // Time is paused while a partition line is being drawn, so Space and Enter act on the line.
-        " " if session.drawing.is_some() => Message::Selection(SelectionMessage::Nodes),
-        "Enter" if session.drawing.is_some() => Message::Partition(PartitionMsg::Cut),
+        " " if session.controls.partition_draft.is_some() => Message::Selection(SelectionMessage::FocusNode),
+        "Enter" if session.controls.partition_draft.is_some() => Message::Partition(PartitionMessage::Apply),
         " " => Message::Playback(PlaybackMessage::TogglePlay),
         "," => Message::Playback(PlaybackMessage::Back),
         "." => Message::Playback(PlaybackMessage::Next),
@@ -76,32 +76,32 @@ fn page_message(session: &Session, key: &str) -> Option<Message> {
         "Home" => Message::Playback(PlaybackMessage::Start),
         "End" => Message::Playback(PlaybackMessage::Now),
         "b" | "B" => return next_branch(session),
-        "-" => Message::Playback(PlaybackMessage::Faster(false)),
-        "=" | "+" => Message::Playback(PlaybackMessage::Faster(true)),
-        "[" => Message::Page(PageMessage::Panel(Panel::Files)),
-        "]" => Message::Page(PageMessage::Panel(Panel::Node)),
-        "l" | "L" => Message::Partition(PartitionMsg::Key),
+        "-" => Message::Playback(PlaybackMessage::StepSpeed(false)),
+        "=" | "+" => Message::Playback(PlaybackMessage::StepSpeed(true)),
+        "[" => Message::Page(PageMessage::TogglePanel(Panel::Files)),
+        "]" => Message::Page(PageMessage::TogglePanel(Panel::Node)),
+        "l" | "L" => Message::Partition(PartitionMessage::DrawWithKeyboard),
         "h" | "H" => {
-            return session.active_partition().map(|_| Message::Partition(PartitionMsg::Heal));
+            return session.active_partition().map(|_| Message::Partition(PartitionMessage::Heal));
         }
         "?" => Message::Page(PageMessage::Dialog(Some(Dialog::Help))),
-        "Escape" if session.hand.is_some() || session.nodes_panel.held_replica().is_some() => {
-            Message::Slots(slot_selection::SlotsMsg::Leave)
+        "Escape" if session.controls.slot_selection.is_some() || session.controls.nodes.held_replica().is_some() => {
+            Message::Slots(slot_selection::SlotsMessage::Cancel)
         }
-        "Escape" if session.drawing.is_some() => Message::Partition(PartitionMsg::Key),
+        "Escape" if session.controls.partition_draft.is_some() => Message::Partition(PartitionMessage::DrawWithKeyboard),
         "Escape" if session.has_warning() => Message::Page(PageMessage::Dismiss),
-        "Escape" if session.shows_key_list() => Message::Hash(HashMsg::OpenList(false)),
-        "Escape" => match session.page.covering() {
-            Some(panel) => Message::Page(PageMessage::Panel(panel)),
-            None if session.unfolded.is_some() => {
-                Message::Selection(SelectionMessage::Unfold(None))
+        "Escape" if session.shows_key_list() => Message::Hash(HashMessage::OpenList(false)),
+        "Escape" => match session.page.covering_panel() {
+            Some(panel) => Message::Page(PageMessage::TogglePanel(panel)),
+            None if session.controls.expanded_shard.is_some() => {
+                Message::Selection(SelectionMessage::ExpandShard(None))
             }
-            None if session.what_if.watching.is_some() => {
+            None if session.tools.what_if.watching.is_some() => {
                 leave_copy(session).unwrap_or(Message::Topic(Topic::WhatIf))
             }
             // The first Escape deselects the node, and the next closes its panel.
-            None if session.selected.is_none() && session.page.open.has(Panel::Node) => {
-                Message::Page(PageMessage::Panel(Panel::Node))
+            None if session.controls.selected.is_none() && session.page.open.has(Panel::Node) => {
+                Message::Page(PageMessage::TogglePanel(Panel::Node))
             }
             None => Message::Selection(SelectionMessage::Deselect),
         },
@@ -117,7 +117,7 @@ fn presenter_key(session: &Session, key: &str) -> Option<Message> {
         _ => return None,
     };
     let covered = session.page.dialog.is_some() || session.opening.is_some();
-    if covered { None } else { presentation::turn(session, forward) }
+    if covered { None } else { presentation::remote_message(session, forward) }
 }
 
 /// A digit selects that answer to the current question, wherever the focus is.
@@ -129,25 +129,25 @@ fn answer_key(session: &Session, key: &str) -> Option<Message> {
 fn view(session: &Session, key: &str) -> Option<Message> {
     let view = StageKind::ALL.get(key.parse::<usize>().ok()?.checked_sub(1)?)?;
     let asks = session
-        .class
-        .at
+        .lessons
+        .active
         .as_ref()
-        .is_some_and(|at| matches!(at.stage, lessons::PartPhase::Ask { .. }));
+        .is_some_and(|at| matches!(at.phase, lessons::PartPhase::Predicting { .. }));
     (session.screen().has_views && !asks).then_some(Message::Navigate(Navigation::View(*view)))
 }
 
 /// While the steps of cluster creation are shown, the playback keys move through them.
 fn create_step(session: &Session, key: &str) -> Option<Message> {
-    let steps = session.builder.steps()?;
-    Some(Message::Build(BuildMsg::Steps(match key {
-        "," => CreateStepsMsg::Go((steps.step as usize).checked_sub(1)?),
-        "." => CreateStepsMsg::Go(steps.step as usize + 1),
-        " " => CreateStepsMsg::Play(steps.playing.is_none()),
+    let steps = session.tools.builder.steps()?;
+    Some(Message::Build(BuildMessage::Steps(match key {
+        "," => CreateStepsMessage::GoToStep((steps.step as usize).checked_sub(1)?),
+        "." => CreateStepsMessage::GoToStep(steps.step as usize + 1),
+        " " => CreateStepsMessage::Play(steps.playing.is_none()),
         _ => return None,
     })))
 }
 
 fn next_branch(session: &Session) -> Option<Message> {
     let run = session.run.as_ref()?;
-    branches::label(session, run).next.map(|it| Message::Playback(PlaybackMessage::Lane(it)))
+    branches::label(session, run).next.map(|it| Message::Playback(PlaybackMessage::SwitchBranch(it)))
 }

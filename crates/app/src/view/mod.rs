@@ -81,7 +81,7 @@ pub fn of(session: &Session) -> View {
     let diagram = preview.or_else(|| diagrams::view::draw(session, &members));
     let discs = if diagram.is_some() { &[] } else { &stage.discs[..] };
     let run = session.run.as_ref();
-    let comparison = session.replays.comparison.as_ref().filter(|_| session.offers_replay());
+    let comparison = session.simulation.replays.comparison.as_ref().filter(|_| session.offers_replay());
     let mut view = View {
         navigation: navigation::draw(session),
         explanation: explanation::view::draw(session),
@@ -131,9 +131,9 @@ pub fn of(session: &Session) -> View {
         share: share_dialog::share(session),
         pasted: paste_dialog::draw(session),
         opening: share_dialog::opening(session),
-        guest: share_dialog::guest(session),
+        guest: share_dialog::shared_run_card(session),
         console: console::view::draw(session),
-        notice: alerts::after(notice(session), session),
+        notice: alerts::with_warnings(notice(session), session),
         feedback: feedback::draw(session),
         course: course::draw(session),
         application: run
@@ -171,7 +171,7 @@ fn add_derived_parts(session: &Session, members: &Members, view: &mut View) {
     view.console.height = playground::console_height(session);
     top_bar::count_keys(&mut view.top, &view.data, &session.page);
     view.action_marks = keys::view::marks::draw(session, &mut view.timeline);
-    view.main_card = card::view::draw(session, members, view, session.card_state.shows_details);
+    view.main_card = card::view::draw(session, members, view, session.controls.card.shows_details);
     if let (Some(card), Some(panel)) = (&view.main_card, &mut view.keys_panel) {
         keys::view::omit_failures_on(card, panel);
     }
@@ -187,10 +187,10 @@ fn add_derived_parts(session: &Session, members: &Members, view: &mut View) {
         pins.announcement =
             request.map(|it| it.result()).map(|[title, _]| title).unwrap_or_default();
     }
-    view.figure = session.figure.as_ref().map(|it| figure::draw(session, it, members, view));
+    view.figure = session.embed.figure.as_ref().map(|it| figure::draw(session, it, members, view));
     view.hand_out = teacher_dialog::hand_out(session, view.author.as_ref());
     if view.desk.is_some() {
-        view.roster = gradebook::roster::draw(&session.page, &session.desk.grader);
+        view.roster = gradebook::roster::draw(&session.page, &session.classroom.grader);
     }
     if let Some(run) = &session.run {
         view.lesson = screen::draw(session, view.class.as_ref(), view.navigation.has_views);
@@ -203,13 +203,13 @@ pub fn notice(session: &Session) -> Option<String> {
     session.notice.as_ref().map(|notice| match notice {
         Notice::Refused(refusal) => last_command::refusal(session, refusal),
         Notice::NothingToRun => word(session.page.lang, "notice-nothing-to-run"),
-        Notice::NotKept { full: true } => word(session.page.lang, "notice-full"),
-        Notice::NotKept { full: false } => word(session.page.lang, "notice-forbidden"),
-        Notice::Stopped => word(session.page.lang, "notice-stopped"),
-        Notice::NothingAhead => word(session.page.lang, "notice-nothing-ahead"),
-        Notice::Flood => word(session.page.lang, "notice-flood"),
-        Notice::Full => word(session.page.lang, "notice-too-long"),
-        Notice::Miscued(why) => why.clone(),
+        Notice::SaveFailed { is_full: true } => word(session.page.lang, "notice-full"),
+        Notice::SaveFailed { is_full: false } => word(session.page.lang, "notice-forbidden"),
+        Notice::Crashed => word(session.page.lang, "notice-stopped"),
+        Notice::NoNextChapter => word(session.page.lang, "notice-nothing-ahead"),
+        Notice::OutputFlood => word(session.page.lang, "notice-flood"),
+        Notice::RunFull => word(session.page.lang, "notice-too-long"),
+        Notice::InvalidOption(why) => why.clone(),
         Notice::NoSuchLab(name) => share_dialog::no_such_lab(session.page.lang, name),
     })
 }

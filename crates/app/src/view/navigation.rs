@@ -9,7 +9,7 @@ use slotlab_ui_protocol::view::navigation::NavigationView;
 
 pub(crate) fn draw(session: &Session) -> NavigationView {
     let (state, screen) = (&session.navigation, session.screen());
-    let (tabs, front) = session.side_tabs();
+    let (tabs, active_tab) = session.side_tabs();
     let is_untouched =
         session.run.as_ref().is_none_or(|run| run.timeline().horizon() <= run.zero());
     NavigationView {
@@ -22,14 +22,14 @@ pub(crate) fn draw(session: &Session) -> NavigationView {
             Topic::Failover => false,
             Topic::Build => true,
             // The timeline is only needed to bring back a cluster that is down.
-            Topic::WhatIf => !session.what_if.lacks_cluster(),
+            Topic::WhatIf => !session.tools.what_if.lacks_cluster(),
             _ => is_untouched && !session.playback.playing,
         },
         query: query(session),
-        pace: (session.playback.tempo == PlaybackSpeed::Auto).then_some(session.playback.pace),
+        pace: (session.playback.speed == PlaybackSpeed::Auto).then_some(session.playback.pace),
         panel_layout: panel_layout(&session.page, &session.side_panels()),
         tabs,
-        front,
+        active_tab,
         servers: crate::view::server_control::draw(session),
     }
 }
@@ -37,12 +37,12 @@ pub(crate) fn draw(session: &Session) -> NavigationView {
 /// The query string of the page's URL. The teacher's dialog only gets its own if no lesson or topic has one.
 fn query(session: &Session) -> String {
     let query = crate::lessons::view::steps::address(session)
-        .map_or_else(|| session.page_address(), |it| it + &session.pins.query('&'));
-    let edits_feedback = session.desk.feedback.is_editing();
-    if query == session.pins.query('?')
-        && (edits_feedback || session.page.dialog == Some(Dialog::Desk))
+        .map_or_else(|| session.page_address(), |it| it + &session.controls.pins.query('&'));
+    let edits_feedback = session.classroom.feedback.is_editing();
+    if query == session.controls.pins.query('?')
+        && (edits_feedback || session.page.dialog == Some(Dialog::Classroom))
     {
-        return format!("?{TEACHERS}{}", session.pins.query('&'));
+        return format!("?{TEACHERS}{}", session.controls.pins.query('&'));
     }
     query
 }

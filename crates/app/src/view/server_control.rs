@@ -9,14 +9,14 @@ use slotlab_ui_protocol::view::button::Button;
 
 pub(crate) fn draw(session: &Session) -> Vec<Button> {
     let is_building = session.navigation.topic == Topic::Build;
-    if is_building && !session.builder.steps().is_some_and(CreateSteps::is_of_lab) {
-        return choices(Some(session.builder.layout().server));
+    if is_building && !session.tools.builder.steps().is_some_and(CreateSteps::is_of_lab) {
+        return choices(Some(session.tools.builder.layout().server));
     }
     let running = session.run.as_ref().map(|run| run.world().spec().profiles()).unwrap_or_default();
     let other =
         |id| Button { label: word(session.page.lang, id), is_on: true, ..Button::default() };
     let mut all = match running[..] {
-        [] if session.bench.reading().spec.is_none() => return vec![other("server-by-tag")],
+        [] if session.editor.parsed().spec.is_none() => return vec![other("server-by-tag")],
         [] => return Vec::new(),
         [only] => choices(Some(only)),
         _ => [vec![other("server-mixed")], choices(None)].concat(),

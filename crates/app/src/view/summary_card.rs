@@ -8,17 +8,17 @@ use crate::Session;
 use crate::picture::stage::view::last_command::{known_keys, lost_a_write_to, pinned_keys, writes_since};
 use crate::simulation::application::view::outcomes;
 use crate::simulation::narration::current_story::NarrationItem;
-use crate::simulation::narration::view::chapter_text::{StoryProgress, help, reach};
-use crate::simulation::narration::view::narrator::with_teller;
+use crate::simulation::narration::view::chapter_text::{StoryProgress, help_button, story_progress};
+use crate::simulation::narration::view::narrator::with_narrator;
 use crate::simulation::narration::view::operation::{self, plain_row};
 use crate::simulation::narration::view::outage;
 use crate::simulation::playback::view::time_format::seconds;
 use crate::simulation::run::Run;
-use crate::simulation::run::story_steps::view_at;
+use crate::simulation::run::story_steps::cursor_for_time;
 use slotlab_common::i18n::{Arg, Lang, text, word};
 use slotlab_common::primitives::{Slot, Time};
-use slotlab_engine::story::tell::Teller;
-use slotlab_engine::story::{Fault, Measure, Number, Story, StoryOutcome};
+use slotlab_engine::story::tell::Narrator;
+use slotlab_engine::story::{Fault, Metric, StoryMeasurement, Story, StoryOutcome};
 
 /// Builds the summary card, if one is open.
 pub fn draw(session: &Session) -> Option<StoryCard> {
@@ -29,122 +29,122 @@ pub fn draw(session: &Session) -> Option<StoryCard> {
 /// The summary of the failure or operation with this index.
 pub(crate) fn of(session: &Session, place: usize) -> Option<StoryCard> {
     let run = session.run.as_ref()?;
-    let Some(reach) = reach(run, place) else {
+    let Some(reach) = story_progress(run, place) else {
         let card = operation::summary(session.page.lang, run, place)?;
-        return Some(StoryCard { help: outage::remedy(session, run), ..card });
+        return Some(StoryCard { restore_button: outage::remedy(session, run), ..card });
     };
-    with_teller(session, run, |teller| {
+    with_narrator(session, run, |narrator| {
         // After a seek back, keep the whole story's numbers, since they also serve to seek forward again.
         let (title, story) = match &reach {
             StoryProgress::Chapter(known, chapter) => {
-                (teller.chapter(known, chapter).title, run.stories().all().nth(place)?)
+                (narrator.chapter(known, chapter).title, run.stories().all().nth(place)?)
             }
-            StoryProgress::Whole(known) => (teller.title(known), known),
+            StoryProgress::Ended(known) => (narrator.title(known), known),
         };
         // After a seek back, count ongoing durations up to the end of the simulated time, like the other numbers.
         let until = match &reach {
             StoryProgress::Chapter(..) => run.timeline().horizon(),
-            StoryProgress::Whole(_) => teller.now,
+            StoryProgress::Ended(_) => narrator.now,
         };
-        let mut numbers = story.numbers(until);
+        let mut numbers = story.measurements(until);
         // Omit the detection time if the story begins with the first suspicion.
-        numbers.retain(|number| number.measure != Measure::Noticed || 0 < number.value);
+        numbers.retain(|number| number.metric != Metric::DetectionTime || 0 < number.value);
         let mut rows: Vec<FigureRow> = numbers
             .iter()
-            .map(|number| row(session.page.lang, run, teller, story, number))
+            .map(|number| row(session.page.lang, run, narrator, story, number))
             .collect();
         mark_increments(&mut rows, &numbers);
         rows.extend(loss_unknown(session.page.lang, &numbers));
-        let mut application = outcomes::summary_rows(teller.lang, run, story)
+        let mut application = outcomes::summary_rows(narrator.lang, run, story)
             .into_iter()
             .map(|(label, value)| plain_row(label, value));
-        let is_count = |it: &Number| {
-            matches!(it.measure, Measure::Refused | Measure::Unanswered | Measure::Lost)
+        let is_count = |it: &StoryMeasurement| {
+            matches!(it.metric, Metric::Refused | Metric::Unanswered | Metric::Lost)
         };
         let after_downtimes = numbers.iter().position(is_count).unwrap_or(numbers.len());
         rows.splice(after_downtimes..after_downtimes, application.next());
         rows.extend(application);
-        rows.extend(keys_kept(session.page.lang, run, story, teller.now));
+        rows.extend(keys_kept(session.page.lang, run, story, narrator.now));
         Some(StoryCard {
             story: place,
             title,
-            began: teller.began(story),
+            began: narrator.opening(story),
             rows,
-            reason: teller.reason(story),
-            returned: teller.returned(story),
-            stuck: outage::status(teller, run).unwrap_or_else(|| outage::aborted(teller, story)),
-            help: help(session, run, story),
-            plain: outage::summary(&Teller { now: until, ..*teller }, run, story)
-                + &outcomes::summary_text(teller.lang, run, story),
+            reason: narrator.reason(story),
+            returned: narrator.return_sentence(story),
+            stuck_reason: outage::status(narrator, run).unwrap_or_else(|| outage::aborted_sentence(narrator, story)),
+            restore_button: help_button(session, run, story),
+            plain_text: outage::summary(&Narrator { now: until, ..*narrator }, run, story)
+                + &outcomes::summary_text(narrator.lang, run, story),
             key: key_in(run, story),
         })
     })
 }
 
-fn row(lang: Lang, run: &Run, teller: &Teller<'_>, story: &Story, number: &Number) -> FigureRow {
-    let (id, is_time) = match number.measure {
-        Measure::Noticed => ("card-noticed", true),
-        Measure::Agreed => ("card-agreed", true),
-        Measure::Elected if story.voters().is_empty() => ("card-took-over", true),
-        Measure::Elected => ("card-voted", true),
-        Measure::WithoutService if story.is_orderly() => ("card-waited", true),
-        Measure::WithoutService => ("card-without-service", true),
-        Measure::AllRefused => ("card-all-refused", true),
-        Measure::Refused => ("card-refused", false),
-        Measure::Unanswered => ("card-unanswered", false),
-        Measure::Lost => ("card-lost", false),
+fn row(lang: Lang, run: &Run, narrator: &Narrator<'_>, story: &Story, number: &StoryMeasurement) -> FigureRow {
+    let (id, is_time) = match number.metric {
+        Metric::DetectionTime => ("card-noticed", true),
+        Metric::AgreementTime => ("card-agreed", true),
+        Metric::ElectionTime if story.voters().is_empty() => ("card-took-over", true),
+        Metric::ElectionTime => ("card-voted", true),
+        Metric::SlotDowntime if story.is_coordinated() => ("card-waited", true),
+        Metric::SlotDowntime => ("card-without-service", true),
+        Metric::ClusterDowntime => ("card-all-refused", true),
+        Metric::Refused => ("card-refused", false),
+        Metric::Unanswered => ("card-unanswered", false),
+        Metric::Lost => ("card-lost", false),
     };
     let value = match number.value {
-        value if is_time => teller.span(value),
+        value if is_time => narrator.duration(value),
         value if story.has_partial_counts() => format!("≥ {value}"),
         value => value.to_string(),
     };
-    let args = teller.parts(story);
-    let shown = matches!(number.measure, Measure::Noticed | Measure::Agreed | Measure::Elected);
+    let args = narrator.common_args(story);
+    let shown = matches!(number.metric, Metric::DetectionTime | Metric::AgreementTime | Metric::ElectionTime);
     let moment = number.at.filter(|_| shown).map(|at| seconds(run.zero(), at));
-    let at = number.at.filter(|_| 0 < number.value).map(|at| view_at(run.all_beats(), at));
-    let is_here = at == Some(teller.now);
-    let why = why(story, number.measure).filter(|_| is_here);
+    let at = number.at.filter(|_| 0 < number.value).map(|at| cursor_for_time(run.all_narration_steps(), at));
+    let is_current = at == Some(narrator.now);
+    let why = duration_reason(story, number.metric).filter(|_| is_current);
     FigureRow {
         label: text(lang, id, &args),
         value,
         at,
         moment: moment.unwrap_or_default(),
-        is_here,
-        why: why.map(|id| text(lang, id, &args)).unwrap_or_default(),
+        is_current,
+        explanation: why.map(|id| text(lang, id, &args)).unwrap_or_default(),
     }
 }
 
 /// The message ID of the sentence that explains why a phase takes as long as it does. In Redis: `clusterCron` (a PING
 /// at the latest when nothing was received for half the node timeout) and `clusterHandleSlaveFailover` (the delay
 /// before votes are requested).
-fn why(story: &Story, measure: Measure) -> Option<&'static str> {
+fn duration_reason(story: &Story, measure: Metric) -> Option<&'static str> {
     match measure {
-        _ if story.fault == Fault::Handover => None,
-        Measure::Noticed => Some("card-why-noticed"),
-        Measure::Agreed => Some("card-why-agreed"),
-        Measure::Elected if !story.voters().is_empty() => Some("card-why-voted"),
-        Measure::WithoutService if matches!(story.outcome, StoryOutcome::Stuck { .. }) => None,
-        Measure::WithoutService => Some("card-why-outage"),
-        Measure::AllRefused if story.strict => Some("card-why-all"),
+        _ if story.fault == Fault::ManualFailover => None,
+        Metric::DetectionTime => Some("card-why-noticed"),
+        Metric::AgreementTime => Some("card-why-agreed"),
+        Metric::ElectionTime if !story.voters().is_empty() => Some("card-why-voted"),
+        Metric::SlotDowntime if matches!(story.outcome, StoryOutcome::Stuck { .. }) => None,
+        Metric::SlotDowntime => Some("card-why-outage"),
+        Metric::ClusterDowntime if story.requires_full_coverage => Some("card-why-all"),
         _ => None,
     }
 }
 
 /// Prefixes the durations of the phases after the first with `+`, since each adds to the one before.
-fn mark_increments(rows: &mut [FigureRow], numbers: &[Number]) {
-    let steps = [Measure::Agreed, Measure::Elected];
+fn mark_increments(rows: &mut [FigureRow], numbers: &[StoryMeasurement]) {
+    let steps = [Metric::AgreementTime, Metric::ElectionTime];
     for (row, number) in rows.iter_mut().zip(numbers) {
-        if steps.contains(&number.measure) {
+        if steps.contains(&number.metric) {
             row.value.insert(0, '+');
         }
     }
 }
 
 /// Stands in for the count of lost writes while no node has taken the slots.
-fn loss_unknown(lang: Lang, numbers: &[Number]) -> Option<FigureRow> {
-    let has = |measure| numbers.iter().any(|number| number.measure == measure);
-    (has(Measure::Refused) && !has(Measure::Lost))
+fn loss_unknown(lang: Lang, numbers: &[StoryMeasurement]) -> Option<FigureRow> {
+    let has = |measure| numbers.iter().any(|number| number.metric == measure);
+    (has(Metric::Refused) && !has(Metric::Lost))
         .then(|| plain_row(word(lang, "card-lost"), word(lang, "card-lost-unknown")))
 }
 

@@ -1,9 +1,9 @@
 //! The top bar: the state of the cluster.
 
-pub use slotlab_ui_protocol::view::top::Top;
+pub use slotlab_ui_protocol::view::top::TopBar;
 
 use crate::Session;
-use crate::picture::stage::view::data::wording::counted;
+use crate::picture::stage::view::data::wording::text_with_count;
 use crate::simulation::run::view::cluster_status;
 use crate::simulation::run::view::cluster_status::PillState;
 use slotlab_common::i18n::{Lang, word};
@@ -14,11 +14,11 @@ use slotlab_ui_protocol::view::data::{DataView, KeyTotals};
 const WIDE_HEADER: (f64, f64) = (900.0, 600.0);
 
 /// The top bar of a session.
-pub fn draw(session: &Session) -> Top {
+pub fn draw(session: &Session) -> TopBar {
     let lang = session.page.lang;
     let PillState { tone, title, detail } = match &session.run {
         _ if session.navigation.topic == Topic::Build => {
-            let id = if session.builder.steps().is_some() {
+            let id = if session.tools.builder.steps().is_some() {
                 "state-create-steps"
             } else {
                 "state-not-created"
@@ -38,14 +38,14 @@ pub fn draw(session: &Session) -> Top {
         }
     };
     let page = &session.page;
-    let log = page.open.console && page.console == ConsoleTab::Log;
-    Top { tone, state: title, detail, log }
+    let is_log_open = page.open.console && page.console == ConsoleTab::Log;
+    TopBar { tone, state: title, detail, is_log_open }
 }
 
 /// Puts the count of keys into the status, if there are keys. A detail that names nodes stays in front of it.
-pub(crate) fn count_keys(top: &mut Top, data: &DataView, page: &Page) {
+pub(crate) fn count_keys(top: &mut TopBar, data: &DataView, page: &Page) {
     let has_count = !data.status.is_empty() && top.tone != "pill idle";
-    if page.window.0 < WIDE_HEADER.0 || page.window.1 < WIDE_HEADER.1 {
+    if page.window_size.0 < WIDE_HEADER.0 || page.window_size.1 < WIDE_HEADER.1 {
         let has_nodes_down = top.tone == "pill weak" && data.totals.served == data.totals.total();
         if !has_nodes_down {
             top.detail =
@@ -67,5 +67,5 @@ fn short_count(lang: Lang, keys: KeyTotals) -> String {
         KeyTotals { lost: 1.., .. } => ("data-lost", keys.lost),
         _ => ("data-keys", keys.served),
     };
-    counted(lang, id, count as u32)
+    text_with_count(lang, id, count as u32)
 }

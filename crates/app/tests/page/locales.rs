@@ -4,7 +4,7 @@ use slotlab_app::lessons::view::glossary;
 use slotlab_app::lessons::view::glossary::TERMS;
 use slotlab_client_tools::compose::DiagnosticCode;
 use slotlab_common::i18n::{self, Lang, ids};
-use slotlab_common::model::Fact;
+use slotlab_common::model::ServerEvent;
 use slotlab_common::primitives::NodeId;
 use std::collections::BTreeSet;
 use std::fs;
@@ -137,12 +137,12 @@ fn every_other_sentence_is_used_by_the_code() {
 fn every_term_has_a_name_and_two_sentences_in_both_languages() {
     for lang in Lang::ALL {
         for term in TERMS {
-            let (name, says) = (term.name(lang), term.says(lang));
+            let (name, description) = (term.name(lang), term.definition(lang));
             let at = format!("{}: {}", lang.tag(), term.id);
-            assert!(!name.starts_with("term-") && !says.starts_with("term-"), "{at} has no words");
-            let sentences = says.matches(['.', '?']).count();
-            assert!((2..=4).contains(&sentences), "{at}: {says}");
-            assert!(says.chars().count() < 260, "{at} is longer than a card: {says}");
+            assert!(!name.starts_with("term-") && !description.starts_with("term-"), "{at} has no words");
+            let sentences = description.matches(['.', '?']).count();
+            assert!((2..=4).contains(&sentences), "{at}: {description}");
+            assert!(description.chars().count() < 260, "{at} is longer than a card: {description}");
         }
     }
 }
@@ -166,8 +166,8 @@ fn every_marked_word_leads_to_a_term() {
 #[test]
 fn a_sentence_names_nodes_as_people_do() {
     let names = |id: NodeId| format!("700{}", id.0[0]);
-    let fail = Fact::Fail { peer: NodeId([1; 20]), reports: 2, needed: 2 };
-    let say = |lang| i18n::fact(lang, "7002", &fail, &names);
+    let fail = ServerEvent::Fail { peer: NodeId([1; 20]), reports: 2, needed: 2 };
+    let say = |lang| i18n::server_event(lang, "7002", &fail, &names);
     assert_eq!(say(Lang::En), "7002 marks 7001 FAIL: 2 masters report it, 2 needed");
     assert_eq!(
         say(Lang::Ko),

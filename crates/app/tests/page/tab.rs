@@ -3,7 +3,7 @@
 use crate::browser::Browser;
 use crate::view::{self, View};
 use slotlab_app::Session;
-use slotlab_app::controls::partition_draft::PartitionMsg;
+use slotlab_app::controls::partition_draft::PartitionMessage;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_ui_protocol::msg::{BrowserMessage, ConsoleMessage, Message, Navigation, PlaybackMessage};
 use slotlab_ui_protocol::page::{NarrationPace, StageKind};
@@ -60,7 +60,7 @@ impl Tab {
         self.view().stage.labels.into_iter().flat_map(|it| it.lines).map(|it| it.text).collect()
     }
     pub(crate) fn say(&mut self, line: &str) {
-        self.send(ConsoleMessage::Say(line.into()));
+        self.send(ConsoleMessage::RunLine(line.into()));
         self.play(1);
     }
     pub(crate) fn view(&self) -> View {
@@ -78,9 +78,9 @@ impl Tab {
     }
     /// Begins a partition around these nodes.
     pub(crate) fn mark(&mut self, names: &[&str]) {
-        self.send(Message::Partition(PartitionMsg::Draw));
+        self.send(Message::Partition(PartitionMessage::Draw));
         let nodes = names.iter().map(|name| self.node(name)).collect();
-        self.send(Message::Partition(PartitionMsg::Around(nodes)));
+        self.send(Message::Partition(PartitionMessage::MarkEnclosed(nodes)));
     }
     pub(crate) fn show(&mut self, view: StageKind) -> Diagram {
         self.navigate(Navigation::View(view));

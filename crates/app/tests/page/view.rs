@@ -3,10 +3,10 @@
 pub(crate) use slotlab_app::view::{View, of};
 
 use slotlab_app::Session;
-use slotlab_app::lessons::ClassMsg;
+use slotlab_app::lessons::LessonsMessage;
 use slotlab_app::inspect::card_with_details;
 use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::requests::RequestsMsg;
+use slotlab_ui_protocol::msg::requests::RequestsMessage;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::card::{Block, Card, CardKind};
 use slotlab_ui_protocol::view::data::DrawnHop;
@@ -83,23 +83,23 @@ pub(crate) fn learn(session: &Session) -> LearnView {
 /// The lesson that a link of the Learn page opens.
 fn lesson_id(link: &LearnLink) -> Option<String> {
     match &link.open {
-        Message::Class(ClassMsg::Enter(id)) => Some(id.clone()),
+        Message::Lessons(LessonsMessage::Enter(id)) => Some(id.clone()),
         _ => None,
     }
 }
 
 /// The progress that the Learn page shows for a lesson, which is found by searching for its id.
 pub(crate) fn lesson_state(session: &mut Session, id: &str) -> Option<LinkState> {
-    session.update(Message::Class(ClassMsg::Search(id.into())));
-    let found = learn(session).found?;
-    session.update(Message::Class(ClassMsg::Search(String::new())));
+    session.update(Message::Lessons(LessonsMessage::Search(id.into())));
+    let found = learn(session).search_results?;
+    session.update(Message::Lessons(LessonsMessage::Search(String::new())));
     found.into_iter().find(|it| lesson_id(it).is_some_and(|it| it == id)).map(|it| it.state)
 }
 
 /// The lessons that the Learn page's search has found.
 #[track_caller]
 pub(crate) fn found(session: &Session) -> Vec<String> {
-    learn(session).found.iter().flatten().filter_map(lesson_id).collect()
+    learn(session).search_results.iter().flatten().filter_map(lesson_id).collect()
 }
 
 /// The hops on the ring, each after the nodes at its end.
@@ -114,10 +114,10 @@ pub(crate) fn hops(session: &Session) -> String {
 
 /// The message that ends the drawing of a request at once.
 pub(crate) fn finish_hops() -> Message {
-    RequestsMsg::Present.into()
+    RequestsMessage::ShowLatest.into()
 }
 
 /// The parts of the view that change on every frame.
-pub(crate) fn moment(session: &Session, view: &slotlab_app::view::View) -> slotlab_app::view::frame::Moment {
+pub(crate) fn moment(session: &Session, view: &slotlab_app::view::View) -> slotlab_ui_protocol::view::moment::Moment {
     slotlab_app::view::frame::draw(session, &view.stage, &view.taken, &view.timeline)
 }

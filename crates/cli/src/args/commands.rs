@@ -1,7 +1,7 @@
 //! The commands with their flags and help texts. Those of `check`, `compare` and `search` are in `what_if::args`.
 
 use crate::flags::{STYLES, command, number, option, path, repeated, switch};
-use crate::record::PAGE;
+use crate::record::DEFAULT_PAGE;
 use crate::{source, what_if};
 use clap::{Arg, ArgAction, Command, ValueHint, value_parser};
 use clap_complete::Shell;
@@ -84,7 +84,7 @@ fn recordings() -> [Command; 4] {
         .arg(run.clone().allow_hyphen_values(true)),
         command("link", "Print the URL that opens a recorded run in the page", "", &["link run.json"])
             .arg(run.clone().value_name("FILE"))
-            .arg(option("page", "ADDRESS", "The page's URL").default_value(PAGE)),
+            .arg(option("page", "ADDRESS", "The page's URL").default_value(DEFAULT_PAGE)),
         command(
             "export",
             "Write a recorded run as a project for real containers",

@@ -8,7 +8,7 @@ use slotlab_app::formats::assignment::AssignmentError;
 use slotlab_app::formats::handout::parse_exercise;
 use slotlab_app::formats::lesson::Lesson;
 use slotlab_app::formats::library::LessonLibrary;
-use slotlab_app::formats::{Handout, Homework};
+use slotlab_app::formats::{Handout, Assignment};
 use std::path::Path;
 
 static LESSONS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/$SLOTLAB_ASSETS/www/lessons");
@@ -26,7 +26,7 @@ pub(super) fn find(
     library: &LessonLibrary,
     hand_ins: &[Upload],
     lang: Lang,
-) -> Result<(Vec<Lesson>, Option<Homework>), String> {
+) -> Result<(Vec<Lesson>, Option<Assignment>), String> {
     let is_file = Path::new(which).is_file();
     if which == "course" && !is_file {
         return Ok((library.course_excerpts(hand_ins), None));
@@ -36,22 +36,22 @@ pub(super) fn find(
     if is_file && text.trim().is_empty() {
         return Err(format!("{place}: the file is empty"));
     }
-    let assignment = Homework::read(&text);
+    let assignment = Assignment::read(&text);
     let handouts = match &assignment {
         Some(Ok(assignment)) => assignment.exercises.clone(),
-        Some(Err(AssignmentError::Newer)) => {
+        Some(Err(AssignmentError::NewerVersion)) => {
             return Err(format!("{place}: a newer Slotlab made this assignment"));
         }
         Some(Err(_)) => return Err(format!("{place}: the assignment's link is damaged")),
         None => vec![match Handout::read(&text) {
             Some(handout) => handout,
             None if is_file => Handout::File(text),
-            None => Handout::Known(text),
+            None => Handout::BuiltIn(text),
         }],
     };
     let lesson = |handout| match handout {
         Handout::File(text) => parse_exercise(&text).map_err(|error| format!("{place}: {error}")),
-        Handout::Known(name) => {
+        Handout::BuiltIn(name) => {
             library.assignable(lang).find(|it| it.key() == name).cloned().ok_or_else(|| {
                 let mut names: Vec<&str> = library.exercises(lang).map(Lesson::key).collect();
                 names.sort_unstable();

@@ -2,7 +2,7 @@
 //! it is reported and the others are still graded.
 
 use slotlab_app::classroom::view::command_line::submitters::names_submitter;
-use slotlab_common::model::files::{Upload, UploadBatch, UploadError, decode_text, is_noise};
+use slotlab_common::model::files::{Upload, UploadBatch, UploadError, decode_text, is_ignored};
 use slotlab_ui_protocol::workbook;
 use std::collections::BTreeSet;
 use std::ffi::{OsStr, OsString};
@@ -79,7 +79,7 @@ fn read_folder(
     entries.sort_by_key(fs::DirEntry::file_name);
     for entry in entries {
         let (path, shown) = (entry.path(), format!("{prefix}{}", name(&entry.file_name())));
-        if is_noise(&shown) || batch.is_full() {
+        if is_ignored(&shown) || batch.is_full() {
             continue;
         }
         if path.is_dir() {

@@ -111,7 +111,7 @@ impl<'a> Findings<'a> {
         reply: &BlockReply,
         options: &TestOptions,
     ) -> Option<String> {
-        let (name, seconds) = (command.first_line(), reply.waited / 1000);
+        let (name, seconds) = (command.first_line(), reply.waited_ms / 1000);
         let waited =
             |advice| format!("waited {seconds} s for the cluster before `{name}`; {advice}");
         let warning = match diff::wait_comment(command, reply, options.lang) {
@@ -160,7 +160,7 @@ impl<'a> Findings<'a> {
             }
             return Some(mismatch);
         }
-        if reply.comparison.has_only_remarks {
+        if reply.comparison.has_only_comments {
             self.warnings.push((
                 command.line,
                 format!("not checked: `{name}` has only remarks as its output"),

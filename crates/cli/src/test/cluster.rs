@@ -90,7 +90,7 @@ impl Cluster {
         site: &Site<'_>,
     ) -> Result<(), String> {
         let path = site.find(source)?;
-        site.unpublished(source, &path).map_or(Ok(()), Err)?;
+        site.unpublished_error(source, &path).map_or(Ok(()), Err)?;
         let option = |name: &str| options.get(name).map_or("", String::as_str);
         let listed = option("files").split(',').map(|it| it.trim().trim_start_matches("./"));
         let mut missing = vec![path.file_name().unwrap_or_default().to_string_lossy().into_owned()];
@@ -110,9 +110,9 @@ impl Cluster {
     /// The project's error about `x-slotlab-create-output`, if any. Other errors may be an article's subject, but with
     /// this one `--update` would replace its real node ids.
     fn pin_error(&self) -> Option<String> {
-        let project = compose::read(self.session.bench.files());
+        let project = compose::read(self.session.editor.files());
         let diagnostic = project.diagnostics.iter().find(|it| it.arg("key") == Some(PIN_KEY))?;
-        Some(diagnostic.localize(self.session.page.lang).says)
+        Some(diagnostic.localize(self.session.page.lang).description)
     }
 
     fn request(&mut self, mut request: Value) -> Result<Value, String> {

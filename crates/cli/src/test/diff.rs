@@ -67,7 +67,7 @@ pub(super) fn check<'a>(
         Some("the command fails or is not simulated. If that is intended, show its error.")
     } else if reply.hangs {
         Some("the command does not end.")
-    } else if removes && reply.open {
+    } else if removes && reply.is_running {
         Some("the command does not end. To record the new output, delete the old.")
     } else if removes && is_unshared {
         Some("the block's cluster name may be mistyped. To record the new output, delete the old.")
@@ -125,7 +125,7 @@ pub(super) fn report_failures(path: &Path, cluster: &[Mismatch<'_>], is_update: 
 pub(super) fn wait_comment(command: &Command, reply: &BlockReply, lang: Lang) -> Option<String> {
     let is_printed = !command.is_excerpt && !command.source.is_empty();
     let mark = if command.prompt.trim() == "#" { "//" } else { "#" };
-    let seconds = reply.waited.div_ceil(1000) as usize;
+    let seconds = reply.waited_ms.div_ceil(1000) as usize;
     (reply.lacks_wait && is_printed).then(|| {
         format!("{mark} {}", text(lang, "block-wait-comment", &[("count", seconds.into())]))
     })
@@ -158,7 +158,7 @@ pub(super) fn warnings(command: &Command, reply: &BlockReply) -> Vec<(usize, Str
     if reply.assumed_yes {
         found.push(format!("answered `yes`, which the block does not show, to `{name}`"));
     }
-    if reply.open && reply.lines.is_empty() && !reply.hangs {
+    if reply.is_running && reply.lines.is_empty() && !reply.hangs {
         found.push(format!("`{name}` has printed nothing, and has not ended"));
     } else if reply.timed_out && !reply.hangs {
         found.push(format!("`{name}` has not ended, and keeps running"));

@@ -27,7 +27,7 @@ pub(super) fn test(path: &Path, text: &str, options: &TestOptions) -> Result<Out
     }
     let lesson = parse_exercise(text)
         .or_else(|_| Lesson::parse("own", text))
-        .map_err(|error| Problem::at(error.line.saturating_sub(1), error.why(options.lang)))?;
+        .map_err(|error| Problem::at(error.line.saturating_sub(1), error.reason(options.lang)))?;
     let students = options.seeds.unwrap_or(DEFAULT_STUDENTS);
     let per_thread = students.div_ceil(rayon::current_num_threads());
     let report = (0..students)

@@ -101,7 +101,7 @@ impl Findings {
             Some(name) => Err(format!("<slotlab-lab> has no attribute `{name}`")),
             None => Cluster::start(&attributes, site),
         };
-        let mut cluster = match started.and_then(|it| mistyped(&it.session, 0).map(|()| it)) {
+        let mut cluster = match started.and_then(|it| check_mistyped(&it.session, 0).map(|()| it)) {
             Ok(cluster) => cluster,
             Err(error) => return self.count(element, Err(error)),
         };
@@ -118,7 +118,7 @@ impl Findings {
 }
 
 /// Fails if a line was mistyped after the first `known` such lines.
-fn mistyped(session: &Session, known: usize) -> Result<(), String> {
+fn check_mistyped(session: &Session, known: usize) -> Result<(), String> {
     let line = inspect::mistyped_lines(session).into_iter().nth(known);
     line.map_or(Ok(()), |it| Err(format!("`{it}` is not a command or a fault that can run")))
 }
@@ -135,7 +135,7 @@ fn check_buttons(session: &mut Session) -> Vec<Result<(), String>> {
         let mut earlier =
             [None].into_iter().chain((0..labels.len()).filter(|it| *it != index).map(Some));
         let works_after = |first: Option<usize>| {
-            session.update(Message::Figure(FigureMessage::Again));
+            session.update(Message::Figure(FigureMessage::Restart));
             first.is_none_or(|it| press(session, it).is_ok()) && press(session, index).is_ok()
         };
         if is_refused && earlier.any(works_after) {
@@ -154,5 +154,5 @@ fn press(session: &mut Session, index: usize) -> Result<(), String> {
     let known = inspect::mistyped_lines(session).len();
     session.update(Message::Figure(FigureMessage::Press(index)));
     slotlab_app::session::figure::skip_to_end(session);
-    slotlab_app::view::notice(session).map_or_else(|| mistyped(session, known), Err)
+    slotlab_app::view::notice(session).map_or_else(|| check_mistyped(session, known), Err)
 }

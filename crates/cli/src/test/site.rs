@@ -123,7 +123,7 @@ impl<'a> Site<'a> {
     }
 
     /// The error if readers will not get the file at `path`.
-    pub(super) fn unpublished(&self, source: &str, path: &Path) -> Option<String> {
+    pub(super) fn unpublished_error(&self, source: &str, path: &Path) -> Option<String> {
         let (_, folder) = BUNDLERS.iter().find(|(name, _)| self.has(name))?;
         let copies = self.published_folders().into_iter().filter(|it| it.join(source).is_file());
         (path == self.folder.join(source) && copies.count() == 1).then(|| {

@@ -9,7 +9,6 @@ use super::site::Site;
 use super::{MAX_FILE_BYTES, Problem, TestOptions, normalize, update};
 use crate::{output, text_file};
 use regex_lite::Regex;
-use slotlab_app::inspect;
 use slotlab_common::i18n::Lang;
 use slotlab_ui_stage::still;
 use std::collections::BTreeMap;
@@ -56,7 +55,7 @@ fn draw(
     let mut cluster = Cluster::start(&attributes, site)?;
     let reel = slotlab_app::view::animation::still(&mut cluster.session, String::new()).ok_or("nothing runs in this element")?;
     let description = reel.still.as_ref().map(|it| it.description.clone()).unwrap_or_default();
-    Ok(Drawing { svg: still::print(&reel).svg(), description })
+    Ok(Drawing { svg: still::render_frames(&reel).svg(), description })
 }
 
 fn content(svg: &str) -> Vec<String> {
@@ -197,7 +196,7 @@ fn save(
     images: &[(&Element, String)],
 ) -> Result<(), Problem> {
     let article =
-        (!images.is_empty()).then(|| update::original(path, text, "adding a still")).transpose()?;
+        (!images.is_empty()).then(|| update::original_text(path, text, "adding a still")).transpose()?;
     // A file that exists is a still that the article names.
     let (named, new): (BTreeMap<_, _>, _) =
         files.iter().cloned().partition(|(file, _)| file.is_file());

@@ -17,7 +17,7 @@ pub(super) fn write(
     document: &Document,
     mismatches: &[&Mismatch<'_>],
 ) -> Result<(), Problem> {
-    let original = original(path, text, "--update")?;
+    let original = original_text(path, text, "--update")?;
     let updated = apply(&original, mismatches);
     if updated.matches("{%").count() < original.matches("{%").count() {
         return Err(Problem::new(
@@ -36,7 +36,7 @@ pub(super) fn write(
 }
 
 /// The file's own text, if it can be changed line by line. `purpose` begins the error.
-pub(super) fn original(path: &Path, text: &str, purpose: &str) -> Result<String, Problem> {
+pub(super) fn original_text(path: &Path, text: &str, purpose: &str) -> Result<String, Problem> {
     let original = path.is_file().then(|| fs::read_to_string(path).ok()).flatten();
     original
         .filter(|it| super::normalize(it) == text && it.lines().count() == text.lines().count())

@@ -4,7 +4,7 @@ use crate::conf::Conf;
 use crate::flags::{Flags, command, number, option, path, repeated, switch};
 use crate::language;
 use crate::notes::Notes;
-use crate::record::PAGE;
+use crate::record::DEFAULT_PAGE;
 use crate::source::{self, ClusterSource};
 use crate::terminal;
 use clap::builder::{PossibleValue, StringValueParser, TypedValueParser};
@@ -233,7 +233,7 @@ fn search() -> Command {
              four, and disconnect for duplicate-write]",
         ),
         path(option("record", "FILE", "Save the run that was found")),
-        option("page", "ADDRESS", "The page's URL, for the link to that run").default_value(PAGE),
+        option("page", "ADDRESS", "The page's URL, for the link to that run").default_value(DEFAULT_PAGE),
         option("seeds", "N|A..B", "The seeds to run, each with ten sequences").default_value("100"),
     ])
 }
@@ -303,7 +303,7 @@ pub(crate) fn read(command: &str, flags: Flags<'_>) -> Result<WhatIfOptions, Str
         setup: flags.get("setup"),
         quiet: flags.value("quiet"),
         verbose: flags.value("verbose") || flags.value("every-case"),
-        notes: Notes::Held(Arc::default()),
+        notes: Notes::Buffered(Arc::default()),
         during,
         undisturbed: flags.value("undisturbed"),
         also: flags.all("also"),

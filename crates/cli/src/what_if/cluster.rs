@@ -59,7 +59,7 @@ pub(super) fn read(
     if matches!(options.source, ClusterSource::Lab(_)) {
         // The setup script may start a server, or stop one on purpose.
         let missing = missing.into_iter().find(|ix| world.node(*ix).is_none());
-        let lacks_cluster = setup.is_none() && world.service().owners().is_empty();
+        let lacks_cluster = setup.is_none() && world.availability().owners().is_empty();
         explain_start(options, &spec, started_at, missing, lacks_cluster);
     }
     if matches!(options.tool, Tool::Check { .. }) {
@@ -97,7 +97,7 @@ fn diagnose(
     };
     let mut world = start_cluster(&spec, create);
     // The script's warnings were noted in its first run.
-    let setup = setup.map(|it| it.with_notes(&Notes::Held(Default::default())));
+    let setup = setup.map(|it| it.with_notes(&Notes::Buffered(Default::default())));
     match setup.map(|it| it.prepare(&mut world)) {
         Some(Err(_)) => outage,
         Some(Ok(())) | None => Outage::of(&world),

@@ -1,33 +1,33 @@
 //! Prints the problems that a cluster or project has before any failure is tried, with their remedies.
 
 use super::args::{FixSearch, Format, Tool, WhatIfOptions};
-use super::printing::{self, Answer};
+use super::printing::{self, ResultKind};
 use crate::{progress, terminal};
 use serde_json::Value;
 use slotlab_common::i18n::text;
 use slotlab_what_if::analysis::Error;
 use slotlab_what_if::analysis::outage::{Findings, Outage, project_error};
-use slotlab_what_if::analysis::remedy::{Remedies, SLICE};
+use slotlab_what_if::analysis::remedy::{Remedies, EVENTS_PER_CALL};
 
 /// The findings, whether they have been printed, and their JSON.
 #[derive(Default)]
-pub(super) struct Diagnosed {
+pub(super) struct DiagnosisOutput {
     pub(super) findings: Findings,
     pub(super) is_printed: bool,
     pub(super) json: Value,
 }
 
-impl Diagnosed {
+impl DiagnosisOutput {
     /// Prints the findings, or keeps them for the JSON.
     pub(super) fn print(&mut self, options: &WhatIfOptions) {
         let findings = &self.findings;
         let is_wanted = |outage: &&Outage| matches!(options.tool, Tool::Check { fix, .. } if fix.runs(outage.is_large()));
-        let remedies = || findings.outage.as_ref().filter(is_wanted)?.remedies().map(tried);
+        let remedies = || findings.outage.as_ref().filter(is_wanted)?.remedies().map(try_remedies);
         if printing::is_full_text(options) {
             let (layout, remedies) = (printing::layout(options), remedies());
             let kind =
-                if findings.outage.is_some() { Answer::Failure } else { Answer::InputErrors };
-            printing::answer(options, kind, |lines| {
+                if findings.outage.is_some() { ResultKind::Failure } else { ResultKind::InputErrors };
+            printing::print_result(options, kind, |lines| {
                 findings.to_text(layout, remedies.as_ref(), lines)
             });
         } else if options.format == Format::Text {
@@ -79,9 +79,9 @@ impl Diagnosed {
     }
 }
 
-fn tried(mut remedies: Remedies) -> Remedies {
+fn try_remedies(mut remedies: Remedies) -> Remedies {
     while !remedies.is_done() {
-        if remedies.advance(SLICE) {
+        if remedies.advance(EVENTS_PER_CALL) {
             let tried = remedies.list().iter().filter(|it| it.outcome.is_some()).count();
             progress::show(Some((tried, remedies.list().len())));
         }

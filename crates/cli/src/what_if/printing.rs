@@ -14,16 +14,16 @@ const SCREEN_LINES: usize = 24;
 
 /// The kind of result that a text report shows.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Answer {
+pub(super) enum ResultKind {
     Pass,
     Failure,
     /// Errors in the input, which are printed to standard error.
     InputErrors,
 }
 
-impl Answer {
-    pub(super) const fn of(has_passed: bool) -> Answer {
-        if has_passed { Answer::Pass } else { Answer::Failure }
+impl ResultKind {
+    pub(super) const fn of(has_passed: bool) -> ResultKind {
+        if has_passed { ResultKind::Pass } else { ResultKind::Failure }
     }
 }
 
@@ -37,13 +37,13 @@ pub(super) fn is_full_text(options: &WhatIfOptions) -> bool {
 }
 
 /// How many lines of the screen are left.
-pub(super) fn room() -> usize {
+pub(super) fn lines_left() -> usize {
     SCREEN_LINES.saturating_sub(terminal::printed_lines())
 }
 
 /// Prints the text that `within` produces for the number of lines available. The remarks are printed in full with
 /// `--verbose`, or after a pass that leaves room for them. Otherwise only their number is printed.
-pub(super) fn answer(options: &WhatIfOptions, kind: Answer, within: impl Fn(usize) -> String) {
+pub(super) fn print_result(options: &WhatIfOptions, kind: ResultKind, within: impl Fn(usize) -> String) {
     let rest =
         |count: usize| text(options.lang, "what-if-more.remarks", &[("count", count.into())]);
     let height = |text: &str| terminal::wrapped(text).lines().count();
@@ -51,14 +51,14 @@ pub(super) fn answer(options: &WhatIfOptions, kind: Answer, within: impl Fn(usiz
     notes.retain(|note| options.verbose || note.severity < Severity::Hint);
     let reserved =
         if notes.is_empty() { 0 } else { height(&format!("slotlab: {}", rest(notes.len()))) };
-    let answer = within(room().saturating_sub(reserved));
+    let answer = within(lines_left().saturating_sub(reserved));
     match kind {
-        Answer::InputErrors => terminal::print_to_stderr(&answer),
-        Answer::Pass | Answer::Failure => terminal::print_verbatim(&answer),
+        ResultKind::InputErrors => terminal::print_to_stderr(&answer),
+        ResultKind::Pass | ResultKind::Failure => terminal::print_verbatim(&answer),
     }
     let mut omitted = 0;
     for note in not_yet_printed(notes, &answer) {
-        if options.verbose || kind == Answer::Pass && height(&note.line()) + reserved <= room() {
+        if options.verbose || kind == ResultKind::Pass && height(&note.line()) + reserved <= lines_left() {
             terminal::print_to_stderr(&note.line());
         } else {
             omitted += 1;
@@ -70,18 +70,18 @@ pub(super) fn answer(options: &WhatIfOptions, kind: Answer, within: impl Fn(usiz
 }
 
 /// Prints the headline of `--quiet` or `--csv`, and the remarks.
-pub(super) fn headline(options: &WhatIfOptions, headline: &Headline) {
+pub(super) fn print_headline(options: &WhatIfOptions, headline: &Headline) {
     let all = headline.to_text();
     match options.format {
         Format::Json => return,
         Format::Csv => terminal::log(terminal::wrapped(&all)),
         Format::Text | Format::Svg => terminal::print(&headline.title),
     }
-    remarks(options, &all);
+    print_notes(options, &all);
 }
 
 /// Prints the remarks that are still held back, except those that `said`, the text printed so far, already contains.
-pub(super) fn remarks(options: &WhatIfOptions, said: &str) {
+pub(super) fn print_notes(options: &WhatIfOptions, said: &str) {
     let has_hints = options.verbose || options.format != Format::Text;
     for note in not_yet_printed(options.notes.take(), said) {
         let is_shown = match note.severity {

@@ -8,11 +8,11 @@ mod shell;
 mod story;
 
 use crate::clock::PacedClock;
-use crate::record::{self, PAGE};
+use crate::record::{self, DEFAULT_PAGE};
 use crate::world::Simulation;
 use slotlab_client_tools::client::snippet::notes::directive_notes;
 use slotlab_common::primitives::{Argv, Reply, quote};
-use slotlab_engine::script::{DIRECTIVES, ScriptRequest, WAIT_TIMEOUT, live, refused};
+use slotlab_engine::script::{DIRECTIVES, ScriptRequest, WAIT_TIMEOUT, live, refusal_message};
 use slotlab_engine::sim::ClientId;
 
 /// The subcommands that only `slotlab serve` has, each as its name, its arguments and its help text.
@@ -75,7 +75,7 @@ pub(crate) fn execute(simulation: &mut Simulation, argv: &Argv, from: ClientId) 
             lines(&story::text(simulation, true))
         }
         ("record", []) => Reply::bulk(simulation.recording().to_json()),
-        ("record", [link]) if link.eq_ignore_ascii_case(b"link") => link_to(simulation, PAGE),
+        ("record", [link]) if link.eq_ignore_ascii_case(b"link") => link_to(simulation, DEFAULT_PAGE),
         ("record", [link, page]) if link.eq_ignore_ascii_case(b"link") => {
             link_to(simulation, &String::from_utf8_lossy(page))
         }
@@ -106,19 +106,19 @@ fn line_of(name: &str, words: &[bytes::Bytes]) -> String {
 fn directive(simulation: &mut Simulation, line: &str, from: ClientId) -> CommandReply {
     match live(&simulation.world, line) {
         Err(trouble) => Some(error(&trouble)),
-        Ok(ScriptRequest::Said(said)) => Some(lines(&said)),
-        Ok(ScriptRequest::Act(actions)) => {
+        Ok(ScriptRequest::Output(said)) => Some(lines(&said)),
+        Ok(ScriptRequest::Apply(actions)) => {
             for action in &actions {
-                if let Err(refusal) = simulation.act(action) {
-                    return Some(error(&refused(&simulation.world, &refusal)));
+                if let Err(refusal) = simulation.apply_action(action) {
+                    return Some(error(&refusal_message(&simulation.world, &refusal)));
                 }
             }
             let notes = directive_notes(&actions);
             Some(if notes.is_empty() { Reply::OK } else { lines(&notes) })
         }
-        Ok(ScriptRequest::Catch(catch)) => {
+        Ok(ScriptRequest::WaitForPacket(catch)) => {
             let until = simulation.world.now() + WAIT_TIMEOUT;
-            simulation.wait_for(from, catch, until);
+            simulation.wait_for_packet(from, catch, until);
             None
         }
     }
@@ -134,15 +134,15 @@ fn run_script(simulation: &mut Simulation, script: &str) -> Reply {
         }
         match live(&simulation.world, line) {
             Err(trouble) => return error(&format!("{line}: {trouble}")),
-            Ok(ScriptRequest::Catch(_)) => {
+            Ok(ScriptRequest::WaitForPacket(_)) => {
                 return error(&format!("{line}: not supported in a script"));
             }
-            Ok(ScriptRequest::Said(more)) => said += &more,
-            Ok(ScriptRequest::Act(actions)) => {
+            Ok(ScriptRequest::Output(more)) => said += &more,
+            Ok(ScriptRequest::Apply(actions)) => {
                 said += &directive_notes(&actions);
                 for action in &actions {
-                    if let Err(refusal) = simulation.act(action) {
-                        let why = refused(&simulation.world, &refusal);
+                    if let Err(refusal) = simulation.apply_action(action) {
+                        let why = refusal_message(&simulation.world, &refusal);
                         return error(&format!("{line}: {why}"));
                     }
                 }
@@ -190,11 +190,11 @@ fn help() -> String {
     let mut said = String::from("SLOTLAB <directive> [<word> ...]. Directives are:");
     let live = DIRECTIVES.iter().filter(|directive| directive.is_live());
     let all = live
-        .map(|directive| [directive.name, directive.args, directive.says])
+        .map(|directive| [directive.name, directive.args, directive.description])
         .chain(SERVE_SUBCOMMANDS);
-    for [name, args, says] in all {
+    for [name, args, description] in all {
         let usage = format!("{} {args}", name.to_uppercase());
-        said += &format!("\n{}\n    {says}", usage.trim_end());
+        said += &format!("\n{}\n    {description}", usage.trim_end());
     }
     said
 }

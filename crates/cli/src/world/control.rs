@@ -1,7 +1,7 @@
 //! Connections to the control port, which takes `SLOTLAB` commands even while no server runs.
 
 use super::{Reader, Simulation, SocketId, commands};
-use slotlab_common::primitives::request::{HTTP_WORDS, Limits, Requests};
+use slotlab_common::primitives::request::{HTTP_WORDS, Limits, RequestParser};
 use slotlab_common::primitives::{Argv, Reply};
 use slotlab_engine::sim::ClientId;
 
@@ -10,7 +10,7 @@ const MAX_REQUEST_BYTES: usize = 4 << 20;
 /// The input of one connection.
 #[derive(Debug, Default)]
 pub(super) struct ControlReader {
-    requests: Requests,
+    requests: RequestParser,
     /// The bytes received since the last complete request.
     pending_bytes: usize,
     /// Whether it has sent an HTTP request, after which its input is discarded.
@@ -22,7 +22,7 @@ impl ControlReader {
     fn read(&mut self, bytes: &[u8]) -> Option<Vec<Argv>> {
         self.requests.feed(bytes);
         self.pending_bytes += bytes.len();
-        let limits = || Limits { largest_bulk: MAX_REQUEST_BYTES as u64, ..Limits::default() };
+        let limits = || Limits { max_bulk_len: MAX_REQUEST_BYTES as u64, ..Limits::default() };
         let mut complete = Vec::new();
         while !self.is_http
             && let Some(argv) = self.requests.next(limits()).ok()?
@@ -51,7 +51,7 @@ impl Simulation {
         };
         let requests = reader.read(bytes);
         if reader.is_http {
-            self.collector.answers.remove(&client);
+            self.collector.replies.remove(&client);
             return self.collector.disconnected.push((client, false));
         }
         let Some(requests) = requests else {

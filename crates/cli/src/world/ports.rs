@@ -27,8 +27,8 @@ impl Simulation {
         let (pending, done) = channel();
         let ip = self.bind;
         let mut targets = boot::ports(self.world.spec());
-        for (&ix, &port) in &self.kept_ports {
-            targets.entry(port).or_insert_with(|| self.world.door_from(Place::Host, ix));
+        for (&ix, &port) in &self.assigned_ports {
+            targets.entry(port).or_insert_with(|| self.world.entry_address(Place::Host, ix));
         }
         // A server that was added to the running lab has its own port from now on.
         for (&port, &there) in &targets {

@@ -29,8 +29,8 @@ impl Simulation {
         self.world.run_until(ready, &mut self.collector);
         let limit = self.world.now() + CREATE_TIMEOUT;
         let mut printed =
-            Printed { text: String::new(), code: None, collector: &mut self.collector };
-        self.record.act(&mut self.world, create, &mut printed).map_err(|why| why.to_string())?;
+            CapturedOutput { text: String::new(), code: None, collector: &mut self.collector };
+        self.recorder.apply_action(&mut self.world, create, &mut printed).map_err(|why| why.to_string())?;
         while printed.code.is_none() && self.world.step_event(limit, &mut printed) {}
         let (code, text) = (printed.code, printed.text);
         if code != Some(0) {
@@ -46,9 +46,9 @@ impl Simulation {
     /// Runs until all servers that are not down answer, and asks for their ports to be opened.
     pub(crate) fn start_servers(&mut self) {
         let spec = self.world.spec();
-        let starts = |it: &&Container| !it.down && matches!(it.program, Program::Server(_));
+        let starts = |it: &&Container| !it.starts_stopped && matches!(it.program, Program::Server(_));
         let total = spec.containers.iter().filter(starts).count();
-        let limit = self.world.now() + World::made_within(spec) + START_TIMEOUT;
+        let limit = self.world.now() + World::creation_deadline(spec) + START_TIMEOUT;
         self.run_until_all(total, "started", limit, |world| world.nodes().count());
         self.run_until_all(total, "ready", self.world.now() + WRITABLE_DELAY, |world| {
             world.nodes().filter(|(_, node)| node.cluster().state_ok()).count()
@@ -60,7 +60,7 @@ impl Simulation {
     /// Runs and records a setup script. Returns the ports, with those of the servers that it added.
     pub(crate) fn set_up(&mut self, setup: &Setup) -> Result<Vec<PortMap>, String> {
         setup.run(&mut self.world, &mut self.collector, |world, action, log| {
-            self.record.act(world, action, log)
+            self.recorder.apply_action(world, action, log)
         })?;
         self.sync_ports();
         self.clock = PacedClock::start(self.world.now(), self.clock.speed());
@@ -93,13 +93,13 @@ impl Simulation {
 }
 
 /// A log sink that captures the output and exit code of the `redis-cli` that creates the cluster.
-struct Printed<'a> {
+struct CapturedOutput<'a> {
     text: String,
     code: Option<i32>,
     collector: &'a mut Collector,
 }
 
-impl Log for Printed<'_> {
+impl Log for CapturedOutput<'_> {
     fn entry(&mut self, entry: Entry) {
         match &entry.kind {
             EntryKind::Output(output) => self.text += &String::from_utf8_lossy(&output.bytes),

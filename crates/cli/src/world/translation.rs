@@ -27,7 +27,7 @@ impl Simulation {
         while let Some((client, pending)) = self.collector.pending.pop_first() {
             if let Some(bytes) = self.translate_for(client, pending) {
                 // The client may have been disconnected.
-                _ = self.act(&Action::Took { client, bytes });
+                _ = self.apply_action(&Action::BytesAccepted { client, bytes });
             }
         }
     }
@@ -40,9 +40,9 @@ impl Simulation {
             &self.world,
             connection.local,
             self.collector.fallback_port?,
-            &self.kept_ports,
+            &self.assigned_ports,
         );
-        let others = self.collector.answers.remove(&client).unwrap_or_default();
+        let others = self.collector.replies.remove(&client).unwrap_or_default();
         let (mut output, mut copied) = (Vec::new(), 0);
         for PendingReply { offset, mut reply, protocol } in pending {
             output.extend_from_slice(&others[copied..offset]);
@@ -54,7 +54,7 @@ impl Simulation {
             connection.removed_bytes += original.len().saturating_sub(output.len() - start);
         }
         output.extend_from_slice(&others[copied..]);
-        self.collector.answers.insert(client, output);
+        self.collector.replies.insert(client, output);
         (REPORT_BYTES <= connection.removed_bytes)
             .then(|| std::mem::take(&mut connection.removed_bytes) as u64)
     }

@@ -1,7 +1,7 @@
 //! Grades the class in `tests/cases/moodle`, to test each row of its README and the options that a refusal suggests.
 
 use super::{Action, ContainerIx, grade_with_status, hand_in};
-use slotlab_app::formats::{AnswerLog, ExerciseAttempt, HandIn, Handout, Homework, Submission};
+use slotlab_app::formats::{AnswerLog, ExerciseAttempt, HandIn, Handout, Assignment, Submission};
 use std::path::Path;
 
 const SCORES: [&str; 6] = ["10", "0", "1.67", "5", "10", "0"];
@@ -160,7 +160,7 @@ fn unpacked_folders_decide_whose_work_it_is_and_match_settles_the_rest() {
 fn first_week(status: i32, words: &str) -> (String, String) {
     let assignment = |id| {
         let mut homework =
-            Homework::new(format!("Week {id}"), vec![Handout::Known("two-masters".into())]);
+            Assignment::new(format!("Week {id}"), vec![Handout::BuiltIn("two-masters".into())]);
         (homework.id, homework.has_points) = (id, true);
         homework.to_link().into_bytes()
     };

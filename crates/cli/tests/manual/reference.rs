@@ -2,7 +2,7 @@
 
 use super::{captures, in_repository, read};
 use crate::support;
-use slotlab_what_if::checks::{ACTION_NAMES, ANSWERS, ExpressionType, Predicate, TABLE};
+use slotlab_what_if::checks::{ACTION_NAMES, ANSWERS, ExpressionType, CheckFunction, TABLE};
 
 const START: &str = "<!-- generated -->";
 const END: &str = "<!-- end -->";
@@ -89,19 +89,19 @@ fn prose(text: &str) -> String {
 
 #[test]
 fn the_checks_are_those_of_the_table() {
-    let check_row = |check: &Predicate| {
-        let kind = match check.gives {
-            ExpressionType::Truth => "boolean".to_owned(),
-            ExpressionType::Span => "duration".to_owned(),
+    let check_row = |check: &CheckFunction| {
+        let kind = match check.result_type {
+            ExpressionType::Bool => "boolean".to_owned(),
+            ExpressionType::Duration => "duration".to_owned(),
             other if check.values.is_empty() => other.key().to_owned(),
             _ => code_list(check.values),
         };
-        row(&[&format!("`{}`", check.usage()), &kind, check.says])
+        row(&[&format!("`{}`", check.usage()), &kind, check.description])
     };
     let [past, present] = [true, false].map(|past| {
         table(
             &["Check", "Result", "Meaning"],
-            TABLE.iter().filter(|it| it.past == past).map(check_row),
+            TABLE.iter().filter(|it| it.supports_past == past).map(check_row),
         )
     });
     let names =

@@ -16,7 +16,7 @@ pub const USAGE: &str = include_str!("usage.txt");
 /// The warning that `-a` and `-u` print.
 pub const PASSWORD_WARNING: &str = "Warning: Using a password with '-a' or '-u' option on the \
                                     command line interface may not be safe.\n";
-const WEIGHTS_TWICE: &str = "WARNING: you cannot use --cluster-weight more than once.\nYou can set \
+const DUPLICATE_WEIGHT_ERROR: &str = "WARNING: you cannot use --cluster-weight more than once.\nYou can set \
                              more weights by adding them as a space-separated list, ie:\n\
                              --cluster-weight n1=w n2=w\n";
 const VERSION: &str = "redis-cli 7.0.15\n";
@@ -33,7 +33,7 @@ pub struct Options {
     /// `--user`
     pub user: Option<String>,
     /// Whether to warn about a password on the command line. `--no-auth-warning` turns it off.
-    pub warn_of_auth: bool,
+    pub warns_about_auth: bool,
     /// `-r`: how many times the command is run. A negative number means forever.
     pub repeat: i64,
     /// `-i`: the pause after each run.
@@ -41,9 +41,9 @@ pub struct Options {
     /// `-n`
     pub db: i64,
     /// `-c`: follow MOVED and ASK.
-    pub follow: bool,
+    pub follows_redirects: bool,
     /// `-e`: errors go to standard error and make the exit code 1.
-    pub errors_exit: bool,
+    pub exits_on_error: bool,
     /// `-3`
     pub resp3: bool,
     /// `--quoted-input`
@@ -142,12 +142,12 @@ impl Default for Options {
             port: 6379,
             auth: None,
             user: None,
-            warn_of_auth: true,
+            warns_about_auth: true,
             repeat: 1,
             interval: Millis(0),
             db: 0,
-            follow: false,
-            errors_exit: false,
+            follows_redirects: false,
+            exits_on_error: false,
             resp3: false,
             quoted_input: false,
             verbose: false,
@@ -229,11 +229,11 @@ pub fn parse(argv: &[String]) -> Result<Options, EarlyExit> {
     while let Some(word) = argv.get(at) {
         let taken = match options.modes.take(word, argv.get(at + 1))? {
             0 => take_option(&mut options, word, &argv[at + 1..])?,
-            count => Taken::Words(count),
+            count => ParsedOption::Words(count),
         };
         at += match taken {
-            Taken::Words(count) => count,
-            Taken::CommandStarts => {
+            ParsedOption::Words(count) => count,
+            ParsedOption::CommandStart => {
                 options.command = argv[at..].to_vec();
                 break;
             }
@@ -244,27 +244,27 @@ pub fn parse(argv: &[String]) -> Result<Options, EarlyExit> {
 }
 
 /// The result of parsing one option: the number of words consumed, or that the command starts here.
-enum Taken {
+enum ParsedOption {
     Words(usize),
-    CommandStarts,
+    CommandStart,
 }
 
-fn take_option(options: &mut Options, word: &str, rest: &[String]) -> Result<Taken, EarlyExit> {
+fn take_option(options: &mut Options, word: &str, rest: &[String]) -> Result<ParsedOption, EarlyExit> {
     match (modes::original_name(word), rest.first()) {
-        ("-u", Some(uri)) => uri::apply(uri, options).map(|()| Taken::Words(2)),
+        ("-u", Some(uri)) => uri::apply(uri, options).map(|()| ParsedOption::Words(2)),
         ("--cluster", name) => take_cluster(options, name, rest),
         ("--cluster-weight", Some(_)) => take_weights(options, rest),
         ("--help", _) | ("-h", None) => Err(EarlyExit::usage(0)),
         ("-v" | "--version", _) => {
             Err(EarlyExit { stream: OutputStream::Stdout, text: VERSION.to_owned(), code: 0 })
         }
-        (flag, _) if set_flag(options, flag) => Ok(Taken::Words(1)),
-        (name, Some(value)) if set_value(options, name, value) => Ok(Taken::Words(2)),
+        (flag, _) if set_flag(options, flag) => Ok(ParsedOption::Words(1)),
+        (name, Some(value)) if set_value(options, name, value) => Ok(ParsedOption::Words(2)),
         _ if word.starts_with('-') => Err(EarlyExit::error(format!(
             "Unrecognized option or bad number of args for: '{word}'\n"
         ))),
-        _ if options.cluster.is_some() => Ok(Taken::Words(take_late_args(options, word, rest))),
-        _ => Ok(Taken::CommandStarts),
+        _ if options.cluster.is_some() => Ok(ParsedOption::Words(take_late_args(options, word, rest))),
+        _ => Ok(ParsedOption::CommandStart),
     }
 }
 
@@ -273,25 +273,25 @@ fn take_cluster(
     options: &mut Options,
     name: Option<&String>,
     rest: &[String],
-) -> Result<Taken, EarlyExit> {
+) -> Result<ParsedOption, EarlyExit> {
     let Some(name) = name.filter(|_| options.cluster.is_none()) else {
         return Err(EarlyExit::usage(1));
     };
     let args: Vec<String> = words_before_option(&rest[1..]);
     let taken = 2 + args.len();
     options.cluster = Some(ClusterCommand { name: name.clone(), args });
-    Ok(Taken::Words(taken))
+    Ok(ParsedOption::Words(taken))
 }
 
 /// `--cluster-weight <node=weight words>`
-fn take_weights(options: &mut Options, rest: &[String]) -> Result<Taken, EarlyExit> {
+fn take_weights(options: &mut Options, rest: &[String]) -> Result<ParsedOption, EarlyExit> {
     let weights = &mut options.cluster_options.weights;
     if !weights.is_empty() {
-        return Err(EarlyExit::error(WEIGHTS_TWICE));
+        return Err(EarlyExit::error(DUPLICATE_WEIGHT_ERROR));
     }
     let words = rest.iter().take_while(|w| !w.starts_with("--") && w.contains('='));
     weights.extend(words.cloned());
-    Ok(Taken::Words(1 + weights.len()))
+    Ok(ParsedOption::Words(1 + weights.len()))
 }
 
 /// Takes words that follow an option as the arguments of the `--cluster` subcommand, if it has none yet. Otherwise the
@@ -312,8 +312,8 @@ fn words_before_option(words: &[String]) -> Vec<String> {
 fn set_flag(options: &mut Options, name: &str) -> bool {
     let cluster = &mut options.cluster_options;
     match name {
-        "-c" => options.follow = true,
-        "-e" => options.errors_exit = true,
+        "-c" => options.follows_redirects = true,
+        "-e" => options.exits_on_error = true,
         "-2" => options.resp3 = false,
         "-3" => options.resp3 = true,
         "--raw" => options.format = Some(ReplyFormat::Raw),
@@ -324,7 +324,7 @@ fn set_flag(options: &mut Options, name: &str) -> bool {
             options.resp3 = true;
         }
         "--quoted-input" => options.quoted_input = true,
-        "--no-auth-warning" => options.warn_of_auth = false,
+        "--no-auth-warning" => options.warns_about_auth = false,
         "--verbose" => options.verbose = true,
         "--cluster-yes" => cluster.yes = true,
         "--cluster-search-multiple-owners" => cluster.search_multiple_owners = true,

@@ -7,7 +7,7 @@ use super::connection::{LINK, OnFailure};
 use super::format::{as_received, format};
 use super::io::{CliAnswer, Request};
 use super::state::{BulkProgress, CliPhase, SessionState};
-use super::tape::{Flow, Stop, Tape};
+use super::tape::{Flow, Stop, ReplayLog};
 use crate::cli::args::ReplyFormat;
 use slotlab_common::primitives::quote::split;
 use slotlab_common::primitives::{Argv, Millis, Reply};
@@ -19,19 +19,19 @@ const DEFAULT_PIPE_TIMEOUT: Millis = Millis(30_000);
 const END_MARKER: &str = "slotlab-end-of-input";
 
 /// All of standard input.
-pub(super) fn read_stdin(tape: &mut Tape) -> Flow<Vec<u8>> {
+pub(super) fn read_stdin(tape: &mut ReplayLog) -> Flow<Vec<u8>> {
     let mut input = Vec::new();
-    while let CliAnswer::Line(Some(bytes)) = tape.ask(Request::ReadBytes { most: READ_SIZE })? {
+    while let CliAnswer::Line(Some(bytes)) = tape.request(Request::ReadBytes { most: READ_SIZE })? {
         input.extend_from_slice(&bytes);
     }
     Ok(input)
 }
 
 /// Connects, or sends the next command. The session stays in its first phase until it exits.
-pub(super) fn advance(state: &mut SessionState, tape: &mut Tape) -> Flow<CliPhase> {
+pub(super) fn advance(state: &mut SessionState, tape: &mut ReplayLog) -> Flow<CliPhase> {
     let setup = state.setup.clone();
     state.bulk = Some(match state.bulk.take() {
-        None if !state.connection.open(tape, &setup.options, OnFailure::Tell)? => {
+        None if !state.connection.open(tape, &setup.options, OnFailure::Print)? => {
             return Err(Stop::Exit(1));
         }
         None if setup.options.modes.pipe => {
@@ -53,12 +53,12 @@ pub(super) fn advance(state: &mut SessionState, tape: &mut Tape) -> Flow<CliPhas
     Ok(CliPhase::Begin)
 }
 
-fn fail<T>(tape: &mut Tape, message: impl Into<Bytes>) -> Flow<T> {
-    tape.err(message);
+fn fail<T>(tape: &mut ReplayLog, message: impl Into<Bytes>) -> Flow<T> {
+    tape.print_stderr(message);
     Err(Stop::Exit(1))
 }
 
-fn scan(state: &SessionState, tape: &mut Tape, cursor: Bytes) -> Flow<BulkProgress> {
+fn scan(state: &SessionState, tape: &mut ReplayLog, cursor: Bytes) -> Flow<BulkProgress> {
     let setup = &state.setup;
     let mut words = vec![b"SCAN".to_vec(), cursor.to_vec()];
     words.extend(setup.options.modes.pattern.iter().flat_map(|it| [b"MATCH".to_vec(), it.clone()]));
@@ -75,10 +75,10 @@ fn scan(state: &SessionState, tape: &mut Tape, cursor: Bytes) -> Flow<BulkProgre
     };
     let style = if setup.format == ReplyFormat::Standard { setup.format } else { ReplyFormat::Raw };
     if !keys.is_empty() {
-        tape.out(keys.iter().flat_map(|key| format(key, style, false)).collect::<Vec<u8>>());
+        tape.print_stdout(keys.iter().flat_map(|key| format(key, style, false)).collect::<Vec<u8>>());
     }
     if setup.options.interval != Millis(0) {
-        tape.ask(Request::Sleep(setup.options.interval))?;
+        tape.request(Request::Sleep(setup.options.interval))?;
     }
     if cursor == "0" {
         Err(Stop::Exit(0))
@@ -88,39 +88,39 @@ fn scan(state: &SessionState, tape: &mut Tape, cursor: Bytes) -> Flow<BulkProgre
 }
 
 /// Sends a command. Of the replies only errors are shown.
-fn pipe(tape: &mut Tape, argv: Argv) -> Flow<Reply> {
+fn pipe(tape: &mut ReplayLog, argv: Argv) -> Flow<Reply> {
     let Some(reply) = tape.call(LINK, argv)? else {
         return fail(tape, "Error reading replies from server\n");
     };
     if let Reply::Error(text) = &reply {
-        tape.err([&text[..], b"\n"].concat());
+        tape.print_stderr([&text[..], b"\n"].concat());
     }
     Ok(reply)
 }
 
 fn finish_pipe<T>(
     state: &SessionState,
-    tape: &mut Tape,
+    tape: &mut ReplayLog,
     mut replies: u64,
     mut errors: u64,
 ) -> Flow<T> {
-    tape.out("All data transferred. Waiting for the last reply...\n");
+    tape.print_stdout("All data transferred. Waiting for the last reply...\n");
     let reply = pipe(tape, Argv::new(["ECHO", END_MARKER]))?;
     if reply == Reply::bulk(END_MARKER) {
-        tape.out("Last reply received from server.\n");
+        tape.print_stdout("Last reply received from server.\n");
     } else {
         // Without a password, for example, the marker never comes back.
         let timeout = state.setup.options.modes.pipe_timeout.unwrap_or(DEFAULT_PIPE_TIMEOUT);
-        tape.ask(if timeout.0 == 0 {
+        tape.request(if timeout.0 == 0 {
             Request::Listen { link: LINK }
         } else {
             Request::Sleep(timeout)
         })?;
-        tape.err(format!("No replies for {} seconds: exiting.\n", timeout.0 / 1000));
+        tape.print_stderr(format!("No replies for {} seconds: exiting.\n", timeout.0 / 1000));
         replies += 1;
         errors += 1 + u64::from(reply.as_error().is_some());
     }
-    tape.out(format!("errors: {errors}, replies: {replies}\n"));
+    tape.print_stdout(format!("errors: {errors}, replies: {replies}\n"));
     Err(Stop::Exit(i32::from(0 < errors)))
 }
 

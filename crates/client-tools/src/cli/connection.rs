@@ -5,7 +5,7 @@
 
 use crate::cli::args::Options;
 use crate::cli::io::{CliAnswer, LinkId, Request};
-use crate::cli::tape::{Flow, Tape};
+use crate::cli::tape::{Flow, ReplayLog};
 use slotlab_common::primitives::resp::Protocol;
 use slotlab_common::primitives::{Argv, Reply};
 
@@ -18,7 +18,7 @@ pub enum OnFailure {
     /// Print nothing. The next command will try again and report the failure.
     Quiet,
     /// Print the error at once.
-    Tell,
+    Print,
 }
 
 /// A session's connection.
@@ -29,7 +29,7 @@ pub struct CliConnection {
     /// The port that it is connected to, or will connect to next.
     pub port: i32,
     /// Whether it is open, as far as the client has noticed.
-    pub open: bool,
+    pub is_open: bool,
     /// The database to select.
     pub wanted_db: i64,
     /// The database that is selected.
@@ -48,7 +48,7 @@ impl CliConnection {
         CliConnection {
             host: options.host.clone(),
             port: options.port,
-            open: false,
+            is_open: false,
             wanted_db: options.db,
             db: 0,
             in_multi: false,
@@ -58,7 +58,7 @@ impl CliConnection {
     }
     /// The interactive prompt, such as `127.0.0.1:7001[2](TX)> `.
     pub fn prompt(&self) -> String {
-        if !self.open {
+        if !self.is_open {
             return "not connected> ".to_owned();
         }
         let host =
@@ -73,49 +73,49 @@ impl CliConnection {
         self.port = port;
     }
     /// Marks the connection as closed after it broke.
-    pub fn lost(&mut self) {
-        self.open = false;
+    pub fn mark_closed(&mut self) {
+        self.is_open = false;
     }
 
     /// Reconnects, authenticates, selects the database and switches the protocol. Returns whether all of that
     /// succeeded.
     pub fn open(
         &mut self,
-        tape: &mut Tape,
+        tape: &mut ReplayLog,
         options: &Options,
         on_failure: OnFailure,
     ) -> Flow<bool> {
-        if self.open {
+        if self.is_open {
             // Replacing an open connection resets its database and transaction. Otherwise the recorded state is kept.
             self.db = 0;
             self.in_multi = false;
         }
         self.protocol = Protocol::Resp2;
         let request = Request::Connect { link: LINK, host: self.host.clone(), port: self.port };
-        if let CliAnswer::NotConnected(why) = tape.ask(request)? {
-            self.open = false;
-            if on_failure == OnFailure::Tell {
+        if let CliAnswer::NotConnected(why) = tape.request(request)? {
+            self.is_open = false;
+            if on_failure == OnFailure::Print {
                 let (host, port) = (&self.host, self.port);
-                tape.err(
+                tape.print_stderr(
                     tape.reword(&format!("Could not connect to Redis at {host}:{port}: {why}\n")),
                 );
             }
             return Ok(false);
         }
-        self.open = true;
+        self.is_open = true;
         Ok(self.log_in(tape, options)?
             && self.select(tape)?
             && self.switch_protocol(tape, options)?)
     }
 
-    fn log_in(&mut self, tape: &mut Tape, options: &Options) -> Flow<bool> {
+    fn log_in(&mut self, tape: &mut ReplayLog, options: &Options) -> Flow<bool> {
         let Some(password) = &options.auth else { return Ok(true) };
         let words = ["AUTH"].into_iter().chain(options.user.as_deref()).chain([password.as_str()]);
         let login = Argv::new(words.map(|word| word.as_bytes().to_vec()));
         self.prepare(tape, login, "AUTH failed: ")
     }
     /// Selects `wanted_db` unless it is already selected. Returns whether that succeeded.
-    pub fn select(&mut self, tape: &mut Tape) -> Flow<bool> {
+    pub fn select(&mut self, tape: &mut ReplayLog) -> Flow<bool> {
         let db = self.wanted_db;
         if db == self.db {
             return Ok(true);
@@ -129,7 +129,7 @@ impl CliConnection {
         }
         Ok(selected)
     }
-    fn switch_protocol(&mut self, tape: &mut Tape, options: &Options) -> Flow<bool> {
+    fn switch_protocol(&mut self, tape: &mut ReplayLog, options: &Options) -> Flow<bool> {
         if !options.resp3 {
             return Ok(true);
         }
@@ -141,14 +141,14 @@ impl CliConnection {
     }
     /// Sends a setup command that the user did not type. Prints only an error, after `complaint`, and returns whether
     /// it succeeded.
-    fn prepare(&mut self, tape: &mut Tape, argv: Argv, complaint: &str) -> Flow<bool> {
+    fn prepare(&mut self, tape: &mut ReplayLog, argv: Argv, complaint: &str) -> Flow<bool> {
         match tape.call(LINK, argv)? {
             None => {
-                tape.err("\nI/O error\n");
+                tape.print_stderr("\nI/O error\n");
                 Ok(false)
             }
             Some(Reply::Error(text)) => {
-                tape.err([complaint.as_bytes(), &text[..], b"\n"].concat());
+                tape.print_stderr([complaint.as_bytes(), &text[..], b"\n"].concat());
                 Ok(false)
             }
             Some(_) => Ok(true),
@@ -156,7 +156,7 @@ impl CliConnection {
     }
     /// Sends `ASKING`, which tells the node that the next command follows an `ASK` redirection. Returns whether it
     /// succeeded.
-    pub fn asking(&mut self, tape: &mut Tape) -> Flow<bool> {
+    pub fn send_asking(&mut self, tape: &mut ReplayLog) -> Flow<bool> {
         self.prepare(tape, Argv::from("ASKING"), "ASKING failed: ")
     }
 }

@@ -17,7 +17,7 @@ pub fn as_received(reply: Reply, protocol: Protocol) -> Reply {
             let [resp2, resp3] = *forms;
             as_received(if protocol == Protocol::Resp3 { resp3 } else { resp2 }, protocol)
         }
-        Reply::Said(protocol, reply) => as_received(*reply, protocol),
+        Reply::WithProtocol(protocol, reply) => as_received(*reply, protocol),
         Reply::Map(pairs) if resp3 => {
             let pair = |(k, v)| (as_received(k, protocol), as_received(v, protocol));
             Reply::Map(pairs.into_iter().map(pair).collect())
@@ -46,7 +46,7 @@ pub fn format(reply: &Reply, format: ReplyFormat, bare: bool) -> Bytes {
     let mut out = Vec::new();
     match format {
         _ if bare => raw(reply, "\n", &mut out),
-        ReplyFormat::Standard => standard(reply, "", &mut out),
+        ReplyFormat::Standard => format_standard(reply, "", &mut out),
         ReplyFormat::Raw => return delimited(reply, "\n", "\n"),
         ReplyFormat::Csv => line(csv, reply, &mut out),
         ReplyFormat::Json => line(json, reply, &mut out),
@@ -67,10 +67,10 @@ fn line(write: fn(&Reply, &mut Vec<u8>), reply: &Reply, out: &mut Vec<u8>) {
     out.push(b'\n');
 }
 
-fn standard(reply: &Reply, prefix: &str, out: &mut Vec<u8>) {
+fn format_standard(reply: &Reply, prefix: &str, out: &mut Vec<u8>) {
     match reply {
         Reply::ByProtocol(forms) => standard(&forms[1], prefix, out),
-        Reply::Said(_, reply) => standard(reply, prefix, out),
+        Reply::WithProtocol(_, reply) => standard(reply, prefix, out),
         Reply::Error(text) => labelled("(error) ", text, out),
         Reply::Simple(text) | Reply::Verbatim(text) => labelled("", text, out),
         Reply::Int(number) => labelled("(integer) ", number.to_string().as_bytes(), out),
@@ -99,26 +99,26 @@ fn labelled(label: &str, text: &[u8], out: &mut Vec<u8>) {
 /// Items with their numbers, aligned to the right; nested ones are indented under them.
 fn numbered(items: &[Reply], mark: char, prefix: &str, out: &mut Vec<u8>) {
     let width = items.len().to_string().len();
-    let deeper = deeper(prefix, width);
+    let deeper = nested_prefix(prefix, width);
     for (i, item) in items.iter().enumerate() {
         // The first item continues the line of its parent's number.
         let prefix = if i == 0 { "" } else { prefix };
         out.extend(format!("{prefix}{:width$}{mark} ", i + 1).bytes());
-        standard(item, &deeper, out);
+        format_standard(item, &deeper, out);
     }
 }
 
-fn deeper(prefix: &str, width: usize) -> String {
+fn nested_prefix(prefix: &str, width: usize) -> String {
     format!("{prefix}{:1$}", "", width + 2)
 }
 
 fn map(pairs: &[(Reply, Reply)], prefix: &str, out: &mut Vec<u8>) {
     let width = pairs.len().to_string().len();
-    let deeper = deeper(prefix, width);
+    let deeper = nested_prefix(prefix, width);
     for (i, (key, value)) in pairs.iter().enumerate() {
         let prefix = if i == 0 { "" } else { prefix };
         out.extend(format!("{prefix}{:width$}# ", i + 1).bytes());
-        standard(key, &deeper, out);
+        format_standard(key, &deeper, out);
         // Replace the key's newline with the arrow. A value with several lines starts on a new line.
         out.pop();
         out.extend(b" => ");
@@ -126,7 +126,7 @@ fn map(pairs: &[(Reply, Reply)], prefix: &str, out: &mut Vec<u8>) {
             out.push(b'\n');
             out.extend(deeper.bytes());
         }
-        standard(value, &deeper, out);
+        format_standard(value, &deeper, out);
     }
 }
 
@@ -141,7 +141,7 @@ fn has_items(reply: &Reply) -> bool {
 fn raw(reply: &Reply, between: &str, out: &mut Vec<u8>) {
     match reply {
         Reply::ByProtocol(forms) => raw(&forms[1], between, out),
-        Reply::Said(_, reply) => raw(reply, between, out),
+        Reply::WithProtocol(_, reply) => raw(reply, between, out),
         Reply::Nil | Reply::NilArray => {}
         Reply::Error(text) => labelled("", text, out),
         Reply::Simple(text) | Reply::Bulk(text) | Reply::Verbatim(text) | Reply::Double(text) => {
@@ -162,7 +162,7 @@ fn raw(reply: &Reply, between: &str, out: &mut Vec<u8>) {
 fn csv(reply: &Reply, out: &mut Vec<u8>) {
     match reply {
         Reply::ByProtocol(forms) => csv(&forms[1], out),
-        Reply::Said(_, reply) => csv(reply, out),
+        Reply::WithProtocol(_, reply) => csv(reply, out),
         Reply::Nil | Reply::NilArray => out.extend(b"NULL"),
         Reply::Error(text) => {
             out.extend(b"ERROR,");
@@ -185,7 +185,7 @@ fn csv(reply: &Reply, out: &mut Vec<u8>) {
 fn json(reply: &Reply, out: &mut Vec<u8>) {
     match reply {
         Reply::ByProtocol(forms) => json(&forms[1], out),
-        Reply::Said(_, reply) => json(reply, out),
+        Reply::WithProtocol(_, reply) => json(reply, out),
         Reply::Nil | Reply::NilArray => out.extend(b"null"),
         Reply::Error(text) => {
             out.extend(b"error:");

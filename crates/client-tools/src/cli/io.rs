@@ -66,7 +66,7 @@ pub enum Request {
     /// Read up to `most` bytes of standard input in one call, like read(2): [`CliAnswer::Line`].
     ReadBytes {
         /// The size of the buffer.
-        most: usize,
+        max_bytes: usize,
     },
 }
 
@@ -199,16 +199,16 @@ impl OutputPart {
 #[derive(Clone, PartialEq, Debug)]
 pub struct CliStep {
     /// The output of this step, in order.
-    pub printed: Vec<Output>,
+    pub output: Vec<Output>,
     /// The request that the program waits for, or its exit code.
-    pub then: StepOutcome,
+    pub outcome: StepOutcome,
 }
 
 /// Why a program stopped running.
 #[derive(Clone, PartialEq, Debug)]
 pub enum StepOutcome {
     /// It waits for the answer to this request.
-    Ask(Request),
+    Request(Request),
     /// It ended with this exit code; a negative one is the signal that killed it.
     Exit(i32),
 }

@@ -8,18 +8,18 @@ use super::format::{as_received, delimited, format};
 use super::help::local_help;
 use super::io::{CliAnswer, Request};
 use super::state::{CliPhase, PendingCommand, Redirected, SessionState};
-use super::tape::{Flow, Stop, Tape};
+use super::tape::{Flow, Stop, ReplayLog};
 use slotlab_common::primitives::resp::Protocol;
 use slotlab_common::primitives::{Argv, Millis, Reply, Time};
 use std::sync::Arc;
 
 impl PendingCommand {
     /// A command typed at `since`, to be sent `repeat` times.
-    pub fn new(words: Vec<Vec<u8>>, repeat: i64, since: Time) -> PendingCommand {
-        PendingCommand { words, repeat, left: repeat, since, redirected: None }
+    pub fn new(words: Vec<Vec<u8>>, repeat: i64, typed_at: Time) -> PendingCommand {
+        PendingCommand { words, repeat, remaining: repeat, typed_at, redirected: None }
     }
     fn done(&self, ok: bool) -> Flow<CliPhase> {
-        Ok(CliPhase::Done { ok, since: self.since })
+        Ok(CliPhase::Done { ok, since: self.typed_at })
     }
     /// The word at `at`, in lower case.
     fn word(&self, at: usize) -> Vec<u8> {
@@ -44,16 +44,16 @@ impl PendingCommand {
 }
 
 /// Sends the command once, then prints the reply or follows its redirection.
-pub fn issue(
+pub fn send_command(
     state: &mut SessionState,
-    tape: &mut Tape,
+    tape: &mut ReplayLog,
     mut command: PendingCommand,
 ) -> Flow<CliPhase> {
     if let Some(text) = local_help(&command.words) {
-        tape.out(text);
+        tape.print_stdout(text);
         return command.done(true);
     }
-    if command.left == 0 {
+    if command.remaining == 0 {
         return command.done(true);
     }
     if !prepare_connection(state, tape, &command)? {
@@ -63,16 +63,16 @@ pub fn issue(
         state.shutdown_sent = true;
     }
     let argv = Argv::new(command.words.iter().cloned());
-    let Some(reply) = tape.call(LINK, argv)? else { return closed(state, tape, &command) };
+    let Some(reply) = tape.call(LINK, argv)? else { return on_closed(state, tape, &command) };
     let reply = receive(state, &command, reply);
-    command.redirected = if state.setup.options.follow { redirection(&reply) } else { None };
+    command.redirected = if state.setup.options.follows_redirects { redirection(&reply) } else { None };
     if let (Some(_), Reply::Error(text)) = (command.redirected, &reply) {
         follow(state, tape, text);
-        command.left = command.repeat;
-        return Ok(CliPhase::Issue(command));
+        command.remaining = command.repeat;
+        return Ok(CliPhase::Send(command));
     }
     if command.subscribes() && !state.setup.format_is_raw() {
-        tape.out("Reading messages... (press Ctrl-C to quit)\n");
+        tape.print_stdout("Reading messages... (press Ctrl-C to quit)\n");
     }
     print(state, tape, &command, &reply)?;
     let listens = command.subscribes() || command.word(0) == b"monitor";
@@ -80,38 +80,38 @@ pub fn issue(
         return Ok(CliPhase::Listen(command));
     }
     track_connection_state(state, tape, &command, &reply)?;
-    command.left -= i64::from(command.left > 0);
+    command.remaining -= i64::from(command.remaining > 0);
     let pause = state.setup.options.interval;
     if pause != Millis(0) {
-        tape.ask(Request::Sleep(pause))?;
+        tape.request(Request::Sleep(pause))?;
     }
-    Ok(CliPhase::Issue(command))
+    Ok(CliPhase::Send(command))
 }
 
 /// Connects if necessary, and sends `ASKING` after an `ASK` redirection. Returns whether the command can be sent.
 fn prepare_connection(
     state: &mut SessionState,
-    tape: &mut Tape,
+    tape: &mut ReplayLog,
     command: &PendingCommand,
 ) -> Flow<bool> {
     let setup = Arc::clone(&state.setup);
-    let connects = command.redirected.is_some() || !state.connection.open;
-    if connects && !state.connection.open(tape, &setup.options, OnFailure::Tell)? {
+    let connects = command.redirected.is_some() || !state.connection.is_open;
+    if connects && !state.connection.open(tape, &setup.options, OnFailure::Print)? {
         return Ok(false);
     }
     match command.redirected {
-        Some(Redirected::Ask) => state.connection.asking(tape),
+        Some(Redirected::Ask) => state.connection.send_asking(tape),
         Some(Redirected::Moved) | None => Ok(true),
     }
 }
 
 /// Handles a connection that the node closed before replying.
-fn closed(state: &mut SessionState, tape: &mut Tape, command: &PendingCommand) -> Flow<CliPhase> {
-    state.connection.lost();
+fn on_closed(state: &mut SessionState, tape: &mut ReplayLog, command: &PendingCommand) -> Flow<CliPhase> {
+    state.connection.mark_closed();
     if state.shutdown_sent {
         return command.done(true);
     }
-    tape.err("Error: Server closed the connection\n");
+    tape.print_stderr("Error: Server closed the connection\n");
     if state.setup.interactive { command.done(false) } else { Err(Stop::Exit(1)) }
 }
 
@@ -136,7 +136,7 @@ fn redirection(reply: &Reply) -> Option<Redirected> {
 }
 
 /// Points the connection at the node named in an error such as `MOVED 3999 127.0.0.1:6381`.
-fn follow(state: &mut SessionState, tape: &mut Tape, error: &[u8]) {
+fn follow(state: &mut SessionState, tape: &mut ReplayLog, error: &[u8]) {
     let text = String::from_utf8_lossy(error);
     let mut words = text.splitn(3, ' ').skip(1);
     let slot = atoi(words.next().unwrap_or(""));
@@ -145,24 +145,24 @@ fn follow(state: &mut SessionState, tape: &mut Tape, error: &[u8]) {
     let port = atoi(port);
     state.connection.move_to(host.to_owned(), port);
     if state.setup.interactive {
-        tape.out(format!("-> Redirected to slot [{slot}] located at {host}:{port}\n"));
+        tape.print_stdout(format!("-> Redirected to slot [{slot}] located at {host}:{port}\n"));
     }
 }
 
 fn print(
     state: &SessionState,
-    tape: &mut Tape,
+    tape: &mut ReplayLog,
     command: &PendingCommand,
     reply: &Reply,
 ) -> Flow<()> {
     let setup = &state.setup;
-    if let (Reply::Error(text), true, false) = (reply, setup.options.errors_exit, setup.interactive)
+    if let (Reply::Error(text), true, false) = (reply, setup.options.exits_on_error, setup.interactive)
     {
-        tape.err([&text[..], b"\n"].concat());
+        tape.print_stderr([&text[..], b"\n"].concat());
         return Err(Stop::Exit(1));
     }
     let is_bare = command.has_unquoted_reply();
-    tape.out(if setup.format_is_raw() && !is_bare {
+    tape.print_stdout(if setup.format_is_raw() && !is_bare {
         let (between, end) =
             (&setup.options.modes.element_delimiter, &setup.options.modes.reply_delimiter);
         delimited(reply, between.as_deref().unwrap_or("\n"), end.as_deref().unwrap_or("\n"))
@@ -175,7 +175,7 @@ fn print(
 /// Tracks the connection state that a command changes: the database, the open transaction and the protocol.
 fn track_connection_state(
     state: &mut SessionState,
-    tape: &mut Tape,
+    tape: &mut ReplayLog,
     command: &PendingCommand,
     reply: &Reply,
 ) -> Flow<()> {
@@ -217,10 +217,10 @@ fn track_connection_state(
 /// Prints the next pushed message. On Ctrl-C, reconnects and returns to the prompt.
 pub fn listen(
     state: &mut SessionState,
-    tape: &mut Tape,
+    tape: &mut ReplayLog,
     command: PendingCommand,
 ) -> Flow<CliPhase> {
-    match tape.ask(Request::Listen { link: LINK })? {
+    match tape.request(Request::Listen { link: LINK })? {
         CliAnswer::Reply(message) => {
             let message = as_received(message, state.connection.protocol);
             print(state, tape, &command, &message)?;
@@ -228,11 +228,11 @@ pub fn listen(
         }
         CliAnswer::Interrupted => {
             let setup = Arc::clone(&state.setup);
-            let ok = state.connection.open(tape, &setup.options, OnFailure::Tell)?;
+            let ok = state.connection.open(tape, &setup.options, OnFailure::Print)?;
             command.done(ok)
         }
         _ => {
-            tape.err("Error: Server closed the connection\n");
+            tape.print_stderr("Error: Server closed the connection\n");
             Err(Stop::Exit(1))
         }
     }

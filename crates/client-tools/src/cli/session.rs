@@ -10,9 +10,9 @@ use super::args::{EarlyExit, Options, ReplyFormat, atoi};
 use super::bulk;
 use super::connection::{CliConnection, OnFailure};
 use super::io::{CliAnswer, CliEnv, CliStep, Request};
-use super::issue::{issue, listen};
+use super::issue::{send_command, listen};
 use super::state::{CliPhase, PendingCommand, SessionState, Setup};
-use super::tape::{Flow, Stop, Tape};
+use super::tape::{Flow, Stop, ReplayLog};
 use slotlab_common::primitives::quote::split;
 use slotlab_common::primitives::{Argv, Time};
 use std::sync::Arc;
@@ -21,7 +21,7 @@ use std::sync::Arc;
 #[derive(Clone, Debug)]
 pub struct CliSession {
     state: Result<SessionState, EarlyExit>,
-    tape: Tape,
+    replay_log: ReplayLog,
 }
 
 impl Setup {
@@ -34,7 +34,7 @@ impl Setup {
 impl CliSession {
     /// A session that only prints the message in `ended` and exits, as for an invalid command line.
     pub fn refused(ended: EarlyExit) -> CliSession {
-        CliSession { state: Err(ended), tape: Tape::default() }
+        CliSession { state: Err(ended), replay_log: ReplayLog::default() }
     }
     /// A session with options that are already parsed.
     pub fn with_options(options: Options, env: CliEnv) -> CliSession {
@@ -49,10 +49,10 @@ impl CliSession {
             connection: CliConnection::new(&setup.options),
             setup: Arc::new(setup),
             shutdown_sent: false,
-            stage: CliPhase::Begin,
+            phase: CliPhase::Begin,
             bulk: None,
         };
-        CliSession { state: Ok(state), tape: Tape::default() }
+        CliSession { state: Ok(state), replay_log: ReplayLog::default() }
     }
     /// The prompt, which shows the address of the connection.
     pub fn prompt(&self) -> String {
@@ -65,88 +65,88 @@ impl CliSession {
     }
     /// The user's command that it is carrying out, and whether it follows a redirection.
     pub fn command(&self) -> Option<(Argv, bool)> {
-        let CliPhase::Issue(issue) = &self.state.as_ref().ok()?.stage else { return None };
+        let CliPhase::Send(issue) = &self.state.as_ref().ok()?.phase else { return None };
         Some((Argv::new(issue.words.iter().cloned()), issue.redirected.is_some()))
     }
     /// Runs until the first request.
     pub fn start(&mut self, now: Time) -> CliStep {
-        self.tape = self.tape.restarted(now);
+        self.replay_log = self.replay_log.restarted(now);
         match &self.state {
             Ok(_) => self.advance(),
             Err(ended) => {
-                self.tape.message(ended.stream, &ended.text);
-                self.tape.step(Stop::Exit(ended.code))
+                self.replay_log.message(ended.stream, &ended.text);
+                self.replay_log.step(Stop::Exit(ended.code))
             }
         }
     }
     /// Takes the answer to the last request and runs until the next one.
     pub fn resume(&mut self, now: Time, answer: CliAnswer) -> CliStep {
-        self.tape.record(now, answer);
+        self.replay_log.record(now, answer);
         self.advance()
     }
 
     fn advance(&mut self) -> CliStep {
-        let CliSession { state: Ok(state), tape } = self else {
+        let CliSession { state: Ok(state), replay_log } = self else {
             unreachable!("a refused command line asks nothing")
         };
-        tape.rewind();
+        replay_log.rewind();
         let stop = loop {
             let mut next = state.clone();
-            match next.run(tape) {
-                Ok(stage) => {
-                    *state = SessionState { stage, ..next };
-                    tape.start_phase();
+            match next.run(replay_log) {
+                Ok(phase) => {
+                    *state = SessionState { phase, ..next };
+                    replay_log.start_phase();
                 }
                 Err(stop) => break stop,
             }
         };
-        tape.step(stop)
+        replay_log.step(stop)
     }
 
     pub(crate) fn set_profile(&mut self, profile: slotlab_common::model::Profile) {
-        self.tape.set_profile(profile);
+        self.replay_log.set_profile(profile);
     }
 }
 
 impl SessionState {
-    fn run(&mut self, tape: &mut Tape) -> Flow<CliPhase> {
-        match self.stage.clone() {
+    fn run(&mut self, tape: &mut ReplayLog) -> Flow<CliPhase> {
+        match self.phase.clone() {
             CliPhase::Begin => self.begin(tape),
             CliPhase::Prompt => self.read_line(tape),
-            CliPhase::Issue(command) => issue(self, tape, command),
+            CliPhase::Send(command) => send_command(self, tape, command),
             CliPhase::Listen(command) => listen(self, tape, command),
-            CliPhase::Done { ok, since } => self.done(tape, ok, since),
+            CliPhase::Done { ok, typed_at } => self.finish_command(tape, ok, typed_at),
         }
     }
 
-    fn begin(&mut self, tape: &mut Tape) -> Flow<CliPhase> {
+    fn begin(&mut self, tape: &mut ReplayLog) -> Flow<CliPhase> {
         let setup = Arc::clone(&self.setup);
-        if setup.options.auth.is_some() && setup.options.warn_of_auth && self.bulk.is_none() {
-            tape.err(crate::cli::args::PASSWORD_WARNING);
+        if setup.options.auth.is_some() && setup.options.warns_about_auth && self.bulk.is_none() {
+            tape.print_stderr(crate::cli::args::PASSWORD_WARNING);
         }
         if setup.options.modes.is_scan_or_pipe() {
             return bulk::advance(self, tape);
         }
-        let on_failure = if setup.interactive { OnFailure::Tell } else { OnFailure::Quiet };
+        let on_failure = if setup.interactive { OnFailure::Print } else { OnFailure::Quiet };
         self.connection.open(tape, &setup.options, on_failure)?;
         if setup.interactive {
             return Ok(CliPhase::Prompt);
         }
         let words = setup.options.command.iter().map(|word| self.argument(word));
         let Some(mut words) = words.collect::<Option<Vec<_>>>() else {
-            tape.out("Invalid quoted string\n");
+            tape.print_stdout("Invalid quoted string\n");
             return Err(Stop::Exit(1));
         };
         if setup.options.modes.stdin_last {
             words.push(bulk::read_stdin(tape)?);
         } else if let Some(tag) = &setup.options.modes.stdin_tag {
             let Some(word) = words.iter_mut().find(|word| *word == tag.as_bytes()) else {
-                tape.err("Using -X option but stdin tag not match.\n");
+                tape.print_stderr("Using -X option but stdin tag not match.\n");
                 return Err(Stop::Exit(1));
             };
             *word = bulk::read_stdin(tape)?;
         }
-        Ok(CliPhase::Issue(PendingCommand::new(words, setup.options.repeat, tape.now())))
+        Ok(CliPhase::Send(PendingCommand::new(words, setup.options.repeat, tape.now())))
     }
 
     /// Converts a command-line argument to bytes. With `--quoted-input`, a quoted argument is unquoted.
@@ -159,14 +159,14 @@ impl SessionState {
         (words.len() == 1).then(|| words.swap_remove(0))
     }
 
-    fn read_line(&mut self, tape: &mut Tape) -> Flow<CliPhase> {
+    fn read_line(&mut self, tape: &mut ReplayLog) -> Flow<CliPhase> {
         let prompt = if self.setup.stdin_tty { self.connection.prompt() } else { String::new() };
-        let CliAnswer::Line(Some(line)) = tape.ask(Request::ReadLine { prompt })? else {
+        let CliAnswer::Line(Some(line)) = tape.request(Request::ReadLine { prompt })? else {
             return Err(Stop::Exit(0));
         };
         match split(&line) {
             None => {
-                tape.out("Invalid argument(s)\n");
+                tape.print_stdout("Invalid argument(s)\n");
                 Ok(CliPhase::Prompt)
             }
             Some(words) if words.is_empty() => Ok(CliPhase::Prompt),
@@ -175,44 +175,44 @@ impl SessionState {
     }
 
     /// Runs one input line, which is either a built-in of `redis-cli` or a command for the node.
-    fn run_line(&mut self, tape: &mut Tape, mut words: Vec<Vec<u8>>) -> Flow<CliPhase> {
+    fn run_line(&mut self, tape: &mut ReplayLog, mut words: Vec<Vec<u8>>) -> Flow<CliPhase> {
         let repeat = match repeat_prefix(&words) {
             Repeat::None => 1,
             Repeat::Times(times) => times,
             Repeat::Invalid => {
-                tape.out("Invalid redis-cli repeat command option value.\n");
+                tape.print_stdout("Invalid redis-cli repeat command option value.\n");
                 return Ok(CliPhase::Prompt);
             }
         };
         let name = words[0].to_ascii_lowercase();
         match (&name[..], words.len()) {
             (b"quit" | b"exit", _) => return Err(Stop::Exit(0)),
-            (b"restart", _) => tape.out("Use 'restart' only in Lua debugging mode.\n"),
-            (b"clear", 1) => tape.out("\x1b[H\x1b[2J"),
+            (b"restart", _) => tape.print_stdout("Use 'restart' only in Lua debugging mode.\n"),
+            (b"clear", 1) => tape.print_stdout("\x1b[H\x1b[2J"),
             (b"connect", 3) => {
                 let text = |word: &[u8]| String::from_utf8_lossy(word).into_owned();
                 self.connection.move_to(text(&words[1]), atoi(&text(&words[2])));
                 let setup = Arc::clone(&self.setup);
-                self.connection.open(tape, &setup.options, OnFailure::Tell)?;
+                self.connection.open(tape, &setup.options, OnFailure::Print)?;
             }
             ([b':', ..], _) => check_preference(tape, &words),
             _ => {
                 if !matches!(repeat_prefix(&words), Repeat::None) {
                     words.remove(0);
                 }
-                return Ok(CliPhase::Issue(PendingCommand::new(words, repeat, tape.now())));
+                return Ok(CliPhase::Send(PendingCommand::new(words, repeat, tape.now())));
             }
         }
         Ok(CliPhase::Prompt)
     }
 
-    fn done(&mut self, tape: &mut Tape, ok: bool, since: Time) -> Flow<CliPhase> {
+    fn finish_command(&mut self, tape: &mut ReplayLog, ok: bool, since: Time) -> Flow<CliPhase> {
         if !self.setup.interactive {
             return Err(Stop::Exit(i32::from(!ok)));
         }
         let took = tape.now().since(since).0;
         if took >= SLOW_MS && self.setup.format == ReplyFormat::Standard {
-            tape.out(format!("({:.2}s)\n", took as f64 / 1000.0));
+            tape.print_stdout(format!("({:.2}s)\n", took as f64 / 1000.0));
         }
         Ok(CliPhase::Prompt)
     }
@@ -241,14 +241,14 @@ fn repeat_prefix(words: &[Vec<u8>]) -> Repeat {
 }
 
 /// Validates a preference command such as `:set hints`. The preference itself has no effect here.
-fn check_preference(tape: &mut Tape, words: &[Vec<u8>]) {
+fn check_preference(tape: &mut ReplayLog, words: &[Vec<u8>]) {
     let text = |word: &[u8]| String::from_utf8_lossy(word).into_owned();
     let is_set = words[0].eq_ignore_ascii_case(b":set") && words.len() >= 2;
     match words.get(1).filter(|_| is_set).map(|word| word.to_ascii_lowercase()) {
         None => {
-            tape.out(format!("unknown redis-cli internal command '{}'\n", text(&words[0])));
+            tape.print_stdout(format!("unknown redis-cli internal command '{}'\n", text(&words[0])));
         }
         Some(name) if name == b"hints" || name == b"nohints" => {}
-        Some(_) => tape.out(format!("unknown redis-cli preference '{}'\n", text(&words[1]))),
+        Some(_) => tape.print_stdout(format!("unknown redis-cli preference '{}'\n", text(&words[1]))),
     }
 }

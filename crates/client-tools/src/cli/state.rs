@@ -26,7 +26,7 @@ pub enum CliPhase {
     /// Waits for a line.
     Prompt,
     /// Sends a command.
-    Issue(PendingCommand),
+    Send(PendingCommand),
     /// Prints pushed messages until it is interrupted.
     Listen(PendingCommand),
     /// Finishes a command.
@@ -34,7 +34,7 @@ pub enum CliPhase {
         /// Whether it was carried out.
         ok: bool,
         /// When it was typed.
-        since: Time,
+        typed_at: Time,
     },
 }
 
@@ -47,7 +47,7 @@ pub struct SessionState {
     pub connection: CliConnection,
     /// Whether SHUTDOWN was sent: a closed connection is then no error.
     pub shutdown_sent: bool,
-    pub(super) stage: CliPhase,
+    pub(super) phase: CliPhase,
     pub(super) bulk: Option<BulkProgress>,
 }
 
@@ -64,8 +64,8 @@ pub struct PendingCommand {
     pub(super) words: Vec<Vec<u8>>,
     /// The total number of repetitions; negative means for ever. A redirection restarts the count.
     pub(super) repeat: i64,
-    pub(super) left: i64,
-    pub(super) since: Time,
+    pub(super) remaining: i64,
+    pub(super) typed_at: Time,
     pub(super) redirected: Option<Redirected>,
 }
 

@@ -1,14 +1,14 @@
 //! A record-and-replay log that lets sequential procedures be suspended, cloned and resumed.
 //!
 //! A procedure is ordinary sequential code: connect, send, print, send again. When a request has no recorded answer
-//! yet, the procedure returns [`Stop::Ask`]. Once the answer is recorded, the procedure runs again from its start.
+//! yet, the procedure returns [`Stop::Request`]. Once the answer is recorded, the procedure runs again from its start.
 //! Earlier requests are then answered from the log (the tape), and earlier output is suppressed. Its whole state is
 //! therefore the list of answers so far.
 //!
 //! Invariant: given the same answers, a procedure makes the same requests and prints the same output.
 //!
-//! To keep replays short, a finished part of a procedure can replace its answers with its result ([`Tape::finish`]), or
-//! a procedure is split into phases that each end with [`Tape::start_phase`].
+//! To keep replays short, a finished part of a procedure can replace its answers with its result ([`ReplayLog::finish`]), or
+//! a procedure is split into phases that each end with [`ReplayLog::start_phase`].
 
 use crate::cli::io::{CliAnswer, CliStep, LinkId, Output, OutputStream, Request, StepOutcome};
 use crate::cli::pins::CreatePins;
@@ -22,7 +22,7 @@ use std::sync::Arc;
 #[derive(Clone, PartialEq, Debug)]
 pub enum Stop {
     /// It waits for the answer to this request.
-    Ask(Request),
+    Request(Request),
     /// It has ended the program, with this exit code.
     Exit(i32),
 }
@@ -30,17 +30,17 @@ pub enum Stop {
 /// The result of a procedure that may suspend or exit early.
 pub type Flow<T> = Result<T, Stop>;
 
-/// The replay log of a procedure: the answers received and the output printed since the last [`Tape::start_phase`].
+/// The replay log of a procedure: the answers received and the output printed since the last [`ReplayLog::start_phase`].
 #[derive(Clone, Debug, Default)]
-pub struct Tape {
-    entries: Vec<TapeEntry>,
-    played: usize,
+pub struct ReplayLog {
+    entries: Vec<ReplayEntry>,
+    cursor: usize,
     /// How many parts have begun and not finished.
     depth: usize,
     now: Time,
     started: Time,
     /// The number of print calls of this phase whose output has already been emitted.
-    delivered: usize,
+    delivered_prints: usize,
     print_count: usize,
     /// Output that the driver has not collected yet.
     pending_output: Vec<Output>,
@@ -51,7 +51,7 @@ pub struct Tape {
 
 /// One entry of a tape.
 #[derive(Clone, Debug)]
-enum TapeEntry {
+enum ReplayEntry {
     /// The answer to a request, and the time at which it arrived.
     Answer(Time, CliAnswer),
     /// A finished part of the procedure: its nesting depth, end time, number of print calls and result.
@@ -60,19 +60,19 @@ enum TapeEntry {
 
 /// The position in the tape at which a part of a procedure began.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct TapeMark {
-    played: usize,
+pub struct ReplayMark {
+    cursor: usize,
     print_count: usize,
 }
 
-impl Tape {
+impl ReplayLog {
     /// An empty tape of a program that starts now.
-    pub fn new(now: Time) -> Tape {
-        Tape { now, started: now, ..Tape::default() }
+    pub fn new(now: Time) -> ReplayLog {
+        ReplayLog { now, started: now, ..ReplayLog::default() }
     }
     /// An empty tape of the same program, which starts now.
-    pub(crate) fn restarted(&self, now: Time) -> Tape {
-        Tape { profile: self.profile, pins: self.pins.clone(), ..Tape::new(now) }
+    pub(crate) fn restarted(&self, now: Time) -> ReplayLog {
+        ReplayLog { profile: self.profile, pins: self.pins.clone(), ..ReplayLog::new(now) }
     }
 
     pub(crate) fn profile(&self) -> Profile {
@@ -83,7 +83,7 @@ impl Tape {
         self.profile = profile;
     }
 
-    /// Prints one of the program's own messages in the wording of its version. Data goes through [`Tape::print`].
+    /// Prints one of the program's own messages in the wording of its version. Data goes through [`ReplayLog::print`].
     pub(crate) fn message(&mut self, stream: OutputStream, text: &str) {
         self.print(stream, self.reword(text));
     }
@@ -98,30 +98,30 @@ impl Tape {
 
     /// Adds the answer to the last request.
     pub fn record(&mut self, now: Time, answer: CliAnswer) {
-        self.entries.push(TapeEntry::Answer(now, answer));
+        self.entries.push(ReplayEntry::Answer(now, answer));
     }
     /// Goes back to the start, to run the procedure again.
     pub fn rewind(&mut self) {
-        self.played = 0;
+        self.cursor = 0;
         self.depth = 0;
         self.print_count = 0;
         self.now = self.started;
     }
     /// Starts a new phase, discarding the answers that have been replayed.
     pub fn start_phase(&mut self) {
-        self.entries.drain(..self.played);
-        self.played = 0;
+        self.entries.drain(..self.cursor);
+        self.cursor = 0;
         self.started = self.now;
-        self.delivered = 0;
+        self.delivered_prints = 0;
         self.print_count = 0;
     }
     /// Builds the step for the driver after the procedure has stopped: the new output, and the request or exit code.
     pub fn step(&mut self, stop: Stop) -> CliStep {
-        let then = match stop {
-            Stop::Ask(request) => StepOutcome::Ask(request),
+        let outcome = match stop {
+            Stop::Request(request) => StepOutcome::Request(request),
             Stop::Exit(code) => StepOutcome::Exit(code),
         };
-        CliStep { printed: std::mem::take(&mut self.pending_output), then }
+        CliStep { output: std::mem::take(&mut self.pending_output), outcome }
     }
     /// The moment of the last answer.
     pub fn now(&self) -> Time {
@@ -129,21 +129,21 @@ impl Tape {
     }
 
     /// Returns the recorded answer to this request, or suspends the procedure if there is none yet.
-    pub fn ask(&mut self, request: Request) -> Flow<CliAnswer> {
-        match self.entries.get(self.played) {
-            None => Err(Stop::Ask(request)),
-            Some(TapeEntry::Answer(at, answer)) => {
-                self.played += 1;
+    pub fn request(&mut self, request: Request) -> Flow<CliAnswer> {
+        match self.entries.get(self.cursor) {
+            None => Err(Stop::Request(request)),
+            Some(ReplayEntry::Answer(at, answer)) => {
+                self.cursor += 1;
                 self.now = *at;
                 Ok(answer.clone())
             }
-            Some(TapeEntry::Part { .. }) => panic!("a procedure asks what it did not ask before"),
+            Some(ReplayEntry::Part { .. }) => panic!("a procedure asks what it did not ask before"),
         }
     }
     /// Returns the stored result of the part that begins here, if it has finished, so that it need not run again.
     pub fn skip<T: Clone + 'static>(&mut self) -> Option<T> {
-        let Some(TapeEntry::Part { depth, at, print_count, result }) =
-            self.entries.get(self.played)
+        let Some(ReplayEntry::Part { depth, at, print_count, result }) =
+            self.entries.get(self.cursor)
         else {
             return None;
         };
@@ -151,28 +151,28 @@ impl Tape {
         if *depth != self.depth {
             return None;
         }
-        self.played += 1;
+        self.cursor += 1;
         self.print_count += print_count;
         self.now = *at;
         Some(result.downcast_ref::<T>().expect("a part has one type of result").clone())
     }
     /// Begins a part.
-    pub fn begin(&mut self) -> TapeMark {
+    pub fn begin(&mut self) -> ReplayMark {
         self.depth += 1;
-        TapeMark { played: self.played, print_count: self.print_count }
+        ReplayMark { cursor: self.cursor, print_count: self.print_count }
     }
     /// Ends a part, replacing its recorded answers with its result.
-    pub fn finish<T: Clone + Send + Sync + 'static>(&mut self, began: TapeMark, result: T) {
+    pub fn finish<T: Clone + Send + Sync + 'static>(&mut self, began: ReplayMark, result: T) {
         self.depth -= 1;
         let print_count = self.print_count - began.print_count;
         let result = Arc::new(result);
-        let part = TapeEntry::Part { depth: self.depth, at: self.now, print_count, result };
-        self.entries.splice(began.played..self.played, [part]);
-        self.played = began.played + 1;
+        let part = ReplayEntry::Part { depth: self.depth, at: self.now, print_count, result };
+        self.entries.splice(began.cursor..self.cursor, [part]);
+        self.cursor = began.cursor + 1;
     }
     /// Sends a command; `None` if the connection closed instead of a reply.
     pub fn call(&mut self, link: LinkId, argv: impl Into<Argv>) -> Flow<Option<Reply>> {
-        match self.ask(Request::Call { link, argv: argv.into() })? {
+        match self.request(Request::Call { link, argv: argv.into() })? {
             CliAnswer::Reply(reply) => Ok(Some(reply)),
             _ => Ok(None),
         }
@@ -180,17 +180,17 @@ impl Tape {
     /// Prints, unless an earlier run of this phase did.
     pub fn print(&mut self, stream: OutputStream, text: impl Into<Bytes>) {
         self.print_count += 1;
-        if self.print_count > self.delivered {
-            self.delivered = self.print_count;
+        if self.print_count > self.delivered_prints {
+            self.delivered_prints = self.print_count;
             self.pending_output.push(Output::new(stream, text.into()));
         }
     }
     /// Prints to standard output.
-    pub fn out(&mut self, text: impl Into<Bytes>) {
+    pub fn print_stdout(&mut self, text: impl Into<Bytes>) {
         self.print(OutputStream::Stdout, text);
     }
     /// Prints to standard error.
-    pub fn err(&mut self, text: impl Into<Bytes>) {
+    pub fn print_stderr(&mut self, text: impl Into<Bytes>) {
         self.print(OutputStream::Stderr, text);
     }
 }

@@ -86,7 +86,7 @@ impl ClientConfig {
         let option = self.preset.option(name)?;
         let invalid = || ClientError::InvalidValue { option, value: value.trim().to_owned() };
         let value = option.parse(value).ok_or_else(invalid)?;
-        if let Some(index) = self.index_of(option.meaning) {
+        if let Some(index) = self.index_of(option.kind) {
             self.values[index] = value;
         }
         Ok(())
@@ -108,7 +108,7 @@ impl ClientConfig {
     }
     /// The value of one of the preset's options.
     pub fn value(&self, option: &ClientOption) -> OptionValue {
-        self.value_of(option.meaning).unwrap_or(option.default)
+        self.value_of(option.kind).unwrap_or(option.default)
     }
     /// The value of the option with this meaning, if the preset has one.
     pub fn value_of(&self, meaning: OptionKind) -> Option<OptionValue> {
@@ -123,7 +123,7 @@ impl ClientConfig {
         let has_newer_option = self.changed().iter().any(|(option, value)| {
             matches!(value, OptionValue::Ignored(_))
                 || matches!(
-                    option.meaning,
+                    option.kind,
                     OptionKind::DisableReplay | OptionKind::RejectWhileDisconnected
                 )
         });
@@ -135,7 +135,7 @@ impl ClientConfig {
         let mut policy = *self.preset.policy;
         for (option, value) in self.options() {
             let is_ignored = matches!(value, OptionValue::Ignored(_));
-            policy.apply(option.meaning, if is_ignored { option.default } else { value });
+            policy.apply(option.kind, if is_ignored { option.default } else { value });
         }
         policy
     }
@@ -144,7 +144,7 @@ impl ClientConfig {
         self.preset.options.iter().zip(self.values.iter().copied())
     }
     fn index_of(&self, meaning: OptionKind) -> Option<usize> {
-        self.preset.options.iter().position(|option| option.meaning == meaning)
+        self.preset.options.iter().position(|option| option.kind == meaning)
     }
 }
 

@@ -74,7 +74,7 @@ pub struct ClientOption {
     /// Other accepted names.
     pub aliases: &'static [&'static str],
     /// The behaviour that it controls. No preset has two options with the same meaning.
-    pub meaning: OptionKind,
+    pub kind: OptionKind,
     /// The library's default.
     pub default: OptionValue,
     /// A few typical values, including the default. `Off` is valid only if it is among them.
@@ -115,12 +115,12 @@ impl ClientOption {
     pub(super) const fn new(
         name: &'static str,
         aliases: &'static [&'static str],
-        meaning: OptionKind,
+        kind: OptionKind,
         default: OptionValue,
         choices: &'static [OptionValue],
     ) -> ClientOption {
         let (unit, enabled) = (Millis(1), OptionValue::On);
-        ClientOption { name, aliases, meaning, default, choices, unit, spellings: &[], enabled }
+        ClientOption { name, aliases, kind, default, choices, unit, spellings: &[], enabled }
     }
     pub(super) const fn in_seconds(self) -> ClientOption {
         ClientOption { unit: Millis::from_s(1), ..self }
@@ -142,7 +142,7 @@ impl ClientOption {
     pub fn range(&self) -> (OptionValue, OptionValue) {
         use OptionKind as Kind;
         use OptionValue::{Count, Duration, Off, On};
-        match self.meaning {
+        match self.kind {
             Kind::CommandTimeout
             | Kind::QueueTimeout
             | Kind::SocketTimeout

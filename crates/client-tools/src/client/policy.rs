@@ -13,7 +13,7 @@ pub struct Policy {
     pub(super) triggers: ReloadTriggers,
     pub(super) timeouts: Timeouts,
     pub(super) connections: Connections,
-    pub(super) budget: RetryLimits,
+    pub(super) retry_limits: RetryLimits,
     /// Whether `MOVED` updates that slot's entry in the map directly.
     pub(super) patches_on_moved: bool,
     pub(super) on_moved: Reaction,
@@ -80,7 +80,7 @@ pub(super) struct ReloadTriggers {
     /// Whether anything but the period starts a reload in the background.
     pub(super) is_adaptive: bool,
     /// The least time between two background or deferred reloads.
-    pub(super) gap: Millis,
+    pub(super) min_interval: Millis,
     pub(super) period: Option<Millis>,
     pub(super) max_age: Option<Millis>,
     /// Only every nth `MOVED` reloads.
@@ -164,7 +164,7 @@ pub(super) struct RetryLimits {
     pub(super) redirects: u32,
     pub(super) deadline: Option<Millis>,
     /// Whether the failure of the last try still updates the slot map.
-    pub(super) learns_from_last: bool,
+    pub(super) last_try_updates_map: bool,
 }
 
 /// The reaction to a failed try: a pause, then a reload of the slot map, then the next try.
@@ -207,8 +207,8 @@ pub(super) enum Target {
 pub(super) enum Delay {
     Fixed(u64),
     /// No pause for the first `free` attempts.
-    Late {
-        free: u32,
+    AfterImmediate {
+        immediate_attempts: u32,
         pause: u64,
     },
     Linear {
@@ -234,11 +234,11 @@ pub(super) enum Delay {
 
 impl Delay {
     /// `nth` counts from 1. `share` is the upper bound for [`Delay::UntilDeadline`].
-    pub(super) fn draw(self, nth: u32, share: Millis, rng: &mut Rng) -> Millis {
+    pub(super) fn sample(self, nth: u32, share: Millis, rng: &mut Rng) -> Millis {
         let factor = 1_u64 << nth.min(20);
         Millis(match self {
             Delay::Fixed(pause) => pause,
-            Delay::Late { free, pause } => pause * u64::from(free < nth),
+            Delay::AfterImmediate { immediate_attempts, pause } => pause * u64::from(immediate_attempts < nth),
             Delay::Linear { step, cap } => (step * u64::from(nth)).min(cap),
             Delay::Doubling { first, cap, tick, jitter } => {
                 (first * factor / 2).min(cap).next_multiple_of(tick) + rng.below(jitter + 1)
@@ -260,13 +260,13 @@ impl Reaction {
     pub(super) const REDIRECT: Reaction =
         Reaction { limit: Some(Limit::Redirects), ..Reaction::FAIL };
 
-    pub(super) const fn after(self, delay: Delay) -> Reaction {
+    pub(super) const fn with_delay(self, delay: Delay) -> Reaction {
         Reaction { delay, ..self }
     }
-    pub(super) const fn reloading(self, reload: Reload) -> Reaction {
+    pub(super) const fn with_reload(self, reload: Reload) -> Reaction {
         Reaction { reload, ..self }
     }
-    pub(super) const fn to(self, target: Target) -> Reaction {
+    pub(super) const fn with_target(self, target: Target) -> Reaction {
         Reaction { target, ..self }
     }
 }
@@ -283,7 +283,7 @@ pub(super) const BASE: Policy = Policy {
     },
     triggers: ReloadTriggers {
         is_adaptive: true,
-        gap: Millis(0),
+        min_interval: Millis(0),
         period: None,
         max_age: None,
         moved_count: 1,
@@ -306,7 +306,7 @@ pub(super) const BASE: Policy = Policy {
         when_disconnected: Disconnected::Fail,
         close_removed_after: None,
     },
-    budget: RetryLimits { retries: 0, redirects: 0, deadline: None, learns_from_last: true },
+    retry_limits: RetryLimits { retries: 0, redirects: 0, deadline: None, last_try_updates_map: true },
     patches_on_moved: false,
     on_moved: Reaction::REDIRECT,
     on_ask: Reaction::REDIRECT,
@@ -339,12 +339,12 @@ impl Policy {
     /// How long the client waits for a reply; `None` if it waits for ever.
     pub fn reply_timeout(&self) -> Option<Millis> {
         let Timeouts { read, call, covers_sent, .. } = self.timeouts;
-        shorter(read, call.filter(|_| covers_sent))
+        min_timeout(read, call.filter(|_| covers_sent))
     }
     /// Whether a command that got no reply may be sent again.
     pub fn resends(&self) -> bool {
         self.reconnect().is_some_and(|it| it.replays)
-            || self.on_closed.limit.is_some() && 0 < self.budget.retries
+            || self.on_closed.limit.is_some() && 0 < self.retry_limits.retries
     }
 
     fn reloads(&self, reaction: Reaction) -> bool {
@@ -370,13 +370,13 @@ impl Policy {
             OptionKind::MaxMapAge => self.triggers.max_age = duration,
             OptionKind::AdaptiveRefresh => self.triggers.is_adaptive = is_on,
             OptionKind::RefreshAfterReconnecting => self.triggers.reconnect_time = duration,
-            OptionKind::MaxRedirects => self.budget.redirects = count,
-            OptionKind::MaxRetries => self.budget.retries = count,
-            OptionKind::MaxAttempts => self.budget.retries = count.saturating_sub(1),
-            OptionKind::RetryDeadline => self.budget.deadline = duration,
+            OptionKind::MaxRedirects => self.retry_limits.redirects = count,
+            OptionKind::MaxRetries => self.retry_limits.retries = count,
+            OptionKind::MaxAttempts => self.retry_limits.retries = count.saturating_sub(1),
+            OptionKind::RetryDeadline => self.retry_limits.deadline = duration,
             OptionKind::RetryDelay => {
                 for it in [&mut self.on_refused, &mut self.on_closed, &mut self.on_removed] {
-                    *it = duration.map_or(Reaction::FAIL, |pause| it.after(Delay::Fixed(pause.0)));
+                    *it = duration.map_or(Reaction::FAIL, |pause| it.with_delay(Delay::Fixed(pause.0)));
                 }
             }
             OptionKind::DisableReplay
@@ -403,6 +403,6 @@ impl Policy {
 }
 
 /// The shorter of two timeouts, where `None` is no limit.
-pub(super) fn shorter(a: Option<Millis>, b: Option<Millis>) -> Option<Millis> {
+pub(super) fn min_timeout(a: Option<Millis>, b: Option<Millis>) -> Option<Millis> {
     a.into_iter().chain(b).min()
 }

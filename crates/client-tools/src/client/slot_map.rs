@@ -19,7 +19,7 @@ pub(super) struct SlotMap {
     /// Whether the loaded reply assigned any slots. Ranges that `MOVED` adds do not set this.
     pub(super) is_loaded: bool,
     /// The number of nodes that the sender of `CLUSTER NODES` does not suspect.
-    pub(super) healthy: usize,
+    pub(super) healthy_nodes: usize,
 }
 
 impl SlotMap {
@@ -100,7 +100,7 @@ impl SlotMap {
             let host = hostname.filter(|it| !it.is_empty()).unwrap_or(&address.ip);
             let node = Endpoints::Any.address(host, address.port, from)?;
             self.ranges.extend(slots.ranges().into_iter().map(|it| (it.0, it.1, node.clone())));
-            self.healthy += usize::from(!flags.has(Flags::FAIL) && !flags.has(Flags::PFAIL));
+            self.healthy_nodes += usize::from(!flags.has(Flags::FAIL) && !flags.has(Flags::PFAIL));
             self.nodes.insert(node);
         }
         Some(())

@@ -7,7 +7,7 @@ use super::diagnostics::Diagnostics;
 use slotlab_common::model::files::{Encoding, Files, split_encoding};
 
 /// The name of an invisible character in diagnostics, or `None` for any other character.
-fn invisible(letter: char) -> Option<&'static str> {
+fn invisible_char_name(letter: char) -> Option<&'static str> {
     Some(match letter {
         '\u{feff}' => "bom",
         '\u{fffe}' => "utf16",
@@ -19,8 +19,8 @@ fn invisible(letter: char) -> Option<&'static str> {
 }
 
 /// The diagnostic about the first invisible character of a line.
-fn invisible_in(line: &str, at: &FilePlace) -> Option<Diagnostic> {
-    let (letter, name) = line.chars().find_map(|letter| Some((letter, invisible(letter)?)))?;
+fn find_invisible_char(line: &str, at: &FilePlace) -> Option<Diagnostic> {
+    let (letter, name) = line.chars().find_map(|letter| Some((letter, invisible_char_name(letter)?)))?;
     let args =
         vec![("character", name.to_owned()), ("code", format!("U+{:04X}", u32::from(letter)))];
     Some(Diagnostic { at: at.clone(), code: DiagnosticCode::InvisibleCharacter, args })
@@ -35,11 +35,11 @@ pub(super) fn replace_with_root_causes(files: &Files, diagnostics: &mut Diagnost
                 let line = diagnostic.arg("line").unwrap_or_default();
                 let has_variable = line.contains("${") || line.contains(" $");
                 let code = DiagnosticCode::ConfigVariable;
-                invisible_in(line, &diagnostic.at)
+                find_invisible_char(line, &diagnostic.at)
                     .or_else(|| has_variable.then(|| Diagnostic { code, ..diagnostic.clone() }))
             }
             DiagnosticCode::EnvLineBroken => {
-                diagnostic.arg("text").and_then(|line| invisible_in(line, &diagnostic.at))
+                diagnostic.arg("text").and_then(|line| find_invisible_char(line, &diagnostic.at))
             }
             DiagnosticCode::YamlBroken
             | DiagnosticCode::UnknownKey
@@ -61,7 +61,7 @@ pub(super) fn replace_with_root_causes(files: &Files, diagnostics: &mut Diagnost
 
 /// Returns a predicate for follow-on diagnostics: those caused only by a server that does not start, or by a command
 /// that a line break cut off from its arguments.
-pub(super) fn consequences(diagnostics: &Diagnostics) -> impl Fn(&Diagnostic) -> bool + use<> {
+pub(super) fn follow_on_filter(diagnostics: &Diagnostics) -> impl Fn(&Diagnostic) -> bool + use<> {
     let split = diagnostics.places(DiagnosticCode::CommandSplit);
     let exits = diagnostics.has(DiagnosticCode::ContainerExits);
     let lacks_server = exits || diagnostics.has(DiagnosticCode::ConfigFatal);
@@ -113,7 +113,7 @@ fn yaml_cause(text: &str, diagnostic: &Diagnostic) -> Option<Diagnostic> {
     // Only indentation and keys count: a value may hold any character.
     let structure = |line: &str| line.find(": ").map_or(line.len(), |end| end + 2);
     let hidden = lines().find_map(|(number, line)| {
-        invisible_in(&line[..structure(line)], &diagnostic.at.line(number))
+        find_invisible_char(&line[..structure(line)], &diagnostic.at.line(number))
     });
     if hidden.is_some() {
         return hidden;

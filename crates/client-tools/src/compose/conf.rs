@@ -15,7 +15,7 @@ use super::diagnostic_code::DiagnosticCode;
 use super::diagnostics::Diagnostics;
 use super::image::ServerVersion;
 use slotlab_common::model::Config;
-use slotlab_common::model::config::{Complaint, directive};
+use slotlab_common::model::config::{ConfigError, directive};
 use slotlab_common::model::profile::{Profile, Section};
 use slotlab_common::primitives::order::Gather;
 use slotlab_common::primitives::quote;
@@ -36,12 +36,12 @@ pub(super) type IncludeResolver<'a> = dyn Fn(&str) -> Option<Vec<IncludedFile>> 
 pub(super) struct LoadedConfig {
     pub(super) config: Config,
     /// The fatal error that the server prints instead of starting.
-    pub(super) fatal: Option<String>,
+    pub(super) fatal_error: Option<String>,
     /// The message that the server logs before it aborts because of an invalid user or an unresolved directive.
-    pub(super) aborts: Option<String>,
+    pub(super) abort_message: Option<String>,
     version: ServerVersion,
     /// Directives that only newer versions support and that have no effect here.
-    newer: Vec<(String, FilePlace)>,
+    newer_directives: Vec<(String, FilePlace)>,
     /// Directives that 7.0.15 supports and that have no effect here.
     unsimulated: Vec<(String, FilePlace)>,
     /// The commands that `rename-command` names, in upper case.
@@ -156,7 +156,7 @@ impl LoadedConfig {
     ) {
         self.lines += 1;
         let line = line.trim_matches([' ', '\t', '\r', '\n']);
-        if self.fatal.is_some() || line.is_empty() || line.starts_with('#') {
+        if self.fatal_error.is_some() || line.is_empty() || line.starts_with('#') {
             return;
         }
         self.bytes += line.len();
@@ -168,7 +168,7 @@ impl LoadedConfig {
         match name.as_str() {
             "include" => match args {
                 [file] => self.include(file, line, at, find, diagnostics),
-                _ => self.refuse(line, &Complaint::Unknown.to_string(), at, diagnostics),
+                _ => self.refuse(line, &ConfigError::Unknown.to_string(), at, diagnostics),
             },
             "user" if !args.is_empty() => self.read_user(line, &words, at, diagnostics),
             "rename-command" => {
@@ -187,7 +187,7 @@ impl LoadedConfig {
                     self.config.profile().rules().defers_unknown_directives && !args.is_empty();
                 match self.apply(&name, args, at) {
                     Ok(()) => {}
-                    Err(Complaint::Unknown) if is_deferred => self.defer(line, at, diagnostics),
+                    Err(ConfigError::Unknown) if is_deferred => self.defer(line, at, diagnostics),
                     Err(complaint) => self.refuse(line, &complaint.to_string(), at, diagnostics),
                 }
             }
@@ -198,7 +198,7 @@ impl LoadedConfig {
         self.directives.insert(name, at.clone());
     }
 
-    fn apply(&mut self, name: &str, args: &[String], at: &FilePlace) -> Result<(), Complaint> {
+    fn apply(&mut self, name: &str, args: &[String], at: &FilePlace) -> Result<(), ConfigError> {
         let (profile, words) =
             (self.config.profile(), args.iter().map(String::as_str).collect::<Vec<_>>());
         if let Some(known) = profile
@@ -212,7 +212,7 @@ impl LoadedConfig {
         let translated = newer::translate(self.version, name, args);
         for (since, what) in translated.ignored {
             let is_hidden = since == ServerVersion::Redis70;
-            if is_hidden { &mut self.unsimulated } else { &mut self.newer }
+            if is_hidden { &mut self.unsimulated } else { &mut self.newer_directives }
                 .push((what, at.clone()));
         }
         let Some((name, args)) = translated.line else { return Ok(()) };
@@ -228,8 +228,8 @@ impl LoadedConfig {
         reported: &mut BTreeSet<String>,
         diagnostics: &mut Diagnostics,
     ) {
-        if let Some((_, at)) = self.newer.first() {
-            let names: BTreeSet<&str> = self.newer.iter().map(|(name, _)| name.as_str()).gather();
+        if let Some((_, at)) = self.newer_directives.first() {
+            let names: BTreeSet<&str> = self.newer_directives.iter().map(|(name, _)| name.as_str()).gather();
             let more = (MAX_NAMED < names.len()).then_some("…");
             let names =
                 names.into_iter().take(MAX_NAMED).chain(more).collect::<Vec<_>>().join(", ");
@@ -263,21 +263,21 @@ impl LoadedConfig {
     ) {
         let Some(found) = find(file) else {
             diagnostics.add(at, DiagnosticCode::ConfigNotMounted, [("path", file.to_owned())]);
-            self.fatal = Some(cannot_read(file));
+            self.fatal_error = Some(cannot_read(file));
             return;
         };
         let (before, depth) = (self.lines, self.depth);
         for IncludedFile { text, at: place } in found {
             self.included += 1;
             if MAX_INCLUDED < self.included {
-                if depth <= MAX_USUAL_DEPTH && self.fatal.is_none() {
+                if depth <= MAX_USUAL_DEPTH && self.fatal_error.is_none() {
                     diagnostics.add_limit(at, "includes", MAX_INCLUDED);
                     break;
                 }
                 // A real server would recurse until its stack overflows.
                 let args = [("text", "Segmentation fault".into()), ("line", line.to_owned())];
                 diagnostics.add(at, DiagnosticCode::ConfigFatal, args);
-                self.fatal = Some(String::new());
+                self.fatal_error = Some(String::new());
                 return;
             }
             (self.lines, self.depth) = (0, depth + 1);
@@ -302,7 +302,7 @@ impl LoadedConfig {
             DiagnosticCode::ConfigFatal,
             [("text", text), ("line", super::env::shorten(line))],
         );
-        self.fatal = Some(format!(
+        self.fatal_error = Some(format!(
             "{}Reading the configuration file, at line {}\n>>> '{line}'\n{complaint}\n",
             self.fatal_heading(),
             self.lines
@@ -323,8 +323,8 @@ impl LoadedConfig {
             return;
         }
         let earlier =
-            self.aborts.as_deref().and_then(|text| text.strip_suffix(LAST)).unwrap_or(FIRST);
-        self.aborts = Some(format!("{earlier}>>> '{line}'\n{LAST}"));
+            self.abort_message.as_deref().and_then(|text| text.strip_suffix(LAST)).unwrap_or(FIRST);
+        self.abort_message = Some(format!("{earlier}>>> '{line}'\n{LAST}"));
         diagnostics.add(
             at,
             DiagnosticCode::ConfigFatal,
@@ -334,18 +334,18 @@ impl LoadedConfig {
 
     /// Runs the checks that a server makes after reading its whole configuration.
     pub(super) fn finish(&mut self, at: &FilePlace, diagnostics: &mut Diagnostics) {
-        if self.fatal.is_some() {
+        if self.fatal_error.is_some() {
             return;
         }
         let Err(complaint) = self.config.check() else { return };
         let place = |name: &str| self.place(name).unwrap_or(at).clone();
-        self.fatal = Some(match complaint {
-            Complaint::ReplicaOfInCluster => {
+        self.fatal_error = Some(match complaint {
+            ConfigError::ReplicaOfInCluster => {
                 let written = self.place("replicaof").or(self.place("slaveof")).unwrap_or(at);
                 diagnostics.add(&written.clone(), DiagnosticCode::ReplicaofInCluster, []);
                 format!("{}{complaint}\n", self.fatal_heading())
             }
-            Complaint::PortTooHigh => {
+            ConfigError::PortTooHigh => {
                 let port = self.config.port.to_string();
                 diagnostics.add(&place("port"), DiagnosticCode::PortTooHigh, [("port", port)]);
                 format!("{complaint}\n")

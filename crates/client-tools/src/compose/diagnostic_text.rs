@@ -7,18 +7,18 @@ use slotlab_common::i18n::{Arg, Lang, text};
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct DiagnosticText {
     /// The message that states the problem.
-    pub says: String,
+    pub description: String,
     /// The consequence for the cluster and the suggested fix, where the code has them.
-    pub more: Vec<String>,
+    pub details: Vec<String>,
 }
 
 impl Diagnostic {
     /// Its message, consequence and fix as one text.
     pub fn sentences(&self, lang: Lang) -> String {
-        let DiagnosticText { says, more } = self.localize(lang);
+        let DiagnosticText { description, details } = self.localize(lang);
         // A message may end with quoted program output, which has no full stop.
-        let stop = if says.ends_with(char::is_alphanumeric) { "." } else { "" };
-        format!("{says}{stop} {}", more.join(" "))
+        let stop = if description.ends_with(char::is_alphanumeric) { "." } else { "" };
+        format!("{description}{stop} {}", details.join(" "))
     }
 
     /// Formats the message, consequence and fix in this language.
@@ -30,7 +30,7 @@ impl Diagnostic {
             let id = format!("{id}.{part}");
             Some(text(lang, &id, &args)).filter(|said| *said != id)
         };
-        let more = [part("meaning"), part("mend")].into_iter().flatten().collect();
-        DiagnosticText { says: text(lang, &id, &args), more }
+        let details = [part("meaning"), part("mend")].into_iter().flatten().collect();
+        DiagnosticText { description: text(lang, &id, &args), details }
     }
 }

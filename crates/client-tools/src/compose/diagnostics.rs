@@ -13,7 +13,7 @@ impl Diagnostics {
     const MAX: usize = 200;
 
     /// Codes that are reported once per set of arguments, because one fix covers every affected service.
-    const ONE_CAUSE: [DiagnosticCode; 9] = [
+    const REPORTED_ONCE: [DiagnosticCode; 9] = [
         DiagnosticCode::UnknownImage,
         DiagnosticCode::CommandNotUnderstood,
         DiagnosticCode::ConfigMissing,
@@ -43,7 +43,7 @@ impl Diagnostics {
     ) {
         let diagnostic = Diagnostic { at: at.clone(), code, args };
         let is_same = |other: &Diagnostic| {
-            let is_one_cause = other.at == diagnostic.at || code.is_any(&Diagnostics::ONE_CAUSE);
+            let is_one_cause = other.at == diagnostic.at || code.is_any(&Diagnostics::REPORTED_ONCE);
             other.code == code && other.args == diagnostic.args && is_one_cause
         };
         if self.0.iter().any(is_same) {
@@ -105,7 +105,7 @@ impl Diagnostics {
     }
 
     /// Whether there is a diagnostic about this file as a whole.
-    pub(super) fn about(&self, file: &str) -> bool {
+    pub(super) fn has_file_diagnostic(&self, file: &str) -> bool {
         self.0.iter().any(|diagnostic| diagnostic.at == FilePlace::file(file))
     }
     /// Whether there is a diagnostic with this code.

@@ -11,8 +11,8 @@ use super::env::{Env, shorten};
 use super::host_paths::is_absolute;
 use super::image_contents::{self, ImageContents};
 use super::model::Build;
-use slotlab_common::model::files::{Files, clean};
-use slotlab_common::model::start::Start;
+use slotlab_common::model::files::{Files, normalize_path};
+use slotlab_common::model::start::StartCommand;
 use slotlab_common::primitives::from_json;
 use crate::shell::{Pause, ScriptRun, Syscall, SyscallResult};
 use std::collections::BTreeSet;
@@ -54,7 +54,7 @@ pub(super) fn build(
     };
     let mut builder = Builder {
         args: build.args.iter().filter_map(value).collect(),
-        context: format!("./{}", clean(&build.context.value).unwrap_or_default()),
+        context: format!("./{}", normalize_path(&build.context.value).unwrap_or_default()),
         files,
         images,
         diagnostics: if matters { diagnostics } else { &mut discarded },
@@ -92,7 +92,7 @@ fn source<'a>(
         return Some((inline.at.clone(), &inline.value));
     }
     let name = build.dockerfile.as_deref().unwrap_or("Dockerfile");
-    let is_elsewhere = clean(&build.context.value).is_none() || is_absolute(&build.context.value);
+    let is_elsewhere = normalize_path(&build.context.value).is_none() || is_absolute(&build.context.value);
     let path = if is_elsewhere {
         format!("{}/{name}", build.context.value)
     } else {
@@ -102,7 +102,7 @@ fn source<'a>(
     let lower = path.strip_suffix("/Dockerfile").map(|folder| format!("{folder}/dockerfile"));
     let found = files.get_key_value(&path).or_else(|| files.get_key_value(&lower?));
     if found.is_none() {
-        let file = if is_elsewhere { path } else { clean(&path).unwrap_or(path) };
+        let file = if is_elsewhere { path } else { normalize_path(&path).unwrap_or(path) };
         diagnostics.add(
             &build.context.at,
             DiagnosticCode::SourceMissing,
@@ -273,7 +273,7 @@ impl Builder<'_> {
             let all = self.sources(source, from.as_deref());
             if all.is_empty() && from.is_none() && !source.contains("://") {
                 let path = format!("{}/{source}", self.context);
-                let args = [("key", "COPY".into()), ("file", clean(&path).unwrap_or(path))];
+                let args = [("key", "COPY".into()), ("file", normalize_path(&path).unwrap_or(path))];
                 self.diagnostics.add(at, DiagnosticCode::SourceMissing, args);
             }
             for (rest, text) in all {
@@ -315,7 +315,7 @@ impl Builder<'_> {
                 .filter_map(|(path, text)| Some((below(path)?, text.clone())))
                 .collect();
         }
-        let Some(path) = clean(&format!("{}/{}", self.context, source.trim_start_matches('/')))
+        let Some(path) = normalize_path(&format!("{}/{}", self.context, source.trim_start_matches('/')))
         else {
             return Vec::new();
         };
@@ -362,30 +362,30 @@ impl Builder<'_> {
         };
         let mut variables = self.env.all();
         variables.extend(stage.variables.clone());
-        let start = Start {
+        let start = StartCommand {
             argv,
             variables,
             folder: stage.folder.clone(),
             files: stage.files.clone(),
             hostname: "buildkitsandbox".into(),
-            ..Start::default()
+            ..StartCommand::default()
         };
-        let mut run = ScriptRun::new(start).guessing();
+        let mut run = ScriptRun::new(start).into_dry_run();
         let (mut unknown, mut has_ended) = (None, false);
         for _ in 0..MAX_STEPS {
             match run.resume() {
-                Pause::Ask(Syscall::Unknown(name)) => {
+                Pause::Syscall(Syscall::Unknown(name)) => {
                     unknown.get_or_insert(name);
                     run.answer(SyscallResult::success(""));
                 }
-                Pause::Ask(Syscall::Resolve(_)) => run.answer(SyscallResult::Found(None)),
-                Pause::Ask(Syscall::Cli { .. }) => run.answer(SyscallResult::success("")),
-                Pause::Ask(_) => run.answer(SyscallResult::Done(true)),
+                Pause::Syscall(Syscall::Resolve(_)) => run.answer(SyscallResult::Resolved(None)),
+                Pause::Syscall(Syscall::Cli { .. }) => run.answer(SyscallResult::success("")),
+                Pause::Syscall(_) => run.answer(SyscallResult::Done(true)),
                 Pause::Ended(_) => {
                     has_ended = true;
                     break;
                 }
-                Pause::Spent => break,
+                Pause::LimitExceeded => break,
             }
         }
         stage.files =
@@ -415,5 +415,5 @@ fn words(text: &str) -> Vec<String> {
 /// Resolves `path` against `folder` to an absolute path.
 fn absolute_path(folder: &str, path: &str) -> String {
     let joined = if path.starts_with('/') { path.to_owned() } else { format!("{folder}/{path}") };
-    format!("/{}", clean(joined.trim_start_matches('/')).unwrap_or_default())
+    format!("/{}", normalize_path(joined.trim_start_matches('/')).unwrap_or_default())
 }

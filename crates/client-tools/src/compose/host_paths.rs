@@ -1,7 +1,7 @@
 //! Maps absolute paths on the Docker host to paths among a project's files.
 
 use super::caller::Caller;
-use slotlab_common::model::files::{Files, clean};
+use slotlab_common::model::files::{Files, normalize_path};
 
 /// The variable that holds the project's directory on the host. It is unset for a project in the web page.
 pub const ROOT_VARIABLE: &str = "SLOTLAB_ROOT";
@@ -49,7 +49,7 @@ impl HostPaths {
         let path = path
             .strip_prefix('~')
             .map_or_else(|| path.clone(), |rest| format!("{}{rest}", self.home));
-        let normal = |path: &str| clean(&path.trim_start_matches('/').replacen(':', "", 1));
+        let normal = |path: &str| normalize_path(&path.trim_start_matches('/').replacen(':', "", 1));
         let (path, root) = (normal(&path).filter(|_| is_absolute(&path))?, normal(&self.root)?);
         match path.strip_prefix(&root) {
             Some(rest) if rest.is_empty() || rest.starts_with('/') || root.is_empty() => {

@@ -3,7 +3,7 @@
 use super::diagnostic_code::DiagnosticCode;
 use super::diagnostics::Diagnostics;
 use super::image_contents::split;
-use super::model::fields::PlacedText;
+use super::model::fields::LocatedText;
 use super::server_choice::ServerChoice;
 use slotlab_common::model::Profile;
 
@@ -49,7 +49,7 @@ impl ServerVersion {
 
 /// Reports an image whose tag is unpinned or differs from the simulated version.
 pub(super) fn check_tag(
-    text: &PlacedText,
+    text: &LocatedText,
     choice: Option<ServerChoice>,
     diagnostics: &mut Diagnostics,
 ) {

@@ -7,7 +7,7 @@ use super::model::mounts::MountSource;
 use super::model::{ComposeService, Project};
 use super::{Caller, lab, project, read_for};
 use slotlab_common::model::Spec;
-use slotlab_common::model::files::{Files, clean};
+use slotlab_common::model::files::{Files, normalize_path};
 use slotlab_common::model::spec::Program;
 
 pub use super::env::file::assignments;
@@ -56,7 +56,7 @@ pub fn read(files: &Files, compose_file: Option<&str>) -> (Option<Spec>, Vec<Ser
         let mut own = containers.filter(|it| it.service == service.name);
         let dockerfile = service.build.as_ref().and_then(|it| {
             let name = it.dockerfile.as_deref().unwrap_or("Dockerfile");
-            clean(&format!("{}/{name}", it.context.value))
+            normalize_path(&format!("{}/{name}", it.context.value))
         });
         Some(ServiceInputs {
             name: service.name.clone(),

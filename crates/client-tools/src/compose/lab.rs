@@ -29,7 +29,7 @@ pub struct LabFile {
     /// The path of a shared initial `nodes.conf` for the services in `ids` that have none of their
     /// own; empty if there is no such file.
     #[serde(skip_serializing_if = "String::is_empty")]
-    pub known: String,
+    #[serde(rename = "known")] pub shared_nodes_conf: String,
 }
 
 impl Default for LabFile {
@@ -44,14 +44,14 @@ impl Default for LabFile {
             ids: BTreeMap::new(),
             profiles: Vec::new(),
             stopped: Vec::new(),
-            known: String::new(),
+            shared_nodes_conf: String::new(),
         }
     }
 }
 
 impl LabFile {
     /// `start_ms` as a [`Time`], capped at [`Time::LATEST_START`].
-    pub fn starts(&self) -> Time {
+    pub fn start_time(&self) -> Time {
         Time::from_unix_ms(self.start_ms.min(Time::LATEST_START.unix_ms()))
     }
 }

@@ -1,15 +1,15 @@
 //! Built-in example projects.
 //!
-//! Look one up with [`find`], and get its files with [`ReadyLab::files`]. Languages differ only in
+//! Look one up with [`find`], and get its files with [`BuiltInLab::files`]. Languages differ only in
 //! the files' comments: a source line such as `#= create` is replaced by a message from
 //! `notes.ftl`.
 
-use slotlab_common::i18n::{Lang, nearest_first, word};
+use slotlab_common::i18n::{Lang, loaded_first, word};
 use slotlab_common::model::files::Files;
 
 /// A built-in Compose project.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct ReadyLab {
+pub struct BuiltInLab {
     /// The name that [`find`] accepts, such as `tutorial-6`.
     pub name: &'static str,
     /// The ID of its title in the locale files.
@@ -17,7 +17,7 @@ pub struct ReadyLab {
     files: &'static [(&'static str, &'static str)],
 }
 
-impl ReadyLab {
+impl BuiltInLab {
     /// Its files, with English comments.
     pub fn files(&self) -> Files {
         self.files_in(Lang::En)
@@ -38,13 +38,13 @@ impl ReadyLab {
     }
     /// Its files in each language, with that language's tag. The page's current language comes first.
     pub(crate) fn translations(&self) -> impl Iterator<Item = (&'static str, Files)> {
-        nearest_first().map(|lang| (lang.tag(), self.files_in(lang)))
+        loaded_first().map(|lang| (lang.tag(), self.files_in(lang)))
     }
 }
 
 macro_rules! project {
     ($name:literal, $title:literal, $($file:literal),+) => {
-        ReadyLab {
+        BuiltInLab {
             name: $name,
             title: $title,
             files: &[$((
@@ -59,7 +59,7 @@ macro_rules! project {
 
 /// The built-in projects: `tutorial-6`, `three-hosts`, `bus-port-forgotten`, `by-hand`,
 /// `three-masters` and `three-zones`. The web page opens the first by default.
-pub const LABS: &[ReadyLab] = &[
+pub const LABS: &[BuiltInLab] = &[
     project!(
         "tutorial-6",
         "lab-tutorial-6",
@@ -99,12 +99,12 @@ pub fn translated(files: &Files, lang: Lang) -> Option<Files> {
 }
 
 /// The built-in project that these files are an unmodified copy of, in any language.
-pub fn find_unmodified(files: &Files) -> Option<&'static ReadyLab> {
+pub fn find_unmodified(files: &Files) -> Option<&'static BuiltInLab> {
     let candidates = LABS.iter().filter(|lab| lab.has_lines_in(files));
-    nearest_first().find_map(|lang| candidates.clone().find(|lab| lab.files_in(lang) == *files))
+    loaded_first().find_map(|lang| candidates.clone().find(|lab| lab.files_in(lang) == *files))
 }
 
 /// The built-in project with this name. [`LABS`] lists them.
-pub fn find(name: &str) -> Option<&'static ReadyLab> {
+pub fn find(name: &str) -> Option<&'static BuiltInLab> {
     LABS.iter().find(|lab| lab.name == name)
 }

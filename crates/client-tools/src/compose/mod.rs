@@ -1,7 +1,7 @@
 //! Reads `docker-compose.yml`, `.env` and `redis.conf` into a cluster specification.
 //!
 //! Put the project's text into [`Files`] and call [`read`], which has an example. The resulting
-//! [`Reading`] holds the specification and a [`Diagnostic`] for each problem found. [`labs`] has
+//! [`LoadedProject`] holds the specification and a [`Diagnostic`] for each problem found. [`labs`] has
 //! built-in projects. Nothing here reads the file system or runs Docker.
 
 // Text is parsed into trees (`yaml`), which are merged (`source`), read as a project (`model`) and
@@ -45,7 +45,7 @@ pub use shell::pipelines;
 
 use slotlab_common::model::Spec;
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_common::model::start::Start;
+use slotlab_common::model::start::StartCommand;
 use slotlab_common::primitives::from_json;
 use slotlab_common::primitives::order::Gather;
 use build::BuildInputs;
@@ -60,7 +60,7 @@ type Configs = BTreeMap<ContainerIx, String>;
 
 /// The result of reading a Compose project: a specification and diagnostics.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Reading {
+pub struct LoadedProject {
     /// The specification to simulate; `None` if nothing can run. It can be present despite errors
     /// in `diagnostics`.
     pub spec: Option<Spec>,
@@ -77,7 +77,7 @@ const MAX_FILE_BYTES: usize = 1 << 20;
 
 /// Reads a Compose project.
 ///
-/// Invalid input never panics: problems are reported in [`Reading::diagnostics`]. A file over 1 MiB is
+/// Invalid input never panics: problems are reported in [`LoadedProject::diagnostics`]. A file over 1 MiB is
 /// treated as empty. Servers run Redis 7.0.15 whatever their image tag, unless the project has a
 /// [`ServerChoice`](server_choice::ServerChoice).
 ///
@@ -99,22 +99,22 @@ const MAX_FILE_BYTES: usize = 1 << 20;
 /// let ports: Vec<u16> = spec.servers().map(|(_, server)| server.config.port).collect();
 /// assert_eq!(ports, [7001]);
 /// ```
-pub fn read(files: &Files) -> Reading {
+pub fn read(files: &Files) -> LoadedProject {
     read_for(&Caller::default(), files)
 }
 
 /// Like [`read`], with the environment and options of a `docker compose` invocation.
-pub fn read_for(caller: &Caller, files: &Files) -> Reading {
+pub fn read_for(caller: &Caller, files: &Files) -> LoadedProject {
     read_project(caller, files, None)
 }
 
 /// Reads a project that joins the containers of `running`: it keeps their networks and addresses, and needs no server.
-pub fn read_beside(caller: &Caller, files: &Files, running: &Spec) -> Reading {
+pub fn read_joining(caller: &Caller, files: &Files, running: &Spec) -> LoadedProject {
     read_project(caller, files, Some(running))
 }
 
 /// The command, variables and files that the containers of a service start with.
-pub fn service_start(caller: &Caller, files: &Files, service: &str) -> Option<Start> {
+pub fn service_start(caller: &Caller, files: &Files, service: &str) -> Option<StartCommand> {
     let diagnostics = &mut Diagnostics::default();
     let lab = lab(files, caller, diagnostics);
     let (project, env) = project(caller, files, &lab, diagnostics)?;
@@ -142,7 +142,7 @@ pub fn service_images(caller: &Caller, files: &Files) -> BTreeMap<String, String
     build::service_images(&project, &around).into_iter().map(|(name, it)| (name, it.name)).gather()
 }
 
-fn read_project(caller: &Caller, files: &Files, running: Option<&Spec>) -> Reading {
+fn read_project(caller: &Caller, files: &Files, running: Option<&Spec>) -> LoadedProject {
     let mut found_diagnostics = Diagnostics::default();
     let files = readable(files, &caller.files, &mut found_diagnostics);
     let mut lab = lab(&files, caller, &mut found_diagnostics);
@@ -167,11 +167,11 @@ fn read_project(caller: &Caller, files: &Files, running: Option<&Spec>) -> Readi
         hosts::check(&files, spec, &mut found_diagnostics);
         server_choice::check(&files, spec, &mut found_diagnostics);
     }
-    let is_consequence = causes::consequences(&found_diagnostics);
+    let is_consequence = causes::follow_on_filter(&found_diagnostics);
     causes::replace_with_root_causes(&files, &mut found_diagnostics);
     let mut diagnostics = found_diagnostics.into_diagnostics();
     diagnostics.retain(|it| !is_consequence(it));
-    Reading { spec, configs: configs.unwrap_or_default(), diagnostics, lab }
+    LoadedProject { spec, configs: configs.unwrap_or_default(), diagnostics, lab }
 }
 
 /// Parses the merged Compose files. Also returns the variables used for interpolation.

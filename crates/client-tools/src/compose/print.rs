@@ -3,7 +3,7 @@
 //! [`up`] formats the progress table, and [`warnings`] a project's warnings. The text is not
 //! translated.
 
-use crate::compose::Reading;
+use crate::compose::LoadedProject;
 use crate::compose::diagnostic_code::DiagnosticCode;
 use crate::compose::host_paths::HOME;
 use slotlab_common::model::Spec;
@@ -32,13 +32,13 @@ pub enum RowProgress {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct UpRow {
     /// The resource, such as `Network config_default` or `Container redis-master-1`.
-    pub what: String,
+    pub resource: String,
     /// The status text, such as `Creating` or `Started`.
     pub status: String,
     /// Whether the operation has finished.
     pub progress: RowProgress,
     /// The elapsed time, in milliseconds.
-    pub ms: u64,
+    pub elapsed_ms: u64,
 }
 
 /// The lines of the progress table of `docker compose up -d`, for a terminal `columns` wide.
@@ -52,12 +52,12 @@ pub const MAX_PADDING: usize = u16::MAX as usize;
 /// Like [`up`], with another title, such as `Stopping` or `Restarting`.
 pub fn progress(title: &str, rows: &[UpRow], columns: usize) -> Vec<String> {
     let done = rows.iter().filter(|row| row.progress != RowProgress::Working).count();
-    let name = rows.iter().map(|row| row.what.chars().count()).max().unwrap_or(0).min(MAX_PADDING);
+    let name = rows.iter().map(|row| row.resource.chars().count()).max().unwrap_or(0).min(MAX_PADDING);
     let mut lines = vec![format!("[+] {title} {done}/{}", rows.len())];
     for row in rows {
-        let tenths = (row.ms + 50) / 100;
+        let tenths = (row.elapsed_ms + 50) / 100;
         let took = format!("{}.{}s", tenths / 10, tenths % 10);
-        let left = format!(" {} {:name$}  {}", mark(row), row.what, row.status);
+        let left = format!(" {} {:name$}  {}", mark(row), row.resource, row.status);
         let gap = columns.saturating_sub(left.chars().count() + took.len()).max(1);
         lines.push(format!("{left}{:gap$}{took}", ""));
     }
@@ -66,7 +66,7 @@ pub fn progress(title: &str, rows: &[UpRow], columns: usize) -> Vec<String> {
 
 fn mark(row: &UpRow) -> char {
     match row.progress {
-        RowProgress::Working => SPINNER[(row.ms / 100 % SPINNER.len() as u64) as usize],
+        RowProgress::Working => SPINNER[(row.elapsed_ms / 100 % SPINNER.len() as u64) as usize],
         RowProgress::Done => '✔',
         RowProgress::Failed => '✘',
     }
@@ -89,15 +89,15 @@ pub fn warning(at: Time, offset_minutes: i32, message: &str) -> String {
 }
 
 /// The warnings that Compose prints for a project: unset variables, then an obsolete `version:`.
-pub fn warnings(reading: &Reading, spec: &Spec) -> Vec<String> {
+pub fn warnings(reading: &LoadedProject, spec: &Spec) -> Vec<String> {
     let (start, zone) = (spec.start, reading.lab.utc_offset_minutes);
     let of = |code: DiagnosticCode| {
         reading.diagnostics.iter().filter(move |diagnostic| diagnostic.code == code)
     };
     let unset = of(DiagnosticCode::VariableMissing).filter_map(|diagnostic| {
         let (_, name) = diagnostic.args.iter().find(|(key, _)| *key == "name")?;
-        let says = format!("The \"{name}\" variable is not set. Defaulting to a blank string.");
-        Some(warning(start, zone, &says))
+        let description = format!("The \"{name}\" variable is not set. Defaulting to a blank string.");
+        Some(warning(start, zone, &description))
     });
     let version = of(DiagnosticCode::VersionObsolete).map(|diagnostic| {
         let file = format!("{HOME}/{}/{}", spec.project, diagnostic.at.file);

@@ -94,10 +94,10 @@ pub(super) fn read(
 ) -> Vec<YamlValue> {
     let moved = reindent::reindent(text);
     let (open, anchors) = (Vec::new(), BTreeMap::new());
-    let mut builder = Builder { file, diagnostics, interpolate, open, anchors, moved: &moved };
+    let mut builder = Builder { file, diagnostics, interpolate, open, anchors, reindented: &moved };
     let mut parser = Parser::new_from_str(&moved.text);
     builder.documents(&mut parser).unwrap_or_else(|stop| {
-        if let Stop::Broken(error) = stop {
+        if let Stop::ParseError(error) = stop {
             report(file, text, &error, &moved, diagnostics);
         }
         Vec::new()
@@ -133,7 +133,7 @@ enum Stop {
     /// The diagnostic has been reported.
     Reported,
     /// The parser gave up.
-    Broken(ScanError),
+    ParseError(ScanError),
 }
 
 /// A list or mapping that is not closed yet.
@@ -164,14 +164,14 @@ struct Builder<'a> {
     /// Each anchor's value, and the number of values that it expands to.
     anchors: BTreeMap<usize, (YamlValue, usize)>,
     /// The re-indented text that is parsed, with the mapping to its original columns.
-    moved: &'a Reindented,
+    reindented: &'a Reindented,
 }
 
 impl Builder<'_> {
     fn documents(&mut self, parser: &mut Parser<'_, StrInput<'_>>) -> Result<Vec<YamlValue>, Stop> {
         let mut roots: Vec<YamlValue> = Vec::new();
         while let Some(next) = parser.next_event() {
-            let (event, span) = next.map_err(Stop::Broken)?;
+            let (event, span) = next.map_err(Stop::ParseError)?;
             let root = self.event(event, span)?;
             roots.extend(
                 root.filter(|root| roots.is_empty() || !matches!(root.kind, YamlKind::Null)),
@@ -212,13 +212,13 @@ impl Builder<'_> {
 
     fn place(&self, span: Span) -> FilePlace {
         let (line, column) = (span.start.line(), span.start.col());
-        place(self.file, line, self.moved.column(line, column))
+        place(self.file, line, self.reindented.column(line, column))
     }
 
     /// Where the text of a block scalar begins, below its `|` or `>`. `None` if it has none.
     fn block_place(&self, span: Span, text: &str) -> Option<FilePlace> {
         let line = span.start.line() + 1 + text.find(|it| it != '\n')?;
-        Some(place(self.file, line, *self.moved.indents.get(line - 1)?))
+        Some(place(self.file, line, *self.reindented.indents.get(line - 1)?))
     }
 
     fn scalar(&mut self, text: &str, style: ScalarStyle, at: FilePlace) -> YamlValue {

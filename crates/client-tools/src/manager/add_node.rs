@@ -9,14 +9,14 @@ use crate::manager::attempt::{Attempt, Halt, outcome};
 use crate::manager::check::{NodeListing, check};
 use crate::manager::cluster::ManagedCluster;
 use crate::manager::join::wait_until_joined;
-use crate::manager::load::{load_cluster, load_newcomer};
+use crate::manager::load::{load_cluster, load_new_node};
 use crate::manager::node::ManagedNode;
 use crate::manager::shell::{Failure, ManagerIo};
 use slotlab_common::primitives::{Argv, Millis, NodeId, Reply};
 use bytes::Bytes;
 
 /// The pause after `CLUSTER MEET`, before polling for the join.
-const HEAD_START: Millis = Millis(1000);
+const MEET_DELAY: Millis = Millis(1000);
 
 /// `--cluster add-node`.
 pub fn command(shell: &mut ManagerIo) -> Flow<i32> {
@@ -26,13 +26,13 @@ pub fn command(shell: &mut ManagerIo) -> Flow<i32> {
     let (host, port) = shell.entry_address(&args[..1])?;
     shell.info(format!(">>> Adding node {host}:{port} to cluster {entry_host}:{entry_port}\n"));
     let cluster = load_cluster(shell, &entry_host, entry_port)?;
-    if !check(shell, &cluster, NodeListing::Show)?.in_order {
+    if !check(shell, &cluster, NodeListing::Show)?.is_healthy {
         return Ok(1);
     }
     let master = find_master(shell, &cluster)?;
     let node = ManagedNode::new(cluster.free_link, &host, port, 0);
     let sorry = format!("[ERR] Sorry, can't connect to node {host}:{port}\n");
-    let node = load_newcomer(shell, node, &sorry)?;
+    let node = load_new_node(shell, node, &sorry)?;
     let added = outcome(add(shell, &cluster, &node, master))?;
     Ok(i32::from(added.is_none()))
 }
@@ -77,7 +77,7 @@ fn add(
         return Err(Halt::Failed);
     }
     if let Some(master) = master {
-        shell.tape.ask(Request::Sleep(HEAD_START))?;
+        shell.replay_log.request(Request::Sleep(MEET_DELAY))?;
         let nodes: Vec<ManagedNode> = cluster.nodes.iter().chain([node]).cloned().collect();
         wait_until_joined(shell, &nodes)?;
         let master = &cluster.nodes[master];

@@ -45,9 +45,9 @@ pub struct Swap {
     /// The two replicas that exchange masters, by their indices among the arguments.
     pub replicas: [usize; 2],
     /// The score before.
-    pub before: u64,
+    pub score_before: u64,
     /// The score with the swap. If it is higher, the swap is undone.
-    pub after: u64,
+    pub score_after: u64,
 }
 
 /// Runs the search and returns the final score. redis-cli seeds its random numbers with `unix_time_s`.
@@ -70,7 +70,7 @@ pub fn optimise_observed(
         let Some(partner) = pick(&mut rng, &placement.replicas_except(offender)) else { break };
         placement.master_of.swap(offender, partner);
         let new_score = placement.score();
-        observe(Swap { replicas: [offender, partner], before: score, after: new_score });
+        observe(Swap { replicas: [offender, partner], score_before: score, score_after: new_score });
         // An equal score is kept too: an improvement may take several swaps.
         if new_score <= score {
             score = new_score;

@@ -15,7 +15,7 @@ use std::sync::LazyLock;
 /// The default offset of a bus port from its client port.
 const BUS_PORT_OFFSET: i32 = 10_000;
 /// The pause after `CLUSTER MEET`, so that the nodes do not appear to agree before the join has begun.
-const HEAD_START: Millis = Millis(1000);
+const MEET_DELAY: Millis = Millis(1000);
 
 /// Sends each node its slots or its master, then a config epoch: its position in the list, so that no two collide.
 /// Returns the nodes, with `dirty` set where a step is still pending.
@@ -23,12 +23,12 @@ const HEAD_START: Millis = Millis(1000);
 /// Errors are not reported: a master that refuses its slots (it had some already) shows only in the
 /// final check.
 pub fn configure(shell: &mut ManagerIo, nodes: &[ManagedNode]) -> Flow<Vec<ManagedNode>> {
-    let nodes = shell.each(nodes, |shell, node| flush_node_config(shell, node).map(Some))?;
+    let nodes = shell.for_each_cached(nodes, |shell, node| flush_node_config(shell, node).map(Some))?;
     shell.info(">>> Nodes configuration updated\n");
     shell.info(">>> Assign a different config epoch to each node\n");
     for (node, epoch) in nodes.iter().zip(1..) {
         // The reply is ignored: a node that already has an epoch keeps it.
-        shell.once(|shell| {
+        shell.run_cached(|shell| {
             shell.call(node, format!("cluster set-config-epoch {epoch}").as_str()).map(|_| ())
         })?;
     }
@@ -37,7 +37,7 @@ pub fn configure(shell: &mut ManagerIo, nodes: &[ManagedNode]) -> Flow<Vec<Manag
 
 /// Sends `CLUSTER REPLICATE` to the pending replicas, once the nodes know each other.
 pub fn replicate(shell: &mut ManagerIo, nodes: &[ManagedNode]) -> Flow<()> {
-    shell.each(nodes, |shell, node| flush_node_config(shell, node).map(Some)).map(|_| ())
+    shell.for_each_cached(nodes, |shell, node| flush_node_config(shell, node).map(Some)).map(|_| ())
 }
 
 /// Sends a dirty node its planned slots or master. A replica that does not know its master yet refuses, and stays
@@ -78,21 +78,21 @@ fn add_slots(node: &ManagedNode) -> Argv {
 }
 
 /// Makes all nodes meet the first one, then sleeps for a second.
-pub fn introduce(shell: &mut ManagerIo, nodes: &[ManagedNode]) -> Flow<()> {
+pub fn meet_first_node(shell: &mut ManagerIo, nodes: &[ManagedNode]) -> Flow<()> {
     shell.info(">>> Sending CLUSTER MEET messages to join the cluster\n");
     for node in &nodes[1..] {
-        shell.once(|shell| match meet(shell, node, &nodes[0], "cluster meet")? {
+        shell.run_cached(|shell| match meet(shell, node, &nodes[0], "cluster meet")? {
             Ok(()) => Ok(()),
             Err(failure) => {
                 match failure {
                     Some(error) => shell.node_error(node, &error),
-                    None => shell.tape.err("Failed to send CLUSTER MEET command.\n"),
+                    None => shell.replay_log.print_stderr("Failed to send CLUSTER MEET command.\n"),
                 }
                 shell.exit(1)
             }
         })?;
     }
-    shell.tape.ask(Request::Sleep(HEAD_START)).map(|_| ())
+    shell.replay_log.request(Request::Sleep(MEET_DELAY)).map(|_| ())
 }
 
 /// Sends `CLUSTER MEET` to `node` with the IP address of `first`, since hostnames are not accepted, and its bus port if
@@ -104,9 +104,9 @@ pub fn meet(
     verb: &str,
 ) -> Flow<Result<(), Failure>> {
     let CliAnswer::Resolved(Some(ip)) =
-        shell.tape.ask(Request::Resolve { host: first.host.to_string() })?
+        shell.replay_log.request(Request::Resolve { host: first.host.to_string() })?
     else {
-        shell.tape.err(format!("Invalid IP address or hostname specified: {}\n", first.host));
+        shell.replay_log.print_stderr(format!("Invalid IP address or hostname specified: {}\n", first.host));
         return shell.exit(1);
     };
     let mut command = format!("{verb} {ip} {}", first.port);

@@ -27,7 +27,7 @@ pub(super) fn move_slots(
     slots: &SlotSet,
     verbose: bool,
 ) -> Flow<Result<(), Failure>> {
-    shell.once(|shell| {
+    shell.run_cached(|shell| {
         let ranges = ranges(slots);
         if verbose {
             shell.plain(format!(
@@ -45,9 +45,9 @@ pub(super) fn move_slots(
             return Ok(Err(failure));
         }
         loop {
-            let result = shell.once(|shell| {
+            let result = shell.run_cached(|shell| {
                 shell.plain(if verbose { "." } else { "" });
-                shell.tape.ask(Request::Sleep(POLL))?;
+                shell.replay_log.request(Request::Sleep(POLL))?;
                 Ok(shell
                     .call(source, "CLUSTER GETSLOTMIGRATIONS")?
                     .map_or_else(|failure| Some(Err(failure)), |jobs| result_of(&jobs, &ranges)))

@@ -19,25 +19,25 @@ pub fn command(shell: &mut ManagerIo) -> Flow<i32> {
     let (host, port) = shell.entry_address(&args[..1])?;
     let cluster = load_cluster(shell, &host, port)?;
     let findings = check(shell, &cluster, NodeListing::Show)?;
-    let errors = if findings.in_order { 0 } else { findings.errors };
+    let errors = if findings.is_healthy { 0 } else { findings.errors };
     let folder = &args[1];
     for node in cluster.nodes.iter().filter(|node| node.replicates.is_none()) {
         shell.info(format!(">>> Node {} -> Saving RDB...\n", node.address()));
-        shell.once(|shell| save_rdb(shell, node, folder))?;
+        shell.run_cached(|shell| save_rdb(shell, node, folder))?;
     }
     let nodes: Vec<String> = cluster.nodes.iter().map(|node| json(node, errors)).collect();
     let path = in_folder(folder, "nodes.json");
     shell.info(format!("Saving cluster configuration to: {path}\n"));
     let bytes = format!("[\n{}\n]", nodes.join(",\n")).into();
     if let CliAnswer::NotWritten(_) =
-        shell.tape.ask(Request::WriteFile { path: path.clone(), bytes })?
+        shell.replay_log.request(Request::WriteFile { path: path.clone(), bytes })?
     {
         shell.error(format!("Could not save nodes to: {path}\n"));
         // redis-cli prints this error in the success colour too.
         shell.ok("[ERR] Failed to back cluster!\n");
         return Ok(1);
     }
-    if !findings.in_order {
+    if !findings.is_healthy {
         shell.warn(
             "*** Cluster seems to have some problems, please be aware of it if you're going to \
              restore this backup.\n",
@@ -59,22 +59,22 @@ fn save_rdb(shell: &mut ManagerIo, node: &ManagedNode, folder: &str) -> Flow<()>
     let bytes = match shell.call(node, "SYNC")? {
         Ok(Reply::Bulk(bytes)) => bytes,
         Ok(_) | Err(None) => {
-            shell.tape.err("Error reading bulk length while SYNCing\n");
+            shell.replay_log.print_stderr("Error reading bulk length while SYNCing\n");
             return shell.exit(1);
         }
         Err(Some(error)) => {
-            shell.tape.err(format!("SYNC with master failed: -{error}\n"));
+            shell.replay_log.print_stderr(format!("SYNC with master failed: -{error}\n"));
             return shell.exit(1);
         }
     };
-    shell.tape.err(format!("SYNC sent to master, writing {} bytes to '{path}'\n", bytes.len()));
+    shell.replay_log.print_stderr(format!("SYNC sent to master, writing {} bytes to '{path}'\n", bytes.len()));
     if let CliAnswer::NotWritten(why) =
-        shell.tape.ask(Request::WriteFile { path: path.clone(), bytes })?
+        shell.replay_log.request(Request::WriteFile { path: path.clone(), bytes })?
     {
-        shell.tape.err(format!("Error opening '{path}': {why}\n"));
+        shell.replay_log.print_stderr(format!("Error opening '{path}': {why}\n"));
         return shell.exit(1);
     }
-    shell.tape.err("Transfer finished with success.\n");
+    shell.replay_log.print_stderr("Transfer finished with success.\n");
     Ok(())
 }
 

@@ -23,7 +23,7 @@ pub fn command(shell: &mut ManagerIo) -> Flow<i32> {
         |is_replica: bool| if is_replica { !options.only_masters } else { !options.only_replicas };
     let argv = Argv::new(words.iter().map(|word| word.as_bytes().to_vec()));
     for node in cluster.nodes.iter().filter(|node| asked(node.replicates.is_some())) {
-        let reply = shell.once(|shell| shell.tape.call(node.link, argv.clone()))?;
+        let reply = shell.run_cached(|shell| shell.replay_log.call(node.link, argv.clone()))?;
         let text = reply.map_or_else(|| "Failed!".to_owned(), raw);
         shell.plain(format!("{}: {text}\n", node.address()));
     }

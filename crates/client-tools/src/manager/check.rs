@@ -30,7 +30,7 @@ pub fn command(shell: &mut ManagerIo, fix: Fix) -> Flow<i32> {
     let cluster = load_cluster(shell, &host, port)?;
     show_masters(shell, &cluster)?;
     let findings = check_and_fix(shell, cluster, NodeListing::Show, fix)?;
-    Ok(i32::from(!findings.in_order))
+    Ok(i32::from(!findings.is_healthy))
 }
 
 /// Checks a cluster without changing it.
@@ -39,7 +39,7 @@ pub fn check(
     cluster: &ManagedCluster,
     blocks: NodeListing,
 ) -> Flow<CheckFindings> {
-    shell.once(|shell| check_and_fix(shell, cluster.clone(), blocks, Fix::No))
+    shell.run_cached(|shell| check_and_fix(shell, cluster.clone(), blocks, Fix::No))
 }
 
 fn check_and_fix(
@@ -53,15 +53,15 @@ fn check_and_fix(
     if blocks == NodeListing::Show {
         shell.show_nodes(&cluster.nodes);
     }
-    let mut findings = CheckFindings { in_order: true, errors: 0 };
+    let mut findings = CheckFindings { is_healthy: true, errors: 0 };
     check_agreement(shell, &cluster, &mut findings)?;
     let open = report_open_slots(shell, &cluster.nodes, &mut findings);
     if fix == Fix::Yes && !open.is_empty() {
-        findings.in_order = fix_open::fix_all(shell, &mut cluster, &open)?;
+        findings.is_healthy = fix_open::fix_all(shell, &mut cluster, &open)?;
     }
     let covered = report_coverage(shell, &cluster, &mut findings);
     if fix == Fix::Yes && !covered && fix_coverage::fix(shell, &cluster)? {
-        findings.in_order = true;
+        findings.is_healthy = true;
     }
     if shell.job.options.cluster_options.search_multiple_owners {
         owners::search(shell, &cluster, fix, &mut findings)?;
@@ -77,7 +77,7 @@ fn check_agreement(
     if agree(shell, &cluster.nodes)? {
         shell.ok("[OK] All nodes agree about slots configuration.\n");
     } else {
-        findings.problem(shell, "[ERR] Nodes don't agree about configuration!\n");
+        findings.record_problem(shell, "[ERR] Nodes don't agree about configuration!\n");
     }
     Ok(())
 }
@@ -97,7 +97,7 @@ fn report_open_slots(
             }
             let slots: Vec<String> = slots.iter().map(|(slot, _)| slot.to_string()).collect();
             let (address, list) = (node.address(), slots.join(","));
-            findings.problem(
+            findings.record_problem(
                 shell,
                 &format!("[WARNING] Node {address} has slots in {state} state {list}.\n"),
             );
@@ -124,7 +124,7 @@ fn report_coverage(
         shell.ok("[OK] All 16384 slots covered.\n");
     } else {
         // redis-cli prints two newlines: one in the message and one from its logger.
-        findings.problem(shell, "[ERR] Not all 16384 slots are covered by nodes.\n\n");
+        findings.record_problem(shell, "[ERR] Not all 16384 slots are covered by nodes.\n\n");
     }
     all
 }

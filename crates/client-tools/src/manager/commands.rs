@@ -55,24 +55,24 @@ pub fn run(shell: &mut ManagerIo) -> Flow<i32> {
         return run_command(shell);
     }
     let prompt = "Please input import source node password: ".to_owned();
-    let answer = shell.tape.ask(Request::ReadLine { prompt })?;
+    let answer = shell.replay_log.request(Request::ReadLine { prompt })?;
     let mut options = Options::clone(&shell.job.options);
     if let CliAnswer::Line(Some(line)) = answer {
         let password = String::from_utf8_lossy(&line).into_owned();
         options.cluster_options.from_pass = Some(password);
     }
     let job = Job { options: Arc::new(options), ..shell.job.clone() };
-    run_command(&mut ManagerIo { job: &job, tape: shell.tape })
+    run_command(&mut ManagerIo { job: &job, replay_log: shell.replay_log })
 }
 
 fn run_command(shell: &mut ManagerIo) -> Flow<i32> {
     let options = &shell.job.options;
-    if options.auth.is_some() && options.warn_of_auth {
-        shell.tape.err(PASSWORD_WARNING);
+    if options.auth.is_some() && options.warns_about_auth {
+        shell.replay_log.print_stderr(PASSWORD_WARNING);
     }
     let name = options.cluster.as_ref().map_or("", |command| command.name.as_str());
     let Some(command) = COMMANDS.iter().find(|command| command.name == name) else {
-        shell.tape.err("Unknown --cluster subcommand\n");
+        shell.replay_log.print_stderr("Unknown --cluster subcommand\n");
         return Ok(1);
     };
     let count = shell.job.cluster_args().len();
@@ -81,14 +81,14 @@ fn run_command(shell: &mut ManagerIo) -> Flow<i32> {
         Arity::AtLeast(words) => count >= words,
     };
     if !fits {
-        shell.tape.err("[ERR] Wrong number of arguments for specified --cluster sub command\n");
+        shell.replay_log.print_stderr("[ERR] Wrong number of arguments for specified --cluster sub command\n");
         return Ok(1);
     }
     (command.run)(shell)
 }
 
 fn help(shell: &mut ManagerIo) -> Flow<i32> {
-    let text: String = HELP.split_inclusive('\n').map(|line| shell.tape.reword(line)).collect();
+    let text: String = HELP.split_inclusive('\n').map(|line| shell.replay_log.reword(line)).collect();
     shell.plain(text);
     Ok(1)
 }
@@ -111,7 +111,7 @@ impl ManagerIo<'_> {
         match entry.filter(|(host, port)| !host.is_empty() && *port != 0) {
             Some((host, port)) => Ok((host.to_owned(), port)),
             None => {
-                self.tape.err(INVALID_HOST);
+                self.replay_log.print_stderr(INVALID_HOST);
                 self.exit(1)
             }
         }

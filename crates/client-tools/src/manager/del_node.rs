@@ -18,7 +18,7 @@ pub fn command(shell: &mut ManagerIo) -> Flow<i32> {
     let id = &args[1];
     shell.info(format!(">>> Removing node {id} from cluster {host}:{port}\n"));
     let cluster = load_cluster(shell, &host, port)?;
-    let removes_dead = shell.tape.profile().rules().cli_removes_dead_nodes;
+    let removes_dead = shell.replay_log.profile().rules().cli_removes_dead_nodes;
     let gone = cluster.find(id);
     let node = match gone {
         Some(gone) => Some(cluster.nodes[gone].clone()),

@@ -6,15 +6,15 @@ use super::shell::ManagerIo;
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct CheckFindings {
     /// Whether the cluster is healthy, possibly after a repair.
-    pub in_order: bool,
+    pub is_healthy: bool,
     /// The number of problems reported, whether or not they were repaired.
     pub errors: usize,
 }
 
 impl CheckFindings {
-    pub(super) fn problem(&mut self, shell: &mut ManagerIo, text: &str) {
+    pub(super) fn record_problem(&mut self, shell: &mut ManagerIo, text: &str) {
         shell.error(text);
-        self.in_order = false;
+        self.is_healthy = false;
         self.errors += 1;
     }
 }

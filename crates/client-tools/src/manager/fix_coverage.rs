@@ -30,7 +30,7 @@ type Uncovered = Arc<[(Slot, Arc<[usize]>)]>;
 struct Kind {
     title: &'static str,
     question: &'static str,
-    is: fn(&[usize]) -> bool,
+    matches: fn(&[usize]) -> bool,
     cover: fn(&mut ManagerIo, &ManagedCluster, Slot, &[usize]) -> Attempt<()>,
 }
 
@@ -38,19 +38,19 @@ const KINDS: [Kind; 3] = [
     Kind {
         title: "The following uncovered slots have no keys across the cluster:\n",
         question: "Fix these slots by covering with a random node?",
-        is: |holders| holders.is_empty(),
+        matches: |holders| holders.is_empty(),
         cover: cover_with_any,
     },
     Kind {
         title: "The following uncovered slots have keys in just one node:\n",
         question: "Fix these slots by covering with those nodes?",
-        is: |holders| holders.len() == 1,
+        matches: |holders| holders.len() == 1,
         cover: cover_with_holder,
     },
     Kind {
         title: "The following uncovered slots have keys in multiple nodes:\n",
         question: "Fix these slots by moving keys into a single node?",
-        is: |holders| holders.len() > 1,
+        matches: |holders| holders.len() > 1,
         cover: cover_with_fullest,
     },
 ];
@@ -59,17 +59,17 @@ const KINDS: [Kind; 3] = [
 pub fn fix(shell: &mut ManagerIo, cluster: &ManagedCluster) -> Flow<bool> {
     refuse_if_unreachable(shell, cluster, "slots coverage")?;
     shell.info(">>> Fixing slots coverage...\n");
-    let Some(all) = shell.once(|shell| find(shell, cluster))? else { return Ok(false) };
+    let Some(all) = shell.run_cached(|shell| find(shell, cluster))? else { return Ok(false) };
     let mut fixed = 0;
     for kind in KINDS {
         let own = |_: &mut ManagerIo| {
-            Ok(all.iter().filter(|(_, holders)| (kind.is)(holders)).cloned().collect())
+            Ok(all.iter().filter(|(_, holders)| (kind.matches)(holders)).cloned().collect())
         };
-        let slots: Uncovered = shell.once(own)?;
-        if slots.is_empty() || !wanted(shell, &kind, &slots)? {
+        let slots: Uncovered = shell.run_cached(own)?;
+        if slots.is_empty() || !confirm_fix(shell, &kind, &slots)? {
             continue;
         }
-        let covered = shell.each(&slots, |shell, (slot, holders)| {
+        let covered = shell.for_each_cached(&slots, |shell, (slot, holders)| {
             outcome((kind.cover)(shell, cluster, *slot, holders))
         })?;
         if covered.len() < slots.len() {
@@ -82,8 +82,8 @@ pub fn fix(shell: &mut ManagerIo, cluster: &ManagedCluster) -> Flow<bool> {
 
 /// The uncovered slots and the masters with keys in them; `None` if a node failed to answer.
 fn find(shell: &mut ManagerIo, cluster: &ManagedCluster) -> Flow<Option<Uncovered>> {
-    let slots: Arc<[Slot]> = shell.once(|_| Ok(cluster.uncovered().into()))?;
-    let found = shell.each(&slots, |shell, slot| outcome(find_holders(shell, cluster, *slot)))?;
+    let slots: Arc<[Slot]> = shell.run_cached(|_| Ok(cluster.uncovered().into()))?;
+    let found = shell.for_each_cached(&slots, |shell, slot| outcome(find_holders(shell, cluster, *slot)))?;
     if found.len() < slots.len() {
         return Ok(None);
     }
@@ -114,8 +114,8 @@ fn hash_table_order(holders: &Holders) -> Vec<Slot> {
     order.iter().filter_map(|slot| Slot::new(slot.parse().ok()?)).collect()
 }
 
-fn wanted(shell: &mut ManagerIo, kind: &Kind, slots: &Uncovered) -> Flow<bool> {
-    shell.once(|shell| {
+fn confirm_fix(shell: &mut ManagerIo, kind: &Kind, slots: &Uncovered) -> Flow<bool> {
+    shell.run_cached(|shell| {
         shell.plain(kind.title);
         let all = SlotSet::of_ranges(slots.iter().map(|(slot, _)| (*slot, *slot)).collect());
         shell.plain(format!("{}\n", bracketed(&all)));
@@ -133,7 +133,7 @@ fn cover_with_any(
     _holders: &[usize],
 ) -> Attempt<()> {
     let masters: Vec<usize> = cluster.masters().collect();
-    let mut rand = GlibcRand::new(shell.tape.now().unix_s() as u32);
+    let mut rand = GlibcRand::new(shell.replay_log.now().unix_s() as u32);
     cover(shell, cluster, slot, masters[rand.index(masters.len())])
 }
 

@@ -20,7 +20,7 @@ use std::sync::Arc;
 /// Repairs the slots one by one, stopping at the first failure. Returns whether all were repaired.
 pub fn fix_all(shell: &mut ManagerIo, cluster: &mut ManagedCluster, slots: &[Slot]) -> Flow<bool> {
     for &slot in slots {
-        let (fixed, now) = shell.once(|shell| {
+        let (fixed, now) = shell.run_cached(|shell| {
             let mut now = cluster.clone();
             let fixed = outcome(fix_open_slot(shell, &mut now, slot))?.is_some();
             Ok((fixed, now))
@@ -191,7 +191,7 @@ fn finish_migration(
     let (from, to) = (cluster.nodes[source].address(), cluster.nodes[target].address());
     shell.info(format!(">>> Case 1: Moving slot {slot} from {from} to {to}\n"));
     try_move_slot(shell, cluster, what, MoveStyle::FIX)?;
-    cluster.moved(what);
+    cluster.record_move(what);
     Ok(())
 }
 

@@ -27,15 +27,15 @@ pub fn command(shell: &mut ManagerIo) -> Flow<i32> {
         ">>> Importing data from {from_host}:{from_port} to cluster {host}:{port}\n"
     ));
     let cluster = load_cluster(shell, &host, port)?;
-    if !check(shell, &cluster, NodeListing::Show)?.in_order {
+    if !check(shell, &cluster, NodeListing::Show)?.is_healthy {
         return Ok(1);
     }
     let source = Source { link: cluster.free_link, address: format!("{from_host}:{from_port}") };
     let request = Request::Connect { link: source.link, host: from_host, port: from_port };
-    if let CliAnswer::NotConnected(why) = shell.tape.ask(request)? {
-        shell.tape.err(
+    if let CliAnswer::NotConnected(why) = shell.replay_log.request(request)? {
+        shell.replay_log.print_stderr(
             shell
-                .tape
+                .replay_log
                 .reword(&format!("Could not connect to Redis at {}: {why}.\n", source.address)),
         );
         return Ok(1);
@@ -46,13 +46,13 @@ pub fn command(shell: &mut ManagerIo) -> Flow<i32> {
 
 fn source_address(shell: &mut ManagerIo, options: &ClusterOptions) -> Flow<(String, i32)> {
     let Some(from) = &options.from else {
-        shell.tape.err("[ERR] Option '--cluster-from' is required for subcommand 'import'.\n");
+        shell.replay_log.print_stderr("[ERR] Option '--cluster-from' is required for subcommand 'import'.\n");
         return shell.exit(1);
     };
     match parse_address(from).filter(|(host, port)| !host.is_empty() && *port != 0) {
         Some((host, port)) => Ok((host.to_owned(), port)),
         None => {
-            shell.tape.err(
+            shell.replay_log.print_stderr(
                 "[ERR] Invalid --cluster-from host. You need to pass a valid address (ie. \
                  120.0.0.1:7000).\n",
             );
@@ -70,7 +70,7 @@ struct Source {
 impl Source {
     /// Sends a command. An error reply is printed and ends the import.
     fn call_or_fail(&self, shell: &mut ManagerIo, argv: impl Into<Argv>) -> Attempt<Reply> {
-        match shell.tape.call(self.link, argv)? {
+        match shell.replay_log.call(self.link, argv)? {
             Some(Reply::Error(error)) => {
                 let error = String::from_utf8_lossy(&error);
                 shell.error(format!("Source {} replied with error:\n{error}\n", self.address));
@@ -97,7 +97,7 @@ fn import(shell: &mut ManagerIo, cluster: &ManagedCluster, source: &Source) -> A
     }
     let mut cursor = 0;
     loop {
-        let next = shell.once(|shell| outcome(import_some(shell, cluster, source, cursor)))?;
+        let next = shell.run_cached(|shell| outcome(import_some(shell, cluster, source, cursor)))?;
         cursor = next.ok_or(Halt::Failed)?;
         if cursor == 0 {
             return Ok(());
@@ -111,14 +111,14 @@ fn log_in(shell: &mut ManagerIo, source: &Source) -> Attempt<()> {
     let Some(password) = &options.from_pass else { return Ok(()) };
     let words = ["AUTH"].into_iter().chain(options.from_user.as_deref()).chain([password.as_str()]);
     let login = Argv::new(words.map(|word| word.as_bytes().to_vec()));
-    match shell.tape.call(source.link, login)? {
+    match shell.replay_log.call(source.link, login)? {
         Some(Reply::Error(error)) => {
-            shell.tape.err(format!("AUTH failed: {}\n", String::from_utf8_lossy(&error)));
+            shell.replay_log.print_stderr(format!("AUTH failed: {}\n", String::from_utf8_lossy(&error)));
             Err(Halt::Failed)
         }
         Some(_) => Ok(()),
         None => {
-            shell.tape.err("\nI/O error\n");
+            shell.replay_log.print_stderr("\nI/O error\n");
             Err(Halt::Failed)
         }
     }
@@ -135,7 +135,7 @@ fn import_some(
     let Reply::Array(found) = source.call_or_fail(shell, scan.as_str())? else { return Ok(0) };
     let [Reply::Bulk(next), keys] = &found[..] else { return Ok(0) };
     let keys = texts(keys);
-    let done = shell.each(&keys, |shell, key| outcome(import_key(shell, cluster, source, key)))?;
+    let done = shell.for_each_cached(&keys, |shell, key| outcome(import_key(shell, cluster, source, key)))?;
     if done.len() < keys.len() {
         return Err(Halt::Failed);
     }

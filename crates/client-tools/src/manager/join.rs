@@ -25,13 +25,13 @@ pub fn wait_until_joined(shell: &mut ManagerIo, nodes: &[ManagedNode]) -> Flow<(
     let timeout = MAX_DOTS + (nodes.len() as f32 * MAX_DOTS_PER_NODE) as usize;
     let mut dots = 0;
     while !agree(shell, nodes)? {
-        shell.once(|shell| {
+        shell.run_cached(|shell| {
             shell.plain(".");
-            shell.tape.ask(Request::Sleep(POLL_INTERVAL))
+            shell.replay_log.request(Request::Sleep(POLL_INTERVAL))
         })?;
         dots += 1;
         if dots > timeout {
-            shell.once(|shell| report_unreachable(shell, nodes))?;
+            shell.run_cached(|shell| report_unreachable(shell, nodes))?;
             dots = 0;
         }
     }
@@ -46,13 +46,13 @@ pub fn agree(shell: &mut ManagerIo, nodes: &[ManagedNode]) -> Flow<bool> {
     if others.is_empty() {
         return Ok(true);
     }
-    shell.once(|shell| {
-        let Some(theirs) = shell.once(|shell| ask_signature(shell, first))? else {
+    shell.run_cached(|shell| {
+        let Some(theirs) = shell.run_cached(|shell| ask_signature(shell, first))? else {
             return Ok(false);
         };
         for node in others {
             let same =
-                shell.once(|shell| Ok(ask_signature(shell, node)?.as_ref() == Some(&theirs)));
+                shell.run_cached(|shell| Ok(ask_signature(shell, node)?.as_ref() == Some(&theirs)));
             if !same? {
                 return Ok(false);
             }

@@ -24,10 +24,10 @@ pub fn parse_address(text: &str) -> Option<(&str, i32)> {
     Some((host, atoi(port)))
 }
 
-/// Connects to a node that will join a cluster, and checks that it is in cluster mode and empty. `why_not` is an
+/// Connects to a node that will join a cluster, and checks that it is in cluster mode and empty. `refusal_reason` is an
 /// additional error to print if the connection fails.
-pub fn load_newcomer(shell: &mut ManagerIo, node: ManagedNode, why_not: &str) -> Flow<ManagedNode> {
-    shell.once(|shell| {
+pub fn load_new_node(shell: &mut ManagerIo, node: ManagedNode, why_not: &str) -> Flow<ManagedNode> {
+    shell.run_cached(|shell| {
         let mut node = node;
         if !shell.connect(&node)? {
             if !why_not.is_empty() {
@@ -35,7 +35,7 @@ pub fn load_newcomer(shell: &mut ManagerIo, node: ManagedNode, why_not: &str) ->
             }
             return shell.exit(1);
         }
-        must_be_cluster_node(shell, &node)?;
+        require_cluster_node(shell, &node)?;
         match own_line(shell, &node)? {
             Ok(line) => node.read_own_line(&line),
             Err(failure) => {
@@ -43,12 +43,12 @@ pub fn load_newcomer(shell: &mut ManagerIo, node: ManagedNode, why_not: &str) ->
                 return shell.exit(1);
             }
         }
-        must_be_empty(shell, &node)?;
+        require_empty(shell, &node)?;
         Ok(node)
     })
 }
 
-fn must_be_cluster_node(shell: &mut ManagerIo, node: &ManagedNode) -> Flow<()> {
+fn require_cluster_node(shell: &mut ManagerIo, node: &ManagedNode) -> Flow<()> {
     let why = match shell.call_for_text(node, "INFO")? {
         Ok(info) if info_number(&info, "cluster_enabled").unwrap_or(0) != 0 => return Ok(()),
         Err(Some(error)) => error,
@@ -59,7 +59,7 @@ fn must_be_cluster_node(shell: &mut ManagerIo, node: &ManagedNode) -> Flow<()> {
 }
 
 /// Exits unless the node knows no other node and has no key in database 0. Slots and epochs are not checked.
-fn must_be_empty(shell: &mut ManagerIo, node: &ManagedNode) -> Flow<()> {
+fn require_empty(shell: &mut ManagerIo, node: &ManagedNode) -> Flow<()> {
     let why = match is_empty(shell, node)? {
         Ok(true) => return Ok(()),
         Err(Some(error)) => error,
@@ -94,13 +94,13 @@ fn own_line(shell: &mut ManagerIo, node: &ManagedNode) -> Flow<Result<NodeLine, 
 }
 
 fn invalid_reply<T>(shell: &mut ManagerIo) -> Result<T, Failure> {
-    shell.tape.err("Error: invalid CLUSTER NODES reply\n");
+    shell.replay_log.print_stderr("Error: invalid CLUSTER NODES reply\n");
     Err(None)
 }
 
 /// Connects to the entry node and loads the cluster from it.
 pub fn load_cluster(shell: &mut ManagerIo, host: &str, port: i32) -> Flow<ManagedCluster> {
-    shell.once(|shell| {
+    shell.run_cached(|shell| {
         let entry = ManagedNode::new(LinkId(0), host, port, 0);
         if !shell.connect(&entry)? {
             return shell.exit(1);
@@ -111,8 +111,8 @@ pub fn load_cluster(shell: &mut ManagerIo, host: &str, port: i32) -> Flow<Manage
 
 /// Loads the cluster from a node whose connection is open.
 pub fn load_from(shell: &mut ManagerIo, entry: ManagedNode) -> Flow<ManagedCluster> {
-    shell.once(|shell| {
-        must_be_cluster_node(shell, &entry)?;
+    shell.run_cached(|shell| {
+        require_cluster_node(shell, &entry)?;
         let topology = match shell.call_for_text(&entry, "CLUSTER NODES")? {
             Ok(text) => text.parse::<Topology>().or_else(|_| invalid_reply(shell)),
             Err(failure) => Err(failure),
@@ -142,15 +142,15 @@ fn load_friends(
         ManagedCluster { nodes: vec![entry], unreachable_masters: 0, free_link: LinkId(1) };
     for line in topology.nodes.iter().filter(|line| Some(line.id) != own_id) {
         let link = cluster.free_link;
-        let friend = shell.once(|shell| load_friend(shell, link, line))?;
+        let friend = shell.run_cached(|shell| load_friend(shell, link, line))?;
         cluster.free_link = LinkId(link.0 + 1);
         match friend {
             Ok(friend) => cluster.nodes.push(friend),
             Err(lost) => cluster.unreachable_masters += usize::from(!lost.is_slave),
         }
     }
-    if !shell.tape.pins.order.is_empty() {
-        reorder(&mut cluster.nodes[1..], &shell.tape.pins.order);
+    if !shell.replay_log.pins.order.is_empty() {
+        reorder(&mut cluster.nodes[1..], &shell.replay_log.pins.order);
     }
     count_replicas(shell, &mut cluster.nodes);
     Ok(cluster)
@@ -177,7 +177,7 @@ fn load_friend(
 ) -> Flow<Result<ManagedNode, ManagedNode>> {
     let mut friend = ManagedNode::friend(link, line);
     let known = load_own_view(shell, &mut friend)?;
-    Ok(if known && !friend.is_lost { Ok(friend) } else { Err(friend) })
+    Ok(if known && !friend.is_failed { Ok(friend) } else { Err(friend) })
 }
 
 fn load_own_view(shell: &mut ManagerIo, friend: &mut ManagedNode) -> Flow<bool> {

@@ -12,7 +12,7 @@ use slotlab_common::primitives::{Argv, Reply, Slot};
 use bytes::Bytes;
 
 /// The digest of a key that is not there.
-const NO_VALUE: &[u8] = b"0000000000000000000000000000000000000000";
+const MISSING_KEY_DIGEST: &[u8] = b"0000000000000000000000000000000000000000";
 
 /// The outcome of one batch.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -33,7 +33,7 @@ pub fn migrate_keys(
     dots: bool,
 ) -> Flow<Result<(), Failure>> {
     loop {
-        match shell.once(|shell| next_batch(shell, cluster, what, dots))? {
+        match shell.run_cached(|shell| next_batch(shell, cluster, what, dots))? {
             Batch::Moved => {}
             Batch::None => return Ok(Ok(())),
             Batch::Failed(failure) => return Ok(Err(failure)),
@@ -186,7 +186,7 @@ impl Migrate<'_> {
             (Ok(here), Ok(there)) => {
                 let digests = texts(&here).into_iter().zip(texts(&there));
                 let differ = |(here, there): &(Bytes, Bytes)| {
-                    here != there && ![here, there].iter().any(|digest| **digest == NO_VALUE)
+                    here != there && ![here, there].iter().any(|digest| **digest == MISSING_KEY_DIGEST)
                 };
                 let keys = digests.zip(self.keys).filter(|(digests, _)| differ(digests));
                 Ok(Some(keys.map(|(_, key)| key.clone()).collect()))

@@ -48,7 +48,7 @@ pub use process::Process;
 
 use crate::cli::args::{EarlyExit, Options, parse};
 use crate::cli::io::{CliAnswer, CliEnv, CliStep};
-use crate::cli::tape::{Stop, Tape};
+use crate::cli::tape::{Stop, ReplayLog};
 use slotlab_common::primitives::Time;
 use shell::{Job, ManagerIo};
 use std::sync::Arc;
@@ -57,39 +57,39 @@ use std::sync::Arc;
 #[derive(Clone, Debug)]
 pub struct ManagerProcess {
     job: Result<Job, EarlyExit>,
-    tape: Tape,
+    replay_log: ReplayLog,
 }
 
 /// A run of `redis-cli` with these arguments (without the program's name).
 pub fn start(argv: &[String], env: CliEnv) -> ManagerProcess {
     let job = parse(argv).map(|options| job(options, env));
-    ManagerProcess { job, tape: Tape::default() }
+    ManagerProcess { job, replay_log: ReplayLog::default() }
 }
 
 /// Creates a run from options that are already parsed.
 pub fn with_options(options: Options, env: CliEnv) -> ManagerProcess {
-    ManagerProcess { job: Ok(job(options, env)), tape: Tape::default() }
+    ManagerProcess { job: Ok(job(options, env)), replay_log: ReplayLog::default() }
 }
 
 fn job(options: Options, env: CliEnv) -> Job {
-    let yes = options.cluster_options.yes || env.yes_env;
-    Job { options: Arc::new(options), colour: env.term_xterm, yes }
+    let skips_prompts = options.cluster_options.yes || env.yes_env;
+    Job { options: Arc::new(options), colour: env.term_xterm, skips_prompts }
 }
 
 impl ManagerProcess {
     /// Runs until the first request.
     pub fn start(&mut self, now: Time) -> CliStep {
-        self.tape = self.tape.restarted(now);
+        self.replay_log = self.replay_log.restarted(now);
         self.advance()
     }
     /// Takes the answer to the last request and runs until the next one.
     pub fn resume(&mut self, now: Time, answer: CliAnswer) -> CliStep {
-        self.tape.record(now, answer);
+        self.replay_log.record(now, answer);
         self.advance()
     }
 
     /// The command that `--cluster call` sends to each node.
-    pub fn called(&self) -> Option<&[String]> {
+    pub fn call_command(&self) -> Option<&[String]> {
         let command = self.job.as_ref().ok()?.options.cluster.as_ref()?;
         command.args.get(1..).filter(|_| command.name == "call")
     }
@@ -97,15 +97,15 @@ impl ManagerProcess {
     /// Runs the whole command again from its start. The tape supplies the replies that have arrived so far, and the run
     /// stops at the first request that has none. The command can therefore be written as sequential code.
     fn advance(&mut self) -> CliStep {
-        let ManagerProcess { job, tape } = self;
-        tape.rewind();
+        let ManagerProcess { job, replay_log } = self;
+        replay_log.rewind();
         let ended = match job {
-            Ok(job) => commands::run(&mut ManagerIo { job, tape }),
+            Ok(job) => commands::run(&mut ManagerIo { job, replay_log }),
             Err(ended) => {
-                tape.message(ended.stream, &ended.text);
+                replay_log.message(ended.stream, &ended.text);
                 Ok(ended.code)
             }
         };
-        tape.step(ended.map_or_else(|stop| stop, Stop::Exit))
+        replay_log.step(ended.map_or_else(|stop| stop, Stop::Exit))
     }
 }

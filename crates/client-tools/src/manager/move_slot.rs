@@ -22,26 +22,26 @@ const WHILE_REPLICATING: [&str; 2] = ["UNBLOCKED", "NOREPLICAS"];
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct MoveStyle {
     /// Whether to print the line `Moving slot ...`.
-    pub line: bool,
+    pub prints_line: bool,
     /// Whether to print a dot for each key.
-    pub dots: bool,
+    pub prints_dots: bool,
     /// Whether to move only the keys, without opening the slot or announcing an owner.
     pub cold: bool,
     /// Whether SETSLOT errors are printed at once, instead of being returned to the caller.
-    pub tell_errors: bool,
+    pub prints_errors: bool,
 }
 
 impl MoveStyle {
     /// As `reshard` does.
     pub const RESHARD: MoveStyle =
-        MoveStyle { line: true, dots: true, cold: false, tell_errors: false };
+        MoveStyle { prints_line: true, prints_dots: true, cold: false, prints_errors: false };
     /// As `rebalance` does.
     pub const REBALANCE: MoveStyle =
-        MoveStyle { line: false, dots: false, cold: false, tell_errors: false };
+        MoveStyle { prints_line: false, prints_dots: false, cold: false, prints_errors: false };
     /// As `fix` does to complete an interrupted migration.
-    pub const FIX: MoveStyle = MoveStyle { line: true, dots: true, cold: false, tell_errors: true };
+    pub const FIX: MoveStyle = MoveStyle { prints_line: true, prints_dots: true, cold: false, prints_errors: true };
     /// As `fix` does with keys that are in the wrong place.
-    pub const COLD: MoveStyle = MoveStyle { line: true, dots: true, cold: true, tell_errors: true };
+    pub const COLD: MoveStyle = MoveStyle { prints_line: true, prints_dots: true, cold: true, prints_errors: true };
 }
 
 /// Moves a slot. On failure it returns the error of the failed step, if there is one.
@@ -51,10 +51,10 @@ pub fn move_slot(
     what: Move,
     how: MoveStyle,
 ) -> Flow<Result<(), Failure>> {
-    shell.once(|shell| {
+    shell.run_cached(|shell| {
         let (source, target) = (&cluster.nodes[what.source], &cluster.nodes[what.target]);
         let slot = what.slot;
-        if how.line {
+        if how.prints_line {
             let (from, to) = (source.address(), target.address());
             shell.message(format!("Moving slot {slot} from {from} to {to}: "));
         }
@@ -66,8 +66,8 @@ pub fn move_slot(
                 }
             }
         }
-        let migrated = migrate_keys(shell, cluster, what, how.dots)?;
-        if how.line {
+        let migrated = migrate_keys(shell, cluster, what, how.prints_dots)?;
+        if how.prints_line {
             shell.plain("\n");
         }
         match migrated {
@@ -89,14 +89,14 @@ fn announce_owner(
         return Ok(Err(failure));
     }
     let source = &cluster.nodes[what.source];
-    let is_replicated = shell.tape.profile().rules().replicated_setslot;
+    let is_replicated = shell.replay_log.profile().rules().replicated_setslot;
     let is_ignored = |error: &str| {
         error.starts_with(ONLY_WITH_MASTERS)
             || is_replicated && WHILE_REPLICATING.iter().any(|code| error.starts_with(code))
     };
     match set_slot(shell, source, what.slot, "node", target, how)? {
         Ok(()) => {}
-        Err(_) if how.tell_errors => {}
+        Err(_) if how.prints_errors => {}
         Err(Some(error)) if is_ignored(&error) => {}
         Err(failure) => return Ok(Err(failure)),
     }
@@ -120,7 +120,7 @@ fn set_slot(
     let command = format!("CLUSTER SETSLOT {slot} {state} {}", other.id);
     match shell.call(node, command.as_str())? {
         Ok(_) => Ok(Ok(())),
-        Err(failure) if how.tell_errors => {
+        Err(failure) if how.prints_errors => {
             shell.report(node, failure);
             Ok(Err(None))
         }
@@ -132,7 +132,7 @@ fn set_slot(
 
 impl ManagedCluster {
     /// Records a moved slot. `slot_count` keeps the value that was loaded.
-    pub fn moved(&mut self, what: Move) {
+    pub fn record_move(&mut self, what: Move) {
         Arc::make_mut(&mut self.nodes[what.source].slots).remove(what.slot);
         Arc::make_mut(&mut self.nodes[what.target].slots).insert(what.slot);
     }

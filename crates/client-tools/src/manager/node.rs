@@ -27,7 +27,7 @@ pub struct ManagedNode {
     /// Whether any line has listed it as a replica.
     pub is_slave: bool,
     /// Whether any line has flagged it `noaddr` or `fail`.
-    pub is_lost: bool,
+    pub is_failed: bool,
     /// The id of the node that it replicates, or will.
     pub replicates: Option<NodeId>,
     /// Its slots, and those that the plan gives it.
@@ -57,7 +57,7 @@ impl ManagedNode {
             id: NodeId::ZERO,
             flags: Flags::default(),
             is_slave: false,
-            is_lost: false,
+            is_failed: false,
             replicates: None,
             slots: Arc::new(SlotSet::EMPTY),
             slot_count: 0,
@@ -83,19 +83,19 @@ impl ManagedNode {
         self.slot_count = u32::from(line.slots.len());
         self.slots = Arc::new(line.slots.clone());
         let open = |way| {
-            let ours = line.open.iter().filter(move |open| open.way == way);
+            let ours = line.open_slots.iter().filter(move |open| open.direction == way);
             ours.map(|open| (open.slot, open.peer)).collect()
         };
         self.migrating = open(SlotDirection::Migrating);
         self.importing = open(SlotDirection::Importing);
         self.dirty = false;
     }
-    /// Reads the ID, flags and epoch. Once set, `is_slave` and `is_lost` are never cleared.
+    /// Reads the ID, flags and epoch. Once set, `is_slave` and `is_failed` are never cleared.
     fn read_flags(&mut self, line: &NodeLine) {
         self.id = line.id;
         self.flags = line.flags;
         self.epoch = line.config_epoch.0;
-        self.is_lost |= line.flags.has(Flags::NOADDR.with(Flags::FAIL));
+        self.is_failed |= line.flags.has(Flags::NOADDR.with(Flags::FAIL));
         if line.flags.has(Flags::REPLICA) {
             self.is_slave = true;
             self.replicates = line.master;
@@ -106,7 +106,7 @@ impl ManagedNode {
         format!("{}:{}", self.host, self.port)
     }
     /// Plans the slots `first..=last` for it. Slots that it already had are kept but not counted.
-    pub fn give(&mut self, first: u32, last: u32) {
+    pub fn plan_slots(&mut self, first: u32, last: u32) {
         let slots = Arc::make_mut(&mut self.slots);
         for number in first..=last {
             // A plan for more masters than slots runs over the end.

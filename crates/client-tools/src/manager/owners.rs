@@ -20,28 +20,28 @@ pub fn search(
 ) -> Flow<()> {
     shell.info(">>> Check for multiple slot owners...\n");
     let slots: Vec<Slot> = Slot::all().collect();
-    let found = shell.each(&slots, |shell, slot| search_slot(shell, cluster, *slot, fix))?;
+    let found = shell.for_each_cached(&slots, |shell, slot| search_slot(shell, cluster, *slot, fix))?;
     let mut unsettled = slots.len() - found.len();
-    for found in found.iter().filter(|found| **found != Found::Single) {
-        findings.in_order = *found == Found::Settled;
-        unsettled += usize::from(*found == Found::Several);
+    for found in found.iter().filter(|found| **found != OwnerCount::Single) {
+        findings.is_healthy = *found == OwnerCount::Repaired;
+        unsettled += usize::from(*found == OwnerCount::Several);
     }
     match unsettled {
         0 => shell.ok("[OK] No multiple owners found.\n"),
-        _ => findings.in_order = false,
+        _ => findings.is_healthy = false,
     }
     Ok(())
 }
 
 /// The result for one slot.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Found {
+enum OwnerCount {
     /// One owner at most.
     Single,
     /// Several owners.
     Several,
     /// Several owners, of which one was made the only owner.
-    Settled,
+    Repaired,
 }
 
 fn search_slot(
@@ -49,7 +49,7 @@ fn search_slot(
     cluster: &ManagedCluster,
     slot: Slot,
     fix: Fix,
-) -> Flow<Option<Found>> {
+) -> Flow<Option<OwnerCount>> {
     let mut owners = Vec::new();
     for at in cluster.masters() {
         let node = &cluster.nodes[at];
@@ -59,24 +59,24 @@ fn search_slot(
         owners.extend(owns.then_some(at));
     }
     if owners.len() < 2 {
-        return Ok(Some(Found::Single));
+        return Ok(Some(OwnerCount::Single));
     }
     shell.error(format!("[WARNING] Slot {slot} has {} owners:\n", owners.len()));
     for &owner in &owners {
         shell.error(format!("    {}\n", cluster.nodes[owner].address()));
     }
     if fix == Fix::No {
-        return Ok(Some(Found::Several));
+        return Ok(Some(OwnerCount::Several));
     }
-    let settled = outcome(settle(shell, cluster, slot, &owners))?;
+    let settled = outcome(pick_single_owner(shell, cluster, slot, &owners))?;
     if settled.is_none() {
         shell.error(format!("Failed to fix multiple owners for slot {slot}\n"));
     }
-    Ok(settled.map(|()| Found::Settled))
+    Ok(settled.map(|()| OwnerCount::Repaired))
 }
 
 /// Makes the one with the most keys the owner and moves the keys of the others to it.
-fn settle(
+fn pick_single_owner(
     shell: &mut ManagerIo,
     cluster: &ManagedCluster,
     slot: Slot,

@@ -26,13 +26,13 @@ pub fn plan(shell: &mut ManagerIo, nodes: &[ManagedNode]) -> Flow<Vec<ManagedNod
     for (i, (&master, (first, last))) in masters.iter().zip(slot_ranges(masters_count)).enumerate()
     {
         shell.message(format!("Master[{i}] -> Slots {first} - {last}\n"));
-        nodes[master].give(first, last);
+        nodes[master].plan_slots(first, last);
     }
     let draft = assign(&hosts, masters, rest, usize::try_from(replicas).unwrap_or(0));
-    adopt(shell, &mut nodes, &draft.pairs);
+    assign_replicas(shell, &mut nodes, &draft.pairs);
     if let Some(extra) = &draft.extra {
         shell.plain("Adding extra replicas...\n");
-        adopt(shell, &mut nodes, extra);
+        assign_replicas(shell, &mut nodes, extra);
     }
     optimise(shell, &mut nodes, &hosts);
     shell.show_nodes(&nodes);
@@ -44,10 +44,10 @@ fn count_masters(shell: &mut ManagerIo, nodes: usize, replicas: i64) -> Flow<usi
     let Some(masters) = (nodes as i64).checked_div(replicas + 1) else {
         return shell.exit(SIGFPE);
     };
-    if (1..MIN_MASTERS).contains(&masters) && shell.tape.profile().rules().cli_small_clusters {
+    if (1..MIN_MASTERS).contains(&masters) && shell.replay_log.profile().rules().cli_small_clusters {
         shell.plain(format!("Requested to create a cluster with {masters} primaries and {replicas} replicas per primary.\n"));
         let question = "Valkey cluster requires at least 3 primary nodes for automatic failover. Are you sure?";
-        if !shell.job.yes && !super::prompt::confirm(shell, question)? {
+        if !shell.job.skips_prompts && !super::prompt::confirm(shell, question)? {
             return shell.exit(1);
         }
     } else if masters < MIN_MASTERS {
@@ -63,7 +63,7 @@ fn count_masters(shell: &mut ManagerIo, nodes: usize, replicas: i64) -> Flow<usi
     Ok(masters as usize)
 }
 
-fn adopt(shell: &mut ManagerIo, nodes: &mut [ManagedNode], pairs: &[Pair]) {
+fn assign_replicas(shell: &mut ManagerIo, nodes: &mut [ManagedNode], pairs: &[Pair]) {
     for &(replica, master) in pairs {
         nodes[replica].replicates = Some(nodes[master].id);
         nodes[replica].dirty = true;
@@ -80,12 +80,12 @@ fn optimise(shell: &mut ManagerIo, nodes: &mut [ManagedNode], hosts: &[&str]) {
         return;
     }
     shell.info(">>> Trying to optimize slaves allocation for anti-affinity\n");
-    let score = if let Some(pinned) = shell.tape.pins.masters(&ids, &masters) {
+    let score = if let Some(pinned) = shell.replay_log.pins.masters(&ids, &masters) {
         placement = Placement::new(hosts, &ids, &pinned);
         placement.score()
     } else {
-        let best = affinity::optimise(&mut placement, shell.tape.pins.swap_seed(shell.tape.now()));
-        let shown = shell.tape.pins.follow_transcript(&ids, Vec::from_iter(placement.masters()));
+        let best = affinity::optimise(&mut placement, shell.replay_log.pins.swap_seed(shell.replay_log.now()));
+        let shown = shell.replay_log.pins.follow_transcript(&ids, Vec::from_iter(placement.masters()));
         let shown = Placement::new(hosts, &ids, &shown);
         // Use the transcript's placement only if it scores no worse than the search's result.
         if shown.score() <= best {

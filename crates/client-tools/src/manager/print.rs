@@ -3,7 +3,7 @@
 //! Colours depend only on TERM, not on whether the output is a terminal. The newline is inside the coloured text, so
 //! the reset comes at the start of the next line. In Redis: `clusterManagerLog`.
 
-use crate::cli::tape::Tape;
+use crate::cli::tape::ReplayLog;
 
 /// The level of a log line, which determines its colour.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -30,7 +30,7 @@ impl PrintLevel {
 }
 
 /// Prints `text` to standard output, coloured if `colour`.
-pub fn log(tape: &mut Tape, colour: bool, level: PrintLevel, text: impl AsRef<str>) {
+pub fn log(tape: &mut ReplayLog, colour: bool, level: PrintLevel, text: impl AsRef<str>) {
     let text = tape.reword(text.as_ref());
-    if colour { tape.out(format!("\x1b[{}{text}\x1b[0m", level.colour())) } else { tape.out(text) }
+    if colour { tape.print_stdout(format!("\x1b[{}{text}\x1b[0m", level.colour())) } else { tape.print_stdout(text) }
 }

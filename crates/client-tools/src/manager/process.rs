@@ -38,7 +38,7 @@ impl Process {
         };
         match &mut process {
             Process::Session(session) => session.set_profile(profile),
-            Process::Manager(run) => run.tape.set_profile(profile),
+            Process::Manager(run) => run.replay_log.set_profile(profile),
         }
         process
     }
@@ -47,7 +47,7 @@ impl Process {
     #[must_use]
     pub fn with_pins(mut self, pins: impl FnOnce() -> CreatePins) -> Process {
         if let Process::Manager(run) = &mut self {
-            run.tape.pins = pins();
+            run.replay_log.pins = pins();
         }
         self
     }

@@ -64,7 +64,7 @@ pub fn confirm(shell: &mut ManagerIo, question: &str) -> Flow<bool> {
 }
 
 fn read(shell: &mut ManagerIo, most: usize) -> Flow<Option<Bytes>> {
-    match shell.tape.ask(Request::ReadBytes { most })? {
+    match shell.replay_log.request(Request::ReadBytes { most })? {
         CliAnswer::Line(bytes) => Ok(bytes.filter(|bytes| !bytes.is_empty())),
         _ => Ok(None),
     }

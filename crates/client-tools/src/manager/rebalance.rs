@@ -19,7 +19,7 @@ use std::sync::Arc;
 pub fn command(shell: &mut ManagerIo) -> Flow<i32> {
     let (host, port) = shell.entry_address(shell.job.cluster_args())?;
     let mut cluster = load_cluster(shell, &host, port)?;
-    let mut shares = involved(shell, &cluster)?;
+    let mut shares = participating_masters(shell, &cluster)?;
     let total_weight = shares.iter().map(|share| share.weight).sum();
     if check(shell, &cluster, NodeListing::Hide)?.errors > 0 {
         shell.error("*** Please fix your cluster problems before rebalancing\n");
@@ -47,7 +47,7 @@ pub fn command(shell: &mut ManagerIo) -> Flow<i32> {
 }
 
 /// The masters that take part, with their weights.
-fn involved(shell: &mut ManagerIo, cluster: &ManagedCluster) -> Flow<Vec<SlotShare>> {
+fn participating_masters(shell: &mut ManagerIo, cluster: &ManagedCluster) -> Flow<Vec<SlotShare>> {
     let mut weights = vec![1.0; cluster.nodes.len()];
     let options = Arc::clone(&shell.job.options);
     for word in &options.cluster_options.weights {
@@ -80,10 +80,10 @@ fn apply_transfers(
 ) -> Flow<()> {
     for (giver, taker, count) in transfers(shares) {
         // The procedure is replayed after every reply, so the new slots are remembered instead of each move.
-        [cluster.nodes[giver].slots, cluster.nodes[taker].slots] = shell.once(|shell| {
-            let moves = give(shell, cluster, giver, taker, count)?;
+        [cluster.nodes[giver].slots, cluster.nodes[taker].slots] = shell.run_cached(|shell| {
+            let moves = transfer_slots(shell, cluster, giver, taker, count)?;
             if !shell.job.options.cluster_options.simulate {
-                moves.iter().for_each(|&what| cluster.moved(what));
+                moves.iter().for_each(|&what| cluster.record_move(what));
             }
             Ok([giver, taker].map(|node| Arc::clone(&cluster.nodes[node].slots)))
         })?;
@@ -92,7 +92,7 @@ fn apply_transfers(
 }
 
 /// Moves the source's lowest slots, printing `#` for each, and returns the moves.
-fn give(
+fn transfer_slots(
     shell: &mut ManagerIo,
     cluster: &ManagedCluster,
     source: usize,
@@ -101,7 +101,7 @@ fn give(
 ) -> Flow<Arc<[Move]>> {
     let (from, to) = (cluster.nodes[source].address(), cluster.nodes[target].address());
     shell.plain(format!("Moving {count} slots from {from} to {to}\n"));
-    let moves = shell.once(|_| {
+    let moves = shell.run_cached(|_| {
         let slots = plan(cluster, &[source], count).into_iter();
         let moves = slots.map(|(slot, source): (Slot, usize)| Move { slot, source, target });
         Ok(moves.collect::<Arc<[Move]>>())
@@ -122,7 +122,7 @@ fn give(
             return shell.exit(1);
         }
     } else {
-        shell.each(&moves, |shell, &what| {
+        shell.for_each_cached(&moves, |shell, &what| {
             if let Err(failure) = move_slot(shell, cluster, what, MoveStyle::REBALANCE)? {
                 // C's `printf` prints a null string this way.
                 let error = failure.unwrap_or_else(|| "(null)".to_owned());

@@ -25,7 +25,7 @@ pub fn command(shell: &mut ManagerIo) -> Flow<i32> {
     let (host, port) = shell.entry_address(shell.job.cluster_args())?;
     let cluster = load_cluster(shell, &host, port)?;
     if check(shell, &cluster, NodeListing::Show)?.errors > 0 {
-        shell.tape.err("*** Please fix your cluster problems before resharding\n");
+        shell.replay_log.print_stderr("*** Please fix your cluster problems before resharding\n");
         return Ok(1);
     }
     let mut stdin = Stdin::default();
@@ -33,16 +33,16 @@ pub fn command(shell: &mut ManagerIo) -> Flow<i32> {
     let target = find_target(shell, &cluster, &mut stdin)?;
     let sources = find_sources(shell, &cluster, target, &mut stdin)?;
     if sources.is_empty() {
-        shell.tape.err("*** No source nodes given, operation aborted.\n");
+        shell.replay_log.print_stderr("*** No source nodes given, operation aborted.\n");
         return Ok(1);
     }
-    let moves = shell.once(|shell| {
+    let moves = shell.run_cached(|shell| {
         let moves: Arc<[(Slot, usize)]> = plan(&cluster, &sources, wanted).into();
         show_plan(shell, &cluster, &sources, target, wanted, &moves);
         Ok(moves)
     })?;
     let question = "Do you want to proceed with the proposed reshard plan (yes/no)? ";
-    if !shell.job.yes && !is_yes(shell, question)? {
+    if !shell.job.skips_prompts && !is_yes(shell, question)? {
         return Ok(1);
     }
     if shell.job.options.cluster_options.use_atomic_slot_migration {
@@ -57,10 +57,10 @@ pub fn command(shell: &mut ManagerIo) -> Flow<i32> {
         }
         return Ok(0);
     }
-    shell.each(&moves, |shell, &(slot, source)| {
+    shell.for_each_cached(&moves, |shell, &(slot, source)| {
         let moved = move_slot(shell, &cluster, Move { slot, source, target }, MoveStyle::RESHARD)?;
         exit_on_failure(shell, moved)?;
-        if shell.tape.profile().rules().cli_slot_ranges {
+        if shell.replay_log.profile().rules().cli_slot_ranges {
             shell.plain("#");
         }
         Ok(Some(()))
@@ -188,7 +188,7 @@ fn show_plan(
     }
     let target = cluster.nodes[target].describe(4);
     shell.plain(format!("  Destination node:\n{target}\n  Resharding plan:\n"));
-    if shell.tape.profile().rules().cli_slot_ranges {
+    if shell.replay_log.profile().rules().cli_slot_ranges {
         for (source, slots) in by_source(moves) {
             shell.plain(format!(
                 "    Moving slot range {} from {}\n",

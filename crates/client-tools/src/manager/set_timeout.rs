@@ -17,7 +17,7 @@ pub fn command(shell: &mut ManagerIo) -> Flow<i32> {
     let (host, port) = shell.entry_address(&args[..1])?;
     let timeout = atoi(&args[1]);
     if timeout < MIN_TIMEOUT_MS {
-        shell.tape.err("Setting a node timeout of less than 100 milliseconds is a bad idea.\n");
+        shell.replay_log.print_stderr("Setting a node timeout of less than 100 milliseconds is a bad idea.\n");
         return Ok(1);
     }
     let cluster = load_cluster(shell, &host, port)?;
@@ -25,7 +25,7 @@ pub fn command(shell: &mut ManagerIo) -> Flow<i32> {
     let (mut done, mut failed) = (0, 0);
     for node in &cluster.nodes {
         let address = node.address();
-        match shell.once(|shell| configure(shell, node, timeout))? {
+        match shell.run_cached(|shell| configure(shell, node, timeout))? {
             Ok(()) => {
                 shell.warn(format!("*** New timeout set for {address}\n"));
                 done += 1;

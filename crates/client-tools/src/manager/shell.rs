@@ -1,13 +1,13 @@
 //! The I/O helpers of every `redis-cli --cluster` procedure: connecting, sending commands and printing.
 //!
 //! A procedure is replayed from its start after every answer ([`crate::cli::tape`]), so long-running parts go into
-//! [`ManagerIo::once`] or [`ManagerIo::each`], which cache their results.
+//! [`ManagerIo::run_cached`] or [`ManagerIo::for_each_cached`], which cache their results.
 //!
 //! In Redis: `clusterManagerNodeConnect`, `clusterManagerCheckRedisReply`, `clusterManagerLog`.
 
 use crate::cli::args::Options;
 use crate::cli::io::{CliAnswer, Request};
-use crate::cli::tape::{Flow, Stop, Tape};
+use crate::cli::tape::{Flow, Stop, ReplayLog};
 use crate::manager::node::ManagedNode;
 use crate::manager::print::{PrintLevel, log};
 use slotlab_common::primitives::{Argv, Reply};
@@ -21,7 +21,7 @@ pub struct Job {
     /// Whether lines are coloured.
     pub colour: bool,
     /// Whether confirmation prompts are skipped.
-    pub yes: bool,
+    pub skips_prompts: bool,
 }
 
 impl Job {
@@ -37,7 +37,7 @@ pub struct ManagerIo<'a> {
     /// The settings of the run.
     pub job: &'a Job,
     /// The log of the answers and output so far.
-    pub tape: &'a mut Tape,
+    pub replay_log: &'a mut ReplayLog,
 }
 
 /// The number of items whose results are cached as one tape entry.
@@ -49,27 +49,27 @@ pub type Failure = Option<String>;
 impl ManagerIo<'_> {
     /// Prints a progress line, such as those that begin with `>>>`.
     pub fn info(&mut self, text: impl AsRef<str>) {
-        log(self.tape, self.job.colour, PrintLevel::Info, text);
+        log(self.replay_log, self.job.colour, PrintLevel::Info, text);
     }
     /// Prints a warning.
     pub fn warn(&mut self, text: impl AsRef<str>) {
-        log(self.tape, self.job.colour, PrintLevel::Warn, text);
+        log(self.replay_log, self.job.colour, PrintLevel::Warn, text);
     }
     /// Prints an error.
     pub fn error(&mut self, text: impl AsRef<str>) {
-        log(self.tape, self.job.colour, PrintLevel::Error, text);
+        log(self.replay_log, self.job.colour, PrintLevel::Error, text);
     }
     /// Prints a success message.
     pub fn ok(&mut self, text: impl AsRef<str>) {
-        log(self.tape, self.job.colour, PrintLevel::Success, text);
+        log(self.replay_log, self.job.colour, PrintLevel::Success, text);
     }
     /// Prints an uncoloured message in the wording of this version.
     pub(crate) fn message(&mut self, text: impl AsRef<str>) {
-        self.plain(self.tape.reword(text.as_ref()));
+        self.plain(self.replay_log.reword(text.as_ref()));
     }
     /// Prints text that is neither coloured nor reworded.
     pub fn plain(&mut self, text: impl Into<String>) {
-        self.tape.out(text.into());
+        self.replay_log.print_stdout(text.into());
     }
     /// Prints the entries of all nodes, without indentation.
     pub fn show_nodes(&mut self, nodes: &[ManagedNode]) {
@@ -82,29 +82,29 @@ impl ManagerIo<'_> {
         self.error(format!("Node {} replied with error:\n{error}\n", node.address()));
     }
     /// Runs a part of a procedure and caches its result, so that replays skip it.
-    pub fn once<T: Clone + Send + Sync + 'static>(
+    pub fn run_cached<T: Clone + Send + Sync + 'static>(
         &mut self,
         part: impl FnOnce(&mut ManagerIo) -> Flow<T>,
     ) -> Flow<T> {
-        if let Some(result) = self.tape.skip() {
+        if let Some(result) = self.replay_log.skip() {
             return Ok(result);
         }
-        let began = self.tape.begin();
+        let began = self.replay_log.begin();
         let result = part(self)?;
-        self.tape.finish(began, result.clone());
+        self.replay_log.finish(began, result.clone());
         Ok(result)
     }
     /// Runs `act` on each item in order, caching as `once` does. Stops at the first `None` and returns the results so
     /// far.
-    pub fn each<T, R: Clone + Send + Sync + 'static>(
+    pub fn for_each_cached<T, R: Clone + Send + Sync + 'static>(
         &mut self,
         items: &[T],
         mut act: impl FnMut(&mut ManagerIo, &T) -> Flow<Option<R>>,
     ) -> Flow<Vec<R>> {
         let mut results = Vec::new();
         for batch in items.chunks(BATCH) {
-            let done: Arc<[R]> = self.once(|shell| {
-                let results = batch.iter().map(|item| shell.once(|shell| act(shell, item)));
+            let done: Arc<[R]> = self.run_cached(|shell| {
+                let results = batch.iter().map(|item| shell.run_cached(|shell| act(shell, item)));
                 results.map_while(Result::transpose).collect()
             })?;
             results.extend(done.iter().cloned());
@@ -124,9 +124,9 @@ impl ManagerIo<'_> {
     pub fn connect(&mut self, node: &ManagedNode) -> Flow<bool> {
         let request =
             Request::Connect { link: node.link, host: node.host.to_string(), port: node.port };
-        if let CliAnswer::NotConnected(why) = self.tape.ask(request)? {
-            self.tape.err(
-                self.tape
+        if let CliAnswer::NotConnected(why) = self.replay_log.request(request)? {
+            self.replay_log.print_stderr(
+                self.replay_log
                     .reword(&format!("Could not connect to Redis at {}: {why}\n", node.address())),
             );
             return Ok(false);
@@ -155,7 +155,7 @@ impl ManagerIo<'_> {
         node: &ManagedNode,
         argv: impl Into<Argv>,
     ) -> Flow<Result<Reply, Failure>> {
-        Ok(match self.tape.call(node.link, argv)? {
+        Ok(match self.replay_log.call(node.link, argv)? {
             None => Err(None),
             Some(Reply::Error(text)) => Err(Some(String::from_utf8_lossy(&text).into_owned())),
             Some(reply) => Ok(reply),

@@ -66,7 +66,7 @@ impl SipState {
 pub struct Dict {
     entries: Vec<Entry>,
     table: Table,
-    growth: Option<Rehash>,
+    rehash: Option<Rehash>,
 }
 
 /// A key, and the index of the next entry in its chain.
@@ -106,18 +106,18 @@ impl Dict {
             return false;
         }
         self.step();
-        self.holds(key, hash)
+        self.contains(key, hash)
     }
     /// Sets the value of `key`, adding the key if need be.
     pub fn replace(&mut self, key: usize, hash: u64) {
         self.step();
         self.expand_if_needed();
-        if self.holds(key, hash) {
+        if self.contains(key, hash) {
             return;
         }
         let entry = self.entries.len();
         self.entries.push(Entry { key, hash, next: None });
-        let table = match &mut self.growth {
+        let table = match &mut self.rehash {
             Some(growth) => &mut growth.table,
             None => &mut self.table,
         };
@@ -125,7 +125,7 @@ impl Dict {
     }
     /// Its keys, in iteration order.
     pub fn keys(&self) -> impl Iterator<Item = usize> + '_ {
-        let tables = std::iter::once(&self.table).chain(self.growth.iter().map(|g| &g.table));
+        let tables = std::iter::once(&self.table).chain(self.rehash.iter().map(|g| &g.table));
         let chains = tables.flat_map(|table| table.heads.iter().copied());
         chains.flat_map(|head| self.chain(head)).map(|entry| entry.key)
     }
@@ -135,17 +135,17 @@ impl Dict {
         std::iter::successors(head.map(entry), move |e| e.next.map(entry))
     }
     fn len(&self) -> usize {
-        self.table.used + self.growth.as_ref().map_or(0, |growth| growth.table.used)
+        self.table.used + self.rehash.as_ref().map_or(0, |growth| growth.table.used)
     }
-    fn holds(&self, key: usize, hash: u64) -> bool {
+    fn contains(&self, key: usize, hash: u64) -> bool {
         let in_table = |table: &Table| {
             let head = table.bucket(hash).and_then(|bucket| table.heads[bucket]);
             self.chain(head).any(|entry| entry.key == key)
         };
-        in_table(&self.table) || self.growth.as_ref().is_some_and(|growth| in_table(&growth.table))
+        in_table(&self.table) || self.rehash.as_ref().is_some_and(|growth| in_table(&growth.table))
     }
     fn expand_if_needed(&mut self) {
-        if self.growth.is_some() {
+        if self.rehash.is_some() {
             return;
         }
         let size = self.table.heads.len();
@@ -153,12 +153,12 @@ impl Dict {
             self.table = Table::of_size(FIRST_SIZE);
         } else if self.table.used >= size {
             let table = Table::of_size((self.table.used + 1).next_power_of_two());
-            self.growth = Some(Rehash { table, next: 0 });
+            self.rehash = Some(Rehash { table, next: 0 });
         }
     }
     /// Moves one bucket to the larger table, if there is one.
     fn step(&mut self) {
-        let Some(growth) = &mut self.growth else { return };
+        let Some(growth) = &mut self.rehash else { return };
         let mut empty_visits = EMPTY_VISITS;
         while self.table.heads[growth.next].is_none() {
             growth.next += 1;
@@ -175,7 +175,7 @@ impl Dict {
         }
         growth.next += 1;
         if self.table.used == 0
-            && let Some(grown) = self.growth.take()
+            && let Some(grown) = self.rehash.take()
         {
             self.table = grown.table;
         }

@@ -4,7 +4,7 @@
 //! and a note lists them. Nodes that share an address share a machine. A hostname is kept unless it is too long for
 //! Redis.
 
-use super::Pasted;
+use super::ParsedPaste;
 use super::note::{PasteNote, list, shortened};
 use slotlab_common::model::topology::NodeLine;
 use slotlab_common::primitives::NodeId;
@@ -29,7 +29,7 @@ pub(super) enum MachineAddress {
 pub(super) struct AddressMap {
     /// One subnet for each range of fixed addresses.
     pub(super) subnets: Vec<Subnet>,
-    pub(super) of: BTreeMap<String, MachineAddress>,
+    pub(super) by_listed_host: BTreeMap<String, MachineAddress>,
     /// The nodes whose bus port cannot stay, with their new one.
     pub(super) bus_ports: BTreeMap<NodeId, u16>,
 }
@@ -68,11 +68,11 @@ impl AddressMap {
                 Ok(ip) if !is_local(text) => MachineAddress::Bound(ip),
                 _ => MachineAddress::Bound(Ipv4Addr::LOCALHOST),
             };
-            let of = addresses.iter().map(|text| ((*text).to_owned(), home(text))).gather();
-            return AddressMap { subnets: Vec::new(), of, bus_ports };
+            let by_listed_host = addresses.iter().map(|text| ((*text).to_owned(), home(text))).gather();
+            return AddressMap { subnets: Vec::new(), by_listed_host, bus_ports };
         }
         let parsed = addresses.iter().filter_map(|text| text.parse().ok());
-        let mut fixed: Vec<Ipv4Addr> = parsed.filter(can_stay).collect();
+        let mut fixed: Vec<Ipv4Addr> = parsed.filter(is_usable_address).collect();
         fixed.arrange(Ord::cmp);
         let ranges = fixed.chunk_by(|a, b| a.octets()[0] == b.octets()[0]);
         let mut subnets: Vec<Subnet> = ranges.map(|it| subnet(it, addresses.len())).collect();
@@ -80,7 +80,7 @@ impl AddressMap {
         let is_fixed = |ip: &Ipv4Addr| fixed.binary_search(ip).is_ok();
         let mut free =
             (first.base.to_bits() + 10..).map(Ipv4Addr::from_bits).filter(|ip| !is_fixed(ip));
-        let (mut of, mut moved) = (BTreeMap::new(), Vec::new());
+        let (mut by_listed_host, mut moved) = (BTreeMap::new(), Vec::new());
         for text in addresses {
             let home = match text.parse::<Ipv4Addr>() {
                 Ok(ip) if is_fixed(&ip) => MachineAddress::Ip(ip),
@@ -96,12 +96,12 @@ impl AddressMap {
                     MachineAddress::Ip(ip)
                 }
             };
-            of.insert(text.to_owned(), home);
+            by_listed_host.insert(text.to_owned(), home);
         }
         if !moved.is_empty() {
             notes.push(PasteNote::new(0, "paste-moved", [("names", list(moved))]));
         }
-        AddressMap { subnets, of, bus_ports }
+        AddressMap { subnets, by_listed_host, bus_ports }
     }
 
     /// Replaces a node's listed address with the one that it has here.
@@ -110,7 +110,7 @@ impl AddressMap {
             return;
         }
         node.address.bus_port = self.bus_port(node);
-        match self.of.get(&node.address.ip) {
+        match self.by_listed_host.get(&node.address.ip) {
             Some(MachineAddress::Ip(ip) | MachineAddress::Bound(ip)) => {
                 node.address.ip = ip.to_string()
             }
@@ -174,7 +174,7 @@ pub(super) fn stored_host(node: &NodeLine) -> String {
 }
 
 /// Whether a container can have this address.
-fn can_stay(ip: &Ipv4Addr) -> bool {
+fn is_usable_address(ip: &Ipv4Addr) -> bool {
     !matches!(ip.octets(), [0 | 127 | 224..=239 | 255, ..] | [_, 0, 0, 0] | [_, 255, 255, 255])
 }
 
@@ -207,9 +207,9 @@ pub(super) fn is_name(text: &str) -> bool {
 }
 
 /// A unique display name for each node: its port, else its IP address, else both, with an ID prefix as a last resort.
-pub(super) fn names(pasted: &Pasted) -> BTreeMap<NodeId, String> {
+pub(super) fn names(pasted: &ParsedPaste) -> BTreeMap<NodeId, String> {
     let mut nodes: BTreeMap<NodeId, &NodeLine> = BTreeMap::new();
-    for node in pasted.views.iter().flat_map(|view| &view.known.nodes) {
+    for node in pasted.views.iter().flat_map(|view| &view.topology.nodes) {
         let known = nodes.entry(node.id).or_insert(node);
         // In its own view a node may not know its address.
         if known.address.ip.is_empty() {

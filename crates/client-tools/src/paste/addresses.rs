@@ -1,6 +1,6 @@
 //! Completes the addresses of a listing, so that each node that may be running has one of its own.
 
-use super::Pasted;
+use super::ParsedPaste;
 use super::address_map::{is_local, listed_host};
 use super::listing::Listing;
 use slotlab_common::model::message::Flags;
@@ -13,7 +13,7 @@ use std::net::Ipv4Addr;
 const UNKNOWN: &str = "noaddr";
 
 /// The views with their addresses completed, and the nodes that have moved to another one.
-pub(super) fn completed(listing: &Listing) -> (Pasted, Vec<NodeId>) {
+pub(super) fn completed(listing: &Listing) -> (ParsedPaste, Vec<NodeId>) {
     let mut pasted = listing.pasted.clone();
     prefer_addresses_from_peers(&mut pasted);
     separate_unjoined(&mut pasted);
@@ -22,12 +22,12 @@ pub(super) fn completed(listing: &Listing) -> (Pasted, Vec<NodeId>) {
     (pasted, moved)
 }
 
-fn lines(pasted: &mut Pasted) -> impl Iterator<Item = &mut NodeLine> {
-    pasted.views.iter_mut().flat_map(|view| &mut view.known.nodes)
+fn lines(pasted: &mut ParsedPaste) -> impl Iterator<Item = &mut NodeLine> {
+    pasted.views.iter_mut().flat_map(|view| &mut view.topology.nodes)
 }
 
 /// A node's own line may have no address or an old one, and `--cluster check` repeats the one that was typed.
-fn prefer_addresses_from_peers(pasted: &mut Pasted) {
+fn prefer_addresses_from_peers(pasted: &mut ParsedPaste) {
     let is_own = |node: &NodeLine| node.flags.has(Flags::MYSELF) || is_local(&node.address.ip);
     let reached = lines(pasted).filter(|node| node.connected && !is_own(node));
     let reached: BTreeMap<NodeId, String> =
@@ -40,7 +40,7 @@ fn prefer_addresses_from_peers(pasted: &mut Pasted) {
 }
 
 /// Servers that have met nobody all call themselves `:6379`.
-fn separate_unjoined(pasted: &mut Pasted) {
+fn separate_unjoined(pasted: &mut ParsedPaste) {
     let is_unjoined = |node: &NodeLine| node.flags.has(Flags::MYSELF) && is_local(&node.address.ip);
     let mut by_port: BTreeMap<u16, BTreeSet<NodeId>> = BTreeMap::new();
     for node in lines(pasted).filter(|node| is_unjoined(node)) {
@@ -53,7 +53,7 @@ fn separate_unjoined(pasted: &mut Pasted) {
 
 /// Updates the address of each node that answered at a new IP address while all its peers flag it as failing. Returns
 /// those nodes.
-fn follow_moved(listing: &Listing, pasted: &mut Pasted) -> Vec<NodeId> {
+fn follow_moved(listing: &Listing, pasted: &mut ParsedPaste) -> Vec<NodeId> {
     let mut is_missed: BTreeMap<NodeId, bool> = BTreeMap::new();
     for node in lines(pasted).filter(|node| !node.flags.has(Flags::MYSELF)) {
         *is_missed.entry(node.id).or_insert(true) &= node.flags.has(Flags::FAIL.with(Flags::PFAIL));
@@ -61,7 +61,7 @@ fn follow_moved(listing: &Listing, pasted: &mut Pasted) -> Vec<NodeId> {
     let is_ip = |host: &str| host.parse::<Ipv4Addr>().is_ok() && !is_local(host);
     let mut moved = Vec::new();
     for node in lines(pasted).filter(|node| is_missed.get(&node.id) == Some(&true)) {
-        let Some(origin) = listing.asked.get(&node.id) else { continue };
+        let Some(origin) = listing.view_origins.get(&node.id) else { continue };
         let host = origin.host.as_ref().or_else(|| Some(&listing.pod_of(node)?.ip));
         if let Some(ip) =
             host.filter(|ip| is_ip(ip) && is_ip(&node.address.ip) && **ip != node.address.ip)
@@ -75,7 +75,7 @@ fn follow_moved(listing: &Listing, pasted: &mut Pasted) -> Vec<NodeId> {
 
 /// Gives a placeholder to each master with slots whose address no view has. If there is only one view, and it does not
 /// suspect the master, the others probably reach it.
-fn place_masters_without_address(pasted: &mut Pasted) {
+fn place_masters_without_address(pasted: &mut ParsedPaste) {
     let is_only_view = pasted.views.len() == 1;
     let Some(port) = lines(pasted).map(|node| node.address.port).find(|port| *port != 0) else {
         return;

@@ -8,15 +8,15 @@ use super::replies::Reply;
 use slotlab_common::model::topology::NodeLine;
 
 /// A reply, with the ascending indices of the members that may have given it.
-pub(super) struct Attributed<'a> {
+pub(super) struct AttributedReply<'a> {
     pub(super) reply: &'a Reply,
     pub(super) members: Vec<usize>,
 }
 
-pub(super) fn attribute<'a>(listing: &'a Listing, members: &[Member<'_>]) -> Vec<Attributed<'a>> {
+pub(super) fn attribute<'a>(listing: &'a Listing, members: &[Member<'_>]) -> Vec<AttributedReply<'a>> {
     let pods: Vec<Option<&str>> =
         members.iter().map(|it| Some(listing.pod_of(it.line)?.name.as_str())).collect();
-    let one = |reply| Attributed { reply, members: candidates(listing, members, &pods, reply) };
+    let one = |reply| AttributedReply { reply, members: candidates(listing, members, &pods, reply) };
     listing.replies.iter().map(one).collect()
 }
 
@@ -36,15 +36,15 @@ fn candidates(
     };
     let node_at = |host: Option<&str>, port: Option<&str>| {
         let (host, port): (&str, u16) = (host?, port?.parse().ok()?);
-        members.iter().map(|it| it.line).find(|it| it.address.port == port && is_called(it, host))
+        members.iter().map(|it| it.line).find(|it| it.address.port == port && has_name(it, host))
     };
     let origin = &reply.origin;
     if let Some(role) = reply.field("role") {
         narrow(&|_, node| node.master.is_none() == (role == "master"));
     }
     narrow(&|_, node| reply.number("tcp_port") == Some(node.address.port.into()));
-    narrow(&|at, node| origin.names().any(|name| is_called(node, name) || pods[at] == Some(name)));
-    narrow(&|_, node| listing.asked.get(&node.id) == Some(origin) && is_unambiguous(origin));
+    narrow(&|at, node| origin.names().any(|name| has_name(node, name) || pods[at] == Some(name)));
+    narrow(&|_, node| listing.view_origins.get(&node.id) == Some(origin) && is_unambiguous(origin));
     narrow(&|_, node| origin.port == Some(node.address.port));
     if let Some(master) = node_at(reply.field("master_host"), reply.field("master_port")) {
         narrow(&|_, node| node.master == Some(master.id));
@@ -67,11 +67,11 @@ pub(super) fn is_at(listing: &Listing, node: &NodeLine, origin: &Origin) -> bool
         listing.pod_of(node).is_some_and(|pod| pod.name == name && pod.ip == node.address.ip)
     };
     origin.port.is_none_or(|port| port == node.address.port)
-        && (origin.names().any(|name| is_called(node, name) || is_pod(name))
+        && (origin.names().any(|name| has_name(node, name) || is_pod(name))
             || !is_unambiguous(origin) && is_local(&node.address.ip))
 }
 
-fn is_called(node: &NodeLine, name: &str) -> bool {
+fn has_name(node: &NodeLine, name: &str) -> bool {
     let is_short_for = |host: &str| {
         name.starts_with(char::is_alphabetic)
             && host.strip_prefix(name).is_some_and(|rest| rest.starts_with('.'))
@@ -82,9 +82,9 @@ fn is_called(node: &NodeLine, name: &str) -> bool {
 
 /// The replies that may be from `member` and have the fewest candidates, in text order.
 pub(super) fn closest<'a, 'b>(
-    replies: &[&'a Attributed<'b>],
+    replies: &[&'a AttributedReply<'b>],
     member: usize,
-) -> Vec<&'a Attributed<'b>> {
+) -> Vec<&'a AttributedReply<'b>> {
     let own = || replies.iter().copied().filter(|it| it.members.binary_search(&member).is_ok());
     let fewest = own().map(|it| it.members.len()).min();
     own().filter(|it| Some(it.members.len()) == fewest).collect()

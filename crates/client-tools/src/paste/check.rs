@@ -55,22 +55,22 @@ pub(super) fn read(text: &str, notes: &mut Vec<PasteNote>) -> Vec<PastedView> {
             last = None;
             let Some(node) = entry(flags, &words[at..], &ids, at) else { continue };
             used.extend(words[at..at + 3].iter().map(|word| word.line));
-            if view.known.nodes.is_empty() {
+            if view.topology.nodes.is_empty() {
                 view.line = words[at].line;
             }
-            let next = view.known.nodes.len();
+            let next = view.topology.nodes.len();
             let place = *places.entry(node.id).or_insert(next);
-            match view.known.nodes.get_mut(place) {
+            match view.topology.nodes.get_mut(place) {
                 Some(known) => *known = node,
-                None if next < MAX_NODES => view.known.nodes.push(node),
+                None if next < MAX_NODES => view.topology.nodes.push(node),
                 None => break,
             }
             last = Some(place);
-        } else if let Some(node) = last.and_then(|place| view.known.nodes.get_mut(place)) {
+        } else if let Some(node) = last.and_then(|place| view.topology.nodes.get_mut(place)) {
             used.extend(detail(node, &words[at..], &ids).and(Some(words[at].line)));
         }
     }
-    if view.known.nodes.is_empty() {
+    if view.topology.nodes.is_empty() {
         return Vec::new();
     }
     let is_known = |line: &str| {
@@ -79,14 +79,14 @@ pub(super) fn read(text: &str, notes: &mut Vec<PasteNote>) -> Vec<PastedView> {
         !has_entry && (is_progress || OTHER_LINES.iter().any(|part| line.contains(part)))
     };
     notes.extend(note::skipped(text, |number, line| used.contains(&number) || is_known(line)));
-    notes.extend(note::about_lines(note::BROKEN, cut_lines(&words, ids.note().is_none())));
+    notes.extend(note::about_lines(note::BROKEN, truncated_lines(&words, ids.note().is_none())));
     notes.extend(ids.note());
     open_slots(&words, &mut view, notes);
     vec![view]
 }
 
 /// The lines that end in the middle of a port, of the open slots or, if all others are complete, of an id.
-fn cut_lines(words: &[PastedWord<'_>], has_full_ids: bool) -> BTreeSet<u32> {
+fn truncated_lines(words: &[PastedWord<'_>], has_full_ids: bool) -> BTreeSet<u32> {
     let is_cut = |it: &&[PastedWord<'_>]| {
         let is_rest_of_port = it[1].text.parse::<u16>().is_ok() && it[2].text.starts_with("slots:");
         let is_rest_of_list = it[1].line < it[2].line
@@ -123,7 +123,7 @@ fn detail(node: &mut NodeLine, words: &[PastedWord<'_>], ids: &Ids) -> Option<()
         return node.master.map(drop);
     }
     let parts = words[0].text.strip_prefix("slots:")?.split_terminator(',');
-    let runs = parts.map(|run| words::run(run.trim_matches(['[', ']'])));
+    let runs = parts.map(|run| words::parse_slot_range(run.trim_matches(['[', ']'])));
     node.slots = SlotSet::of_ranges(runs.clone().flatten().collect());
     runs.map(|run| run.map(drop)).collect()
 }
@@ -133,24 +133,24 @@ fn detail(node: &mut NodeLine, words: &[PastedWord<'_>], ids: &Ids) -> Option<()
 fn open_slots(words: &[PastedWord<'_>], view: &mut PastedView, notes: &mut Vec<PasteNote>) {
     let mut open: BTreeMap<Slot, [Option<usize>; 2]> = BTreeMap::new();
     for at in (0..words.len()).filter(|at| words[*at].text == "state") {
-        let Some([node, has, slots, within, way]) =
+        let Some([node, has, slots, within, direction]) =
             at.checked_sub(5).map(|from| [0, 1, 2, 3, 4].map(|nth| words[from + nth].text))
         else {
             continue;
         };
-        let way = match (has, slots, within, way) {
+        let direction = match (has, slots, within, direction) {
             ("has", "slots", "in", "migrating") => 0,
             ("has", "slots", "in", "importing") => 1,
             _ => continue,
         };
         let at_home =
             |line: &NodeLine| format!("{}:{}", line.address.ip, line.address.port) == node;
-        let Some(place) = view.known.nodes.iter().position(at_home) else { continue };
+        let Some(place) = view.topology.nodes.iter().position(at_home) else { continue };
         let same_line = words[at + 1..].iter().take_while(|next| next.line == words[at + 1].line);
         for run in same_line.flat_map(|next| next.text.split(',')) {
             let bare = run.trim_matches(['(', ')', '.', '[', ']']);
-            if let Some((slot, _)) = words::run(bare) {
-                open.entry(slot).or_default()[way] = Some(place);
+            if let Some((slot, _)) = words::parse_slot_range(bare) {
+                open.entry(slot).or_default()[direction] = Some(place);
             }
         }
     }
@@ -161,9 +161,9 @@ fn open_slots(words: &[PastedWord<'_>], view: &mut PastedView, notes: &mut Vec<P
     }
     for (slot, ends) in open {
         let [Some(from), Some(to)] = ends else { continue };
-        let ids = [from, to].map(|place| view.known.nodes[place].id);
-        let mut add = |place: usize, way, peer| {
-            view.known.nodes[place].open.push(OpenSlot { slot, way, peer });
+        let ids = [from, to].map(|place| view.topology.nodes[place].id);
+        let mut add = |place: usize, direction, peer| {
+            view.topology.nodes[place].open_slots.push(OpenSlot { slot, direction, peer });
         };
         add(from, SlotDirection::Migrating, ids[1]);
         add(to, SlotDirection::Importing, ids[0]);

@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 /// gossip corrects it.
 const CLOSED_PORT: u16 = 1;
 
-/// The `nodes.conf` of one node. `is_told` means that `view` is another node's, so open slots are inferred from the
+/// The `nodes.conf` of one node. `is_resolved` means that `view` is another node's, so open slots are inferred from the
 /// peers at their other end.
 ///
 /// Only one node should have `keeps_suspicions`, because `fail?` flags are a node's own opinion; the others time out by
@@ -27,7 +27,7 @@ pub(super) fn node_conf(
     address_map: &AddressMap,
 ) -> String {
     let me = line.id;
-    let mut nodes = others(view, address_map, keeps_suspicions);
+    let mut nodes = peer_lines(view, address_map, keeps_suspicions);
     for node in nodes.iter_mut().filter(|it| it.address.port != 0 && unreachable.contains(&it.id)) {
         node.address.bus_port = CLOSED_PORT;
     }
@@ -41,14 +41,14 @@ pub(super) fn node_conf(
         }
     }
     let mirrored: Vec<OpenSlot> =
-        view.known.nodes.iter().flat_map(|node| mirror(node, me)).collect();
+        view.topology.nodes.iter().flat_map(|node| mirrored_open_slots(node, me)).collect();
     if let Some(node) = nodes.iter_mut().find(|node| node.id == me) {
-        let told = view.known.node(me).map(|node| node.open.clone());
-        node.open = told.unwrap_or_default();
+        let told = view.topology.node(me).map(|node| node.open_slots.clone());
+        node.open_slots = told.unwrap_or_default();
         node.flags.insert(Flags::MYSELF);
         node.flags.remove(Flags::FAIL.with(Flags::PFAIL).with(Flags::NOADDR));
-        if is_told && node.open.is_empty() {
-            node.open.clone_from(&mirrored);
+        if is_told && node.open_slots.is_empty() {
+            node.open_slots.clone_from(&mirrored);
         }
     } else {
         // Redis always lists itself, so add the node if the view lacks it.
@@ -58,24 +58,24 @@ pub(super) fn node_conf(
     format_conf(view, nodes, voted)
 }
 
-/// A `nodes.conf` that all nodes with this view share. No node is `myself` in it ([`as_own`]).
+/// A `nodes.conf` that all nodes with this view share. No node is `myself` in it ([`for_node`]).
 ///
-/// [`as_own`]: slotlab_common::model::topology::as_own
+/// [`for_node`]: slotlab_common::model::topology::as_own
 pub(super) fn shared_conf(view: &PastedView, address_map: &AddressMap) -> String {
-    format_conf(view, others(view, address_map, false), Epoch(0))
+    format_conf(view, peer_lines(view, address_map, false), Epoch(0))
 }
 
 /// Whether a node can use the shared file of [`shared_conf`]: the view lists it, and it is at neither end of an open
 /// slot.
 pub(super) fn can_use_shared_conf(view: &PastedView, me: NodeId) -> bool {
-    let mut ends = view.known.nodes.iter().flat_map(|node| node.open.iter().map(|it| it.peer));
-    view.known.node(me).is_some_and(|node| node.open.is_empty()) && !ends.any(|end| end == me)
+    let mut ends = view.topology.nodes.iter().flat_map(|node| node.open_slots.iter().map(|it| it.peer));
+    view.topology.node(me).is_some_and(|node| node.open_slots.is_empty()) && !ends.any(|end| end == me)
 }
 
 /// The view's nodes as peers would list them: without `myself` and open slots, and with their simulated addresses.
-fn others(view: &PastedView, address_map: &AddressMap, keeps_suspicions: bool) -> Vec<NodeLine> {
+fn peer_lines(view: &PastedView, address_map: &AddressMap, keeps_suspicions: bool) -> Vec<NodeLine> {
     let mut nodes: Vec<NodeLine> =
-        view.known.nodes.iter().filter(|node| !node.flags.has(Flags::HANDSHAKE)).cloned().collect();
+        view.topology.nodes.iter().filter(|node| !node.flags.has(Flags::HANDSHAKE)).cloned().collect();
     if view.source != PasteSource::Nodes {
         assign_epochs(&mut nodes);
     }
@@ -84,7 +84,7 @@ fn others(view: &PastedView, address_map: &AddressMap, keeps_suspicions: bool) -
         if !keeps_suspicions {
             node.flags.remove(Flags::PFAIL);
         }
-        node.open.clear();
+        node.open_slots.clear();
         address_map.relocate(node);
     }
     nodes
@@ -97,10 +97,10 @@ fn format_conf(view: &PastedView, nodes: Vec<NodeLine>, voted: Epoch) -> String 
 }
 
 /// The open slots of `node` with the peer `end`, as that peer sees them.
-fn mirror(node: &NodeLine, end: NodeId) -> impl Iterator<Item = OpenSlot> {
-    node.open.iter().filter(move |open| open.peer == end).map(|open| OpenSlot {
+fn mirrored_open_slots(node: &NodeLine, end: NodeId) -> impl Iterator<Item = OpenSlot> {
+    node.open_slots.iter().filter(move |open| open.peer == end).map(|open| OpenSlot {
         slot: open.slot,
-        way: match open.way {
+        direction: match open.direction {
             SlotDirection::Migrating => SlotDirection::Importing,
             SlotDirection::Importing => SlotDirection::Migrating,
         },

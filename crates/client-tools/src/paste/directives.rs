@@ -1,7 +1,7 @@
 //! Parses configuration directives in pasted text: replies to `CONFIG GET`, lines of `redis.conf` and command lines.
 
 use super::origin::Origin;
-use slotlab_common::model::config::{ConfigDirective, Shape};
+use slotlab_common::model::config::{ConfigDirective, ValueType};
 use slotlab_common::model::{Config, Profile};
 use slotlab_common::primitives::order::Gather;
 use slotlab_common::primitives::quote;
@@ -100,7 +100,7 @@ fn raw_value(name: &str, next: &str, after: &str) -> Option<(String, usize)> {
     let is_other = known(next).is_some() && !name.starts_with("shutdown-on-")
         || ["connected", "# ", "$ ", ": "].iter().any(|it| next.contains(it))
         || Origin::of_command(next).is_some();
-    let has_form = known(name).is_some_and(|it| it.shape != Shape::Text);
+    let has_form = known(name).is_some_and(|it| it.value_type != ValueType::Text);
     if is_other {
         known(name).map(|_| (String::new(), 1))
     } else if next.is_empty() && has_form && known(after).is_none() && is_value(name, after) {
@@ -142,7 +142,7 @@ pub(super) fn conf_line(line: &str) -> Option<Pair> {
     let (first, rest) = line.trim().split_once(char::is_whitespace)?;
     let directive = known(first.rsplit(':').next()?)?;
     let args = arguments(rest);
-    let is_whole = args.len() == 1 || !args.is_empty() && directive.shape != Shape::Text;
+    let is_whole = args.len() == 1 || !args.is_empty() && directive.value_type != ValueType::Text;
     let value = args.join(" ");
     (is_whole && is_valid(directive.name, &value)).then(|| (directive.name.into(), value))
 }

@@ -4,7 +4,7 @@
 
 use super::address_map::names;
 use super::note::{PasteNote, list};
-use super::{Pasted, PastedView};
+use super::{ParsedPaste, PastedView};
 use slotlab_common::model::message::Flags;
 use slotlab_common::model::topology::NodeLine;
 use slotlab_common::primitives::order::Gather;
@@ -17,7 +17,7 @@ const MAX_VIEWS: usize = 60;
 const MAX_NOTES: usize = 40;
 
 /// Returns a note for each point on which the views disagree.
-pub fn disagreements(pasted: &Pasted) -> Vec<PasteNote> {
+pub fn disagreements(pasted: &ParsedPaste) -> Vec<PasteNote> {
     let views = &pasted.views[..pasted.views.len().min(MAX_VIEWS)];
     if views.len() < 2 {
         return Vec::new();
@@ -39,14 +39,14 @@ pub fn disagreements(pasted: &Pasted) -> Vec<PasteNote> {
         .collect();
     let known: Vec<BTreeMap<NodeId, &NodeLine>> = views
         .iter()
-        .map(|view| view.known.nodes.iter().map(|node| (node.id, node)).gather())
+        .map(|view| view.topology.nodes.iter().map(|node| (node.id, node)).gather())
         .collect();
     let mut notes = Vec::new();
     let all: BTreeSet<NodeId> = known.iter().flat_map(|view| view.keys().copied()).gather();
     for id in all {
         let mut compare = |sentence: &'static str, says: &dyn Fn(&NodeLine) -> Option<String>| {
             let said = known.iter().map(|view| view.get(&id).and_then(|node| says(node)));
-            if let Some(sides) = sides(&reporters, said) {
+            if let Some(sides) = group_by_value(&reporters, said) {
                 notes.push(PasteNote::new(0, sentence, [("node", name(&id)), ("sides", sides)]));
             }
         };
@@ -80,7 +80,7 @@ pub fn disagreements(pasted: &Pasted) -> Vec<PasteNote> {
 }
 
 /// Groups the reporting nodes by the value that they report, skipping those without one. `None` if all agree.
-fn sides(reporters: &[String], said: impl Iterator<Item = Option<String>>) -> Option<String> {
+fn group_by_value(reporters: &[String], said: impl Iterator<Item = Option<String>>) -> Option<String> {
     let mut by: Vec<(String, Vec<String>)> = Vec::new();
     for (reporter, said) in reporters.iter().zip(said) {
         let Some(said) = said else { continue };
@@ -117,7 +117,7 @@ fn slots(
         let said = seen.iter().map(|id| Some(id.as_ref().map_or("-".into(), name)));
         let slots = if first == last { first.to_string() } else { format!("{first}-{last}") };
         let count = (last - first + 1).to_string();
-        let args = [("count", count), ("slots", slots), ("sides", sides(reporters, said)?)];
+        let args = [("count", count), ("slots", slots), ("sides", group_by_value(reporters, said)?)];
         Some(PasteNote::new(0, "quarrel-slots", args))
     };
     runs.into_iter().filter_map(note).collect()
@@ -127,7 +127,7 @@ fn owners(view: &PastedView) -> Vec<Option<NodeId>> {
     let mut owners = vec![None; usize::from(Slot::COUNT)];
     // Bound the work, because a text may assign every slot to every node.
     let mut work = 4 * owners.len();
-    for node in &view.known.nodes {
+    for node in &view.topology.nodes {
         work = work.saturating_sub(usize::from(node.slots.len()));
         if work == 0 {
             break;

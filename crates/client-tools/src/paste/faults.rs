@@ -2,7 +2,7 @@
 //! recorded because a freshly started simulated server would not have them.
 
 use super::address_map::is_local;
-use super::attribution::{Attributed, is_at};
+use super::attribution::{AttributedReply, is_at};
 use super::listing::Listing;
 use super::members::{Member, own_views};
 use super::note::shortened;
@@ -21,14 +21,14 @@ const BUS_PORT_OFFSET: u64 = 10_000;
 const MAX_ADDRESS_BYTES: usize = 255;
 
 /// Records each member's faults. Call it after `servers::record_reachability`.
-pub(super) fn record(listing: &Listing, replies: &[Attributed<'_>], members: &mut [Member<'_>]) {
+pub(super) fn record(listing: &Listing, replies: &[AttributedReply<'_>], members: &mut [Member<'_>]) {
     // For each node that a peer lists, whether any of those peers cannot reach it.
     let mut is_missed: BTreeMap<NodeId, bool> = BTreeMap::new();
-    let lines = listing.pasted.views.iter().flat_map(|view| &view.known.nodes);
+    let lines = listing.pasted.views.iter().flat_map(|view| &view.topology.nodes);
     for node in lines.filter(|node| !node.flags.has(Flags::MYSELF)) {
         *is_missed.entry(node.id).or_default() |= is_failing(node) || !node.connected;
     }
-    for Attributed { reply, members: possible } in replies {
+    for AttributedReply { reply, members: possible } in replies {
         let [at] = possible[..] else { continue };
         let Member { line, listed, is_down: false, .. } = &mut members[at] else { continue };
         // Without a peer's view, it is enough that the listed addresses gave no answer.
@@ -41,7 +41,7 @@ pub(super) fn record(listing: &Listing, replies: &[Attributed<'_>], members: &mu
     let views = own_views(&listing.pasted);
     let has_joined_view = views.keys().any(|id| is_missed.contains_key(id));
     let answers_as_listed = |member: &Member<'_>| {
-        listing.asked.get(&member.line.id).is_some_and(|it| is_at(listing, member.line, it))
+        listing.view_origins.get(&member.line.id).is_some_and(|it| is_at(listing, member.line, it))
     };
     let is_partition = members.iter().filter(|it| it.listed.is_cut_off).all(answers_as_listed);
     let masters = || {
@@ -49,7 +49,7 @@ pub(super) fn record(listing: &Listing, replies: &[Attributed<'_>], members: &mu
     };
     for Member { line, listed, is_down, .. } in members.iter_mut() {
         let is_forgotten = |slot| {
-            let mut lines = masters().flat_map(|view| &view.known.nodes).peekable();
+            let mut lines = masters().flat_map(|view| &view.topology.nodes).peekable();
             lines.peek().is_some() && lines.all(|it| it.id != line.id && !it.slots.contains(slot))
         };
         if *is_down && line.slots.iter().next().is_some_and(is_forgotten) {

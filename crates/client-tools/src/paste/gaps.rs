@@ -6,11 +6,11 @@
 use super::address_map::listed_address;
 use super::addresses::is_unknown;
 use super::listing::Listing;
-use super::members::{Member, left_over, own_views};
+use super::members::{Member, stale_entries, own_views};
 use super::note::{self, PasteNote, list};
 use super::status::Status;
 use super::stored_gaps::{self, gap_note};
-use super::{PasteSource, Pasted, PastedView};
+use super::{PasteSource, ParsedPaste, PastedView};
 use crate::compose::hosts::DeclaredHost;
 use slotlab_common::model::message::Flags;
 use slotlab_common::model::topology::NodeLine;
@@ -43,19 +43,19 @@ pub(super) struct Gaps {
     addresses: BTreeMap<NodeId, String>,
     /// The nodes that list each other as `noaddr`. The copy keeps that, so it is no gap.
     lost_addresses: BTreeSet<String>,
-    left_over: BTreeSet<NodeId>,
+    stale_entries: BTreeSet<NodeId>,
 }
 
 impl Gaps {
     pub(super) fn find(listing: &Listing, members: &[Member<'_>], hosts: &[DeclaredHost]) -> Gaps {
         let pasted = &listing.pasted;
-        let lines = || pasted.views.iter().flat_map(|view| &view.known.nodes);
+        let lines = || pasted.views.iter().flat_map(|view| &view.topology.nodes);
         let listed = lines().filter(|node| node.address.port != 0);
         let listed = listed
             .chain(members.iter().map(|it| it.line).filter(|it| !it.address.ip.contains('#')));
         let addresses = listed.map(|node| (node.id, listed_address(node))).gather();
-        let mut gaps = Gaps { addresses, left_over: left_over(pasted), ..Gaps::default() };
-        gaps.left_over.clone().into_iter().for_each(|id| gaps.add_node(Gap::LeftOver, id));
+        let mut gaps = Gaps { addresses, stale_entries: stale_entries(pasted), ..Gaps::default() };
+        gaps.stale_entries.clone().into_iter().for_each(|id| gaps.add_node(Gap::LeftOver, id));
         listing.supervisor().into_iter().for_each(|name| gaps.add(Gap::Supervisor, name));
         pasted.notes.iter().for_each(|note| gaps.check_note(note));
         // Without slots there is no cluster that a copy could differ from.
@@ -138,24 +138,24 @@ impl Gaps {
         note.args.iter().filter(|(name, _)| *name == arg).for_each(|(_, it)| self.add(gap, it));
     }
 
-    fn check_reachability(&mut self, pasted: &Pasted) {
+    fn check_reachability(&mut self, pasted: &ParsedPaste) {
         let own = own_views(pasted);
-        let lines = pasted.views.iter().flat_map(|view| &view.known.nodes);
+        let lines = pasted.views.iter().flat_map(|view| &view.topology.nodes);
         let failed: BTreeSet<NodeId> =
             lines.filter(|node| node.flags.has(Flags::FAIL)).map(|node| node.id).gather();
         let is_peer = |node: &&NodeLine| !node.flags.has(Flags::MYSELF.with(Flags::HANDSHAKE));
         for view in &pasted.views {
             let me = view.reporting_node().map(|node| node.id);
-            for node in view.known.nodes.iter().filter(is_peer) {
+            for node in view.topology.nodes.iter().filter(is_peer) {
                 let answers = own.get(&node.id);
                 if failed.contains(&node.id) && answers.is_none()
-                    || self.left_over.contains(&node.id)
+                    || self.stale_entries.contains(&node.id)
                 {
                     continue;
                 }
                 if node.flags.has(Flags::NOADDR) && !node.flags.has(Flags::FAIL.with(Flags::PFAIL))
                 {
-                    let back = answers.and_then(|theirs| theirs.known.node(me?));
+                    let back = answers.and_then(|theirs| theirs.topology.node(me?));
                     if back.is_some_and(|line| line.flags.has(Flags::NOADDR)) {
                         self.lost_addresses.insert(self.name(node.id));
                     } else {
@@ -172,27 +172,27 @@ impl Gaps {
         let ids: BTreeSet<NodeId> =
             members.iter().filter(|it| !is_unknown(it.line)).map(|it| it.line.id).gather();
         let addresses: BTreeSet<String> = members.iter().map(|it| listed_address(it.line)).gather();
-        for node in listing.pasted.views.iter().flat_map(|view| &view.known.nodes) {
+        for node in listing.pasted.views.iter().flat_map(|view| &view.topology.nodes) {
             let matters = !node.slots.is_empty() || node.connected && !node.flags.has(Flags::FAIL);
             if node.flags.has(Flags::HANDSHAKE) {
                 if !addresses.contains(&listed_address(node)) {
                     self.add_node(Gap::Handshake, node.id);
                 }
-            } else if matters && !ids.contains(&node.id) && !self.left_over.contains(&node.id) {
+            } else if matters && !ids.contains(&node.id) && !self.stale_entries.contains(&node.id) {
                 self.add_node(Gap::NoAddress, node.id);
             }
         }
         for node in members.iter().filter(|member| !member.is_down).map(|member| member.line) {
-            let is_listed = |id| ids.contains(&id) || best.known.node(id).is_some();
+            let is_listed = |id| ids.contains(&id) || best.topology.node(id).is_some();
             if !node.flags.has(Flags::MASTER) && !node.master.is_some_and(is_listed) {
                 self.add_node(Gap::NoMaster, node.id);
             }
-            if let Some(master) = node.master.and_then(|id| best.known.node(id))
+            if let Some(master) = node.master.and_then(|id| best.topology.node(id))
                 && master.flags.has(Flags::REPLICA)
             {
                 self.add(Gap::Chain, &format!("{} → {}", self.name(node.id), self.name(master.id)));
             }
-            if !node.open.iter().all(|open| is_listed(open.peer)) {
+            if !node.open_slots.iter().all(|open| is_listed(open.peer)) {
                 self.add(Gap::Incomplete, "");
             }
             if listing.pod_of(node).is_some_and(|pod| !pod.is_running) {
@@ -201,10 +201,10 @@ impl Gaps {
         }
     }
 
-    fn check_agreement(&mut self, pasted: &Pasted, best: &PastedView) {
-        let expected = working(best);
+    fn check_agreement(&mut self, pasted: &ParsedPaste, best: &PastedView) {
+        let expected = working_nodes(best);
         for view in &pasted.views {
-            let seen = working(view);
+            let seen = working_nodes(view);
             for (one, other, source) in
                 [(&seen, &expected, best.source), (&expected, &seen, view.source)]
             {
@@ -214,7 +214,7 @@ impl Gaps {
                     None => source != PasteSource::Slots || !node.slots.is_empty(),
                 };
                 for node in one.values().filter(|node| differs(node)) {
-                    if !self.left_over.contains(&node.id) {
+                    if !self.stale_entries.contains(&node.id) {
                         self.add_node(Gap::Disagreement, node.id);
                     }
                 }
@@ -225,7 +225,7 @@ impl Gaps {
             }
         }
         let mut claims: BTreeSet<((Slot, Slot), NodeId)> = BTreeSet::new();
-        for node in &best.known.nodes {
+        for node in &best.topology.nodes {
             claims.extend(node.slots.ranges().into_iter().map(|range| (range, node.id)));
         }
         for (((_, end), one), ((start, _), other)) in claims.iter().zip(claims.iter().skip(1)) {
@@ -237,8 +237,8 @@ impl Gaps {
     }
 
     fn check_status(&mut self, listing: &Listing, best: &PastedView) {
-        let nodes = &best.known.nodes;
-        let served = working(best)
+        let nodes = &best.topology.nodes;
+        let served = working_nodes(best)
             .into_values()
             .filter(|node| !node.flags.has(Flags::PFAIL))
             .flat_map(|node| node.slots.ranges())
@@ -253,7 +253,7 @@ impl Gaps {
                 Status::Refuses(what) if looks_up => self.add(Gap::Refuses, what),
                 Status::KnownNodes(count)
                     if best.source == PasteSource::Nodes
-                        && listing.pasted.views.iter().all(|it| it.known.nodes.len() < *count) =>
+                        && listing.pasted.views.iter().all(|it| it.topology.nodes.len() < *count) =>
                 {
                     self.add(Gap::Incomplete, "");
                 }
@@ -285,7 +285,7 @@ impl Gaps {
     }
 }
 
-fn working(view: &PastedView) -> BTreeMap<NodeId, &NodeLine> {
+fn working_nodes(view: &PastedView) -> BTreeMap<NodeId, &NodeLine> {
     let works = |node: &&NodeLine| !node.flags.has(Flags::FAIL.with(Flags::HANDSHAKE));
-    view.known.nodes.iter().filter(works).map(|node| (node.id, node)).gather()
+    view.topology.nodes.iter().filter(works).map(|node| (node.id, node)).gather()
 }

@@ -10,7 +10,7 @@ use super::listing::Listing;
 use super::members::{Member, hostname, members, own_views, reporting_node_id, simulated_nodes};
 use super::note::{PasteNote, list};
 use super::{
-    PLAUSIBLE_UNIX_MS, PasteSource, Pasted, PastedView, addresses, attribution, conf,
+    PLAUSIBLE_UNIX_MS, PasteSource, ParsedPaste, PastedView, addresses, attribution, conf,
     disagreements, faults, placement, servers, settings, summary::Summary,
 };
 use crate::compose::lab::LAB_FILE;
@@ -45,7 +45,7 @@ pub struct PastedProject {
 }
 
 /// Makes a project of a cluster; its comments are in this language.
-pub fn project(pasted: &Pasted, lang: Lang) -> PastedProject {
+pub fn project(pasted: &ParsedPaste, lang: Lang) -> PastedProject {
     Listing::from(pasted.clone()).project(lang)
 }
 
@@ -128,7 +128,7 @@ impl Listing {
 /// the node that shows it.
 fn common_view(best: &PastedView, members: &[Member<'_>]) -> PastedView {
     let mut view = best.clone();
-    for node in view.known.nodes.iter_mut().filter(|node| node.flags.has(Flags::NOADDR)) {
+    for node in view.topology.nodes.iter_mut().filter(|node| node.flags.has(Flags::NOADDR)) {
         if let Some(member) = members.iter().find(|it| it.line.id == node.id && !it.is_down) {
             node.flags.remove(Flags::NOADDR);
             node.address.clone_from(&member.line.address);
@@ -139,7 +139,7 @@ fn common_view(best: &PastedView, members: &[Member<'_>]) -> PastedView {
 
 /// Gives a `nodes.conf` to each member that needs its own.
 fn write_confs(
-    pasted: &Pasted,
+    pasted: &ParsedPaste,
     common: &PastedView,
     address_map: &AddressMap,
     members: &mut [Member<'_>],
@@ -159,7 +159,7 @@ fn write_confs(
         {
             continue;
         }
-        let knows = |view: &&PastedView| view.known.node(me).is_some();
+        let knows = |view: &&PastedView| view.topology.node(me).is_some();
         let view = own.or_else(|| std::iter::once(common).chain(&pasted.views).find(knows));
         let is_lost = |(id, is_down): &&(NodeId, bool)| {
             (*is_down || own.is_some()) && member.line.master != Some(*id)
@@ -189,7 +189,7 @@ fn write_confs(
 
 /// Adds notes about what the text does not show and is therefore inferred.
 fn note_missing_details(
-    pasted: &Pasted,
+    pasted: &ParsedPaste,
     best: &PastedView,
     members: &[Member<'_>],
     notes: &mut Vec<PasteNote>,
@@ -199,7 +199,7 @@ fn note_missing_details(
         add("paste-no-epochs");
     }
     let reporters: BTreeSet<NodeId> = pasted.views.iter().filter_map(reporting_node_id).gather();
-    let open = pasted.views.iter().flat_map(|view| &view.known.nodes).flat_map(|node| &node.open);
+    let open = pasted.views.iter().flat_map(|view| &view.topology.nodes).flat_map(|node| &node.open_slots);
     if best.source == PasteSource::Nodes
         && open.into_iter().any(|open| !reporters.contains(&open.peer))
     {
@@ -213,13 +213,13 @@ fn note_missing_details(
 }
 
 /// Generates `lab.json`. `shared` means that the nodes use one common `nodes.conf`.
-fn lab(pasted: &Pasted, members: &[Member<'_>], shared: bool) -> String {
+fn lab(pasted: &ParsedPaste, members: &[Member<'_>], shared: bool) -> String {
     let stopped: Vec<String> =
         members.iter().filter(|it| it.is_down).map(|it| it.service.clone()).collect();
     // Plain Docker skips this profile. Here its containers are created, so that the user can start them.
     let profiles = if stopped.is_empty() { Vec::new() } else { vec!["down".into()] };
     // Start just after the latest pong in the text, if that is a plausible time.
-    let pongs = pasted.views.iter().flat_map(|view| &view.known.nodes).map(|it| it.pong_received);
+    let pongs = pasted.views.iter().flat_map(|view| &view.topology.nodes).map(|it| it.pong_received);
     let last = pongs.max().filter(|ms| PLAUSIBLE_UNIX_MS.contains(ms));
     let start_ms = last.map_or(LabFile::default().start_ms, |ms| ms + 1000);
     let ids = members.iter().filter(|_| shared).map(|it| (it.service.clone(), it.line.id));
@@ -229,7 +229,7 @@ fn lab(pasted: &Pasted, members: &[Member<'_>], shared: bool) -> String {
         profiles,
         stopped,
         ids: ids.gather(),
-        known: if shared { SHARED_NODES_CONF.into() } else { String::new() },
+        shared_nodes_conf: if shared { SHARED_NODES_CONF.into() } else { String::new() },
         ..LabFile::default()
     };
     serde_json::to_string_pretty(&lab).unwrap_or_default() + "\n"
@@ -269,7 +269,7 @@ fn would_migrate(members: &[Member<'_>]) -> bool {
     counts.contains(&0) && counts.iter().any(|count| 1 < *count)
 }
 
-fn header(pasted: &Pasted, shared: bool, notes: &[PasteNote], lang: Lang) -> String {
+fn header(pasted: &ParsedPaste, shared: bool, notes: &[PasteNote], lang: Lang) -> String {
     let mut text = String::new();
     comments(&mut text, Summary::of(pasted).map(|summary| summary.message(lang)));
     comments(&mut text, [word(lang, "paste-compose")]);
@@ -292,7 +292,7 @@ fn services(
     let mut published = BTreeSet::new();
     let mut machines: BTreeMap<&str, Vec<&Member<'_>>> = BTreeMap::new();
     for member in members {
-        let at = if member.home == MachineAddress::Loopback {
+        let at = if member.machine == MachineAddress::Loopback {
             ""
         } else {
             member.line.address.ip.as_str()
@@ -301,7 +301,7 @@ fn services(
     }
     for (nth, inside) in machines.values().enumerate() {
         let network = network(inside) + &ports(inside, &mut published);
-        let home = &inside[0].home;
+        let home = &inside[0].machine;
         if matches!(home, MachineAddress::Bound(_))
             || inside.len() == 1 && *home != MachineAddress::Loopback
         {
@@ -323,7 +323,7 @@ fn services(
 
 fn networks(members: &[Member<'_>], subnets: &[Subnet]) -> String {
     if subnets.is_empty() {
-        let has_names = members.iter().any(|member| matches!(member.home, MachineAddress::Name(_)));
+        let has_names = members.iter().any(|member| matches!(member.machine, MachineAddress::Name(_)));
         return if has_names { "networks:\n  cluster: {}\n".into() } else { String::new() };
     }
     let mut text = String::from("networks:\n  cluster:\n");
@@ -343,7 +343,7 @@ fn networks(members: &[Member<'_>], subnets: &[Subnet]) -> String {
 fn ports(inside: &[&Member<'_>], published: &mut BTreeSet<u16>) -> String {
     let fits = |member: &&Member<'_>| {
         let address = &member.line.address;
-        let is_on_host = matches!(member.home, MachineAddress::Bound(_));
+        let is_on_host = matches!(member.machine, MachineAddress::Bound(_));
         is_local(&address.ip) && !is_on_host && published.insert(address.port)
     };
     if !inside.iter().all(fits) {
@@ -367,7 +367,7 @@ fn network(inside: &[&Member<'_>]) -> String {
     } else {
         format!("        aliases: [{}]\n", names.join(", "))
     };
-    match &inside[0].home {
+    match &inside[0].machine {
         MachineAddress::Ip(ip) => {
             format!("    networks:\n      cluster:\n        ipv4_address: {ip}\n{aliases}")
         }
@@ -389,7 +389,7 @@ fn service(
     network: &str,
     variables: Variables<'_>,
 ) {
-    let Member { line, service, home, bus_port, is_down, no_failover, conf, listed, .. } = member;
+    let Member { line, service, machine, bus_port, is_down, no_failover, conf, listed, .. } = member;
     let address = &line.address;
     let (file, own) = match member.settings[..] {
         [] => ("redis", String::new()),
@@ -399,13 +399,13 @@ fn service(
     if Some(*bus_port) != address.port.checked_add(10_000) {
         let _infallible = write!(command, " --cluster-port {bus_port}");
     }
-    if let MachineAddress::Bound(ip) = home {
+    if let MachineAddress::Bound(ip) = machine {
         let _infallible = write!(command, " --bind {ip} --bind-source-addr {ip}");
     }
     if *no_failover {
         command += " --cluster-replica-no-failover yes";
     }
-    if let MachineAddress::Name(name) = home {
+    if let MachineAddress::Name(name) = machine {
         let _infallible = write!(command, " --cluster-announce-ip {name}");
     }
     if let Some(name) = hostname(line) {

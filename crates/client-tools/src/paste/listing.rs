@@ -7,7 +7,7 @@ use super::pods::{self, Pod};
 use super::replies::{self, Reply};
 use super::requests::{self, Requests};
 use super::status::{self, Status};
-use super::{Pasted, cleaned, outdated, read_views, shards, values, zones};
+use super::{ParsedPaste, cleaned, outdated, read_views, shards, values, zones};
 use slotlab_common::model::Profile;
 use slotlab_common::model::topology::NodeLine;
 use slotlab_common::primitives::NodeId;
@@ -19,7 +19,7 @@ use std::collections::{BTreeMap, BTreeSet};
 #[non_exhaustive]
 pub struct Listing {
     /// The views of the cluster.
-    pub pasted: Pasted,
+    pub pasted: ParsedPaste,
     /// The version to simulate, instead of the one that the text shows.
     pub server: Option<Profile>,
     pub(super) pods: Vec<Pod>,
@@ -28,13 +28,13 @@ pub struct Listing {
     pub(super) status: BTreeSet<Status>,
     pub(super) replies: Vec<Reply>,
     /// Where each node was asked for its view.
-    pub(super) asked: BTreeMap<NodeId, Origin>,
+    pub(super) view_origins: BTreeMap<NodeId, Origin>,
     /// The servers that were asked and did not answer, and whether each refused the connection.
     pub(super) unanswered: Vec<(Origin, bool)>,
 }
 
-impl From<Pasted> for Listing {
-    fn from(pasted: Pasted) -> Listing {
+impl From<ParsedPaste> for Listing {
+    fn from(pasted: ParsedPaste) -> Listing {
         Listing { pasted, ..Listing::default() }
     }
 }
@@ -59,14 +59,14 @@ impl Listing {
         let (mut pasted, unwrapped) = read_views(lines.join("\n"), &emptied, notes);
         let requests = Requests::read(&original, &pasted);
         pasted.notes.extend(requests.failure(&pasted));
-        let asked = requests.origins(&pasted);
+        let view_origins = requests.origins(&pasted);
         outdated::remove_views(&mut pasted.views, &|view| requests.is_filtered(view));
         if unwrapped.contains("loading") {
             let loading = shards::loading(&values::of(&unwrapped));
             status.extend(loading.into_iter().map(Status::Loading));
         }
         Listing {
-            asked,
+            view_origins,
             unanswered: requests.unanswered(),
             replies,
             pasted,
@@ -89,7 +89,7 @@ impl Listing {
         self.zones.extend(other.zones);
         self.status.extend(other.status);
         self.replies.extend(other.replies);
-        self.asked.extend(other.asked);
+        self.view_origins.extend(other.view_origins);
     }
 
     /// Whether the text has a table of pods.
@@ -104,7 +104,7 @@ impl Listing {
 
     pub(super) fn pod_of(&self, node: &NodeLine) -> Option<&Pod> {
         let by_command = || {
-            let args = &self.asked.get(&node.id)?.places;
+            let args = &self.view_origins.get(&node.id)?.places;
             pods::find(&self.pods, &|pod| args.contains(&pod.name))
         };
         // The command comes first: after a restart, a node's own line may still show its old address.

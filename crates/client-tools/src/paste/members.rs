@@ -2,7 +2,7 @@
 
 use super::address_map::{AddressMap, MachineAddress, is_long_name, is_name};
 use super::note::{PasteNote, list};
-use super::{Pasted, PastedView};
+use super::{ParsedPaste, PastedView};
 use slotlab_common::model::message::Flags;
 use slotlab_common::model::topology::NodeLine;
 use slotlab_common::model::variables::listed::ListedServer;
@@ -14,7 +14,7 @@ use std::collections::{BTreeMap, BTreeSet};
 pub(super) struct Member<'a> {
     pub(super) line: &'a NodeLine,
     pub(super) service: String,
-    pub(super) home: MachineAddress,
+    pub(super) machine: MachineAddress,
     pub(super) bus_port: u16,
     pub(super) is_down: bool,
     /// The directives that the text shows for it.
@@ -35,8 +35,8 @@ impl Member<'_> {
 }
 
 /// The entries that have neither an address nor slots in any view. They remain when a node is replaced.
-pub(super) fn left_over(pasted: &Pasted) -> BTreeSet<NodeId> {
-    let lines = || pasted.views.iter().flat_map(|view| &view.known.nodes);
+pub(super) fn stale_entries(pasted: &ParsedPaste) -> BTreeSet<NodeId> {
+    let lines = || pasted.views.iter().flat_map(|view| &view.topology.nodes);
     let is_empty = |node: &&NodeLine| node.flags.has(Flags::NOADDR) && node.slots.is_empty();
     let mut ids: BTreeSet<NodeId> = lines().filter(is_empty).map(|node| node.id).gather();
     for node in
@@ -52,21 +52,21 @@ pub(super) fn reporting_node_id(view: &PastedView) -> Option<NodeId> {
 }
 
 /// The view of each node that has answered.
-pub(super) fn own_views(pasted: &Pasted) -> BTreeMap<NodeId, &PastedView> {
+pub(super) fn own_views(pasted: &ParsedPaste) -> BTreeMap<NodeId, &PastedView> {
     pasted.views.iter().rev().filter_map(|view| Some((reporting_node_id(view)?, view))).gather()
 }
 
 /// The nodes that can get a container, sorted by address, each with whether it is down. Of several at one address, the
 /// running or newest one is kept.
 pub(super) fn simulated_nodes<'a>(
-    pasted: &'a Pasted,
+    pasted: &'a ParsedPaste,
     best: &'a PastedView,
     notes: &mut Vec<PasteNote>,
 ) -> Vec<(&'a NodeLine, bool)> {
     let reporters: BTreeSet<NodeId> = pasted.views.iter().filter_map(reporting_node_id).gather();
     let mut known: BTreeMap<NodeId, &NodeLine> = BTreeMap::new();
     for view in std::iter::once(best).chain(&pasted.views) {
-        for node in view.known.nodes.iter().filter(|node| !node.flags.has(Flags::HANDSHAKE)) {
+        for node in view.topology.nodes.iter().filter(|node| !node.flags.has(Flags::HANDSHAKE)) {
             let before = known.entry(node.id).or_insert(node);
             // A node that one view suspects and another reaches is running.
             let is_reached = node.connected && !node.flags.has(Flags::FAIL.with(Flags::PFAIL));
@@ -84,7 +84,7 @@ pub(super) fn simulated_nodes<'a>(
     for view in &pasted.views {
         // A nodes.conf may have been saved before its server had connected.
         let nodes =
-            view.known.nodes.iter().filter(|it| it.connected || view.current_epoch.is_some());
+            view.topology.nodes.iter().filter(|it| it.connected || view.current_epoch.is_some());
         connected.extend(nodes.map(|node| node.id));
     }
     let is_down = |node: &NodeLine| {
@@ -108,7 +108,7 @@ pub(super) fn simulated_nodes<'a>(
             ghosts.push(ghost.id);
         }
     }
-    let left_over = left_over(pasted);
+    let left_over = stale_entries(pasted);
     ghosts.retain(|id| !left_over.contains(id));
     if !ghosts.is_empty() {
         let ids = list(ghosts.iter().map(|id| id.to_string()[..8].to_owned()));
@@ -119,14 +119,14 @@ pub(super) fn simulated_nodes<'a>(
 }
 
 pub(super) fn members<'a>(
-    pasted: &Pasted,
+    pasted: &ParsedPaste,
     nodes: &[(&'a NodeLine, bool)],
     address_map: &AddressMap,
 ) -> Vec<Member<'a>> {
     let ports: BTreeSet<u16> = nodes.iter().map(|(node, _)| node.address.port).gather();
     let by_port = ports.len() == nodes.len();
     let own = own_views(pasted);
-    let lines = pasted.views.iter().flat_map(|view| &view.known.nodes);
+    let lines = pasted.views.iter().flat_map(|view| &view.topology.nodes);
     let flagged: BTreeSet<NodeId> = lines
         .filter(|it| it.flags.has(Flags::NOFAILOVER))
         .filter(|it| it.flags.has(Flags::MYSELF) || !own.contains_key(&it.id))
@@ -134,11 +134,11 @@ pub(super) fn members<'a>(
         .gather();
     let mut used = BTreeSet::new();
     let member = |&(line, is_down): &(&'a NodeLine, bool)| {
-        let home = address_map.of[&line.address.ip].clone();
+        let machine = address_map.by_listed_host[&line.address.ip].clone();
         let port = line.address.port;
         let host = hostname(line);
         let short = |name: &str| name.split('.').next().unwrap_or(name).to_lowercase();
-        let place = match (&home, host) {
+        let place = match (&machine, host) {
             (_, Some(name)) => short(name),
             (MachineAddress::Name(name), None) => short(name),
             (MachineAddress::Ip(ip) | MachineAddress::Bound(ip), None) => {
@@ -158,7 +158,7 @@ pub(super) fn members<'a>(
         Member {
             line,
             service,
-            home,
+            machine,
             bus_port,
             is_down,
             settings: Vec::new(),

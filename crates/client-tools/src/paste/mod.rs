@@ -92,7 +92,7 @@ pub struct PastedView {
     /// Its first line in the text, from 1.
     pub line: u32,
     /// The listed nodes, with the details that the text gives.
-    pub known: Topology,
+    pub topology: Topology,
     /// The cluster's current epoch, if the text shows it.
     pub current_epoch: Option<Epoch>,
     /// The epoch of the node's last vote, if the text shows it.
@@ -101,52 +101,52 @@ pub struct PastedView {
 
 impl PastedView {
     fn new(source: PasteSource, line: u32) -> PastedView {
-        let known = Topology::default();
-        PastedView { source, line, known, current_epoch: None, last_vote_epoch: None }
+        let topology = Topology::default();
+        PastedView { source, line, topology, current_epoch: None, last_vote_epoch: None }
     }
     /// The node whose view this is: the one flagged `myself`, if any.
     pub fn reporting_node(&self) -> Option<&NodeLine> {
-        self.known.myself()
+        self.topology.myself()
     }
     /// The replicas whose master is listed as their replica. A node that was stopped during a failover sees this once the
     /// old master has rejoined, until it hears from the new one.
     fn replicas_in_cycles(&self) -> usize {
-        let master_of = |id| self.known.node(id)?.master;
-        self.known.nodes.iter().filter(|it| it.master.and_then(master_of) == Some(it.id)).count()
+        let master_of = |id| self.topology.node(id)?.master;
+        self.topology.nodes.iter().filter(|it| it.master.and_then(master_of) == Some(it.id)).count()
     }
     /// The highest epoch in the view.
     fn epoch(&self) -> Epoch {
-        let highest = self.known.nodes.iter().map(|node| node.config_epoch).max();
+        let highest = self.topology.nodes.iter().map(|node| node.config_epoch).max();
         highest.max(self.current_epoch).unwrap_or_default()
     }
 }
 
 /// The result of parsing a pasted text.
 #[derive(Clone, PartialEq, Debug, Default)]
-pub struct Pasted {
+pub struct ParsedPaste {
     /// The views of the cluster, one for each listing in the text.
     pub views: Vec<PastedView>,
     /// Notes about the parts that could not be read.
     pub notes: Vec<PasteNote>,
 }
 
-impl Pasted {
+impl ParsedPaste {
     /// The most current view: the one with the highest epoch, then the most nodes, then the fewest replication cycles.
     pub fn best(&self) -> Option<&PastedView> {
         let rank = |view: &&PastedView| {
-            (view.epoch(), view.known.nodes.len(), std::cmp::Reverse(view.replicas_in_cycles()))
+            (view.epoch(), view.topology.nodes.len(), std::cmp::Reverse(view.replicas_in_cycles()))
         };
         self.views.iter().rev().max_by_key(rank)
     }
     /// Appends further views of the same cluster.
-    pub fn join(&mut self, other: Pasted) {
+    pub fn join(&mut self, other: ParsedPaste) {
         self.views.extend(other.views);
         self.notes.extend(other.notes);
     }
 }
 
 /// Reads the views in a text. For a failure analysis use [`Listing::read`], which also reads placement and sync state.
-pub fn read(text: &str) -> Pasted {
+pub fn read(text: &str) -> ParsedPaste {
     let (text, notes) = cleaned(text);
     let (mut pasted, text) = read_views(text, &BTreeSet::new(), notes);
     let requests = requests::Requests::read(&Vec::from_iter(text.lines()), &pasted);
@@ -174,7 +174,7 @@ fn read_views(
     text: String,
     emptied: &BTreeSet<u32>,
     mut notes: Vec<PasteNote>,
-) -> (Pasted, String) {
+) -> (ParsedPaste, String) {
     let mut unwrapped = None;
     let mut best = read_any_format(&text, emptied);
     let is_nodes = best.best().is_some_and(|view| view.source == PasteSource::Nodes);
@@ -192,10 +192,10 @@ fn read_views(
     }
     best.views.iter_mut().for_each(separate_masked_addresses);
     notes.append(&mut best.notes);
-    (Pasted { views: best.views, notes }, unwrapped.unwrap_or(text))
+    (ParsedPaste { views: best.views, notes }, unwrapped.unwrap_or(text))
 }
 
-fn read_any_format(text: &str, emptied: &BTreeSet<u32>) -> Pasted {
+fn read_any_format(text: &str, emptied: &BTreeSet<u32>) -> ParsedPaste {
     let text = &clean::join_placeholders(text);
     let mut notes = Vec::new();
     let mut views = nodes::read(text, emptied, &mut notes);
@@ -217,24 +217,24 @@ fn read_any_format(text: &str, emptied: &BTreeSet<u32>) -> Pasted {
             _ => !is_prose(line),
         }));
     }
-    Pasted { views, notes }
+    ParsedPaste { views, notes }
 }
 
 /// Scores a parse by, in order: the slots with exactly one owner; the nodes, their masters and open slots; and fewest
 /// incomplete entries.
-fn quality(pasted: &Pasted) -> (usize, usize, Reverse<usize>) {
+fn quality(pasted: &ParsedPaste) -> (usize, usize, Reverse<usize>) {
     let owned_once = |view: &PastedView| {
-        let slots = view.known.nodes.iter().map(|node| &node.slots);
+        let slots = view.topology.nodes.iter().map(|node| &node.slots);
         let claims: usize = slots.clone().map(|slots| usize::from(slots.len())).sum();
         let owned = SlotSet::of_ranges(slots.flat_map(SlotSet::ranges).collect());
         (2 * usize::from(owned.len())).saturating_sub(claims)
     };
-    let nodes = || pasted.views.iter().flat_map(|view| &view.known.nodes);
+    let nodes = || pasted.views.iter().flat_map(|view| &view.topology.nodes);
     let ids: BTreeSet<NodeId> = nodes().map(|node| node.id).gather();
     let replicas = nodes().filter(|node| node.master.is_some_and(|id| ids.contains(&id)));
     let broken = pasted.notes.iter().find(|note| note.id == note::BROKEN);
     let broken = broken.and_then(|note| note.args[0].1.parse().ok()).unwrap_or(0);
-    let details = nodes().map(|node| 1 + node.open.len()).sum::<usize>() + replicas.count();
+    let details = nodes().map(|node| 1 + node.open_slots.len()).sum::<usize>() + replicas.count();
     (pasted.views.iter().map(owned_once).sum(), details, Reverse(broken))
 }
 
@@ -246,10 +246,10 @@ fn separate_masked_addresses(view: &mut PastedView) {
         (runs && !ip.is_empty() && ip.parse::<IpAddr>().is_err()).then(|| (ip.clone(), *port))
     };
     let mut counts: BTreeMap<(String, u16), usize> = BTreeMap::new();
-    for place in view.known.nodes.iter().filter_map(place) {
+    for place in view.topology.nodes.iter().filter_map(place) {
         *counts.entry(place).or_default() += 1;
     }
-    for NodeLine { id, address, .. } in &mut view.known.nodes {
+    for NodeLine { id, address, .. } in &mut view.topology.nodes {
         if counts.get(&(address.ip.clone(), address.port)).is_some_and(|count| 1 < *count) {
             address.ip = addresses::placeholder(&address.ip, *id);
         }
@@ -273,6 +273,6 @@ fn minimal_node(id: NodeId, address: Address, flags: Flags) -> NodeLine {
         config_epoch: Epoch(0),
         connected: true,
         slots: SlotSet::EMPTY,
-        open: Vec::new(),
+        open_slots: Vec::new(),
     }
 }

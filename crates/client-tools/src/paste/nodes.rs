@@ -149,7 +149,7 @@ impl<'a> Reader<'a> {
             }
             match (slot_range(word.text), self.open_slot(word.text)) {
                 (Some(range), _) => ranges.push(range),
-                (None, Some(open)) => node.open.push(open),
+                (None, Some(open)) => node.open_slots.push(open),
                 (None, None) => {
                     if word.text.starts_with(|c: char| c.is_ascii_digit() || "[.…".contains(c)) {
                         self.broken.insert(word.line);
@@ -166,13 +166,13 @@ impl<'a> Reader<'a> {
     /// `[5460->-id]` or `[5460-<-id]`.
     fn open_slot(&self, text: &str) -> Option<OpenSlot> {
         let (slot, rest) = text.strip_prefix('[')?.strip_suffix(']')?.split_once('-')?;
-        let (way, peer) = match rest.split_at_checked(2)? {
+        let (direction, peer) = match rest.split_at_checked(2)? {
             (">-", peer) => (SlotDirection::Migrating, peer),
             ("<-", peer) => (SlotDirection::Importing, peer),
             _ => return None,
         };
         let peer = self.ids.referred_to(peer).or(words::id(peer))?;
-        Some(OpenSlot { slot: Slot::new(slot.parse().ok()?)?, way, peer })
+        Some(OpenSlot { slot: Slot::new(slot.parse().ok()?)?, direction, peer })
     }
 
     fn add(&mut self, line: u32, node: NodeLine, unresolved_master: Option<PastedWord<'a>>) {
@@ -189,7 +189,7 @@ impl<'a> Reader<'a> {
         }
         self.in_view.insert(node.id);
         let view = self.views.len() - 1;
-        let nodes = &mut self.views[view].known.nodes;
+        let nodes = &mut self.views[view].topology.nodes;
         self.unresolved.extend(unresolved_master.map(|master| (view, nodes.len(), master)));
         nodes.push(node);
     }
@@ -200,14 +200,14 @@ impl<'a> Reader<'a> {
         let has_no_role = |node: &NodeLine| node.slots.is_empty() && node.master.is_none();
         for index in 1..self.views.len() {
             let [first, next] = &mut self.views[index - 1..=index] else { continue };
-            let (own, others) = (&first.known.nodes, &next.known.nodes);
+            let (own, others) = (&first.topology.nodes, &next.topology.nodes);
             if [own, others].iter().all(|nodes| nodes[0].flags.has(Flags::MYSELF))
                 && has_no_role(&own[0])
                 && !has_no_role(&others[0])
-                && first.known.node(others[0].id).is_none()
+                && first.topology.node(others[0].id).is_none()
                 && next.line == first.line + own.len() as u32
             {
-                next.known.nodes.extend(first.known.nodes.drain(1..));
+                next.topology.nodes.extend(first.topology.nodes.drain(1..));
                 next.line = first.line + 1;
             }
         }
@@ -218,13 +218,13 @@ impl<'a> Reader<'a> {
     fn find_masters_by_epoch(&mut self) {
         let mut masters: BTreeMap<(usize, Epoch), Option<NodeId>> = BTreeMap::new();
         for (at, view) in self.views.iter().enumerate() {
-            for node in view.known.nodes.iter().filter(|node| node.flags.has(Flags::MASTER)) {
+            for node in view.topology.nodes.iter().filter(|node| node.flags.has(Flags::MASTER)) {
                 let entry = masters.entry((at, node.config_epoch));
                 entry.and_modify(|shared| *shared = None).or_insert(Some(node.id));
             }
         }
         for &(view, index, word) in &self.unresolved {
-            let node = &mut self.views[view].known.nodes[index];
+            let node = &mut self.views[view].topology.nodes[index];
             let by_epoch = masters.get(&(view, node.config_epoch)).copied().flatten();
             node.master = by_epoch.or(words::id(word.text));
             self.broken.extend(node.master.is_none().then_some(word.line));
@@ -239,7 +239,7 @@ fn is_entry_start(words: &[PastedWord<'_>], at: usize) -> bool {
         return false;
     }
     let starts_line = at == 0 || words[at - 1].line != id.line;
-    let is_placed = id.line == address.line || starts_line && words::run(id.text).is_none();
+    let is_placed = id.line == address.line || starts_line && words::parse_slot_range(id.text).is_none();
     let is_certain = address.text.contains('@') || link_state_at(&words[at..]).is_some();
     words::id(id.text).is_some() || is_placed && is_certain
 }
@@ -256,7 +256,7 @@ pub(super) fn is_link_state(word: &str) -> bool {
 }
 
 pub(super) fn slot_range(word: &str) -> Option<(Slot, Slot)> {
-    words::run(word).filter(|(first, last)| first <= last)
+    words::parse_slot_range(word).filter(|(first, last)| first <= last)
 }
 
 /// Parses the flags, skipping unknown ones of later versions.

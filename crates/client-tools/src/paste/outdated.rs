@@ -29,9 +29,9 @@ pub(super) fn remove_views(views: &mut Vec<PastedView>, is_filtered: &dyn Fn(&Pa
         let Some(node) = reporting_node_id(view).filter(|_| !is_filtered(view)) else {
             return true;
         };
-        let mut listed = view.known.nodes.iter().filter(|peer| !is_failing(peer));
+        let mut listed = view.topology.nodes.iter().filter(|peer| !is_failing(peer));
         let shows_later_failure = |peer: &NodeLine| {
-            let line = newest.get(&peer.id).and_then(|other| views[*other].known.node(node));
+            let line = newest.get(&peer.id).and_then(|other| views[*other].topology.node(node));
             line.zip(time(view)).is_some_and(|(it, time)| is_failing(it) && time < it.ping_sent)
         };
         newest[&node] == index && !listed.any(shows_later_failure)
@@ -42,7 +42,7 @@ pub(super) fn remove_views(views: &mut Vec<PastedView>, is_filtered: &dyn Fn(&Pa
 
 /// The latest ping or pong in a view, in Unix milliseconds.
 fn time(view: &PastedView) -> Option<u64> {
-    let times = view.known.nodes.iter().flat_map(|node| [node.ping_sent, node.pong_received]);
+    let times = view.topology.nodes.iter().flat_map(|node| [node.ping_sent, node.pong_received]);
     times.filter(|ms| PLAUSIBLE_UNIX_MS.contains(ms)).max()
 }
 

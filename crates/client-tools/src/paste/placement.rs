@@ -56,18 +56,18 @@ pub(super) fn hosts(
 }
 
 fn host<'a>(member: &Member<'a>) -> &'a str {
-    let is_loopback = member.home == MachineAddress::Loopback;
+    let is_loopback = member.machine == MachineAddress::Loopback;
     if is_loopback { "127.0.0.1" } else { listed_host(&member.line.address.ip) }
 }
 
 /// Whether the node is listed under the address that the client used, which the other nodes do not know it by.
 fn is_entry(member: &Member<'_>, best: &PastedView) -> bool {
-    let (ip, nodes) = (&member.line.address.ip, &best.known.nodes);
+    let (ip, nodes) = (&member.line.address.ip, &best.topology.nodes);
     let is_ip = |text: &str| text.parse::<IpAddr>().is_ok();
     let was_typed = best.source == PasteSource::Check
         && nodes.first().is_some_and(|first| first.id == member.line.id)
         && nodes[1..].iter().all(|node| node.address.ip != *ip);
-    let is_bound = matches!(member.home, MachineAddress::Bound(_)) && is_ip(ip);
+    let is_bound = matches!(member.machine, MachineAddress::Bound(_)) && is_ip(ip);
     let is_unlike_others = || nodes[1..].iter().all(|node| is_ip(&node.address.ip) != is_ip(ip));
     is_loopback(ip) && !is_bound || was_typed && (is_local(ip) || is_unlike_others())
 }

@@ -4,7 +4,7 @@ use super::address_map::is_local;
 use super::nodes::is_link_state;
 use super::note::{PasteNote, shortened};
 use super::origin::Origin;
-use super::{PasteSource, Pasted, PastedView};
+use super::{PasteSource, ParsedPaste, PastedView};
 use slotlab_common::model::topology::NodeLine;
 use slotlab_common::primitives::NodeId;
 use std::collections::BTreeMap;
@@ -29,7 +29,7 @@ struct Request<'a> {
 }
 
 impl<'a> Requests<'a> {
-    pub(super) fn read(lines: &[&'a str], pasted: &Pasted) -> Requests<'a> {
+    pub(super) fn read(lines: &[&'a str], pasted: &ParsedPaste) -> Requests<'a> {
         let mut all: Vec<Request<'a>> = Vec::new();
         for (line, text) in (1..).zip(lines.iter().map(|it| it.trim())) {
             if let Some(origin) = Origin::of_command(text) {
@@ -58,12 +58,12 @@ impl<'a> Requests<'a> {
     }
 
     /// Where each node was asked for its view.
-    pub(super) fn origins(&self, pasted: &Pasted) -> BTreeMap<NodeId, Origin> {
+    pub(super) fn origins(&self, pasted: &ParsedPaste) -> BTreeMap<NodeId, Origin> {
         let mut origins = BTreeMap::new();
         for (index, view) in pasted.views.iter().enumerate() {
             let is_entry =
                 |it: &&NodeLine| view.source == PasteSource::Check && is_local(&it.address.ip);
-            let node = view.reporting_node().or_else(|| view.known.nodes.first().filter(is_entry));
+            let node = view.reporting_node().or_else(|| view.topology.nodes.first().filter(is_entry));
             let origin = self.of_view(&pasted.views, index).map(|it| it.origin.clone());
             origins.extend(node.map(|node| node.id).zip(origin));
         }
@@ -97,7 +97,7 @@ impl<'a> Requests<'a> {
     }
 
     /// Quotes the first request that failed for want of a password, or for any reason if no node has answered.
-    pub(super) fn failure(&self, pasted: &Pasted) -> Option<PasteNote> {
+    pub(super) fn failure(&self, pasted: &ParsedPaste) -> Option<PasteNote> {
         const MAX_QUOTED_BYTES: usize = 120;
         self.all.iter().filter(|it| it.command.is_none()).find_map(|request| {
             let reply = [request.output, request.error].into_iter().find(|it| !it.is_empty())?;

@@ -2,14 +2,14 @@
 //! the assumptions made where the text does not show it.
 
 use super::addresses;
-use super::attribution::{Attributed, closest};
+use super::attribution::{AttributedReply, closest};
 use super::faults::full_memory;
 use super::gaps::Gaps;
 use super::members::{Member, own_views};
 use super::note::PasteNote;
 use super::outdated::is_failing;
 use super::replies::Reply;
-use super::{PLAUSIBLE_UNIX_MS, Pasted};
+use super::{PLAUSIBLE_UNIX_MS, ParsedPaste};
 use slotlab_common::model::message::Flags;
 use slotlab_common::model::topology::NodeLine;
 use slotlab_common::model::variables::gaps::ListingGap as Gap;
@@ -20,11 +20,11 @@ use slotlab_common::primitives::NodeId;
 const CLOCK_TOLERANCE_S: u64 = 3;
 
 /// Records memory use and key counts, and adds a gap for each reply that the simulated copy cannot match.
-pub(super) fn record_info(replies: &[Attributed<'_>], members: &mut [Member<'_>], gaps: &mut Gaps) {
+pub(super) fn record_info(replies: &[AttributedReply<'_>], members: &mut [Member<'_>], gaps: &mut Gaps) {
     let largest = |at: usize, read: &dyn Fn(&Reply) -> Option<u64>| {
-        let showing: Vec<&Attributed<'_>> =
+        let showing: Vec<&AttributedReply<'_>> =
             replies.iter().filter(|it| read(it.reply).is_some()).collect();
-        let max = |all: &[&Attributed<'_>]| all.iter().filter_map(|it| read(it.reply)).max();
+        let max = |all: &[&AttributedReply<'_>]| all.iter().filter_map(|it| read(it.reply)).max();
         max(&closest(&showing, at)).or(max(&showing))
     };
     for (at, member) in members.iter_mut().enumerate() {
@@ -34,7 +34,7 @@ pub(super) fn record_info(replies: &[Attributed<'_>], members: &mut [Member<'_>]
     let replicas =
         |id| members.iter().filter(|it| !it.is_down && it.line.master == Some(id)).count();
     let counts: Vec<u64> = members.iter().map(|it| replicas(it.line.id) as u64).collect();
-    for Attributed { reply, members: possible } in replies {
+    for AttributedReply { reply, members: possible } in replies {
         let count = reply.number("connected_slaves");
         if let Some(count) = count.filter(|count| possible.iter().all(|at| *count < counts[*at])) {
             gaps.add(Gap::NotSynced, &format!("connected_slaves:{count}"));
@@ -58,7 +58,7 @@ pub(super) fn record_info(replies: &[Attributed<'_>], members: &mut [Member<'_>]
 
 /// For the replicas of a master that is down, fills in the link state that the text does not show.
 pub(super) fn record_outage(
-    pasted: &Pasted,
+    pasted: &ParsedPaste,
     members: &mut [Member<'_>],
     gaps: &mut Gaps,
     notes: &mut Vec<PasteNote>,
@@ -101,8 +101,8 @@ pub(super) fn record_outage(
 }
 
 /// The seconds since any view had a pong from the node; 0 if the text has no times.
-fn silence_s(pasted: &Pasted, id: NodeId) -> u64 {
-    let lines = || pasted.views.iter().flat_map(|view| &view.known.nodes);
+fn silence_s(pasted: &ParsedPaste, id: NodeId) -> u64 {
+    let lines = || pasted.views.iter().flat_map(|view| &view.topology.nodes);
     let pong =
         |node: &NodeLine| Some(node.pong_received).filter(|ms| PLAUSIBLE_UNIX_MS.contains(ms));
     let heard = lines().filter(|node| node.id == id).filter_map(pong).max();
@@ -111,7 +111,7 @@ fn silence_s(pasted: &Pasted, id: NodeId) -> u64 {
 
 /// Records which nodes answered, which have no address or a new one, and which cannot reach each other.
 pub(super) fn record_reachability(
-    pasted: &Pasted,
+    pasted: &ParsedPaste,
     moved: &[NodeId],
     members: &mut [Member<'_>],
     gaps: &mut Gaps,
@@ -120,8 +120,8 @@ pub(super) fn record_reachability(
     for member in members {
         let (me, listed) = (member.line.id, &mut member.listed);
         let suspects_me =
-            |id: &NodeId| views.get(id).and_then(|it| it.known.node(me)).is_some_and(is_failing);
-        let seen = views.get(&me).into_iter().flat_map(|view| &view.known.nodes);
+            |id: &NodeId| views.get(id).and_then(|it| it.topology.node(me)).is_some_and(is_failing);
+        let seen = views.get(&me).into_iter().flat_map(|view| &view.topology.nodes);
         member.unreachable =
             seen.filter(|it| is_failing(it)).map(|it| it.id).filter(suspects_me).collect();
         listed.has_view = views.contains_key(&me);

@@ -1,6 +1,6 @@
 //! Gives each member of a pasted cluster the settings that the text shows for it, or infers them from the other nodes.
 
-use super::attribution::{Attributed, closest};
+use super::attribution::{AttributedReply, closest};
 use super::directives::applied;
 use super::gaps::Gaps;
 use super::members::Member;
@@ -17,7 +17,7 @@ const MASTER_PASSWORD: &str = "masterauth";
 const ACL: [&str; 2] = ["aclfile", "masteruser"];
 
 pub(super) fn assign(
-    replies: &[Attributed<'_>],
+    replies: &[AttributedReply<'_>],
     profile: Profile,
     members: &mut [Member<'_>],
     gaps: &mut Gaps,
@@ -28,7 +28,7 @@ pub(super) fn assign(
     let has_flags = members.iter().any(|member| member.no_failover);
     let mut unchanged = Vec::new();
     for name in names {
-        let showing: Vec<&Attributed<'_>> =
+        let showing: Vec<&AttributedReply<'_>> =
             replies.iter().filter(|it| it.reply.setting(name).is_some()).collect();
         let is_left_out = ACL.contains(&name) || has_acl && name == MASTER_PASSWORD;
         for at in 0..members.len() {
@@ -41,8 +41,8 @@ pub(super) fn assign(
                 .any(|it| it.reply.settings.contains(&(name, None)) && it.members.contains(&at));
             let value = match own.last() {
                 Some(last) if last.members.len() == 1 => last.reply.setting(name),
-                Some(_) => agreed(&own, name),
-                None => inferred(&showing, members, at, name)
+                Some(_) => agreed_value(&own, name),
+                None => inferred_value(&showing, members, at, name)
                     .filter(|it| !is_suggested || !is_default(profile, name, it)),
             };
             let Some(value) = value else {
@@ -87,14 +87,14 @@ fn drop_defaults(profile: Profile, members: &mut [Member<'_>]) {
     }
 }
 
-fn agreed<'a>(replies: &[&Attributed<'a>], name: &str) -> Option<&'a str> {
+fn agreed_value<'a>(replies: &[&AttributedReply<'a>], name: &str) -> Option<&'a str> {
     let value = replies.first()?.reply.setting(name);
     value.filter(|_| replies.iter().all(|it| it.reply.setting(name) == value))
 }
 
 /// For a member that was not asked: the value of all nodes that were, or of those with its role.
-fn inferred<'a>(
-    showing: &[&Attributed<'a>],
+fn inferred_value<'a>(
+    showing: &[&AttributedReply<'a>],
     members: &[Member<'_>],
     at: usize,
     name: &str,
@@ -105,7 +105,7 @@ fn inferred<'a>(
     }
     let is_master = |at: usize| members[at].line.master.is_none();
     let alike = showing.iter().copied().filter(|it| is_master(it.members[0]) == is_master(at));
-    agreed(showing, name).or_else(|| agreed(&alike.collect::<Vec<_>>(), name))
+    agreed_value(showing, name).or_else(|| agreed_value(&alike.collect::<Vec<_>>(), name))
 }
 
 fn is_simulated(profile: Profile, name: &str, value: &str) -> bool {

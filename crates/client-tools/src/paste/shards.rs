@@ -25,7 +25,7 @@ const NAMES: [&str; 11] = [
 
 #[derive(Default)]
 struct Shard {
-    runs: Vec<u16>,
+    slot_bounds: Vec<u16>,
     nodes: Vec<NodeLine>,
 }
 
@@ -37,7 +37,7 @@ pub(super) fn read(values: &[ValueAtLine<'_>], notes: &mut Vec<PasteNote>) -> Ve
         let name = match value {
             PastedValue::Int(number) => {
                 if in_slots {
-                    shard.runs.extend(u16::try_from(number));
+                    shard.slot_bounds.extend(u16::try_from(number));
                 }
                 continue;
             }
@@ -52,7 +52,7 @@ pub(super) fn read(values: &[ValueAtLine<'_>], notes: &mut Vec<PasteNote>) -> Ve
             _ if !in_nodes => in_slots = false,
             _ => {
                 let value = values.get(at + 1).map(|(_, value)| *value);
-                if name == "id" && view.known.nodes.len() + shard.nodes.len() < MAX_NODES {
+                if name == "id" && view.topology.nodes.len() + shard.nodes.len() < MAX_NODES {
                     view.line = if view.line == 0 { line } else { view.line };
                 }
                 shard.take(name, value, at);
@@ -61,12 +61,12 @@ pub(super) fn read(values: &[ValueAtLine<'_>], notes: &mut Vec<PasteNote>) -> Ve
     }
     promoted.extend(shard.end(&mut view));
     notes.extend(assign_missing_slots(&mut view, &promoted));
-    if view.known.nodes.is_empty() { Vec::new() } else { vec![view] }
+    if view.topology.nodes.is_empty() { Vec::new() } else { vec![view] }
 }
 
 /// Redis 7.2 prints the slots of a shard's first master, which has none after a failover.
 fn assign_missing_slots(view: &mut PastedView, promoted: &[NodeId]) -> Option<PasteNote> {
-    let (first, nodes) = (promoted.first()?, &mut view.known.nodes);
+    let (first, nodes) = (promoted.first()?, &mut view.topology.nodes);
     let owned = SlotSet::of_ranges(nodes.iter().flat_map(|node| node.slots.ranges()).collect());
     if owned.len() == Slot::COUNT {
         return None;
@@ -133,7 +133,7 @@ impl Shard {
     /// Finishes the shard, giving its slots to its master, preferably one that has not failed. Returns that master if
     /// it has replaced a failed one and the shard shows no slots.
     fn end(&mut self, view: &mut PastedView) -> Option<NodeId> {
-        let Shard { runs, mut nodes } = std::mem::take(self);
+        let Shard { slot_bounds, mut nodes } = std::mem::take(self);
         // Later versions give the shard an id as well.
         nodes.retain(|node| node.address.port != 0);
         let is_master = |node: &NodeLine| !node.flags.has(Flags::REPLICA);
@@ -144,7 +144,7 @@ impl Shard {
         if let Some(master) = master {
             let run = |pair: &[u16; 2]| Some((Slot::new(pair[0])?, Slot::new(pair[1])?));
             nodes[master].slots =
-                SlotSet::of_ranges(runs.as_chunks::<2>().0.iter().filter_map(run).collect());
+                SlotSet::of_ranges(slot_bounds.as_chunks::<2>().0.iter().filter_map(run).collect());
         }
         let id = master.map(|master| nodes[master].id);
         for node in &mut nodes {
@@ -155,9 +155,9 @@ impl Shard {
         }
         let has_master =
             |failed| nodes.iter().any(|it| is_master(it) && it.flags.has(Flags::FAIL) == failed);
-        let promoted = id.filter(|_| runs.is_empty() && has_master(true) && has_master(false));
-        let room = MAX_NODES.saturating_sub(view.known.nodes.len());
-        view.known.nodes.extend(nodes.into_iter().take(room));
+        let promoted = id.filter(|_| slot_bounds.is_empty() && has_master(true) && has_master(false));
+        let room = MAX_NODES.saturating_sub(view.topology.nodes.len());
+        view.topology.nodes.extend(nodes.into_iter().take(room));
         promoted
     }
 }

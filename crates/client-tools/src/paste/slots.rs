@@ -14,10 +14,10 @@ use sha1::{Digest, Sha1};
 use std::collections::BTreeMap;
 
 pub(super) fn read(values: &[ValueAtLine<'_>]) -> Vec<PastedView> {
-    let mut found = Found { nodes: Vec::new(), runs: Vec::new(), places: BTreeMap::new() };
+    let mut found = NodeTable { nodes: Vec::new(), slot_ranges: Vec::new(), index_by_id: BTreeMap::new() };
     let (mut at, mut line) = (0, 0);
     while at < values.len() {
-        let Some(run) = run(&values[at..]) else {
+        let Some(run) = parse_range(&values[at..]) else {
             at += 1;
             continue;
         };
@@ -26,10 +26,10 @@ pub(super) fn read(values: &[ValueAtLine<'_>]) -> Vec<PastedView> {
         let mut master = None;
         while let Some((node, length)) = node(&values[at..]) {
             at += length;
-            let Some(place) = found.place(node, master) else { continue };
+            let Some(place) = found.node_index(node, master) else { continue };
             if master.is_none() {
                 master = Some(found.nodes[place].id);
-                found.runs[place].push(run);
+                found.slot_ranges[place].push(run);
             }
         }
     }
@@ -37,24 +37,24 @@ pub(super) fn read(values: &[ValueAtLine<'_>]) -> Vec<PastedView> {
         return Vec::new();
     }
     let mut view = PastedView::new(PasteSource::Slots, line);
-    for (node, runs) in found.nodes.iter_mut().zip(found.runs) {
+    for (node, runs) in found.nodes.iter_mut().zip(found.slot_ranges) {
         node.slots = SlotSet::of_ranges(runs);
     }
-    view.known.nodes = found.nodes;
+    view.topology.nodes = found.nodes;
     vec![view]
 }
 
-struct Found {
+struct NodeTable {
     nodes: Vec<NodeLine>,
     /// The slot ranges of each node.
-    runs: Vec<Vec<(Slot, Slot)>>,
-    places: BTreeMap<NodeId, usize>,
+    slot_ranges: Vec<Vec<(Slot, Slot)>>,
+    index_by_id: BTreeMap<NodeId, usize>,
 }
 
-impl Found {
+impl NodeTable {
     /// The index of a node, which is added if it is new. `None` if there are too many.
-    fn place(&mut self, mut node: NodeLine, master: Option<NodeId>) -> Option<usize> {
-        if let Some(&place) = self.places.get(&node.id) {
+    fn node_index(&mut self, mut node: NodeLine, master: Option<NodeId>) -> Option<usize> {
+        if let Some(&place) = self.index_by_id.get(&node.id) {
             return Some(place);
         }
         if MAX_NODES <= self.nodes.len() {
@@ -63,15 +63,15 @@ impl Found {
         if master.is_some() {
             (node.flags, node.master) = (Flags::REPLICA, master);
         }
-        self.places.insert(node.id, self.nodes.len());
+        self.index_by_id.insert(node.id, self.nodes.len());
         self.nodes.push(node);
-        self.runs.push(Vec::new());
+        self.slot_ranges.push(Vec::new());
         Some(self.nodes.len() - 1)
     }
 }
 
 /// Parses a slot range, if a node follows it.
-fn run(values: &[ValueAtLine<'_>]) -> Option<(Slot, Slot)> {
+fn parse_range(values: &[ValueAtLine<'_>]) -> Option<(Slot, Slot)> {
     let &[(_, PastedValue::Int(first)), (_, PastedValue::Int(last)), ..] = values else {
         return None;
     };

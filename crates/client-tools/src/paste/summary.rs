@@ -1,7 +1,7 @@
 //! A one-line summary of a pasted cluster, which shows the user at once what was recognized.
 
 use super::note::list;
-use super::{PasteSource, Pasted, PastedView};
+use super::{PasteSource, ParsedPaste, PastedView};
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_common::model::message::Flags;
 use slotlab_common::model::topology::{NodeLine, SlotDirection};
@@ -23,27 +23,27 @@ pub struct Summary {
     /// Nodes that failed, or are suspected, by name.
     pub failed: Vec<String>,
     /// Slots that are migrating or importing.
-    pub open: BTreeSet<Slot>,
+    pub open_slots: BTreeSet<Slot>,
     /// The number of slots of failed masters.
-    pub lost: u16,
+    pub failed_slots: u16,
     /// The number of unassigned slots.
-    pub free: u16,
+    pub unassigned_slots: u16,
     /// The names of the serving masters without a healthy replica, if other masters have one.
-    pub alone: Vec<String>,
+    pub unreplicated_masters: Vec<String>,
 }
 
 impl Summary {
     /// Summarizes a pasted text; `None` if it has no cluster.
-    pub fn of(pasted: &Pasted) -> Option<Summary> {
+    pub fn of(pasted: &ParsedPaste) -> Option<Summary> {
         let best = pasted.best()?;
-        let nodes = &best.known.nodes;
+        let nodes = &best.topology.nodes;
         let answering = super::members::own_views(pasted);
         let listed: BTreeSet<_> = nodes.iter().map(|node| node.id).gather();
         // A server that has not joined is only in its own view.
         let unjoined = answering.values().filter_map(|view| view.reporting_node());
         let all = nodes.iter().chain(unjoined.filter(|node| !listed.contains(&node.id)));
         let tells = |view: &PastedView| {
-            view.known.nodes.iter().flat_map(|node| node.open.clone()).collect()
+            view.topology.nodes.iter().flat_map(|node| node.open_slots.clone()).collect()
         };
         let open = pasted.views.iter().flat_map(|view| -> Vec<_> { tells(view) });
         let taken = nodes.iter().flat_map(|node| node.slots.ranges()).collect();
@@ -51,7 +51,7 @@ impl Summary {
             !node.flags.has(Flags::FAIL)
                 && (!node.flags.has(Flags::PFAIL) || answering.contains_key(&node.id))
         };
-        let left_over = super::members::left_over(pasted);
+        let left_over = super::members::stale_entries(pasted);
         let copied: BTreeSet<_> = nodes
             .iter()
             .filter(|node| is_well(node) && !left_over.contains(&node.id))
@@ -69,21 +69,21 @@ impl Summary {
         };
         let failed = nodes.iter().filter(|node| node.flags.has(Flags::FAIL));
         Some(Summary {
-            alone: named(&|node| !copied.is_empty() && is_alone(node)),
+            unreplicated_masters: named(&|node| !copied.is_empty() && is_alone(node)),
             source: best.source,
             views: pasted.views.len(),
             nodes: all.clone().count(),
             masters: all.filter(|node| !node.flags.has(Flags::REPLICA)).count(),
             failed: named(&|node| !is_well(node)),
-            open: open
+            open_slots: open
                 .filter(|open| {
-                    matches!(open.way, SlotDirection::Migrating | SlotDirection::Importing)
+                    matches!(open.direction, SlotDirection::Migrating | SlotDirection::Importing)
                 })
                 .map(|open| open.slot)
                 .gather(),
             // A text may give the same slots to several.
-            lost: SlotSet::of_ranges(failed.flat_map(|node| node.slots.ranges()).collect()).len(),
-            free: Slot::COUNT - SlotSet::of_ranges(taken).len(),
+            failed_slots: SlotSet::of_ranges(failed.flat_map(|node| node.slots.ranges()).collect()).len(),
+            unassigned_slots: Slot::COUNT - SlotSet::of_ranges(taken).len(),
         })
     }
 
@@ -99,16 +99,16 @@ impl Summary {
         let mut said = vec![format!("{source}: {}", text(lang, "paste-nodes", &count))];
         for (id, count, names) in [
             ("paste-failed", self.failed.len(), &self.failed[..]),
-            ("paste-lost", self.lost.into(), &[]),
-            ("paste-alone", self.alone.len(), &self.alone),
-            ("paste-free", self.free.into(), &[]),
+            ("paste-lost", self.failed_slots.into(), &[]),
+            ("paste-alone", self.unreplicated_masters.len(), &self.unreplicated_masters),
+            ("paste-free", self.unassigned_slots.into(), &[]),
         ] {
             let args = [("count", count.into()), ("names", list(names.to_vec()).into())];
             said.extend((0 < count).then(|| text(lang, id, &args)));
         }
-        if !self.open.is_empty() {
-            let slots = list(self.open.iter().map(Slot::to_string));
-            let args = [("count", self.open.len().into()), ("slots", slots.into())];
+        if !self.open_slots.is_empty() {
+            let slots = list(self.open_slots.iter().map(Slot::to_string));
+            let args = [("count", self.open_slots.len().into()), ("slots", slots.into())];
             said.push(text(lang, "paste-open", &args));
         }
         if 1 < self.views {
@@ -118,7 +118,7 @@ impl Summary {
     }
 
     /// The message for a text in which nothing was recognized.
-    pub fn nothing(lang: Lang) -> String {
+    pub fn empty_message(lang: Lang) -> String {
         word(lang, "paste-nothing")
     }
 }

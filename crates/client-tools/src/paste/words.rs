@@ -50,7 +50,7 @@ pub(super) fn id(text: &str) -> Option<NodeId> {
 }
 
 /// Parses a slot or a range, such as `5` or `0-5460`.
-pub(super) fn run(text: &str) -> Option<(Slot, Slot)> {
+pub(super) fn parse_slot_range(text: &str) -> Option<(Slot, Slot)> {
     let (first, last) = text.split_once('-').unwrap_or((text, text));
     let slot = |text: &str| Slot::new(text.parse().ok()?);
     Some((slot(first)?, slot(last)?))

@@ -1,6 +1,6 @@
 //! Gives containers the IP addresses that Docker assigned on another machine.
 
-use crate::compose::{self, Caller, Files, Reading};
+use crate::compose::{self, Caller, Files, LoadedProject};
 use slotlab_common::model::Spec;
 use slotlab_common::model::pins::AddressPins;
 use slotlab_common::model::pins::server_name::contains;
@@ -33,9 +33,9 @@ pub fn read(
     spec: &Spec,
     (caller, files): (&Caller, &Files),
     running: Option<&Spec>,
-) -> Option<Reading> {
+) -> Option<LoadedProject> {
     let net = spec.servers().find_map(|(ix, _)| {
-        spec.namespaces.get(usize::from(spec.container(ix)?.namespace.0))?.drawn.first()
+        spec.namespaces.get(usize::from(spec.container(ix)?.namespace.0))?.dynamic_networks.first()
     })?;
     let mut wanted = spec.clone();
     let network = wanted.networks.get_mut(usize::from(net.0))?;
@@ -47,7 +47,7 @@ pub fn read(
         (network.subnet, network.prefix, network.gateway) = (subnet, prefix, gateway);
     }
     assign(pins, &mut wanted, *net, running);
-    (wanted != *spec).then(|| compose::read_beside(caller, files, &wanted))
+    (wanted != *spec).then(|| compose::read_joining(caller, files, &wanted))
 }
 
 /// Chooses the dynamic addresses of new containers in one network.
@@ -55,7 +55,7 @@ fn assign(pins: &AddressPins, spec: &mut Spec, net: NetworkIx, running: Option<&
     let network = spec.networks[usize::from(net.0)].clone();
     let is_new = |space: &Namespace| {
         let owner = space.owner.and_then(|ix| spec.container(ix));
-        space.drawn.contains(&net) && owner.and_then(|it| running?.find(&it.name)).is_none()
+        space.dynamic_networks.contains(&net) && owner.and_then(|it| running?.find(&it.name)).is_none()
     };
     let old = running.into_iter().flat_map(|it| &it.namespaces);
     let fixed = old.chain(spec.namespaces.iter().filter(|it| !is_new(it)));

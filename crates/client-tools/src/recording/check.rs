@@ -4,7 +4,7 @@
 //! be foreseen, such as a refused action or memory use, appear during playback.
 
 use crate::client::ClientConfig;
-use slotlab_common::model::action::{Action, ClockChange, Verdict};
+use slotlab_common::model::action::{Action, ClockChange, RuleEffect};
 use slotlab_common::model::application::{ApplicationSpec, ClientChoice};
 use slotlab_common::model::recording_error::RecordingError;
 use slotlab_common::model::spec::Latency;
@@ -44,23 +44,23 @@ impl Recording {
         if MAX_ACTIONS < self.actions.len() {
             return Err(RecordingError::TooManyActions { most: MAX_ACTIONS });
         }
-        if MAX_DURATION_US < self.at.max(self.zero) {
+        if MAX_DURATION_US < self.at.max(self.clock_origin) {
             return Err(RecordingError::TooLong { days: MAX_DAYS });
         }
         // An empty lab has no containers at all: its servers are started from the shell.
         if self.spec.servers().next().is_none() && !self.spec.containers.is_empty() {
             return Err(RecordingError::NoServers);
         }
-        self.spec.check().map_err(RecordingError::Impossible)?;
-        self.setting.as_ref().map_or(Ok(()), |setting| setting.check())?;
+        self.spec.check().map_err(RecordingError::InvalidValue)?;
+        self.context.as_ref().map_or(Ok(()), |setting| setting.check())?;
         self.check_order()?;
         for (index, (_, action)) in self.actions.iter().enumerate() {
             if let Err(error) = check_workload(action) {
-                return Err(RecordingError::Impossible(format!("actions[{index}]: {error}")));
+                return Err(RecordingError::InvalidValue(format!("actions[{index}]: {error}")));
             }
         }
         match self.actions.iter().position(|(_, action)| !is_bounded(action)) {
-            Some(at) => Err(RecordingError::Impossible(format!("actions[{at}]"))),
+            Some(at) => Err(RecordingError::InvalidValue(format!("actions[{at}]"))),
             None => Ok(()),
         }
     }
@@ -94,22 +94,22 @@ fn check_workload(action: &Action) -> Result<(), String> {
 fn is_bounded(action: &Action) -> bool {
     match action {
         Action::Rule(rule) => match rule.verdict {
-            Verdict::Slow(more) => more <= MAX_DURATION_US,
-            Verdict::Drop
-            | Verdict::Reject
-            | Verdict::Reset
-            | Verdict::Lossy(_)
-            | Verdict::Pass => true,
+            RuleEffect::Slow(more) => more <= MAX_DURATION_US,
+            RuleEffect::Drop
+            | RuleEffect::Reject
+            | RuleEffect::Reset
+            | RuleEffect::Lossy(_)
+            | RuleEffect::Pass => true,
         },
         Action::Latency(Latency { base_us, jitter_us }) => {
             *base_us <= MAX_DURATION_US && *jitter_us <= MAX_DURATION_US
         }
         Action::DelayPacket(_, Millis(span)) => *span <= MAX_DURATION_MS,
-        Action::StartLoad { load, .. } => load.every.0 <= MAX_DURATION_MS,
+        Action::StartLoad { load, .. } => load.interval.0 <= MAX_DURATION_MS,
         Action::Clock { change, .. } => match change {
             ClockChange::Jump(ms) => ms.unsigned_abs() <= MAX_DURATION_MS,
             ClockChange::Drift(drift) => drift.unsigned_abs() <= MAX_DRIFT,
-            ClockChange::Right => true,
+            ClockChange::Reset => true,
         },
         Action::StartApplication { spec, .. } => is_paced(spec),
         // Reading has checked its interval.
@@ -128,7 +128,7 @@ fn is_bounded(action: &Action) -> bool {
         | Action::LosePower(_)
         | Action::AddServer { .. }
         | Action::NewAddress(_)
-        | Action::Lift(_)
+        | Action::RemoveRule(_)
         | Action::Heal
         | Action::DropPacket(_)
         | Action::DeliverNow(_)
@@ -148,7 +148,7 @@ fn is_bounded(action: &Action) -> bool {
         | Action::SetTraffic { .. }
         | Action::Dial { .. }
         | Action::Bytes { .. }
-        | Action::Took { .. } => true,
+        | Action::BytesAccepted { .. } => true,
     }
 }
 

@@ -8,7 +8,7 @@
 //! The JSON has its own `"version"`, which is 1 when absent. [`RECORDING_VERSION`] lists the later ones.
 //!
 //! Invariant: for any text, reading returns a recording that has passed [`Recording::check`], or a [`RecordingError`].
-//! Its cost is bounded by [`MAX_JSON`] and [`MAX_ACTIONS`].
+//! Its cost is bounded by [`MAX_JSON_BYTES`] and [`MAX_ACTIONS`].
 
 use crate::cli::pins::CreatePins;
 use crate::client::ClientConfig;
@@ -16,14 +16,14 @@ use crate::compose::server_choice::has_later_version;
 use slotlab_common::model::Spec;
 use slotlab_common::model::action::Action;
 use slotlab_common::model::application::ClientChoice;
-pub use slotlab_common::model::history::{MARK, MAX_JSON};
+pub use slotlab_common::model::history::{URL_PREFIX, MAX_JSON_BYTES};
 use slotlab_common::model::recording_error::RecordingError;
 use slotlab_common::model::stored::RECORDING_VERSION;
 use slotlab_common::model::variables::listed::ListedServer;
 use slotlab_common::primitives::Seed;
 use crate::recording::check::MAX_ACTIONS;
 use crate::recording::revisions::SwitchedLab;
-use crate::recording::{Recording, Setting, revisions};
+use crate::recording::{Recording, RecordingContext, revisions};
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use miniz_oxide::deflate::compress_to_vec_zlib;
@@ -34,7 +34,7 @@ use std::fmt;
 
 /// The maximum length of a link worth sharing, in characters. Two fit into a GitHub issue (65,536) with some text, and
 /// browsers still show such a URL. Longer runs are shared as files.
-pub const LONGEST_LINK: usize = 32_000;
+pub const MAX_LINK_LEN: usize = 32_000;
 /// Some chats refuse longer messages: Discord's limit, in characters.
 pub const MAX_CHAT_LINK: usize = 2_000;
 /// The newest version of run links that this build reads.
@@ -64,7 +64,7 @@ impl Recording {
     }
     /// The URL fragment of a version 1 link, including the `#`. It contains the whole spec.
     pub fn to_link(&self) -> String {
-        format!("{MARK}{}", pack(&self.to_json()))
+        format!("{URL_PREFIX}{}", pack(&self.to_json()))
     }
     /// The link to share: version 2 or 3 for a built-in lab, else [`Recording::to_link`].
     pub fn to_short_link(&self) -> String {
@@ -75,29 +75,29 @@ impl Recording {
         self.switched_link().or_else(built_in).unwrap_or_else(|| self.to_link())
     }
     fn switched_link(&self) -> Option<String> {
-        let setting = self.setting.as_ref().filter(|it| !it.files.is_empty())?;
+        let setting = self.context.as_ref().filter(|it| !it.files.is_empty())?;
         let lab =
             serde_json::to_string(&SwitchedLab::identify(&self.spec, &setting.files)?).ok()?;
         let mut short = self.clone();
-        short.setting.as_mut()?.files = crate::compose::Files::new();
+        short.context.as_mut()?.files = crate::compose::Files::new();
         short.link_without_spec(3, &format!(r#""switched":{lab}"#))
     }
     /// A link in which the JSON field `replacement` takes the place of the spec.
     fn link_without_spec(&self, version: u32, replacement: &str) -> Option<String> {
         let start = format!(r#"{{"spec":{}"#, serde_json::to_string(&self.spec).ok()?);
         let json = format!("{{{replacement}{}", self.to_json().strip_prefix(&start)?);
-        Some(format!("{MARK}{}", pack_version(version, &json)))
+        Some(format!("{URL_PREFIX}{}", pack_version(version, &json)))
     }
 
     /// Parses and validates a link (the URL, or its end from `#run=` on) or the contents of a file.
     pub fn read(text: &str) -> Result<Recording, RecordingError> {
-        if MAX_JSON < text.len() {
-            return Err(RecordingError::TooLarge { most: MAX_JSON });
+        if MAX_JSON_BYTES < text.len() {
+            return Err(RecordingError::TooLarge { most: MAX_JSON_BYTES });
         }
         let text = text.trim_start_matches('\u{feff}').trim();
-        let recording = match text.find(MARK) {
+        let recording = match text.find(URL_PREFIX) {
             _ if text.starts_with('{') => from_json(text.as_bytes())?,
-            Some(at) => from_json(&unpack_version(&text[at + MARK.len()..], LINK_VERSION)?.1)?,
+            Some(at) => from_json(&unpack_version(&text[at + URL_PREFIX.len()..], LINK_VERSION)?.1)?,
             None => return Err(RecordingError::NotARun),
         };
         recording.check()?;
@@ -135,7 +135,7 @@ pub fn pack_version(version: u32, json: &str) -> String {
 pub fn unpack_version(text: &str, newest: u32) -> Result<(u32, Vec<u8>), RecordingError> {
     let (version, packed) = split_version(text).ok_or(RecordingError::Damaged)?;
     if newest < version {
-        return Err(RecordingError::OtherForm { form: version.to_string() });
+        return Err(RecordingError::NewerVersion { form: version.to_string() });
     }
     Ok((version, unpack_lines(packed)?))
 }
@@ -162,8 +162,8 @@ fn decode_payload(text: &str) -> Result<Vec<u8>, RecordingError> {
     let letter = |c: char| c.is_ascii_alphanumeric() || matches!(c, '-' | '_');
     let letters = text.split(|c| !letter(c)).next().unwrap_or_default();
     let packed = BASE64_URL_SAFE_NO_PAD.decode(letters).map_err(|_| RecordingError::Damaged)?;
-    decompress_to_vec_zlib_with_limit(&packed, MAX_JSON).map_err(|failed| match failed.status {
-        TINFLStatus::HasMoreOutput => RecordingError::TooLarge { most: MAX_JSON },
+    decompress_to_vec_zlib_with_limit(&packed, MAX_JSON_BYTES).map_err(|failed| match failed.status {
+        TINFLStatus::HasMoreOutput => RecordingError::TooLarge { most: MAX_JSON_BYTES },
         _ => RecordingError::Damaged,
     })
 }
@@ -176,19 +176,19 @@ struct RawRecording {
     lab: Option<(String, u32)>,
     switched: Option<SwitchedLab>,
     seed: Seed,
-    #[serde(deserialize_with = "few")]
+    #[serde(deserialize_with = "deserialize_capped")]
     actions: Vec<(u64, Action)>,
     at: u64,
     #[serde(default)]
     fingerprint: Option<u64>,
     #[serde(default)]
-    zero: u64,
+    #[serde(rename = "zero")] clock_origin: u64,
     #[serde(default)]
-    setting: Option<Box<Setting>>,
+    #[serde(rename = "setting")] context: Option<Box<RecordingContext>>,
 }
 
 fn from_json(json: &[u8]) -> Result<Recording, RecordingError> {
-    let read: RawRecording = serde_json::from_slice(json).map_err(|why| unreadable(json, &why))?;
+    let read: RawRecording = serde_json::from_slice(json).map_err(|why| parse_error(json, &why))?;
     let RawRecording {
         version,
         spec,
@@ -198,8 +198,8 @@ fn from_json(json: &[u8]) -> Result<Recording, RecordingError> {
         actions,
         at,
         fingerprint,
-        zero,
-        mut setting,
+        clock_origin,
+        context: mut context,
     } = read;
     check_version(version)?;
     let spec = match (spec, lab, &switched) {
@@ -211,13 +211,13 @@ fn from_json(json: &[u8]) -> Result<Recording, RecordingError> {
         }
     };
     if let Some(files) = switched.and_then(|it| it.files(&spec)) {
-        setting.get_or_insert_default().files = files;
+        context.get_or_insert_default().files = files;
     }
-    Ok(Recording { spec, seed, actions, at, fingerprint, zero, setting })
+    Ok(Recording { spec, seed, actions, at, fingerprint, clock_origin, context })
 }
 
 /// JSON that does not parse as a recording may be one of a newer version.
-fn unreadable(json: &[u8], why: &serde_json::Error) -> RecordingError {
+fn parse_error(json: &[u8], why: &serde_json::Error) -> RecordingError {
     #[derive(Deserialize)]
     struct Tagged {
         version: Option<u32>,
@@ -231,11 +231,11 @@ fn unreadable(json: &[u8], why: &serde_json::Error) -> RecordingError {
 
 fn check_version(version: Option<u32>) -> Result<(), RecordingError> {
     let newer = version.filter(|version| RECORDING_VERSION < *version);
-    newer.map_or(Ok(()), |version| Err(RecordingError::OtherForm { form: version.to_string() }))
+    newer.map_or(Ok(()), |version| Err(RecordingError::NewerVersion { form: version.to_string() }))
 }
 
 /// Deserializes at most one action more than `MAX_ACTIONS`, which is enough to show that there are too many.
-fn few<'de, D: Deserializer<'de>>(from: D) -> Result<Vec<(u64, Action)>, D::Error> {
+fn deserialize_capped<'de, D: Deserializer<'de>>(from: D) -> Result<Vec<(u64, Action)>, D::Error> {
     struct Few;
     impl<'de> Visitor<'de> for Few {
         type Value = Vec<(u64, Action)>;

@@ -8,7 +8,7 @@ pub mod link;
 mod revisions;
 pub mod setting;
 
-pub use setting::Setting;
+pub use setting::RecordingContext;
 
 use slotlab_common::model::Spec;
 use slotlab_common::model::action::Action;
@@ -31,10 +31,10 @@ pub struct Recording {
     pub fingerprint: Option<u64>,
     /// The origin of the page's clock, in microseconds since the start.
     #[serde(default, skip_serializing_if = "is_start")]
-    pub zero: u64,
+    #[serde(rename = "zero")] pub clock_origin: u64,
     /// The project files and page state, if they were shared too.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub setting: Option<Box<Setting>>,
+    #[serde(rename = "setting")] pub context: Option<Box<RecordingContext>>,
 }
 
 #[expect(clippy::trivially_copy_pass_by_ref, reason = "serde hands it over so")]
@@ -46,6 +46,6 @@ impl Recording {
     /// A recording without any actions.
     pub fn new(spec: Spec, seed: Seed) -> Recording {
         let (actions, at) = (Vec::new(), 0);
-        Recording { spec, seed, actions, at, fingerprint: None, zero: 0, setting: None }
+        Recording { spec, seed, actions, at, fingerprint: None, clock_origin: 0, context: None }
     }
 }

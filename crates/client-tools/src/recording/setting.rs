@@ -12,13 +12,13 @@ use serde::{Deserialize, Serialize};
 /// The project files and page state that accompany a recording.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
-pub struct Setting {
+pub struct RecordingContext {
     /// The lab's name; empty if it has none.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub name: String,
     /// The name of the built-in lab that the files are from; empty for the user's own files.
     #[serde(skip_serializing_if = "String::is_empty")]
-    pub ready: String,
+    #[serde(rename = "ready")] pub built_in_lab: String,
     /// The files, unless they are those of a built-in lab.
     #[serde(skip_serializing_if = "Files::is_empty")]
     pub files: Files,
@@ -37,17 +37,17 @@ const MAX_NAME_BYTES: usize = 400;
 /// An upper bound on the number of panels.
 const MAX_PANELS: usize = 16;
 
-impl Setting {
+impl RecordingContext {
     /// Checks its size limits.
     pub(super) fn check(&self) -> Result<(), RecordingError> {
         let bytes: usize = self.files.iter().map(|(path, text)| path.len() + text.len()).sum();
         if MAX_BYTES < bytes {
             return Err(RecordingError::TooLarge { most: MAX_BYTES });
         }
-        let names = [&self.name, &self.ready, &self.lang].into_iter().chain(&self.panels);
+        let names = [&self.name, &self.built_in_lab, &self.lang].into_iter().chain(&self.panels);
         let fits = self.files.iter().count() <= MAX_FILES
             && self.panels.len() <= MAX_PANELS
             && names.map(String::len).all(|length| length <= MAX_NAME_BYTES);
-        if fits { Ok(()) } else { Err(RecordingError::Impossible("setting".into())) }
+        if fits { Ok(()) } else { Err(RecordingError::InvalidValue("setting".into())) }
     }
 }

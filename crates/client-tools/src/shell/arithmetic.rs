@@ -57,10 +57,10 @@ fn evaluate(state: &mut ShellState, text: &str, depth: &mut u32) -> Option<i64> 
             return Some(result);
         }
     }
-    let mut reader = Reader { state, text: text.as_bytes(), at: 0, depth };
-    let value = reader.choice()?;
-    reader.space();
-    (reader.at == reader.text.len()).then_some(value)
+    let mut reader = Reader { state, text: text.as_bytes(), position: 0, depth };
+    let value = reader.conditional()?;
+    reader.skip_spaces();
+    (reader.position == reader.text.len()).then_some(value)
 }
 
 fn is_name(text: &str) -> bool {
@@ -68,7 +68,7 @@ fn is_name(text: &str) -> bool {
 }
 
 fn number(state: &ShellState, name: &str) -> i64 {
-    if name == "SECONDS" && state.bash {
+    if name == "SECONDS" && state.is_bash {
         return state.seconds();
     }
     state.get(name).and_then(|text| text.trim().parse().ok()).unwrap_or(0)
@@ -91,43 +91,43 @@ const LEVELS: [&[&str]; 10] = [
 struct Reader<'a> {
     state: &'a ShellState,
     text: &'a [u8],
-    at: usize,
+    position: usize,
     depth: &'a mut u32,
 }
 
 impl Reader<'_> {
-    fn space(&mut self) {
-        while self.text.get(self.at).is_some_and(u8::is_ascii_whitespace) {
-            self.at += 1;
+    fn skip_spaces(&mut self) {
+        while self.text.get(self.position).is_some_and(u8::is_ascii_whitespace) {
+            self.position += 1;
         }
     }
-    fn takes(&mut self, sign: &str) -> bool {
-        self.space();
-        let there = self.text[self.at..].starts_with(sign.as_bytes());
-        self.at += if there { sign.len() } else { 0 };
+    fn eat(&mut self, sign: &str) -> bool {
+        self.skip_spaces();
+        let there = self.text[self.position..].starts_with(sign.as_bytes());
+        self.position += if there { sign.len() } else { 0 };
         there
     }
-    fn choice(&mut self) -> Option<i64> {
+    fn conditional(&mut self) -> Option<i64> {
         *self.depth += 1;
         if MAX_DEPTH < *self.depth {
             return None;
         }
-        let test = self.level(0)?;
-        if !self.takes("?") {
+        let test = self.binary(0)?;
+        if !self.eat("?") {
             *self.depth -= 1;
             return Some(test);
         }
         let yes = self.choice()?;
-        let no = if self.takes(":") { self.choice()? } else { return None };
+        let no = if self.eat(":") { self.choice()? } else { return None };
         *self.depth -= 1;
         Some(if test == 0 { no } else { yes })
     }
-    fn level(&mut self, level: usize) -> Option<i64> {
+    fn binary(&mut self, level: usize) -> Option<i64> {
         let Some(signs) = LEVELS.get(level) else { return self.unary() };
         let mut left = self.level(level + 1)?;
         loop {
-            self.space();
-            let rest = &self.text[self.at..];
+            self.skip_spaces();
+            let rest = &self.text[self.position..];
             let fits = |sign: &&&str| {
                 let longer = ["||", "&&", "<<", ">>"];
                 rest.starts_with(sign.as_bytes())
@@ -137,27 +137,27 @@ impl Reader<'_> {
                             .any(|two| two.starts_with(**sign) && rest.starts_with(two.as_bytes())))
             };
             let Some(sign) = signs.iter().find(fits) else { return Some(left) };
-            self.at += sign.len();
+            self.position += sign.len();
             left = apply(sign, left, self.level(level + 1)?)?;
         }
     }
     fn unary(&mut self) -> Option<i64> {
-        self.space();
-        match *self.text.get(self.at)? {
+        self.skip_spaces();
+        match *self.text.get(self.position)? {
             b'-' => self.signed(|value| value.wrapping_neg()),
             b'+' => self.signed(|value| value),
             b'!' => self.signed(|value| i64::from(value == 0)),
             b'~' => self.signed(|value| !value),
             b'(' => {
-                self.at += 1;
-                let value = self.choice()?;
-                self.takes(")").then_some(value)
+                self.position += 1;
+                let value = self.conditional()?;
+                self.eat(")").then_some(value)
             }
             _ => self.atom(),
         }
     }
     fn signed(&mut self, of: fn(i64) -> i64) -> Option<i64> {
-        self.at += 1;
+        self.position += 1;
         *self.depth += 1;
         if MAX_DEPTH < *self.depth {
             None
@@ -166,10 +166,10 @@ impl Reader<'_> {
         }
     }
     fn atom(&mut self) -> Option<i64> {
-        let rest = &self.text[self.at..];
+        let rest = &self.text[self.position..];
         let len = rest.iter().take_while(|c| c.is_ascii_alphanumeric() || **c == b'_').count();
         let word = std::str::from_utf8(&rest[..len]).ok()?;
-        self.at += len;
+        self.position += len;
         let octal = || word.strip_prefix('0').filter(|rest| !rest.is_empty());
         if let Some(digits) = word.strip_prefix("0x") {
             return i64::from_str_radix(digits, 16).ok();
@@ -179,16 +179,16 @@ impl Reader<'_> {
                 Some(digits) => i64::from_str_radix(digits, 8).ok(),
                 None => word.parse().ok(),
             },
-            _ if self.takes("[") => self.element(word),
+            _ if self.eat("[") => self.element(word),
             _ => Some(number(self.state, word)),
         }
     }
     /// The rest of `name[index]`. An unset element is 0.
     fn element(&mut self, name: &str) -> Option<i64> {
-        let index = usize::try_from(self.choice()?).ok()?;
+        let index = usize::try_from(self.conditional()?).ok()?;
         let text = self.state.variables.get(name).and_then(|it| it.values.get(index));
         let value = text.and_then(|it| it.trim().parse().ok()).unwrap_or(0);
-        self.takes("]").then_some(value)
+        self.eat("]").then_some(value)
     }
 }
 

@@ -22,7 +22,7 @@ pub(super) fn braces(word: &Word) -> ShellFlow<Vec<Word>> {
             let text = format!("{}{choice}{}", &text[..from], &text[to..]);
             let mut parts = word.0.clone();
             parts[at] = WordPart::Text { text, quoted: false };
-            bytes += parts.iter().map(weight).sum::<usize>();
+            bytes += parts.iter().map(approximate_size).sum::<usize>();
             check_bytes(bytes)?;
             open.push(Word(parts));
         }
@@ -31,7 +31,7 @@ pub(super) fn braces(word: &Word) -> ShellFlow<Vec<Word>> {
 }
 
 /// The approximate size of a copy in bytes, which is the same on every platform.
-fn weight(part: &WordPart) -> usize {
+fn approximate_size(part: &WordPart) -> usize {
     if let WordPart::Text { text, .. } = part { 8 + text.len() } else { 64 }
 }
 

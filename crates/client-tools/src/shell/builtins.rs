@@ -23,17 +23,17 @@ impl Shell<'_> {
             "break" => return Err(ShellStop::Break(number().unwrap_or(1).unsigned_abs())),
             "continue" => return Err(ShellStop::Continue(number().unwrap_or(1).unsigned_abs())),
             "echo" => {
-                self.out(&print::echo(words, self.state.bash && !self.state.xpg_echo))?;
+                self.print_stdout(&print::echo(words, self.state.is_bash && !self.state.xpg_echo))?;
                 0
             }
             "printf" => {
                 match words {
                     [flag, name, rest @ ..] if flag == "-v" => {
                         let text = print::printf(rest)?;
-                        self.spend(text.len() / 64)?;
+                        self.charge_steps(text.len() / 64)?;
                         self.state.set(name, text);
                     }
-                    _ => self.out(&print::printf(words)?)?,
+                    _ => self.print_stdout(&print::printf(words)?)?,
                 }
                 0
             }
@@ -41,7 +41,7 @@ impl Shell<'_> {
             "[" => i32::from(!self.test(words.strip_suffix(&["]".to_owned()]).unwrap_or(words))?),
             "cd" => self.change_dir(first)?,
             "pwd" => {
-                self.out(&format!("{}\n", self.state.folder))?;
+                self.print_stdout(&format!("{}\n", self.state.folder))?;
                 0
             }
             "exec" if words.is_empty() => 0,
@@ -105,7 +105,7 @@ impl Shell<'_> {
             }
             "wait" | "fg" => {
                 if 0 < self.state.servers && !self.state.background {
-                    self.ask(Syscall::Forever)?;
+                    self.syscall(Syscall::BlockForever)?;
                 }
                 0
             }
@@ -113,7 +113,7 @@ impl Shell<'_> {
                 let mut all = 0;
                 for word in words.iter().filter(|word| !word.starts_with('-')) {
                     if self.is_known(word) {
-                        self.out(&format!("/usr/local/bin/{word}\n"))?
+                        self.print_stdout(&format!("/usr/local/bin/{word}\n"))?
                     } else {
                         self.note_unsupported(word);
                         all = 1
@@ -134,7 +134,7 @@ impl Shell<'_> {
         };
         if !self.state.is_folder(&to) {
             self.check_path("cd", &to);
-            self.err(&format!("sh: cd: can't cd to {to}: No such file or directory\n"))?;
+            self.print_error(&format!("sh: cd: can't cd to {to}: No such file or directory\n"))?;
             return Ok(2);
         }
         let to = self.state.absolute_path(&to);
@@ -147,8 +147,8 @@ impl Shell<'_> {
         let path = words.first().map_or("", String::as_str);
         let Some(text) = self.state.read(path) else {
             self.note_unsupported(&format!("source {path}"));
-            self.err(&format!("sh: .: {path}: not found\n"))?;
-            return if self.state.bash { Ok(1) } else { Err(ShellStop::Exit(2)) };
+            self.print_error(&format!("sh: .: {path}: not found\n"))?;
+            return if self.state.is_bash { Ok(1) } else { Err(ShellStop::Exit(2)) };
         };
         self.state.status = 0;
         let text = self.script_text(path, &text);
@@ -169,7 +169,7 @@ impl Shell<'_> {
                 .iter()
                 .skip(self.state.first_local.unwrap_or(0))
                 .any(|it| it.0 == name);
-            if self.state.bash
+            if self.state.is_bash
                 && !is_local
                 && let Some(variable) = Arc::make_mut(&mut self.state.variables).get_mut(name)
             {
@@ -234,7 +234,7 @@ impl Shell<'_> {
         }
         let input = self.state.input.clone();
         let (line, rest) = input.split_once('\n').unwrap_or((&input, ""));
-        self.spend(line.len() / 64 + rest.len() / super::budget::COPIED_BYTES_PER_STEP)?;
+        self.charge_steps(line.len() / 64 + rest.len() / super::budget::COPIED_BYTES_PER_STEP)?;
         let ended = !input.contains('\n') && (self.interactive || input.is_empty());
         if !self.state.has_endless_input() {
             self.state.input = rest.into();

@@ -32,8 +32,8 @@ const DEFAULT_FORMAT: &str = "%a %b %e %H:%M:%S UTC %Y";
 impl Shell<'_> {
     /// The current simulated time.
     pub(super) fn now(&mut self) -> ShellFlow<Time> {
-        match self.ask(Syscall::Now)? {
-            SyscallResult::At(now) => Ok(now),
+        match self.syscall(Syscall::Now)? {
+            SyscallResult::Time(now) => Ok(now),
             _ => Ok(Time::default()),
         }
     }
@@ -63,7 +63,7 @@ impl Shell<'_> {
                 _ => return Ok(None),
             }
         }
-        self.out(&(strftime(at, format.unwrap_or(DEFAULT_FORMAT)) + "\n"))?;
+        self.print_stdout(&(strftime(at, format.unwrap_or(DEFAULT_FORMAT)) + "\n"))?;
         Ok(Some(0))
     }
 }

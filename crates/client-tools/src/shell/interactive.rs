@@ -94,7 +94,7 @@ impl Shell<'_> {
                     shell.start.hostname, shell.state.folder
                 ))?;
                 while is_incomplete(text.strip_suffix('\n').unwrap_or(&text)) {
-                    shell.spend(1 + text.len() / 256)?;
+                    shell.charge_steps(1 + text.len() / 256)?;
                     text += &shell.typed_line(super::CONTINUATION_PROMPT)?;
                 }
                 shell.eval(&text).map(|()| !text.is_empty())

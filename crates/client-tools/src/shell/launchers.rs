@@ -25,7 +25,7 @@ impl Shell<'_> {
             "dos2unix" => {
                 for path in words.iter().filter(|word| !word.starts_with('-')) {
                     let Some(text) = self.state.read(path) else { continue };
-                    self.spend(text.len() / 64)?;
+                    self.charge_steps(text.len() / 64)?;
                     self.state.write(path, &text.replace("\r\n", "\n"), false);
                 }
                 self.state.status = 0;
@@ -46,17 +46,17 @@ impl Shell<'_> {
         let included =
             self.state.files.iter().filter(|(path, text)| is_included(path) && **text != main);
         let text = included.fold(main.to_string(), |all, (_, text)| all + "\n" + text);
-        self.spend(text.len() / 64)?;
+        self.charge_steps(text.len() / 64)?;
         let commands = supervised_commands(&text);
         for (command, restarts) in &commands {
             let servers = self.state.servers;
             self.eval(command)?;
-            self.tape.has_supervisor |= *restarts && servers < self.state.servers;
+            self.replay_log.has_supervisor |= *restarts && servers < self.state.servers;
         }
         let stays = words.iter().any(|word| word == "-n" || word == "--nodaemon")
             || text.replace(' ', "").contains("\nnodaemon=true");
         if stays && !commands.is_empty() {
-            self.ask(Syscall::Forever)?;
+            self.syscall(Syscall::BlockForever)?;
         }
         Ok(!commands.is_empty())
     }

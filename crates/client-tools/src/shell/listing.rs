@@ -19,7 +19,7 @@ impl Shell<'_> {
         };
         let paths: BTreeSet<String> =
             all.filter_map(|path| path.strip_prefix(&inside)).flat_map(with_parents).gather();
-        self.spend(paths.len() / 8).map(|()| paths)
+        self.charge_steps(paths.len() / 8).map(|()| paths)
     }
 
     /// The exit code of `ls`; None for an option that is not simulated.
@@ -38,7 +38,7 @@ impl Shell<'_> {
             self.check_path("ls", path);
             let is_folder = self.state.is_folder(path);
             if self.state.read(path).is_some() || is_folder && has('d') {
-                self.out(&format!("{path}\n"))?;
+                self.print_stdout(&format!("{path}\n"))?;
             } else if is_folder {
                 let is_listed = |name: &&String| {
                     !name.contains('/') && (has('a') || has('A') || !name.starts_with('.'))
@@ -52,9 +52,9 @@ impl Shell<'_> {
                 let gap = if nth == 0 { "" } else { "\n" };
                 let title =
                     if paths.len() == 1 { String::new() } else { format!("{gap}{path}:\n") };
-                self.out(&format!("{title}{}{names}", if has('a') { ".\n..\n" } else { "" }))?;
+                self.print_stdout(&format!("{title}{}{names}", if has('a') { ".\n..\n" } else { "" }))?;
             } else {
-                self.err(&format!("ls: cannot access '{path}': No such file or directory\n"))?;
+                self.print_error(&format!("ls: cannot access '{path}': No such file or directory\n"))?;
                 code = 2;
             }
         }
@@ -82,7 +82,7 @@ impl Shell<'_> {
         self.check_path("find", folder);
         self.check_path("find", name);
         if !self.state.is_folder(folder) {
-            self.err(&format!("find: '{folder}': No such file or directory\n"))?;
+            self.print_error(&format!("find: '{folder}': No such file or directory\n"))?;
             return Ok(Some(1));
         }
         let below =
@@ -94,10 +94,10 @@ impl Shell<'_> {
             let is_kind = kind.is_empty() || (kind == "d") == self.state.is_folder(&path);
             match (is_kind && glob.matches(path.rsplit('/').next().unwrap_or(&path)), deletes) {
                 (true, true) => _ = self.state.remove(&path),
-                (true, false) => self.out(&format!("{path}\n"))?,
+                (true, false) => self.print_stdout(&format!("{path}\n"))?,
                 (false, _) => {}
             }
         }
-        self.spend(glob.steps_used()?).map(|()| Some(0))
+        self.charge_steps(glob.steps_used()?).map(|()| Some(0))
     }
 }

@@ -95,7 +95,7 @@ impl Shell<'_> {
     }
 
     fn make_error<T>(&mut self, message: &str) -> ShellFlow<T> {
-        self.err(&format!("make: *** {message}\n"))?;
+        self.print_error(&format!("make: *** {message}\n"))?;
         Err(ShellStop::Exit(FAILED))
     }
 
@@ -108,11 +108,11 @@ impl Shell<'_> {
         let Some(text) = self.state.read(path) else {
             return self.make_error(&format!("No rule to make target '{path}'.  Stop."));
         };
-        self.spend(1 + text.len() / 16)?;
+        self.charge_steps(1 + text.len() / 16)?;
         let mut targets: Vec<String> = Vec::new();
         for (number, line) in logical_lines(&text) {
             if let Some(command) = line.strip_prefix('\t').filter(|_| !targets.is_empty()) {
-                self.spend(targets.len())?;
+                self.charge_steps(targets.len())?;
                 for target in &targets {
                     file.rules
                         .entry(target.clone())
@@ -167,7 +167,7 @@ impl Shell<'_> {
         };
         let targets: Vec<String> = targets.split_whitespace().map(str::to_owned).collect();
         for target in targets.iter().filter(|target| !target.starts_with('.')) {
-            self.spend(1 + prerequisites.len() / 16)?;
+            self.charge_steps(1 + prerequisites.len() / 16)?;
             file.first_target.get_or_insert_with(|| target.clone());
             let rule = file.rules.entry(target.clone()).or_default();
             rule.prerequisites.extend(prerequisites.split_whitespace().map(str::to_owned));
@@ -195,7 +195,7 @@ impl Shell<'_> {
         while let Some((before, after)) = rest.split_once('$') {
             let Some((name, after)) = split_reference(after) else { break };
             let value = self.nested(|shell| shell.make_value(file, name, target))?;
-            self.spend(1 + value.len() / 16)?;
+            self.charge_steps(1 + value.len() / 16)?;
             expanded.extend([before, &value]);
             rest = after;
         }
@@ -240,7 +240,7 @@ impl Shell<'_> {
         };
         for (name, value) in file.variables.iter().filter(|(name, _)| is_exported(name)) {
             let value = self.expand_make(file, value, target)?;
-            self.spend(1)?;
+            self.charge_steps(1)?;
             self.state.set(name, value);
             self.state.export(name);
         }
@@ -249,7 +249,7 @@ impl Shell<'_> {
             let command = line.trim_start_matches(['@', '-', '+', ' ', '\t']);
             let prefix = &line[..line.len() - command.len()];
             if !prefix.contains('@') && !command.is_empty() {
-                self.out(&format!("{command}\n"))?;
+                self.print_stdout(&format!("{command}\n"))?;
             }
             self.run_text(command, "sh", vec!["sh".into()], false)?;
             let status = std::mem::take(&mut self.state.status);

@@ -56,11 +56,11 @@ pub use {
 };
 
 use crate::cli::Output;
-use slotlab_common::model::start::Start;
+use slotlab_common::model::start::StartCommand;
 use state::ShellState;
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use tape::{ShellStop, ShellTape};
+use tape::{ShellStop, ShellReplayLog};
 
 /// The prompt for the next line of an incomplete command, which bash calls `PS2`.
 pub const CONTINUATION_PROMPT: &str = "> ";
@@ -69,23 +69,23 @@ pub const CONTINUATION_PROMPT: &str = "> ";
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Pause {
     /// It waits for the result of this system call.
-    Ask(Syscall),
+    Syscall(Syscall),
     /// It has ended with this exit code.
     Ended(i32),
     /// It has exceeded a limit of the simulated shell.
-    Spent,
+    LimitExceeded,
 }
 
 /// A running script. A clone continues independently.
 #[derive(Clone, Debug)]
 pub struct ScriptRun {
-    start: Arc<Start>,
-    first: ShellState,
-    tape: ShellTape,
+    start: Arc<StartCommand>,
+    initial_state: ShellState,
+    replay_log: ShellReplayLog,
     /// Whether the results of its system calls are guesses, as in a dry run.
-    guesses: bool,
+    is_dry_run: bool,
     /// Its state when it last stopped.
-    last: ShellSession,
+    last_state: ShellSession,
     /// Whether it is a line of a [`ShellSession`].
     interactive: bool,
     /// How many steps it may take.
@@ -103,22 +103,22 @@ pub fn check_syntax(text: &str) -> Result<bool, u32> {
 
 /// Whether the shell runs this command itself, instead of passing it to its caller.
 pub fn is_built_in(name: &str) -> bool {
-    let start = Start { argv: vec![name.to_owned()], ..Start::default() };
+    let start = StartCommand { argv: vec![name.to_owned()], ..StartCommand::default() };
     let run =
         || ScriptRun::in_session(&ShellSession::new(&start), start.clone(), Some("")).resume();
-    is_program(name) || run() != Pause::Ask(Syscall::Unknown(name.to_owned()))
+    is_program(name) || run() != Pause::Syscall(Syscall::Unknown(name.to_owned()))
 }
 
 impl ScriptRun {
     /// Prepares to run a container's start command.
-    pub fn new(start: Start) -> ScriptRun {
-        let first = ShellState::new(&start);
+    pub fn new(start: StartCommand) -> ScriptRun {
+        let initial_state = ShellState::new(&start);
         ScriptRun {
             start: Arc::new(start),
-            last: ShellSession::of(&first),
-            first,
-            tape: ShellTape::default(),
-            guesses: false,
+            last_state: ShellSession::of(&initial_state),
+            initial_state,
+            replay_log: ShellReplayLog::default(),
+            is_dry_run: false,
             interactive: false,
             max_steps: budget::MAX_STEPS,
             steps: 0,
@@ -127,12 +127,12 @@ impl ScriptRun {
     }
 
     /// Runs `start.argv` in a session; `["eval", line]` runs a typed line. Without `input` it reads the terminal.
-    pub fn in_session(session: &ShellSession, start: Start, input: Option<&str>) -> ScriptRun {
+    pub fn in_session(session: &ShellSession, start: StartCommand, input: Option<&str>) -> ScriptRun {
         let mut run =
-            ScriptRun { interactive: true, last: session.clone(), ..ScriptRun::new(start) };
-        session.restore(&mut run.first);
-        (run.first.bash, run.first.reads_terminal) = (true, input.is_none());
-        run.first.input = input.unwrap_or_default().into();
+            ScriptRun { interactive: true, last_state: session.clone(), ..ScriptRun::new(start) };
+        session.restore(&mut run.initial_state);
+        (run.initial_state.is_bash, run.initial_state.reads_terminal) = (true, input.is_none());
+        run.initial_state.input = input.unwrap_or_default().into();
         run
     }
 
@@ -141,8 +141,8 @@ impl ScriptRun {
     pub fn set_procedure(&mut self, text: &str) {
         const NAME: &str = "script.sh";
         self.procedure = parse::parse_procedure(text).ok();
-        self.first.args = Arc::new(vec![NAME.into()]);
-        self.first.status = 0;
+        self.initial_state.args = Arc::new(vec![NAME.into()]);
+        self.initial_state.status = 0;
         for (name, value) in [
             ("BASH_SOURCE", NAME),
             ("EUID", "0"),
@@ -150,29 +150,29 @@ impl ScriptRun {
             ("IFS", " \t\n"),
             ("PATH", programs::DEFAULT_PATH),
         ] {
-            self.first.set(name, value.into());
+            self.initial_state.set(name, value.into());
         }
         self.extend_budget();
     }
 
     /// The position at which it last stopped, and its errors and unsupported features so far.
     pub fn observation(&self) -> &Observation {
-        &self.tape.observation
+        &self.replay_log.observation
     }
 
     /// The side effects to deliver to the script with the next result.
     pub fn side_effects(&mut self) -> &mut SideEffects {
-        &mut self.tape.effects
+        &mut self.replay_log.effects
     }
 
     /// The program that [`Syscall::Unknown`] asks for.
     pub fn call(&self) -> &ProgramCall {
-        &self.tape.call
+        &self.replay_log.call
     }
 
     /// Its state when it last stopped.
     pub fn session(&self) -> &ShellSession {
-        &self.last
+        &self.last_state
     }
 
     /// Allows more steps. Call it when time has passed, so that a loop which waits can run for ever.
@@ -185,31 +185,31 @@ impl ScriptRun {
 
     /// Whether supervisord would restart a server that it has started.
     pub(crate) fn has_supervisor(&self) -> bool {
-        self.tape.has_supervisor
+        self.replay_log.has_supervisor
     }
 
     /// The scripts with CRLF line ends that it has run.
     pub(crate) fn crlf_scripts(&self) -> &[String] {
-        &self.tape.crlf_scripts
+        &self.replay_log.crlf_scripts
     }
     /// Marks it as a dry run whose results are guesses, so that waiting loops are cut short.
     #[must_use]
-    pub fn guessing(mut self) -> ScriptRun {
-        self.guesses = true;
+    pub fn into_dry_run(mut self) -> ScriptRun {
+        self.is_dry_run = true;
         self
     }
     /// Supplies the result of the last system call.
     pub fn answer(&mut self, answer: SyscallResult) {
-        self.tape.record(answer);
+        self.replay_log.record(answer);
     }
     /// Runs until the next system call, the end, or a limit.
     pub fn resume(&mut self) -> Pause {
-        self.tape.rewind();
+        self.replay_log.rewind();
         let mut shell = run::Shell {
-            state: self.first.clone(),
-            tape: &mut self.tape,
+            state: self.initial_state.clone(),
+            replay_log: &mut self.replay_log,
             start: &self.start,
-            guesses: self.guesses,
+            is_dry_run: self.is_dry_run,
             depth: 0,
             interactive: self.interactive,
             max_steps: self.max_steps,
@@ -221,26 +221,26 @@ impl ScriptRun {
         if let Err(ShellStop::Exceeded(limit)) = stop {
             shell.report_limit(limit);
         }
-        if !matches!(stop, Err(ShellStop::Ask(_))) {
-            shell.tape.observation.position = shell.state.position;
+        if !matches!(stop, Err(ShellStop::Syscall(_))) {
+            shell.replay_log.observation.position = shell.state.position;
         }
         self.steps = shell.state.steps;
-        shell.tape.observation.last_write = shell.state.last_write;
+        shell.replay_log.observation.last_write = shell.state.last_write;
         let status = shell.state.status;
-        self.last = ShellSession::of(&shell.state);
+        self.last_state = ShellSession::of(&shell.state);
         match stop {
-            Err(ShellStop::Ask(ask)) => Pause::Ask(ask),
-            Err(ShellStop::Exceeded(_) | ShellStop::TimedOut) => Pause::Spent,
+            Err(ShellStop::Syscall(ask)) => Pause::Syscall(ask),
+            Err(ShellStop::Exceeded(_) | ShellStop::TimedOut) => Pause::LimitExceeded,
             Err(ShellStop::Exit(code) | ShellStop::Return(code)) => Pause::Ended(code),
             Ok(()) | Err(ShellStop::Break(_) | ShellStop::Continue(_)) => Pause::Ended(status),
         }
     }
     /// Takes the output since the last call, in order.
     pub fn take_printed(&mut self) -> Vec<Output> {
-        std::mem::take(&mut self.tape.pending_output)
+        std::mem::take(&mut self.replay_log.pending_output)
     }
     /// The current files, by path.
     pub fn files(&self) -> &BTreeMap<String, Arc<str>> {
-        self.last.files()
+        self.last_state.files()
     }
 }

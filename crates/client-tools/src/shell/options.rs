@@ -28,7 +28,7 @@ impl Shell<'_> {
 
     fn set_option(&mut self, name: &str, on: bool) {
         match name {
-            "e" | "errexit" => self.state.stops_at_errors = on,
+            "e" | "errexit" => self.state.errexit = on,
             "pipefail" => self.state.pipefail = on,
             // A container's own script may use variables of its image that are not known here.
             "u" | "nounset" => self.state.options.nounset = on && self.interactive,
@@ -93,7 +93,7 @@ impl Shell<'_> {
         let trap = self.state.options.error_trap.take();
         self.run_trap(trap.as_deref())?;
         self.state.options.error_trap = trap;
-        if self.state.stops_at_errors { Err(ShellStop::Exit(self.state.status)) } else { Ok(()) }
+        if self.state.errexit { Err(ShellStop::Exit(self.state.status)) } else { Ok(()) }
     }
 
     /// Removes the `ERR` trap for a function or subshell, unless that inherits it.

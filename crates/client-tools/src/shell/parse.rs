@@ -41,11 +41,11 @@ pub(super) fn check_depth(text: &str) -> Result<(), Limit> {
 }
 
 /// Whether more lines could complete a script.
-pub(super) fn ends_early(text: &str) -> bool {
+pub(super) fn needs_more_lines(text: &str) -> bool {
     // An error in the last word is found before these characters, and one at the end of the text after them.
     let mut lexer = Lexer::new(&format!("{text}\n\n "));
-    let is_broken = Parser { lexer: &mut lexer, ahead: None }.list(&[]).is_err();
-    lexer.is_unfinished || is_broken && lexer.text.len() <= lexer.at
+    let is_broken = Parser { lexer: &mut lexer, lookahead: None }.list(&[]).is_err();
+    lexer.is_unfinished || is_broken && lexer.text.len() <= lexer.position
 }
 
 /// Parses a script that is nested `depth` levels deep in another.
@@ -56,7 +56,7 @@ pub(super) fn parse_at(text: &str, depth: u32) -> ParseResult<CommandList> {
 }
 
 fn parse_all(lexer: &mut Lexer) -> ParseResult<CommandList> {
-    let mut parser = Parser { lexer, ahead: None };
+    let mut parser = Parser { lexer, lookahead: None };
     let list = parser.list(&[])?;
     match parser.peek()? {
         ShellToken::End => Ok(list),
@@ -67,53 +67,53 @@ fn parse_all(lexer: &mut Lexer) -> ParseResult<CommandList> {
 impl Lexer {
     /// The commands up to the `)` of a `$(`.
     pub(super) fn list_until_parenthesis(&mut self) -> ParseResult<CommandList> {
-        let mut parser = Parser { lexer: self, ahead: None };
+        let mut parser = Parser { lexer: self, lookahead: None };
         let list = parser.list(&[])?;
-        parser.sign(")")?;
+        parser.expect_operator(")")?;
         Ok(list)
     }
 }
 
 struct Parser<'a> {
     lexer: &'a mut Lexer,
-    ahead: Option<ShellToken>,
+    lookahead: Option<ShellToken>,
 }
 
 impl Parser<'_> {
     fn next(&mut self) -> ParseResult<ShellToken> {
-        match self.ahead.take() {
+        match self.lookahead.take() {
             Some(token) => Ok(token),
             None => self.lexer.token(),
         }
     }
     fn peek(&mut self) -> ParseResult<&ShellToken> {
         let token = self.next()?;
-        Ok(self.ahead.insert(token))
+        Ok(self.lookahead.insert(token))
     }
-    fn takes(&mut self, sign: &str) -> ParseResult<bool> {
+    fn eat_operator(&mut self, sign: &str) -> ParseResult<bool> {
         let there = matches!(self.peek()?, ShellToken::Operator(next) if *next == sign);
         if there {
-            self.ahead = None;
+            self.lookahead = None;
         }
         Ok(there)
     }
-    fn sign(&mut self, sign: &str) -> ParseResult<()> {
-        if self.takes(sign)? { Ok(()) } else { Err(SyntaxError) }
+    fn expect_operator(&mut self, sign: &str) -> ParseResult<()> {
+        if self.eat_operator(sign)? { Ok(()) } else { Err(SyntaxError) }
     }
-    fn newlines(&mut self) -> ParseResult<()> {
-        while self.takes("\n")? {}
+    fn skip_newlines(&mut self) -> ParseResult<()> {
+        while self.eat_operator("\n")? {}
         Ok(())
     }
     /// Consumes the next word if it is this keyword, and returns whether it was.
-    fn keyword(&mut self, word: &str) -> ParseResult<bool> {
+    fn eat_keyword(&mut self, word: &str) -> ParseResult<bool> {
         let there = matches!(self.peek()?, ShellToken::Word(next) if next.literal() == Some(word));
         if there {
-            self.ahead = None;
+            self.lookahead = None;
         }
         Ok(there)
     }
     fn expect(&mut self, word: &str) -> ParseResult<()> {
-        if self.keyword(word)? { Ok(()) } else { Err(SyntaxError) }
+        if self.eat_keyword(word)? { Ok(()) } else { Err(SyntaxError) }
     }
 
     /// Parses commands up to one of the keywords in `ends`, which is not consumed, or up to a closing operator.
@@ -121,7 +121,7 @@ impl Parser<'_> {
         self.lexer.enter()?;
         let mut items = Vec::new();
         loop {
-            while self.takes("\n")? || self.takes(";")? {}
+            while self.eat_operator("\n")? || self.eat_operator(";")? {}
             match self.peek()? {
                 ShellToken::End | ShellToken::Operator(")" | ";;" | ";;&") => break,
                 ShellToken::Word(word)
@@ -140,17 +140,17 @@ impl Parser<'_> {
         let first = self.pipeline()?;
         let mut rest = Vec::new();
         loop {
-            let then = if self.takes("&&")? {
+            let then = if self.eat_operator("&&")? {
                 Connector::IfTrue
-            } else if self.takes("||")? {
+            } else if self.eat_operator("||")? {
                 Connector::IfFalse
             } else {
                 break;
             };
-            self.newlines()?;
+            self.skip_newlines()?;
             rest.push((then, self.pipeline()?));
         }
-        let background = self.takes("&")?;
+        let background = self.eat_operator("&")?;
         let ended = match self.peek()? {
             ShellToken::End | ShellToken::Operator("\n" | ";" | ")" | ";;" | ";;&") => true,
             _ => background,
@@ -159,10 +159,10 @@ impl Parser<'_> {
     }
 
     fn pipeline(&mut self) -> ParseResult<Pipeline> {
-        let negated = self.keyword("!")?;
+        let negated = self.eat_keyword("!")?;
         let mut commands = vec![self.command()?];
-        while self.takes("|")? || self.takes("|&")? {
-            self.newlines()?;
+        while self.eat_operator("|")? || self.eat_operator("|&")? {
+            self.skip_newlines()?;
             commands.push(self.command()?);
         }
         Ok(Pipeline { negated, commands })
@@ -185,13 +185,13 @@ impl Parser<'_> {
     }
 
     fn compound(&mut self) -> ParseResult<Option<CommandKind>> {
-        if self.takes("(")? {
+        if self.eat_operator("(")? {
             if self.lexer.peek() == Some('(') {
-                self.lexer.at += 1;
-                return Ok(Some(CommandKind::Number(self.lexer.arithmetic()?)));
+                self.lexer.position += 1;
+                return Ok(Some(CommandKind::Arithmetic(self.lexer.arithmetic()?)));
             }
             let list = self.list(&[])?;
-            self.sign(")")?;
+            self.expect_operator(")")?;
             return Ok(Some(CommandKind::Subshell(list)));
         }
         let ShellToken::Word(word) = self.peek()? else { return Ok(None) };
@@ -200,7 +200,7 @@ impl Parser<'_> {
             "{" => self.group()?,
             "if" => self.condition()?,
             "while" | "until" => {
-                self.ahead = None;
+                self.lookahead = None;
                 let test = self.list(&["do"])?;
                 CommandKind::Loop { until: word == "until", test, body: self.body()? }
             }
@@ -213,11 +213,11 @@ impl Parser<'_> {
                 return Err(SyntaxError);
             }
             "function" => {
-                self.ahead = None;
+                self.lookahead = None;
                 let ShellToken::Word(name) = self.next()? else { return Err(SyntaxError) };
                 let name = name.literal().ok_or(SyntaxError)?.to_owned();
-                if self.takes("(")? {
-                    self.sign(")")?;
+                if self.eat_operator("(")? {
+                    self.expect_operator(")")?;
                 }
                 self.function(name)?
             }
@@ -227,7 +227,7 @@ impl Parser<'_> {
     }
 
     fn group(&mut self) -> ParseResult<CommandKind> {
-        self.ahead = None;
+        self.lookahead = None;
         let list = self.list(&["}"])?;
         self.expect("}")?;
         Ok(CommandKind::Group(list))
@@ -235,12 +235,12 @@ impl Parser<'_> {
 
     fn condition(&mut self) -> ParseResult<CommandKind> {
         let (mut branches, mut otherwise) = (Vec::new(), None);
-        while self.keyword("if")? || self.keyword("elif")? {
+        while self.eat_keyword("if")? || self.eat_keyword("elif")? {
             let test = self.list(&["then"])?;
             self.expect("then")?;
             branches.push((test, self.list(&["elif", "else", "fi"])?));
         }
-        if self.keyword("else")? {
+        if self.eat_keyword("else")? {
             otherwise = Some(self.list(&["fi"])?);
         }
         self.expect("fi")?;
@@ -249,7 +249,7 @@ impl Parser<'_> {
 
     /// `do ... done`
     fn body(&mut self) -> ParseResult<CommandList> {
-        while self.takes("\n")? || self.takes(";")? {}
+        while self.eat_operator("\n")? || self.eat_operator(";")? {}
         self.expect("do")?;
         let body = self.list(&["done"])?;
         self.expect("done")?;
@@ -257,22 +257,22 @@ impl Parser<'_> {
     }
 
     fn for_loop(&mut self) -> ParseResult<CommandKind> {
-        self.ahead = None;
-        if self.takes("(")? {
-            self.lexer.at += 1;
+        self.lookahead = None;
+        if self.eat_operator("(")? {
+            self.lexer.position += 1;
             let mut part = || {
                 let part = self.lexer.word(&|letter| letter == ';');
-                self.lexer.at += 1;
+                self.lexer.position += 1;
                 part
             };
             let parts = [part()?, part()?, self.lexer.arithmetic()?];
-            return Ok(CommandKind::Count { parts, body: self.body()? });
+            return Ok(CommandKind::ArithmeticFor { parts, body: self.body()? });
         }
         let ShellToken::Word(name) = self.next()? else { return Err(SyntaxError) };
         let name = name.literal().ok_or(SyntaxError)?.to_owned();
-        self.newlines()?;
+        self.skip_newlines()?;
         let mut words = None;
-        if self.keyword("in")? {
+        if self.eat_keyword("in")? {
             let words = words.insert(Vec::new());
             while let ShellToken::Word(_) = self.peek()? {
                 if let ShellToken::Word(word) = self.next()? {
@@ -284,34 +284,34 @@ impl Parser<'_> {
     }
 
     fn case(&mut self) -> ParseResult<CommandKind> {
-        self.ahead = None;
+        self.lookahead = None;
         let ShellToken::Word(word) = self.next()? else { return Err(SyntaxError) };
-        self.newlines()?;
+        self.skip_newlines()?;
         self.expect("in")?;
         let mut arms = Vec::new();
         loop {
-            self.newlines()?;
-            if self.keyword("esac")? {
+            self.skip_newlines()?;
+            if self.eat_keyword("esac")? {
                 return Ok(CommandKind::Case { word, arms });
             }
-            self.takes("(")?;
+            self.eat_operator("(")?;
             let mut patterns = Vec::new();
             loop {
                 let ShellToken::Word(pattern) = self.next()? else { return Err(SyntaxError) };
                 patterns.push(pattern);
-                if !self.takes("|")? {
+                if !self.eat_operator("|")? {
                     break;
                 }
             }
-            self.sign(")")?;
+            self.expect_operator(")")?;
             arms.push((patterns, self.list(&["esac"])?));
-            let _last = self.takes(";;")? || !self.lexer.is_procedure && self.takes(";;&")?;
+            let _last = self.eat_operator(";;")? || !self.lexer.is_procedure && self.eat_operator(";;&")?;
         }
     }
 
     /// Parses `[[ ... ]]`. The pattern after `=~` is one word, even if it contains operators.
     fn test(&mut self) -> ParseResult<CommandKind> {
-        self.ahead = None;
+        self.lookahead = None;
         let mut words = Vec::new();
         loop {
             match self.next()? {
@@ -326,7 +326,7 @@ impl Parser<'_> {
                     words.push(word);
                     if matches {
                         while self.lexer.peek() == Some(' ') {
-                            self.lexer.at += 1;
+                            self.lexer.position += 1;
                         }
                         words.push(self.lexer.word(&char::is_whitespace)?);
                     }
@@ -336,7 +336,7 @@ impl Parser<'_> {
     }
 
     fn function(&mut self, name: String) -> ParseResult<CommandKind> {
-        self.newlines()?;
+        self.skip_newlines()?;
         Ok(CommandKind::Function { name, body: Arc::new(self.command()?) })
     }
 
@@ -351,7 +351,7 @@ impl Parser<'_> {
             let ShellToken::Word(_) = self.peek()? else { break };
             let ShellToken::Word(word) = self.next()? else { break };
             places
-                .extend(self.lexer.outline.as_ref().map(|_| self.lexer.token_start..self.lexer.at));
+                .extend(self.lexer.outline.as_ref().map(|_| self.lexer.token_start..self.lexer.position));
             if words.is_empty()
                 && let Some(assign) = self.assign(&word)?
             {
@@ -364,7 +364,7 @@ impl Parser<'_> {
             );
             if declares
                 && self.lexer.peek() == Some('(')
-                && self.ahead.is_none()
+                && self.lookahead.is_none()
                 && let Some(assign) = self.assign(&word)?
             {
                 assigns.push(assign);
@@ -372,8 +372,8 @@ impl Parser<'_> {
             }
             let is_first = words.is_empty() && assigns.is_empty();
             words.push(word);
-            if is_first && self.takes("(")? {
-                self.sign(")")?;
+            if is_first && self.eat_operator("(")? {
+                self.expect_operator(")")?;
                 let name = words.remove(0).literal().ok_or(SyntaxError)?.to_owned();
                 let what = self.function(name)?;
                 self.lexer.depth -= 1;
@@ -405,7 +405,7 @@ impl Parser<'_> {
         }
         let name = name.to_owned();
         if value.is_empty() && word.0.len() == 1 && self.lexer.peek() == Some('(') {
-            self.lexer.at += 1;
+            self.lexer.position += 1;
             let mut many = Vec::new();
             loop {
                 match self.next()? {
@@ -415,11 +415,11 @@ impl Parser<'_> {
                     ShellToken::Operator(_) | ShellToken::End => return Err(SyntaxError),
                 }
             }
-            return Ok(Some(Assign { name, index, append, value: AssignedValue::Many(many) }));
+            return Ok(Some(Assign { name, index, append, value: AssignedValue::Array(many) }));
         }
         let first = WordPart::Text { text: value.to_owned(), quoted: false };
         let parts = std::iter::once(first).chain(word.0[1..].iter().cloned()).collect();
-        Ok(Some(Assign { name, index, append, value: AssignedValue::One(Word(parts)) }))
+        Ok(Some(Assign { name, index, append, value: AssignedValue::Scalar(Word(parts)) }))
     }
 
     fn redirect(&mut self) -> ParseResult<Option<Redirect>> {
@@ -429,31 +429,31 @@ impl Parser<'_> {
             && matches!(self.lexer.peek(), Some('<' | '>'))
         {
             stream = Some(number);
-            self.ahead = None;
+            self.lookahead = None;
         }
         let ShellToken::Operator(sign) = *self.peek()? else { return Ok(None) };
         let default = u8::from(!sign.starts_with('<'));
         if !sign.contains(['<', '>']) {
             return Ok(None);
         }
-        self.ahead = None;
+        self.lookahead = None;
         let kind = match sign {
-            "<<" | "<<-" => RedirectKind::Text(self.lexer.here_document(sign == "<<-")?),
+            "<<" | "<<-" => RedirectKind::HereDocument(self.lexer.here_document(sign == "<<-")?),
             _ => {
                 let ShellToken::Word(mut word) = self.next()? else { return Err(SyntaxError) };
                 let is_stream = word.literal().is_none_or(|text| {
                     text == "-" || text.bytes().all(|digit| digit.is_ascii_digit())
                 });
                 match sign {
-                    "<" => RedirectKind::From(word),
+                    "<" => RedirectKind::Input(word),
                     "<<<" => {
                         word.0.push(WordPart::Text { text: "\n".into(), quoted: true });
-                        RedirectKind::Text(word)
+                        RedirectKind::HereDocument(word)
                     }
                     ">&" | "<&" if is_stream => RedirectKind::Duplicate(word),
                     _ => {
                         let both = sign.starts_with('&') || sign == ">&";
-                        RedirectKind::To { word, append: sign.ends_with(">>"), both }
+                        RedirectKind::Output { word, append: sign.ends_with(">>"), both }
                     }
                 }
             }
@@ -471,7 +471,7 @@ fn element_assignment(word: &Word) -> Option<Assign> {
     let (name, first) = split(0, "[").filter(|(name, _)| is_name(name))?;
     let (at, (last, value)) = (1..word.0.len()).find_map(|at| Some((at, split(at, "]=")?)))?;
     let index = Word([&Word::plain(first).0, &word.0[1..at], &Word::plain(last).0].concat());
-    let value = AssignedValue::One(Word([&Word::plain(value).0, &word.0[at + 1..]].concat()));
+    let value = AssignedValue::Scalar(Word([&Word::plain(value).0, &word.0[at + 1..]].concat()));
     Some(Assign { name: name.to_owned(), index: Some(index), append: false, value })
 }
 

@@ -11,13 +11,13 @@ const COMPARISONS_PER_STEP: usize = 512;
 /// replacing tries every substring. Once the work limit is exceeded nothing matches, and `steps_used` returns an error
 /// that ends the script.
 pub(super) struct Glob {
-    signs: Vec<char>,
+    chars: Vec<char>,
     comparisons: Cell<usize>,
 }
 
 impl Glob {
     pub(super) fn new(pattern: &str) -> Glob {
-        Glob { signs: pattern.chars().collect(), comparisons: Cell::new(0) }
+        Glob { chars: pattern.chars().collect(), comparisons: Cell::new(0) }
     }
     /// The number of steps used so far, or an error if the work limit is exceeded.
     pub(super) fn steps_used(&self) -> ShellFlow<usize> {
@@ -35,7 +35,7 @@ impl Glob {
 
     /// Whether the whole text matches. It backtracks only to the last star.
     pub(super) fn matches(&self, text: &str) -> bool {
-        let (mut signs, mut rest) = (&self.signs[..], text.chars());
+        let (mut signs, mut rest) = (&self.chars[..], text.chars());
         let mut star = None;
         while let Some(letter) = rest.clone().next() {
             // A set may be read to the pattern's end.
@@ -44,7 +44,7 @@ impl Glob {
             }
             if let ['*', after @ ..] = signs {
                 (signs, star) = (after, Some((after, rest.clone())));
-            } else if let Some(len) = one(signs, letter) {
+            } else if let Some(len) = match_element(signs, letter) {
                 signs = &signs[len..];
                 rest.next();
             } else if let Some((after, from)) = &mut star {
@@ -60,7 +60,7 @@ impl Glob {
 
     /// Removes a matching prefix of `text`, or a suffix if `back` is set. `long` selects the longest match instead of
     /// the shortest.
-    pub(super) fn cut<'a>(&self, text: &'a str, back: bool, long: bool) -> &'a str {
+    pub(super) fn strip_affix<'a>(&self, text: &'a str, back: bool, long: bool) -> &'a str {
         let mut places: Vec<usize> =
             text.char_indices().map(|(at, _)| at).chain([text.len()]).collect();
         // The shortest part to cut comes first, or the longest.
@@ -102,11 +102,11 @@ impl Glob {
 }
 
 /// If the first element of the pattern matches this character, returns that element's length.
-fn one(pattern: &[char], letter: char) -> Option<usize> {
+fn match_element(pattern: &[char], letter: char) -> Option<usize> {
     match pattern {
         ['?', ..] => Some(1),
         ['\\', next, ..] => (*next == letter).then_some(2),
-        ['[', ..] => match set(pattern, letter) {
+        ['[', ..] => match match_bracket(pattern, letter) {
             Some((len, there)) => there.then_some(len),
             None => (letter == '[').then_some(1),
         },
@@ -117,7 +117,7 @@ fn one(pattern: &[char], letter: char) -> Option<usize> {
 
 /// Matches a bracket expression such as `[a-z]`, `[!0-9]` or `[[:digit:]]`. Returns its length and whether the
 /// character is in it.
-pub(super) fn set(pattern: &[char], letter: char) -> Option<(usize, bool)> {
+pub(super) fn match_bracket(pattern: &[char], letter: char) -> Option<(usize, bool)> {
     let negated = matches!(pattern.get(1), Some('!' | '^'));
     let mut at = 1 + usize::from(negated);
     let (first, mut there) = (at, false);

@@ -19,7 +19,7 @@ impl Shell<'_> {
         let count: Option<u64> = count.and_then(|(_, count)| count.parse().ok());
         let host = others.first().copied().unwrap_or_default();
         let Some(address) = self.resolve(host)? else {
-            self.err(&format!("ping: bad address '{host}'\n"))?;
+            self.print_error(&format!("ping: bad address '{host}'\n"))?;
             return Ok(1);
         };
         // Without iputils it is BusyBox's.
@@ -29,14 +29,14 @@ impl Shell<'_> {
         } else {
             (": 56 data bytes", "seq")
         };
-        self.out(&format!("PING {host} ({address}){size}\n"))?;
+        self.print_stdout(&format!("PING {host} ({address}){size}\n"))?;
         let (mut sent, mut took) = (0, Vec::new());
         while count.is_none_or(|count| sent < count) {
             if 0 < sent {
-                self.ask(Syscall::Sleep(Millis(1000)))?;
+                self.syscall(Syscall::Sleep(Millis(1000)))?;
             }
             let asked = self.now()?;
-            let there = self.ask(Syscall::Reach(address.clone()))? == SyscallResult::Done(true);
+            let there = self.syscall(Syscall::Ping(address.clone()))? == SyscallResult::Done(true);
             if there {
                 let millis = self.now()?.micros_since(asked) as f64 / 1000.0;
                 took.push(millis);
@@ -44,20 +44,20 @@ impl Shell<'_> {
                 let line = format!(
                     "64 bytes from {address}: {counter}={number} ttl=64 time={millis:.3} ms\n"
                 );
-                self.out(if quiet { "" } else { &line })?;
+                self.print_stdout(if quiet { "" } else { &line })?;
             }
             sent += 1;
-            self.spend(1)?;
+            self.charge_steps(1)?;
         }
         let lost = (sent - took.len() as u64) * 100 / sent.max(1);
-        self.out(&format!(
+        self.print_stdout(&format!(
             "\n--- {host} ping statistics ---\n{sent} packets transmitted, {} {}received, {lost}% packet loss\n", took.len(), if is_iputils { "" } else { "packets " }
         ))?;
         if !took.is_empty() {
             let least = took.iter().copied().fold(f64::MAX, f64::min);
             let (most, sum) = (took.iter().copied().fold(0.0, f64::max), took.iter().sum::<f64>());
             let mean = sum / took.len() as f64;
-            self.out(&format!("round-trip min/avg/max = {least:.3}/{mean:.3}/{most:.3} ms\n"))?;
+            self.print_stdout(&format!("round-trip min/avg/max = {least:.3}/{mean:.3}/{most:.3} ms\n"))?;
         }
         Ok(i32::from(took.is_empty()))
     }

@@ -74,7 +74,7 @@ pub(super) fn printf(words: &[String]) -> ShellFlow<String> {
     let mut out = String::new();
     loop {
         let left = words.len();
-        out += &once(format, &mut words)?;
+        out += &format_once(format, &mut words)?;
         check_bytes(out.len())?;
         if words.is_empty() || words.len() == left {
             return Ok(out);
@@ -82,7 +82,7 @@ pub(super) fn printf(words: &[String]) -> ShellFlow<String> {
     }
 }
 
-fn once(format: &str, words: &mut &[String]) -> ShellFlow<String> {
+fn format_once(format: &str, words: &mut &[String]) -> ShellFlow<String> {
     let mut out = String::new();
     let format = escaped(format);
     let mut rest = format.as_str();

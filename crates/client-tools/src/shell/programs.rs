@@ -173,21 +173,21 @@ impl Shell<'_> {
         if name.contains('\r') {
             return self.fail(127, &format!("sh: {name}: not found\n"));
         }
-        let is_shown = |target: &OutputTarget| matches!(target, OutputTarget::Shown { .. });
-        let answer = self.ask(Syscall::Unknown(name.to_owned())).inspect_err(|_| {
-            self.tape.call = ProgramCall {
+        let is_shown = |target: &OutputTarget| matches!(target, OutputTarget::Inherited { .. });
+        let answer = self.syscall(Syscall::Unknown(name.to_owned())).inspect_err(|_| {
+            self.replay_log.call = ProgramCall {
                 argv: argv.to_vec(),
                 input: (!self.state.reads_terminal).then(|| self.state.input.to_string()),
-                shown: [is_shown(&self.state.out), is_shown(&self.state.err)],
+                to_terminal: [is_shown(&self.state.stdout), is_shown(&self.state.stderr)],
                 variables: self.state.environment(),
                 background: self.state.background,
                 folder: self.state.folder.clone(),
             };
         })?;
         self.state.status = 0;
-        if let SyscallResult::Ended { code, out, err } = answer {
-            self.out(&out)?;
-            self.write_stderr_parts(&err)?;
+        if let SyscallResult::Ended { code, stdout, stderr } = answer {
+            self.print_stdout(&stdout)?;
+            self.write_stderr_parts(&stderr)?;
             self.state.status = code;
         }
         Ok(())
@@ -195,7 +195,7 @@ impl Shell<'_> {
 
     /// Prints an error and sets the exit status.
     pub(super) fn fail(&mut self, status: i32, message: &str) -> ShellFlow<()> {
-        self.err(message)?;
+        self.print_error(message)?;
         self.state.status = status;
         Ok(())
     }
@@ -206,8 +206,8 @@ impl Shell<'_> {
             return text.replace("\r\n", "\n");
         }
         let path = self.state.absolute_path(path);
-        if !self.tape.crlf_scripts.contains(&path) {
-            self.tape.crlf_scripts.push(path);
+        if !self.replay_log.crlf_scripts.contains(&path) {
+            self.replay_log.crlf_scripts.push(path);
         }
         text.to_owned()
     }
@@ -229,7 +229,7 @@ impl Shell<'_> {
     }
 
     fn parse_cached(&mut self, text: &str) -> Option<CommandList> {
-        let parsed = &mut self.tape.parsed;
+        let parsed = &mut self.replay_log.parsed;
         let entry = match parsed.iter().position(|(other, _)| **other == *text) {
             Some(at) => parsed.remove(at),
             None => (text.into(), parse::parse(text).ok()?),
@@ -305,7 +305,7 @@ impl Shell<'_> {
                 return self.read_eval_loop();
             }
             if self.state.input.is_empty() && Variables::read(&self.start.variables).is_stdin_open {
-                return self.ask(Syscall::Forever).map(drop);
+                return self.syscall(Syscall::BlockForever).map(drop);
             }
             let text = self.take_input();
             return self.run_text(&text, name, vec![name.into()], stops);
@@ -316,7 +316,7 @@ impl Shell<'_> {
         }
         let Some(text) = self.state.read(first) else {
             self.note_unsupported(&format!("{name} {first}"));
-            self.err(&format!("{name}: {first}: No such file or directory\n"))?;
+            self.print_error(&format!("{name}: {first}: No such file or directory\n"))?;
             self.state.status = 127;
             return Ok(());
         };
@@ -332,17 +332,17 @@ impl Shell<'_> {
         args: Vec<String>,
         stops: bool,
     ) -> ShellFlow<()> {
-        self.spend(1 + text.len() / 256)?;
+        self.charge_steps(1 + text.len() / 256)?;
         self.check_call_depth()?;
         let Some(list) = self.parse_cached(text) else {
             return self.unreadable(args.first().map_or(shell, String::as_str), text);
         };
-        self.state.calls += 1;
+        self.state.call_depth += 1;
         let is_caller_testing = self.state.is_tested();
         self.in_subshell(|inner| {
             inner.state.args = Arc::new(args);
             // Blog posts are also written on machines whose `sh` is bash.
-            inner.state.bash = shell == "bash"
+            inner.state.is_bash = shell == "bash"
                 || shell == "zsh"
                 || inner.interactive && inner.start.hostname == "localhost";
             inner.state.xpg_echo = shell == "sh";
@@ -350,8 +350,8 @@ impl Shell<'_> {
                 let id = inner.user().1.to_string();
                 ["UID", "EUID"].into_iter().for_each(|name| inner.state.set(name, id.clone()));
             }
-            inner.state.stops_at_errors = stops;
-            inner.state.tested = false;
+            inner.state.errexit = stops;
+            inner.state.in_condition = false;
             if inner.interactive {
                 let state = &mut inner.state;
                 state.options = ShellOptions {
@@ -367,24 +367,24 @@ impl Shell<'_> {
             }
             inner.list(&list)
         })?;
-        self.state.calls -= 1;
+        self.state.call_depth -= 1;
         Ok(())
     }
 
     /// Runs a text in this shell: `eval`, `source`.
     pub(super) fn eval(&mut self, text: &str) -> ShellFlow<()> {
-        self.spend(1 + text.len() / 256)?;
+        self.charge_steps(1 + text.len() / 256)?;
         self.check_call_depth()?;
         let Some(list) = self.parse_cached(text) else { return self.unreadable("eval", text) };
-        self.state.calls += 1;
+        self.state.call_depth += 1;
         let result = self.list(&list);
-        self.state.calls -= 1;
+        self.state.call_depth -= 1;
         result
     }
 
     fn redis_cli(&mut self, words: &[String]) -> ShellFlow<()> {
-        let is_shown = |target: &OutputTarget| matches!(target, OutputTarget::Shown { .. });
-        let shown = [is_shown(&self.state.out), is_shown(&self.state.err)];
+        let is_shown = |target: &OutputTarget| matches!(target, OutputTarget::Inherited { .. });
+        let shown = [is_shown(&self.state.stdout), is_shown(&self.state.stderr)];
         let password = self.state.environment().remove("REDISCLI_AUTH");
         // `yes yes | redis-cli --cluster ...` only answers questions.
         let is_cut_short =
@@ -392,9 +392,9 @@ impl Shell<'_> {
         let input =
             if is_cut_short { self.take_input() } else { self.state.input.clone() }.to_string();
         let ask = Syscall::Cli { argv: words.to_vec(), input, password, shown };
-        if let SyscallResult::Ended { code, out, err } = self.ask(ask)? {
-            self.out(&out)?;
-            self.write_stderr_parts(&err)?;
+        if let SyscallResult::Ended { code, stdout, stderr } = self.syscall(ask)? {
+            self.print_stdout(&stdout)?;
+            self.write_stderr_parts(&stderr)?;
             self.state.status = code;
         }
         Ok(())
@@ -417,13 +417,13 @@ impl Shell<'_> {
         let flag = argv.windows(2).any(|two| two[0] == "--daemonize" && two[1] == "yes");
         let background = self.state.background || flag || file.lines().any(set);
         let folder = self.state.folder.clone();
-        let answer = self.ask(Syscall::Serve { argv, folder, background })?;
+        let answer = self.syscall(Syscall::Serve { argv, folder, background })?;
         // A real daemonized server listens before the next program connects. One started with `&` does not.
         if background
             && !self.state.background
             && Variables::read(&self.start.variables).awaits_daemon
         {
-            self.ask(Syscall::Sleep(DAEMON_START))?;
+            self.syscall(Syscall::Sleep(DAEMON_START))?;
         }
         self.state.servers += 1;
         self.state.status = if let SyscallResult::Ended { code, .. } = answer { code } else { 0 };

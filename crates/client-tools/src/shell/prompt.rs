@@ -55,7 +55,7 @@ static WINDOWS: Pattern =
 static ROOT: Pattern = Pattern::new(r"^\s*# +");
 /// `>`, `redis>`
 static PLAIN: Pattern = Pattern::new(r"^(?:\w[\w.:-]*|not connected)?>(?: +|$)");
-static SECOND: Pattern = Pattern::new(r"^\s*(?:>>?|More\?)(?: |$)");
+static CONTINUATION: Pattern = Pattern::new(r"^\s*(?:>>?|More\?)(?: |$)");
 /// Git Bash and Kali print a line of their own above each prompt.
 static COMMENT: Pattern = Pattern::new(r"^\s*(?:#|/{2}|$)|^\S+@\S+ MINGW\d+ |^┌──\(");
 static INFO_SECTION: Pattern = Pattern::new(
@@ -64,7 +64,7 @@ static INFO_SECTION: Pattern = Pattern::new(
 
 /// Every prompt and comment has one of these. A plain command therefore needs no regular expression, and does not wait
 /// for that part of the page to load.
-const SIGNS: &str = "$#%>?@/❯➜┌\u{e0b0}";
+const PROMPT_CHARS: &str = "$#%>?@/❯➜┌\u{e0b0}";
 
 /// The kind of prompt before a command.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -106,8 +106,8 @@ pub(crate) fn is_typed_in_listing(line: &str) -> bool {
 }
 
 /// A continued line without its prompt, such as `> `.
-pub fn without_second_prompt(line: &str) -> &str {
-    SECOND.find(line).map_or(line, |found| found.rest)
+pub fn without_continuation_prompt(line: &str) -> &str {
+    CONTINUATION.find(line).map_or(line, |found| found.rest)
 }
 
 /// Whether a line is blank, a comment, or the upper line of a prompt. A heading of `INFO` is output.
@@ -139,7 +139,7 @@ impl Pattern {
     }
 
     fn find<'a>(&self, line: &'a str) -> Option<Match<'a>> {
-        line.contains(|letter| SIGNS.contains(letter)).then(|| self.search(line))?
+        line.contains(|letter| PROMPT_CHARS.contains(letter)).then(|| self.search(line))?
     }
 
     #[inline(never)]

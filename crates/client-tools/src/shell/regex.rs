@@ -179,7 +179,7 @@ impl Regex {
 /// An entry of the backtracking stack.
 enum Backtrack {
     Resume { pc: usize, at: usize },
-    Restore { slot: usize, before: Option<usize> },
+    Restore { slot: usize, previous: Option<usize> },
 }
 
 struct Search<'a> {
@@ -205,8 +205,8 @@ impl<'a> Search<'a> {
         while let Some(next) = self.stack.pop() {
             let end = match next {
                 Backtrack::Resume { pc, at } => self.follow(pc, at, work)?,
-                Backtrack::Restore { slot, before } => {
-                    self.slots[slot] = before;
+                Backtrack::Restore { slot, previous } => {
+                    self.slots[slot] = previous;
                     None
                 }
             };

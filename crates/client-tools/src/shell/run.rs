@@ -13,8 +13,8 @@ use super::limit::Limit;
 use super::pattern::Glob;
 use super::state::ShellState;
 use super::syntax::{AndOrList, CommandKind, CommandList, Connector, Pipeline, ShellCommand};
-use super::tape::{ShellFlow, ShellStop, ShellTape, Syscall, SyscallResult};
-use slotlab_common::model::start::Start;
+use super::tape::{ShellFlow, ShellStop, ShellReplayLog, Syscall, SyscallResult};
+use slotlab_common::model::start::StartCommand;
 use std::sync::Arc;
 
 /// The maximum call depth of functions and scripts.
@@ -25,10 +25,10 @@ const MAX_GUESSED_ITERATIONS: usize = 3;
 /// A running script.
 pub(super) struct Shell<'a> {
     pub(super) state: ShellState,
-    pub(super) tape: &'a mut ShellTape,
-    pub(super) start: &'a Start,
+    pub(super) replay_log: &'a mut ShellReplayLog,
+    pub(super) start: &'a StartCommand,
     /// Whether this is a dry run with guessed results, in which waiting loops are cut short.
-    pub(super) guesses: bool,
+    pub(super) is_dry_run: bool,
     /// The current nesting depth: see [`Shell::nested`].
     pub(super) depth: u32,
     /// Whether it runs a typed line.
@@ -37,30 +37,30 @@ pub(super) struct Shell<'a> {
 }
 
 impl Shell<'_> {
-    pub(super) fn ask(&mut self, ask: Syscall) -> ShellFlow<SyscallResult> {
+    pub(super) fn syscall(&mut self, ask: Syscall) -> ShellFlow<SyscallResult> {
         self.check_background(&ask);
-        let answer = self.tape.ask(ask, &mut self.state)?;
+        let answer = self.replay_log.request(ask, &mut self.state)?;
         let is_late = self.state.options.deadline_us.is_some_and(|at| at <= self.state.elapsed_us);
         if is_late { Err(ShellStop::TimedOut) } else { Ok(answer) }
     }
     /// Counts steps, and ends the script if it exceeds its limit.
-    pub(super) fn spend(&mut self, steps: usize) -> ShellFlow<()> {
+    pub(super) fn charge_steps(&mut self, steps: usize) -> ShellFlow<()> {
         self.state.steps += steps as u64;
         check(self.state.steps < self.max_steps, Limit::Steps(self.max_steps))
     }
     /// Ends the script if it may not call another function or script.
     pub(super) fn check_call_depth(&self) -> ShellFlow<()> {
-        check(self.state.calls <= MAX_CALL_DEPTH, Limit::Levels(MAX_CALL_DEPTH))
+        check(self.state.call_depth <= MAX_CALL_DEPTH, Limit::Levels(MAX_CALL_DEPTH))
     }
     /// Runs `work` with a glob pattern, and counts the cost of matching as steps.
-    pub(super) fn matching<T>(
+    pub(super) fn with_glob<T>(
         &mut self,
         pattern: &str,
         work: impl FnOnce(&mut Self, &Glob) -> ShellFlow<T>,
     ) -> ShellFlow<T> {
         let glob = Glob::new(pattern);
         let done = work(self, &glob)?;
-        self.spend(glob.steps_used()?).map(|()| done)
+        self.charge_steps(glob.steps_used()?).map(|()| done)
     }
     /// Runs an operation that may recurse, enforcing the nesting limit.
     pub(super) fn nested<T>(
@@ -75,10 +75,10 @@ impl Shell<'_> {
     }
 
     pub(super) fn list(&mut self, list: &CommandList) -> ShellFlow<()> {
-        let (mut place, from) = self.tape.enter(&mut self.state);
+        let (mut place, from) = self.replay_log.enter(&mut self.state);
         for (at, item) in list.iter().enumerate().skip(from) {
             self.item(item)?;
-            self.tape.save_work(&mut place, at + 1, &self.state);
+            self.replay_log.checkpoint_if_costly(&mut place, at + 1, &self.state);
         }
         Ok(())
     }
@@ -108,10 +108,10 @@ impl Shell<'_> {
             if !runs {
                 continue;
             }
-            let tested = std::mem::replace(&mut self.state.tested, true);
-            self.state.tested = tested || at != last || pipeline.negated;
+            let tested = std::mem::replace(&mut self.state.in_condition, true);
+            self.state.in_condition = tested || at != last || pipeline.negated;
             let result = self.pipeline(pipeline);
-            let looked_at = std::mem::replace(&mut self.state.tested, tested);
+            let looked_at = std::mem::replace(&mut self.state.in_condition, tested);
             result?;
             if !looked_at && self.state.status != 0 && !is_compound(pipeline) {
                 self.command_failed()?;
@@ -153,14 +153,14 @@ impl Shell<'_> {
 
     /// Makes a command's output the standard input.
     fn fill_pipe(&mut self, command: &ShellCommand) -> ShellFlow<()> {
-        let (mut place, from) = self.tape.enter_part(&mut self.state);
+        let (mut place, from) = self.replay_log.enter_part(&mut self.state);
         if from == 0 {
             let text =
                 self.capture_output(|shell| shell.in_subshell(|shell| shell.command(command)))?;
             let endless = self.state.yes_output.clone().filter(|it| **it == text);
             self.state.input = endless.unwrap_or_else(|| text.into());
             self.state.reads_terminal = false;
-            self.tape.save_work(&mut place, 1, &self.state);
+            self.replay_log.checkpoint_if_costly(&mut place, 1, &self.state);
         }
         Ok(())
     }
@@ -181,9 +181,9 @@ impl Shell<'_> {
         state.args = before.args;
         state.folder = before.folder;
         state.background = before.background;
-        state.stops_at_errors = before.stops_at_errors;
-        state.tested = before.tested;
-        state.bash = before.bash;
+        state.errexit = before.errexit;
+        state.in_condition = before.in_condition;
+        state.is_bash = before.is_bash;
         state.xpg_echo = before.xpg_echo;
         state.pipefail = before.pipefail;
         result
@@ -193,7 +193,7 @@ impl Shell<'_> {
         if command.line != 0 {
             self.state.position.line = command.line;
         }
-        self.spend(1)?;
+        self.charge_steps(1)?;
         if let CommandKind::Simple { words, .. } = &command.kind
             && let [only] = words.as_slice()
             && only.literal() == Some("exec")
@@ -213,7 +213,7 @@ impl Shell<'_> {
             CommandKind::Subshell(list) => return self.in_subshell(|shell| shell.list(list)),
             CommandKind::If { branches, otherwise } => {
                 for (test, body) in branches {
-                    if self.holds(test)? {
+                    if self.run_condition(test)? {
                         return self.list(body);
                     }
                 }
@@ -224,7 +224,7 @@ impl Shell<'_> {
             CommandKind::For { name, words, body } => {
                 self.for_each(name, words.as_deref(), body)?
             }
-            CommandKind::Count { parts: [first, test, step], body } => {
+            CommandKind::ArithmeticFor { parts: [first, test, step], body } => {
                 self.number(first)?;
                 self.repeat(|shell, round| {
                     if round != 0 {
@@ -242,7 +242,7 @@ impl Shell<'_> {
                 for (patterns, body) in arms {
                     for wanted in patterns {
                         let wanted = self.pattern(wanted)?;
-                        if self.matching(&wanted, |_, glob| Ok(glob.matches(&text)))? {
+                        if self.with_glob(&wanted, |_, glob| Ok(glob.matches(&text)))? {
                             return self.list(body);
                         }
                     }
@@ -253,7 +253,7 @@ impl Shell<'_> {
                 self.state.status = 0;
             }
             CommandKind::Test(words) => self.state.status = i32::from(!self.test_words(words)?),
-            CommandKind::Number(word) => self.state.status = i32::from(self.number(word)? == 0),
+            CommandKind::Arithmetic(word) => self.state.status = i32::from(self.number(word)? == 0),
         }
         Ok(())
     }
@@ -265,15 +265,15 @@ impl Shell<'_> {
         body: &CommandList,
     ) -> ShellFlow<()> {
         // Recorded runs depend on this count, through `$RANDOM`.
-        self.state.entered += u64::from(self.interactive);
-        let (mut place, from) = self.tape.enter_part(&mut self.state);
+        self.state.blocks_entered += u64::from(self.interactive);
+        let (mut place, from) = self.replay_log.enter_part(&mut self.state);
         if from == 0 {
             let values = match words {
                 Some(words) => self.words(words)?.into(),
                 None => self.state.args.get(1..).unwrap_or_default().into(),
             };
             self.state.loop_values.push(values);
-            self.tape.save_work(&mut place, 1, &self.state);
+            self.replay_log.checkpoint_if_costly(&mut place, 1, &self.state);
         }
         let values = self.state.loop_values.pop().unwrap_or_default();
         self.state.status = 0;
@@ -295,17 +295,17 @@ impl Shell<'_> {
                 {
                     self.note_unsupported(&format!("(({text}))"));
                 }
-                self.err(&format!("sh: {text}: arithmetic syntax error\n"))?;
+                self.print_error(&format!("sh: {text}: arithmetic syntax error\n"))?;
                 Err(ShellStop::Exit(2))
             }
         }
     }
 
     /// Runs a list as a condition, so that `set -e` does not apply, and returns whether it succeeded.
-    fn holds(&mut self, list: &CommandList) -> ShellFlow<bool> {
-        let before = std::mem::replace(&mut self.state.tested, true);
+    fn run_condition(&mut self, list: &CommandList) -> ShellFlow<bool> {
+        let before = std::mem::replace(&mut self.state.in_condition, true);
         let result = self.list(list);
-        self.state.tested = before;
+        self.state.in_condition = before;
         result.map(|()| self.state.status == 0)
     }
 
@@ -314,13 +314,13 @@ impl Shell<'_> {
         let always = !until && is_true(test);
         let mut status = 0;
         self.repeat(|shell, round| {
-            let heard = shell.state.answers;
-            let holds = shell.holds(test)? != until;
-            let asked = heard != shell.state.answers;
-            if shell.guesses && MAX_GUESSED_ITERATIONS <= round && holds && (asked || always) {
+            let heard = shell.state.answered_syscalls;
+            let holds = shell.run_condition(test)? != until;
+            let asked = heard != shell.state.answered_syscalls;
+            if shell.is_dry_run && MAX_GUESSED_ITERATIONS <= round && holds && (asked || always) {
                 // An infinite loop that has not hit a `break` runs for ever. Any other loop is assumed to get what it
                 // waits for.
-                return if always { shell.ask(Syscall::Forever).map(|_| false) } else { Ok(false) };
+                return if always { shell.syscall(Syscall::BlockForever).map(|_| false) } else { Ok(false) };
             }
             if holds {
                 shell.list(body)?;
@@ -337,9 +337,9 @@ impl Shell<'_> {
         &mut self,
         mut round: impl FnMut(&mut Self, usize) -> ShellFlow<bool>,
     ) -> ShellFlow<()> {
-        let (mut place, from) = self.tape.enter(&mut self.state);
+        let (mut place, from) = self.replay_log.enter(&mut self.state);
         for at in from.. {
-            self.spend(1)?;
+            self.charge_steps(1)?;
             match round(self, at) {
                 Ok(true) | Err(ShellStop::Continue(0 | 1)) => {}
                 Ok(false) | Err(ShellStop::Break(0 | 1)) => break,
@@ -347,7 +347,7 @@ impl Shell<'_> {
                 Err(ShellStop::Break(levels)) => return Err(ShellStop::Break(levels - 1)),
                 Err(other) => return Err(other),
             }
-            self.tape.mark(&mut place, at + 1, &self.state);
+            self.replay_log.save_checkpoint(&mut place, at + 1, &self.state);
         }
         Ok(())
     }
@@ -355,11 +355,11 @@ impl Shell<'_> {
 
 /// Whether its status is that of a command inside it, to which `set -e` was applied already.
 fn is_compound(pipeline: &Pipeline) -> bool {
-    use CommandKind::{Case, Count, For, Group, If, Loop};
+    use CommandKind::{Case, ArithmeticFor, For, Group, If, Loop};
     let [command] = &pipeline.commands[..] else { return false };
     matches!(
         command.kind,
-        Group(_) | If { .. } | Loop { .. } | For { .. } | Count { .. } | Case { .. }
+        Group(_) | If { .. } | Loop { .. } | For { .. } | ArithmeticFor { .. } | Case { .. }
     )
 }
 
@@ -371,7 +371,7 @@ fn is_true(test: &CommandList) -> bool {
     let [ShellCommand { kind: CommandKind::Simple { words, .. }, .. }] = commands.as_slice() else {
         return false;
     };
-    let words: Option<Vec<&str>> = words.iter().map(expand::letters).collect();
+    let words: Option<Vec<&str>> = words.iter().map(expand::literal_text).collect();
     rest.is_empty()
         && words.is_some_and(|words| matches!(words.as_slice(), ["true" | ":"] | ["[", _, "]"]))
 }

@@ -50,7 +50,7 @@ pub(super) fn sed(tool: &mut Tool, words: &[String]) -> ToolResult {
             Some((suffix, before)) => {
                 tool.write(&format!("{}{suffix}", paths[0]), before, false)?;
                 tool.write(paths[0], &out, false)?;
-                editor.owes_newline = false;
+                editor.has_pending_newline = false;
             }
             None => tool.print(&out)?,
         }
@@ -109,7 +109,7 @@ struct Editor<'a> {
     appended: Vec<&'a str>,
     out: String,
     /// A missing newline is added after all if more output follows.
-    owes_newline: bool,
+    has_pending_newline: bool,
 }
 
 impl<'a> Editor<'a> {
@@ -147,10 +147,10 @@ impl<'a> Editor<'a> {
     }
 
     fn print(&mut self, text: &str, newline: bool) -> ToolResult {
-        self.out.extend(self.owes_newline.then_some('\n'));
+        self.out.extend(self.has_pending_newline.then_some('\n'));
         self.out += text;
         self.out.extend(newline.then_some('\n'));
-        self.owes_newline = !newline;
+        self.has_pending_newline = !newline;
         Ok(check_bytes(self.out.len())?)
     }
 
@@ -273,7 +273,7 @@ impl<'a> Editor<'a> {
             }
             Address::Last => self.number == last,
             Address::Matching(regex) => {
-                self.regex(regex.as_ref())?.matches(&self.pattern.text, &mut tool.work)?
+                self.regex(regex.as_ref())?.matches(&self.pattern.text, &mut tool.work_left)?
             }
         })
     }
@@ -289,7 +289,7 @@ impl<'a> Editor<'a> {
         let (mut out, mut copied, mut count) = (String::new(), 0, 0);
         self.regex(regex.as_ref())?.each_match(
             &letters,
-            &mut tool.work,
+            &mut tool.work_left,
             &mut |start, end, found| {
                 count += 1;
                 if count == *nth || *is_global && *nth < count {

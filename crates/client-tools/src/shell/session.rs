@@ -6,7 +6,7 @@
 use super::parse;
 use super::state::{ShellFiles, ShellState, Variable};
 use super::syntax::{CommandKind, ShellCommand, WordPart};
-use slotlab_common::model::start::Start;
+use slotlab_common::model::start::StartCommand;
 use slotlab_common::primitives::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -21,7 +21,7 @@ pub struct ShellSession {
     folder: String,
     status: i32,
     /// Seeds `$RANDOM` and `mktemp`, so that two lines get different values.
-    entered: u64,
+    random_counter: u64,
 }
 
 /// A program that the caller of an interactive shell has to run.
@@ -33,7 +33,7 @@ pub struct ProgramCall {
     /// What is piped into it; None if it reads the terminal.
     pub input: Option<String>,
     /// Whether its output and its errors go to the terminal; otherwise they belong in the answer.
-    pub shown: [bool; 2],
+    pub to_terminal: [bool; 2],
     /// Its environment.
     pub variables: BTreeMap<String, String>,
     /// Its working directory.
@@ -44,7 +44,7 @@ pub struct ProgramCall {
 
 impl ShellSession {
     /// A new shell with the variables, files and directory of `start`.
-    pub fn new(start: &Start) -> ShellSession {
+    pub fn new(start: &StartCommand) -> ShellSession {
         ShellSession::of(&ShellState::new(start))
     }
 
@@ -56,7 +56,7 @@ impl ShellSession {
             folders: state.folders.clone(),
             folder: state.folder.clone(),
             status: state.status,
-            entered: state.entered,
+            random_counter: state.blocks_entered,
         }
     }
 
@@ -64,8 +64,8 @@ impl ShellSession {
         let session = self.clone();
         (state.variables, state.functions) = (session.variables, session.functions);
         (state.files, state.folders) = (session.files, session.folders);
-        (state.folder, state.status, state.entered) =
-            (session.folder, session.status, session.entered);
+        (state.folder, state.status, state.blocks_entered) =
+            (session.folder, session.status, session.random_counter);
     }
 
     /// The working directory.
@@ -146,7 +146,7 @@ impl ShellSession {
         if before.folder != after.folder {
             self.folder.clone_from(&after.folder);
         }
-        (self.status, self.entered) = (after.status, after.entered);
+        (self.status, self.random_counter) = (after.status, after.random_counter);
     }
 }
 
@@ -169,8 +169,8 @@ pub fn literal_command(line: &str) -> Option<Vec<String>> {
             (*quoted || !has_choice && !text.starts_with('~')).then(|| text.clone())
         }
         WordPart::Variable { .. }
-        | WordPart::Output { .. }
-        | WordPart::Number { .. }
+        | WordPart::CommandSubstitution { .. }
+        | WordPart::Arithmetic { .. }
         | WordPart::OutputFile(_)
         | WordPart::InputFile(_) => None,
     };
@@ -180,5 +180,5 @@ pub fn literal_command(line: &str) -> Option<Vec<String>> {
 /// Whether a shell would wait for another line: a quote, loop, pipe or here-document is still open.
 pub fn is_incomplete(text: &str) -> bool {
     let continues = text.bytes().rev().take_while(|byte| *byte == b'\\').count() % 2 == 1;
-    continues || parse::ends_early(text)
+    continues || parse::needs_more_lines(text)
 }

@@ -5,7 +5,7 @@
 use super::observation::Position;
 use super::syntax::ShellCommand;
 use crate::cli::Note;
-use slotlab_common::model::start::Start;
+use slotlab_common::model::start::StartCommand;
 use slotlab_common::primitives::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -22,8 +22,8 @@ pub(super) struct Variable {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) enum OutputTarget {
     /// The container's standard output, or its standard error.
-    Shown {
-        error: bool,
+    Inherited {
+        is_stderr: bool,
     },
     /// A capture buffer for a pipe or substitution, by its index in [`ShellState::captures`].
     Captured(usize),
@@ -31,7 +31,7 @@ pub(super) enum OutputTarget {
     File(String),
     /// `>(tee FILE)`: files by their absolute paths, and another target.
     Tee(Vec<String>, Box<OutputTarget>),
-    Nowhere,
+    Discard,
 }
 
 /// Options and traps, which a subshell cannot change for its parent.
@@ -71,8 +71,8 @@ pub(super) struct ShellState {
     /// The working directory.
     pub(super) folder: String,
     pub(super) status: i32,
-    pub(super) out: OutputTarget,
-    pub(super) err: OutputTarget,
+    pub(super) stdout: OutputTarget,
+    pub(super) stderr: OutputTarget,
     /// What is left of the standard input.
     pub(super) input: Arc<str>,
     /// Whether the standard input is the terminal of an interactive shell.
@@ -92,25 +92,25 @@ pub(super) struct ShellState {
     /// The notes that were written to a pipe or a substitution, and are not shown yet.
     pub(super) captured_notes: Arc<Vec<Note>>,
     /// The number of pieces of output shown so far.
-    pub(super) shown: usize,
+    pub(super) outputs_shown: usize,
     /// The number of lists and loops entered so far, which identifies their checkpoints.
-    pub(super) entered: u64,
+    pub(super) blocks_entered: u64,
     /// The number of command parts entered so far, which identifies their checkpoints.
-    pub(super) parts: u64,
+    pub(super) parts_entered: u64,
     /// How many system calls were answered.
-    pub(super) answers: u64,
+    pub(super) answered_syscalls: u64,
     /// What `yes` printed last. As an input, this very allocation stands for an endless stream.
     pub(super) yes_output: Option<Arc<str>>,
     /// The number of steps used so far.
     pub(super) steps: u64,
     /// The call depth of functions and scripts.
-    pub(super) calls: u32,
+    pub(super) call_depth: u32,
     /// Whether bash's extensions are enabled.
-    pub(super) bash: bool,
+    pub(super) is_bash: bool,
     /// `set -e`
-    pub(super) stops_at_errors: bool,
+    pub(super) errexit: bool,
     /// Whether the current command is part of a condition, so that its failure does not end the script.
-    pub(super) tested: bool,
+    pub(super) in_condition: bool,
     /// Whether the current command runs in the background.
     pub(super) background: bool,
     /// How many servers run in the background.
@@ -127,7 +127,7 @@ pub(super) struct ShellState {
 
 impl ShellState {
     /// The state before the first command.
-    pub(super) fn new(start: &Start) -> ShellState {
+    pub(super) fn new(start: &StartCommand) -> ShellState {
         let exported =
             |value: &String| Variable { values: vec![value.clone()].into(), exported: true };
         let mut variables: BTreeMap<String, Variable> =
@@ -146,8 +146,8 @@ impl ShellState {
             folders: Arc::new(folders.gather()),
             folder: start.folder.clone(),
             status: 0,
-            out: OutputTarget::Shown { error: false },
-            err: OutputTarget::Shown { error: true },
+            stdout: OutputTarget::Inherited { error: false },
+            stderr: OutputTarget::Inherited { error: true },
             input: start.input.as_str().into(),
             reads_terminal: false,
             loop_values: Vec::new(),
@@ -157,16 +157,16 @@ impl ShellState {
             xpg_echo: false,
             captures: Vec::new(),
             captured_notes: Arc::default(),
-            shown: 0,
-            entered: 0,
-            parts: 0,
-            answers: 0,
+            outputs_shown: 0,
+            blocks_entered: 0,
+            parts_entered: 0,
+            answered_syscalls: 0,
             yes_output: None,
             steps: 0,
-            calls: 0,
-            bash: false,
-            stops_at_errors: false,
-            tested: false,
+            call_depth: 0,
+            is_bash: false,
+            errexit: false,
+            in_condition: false,
             background: false,
             servers: 0,
             options: ShellOptions::default(),
@@ -241,7 +241,7 @@ impl ShellState {
 
     /// Whether the running command is part of a condition, here or in a calling script.
     pub(super) fn is_tested(&self) -> bool {
-        self.tested || self.options.is_caller_testing
+        self.in_condition || self.options.is_caller_testing
     }
     /// `$SECONDS`
     pub(super) fn seconds(&self) -> i64 {

@@ -65,7 +65,7 @@ pub(super) enum CommandKind {
         body: CommandList,
     },
     /// `for ((a; b; c))`
-    Count {
+    ArithmeticFor {
         parts: [Word; 3],
         body: CommandList,
     },
@@ -80,7 +80,7 @@ pub(super) enum CommandKind {
     /// `[[ ... ]]`; its operators are words, too.
     Test(Vec<Word>),
     /// `(( ... ))`
-    Number(Word),
+    Arithmetic(Word),
 }
 
 /// `name=value`, `name+=value`, `name=(a b)`
@@ -94,8 +94,8 @@ pub(super) struct Assign {
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) enum AssignedValue {
-    One(Word),
-    Many(Vec<Word>),
+    Scalar(Word),
+    Array(Vec<Word>),
 }
 
 /// An unexpanded word.
@@ -112,11 +112,11 @@ pub(super) enum WordPart {
     Variable {
         name: String,
         index: Option<Word>,
-        how: ParameterOp,
+        op: ParameterOp,
         quoted: bool,
     },
     /// `$(...)`
-    Output {
+    CommandSubstitution {
         list: CommandList,
         quoted: bool,
     },
@@ -125,7 +125,7 @@ pub(super) enum WordPart {
     /// `>(...)`
     InputFile(CommandList),
     /// `$((...))`
-    Number {
+    Arithmetic {
         word: Word,
         quoted: bool,
     },
@@ -140,15 +140,15 @@ pub(super) enum ParameterOp {
     /// `${!name}`
     Indirect,
     /// `-`, `=`, `?` or `+`. `empty` is set for the forms with a colon, in which an empty value counts as unset.
-    Unless {
-        sign: char,
-        empty: bool,
+    Fallback {
+        operator: char,
+        empty_is_unset: bool,
         word: Word,
     },
     /// `#`, `##`, `%`, `%%`
-    Cut {
-        back: bool,
-        long: bool,
+    Trim {
+        is_suffix: bool,
+        is_longest: bool,
         pattern: Word,
     },
     /// `/from/to`, `//from/to`
@@ -179,13 +179,13 @@ pub(super) struct Redirect {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) enum RedirectKind {
     /// `< file`
-    From(Word),
+    Input(Word),
     /// `> file`, `>> file`; `both` streams: `&> file`
-    To { word: Word, append: bool, both: bool },
+    Output { word: Word, append: bool, both_streams: bool },
     /// `2>&1`, `>&-`
     Duplicate(Word),
     /// `<<EOF`, `<<< word`
-    Text(Word),
+    HereDocument(Word),
 }
 
 impl Word {
@@ -226,5 +226,5 @@ pub struct Outline {
     /// The assignments and words of each simple command, without its redirections.
     pub commands: Vec<Vec<Range<usize>>>,
     /// The lines of each here-document.
-    pub documents: Vec<Range<usize>>,
+    pub heredocs: Vec<Range<usize>>,
 }

@@ -31,7 +31,7 @@ pub enum Syscall {
         /// The value of `REDISCLI_AUTH`.
         password: Option<String>,
         /// For standard output and standard error, whether it is shown directly instead of returned in the result.
-        shown: [bool; 2],
+        to_terminal: [bool; 2],
     },
     /// Run a server.
     Serve {
@@ -49,9 +49,9 @@ pub enum Syscall {
     /// Read the clock.
     Now,
     /// Test whether the host with this address is reachable.
-    Reach(String),
+    Ping(String),
     /// Test whether a TCP port accepts connections.
-    Knock {
+    ProbePort {
         /// An address or a name.
         host: String,
         /// A port.
@@ -60,7 +60,7 @@ pub enum Syscall {
     /// Run a program that the shell does not implement.
     Unknown(String),
     /// Block for ever.
-    Forever,
+    BlockForever,
 }
 
 /// The result of a [`Syscall`].
@@ -71,14 +71,14 @@ pub enum SyscallResult {
         /// Its exit code.
         code: i32,
         /// What it printed, unless that was shown.
-        out: String,
+        stdout: String,
         /// Its errors and the simulator's notes, unless they were shown.
-        err: Vec<OutputPart>,
+        stderr: Vec<OutputPart>,
     },
     /// The addresses, separated by spaces, if there are any.
-    Found(Option<String>),
+    Resolved(Option<String>),
     /// The current time.
-    At(Time),
+    Time(Time),
     /// The outcome of a test, or true for a completed operation.
     Done(bool),
 }
@@ -93,7 +93,7 @@ impl SyscallResult {
 /// The reason why a script does not continue with its next command.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) enum ShellStop {
-    Ask(Syscall),
+    Syscall(Syscall),
     Exit(i32),
     Return(i32),
     Break(u32),
@@ -118,22 +118,22 @@ pub struct SideEffects {
 }
 
 #[derive(Clone, Debug)]
-enum TapeEntry {
+enum ReplayEntry {
     Answer(SyscallResult, SideEffects),
     /// A checkpoint: the list or loop numbered `of` had reached the item `at` with this state.
     Checkpoint {
-        of: u64,
-        at: usize,
+        block_id: u64,
+        item_index: usize,
         state: Box<ShellState>,
     },
 }
 
 /// The replay log of a script: system call results, checkpoints and output.
 #[derive(Clone, Debug, Default)]
-pub(super) struct ShellTape {
-    entries: Vec<TapeEntry>,
-    played: usize,
-    delivered: usize,
+pub(super) struct ShellReplayLog {
+    entries: Vec<ReplayEntry>,
+    cursor: usize,
+    delivered_outputs: usize,
     /// Output that has not been taken yet.
     pub(super) pending_output: Vec<Output>,
     /// The last program that was passed to the caller.
@@ -151,96 +151,96 @@ pub(super) struct ShellTape {
 
 /// The checkpoint bookkeeping of a running list or loop.
 pub(super) struct RunningBlock {
-    of: u64,
-    began: usize,
+    block_id: u64,
+    log_start: usize,
     /// The position in the log just after the last checkpoint.
-    left: usize,
+    checkpoint_end: usize,
     /// The steps taken up to the last checkpoint.
     steps: u64,
 }
 
-impl ShellTape {
+impl ShellReplayLog {
     pub(super) fn record(&mut self, answer: SyscallResult) {
-        self.entries.push(TapeEntry::Answer(answer, std::mem::take(&mut self.effects)));
+        self.entries.push(ReplayEntry::Answer(answer, std::mem::take(&mut self.effects)));
     }
     /// Whether the script repeats what an earlier run did.
     pub(super) fn is_replaying(&self) -> bool {
-        self.played < self.entries.len()
+        self.cursor < self.entries.len()
     }
     pub(super) fn rewind(&mut self) {
-        self.played = 0;
+        self.cursor = 0;
         self.observation.errors.clear();
     }
     /// Returns the recorded result of this call, or suspends the script if there is none yet.
-    pub(super) fn ask(&mut self, ask: Syscall, state: &mut ShellState) -> ShellFlow<SyscallResult> {
-        match self.entries.get(self.played) {
-            Some(TapeEntry::Answer(answer, effects)) => {
+    pub(super) fn request(&mut self, ask: Syscall, state: &mut ShellState) -> ShellFlow<SyscallResult> {
+        match self.entries.get(self.cursor) {
+            Some(ReplayEntry::Answer(answer, effects)) => {
                 state.elapsed_us = effects.elapsed_us;
                 effects.files.iter().for_each(|(path, text)| state.write(path, text, false));
                 if effects.consumed_input {
                     state.input = "".into();
                 }
-                state.answers += 1;
-                self.played += 1;
+                state.answered_syscalls += 1;
+                self.cursor += 1;
                 Ok(answer.clone())
             }
-            Some(TapeEntry::Checkpoint { .. }) => {
+            Some(ReplayEntry::Checkpoint { .. }) => {
                 Err(ShellStop::Exceeded(Limit::Steps(state.steps)))
             }
             None => {
                 self.observation.position = state.position;
                 self.observation.is_tested = state.is_tested();
                 self.observation.deadline_us = state.options.deadline_us;
-                Err(ShellStop::Ask(ask))
+                Err(ShellStop::Syscall(ask))
             }
         }
     }
     /// Enters a list or loop, restoring its checkpoint if there is one. Also returns the index at which to continue.
     pub(super) fn enter(&mut self, state: &mut ShellState) -> (RunningBlock, usize) {
-        state.entered += 1;
-        self.resume(state.entered, state)
+        state.blocks_entered += 1;
+        self.resume(state.blocks_entered, state)
     }
     /// Like `enter`, for a part of a command. Parts are numbered separately, because `entered` also seeds `$RANDOM`.
     pub(super) fn enter_part(&mut self, state: &mut ShellState) -> (RunningBlock, usize) {
-        state.parts += 1;
-        self.resume(u64::MAX - state.parts, state)
+        state.parts_entered += 1;
+        self.resume(u64::MAX - state.parts_entered, state)
     }
-    fn resume(&mut self, of: u64, state: &mut ShellState) -> (RunningBlock, usize) {
-        let began = self.played;
+    fn resume(&mut self, block_id: u64, state: &mut ShellState) -> (RunningBlock, usize) {
+        let log_start = self.cursor;
         let mut from = 0;
-        if let Some(TapeEntry::Checkpoint { of: other, at, state: then }) = self.entries.get(began)
-            && *other == of
+        if let Some(ReplayEntry::Checkpoint { block_id: other, item_index, state: then }) = self.entries.get(log_start)
+            && *other == block_id
         {
-            from = *at;
+            from = *item_index;
             *state = (**then).clone();
-            self.played += 1;
+            self.cursor += 1;
         }
-        (RunningBlock { of, began, left: self.played, steps: state.steps }, from)
+        (RunningBlock { block_id, log_start, checkpoint_end: self.cursor, steps: state.steps }, from)
     }
     /// Replaces the results since the last checkpoint with a new checkpoint, if there were any.
-    pub(super) fn mark(&mut self, place: &mut RunningBlock, at: usize, state: &ShellState) {
-        if self.played != place.left {
+    pub(super) fn save_checkpoint(&mut self, place: &mut RunningBlock, at: usize, state: &ShellState) {
+        if self.cursor != place.checkpoint_end {
             self.checkpoint(place, at, state);
         }
     }
 
     /// Like `mark`, but also saves a checkpoint after many steps without any system call.
-    pub(super) fn save_work(&mut self, place: &mut RunningBlock, at: usize, state: &ShellState) {
-        if self.played != place.left || place.steps + MAX_REPEATED_STEPS < state.steps {
+    pub(super) fn checkpoint_if_costly(&mut self, place: &mut RunningBlock, at: usize, state: &ShellState) {
+        if self.cursor != place.checkpoint_end || place.steps + MAX_REPEATED_STEPS < state.steps {
             self.checkpoint(place, at, state);
         }
     }
 
     fn checkpoint(&mut self, place: &mut RunningBlock, at: usize, state: &ShellState) {
-        let point = TapeEntry::Checkpoint { of: place.of, at, state: Box::new(state.clone()) };
-        self.entries.splice(place.began..self.played, [point]);
-        self.played = place.began + 1;
-        (place.left, place.steps) = (self.played, state.steps);
+        let point = ReplayEntry::Checkpoint { of: place.block_id, at, state: Box::new(state.clone()) };
+        self.entries.splice(place.log_start..self.cursor, [point]);
+        self.cursor = place.log_start + 1;
+        (place.checkpoint_end, place.steps) = (self.cursor, state.steps);
     }
     /// Shows a piece of output, unless an earlier run did.
     pub(super) fn show(&mut self, nth: usize, output: Output) {
-        if self.delivered < nth {
-            self.delivered = nth;
+        if self.delivered_outputs < nth {
+            self.delivered_outputs = nth;
             self.pending_output.push(output);
         }
     }

@@ -11,10 +11,10 @@ use std::sync::Arc;
 impl Shell<'_> {
     /// Whether an expression of `test` is true.
     pub(super) fn test(&mut self, words: &[String]) -> ShellFlow<bool> {
-        self.nested(|shell| shell.in_brackets(words))
+        self.nested(|shell| shell.eval_brackets(words))
     }
 
-    fn in_brackets(&mut self, words: &[String]) -> ShellFlow<bool> {
+    fn eval_brackets(&mut self, words: &[String]) -> ShellFlow<bool> {
         // Split at the operator with the lowest precedence first.
         for (sign, or) in [("-o", true), ("-a", false)] {
             // As the first word, it is not a binary operator.
@@ -30,7 +30,7 @@ impl Shell<'_> {
             [only] => Ok(!only.is_empty()),
             [not, rest @ ..] if not == "!" => self.test(rest).map(|is| !is),
             [open, inside @ .., close] if open == "(" && close == ")" => self.test(inside),
-            [sign, word] => self.one_word(sign, word),
+            [sign, word] => self.unary_test(sign, word),
             [left, sign, right] => {
                 let compares_numbers =
                     ["-eq", "-ne", "-lt", "-le", "-gt", "-ge"].contains(&sign.as_str());
@@ -44,19 +44,19 @@ impl Shell<'_> {
                     .filter(|_| compares_numbers && self.interactive)
                 {
                     Some(word) => self
-                        .err(&format!("bash: [: {word}: integer expression expected\n"))
+                        .print_error(&format!("bash: [: {word}: integer expression expected\n"))
                         .map(|()| false),
-                    None => self.two_words(left, sign, right, false),
+                    None => self.binary_test(left, sign, right, false),
                 }
             }
             _ => {
-                self.err("sh: test: too many arguments\n")?;
+                self.print_error("sh: test: too many arguments\n")?;
                 Ok(false)
             }
         }
     }
 
-    fn one_word(&mut self, sign: &str, word: &str) -> ShellFlow<bool> {
+    fn unary_test(&mut self, sign: &str, word: &str) -> ShellFlow<bool> {
         if ["-e", "-f", "-d", "-r", "-w", "-x", "-s", "-S"].contains(&sign) && !self.is_known(word)
         {
             self.check_path(&format!("test {sign}"), word);
@@ -73,17 +73,17 @@ impl Shell<'_> {
             "-v" => state.get(word).is_some(),
             "-t" | "-L" | "-h" | "-p" | "-S" | "-b" | "-c" => false,
             _ => {
-                self.err(&format!("sh: test: {sign}: unexpected operator\n"))?;
+                self.print_error(&format!("sh: test: {sign}: unexpected operator\n"))?;
                 false
             }
         })
     }
 
     /// Evaluates a binary test. With `matches`, the right side may be a glob pattern.
-    fn two_words(&mut self, left: &str, sign: &str, right: &str, matches: bool) -> ShellFlow<bool> {
+    fn binary_test(&mut self, left: &str, sign: &str, right: &str, matches: bool) -> ShellFlow<bool> {
         Ok(match sign {
             "=" | "==" | "!=" if matches => {
-                self.matching(right, |_, glob| Ok(glob.matches(left)))? == (sign != "!=")
+                self.with_glob(right, |_, glob| Ok(glob.matches(left)))? == (sign != "!=")
             }
             "=" | "==" => left == right,
             "!=" => left != right,
@@ -97,7 +97,7 @@ impl Shell<'_> {
             _ => {
                 let mut value = |text: &str| arithmetic::value(&mut self.state, text);
                 let (Some(a), Some(b)) = (value(left)?, value(right)?) else {
-                    self.err("sh: test: Illegal number\n")?;
+                    self.print_error("sh: test: Illegal number\n")?;
                     return Ok(false);
                 };
                 match sign {
@@ -108,7 +108,7 @@ impl Shell<'_> {
                     "-gt" => a > b,
                     "-ge" => a >= b,
                     _ => {
-                        self.err(&format!("sh: test: {sign}: unexpected operator\n"))?;
+                        self.print_error(&format!("sh: test: {sign}: unexpected operator\n"))?;
                         false
                     }
                 }
@@ -125,7 +125,7 @@ impl Shell<'_> {
         let letters: Vec<char> = text.chars().collect();
         let found = regex.find(&letters, 0)?;
         let spans = found.iter().flatten().map(|span| span.unwrap_or_default());
-        self.spend(spans.clone().count() * text.len() / 64)?;
+        self.charge_steps(spans.clone().count() * text.len() / 64)?;
         let values = spans.map(|(from, to)| letters[from..to].iter().collect()).collect();
         Arc::make_mut(&mut self.state.variables)
             .insert("BASH_REMATCH".into(), Variable { values: Arc::new(values), exported: false });
@@ -134,12 +134,12 @@ impl Shell<'_> {
 
     /// Evaluates `[[ ... ]]`, in which words are not split and operators are passed as words.
     pub(super) fn test_words(&mut self, words: &[Word]) -> ShellFlow<bool> {
-        self.nested(|shell| shell.in_double_brackets(words))
+        self.nested(|shell| shell.eval_double_brackets(words))
     }
 
-    fn in_double_brackets(&mut self, words: &[Word]) -> ShellFlow<bool> {
+    fn eval_double_brackets(&mut self, words: &[Word]) -> ShellFlow<bool> {
         for (sign, or) in [("||", true), ("&&", false)] {
-            if let Some(at) = outside(words, sign) {
+            if let Some(at) = find_top_level(words, sign) {
                 let left = self.test_words(&words[..at])?;
                 return if left == or { Ok(or) } else { self.test_words(&words[at + 1..]) };
             }
@@ -154,7 +154,7 @@ impl Shell<'_> {
             [only] => Ok(!self.expand_to_string(only)?.is_empty()),
             [sign, word] => {
                 let (sign, word) = (self.expand_to_string(sign)?, self.expand_to_string(word)?);
-                self.one_word(&sign, &word)
+                self.unary_test(&sign, &word)
             }
             [left, sign, right] => {
                 let (left, sign) = (self.expand_to_string(left)?, self.expand_to_string(sign)?);
@@ -166,7 +166,7 @@ impl Shell<'_> {
                 } else {
                     self.expand_to_string(right)?
                 };
-                self.two_words(&left, &sign, &right, is_pattern)
+                self.binary_test(&left, &sign, &right, is_pattern)
             }
             _ => Ok(false),
         }
@@ -174,7 +174,7 @@ impl Shell<'_> {
 }
 
 /// The index of the first `sign` outside of parentheses.
-fn outside(words: &[Word], sign: &str) -> Option<usize> {
+fn find_top_level(words: &[Word], sign: &str) -> Option<usize> {
     let mut open = 0;
     words.iter().position(|word| {
         match word.literal() {

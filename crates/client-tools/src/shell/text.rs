@@ -52,18 +52,18 @@ impl Shell<'_> {
         let had_endless_input = self.state.has_endless_input();
         let mut tool = Tool::new(&mut self.state, name, budget);
         let result = run(&mut tool, words);
-        let Tool { printed, status, work, never_ends, .. } = tool;
-        self.spend((budget - work) / WORK_PER_STEP)?;
+        let Tool { printed, status, work_left, never_ends, .. } = tool;
+        self.charge_steps((budget - work_left) / WORK_PER_STEP)?;
         match result {
             Ok(()) | Err(ToolError::Fatal) => {}
             Err(ToolError::NotSimulated) => return Ok(None),
             Err(ToolError::Stop(stop)) => return Err(stop),
         }
         for (is_error, text) in printed {
-            if is_error { self.err(&text) } else { self.out(&text) }?;
+            if is_error { self.print_error(&text) } else { self.print_stdout(&text) }?;
         }
         let is_cut_short = match name {
-            "yes" => !matches!(self.state.out, OutputTarget::Captured(_)),
+            "yes" => !matches!(self.state.stdout, OutputTarget::Captured(_)),
             "head" => false,
             _ => had_endless_input && self.state.input.is_empty(),
         };
@@ -71,7 +71,7 @@ impl Shell<'_> {
             self.report_limit(Limit::YesLines(YES_LINES));
         }
         if never_ends {
-            self.ask(Syscall::Forever)?;
+            self.syscall(Syscall::BlockForever)?;
         }
         Ok(Some(status))
     }

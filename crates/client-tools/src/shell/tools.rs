@@ -105,7 +105,7 @@ impl Shell<'_> {
                 } else {
                     start.hostname.clone()
                 };
-                self.out(&format!("{text}\n"))?;
+                self.print_stdout(&format!("{text}\n"))?;
                 0
             }
             "getent" | "dig" | "nslookup" | "host" => self.look_up(name, &others)?,
@@ -123,7 +123,7 @@ impl Shell<'_> {
                 for path in &others {
                     self.check_path(name, path);
                     if !self.remove_path(path) && !has('f') {
-                        self.err(&format!(
+                        self.print_error(&format!(
                             "{name}: cannot remove '{path}': No such file or directory\n"
                         ))?;
                         code = 1;
@@ -136,13 +136,13 @@ impl Shell<'_> {
                 0
             }
             "mktemp" => {
-                let path = format!("/tmp/tmp.{}", self.state.entered);
+                let path = format!("/tmp/tmp.{}", self.state.blocks_entered);
                 if has('d') {
                     self.state.make_folder(&path)
                 } else {
                     self.state.write(&path, "", false)
                 }
-                self.out(&format!("{path}\n"))?;
+                self.print_stdout(&format!("{path}\n"))?;
                 0
             }
             "ls" => return self.ls(words),
@@ -150,17 +150,17 @@ impl Shell<'_> {
             "basename" => {
                 let name = first.trim_end_matches('/').rsplit('/').next().unwrap_or_default();
                 let name = others.get(1).and_then(|end| name.strip_suffix(end)).unwrap_or(name);
-                self.out(&format!("{name}\n"))?;
+                self.print_stdout(&format!("{name}\n"))?;
                 0
             }
             "dirname" => {
                 let folder =
                     first.trim_end_matches('/').rsplit_once('/').map_or(".", |(folder, _)| folder);
-                self.out(&format!("{}\n", if folder.is_empty() { "/" } else { folder }))?;
+                self.print_stdout(&format!("{}\n", if folder.is_empty() { "/" } else { folder }))?;
                 0
             }
             "realpath" | "readlink" => {
-                self.out(&format!("{}\n", self.state.absolute_path(first)))?;
+                self.print_stdout(&format!("{}\n", self.state.absolute_path(first)))?;
                 0
             }
             "id" | "whoami" | "uname" | "nproc" => {
@@ -173,7 +173,7 @@ impl Shell<'_> {
                     "nproc" => "4".to_owned(),
                     _ => "Linux".to_owned(),
                 };
-                self.out(&(text + "\n"))?;
+                self.print_stdout(&(text + "\n"))?;
                 0
             }
             "ps" | "pidof" => i32::from(self.state.servers == 0),
@@ -184,20 +184,20 @@ impl Shell<'_> {
 
     fn sleep(&mut self, spans: &[&str]) -> ShellFlow<i32> {
         if spans.is_empty() && self.interactive {
-            return self.err("sleep: missing operand\n").map(|()| 1);
+            return self.print_error("sleep: missing operand\n").map(|()| 1);
         }
         let mut seconds = 0.0;
         for span in spans {
             let Some(number) = parse_seconds(span) else {
-                self.err(&format!("sleep: invalid time interval '{span}'\n"))?;
+                self.print_error(&format!("sleep: invalid time interval '{span}'\n"))?;
                 return Ok(1);
             };
             seconds += number;
         }
         if seconds < MAX_SLEEP_S {
-            self.ask(Syscall::Sleep(Millis((seconds.max(0.0) * 1000.0) as u64)))?;
+            self.syscall(Syscall::Sleep(Millis((seconds.max(0.0) * 1000.0) as u64)))?;
         } else {
-            self.ask(Syscall::Forever)?;
+            self.syscall(Syscall::BlockForever)?;
         }
         Ok(0)
     }
@@ -212,8 +212,8 @@ impl Shell<'_> {
         if name == self.start.hostname && !name.is_empty() {
             return Ok(self.start.addresses.iter().take(1).cloned().collect());
         }
-        match self.ask(Syscall::Resolve(name.to_owned()))? {
-            SyscallResult::Found(Some(addresses)) => {
+        match self.syscall(Syscall::Resolve(name.to_owned()))? {
+            SyscallResult::Resolved(Some(addresses)) => {
                 Ok(addresses.split(' ').map(str::to_owned).collect())
             }
             _ => Ok(Vec::new()),
@@ -236,7 +236,7 @@ impl Shell<'_> {
             if addresses.is_empty() {
                 code = if program == "getent" { 2 } else { 1 };
             } else if program == "nslookup" {
-                self.out("Server:\t\t127.0.0.11\nAddress:\t127.0.0.11#53\n\n")?;
+                self.print_stdout("Server:\t\t127.0.0.11\nAddress:\t127.0.0.11#53\n\n")?;
             }
             for address in addresses {
                 let text = match program {
@@ -251,7 +251,7 @@ impl Shell<'_> {
                     "host" => format!("{name} has address {address}\n"),
                     _ => format!("Name:\t{name}\nAddress: {address}\n"),
                 };
-                self.out(&text)?;
+                self.print_stdout(&text)?;
             }
         }
         // dig exits with 0 even if it finds nothing.
@@ -271,7 +271,7 @@ impl Shell<'_> {
 
     /// Whether a TCP port accepts connections.
     pub(super) fn is_open(&mut self, host: &str, port: u16) -> ShellFlow<bool> {
-        let answer = self.ask(Syscall::Knock { host: host.to_owned(), port })?;
+        let answer = self.syscall(Syscall::ProbePort { host: host.to_owned(), port })?;
         Ok(answer == SyscallResult::Done(true))
     }
 
@@ -281,7 +281,7 @@ impl Shell<'_> {
         for path in paths {
             let inside = format!("{}/", self.state.absolute_path(path));
             if self.state.files.keys().any(|file| file.starts_with(&inside)) {
-                self.err(&format!("mkdir: cannot create directory '{path}': File exists\n"))?;
+                self.print_error(&format!("mkdir: cannot create directory '{path}': File exists\n"))?;
                 code = 1;
             }
             self.state.make_folder(path);
@@ -311,9 +311,9 @@ impl Shell<'_> {
                 .filter(|(path, _)| **path == source || path.starts_with(&inside))
                 .map(|(path, text)| (format!("{to}{}", &path[source.len()..]), text.clone()))
                 .collect();
-            self.spend(all.len())?;
+            self.charge_steps(all.len())?;
             if all.is_empty() && !self.state.is_folder(path) {
-                self.err(&format!("{name}: cannot stat '{path}': No such file or directory\n"))?;
+                self.print_error(&format!("{name}: cannot stat '{path}': No such file or directory\n"))?;
                 code = 1;
             }
             if self.state.is_folder(path) {

@@ -13,7 +13,7 @@ const DATA_FILES: [&str; 3] = [".rdb", ".aof", "appendonly"];
 
 impl Shell<'_> {
     pub(super) fn note_unsupported(&mut self, what: &str) {
-        self.tape
+        self.replay_log
             .observation
             .unsupported
             .get_or_insert_with(|| (self.state.position, what.to_owned()));
@@ -35,8 +35,8 @@ impl Shell<'_> {
                 "slotlab: the script exceeds Slotlab's limit of {max} {unit}\n"
             ))
         };
-        self.state.shown += 1;
-        self.tape.show(self.state.shown, Output::from_parts(OutputStream::Stderr, &[part]));
+        self.state.outputs_shown += 1;
+        self.replay_log.show(self.state.outputs_shown, Output::from_parts(OutputStream::Stderr, &[part]));
     }
 
     /// Takes all of standard input. A pipe from `yes` would never end, so that is reported as a limit.
@@ -61,14 +61,14 @@ impl Shell<'_> {
     /// Removes a file or a folder; false if there is none.
     pub(super) fn remove_path(&mut self, path: &str) -> bool {
         let existed = self.state.remove(path);
-        self.tape.observation.skipped_data_removal |= !existed && is_data_file(path);
+        self.replay_log.observation.skipped_data_removal |= !existed && is_data_file(path);
         existed
     }
 
     /// Notes a path that is missing here, but may exist on a real machine.
     pub(super) fn check_path(&mut self, command: &str, path: &str) {
         if ["rm", "mv", "find"].contains(&command) && matches_data_file(path) {
-            self.tape
+            self.replay_log
                 .observation
                 .data_pattern
                 .get_or_insert((self.state.position.line, path.into()));

@@ -47,8 +47,8 @@ impl Shell<'_> {
             return result;
         }
         state.captures.truncate(before.captures.len());
-        (state.out, state.err, state.calls, state.status) =
-            (before.out, before.err, before.calls, code);
+        (state.stdout, state.stderr, state.call_depth, state.status) =
+            (before.stdout, before.stderr, before.call_depth, code);
         (state.input, state.reads_terminal) = (before.input, before.reads_terminal);
         Ok(())
     }
@@ -89,7 +89,7 @@ impl Shell<'_> {
         if words.is_empty() {
             let all = self.state.environment().into_iter();
             let text: String = all.map(|(name, value)| format!("{name}={value}\n")).collect();
-            self.out(&text)?;
+            self.print_stdout(&text)?;
             self.state.status = 0;
         } else {
             self.call(words)?;
@@ -139,24 +139,24 @@ impl Shell<'_> {
         let mut groups: Vec<&[&str]> = items.chunks(each).collect();
         groups.extend((items.is_empty() && may_be_empty && mark.is_none()).then_some(&[][..]));
         self.state.status = 0;
-        let (mut place, from) = self.tape.enter_part(&mut self.state);
+        let (mut place, from) = self.replay_log.enter_part(&mut self.state);
         for (round, group) in groups.into_iter().enumerate().skip(from) {
             let has_failed = self.state.status != 0;
             let argv = match &mark {
                 Some(mark) => {
                     let marks: usize = command.iter().map(|word| word.matches(mark).count()).sum();
-                    self.spend(1 + marks.saturating_mul(group[0].len()) / 64)?;
+                    self.charge_steps(1 + marks.saturating_mul(group[0].len()) / 64)?;
                     command.iter().map(|word| word.replace(mark, group[0])).collect()
                 }
                 None => {
-                    self.spend(command.len())?;
+                    self.charge_steps(command.len())?;
                     let split = |item: &&str| words_of(item, by_line);
                     command.iter().cloned().chain(group.iter().flat_map(split)).collect::<Vec<_>>()
                 }
             };
             self.call(&argv)?;
             self.state.status = if has_failed || self.state.status != 0 { 123 } else { 0 };
-            self.tape.mark(&mut place, round + 1, &self.state);
+            self.replay_log.save_checkpoint(&mut place, round + 1, &self.state);
         }
         Ok(())
     }

@@ -54,7 +54,7 @@ pub struct ApplicationProcess {
     has_fixed_rate: bool,
     client: ClusterClient,
     /// The sequence number of the current or last write.
-    nth: u32,
+    sequence: u32,
     stage: Stage,
     lists: BTreeMap<String, ListState>,
     effects: VecDeque<ApplicationEffect>,
@@ -72,7 +72,7 @@ enum Stage {
 struct ListState {
     length: Option<i64>,
     /// The number of further pushes during which a read would still include a value whose write got no reply.
-    uncertain_for: u32,
+    uncertain_pushes: u32,
 }
 
 impl ApplicationProcess {
@@ -112,7 +112,7 @@ impl ApplicationProcess {
             spec,
             number,
             has_fixed_rate: false,
-            nth: 0,
+            sequence: 0,
             stage: Stage::Idle,
             lists: BTreeMap::new(),
             effects: VecDeque::new(),
@@ -151,7 +151,7 @@ impl ApplicationProcess {
 
     /// Whether it has made all its calls.
     pub fn is_finished(&self) -> bool {
-        matches!(self.stage, Stage::Idle) && self.spec.count.is_some_and(|count| count <= self.nth)
+        matches!(self.stage, Stage::Idle) && self.spec.count.is_some_and(|count| count <= self.sequence)
     }
 
     /// Changes the address of a seed node, as DNS would.
@@ -184,23 +184,23 @@ impl ApplicationProcess {
         if self.is_finished() {
             return;
         }
-        if self.nth == self.spec.workload.key().map_or(MAX_LIST_WRITES, |_| MAX_KEY_WRITES) {
+        if self.sequence == self.spec.workload.key().map_or(MAX_LIST_WRITES, |_| MAX_KEY_WRITES) {
             return self.effects.push_back(ApplicationEffect::Exit);
         }
-        self.nth += 1;
+        self.sequence += 1;
         let (name, key, value) = match &self.spec.workload {
             WorkloadKind::Lists { keys, seed } => {
-                let turn = u64::from(self.nth) + Rng::new(*seed, 0).next_u64() % 1024;
-                ("RPUSH", format!("app{}:{}", self.number, turn % u64::from(*keys)), Some(self.nth))
+                let turn = u64::from(self.sequence) + Rng::new(*seed, 0).next_u64() % 1024;
+                ("RPUSH", format!("app{}:{}", self.number, turn % u64::from(*keys)), Some(self.sequence))
             }
-            WorkloadKind::Push(key) => ("RPUSH", key.clone(), Some(self.nth)),
-            WorkloadKind::Set(key) => ("SET", key.clone(), Some(self.nth)),
+            WorkloadKind::Push(key) => ("RPUSH", key.clone(), Some(self.sequence)),
+            WorkloadKind::Set(key) => ("SET", key.clone(), Some(self.sequence)),
             WorkloadKind::Incr(key) => ("INCR", key.clone(), None),
         };
         let words = [Bytes::from(name), key.clone().into()].into_iter();
         let command = Argv::new(words.chain(value.map(|value| value.to_string().into())));
         self.stage = Stage::Writing { key, sent_at: now };
-        self.call(now, command, Some(self.nth));
+        self.call(now, command, Some(self.sequence));
     }
 
     fn call(&mut self, now: Time, command: Argv, nth: Option<u32>) {
@@ -217,15 +217,15 @@ impl ApplicationProcess {
             CallResult::Ok { .. } => Millis(interval.0.saturating_sub(now.since(sent_at).0).max(1)),
             CallResult::Rejected(_) | CallResult::Unknown(_) => interval.max(WRITER_BACKOFF),
         };
-        let (came, error) = match result {
-            CallResult::Ok { moved: 0, asked: 0, .. } => (WriteOutcome::Fine, None),
-            CallResult::Ok { moved, asked, .. } => {
+        let (outcome, error) = match result {
+            CallResult::Ok { moved_redirects: 0, ask_redirects: 0, .. } => (WriteOutcome::Acknowledged, None),
+            CallResult::Ok { moved_redirects: moved, ask_redirects: asked, .. } => {
                 (WriteOutcome::Redirected { moved, asked }, None)
             }
             CallResult::Rejected(error) => (WriteOutcome::Refused(error.clone()), Some(error)),
             CallResult::Unknown(error) => (WriteOutcome::NoAnswer, error),
         };
-        let write = Write { nth: self.nth, slot: Slot::of(key.as_bytes()), key, sent_at, came };
+        let write = Write { sequence: self.sequence, slot: Slot::of(key.as_bytes()), key, sent_at, outcome };
         self.effects.push_back(ApplicationEffect::Returned(Some(write), error));
         let Some(key) = read else { return self.pause(pause) };
         self.call(now, format!("LRANGE {key} -{READ_LEN} -1").as_str().into(), None);
@@ -239,17 +239,17 @@ impl ApplicationProcess {
         }
         let list = self.lists.entry(key.to_owned()).or_default();
         if let CallResult::Unknown(_) = result {
-            list.uncertain_for = READ_LEN;
+            list.uncertain_pushes = READ_LEN;
         }
         let CallResult::Ok { reply: Reply::Int(length), .. } = *result else { return false };
-        list.uncertain_for = list.uncertain_for.saturating_sub(1);
+        list.uncertain_pushes = list.uncertain_pushes.saturating_sub(1);
         let is_expected = list.length.replace(length).is_none_or(|before| before + 1 == length);
-        !is_expected || 0 < list.uncertain_for
+        !is_expected || 0 < list.uncertain_pushes
     }
 
     fn on_read(&mut self, key: String, result: &CallResult) {
         if let CallResult::Ok { .. } = result {
-            self.lists.entry(key).or_default().uncertain_for = 0;
+            self.lists.entry(key).or_default().uncertain_pushes = 0;
         }
         self.effects.push_back(ApplicationEffect::Returned(None, None));
         self.pause(self.spec.interval);

@@ -33,7 +33,7 @@ pub struct KeyProcess {
     client: ClusterClient,
     source: Source,
     effects: VecDeque<ApplicationEffect>,
-    ended: Vec<(CallId, CallEnd)>,
+    ended_calls: Vec<(CallId, CallEnd)>,
 }
 
 #[derive(Clone, Debug)]
@@ -63,7 +63,7 @@ impl KeyProcess {
             client: ClusterClient::new(policy, seeds, &access.credentials, rng),
             source,
             effects: VecDeque::new(),
-            ended: Vec::new(),
+            ended_calls: Vec::new(),
         }
     }
 
@@ -81,9 +81,9 @@ impl KeyProcess {
             self.effects.push_back(ApplicationEffect::Client(effect));
         }
         if let Source::Adding(writer) = &mut self.source {
-            self.client.ended.iter().for_each(|(_, end)| writer.progress.count(end));
+            self.client.ended_calls.iter().for_each(|(_, end)| writer.progress.count(end));
         }
-        self.ended.append(&mut self.client.ended);
+        self.ended_calls.append(&mut self.client.ended_calls);
     }
 
     /// Takes the oldest output. Only calls that belong in the history are announced.
@@ -93,7 +93,7 @@ impl KeyProcess {
 
     /// Takes the calls that have ended.
     pub fn take_ended(&mut self) -> Vec<(CallId, CallEnd)> {
-        std::mem::take(&mut self.ended)
+        std::mem::take(&mut self.ended_calls)
     }
 
     /// Whether a call is open.

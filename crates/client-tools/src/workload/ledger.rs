@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 
 /// A value that was pushed, and whether the push was acknowledged.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) struct Written {
+pub(super) struct WrittenValue {
     value: u32,
     acknowledged: bool,
 }
@@ -16,7 +16,7 @@ pub(super) struct Written {
 /// Everything that was pushed and not refused.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(super) struct WriteLedger {
-    lists: BTreeMap<u32, Vec<Written>>,
+    lists: BTreeMap<u32, Vec<WrittenValue>>,
 }
 
 /// An acknowledged value that is missing from its list.
@@ -34,20 +34,20 @@ pub struct Findings {
     /// The number of lists that were read.
     pub lists: u32,
     /// The number of acknowledged values that are present.
-    pub kept: u32,
+    pub present: u32,
     /// The acknowledged values that are missing.
     pub lost: Vec<Loss>,
     /// The number of values that are present although their write got no reply.
-    pub unsure_kept: u32,
+    pub unacknowledged_present: u32,
     /// The number of values that are duplicated, out of order or unexpected.
-    pub strange: u32,
+    pub unexpected: u32,
     /// The number of lists that could not be read.
     pub unreadable: u32,
 }
 
 impl WriteLedger {
-    pub(super) fn note(&mut self, key: u32, value: u32, acknowledged: bool) {
-        self.lists.entry(key).or_default().push(Written { value, acknowledged });
+    pub(super) fn record(&mut self, key: u32, value: u32, acknowledged: bool) {
+        self.lists.entry(key).or_default().push(WrittenValue { value, acknowledged });
     }
     /// How many values were acknowledged, and how many may have been written.
     pub(super) fn counts(&self) -> (u32, u32) {
@@ -56,21 +56,21 @@ impl WriteLedger {
         (acknowledged as u32, (all().count() - acknowledged) as u32)
     }
     /// The key number and written values of the list with this index, in key order.
-    pub(super) fn list(&self, place: usize) -> Option<(u32, &[Written])> {
+    pub(super) fn list(&self, place: usize) -> Option<(u32, &[WrittenValue])> {
         self.lists.iter().nth(place).map(|(key, list)| (*key, list.as_slice()))
     }
 }
 
 impl Findings {
     /// Compares the values found in a list with those that were written, and adds the results.
-    pub(super) fn compare(&mut self, key: &str, written: &[Written], found: &[Reply]) {
+    pub(super) fn compare(&mut self, key: &str, written: &[WrittenValue], found: &[Reply]) {
         self.lists += 1;
         let mut next = 0;
         let mut here = vec![false; written.len()];
         for value in found {
             let place = written[next..].iter().position(|w| is_value(value, w.value));
             let Some(place) = place.map(|ahead| next + ahead) else {
-                self.strange += 1;
+                self.unexpected += 1;
                 continue;
             };
             here[place] = true;
@@ -78,11 +78,11 @@ impl Findings {
         }
         for (written, here) in written.iter().zip(here) {
             match (written.acknowledged, here) {
-                (true, true) => self.kept += 1,
+                (true, true) => self.present += 1,
                 (true, false) => {
                     self.lost.push(Loss { key: key.to_owned(), value: written.value });
                 }
-                (false, true) => self.unsure_kept += 1,
+                (false, true) => self.unacknowledged_present += 1,
                 (false, false) => {}
             }
         }
@@ -98,8 +98,8 @@ mod tests {
     use super::*;
 
     fn check(written: &[(u32, bool)], found: &[&str]) -> Findings {
-        let books: Vec<Written> =
-            written.iter().map(|&(value, acknowledged)| Written { value, acknowledged }).collect();
+        let books: Vec<WrittenValue> =
+            written.iter().map(|&(value, acknowledged)| WrittenValue { value, acknowledged }).collect();
         let found: Vec<Reply> = found.iter().map(|value| Reply::bulk(value.to_string())).collect();
         let mut findings = Findings::default();
         findings.compare("k", &books, &found);
@@ -109,21 +109,21 @@ mod tests {
     #[test]
     fn an_acknowledged_write_that_is_missing_is_lost() {
         let findings = check(&[(1, true), (2, true), (3, true)], &["1", "3"]);
-        assert_eq!((findings.kept, findings.strange), (2, 0));
+        assert_eq!((findings.present, findings.unexpected), (2, 0));
         assert_eq!(findings.lost, [Loss { key: "k".into(), value: 2 }]);
     }
 
     #[test]
     fn an_unanswered_write_may_be_present_or_absent() {
         let findings = check(&[(1, true), (2, false), (3, false)], &["1", "3"]);
-        assert_eq!((findings.kept, findings.unsure_kept, findings.strange), (1, 1, 0));
+        assert_eq!((findings.present, findings.unacknowledged_present, findings.unexpected), (1, 1, 0));
         assert!(findings.lost.is_empty());
     }
 
     #[test]
     fn duplicated_reordered_and_unknown_writes_are_flagged() {
-        assert_eq!(check(&[(1, true)], &["1", "1"]).strange, 1);
-        assert_eq!(check(&[(1, true), (2, true)], &["2", "1"]).strange, 1);
-        assert_eq!(check(&[(1, true)], &["1", "7"]).strange, 1);
+        assert_eq!(check(&[(1, true)], &["1", "1"]).unexpected, 1);
+        assert_eq!(check(&[(1, true), (2, true)], &["2", "1"]).unexpected, 1);
+        assert_eq!(check(&[(1, true)], &["1", "7"]).unexpected, 1);
     }
 }

@@ -45,11 +45,11 @@ pub enum Report {
         acknowledged: u32,
         /// The number of writes whose connection was lost before the reply. They may have been
         /// applied.
-        unsure: u32,
+        unacknowledged: u32,
         /// The number of writes that were rejected, or abandoned after repeated retries.
         refused: u32,
         /// The redirections, retries and connection failures during the writes.
-        detours: RetryStats,
+        retry_stats: RetryStats,
     },
     /// The lists were read back and compared with what was written.
     Checked(Findings),
@@ -79,16 +79,16 @@ enum Stage {
     /// Pushes this value to this list.
     Push { key: u32, value: u32, command: Argv },
     /// Sleeps between two writes.
-    Rest,
+    Sleep,
     /// Waits for the word `check`.
     Wait,
     /// Reads back the list with the index `place` among those that it wrote to.
-    Read { place: usize, tries: u32, findings: Findings },
+    Read { list_index: usize, tries: u32, findings: Findings },
 }
 
 impl Workload {
     /// Creates a workload whose seed node is at `door`. `number` makes its list names unique.
-    pub fn new(load: &Load, number: u32, door: SocketAddrV4) -> Workload {
+    pub fn new(load: &Load, number: u32, entry_node: SocketAddrV4) -> Workload {
         let rng = Rng::new(load.seed, WORKLOAD_STREAM);
         Workload {
             load: load.clone(),
@@ -97,8 +97,8 @@ impl Workload {
             pushed: 0,
             refused: 0,
             ledger: WriteLedger::default(),
-            client: ClusterClient::new(&built_in::LOAD, vec![door.into()], &[], rng),
-            stage: Stage::Rest,
+            client: ClusterClient::new(&built_in::LOAD, vec![entry_node.into()], &[], rng),
+            stage: Stage::Sleep,
             awaited: None,
             reports: Vec::new(),
         }
@@ -111,12 +111,12 @@ impl Workload {
     pub fn resume(&mut self, now: Time, answer: CliAnswer) -> CliStep {
         match (self.awaited.take(), &self.stage, answer) {
             (Some(awaited), _, answer) => self.client.handle(now, awaited.input(answer)),
-            (None, Stage::Rest, _) => self.stage = self.next_push(now),
+            (None, Stage::Sleep, _) => self.stage = self.next_push(now),
             (None, _, CliAnswer::Line(Some(line))) if &line[..] == CHECK => {
                 self.stage = self.read(now, 0, 1, Findings::default());
             }
             (None, _, CliAnswer::Line(Some(_))) => {}
-            (None, ..) => return CliStep { printed: Vec::new(), then: StepOutcome::Exit(0) },
+            (None, ..) => return CliStep { output: Vec::new(), outcome: StepOutcome::Exit(0) },
         }
         while let Some(result) = self.client.result.take() {
             self.stage = self.on_result(now, result);
@@ -124,10 +124,10 @@ impl Workload {
         let (awaited, request) = self.client.effects.drain(..).find_map(Awaited::request).unzip();
         self.awaited = awaited;
         let request = request.unwrap_or_else(|| match self.stage {
-            Stage::Rest => Request::Sleep(self.load.every),
+            Stage::Sleep => Request::Sleep(self.load.interval),
             _ => Request::ReadLine { prompt: PROMPT.into() },
         });
-        CliStep { printed: Vec::new(), then: StepOutcome::Ask(request) }
+        CliStep { output: Vec::new(), outcome: StepOutcome::Request(request) }
     }
     /// The write that it is carrying out.
     pub fn command(&self) -> Option<&Argv> {
@@ -152,7 +152,7 @@ impl Workload {
     fn on_result(&mut self, now: Time, result: CallResult) -> Stage {
         match std::mem::replace(&mut self.stage, Stage::Wait) {
             Stage::Push { key, value, .. } => self.on_pushed(key, value, &result),
-            Stage::Read { place, tries, mut findings } => {
+            Stage::Read { list_index: place, tries, mut findings } => {
                 match (result, self.ledger.list(place)) {
                     (CallResult::Unknown(_), _) if tries < READ_ATTEMPTS => {
                         return self.read(now, place, tries + 1, findings);
@@ -164,23 +164,23 @@ impl Workload {
                 }
                 self.read(now, place + 1, 1, findings)
             }
-            stage @ (Stage::Rest | Stage::Wait) => stage,
+            stage @ (Stage::Sleep | Stage::Wait) => stage,
         }
     }
 
     fn on_pushed(&mut self, key: u32, value: u32, result: &CallResult) -> Stage {
         match result {
-            CallResult::Ok { .. } => self.ledger.note(key, value, true),
+            CallResult::Ok { .. } => self.ledger.record(key, value, true),
             CallResult::Rejected(_) => self.refused += 1,
-            CallResult::Unknown(_) => self.ledger.note(key, value, false),
+            CallResult::Unknown(_) => self.ledger.record(key, value, false),
         }
         self.pushed += 1;
         if self.pushed == self.load.writes {
             let (acknowledged, unsure) = self.ledger.counts();
-            let (refused, detours) = (self.refused, self.client.detours);
+            let (refused, detours) = (self.refused, self.client.retry_stats);
             self.reports.push(Report::Written { acknowledged, unsure, refused, detours });
         }
-        Stage::Rest
+        Stage::Sleep
     }
 
     fn read(&mut self, now: Time, place: usize, tries: u32, findings: Findings) -> Stage {

@@ -6,7 +6,7 @@ use slotlab_common::primitives::{Slot, Time};
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Write {
     /// The write's sequence number, from 1, which is also the value written.
-    pub nth: u32,
+    pub sequence: u32,
     /// The key.
     pub key: String,
     /// The key's hash slot.
@@ -14,20 +14,20 @@ pub struct Write {
     /// The time at which the application began the write.
     pub sent_at: Time,
     /// The outcome.
-    pub came: WriteOutcome,
+    pub outcome: WriteOutcome,
 }
 
 /// The outcome of a [`Write`].
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum WriteOutcome {
     /// The write was acknowledged without a redirection.
-    Fine,
+    Acknowledged,
     /// The write was acknowledged after one or more redirections.
     Redirected {
         /// The number of `MOVED` replies.
-        moved: u32,
+        moved_redirects: u32,
         /// The number of `ASK` replies.
-        asked: u32,
+        ask_redirects: u32,
     },
     /// The write failed with this error reply or connection error, such as `CLUSTERDOWN ...`.
     Refused(String),

@@ -1,7 +1,7 @@
 //! Loads the locale files, and parses them once for each language.
 //!
 //! Native builds have the files compiled in. The page fetches only the language in use, beginning with the messages
-//! that its first minute needs. In wasm, [`fetch_with`] must be called before any message is formatted.
+//! that its first minute needs. In wasm, [`set_fetcher`] must be called before any message is formatted.
 
 use super::{Lang, particle};
 use fluent_bundle::FluentResource;
@@ -52,7 +52,7 @@ static FETCH: OnceLock<fn(&str) -> String> = OnceLock::new();
 
 /// Sets the function that fetches a bundle's source, by its name in [`built_in`], when it is first needed. Only the
 /// first call has an effect.
-pub fn fetch_with(fetch: fn(&str) -> String) {
+pub fn set_fetcher(fetch: fn(&str) -> String) {
     FETCH.get_or_init(|| fetch);
 }
 
@@ -70,14 +70,14 @@ static BUNDLES: [[OnceLock<Bundle>; 2]; Lang::ALL.len()] =
     [const { [const { OnceLock::new() }; 2] }; Lang::ALL.len()];
 
 /// The bundle that has this id, if any has.
-pub(super) fn of(lang: Lang, id: &str) -> Option<&'static Bundle> {
+pub(super) fn bundle_for(lang: Lang, id: &str) -> Option<&'static Bundle> {
     let texts = BUNDLES[lang as usize].iter().zip(NAMES[lang as usize]);
     let mut bundles = texts.map(|(bundle, name)| bundle.get_or_init(|| parse(lang, name)));
     bundles.find(|bundle| bundle.has_message(id))
 }
 
 /// All languages, with the already loaded ones first. A caller that tries them in order may avoid fetching the rest.
-pub fn nearest_first() -> impl Iterator<Item = Lang> {
+pub fn loaded_first() -> impl Iterator<Item = Lang> {
     let (here, away): (Vec<_>, Vec<_>) =
         Lang::ALL.into_iter().partition(|lang| BUNDLES[*lang as usize][0].get().is_some());
     here.into_iter().chain(away)

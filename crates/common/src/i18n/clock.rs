@@ -6,7 +6,7 @@ use crate::primitives::Time;
 
 /// The seconds from `zero` to `at`, such as `7.200`, or `−3.100` before zero.
 pub fn seconds(zero: Time, at: Time) -> String {
-    let (sign, micros) = since(zero, at);
+    let (sign, micros) = signed_offset(zero, at);
     format!("{sign}{}.{:03}", micros / 1_000_000, micros / 1000 % 1000)
 }
 
@@ -16,6 +16,6 @@ pub fn moment(lang: Lang, zero: Time, at: Time) -> String {
 }
 
 /// The sign of `at` relative to `zero`, and its distance from `zero` in microseconds.
-pub fn since(zero: Time, at: Time) -> (&'static str, u64) {
+pub fn signed_offset(zero: Time, at: Time) -> (&'static str, u64) {
     if at < zero { ("−", zero.micros_since(at)) } else { ("", at.micros_since(zero)) }
 }

@@ -5,7 +5,7 @@
 //! name.
 
 use super::{Arg, Lang, text};
-use crate::model::Fact;
+use crate::model::ServerEvent;
 use crate::model::fact::Denial;
 use crate::primitives::NodeId;
 use serde_json::{Map, Value};
@@ -16,13 +16,13 @@ const ENUM_FIELDS: &[&str] = &["why", "role", "mode", "from", "class"];
 /// The sentence for an event on the node `who`. `names` gives the name of a node.
 ///
 /// `7002 marks 7001 FAIL: 2 masters report it, 2 needed`
-pub fn fact(lang: Lang, who: &str, fact: &Fact, names: &dyn Fn(NodeId) -> String) -> String {
+pub fn server_event(lang: Lang, who: &str, fact: &ServerEvent, names: &dyn Fn(NodeId) -> String) -> String {
     let value = serde_json::to_value(fact).expect("facts are plain data");
     sentence(lang, "fact", who, &value, names)
 }
 
 /// The reason why a master denied its vote, as part of a sentence.
-pub fn why(lang: Lang, who: &str, denial: &Denial) -> String {
+pub fn denial_reason(lang: Lang, who: &str, denial: &Denial) -> String {
     let value = serde_json::to_value(denial).expect("facts are plain data");
     sentence(lang, "why", who, &value, &|id| id.to_string())
 }
@@ -48,7 +48,7 @@ fn sentence(
     for (name, field) in fields {
         args.push((name.as_str(), argument(lang, who, name, field, names)));
     }
-    text(lang, &format!("{prefix}-{}", kebab(variant)), &args)
+    text(lang, &format!("{prefix}-{}", kebab_case(variant)), &args)
 }
 
 fn argument(
@@ -77,7 +77,7 @@ fn argument(
 }
 
 /// `FailHeard` as `fail-heard`.
-fn kebab(camel: &str) -> String {
+fn kebab_case(camel: &str) -> String {
     let mut out = String::with_capacity(camel.len() + 4);
     for (i, c) in camel.chars().enumerate() {
         if c.is_ascii_uppercase() && i != 0 {

@@ -14,9 +14,9 @@ mod fact;
 mod particle;
 mod upload;
 
-pub use bundle::{built_in, fetch_with, ids, nearest_first};
-pub use clock::{moment, seconds, since};
-pub use fact::{fact, why};
+pub use bundle::{built_in, set_fetcher, ids, loaded_first};
+pub use clock::{moment, seconds, signed_offset};
+pub use fact::{server_event, denial_reason};
 pub use upload::upload_error;
 
 use crate::primitives::{Time, summary};
@@ -112,7 +112,7 @@ pub fn word(lang: Lang, id: &str) -> String {
 /// attribute of `id`.
 pub fn text(lang: Lang, id: &str, args: &[(&str, Arg)]) -> String {
     let (name, part) = id.split_once('.').map_or((id, None), |(name, part)| (name, Some(part)));
-    let Some(bundle) = bundle::of(lang, name) else { return id.to_owned() };
+    let Some(bundle) = bundle::bundle_for(lang, name) else { return id.to_owned() };
     let pattern = bundle.get_message(name).and_then(|message| match part {
         None => message.value(),
         Some(part) => message.get_attribute(part).map(|attribute| attribute.value()),

@@ -7,7 +7,7 @@ use fluent_bundle::{FluentArgs, FluentValue};
 /// JOSA(word, form after a consonant, form after a vowel): the word with the right form.
 pub(super) fn josa<'a>(positional: &[FluentValue<'a>], _: &FluentArgs<'_>) -> FluentValue<'a> {
     let [word, closed, open] = positional else { return FluentValue::Error };
-    let (word, closed, open) = (plain(word), plain(closed), plain(open));
+    let (word, closed, open) = (value_text(word), value_text(closed), value_text(open));
     // `으로`, unlike the others, is `로` after ㄹ too.
     let form = match last_sound(&word) {
         Sound::Vowel => &open,
@@ -17,7 +17,7 @@ pub(super) fn josa<'a>(positional: &[FluentValue<'a>], _: &FluentArgs<'_>) -> Fl
     FluentValue::from(format!("{word}{form}"))
 }
 
-fn plain(value: &FluentValue<'_>) -> String {
+fn value_text(value: &FluentValue<'_>) -> String {
     match value {
         FluentValue::String(text) => text.to_string(),
         FluentValue::Number(number) => number.as_string().into_owned(),
@@ -56,7 +56,7 @@ mod tests {
         let write = |word: &'static str, forms: [&'static str; 2]| {
             let [closed, open] = forms;
             let args = [word.into(), closed.into(), open.into()];
-            plain(&josa(&args, &FluentArgs::new()))
+            value_text(&josa(&args, &FluentArgs::new()))
         };
         let subjects = ["7001", "7002", "7003", "7004", "7005", "7006"];
         let written = subjects.map(|port| write(port, ["이", "가"]));

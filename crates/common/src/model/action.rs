@@ -42,37 +42,37 @@ pub enum Place {
 
 /// A set of places: the sources or destinations that a network [`Rule`] matches.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
-pub enum Group {
+pub enum PlaceSet {
     /// The host and every container.
     Everyone,
     /// Only the listed places.
-    These(Vec<Place>),
+    #[serde(rename = "These")] Only(Vec<Place>),
     /// Every place except those listed.
     AllBut(Vec<Place>),
 }
 
-impl Group {
+impl PlaceSet {
     /// The group of exactly these containers.
-    pub fn of(containers: impl IntoIterator<Item = ContainerIx>) -> Group {
-        Group::These(containers.into_iter().map(Place::Container).collect())
+    pub fn of(containers: impl IntoIterator<Item = ContainerIx>) -> PlaceSet {
+        PlaceSet::Only(containers.into_iter().map(Place::Container).collect())
     }
     /// The group of the host and every container except these.
-    pub fn all_but(containers: impl IntoIterator<Item = ContainerIx>) -> Group {
-        Group::AllBut(containers.into_iter().map(Place::Container).collect())
+    pub fn all_but(containers: impl IntoIterator<Item = ContainerIx>) -> PlaceSet {
+        PlaceSet::AllBut(containers.into_iter().map(Place::Container).collect())
     }
     /// Whether the group contains `place`.
     pub fn has(&self, place: Place) -> bool {
         match self {
-            Group::Everyone => true,
-            Group::These(places) => places.contains(&place),
-            Group::AllBut(places) => !places.contains(&place),
+            PlaceSet::Everyone => true,
+            PlaceSet::Only(places) => places.contains(&place),
+            PlaceSet::AllBut(places) => !places.contains(&place),
         }
     }
 }
 
 /// What happens to packets that a rule matches.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
-pub enum Verdict {
+pub enum RuleEffect {
     /// Packets are silently dropped, and the sender keeps retransmitting.
     Drop,
     /// Packets are rejected with ICMP, as by iptables's default `REJECT`. New connections are
@@ -92,13 +92,13 @@ pub enum Verdict {
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub struct Rule {
     /// The sources to match.
-    pub from: Group,
+    pub from: PlaceSet,
     /// The destinations to match.
-    pub to: Group,
+    pub to: PlaceSet,
     /// Matches only connections to this port; `None` matches both the client port and the bus port.
     pub port: Option<Port>,
     /// What happens to matching packets.
-    pub verdict: Verdict,
+    pub verdict: RuleEffect,
     /// Whether packets in the other direction are matched too.
     pub both_ways: bool,
 }
@@ -160,10 +160,10 @@ pub enum Action {
         change: ClockChange,
     },
     /// Creates and starts an empty server, without joining it to the cluster. See
-    /// [`Spec::add_beside`](crate::model::Spec::add_beside).
+    /// [`Spec::add_server_like`](crate::model::Spec::add_beside).
     AddServer {
         /// The server whose configuration is copied.
-        like: ContainerIx,
+        template: ContainerIx,
     },
     /// Kills servers, and starts each at an unused IP address. See [`Action::new_address`].
     NewAddress(NewAddress),
@@ -171,7 +171,7 @@ pub enum Action {
     /// Adds a network rule. [`Action::partition`] builds the rule for a partition.
     Rule(Rule),
     /// Removes the most recently added network rule that equals this one.
-    Lift(Rule),
+    RemoveRule(Rule),
     /// Removes all network rules.
     Heal,
     /// Sets the network's normal latency.
@@ -272,7 +272,7 @@ pub enum Action {
         bytes: Bytes,
     },
     /// Reports that an external client's socket has accepted some of the reply bytes.
-    Took {
+    BytesAccepted {
         /// The client that [`Action::Dial`] created.
         client: ClientId,
         /// The number of bytes accepted.
@@ -284,7 +284,7 @@ pub enum Action {
         /// Where the client runs.
         at: Place,
         /// The server that the client connects to first.
-        door: ContainerIx,
+        entry_node: ContainerIx,
         /// The workload's parameters.
         load: Load,
     },
@@ -329,7 +329,7 @@ pub enum ClockChange {
     /// Makes the clock run fast by this many parts per million, or slow if negative.
     Drift(i32),
     /// Restores the correct time and removes any drift.
-    Right,
+    #[serde(rename = "Right")] Reset,
 }
 
 /// How a [`Action::Script`] runs.
@@ -381,7 +381,7 @@ impl Action {
             | Self::Clock { .. }
             | Self::AddServer { .. }
             | Self::NewAddress(_) => ActionCategory::Container,
-            Self::Rule(_) | Self::Lift(_) | Self::Heal => ActionCategory::NetworkRule,
+            Self::Rule(_) | Self::RemoveRule(_) | Self::Heal => ActionCategory::NetworkRule,
             Self::Latency(_)
             | Self::DropPacket(_)
             | Self::DelayPacket(..)
@@ -398,7 +398,7 @@ impl Action {
             | Self::AddKeys { .. }
             | Self::CancelAddKeys
             | Self::SetTraffic { .. } => ActionCategory::Workload,
-            Self::Dial { .. } | Self::Bytes { .. } | Self::Took { .. } | Self::CloseClient(_) => {
+            Self::Dial { .. } | Self::Bytes { .. } | Self::BytesAccepted { .. } | Self::CloseClient(_) => {
                 ActionCategory::Connection
             }
             Self::Interrupt(_)
@@ -438,7 +438,7 @@ impl Action {
             | Action::LoseDisk(ix)
             | Action::Clock { node: ix, .. }
             | Action::Remove { node: ix, .. }
-            | Action::AddServer { like: ix }
+            | Action::AddServer { template: ix }
             | Action::Command { node: ix, .. } => Some(*ix),
             Action::LosePower(all) => all.first().copied(),
             Action::OpenClient { at, .. }
@@ -452,7 +452,7 @@ impl Action {
             | Action::StartLoad { at, .. }
             | Action::StartApplication { at, .. } => within(at),
             Action::Rule(_)
-            | Action::Lift(_)
+            | Action::RemoveRule(_)
             | Action::Heal
             | Action::NewAddress(_)
             | Action::Pin(_)
@@ -467,7 +467,7 @@ impl Action {
             | Action::CloseClient(_)
             | Action::Dial { .. }
             | Action::Bytes { .. }
-            | Action::Took { .. } => None,
+            | Action::BytesAccepted { .. } => None,
         }
     }
 }

@@ -26,16 +26,16 @@ impl Spec {
     /// published if those of `like` are.
     ///
     /// Returns `None` if `like` is not a server, or if no port or address is free.
-    pub fn add_beside(&mut self, like: ContainerIx) -> Option<ContainerIx> {
+    pub fn add_server_like(&mut self, like: ContainerIx) -> Option<ContainerIx> {
         let mut model = self.container(like)?.clone();
         Variables::update(&mut model.variables, |it| (it.listed_address, it.listed) = (None, None));
         let Program::Server(server) = &model.program else { return None };
         let ix = ContainerIx(u16::try_from(self.containers.len()).ok()?);
-        let shared = self.is_shared(like);
-        let port = if shared { self.next_port()? } else { self.usual_port(server.config.port)? };
+        let shared = self.shares_namespace(like);
+        let port = if shared { self.next_port()? } else { self.choose_port(server.config.port)? };
         let (service, name) = self.fresh_name(&model, port);
         let home = if shared {
-            Home { namespace: model.namespace, address: None }
+            ServerLocation { namespace: model.namespace, address: None }
         } else {
             self.add_namespace(&model, ix, [&service, &name])?
         };
@@ -50,15 +50,15 @@ impl Spec {
             depends_on: Vec::new(),
             restart: model.restart,
             program: Program::Server(Box::new(server)),
-            inside: None,
-            down: false,
+            parent: None,
+            starts_stopped: false,
             variables: model.variables,
         });
         Some(ix)
     }
 
     /// Whether a server shares its network namespace with another server, or uses the host's.
-    fn is_shared(&self, like: ContainerIx) -> bool {
+    fn shares_namespace(&self, like: ContainerIx) -> bool {
         let home = self.container(like).map(|container| container.namespace);
         let owner = home.and_then(|ix| self.namespaces.get(usize::from(ix.0))?.owner);
         let neighbours = self.servers().filter(|(ix, _)| {
@@ -76,7 +76,7 @@ impl Spec {
                     .iter()
                     .any(|own| [port, port + 10_000].contains(own))
             });
-            used || self.published().any(|publish| publish.host_port == port)
+            used || self.published_ports().any(|publish| publish.host_port == port)
         };
         let highest = self.servers().map(|(_, server)| server.config.port).max()?;
         let above = highest.saturating_add(1)..=LAST_PORT;
@@ -84,19 +84,19 @@ impl Spec {
     }
 
     /// `port` if all servers use it, or else the next free port.
-    fn usual_port(&self, port: u16) -> Option<u16> {
+    fn choose_port(&self, port: u16) -> Option<u16> {
         let same = self.servers().all(|(_, server)| server.config.port == port);
         if same { Some(port) } else { self.next_port() }
     }
 
-    fn published(&self) -> impl Iterator<Item = &Publish> {
+    fn published_ports(&self) -> impl Iterator<Item = &Publish> {
         self.namespaces.iter().flat_map(|namespace| &namespace.published)
     }
 
     /// The service and container names of a new server: the servers' common prefix with the next number. Servers
     /// without Docker are named by their port.
     fn fresh_name(&self, model: &Container, port: u16) -> (String, String) {
-        if self.is_plain() {
+        if self.is_host_only() {
             let ip = model.name.rsplit_once(':').map_or("127.0.0.1", |(ip, _)| ip);
             let name = format!("{ip}:{port}");
             let by_port = model.service.parse::<u16>().is_ok();
@@ -104,7 +104,7 @@ impl Spec {
         }
         let services: Vec<&str> =
             self.servers().filter_map(|(ix, _)| Some(&*self.container(ix)?.service)).collect();
-        let stem = stem(&services);
+        let stem = common_prefix(&services);
         let first = services.len() + 1;
         let free = |service: &String| self.find(service).is_none();
         let numbered = (first..).map(|number| format!("{stem}-{number}"));
@@ -120,9 +120,9 @@ impl Spec {
         model: &Container,
         ix: ContainerIx,
         names: [&str; 2],
-    ) -> Option<Home> {
+    ) -> Option<ServerLocation> {
         let home = self.namespaces.get(usize::from(model.namespace.0))?;
-        let (theirs, drawn) = (home.addresses.clone(), home.drawn.clone());
+        let (theirs, drawn) = (home.addresses.clone(), home.dynamic_networks.clone());
         let next = |&(net, ip): &(NetworkIx, Ipv4Addr)| Some((net, self.next_address(net, ip)?));
         let addresses: Option<Vec<(NetworkIx, Ipv4Addr)>> = theirs.iter().map(next).collect();
         let addresses = addresses?;
@@ -137,8 +137,8 @@ impl Spec {
         names.dedup();
         let namespace = NamespaceIx(u16::try_from(self.namespaces.len()).ok()?);
         let published = Vec::new();
-        self.namespaces.push(Namespace { owner: Some(ix), addresses, drawn, published, names });
-        Some(Home { namespace, address })
+        self.namespaces.push(Namespace { owner: Some(ix), addresses, dynamic_networks: drawn, published, names });
+        Some(ServerLocation { namespace, address })
     }
 
     /// The first free address after `ip` in a network.
@@ -165,7 +165,7 @@ impl Spec {
         [(config.port, port), (config.bus_port(), port.saturating_add(bus))].map(|(old, new)| {
             let theirs = &self.namespaces.get(usize::from(model.namespace.0))?.published;
             let publish = *theirs.iter().find(|publish| publish.container_port == old)?;
-            let taken = |host: u16| self.published().any(|other| other.host_port == host);
+            let taken = |host: u16| self.published_ports().any(|other| other.host_port == host);
             let wanted = if publish.host_port == old { new } else { publish.host_port };
             let host_port = (wanted..u16::MAX).find(|&host| !taken(host))?;
             let namespace = self.namespaces.get_mut(usize::from(home.0))?;
@@ -176,7 +176,7 @@ impl Spec {
 }
 
 /// The network location of the new server.
-struct Home {
+struct ServerLocation {
     namespace: NamespaceIx,
     /// The model's address and the new server's, if it gets its own.
     address: Option<(Ipv4Addr, Ipv4Addr)>,
@@ -188,7 +188,7 @@ impl Server {
         &mut self,
         model: &Container,
         port: u16,
-        home: &Home,
+        home: &ServerLocation,
         published: [Option<(u16, u16)>; 2],
         service: &str,
     ) {
@@ -240,7 +240,7 @@ impl Config {
 }
 
 /// The common prefix of the names, up to the last hyphen before their numbers. `redis` if there is none.
-fn stem(names: &[&str]) -> String {
+fn common_prefix(names: &[&str]) -> String {
     let Some((first, rest)) = names.split_first() else { return "redis".into() };
     let same = |name: &&str| first.bytes().zip(name.bytes()).take_while(|(a, b)| a == b).count();
     let length = rest.iter().map(same).min().unwrap_or(first.len());
@@ -257,18 +257,18 @@ mod tests {
 
     #[test]
     fn names_go_on_where_they_have_numbers() {
-        assert_eq!(stem(&["redis-master-1", "redis-replica-1"]), "redis");
-        assert_eq!(stem(&["host-1a", "host-2b"]), "host");
-        assert_eq!(stem(&["node-1", "node-2"]), "node");
-        assert_eq!(stem(&["node-1"]), "node");
-        assert_eq!(stem(&["a", "b"]), "redis");
+        assert_eq!(common_prefix(&["redis-master-1", "redis-replica-1"]), "redis");
+        assert_eq!(common_prefix(&["host-1a", "host-2b"]), "host");
+        assert_eq!(common_prefix(&["node-1", "node-2"]), "node");
+        assert_eq!(common_prefix(&["node-1"]), "node");
+        assert_eq!(common_prefix(&["a", "b"]), "redis");
     }
 
     #[test]
     fn on_loopback_the_new_one_has_the_next_port() {
         let at = [7001, 7002].map(|port| (Ipv4Addr::LOCALHOST, port));
         let mut spec = Spec::loopback(Time::from_unix_s(1), &Config::default(), &at);
-        let ix = spec.add_beside(ContainerIx(0));
+        let ix = spec.add_server_like(ContainerIx(0));
         assert_eq!(ix, Some(ContainerIx(2)));
         assert_eq!(spec.containers[2].name, "127.0.0.1:7003");
         assert_eq!(spec.check(), Ok(()));

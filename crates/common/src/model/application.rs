@@ -82,11 +82,11 @@ impl ApplicationSpec {
     /// An application that keeps writing to lists with Slotlab's own client.
     pub fn built_in(application: &Application, seeds: Vec<ContainerIx>) -> ApplicationSpec {
         ApplicationSpec {
-            client: ClientChoice::BuiltIn { timeout: application.patience },
+            client: ClientChoice::BuiltIn { timeout: application.timeout },
             seeds,
             workload: WorkloadKind::Lists { keys: application.keys, seed: application.seed },
             count: None,
-            interval: application.every,
+            interval: application.interval,
             wait: 0,
             credentials: Vec::new(),
         }
@@ -97,7 +97,7 @@ impl ApplicationSpec {
         let WorkloadKind::Lists { keys, seed } = self.workload else { return None };
         let ClientChoice::BuiltIn { timeout } = self.client else { return None };
         let is_plain = self.count.is_none() && self.wait == 0 && self.credentials.is_empty();
-        is_plain.then_some(Application { every: self.interval, keys, patience: timeout, seed })
+        is_plain.then_some(Application { interval: self.interval, keys, timeout: timeout, seed })
     }
 
     /// Fails if a number is outside its limits.

@@ -16,10 +16,10 @@ mod versions;
 
 pub use acl::{AclError, AclUser};
 pub use allowed::Allowed;
-pub use errors::Complaint;
+pub use errors::ConfigError;
 pub use events::Events;
-pub use limits::{ClientClass, OutputLimit, OutputLimits, memory};
-pub use shape::{Shape, strict_integer};
+pub use limits::{ClientClass, OutputLimit, OutputLimits, parse_memory};
+pub use shape::{ValueType, strict_integer};
 pub use table::{ConfigDirective, DIRECTIVES, Mutability};
 
 use super::profile::Profile;
@@ -59,9 +59,9 @@ pub enum ConfigFile {
     #[default]
     None,
     /// The file and its directory are writable.
-    Ours,
+    #[serde(rename = "Ours")] Writable,
     /// Rewriting is denied, as for a file mounted into a directory that root owns.
-    NotOurs,
+    #[serde(rename = "NotOurs")] ReadOnly,
 }
 
 /// The settings of one server.
@@ -255,14 +255,14 @@ impl Config {
     /// How long a replica waits for votes: twice the node timeout, and at least two seconds.
     ///
     /// In Redis: `auth_timeout`.
-    pub fn voting_time(&self) -> Millis {
+    pub fn election_timeout(&self) -> Millis {
         Millis(self.cluster_node_timeout.0.saturating_mul(2).max(2000))
     }
     /// The maximum age of a replica's data for an automatic failover.
     ///
     /// It is the node timeout times the validity factor, plus `repl-ping-replica-period`. The limit
     /// does not apply if the factor is 0.
-    pub fn oldest_data(&self) -> Millis {
+    pub fn max_data_age(&self) -> Millis {
         let valid = self.cluster_node_timeout.0.saturating_mul(self.replica_validity_factor.into());
         Millis(valid.saturating_add(self.repl_ping_replica_period * 1000))
     }
@@ -281,19 +281,19 @@ impl Config {
     ///
     /// # Errors
     /// If this version has no such directive, or the arguments are invalid.
-    pub fn apply(&mut self, name: &str, args: &[&str]) -> Result<(), Complaint> {
+    pub fn apply(&mut self, name: &str, args: &[&str]) -> Result<(), ConfigError> {
         if let (true, [user, rules @ ..]) = (name.eq_ignore_ascii_case(acl::USER), args) {
             // Callers that need to know why a rule is refused use `declare_user`.
-            return self.declare_user(user, rules).map_err(|_| Complaint::Unknown);
+            return self.declare_user(user, rules).map_err(|_| ConfigError::Unknown);
         }
         let unknown = match args {
-            [] if name.contains('.') => Complaint::ModuleWithoutValue,
-            _ => Complaint::Unknown,
+            [] if name.contains('.') => ConfigError::ModuleWithoutValue,
+            _ => ConfigError::Unknown,
         };
         let directive = self.profile().directive(name).ok_or(unknown)?;
-        let value = directive.shape.check(args)?;
+        let value = directive.value_type.check(args)?;
         // `save` lines accumulate, but the first one replaces the built-in default.
-        if directive.shape == Shape::SavePoints && !value.is_empty() {
+        if directive.value_type == ValueType::SavePoints && !value.is_empty() {
             let built_in = self.save == Config::default().save;
             let before = if built_in { String::new() } else { self.read(directive) };
             self.write(directive, &format!("{before} {value}"));
@@ -307,16 +307,16 @@ impl Config {
     ///
     /// # Errors
     /// In cluster mode, if `replicaof` is set or the default bus port would exceed 65535.
-    pub fn check(&self) -> Result<(), Complaint> {
+    pub fn check(&self) -> Result<(), ConfigError> {
         if !self.cluster_enabled {
             return Ok(());
         }
         let master = self.get("replicaof").unwrap_or_default();
         if !master.is_empty() && !master.eq_ignore_ascii_case("no one") {
-            return Err(Complaint::ReplicaOfInCluster);
+            return Err(ConfigError::ReplicaOfInCluster);
         }
         if self.cluster_port == 0 && 55_535 < self.port {
-            return Err(Complaint::PortTooHigh);
+            return Err(ConfigError::PortTooHigh);
         }
         Ok(())
     }
@@ -325,13 +325,13 @@ impl Config {
     ///
     /// # Errors
     /// If the directive cannot change at runtime, or the value is invalid.
-    pub fn set(&mut self, directive: &ConfigDirective, text: &str) -> Result<(), Complaint> {
-        match directive.when {
+    pub fn set(&mut self, directive: &ConfigDirective, text: &str) -> Result<(), ConfigError> {
+        match directive.mutability {
             Mutability::Anytime => {}
-            Mutability::AtStart => return Err(Complaint::Immutable),
-            Mutability::Protected => return Err(Complaint::Protected),
+            Mutability::AtStart => return Err(ConfigError::Immutable),
+            Mutability::Protected => return Err(ConfigError::Protected),
         }
-        let value = directive.shape.check(&[text])?;
+        let value = directive.value_type.check(&[text])?;
         self.write(directive, &value);
         Ok(())
     }
@@ -343,9 +343,9 @@ impl Config {
 
     /// Like [`Config::get`], for a directive that has already been looked up.
     pub fn read(&self, directive: &ConfigDirective) -> String {
-        match directive.place {
+        match directive.storage {
             ConfigField::Field(field, _) => field(self).read(),
-            ConfigField::Kept(default) => {
+            ConfigField::Text(default) => {
                 let kept = self.others.iter().find(|(name, _)| name == directive.name);
                 kept.map_or(default, |(_, value)| value).into()
             }
@@ -357,7 +357,7 @@ impl Config {
     pub fn first_invalid_directive(&self) -> Option<&str> {
         let fits = |directive: &ConfigDirective, value: &str| {
             let plain = !value.contains(char::is_control);
-            plain && directive.shape.check(&[value]).is_ok()
+            plain && directive.value_type.check(&[value]).is_ok()
         };
         let profile = self.profile();
         let known = profile.directives().find(|row| !fits(row, &self.read(row)));
@@ -372,9 +372,9 @@ impl Config {
     }
 
     fn write(&mut self, directive: &ConfigDirective, value: &str) {
-        match directive.place {
+        match directive.storage {
             ConfigField::Field(_, field) => field(self).write(value),
-            ConfigField::Kept(_) => {
+            ConfigField::Text(_) => {
                 match self.others.iter_mut().find(|(name, _)| name == directive.name) {
                     Some((_, kept)) => *kept = value.into(),
                     None => self.others.push((directive.name.into(), value.into())),
@@ -386,5 +386,5 @@ impl Config {
 
 /// Looks up a directive of Redis 7.0.15 by name or alias, ignoring case.
 pub fn directive(name: &str) -> Option<&'static ConfigDirective> {
-    DIRECTIVES.iter().find(|directive| directive.is_called(name))
+    DIRECTIVES.iter().find(|directive| directive.has_name(name))
 }

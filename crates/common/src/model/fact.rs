@@ -1,6 +1,6 @@
 //! Events on a node: failure detection, elections, slot ownership, replication and persistence.
 //!
-//! Start with [`Fact`]; the other types are its details. A fact holds only data. Its text is the
+//! Start with [`ServerEvent`]; the other types are its details. A fact holds only data. Its text is the
 //! message named after its variant in `www/locales/*/facts.ftl`, with the fields as arguments.
 
 use crate::model::Epoch;
@@ -14,7 +14,7 @@ use serde::Serialize;
 /// "The node" is the one that reports the event. Other nodes may see the cluster differently.
 #[derive(Clone, PartialEq, Debug, Serialize)]
 #[expect(missing_docs, reason = "fields are named for what they are")]
-pub enum Fact {
+pub enum ServerEvent {
     // -- process
     /// The server started and read its files.
     Started { role: Role },
@@ -52,15 +52,15 @@ pub enum Fact {
     /// The node flagged a peer FAIL, because a majority of masters reported it.
     Fail { peer: NodeId, reports: u32, needed: u32 },
     /// The node flagged a peer FAIL on receiving a FAIL message.
-    FailHeard { peer: NodeId, from: NodeId },
+    #[serde(rename = "FailHeard")] FailReceived { peer: NodeId, from: NodeId },
     /// The node cleared a peer's FAIL flag.
-    FailCleared { peer: NodeId, why: ClearedWhy },
+    FailCleared { peer: NodeId, why: FailClearedReason },
 
     // -- cluster state
     /// The node's cluster state changed to `ok`.
     StateOk,
     /// The node's cluster state changed to `fail`.
-    StateFail { why: DownWhy },
+    StateFail { why: DownReason },
 
     // -- epochs and ownership
     /// The node's own config epoch changed without an election.
@@ -81,7 +81,7 @@ pub enum Fact {
     /// A peer changed its role in this node's view.
     RoleSeen { peer: NodeId, role: Role },
     /// The node became a replica of another.
-    BecameReplica { master: NodeId, why: ReplicaWhy },
+    BecameReplica { master: NodeId, why: ReplicaReason },
 
     // -- election
     /// The replica will request votes in `delay` milliseconds.
@@ -101,7 +101,7 @@ pub enum Fact {
     /// The replica became a master and took over its former master's slots.
     Promoted { epoch: Epoch, slots: u32 },
     /// The replica cannot fail over at present.
-    CannotFailOver { why: CannotWhy },
+    CannotFailOver { why: NoFailoverReason },
 
     // -- manual failover
     /// CLUSTER FAILOVER was accepted by this replica.
@@ -125,7 +125,7 @@ pub enum Fact {
     /// The master accepted a partial resynchronization, with `bytes` of backlog to send.
     PartialResync { replica: String, bytes: u64 },
     /// The master found that a replica needs a full resynchronization.
-    FullResync { replica: String, why: FullWhy },
+    FullResync { replica: String, why: FullSyncReason },
     /// The master delayed a snapshot to wait for more replicas (`repl-diskless-sync-delay`).
     SyncDelayed { seconds: u64 },
     /// The replica completed a full or partial resynchronization.
@@ -159,7 +159,7 @@ pub enum Role {
 ///
 /// See `docs/protocol/failure.md`, section 3.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize)]
-pub enum ClearedWhy {
+pub enum FailClearedReason {
     /// The peer is a replica and is reachable again.
     ReplicaReachable,
     /// The peer is a master without slots and is reachable again.
@@ -173,7 +173,7 @@ pub enum ClearedWhy {
 /// See `docs/protocol/failure.md`, section 4.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize)]
 #[expect(missing_docs, reason = "the field's words")]
-pub enum DownWhy {
+pub enum DownReason {
     /// Full coverage is required, and a slot has no owner.
     SlotUnassigned { slot: Slot },
     /// Full coverage is required, and a slot's owner is flagged FAIL.
@@ -184,9 +184,9 @@ pub enum DownWhy {
 
 /// Why a node became a replica.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize)]
-pub enum ReplicaWhy {
+pub enum ReplicaReason {
     /// It received `CLUSTER REPLICATE`.
-    Told,
+    #[serde(rename = "Told")] Command,
     /// Its shard lost its last slot: it was the master, or it received `CLUSTER SETSLOT`.
     LostItsSlots,
     /// Another node claimed its master's last slot.
@@ -204,7 +204,7 @@ pub enum ReplicaWhy {
 #[expect(missing_docs, reason = "fields are named for what they are")]
 pub enum Denial {
     /// The voter is a replica.
-    IAmReplica,
+    #[serde(rename = "IAmReplica")] VoterIsReplica,
     /// The voter owns no slots.
     NoSlots,
     /// The request's epoch is older than the voter's current epoch.
@@ -227,7 +227,7 @@ pub enum Denial {
 ///
 /// See `docs/protocol/failover.md`, sections 1 and 10.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize)]
-pub enum CannotWhy {
+pub enum NoFailoverReason {
     /// Its data is older than `cluster-replica-validity-factor` allows.
     DataTooOld,
     /// The election delay has not elapsed.
@@ -253,13 +253,13 @@ pub enum ManualMode {
 ///
 /// See `docs/protocol/replication.md`, section 4.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize)]
-pub enum FullWhy {
+pub enum FullSyncReason {
     /// The replica has no replication history to continue.
     FirstSync,
     /// The master does not know the replica's replication ID.
     OtherHistory,
     /// The replica's offset is ahead of the master's for that replication ID.
-    BeyondMyHistory,
+    #[serde(rename = "BeyondMyHistory")] OffsetAhead,
     /// The backlog does not contain the requested offset.
     NotInBacklog,
 }

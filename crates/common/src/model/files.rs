@@ -23,7 +23,7 @@ use std::collections::BTreeMap;
 
 /// Text files by relative path, such as `docker-compose.yml` or `conf/a.conf`.
 ///
-/// Paths are normalized with [`clean`]. A file whose path leaves the project is ignored.
+/// Paths are normalized with [`normalize_path`]. A file whose path leaves the project is ignored.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 #[serde(from = "BTreeMap<String, String>")]
 pub struct Files(BTreeMap<String, String>);
@@ -59,7 +59,7 @@ impl Files {
     }
     /// Adds or replaces a file. Does nothing if `path` is absolute or leaves the project.
     pub fn insert(&mut self, path: &str, text: impl Into<String>) {
-        if let Some(path) = clean(path) {
+        if let Some(path) = normalize_path(path) {
             self.0.insert(path, text.into());
         }
     }
@@ -69,15 +69,15 @@ impl Files {
     }
     /// Removes a file and returns its text.
     pub fn remove(&mut self, path: &str) -> Option<String> {
-        self.0.remove(&clean(path)?)
+        self.0.remove(&normalize_path(path)?)
     }
     /// The text of the file at `path`.
     pub fn get(&self, path: &str) -> Option<&str> {
-        self.0.get(&clean(path)?).map(String::as_str)
+        self.0.get(&normalize_path(path)?).map(String::as_str)
     }
     /// The normalized path and the text of the file at `path`.
     pub fn get_key_value(&self, path: &str) -> Option<(&str, &str)> {
-        self.0.get_key_value(&clean(path)?).map(|(path, text)| (path.as_str(), text.as_str()))
+        self.0.get_key_value(&normalize_path(path)?).map(|(path, text)| (path.as_str(), text.as_str()))
     }
     /// The name and text of the Compose file that `docker compose` would use by default.
     pub fn compose_file(&self) -> Option<(&str, &str)> {
@@ -92,7 +92,7 @@ impl Files {
         self.0.is_empty()
     }
     /// The name of the innermost directory that contains every file, if there is one.
-    pub fn home(&self) -> Option<&str> {
+    pub fn common_folder(&self) -> Option<&str> {
         let first = self.0.keys().next()?;
         let inside = self.clone().without_common_folder();
         let folders = first.strip_suffix(inside.0.keys().next()?.as_str())?.strip_suffix('/')?;
@@ -116,7 +116,7 @@ impl Files {
 }
 
 /// Whether a path is clutter left by version control, a package manager or a file manager, and not part of a project.
-pub fn is_noise(path: &str) -> bool {
+pub fn is_ignored(path: &str) -> bool {
     const NOISE: [&str; 7] = [
         ".git",
         "node_modules",
@@ -133,7 +133,7 @@ pub fn is_noise(path: &str) -> bool {
 /// Normalizes a relative path: resolves `.` and `..`, and replaces `\` with `/`.
 ///
 /// Returns `None` if the path leaves the project, as `../x`, `/x`, `~/x` and `C:\x` do.
-pub fn clean(path: &str) -> Option<String> {
+pub fn normalize_path(path: &str) -> Option<String> {
     let path = path.replace('\\', "/");
     let drive = path.as_bytes().get(1) == Some(&b':');
     if path.starts_with(['/', '~']) || drive {

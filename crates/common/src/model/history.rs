@@ -7,8 +7,8 @@ use serde::{Deserialize, Serialize};
 pub struct BranchId(pub usize);
 
 /// The text that precedes a recorded run in a URL.
-pub const MARK: &str = "#run=";
+pub const URL_PREFIX: &str = "#run=";
 /// The maximum size of a recording, in bytes of JSON.
-pub const MAX_JSON: usize = 32 << 20;
+pub const MAX_JSON_BYTES: usize = 32 << 20;
 /// The maximum number of project files in a recording.
 pub const MAX_FILES: usize = 200;

@@ -86,7 +86,7 @@ impl Flags {
     }
     /// The intersection of both sets.
     #[must_use]
-    pub const fn only(self, other: Flags) -> Flags {
+    pub const fn intersection(self, other: Flags) -> Flags {
         Flags(self.0 & other.0)
     }
     /// Sets all of `other`.
@@ -289,7 +289,7 @@ impl Message {
         }
     }
     /// The failed node of a FAIL, or the slot owner of an UPDATE; `None` for other types.
-    pub fn about(&self) -> Option<NodeId> {
+    pub fn subject(&self) -> Option<NodeId> {
         match &self.body {
             Body::Fail(node) | Body::Update { node, .. } => Some(*node),
             _ => None,

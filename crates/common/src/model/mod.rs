@@ -42,7 +42,7 @@ pub mod workload;
 pub mod writer;
 
 pub use config::Config;
-pub use fact::Fact;
+pub use fact::ServerEvent;
 pub use interned::{Card, CardNo, Cards};
 pub use message::{Epoch, Message};
 pub use profile::Profile;

@@ -13,14 +13,14 @@ pub enum RecordingError {
     /// Characters of the link are missing or were changed.
     Damaged,
     /// A newer version of Slotlab made the recording.
-    OtherForm {
+    #[serde(rename = "OtherForm")] NewerVersion {
         /// The unknown format version, or the unknown built-in lab as `name@revision`.
-        form: String,
+        #[serde(rename = "form")] version: String,
     },
     /// The recording is too large.
     TooLarge {
         /// The limit, in bytes of JSON.
-        most: usize,
+        #[serde(rename = "most")] max: usize,
     },
     /// The JSON is not a recording. Holds the parser's error message.
     NotARecording(String),
@@ -31,12 +31,12 @@ pub enum RecordingError {
         /// The number of containers.
         count: usize,
         /// The limit.
-        most: usize,
+        #[serde(rename = "most")] max: usize,
     },
     /// The recording has too many actions.
     TooManyActions {
         /// The limit.
-        most: usize,
+        #[serde(rename = "most")] max: usize,
     },
     /// The recording covers too much simulated time.
     TooLong {
@@ -44,7 +44,7 @@ pub enum RecordingError {
         days: u64,
     },
     /// The recording has an invalid value. Holds the name of the field.
-    Impossible(String),
+    #[serde(rename = "Impossible")] InvalidValue(String),
     /// An action is timed before the previous action, or after the end of the run.
     OutOfOrder {
         /// The action's position, from 1.
@@ -55,10 +55,10 @@ pub enum RecordingError {
         /// The action's position, from 1.
         nth: usize,
         /// The name of the container that the action targets.
-        who: String,
+        #[serde(rename = "who")] container: String,
         /// The reason.
         refusal: Refusal,
     },
     /// Replaying would exceed the memory limit.
-    TooMuch,
+    #[serde(rename = "TooMuch")] MemoryLimit,
 }

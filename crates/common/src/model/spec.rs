@@ -4,7 +4,7 @@
 //! to `World::new`.
 
 use crate::model::Config;
-use crate::model::start::Start;
+use crate::model::start::StartCommand;
 use crate::primitives::{Millis, NodeId, Rng, Time};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -44,42 +44,42 @@ pub struct Spec {
     pub containers: Vec<Container>,
     /// Additional IP addresses of the host, at which published ports are also reachable.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub host: Vec<Ipv4Addr>,
+    #[serde(rename = "host")] pub host_addresses: Vec<Ipv4Addr>,
     /// An initial `nodes.conf` without a `myself` flag, shared to save memory in large clusters.
     ///
     /// A server uses it if its [`Server::node_id`] is listed and it has no [`Server::nodes_conf`].
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub known: Option<Arc<str>>,
+    #[serde(rename = "known")] pub shared_nodes_conf: Option<Arc<str>>,
     /// The one-way network latency.
     pub latency: Latency,
     /// How long an `fsync` of `nodes.conf` takes; zero by default. A node waits for it before
     /// announcing a vote, an election, an epoch or a slot claim.
-    #[serde(default = "Wait::none")]
-    pub disk_sync: Wait,
+    #[serde(default = "RandomDelay::none")]
+    pub disk_sync: RandomDelay,
     /// The scheduling delay before a process reads incoming data; zero by default.
-    #[serde(default = "Wait::none")]
-    pub wake_up: Wait,
+    #[serde(default = "RandomDelay::none")]
+    #[serde(rename = "wake_up")] pub wake_up_delay: RandomDelay,
 }
 
 /// A random delay: a fixed minimum plus an approximately exponentially distributed part.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
-pub struct Wait {
+pub struct RandomDelay {
     /// The minimum, in microseconds.
     #[serde(default)]
     pub base_us: u64,
     /// The median of the random part, in microseconds.
     #[serde(default)]
-    pub half_us: u64,
+    #[serde(rename = "half_us")] pub median_us: u64,
 }
 
-impl Wait {
+impl RandomDelay {
     /// No delay.
-    pub const fn none() -> Wait {
-        Wait { base_us: 0, half_us: 0 }
+    pub const fn none() -> RandomDelay {
+        RandomDelay { base_us: 0, median_us: 0 }
     }
-    /// Samples a delay in microseconds; `None` for [`Wait::none`].
+    /// Samples a delay in microseconds; `None` for [`RandomDelay::none`].
     pub fn draw(self, rng: &mut Rng) -> Option<u64> {
-        if self == Wait::none() {
+        if self == RandomDelay::none() {
             return None;
         }
         let drawn = rng.next_u64() | 1;
@@ -87,7 +87,7 @@ impl Wait {
         // The bits below the leading one interpolate between two halvings.
         let below = drawn.wrapping_shl(halvings as u32).wrapping_shl(1) >> 44;
         let steps = ((halvings + 1) << 20) - below;
-        Some(self.base_us + ((self.half_us * steps) >> 20))
+        Some(self.base_us + ((self.median_us * steps) >> 20))
     }
 }
 
@@ -113,7 +113,7 @@ pub struct Namespace {
     pub addresses: Vec<(NetworkIx, Ipv4Addr)>,
     /// The networks on which the address is dynamic: Docker assigns one at each start.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub drawn: Vec<NetworkIx>,
+    #[serde(rename = "drawn")] pub dynamic_networks: Vec<NetworkIx>,
     /// Ports that the host forwards to it.
     pub published: Vec<Publish>,
     /// Names that resolve to it on its networks: service, container name, aliases.
@@ -126,7 +126,7 @@ impl Namespace {
         Namespace {
             owner: None,
             addresses: Vec::new(),
-            drawn: Vec::new(),
+            dynamic_networks: Vec::new(),
             published: Vec::new(),
             names: Vec::new(),
         }
@@ -162,10 +162,10 @@ pub struct Container {
     /// If set, this entry is an additional process in that container. Docker does not list it, and
     /// it exits with the container.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub inside: Option<ContainerIx>,
+    #[serde(rename = "inside")] pub parent: Option<ContainerIx>,
     /// Whether it is created but stays stopped until an action starts it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub down: bool,
+    #[serde(rename = "down")] pub starts_stopped: bool,
     /// The environment variables for commands run with `docker exec`.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub variables: BTreeMap<String, String>,
@@ -175,14 +175,14 @@ pub struct Container {
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub struct Dependency {
     /// The container to wait for.
-    pub on: ContainerIx,
+    #[serde(rename = "on")] pub container: ContainerIx,
     /// The condition that it must meet.
-    pub until: Until,
+    #[serde(rename = "until")] pub condition: DependencyCondition,
 }
 
 /// The `condition:` of a `depends_on:` entry.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default, Serialize, Deserialize)]
-pub enum Until {
+pub enum DependencyCondition {
     /// `service_started`: the container has started, but may not be ready.
     #[default]
     Started,
@@ -219,7 +219,7 @@ impl Container {
     /// Whether its files are stored in the container itself, and so are lost when it is removed.
     pub fn has_own_disk(&self) -> bool {
         let Program::Server(server) = &self.program else { return true };
-        if self.inside.is_some() {
+        if self.parent.is_some() {
             return !server.disk.starts_with("volume ") && !server.disk.starts_with("./");
         }
         server.disk.strip_prefix(self.name.as_str()).is_some_and(|path| path.starts_with(':'))
@@ -241,7 +241,7 @@ pub enum Program {
         sleep: Millis,
     },
     /// A shell script, which can call `redis-cli`.
-    Shell(Box<Start>),
+    Shell(Box<StartCommand>),
     /// A program that is not simulated. The container is listed but does nothing.
     Other {
         /// The image.
@@ -262,11 +262,11 @@ pub struct Server {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub nodes_conf: Option<String>,
     /// A fatal configuration error. If set, the server prints it and exits with code 1.
-    pub fatal: Option<String>,
+    #[serde(rename = "fatal")] pub config_error: Option<String>,
     /// An error later in startup, such as an invalid ACL file. If set, the server logs it and exits
     /// with code 1.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub aborts: Option<String>,
+    #[serde(rename = "aborts")] pub startup_error: Option<String>,
 }
 
 /// The one-way network latency: a minimum plus random jitter.
@@ -298,16 +298,16 @@ impl Spec {
             networks: Vec::new(),
             namespaces: vec![Namespace::host()],
             containers,
-            host: Vec::new(),
-            known: None,
+            host_addresses: Vec::new(),
+            shared_nodes_conf: None,
             latency: Latency::default(),
-            disk_sync: Wait::none(),
-            wake_up: Wait::none(),
+            disk_sync: RandomDelay::none(),
+            wake_up_delay: RandomDelay::none(),
         }
     }
     /// Whether the servers are host processes without Docker, as from [`Spec::loopback`]. False for
     /// containers that use the host's network.
-    pub fn is_plain(&self) -> bool {
+    pub fn is_host_only(&self) -> bool {
         // A Docker container's name cannot contain a colon.
         self.networks.is_empty() && self.containers.iter().all(|own| own.name.contains(':'))
     }
@@ -334,8 +334,8 @@ fn loopback_server(common: &Config, ip: Ipv4Addr, port: u16) -> Container {
         depends_on: Vec::new(),
         restart: Restart::No,
         program: Program::Server(Box::new(Server { config, disk: name, ..Server::default() })),
-        inside: None,
-        down: false,
+        parent: None,
+        starts_stopped: false,
         variables: BTreeMap::new(),
     }
 }
@@ -351,17 +351,17 @@ pub enum Port {
 
 #[cfg(test)]
 mod tests {
-    use super::Wait;
+    use super::RandomDelay;
     use crate::primitives::{Rng, Seed};
 
     #[test]
     fn half_of_all_waits_are_shorter_than_one_half_life_and_a_quarter_longer_than_two() {
-        let (wait, mut rng) = (Wait { base_us: 100, half_us: 1000 }, Rng::new(Seed(1), 0));
+        let (wait, mut rng) = (RandomDelay { base_us: 100, median_us: 1000 }, Rng::new(Seed(1), 0));
         let drawn: Vec<u64> = (0..4000).filter_map(|_| wait.draw(&mut rng)).collect();
         let share = |most: u64| drawn.iter().filter(|us| **us < most).count() * 100 / drawn.len();
         assert!((48..=52).contains(&share(1100)), "{}", share(1100));
         assert!((73..=77).contains(&share(2100)), "{}", share(2100));
         assert!(drawn.iter().all(|us| 100 <= *us));
-        assert_eq!(Wait::none().draw(&mut rng), None);
+        assert_eq!(RandomDelay::none().draw(&mut rng), None);
     }
 }

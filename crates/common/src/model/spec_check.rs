@@ -8,7 +8,7 @@ use super::action::Place;
 use super::profile::Profile;
 use crate::model::Spec;
 use crate::model::spec::{
-    Container, ContainerIx, Latency, Namespace, NetworkIx, Program, Server, Until, Wait,
+    Container, ContainerIx, Latency, Namespace, NetworkIx, Program, Server, DependencyCondition, RandomDelay,
 };
 use crate::primitives::{Millis, Time};
 use std::collections::BTreeSet;
@@ -58,7 +58,7 @@ impl Spec {
 
     /// Whether every server starts without a `nodes.conf`.
     pub fn is_fresh(&self) -> bool {
-        self.known.is_none() && self.servers().all(|(_, own)| own.nodes_conf.is_none())
+        self.shared_nodes_conf.is_none() && self.servers().all(|(_, own)| own.nodes_conf.is_none())
     }
 
     /// Validates indices, durations, node IDs and settings, but not whether a cluster will form.
@@ -73,7 +73,7 @@ impl Spec {
         fits(self.start <= Time::LATEST_START, "start")?;
         fits(is_valid_latency(self.latency), "latency")?;
         fits(is_valid_wait(self.disk_sync), "disk_sync")?;
-        fits(is_valid_wait(self.wake_up), "wake_up")?;
+        fits(is_valid_wait(self.wake_up_delay), "wake_up")?;
         fits(self.containers.len() < most, "containers")?;
         fits(self.namespaces.len() < most, "namespaces")?;
         fits(self.networks.len() < most, "networks")?;
@@ -109,18 +109,18 @@ impl Spec {
             return Err("namespace".into());
         }
         let dependencies = container.depends_on.iter().all(|dependency| {
-            let waits = match dependency.until {
+            let waits = match dependency.condition {
                 // The health check repeats after each interval, so an interval of zero would loop forever.
-                Until::Healthy { interval } => interval != Millis(0) && is_valid_duration(interval),
-                Until::Started | Until::Completed => true,
+                DependencyCondition::Healthy { interval } => interval != Millis(0) && is_valid_duration(interval),
+                DependencyCondition::Started | DependencyCondition::Completed => true,
             };
-            waits && self.container(dependency.on).is_some()
+            waits && self.container(dependency.container).is_some()
         });
         if !dependencies {
             return Err("depends_on".into());
         }
-        let leads = |ix: ContainerIx| self.container(ix).is_some_and(|own| own.inside.is_none());
-        if container.inside.is_some_and(|ix| !leads(ix)) {
+        let leads = |ix: ContainerIx| self.container(ix).is_some_and(|own| own.parent.is_none());
+        if container.parent.is_some_and(|ix| !leads(ix)) {
             return Err("inside".into());
         }
         match &container.program {
@@ -139,8 +139,8 @@ fn is_valid_latency(latency: Latency) -> bool {
 }
 
 /// Whether a wait is within the limit. Its random part can be up to 64 times `half_us`.
-fn is_valid_wait(wait: Wait) -> bool {
-    wait.base_us <= MAX_DURATION_US && wait.half_us <= MAX_DURATION_US / 64
+fn is_valid_wait(wait: RandomDelay) -> bool {
+    wait.base_us <= MAX_DURATION_US && wait.median_us <= MAX_DURATION_US / 64
 }
 
 fn is_valid_duration(span: Millis) -> bool {
@@ -180,16 +180,16 @@ mod tests {
     fn a_recording_is_validated_before_it_is_replayed() {
         check("start", |spec| spec.start = Time(u64::MAX));
         check("latency", |spec| spec.latency.base_us = u64::MAX);
-        check("disk_sync", |spec| spec.disk_sync.half_us = u64::MAX);
-        check("wake_up", |spec| spec.wake_up.base_us = u64::MAX);
+        check("disk_sync", |spec| spec.disk_sync.median_us = u64::MAX);
+        check("wake_up", |spec| spec.wake_up_delay.base_us = u64::MAX);
         check("namespaces[0].owner", |spec| spec.namespaces[0].owner = Some(ContainerIx(2)));
         check("namespaces[0].addresses", |spec| {
             spec.namespaces[0].addresses = vec![(NetworkIx(0), Ipv4Addr::LOCALHOST)];
         });
         check("containers[1].namespace", |spec| spec.containers[1].namespace = NamespaceIx(2));
         let wait = |on: u16, ms: u64| {
-            let until = Until::Healthy { interval: Millis(ms) };
-            vec![Dependency { on: ContainerIx(on), until }]
+            let condition = DependencyCondition::Healthy { interval: Millis(ms) };
+            vec![Dependency { container: ContainerIx(on), condition }]
         };
         check("containers[0].depends_on", |spec| spec.containers[0].depends_on = wait(9, 1));
         check("containers[0].depends_on", |spec| spec.containers[0].depends_on = wait(1, 0));

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 /// A command and the environment that it runs in.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default, Serialize, Deserialize)]
-pub struct Start {
+pub struct StartCommand {
     /// The program name and its arguments.
     pub argv: Vec<String>,
     /// The standard input.

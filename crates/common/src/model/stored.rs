@@ -197,7 +197,7 @@ impl Action {
             | Action::Clock { .. }
             | Action::AddServer { .. }
             | Action::Rule(_)
-            | Action::Lift(_)
+            | Action::RemoveRule(_)
             | Action::Heal
             | Action::Latency(_)
             | Action::DropPacket(_)
@@ -211,7 +211,7 @@ impl Action {
             | Action::StartLoad { .. }
             | Action::Dial { .. }
             | Action::Bytes { .. }
-            | Action::Took { .. }
+            | Action::BytesAccepted { .. }
             | Action::CloseClient(_)
             | Action::Interrupt(_) => 1,
         }
@@ -238,10 +238,10 @@ fn encode(action: Action) -> StoredAction {
         Action::LoseDisk(ix) => StoredAction::LoseDisk(ix),
         Action::LosePower(nodes) => StoredAction::LosePower(nodes),
         Action::Clock { node, change } => StoredAction::Clock { node, change },
-        Action::AddServer { like } => StoredAction::AddServer { like },
+        Action::AddServer { template: like } => StoredAction::AddServer { like },
         Action::NewAddress(fault) => jobs::new_address(&fault),
         Action::Rule(rule) => StoredAction::Rule(rule),
-        Action::Lift(rule) => StoredAction::Lift(rule),
+        Action::RemoveRule(rule) => StoredAction::Lift(rule),
         Action::Heal => StoredAction::Heal,
         Action::Latency(latency) => StoredAction::Latency(latency),
         Action::DropPacket(id) => StoredAction::DropPacket(id),
@@ -253,7 +253,7 @@ fn encode(action: Action) -> StoredAction {
         Action::Shell { at, line } => StoredAction::Shell { at, line },
         Action::Type { client, line } => StoredAction::Type { client, line },
         Action::Command { node, argv } => StoredAction::Command { node, argv },
-        Action::StartLoad { at, door, load } => StoredAction::StartLoad { at, door, load },
+        Action::StartLoad { at, entry_node: door, load } => StoredAction::StartLoad { at, door, load },
         Action::StartApplication { at, spec } => match (spec.as_built_in(), spec.seeds.first()) {
             (Some(application), Some(&door)) => {
                 StoredAction::StartApplication { at, door, application }
@@ -266,7 +266,7 @@ fn encode(action: Action) -> StoredAction {
         Action::SetTraffic { at, spec } => jobs::set_traffic(at, &spec),
         Action::Dial { to } => StoredAction::Dial { to },
         Action::Bytes { client, bytes } => StoredAction::Bytes { client, bytes },
-        Action::Took { client, bytes } => StoredAction::Took { client, bytes },
+        Action::BytesAccepted { client, bytes } => StoredAction::Took { client, bytes },
         Action::CloseClient(client) => StoredAction::CloseClient(client),
         Action::Interrupt(client) => StoredAction::Interrupt(client),
         Action::CopyFiles { at, files, is_mounted } => jobs::copy_files(at, files, is_mounted),
@@ -294,7 +294,7 @@ fn decode(stored: StoredAction) -> Action {
         StoredAction::Clock { node, change } => Action::Clock { node, change },
         StoredAction::AddServer { like } => Action::AddServer { like },
         StoredAction::Rule(rule) => Action::Rule(rule),
-        StoredAction::Lift(rule) => Action::Lift(rule),
+        StoredAction::Lift(rule) => Action::RemoveRule(rule),
         StoredAction::Heal => Action::Heal,
         StoredAction::Latency(latency) => Action::Latency(latency),
         StoredAction::DropPacket(id) => Action::DropPacket(id),
@@ -308,7 +308,7 @@ fn decode(stored: StoredAction) -> Action {
         StoredAction::StartLoad { at, door, load } => Action::StartLoad { at, door, load },
         StoredAction::Dial { to } => Action::Dial { to },
         StoredAction::Bytes { client, bytes } => Action::Bytes { client, bytes },
-        StoredAction::Took { client, bytes } => Action::Took { client, bytes },
+        StoredAction::Took { client, bytes } => Action::BytesAccepted { client, bytes },
         StoredAction::CloseClient(client) => Action::CloseClient(client),
         StoredAction::Interrupt(client) => Action::Interrupt(client),
         StoredAction::StartApplication { at, door, application } => {

@@ -35,7 +35,7 @@ impl Topology {
 
 /// Derives the `nodes.conf` of the node `me` from a shared one in which no line is marked `myself`. `None` if that has
 /// no line for `me`.
-pub fn as_own(known: &str, me: NodeId) -> Option<String> {
+pub fn for_node(known: &str, me: NodeId) -> Option<String> {
     let id = format!("{me} ");
     let line = if known.starts_with(&id) { 0 } else { known.find(&format!("\n{id}"))? + 1 };
     let address = line + id.len();
@@ -70,7 +70,7 @@ pub struct NodeLine {
     /// The slots it serves.
     pub slots: SlotSet,
     /// Migrating and importing slots. Only the `myself` line lists them.
-    pub open: Vec<OpenSlot>,
+    pub open_slots: Vec<OpenSlot>,
 }
 
 /// The address field of a `CLUSTER NODES` line.
@@ -92,7 +92,7 @@ pub struct OpenSlot {
     /// The slot.
     pub slot: Slot,
     /// Whether it is migrating or importing.
-    pub way: SlotDirection,
+    pub direction: SlotDirection,
     /// The target of a migrating slot, or the source of an importing one.
     pub peer: NodeId,
 }
@@ -115,7 +115,7 @@ impl fmt::Display for Address {
 
 impl fmt::Display for OpenSlot {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let arrow = match self.way {
+        let arrow = match self.direction {
             SlotDirection::Migrating => "->-",
             SlotDirection::Importing => "-<-",
         };
@@ -135,7 +135,7 @@ impl fmt::Display for NodeLine {
         if !self.slots.is_empty() {
             write!(f, " {}", self.slots)?;
         }
-        self.open.iter().try_for_each(|open| write!(f, " {open}"))
+        self.open_slots.iter().try_for_each(|open| write!(f, " {open}"))
     }
 }
 
@@ -148,41 +148,41 @@ impl fmt::Display for Topology {
 
 /// The error from parsing invalid `CLUSTER NODES` output.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct NotATopology {
+pub struct InvalidTopology {
     /// The name of the invalid or missing field.
     pub field: &'static str,
     /// The invalid text, or the whole line if the field is missing.
     pub text: String,
 }
 
-impl fmt::Display for NotATopology {
+impl fmt::Display for InvalidTopology {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "a CLUSTER NODES line with a wrong {}: {:?}", self.field, self.text)
     }
 }
 
-impl std::error::Error for NotATopology {}
+impl std::error::Error for InvalidTopology {}
 
-fn wrong(field: &'static str) -> impl Fn(&str) -> NotATopology {
-    move |text| NotATopology { field, text: text.to_owned() }
+fn invalid_field(field: &'static str) -> impl Fn(&str) -> InvalidTopology {
+    move |text| InvalidTopology { field, text: text.to_owned() }
 }
 
-fn field<T: FromStr>(name: &'static str, text: &str) -> Result<T, NotATopology> {
-    text.parse().map_err(|_| wrong(name)(text))
+fn field<T: FromStr>(name: &'static str, text: &str) -> Result<T, InvalidTopology> {
+    text.parse().map_err(|_| invalid_field(name)(text))
 }
 
 impl FromStr for Topology {
-    type Err = NotATopology;
-    fn from_str(reply: &str) -> Result<Topology, NotATopology> {
+    type Err = InvalidTopology;
+    fn from_str(reply: &str) -> Result<Topology, InvalidTopology> {
         Ok(Topology { nodes: reply.lines().map(str::parse).collect::<Result<_, _>>()? })
     }
 }
 
 impl FromStr for NodeLine {
-    type Err = NotATopology;
-    fn from_str(line: &str) -> Result<NodeLine, NotATopology> {
+    type Err = InvalidTopology;
+    fn from_str(line: &str) -> Result<NodeLine, InvalidTopology> {
         let mut words = line.split(' ').filter(|word| !word.is_empty());
-        let mut next = |name| words.next().ok_or_else(|| wrong(name)(line));
+        let mut next = |name| words.next().ok_or_else(|| invalid_field(name)(line));
         let mut node = NodeLine {
             id: field("id", next("id")?)?,
             address: next("address")?.parse()?,
@@ -197,10 +197,10 @@ impl FromStr for NodeLine {
             connected: match next("link state")? {
                 "connected" => true,
                 "disconnected" => false,
-                other => return Err(wrong("link state")(other)),
+                other => return Err(invalid_field("link state")(other)),
             },
             slots: SlotSet::EMPTY,
-            open: Vec::new(),
+            open_slots: Vec::new(),
         };
         for word in words {
             node.take_slots(word)?;
@@ -210,14 +210,14 @@ impl FromStr for NodeLine {
 }
 
 impl NodeLine {
-    fn take_slots(&mut self, word: &str) -> Result<(), NotATopology> {
+    fn take_slots(&mut self, word: &str) -> Result<(), InvalidTopology> {
         if word.starts_with('[') {
-            self.open.push(word.parse()?);
+            self.open_slots.push(word.parse()?);
             return Ok(());
         }
         let (first, last) = word.split_once('-').unwrap_or((word, word));
         let (first, last): (u16, u16) = (field("slot", first)?, field("slot", last)?);
-        let slot = |number| Slot::new(number).ok_or_else(|| wrong("slot")(word));
+        let slot = |number| Slot::new(number).ok_or_else(|| invalid_field("slot")(word));
         if first <= last {
             self.slots.insert_range(slot(first)?, slot(last)?);
         }
@@ -226,8 +226,8 @@ impl NodeLine {
 }
 
 impl FromStr for Address {
-    type Err = NotATopology;
-    fn from_str(text: &str) -> Result<Address, NotATopology> {
+    type Err = InvalidTopology;
+    fn from_str(text: &str) -> Result<Address, InvalidTopology> {
         let (place, hostname) = match text.split_once(',') {
             Some((place, name)) => (place, Some(name.to_owned()).filter(|name| !name.is_empty())),
             None => (text, None),
@@ -237,34 +237,34 @@ impl FromStr for Address {
             Some((client, bus_port)) => (client, Some(field("bus port", bus_port)?)),
             None => (place, None),
         };
-        let (ip, port) = client.rsplit_once(':').ok_or_else(|| wrong("address")(text))?;
+        let (ip, port) = client.rsplit_once(':').ok_or_else(|| invalid_field("address")(text))?;
         let port: u16 = field("port", port)?;
         let usual = if port == 0 { 0 } else { port.saturating_add(10_000) };
         Ok(Address { ip: ip.to_owned(), port, bus_port: bus_port.unwrap_or(usual), hostname })
     }
 }
 
-fn parse_flags(text: &str) -> Result<Flags, NotATopology> {
+fn parse_flags(text: &str) -> Result<Flags, InvalidTopology> {
     if text == "noflags" {
         return Ok(Flags::default());
     }
     text.split(',').try_fold(Flags::default(), |flags, word| {
         let known = Flags::WORDS.iter().find(|(_, known)| *known == word);
-        Ok(flags.with(known.ok_or_else(|| wrong("flag")(word))?.0))
+        Ok(flags.with(known.ok_or_else(|| invalid_field("flag")(word))?.0))
     })
 }
 
 impl FromStr for OpenSlot {
-    type Err = NotATopology;
-    fn from_str(text: &str) -> Result<OpenSlot, NotATopology> {
-        let error = || wrong("open slot")(text);
+    type Err = InvalidTopology;
+    fn from_str(text: &str) -> Result<OpenSlot, InvalidTopology> {
+        let error = || invalid_field("open slot")(text);
         let inner = text.strip_prefix('[').and_then(|t| t.strip_suffix(']')).ok_or_else(error)?;
-        let (slot, way, peer) = match (inner.split_once("->-"), inner.split_once("-<-")) {
+        let (slot, direction, peer) = match (inner.split_once("->-"), inner.split_once("-<-")) {
             (Some((slot, peer)), _) => (slot, SlotDirection::Migrating, peer),
             (None, Some((slot, peer))) => (slot, SlotDirection::Importing, peer),
             (None, None) => return Err(error()),
         };
         let slot = Slot::new(field("open slot", slot)?).ok_or_else(error)?;
-        Ok(OpenSlot { slot, way, peer: field("open slot's node", peer)? })
+        Ok(OpenSlot { slot, direction, peer: field("open slot's node", peer)? })
     }
 }

@@ -13,7 +13,7 @@ pub struct Load {
     /// The number of lists. Each write picks one at random.
     pub keys: u32,
     /// The pause after each write.
-    pub every: Millis,
+    #[serde(rename = "every")] pub interval: Millis,
     /// The seed for picking lists.
     pub seed: Seed,
 }
@@ -23,11 +23,11 @@ pub struct Load {
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub struct Application {
     /// The pause after each write.
-    pub every: Millis,
+    #[serde(rename = "every")] pub interval: Millis,
     /// The number of lists, which are written in turn.
     pub keys: u32,
     /// The timeout for connecting, and for each reply.
-    pub patience: Millis,
+    #[serde(rename = "patience")] pub timeout: Millis,
     /// The seed that picks the first list.
     pub seed: Seed,
 }
@@ -35,6 +35,6 @@ pub struct Application {
 impl Default for Application {
     /// Writes to 12 lists, with a pause of 250 ms and a timeout of 500 ms.
     fn default() -> Application {
-        Application { every: Millis(250), keys: 12, patience: Millis(500), seed: Seed(1) }
+        Application { interval: Millis(250), keys: 12, timeout: Millis(500), seed: Seed(1) }
     }
 }

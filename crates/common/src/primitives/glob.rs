@@ -11,7 +11,7 @@ pub fn matches(mut pattern: &[u8], mut text: &[u8]) -> bool {
                 return (0..=text.len()).any(|skip| matches(rest, &text[skip..]));
             }
             b'[' if !text.is_empty() => {
-                let (hit, after) = class(rest, text[0]);
+                let (hit, after) = match_class(rest, text[0]);
                 if !hit {
                     return false;
                 }
@@ -35,7 +35,7 @@ pub fn matches(mut pattern: &[u8], mut text: &[u8]) -> bool {
 }
 
 /// Whether `c` is in the class that follows `[`, and the pattern after its `]`.
-fn class(pattern: &[u8], c: u8) -> (bool, &[u8]) {
+fn match_class(pattern: &[u8], c: u8) -> (bool, &[u8]) {
     let (inverted, mut rest) = match pattern {
         [b'^', rest @ ..] => (true, rest),
         _ => (false, pattern),

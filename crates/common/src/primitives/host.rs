@@ -22,14 +22,14 @@ pub enum Host {
 /// A hostname of at most 45 bytes, created by [`Host::read`].
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Name {
-    letters: [u8; MAX_NAME_BYTES],
+    bytes: [u8; MAX_NAME_BYTES],
     len: u8,
 }
 
 impl Name {
     /// The name as a string.
     pub fn as_str(&self) -> &str {
-        std::str::from_utf8(&self.letters[..usize::from(self.len)]).unwrap_or_default()
+        std::str::from_utf8(&self.bytes[..usize::from(self.len)]).unwrap_or_default()
     }
 }
 
@@ -41,9 +41,9 @@ impl Host {
         }
         let len =
             (0..=text.len().min(MAX_NAME_BYTES)).rev().find(|&len| text.is_char_boundary(len))?;
-        let mut letters = [0; MAX_NAME_BYTES];
-        letters[..len].copy_from_slice(&text.as_bytes()[..len]);
-        (len != 0).then_some(Host::Name(Name { letters, len: len as u8 }))
+        let mut bytes = [0; MAX_NAME_BYTES];
+        bytes[..len].copy_from_slice(&text.as_bytes()[..len]);
+        (len != 0).then_some(Host::Name(Name { bytes, len: len as u8 }))
     }
     /// The IP address, or `None` for a name.
     pub fn ip(self) -> Option<IpAddr> {

@@ -34,9 +34,9 @@ macro_rules! forty_hex_digits {
             }
         }
         impl FromStr for $name {
-            type Err = NotAnId;
-            fn from_str(text: &str) -> Result<$name, NotAnId> {
-                $name::from_hex(text.as_bytes()).ok_or(NotAnId)
+            type Err = InvalidId;
+            fn from_str(text: &str) -> Result<$name, InvalidId> {
+                $name::from_hex(text.as_bytes()).ok_or(InvalidId)
             }
         }
         impl Serialize for $name {
@@ -64,15 +64,15 @@ forty_hex_digits! {
 
 /// The error from parsing an ID that is not 40 lower-case hexadecimal digits.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct NotAnId;
+pub struct InvalidId;
 
-impl fmt::Display for NotAnId {
+impl fmt::Display for InvalidId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("not 40 lower-case hexadecimal digits")
     }
 }
 
-impl std::error::Error for NotAnId {}
+impl std::error::Error for InvalidId {}
 
 const DIGITS: &[u8; 16] = b"0123456789abcdef";
 

@@ -18,7 +18,7 @@ pub trait Arrange<T> {
 
 impl<T> Arrange<T> for [T] {
     fn arrange(&mut self, mut compare: impl FnMut(&T, &T) -> Ordering) {
-        let mut places = places(self.len(), &mut |a, b| compare(&self[a], &self[b]));
+        let mut places = sorted_positions(self.len(), &mut |a, b| compare(&self[a], &self[b]));
         for at in 0..places.len() {
             while places[at] != at {
                 let to = places[at];
@@ -30,7 +30,7 @@ impl<T> Arrange<T> for [T] {
 }
 
 /// The sorted position of each of `count` items, which `compare` compares by index.
-fn places(count: usize, compare: &mut dyn FnMut(usize, usize) -> Ordering) -> Vec<usize> {
+fn sorted_positions(count: usize, compare: &mut dyn FnMut(usize, usize) -> Ordering) -> Vec<usize> {
     let mut order: Vec<usize> = (0..count).collect();
     order.sort_by(|&a, &b| compare(a, b));
     let mut places = vec![0; count];

@@ -36,8 +36,8 @@ fn take_word(line: &[u8]) -> Option<(Vec<u8>, &[u8])> {
         match rest {
             [] => return Some((word, rest)),
             [byte, ..] if is_space((*byte).into()) => return Some((word, rest)),
-            [b'"', inside @ ..] => rest = closed(take_double_quoted(inside, &mut word)?)?,
-            [b'\'', inside @ ..] => rest = closed(take_single_quoted(inside, &mut word)?)?,
+            [b'"', inside @ ..] => rest = after_closing_quote(take_double_quoted(inside, &mut word)?)?,
+            [b'\'', inside @ ..] => rest = after_closing_quote(take_single_quoted(inside, &mut word)?)?,
             [byte, after @ ..] => {
                 word.push(*byte);
                 rest = after;
@@ -47,7 +47,7 @@ fn take_word(line: &[u8]) -> Option<(Vec<u8>, &[u8])> {
 }
 
 /// After a closing quote a word must end.
-fn closed(rest: &[u8]) -> Option<&[u8]> {
+fn after_closing_quote(rest: &[u8]) -> Option<&[u8]> {
     rest.first().is_none_or(|&byte| is_space(byte.into())).then_some(rest)
 }
 

@@ -1,6 +1,6 @@
 //! An incremental parser of client requests, with Redis's limits and protocol errors.
 //!
-//! Pass received bytes to [`Requests::feed`] and take commands from [`Requests::next`]. A request
+//! Pass received bytes to [`RequestParser::feed`] and take commands from [`RequestParser::next`]. A request
 //! is a RESP array of bulk strings or an inline command.
 //!
 //! In Redis: `processMultibulkBuffer`, `processInlineBuffer` (networking.c 7.0.15). As there, the
@@ -21,7 +21,7 @@ const MAX_LINE_BYTES: usize = 64 * 1024;
 const MAX_WORDS: i64 = i32::MAX as i64;
 /// The limits on a request from a client that has not authenticated.
 const MAX_WORDS_BEFORE_LOGIN: i64 = 10;
-const LARGEST_BULK_BEFORE_LOGIN: usize = 16_384;
+const MAX_BULK_BEFORE_LOGIN: usize = 16_384;
 
 /// The size limits that apply to a client's next request.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -30,18 +30,18 @@ pub struct Limits {
     /// KiB each.
     pub must_log_in: bool,
     /// `proto-max-bulk-len` in bytes.
-    pub largest_bulk: u64,
+    pub max_bulk_len: u64,
 }
 
 impl Default for Limits {
     fn default() -> Limits {
-        Limits { must_log_in: false, largest_bulk: 512 << 20 }
+        Limits { must_log_in: false, max_bulk_len: 512 << 20 }
     }
 }
 
 /// A protocol error, after which the server closes the connection.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Malformed {
+pub enum ProtocolError {
     /// An inline command exceeds 64 KiB without a line ending.
     InlineTooBig,
     /// An inline command has unbalanced quotes.
@@ -62,19 +62,19 @@ pub enum Malformed {
     UnauthenticatedBulk,
 }
 
-impl Malformed {
+impl ProtocolError {
     /// The text of the error reply. It can contain a byte of the input, so it need not be UTF-8.
     pub fn text(self) -> Bytes {
         let said = match self {
-            Malformed::InlineTooBig => "too big inline request",
-            Malformed::UnbalancedQuotes => "unbalanced quotes in request",
-            Malformed::CountTooBig => "too big mbulk count string",
-            Malformed::InvalidCount => "invalid multibulk length",
-            Malformed::UnauthenticatedCount => "unauthenticated multibulk length",
-            Malformed::BulkCountTooBig => "too big bulk count string",
-            Malformed::InvalidBulk => "invalid bulk length",
-            Malformed::UnauthenticatedBulk => "unauthenticated bulk length",
-            Malformed::NoDollar(byte) => {
+            ProtocolError::InlineTooBig => "too big inline request",
+            ProtocolError::UnbalancedQuotes => "unbalanced quotes in request",
+            ProtocolError::CountTooBig => "too big mbulk count string",
+            ProtocolError::InvalidCount => "invalid multibulk length",
+            ProtocolError::UnauthenticatedCount => "unauthenticated multibulk length",
+            ProtocolError::BulkCountTooBig => "too big bulk count string",
+            ProtocolError::InvalidBulk => "invalid bulk length",
+            ProtocolError::UnauthenticatedBulk => "unauthenticated bulk length",
+            ProtocolError::NoDollar(byte) => {
                 let byte = if matches!(byte, b'\r' | b'\n') { b' ' } else { byte };
                 let text = [b"ERR Protocol error: expected '$', got '", &[byte][..], b"'"].concat();
                 return text.into();
@@ -84,7 +84,7 @@ impl Malformed {
     }
 }
 
-impl fmt::Display for Malformed {
+impl fmt::Display for ProtocolError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&String::from_utf8_lossy(&self.text()))
     }
@@ -92,14 +92,14 @@ impl fmt::Display for Malformed {
 
 /// The query buffer and parser state of one connection.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Requests {
+pub struct RequestParser {
     buffer: Vec<u8>,
     /// The number of bytes in `buffer` that have been parsed.
-    read: usize,
+    parsed_len: usize,
     /// An array request whose length has been parsed, but not all of its elements.
     partial: Option<PartialRequest>,
     /// Whether a protocol error occurred. All further input is then ignored.
-    broken: bool,
+    has_failed: bool,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -112,14 +112,14 @@ struct PartialRequest {
 }
 
 /// The result of a parsing step. `Ok(None)` means that more bytes are needed.
-type Found<T> = Result<Option<T>, Malformed>;
+type ParseResult<T> = Result<Option<T>, ProtocolError>;
 
-impl Requests {
+impl RequestParser {
     /// Appends received bytes. They are ignored after a protocol error.
     pub fn feed(&mut self, bytes: &[u8]) {
-        if !self.broken {
-            self.buffer.drain(..self.read);
-            self.read = 0;
+        if !self.has_failed {
+            self.buffer.drain(..self.parsed_len);
+            self.parsed_len = 0;
             self.buffer.extend_from_slice(bytes);
         }
     }
@@ -127,19 +127,19 @@ impl Requests {
     /// Takes the next complete request, or returns `Ok(None)` if more bytes are needed.
     ///
     /// # Errors
-    /// [`Malformed`] for a protocol error. The rest of the input is discarded.
-    pub fn next(&mut self, limits: Limits) -> Found<Argv> {
+    /// [`ProtocolError`] for a protocol error. The rest of the input is discarded.
+    pub fn next(&mut self, limits: Limits) -> ParseResult<Argv> {
         let next = self.take(limits);
         if next.is_err() {
-            *self = Requests { broken: true, ..Requests::default() };
-        } else if self.read == self.buffer.len() {
+            *self = RequestParser { has_failed: true, ..RequestParser::default() };
+        } else if self.parsed_len == self.buffer.len() {
             self.buffer.clear();
-            self.read = 0;
+            self.parsed_len = 0;
         }
         next
     }
 
-    fn take(&mut self, limits: Limits) -> Found<Argv> {
+    fn take(&mut self, limits: Limits) -> ParseResult<Argv> {
         loop {
             let words = match (&self.partial, self.rest().first()) {
                 (Some(_), _) => self.take_words(limits)?,
@@ -157,24 +157,24 @@ impl Requests {
     }
 
     /// An inline request: one line.
-    fn take_line(&mut self) -> Found<Vec<Bytes>> {
-        let Some(end) = self.find(b'\n') else { return self.wait(Malformed::InlineTooBig) };
+    fn take_line(&mut self) -> ParseResult<Vec<Bytes>> {
+        let Some(end) = self.find(b'\n') else { return self.wait(ProtocolError::InlineTooBig) };
         let line = &self.rest()[..end];
         let words = quote::split(line.strip_suffix(b"\r").unwrap_or(line));
-        self.read += end + 1;
-        let words = words.ok_or(Malformed::UnbalancedQuotes)?;
+        self.parsed_len += end + 1;
+        let words = words.ok_or(ProtocolError::UnbalancedQuotes)?;
         Ok(Some(words.into_iter().map(Bytes::from).collect()))
     }
 
     /// Parses an array's length line, such as `*3`. Returns no words yet.
-    fn take_count(&mut self, limits: Limits) -> Found<Vec<Bytes>> {
-        let Some(end) = self.find_end_of_count() else { return self.wait(Malformed::CountTooBig) };
+    fn take_count(&mut self, limits: Limits) -> ParseResult<Vec<Bytes>> {
+        let Some(end) = self.find_end_of_count() else { return self.wait(ProtocolError::CountTooBig) };
         let count = int(&self.rest()[1..end]).filter(|count| *count <= MAX_WORDS);
-        let count = count.ok_or(Malformed::InvalidCount)?;
+        let count = count.ok_or(ProtocolError::InvalidCount)?;
         if limits.must_log_in && MAX_WORDS_BEFORE_LOGIN < count {
-            return Err(Malformed::UnauthenticatedCount);
+            return Err(ProtocolError::UnauthenticatedCount);
         }
-        self.read += end + 2;
+        self.parsed_len += end + 2;
         if let Ok(count @ 1..) = usize::try_from(count) {
             self.partial = Some(PartialRequest {
                 words: Vec::with_capacity(count.min(1024)),
@@ -186,7 +186,7 @@ impl Requests {
     }
 
     /// Parses the bulk strings that have arrived. Returns the words once the array is complete.
-    fn take_words(&mut self, limits: Limits) -> Found<Vec<Bytes>> {
+    fn take_words(&mut self, limits: Limits) -> ParseResult<Vec<Bytes>> {
         while let Some(PartialRequest { words, count, bulk }) = &self.partial
             && words.len() < *count
         {
@@ -204,7 +204,7 @@ impl Requests {
                 return Ok(None);
             };
             let word = Bytes::copy_from_slice(&word[..len]);
-            self.read += len + 2;
+            self.parsed_len += len + 2;
             if let Some(partial) = &mut self.partial {
                 partial.words.push(word);
                 partial.bulk = None;
@@ -214,26 +214,26 @@ impl Requests {
     }
 
     /// Parses a bulk string's length line, such as `$5`.
-    fn take_bulk_len(&mut self, limits: Limits) -> Found<usize> {
+    fn take_bulk_len(&mut self, limits: Limits) -> ParseResult<usize> {
         let Some(end) = self.find_end_of_count() else {
-            return self.wait(Malformed::BulkCountTooBig);
+            return self.wait(ProtocolError::BulkCountTooBig);
         };
         let first = self.rest()[0];
         if first != b'$' {
-            return Err(Malformed::NoDollar(first));
+            return Err(ProtocolError::NoDollar(first));
         }
         let len = int(&self.rest()[1..end]).and_then(|len| usize::try_from(len).ok());
-        let len = len.filter(|len| *len as u64 <= limits.largest_bulk);
-        let len = len.ok_or(Malformed::InvalidBulk)?;
-        if limits.must_log_in && LARGEST_BULK_BEFORE_LOGIN < len {
-            return Err(Malformed::UnauthenticatedBulk);
+        let len = len.filter(|len| *len as u64 <= limits.max_bulk_len);
+        let len = len.ok_or(ProtocolError::InvalidBulk)?;
+        if limits.must_log_in && MAX_BULK_BEFORE_LOGIN < len {
+            return Err(ProtocolError::UnauthenticatedBulk);
         }
-        self.read += end + 2;
+        self.parsed_len += end + 2;
         Ok(Some(len))
     }
 
     /// Waits for the rest of a line, or fails with `too_big` if the line is already too long.
-    fn wait<T>(&self, too_big: Malformed) -> Found<T> {
+    fn wait<T>(&self, too_big: ProtocolError) -> ParseResult<T> {
         if MAX_LINE_BYTES < self.rest().len() { Err(too_big) } else { Ok(None) }
     }
 
@@ -251,7 +251,7 @@ impl Requests {
 
     /// The received bytes that have not been parsed yet.
     pub fn rest(&self) -> &[u8] {
-        &self.buffer[self.read..]
+        &self.buffer[self.parsed_len..]
     }
 }
 
@@ -263,11 +263,11 @@ fn int(text: &[u8]) -> Option<i64> {
 
 #[cfg(test)]
 mod tests {
-    use super::{Limits, Malformed, Requests};
+    use super::{Limits, ProtocolError, RequestParser};
 
     /// All requests in `pieces`, words joined by a bar; an error at the end is shown.
     fn check(pieces: &[&[u8]], expected: &[&str]) {
-        let mut requests = Requests::default();
+        let mut requests = RequestParser::default();
         let mut seen = Vec::new();
         for piece in pieces {
             requests.feed(piece);
@@ -313,11 +313,11 @@ mod tests {
 
     #[test]
     fn a_count_before_the_login_is_small() {
-        let mut requests = Requests::default();
+        let mut requests = RequestParser::default();
         requests.feed(b"*11\r\n");
         assert_eq!(
             requests.next(Limits { must_log_in: true, ..Limits::default() }),
-            Err(Malformed::UnauthenticatedCount)
+            Err(ProtocolError::UnauthenticatedCount)
         );
     }
 }

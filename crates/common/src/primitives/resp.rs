@@ -30,7 +30,7 @@ pub enum Reply {
     ByProtocol(Box<[Reply; 2]>),
     /// A reply that is always encoded in the given protocol, because `HELLO` can switch protocols
     /// within a transaction.
-    Said(Protocol, Box<Reply>),
+    WithProtocol(Protocol, Box<Reply>),
     /// A set: an array in RESP2.
     Set(Vec<Reply>),
     /// A floating-point number as text: a bulk string in RESP2.
@@ -45,7 +45,7 @@ pub enum RespChunk {
     /// A one-line reply, a length header or a final line ending.
     Small(usize),
     /// The contents of a bulk string.
-    Whole(usize),
+    BulkBody(usize),
 }
 
 /// The protocol version of a connection (HELLO 2, HELLO 3).
@@ -94,7 +94,7 @@ impl Reply {
     pub fn encoded_len(&self, protocol: Protocol) -> u64 {
         let mut len = 0;
         self.pieces(protocol, &mut |piece| match piece {
-            RespChunk::Small(bytes) | RespChunk::Whole(bytes) => len += bytes as u64,
+            RespChunk::Small(bytes) | RespChunk::BulkBody(bytes) => len += bytes as u64,
         });
         len
     }
@@ -112,7 +112,7 @@ impl Reply {
                 bulk_pieces(bytes.len() + if resp3 { "txt:".len() } else { 0 }, each);
             }
             Reply::ByProtocol(forms) => forms[usize::from(resp3)].pieces(protocol, each),
-            Reply::Said(protocol, reply) => reply.pieces(*protocol, each),
+            Reply::WithProtocol(protocol, reply) => reply.pieces(*protocol, each),
             Reply::Array(items) | Reply::Set(items) | Reply::Push(items) => {
                 line(int_len(items.len() as i64));
                 items.iter().for_each(|item| item.pieces(protocol, each));
@@ -145,7 +145,7 @@ impl Reply {
             Reply::Double(text) if resp3 => line(out, b',', text),
             Reply::Double(text) => bulk(out, b'$', &[text]),
             Reply::ByProtocol(forms) => forms[usize::from(resp3)].encode_into(protocol, out),
-            Reply::Said(protocol, reply) => reply.encode_into(*protocol, out),
+            Reply::WithProtocol(protocol, reply) => reply.encode_into(*protocol, out),
             Reply::Map(pairs) => {
                 let (mark, len) = if resp3 { (b'%', pairs.len()) } else { (b'*', pairs.len() * 2) };
                 line(out, mark, len.to_string().as_bytes());
@@ -165,7 +165,7 @@ fn int_len(n: i64) -> usize {
 
 fn bulk_pieces(len: usize, each: &mut impl FnMut(RespChunk)) {
     each(RespChunk::Small(1 + int_len(len as i64) + 2));
-    each(RespChunk::Whole(len));
+    each(RespChunk::BulkBody(len));
     each(RespChunk::Small(2));
 }
 

@@ -113,7 +113,7 @@ impl SlotSet {
     }
     /// Whether the set contains `slot`.
     pub fn contains(&self, slot: Slot) -> bool {
-        self.runs.get(self.reaching(slot.0)).is_some_and(|run| run.first <= slot.0)
+        self.runs.get(self.run_index_from(slot.0)).is_some_and(|run| run.first <= slot.0)
     }
     /// Adds `slot`. Returns `false` if it was already present.
     pub fn insert(&mut self, Slot(slot): Slot) -> bool {
@@ -122,7 +122,7 @@ impl SlotSet {
             (run.last, self.len) = (slot, self.len + 1);
             return true;
         }
-        let at = self.reaching(slot);
+        let at = self.run_index_from(slot);
         let touches_next = match self.runs.get(at) {
             Some(run) if run.first <= slot => return false,
             Some(run) => run.first == slot + 1,
@@ -149,7 +149,7 @@ impl SlotSet {
     }
     /// Removes `slot`. Returns `false` if it was not present.
     pub fn remove(&mut self, Slot(slot): Slot) -> bool {
-        let at = self.reaching(slot);
+        let at = self.run_index_from(slot);
         let Some(&Run { first, last }) = self.runs.get(at).filter(|run| run.first <= slot) else {
             return false;
         };
@@ -178,7 +178,7 @@ impl SlotSet {
         for run in &self.runs {
             let mut next = run.first;
             let hides = |hole: &&Run| hole.first <= run.last;
-            for hole in other.runs[other.reaching(run.first)..].iter().take_while(hides) {
+            for hole in other.runs[other.run_index_from(run.first)..].iter().take_while(hides) {
                 keep(next, hole.first);
                 next = hole.last + 1;
             }
@@ -196,7 +196,7 @@ impl SlotSet {
     }
 
     /// The index of the first run that does not end before `slot`.
-    fn reaching(&self, slot: u16) -> usize {
+    fn run_index_from(&self, slot: u16) -> usize {
         self.runs.partition_point(|run| run.last < slot)
     }
 }

@@ -15,7 +15,7 @@ pub fn of(name: &str) -> &'static str {
 /// Finds a command's summary in the text of a summaries file.
 pub fn find(file: &'static str, name: &str) -> Option<&'static str> {
     let sentence = |wanted: &str| {
-        file.lines().filter_map(|line| line.split_once(": ")).find(|(own, _)| same(own, wanted))
+        file.lines().filter_map(|line| line.split_once(": ")).find(|(own, _)| names_match(own, wanted))
     };
     // Every command with subcommands has a `HELP` subcommand, and they all share one summary.
     let help = || name.to_ascii_lowercase().ends_with("help").then(|| sentence("help")).flatten();
@@ -36,7 +36,7 @@ pub(crate) fn has_subcommands(name: &str) -> bool {
     names.any(|(container, _)| container == name)
 }
 
-fn same(own: &str, wanted: &str) -> bool {
+fn names_match(own: &str, wanted: &str) -> bool {
     let plain = |byte: u8| if byte == b'|' { b' ' } else { byte.to_ascii_lowercase() };
     own.len() == wanted.len() && own.bytes().eq(wanted.bytes().map(plain))
 }

@@ -170,7 +170,7 @@ fn same_slots(recording: &Value, cluster: &mut RecordedCluster) -> Result<(), St
             return Err(format!("{address} has {slots}, ours {:?}", ours.ranges()));
         }
         let open = strings(slots).iter().filter(|range| range.starts_with('[')).count();
-        let open_here = line.map_or(0, |line| line.open.len());
+        let open_here = line.map_or(0, |line| line.open_slots.len());
         if open != open_here {
             return Err(format!("{address} has {open} open slots, ours {open_here}"));
         }

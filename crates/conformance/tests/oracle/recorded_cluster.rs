@@ -39,7 +39,7 @@ impl RecordedCluster {
             id: *id,
             config: Config {
                 cluster_enabled: Some(address) != outside.as_ref(),
-                file: if with_file { ConfigFile::Ours } else { ConfigFile::None },
+                file: if with_file { ConfigFile::Writable } else { ConfigFile::None },
                 ..recorded_config()
             },
         };
@@ -217,7 +217,7 @@ pub(crate) fn outside(recording: &Value) -> Option<String> {
 fn roles_and_slots(view: &Topology) -> BTreeMap<NodeId, String> {
     let belief = |line: &slotlab_common::model::topology::NodeLine| {
         let slots = line.slots.ranges();
-        format!("{} {:?} {slots:?} {:?} {}", line.flags, line.master, line.open, line.connected)
+        format!("{} {:?} {slots:?} {:?} {}", line.flags, line.master, line.open_slots, line.connected)
     };
     view.nodes.iter().map(|line| (line.id, belief(line))).collect()
 }

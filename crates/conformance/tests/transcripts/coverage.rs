@@ -23,7 +23,7 @@ impl FactCoverage {
             *self = FactCoverage { ids: std::mem::take(&mut self.ids), ..FactCoverage::default() };
         }
         for entry in &log[self.read..] {
-            let Some(fact) = entry.fact() else { continue };
+            let Some(fact) = entry.server_event() else { continue };
             let mut ids = Vec::new();
             collect("fact", &serde_json::to_value(fact).expect("facts are plain data"), &mut ids);
             if !ids.iter().all(|id| self.ids.contains(id)) {

@@ -3,7 +3,7 @@
 
 use super::links::has_address;
 use super::nodes::{has_never_synced, select};
-use super::{Cause, Survey};
+use super::{Cause, ClusterSurvey};
 use slotlab_common::model::action::Place;
 use slotlab_common::model::message::Flags;
 use slotlab_common::model::spec::ContainerIx;
@@ -18,7 +18,7 @@ pub struct Evidence {
     /// The node to ask.
     pub node: ContainerIx,
     /// The relevant part of its reply.
-    pub says: Statement,
+    #[serde(rename = "says")] pub statement: Statement,
 }
 
 /// A part of a node's answer to a command.
@@ -59,7 +59,7 @@ pub enum Statement {
 impl Evidence {
     /// The command whose reply shows it.
     pub fn command(&self) -> &'static str {
-        match self.says {
+        match self.statement {
             Statement::Suspects(_)
             | Statement::MarksFailed(_)
             | Statement::HasNoAddress(_)
@@ -78,7 +78,7 @@ impl Evidence {
     }
 }
 
-pub(super) fn of(survey: &Survey<'_>, cause: &Cause) -> Vec<Evidence> {
+pub(super) fn of(survey: &ClusterSurvey<'_>, cause: &Cause) -> Vec<Evidence> {
     let mut all = Collector { survey, evidence: Vec::new() };
     let observers = &[survey.available_masters(), survey.available.clone()].concat();
     match cause {
@@ -91,7 +91,7 @@ pub(super) fn of(survey: &Survey<'_>, cause: &Cause) -> Vec<Evidence> {
         | Cause::NotReplaced { master, replicas } => all.flags(replicas, &[*master]),
         Cause::NoReplica { master, .. } => {
             all.flags(observers, &cause.nodes());
-            all.first(observers, &|ix| {
+            all.add_first(observers, &|ix| {
                 (!survey.peer(ix, *master)?.has_replicas())
                     .then_some(Statement::ListsNoReplica(*master))
             });
@@ -101,7 +101,7 @@ pub(super) fn of(survey: &Survey<'_>, cause: &Cause) -> Vec<Evidence> {
         | Cause::WrongCredentials { replicas, .. }
         | Cause::SnapshotVersion { replicas, .. } => all.link(replicas),
         Cause::FailoverDisabled { master, replicas } => {
-            all.first(replicas, &|ix| {
+            all.add_first(replicas, &|ix| {
                 survey.has_flag(ix, ix, Flags::NOFAILOVER).then_some(Statement::NoFailover)
             });
             all.flags(replicas, &[*master]);
@@ -139,7 +139,7 @@ pub(super) fn of(survey: &Survey<'_>, cause: &Cause) -> Vec<Evidence> {
 }
 
 struct Collector<'a> {
-    survey: &'a Survey<'a>,
+    survey: &'a ClusterSurvey<'a>,
     evidence: Vec<Evidence>,
 }
 
@@ -147,18 +147,18 @@ impl Collector<'_> {
     fn open_slot(&mut self, slot: Slot, source: Option<ContainerIx>, target: Option<ContainerIx>) {
         let survey = self.survey;
         let view = |ix| survey.node(ix).cluster();
-        self.first(source.as_slice(), &|ix| {
+        self.add_first(source.as_slice(), &|ix| {
             view(ix).migrating(slot).map(|_| Statement::Migrating(slot))
         });
-        self.first(target.as_slice(), &|ix| {
+        self.add_first(target.as_slice(), &|ix| {
             view(ix).importing(slot).map(|_| Statement::Importing(slot))
         });
     }
 
     /// Adds the statement of the first running node that makes one.
-    fn first(&mut self, nodes: &[ContainerIx], says: &dyn Fn(ContainerIx) -> Option<Statement>) {
-        let mut running = nodes.iter().filter(|ix| self.survey.runs(**ix));
-        let found = running.find_map(|&node| Some(Evidence { node, says: says(node)? }));
+    fn add_first(&mut self, nodes: &[ContainerIx], says: &dyn Fn(ContainerIx) -> Option<Statement>) {
+        let mut running = nodes.iter().filter(|ix| self.survey.is_running(**ix));
+        let found = running.find_map(|&node| Some(Evidence { node, statement: says(node)? }));
         self.evidence.extend(found);
     }
 
@@ -166,11 +166,11 @@ impl Collector<'_> {
     fn flags(&mut self, observers: &[ContainerIx], peers: &[ContainerIx]) {
         let (survey, before) = (self.survey, self.evidence.len());
         let kinds = [Statement::MarksFailed, Statement::Suspects, Statement::HasNoAddress];
-        for &node in observers.iter().filter(|ix| survey.runs(**ix)) {
+        for &node in observers.iter().filter(|ix| survey.is_running(**ix)) {
             for (flag, kind) in [Flags::FAIL, Flags::PFAIL, Flags::NOADDR].into_iter().zip(kinds) {
                 let flagged = select(peers, &|peer| survey.has_flag(node, peer, flag));
                 if !flagged.is_empty() {
-                    self.evidence.push(Evidence { node, says: kind(flagged) });
+                    self.evidence.push(Evidence { node, statement: kind(flagged) });
                 }
             }
             if before < self.evidence.len() {
@@ -181,31 +181,31 @@ impl Collector<'_> {
 
     fn state(&mut self, observers: &[ContainerIx]) {
         let survey = self.survey;
-        self.first(observers, &|ix| {
+        self.add_first(observers, &|ix| {
             (!survey.node(ix).cluster().state_ok()).then_some(Statement::StateFail)
         });
     }
 
     fn coverage(&mut self, observers: &[ContainerIx]) {
         let survey = self.survey;
-        self.first(observers, &|ix| {
-            let assigned = survey.node(ix).cluster().assigned();
+        self.add_first(observers, &|ix| {
+            let assigned = survey.node(ix).cluster().assigned_count();
             (assigned < Slot::COUNT).then_some(Statement::SlotsAssigned(assigned))
         });
     }
 
     fn link(&mut self, replicas: &[ContainerIx]) {
         let survey = self.survey;
-        self.first(replicas, &|ix| {
+        self.add_first(replicas, &|ix| {
             let never = has_never_synced(survey.world, ix);
-            let says = if never { Statement::NeverSynced } else { Statement::LinkDown };
-            (!survey.node(ix).replication().link_is_up()).then_some(says)
+            let description = if never { Statement::NeverSynced } else { Statement::LinkDown };
+            (!survey.node(ix).replication().link_is_up()).then_some(description)
         });
     }
 
     fn good_replicas(&mut self, master: ContainerIx) {
         let survey = self.survey;
-        self.first(&[master], &|ix| {
+        self.add_first(&[master], &|ix| {
             let good = survey.node(ix).replication().good_replicas();
             survey.lacks_good_replicas(ix).then_some(Statement::GoodReplicas(good))
         });
@@ -214,7 +214,7 @@ impl Collector<'_> {
     /// Adds the address that some peer has for the first of these nodes, if it does not lead there.
     fn address(&mut self, nodes: &[ContainerIx]) {
         let (survey, Some(&node)) = (self.survey, nodes.first()) else { return };
-        self.first(&survey.running, &|ix| {
+        self.add_first(&survey.running, &|ix| {
             let peer = survey.peer(ix, node).filter(|_| ix != node)?;
             let at = peer.client_addr()?;
             let works = has_address(survey.world, ix, node)

@@ -5,7 +5,7 @@
 use super::links::admits_clients;
 use super::nodes::{FAILING, has_never_synced, listed, select};
 use super::replication::{can_sync, has_spare_replica, may_get_replica, needed_replicas};
-use super::{Cause, CheckResults, Survey, Waiting};
+use super::{Cause, CheckResults, ClusterSurvey, SelfRecovery};
 use slotlab_common::model::message::{Flags, MessageKind};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::model::variables::listed::ListedLink;
@@ -16,7 +16,7 @@ use crate::sim::{ContainerState, World};
 /// More elections at once may split the votes until the replicas' data is too old.
 const MAX_CERTAIN_ELECTIONS: usize = 2;
 
-impl Survey<'_> {
+impl ClusterSurvey<'_> {
     /// Whether enough masters are left to mark one FAIL and to elect its replica.
     pub fn has_majority(&self) -> bool {
         self.masters.is_empty() || self.is_majority(self.masters.len() - self.lost_masters().len())
@@ -57,38 +57,38 @@ impl Survey<'_> {
     /// Whether a replica's data is too old after this much more time.
     fn is_stale(&self, replica: ContainerIx, in_ms: u64) -> bool {
         let (node, config) = (self.node(replica), self.node(replica).config());
-        let now = Time(self.world.now().0.saturating_add_signed(self.world.clock_error(replica)));
+        let now = Time(self.world.now().0.saturating_add_signed(self.world.clock_offset(replica)));
         let age = node.replication().data_age_ms(now).saturating_add(in_ms);
         config.replica_validity_factor != 0
-            && config.oldest_data().0 < age.saturating_sub(config.cluster_node_timeout.0)
+            && config.max_data_age().0 < age.saturating_sub(config.cluster_node_timeout.0)
     }
 }
 
-pub(super) fn check(survey: &Survey<'_>, found: &mut CheckResults) {
+pub(super) fn check(survey: &ClusterSurvey<'_>, found: &mut CheckResults) {
     let (world, lost) = (survey.world, survey.lost_masters());
     if lost.is_empty() || survey.is_majority_offline(&|ix| world.has_lost_network(ix)) {
         return;
     }
-    let (has_majority, is_erratic) = (survey.has_majority(), survey.is_erratic());
+    let (has_majority, is_erratic) = (survey.has_majority(), survey.is_unstable());
     if !has_majority {
         let is_in_doubt = is_erratic && survey.is_majority(survey.voters().len())
             || is_vote_in_flight(world)
             || lost.iter().any(|ix| survey.is_disputed(*ix));
         let cause = Cause::NoMajority { lost: lost.clone(), masters: survey.masters.len() };
-        found.add(cause, Waiting::No.unless(is_in_doubt));
+        found.add(cause, SelfRecovery::No.uncertain_if(is_in_doubt));
     }
     for &master in &lost {
         let obstacles = survey.obstacles(master);
         // A shard that runs apart from the others has its master, and lacks only the majority.
-        if !has_majority && survey.runs(master) && survey.available_replicas(master).is_empty() {
+        if !has_majority && survey.is_running(master) && survey.available_replicas(master).is_empty() {
             continue;
         }
         if !obstacles.is_empty() {
-            let waiting = Waiting::No.unless(may_resolve_itself(survey, master, is_erratic));
-            let causes: Vec<Cause> = obstacles.into_iter().map(|it| as_listed(world, it)).collect();
+            let waiting = SelfRecovery::No.uncertain_if(may_resolve_itself(survey, master, is_erratic));
+            let causes: Vec<Cause> = obstacles.into_iter().map(|it| cause_from_listing(world, it)).collect();
             // One replica that may yet be elected is enough.
             let may_elect = causes.iter().any(|it| matches!(it, Cause::NotReplaced { .. }));
-            found.outages.extend(causes.into_iter().map(|it| (it, waiting.unless(may_elect))));
+            found.outages.extend(causes.into_iter().map(|it| (it, waiting.uncertain_if(may_elect))));
         } else if has_majority {
             check_election(survey, master, is_erratic || MAX_CERTAIN_ELECTIONS < lost.len(), found);
         }
@@ -96,8 +96,8 @@ pub(super) fn check(survey: &Survey<'_>, found: &mut CheckResults) {
     // What blocks a recovery matters more than a failover that succeeds.
     found.outages.arrange_by(|(cause, _)| matches!(cause, Cause::FailingOver { .. }));
     let nodes = select(&lost, &|ix| world.state(ix) == ContainerState::Paused);
-    if !nodes.is_empty() && found.waiting() == Some(Waiting::No) {
-        found.add(Cause::Frozen { nodes }, Waiting::No);
+    if !nodes.is_empty() && found.self_recovery() == Some(SelfRecovery::No) {
+        found.add(Cause::Frozen { nodes }, SelfRecovery::No);
     }
 }
 
@@ -108,17 +108,17 @@ fn is_vote_in_flight(world: &World) -> bool {
 }
 
 /// Whether the obstacles to a failover might end by themselves, or the master return.
-fn may_resolve_itself(survey: &Survey<'_>, master: ContainerIx, is_erratic: bool) -> bool {
+fn may_resolve_itself(survey: &ClusterSurvey<'_>, master: ContainerIx, is_erratic: bool) -> bool {
     let may_stand = |&ix: &ContainerIx| {
         let node = survey.node(ix);
         // When a silent link times out, the age of the data starts again from zero.
         let may_be_fresh = node.replication().link_is_up()
             || node.replication().is_loading()
             || can_sync(survey, ix, master);
-        node.cluster().manual_failover_is_on() || may_be_fresh && !node.config().replica_no_failover
+        node.cluster().in_manual_failover() || may_be_fresh && !node.config().replica_no_failover
     };
     let may_return =
-        |ix: &ContainerIx| is_erratic && survey.runs(*ix) || survey.starting.contains(ix);
+        |ix: &ContainerIx| is_erratic && survey.is_running(*ix) || survey.starting.contains(ix);
     survey.available_replicas(master).iter().any(may_stand)
         || survey.lost_replicas(master).iter().chain([&master]).any(may_return)
         || survey.is_disputed(master)
@@ -126,7 +126,7 @@ fn may_resolve_itself(survey: &Survey<'_>, master: ContainerIx, is_erratic: bool
 }
 
 /// A pasted replica is simulated as unsynced if its listing does not show why it has not taken over.
-fn as_listed(world: &World, cause: Cause) -> Cause {
+fn cause_from_listing(world: &World, cause: Cause) -> Cause {
     let is_unexplained = |ix: &ContainerIx| {
         matches!(listed(world, *ix).and_then(|it| it.link), Some(ListedLink::Unexplained))
     };
@@ -140,7 +140,7 @@ fn as_listed(world: &World, cause: Cause) -> Cause {
 
 /// Given a majority and an eligible replica, checks whether the replica will win the election and then serve.
 fn check_election(
-    survey: &Survey<'_>,
+    survey: &ClusterSurvey<'_>,
     master: ContainerIx,
     is_erratic: bool,
     found: &mut CheckResults,
@@ -156,10 +156,10 @@ fn check_election(
     if !survey.is_majority(select(&voters, &may_report).len() + survey.starting.len()) {
         let is_in_doubt =
             is_erratic || survey.is_disputed(master) || voters.iter().any(|ix| may_report(*ix));
-        return found.add(Cause::NotDetected { master, replicas }, Waiting::No.unless(is_in_doubt));
+        return found.add(Cause::NotDetected { master, replicas }, SelfRecovery::No.uncertain_if(is_in_doubt));
     }
     let configs = voters.iter().chain(&replicas).map(|ix| survey.node(*ix).config());
-    let voting_ms = configs.map(|config| config.voting_time().0).max().unwrap_or(0);
+    let voting_ms = configs.map(|config| config.election_timeout().0).max().unwrap_or(0);
     // Detection takes up to one voting time, and a lost election is repeated after two.
     let has_time = |ix: &ContainerIx| {
         survey.is_candidate(*ix, voting_ms.saturating_mul(3).saturating_add(2000))
@@ -168,7 +168,7 @@ fn check_election(
         let followers =
             select(&all, &|other| other != ix && survey.sync_obstacles(ix, &[other]).is_empty());
         admits_clients(survey.world, ix)
-            && survey.node(ix).cluster().assigned() == Slot::COUNT
+            && survey.node(ix).cluster().assigned_count() == Slot::COUNT
             && needed_replicas(survey.node(ix)) as usize <= followers.len()
             && voters.iter().all(|voter| survey.peer(*voter, ix).is_some())
     };
@@ -177,18 +177,18 @@ fn check_election(
         && survey.former_id(master).is_none()
         && replicas.iter().any(has_time)
         && replicas.iter().all(would_serve);
-    found.add(Cause::FailingOver { master, replicas }, Waiting::Yes.unless(!is_certain));
+    found.add(Cause::FailingOver { master, replicas }, SelfRecovery::Yes.uncertain_if(!is_certain));
     if let [only] = all[..]
         && let needed @ 1.. = needed_replicas(survey.node(only))
     {
         let is_in_doubt = is_erratic
-            || survey.runs(master)
+            || survey.is_running(master)
             || survey.is_disputed(master)
             || has_spare_replica(survey);
         let lost = [vec![master], survey.lost_replicas(master)].concat();
         found.add(
             Cause::TooFewReplicas { master: only, needed, lost },
-            Waiting::No.unless(is_in_doubt),
+            SelfRecovery::No.uncertain_if(is_in_doubt),
         );
     }
 }

@@ -1,6 +1,6 @@
 //! Computes which running nodes can reach each other on the cluster bus, once gossip has spread their addresses.
 
-use super::nodes::{FAILING, holder, running_node};
+use super::nodes::{FAILING, container_with_id, running_node};
 use slotlab_common::model::action::Place;
 use slotlab_common::model::message::Flags;
 use slotlab_common::model::spec::ContainerIx;
@@ -32,7 +32,7 @@ impl Links {
         let mut broken = Vec::new();
         for (n, &a) in running.iter().enumerate() {
             for &b in &running[..n] {
-                let is_open = passes(world, a, b, Port::Bus);
+                let is_open = allows_connection(world, a, b, Port::Bus);
                 let there = is_open && has_address(world, a, b);
                 let back = is_open && has_address(world, b, a);
                 // Nodes that have lost each other's address never suspect each other.
@@ -67,7 +67,7 @@ impl Links {
 fn suspected(world: &World, running: &[ContainerIx]) -> Vec<ContainerIx> {
     let mut is_suspected = vec![false; world.spec().containers.len()];
     for view in running.iter().filter_map(|ix| Some(world.node(*ix)?.cluster())) {
-        for ix in view.missed().filter_map(|peer| holder(world, view.peer(peer).id())) {
+        for ix in view.failing_peers().filter_map(|peer| container_with_id(world, view.peer(peer).id())) {
             is_suspected[usize::from(ix.0)] = true;
         }
     }
@@ -83,13 +83,13 @@ fn is_unaddressed(world: &World, observer: ContainerIx, ix: ContainerIx) -> bool
 }
 
 /// Whether the network rules allow a connection between two nodes.
-pub(super) fn passes(world: &World, a: ContainerIx, b: ContainerIx, port: Port) -> bool {
-    a == b || world.passes(Place::Container(a), Place::Container(b), port)
+pub(super) fn allows_connection(world: &World, a: ContainerIx, b: ContainerIx, port: Port) -> bool {
+    a == b || world.allows_both_ways(Place::Container(a), Place::Container(b), port)
 }
 
 /// Whether the network rules allow clients on the host to connect to a node.
 pub(super) fn admits_clients(world: &World, ix: ContainerIx) -> bool {
-    world.passes(Place::Host, Place::Container(ix), Port::Client)
+    world.allows_both_ways(Place::Host, Place::Container(ix), Port::Client)
 }
 
 /// Whether the bus address that `from` has for `to` leads there. A node that it does not know has no wrong address.

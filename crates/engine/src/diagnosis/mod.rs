@@ -3,7 +3,7 @@
 //! Causes come from the simulation's true state, so they are known before any node notices. Evidence is only what a
 //! node would reply now. Remedies are not part of this module; they are tried on copies of the world.
 //!
-//! Invariants: every outage has a finding, even if only [`Cause::Unknown`]. [`Waiting::Yes`] and [`Waiting::No`] hold
+//! Invariants: every outage has a finding, even if only [`Cause::Unknown`]. [`SelfRecovery::Yes`] and [`SelfRecovery::No`] hold
 //! under any seed, if no user or script acts.
 
 mod cause;
@@ -22,8 +22,8 @@ pub use cause::Cause;
 pub use evidence::{Evidence, Statement};
 pub use nodes::{flagged_peers, has_never_synced, is_served, master_of, replicas_of, running_node};
 pub use slots::broken_migrations;
-pub use survey::Survey;
-pub use wording::Wording;
+pub use survey::ClusterSurvey;
+pub use wording::DiagnosisFormatter;
 
 use crate::sim::World;
 use serde::{Deserialize, Serialize};
@@ -36,7 +36,7 @@ pub struct Diagnosis {
     /// Whether writes to some slot fail or wait now.
     pub is_down: bool,
     /// Whether all slots will be served. If no finding causes an outage, whether the findings go away.
-    pub waiting: Waiting,
+    #[serde(rename = "waiting")] pub self_recovery: SelfRecovery,
 }
 
 /// One cause and its evidence.
@@ -47,12 +47,12 @@ pub struct Finding {
     /// Empty while no node has noticed.
     pub evidence: Vec<Evidence>,
     /// Whether it ends by itself.
-    pub waiting: Waiting,
+    #[serde(rename = "waiting")] pub self_recovery: SelfRecovery,
 }
 
 /// Whether waiting helps. Of several findings, the greatest value holds.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
-pub enum Waiting {
+pub enum SelfRecovery {
     /// The cluster recovers by itself.
     Yes,
     /// It depends on timing, or on something that the diagnosis does not follow.
@@ -61,36 +61,36 @@ pub enum Waiting {
     No,
 }
 
-impl Waiting {
+impl SelfRecovery {
     /// Its name in JSON.
     pub const fn name(self) -> &'static str {
         match self {
-            Waiting::Yes => "yes",
-            Waiting::Uncertain => "uncertain",
-            Waiting::No => "no",
+            SelfRecovery::Yes => "yes",
+            SelfRecovery::Uncertain => "uncertain",
+            SelfRecovery::No => "no",
         }
     }
 
-    fn unless(self, is_in_doubt: bool) -> Waiting {
-        if is_in_doubt { Waiting::Uncertain } else { self }
+    fn uncertain_if(self, is_in_doubt: bool) -> SelfRecovery {
+        if is_in_doubt { SelfRecovery::Uncertain } else { self }
     }
 }
 
 /// The findings that the checks have collected so far.
 #[derive(Default)]
 struct CheckResults {
-    outages: Vec<(Cause, Waiting)>,
+    outages: Vec<(Cause, SelfRecovery)>,
     /// Faults that last, but keep no slot from being served.
     warnings: Vec<Cause>,
     is_down: bool,
 }
 
 impl CheckResults {
-    fn add(&mut self, cause: Cause, waiting: Waiting) {
+    fn add(&mut self, cause: Cause, waiting: SelfRecovery) {
         self.outages.push((cause, waiting));
     }
 
-    fn waiting(&self) -> Option<Waiting> {
+    fn self_recovery(&self) -> Option<SelfRecovery> {
         self.outages.iter().map(|(_, waiting)| *waiting).max()
     }
 }
@@ -98,15 +98,15 @@ impl CheckResults {
 impl Diagnosis {
     /// Diagnoses the present state, without simulating anything.
     pub fn of(world: &World) -> Diagnosis {
-        let survey = Survey::of(world);
+        let survey = ClusterSurvey::of(world);
         let found = check(&survey);
-        let otherwise = if found.warnings.is_empty() { Waiting::Yes } else { Waiting::No };
-        let waiting = found.waiting().unwrap_or(otherwise);
-        let warnings = found.warnings.into_iter().map(|cause| (cause, Waiting::No));
+        let otherwise = if found.warnings.is_empty() { SelfRecovery::Yes } else { SelfRecovery::No };
+        let self_recovery = found.self_recovery().unwrap_or(otherwise);
+        let warnings = found.warnings.into_iter().map(|cause| (cause, SelfRecovery::No));
         let finding =
-            |(cause, waiting)| Finding { evidence: evidence::of(&survey, &cause), cause, waiting };
+            |(cause, self_recovery)| Finding { evidence: evidence::of(&survey, &cause), cause, self_recovery };
         let findings = found.outages.into_iter().chain(warnings).map(finding).collect();
-        Diagnosis { findings, is_down: found.is_down, waiting }
+        Diagnosis { findings, is_down: found.is_down, self_recovery }
     }
 
     /// Whether nothing was found.
@@ -120,7 +120,7 @@ impl Diagnosis {
     }
 }
 
-fn check(survey: &Survey<'_>) -> CheckResults {
+fn check(survey: &ClusterSurvey<'_>) -> CheckResults {
     let world = survey.world;
     if !world.spec().servers().any(|(_, server)| server.config.cluster_enabled) {
         return CheckResults::default();
@@ -130,7 +130,7 @@ fn check(survey: &Survey<'_>) -> CheckResults {
     if is_down && slots::is_not_created(survey) {
         let may_be_created =
             world.is_job_running() || world.container_ixs().any(|ix| world.will_start(ix));
-        found.add(Cause::NotCreated, Waiting::No.unless(may_be_created));
+        found.add(Cause::NotCreated, SelfRecovery::No.uncertain_if(may_be_created));
         return found;
     }
     failover::check(survey, &mut found);

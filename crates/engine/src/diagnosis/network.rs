@@ -1,14 +1,14 @@
 //! Why running nodes cannot be reached: network rules, addresses and shared namespaces.
 
-use super::links::{admits_clients, has_address, passes, wrong_announcement};
+use super::links::{admits_clients, has_address, allows_connection, wrong_announcement};
 use super::nodes::{FAILING, flagged_peers, listed, select};
-use super::{Cause, CheckResults, Survey, Waiting};
+use super::{Cause, CheckResults, ClusterSurvey, SelfRecovery};
 use slotlab_common::model::action::Place;
 use slotlab_common::model::message::Flags;
 use slotlab_common::model::spec::ContainerIx;
 use crate::node::io::Port;
 
-impl Survey<'_> {
+impl ClusterSurvey<'_> {
     /// Each available node, with each peer that it lists as `noaddr`.
     pub fn missing_addresses(&self) -> Vec<(ContainerIx, ContainerIx)> {
         let mut pairs = Vec::new();
@@ -21,23 +21,23 @@ impl Survey<'_> {
 }
 
 /// Finds the masters that clients cannot reach, although no failover replaces them.
-pub(super) fn check(survey: &Survey<'_>, found: &mut CheckResults) {
+pub(super) fn check(survey: &ClusterSurvey<'_>, found: &mut CheckResults) {
     let world = survey.world;
     let masters = select(&survey.available_masters(), &|ix| !admits_clients(world, ix));
     if !masters.is_empty() {
         let is_in_doubt = masters.iter().all(|ix| survey.may_be_replaced(*ix));
-        found.add(Cause::ClientsCutOff { masters }, Waiting::No.unless(is_in_doubt));
+        found.add(Cause::ClientsCutOff { masters }, SelfRecovery::No.uncertain_if(is_in_doubt));
     }
     let mut seen = Vec::new();
     for (node, peer) in survey.missing_addresses() {
-        if survey.runs(peer) && survey.masters.contains(&peer) && !seen.contains(&peer) {
+        if survey.is_running(peer) && survey.masters.contains(&peer) && !seen.contains(&peer) {
             seen.push(peer);
             // The peer's own PING brings its address back, and gossip that of a suspected peer.
             let may_learn = has_address(world, peer, node)
                 || survey.links.suspected.contains(&peer)
                 || survey.has_flag(peer, node, FAILING);
             let is_in_doubt = may_learn || !survey.starting.is_empty();
-            found.add(Cause::NoAddress { node, peer }, Waiting::No.unless(is_in_doubt));
+            found.add(Cause::NoAddress { node, peer }, SelfRecovery::No.uncertain_if(is_in_doubt));
             // The node redirects clients to `:0`.
             found.is_down = true;
         }
@@ -49,9 +49,9 @@ pub(super) fn check(survey: &Survey<'_>, found: &mut CheckResults) {
         found.is_down |= misleads_clients;
         if misleads_clients {
             let is_in_doubt = !survey.available_replicas(node).is_empty();
-            found.outages.insert(0, (cause, Waiting::No.unless(is_in_doubt)));
+            found.outages.insert(0, (cause, SelfRecovery::No.uncertain_if(is_in_doubt)));
         } else if found.is_down {
-            found.outages.insert(0, (cause, Waiting::Uncertain));
+            found.outages.insert(0, (cause, SelfRecovery::Uncertain));
         } else {
             found.warnings.insert(0, cause);
         }
@@ -60,7 +60,7 @@ pub(super) fn check(survey: &Survey<'_>, found: &mut CheckResults) {
 
 /// Prepends the network or identity faults that explain why the nodes in the findings are lost. Nodes that are simply
 /// stopped or frozen need none.
-pub(super) fn explain(survey: &Survey<'_>, found: &mut CheckResults) {
+pub(super) fn explain(survey: &ClusterSurvey<'_>, found: &mut CheckResults) {
     if !found.is_down && found.outages.is_empty() {
         return;
     }
@@ -74,16 +74,16 @@ pub(super) fn explain(survey: &Survey<'_>, found: &mut CheckResults) {
     causes.extend(survey.former_ids.iter().map(|&(node, id)| Cause::IdentityLost { node, id }));
     let stays_offline = |ix| world.has_lost_network(ix) && !world.will_start(ix);
     let waiting = if survey.is_majority_offline(&stays_offline) {
-        Waiting::No
+        SelfRecovery::No
     } else {
-        found.waiting().unwrap_or(Waiting::Uncertain)
+        found.self_recovery().unwrap_or(SelfRecovery::Uncertain)
     };
     for cause in causes.into_iter().rev() {
         found.outages.insert(0, (cause, waiting));
     }
 }
 
-fn shared_networks(survey: &Survey<'_>) -> Vec<Cause> {
+fn shared_networks(survey: &ClusterSurvey<'_>) -> Vec<Cause> {
     let (world, spec) = (survey.world, survey.world.spec());
     let offline: Vec<ContainerIx> =
         world.nodes().map(|(ix, _)| ix).filter(|ix| world.has_lost_network(*ix)).collect();
@@ -98,7 +98,7 @@ fn shared_networks(survey: &Survey<'_>) -> Vec<Cause> {
 }
 
 /// The nodes that rules keep from the available ones, or from the master that waits for them.
-fn partition(survey: &Survey<'_>, found: &CheckResults) -> Cause {
+fn partition(survey: &ClusterSurvey<'_>, found: &CheckResults) -> Cause {
     let world = survey.world;
     let is_awaited = |ix| {
         let mut causes = found.outages.iter().map(|(cause, _)| cause);
@@ -109,9 +109,9 @@ fn partition(survey: &Survey<'_>, found: &CheckResults) -> Cause {
         !survey.is_available(ix) || is_awaited(ix) || is_failed_for_some(survey, ix)
     }) {
         let port = if survey.is_available(ix) && is_awaited(ix) { Port::Client } else { Port::Bus };
-        if let Some(&other) = survey.available.iter().find(|it| !passes(world, ix, **it, port)) {
+        if let Some(&other) = survey.available.iter().find(|it| !allows_connection(world, ix, **it, port)) {
             let (a, b) = (Place::Container(ix), Place::Container(other));
-            is_one_way &= world.delivers(a, b, port) || world.delivers(b, a, port);
+            is_one_way &= world.allows_one_way(a, b, port) || world.allows_one_way(b, a, port);
             nodes.push(ix);
         }
     }
@@ -119,9 +119,9 @@ fn partition(survey: &Survey<'_>, found: &CheckResults) -> Cause {
 }
 
 /// The nodes that no node of another group has a working address for, although no rule is in the way.
-fn changed_addresses(survey: &Survey<'_>) -> Cause {
+fn changed_addresses(survey: &ClusterSurvey<'_>) -> Cause {
     let (world, running) = (survey.world, &survey.running);
-    let is_apart = |a, b| !survey.links.are_joined(a, b) && passes(world, a, b, Port::Bus);
+    let is_apart = |a, b| !survey.links.are_joined(a, b) && allows_connection(world, a, b, Port::Bus);
     let nodes = select(running, &|ix| {
         running.iter().any(|other| is_apart(ix, *other))
             && wrong_announcement(world, running, ix).is_none()
@@ -135,11 +135,11 @@ fn changed_addresses(survey: &Survey<'_>) -> Cause {
 }
 
 /// Whether a master marks this one FAIL, and a rule keeps it from ever clearing that.
-fn is_failed_for_some(survey: &Survey<'_>, ix: ContainerIx) -> bool {
+fn is_failed_for_some(survey: &ClusterSurvey<'_>, ix: ContainerIx) -> bool {
     let is_stuck = |&other: &ContainerIx| {
         survey.is_available(other)
             && survey.has_flag(other, ix, Flags::FAIL)
-            && !passes(survey.world, other, ix, Port::Bus)
+            && !allows_connection(survey.world, other, ix, Port::Bus)
     };
     survey.links.is_partial && survey.masters.contains(&ix) && survey.masters.iter().any(is_stuck)
 }

@@ -5,7 +5,7 @@ use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::model::variables::listed::ListedServer;
 use crate::node::Node;
 use slotlab_common::primitives::NodeId;
-use crate::sim::service::{Silence, SlotAnswer, SlotSpan};
+use crate::sim::service::{NoReplyReason, SlotStatus, SlotSpan};
 use crate::sim::{ContainerState, World};
 
 /// PFAIL or FAIL.
@@ -19,7 +19,7 @@ pub fn running_node(world: &World, ix: ContainerIx) -> Option<&Node> {
 
 /// The container of a replica's master.
 pub fn master_of(world: &World, node: &Node) -> Option<ContainerIx> {
-    node.cluster().my_master().and_then(|id| world.had_id(id))
+    node.cluster().my_master().and_then(|id| world.container_of_any_id(id))
 }
 
 /// The replicas of a master that have a process.
@@ -31,20 +31,20 @@ pub fn replicas_of(world: &World, master: ContainerIx) -> Vec<ContainerIx> {
 /// The other nodes that have one of these flags in a node's view.
 pub fn flagged_peers(world: &World, node: &Node, flags: Flags) -> Vec<ContainerIx> {
     let peers = node.cluster().peers().filter(|(_, peer)| peer.flags().has(flags));
-    peers.filter_map(|(_, peer)| holder(world, peer.id())).collect()
+    peers.filter_map(|(_, peer)| container_with_id(world, peer.id())).collect()
 }
 
 /// Whether these slots take writes. An unpublished port is no outage: such a cluster has its clients in its own network.
 pub fn is_served(world: &World, span: &SlotSpan) -> bool {
-    let serves_inside = |ix| !world.has_lost_network(ix) && world.answer_beside(ix).is_up();
-    span.answer.is_up()
-        || span.answer == SlotAnswer::Silent(Silence::NoPort)
+    let serves_inside = |ix| !world.has_lost_network(ix) && world.local_slot_status(ix).is_up();
+    span.status.is_up()
+        || span.status == SlotStatus::Silent(NoReplyReason::Unroutable)
             && span.owner.is_some_and(serves_inside)
 }
 
 /// The container that has this node ID now.
-pub(super) fn holder(world: &World, id: NodeId) -> Option<ContainerIx> {
-    world.had_id(id).filter(|ix| world.node_id(*ix) == Some(id))
+pub(super) fn container_with_id(world: &World, id: NodeId) -> Option<ContainerIx> {
+    world.container_of_any_id(id).filter(|ix| world.node_id(*ix) == Some(id))
 }
 
 /// Whether it is a replica whose link was never up, so that its data's age counts from 1970.

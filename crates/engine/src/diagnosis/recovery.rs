@@ -1,66 +1,66 @@
 //! Diagnoses outages that end by themselves, such as restarts and pauses, and those that no other check explains.
 
 use super::links::admits_clients;
-use super::nodes::{holder, select};
+use super::nodes::{container_with_id, select};
 use super::replication::needed_replicas;
-use super::{Cause, CheckResults, Survey, Waiting};
+use super::{Cause, CheckResults, ClusterSurvey, SelfRecovery};
 use slotlab_common::model::spec::ContainerIx;
 use crate::node::clients::PausePurpose;
 use slotlab_common::primitives::Slot;
-use crate::sim::service::{Silence, SlotAnswer};
+use crate::sim::service::{NoReplyReason, SlotStatus};
 
-pub(super) fn check(survey: &Survey<'_>, found: &mut CheckResults) {
+pub(super) fn check(survey: &ClusterSurvey<'_>, found: &mut CheckResults) {
     let (world, masters) = (survey.world, survey.available_masters());
     if found.is_down && !survey.starting.is_empty() {
         // A server may fail to start, or start without its files.
-        found.add(Cause::Restarting { nodes: survey.starting.clone() }, Waiting::Uncertain);
+        found.add(Cause::Restarting { nodes: survey.starting.clone() }, SelfRecovery::Uncertain);
     }
     let paused = select(&masters, &|ix| {
-        world.answer_beside(ix) == SlotAnswer::Silent(Silence::Busy)
+        world.local_slot_status(ix) == SlotStatus::Silent(NoReplyReason::Busy)
             || survey.node(ix).clients().pause_for(world.now(), PausePurpose::Command).is_some()
     });
     found.is_down |= !paused.is_empty();
-    if !found.is_down || Some(Waiting::Yes) < found.waiting() && paused.is_empty() {
+    if !found.is_down || Some(SelfRecovery::Yes) < found.self_recovery() && paused.is_empty() {
         return;
     }
     let is_in_doubt =
-        masters.iter().any(|ix| has_unfit_replica(survey, *ix) && survey.may_be_replaced(*ix));
+        masters.iter().any(|ix| has_ineligible_replica(survey, *ix) && survey.may_be_replaced(*ix));
     if !paused.is_empty() {
-        found.add(Cause::WritesPaused { masters: paused }, Waiting::Yes.unless(is_in_doubt));
+        found.add(Cause::WritesPaused { masters: paused }, SelfRecovery::Yes.uncertain_if(is_in_doubt));
     }
-    let nodes = select(&masters, &|ix| matches!(world.answer_beside(ix), SlotAnswer::Refused(_)));
+    let nodes = select(&masters, &|ix| matches!(world.local_slot_status(ix), SlotStatus::Refused(_)));
     let is_stuck = nodes.iter().any(|ix| awaits_former_owner(survey, *ix));
     if found.outages.is_empty() && !nodes.is_empty() && !is_stuck && !survey.is_disturbed() {
         found.add(
             Cause::Recovering { nodes },
-            Waiting::Yes.unless(is_in_doubt || survey.is_erratic()),
+            SelfRecovery::Yes.uncertain_if(is_in_doubt || survey.is_unstable()),
         );
     } else if found.outages.is_empty() {
-        found.add(Cause::Unknown, Waiting::Uncertain);
+        found.add(Cause::Unknown, SelfRecovery::Uncertain);
     } else if is_stuck || is_in_doubt || !nodes.is_empty() && survey.is_disturbed() {
         for (_, waiting) in &mut found.outages {
-            *waiting = Waiting::Uncertain.max(*waiting);
+            *waiting = SelfRecovery::Uncertain.max(*waiting);
         }
     }
 }
 
 /// Whether a master has a replica that might not serve clients if it took over.
-fn has_unfit_replica(survey: &Survey<'_>, master: ContainerIx) -> bool {
+fn has_ineligible_replica(survey: &ClusterSurvey<'_>, master: ContainerIx) -> bool {
     let is_unfit = |ix| {
         !admits_clients(survey.world, ix)
             || 0 < needed_replicas(survey.node(ix))
-            || survey.node(ix).cluster().assigned() < Slot::COUNT
+            || survey.node(ix).cluster().assigned_count() < Slot::COUNT
     };
     survey.available_replicas(master).into_iter().any(is_unfit)
 }
 
 /// Whether a node credits slots to a failed peer, by a claim that their true owner does not outrank.
-fn awaits_former_owner(survey: &Survey<'_>, ix: ContainerIx) -> bool {
+fn awaits_former_owner(survey: &ClusterSurvey<'_>, ix: ContainerIx) -> bool {
     let (world, view) = (survey.world, survey.node(ix).cluster());
-    view.missed().map(|peer| view.peer(peer)).any(|peer| {
+    view.failing_peers().map(|peer| view.peer(peer)).any(|peer| {
         let Some(slot) = peer.slots().iter().next() else { return false };
         let owner = survey.service.of(slot).owner;
         let epoch = owner.and_then(|it| world.node(it)).map(|it| it.cluster().me().config_epoch());
-        owner != holder(world, peer.id()) && epoch <= Some(peer.config_epoch())
+        owner != container_with_id(world, peer.id()) && epoch <= Some(peer.config_epoch())
     })
 }

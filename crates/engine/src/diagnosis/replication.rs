@@ -1,8 +1,8 @@
 //! Diagnoses replicas that cannot synchronize, and masters that refuse writes because they have too few replicas.
 
-use super::links::passes;
+use super::links::allows_connection;
 use super::nodes::select;
-use super::{Cause, CheckResults, Survey, Waiting};
+use super::{Cause, CheckResults, ClusterSurvey, SelfRecovery};
 use slotlab_common::model::action::Place;
 use slotlab_common::model::message::Flags;
 use slotlab_common::model::spec::ContainerIx;
@@ -10,7 +10,7 @@ use crate::node::Node;
 use crate::node::commands::accepts_replica;
 use crate::node::io::Port;
 
-impl Survey<'_> {
+impl ClusterSurvey<'_> {
     /// Whether a running master refuses writes because of `min-replicas-to-write`.
     pub fn lacks_good_replicas(&self, master: ContainerIx) -> bool {
         let node = self.world.node(master);
@@ -36,9 +36,9 @@ impl Survey<'_> {
     }
 }
 
-pub(super) fn check(survey: &Survey<'_>, found: &mut CheckResults) {
+pub(super) fn check(survey: &ClusterSurvey<'_>, found: &mut CheckResults) {
     for master in survey.available_masters() {
-        let replicas = select(survey.replicas(master), &|ix| survey.runs(ix));
+        let replicas = select(survey.replicas(master), &|ix| survey.is_running(ix));
         let unlinked = select(&replicas, &|ix| !survey.node(ix).replication().link_is_up());
         let obstacles = survey.sync_obstacles(master, &unlinked);
         let needed = needed_replicas(survey.node(master));
@@ -48,16 +48,16 @@ pub(super) fn check(survey: &Survey<'_>, found: &mut CheckResults) {
             found.warnings.extend(obstacles);
             continue;
         }
-        let is_in_doubt = survey.is_erratic()
+        let is_in_doubt = survey.is_unstable()
             || survey.may_be_replaced(master)
             || !has_enough && (survey.is_disputed(master) || may_get_replica(survey, master));
-        let waiting = if has_enough { Waiting::Yes } else { Waiting::No }.unless(is_in_doubt);
+        let waiting = if has_enough { SelfRecovery::Yes } else { SelfRecovery::No }.uncertain_if(is_in_doubt);
         if has_enough {
             found.warnings.extend(obstacles);
         } else {
             found.outages.extend(obstacles.into_iter().map(|cause| (cause, waiting)));
         }
-        let mut lost = select(&survey.lost_replicas(master), &|ix| !survey.runs(ix));
+        let mut lost = select(&survey.lost_replicas(master), &|ix| !survey.is_running(ix));
         lost.extend(select(&replicas, &|ix| !reaches(survey, ix, master)));
         found.add(Cause::TooFewReplicas { master, needed, lost }, waiting);
     }
@@ -69,24 +69,24 @@ pub(super) fn needed_replicas(node: &Node) -> u32 {
 }
 
 /// Whether a running replica gets its master's writes, or is going to.
-pub(super) fn can_sync(survey: &Survey<'_>, replica: ContainerIx, master: ContainerIx) -> bool {
+pub(super) fn can_sync(survey: &ClusterSurvey<'_>, replica: ContainerIx, master: ContainerIx) -> bool {
     reaches(survey, replica, master)
         && (survey.node(replica).replication().link_is_up()
             || survey.sync_obstacles(master, &[replica]).is_empty())
 }
 
 /// Whether the master is running and the replica can connect to its client port at the address that it has for it.
-fn reaches(survey: &Survey<'_>, replica: ContainerIx, master: ContainerIx) -> bool {
+fn reaches(survey: &ClusterSurvey<'_>, replica: ContainerIx, master: ContainerIx) -> bool {
     let world = survey.world;
     let leads_there =
         |at| world.listener_for(Place::Container(replica), at) == Some((master, Port::Client));
-    survey.runs(master)
-        && passes(world, replica, master, Port::Client)
+    survey.is_running(master)
+        && allows_connection(world, replica, master, Port::Client)
         && survey.node(replica).replication().master().is_none_or(leads_there)
 }
 
 /// Whether replica migration may bring a master a replica. In Redis: `clusterHandleSlaveMigration`.
-pub(super) fn may_get_replica(survey: &Survey<'_>, master: ContainerIx) -> bool {
+pub(super) fn may_get_replica(survey: &ClusterSurvey<'_>, master: ContainerIx) -> bool {
     let is_target = |ix| {
         survey.has_flag(ix, master, Flags::MIGRATE_TO)
             && (survey.is_available(master) || !survey.has_flag(ix, master, Flags::FAIL))
@@ -95,16 +95,16 @@ pub(super) fn may_get_replica(survey: &Survey<'_>, master: ContainerIx) -> bool 
         && survey.available.iter().any(|ix| is_spare(survey, *ix) && is_target(*ix))
 }
 
-pub(super) fn has_spare_replica(survey: &Survey<'_>) -> bool {
+pub(super) fn has_spare_replica(survey: &ClusterSurvey<'_>) -> bool {
     survey.available.iter().any(|ix| is_spare(survey, *ix))
 }
 
 /// Whether, in this replica's view, its master has more working replicas than `cluster-migration-barrier`, so that the
 /// replica may migrate.
-fn is_spare(survey: &Survey<'_>, ix: ContainerIx) -> bool {
+fn is_spare(survey: &ClusterSurvey<'_>, ix: ContainerIx) -> bool {
     let (view, config) = (survey.node(ix).cluster(), survey.node(ix).config());
     let Some(master) = view.me().master().map(|master| view.peer(master)) else { return false };
-    let runs = |id| survey.world.had_id(id).is_some_and(|ix| survey.is_available(ix));
+    let runs = |id| survey.world.container_of_any_id(id).is_some_and(|ix| survey.is_available(ix));
     let siblings = master.replicas().map(|it| view.peer(it));
     let working = siblings.filter(|it| !it.has_failed() || runs(it.id())).count();
     config.allow_replica_migration && (config.migration_barrier.max(1) as usize) < working

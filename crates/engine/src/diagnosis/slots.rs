@@ -1,13 +1,13 @@
 //! Diagnoses slots without an owner, and slot migrations that were left unfinished.
 
-use super::nodes::{holder, running_node, select};
-use super::{Cause, CheckResults, Survey, Waiting};
+use super::nodes::{container_with_id, running_node, select};
+use super::{Cause, CheckResults, ClusterSurvey, SelfRecovery};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::{Slot, SlotSet};
-use crate::sim::service::SlotAnswer;
-use crate::sim::{Service, World};
+use crate::sim::service::SlotStatus;
+use crate::sim::{SlotAvailability, World};
 
-impl Survey<'_> {
+impl ClusterSurvey<'_> {
     /// A slot that the lost `master` owns but that an available node is still migrating: neither the migration's source
     /// nor the promoted replica has learnt that it finished.
     pub fn interrupted_import(&self, master: ContainerIx) -> Option<Slot> {
@@ -19,7 +19,7 @@ impl Survey<'_> {
 
 /// The migrating or importing slots whose moved keys are unreachable for clients: `ASK` points to a lost node, or the
 /// slot's new owner does not send `ASK`. Nodes in `gone` count as lost.
-pub fn broken_migrations(world: &World, service: &Service, gone: &[ContainerIx]) -> SlotSet {
+pub fn broken_migrations(world: &World, service: &SlotAvailability, gone: &[ContainerIx]) -> SlotSet {
     let is_master = |ix: ContainerIx| {
         !gone.contains(&ix)
             && running_node(world, ix).is_some_and(|node| node.cluster().me().is_master())
@@ -30,7 +30,7 @@ pub fn broken_migrations(world: &World, service: &Service, gone: &[ContainerIx])
         let owns = |slot| service.of(slot).owner == Some(ix);
         let migrating = view.all_migrating().filter(|(slot, _)| owns(*slot));
         for (slot, peer) in migrating.chain(view.all_importing().filter(|(slot, _)| !owns(*slot))) {
-            if is_master(ix) && !holder(world, view.peer(peer).id()).is_some_and(is_master) {
+            if is_master(ix) && !container_with_id(world, view.peer(peer).id()).is_some_and(is_master) {
                 slots.insert(slot);
             }
         }
@@ -39,62 +39,62 @@ pub fn broken_migrations(world: &World, service: &Service, gone: &[ContainerIx])
 }
 
 /// Whether no slot is assigned, or a job is still introducing the masters to each other.
-pub(super) fn is_not_created(survey: &Survey<'_>) -> bool {
+pub(super) fn is_not_created(survey: &ClusterSurvey<'_>) -> bool {
     let (world, masters) = (survey.world, &survey.masters);
     let is_new = |&ix: &ContainerIx| {
         let knows_slots =
             |other: &ContainerIx| survey.peer(ix, *other).is_some_and(|it| it.owns_slots());
-        survey.node(ix).cluster().known() == 1 || !masters.iter().all(knows_slots)
+        survey.node(ix).cluster().known_count() == 1 || !masters.iter().all(knows_slots)
     };
-    masters.is_empty() && world.nodes().all(|(_, node)| node.cluster().assigned() == 0)
+    masters.is_empty() && world.nodes().all(|(_, node)| node.cluster().assigned_count() == 0)
         || world.is_job_running()
             && survey.lost_masters().is_empty()
             && survey.available_masters().iter().any(is_new)
 }
 
-pub(super) fn check(survey: &Survey<'_>, found: &mut CheckResults) {
+pub(super) fn check(survey: &ClusterSurvey<'_>, found: &mut CheckResults) {
     if found.is_down {
         check_coverage(survey, found);
     }
     check_migrations(survey, found);
 }
 
-fn check_coverage(survey: &Survey<'_>, found: &mut CheckResults) {
-    let unowned = survey.service.spans.iter().filter(|span| span.answer == SlotAnswer::Unowned);
+fn check_coverage(survey: &ClusterSurvey<'_>, found: &mut CheckResults) {
+    let unowned = survey.service.spans.iter().filter(|span| span.status == SlotStatus::Unowned);
     let ranges: Vec<(Slot, Slot)> = unowned.map(|span| (span.first, span.last)).collect();
     let views = || survey.available.iter().map(|ix| survey.node(*ix).cluster());
     if !ranges.is_empty() {
         // `DELSLOTS` is not propagated to other nodes, so a promoted replica claims the slots again.
         let may_be_claimed = |&(slot, _): &(Slot, Slot)| {
             let owner = views().find_map(|view| Some(view.peer(view.owner(slot)?).id()));
-            let owner = owner.and_then(|id| holder(survey.world, id));
+            let owner = owner.and_then(|id| container_with_id(survey.world, id));
             owner.is_some_and(|ix| {
                 running_node(survey.world, ix).is_none()
-                    || survey.runs(ix) && !survey.is_available(ix)
+                    || survey.is_running(ix) && !survey.is_available(ix)
                     || survey.may_be_replaced(ix)
             }) || views().any(|view| view.importing(slot).is_some())
         };
         let is_in_doubt = survey.world.is_job_running()
             || !survey.starting.is_empty()
             || ranges.iter().all(may_be_claimed);
-        return found.add(Cause::UncoveredSlots { ranges }, Waiting::No.unless(is_in_doubt));
+        return found.add(Cause::UncoveredSlots { ranges }, SelfRecovery::No.uncertain_if(is_in_doubt));
     }
     let mut refusing = views().filter(|view| view.me().owns_slots() && !view.state_ok());
-    if let Some(view) = refusing.find(|view| view.assigned() < Slot::COUNT) {
+    if let Some(view) = refusing.find(|view| view.assigned_count() < Slot::COUNT) {
         let missing: SlotSet = Slot::all().filter(|slot| view.owner(*slot).is_none()).collect();
         // The slots have owners, and this master may still receive their claims.
-        found.add(Cause::UncoveredSlots { ranges: missing.ranges() }, Waiting::Uncertain);
+        found.add(Cause::UncoveredSlots { ranges: missing.ranges() }, SelfRecovery::Uncertain);
     }
 }
 
-fn check_migrations(survey: &Survey<'_>, found: &mut CheckResults) {
+fn check_migrations(survey: &ClusterSurvey<'_>, found: &mut CheckResults) {
     let world = survey.world;
     let cut_off = select(&survey.running, &|ix| !survey.is_available(ix));
     let broken = broken_migrations(world, &survey.service, &cut_off);
     let mut seen = SlotSet::EMPTY;
     for ix in select(&survey.available, &|ix| !survey.node(ix).cluster().is_replica()) {
         let (view, rules) = (survey.node(ix).cluster(), survey.node(ix).config().profile().rules());
-        let other = |peer| holder(world, view.peer(peer).id());
+        let other = |peer| container_with_id(world, view.peer(peer).id());
         let outgoing = view.all_migrating().map(|(slot, peer)| (slot, Some(ix), other(peer)));
         let incoming = view.all_importing().map(|(slot, peer)| (slot, other(peer), Some(ix)));
         for (slot, source, target) in outgoing.chain(incoming) {
@@ -108,8 +108,8 @@ fn check_migrations(survey: &Survey<'_>, found: &mut CheckResults) {
             if broken.contains(slot) || redirects_back(survey, slot) {
                 let may_follow = rules.replicated_setslot && broken.contains(slot);
                 let is_in_doubt =
-                    has_job || may_follow || survey.is_erratic() || survey.may_be_replaced(ix);
-                found.add(cause, Waiting::No.unless(is_in_doubt));
+                    has_job || may_follow || survey.is_unstable() || survey.may_be_replaced(ix);
+                found.add(cause, SelfRecovery::No.uncertain_if(is_in_doubt));
                 found.is_down = true;
             } else {
                 found.warnings.push(cause);
@@ -119,7 +119,7 @@ fn check_migrations(survey: &Survey<'_>, found: &mut CheckResults) {
 }
 
 /// Whether a master refuses commands because it has missed the slot's failover: it ignores claims to a slot that it imports.
-fn awaits_failed_owner(survey: &Survey<'_>, master: ContainerIx, slot: Slot) -> bool {
+fn awaits_failed_owner(survey: &ClusterSurvey<'_>, master: ContainerIx, slot: Slot) -> bool {
     let Some(view) = running_node(survey.world, master).map(|it| it.cluster()) else {
         return false;
     };
@@ -130,11 +130,11 @@ fn awaits_failed_owner(survey: &Survey<'_>, master: ContainerIx, slot: Slot) -> 
 
 /// Whether clients are redirected in a loop: the owner answers `ASK`, but the target is not importing the slot and
 /// answers `MOVED`.
-fn redirects_back(survey: &Survey<'_>, slot: Slot) -> bool {
+fn redirects_back(survey: &ClusterSurvey<'_>, slot: Slot) -> bool {
     let world = survey.world;
     let target = survey.service.of(slot).owner.and_then(|owner| {
         let view = world.node(owner)?.cluster();
-        world.node(holder(world, view.peer(view.migrating(slot)?).id())?)
+        world.node(container_with_id(world, view.peer(view.migrating(slot)?).id())?)
     });
     target.is_some_and(|node| node.cluster().importing(slot).is_none())
 }

@@ -1,21 +1,21 @@
 //! Collects the facts that all diagnosis checks use: the masters, their replicas, and which nodes are lost.
 
-use super::links::{Links, admits_clients, passes, wrong_announcement};
-use super::nodes::{FAILING, holder, master_of, running_node, select};
-use slotlab_common::model::action::Verdict;
+use super::links::{Links, admits_clients, allows_connection, wrong_announcement};
+use super::nodes::{FAILING, container_with_id, master_of, running_node, select};
+use slotlab_common::model::action::RuleEffect;
 use slotlab_common::model::message::Flags;
 use slotlab_common::model::spec::ContainerIx;
 use crate::node::Node;
 use crate::node::cluster::Peer;
 use crate::node::io::Port;
 use slotlab_common::primitives::NodeId;
-use crate::sim::service::{Silence, SlotAnswer};
-use crate::sim::{Service, World};
+use crate::sim::service::{NoReplyReason, SlotStatus};
+use crate::sim::{SlotAvailability, World};
 
 /// The true state of a cluster at one moment.
-pub struct Survey<'a> {
+pub struct ClusterSurvey<'a> {
     pub(super) world: &'a World,
-    pub(super) service: Service,
+    pub(super) service: SlotAvailability,
     /// The owners of slots, including those in `former_ids`.
     pub(super) masters: Vec<ContainerIx>,
     /// Node IDs that still own slots although their server no longer has that ID, each with that server.
@@ -31,10 +31,10 @@ pub struct Survey<'a> {
     replicas: Vec<Vec<ContainerIx>>,
 }
 
-impl<'a> Survey<'a> {
+impl<'a> ClusterSurvey<'a> {
     /// Builds a survey from known `masters` and `gone` nodes, for a caller that caused the failure and so knows which
     /// nodes are permanently lost.
-    pub fn assuming(world: &'a World, masters: &[ContainerIx], gone: &[ContainerIx]) -> Survey<'a> {
+    pub fn assuming(world: &'a World, masters: &[ContainerIx], gone: &[ContainerIx]) -> ClusterSurvey<'a> {
         let all: Vec<ContainerIx> = world.container_ixs().collect();
         let running = select(&all, &|ix| running_node(world, ix).is_some());
         let mut replicas = vec![Vec::new(); all.len()];
@@ -43,9 +43,9 @@ impl<'a> Survey<'a> {
                 replicas[usize::from(master.0)].push(ix);
             }
         }
-        Survey {
+        ClusterSurvey {
             world,
-            service: world.service(),
+            service: world.availability(),
             masters: masters.to_vec(),
             former_ids: Vec::new(),
             available: select(&running, &|ix| !gone.contains(&ix)),
@@ -56,10 +56,10 @@ impl<'a> Survey<'a> {
         }
     }
 
-    pub(super) fn of(world: &'a World) -> Survey<'a> {
-        let mut survey = Survey::assuming(world, &[], &[]);
+    pub(super) fn of(world: &'a World) -> ClusterSurvey<'a> {
+        let mut survey = ClusterSurvey::assuming(world, &[], &[]);
         survey.masters = survey.service.owners();
-        let is_member = |ix| 1 < survey.node(ix).cluster().known() || survey.masters.contains(&ix);
+        let is_member = |ix| 1 < survey.node(ix).cluster().known_count() || survey.masters.contains(&ix);
         survey.running = select(&survey.running, &is_member);
         survey.former_ids = world.former_owners(&survey.service);
         survey.masters.extend(survey.former_ids.iter().map(|(ix, _)| *ix));
@@ -76,7 +76,7 @@ impl<'a> Survey<'a> {
         let voters = self.voters();
         let hears = |a, b| {
             let may_be_joined = self.links.are_joined(a, b) || !self.starting.is_empty();
-            may_be_joined && passes(self.world, a, b, Port::Bus)
+            may_be_joined && allows_connection(self.world, a, b, Port::Bus)
         };
         let votes = |ix| voters.iter().filter(|voter| hears(ix, **voter)).count();
         if voters.iter().any(|ix| self.is_majority(votes(*ix))) {
@@ -90,7 +90,7 @@ impl<'a> Survey<'a> {
     /// The masters that are running or about to start, on any side of a partition.
     pub(super) fn voters(&self) -> Vec<ContainerIx> {
         select(&self.masters, &|ix| {
-            self.former_id(ix).is_none() && (self.runs(ix) || self.starting.contains(&ix))
+            self.former_id(ix).is_none() && (self.is_running(ix) || self.starting.contains(&ix))
         })
     }
 
@@ -98,7 +98,7 @@ impl<'a> Survey<'a> {
         self.masters.len() / 2 < count
     }
 
-    pub(super) fn runs(&self, ix: ContainerIx) -> bool {
+    pub(super) fn is_running(&self, ix: ContainerIx) -> bool {
         self.running.binary_search(&ix).is_ok()
     }
 
@@ -155,7 +155,7 @@ impl<'a> Survey<'a> {
         let known = self.running.iter().find_map(|ix| Some((*ix, self.peer(*ix, master)?)));
         if let Some((observer, peer)) = known {
             let view = self.node(observer).cluster();
-            let listed = peer.replicas().filter_map(|it| holder(self.world, view.peer(it).id()));
+            let listed = peer.replicas().filter_map(|it| container_with_id(self.world, view.peer(it).id()));
             lost.extend(listed.filter(|ix| self.world.node(*ix).is_none()));
         }
         lost
@@ -176,16 +176,16 @@ impl<'a> Survey<'a> {
     pub(super) fn may_be_replaced(&self, master: ContainerIx) -> bool {
         let replicas = self.available_replicas(master);
         let is_suspected = |ix: &ContainerIx| self.has_flag(*ix, master, FAILING);
-        !replicas.is_empty() && (self.is_erratic() || self.available.iter().any(is_suspected))
+        !replicas.is_empty() && (self.is_unstable() || self.available.iter().any(is_suspected))
     }
 
     /// Whether the cluster is changing or the bus is disturbed, so that only a simulation can predict the outcome.
-    pub(super) fn is_erratic(&self) -> bool {
+    pub(super) fn is_unstable(&self) -> bool {
         let world = self.world;
         let is_changing = |&ix: &ContainerIx| {
-            self.node(ix).cluster().manual_failover_is_on()
+            self.node(ix).cluster().in_manual_failover()
                 || world.is_stopping(ix)
-                || world.answer_beside(ix) == SlotAnswer::Silent(Silence::Busy)
+                || world.local_slot_status(ix) == SlotStatus::Silent(NoReplyReason::Busy)
                 || wrong_announcement(world, &self.running, ix).is_some()
         };
         self.links.is_partial
@@ -198,15 +198,15 @@ impl<'a> Survey<'a> {
     pub(super) fn is_disturbed(&self) -> bool {
         let (world, latency) = (self.world, self.world.latency());
         let delay_us = world.rules().fold(0, |most, rule| match rule.verdict {
-            Verdict::Slow(delay_us) => delay_us.max(most),
-            Verdict::Lossy(_) => u64::MAX,
-            Verdict::Drop | Verdict::Reject | Verdict::Reset | Verdict::Pass => most,
+            RuleEffect::Slow(delay_us) => delay_us.max(most),
+            RuleEffect::Lossy(_) => u64::MAX,
+            RuleEffect::Drop | RuleEffect::Reject | RuleEffect::Reset | RuleEffect::Pass => most,
         });
         let delay_us = delay_us.saturating_add(latency.base_us).saturating_add(latency.jitter_us);
         let is_disturbed = |&ix: &ContainerIx| {
             self.node(ix).config().cluster_node_timeout.0 / 10 < delay_us / 1000
                 || self.node(ix).cluster().drops_packets()
-                || world.clock_error(ix) != 0
+                || world.clock_offset(ix) != 0
         };
         self.running.iter().any(is_disturbed)
     }

@@ -1,6 +1,6 @@
 //! Formats a diagnosis as localized sentences, using the caller's names for nodes.
 
-use super::{Cause, Diagnosis, Evidence, Statement, Waiting};
+use super::{Cause, Diagnosis, Evidence, Statement, SelfRecovery};
 use slotlab_common::i18n::{Arg, Lang, text, word};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_client_tools::paste::stored_gaps::gap_note;
@@ -11,14 +11,14 @@ const MAX_LISTED: usize = 6;
 
 /// Writes the parts of a diagnosis as plain text.
 #[derive(Clone, Copy)]
-pub struct Wording<'a> {
+pub struct DiagnosisFormatter<'a> {
     /// The language of the text.
     pub lang: Lang,
     /// Returns the display name of a server.
     pub name: &'a dyn Fn(ContainerIx) -> String,
 }
 
-impl Wording<'_> {
+impl DiagnosisFormatter<'_> {
     /// The short title of a cause, such as `No majority`.
     pub fn title(&self, cause: &Cause) -> String {
         word(self.lang, &format!("{}.title", cause.message()))
@@ -67,7 +67,7 @@ impl Wording<'_> {
     /// Formats one piece of evidence, such as `7003 suspects 7001 and 7002 (fail?).`
     pub fn evidence(&self, evidence: &Evidence) -> String {
         let one = std::slice::from_ref;
-        let (id, peers, value): (_, &[ContainerIx], _) = match &evidence.says {
+        let (id, peers, value): (_, &[ContainerIx], _) = match &evidence.statement {
             Statement::Suspects(peers) => ("evidence-suspects", peers, None),
             Statement::MarksFailed(peers) => ("evidence-marks-failed", peers, None),
             Statement::HasNoAddress(peers) => ("evidence-no-address", peers, None),
@@ -90,7 +90,7 @@ impl Wording<'_> {
     }
 
     /// The sentence that says whether waiting helps, such as `Waiting does not help.`
-    pub fn waiting(&self, waiting: Waiting) -> String {
+    pub fn self_recovery(&self, waiting: SelfRecovery) -> String {
         text(self.lang, "diagnosis-waiting", &[("helps", waiting.name().into())])
     }
 
@@ -109,7 +109,7 @@ impl Wording<'_> {
             lines.push(text(self.lang, "diagnosis-more-findings", &[("count", more.into())]));
         }
         if !diagnosis.is_healthy() {
-            lines.push(self.waiting(diagnosis.waiting));
+            lines.push(self.self_recovery(diagnosis.self_recovery));
         }
         lines
     }

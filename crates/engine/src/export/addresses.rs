@@ -17,7 +17,7 @@ pub(super) fn own_namespace(spec: &Spec, at: Place) -> Option<&Namespace> {
 }
 
 /// The addresses of the host that lead to the lab's servers, including those that the servers announce.
-pub(super) fn on_host(spec: &Spec) -> BTreeSet<SocketAddrV4> {
+pub(super) fn host_addresses(spec: &Spec) -> BTreeSet<SocketAddrV4> {
     let mut all = BTreeSet::new();
     for (ix, server) in spec.servers() {
         let port = server.config.port;
@@ -33,13 +33,13 @@ pub(super) fn on_host(spec: &Spec) -> BTreeSet<SocketAddrV4> {
             };
         for (ip, port) in own {
             let ip = if ip.is_unspecified() { Ipv4Addr::LOCALHOST } else { ip };
-            all.extend(spec.host.iter().chain([&ip]).map(|ip| SocketAddrV4::new(*ip, port)));
+            all.extend(spec.host_addresses.iter().chain([&ip]).map(|ip| SocketAddrV4::new(*ip, port)));
         }
     }
     all
 }
 
-/// Whether a `redis-cli` with these arguments names only addresses of the lab. `on_host` is the result of [`on_host`].
+/// Whether a `redis-cli` with these arguments names only addresses of the lab. `host_addresses` is the result of [`host_addresses`].
 pub(super) fn stays_in_lab(
     spec: &Spec,
     on_host: &BTreeSet<SocketAddrV4>,

@@ -1,6 +1,6 @@
 //! Exports the event log as JSON and CSV, with the time, source, kind and text of each entry.
 
-use crate::script::{sentence, who};
+use crate::script::{sentence, source_name};
 use crate::sim::{Entry, EntryKind, World};
 use serde::Serialize;
 
@@ -10,28 +10,28 @@ struct Row {
     at_us: u64,
     /// The Unix time in milliseconds.
     unix_ms: u64,
-    who: String,
+    #[serde(rename = "who")] source: String,
     kind: &'static str,
-    says: String,
+    #[serde(rename = "says")] description: String,
 }
 
 fn rows<'a>(world: &'a World, entries: &'a [Entry]) -> impl Iterator<Item = Row> + 'a {
     entries.iter().map(|entry| Row {
         at_us: entry.at.micros_since(world.spec().start),
         unix_ms: entry.at.unix_ms(),
-        who: who(world, entry.source),
+        source: source_name(world, entry.source),
         kind: match &entry.kind {
-            EntryKind::Fact(_) | EntryKind::KeysAdded { .. } => "fact",
+            EntryKind::Server(_) | EntryKind::KeysAdded { .. } => "fact",
             EntryKind::Logged(_) => "log",
             EntryKind::Action(_) => "action",
-            EntryKind::Life(_) => "container",
+            EntryKind::Container(_) => "container",
             EntryKind::Output(_) => "output",
             EntryKind::Reply(_) | EntryKind::NoReply(_) => "reply",
             EntryKind::Ended(_) => "ended",
             EntryKind::Load(_) => "load",
             EntryKind::Write(_) => "write",
         },
-        says: sentence(world, entry),
+        description: sentence(world, entry),
     })
 }
 
@@ -44,8 +44,8 @@ pub(super) fn json(world: &World, entries: &[Entry]) -> String {
 /// The log as CSV according to RFC 4180, for spreadsheets.
 pub(super) fn csv(world: &World, entries: &[Entry]) -> String {
     let mut text = String::from("at_us,unix_ms,who,kind,says\r\n");
-    for Row { at_us, unix_ms, who, kind, says } in rows(world, entries) {
-        text += &format!("{at_us},{unix_ms},{},{kind},{}\r\n", cell(&who), cell(&says));
+    for Row { at_us, unix_ms, source, kind, description } in rows(world, entries) {
+        text += &format!("{at_us},{unix_ms},{},{kind},{}\r\n", cell(&source), cell(&description));
     }
     text
 }

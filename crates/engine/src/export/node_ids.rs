@@ -15,7 +15,7 @@ impl NodeIds {
     pub(super) fn translate(&mut self, world: &World, command: String) -> String {
         let words = command.split(|it: char| !it.is_ascii_hexdigit());
         let ids = words.filter_map(|word| word.parse::<NodeId>().ok());
-        let named: Vec<_> = ids.filter_map(|id| Some((id, world.had_id(id)?))).collect();
+        let named: Vec<_> = ids.filter_map(|id| Some((id, world.container_of_any_id(id)?))).collect();
         if named.is_empty() {
             return command;
         }

@@ -40,7 +40,7 @@ fn checks(world: &World) -> String {
     let containers = spec.containers.iter().map(|it| ("container", &it.name));
     let networks = spec.networks.iter().map(|it| ("network", &it.name));
     let line = |(kind, name): (&str, &String)| format!("check {kind} {}\n", for_shell(name));
-    let ports: String = addresses::on_host(spec).iter().map(|it| format!(" {it}")).collect();
+    let ports: String = addresses::host_addresses(spec).iter().map(|it| format!(" {it}")).collect();
     let ports = (!ports.is_empty()).then(|| format!("check_ports{ports}\n"));
     containers.chain(networks).map(line).chain(ports).collect()
 }

@@ -18,7 +18,7 @@ use slotlab_common::primitives::quote::for_shell;
 use crate::script::sentence;
 use crate::sim::client::application::keys::is_adding_keys;
 use crate::sim::terminal::cli_calls::CliCall;
-use crate::sim::{Action, ClientId, Entry, EntryId, EntryKind, Group, Place, Rule, Verdict, World};
+use crate::sim::{Action, ClientId, Entry, EntryId, EntryKind, PlaceSet, Place, Rule, RuleEffect, World};
 use slotlab_client_tools::workload::keys::adding;
 use slotlab_client_tools::workload::keys::spec::key_set;
 use std::collections::{BTreeMap, BTreeSet};
@@ -34,7 +34,7 @@ pub(super) fn text(world: &World, entries: &[Entry], ids: &mut NodeIds) -> Strin
     let scripts = world.cli_calls().0.map(|call| call.script).collect();
     let mut steps = Steps {
         world,
-        on_host: addresses::on_host(world.spec()),
+        host_addresses: addresses::host_addresses(world.spec()),
         typed: TypedLines::read(entries, &scripts),
         terminals: BTreeMap::new(),
         script_calls: BTreeMap::new(),
@@ -50,7 +50,7 @@ pub(super) fn text(world: &World, entries: &[Entry], ids: &mut NodeIds) -> Strin
     for (index, entry) in entries.iter().enumerate() {
         if let Some(action) = entry.action() {
             let told = steps.of_action(action, &entries[index..]);
-            let restored = follow_rules(world, &mut rules, action);
+            let restored = update_rules(world, &mut rules, action);
             steps.lines.extend(told.into_iter().chain(restored).map(|line| (entry.at, line)));
         }
         while let Some(call) = calls.next_if(|call| call.after <= entry.id) {
@@ -62,7 +62,7 @@ pub(super) fn text(world: &World, entries: &[Entry], ids: &mut NodeIds) -> Strin
         let seconds = at.micros_since(world.spec().start) / 1_000_000;
         let _infallible = match line {
             Line::Command(does) => writeln!(text, "at {seconds} {}", ids.translate(world, does)),
-            Line::Comment(says) => writeln!(text, "# {seconds} s: {}", says.replace('\n', " ")),
+            Line::Comment(description) => writeln!(text, "# {seconds} s: {}", description.replace('\n', " ")),
         };
     }
     text
@@ -71,7 +71,7 @@ pub(super) fn text(world: &World, entries: &[Entry], ids: &mut NodeIds) -> Strin
 /// The steps so far, and the programs that later lines may be typed to.
 struct Steps<'a> {
     world: &'a World,
-    on_host: BTreeSet<SocketAddrV4>,
+    host_addresses: BTreeSet<SocketAddrV4>,
     typed: TypedLines,
     /// The place and arguments of each interactive `redis-cli`, by the entry of its start.
     terminals: BTreeMap<EntryId, (Place, &'a [String])>,
@@ -90,10 +90,10 @@ impl<'a> Steps<'a> {
                 None
             }
             Action::OpenClient { at, argv } => {
-                Some(self.cli(*at, argv, &typed(self.typed.answers(entry.id))))
+                Some(self.cli(*at, argv, &typed_input(self.typed.answers(entry.id))))
             }
             Action::RunJob { at, argv, stdin } => {
-                Some(self.cli(*at, argv, &piped(stdin.as_deref())))
+                Some(self.cli(*at, argv, &piped_input(stdin.as_deref())))
             }
             Action::Type { client, line } => self.type_line(*client, line),
             Action::AddKeys { at, spec } => return key_set_lines(world, *at, spec, entries),
@@ -106,13 +106,13 @@ impl<'a> Steps<'a> {
         self.script_calls.insert(call.script, (call, self.lines.len(), Vec::new()));
         if call.input.is_some() || !reads_commands(&call.argv) {
             self.lines
-                .push((call.time, self.cli(call.at, &call.argv, &piped(call.input.as_deref()))));
+                .push((call.time, self.cli(call.at, &call.argv, &piped_input(call.input.as_deref()))));
         }
     }
 
     /// A typed command is a step of its own, and an answer goes to the step that asked for it.
     fn type_line(&mut self, client: ClientId, line: &str) -> Option<Line> {
-        let input = typed(&[line.to_owned()]);
+        let input = typed_input(&[line.to_owned()]);
         if let Some(start) = self.typed.start_of(client) {
             return self.terminals.get(&start).map(|(at, argv)| self.cli(*at, argv, &input));
         }
@@ -124,14 +124,14 @@ impl<'a> Steps<'a> {
             return Some(self.cli(call.at, &call.argv, &input));
         }
         answers.push(line.to_owned());
-        let input = typed(answers);
+        let input = typed_input(answers);
         self.lines[index].1 = self.cli(call.at, &call.argv, &input);
         None
     }
 
-    /// The step that runs redis-cli, unless it would leave the lab. `input` is the result of [`typed`] or [`piped`].
+    /// The step that runs redis-cli, unless it would leave the lab. `input` is the result of [`typed`] or [`piped_input`].
     fn cli(&self, at: Place, argv: &[String], input: &str) -> Line {
-        if is_shell(argv) || addresses::stays_in_lab(self.world.spec(), &self.on_host, at, argv) {
+        if is_shell(argv) || addresses::stays_in_lab(self.world.spec(), &self.host_addresses, at, argv) {
             return Line::Command(format!("{input}{}", cli(self.world, at, argv)));
         }
         skipped(&format!("no server of the lab is meant: redis-cli {}", argv.join(" ")))
@@ -140,12 +140,12 @@ impl<'a> Steps<'a> {
 
 /// Keeps `rules` up to date. The script can only flush all rules, so after one is lifted, this returns the lines that
 /// add the remaining ones again.
-fn follow_rules<'a>(world: &World, rules: &mut Vec<&'a Rule>, action: &'a Action) -> Vec<Line> {
+fn update_rules<'a>(world: &World, rules: &mut Vec<&'a Rule>, action: &'a Action) -> Vec<Line> {
     let mut restored = Vec::new();
     match action {
         Action::Rule(rule) => rules.push(rule),
         Action::Heal => rules.clear(),
-        Action::Lift(rule) => {
+        Action::RemoveRule(rule) => {
             if let Some(index) = rules.iter().rposition(|it| *it == rule) {
                 rules.remove(index);
             }
@@ -168,7 +168,7 @@ fn skipped(why: &str) -> Line {
 }
 
 /// The prefix that types these lines to a command.
-fn typed(lines: &[String]) -> String {
+fn typed_input(lines: &[String]) -> String {
     match lines {
         [] => String::new(),
         lines => format!("typed {} ", for_shell(&lines.join("\n"))),
@@ -176,22 +176,22 @@ fn typed(lines: &[String]) -> String {
 }
 
 /// The prefix that pipes this text into a command.
-fn piped(text: Option<&str>) -> String {
+fn piped_input(text: Option<&str>) -> String {
     text.filter(|it| !it.is_empty())
         .map(|it| format!("piped {} ", for_shell(it)))
         .unwrap_or_default()
 }
 
 /// Whether other containers use the network of this one.
-fn shares_its_network(world: &World, ix: ContainerIx) -> bool {
-    world.spec().namespaces.iter().any(|it| it.owner == Some(ix)) && 1 < world.all_on(&[ix]).len()
+fn shares_network(world: &World, ix: ContainerIx) -> bool {
+    world.spec().namespaces.iter().any(|it| it.owner == Some(ix)) && 1 < world.with_namespace_peers(&[ix]).len()
 }
 
 fn start(world: &World, ix: ContainerIx) -> String {
     let container = for_shell(name(world, ix));
     let service = world.spec().container(ix).map_or("", |own| own.service.as_str());
     let start = format!("start {container} {}", for_shell(service));
-    if shares_its_network(world, ix) {
+    if shares_network(world, ix) {
         format!("docker unpause {container} 2>/dev/null || {start}")
     } else {
         start
@@ -225,7 +225,7 @@ fn key_set_lines(world: &World, at: Place, spec: &AddKeys, later: &[Entry]) -> V
 /// Pipes the commands into redis-cli. Only bash expands the ranges.
 fn add_keys(world: &World, at: Place, spec: &AddKeys) -> Option<Line> {
     let commands = for_shell(&adding::shell_line(&key_set(spec).ok()?));
-    let options = spec.access.cli_options(world.door_from(at, *spec.access.seeds.first()?));
+    let options = spec.access.cli_options(world.entry_address(at, *spec.access.seeds.first()?));
     let line = format!("printf %s {commands} | bash | {} >/dev/null", cli(world, at, &options));
     Some(Line::Command(format!("eval {}", for_shell(&line))))
 }
@@ -238,7 +238,7 @@ fn lines(world: &World, entry: &Entry, action: &Action) -> Vec<Line> {
         Action::Start(ix) | Action::Remove { node: ix, .. } if world.is_outside_project(*ix) => {
             vec![skipped(&format!("{} is not in the Compose project", name(world, *ix)))]
         }
-        Action::KillProcess(ix) if shares_its_network(world, *ix) => {
+        Action::KillProcess(ix) if shares_network(world, *ix) => {
             [Line::Comment(PAUSED_INSTEAD.into())].into_iter().chain(docker("pause", ix)).collect()
         }
         Action::Kill(ix) | Action::KillProcess(ix) => docker("kill", ix),
@@ -268,7 +268,7 @@ fn lines(world: &World, entry: &Entry, action: &Action) -> Vec<Line> {
             named(ix)
         ))],
         Action::Rule(rule) => network_rule_lines(world, rule),
-        Action::Heal | Action::Lift(_) => vec![Line::Command("heal".into())],
+        Action::Heal | Action::RemoveRule(_) => vec![Line::Command("heal".into())],
         Action::Command { node, argv } => {
             let mut words = vec!["-p".to_owned(), port(world, *node)];
             words.extend(argv.clone());
@@ -291,7 +291,7 @@ fn lines(world: &World, entry: &Entry, action: &Action) -> Vec<Line> {
         | Action::Interrupt(_)
         | Action::CloseClient(_)
         | Action::Bytes { .. }
-        | Action::Took { .. } => Vec::new(),
+        | Action::BytesAccepted { .. } => Vec::new(),
         Action::Clock { .. }
         | Action::AddServer { .. }
         | Action::Latency(_)
@@ -342,14 +342,14 @@ fn cli(world: &World, at: Place, argv: &[String]) -> String {
 /// The `cut` commands for a network rule, one for each ordered pair of servers.
 fn network_rule_lines(world: &World, rule: &Rule) -> Vec<Line> {
     let target = match rule.verdict {
-        Verdict::Drop => "",
-        Verdict::Reject | Verdict::Reset => " REJECT",
-        Verdict::Slow(_) | Verdict::Lossy(_) | Verdict::Pass => {
+        RuleEffect::Drop => "",
+        RuleEffect::Reject | RuleEffect::Reset => " REJECT",
+        RuleEffect::Slow(_) | RuleEffect::Lossy(_) | RuleEffect::Pass => {
             return vec![Line::Comment(format!("{rule:?}"))];
         }
     };
     let servers: Vec<ContainerIx> = world.spec().servers().map(|(ix, _)| ix).collect();
-    let inside = |group: &Group, ix: ContainerIx| group.has(Place::Container(ix));
+    let inside = |group: &PlaceSet, ix: ContainerIx| group.has(Place::Container(ix));
     let mut lines = Vec::new();
     for &from in &servers {
         for &to in servers.iter().filter(|to| **to != from) {

@@ -1,7 +1,7 @@
 //! Collects the lines that were typed into each redis-cli of a run, so that `lab.sh` can pipe them into that program.
 
 use slotlab_client_tools::cli::args::reads_commands;
-use crate::sim::{Action, ClientId, Entry, EntryId, Who};
+use crate::sim::{Action, ClientId, Entry, EntryId, EntrySource};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The lines typed into each program that the user started, by the log entry of its start.
@@ -34,8 +34,8 @@ impl TypedLines {
                         typed.answers.entry(*start).or_default().push(line.clone());
                     }
                 }
-                (_, Who::Client(client)) => {
-                    if let Some(start) = entry.because().filter(|id| programs.contains(id)) {
+                (_, EntrySource::Client(client)) => {
+                    if let Some(start) = entry.caused_by().filter(|id| programs.contains(id)) {
                         typed.started.entry(client).or_insert(start);
                     }
                 }

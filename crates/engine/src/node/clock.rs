@@ -13,7 +13,7 @@ impl Node {
     ///
     /// Loading and dataset transfers keep their remaining duration. Stored timestamps, such as key
     /// expiry times, do not move.
-    pub fn clock_was_set(&mut self, before: Time, after: Time) {
+    pub fn on_clock_jump(&mut self, before: Time, after: Time) {
         let moved = |until: Time| {
             if before <= after {
                 until.plus_micros(after.micros_since(before))
@@ -21,8 +21,8 @@ impl Node {
                 Time(until.0.saturating_sub(before.micros_since(after)))
             }
         };
-        self.persistence.move_work(moved);
-        self.replication.move_work(moved);
-        self.cluster.clock_was_set(before, after);
+        self.persistence.shift_deadlines(moved);
+        self.replication.shift_deadlines(moved);
+        self.cluster.on_clock_jump(before, after);
     }
 }

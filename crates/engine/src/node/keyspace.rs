@@ -10,7 +10,7 @@
 //! quarter of the time.
 
 use slotlab_keyspace::Db;
-use slotlab_keyspace::db::Expired;
+use slotlab_keyspace::db::ExpiredKeyPolicy;
 use crate::node::Node;
 use crate::node::clients::Clients;
 use crate::node::io::Outbox;
@@ -24,7 +24,7 @@ const MAX_EXPIRED_PER_TICK: usize = 1000;
 impl Node {
     /// Whether this node may expire keys. A replica counts as one from startup, before it has a link to its master, so
     /// it does not delete the keys that it loaded. In Redis: `iAmMaster`.
-    fn is_a_master(&self) -> bool {
+    fn acts_as_master(&self) -> bool {
         if self.config.cluster_enabled {
             !self.cluster.is_replica()
         } else {
@@ -33,7 +33,7 @@ impl Node {
     }
 
     pub(in crate::node) fn keyspace_cron(&mut self, now: Time, out: &mut Outbox) {
-        if !self.is_a_master() || self.writes_are_paused(now) || !self.clients.active_expire {
+        if !self.acts_as_master() || self.writes_are_paused(now) || !self.clients.active_expire {
             return;
         }
         for _ in 0..MAX_EXPIRED_PER_TICK {
@@ -42,8 +42,8 @@ impl Node {
                 return;
             }
             let key = key.clone();
-            let mut db = Db::new(&mut self.keyspace, now, &mut self.rng, Expired::IsDeleted, true);
-            db.published = self.config.notify_keyspace_events;
+            let mut db = Db::new(&mut self.keyspace, now, &mut self.rng, ExpiredKeyPolicy::Delete, true);
+            db.enabled_events = self.config.notify_keyspace_events;
             db.has(&key);
             // Each DEL is propagated on its own, never in a MULTI.
             let effects = db.finish(&slotlab_common::primitives::Argv::from("DEL"));
@@ -52,7 +52,7 @@ impl Node {
             self.clients.events.extend(effects.events);
             self.in_clients(now, out, Clients::publish_events);
             for command in effects.commands {
-                self.clients.ended(&key);
+                self.clients.key_expired(&key);
                 self.clients.signal(&key);
                 self.propagate(now, &command, out);
             }

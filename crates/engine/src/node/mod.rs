@@ -97,7 +97,7 @@ use slot_migration::SlotMigrations;
 use std::collections::VecDeque;
 use triomphe::Arc;
 
-pub use write_prediction::Stance;
+pub use write_prediction::WriteHandling;
 
 /// One simulated server process. The [module documentation](crate::node) shows how to inspect and
 /// drive it.
@@ -142,10 +142,10 @@ pub struct Node {
 impl Node {
     /// Handles one input and finishes the event loop iteration, appending the output to `out`.
     ///
-    /// This calls [`Node::read`], then [`Node::before_sleep`] until it returns false. Call those
+    /// This calls [`Node::handle_input`], then [`Node::before_sleep`] until it returns false. Call those
     /// yourself to handle several inputs in one iteration or to simulate disk latency.
     pub fn step(&mut self, now: Time, input: Input, out: &mut Outbox) {
-        self.read(now, input, out);
+        self.handle_input(now, input, out);
         while self.before_sleep(now, out) {}
     }
 
@@ -156,7 +156,7 @@ impl Node {
     /// cron ticks. While the node loads its files at startup, it handles only clients and
     /// `SIGTERM`, and queues the rest.
     #[inline(always)]
-    pub fn read(&mut self, now: Time, input: Input, out: &mut Outbox) {
+    pub fn handle_input(&mut self, now: Time, input: Input, out: &mut Outbox) {
         self.apply_log_filter(out);
         match input {
             Input::Bus { conn, message } if self.is_idle => {
@@ -199,7 +199,7 @@ impl Node {
             "an idle node has no pending work"
         );
         let goes_on =
-            !(self.is_idle && self.cluster.sleeps_at_once()) && self.run_before_sleep(now, out);
+            !(self.is_idle && self.cluster.try_fast_sleep()) && self.run_before_sleep(now, out);
         self.fill_in_node_names(out);
         goes_on
     }
@@ -233,7 +233,7 @@ impl Node {
         self.in_persistence(now, out, Persistence::before_sleep);
         self.replication_before_sleep(now, out);
         self.is_idle = !self.has_pending_work();
-        if self.clients.ends_round_with_work() {
+        if self.clients.has_round_work() {
             for conn in self.clients.end_round(now) {
                 self.close_at_once(now, conn, out);
             }
@@ -246,14 +246,14 @@ impl Node {
     fn has_pending_work(&self) -> bool {
         self.migrations.is_running()
             || self.slot_migrations.is_active
-            || self.persistence.starts_until().is_some()
+            || self.persistence.loading_until().is_some()
             || !self.queued_inputs.is_empty()
             || self.replication.is_loading()
             || self.replication.wants_acks()
             || self.clients.may_have_blocked()
             || !self.clients.ready.is_empty()
-            || self.clients.kept.may_have_news()
-            || self.clients.ends_round_with_work()
+            || self.clients.tracked_keys.may_have_invalidations()
+            || self.clients.has_round_work()
     }
 
     /// Sets the outbox's log filter to that of this node in its current role.
@@ -290,7 +290,7 @@ impl Node {
             self.queued_inputs.push_back(input);
             return;
         }
-        self.in_migrations(now, out, |migrations, cx| migrations.deadline(now, cx.out));
+        self.in_migrations(now, out, |migrations, cx| migrations.check_timeout(now, cx.out));
         // The node is blocked in a command. When it finishes, timers run before any socket is read.
         if !self.queued_inputs.contains(&Input::Cron) {
             self.queued_inputs.push_front(input);
@@ -318,8 +318,8 @@ impl Node {
         match input {
             Input::Cron => self.cron(now, out),
             Input::Connected { conn, .. } => self.connected(now, conn, out),
-            Input::ConnectFailed { conn, why } if self.replication.is_master_link(conn) => {
-                self.replication.link_failed(why, out);
+            Input::ConnectFailed { conn, reason } if self.replication.is_master_link(conn) => {
+                self.replication.link_failed(reason, out);
             }
             Input::ConnectFailed { conn, .. } | Input::Closed { conn } => {
                 self.closed(now, conn, out)
@@ -359,7 +359,7 @@ impl Node {
             Input::Client { conn, data: ClientData::Reply { reply, .. } }
                 if self.migrations.owns(conn) =>
             {
-                self.in_migrations(now, out, |migrations, _| migrations.answer(now, &reply));
+                self.in_migrations(now, out, |migrations, _| migrations.handle_reply(now, &reply));
             }
             Input::Client { conn, data } => self.master_link_data(now, conn, data, out),
             Input::Terminate => self.shutdown_requested(out),
@@ -423,7 +423,7 @@ impl Node {
             self.in_replication(now, out, |replication, cx| replication.replica_closed(conn, cx));
             self.clients.closed(conn);
         } else if self.migrations.owns(conn) {
-            self.in_migrations(now, out, |migrations, _| migrations.lost(conn));
+            self.in_migrations(now, out, |migrations, _| migrations.connection_lost(conn));
         } else {
             self.cluster.closed(conn);
         }

@@ -85,7 +85,7 @@ impl fmt::Display for Endpoint {
 
 impl Route {
     /// The `Display` text as a constant. `None` for `MOVED` and `ASK`, whose text varies.
-    pub const fn plain(&self) -> Option<&'static str> {
+    pub const fn static_text(&self) -> Option<&'static str> {
         Some(match self {
             Route::Here => "OK",
             Route::CrossSlot => "CROSSSLOT Keys in request don't hash to the same slot",
@@ -105,7 +105,7 @@ impl fmt::Display for Route {
         match self {
             Route::Moved { slot, to } => write!(f, "MOVED {slot} {to}"),
             Route::Ask { slot, to } => write!(f, "ASK {slot} {to}"),
-            other => f.write_str(other.plain().unwrap_or_default()),
+            other => f.write_str(other.static_text().unwrap_or_default()),
         }
     }
 }
@@ -116,7 +116,7 @@ struct Keys {
     owner: PeerIx,
     migrating: Option<PeerIx>,
     importing: bool,
-    several: bool,
+    has_multiple_keys: bool,
     present: usize,
     missing: usize,
 }
@@ -158,7 +158,7 @@ pub fn route(
         };
     }
     if keys.importing && query.asking && (!is_replica() || query.readonly && !query.writes) {
-        let split = keys.several && 0 < keys.missing;
+        let split = keys.has_multiple_keys && 0 < keys.missing;
         return if split { Route::TryAgain } else { Route::Here };
     }
     let me = cluster.me();
@@ -186,13 +186,13 @@ fn inspect_keys(
     let importing = migrating.is_none() && cluster.importing(slot).is_some();
     let counted = (migrating.is_some() || importing) && !query.is_shard_pubsub;
     let mut keys =
-        Keys { slot, owner, migrating, importing, several: false, present: 0, missing: 0 };
+        Keys { slot, owner, migrating, importing, has_multiple_keys: false, present: 0, missing: 0 };
     for &key in &query.keys {
         if key != first {
             if Slot::of(key) != slot {
                 return Err(Route::CrossSlot);
             }
-            keys.several = true;
+            keys.has_multiple_keys = true;
         }
         if counted {
             *(if is_here(key) { &mut keys.present } else { &mut keys.missing }) += 1;

@@ -38,7 +38,7 @@ pub(super) enum Shutdown {
     /// `SIGTERM` was received; the next cron tick starts the shutdown.
     Signalled,
     /// Waiting for replicas to catch up, at most until `until`.
-    Waiting { until: Time, flags: ShutdownFlags, asked_by: Option<ConnId> },
+    Waiting { until: Time, flags: ShutdownFlags, requester: Option<ConnId> },
 }
 
 impl Node {
@@ -76,7 +76,7 @@ impl Node {
         };
         self.clients.unpause(PausePurpose::Shutdown);
         out.log.write(Notice, "Shutdown manually aborted.");
-        if let Shutdown::Waiting { asked_by: Some(conn), .. } = shutdown {
+        if let Shutdown::Waiting { requester: Some(conn), .. } = shutdown {
             let text = "ERR Errors trying to SHUTDOWN. Check logs.";
             self.reply(now, conn, Reply::error(text), out);
         }

@@ -16,7 +16,7 @@ use super::slot_migration::SlotMigrations;
 use slotlab_keyspace::Keyspace;
 use slotlab_common::model::spec::Server;
 use slotlab_common::model::variables::listed::{ListedLink, ListedServer};
-use slotlab_common::model::{Config, Fact};
+use slotlab_common::model::{Config, ServerEvent};
 use slotlab_common::primitives::{ReplId, Rng, Seed, Time};
 use std::collections::VecDeque;
 
@@ -66,9 +66,9 @@ impl Node {
         let mut lines_before_exit = out.log.lines.len();
         let replication = Replication::boot(now, &mut rng);
         out.log.announce(&config);
-        if let Some(text) = server.aborts.as_ref().filter(|_| !exits(out)) {
+        if let Some(text) = server.startup_error.as_ref().filter(|_| !exits(out)) {
             text.split('\n').for_each(|line| out.log.write(Level::Warning, line));
-            out.note(Fact::Refused { text: text.clone() });
+            out.record_event(ServerEvent::Refused { text: text.clone() });
             out.effects.push(Effect::Exit { code: 1 });
             lines_before_exit = out.log.lines.len();
         }
@@ -105,7 +105,7 @@ impl Node {
             Ok(()) => node.load(now, disk, out),
             Err(_) if exits => {}
             Err(text) => {
-                out.note(Fact::DataFileUnreadable { text });
+                out.record_event(ServerEvent::DataFileUnreadable { text });
                 out.effects.push(Effect::Exit { code: 1 });
             }
         }

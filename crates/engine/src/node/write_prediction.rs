@@ -5,28 +5,28 @@
 
 use crate::node::Node;
 use crate::node::clients::PauseKind;
-use crate::node::commands::{FEW_REPLICAS, LOADING};
+use crate::node::commands::{NO_REPLICAS_ERROR, LOADING};
 use crate::node::route::Route;
 use slotlab_common::primitives::Time;
 
-/// How a node would handle a write to one of its own slots. Returned by [`Node::stance`].
+/// How a node would handle a write to one of its own slots. Returned by [`Node::write_handling`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub enum Stance {
+pub enum WriteHandling {
     /// The write is executed.
     #[default]
-    Serves,
+    Execute,
     /// The write waits, because of `CLIENT PAUSE`, a manual failover, a shutdown or the end of an
     /// atomic slot migration.
-    Holds,
+    Delay,
     /// The write is rejected with this error.
-    Refuses(&'static str),
+    Reject(&'static str),
 }
 
-impl Stance {
+impl WriteHandling {
     /// Whether this refusal applies only to writes, so that reads still succeed.
     pub(crate) fn allows_reads(self) -> bool {
-        [Some(FEW_REPLICAS), Route::DownForWrites.plain()]
-            .map(|text| text.map(Stance::Refuses))
+        [Some(NO_REPLICAS_ERROR), Route::DownForWrites.static_text()]
+            .map(|text| text.map(WriteHandling::Reject))
             .contains(&Some(self))
     }
 }
@@ -38,21 +38,21 @@ impl Node {
     /// does not check slot ownership, ACLs or `maxmemory`.
     ///
     /// In Redis: `processCommand`.
-    pub fn stance(&self, now: Time) -> Stance {
+    pub fn write_handling(&self, now: Time) -> WriteHandling {
         let config = &self.config;
         if !self.cluster.state_ok() {
             let route =
                 if config.allow_reads_when_down { Route::DownForWrites } else { Route::Down };
-            return Stance::Refuses(route.plain().unwrap_or_default());
+            return WriteHandling::Reject(route.static_text().unwrap_or_default());
         }
         let few = self.replication.good_replicas() < config.min_replicas_to_write;
         if few && 0 < config.min_replicas_max_lag {
-            return Stance::Refuses(FEW_REPLICAS);
+            return WriteHandling::Reject(NO_REPLICAS_ERROR);
         }
         if self.is_loading(now) {
-            return Stance::Refuses(LOADING);
+            return WriteHandling::Reject(LOADING);
         }
-        if self.writes_are_paused(now) { Stance::Holds } else { Stance::Serves }
+        if self.writes_are_paused(now) { WriteHandling::Delay } else { WriteHandling::Execute }
     }
 
     /// Whether the node would immediately execute a read of one of its own keys.

@@ -6,7 +6,7 @@ use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::{Millis, Seed};
 use crate::script::ScriptError;
 use crate::script::load::bounded_count;
-use crate::script::words::{Words, container};
+use crate::script::words::{DirectiveArgs, container};
 use crate::sim::{Action, Application, Place, World};
 
 struct Arguments {
@@ -20,16 +20,16 @@ struct Arguments {
 /// # Errors
 /// If an argument is unknown or invalid.
 pub fn parse_application(arguments: &str) -> Result<ApplicationSpec, ScriptError> {
-    Ok(parse(&mut Words::of(arguments, "")?)?.spec)
+    Ok(parse(&mut DirectiveArgs::of(arguments, "")?)?.spec)
 }
 
 #[inline(never)]
-pub(super) fn start(world: &World, words: &mut Words) -> Result<Vec<Action>, ScriptError> {
+pub(super) fn start(world: &World, words: &mut DirectiveArgs) -> Result<Vec<Action>, ScriptError> {
     let Arguments { mut spec, at, via } = parse(words)?;
     let at = at.map(|name| container(world, &name)).transpose()?;
     spec.seeds = via.iter().map(|name| container(world, name)).collect::<Result<_, _>>()?;
     if via.is_empty() && ClientConfig::of(&spec).preset().measured_version.is_some() {
-        spec.seeds = world.service().owners();
+        spec.seeds = world.availability().owners();
     }
     if spec.seeds.is_empty() {
         spec.seeds.push(world.nodes().next().ok_or("no server runs")?.0);
@@ -38,7 +38,7 @@ pub(super) fn start(world: &World, words: &mut Words) -> Result<Vec<Action>, Scr
 }
 
 #[inline(never)]
-fn parse(words: &mut Words) -> Result<Arguments, ScriptError> {
+fn parse(words: &mut DirectiveArgs) -> Result<Arguments, ScriptError> {
     let mut spec = ApplicationSpec::new(ClientConfig::default(), vec![ContainerIx(0)]);
     let mut config = ClientConfig::default();
     let Application { mut keys, mut seed, .. } = Application::default();
@@ -48,21 +48,21 @@ fn parse(words: &mut Words) -> Result<Arguments, ScriptError> {
         let mut read = || -> Result<(), ScriptError> {
             match word.as_str() {
                 "client" => {
-                    config = ClientConfig::parse(&words.need()?).map_err(|it| it.to_string())?;
+                    config = ClientConfig::parse(&words.require()?).map_err(|it| it.to_string())?;
                 }
-                "option" => options.push(words.need()?),
-                "set" => workloads.push(WorkloadKind::Set(words.need()?)),
-                "incr" => workloads.push(WorkloadKind::Incr(words.need()?)),
-                "push" => workloads.push(WorkloadKind::Push(words.need()?)),
+                "option" => options.push(words.require()?),
+                "set" => workloads.push(WorkloadKind::Set(words.require()?)),
+                "incr" => workloads.push(WorkloadKind::Incr(words.require()?)),
+                "push" => workloads.push(WorkloadKind::Push(words.require()?)),
                 "count" => spec.count = Some(bounded_count(words.number()?)?),
-                "every" => spec.interval = Millis((words.span_us()? / 1000).max(1)),
+                "every" => spec.interval = Millis((words.duration_us()? / 1000).max(1)),
                 "keys" => (keys, has_lists) = (bounded_count(words.number()?)?, true),
                 "seed" => (seed, has_lists) = (Seed(words.number()?), true),
                 "wait" => spec.wait = bounded_count(words.number()?)?,
-                "user" => user = Some(words.need()?),
-                "password" => password = Some(words.need()?),
-                "at" => at = Some(words.need()?),
-                "via" => via.push(words.need()?),
+                "user" => user = Some(words.require()?),
+                "password" => password = Some(words.require()?),
+                "at" => at = Some(words.require()?),
+                "via" => via.push(words.require()?),
                 _ => return Err(format!("what is {word:?}?")),
             }
             Ok(())

@@ -1,11 +1,11 @@
 //! Directives that start a simulation or set up its files: `servers`, `cluster`, `ready`, `file`, `lab` and `up`.
 
 use slotlab_client_tools::compose::labs::{self, LABS};
-use slotlab_client_tools::compose::{self, Diagnostic, DiagnosticCode, Reading};
+use slotlab_client_tools::compose::{self, Diagnostic, DiagnosticCode, LoadedProject};
 use slotlab_common::model::Profile;
 use slotlab_common::model::{Config, Spec};
 use slotlab_common::primitives::{Seed, Time};
-use crate::script::words::Words;
+use crate::script::words::DirectiveArgs;
 use crate::script::{Runner, ScriptError};
 use crate::sim::{Action, Place, World};
 use crate::timeline::Timeline;
@@ -101,16 +101,16 @@ fn apply(config: &mut Config, name: &str, value: &str) -> Result<(), ScriptError
 }
 
 /// Parses an optional server version, such as `server valkey:9.1`.
-fn profile(words: &mut Words) -> Result<Profile, ScriptError> {
+fn profile(words: &mut DirectiveArgs) -> Result<Profile, ScriptError> {
     if words.eat("server") {
-        words.need()?.parse().map_err(|error| format!("{error}"))
+        words.require()?.parse().map_err(|error| format!("{error}"))
     } else {
         Ok(Profile::default())
     }
 }
 
 /// Parses the numbers of masters and replicas, such as `3+3`.
-fn shape(text: &str) -> Result<(u64, u64), ScriptError> {
+fn parse_node_counts(text: &str) -> Result<(u64, u64), ScriptError> {
     let (masters, replicas) = text.split_once('+').unwrap_or((text, "0"));
     match (masters.parse(), replicas.parse()) {
         (Ok(masters), Ok(replicas))
@@ -134,22 +134,22 @@ const fn start_up_us(count: u64) -> u64 {
 }
 
 impl Runner {
-    pub(super) fn servers(&mut self, words: &mut Words) -> Result<String, ScriptError> {
+    pub(super) fn servers(&mut self, words: &mut DirectiveArgs) -> Result<String, ScriptError> {
         let count = words.number()?;
         self.boot(count, words)?;
-        let history = self.history()?;
+        let history = self.timeline_mut()?;
         history.seek(history.origin().plus_micros(start_up_us(count)));
-        self.shown = None;
+        self.last_shown = None;
         Ok(format!("{count} servers\n"))
     }
 
-    pub(super) fn cluster(&mut self, words: &mut Words) -> Result<String, ScriptError> {
-        let (masters, replicas) = shape(&words.need()?)?;
+    pub(super) fn cluster(&mut self, words: &mut DirectiveArgs) -> Result<String, ScriptError> {
+        let (masters, replicas) = parse_node_counts(&words.require()?)?;
         if !replicas.is_multiple_of(masters) {
             return Err("so many replicas cannot be shared evenly".into());
         }
         self.boot(masters + replicas, words)?;
-        let history = self.history()?;
+        let history = self.timeline_mut()?;
         history.seek(history.origin().plus_micros(start_up_us(masters + replicas)));
         let mut argv: Vec<String> = ["--cluster", "create"].map(String::from).into();
         argv.extend(
@@ -161,19 +161,19 @@ impl Runner {
         if !said.contains("[OK] All 16384 slots covered.") {
             return Err(said);
         }
-        let settled = self.settle(&mut Words::of("", "")?)?;
-        let history = self.history()?;
-        self.shown = history.log().last().map(|entry| entry.id);
+        let settled = self.settle(&mut DirectiveArgs::of("", "")?)?;
+        let history = self.timeline_mut()?;
+        self.last_shown = history.log().last().map(|entry| entry.id);
         Ok(settled)
     }
 
-    pub(super) fn ready(&mut self, words: &mut Words) -> Result<String, ScriptError> {
-        let (masters, replicas) = shape(&words.need()?)?;
+    pub(super) fn ready(&mut self, words: &mut DirectiveArgs) -> Result<String, ScriptError> {
+        let (masters, replicas) = parse_node_counts(&words.require()?)?;
         let seed = if words.eat("seed") { words.number()? } else { 1 };
         let mut config =
             Config { cluster_enabled: true, ..Config::default() }.with_profile(profile(words)?);
         while let Some(name) = words.next() {
-            apply(&mut config, &name, &words.need()?)?;
+            apply(&mut config, &name, &words.require()?)?;
         }
         let world = World::ready(START, masters as u16, replicas as u16, &config, Seed(seed));
         self.begin(world);
@@ -185,10 +185,10 @@ impl Runner {
         self.terminal = None;
         self.terminals.clear();
         self.load = None;
-        self.shown = None;
+        self.last_shown = None;
     }
 
-    fn boot(&mut self, count: u64, words: &mut Words) -> Result<(), ScriptError> {
+    fn boot(&mut self, count: u64, words: &mut DirectiveArgs) -> Result<(), ScriptError> {
         if count == 0 || MAX_SERVERS < count {
             return Err(format!("between 1 and {MAX_SERVERS} servers"));
         }
@@ -196,32 +196,32 @@ impl Runner {
         let profile = profile(words)?;
         let mut directives = Vec::new();
         while let Some(name) = words.next() {
-            directives.push((name, words.need()?));
+            directives.push((name, words.require()?));
         }
         let spec = loopback_of(profile, FIRST_PORT, count as u16, &directives)?;
         self.begin(World::new(&spec, Seed(seed)));
         Ok(())
     }
 
-    pub(super) fn file(&mut self, words: &mut Words) -> Result<String, ScriptError> {
-        let path = words.need()?;
-        words.done()?;
+    pub(super) fn file(&mut self, words: &mut DirectiveArgs) -> Result<String, ScriptError> {
+        let path = words.require()?;
+        words.expect_end()?;
         self.files.insert(&path, words.body.clone() + "\n");
         Ok("ok\n".into())
     }
 
-    pub(super) fn lab(&mut self, words: &mut Words) -> Result<String, ScriptError> {
-        let name = words.need()?;
+    pub(super) fn lab(&mut self, words: &mut DirectiveArgs) -> Result<String, ScriptError> {
+        let name = words.require()?;
         let names = || LABS.iter().map(|lab| lab.name).collect::<Vec<_>>().join(", ");
         let lab = labs::find(&name).ok_or_else(|| format!("there are the labs {}", names()))?;
         self.files = lab.files();
         self.up(words)
     }
 
-    pub(super) fn up(&mut self, words: &mut Words) -> Result<String, ScriptError> {
+    pub(super) fn up(&mut self, words: &mut DirectiveArgs) -> Result<String, ScriptError> {
         let seed = if words.eat("seed") { words.number()? } else { 1 };
-        words.done()?;
-        let Reading { spec, diagnostics, .. } = compose::read(&self.files);
+        words.expect_end()?;
+        let LoadedProject { spec, diagnostics, .. } = compose::read(&self.files);
         let mut said = String::new();
         for diagnostic in &diagnostics {
             said += &diagnostic_line(diagnostic);

@@ -6,13 +6,13 @@ use slotlab_common::model::spec::{ContainerIx, Latency};
 use crate::node::io::Port;
 use crate::script::ScriptError;
 use crate::script::recording_error::refusal;
-use crate::script::words::{Words, container};
-use crate::sim::{Action, ClockChange, ContainerState, Group, Place, Rule, Verdict, World};
+use crate::script::words::{DirectiveArgs, container};
+use crate::sim::{Action, ClockChange, ContainerState, PlaceSet, Place, Rule, RuleEffect, World};
 
 type Actions = Result<Vec<Action>, ScriptError>;
 
 /// The remaining words as nodes, of which there must be at least one.
-fn nodes(world: &World, words: &mut Words) -> Result<Vec<ContainerIx>, ScriptError> {
+fn nodes(world: &World, words: &mut DirectiveArgs) -> Result<Vec<ContainerIx>, ScriptError> {
     let mut all = vec![words.container(world)?];
     for word in words.rest() {
         all.push(container(world, &word)?);
@@ -21,9 +21,9 @@ fn nodes(world: &World, words: &mut Words) -> Result<Vec<ContainerIx>, ScriptErr
 }
 
 /// One action for each named node.
-pub(super) fn each(
+pub(super) fn action_per_node(
     world: &World,
-    words: &mut Words,
+    words: &mut DirectiveArgs,
     make: impl Fn(ContainerIx) -> Action,
 ) -> Actions {
     Ok(nodes(world, words)?.into_iter().map(make).collect())
@@ -31,20 +31,20 @@ pub(super) fn each(
 
 /// Kills only the server process. If the container has no server process, or none yet, kills the container. Without
 /// Docker the two are the same.
-pub(super) fn kill(world: &World, words: &mut Words) -> Actions {
-    each(world, words, |ix| {
+pub(super) fn kill(world: &World, words: &mut DirectiveArgs) -> Actions {
+    action_per_node(world, words, |ix| {
         let has_process = world.server(ix).is_some() && world.state(ix) != ContainerState::Starting;
         if has_process && world.has_docker() { Action::KillProcess(ix) } else { Action::Kill(ix) }
     })
 }
-pub(super) fn kill_container(world: &World, words: &mut Words) -> Actions {
-    each(world, words, |ix| {
-        Action::Kill(world.spec().container(ix).and_then(|it| it.inside).unwrap_or(ix))
+pub(super) fn kill_container(world: &World, words: &mut DirectiveArgs) -> Actions {
+    action_per_node(world, words, |ix| {
+        Action::Kill(world.spec().container(ix).and_then(|it| it.parent).unwrap_or(ix))
     })
 }
 
 /// Parses `new-address 7001 7002` or `new-address all no-disk`.
-pub(super) fn new_address(world: &World, words: &mut Words) -> Actions {
+pub(super) fn new_address(world: &World, words: &mut DirectiveArgs) -> Actions {
     let mut names = words.rest();
     let keeps_disk = names.pop_if(|last| last.eq_ignore_ascii_case("no-disk")).is_none();
     let nodes: Vec<ContainerIx> = match &names[..] {
@@ -62,7 +62,7 @@ pub(super) fn new_address(world: &World, words: &mut Words) -> Actions {
 }
 
 /// Parses `lose-power 7001`. All servers on the same host as a named one lose power too.
-pub(super) fn lose_power(world: &World, words: &mut Words) -> Actions {
+pub(super) fn lose_power(world: &World, words: &mut DirectiveArgs) -> Actions {
     let mut all = nodes(world, words)?;
     for ix in all.clone().into_iter().filter_map(|ix| world.declared_host(ix)).flatten() {
         if !all.contains(ix) {
@@ -73,12 +73,12 @@ pub(super) fn lose_power(world: &World, words: &mut Words) -> Actions {
 }
 
 /// Parses `clock 7001` followed by `ahead 30s`, `back 30s`, `fast 10`, `slow 10` or `right`.
-pub(super) fn clock(world: &World, words: &mut Words) -> Actions {
+pub(super) fn clock(world: &World, words: &mut DirectiveArgs) -> Actions {
     let node = words.container(world)?;
-    let how = words.need()?;
+    let how = words.require()?;
     let change = match how.as_str() {
         "ahead" | "back" => {
-            let ms = i64::try_from(words.span_us()? / 1000).map_err(|_| String::new())?;
+            let ms = i64::try_from(words.duration_us()? / 1000).map_err(|_| String::new())?;
             ClockChange::Jump(if how == "ahead" { ms } else { -ms })
         }
         "fast" | "slow" => {
@@ -87,10 +87,10 @@ pub(super) fn clock(world: &World, words: &mut Words) -> Actions {
             let drift = drift.ok_or_else(|| format!("at most {MAX_DRIFT} percent"))? * 10_000;
             ClockChange::Drift(if how == "fast" { drift } else { -drift })
         }
-        "right" => ClockChange::Right,
+        "right" => ClockChange::Reset,
         _ => return Err(String::new()),
     };
-    words.done()?;
+    words.expect_end()?;
     Ok(vec![Action::Clock { node, change }])
 }
 
@@ -98,98 +98,98 @@ pub(super) fn clock(world: &World, words: &mut Words) -> Actions {
 const MAX_DRIFT: i32 = 50;
 
 /// Adds a server configured like the named one, or by default like the first.
-pub(super) fn add(world: &World, words: &mut Words) -> Actions {
+pub(super) fn add(world: &World, words: &mut DirectiveArgs) -> Actions {
     let like = match words.next() {
         Some(name) => container(world, &name)?,
         None => world.spec().servers().next().map(|(ix, _)| ix).ok_or("there is no server")?,
     };
-    words.done()?;
+    words.expect_end()?;
     Ok(vec![Action::AddServer { like }])
 }
 
-pub(super) fn clock_ahead(world: &World, words: &mut Words) -> Actions {
-    each(world, words, |node| Action::Clock { node, change: ClockChange::Jump(CLOCK_JUMP_MS) })
+pub(super) fn clock_ahead(world: &World, words: &mut DirectiveArgs) -> Actions {
+    action_per_node(world, words, |node| Action::Clock { node, change: ClockChange::Jump(CLOCK_JUMP_MS) })
 }
-pub(super) fn clock_back(world: &World, words: &mut Words) -> Actions {
-    each(world, words, |node| Action::Clock { node, change: ClockChange::Jump(-CLOCK_JUMP_MS) })
+pub(super) fn clock_back(world: &World, words: &mut DirectiveArgs) -> Actions {
+    action_per_node(world, words, |node| Action::Clock { node, change: ClockChange::Jump(-CLOCK_JUMP_MS) })
 }
 
-pub(super) fn cut_off(world: &World, words: &mut Words) -> Actions {
+pub(super) fn cut_off(world: &World, words: &mut DirectiveArgs) -> Actions {
     let nodes = nodes(world, words)?;
-    Ok(vec![Action::partition(Group::of(nodes.clone()), Group::all_but(nodes), true)])
+    Ok(vec![Action::partition(PlaceSet::of(nodes.clone()), PlaceSet::all_but(nodes), true)])
 }
-pub(super) fn cut_replication(world: &World, words: &mut Words) -> Actions {
-    replication_rules(world, words, Verdict::Drop)
+pub(super) fn cut_replication(world: &World, words: &mut DirectiveArgs) -> Actions {
+    replication_rules(world, words, RuleEffect::Drop)
 }
-pub(super) fn slow_replication(world: &World, words: &mut Words) -> Actions {
-    replication_rules(world, words, Verdict::Slow(REPLICATION_DELAY_US))
+pub(super) fn slow_replication(world: &World, words: &mut DirectiveArgs) -> Actions {
+    replication_rules(world, words, RuleEffect::Slow(REPLICATION_DELAY_US))
 }
 
 /// A rule between each named replica and its master.
-fn replication_rules(world: &World, words: &mut Words, verdict: Verdict) -> Actions {
+fn replication_rules(world: &World, words: &mut DirectiveArgs, verdict: RuleEffect) -> Actions {
     let rule = |replica| {
         let master =
             world.node(replica).and_then(|node| world.container_of(node.cluster().my_master()?));
         let master =
             master.ok_or_else(|| format!("{} is not a running replica", world.name(replica)))?;
-        let (from, to) = (Group::of([master.min(replica)]), Group::of([master.max(replica)]));
+        let (from, to) = (PlaceSet::of([master.min(replica)]), PlaceSet::of([master.max(replica)]));
         Ok(Action::Rule(Rule { from, to, port: None, verdict, both_ways: true }))
     };
     nodes(world, words)?.into_iter().map(rule).collect()
 }
 
-pub(super) fn partition(world: &World, words: &mut Words) -> Actions {
-    rule(world, words, Verdict::Drop, true)
+pub(super) fn partition(world: &World, words: &mut DirectiveArgs) -> Actions {
+    rule(world, words, RuleEffect::Drop, true)
 }
-pub(super) fn one_way(world: &World, words: &mut Words) -> Actions {
-    rule(world, words, Verdict::Drop, false)
+pub(super) fn one_way(world: &World, words: &mut DirectiveArgs) -> Actions {
+    rule(world, words, RuleEffect::Drop, false)
 }
-pub(super) fn reject(world: &World, words: &mut Words) -> Actions {
-    rule(world, words, Verdict::Reject, true)
+pub(super) fn reject(world: &World, words: &mut DirectiveArgs) -> Actions {
+    rule(world, words, RuleEffect::Reject, true)
 }
-pub(super) fn reset(world: &World, words: &mut Words) -> Actions {
-    rule(world, words, Verdict::Reset, true)
+pub(super) fn reset(world: &World, words: &mut DirectiveArgs) -> Actions {
+    rule(world, words, RuleEffect::Reset, true)
 }
-pub(super) fn slow(world: &World, words: &mut Words) -> Actions {
-    let more = words.span_us()?;
-    rule(world, words, Verdict::Slow(more), true)
+pub(super) fn slow(world: &World, words: &mut DirectiveArgs) -> Actions {
+    let more = words.duration_us()?;
+    rule(world, words, RuleEffect::Slow(more), true)
 }
-pub(super) fn lossy(world: &World, words: &mut Words) -> Actions {
+pub(super) fn lossy(world: &World, words: &mut DirectiveArgs) -> Actions {
     let chance = words.number()?;
     let chance = u16::try_from(chance).ok().filter(|chance| *chance <= 1000);
     let chance = chance.ok_or("more than a thousand of a thousand")?;
-    rule(world, words, Verdict::Lossy(chance), true)
+    rule(world, words, RuleEffect::Lossy(chance), true)
 }
 
-fn rule(world: &World, words: &mut Words, verdict: Verdict, both_ways: bool) -> Actions {
-    let (from, to, port) = sides(world, words.rest())?;
+fn rule(world: &World, words: &mut DirectiveArgs, verdict: RuleEffect, both_ways: bool) -> Actions {
+    let (from, to, port) = parse_sides(world, words.rest())?;
     Ok(vec![Action::Rule(Rule { from, to, port, verdict, both_ways })])
 }
 
-pub(super) fn heal(_: &World, words: &mut Words) -> Actions {
-    words.done()?;
+pub(super) fn heal(_: &World, words: &mut DirectiveArgs) -> Actions {
+    words.expect_end()?;
     Ok(vec![Action::Heal])
 }
 
 /// Removes the latest network rule.
-pub(super) fn lift(world: &World, words: &mut Words) -> Actions {
-    words.done()?;
+pub(super) fn remove_rule(world: &World, words: &mut DirectiveArgs) -> Actions {
+    words.expect_end()?;
     let latest = world.rules().next().ok_or("the network has no rule")?;
-    Ok(vec![Action::Lift(latest.clone())])
+    Ok(vec![Action::RemoveRule(latest.clone())])
 }
 
-pub(super) fn latency(_: &World, words: &mut Words) -> Actions {
-    let (base_us, jitter_us) = (words.span_us()?, words.span_us()?);
-    words.done()?;
+pub(super) fn latency(_: &World, words: &mut DirectiveArgs) -> Actions {
+    let (base_us, jitter_us) = (words.duration_us()?, words.duration_us()?);
+    words.expect_end()?;
     Ok(vec![Action::Latency(Latency { base_us, jitter_us })])
 }
 
 /// Parses the two sides of a network rule, such as `a b | c d` or `a | rest`, optionally followed by `bus` or
 /// `clients`.
-fn sides(
+fn parse_sides(
     world: &World,
     mut words: Vec<String>,
-) -> Result<(Group, Group, Option<Port>), ScriptError> {
+) -> Result<(PlaceSet, PlaceSet, Option<Port>), ScriptError> {
     let port = match words.last().map(String::as_str) {
         Some("bus") => Some(Port::Bus),
         Some("clients") => Some(Port::Client),
@@ -207,7 +207,7 @@ fn sides(
     };
     let rest = |names: &[String]| names.len() == 1 && names[0] == "rest";
     let group = |names: &[String], other: &[String]| {
-        if rest(names) { places(other).map(Group::AllBut) } else { places(names).map(Group::These) }
+        if rest(names) { places(other).map(PlaceSet::AllBut) } else { places(names).map(PlaceSet::Only) }
     };
     if left.is_empty() || right.is_empty() || (rest(left) && rest(right)) {
         return Err(String::new());

@@ -4,7 +4,7 @@
 //! return an error.
 
 use crate::script::directives::DirectiveHandler;
-use crate::script::packet_wait::Catch;
+use crate::script::packet_wait::PacketWait;
 use crate::script::{Directive, ScriptError, named};
 use crate::sim::{Action, World};
 
@@ -12,11 +12,11 @@ use crate::sim::{Action, World};
 #[derive(Clone, PartialEq, Debug)]
 pub enum ScriptRequest {
     /// Apply these actions in order.
-    Act(Vec<Action>),
-    /// Advance time until [`Catch::in_flight`] returns an action, then apply it.
-    Catch(Catch),
+    Apply(Vec<Action>),
+    /// Advance time until [`WaitForPacket::action_if_in_flight`] returns an action, then apply it.
+    WaitForPacket(PacketWait),
     /// Show this output. The directive only inspects the world.
-    Said(String),
+    Output(String),
 }
 
 impl Directive {
@@ -29,10 +29,10 @@ impl Directive {
     /// example because they start a simulation or move through time.
     pub fn is_live(&self) -> bool {
         match self.handler {
-            DirectiveHandler::Acts(_)
-            | DirectiveHandler::Catches(_)
-            | DirectiveHandler::Looks(_) => true,
-            DirectiveHandler::Runs(_) => false,
+            DirectiveHandler::Actions(_)
+            | DirectiveHandler::PacketWait(_)
+            | DirectiveHandler::Query(_) => true,
+            DirectiveHandler::WithRunner(_) => false,
         }
     }
 }
@@ -44,10 +44,10 @@ impl Directive {
 pub fn live(world: &World, input: &str) -> Result<ScriptRequest, ScriptError> {
     let (directive, mut words) = named(input)?;
     let action = match directive.handler {
-        DirectiveHandler::Acts(acts) => acts(world, &mut words).map(ScriptRequest::Act),
-        DirectiveHandler::Catches(catches) => catches(&mut words).map(ScriptRequest::Catch),
-        DirectiveHandler::Looks(looks) => looks(world, &mut words).map(ScriptRequest::Said),
-        DirectiveHandler::Runs(_) => {
+        DirectiveHandler::Actions(acts) => acts(world, &mut words).map(ScriptRequest::Apply),
+        DirectiveHandler::PacketWait(catches) => catches(&mut words).map(ScriptRequest::WaitForPacket),
+        DirectiveHandler::Query(looks) => looks(world, &mut words).map(ScriptRequest::Output),
+        DirectiveHandler::WithRunner(_) => {
             return Err(format!("time follows the clock here: no {}", directive.name));
         }
     };

@@ -4,49 +4,49 @@ use slotlab_common::i18n::Lang;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::{Millis, Seed};
 use crate::script::log_lines::load_report;
-use crate::script::words::Words;
+use crate::script::words::DirectiveArgs;
 use crate::script::{Runner, ScriptError};
-use crate::sim::{Action, ClientId, EntryKind, Load, Report, Who};
+use crate::sim::{Action, ClientId, EntryKind, Load, Report, EntrySource};
 
 /// How long to wait for a workload, in simulated time.
 const WAIT_TIMEOUT: Millis = Millis(600_000);
 
 impl Runner {
     /// The seed node for the client: the server named after `via`, or else the first running one.
-    fn seed_node(&mut self, words: &mut Words) -> Result<ContainerIx, ScriptError> {
+    fn entry_node(&mut self, words: &mut DirectiveArgs) -> Result<ContainerIx, ScriptError> {
         let via = words.eat("via");
-        let world = self.history()?.world();
+        let world = self.timeline_mut()?.world();
         let first = || world.nodes().next().map(|(ix, _)| ix).ok_or("no server runs".to_owned());
         if via { words.container(world) } else { first() }
     }
 
-    pub(super) fn begin_load(&mut self, words: &mut Words) -> Result<String, ScriptError> {
+    pub(super) fn begin_load(&mut self, words: &mut DirectiveArgs) -> Result<String, ScriptError> {
         let writes = bounded_count(words.number()?)?;
-        let mut load = Load { writes, keys: 100, every: Millis(1), seed: Seed(1) };
+        let mut load = Load { writes, keys: 100, interval: Millis(1), seed: Seed(1) };
         if words.eat("keys") {
             load.keys = bounded_count(words.number()?)?;
         }
         if words.eat("every") {
-            load.every = Millis(words.span_us()? / 1000);
+            load.interval = Millis(words.duration_us()? / 1000);
         }
         if words.eat("seed") {
             load.seed = Seed(words.number()?);
         }
         let at = self.place(words)?;
-        let door = self.seed_node(words)?;
-        words.done()?;
-        let done = self.history()?.act(Action::StartLoad { at, door, load });
+        let door = self.entry_node(words)?;
+        words.expect_end()?;
+        let done = self.timeline_mut()?.act(Action::StartLoad { at, door, load });
         self.load = done.map_err(|refusal| refusal.to_string())?.client;
         Ok("ok\n".into())
     }
 
-    pub(super) fn check_load(&mut self, words: &mut Words) -> Result<String, ScriptError> {
-        words.done()?;
+    pub(super) fn check_load(&mut self, words: &mut DirectiveArgs) -> Result<String, ScriptError> {
+        words.expect_end()?;
         let client = self.load.ok_or("nothing was loaded; try `load 1000`")?;
         let written = self.report(client, |report| matches!(report, Report::Written { .. }), 0)?;
-        let seen = self.history()?.log().len();
+        let seen = self.timeline_mut()?.log().len();
         let line = "check".to_owned();
-        let done = self.history()?.act(Action::Type { client, line });
+        let done = self.timeline_mut()?.act(Action::Type { client, line });
         done.map_err(|refusal| refusal.to_string())?;
         let checked = self.report(client, |report| matches!(report, Report::Checked(_)), seen)?;
         Ok(format!("{written}{checked}"))
@@ -59,11 +59,11 @@ impl Runner {
         wanted: fn(&Report) -> bool,
         since: usize,
     ) -> Result<String, ScriptError> {
-        let history = self.history()?;
+        let history = self.timeline_mut()?;
         let limit = history.now() + WAIT_TIMEOUT;
         loop {
             let found = history.log()[since..].iter().rev().find_map(|entry| match &entry.kind {
-                EntryKind::Load(report) if entry.source == Who::Client(client) => Some(report),
+                EntryKind::Load(report) if entry.source == EntrySource::Client(client) => Some(report),
                 _ => None,
             });
             if let Some(report) = found.filter(|report| wanted(report)) {

@@ -3,7 +3,7 @@
 use slotlab_client_tools::client::ClientConfig;
 use slotlab_common::i18n::{self, Arg, Lang};
 use crate::sim::entry::POWER_LOSS_EXIT_CODE;
-use crate::sim::{Action, Entry, EntryKind, Life, Place, Report, Who, World, Write, WriteOutcome};
+use crate::sim::{Action, Entry, EntryKind, ContainerEvent, Place, Report, EntrySource, World, Write, WriteOutcome};
 use slotlab_client_tools::workload::keys::spec::describe_traffic;
 
 /// Formats a log entry in English, prefixed with the seconds since the start of the simulation.
@@ -20,28 +20,28 @@ pub fn line(world: &World, entry: &Entry) -> String {
 }
 
 /// The display name of an entry's subject, such as `you`, `7001` or `client 3`.
-pub fn who(world: &World, who: Who) -> String {
+pub fn source_name(world: &World, who: EntrySource) -> String {
     match who {
-        Who::Person => "you".into(),
-        Who::Container(ix) => world.name(ix).to_owned(),
-        Who::Client(id) => format!("client {}", id.0),
+        EntrySource::User => "you".into(),
+        EntrySource::Container(ix) => world.name(ix).to_owned(),
+        EntrySource::Client(id) => format!("client {}", id.0),
     }
 }
 
 /// Formats a log entry in English, like [`line()`] but without the elapsed time.
 pub fn sentence(world: &World, entry: &Entry) -> String {
-    let who = who(world, entry.source);
+    let who = source_name(world, entry.source);
     match &entry.kind {
-        EntryKind::Fact(fact) => i18n::fact(Lang::En, &who, fact, &|id| world.name_of(id)),
-        EntryKind::Logged(own) => format!("{who} | {}", own.shown(entry.at)),
+        EntryKind::Server(fact) => i18n::server_event(Lang::En, &who, fact, &|id| world.name_of(id)),
+        EntryKind::Logged(own) => format!("{who} | {}", own.format(entry.at)),
         EntryKind::Action(action) => format!("{who}: {}", describe(world, action)),
         EntryKind::KeysAdded { written, total } => keys_added(Lang::En, *written, *total),
-        EntryKind::Life(life) => format!("{who}: {}", describe_life(*life)),
+        EntryKind::Container(life) => format!("{who}: {}", describe_container_event(*life)),
         EntryKind::Output(output) => format!("{who} prints {:?}", output.english_text()),
         EntryKind::Reply(reply) => format!("{who} gets {reply:?}"),
         EntryKind::NoReply(why) => format!("{who} gets no reply: {why}"),
         EntryKind::Load(report) => format!("{who}: {}", load_report(Lang::En, report)),
-        EntryKind::Write(write) => format!("{who}: {}", write_told(Lang::En, write)),
+        EntryKind::Write(write) => format!("{who}: {}", describe_write(Lang::En, write)),
         EntryKind::Ended(code) => format!("{who} ends with exit code {code}"),
     }
 }
@@ -89,7 +89,7 @@ fn describe(world: &World, action: &Action) -> String {
         | Action::Clock { .. }
         | Action::AddServer { .. }
         | Action::Rule(_)
-        | Action::Lift(_)
+        | Action::RemoveRule(_)
         | Action::Heal
         | Action::Latency(_)
         | Action::DropPacket(_)
@@ -103,34 +103,34 @@ fn describe(world: &World, action: &Action) -> String {
         | Action::StartLoad { .. }
         | Action::Dial { .. }
         | Action::Bytes { .. }
-        | Action::Took { .. }
+        | Action::BytesAccepted { .. }
         | Action::CloseClient(_)
         | Action::Interrupt(_) => format!("{action:?}"),
     }
 }
 
-fn describe_life(life: Life) -> String {
+fn describe_container_event(life: ContainerEvent) -> String {
     match life {
-        Life::Created => "created".into(),
-        Life::Starting => "starting".into(),
-        Life::Started => "started".into(),
-        Life::Ready => "ready to accept connections".into(),
-        Life::Exited(code) => format!("exited ({code})"),
+        ContainerEvent::Created => "created".into(),
+        ContainerEvent::Starting => "starting".into(),
+        ContainerEvent::Started => "started".into(),
+        ContainerEvent::Ready => "ready to accept connections".into(),
+        ContainerEvent::Exited(code) => format!("exited ({code})"),
         // Scripts match on the wording of these two.
-        Life::PowerLost => format!("exited ({POWER_LOSS_EXIT_CODE})"),
-        Life::RestartPlanned { in_ms } | Life::NewAddressAssigned { in_ms, .. } => {
-            format!("will be restarted in {in_ms} ms")
+        ContainerEvent::PowerLost => format!("exited ({POWER_LOSS_EXIT_CODE})"),
+        ContainerEvent::RestartPlanned { delay_ms } | ContainerEvent::NewAddressAssigned { delay_ms, .. } => {
+            format!("will be restarted in {delay_ms} ms")
         }
-        Life::NoNetworkToJoin => {
+        ContainerEvent::NoNetworkToJoin => {
             "cannot start: the container whose network it joins is down".into()
         }
-        Life::AddressInUse => "cannot start: its address is in use".into(),
-        Life::PortAllocated { port } => format!("cannot start: port {port} is already allocated"),
-        Life::LostItsNetwork => "lost its network".into(),
-        Life::Paused => "paused".into(),
-        Life::Resumed => "resumed".into(),
-        Life::Removed => "removed".into(),
-        Life::DiskLost => "lost its files".into(),
+        ContainerEvent::AddressInUse => "cannot start: its address is in use".into(),
+        ContainerEvent::PortAllocated { port } => format!("cannot start: port {port} is already allocated"),
+        ContainerEvent::NetworkLost => "lost its network".into(),
+        ContainerEvent::Paused => "paused".into(),
+        ContainerEvent::Resumed => "resumed".into(),
+        ContainerEvent::Removed => "removed".into(),
+        ContainerEvent::DiskLost => "lost its files".into(),
     }
 }
 
@@ -141,27 +141,27 @@ pub fn keys_added(lang: Lang, written: u32, total: u32) -> String {
 }
 
 /// Formats an application's write and its outcome as a sentence in `lang`.
-pub fn write_told(lang: Lang, write: &Write) -> String {
-    let (id, why) = match &write.came {
-        WriteOutcome::Fine => ("write-fine", ""),
+pub fn describe_write(lang: Lang, write: &Write) -> String {
+    let (id, why) = match &write.outcome {
+        WriteOutcome::Acknowledged => ("write-fine", ""),
         WriteOutcome::Redirected { .. } => ("write-redirected", ""),
         WriteOutcome::Refused(why) => ("write-refused", why.as_str()),
         WriteOutcome::NoAnswer => ("write-no-answer", ""),
         WriteOutcome::Lost => ("write-lost", ""),
     };
-    let (moved, asked) = match write.came {
-        WriteOutcome::Redirected { moved, asked } => (moved, asked),
-        WriteOutcome::Fine
+    let (moved_redirects, ask_redirects) = match write.outcome {
+        WriteOutcome::Redirected { moved_redirects, ask_redirects } => (moved_redirects, ask_redirects),
+        WriteOutcome::Acknowledged
         | WriteOutcome::Refused(_)
         | WriteOutcome::NoAnswer
         | WriteOutcome::Lost => (0, 0),
     };
     let args = [
-        ("nth", Arg::Count(write.nth.into())),
+        ("nth", Arg::Count(write.sequence.into())),
         ("key", write.key.as_str().into()),
         ("why", why.into()),
-        ("moved", Arg::Count(moved.into())),
-        ("asked", Arg::Count(asked.into())),
+        ("moved", Arg::Count(moved_redirects.into())),
+        ("asked", Arg::Count(ask_redirects.into())),
     ];
     i18n::text(lang, id, &args)
 }
@@ -170,15 +170,15 @@ pub fn write_told(lang: Lang, write: &Write) -> String {
 pub fn load_report(lang: Lang, report: &Report) -> String {
     let number = |number: u32| Arg::Count(number.into());
     match report {
-        Report::Written { acknowledged, unsure, refused, detours } => {
+        Report::Written { acknowledged, unacknowledged, refused, retry_stats } => {
             let args = [
                 ("acknowledged", number(*acknowledged)),
-                ("unsure", number(*unsure)),
+                ("unsure", number(*unacknowledged)),
                 ("refused", number(*refused)),
-                ("moved", number(detours.moved)),
-                ("asked", number(detours.asked)),
-                ("waited", number(detours.waited)),
-                ("cut", number(detours.cut)),
+                ("moved", number(retry_stats.moved_redirects)),
+                ("asked", number(retry_stats.ask_redirects)),
+                ("waited", number(retry_stats.temporary_errors)),
+                ("cut", number(retry_stats.connection_errors)),
             ];
             i18n::text(lang, "load-written", &args)
         }
@@ -189,11 +189,11 @@ pub fn load_report(lang: Lang, report: &Report) -> String {
                 lost.map(|loss| format!("{} {}", loss.key, loss.value)).collect();
             let args = [
                 ("lists", number(found.lists)),
-                ("kept", number(found.kept)),
+                ("kept", number(found.present)),
                 ("lost", found.lost.len().into()),
                 ("first", lost.join(", ").into()),
-                ("unsure", number(found.unsure_kept)),
-                ("strange", number(found.strange)),
+                ("unsure", number(found.unacknowledged_present)),
+                ("strange", number(found.unexpected)),
                 ("unreadable", number(found.unreadable)),
             ];
             i18n::text(lang, "load-checked", &args)

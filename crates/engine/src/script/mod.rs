@@ -56,10 +56,10 @@ pub use boot::{loopback, loopback_of};
 pub use directives::{DIRECTIVES, Directive};
 pub use fingerprint::fingerprint;
 pub use live::{ScriptRequest, live};
-pub use log_lines::{keys_added, line, load_report, sentence, who, write_told};
-pub use packet_wait::{Catch, WAIT_TIMEOUT};
+pub use log_lines::{keys_added, line, load_report, sentence, source_name, describe_write};
+pub use packet_wait::{PacketWait, WAIT_TIMEOUT};
 pub use recording_error::{recording_error, refusal};
-pub use story::told;
+pub use story::summaries;
 
 use slotlab_client_tools::client::snippet::notes::directive_notes;
 use slotlab_client_tools::compose::Files;
@@ -67,7 +67,7 @@ use crate::sim::{Action, ClientId, EntryId, Refusal, World};
 use crate::timeline::Timeline;
 use directives::DirectiveHandler;
 use std::collections::BTreeMap;
-use words::Words;
+use words::DirectiveArgs;
 
 /// An error message in English, such as why a directive failed.
 pub type ScriptError = String;
@@ -87,7 +87,7 @@ pub struct Runner {
     /// The workload client that the `check` directive verifies.
     load: Option<ClientId>,
     /// The last entry that was shown.
-    shown: Option<EntryId>,
+    last_shown: Option<EntryId>,
 }
 
 impl Runner {
@@ -103,29 +103,29 @@ impl Runner {
     /// Any further lines are its body, such as the contents for `file`. If the directive fails, the
     /// output starts with `error: `. Empty output is returned as the line `(nothing)`.
     pub fn run(&mut self, input: &str) -> String {
-        match self.attempt(input) {
+        match self.try_run(input) {
             Ok(said) if said.trim().is_empty() => "(nothing)\n".into(),
             Ok(said) => said,
             Err(trouble) => format!("error: {trouble}\n"),
         }
     }
 
-    fn attempt(&mut self, input: &str) -> Result<String, ScriptError> {
+    fn try_run(&mut self, input: &str) -> Result<String, ScriptError> {
         if input.trim().is_empty() {
             return Ok(String::new());
         }
         let (directive, mut words) = named(input)?;
         let words = &mut words;
         let said = match directive.handler {
-            DirectiveHandler::Runs(runs) => runs(self, words),
-            DirectiveHandler::Acts(acts) => {
-                let actions = acts(self.history()?.world(), words);
+            DirectiveHandler::WithRunner(runs) => runs(self, words),
+            DirectiveHandler::Actions(acts) => {
+                let actions = acts(self.timeline_mut()?.world(), words);
                 actions.and_then(|actions| self.act_each(actions))
             }
-            DirectiveHandler::Catches(catches) => {
-                catches(words).and_then(|catch| self.catch(&catch))
+            DirectiveHandler::PacketWait(catches) => {
+                catches(words).and_then(|catch| self.wait_for_packet(&catch))
             }
-            DirectiveHandler::Looks(looks) => looks(self.history()?.world(), words),
+            DirectiveHandler::Query(looks) => looks(self.timeline_mut()?.world(), words),
         };
         said.map_err(|trouble| directive.or_usage(trouble))
     }
@@ -141,14 +141,14 @@ impl Runner {
 
     /// Applies an action, and returns the log lines that it produces immediately.
     fn act(&mut self, action: Action) -> Result<String, ScriptError> {
-        let history = self.history()?;
+        let history = self.timeline_mut()?;
         let before = history.log().last().map(|entry| entry.id);
-        history.act(action).map_err(|refusal| refused(history.world(), &refusal))?;
-        self.shown = before;
+        history.act(action).map_err(|refusal| refusal_message(history.world(), &refusal))?;
+        self.last_shown = before;
         self.show_new(&[])
     }
 
-    fn history(&mut self) -> Result<&mut Timeline, ScriptError> {
+    fn timeline_mut(&mut self) -> Result<&mut Timeline, ScriptError> {
         self.timeline.as_mut().ok_or_else(|| "nothing was booted; try `cluster 3+3`".into())
     }
 }
@@ -161,9 +161,9 @@ impl Directive {
 }
 
 /// Finds the directive that `input` names, and returns it with its arguments.
-fn named(input: &str) -> Result<(&'static Directive, Words), ScriptError> {
+fn named(input: &str) -> Result<(&'static Directive, DirectiveArgs), ScriptError> {
     let (first, body) = input.split_once('\n').unwrap_or((input, ""));
-    let mut words = Words::of(first, body)?;
+    let mut words = DirectiveArgs::of(first, body)?;
     let name = words.next().unwrap_or_default();
     let directive = DIRECTIVES.iter().find(|directive| directive.name == name);
     let directive = directive.ok_or_else(|| format!("there is no directive {name:?}; try help"))?;
@@ -172,7 +172,7 @@ fn named(input: &str) -> Result<(&'static Directive, Words), ScriptError> {
 
 /// Formats a [`Refusal`] in English, prefixed with the name of the container that it concerns, if
 /// any. [`refusal`] gives a localized sentence instead.
-pub fn refused(world: &World, refusal: &Refusal) -> ScriptError {
+pub fn refusal_message(world: &World, refusal: &Refusal) -> ScriptError {
     use Refusal as R;
     match refusal {
         R::AlreadyRunning(ix)
@@ -189,6 +189,6 @@ pub fn refused(world: &World, refusal: &Refusal) -> ScriptError {
         | R::EmptyCommand
         | R::NoKeys
         | R::NoSuchRule
-        | R::NoRoom => refusal.to_string(),
+        | R::NoFreeAddress => refusal.to_string(),
     }
 }

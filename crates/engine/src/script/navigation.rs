@@ -2,7 +2,7 @@
 
 use slotlab_common::primitives::Millis;
 use crate::script::log_lines::line;
-use crate::script::words::{Words, span_us};
+use crate::script::words::{DirectiveArgs, parse_duration_us};
 use crate::script::{Runner, ScriptError};
 use crate::timeline::BranchId;
 
@@ -10,28 +10,28 @@ use crate::timeline::BranchId;
 const TIMEOUT_US: u64 = 120_000_000;
 
 impl Runner {
-    pub(super) fn run_for(&mut self, words: &mut Words) -> Result<String, ScriptError> {
-        let span = words.span_us()?;
+    pub(super) fn run_for(&mut self, words: &mut DirectiveArgs) -> Result<String, ScriptError> {
+        let span = words.duration_us()?;
         let quiet = words.eat("quiet");
         let only = words.rest();
-        let history = self.history()?;
-        self.shown = history.log().last().map(|entry| entry.id);
-        let to = self.history()?.now().plus_micros(span);
-        self.history()?.seek(to);
+        let history = self.timeline_mut()?;
+        self.last_shown = history.log().last().map(|entry| entry.id);
+        let to = self.timeline_mut()?.now().plus_micros(span);
+        self.timeline_mut()?.seek(to);
         let said = self.show_new(&only)?;
         Ok(if quiet { "ok\n".into() } else { said })
     }
 
-    pub(super) fn until(&mut self, words: &mut Words) -> Result<String, ScriptError> {
+    pub(super) fn until(&mut self, words: &mut DirectiveArgs) -> Result<String, ScriptError> {
         let mut wanted = words.rest();
         let mut timeout = TIMEOUT_US;
         if let [.., within, span] = wanted.as_slice()
             && within == "within"
         {
-            timeout = span_us(span)?;
+            timeout = parse_duration_us(span)?;
             wanted.truncate(wanted.len() - 2);
         }
-        let history = self.history()?;
+        let history = self.timeline_mut()?;
         let limit = history.now().plus_micros(timeout);
         loop {
             let seen = history.log().len();
@@ -51,9 +51,9 @@ impl Runner {
         }
     }
 
-    pub(super) fn settle(&mut self, words: &mut Words) -> Result<String, ScriptError> {
-        words.done()?;
-        let history = self.history()?;
+    pub(super) fn settle(&mut self, words: &mut DirectiveArgs) -> Result<String, ScriptError> {
+        words.expect_end()?;
+        let history = self.timeline_mut()?;
         let start = history.now();
         let limit = start.plus_micros(TIMEOUT_US);
         while history.now() < limit {
@@ -67,26 +67,26 @@ impl Runner {
         Err("the nodes do not agree within two minutes".into())
     }
 
-    pub(super) fn seek(&mut self, words: &mut Words) -> Result<String, ScriptError> {
-        let since = words.span_us()?;
-        words.done()?;
-        let history = self.history()?;
+    pub(super) fn seek(&mut self, words: &mut DirectiveArgs) -> Result<String, ScriptError> {
+        let since = words.duration_us()?;
+        words.expect_end()?;
+        let history = self.timeline_mut()?;
         history.seek(history.origin().plus_micros(since));
-        self.shown = history.log().last().map(|entry| entry.id);
+        self.last_shown = history.log().last().map(|entry| entry.id);
         Ok("ok\n".into())
     }
 
-    pub(super) fn next_event(&mut self, words: &mut Words) -> Result<String, ScriptError> {
+    pub(super) fn next_event(&mut self, words: &mut DirectiveArgs) -> Result<String, ScriptError> {
         self.find_event(words, true)
     }
 
-    pub(super) fn previous_event(&mut self, words: &mut Words) -> Result<String, ScriptError> {
+    pub(super) fn previous_event(&mut self, words: &mut DirectiveArgs) -> Result<String, ScriptError> {
         self.find_event(words, false)
     }
 
-    fn find_event(&mut self, words: &mut Words, forwards: bool) -> Result<String, ScriptError> {
+    fn find_event(&mut self, words: &mut DirectiveArgs, forwards: bool) -> Result<String, ScriptError> {
         let wanted = words.rest();
-        let history = self.history()?;
+        let history = self.timeline_mut()?;
         let world = history.world().clone();
         let matters = |entry: &crate::sim::Entry| {
             let said = line(&world, entry);
@@ -100,14 +100,14 @@ impl Runner {
         if moved { Ok(said) } else { Err("there is none".into()) }
     }
 
-    pub(super) fn branches(&mut self, words: &mut Words) -> Result<String, ScriptError> {
-        words.done()?;
-        let history = self.history()?;
+    pub(super) fn branches(&mut self, words: &mut DirectiveArgs) -> Result<String, ScriptError> {
+        words.expect_end()?;
+        let history = self.timeline_mut()?;
         let (origin, current) = (history.origin(), history.current_branch());
         let mut out = String::new();
         for branch in history.branch_views() {
             let mark = if branch.id == current { "*" } else { " " };
-            let parted = branch.parted.map_or(String::new(), |(from, at)| {
+            let parted = branch.forked_from.map_or(String::new(), |(from, at)| {
                 format!(", parted from {} at {}", from.0, at.since(origin))
             });
             let (id, actions) = (branch.id.0, branch.actions);
@@ -117,10 +117,10 @@ impl Runner {
         Ok(out)
     }
 
-    pub(super) fn switch(&mut self, words: &mut Words) -> Result<String, ScriptError> {
+    pub(super) fn switch(&mut self, words: &mut DirectiveArgs) -> Result<String, ScriptError> {
         let branch = words.number()?;
-        words.done()?;
-        let history = self.history()?;
+        words.expect_end()?;
+        let history = self.timeline_mut()?;
         if history.switch(BranchId(branch as usize)) {
             Ok("ok\n".into())
         } else {

@@ -1,7 +1,7 @@
 //! Directives that wait for a packet in flight.
 
 use slotlab_common::primitives::Millis;
-use crate::script::words::Words;
+use crate::script::words::DirectiveArgs;
 use crate::script::{Runner, ScriptError, show};
 use crate::sim::{Action, World};
 
@@ -10,17 +10,17 @@ pub const WAIT_TIMEOUT: Millis = Millis::from_s(60);
 
 /// A pending `drop` or `delay` directive: which packet to wait for, and what to do to it.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Catch {
+pub struct PacketWait {
     /// Words that the packet's description must all contain.
     words: Vec<String>,
     /// How long to delay the packet. `None` drops it.
     delay: Option<Millis>,
 }
 
-impl Catch {
+impl PacketWait {
     /// If a matching packet is in flight, returns the action to apply and a description of the
     /// packet.
-    pub fn in_flight(&self, world: &World) -> Option<(Action, String)> {
+    pub fn action_if_in_flight(&self, world: &World) -> Option<(Action, String)> {
         world.packets().into_iter().find_map(|(note, _)| {
             let said = show::packet(world, &note);
             let action = match self.delay {
@@ -32,22 +32,22 @@ impl Catch {
     }
 }
 
-pub(super) fn drop_packet(words: &mut Words) -> Result<Catch, ScriptError> {
-    Ok(Catch { words: words.rest(), delay: None })
+pub(super) fn drop_packet(words: &mut DirectiveArgs) -> Result<PacketWait, ScriptError> {
+    Ok(PacketWait { words: words.rest(), delay: None })
 }
 
-pub(super) fn delay_packet(words: &mut Words) -> Result<Catch, ScriptError> {
-    let span = Millis(words.span_us()? / 1000);
-    Ok(Catch { words: words.rest(), delay: Some(span) })
+pub(super) fn delay_packet(words: &mut DirectiveArgs) -> Result<PacketWait, ScriptError> {
+    let span = Millis(words.duration_us()? / 1000);
+    Ok(PacketWait { words: words.rest(), delay: Some(span) })
 }
 
 impl Runner {
     /// Advances time until a matching packet is in flight, then drops or delays it.
-    pub(super) fn catch(&mut self, catch: &Catch) -> Result<String, ScriptError> {
-        let history = self.history()?;
+    pub(super) fn wait_for_packet(&mut self, catch: &PacketWait) -> Result<String, ScriptError> {
+        let history = self.timeline_mut()?;
         let limit = history.now() + WAIT_TIMEOUT;
         loop {
-            if let Some((action, said)) = catch.in_flight(history.world()) {
+            if let Some((action, said)) = catch.action_if_in_flight(history.world()) {
                 self.act(action)?;
                 return Ok(said);
             }

@@ -11,30 +11,30 @@ pub fn recording_error(lang: Lang, error: &RecordingError) -> (String, String) {
     let (id, args) = match error {
         RecordingError::NotARun => ("flaw-not-a-run", vec![]),
         RecordingError::Damaged => ("flaw-damaged", vec![]),
-        RecordingError::OtherForm { form } => {
-            ("flaw-other-form", vec![("form", Arg::from(form.as_str()))])
+        RecordingError::NewerVersion { version } => {
+            ("flaw-other-form", vec![("form", Arg::from(version.as_str()))])
         }
-        RecordingError::TooLarge { most } => ("flaw-too-large", vec![("most", count(most >> 20))]),
+        RecordingError::TooLarge { max } => ("flaw-too-large", vec![("most", count(max >> 20))]),
         RecordingError::NotARecording(why) => {
             ("flaw-not-a-recording", vec![("why", why.as_str().into())])
         }
         RecordingError::NoServers => ("flaw-no-servers", vec![]),
-        RecordingError::TooManyContainers { count: there, most } => {
-            ("flaw-too-many-containers", vec![("count", count(*there)), ("most", count(*most))])
+        RecordingError::TooManyContainers { count: there, max } => {
+            ("flaw-too-many-containers", vec![("count", count(*there)), ("most", count(*max))])
         }
-        RecordingError::TooManyActions { most } => {
-            ("flaw-too-many-actions", vec![("most", count(*most))])
+        RecordingError::TooManyActions { max } => {
+            ("flaw-too-many-actions", vec![("most", count(*max))])
         }
         RecordingError::TooLong { days } => ("flaw-too-long", vec![("days", (*days).into())]),
-        RecordingError::Impossible(part) => {
+        RecordingError::InvalidValue(part) => {
             ("flaw-impossible", vec![("part", part.as_str().into())])
         }
         RecordingError::OutOfOrder { nth } => ("flaw-out-of-order", vec![("nth", count(*nth))]),
-        RecordingError::Refused { nth, who, refusal: why } => {
-            let why = refusal(lang, why, &|_| who.clone());
+        RecordingError::Refused { nth, container, refusal: why } => {
+            let why = refusal(lang, why, &|_| container.clone());
             ("flaw-refused", vec![("nth", count(*nth)), ("why", why.into())])
         }
-        RecordingError::TooMuch => ("flaw-too-much", vec![]),
+        RecordingError::MemoryLimit => ("flaw-too-much", vec![]),
     };
     (text(lang, id, &args), text(lang, &format!("{id}.mend"), &args))
 }
@@ -54,7 +54,7 @@ pub fn refusal(lang: Lang, refusal: &Refusal, name: &dyn Fn(ContainerIx) -> Stri
         Refusal::EmptyCommand => ("refused-empty-command", None),
         Refusal::NoKeys => ("refused-no-keys", None),
         Refusal::NoSuchRule => ("refused-no-rule", None),
-        Refusal::NoRoom => ("refused-no-room", None),
+        Refusal::NoFreeAddress => ("refused-no-room", None),
         Refusal::AddressUnavailable(ix) => ("new-address-unavailable", Some(*ix)),
         Refusal::AddressShared(ix) => ("new-address-shared", Some(*ix)),
     };

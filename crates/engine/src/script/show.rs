@@ -4,16 +4,16 @@ use slotlab_common::primitives::Reply;
 use slotlab_common::primitives::order::Arrange;
 use crate::script::fingerprint::fingerprint;
 use crate::script::log_lines::line;
-use crate::script::words::Words;
+use crate::script::words::DirectiveArgs;
 use crate::script::{Runner, ScriptError};
-use crate::sim::{ContainerState, Entry, EntryKind, PacketNote, Place, Who, World, why};
+use crate::sim::{ContainerState, Entry, EntryKind, PacketInfo, Place, EntrySource, World, find_cause};
 
 impl Runner {
     /// Formats the log entries up to the current time that have not been shown yet. If `words` is not empty, keeps only
     /// lines that contain one of them.
     pub(super) fn show_new(&mut self, words: &[String]) -> Result<String, ScriptError> {
-        let shown = self.shown;
-        let history = self.history()?;
+        let shown = self.last_shown;
+        let history = self.timeline_mut()?;
         let mut out = String::new();
         for entry in history.log().iter().filter(|entry| shown < Some(entry.id)) {
             if !is_printed(entry) {
@@ -26,13 +26,13 @@ impl Runner {
             }
         }
         let last = history.log().last().map(|entry| entry.id);
-        self.shown = last;
+        self.last_shown = last;
         Ok(out)
     }
 
-    pub(super) fn why(&mut self, words: &mut Words) -> Result<String, ScriptError> {
+    pub(super) fn why(&mut self, words: &mut DirectiveArgs) -> Result<String, ScriptError> {
         let wanted = words.rest();
-        let history = self.history()?;
+        let history = self.timeline_mut()?;
         let world = history.world();
         let has = |entry: &&Entry| {
             let said = line(world, entry);
@@ -41,21 +41,21 @@ impl Runner {
         let found = history.log().iter().rfind(has).ok_or("the log has no such line")?;
         let mut out = String::new();
         let mut next = Some(found);
-        let who_is = |id| world.container_of(id).map(Who::Container);
+        let who_is = |id| world.container_of(id).map(EntrySource::Container);
         while let Some(entry) = next {
             out += &format!("{}\n", line(world, entry));
             if let Some(crate::sim::Cause::Packet { kind, from, .. }) = entry.cause {
                 out += &format!("            because of {kind:?} from {}\n", place(world, from));
             }
-            next = why(history.log(), entry, &who_is);
+            next = find_cause(history.log(), entry, &who_is);
         }
         Ok(out)
     }
 
-    pub(super) fn log(&mut self, words: &mut Words) -> Result<String, ScriptError> {
+    pub(super) fn log(&mut self, words: &mut DirectiveArgs) -> Result<String, ScriptError> {
         const MAX: usize = 20;
         let wanted = words.rest();
-        let history = self.history()?;
+        let history = self.timeline_mut()?;
         let lines = history
             .log()
             .iter()
@@ -67,14 +67,14 @@ impl Runner {
         Ok(lines[skipped..].iter().map(|said| format!("{said}\n")).collect())
     }
 
-    pub(super) fn output(&mut self, words: &mut Words) -> Result<String, ScriptError> {
-        let history = self.history()?;
+    pub(super) fn output(&mut self, words: &mut DirectiveArgs) -> Result<String, ScriptError> {
+        let history = self.timeline_mut()?;
         let world = history.world();
         let ix = words.container(world)?;
-        words.done()?;
+        words.expect_end()?;
         let job = world.job_of(ix).ok_or_else(|| format!("{} ran no redis-cli", world.name(ix)))?;
         let mut text = String::new();
-        for entry in history.log().iter().filter(|entry| entry.source == Who::Client(job)) {
+        for entry in history.log().iter().filter(|entry| entry.source == EntrySource::Client(job)) {
             match &entry.kind {
                 EntryKind::Output(output) => text += &String::from_utf8_lossy(&output.bytes),
                 EntryKind::Ended(code) => text += &format!("(exit code {code})\n"),
@@ -85,13 +85,13 @@ impl Runner {
     }
 
     /// The lines of a server's own log that have one of the words.
-    pub(super) fn logs(&mut self, words: &mut Words) -> Result<String, ScriptError> {
-        let history = self.history()?;
+    pub(super) fn logs(&mut self, words: &mut DirectiveArgs) -> Result<String, ScriptError> {
+        let history = self.timeline_mut()?;
         let ix = words.container(history.world())?;
         let wanted = words.rest();
         let mut out = String::new();
-        for entry in history.log().iter().filter(|entry| entry.source == Who::Container(ix)) {
-            let Some(line) = entry.logged().map(|line| line.shown(entry.at)) else { continue };
+        for entry in history.log().iter().filter(|entry| entry.source == EntrySource::Container(ix)) {
+            let Some(line) = entry.logged().map(|line| line.format(entry.at)) else { continue };
             if wanted.is_empty() || wanted.iter().any(|word| line.contains(word.as_str())) {
                 out += &format!("{line}\n");
             }
@@ -99,9 +99,9 @@ impl Runner {
         Ok(out)
     }
 
-    pub(super) fn hash(&mut self, words: &mut Words) -> Result<String, ScriptError> {
-        words.done()?;
-        let history = self.history()?;
+    pub(super) fn hash(&mut self, words: &mut DirectiveArgs) -> Result<String, ScriptError> {
+        words.expect_end()?;
+        let history = self.timeline_mut()?;
         Ok(format!("{:016x}\n", fingerprint(history.world(), history.log())))
     }
 }
@@ -111,9 +111,9 @@ fn is_printed(entry: &Entry) -> bool {
     !matches!(entry.kind, EntryKind::Action(_) | EntryKind::Output(_) | EntryKind::Logged(_))
 }
 
-pub(super) fn nodes(world: &World, words: &mut Words) -> Result<String, ScriptError> {
+pub(super) fn nodes(world: &World, words: &mut DirectiveArgs) -> Result<String, ScriptError> {
     let ix = words.container(world)?;
-    words.done()?;
+    words.expect_end()?;
     let node = world.node(ix).ok_or_else(|| format!("{} does not serve", world.name(ix)))?;
     let mut view = node.cluster().topology().nodes;
     view.arrange_by(|line| (line.address.port, line.id));
@@ -131,9 +131,9 @@ pub(super) fn nodes(world: &World, words: &mut Words) -> Result<String, ScriptEr
     Ok(out)
 }
 
-pub(super) fn info(world: &World, words: &mut Words) -> Result<String, ScriptError> {
+pub(super) fn info(world: &World, words: &mut DirectiveArgs) -> Result<String, ScriptError> {
     let ix = words.container(world)?;
-    words.done()?;
+    words.expect_end()?;
     let mut world = world.clone();
     let client = world.open(ix);
     let Some(Reply::Verbatim(text) | Reply::Bulk(text)) = world.call(client, "CLUSTER INFO") else {
@@ -144,13 +144,13 @@ pub(super) fn info(world: &World, words: &mut Words) -> Result<String, ScriptErr
     Ok(kept.map(|line| format!("{line}\n")).collect())
 }
 
-pub(super) fn truth(world: &World, words: &mut Words) -> Result<String, ScriptError> {
-    words.done()?;
+pub(super) fn truth(world: &World, words: &mut DirectiveArgs) -> Result<String, ScriptError> {
+    words.expect_end()?;
     Ok(world.container_ixs().map(|ix| truth_line(world, ix)).collect())
 }
 
-pub(super) fn packets(world: &World, words: &mut Words) -> Result<String, ScriptError> {
-    words.done()?;
+pub(super) fn packets(world: &World, words: &mut DirectiveArgs) -> Result<String, ScriptError> {
+    words.expect_end()?;
     Ok(world.packets().iter().map(|(note, _)| packet(world, note)).collect())
 }
 
@@ -174,13 +174,13 @@ fn truth_line(world: &World, ix: slotlab_common::model::ContainerIx) -> String {
     };
     let sees = if cluster.state_ok() { "ok" } else { "fail" };
     let epoch = cluster.current_epoch();
-    let (known, offset) = (cluster.known(), node.replication().offset());
+    let (known, offset) = (cluster.known_count(), node.replication().offset());
     let name = world.name(ix);
     format!("{name} {state}, {role}, epoch {epoch}, offset {offset}, knows {known}, sees {sees}\n")
 }
 
 /// Formats a packet as one line.
-pub(super) fn packet(world: &World, note: &PacketNote) -> String {
+pub(super) fn packet(world: &World, note: &PacketInfo) -> String {
     let (from, to) = (place(world, note.from), place(world, note.to));
     format!("{:?} {from} -> {to}\n", note.kind)
 }

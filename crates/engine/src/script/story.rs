@@ -1,47 +1,47 @@
 //! The `service` and `story` directives: show which slots clients can use, and summarize each failure.
 
-use crate::diagnosis::{Diagnosis, Waiting, Wording};
+use crate::diagnosis::{Diagnosis, SelfRecovery, DiagnosisFormatter};
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Time;
-use crate::script::words::Words;
+use crate::script::words::DirectiveArgs;
 use crate::script::{Runner, ScriptError};
 use crate::sim::World;
-use crate::sim::service::{Silence, SlotAnswer, SlotSpan};
-use crate::story::tell::{Audience, Teller};
+use crate::sim::service::{NoReplyReason, SlotStatus, SlotSpan};
+use crate::story::tell::{Audience, Narrator};
 use crate::story::{Stories, Story, StoryOutcome, present};
 
 impl Runner {
-    pub(super) fn story(&mut self, words: &mut Words) -> Result<String, ScriptError> {
-        let lang = if words.eat("in") { Lang::of_tag(&words.need()?) } else { Lang::En };
+    pub(super) fn story(&mut self, words: &mut DirectiveArgs) -> Result<String, ScriptError> {
+        let lang = if words.eat("in") { Lang::of_tag(&words.require()?) } else { Lang::En };
         let chapters = words.eat("chapters");
-        words.done()?;
-        let history = self.history()?;
+        words.expect_end()?;
+        let history = self.timeline_mut()?;
         let mut stories = Stories::default();
-        stories.read(history.world(), history.log(), history.services());
-        Ok(told(history.world(), &stories, lang, chapters))
+        stories.read(history.world(), history.log(), history.availability());
+        Ok(summaries(history.world(), &stories, lang, chapters))
     }
 }
 
 /// Formats a summary paragraph for each failure so far, preceded by one line per chapter if `chapters` is set. Ends
 /// with a diagnosis of any current problem.
-pub fn told(world: &World, stories: &Stories, lang: Lang, chapters: bool) -> String {
+pub fn summaries(world: &World, stories: &Stories, lang: Lang, chapters: bool) -> String {
     let name = |ix: ContainerIx| world.name(ix).to_owned();
-    let teller = Teller { lang, zero: world.spec().start, now: world.now(), name: &name };
+    let narrator = Narrator { lang, zero: world.spec().start, now: world.now(), name: &name };
     let mut said = String::new();
     for story in stories.all() {
         if chapters {
-            said += &lines(&teller, story);
+            said += &lines(&narrator, story);
         }
-        said.extend(teller.summary_for(Audience::Script, story).into_iter().map(|it| it.text));
+        said.extend(narrator.summary_for(Audience::Script, story).into_iter().map(|it| it.text));
         said.push('\n');
     }
     let diagnosis = Diagnosis::of(world);
     // While a failover is proceeding normally, its summary is enough and no diagnosis is added.
-    let is_told = diagnosis.waiting == Waiting::Yes && stories.all().any(is_in_progress);
+    let is_told = diagnosis.self_recovery == SelfRecovery::Yes && stories.all().any(is_in_progress);
     if present::has_failure(stories, &diagnosis, world.now()) && !is_told {
-        let causes = Wording { lang, name: &name }.lines(&diagnosis);
-        let status = present::still_down(&teller, stories, world);
+        let causes = DiagnosisFormatter { lang, name: &name }.lines(&diagnosis);
+        let status = present::ongoing_outage_text(&narrator, stories, world);
         said.extend(status.into_iter().chain(causes).map(|line| line + "\n"));
     }
     said
@@ -51,19 +51,19 @@ fn is_in_progress(story: &Story) -> bool {
     story.outcome == StoryOutcome::Open && story.outage.is_some_and(|it| it.to.is_none())
 }
 
-fn lines(teller: &Teller<'_>, story: &Story) -> String {
+fn lines(narrator: &Narrator<'_>, story: &Story) -> String {
     let line = |at: Time, text: String| {
-        let micros = at.micros_since(teller.zero);
+        let micros = at.micros_since(narrator.zero);
         format!("{:>4}.{:06} {text}\n", micros / 1_000_000, micros % 1_000_000)
     };
-    let told = |chapter| teller.chapter_for(Audience::Script, story, chapter).line;
+    let told = |chapter| narrator.chapter_for(Audience::Script, story, chapter).summary;
     story.chapters.iter().map(|chapter| line(chapter.at, told(chapter))).collect()
 }
 
-pub(super) fn service(world: &World, words: &mut Words) -> Result<String, ScriptError> {
-    words.done()?;
-    let service = world.service();
-    let mut said: String = service.spans.iter().map(|span| of_span(world, span)).collect();
+pub(super) fn service(world: &World, words: &mut DirectiveArgs) -> Result<String, ScriptError> {
+    words.expect_end()?;
+    let service = world.availability();
+    let mut said: String = service.spans.iter().map(|span| span_line(world, span)).collect();
     if !service.cut_off.is_empty() {
         let names: Vec<&str> = service.cut_off.iter().map(|ix| world.name(*ix)).collect();
         said += &format!("cut off: {}\n", names.join(" "));
@@ -71,19 +71,19 @@ pub(super) fn service(world: &World, words: &mut Words) -> Result<String, Script
     Ok(said)
 }
 
-fn of_span(world: &World, span: &SlotSpan) -> String {
-    let answer = match span.answer {
-        SlotAnswer::Served => "served",
-        SlotAnswer::Unowned => "nobody owns them",
-        SlotAnswer::Refused(text) => text,
-        SlotAnswer::Silent(why) => match why {
-            Silence::Gone => "silent: its process is gone",
-            Silence::Loading => "silent: it reads its files",
-            Silence::Paused => "silent: it is frozen",
-            Silence::Busy => "silent: it is busy with one command",
-            Silence::Cut => "silent: a rule cuts the way",
-            Silence::NoPort => "silent: its published ports are gone",
-            Silence::Held => "silent: it lets clients wait",
+fn span_line(world: &World, span: &SlotSpan) -> String {
+    let answer = match span.status {
+        SlotStatus::Served => "served",
+        SlotStatus::Unowned => "nobody owns them",
+        SlotStatus::Refused(text) => text,
+        SlotStatus::Silent(why) => match why {
+            NoReplyReason::NotRunning => "silent: its process is gone",
+            NoReplyReason::Loading => "silent: it reads its files",
+            NoReplyReason::Paused => "silent: it is frozen",
+            NoReplyReason::Busy => "silent: it is busy with one command",
+            NoReplyReason::Partitioned => "silent: a rule cuts the way",
+            NoReplyReason::Unroutable => "silent: its published ports are gone",
+            NoReplyReason::Held => "silent: it lets clients wait",
         },
     };
     let owner = span.owner.map_or("-", |ix| world.name(ix));

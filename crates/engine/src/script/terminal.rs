@@ -1,9 +1,9 @@
 //! Directives that run `redis-cli`.
 
 use slotlab_common::primitives::Millis;
-use crate::script::words::{Words, container};
+use crate::script::words::{DirectiveArgs, container};
 use crate::script::{Runner, ScriptError};
-use crate::sim::{Action, ClientId, EntryKind, Place, Who, World};
+use crate::sim::{Action, ClientId, EntryKind, Place, EntrySource, World};
 
 /// How long to wait for a job to exit, in simulated time.
 const WAIT_TIMEOUT: Millis = Millis(600_000);
@@ -12,44 +12,44 @@ const PROMPT_TIMEOUT: Millis = Millis(10_000);
 /// How long `as` waits for the prompt. Later output is read with the `hear` directive.
 const SHORT_PROMPT_TIMEOUT: Millis = Millis(200);
 /// The maximum count in an `<x:100>` placeholder.
-const MAX_FILLING: usize = 1024 * 1024;
+const MAX_FILL_COUNT: usize = 1024 * 1024;
 
 impl Runner {
-    pub(super) fn cli(&mut self, words: &mut Words) -> Result<String, ScriptError> {
-        let action = cli_action(self.history()?.world(), words)?;
+    pub(super) fn cli(&mut self, words: &mut DirectiveArgs) -> Result<String, ScriptError> {
+        let action = cli_action(self.timeline_mut()?.world(), words)?;
         self.job(action)
     }
 
-    pub(super) fn redis_cli(&mut self, words: &mut Words) -> Result<String, ScriptError> {
+    pub(super) fn redis_cli(&mut self, words: &mut DirectiveArgs) -> Result<String, ScriptError> {
         let at = self.place(words)?;
         let argv = self.rest_with_ids(words)?;
         let stdin = (!words.body.is_empty()).then(|| words.body.clone() + "\n");
         self.job(Action::RunJob { at, argv, stdin })
     }
 
-    fn rest_with_ids(&mut self, words: &mut Words) -> Result<Vec<String>, ScriptError> {
-        let world = self.history()?.world();
+    fn rest_with_ids(&mut self, words: &mut DirectiveArgs) -> Result<Vec<String>, ScriptError> {
+        let world = self.timeline_mut()?.world();
         words.rest().iter().map(|word| with_ids(world, word)).collect()
     }
 
-    pub(super) fn place(&mut self, words: &mut Words) -> Result<Place, ScriptError> {
+    pub(super) fn place(&mut self, words: &mut DirectiveArgs) -> Result<Place, ScriptError> {
         if !words.eat("at") {
             return Ok(Place::Host);
         }
-        let world = self.history()?.world();
-        Ok(Place::Container(container(world, &words.need()?)?))
+        let world = self.timeline_mut()?.world();
+        Ok(Place::Container(container(world, &words.require()?)?))
     }
 
     /// Runs a job until it exits. Returns its output, followed by its exit code if that is not 0.
     pub(super) fn job(&mut self, action: Action) -> Result<String, ScriptError> {
-        let history = self.history()?;
+        let history = self.timeline_mut()?;
         let seen = history.log().len();
         let done = history.act(action).map_err(|refusal| refusal.to_string())?;
         let client = done.client.ok_or("it is not a job")?;
         let limit = history.now() + WAIT_TIMEOUT;
         loop {
             let ended = history.log()[seen..].iter().rev().find_map(|entry| match entry.kind {
-                EntryKind::Ended(code) if entry.source == Who::Client(client) => Some(code),
+                EntryKind::Ended(code) if entry.source == EntrySource::Client(client) => Some(code),
                 _ => None,
             });
             let Some(code) = ended else {
@@ -58,17 +58,17 @@ impl Runner {
                 history.seek(next);
                 continue;
             };
-            let printed = self.printed(client, seen)?;
+            let printed = self.output_since(client, seen)?;
             return Ok(if code == 0 { printed } else { format!("{printed}(exit code {code})\n") });
         }
     }
 
     /// A program's output after the first `since` log entries. The escape byte is written as `\e`, so that transcripts
     /// stay plain text.
-    fn printed(&mut self, client: ClientId, since: usize) -> Result<String, ScriptError> {
+    fn output_since(&mut self, client: ClientId, since: usize) -> Result<String, ScriptError> {
         let mut text = String::new();
-        for entry in &self.history()?.log()[since..] {
-            if let (Who::Client(id), EntryKind::Output(output)) = (entry.source, &entry.kind)
+        for entry in &self.timeline_mut()?.log()[since..] {
+            if let (EntrySource::Client(id), EntryKind::Output(output)) = (entry.source, &entry.kind)
                 && id == client
             {
                 text += &output.english_text();
@@ -77,11 +77,11 @@ impl Runner {
         Ok(text.replace('\u{1b}', "\\e"))
     }
 
-    pub(super) fn open_terminal(&mut self, words: &mut Words) -> Result<String, ScriptError> {
-        let name = if words.eat("as") { Some(words.need()?) } else { None };
+    pub(super) fn open_terminal(&mut self, words: &mut DirectiveArgs) -> Result<String, ScriptError> {
+        let name = if words.eat("as") { Some(words.require()?) } else { None };
         let at = self.place(words)?;
         let argv = self.rest_with_ids(words)?;
-        let history = self.history()?;
+        let history = self.timeline_mut()?;
         let seen = history.log().len();
         let done = history.act(Action::OpenClient { at, argv }).map_err(|why| why.to_string())?;
         let client = done.client.ok_or("it is not a terminal")?;
@@ -93,23 +93,23 @@ impl Runner {
         Ok(said)
     }
 
-    pub(super) fn type_line(&mut self, words: &mut Words) -> Result<String, ScriptError> {
+    pub(super) fn type_line(&mut self, words: &mut DirectiveArgs) -> Result<String, ScriptError> {
         let client = self.terminal.ok_or("no terminal is open; try `terminal`")?;
         self.type_into(client, &words.line)
     }
 
     fn type_into(&mut self, client: ClientId, line: &str) -> Result<String, ScriptError> {
-        let history = self.history()?;
+        let history = self.timeline_mut()?;
         let seen = history.log().len();
         let line = with_ids(history.world(), line)?;
         history.act(Action::Type { client, line }).map_err(|why| why.to_string())?;
         self.wait_for_prompt(client, seen, PROMPT_TIMEOUT)
     }
 
-    pub(super) fn type_as(&mut self, words: &mut Words) -> Result<String, ScriptError> {
-        let name = words.need()?;
+    pub(super) fn type_as(&mut self, words: &mut DirectiveArgs) -> Result<String, ScriptError> {
+        let name = words.require()?;
         let (client, seen) = self.named_terminal(&name)?;
-        let history = self.history()?;
+        let history = self.timeline_mut()?;
         let typed = words.line.trim_start()[name.len()..].trim_start();
         let line = with_ids(history.world(), typed)?;
         history.act(Action::Type { client, line }).map_err(|why| why.to_string())?;
@@ -118,14 +118,14 @@ impl Runner {
         Ok(said)
     }
 
-    pub(super) fn hear(&mut self, words: &mut Words) -> Result<String, ScriptError> {
-        let mut names = vec![words.need()?];
+    pub(super) fn hear(&mut self, words: &mut DirectiveArgs) -> Result<String, ScriptError> {
+        let mut names = vec![words.require()?];
         names.extend(words.rest());
         let several = names.len() > 1;
         let mut out = String::new();
         for name in names {
             let (client, seen) = self.named_terminal(&name)?;
-            let printed = self.printed(client, seen)?;
+            let printed = self.output_since(client, seen)?;
             self.mark_output_shown(name.clone(), client)?;
             let lines = if printed.is_empty() { "(nothing)\n".into() } else { printed };
             for line in lines.lines() {
@@ -136,7 +136,7 @@ impl Runner {
     }
 
     fn mark_output_shown(&mut self, name: String, client: ClientId) -> Result<(), ScriptError> {
-        let seen = self.history()?.log().len();
+        let seen = self.timeline_mut()?.log().len();
         self.terminals.insert(name, (client, seen));
         Ok(())
     }
@@ -152,7 +152,7 @@ impl Runner {
         seen: usize,
         timeout: Millis,
     ) -> Result<String, ScriptError> {
-        let history = self.history()?;
+        let history = self.timeline_mut()?;
         let limit = history.now() + timeout;
         let prompt = loop {
             match history.world().clients().find(|view| view.id == client) {
@@ -161,7 +161,7 @@ impl Runner {
                     if let Some(prompt) = view.prompt {
                         break prompt.to_owned();
                     }
-                    if view.listens {
+                    if view.is_listening {
                         break "(listening)".into();
                     }
                 }
@@ -171,20 +171,20 @@ impl Runner {
                 None => break "(waiting)".into(),
             }
         };
-        let printed = self.printed(client, seen)?;
+        let printed = self.output_since(client, seen)?;
         Ok(format!("{printed}{}\n", prompt.trim_end()))
     }
 }
 
 /// Like `cli`, but does not wait for the command to finish.
-pub(super) fn begin(world: &World, words: &mut Words) -> Result<Vec<Action>, ScriptError> {
+pub(super) fn begin(world: &World, words: &mut DirectiveArgs) -> Result<Vec<Action>, ScriptError> {
     cli_action(world, words).map(|action| vec![action])
 }
 
-fn cli_action(world: &World, words: &mut Words) -> Result<Action, ScriptError> {
+fn cli_action(world: &World, words: &mut DirectiveArgs) -> Result<Action, ScriptError> {
     let ix = words.container(world)?;
-    let door = world.front_door(ix);
-    let mut argv = vec!["-h".into(), door.ip().to_string(), "-p".into(), door.port().to_string()];
+    let entry_node = world.local_address(ix);
+    let mut argv = vec!["-h".into(), entry_node.ip().to_string(), "-p".into(), entry_node.port().to_string()];
     for word in words.rest() {
         argv.push(with_ids(world, &word)?);
     }
@@ -193,19 +193,19 @@ fn cli_action(world: &World, words: &mut Words) -> Result<Action, ScriptError> {
 
 /// Replaces each `<id:7002>` in `word` with that node's ID, and each `<x:100>` with that many `x` characters.
 fn with_ids(world: &World, word: &str) -> Result<String, ScriptError> {
-    let with_ids = replaced(word, "<id:", |name| {
+    let with_ids = replace_placeholders(word, "<id:", |name| {
         let ix = container(world, name)?;
         let id = world.node_id(ix).ok_or_else(|| format!("{name} has no id yet"))?;
         Ok(id.to_string())
     })?;
-    replaced(&with_ids, "<x:", |count| {
-        let count = count.parse().ok().filter(|&count| count <= MAX_FILLING);
-        Ok("x".repeat(count.ok_or_else(|| format!("<x: takes up to {MAX_FILLING}"))?))
+    replace_placeholders(&with_ids, "<x:", |count| {
+        let count = count.parse().ok().filter(|&count| count <= MAX_FILL_COUNT);
+        Ok("x".repeat(count.ok_or_else(|| format!("<x: takes up to {MAX_FILL_COUNT}"))?))
     })
 }
 
 /// Replaces each placeholder that starts with `mark` and ends with `>` with the result of `by` on its content.
-fn replaced(
+fn replace_placeholders(
     word: &str,
     mark: &str,
     by: impl Fn(&str) -> Result<String, ScriptError>,

@@ -10,63 +10,63 @@ use std::collections::{BTreeSet, VecDeque};
 const MAX_DURATION_US: u64 = 1 << 50;
 
 /// A directive's unparsed arguments and its body.
-pub(super) struct Words {
-    left: VecDeque<String>,
+pub(super) struct DirectiveArgs {
+    remaining: VecDeque<String>,
     /// The lines under the directive.
     pub(super) body: String,
     /// The raw text after the directive's name.
     pub(super) line: String,
 }
 
-impl Words {
-    pub(super) fn of(line: &str, body: &str) -> Result<Words, ScriptError> {
+impl DirectiveArgs {
+    pub(super) fn of(line: &str, body: &str) -> Result<DirectiveArgs, ScriptError> {
         let words = quote::split(line.as_bytes()).ok_or("a quote is not closed")?;
         let text = |word: Vec<u8>| String::from_utf8_lossy(&word).into_owned();
         let raw = line.split_once(' ').map_or("", |(_, rest)| rest).to_owned();
-        let left = words.into_iter().map(text).collect();
-        Ok(Words { left, body: body.to_owned(), line: raw })
+        let remaining = words.into_iter().map(text).collect();
+        Ok(DirectiveArgs { remaining, body: body.to_owned(), line: raw })
     }
     pub(super) fn next(&mut self) -> Option<String> {
-        self.left.pop_front()
+        self.remaining.pop_front()
     }
     /// Takes the next word. If there is none, returns an empty error, which makes the directive show its usage.
-    pub(super) fn need(&mut self) -> Result<String, ScriptError> {
+    pub(super) fn require(&mut self) -> Result<String, ScriptError> {
         self.next().ok_or_else(String::new)
     }
     /// Takes the next word if it is this one.
     pub(super) fn eat(&mut self, word: &str) -> bool {
-        let there = self.left.front().is_some_and(|next| next == word);
+        let there = self.remaining.front().is_some_and(|next| next == word);
         if there {
-            self.left.pop_front();
+            self.remaining.pop_front();
         }
         there
     }
     /// All words that are left.
     pub(super) fn rest(&mut self) -> Vec<String> {
-        self.left.drain(..).collect()
+        self.remaining.drain(..).collect()
     }
     /// Fails if any argument is left.
-    pub(super) fn done(&self) -> Result<(), ScriptError> {
-        match self.left.front() {
+    pub(super) fn expect_end(&self) -> Result<(), ScriptError> {
+        match self.remaining.front() {
             None => Ok(()),
             Some(word) => Err(format!("what is {word:?}?")),
         }
     }
     pub(super) fn number(&mut self) -> Result<u64, ScriptError> {
-        let word = self.need()?;
+        let word = self.require()?;
         word.parse().map_err(|_| format!("{word:?} is not a number"))
     }
     /// A span of time in microseconds: `2s`, `1.5s`, `100ms`, `30us`.
-    pub(super) fn span_us(&mut self) -> Result<u64, ScriptError> {
-        span_us(&self.need()?)
+    pub(super) fn duration_us(&mut self) -> Result<u64, ScriptError> {
+        parse_duration_us(&self.require()?)
     }
     pub(super) fn container(&mut self, world: &World) -> Result<ContainerIx, ScriptError> {
-        container(world, &self.need()?)
+        container(world, &self.require()?)
     }
 }
 
 /// Parses a duration such as `2s`, `1.5s`, `100ms` or `30us` into microseconds.
-pub(super) fn span_us(text: &str) -> Result<u64, ScriptError> {
+pub(super) fn parse_duration_us(text: &str) -> Result<u64, ScriptError> {
     let bad = || format!("{text:?} is not a span of time such as 2s, 1.5s, 100ms or 30us");
     duration::parse_micros(text, None).filter(|us| *us < MAX_DURATION_US).ok_or_else(bad)
 }

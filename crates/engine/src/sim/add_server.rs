@@ -1,12 +1,12 @@
 //! Adds a new server to a running world.
 //!
 //! The server is appended to the world's own spec, so each snapshot lists the servers that exist at its time, and a
-//! timeline branch without the action does not have it. [`Spec::add_beside`](slotlab_common::model::Spec::add_beside)
+//! timeline branch without the action does not have it. [`Spec::add_server_like`](slotlab_common::model::Spec::add_beside)
 //! determines its configuration.
 
-use super::entry::{Life, Log, Trace};
+use super::entry::{ContainerEvent, Log, Trace};
 use super::ids::EntryId;
-use super::network::{NamespaceState, holders};
+use super::network::{NamespaceState, build_address_index};
 use super::runtime::{Runtime, RuntimeState};
 use super::{CONTAINERS_STREAM, World};
 use slotlab_common::model::Spec;
@@ -20,7 +20,7 @@ impl World {
         self.spec.container(like).ok_or(Refusal::NoSuchContainer(like))?;
         self.server(like).ok_or(Refusal::NotAServer(like))?;
         let mut spec = Spec::clone(&self.spec);
-        spec.add_beside(like).map(|_| ()).ok_or(Refusal::NoRoom)
+        spec.add_server_like(like).map(|_| ()).ok_or(Refusal::NoFreeAddress)
     }
 
     pub(in crate::sim) fn add_server(
@@ -29,23 +29,23 @@ impl World {
         because: EntryId,
         log: &mut dyn Log,
     ) {
-        let Some(ix) = Arc::make_mut(&mut self.spec).add_beside(like) else { return };
+        let Some(ix) = Arc::make_mut(&mut self.spec).add_server_like(like) else { return };
         let rng = Rng::new(self.seed, CONTAINERS_STREAM + u64::from(ix.0));
         let mut runtime = Runtime::new(rng);
         runtime.state = RuntimeState::Created;
         self.containers.push(runtime);
         let down = NamespaceState { generation: 0, up: false };
         self.network.namespaces.resize(self.spec.namespaces.len() + 1, down);
-        self.network.holders = Arc::new(holders(&self.spec));
+        self.network.address_index = Arc::new(build_address_index(&self.spec));
         if let Program::Server(server) = &self.spec.containers[usize::from(ix.0)].program {
-            let configured = Arc::make_mut(&mut self.network.configured);
+            let configured = Arc::make_mut(&mut self.network.servers_by_port);
             for port in [server.config.port, server.config.bus_port()] {
                 configured.entry(port).or_default().push(ix);
             }
         }
         let trace = &mut Trace::after(because, log);
-        if !self.spec.is_plain() {
-            self.life_entry(ix, Life::Created, trace);
+        if !self.spec.is_host_only() {
+            self.log_container_event(ix, ContainerEvent::Created, trace);
         }
         self.start(ix, trace);
     }

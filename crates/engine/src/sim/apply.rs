@@ -3,8 +3,8 @@
 //! Invariant: a refused action changes nothing, not even the log.
 
 use super::World;
-use super::entry::{Cause, EntryKind, Life, Log, Trace, Who};
-use super::ids::{ClientId, Done, EntryId, PacketId};
+use super::entry::{Cause, EntryKind, ContainerEvent, Log, Trace, EntrySource};
+use super::ids::{ClientId, ActionResult, EntryId, PacketId};
 use super::network::{FIRST_RETRANSMISSION_US, FIRST_SYN_RETRY_US};
 use super::runtime::{Mode, RuntimeState};
 use slotlab_common::model::action::{Action, Place};
@@ -22,8 +22,8 @@ impl World {
     /// # Errors
     /// Returns a [`Refusal`] if the action is not possible now, such as killing a server that is
     /// not running. The world and the log are then unchanged.
-    pub fn apply(&mut self, action: &Action, log: &mut dyn Log) -> Result<Done, Refusal> {
-        let done = self.apply_because(action, None, log)?;
+    pub fn apply(&mut self, action: &Action, log: &mut dyn Log) -> Result<ActionResult, Refusal> {
+        let done = self.apply_with_cause(action, None, log)?;
         self.check_survival(log);
         Ok(done)
     }
@@ -34,20 +34,20 @@ impl World {
         &mut self,
         action: &Action,
         log: &mut dyn Log,
-    ) -> Result<Done, Refusal> {
-        self.apply_because(action, Some(Cause::Tick), log)
+    ) -> Result<ActionResult, Refusal> {
+        self.apply_with_cause(action, Some(Cause::Tick), log)
     }
 
-    fn apply_because(
+    fn apply_with_cause(
         &mut self,
         action: &Action,
         cause: Option<Cause>,
         log: &mut dyn Log,
-    ) -> Result<Done, Refusal> {
+    ) -> Result<ActionResult, Refusal> {
         self.check(action)?;
         let entry =
-            self.note(Who::Person, EntryKind::Action(action.clone()), &mut Trace::of(cause, log));
-        Ok(Done { entry, client: self.act(action, entry, log) })
+            self.log_entry(EntrySource::User, EntryKind::Action(action.clone()), &mut Trace::of(cause, log));
+        Ok(ActionResult { entry, client: self.execute_action(action, entry, log) })
     }
 
     /// Whether an action is possible now.
@@ -90,8 +90,8 @@ impl World {
                 })
             }
             Action::Clock { node, .. } => self.check_exists(*node),
-            Action::AddServer { like } => self.check_addition(*like),
-            Action::Lift(rule) => {
+            Action::AddServer { template } => self.check_addition(*template),
+            Action::RemoveRule(rule) => {
                 if self.network.rules.contains(rule) {
                     Ok(())
                 } else {
@@ -116,8 +116,8 @@ impl World {
             | Action::CopyFiles { at, .. }
             | Action::InvalidScript { at, .. }
             | Action::StartWriter { at, .. } => self.check_place(*at),
-            Action::StartLoad { at, door, load } => {
-                self.check_workload(*at, &[*door], 0 < load.keys)
+            Action::StartLoad { at, entry_node, load } => {
+                self.check_workload(*at, &[*entry_node], 0 < load.keys)
             }
             Action::StartApplication { at, spec } => {
                 let has_keys = !matches!(spec.workload, WorkloadKind::Lists { keys: 0, .. });
@@ -129,7 +129,7 @@ impl World {
             Action::SetTraffic { at, spec } => self.check_workload(*at, &spec.access.seeds, true),
             Action::Type { client, .. }
             | Action::Bytes { client, .. }
-            | Action::Took { client, .. }
+            | Action::BytesAccepted { client, .. }
             | Action::Interrupt(client)
             | Action::CloseClient(client) => {
                 if self.clients.is_open(*client) {
@@ -187,7 +187,7 @@ impl World {
 
     /// Carries out an action, and returns the client that it starts.
     #[expect(clippy::too_many_lines, reason = "a table: what each action does")]
-    fn act(&mut self, action: &Action, entry: EntryId, log: &mut dyn Log) -> Option<ClientId> {
+    fn execute_action(&mut self, action: &Action, entry: EntryId, log: &mut dyn Log) -> Option<ClientId> {
         match action {
             Action::Kill(ix) => self.kill(*ix, true, entry, log),
             Action::Crash(ix) => self.kill(*ix, false, entry, log),
@@ -203,10 +203,10 @@ impl World {
             Action::LoseDisk(ix) => self.lose_disk(*ix, entry, log),
             Action::LosePower(all) => self.lose_power(all, entry, log),
             Action::Clock { node, change } => self.change_clock(*node, *change),
-            Action::AddServer { like } => self.add_server(*like, entry, log),
+            Action::AddServer { template } => self.add_server(*template, entry, log),
             Action::NewAddress(fault) => self.restart_at_new_address(fault, entry, log),
             Action::Rule(rule) => self.network.rules.push_front(rule.clone()),
-            Action::Lift(rule) => {
+            Action::RemoveRule(rule) => {
                 let place = self.network.rules.iter().position(|other| other == rule);
                 place.and_then(|place| self.network.rules.remove(place));
             }
@@ -214,7 +214,7 @@ impl World {
             Action::Latency(latency) => self.network.latency = *latency,
             Action::DropPacket(id) => self.drop_packet(*id),
             Action::DelayPacket(id, span) => self.delay_packet(*id, span.micros()),
-            Action::DeliverNow(id) => self.hurry_packet(*id),
+            Action::DeliverNow(id) => self.deliver_packet_now(*id),
             Action::Type { client, line } if self.is_script(*client) => {
                 self.type_to_script(*client, line, entry, log)
             }
@@ -227,7 +227,7 @@ impl World {
             Action::Bytes { client, bytes } => {
                 self.send_external_bytes(*client, bytes.clone(), Some(entry), log);
             }
-            Action::Took { client, bytes } => self.outside_took(*client, *bytes, log),
+            Action::BytesAccepted { client, bytes } => self.on_external_accepted(*client, *bytes, log),
             Action::CopyFiles { files, is_mounted, .. } => self.copy_files(files, *is_mounted),
             Action::Pin(pins) => self.pins = Some(pins.clone()),
             Action::Shell { .. } | Action::InvalidScript { .. } => {}
@@ -243,9 +243,9 @@ impl World {
             Action::Command { node, argv } => {
                 return Some(self.send_command(*node, argv, entry, log));
             }
-            Action::Dial { to } => return Some(self.dial_from_outside(*to, entry, log)),
-            Action::StartLoad { at, door, load } => {
-                return Some(self.start_load(*at, *door, load, entry, log));
+            Action::Dial { to } => return Some(self.dial_external(*to, entry, log)),
+            Action::StartLoad { at, entry_node, load } => {
+                return Some(self.start_load(*at, *entry_node, load, entry, log));
             }
             Action::StartApplication { at, spec } => {
                 return Some(self.start_application(*at, (**spec).clone(), entry, log));
@@ -268,10 +268,10 @@ impl World {
         if let Some(disk) = self.server(ix).map(|server| server.disk.clone()) {
             self.disks.remove(&disk);
         }
-        self.runtime_mut(ix).lost_its_id = true;
-        self.note(
-            Who::Container(ix),
-            EntryKind::Life(Life::DiskLost),
+        self.runtime_mut(ix).has_lost_id = true;
+        self.log_entry(
+            EntrySource::Container(ix),
+            EntryKind::Container(ContainerEvent::DiskLost),
             &mut Trace::after(entry, log),
         );
     }
@@ -279,23 +279,23 @@ impl World {
     fn pause(&mut self, ix: ContainerIx, entry: EntryId, log: &mut dyn Log) {
         if let RuntimeState::Serving(process) = &mut self.runtime_mut(ix).state {
             process.mode = match process.mode {
-                Mode::Asleep { until, within } => Mode::Frozen { asleep: Some((until, within)) },
+                Mode::Asleep { until, blocked_in } => Mode::Frozen { asleep: Some((until, blocked_in)) },
                 Mode::Live | Mode::Frozen { .. } => Mode::Frozen { asleep: None },
             };
         }
-        let kind = EntryKind::Life(Life::Paused);
-        self.note(Who::Container(ix), kind, &mut Trace::after(entry, log));
+        let kind = EntryKind::Container(ContainerEvent::Paused);
+        self.log_entry(EntrySource::Container(ix), kind, &mut Trace::after(entry, log));
     }
 
     fn resume(&mut self, ix: ContainerIx, entry: EntryId, log: &mut dyn Log) {
-        let kind = EntryKind::Life(Life::Resumed);
-        self.note(Who::Container(ix), kind, &mut Trace::after(entry, log));
+        let kind = EntryKind::Container(ContainerEvent::Resumed);
+        self.log_entry(EntrySource::Container(ix), kind, &mut Trace::after(entry, log));
         let pid = self.pid(ix);
         let Some(process) = self.process_mut(pid) else { return };
         if let Mode::Frozen { asleep: Some((until, within)) } = process.mode {
             process.mode = Mode::Asleep { until, within };
         } else {
-            self.run_again(pid, true, log);
+            self.resume_process(pid, true, log);
         }
     }
 
@@ -305,7 +305,7 @@ impl World {
             return;
         };
         let packet = packet.clone();
-        self.show_loss(&packet);
+        self.record_drop(&packet);
         let again = if packet.payload.is_handshake() {
             FIRST_SYN_RETRY_US
         } else {
@@ -324,10 +324,10 @@ impl World {
                 packet.arrives_at = packet.arrives_at.max(until);
             }
         }
-        self.network.recent.of(to, self.now).in_order(to, until);
+        self.network.timings.of(to, self.now).ordered_arrival(to, until);
     }
 
-    fn hurry_packet(&mut self, id: PacketId) {
+    fn deliver_packet_now(&mut self, id: PacketId) {
         let now = self.now;
         let found = self.network.packets.iter().find(|packet| packet.id == id);
         let Some(to) = found.map(|packet| packet.to) else { return };

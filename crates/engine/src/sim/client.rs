@@ -8,8 +8,8 @@ mod external;
 mod program;
 
 use super::World;
-use super::connection::End;
-use super::entry::{EntryKind, Log, Trace, Who};
+use super::connection::EndpointOwner;
+use super::entry::{EntryKind, Log, Trace, EntrySource};
 use super::history::Response;
 use super::ids::{ClientId, EntryId};
 use super::packet::Payload;
@@ -43,7 +43,7 @@ pub(in crate::sim) enum ClientEvent<'a> {
     Closed,
 }
 
-/// The state of a direct connection, as returned by [`World::line`].
+/// The state of a direct connection, as returned by [`World::dial_state`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum DialState {
     /// The TCP handshake has not finished. Commands are queued until it does.
@@ -59,33 +59,33 @@ pub enum DialState {
 pub(in crate::sim) struct DirectConnection {
     pub(in crate::sim) conn: ConnId,
     node: ContainerIx,
-    pub(in crate::sim) line: DialState,
+    pub(in crate::sim) state: DialState,
     /// Commands queued until the connection is open.
-    waiting: Vec<Argv>,
+    queued: Vec<Argv>,
     pub(in crate::sim) replies: VecDeque<(Reply, Protocol)>,
     /// Whether the connection is for a single command: the first reply is logged and ends the client.
-    once: bool,
+    is_one_shot: bool,
 }
 
 #[derive(Clone, Debug)]
 pub(in crate::sim) enum ClientKind {
-    Plain(DirectConnection),
+    Direct(DirectConnection),
     Program(Box<ClientProgram>),
     Application(Box<ApplicationClient>),
-    Outside(ExternalClient),
+    External(ExternalClient),
     Script(Box<ScriptJob>),
 }
 
 #[derive(Clone, Debug)]
-pub(in crate::sim) struct PlacedClient {
+pub(in crate::sim) struct ActiveClient {
     pub(in crate::sim) place: Place,
     pub(in crate::sim) kind: ClientKind,
 }
 
 /// All clients that have not ended.
 #[derive(Clone, Debug, Default)]
-pub(in crate::sim) struct PlacedClients {
-    pub(in crate::sim) all: BTreeMap<ClientId, PlacedClient>,
+pub(in crate::sim) struct ActiveClients {
+    pub(in crate::sim) all: BTreeMap<ClientId, ActiveClient>,
     /// Maps a client to the script that started it, which receives its output and exit code.
     pub(in crate::sim) parents: BTreeMap<ClientId, ClientId>,
     key_writers: KeyWriters,
@@ -93,7 +93,7 @@ pub(in crate::sim) struct PlacedClients {
     next: u32,
 }
 
-impl PlacedClients {
+impl ActiveClients {
     pub(in crate::sim) fn is_open(&self, client: ClientId) -> bool {
         self.all.contains_key(&client)
     }
@@ -101,8 +101,8 @@ impl PlacedClients {
     pub(in crate::sim) fn owner(&self, client: ClientId) -> Option<ContainerIx> {
         match &self.all.get(&client)?.kind {
             ClientKind::Program(program) => program.owner,
-            ClientKind::Plain(_)
-            | ClientKind::Outside(_)
+            ClientKind::Direct(_)
+            | ClientKind::External(_)
             | ClientKind::Script(_)
             | ClientKind::Application(_) => None,
         }
@@ -121,7 +121,7 @@ impl PlacedClients {
     pub(in crate::sim) fn add(&mut self, place: Place, kind: ClientKind) -> ClientId {
         let id = ClientId(self.next);
         self.next += 1;
-        self.all.insert(id, PlacedClient { place, kind });
+        self.all.insert(id, ActiveClient { place, kind });
         id
     }
 }
@@ -135,31 +135,31 @@ impl World {
     /// Its commands appear in [`World::history`]. They are not actions, so replaying a run's
     /// actions does not repeat them; use [`Action::Command`](super::Action::Command) for that.
     pub fn open(&mut self, node: ContainerIx) -> ClientId {
-        self.open_plain(node, false, None, &mut ())
+        self.open_direct(node, false, None, &mut ())
     }
     /// Sends a command on a direct connection without advancing time.
     ///
     /// Advance time, then read the reply with [`World::receive_reply`] or [`World::replies`]. Does
     /// nothing if the connection is closed.
     pub fn send(&mut self, client: ClientId, argv: impl Into<Argv>) {
-        self.send_plain(client, argv.into(), None, &mut ());
+        self.send_direct(client, argv.into(), None, &mut ());
     }
     /// Takes the oldest unread reply of a direct connection, with its RESP version. Returns `None`
     /// if there is none.
     pub fn receive_reply(&mut self, client: ClientId) -> Option<(Reply, Protocol)> {
-        self.plain_mut(client)?.replies.pop_front()
+        self.direct_mut(client)?.replies.pop_front()
     }
     /// Takes all unread replies of a direct connection, oldest first.
     pub fn replies(&mut self, client: ClientId) -> Vec<Reply> {
-        let replies = self.plain_mut(client).map(|p| std::mem::take(&mut p.replies));
+        let replies = self.direct_mut(client).map(|p| std::mem::take(&mut p.replies));
         replies.unwrap_or_default().into_iter().map(|(reply, _)| reply).collect()
     }
     /// The state of a direct connection. Any other client counts as [`DialState::Closed`].
-    pub fn line(&mut self, client: ClientId) -> DialState {
-        self.plain_mut(client).map_or(DialState::Closed, |plain| plain.line)
+    pub fn dial_state(&mut self, client: ClientId) -> DialState {
+        self.direct_mut(client).map_or(DialState::Closed, |plain| plain.state)
     }
     /// Closes a direct connection and discards its unread replies.
-    pub fn hang_up(&mut self, client: ClientId) {
+    pub fn close_direct(&mut self, client: ClientId) {
         self.end_client(client, &mut ());
     }
     /// Sends a command on a direct connection and advances time until a reply arrives.
@@ -181,54 +181,54 @@ impl World {
         argv: impl Into<Argv>,
         log: &mut dyn Log,
     ) -> Option<Reply> {
-        self.send_plain(client, argv.into(), None, log);
+        self.send_direct(client, argv.into(), None, log);
         let deadline = self.now + Millis::from_s(60);
         loop {
             if let Some((reply, _)) = self.receive_reply(client) {
                 return Some(reply);
             }
-            if self.line(client) == DialState::Closed || !self.step_event(deadline, log) {
+            if self.dial_state(client) == DialState::Closed || !self.step_event(deadline, log) {
                 return None;
             }
         }
     }
 
-    fn plain_mut(&mut self, client: ClientId) -> Option<&mut DirectConnection> {
+    fn direct_mut(&mut self, client: ClientId) -> Option<&mut DirectConnection> {
         match &mut self.clients.all.get_mut(&client)?.kind {
-            ClientKind::Plain(plain) => Some(plain),
+            ClientKind::Direct(plain) => Some(plain),
             ClientKind::Program(_)
-            | ClientKind::Outside(_)
+            | ClientKind::External(_)
             | ClientKind::Script(_)
             | ClientKind::Application(_) => None,
         }
     }
 
-    fn open_plain(
+    fn open_direct(
         &mut self,
         node: ContainerIx,
-        once: bool,
+        is_one_shot: bool,
         because: Option<EntryId>,
         log: &mut dyn Log,
     ) -> ClientId {
-        let conn = self.connections.fresh();
+        let conn = self.connections.allocate_id();
         let place = Place::Container(node);
         let plain = DirectConnection {
             conn,
             node,
-            line: DialState::Opening,
-            waiting: Vec::new(),
+            state: DialState::Opening,
+            queued: Vec::new(),
             replies: VecDeque::new(),
-            once,
+            is_one_shot,
         };
-        let client = self.clients.add(place, ClientKind::Plain(plain));
-        let end = End::Client(client);
-        let to = self.front_door(node);
+        let client = self.clients.add(place, ClientKind::Direct(plain));
+        let end = EndpointOwner::Client(client);
+        let to = self.local_address(node);
         self.dial(&Dial { conn, end, place, source: None, to, port: Port::Client }, because, log);
         client
     }
 
     /// The address of a server's client port from inside its own network namespace.
-    pub fn front_door(&self, node: ContainerIx) -> SocketAddrV4 {
+    pub fn local_address(&self, node: ContainerIx) -> SocketAddrV4 {
         let config = self.server(node).map(|server| &server.config);
         let bound = config.and_then(|c| {
             c.bind.iter().find_map(|ip| match ip {
@@ -242,10 +242,10 @@ impl World {
 
     /// The address at which a client in `at` would connect to a server.
     ///
-    /// Within the server's network namespace this is [`World::front_door`]. From the host it is the
+    /// Within the server's network namespace this is [`World::local_address`]. From the host it is the
     /// published port, if there is one. Otherwise it is the container's first IP address.
-    pub fn door_from(&self, at: Place, node: ContainerIx) -> SocketAddrV4 {
-        let inside = self.front_door(node);
+    pub fn entry_address(&self, at: Place, node: ContainerIx) -> SocketAddrV4 {
+        let inside = self.local_address(node);
         let home = self.spec.container(node).map(|own| own.namespace);
         let home = home.filter(|home| *home != self.namespace_ref(at).namespace);
         let Some(namespace) = home.and_then(|ix| self.spec.namespaces.get(usize::from(ix.0)))
@@ -285,22 +285,22 @@ impl World {
         because: Option<EntryId>,
         log: &mut dyn Log,
     ) -> ConnId {
-        let (conn, end) = (self.connections.fresh(), End::Client(client));
+        let (conn, end) = (self.connections.allocate_id(), EndpointOwner::Client(client));
         self.dial(&Dial { conn, end, place, source: None, to, port: Port::Client }, because, log);
         conn
     }
 
-    fn send_plain(
+    fn send_direct(
         &mut self,
         client: ClientId,
         argv: Argv,
         because: Option<EntryId>,
         log: &mut dyn Log,
     ) {
-        let Some(plain) = self.plain_mut(client) else { return };
+        let Some(plain) = self.direct_mut(client) else { return };
         let (conn, node) = (plain.conn, plain.node);
-        match plain.line {
-            DialState::Opening => plain.waiting.push(argv.clone()),
+        match plain.state {
+            DialState::Opening => plain.queued.push(argv.clone()),
             DialState::Open => self.transmit_request(conn, argv.clone(), because, log),
             DialState::Closed => return,
         }
@@ -325,8 +325,8 @@ impl World {
         entry: EntryId,
         log: &mut dyn Log,
     ) -> ClientId {
-        let client = self.open_plain(node, true, Some(entry), log);
-        self.send_plain(client, Argv::new(argv.iter().cloned()), Some(entry), log);
+        let client = self.open_direct(node, true, Some(entry), log);
+        self.send_direct(client, Argv::new(argv.iter().cloned()), Some(entry), log);
         client
     }
 
@@ -350,8 +350,8 @@ impl World {
             Some(ClientKind::Application(_)) => {
                 self.handle_application_event(client, conn, event, trace)
             }
-            Some(ClientKind::Plain(_)) => self.handle_direct_event(client, event, trace),
-            Some(ClientKind::Outside(_)) => self.handle_external_event(client, event, trace),
+            Some(ClientKind::Direct(_)) => self.handle_direct_event(client, event, trace),
+            Some(ClientKind::External(_)) => self.handle_external_event(client, event, trace),
             Some(ClientKind::Script(_)) | None => self.close(conn, None, trace.log),
         }
     }
@@ -362,33 +362,33 @@ impl World {
         event: ClientEvent<'_>,
         trace: &mut Trace<'_>,
     ) {
-        let Some(plain) = self.plain_mut(client) else { return };
+        let Some(plain) = self.direct_mut(client) else { return };
         match event {
             ClientEvent::Connected => {
-                plain.line = DialState::Open;
-                let (conn, because) = (plain.conn, trace.because());
-                for argv in std::mem::take(&mut plain.waiting) {
+                plain.state = DialState::Open;
+                let (conn, because) = (plain.conn, trace.caused_by());
+                for argv in std::mem::take(&mut plain.queued) {
                     self.transmit_request(conn, argv, because, trace.log);
                 }
             }
-            ClientEvent::Reply(reply, _) if plain.once => {
-                self.note(Who::Client(client), EntryKind::Reply(reply), trace);
+            ClientEvent::Reply(reply, _) if plain.is_one_shot => {
+                self.log_entry(EntrySource::Client(client), EntryKind::Reply(reply), trace);
                 self.end_client(client, trace.log);
             }
             ClientEvent::Reply(reply, protocol) => plain.replies.push_back((reply, protocol)),
             ClientEvent::Stream => {}
-            ClientEvent::Failed(why) => self.plain_ends(client, why, trace),
+            ClientEvent::Failed(why) => self.end_direct(client, why, trace),
             ClientEvent::Closed => {
-                self.plain_ends(client, "Server closed the connection", trace);
+                self.end_direct(client, "Server closed the connection", trace);
             }
         }
     }
 
-    fn plain_ends(&mut self, client: ClientId, why: &str, trace: &mut Trace<'_>) {
-        let Some(plain) = self.plain_mut(client) else { return };
-        plain.line = DialState::Closed;
-        if plain.once {
-            self.note(Who::Client(client), EntryKind::NoReply(why.to_string()), trace);
+    fn end_direct(&mut self, client: ClientId, why: &str, trace: &mut Trace<'_>) {
+        let Some(plain) = self.direct_mut(client) else { return };
+        plain.state = DialState::Closed;
+        if plain.is_one_shot {
+            self.log_entry(EntrySource::Client(client), EntryKind::NoReply(why.to_string()), trace);
             self.end_client(client, trace.log);
         }
     }
@@ -401,16 +401,16 @@ impl World {
         self.record_application_end(client, log);
         let client_was = self.clients.all.remove(&client);
         if let Some(
-            ClientKind::Plain(DirectConnection { conn, .. })
-            | ClientKind::Outside(ExternalClient { conn, .. }),
+            ClientKind::Direct(DirectConnection { conn, .. })
+            | ClientKind::External(ExternalClient { conn, .. }),
         ) = client_was.as_ref().map(|client| &client.kind)
         {
             self.record_disconnect(*conn, &Response::NoReply);
         }
-        if let Some(PlacedClient { kind: ClientKind::Outside(outside), .. }) = client_was {
+        if let Some(ActiveClient { kind: ClientKind::External(outside), .. }) = client_was {
             return self.close(outside.conn, None, log);
         }
-        for conn in self.connections.ends(|end| end == End::Client(client)) {
+        for conn in self.connections.ends(|end| end == EndpointOwner::Client(client)) {
             self.close(conn, None, log);
         }
     }

@@ -19,7 +19,7 @@ use slotlab_common::primitives::Time;
 pub(in crate::sim) struct Clock {
     ahead_us: i64,
     /// How much too fast it runs, in parts per million.
-    drift: i32,
+    drift_ppm: i32,
     since: Time,
 }
 
@@ -27,25 +27,25 @@ impl Clock {
     /// The clock's reading when the true time is `now`.
     #[inline]
     pub(super) fn at(self, now: Time) -> Time {
-        if self.ahead_us == 0 && self.drift == 0 {
+        if self.ahead_us == 0 && self.drift_ppm == 0 {
             return now;
         }
-        Time(now.0.saturating_add_signed(self.error(now)))
+        Time(now.0.saturating_add_signed(self.offset_at(now)))
     }
     #[cold]
-    fn error(self, now: Time) -> i64 {
-        let run = i128::from(now.micros_since(self.since)) * i128::from(self.drift) / 1_000_000;
+    fn offset_at(self, now: Time) -> i64 {
+        let run = i128::from(now.micros_since(self.since)) * i128::from(self.drift_ppm) / 1_000_000;
         self.ahead_us.saturating_add(i64::try_from(run).unwrap_or(i64::MAX))
     }
-    pub(super) fn changed(self, now: Time, change: ClockChange) -> Clock {
-        let ahead_us = self.error(now);
+    pub(super) fn with_change(self, now: Time, change: ClockChange) -> Clock {
+        let ahead_us = self.offset_at(now);
         match change {
             ClockChange::Jump(ms) => {
                 let ahead_us = ahead_us.saturating_add(ms.saturating_mul(1000));
                 Clock { ahead_us, since: now, ..self }
             }
-            ClockChange::Drift(drift) => Clock { ahead_us, drift, since: now },
-            ClockChange::Right => Clock::default(),
+            ClockChange::Drift(drift_ppm) => Clock { ahead_us, drift_ppm, since: now },
+            ClockChange::Reset => Clock::default(),
         }
     }
 }
@@ -57,11 +57,11 @@ mod tests {
     #[test]
     fn clock_jumps_add_up_and_can_be_corrected() {
         let second = |s: u64| Time::from_unix_s(1000 + s);
-        let clock = Clock::default().changed(second(0), ClockChange::Jump(-5000));
+        let clock = Clock::default().with_change(second(0), ClockChange::Jump(-5000));
         assert_eq!(clock.at(second(10)), second(5));
-        let clock = clock.changed(second(10), ClockChange::Drift(500_000));
+        let clock = clock.with_change(second(10), ClockChange::Drift(500_000));
         assert_eq!(clock.at(second(20)), second(20));
         assert_eq!(clock.at(second(30)), second(35));
-        assert_eq!(clock.changed(second(30), ClockChange::Right).at(second(31)), second(31));
+        assert_eq!(clock.with_change(second(30), ClockChange::Reset).at(second(31)), second(31));
     }
 }

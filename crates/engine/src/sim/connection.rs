@@ -15,9 +15,9 @@ use triomphe::Arc;
 
 /// The owner of one endpoint of a connection.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(in crate::sim) enum End {
+pub(in crate::sim) enum EndpointOwner {
     /// The endpoint has not been accepted yet, or is closed.
-    Nobody,
+    Unowned,
     /// A process.
     Process(Pid),
     /// A client or a job.
@@ -36,21 +36,21 @@ pub(in crate::sim) enum Phase {
 /// A TCP connection. Index 0 is the end that opened it, 1 the one that accepted.
 #[derive(Clone, Debug)]
 pub(in crate::sim) struct Connection {
-    pub(in crate::sim) ends: [End; 2],
+    pub(in crate::sim) ends: [EndpointOwner; 2],
     pub(in crate::sim) places: [Place; 2],
     /// Whether it connects to a cluster bus port or a client port.
     pub(in crate::sim) port: Port,
     pub(in crate::sim) phase: Phase,
     /// Whether an external program opened it. Its packets have no simulated latency.
-    pub(in crate::sim) from_outside: bool,
+    pub(in crate::sim) is_external: bool,
     /// For each endpoint, whether packets to it are waiting for retransmission.
     pub(in crate::sim) held: [bool; 2],
     /// The opener's own address.
-    pub(in crate::sim) local: SocketAddrV4,
+    pub(in crate::sim) opener_addr: SocketAddrV4,
     /// The opener's address as the acceptor sees it.
-    pub(in crate::sim) seen: SocketAddrV4,
+    pub(in crate::sim) peer_addr: SocketAddrV4,
     /// The acceptor's own address.
-    pub(in crate::sim) at: SocketAddrV4,
+    pub(in crate::sim) acceptor_addr: SocketAddrV4,
     /// The network namespace of each endpoint.
     pub(in crate::sim) namespaces: [NamespaceRef; 2],
     /// Whether it crosses network namespaces, and so needs both of them to be connected.
@@ -75,61 +75,61 @@ struct Page {
     occupied: u16,
     /// Four bits per slot: the number of occupied slots before it. Cached because counting bits is slow without a
     /// hardware instruction.
-    places: u64,
+    dense_indices: u64,
     /// The connections of the occupied slots, in ascending order.
-    held: Option<Arc<[Connection]>>,
+    connections: Option<Arc<[Connection]>>,
 }
 
 impl Page {
     /// A slot's index in the dense array, and whether the slot is occupied.
     #[inline]
-    fn place(&self, slot: usize) -> (usize, bool) {
-        ((self.places >> (4 * slot) & 15) as usize, self.occupied >> slot & 1 == 1)
+    fn dense_index(&self, slot: usize) -> (usize, bool) {
+        ((self.dense_indices >> (4 * slot) & 15) as usize, self.occupied >> slot & 1 == 1)
     }
     fn set_occupied(&mut self, there: u16) {
         let before = |slot: usize| u64::from((there & ((1 << slot) - 1)).count_ones());
-        self.places = (0..PAGE).map(|slot| before(slot) << (4 * slot)).sum();
+        self.dense_indices = (0..PAGE).map(|slot| before(slot) << (4 * slot)).sum();
         self.occupied = there;
     }
-    fn held(&self) -> &[Connection] {
-        self.held.as_deref().unwrap_or_default()
+    fn connections(&self) -> &[Connection] {
+        self.connections.as_deref().unwrap_or_default()
     }
     #[inline]
     fn get(&self, slot: usize) -> Option<&Connection> {
-        let (place, there) = self.place(slot);
-        if there { self.held().get(place) } else { None }
+        let (place, there) = self.dense_index(slot);
+        if there { self.connections().get(place) } else { None }
     }
     #[inline]
     fn get_mut(&mut self, slot: usize) -> Option<&mut Connection> {
-        let (place, there) = self.place(slot);
-        let held = self.held.as_mut().filter(|_| there)?;
+        let (place, there) = self.dense_index(slot);
+        let held = self.connections.as_mut().filter(|_| there)?;
         if !held.is_unique() {
             copy(held);
         }
         Arc::get_mut(held)?.get_mut(place)
     }
     fn insert(&mut self, slot: usize, connection: Connection) {
-        let (place, there) = self.place(slot);
+        let (place, there) = self.dense_index(slot);
         assert!(!there, "connection numbers are used once");
         self.set_occupied(self.occupied | 1 << slot);
-        let (before, after) = self.held().split_at(place);
+        let (before, after) = self.connections().split_at(place);
         let held: Vec<Connection> =
             before.iter().cloned().chain([connection]).chain(after.iter().cloned()).collect();
-        self.held = Some(held.into());
+        self.connections = Some(held.into());
     }
     fn remove(&mut self, slot: usize) {
-        let (place, there) = self.place(slot);
+        let (place, there) = self.dense_index(slot);
         if !there {
             return;
         }
         self.set_occupied(self.occupied & !(1 << slot));
-        let (before, rest) = self.held().split_at(place);
+        let (before, rest) = self.connections().split_at(place);
         let held: Vec<Connection> = before.iter().chain(&rest[1..]).cloned().collect();
-        self.held = if held.is_empty() { None } else { Some(held.into()) };
+        self.connections = if held.is_empty() { None } else { Some(held.into()) };
     }
     /// The connections with their slots, in ascending order.
     fn iter(&self) -> impl Iterator<Item = (usize, &Connection)> {
-        (0..PAGE).filter(|slot| self.occupied >> slot & 1 == 1).zip(self.held())
+        (0..PAGE).filter(|slot| self.occupied >> slot & 1 == 1).zip(self.connections())
     }
 }
 
@@ -148,7 +148,7 @@ struct PageBlock {
     pages: Arc<[Page; PAGES]>,
     /// The number of packets that each opener has received, capped at what `nagle` needs. Stored apart so that counting
     /// does not copy a page.
-    answers: Option<Arc<[u8; PAGE * PAGES]>>,
+    received_counts: Option<Arc<[u8; PAGE * PAGES]>>,
 }
 
 /// All connections, by number.
@@ -179,15 +179,15 @@ impl Connections {
     }
     /// The capped number of packets that the opener of a connection has received.
     #[inline]
-    pub(in crate::sim) fn answers(&self, conn: ConnId) -> u8 {
+    pub(in crate::sim) fn received_count(&self, conn: ConnId) -> u8 {
         let (block, page, slot) = locate(conn);
-        let answers = self.blocks.get(block).and_then(|own| own.as_ref()?.answers.as_ref());
+        let answers = self.blocks.get(block).and_then(|own| own.as_ref()?.received_counts.as_ref());
         answers.map_or(0, |answers| answers[page * PAGE + slot])
     }
-    pub(in crate::sim) fn count_answer(&mut self, conn: ConnId) {
+    pub(in crate::sim) fn count_received(&mut self, conn: ConnId) {
         let (block, page, slot) = locate(conn);
         if let Some(Some(block)) = self.blocks.get_mut(block) {
-            let answers = block.answers.get_or_insert_with(|| Arc::new([0; PAGE * PAGES]));
+            let answers = block.received_counts.get_or_insert_with(|| Arc::new([0; PAGE * PAGES]));
             Arc::make_mut(answers)[page * PAGE + slot] += 1;
         }
     }
@@ -203,7 +203,7 @@ impl Connections {
             let page = self.page_mut(block, page);
             if page.occupied == 0 {
                 page.set_occupied(run.iter().fold(0, |all, (conn, _)| all | 1 << locate(*conn).2));
-                page.held = Some(run.iter().map(|(_, connection)| connection.clone()).collect());
+                page.connections = Some(run.iter().map(|(_, connection)| connection.clone()).collect());
             } else {
                 run.iter().for_each(|(conn, own)| page.insert(locate(*conn).2, own.clone()));
             }
@@ -225,12 +225,12 @@ impl Connections {
         }
     }
     /// Allocates the ID of a connection that the world opens for a client.
-    pub(in crate::sim) fn fresh(&mut self) -> ConnId {
+    pub(in crate::sim) fn allocate_id(&mut self) -> ConnId {
         self.next += 1;
         ConnId((self.next - 1) << 1)
     }
     /// The endpoints whose owner satisfies `pick`, ordered by connection number.
-    pub(in crate::sim) fn ends(&self, mut pick: impl FnMut(End) -> bool) -> Vec<ConnId> {
+    pub(in crate::sim) fn ends(&self, mut pick: impl FnMut(EndpointOwner) -> bool) -> Vec<ConnId> {
         let mut found = Vec::new();
         for (conn, connection) in self.iter() {
             for (side, &end) in connection.ends.iter().enumerate() {

@@ -7,11 +7,11 @@
 //! Images and volumes are not handled here. Creation and health checks are in `up`, removal is in `removal`.
 
 use super::World;
-use super::connection::End;
-use super::entry::{Cause, EntryKind, Life, Log, Trace, Who};
+use super::connection::EndpointOwner;
+use super::entry::{Cause, EntryKind, ContainerEvent, Log, Trace, EntrySource};
 use super::event_queue::Event;
 use super::ids::{EntryId, Pid};
-use super::link_restore::{READING_US, STARTING_US};
+use super::link_restore::{LOADING_US, STARTING_US};
 use super::runtime::{Runtime, RuntimeState};
 use slotlab_common::model::action::Place;
 use slotlab_common::model::spec::{ContainerIx, Program, Restart};
@@ -19,13 +19,13 @@ use crate::node::io::Input;
 use slotlab_common::primitives::Millis;
 
 const FIRST_BACKOFF_MS: u64 = 100;
-const LONGEST_BACKOFF_MS: u64 = 60_000;
+const MAX_BACKOFF_MS: u64 = 60_000;
 /// After running this long, a container's restart back-off is reset.
 const BACKOFF_RESET_AFTER: Millis = Millis(10_000);
 /// How long `docker stop` waits after `SIGTERM` before it sends `SIGKILL`.
 const STOP_TIMEOUT: Millis = Millis(10_000);
 /// The exit code of a process that SIGKILL ended.
-pub(in crate::sim) const KILLED: i32 = 137;
+pub(in crate::sim) const SIGKILL_EXIT_CODE: i32 = 137;
 
 impl World {
     pub(in crate::sim) fn runtime(&self, ix: ContainerIx) -> &Runtime {
@@ -34,13 +34,13 @@ impl World {
     pub(in crate::sim) fn runtime_mut(&mut self, ix: ContainerIx) -> &mut Runtime {
         &mut self.containers[usize::from(ix.0)]
     }
-    pub(in crate::sim) fn life_entry(
+    pub(in crate::sim) fn log_container_event(
         &mut self,
         ix: ContainerIx,
-        life: Life,
+        life: ContainerEvent,
         trace: &mut Trace<'_>,
     ) -> EntryId {
-        self.note(Who::Container(ix), EntryKind::Life(life), trace)
+        self.log_entry(EntrySource::Container(ix), EntryKind::Container(life), trace)
     }
 
     pub(in crate::sim) fn namespace_owner(&self, ix: ContainerIx) -> Option<ContainerIx> {
@@ -61,9 +61,9 @@ impl World {
     }
 
     pub(in crate::sim) fn start(&mut self, ix: ContainerIx, trace: &mut Trace<'_>) {
-        let plain = self.spec.is_plain();
+        let plain = self.spec.is_host_only();
         self.runtime_mut(ix).incarnation += 1;
-        let together = self.was_up_before(ix);
+        let together = self.was_already_running(ix);
         let runtime = self.runtime_mut(ix);
         runtime.state = RuntimeState::Starting;
         runtime.stopped = false;
@@ -76,7 +76,7 @@ impl World {
         };
         let pid = runtime.pid(ix);
         if !plain {
-            self.life_entry(ix, Life::Starting, trace);
+            self.log_container_event(ix, ContainerEvent::Starting, trace);
         }
         self.event_queue.add(self.now.plus_micros(delay), Event::Started(pid));
     }
@@ -89,7 +89,7 @@ impl World {
             return;
         }
         if let Err(refused) = self.join_network(ix) {
-            self.life_entry(ix, refused, &mut Trace::of(None, log));
+            self.log_container_event(ix, refused, &mut Trace::of(None, log));
             self.runtime_mut(ix).state = RuntimeState::Exited(128);
             return;
         }
@@ -100,32 +100,32 @@ impl World {
         }
         let now = self.now;
         self.runtime_mut(ix).started_at = now;
-        self.life_entry(ix, Life::Started, &mut Trace::of(None, log));
-        self.plan_dependents(ix);
-        self.plan_health_check(pid);
+        self.log_container_event(ix, ContainerEvent::Started, &mut Trace::of(None, log));
+        self.schedule_dependents(ix);
+        self.schedule_health_check(pid);
         match self.spec.containers[usize::from(ix.0)].program.clone() {
             Program::Server(_) => {
-                let together = self.was_up_before(ix);
+                let together = self.was_already_running(ix);
                 let runtime = self.runtime_mut(ix);
                 runtime.state = RuntimeState::Loading;
-                let reading = if together { READING_US } else { 4000 + runtime.rng.below(8000) };
+                let reading = if together { LOADING_US } else { 4000 + runtime.rng.below(8000) };
                 self.event_queue.add(self.now.plus_micros(reading), Event::Ready(pid));
             }
             Program::Cli { sleep, .. } => {
                 self.runtime_mut(ix).state = RuntimeState::Idle;
-                self.event_queue.add(self.now + sleep, Event::JobStarts(pid));
+                self.event_queue.add(self.now + sleep, Event::StartJob(pid));
             }
             Program::Shell(_) => {
                 self.runtime_mut(ix).state = RuntimeState::Idle;
-                self.event_queue.add(self.now.plus_micros(1000), Event::JobStarts(pid));
+                self.event_queue.add(self.now.plus_micros(1000), Event::StartJob(pid));
             }
             Program::Other { .. } => self.runtime_mut(ix).state = RuntimeState::Idle,
         }
-        self.start_inside(ix, log);
+        self.start_inner_programs(ix, log);
     }
 
     /// Starts the container's `redis-cli` or shell command. The container exits when it does.
-    pub(in crate::sim) fn job_starts(&mut self, pid: Pid, log: &mut dyn Log) {
+    pub(in crate::sim) fn start_container_job(&mut self, pid: Pid, log: &mut dyn Log) {
         let ix = pid.ix;
         if self.runtime(ix).incarnation != pid.incarnation || !self.runtime(ix).is_up() {
             return;
@@ -158,11 +158,11 @@ impl World {
         if code == 0 && self.procedure().is_some() && !self.runtime(ix).stopped {
             self.check_shutdown(ix);
         }
-        self.end_inside(ix, exited, log);
+        self.end_inner_programs(ix, exited, log);
         self.end_clients_in(Place::Container(ix), log);
         self.tear_down_namespace(ix, exited, log);
         self.apply_restart_policy(ix, code, exited, log);
-        self.plan_dependents(ix);
+        self.schedule_dependents(ix);
     }
 
     /// Sends `SIGKILL` to only the server, as if another process were the container's main one. The container's network
@@ -174,7 +174,7 @@ impl World {
         log: &mut dyn Log,
     ) {
         let pid = self.pid(ix);
-        self.end_process(pid, KILLED, Some(because), log);
+        self.end_process(pid, SIGKILL_EXIT_CODE, Some(because), log);
     }
 
     pub(in crate::sim) fn end_process(
@@ -196,9 +196,9 @@ impl World {
             process.inbox.unread().for_each(|conn| self.end_with_reset(conn));
         }
         let cause = because.map(Cause::Entry);
-        let exited = self.life_entry(ix, Life::Exited(code), &mut Trace::of(cause, log));
+        let exited = self.log_container_event(ix, ContainerEvent::Exited(code), &mut Trace::of(cause, log));
         self.network.listeners.retain(|_, (listener, _)| *listener != ix);
-        for conn in self.connections.ends(|end| end == End::Process(pid)) {
+        for conn in self.connections.ends(|end| end == EndpointOwner::Process(pid)) {
             self.close(conn, Some(exited), log);
         }
         if let RuntimeState::Job(client) = before {
@@ -225,7 +225,7 @@ impl World {
             let other = ContainerIx(n as u16);
             let shares = self.spec.containers[n].namespace == namespace && other != ix;
             if shares && self.containers[n].is_up() {
-                self.life_entry(other, Life::LostItsNetwork, &mut Trace::after(exited, log));
+                self.log_container_event(other, ContainerEvent::NetworkLost, &mut Trace::after(exited, log));
             }
         }
     }
@@ -241,27 +241,27 @@ impl World {
         let now = self.now;
         let runtime = self.runtime_mut(ix);
         if let Some(volumes) = runtime.removing.take() {
-            return self.removed(ix, volumes, exited, log);
+            return self.finish_removal(ix, volumes, exited, log);
         }
         if std::mem::take(&mut runtime.restarting) {
             return self.start(ix, &mut Trace::after(exited, log));
         }
         if runtime.started_at + BACKOFF_RESET_AFTER <= now {
-            runtime.failures = 0;
+            runtime.restart_count = 0;
         }
         let again = !runtime.stopped
             && match policy {
                 Restart::No => false,
                 Restart::Always | Restart::UnlessStopped => true,
                 Restart::OnFailure(0) => code != 0,
-                Restart::OnFailure(most) => code != 0 && runtime.failures < most,
+                Restart::OnFailure(most) => code != 0 && runtime.restart_count < most,
             };
         if again {
-            let in_ms = (FIRST_BACKOFF_MS << runtime.failures.min(10)).min(LONGEST_BACKOFF_MS);
-            runtime.failures += 1;
+            let in_ms = (FIRST_BACKOFF_MS << runtime.restart_count.min(10)).min(MAX_BACKOFF_MS);
+            runtime.restart_count += 1;
             runtime.state = RuntimeState::Starting;
             let pid = runtime.pid(ix);
-            self.life_entry(ix, Life::RestartPlanned { in_ms }, &mut Trace::after(exited, log));
+            self.log_container_event(ix, ContainerEvent::RestartPlanned { in_ms }, &mut Trace::after(exited, log));
             self.event_queue.add(self.now + Millis(in_ms), Event::Start(pid));
         }
     }
@@ -279,10 +279,10 @@ impl World {
         let pid = runtime.pid(ix);
         if let RuntimeState::Starting | RuntimeState::Created = runtime.state {
             runtime.incarnation += 1;
-            runtime.state = RuntimeState::Exited(KILLED);
+            runtime.state = RuntimeState::Exited(SIGKILL_EXIT_CODE);
             return;
         }
-        self.process_ended(pid, KILLED, Some(because), log);
+        self.process_ended(pid, SIGKILL_EXIT_CODE, Some(because), log);
     }
 
     /// SIGTERM; with `then_kill`, SIGKILL ten seconds later.
@@ -323,6 +323,6 @@ impl World {
     }
 
     pub(in crate::sim) fn kill_stopped(&mut self, pid: Pid, log: &mut dyn Log) {
-        self.process_ended(pid, KILLED, None, log);
+        self.process_ended(pid, SIGKILL_EXIT_CODE, None, log);
     }
 }

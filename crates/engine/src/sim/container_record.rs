@@ -2,7 +2,7 @@
 //! on it.
 
 use super::World;
-use super::entry::{Entry, EntryKind, Life, Who};
+use super::entry::{Entry, EntryKind, ContainerEvent, EntrySource};
 use slotlab_common::model::action::Place;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Time;
@@ -20,7 +20,7 @@ pub(in crate::sim) struct ContainerRecord {
     /// When it last exited, and its exit code.
     pub(in crate::sim) exited: Option<(Time, i32)>,
     /// Why its last start failed.
-    pub(in crate::sim) refusal: Option<Life>,
+    pub(in crate::sim) start_failure: Option<ContainerEvent>,
     /// Whether older output was dropped.
     pub(in crate::sim) is_truncated: bool,
     output: Vec<Arc<Vec<Entry>>>,
@@ -46,7 +46,7 @@ impl ContainerRecord {
         for entry in self.output.iter().flat_map(|chunk| chunk.iter()) {
             match &entry.kind {
                 EntryKind::Logged(line) => lines
-                    .extend(line.shown(entry.at).lines().map(|line| (entry.at, line.to_owned()))),
+                    .extend(line.format(entry.at).lines().map(|line| (entry.at, line.to_owned()))),
                 EntryKind::Output(output) => open += &String::from_utf8_lossy(&output.bytes),
                 _ => {}
             }
@@ -70,29 +70,29 @@ impl World {
     /// Updates the affected container's record from a log entry.
     pub(in crate::sim) fn record(&mut self, entry: &Entry) {
         match (&entry.kind, entry.source) {
-            (EntryKind::Logged(_), Who::Container(ix)) => self.record_output(ix, entry),
-            (EntryKind::Output(_), Who::Client(client)) => {
+            (EntryKind::Logged(_), EntrySource::Container(ix)) => self.record_output(ix, entry),
+            (EntryKind::Output(_), EntrySource::Client(client)) => {
                 if let Some(ix) = self.clients.owner(client) {
                     self.record_output(ix, entry);
                 }
             }
-            (EntryKind::Life(life), Who::Container(ix)) => {
+            (EntryKind::Container(life), EntrySource::Container(ix)) => {
                 let record = Arc::make_mut(&mut self.runtime_mut(ix).record);
                 match life {
-                    Life::Created => {
+                    ContainerEvent::Created => {
                         *record = ContainerRecord {
                             created: Some(entry.at),
                             ..ContainerRecord::default()
                         }
                     }
-                    Life::Exited(_) | Life::PowerLost => {
+                    ContainerEvent::Exited(_) | ContainerEvent::PowerLost => {
                         record.exited = life.exit_code().map(|code| (entry.at, code))
                     }
-                    Life::Starting => record.refusal = None,
-                    Life::NoNetworkToJoin | Life::AddressInUse | Life::PortAllocated { .. } => {
-                        record.refusal = Some(*life)
+                    ContainerEvent::Starting => record.start_failure = None,
+                    ContainerEvent::NoNetworkToJoin | ContainerEvent::AddressInUse | ContainerEvent::PortAllocated { .. } => {
+                        record.start_failure = Some(*life)
                     }
-                    Life::Removed => self.forget_shell(Place::Container(ix)),
+                    ContainerEvent::Removed => self.forget_shell(Place::Container(ix)),
                     _ => {}
                 }
             }
@@ -101,7 +101,7 @@ impl World {
     }
 
     fn record_output(&mut self, ix: ContainerIx, entry: &Entry) {
-        let container = self.spec.container(ix).and_then(|own| own.inside).unwrap_or(ix);
+        let container = self.spec.container(ix).and_then(|own| own.parent).unwrap_or(ix);
         Arc::make_mut(&mut self.runtime_mut(container).record).push(entry);
     }
 }

@@ -6,12 +6,12 @@
 
 use super::World;
 use super::client::ClientEvent;
-use super::connection::{Connection, End, Phase, side};
+use super::connection::{Connection, EndpointOwner, Phase, side};
 use super::entry::{Cause, Log, PacketEvent, PacketKind, Trace};
 use super::ids::{EntryId, PacketId, Pid};
 use super::packet::{Packet, Payload};
 use super::runtime::Mode;
-use slotlab_common::model::spec::Wait;
+use slotlab_common::model::spec::RandomDelay;
 use slotlab_common::model::stream::ClientData;
 use crate::node::io::{ConnId, Input};
 use slotlab_common::primitives::Time;
@@ -26,21 +26,21 @@ impl World {
             return self.event_queue.add_arrival(packet.arrives_at, slot);
         }
         let is_of_the_bus = matches!(packet.payload, Payload::Bus(_));
-        if log.wants_packets() || self.network.arrived.is_some() {
+        if log.wants_packets() || self.network.recent_packets.is_some() {
             self.report_arrival(slot, log);
         }
         if !is_of_the_bus {
             return self.deliver_other(slot, log);
         }
         let Some(packet) = self.network.packets.take(slot) else { return };
-        let Packet { id, to, sent_at, payload, because, .. } = packet;
+        let Packet { id, to, sent_at, payload, caused_by, .. } = packet;
         let Payload::Bus(message) = payload else { unreachable!("it is of the bus") };
         let kind = PacketKind::Bus(message.kind());
-        let Some((holder, cause)) = self.reach_end(to, (id, kind, sent_at, because), log) else {
+        let Some((holder, cause)) = self.register_arrival(to, (id, kind, sent_at, caused_by), log) else {
             return;
         };
         let mut trace = Trace::of(Some(cause), log);
-        match self.reader(holder) {
+        match self.reading_process(holder) {
             Some(pid) => self.step_packet(pid, to, message, &mut trace),
             None => self.deliver_to_endpoint(to, Payload::Bus(message), &mut trace),
         }
@@ -51,9 +51,9 @@ impl World {
     #[inline(never)]
     fn deliver_other(&mut self, slot: u32, log: &mut dyn Log) {
         let Some(packet) = self.network.packets.take(slot) else { return };
-        let Packet { id, to, sent_at, payload, because, .. } = packet;
-        if let Some((_, cause)) = self.reach_end(to, (id, payload.kind(), sent_at, because), log) {
-            self.arrive(to, payload, because, &mut Trace::of(Some(cause), log));
+        let Packet { id, to, sent_at, payload, caused_by, .. } = packet;
+        if let Some((_, cause)) = self.register_arrival(to, (id, payload.kind(), sent_at, caused_by), log) {
+            self.arrive(to, payload, caused_by, &mut Trace::of(Some(cause), log));
             self.may_have_room(to);
         }
     }
@@ -61,19 +61,19 @@ impl World {
     /// Registers a packet's arrival at the endpoint `to`. Returns the endpoint's owner and the cause for resulting log
     /// entries, or `None` if the connection is gone.
     #[inline(always)]
-    fn reach_end(
+    fn register_arrival(
         &mut self,
         to: ConnId,
         (packet, kind, sent_at, because): (PacketId, PacketKind, Time, Option<EntryId>),
         log: &mut dyn Log,
-    ) -> Option<(End, Cause)> {
+    ) -> Option<(EndpointOwner, Cause)> {
         let Some(connection) = self.connections.get(to) else {
             self.may_have_room(to);
             return None;
         };
         let (holder, from) = (connection.ends[side(to)], connection.places[1 - side(to)]);
         if connection.is_nagled(to.other()) {
-            self.answered(to, sent_at, log);
+            self.on_opener_received(to, sent_at, log);
         }
         Some((holder, Cause::Packet { packet, kind, from, sent_at, because }))
     }
@@ -85,15 +85,15 @@ impl World {
         if log.wants_packets() {
             log.packet(self.now, PacketEvent::Delivered(&note, packet.payload.message()));
         }
-        self.network.remember(&note);
+        self.network.record_packet(&note);
     }
 
     /// The process that owns an endpoint, if it reads arriving data immediately, with no need for buffering.
     #[inline]
-    fn reader(&mut self, holder: End) -> Option<Pid> {
-        let End::Process(pid) = holder else { return None };
+    fn reading_process(&mut self, holder: EndpointOwner) -> Option<Pid> {
+        let EndpointOwner::Process(pid) = holder else { return None };
         let is_live = self.process_mut(pid)?.mode == Mode::Live;
-        (is_live && self.spec.wake_up == Wait::none()).then_some(pid)
+        (is_live && self.spec.wake_up_delay == RandomDelay::none()).then_some(pid)
     }
 
     /// Handles a packet in the receiving kernel: performs handshake steps, and passes anything else on.
@@ -124,12 +124,12 @@ impl World {
 
     fn syn_arrived(&mut self, to: ConnId, because: Option<EntryId>, log: &mut dyn Log) {
         let Some(connection) = self.connections.get(to) else { return };
-        let Some((ix, _)) = self.listener(connection.namespaces[1], connection.at) else {
+        let Some((ix, _)) = self.listener(connection.namespaces[1], connection.acceptor_addr) else {
             return self.transmit(to.other(), Payload::Reset, because, log);
         };
         let pid = self.pid(ix);
         if let Some(connection) = self.connections.get_mut(to) {
-            connection.ends[1] = End::Process(pid);
+            connection.ends[1] = EndpointOwner::Process(pid);
             connection.places[1] = crate::sim::Place::Container(ix);
         }
         self.transmit(to.other(), Payload::SynAck, because, log);
@@ -144,13 +144,13 @@ impl World {
     ) {
         let Some(connection) = self.connections.get(conn) else { return };
         let opener = connection.ends[0];
-        self.forget_connection(conn);
+        self.remove_connection(conn);
         match opener {
-            End::Nobody => {}
-            End::Client(client) => {
+            EndpointOwner::Unowned => {}
+            EndpointOwner::Client(client) => {
                 self.handle_client_event(client, conn, ClientEvent::Failed(why), trace)
             }
-            End::Process(pid) => {
+            EndpointOwner::Process(pid) => {
                 self.send_input(pid, Input::ConnectFailed { conn, why }, trace);
             }
         }
@@ -165,8 +165,8 @@ impl World {
     ) {
         let Some(connection) = self.connections.get(to) else { return };
         match connection.ends[side(to)] {
-            End::Nobody => self.deliver_to_closed_endpoint(to, &payload, trace.log),
-            End::Client(client) => {
+            EndpointOwner::Unowned => self.deliver_to_closed_endpoint(to, &payload, trace.log),
+            EndpointOwner::Client(client) => {
                 if matches!(payload, Payload::Reset) {
                     self.end_with_reset(to);
                 }
@@ -180,22 +180,22 @@ impl World {
                         ClientData::Request(_) | ClientData::Bytes(_) => return,
                     },
                     Payload::Fin | Payload::Reset => {
-                        self.leave(to);
+                        self.close_without_fin(to);
                         ClientEvent::Closed
                     }
                     Payload::Bus(_) | Payload::Syn | Payload::Ack => return,
                 };
                 self.handle_client_event(client, to, event, trace);
             }
-            End::Process(pid) => self.receive(pid, to, payload, trace),
+            EndpointOwner::Process(pid) => self.receive(pid, to, payload, trace),
         }
     }
 
     fn deliver_to_closed_endpoint(&mut self, to: ConnId, payload: &Payload, log: &mut dyn Log) {
         let ended = matches!(payload, Payload::Fin | Payload::Reset);
         let other = self.connections.get(to).map(|c| c.ends[1 - side(to)]);
-        if ended || other == Some(End::Nobody) {
-            self.forget_connection(to);
+        if ended || other == Some(EndpointOwner::Unowned) {
+            self.remove_connection(to);
         } else {
             self.transmit(to.other(), Payload::Reset, None, log);
         }
@@ -206,7 +206,7 @@ impl World {
         &mut self,
         to: ConnId,
         payload: Payload,
-        mine: End,
+        mine: EndpointOwner,
     ) -> Option<Input> {
         let connection = self.connections.get(to)?;
         if connection.ends[side(to)] != mine {
@@ -214,14 +214,14 @@ impl World {
         }
         match payload {
             Payload::SynAck => {
-                let local = SocketAddr::V4(connection.local);
+                let local = SocketAddr::V4(connection.opener_addr);
                 Some(Input::Connected { conn: to, local })
             }
             Payload::Ack => Some(accepted(to, connection)),
             Payload::Bus(message) => Some(Input::Bus { conn: to, message }),
             Payload::Client(data) => Some(Input::Client { conn: to, data: *data }),
             Payload::Fin | Payload::Reset => {
-                self.leave(to);
+                self.close_without_fin(to);
                 Some(Input::Closed { conn: to })
             }
             Payload::Syn => None,
@@ -233,7 +233,7 @@ fn accepted(conn: ConnId, connection: &Connection) -> Input {
     Input::Accepted {
         conn,
         port: connection.port,
-        peer: SocketAddr::V4(connection.seen),
-        local: SocketAddr::V4(connection.at),
+        peer: SocketAddr::V4(connection.peer_addr),
+        local: SocketAddr::V4(connection.acceptor_addr),
     }
 }

@@ -2,7 +2,7 @@
 //!
 //! Invariant: containers, namespaces and networks keep their indices, and a server's entry stays a server's.
 
-use super::network::{NamespaceState, configured, holders};
+use super::network::{NamespaceState, servers_by_port, build_address_index};
 use super::runtime::{Runtime, RuntimeState};
 use super::{CONTAINERS_STREAM, World};
 use slotlab_client_tools::compose::gaps::visible_variables;
@@ -46,20 +46,20 @@ fn is_same_program(old: &Program, new: &Program) -> bool {
 
 impl World {
     /// The existing container with the same name as container `ix` of `new`, unless it was removed.
-    pub(in crate::sim) fn deployed(&self, new: &Spec, ix: ContainerIx) -> Option<ContainerIx> {
+    pub(in crate::sim) fn find_deployed(&self, new: &Spec, ix: ContainerIx) -> Option<ContainerIx> {
         let old = named(&self.spec, &new.container(ix)?.name)?;
         (!matches!(self.runtime(old).state, RuntimeState::Absent)).then_some(old)
     }
 
     /// Whether container `ix` of `new` differs from the existing container of the same name.
     pub(in crate::sim) fn is_outdated(&self, new: &Spec, ix: ContainerIx) -> bool {
-        let Some(old_ix) = self.deployed(new, ix) else { return false };
+        let Some(old_ix) = self.find_deployed(new, ix) else { return false };
         let (old, own) =
             (&self.spec.containers[usize::from(old_ix.0)], &new.containers[usize::from(ix.0)]);
         let beside = |spec: &'_ Spec, ix| -> Vec<Program> {
             spec.containers
                 .iter()
-                .filter(|own| own.inside == Some(ix))
+                .filter(|own| own.parent == Some(ix))
                 .map(|own| own.program.clone())
                 .collect()
         };
@@ -97,12 +97,12 @@ impl World {
         if spec.namespaces.len() == usize::from(self.network.host.0) {
             spec.namespaces.push(Namespace::host());
         }
-        let is_idle = |ix: &ContainerIx| self.deployed(new, *ix).is_none_or(|old| !self.is_up(old));
+        let is_idle = |ix: &ContainerIx| self.find_deployed(new, *ix).is_none_or(|old| !self.is_up(old));
         let mut defined: Vec<ContainerIx> = chosen.iter().copied().filter(is_idle).collect();
         let inner = (0..)
             .map(ContainerIx)
             .zip(&new.containers)
-            .filter(|(_, own)| own.inside.is_some_and(|ix| defined.contains(&ix)));
+            .filter(|(_, own)| own.parent.is_some_and(|ix| defined.contains(&ix)));
         defined.extend(inner.map(|(ix, _)| ix).collect::<Vec<_>>());
         let places: Vec<ContainerIx> =
             defined.iter().map(|&ix| reserve(&mut spec, new, ix)).collect();
@@ -115,12 +115,12 @@ impl World {
                 }
             }
         }
-        spec.host.extend(new.host.iter().filter(|ip| !self.spec.host.contains(ip)));
+        spec.host_addresses.extend(new.host_addresses.iter().filter(|ip| !self.spec.host_addresses.contains(ip)));
         self.replace_spec(spec);
         for place in places {
             Arc::make_mut(&mut self.address_changes).remove(&place);
             let Some(server) = self.server(place).cloned() else { continue };
-            if let Some(text) = server.nodes_conf.filter(|_| !self.runtime(place).lost_its_id) {
+            if let Some(text) = server.nodes_conf.filter(|_| !self.runtime(place).has_lost_id) {
                 self.disks
                     .entry(server.disk)
                     .or_insert(Disk { nodes_conf: Some(text.into()), ..Disk::default() });
@@ -135,16 +135,16 @@ impl World {
         for ix in self.containers.len()..spec.containers.len() {
             let mut runtime = Runtime::new(Rng::new(self.seed, CONTAINERS_STREAM + ix as u64));
             // Treat it like a removed container, so that it is created and started individually.
-            runtime.forget();
+            runtime.reset();
             self.containers.push(runtime);
         }
         self.network
             .namespaces
             .resize(spec.namespaces.len() + 1, NamespaceState { generation: 0, up: false });
-        (self.network.holders, self.network.configured) =
-            (Arc::new(holders(&spec)), Arc::new(configured(&spec)));
+        (self.network.address_index, self.network.servers_by_port) =
+            (Arc::new(build_address_index(&spec)), Arc::new(servers_by_port(&spec)));
         self.spec = Arc::new(spec);
-        self.service_revision += 1;
+        self.availability_revision += 1;
         self.spec_revision += 1;
     }
 
@@ -159,8 +159,8 @@ fn reserve(spec: &mut Spec, new: &Spec, ix: ContainerIx) -> ContainerIx {
     let own = &new.containers[usize::from(ix.0)];
     if let Some(place) = named(spec, &own.name) {
         // Detach its additional programs. They are redefined if the new spec still has them.
-        for inner in spec.containers.iter_mut().filter(|inner| inner.inside == Some(place)) {
-            inner.inside = None;
+        for inner in spec.containers.iter_mut().filter(|inner| inner.parent == Some(place)) {
+            inner.parent = None;
         }
         let old = &mut spec.containers[usize::from(place.0)];
         if is_server(old) == is_server(own) {
@@ -186,11 +186,11 @@ fn define(spec: &mut Spec, new: &Spec, own: &Container, place: ContainerIx, host
     let depends_on = own
         .depends_on
         .iter()
-        .filter_map(|it| Some(Dependency { on: here(spec, it.on)?, ..*it }))
+        .filter_map(|it| Some(Dependency { container: here(spec, it.container)?, ..*it }))
         .collect();
-    let inside = own.inside.and_then(|ix| here(spec, ix));
+    let parent = own.parent.and_then(|ix| here(spec, ix));
     let mut container =
-        Container { namespace: home, depends_on, inside, down: false, ..own.clone() };
+        Container { namespace: home, depends_on, parent, starts_stopped: false, ..own.clone() };
     if let Program::Server(server) = &mut container.program {
         let is_taken =
             |id| spec.servers().any(|(ix, other)| ix != place && other.node_id == Some(id));
@@ -219,8 +219,8 @@ fn define_namespace(
         NetworkIx(place as u16)
     };
     let addresses = space.addresses.iter().map(|&(ix, ip)| (network(ix), ip)).collect();
-    let drawn = space.drawn.iter().map(|&ix| network(ix)).collect();
-    let space = Namespace { owner: Some(owner), addresses, drawn, ..space.clone() };
+    let dynamic_networks = space.dynamic_networks.iter().map(|&ix| network(ix)).collect();
+    let space = Namespace { owner: Some(owner), addresses, dynamic_networks, ..space.clone() };
     let place = spec
         .namespaces
         .iter()

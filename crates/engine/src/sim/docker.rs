@@ -10,9 +10,9 @@
 use slotlab_client_tools::compose::print::{self, RowProgress, UpRow};
 use slotlab_common::model::Spec;
 use slotlab_common::model::action::Action;
-use slotlab_common::model::spec::{Container, ContainerIx, Until};
+use slotlab_common::model::spec::{Container, ContainerIx, DependencyCondition};
 use slotlab_common::primitives::Time;
-use crate::sim::entry::{Entry, EntryKind, Life, Who};
+use crate::sim::entry::{Entry, EntryKind, ContainerEvent, EntrySource};
 
 /// The state of one container's task in Compose's progress table.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -34,7 +34,7 @@ pub struct ComposeUp {
     /// Which containers have been started, even if they have exited since.
     started: Vec<bool>,
     start: Time,
-    over: Option<Time>,
+    ended_at: Option<Time>,
     error: Option<String>,
 }
 
@@ -46,17 +46,17 @@ impl ComposeUp {
     pub fn new(spec: &Spec) -> ComposeUp {
         let mut up = ComposeUp {
             tasks: vec![Task::Pending; spec.containers.len()],
-            started: spec.containers.iter().map(|own| own.inside.is_some()).collect(),
+            started: spec.containers.iter().map(|own| own.parent.is_some()).collect(),
             start: spec.start,
-            over: None,
+            ended_at: None,
             error: None,
         };
         up.begin(0, spec.start.plus_micros(NETWORKS_US));
         up
     }
     /// When compose ended, if it has.
-    pub fn over(&self) -> Option<Time> {
-        self.over
+    pub fn ended_at(&self) -> Option<Time> {
+        self.ended_at
     }
     /// The final error message, if Compose failed.
     pub fn error(&self) -> Option<&str> {
@@ -65,51 +65,51 @@ impl ComposeUp {
 
     /// Updates the progress from a log entry. Returns false if the entry is irrelevant to Compose.
     pub fn handle_entry(&mut self, spec: &Spec, entry: &Entry) -> bool {
-        if self.over.is_some() {
+        if self.ended_at.is_some() {
             return false;
         }
         let heard = match (&entry.kind, entry.source) {
-            (EntryKind::Life(life), Who::Container(ix)) => {
-                self.handle_life_event(spec, ix, *life, entry.at)
+            (EntryKind::Container(life), EntrySource::Container(ix)) => {
+                self.handle_container_event(spec, ix, *life, entry.at)
             }
             (EntryKind::Action(action), _) => self.handle_action(action, entry.at),
             _ => false,
         };
         if self.started.iter().all(|&started| started) {
-            self.over = Some(entry.at);
+            self.ended_at = Some(entry.at);
         }
         heard
     }
 
-    fn handle_life_event(&mut self, spec: &Spec, ix: ContainerIx, life: Life, at: Time) -> bool {
+    fn handle_container_event(&mut self, spec: &Spec, ix: ContainerIx, life: ContainerEvent, at: Time) -> bool {
         let n = usize::from(ix.0);
         if self.tasks.len() <= n {
             return false;
         }
         match life {
-            Life::Created => {
-                self.done(n, at, "Created");
+            ContainerEvent::Created => {
+                self.set_done(n, at, "Created");
                 self.begin(n + 1, at);
             }
-            Life::Starting if !self.started[n] => {
+            ContainerEvent::Starting if !self.started[n] => {
                 self.release_dependencies(spec, n, at);
-                self.work(n, at, "Starting");
+                self.set_working(n, at, "Starting");
             }
-            Life::Started if !self.started[n] => {
+            ContainerEvent::Started if !self.started[n] => {
                 self.started[n] = true;
-                self.done(n, at, "Started");
+                self.set_done(n, at, "Started");
                 self.wait_for_dependencies(spec, ix, at);
             }
-            Life::NoNetworkToJoin | Life::AddressInUse | Life::PortAllocated { .. }
+            ContainerEvent::NoNetworkToJoin | ContainerEvent::AddressInUse | ContainerEvent::PortAllocated { .. }
                 if !self.started[n] =>
             {
                 // The row keeps its status, because Compose exits in the middle of the step.
-                self.error = refusal(life);
-                self.over = Some(at);
+                self.error = start_error(life);
+                self.ended_at = Some(at);
             }
             _ if let Some(code) = life.exit_code()
                 && code != 0
-                && is_awaited(spec, ix, |u| u == Until::Completed) =>
+                && is_awaited(spec, ix, |u| u == DependencyCondition::Completed) =>
             {
                 let service = &spec.containers[n].service;
                 let why =
@@ -133,7 +133,7 @@ impl ComposeUp {
             return false;
         };
         self.started[n] = true;
-        self.done(n, at, "Started");
+        self.set_done(n, at, "Started");
         true
     }
 
@@ -141,14 +141,14 @@ impl ComposeUp {
     pub fn rows(&self, spec: &Spec, now: Time) -> Vec<UpRow> {
         let made = NETWORKS_US <= now.micros_since(self.start);
         let network = |name: &str| UpRow {
-            what: format!("Network {name}"),
+            resource: format!("Network {name}"),
             status: if made { "Created" } else { "Creating" }.into(),
             progress: if made { RowProgress::Done } else { RowProgress::Working },
-            ms: now.micros_since(self.start).min(NETWORKS_US) / 1000,
+            elapsed_ms: now.micros_since(self.start).min(NETWORKS_US) / 1000,
         };
         let networks = spec.networks.iter().map(|own| network(&own.name));
         let containers = spec.containers.iter().zip(&self.tasks);
-        let containers = containers.filter(|(own, _)| own.inside.is_none());
+        let containers = containers.filter(|(own, _)| own.parent.is_none());
         networks.chain(containers.filter_map(|(own, task)| row(own, task, now))).collect()
     }
 
@@ -158,11 +158,11 @@ impl ComposeUp {
             *task = Task::Working { since: at, status: "Creating" };
         }
     }
-    fn work(&mut self, n: usize, at: Time, status: &'static str) {
+    fn set_working(&mut self, n: usize, at: Time, status: &'static str) {
         let since = self.since(n).unwrap_or(at);
         self.tasks[n] = Task::Working { since, status };
     }
-    fn done(&mut self, n: usize, at: Time, status: &'static str) {
+    fn set_done(&mut self, n: usize, at: Time, status: &'static str) {
         let since = self.since(n).unwrap_or(at);
         self.tasks[n] = Task::Done { since, until: at, status };
     }
@@ -170,7 +170,7 @@ impl ComposeUp {
         let since = self.since(n).unwrap_or(at);
         self.tasks[n] = Task::Failed { since, until: at, status: why.clone() };
         self.error = Some(why);
-        self.over = Some(at);
+        self.ended_at = Some(at);
     }
     fn since(&self, n: usize) -> Option<Time> {
         match self.tasks[n] {
@@ -184,14 +184,14 @@ impl ComposeUp {
     /// After `ix` has started, marks as `Waiting` the containers that its dependents need to become healthy or to
     /// complete.
     fn wait_for_dependencies(&mut self, spec: &Spec, ix: ContainerIx, at: Time) {
-        let of = |own: &&Container| own.depends_on.iter().any(|dependency| dependency.on == ix);
+        let of = |own: &&Container| own.depends_on.iter().any(|dependency| dependency.container == ix);
         for own in spec.containers.iter().filter(of) {
             let runs = |on: ContainerIx| self.started.get(usize::from(on.0)) == Some(&true);
-            if !own.depends_on.iter().all(|dependency| runs(dependency.on)) {
+            if !own.depends_on.iter().all(|dependency| runs(dependency.container)) {
                 continue;
             }
-            for dependency in own.depends_on.iter().filter(|d| d.until != Until::Started) {
-                self.work(usize::from(dependency.on.0), at, "Waiting");
+            for dependency in own.depends_on.iter().filter(|d| d.condition != DependencyCondition::Started) {
+                self.set_working(usize::from(dependency.container.0), at, "Waiting");
             }
         }
     }
@@ -199,10 +199,10 @@ impl ComposeUp {
     /// Marks the dependencies of container `n` as `Healthy` or `Exited`, since `n` is starting.
     fn release_dependencies(&mut self, spec: &Spec, n: usize, at: Time) {
         for dependency in &spec.containers[n].depends_on {
-            let on = usize::from(dependency.on.0);
-            match (dependency.until, self.tasks.get(on)) {
-                (Until::Healthy { .. }, Some(Task::Working { .. })) => self.done(on, at, "Healthy"),
-                (Until::Completed, Some(Task::Working { .. })) => self.done(on, at, "Exited"),
+            let on = usize::from(dependency.container.0);
+            match (dependency.condition, self.tasks.get(on)) {
+                (DependencyCondition::Healthy { .. }, Some(Task::Working { .. })) => self.set_done(on, at, "Healthy"),
+                (DependencyCondition::Completed, Some(Task::Working { .. })) => self.set_done(on, at, "Exited"),
                 _ => {}
             }
         }
@@ -210,35 +210,35 @@ impl ComposeUp {
 }
 
 /// The Docker daemon's error message if `life` is a failure to start.
-pub fn refusal(life: Life) -> Option<String> {
+pub fn start_error(life: ContainerEvent) -> Option<String> {
     let why = match life {
-        Life::NoNetworkToJoin => "cannot join network of a non running container".into(),
-        Life::AddressInUse => "Address already in use".into(),
-        Life::PortAllocated { port } => format!(
+        ContainerEvent::NoNetworkToJoin => "cannot join network of a non running container".into(),
+        ContainerEvent::AddressInUse => "Address already in use".into(),
+        ContainerEvent::PortAllocated { port } => format!(
             "driver failed programming external connectivity: \
              Bind for 0.0.0.0:{port} failed: port is already allocated"
         ),
-        Life::Created
-        | Life::Starting
-        | Life::Started
-        | Life::Ready
-        | Life::Exited(_)
-        | Life::PowerLost
-        | Life::RestartPlanned { .. }
-        | Life::NewAddressAssigned { .. }
-        | Life::LostItsNetwork
-        | Life::Paused
-        | Life::Resumed
-        | Life::Removed
-        | Life::DiskLost => return None,
+        ContainerEvent::Created
+        | ContainerEvent::Starting
+        | ContainerEvent::Started
+        | ContainerEvent::Ready
+        | ContainerEvent::Exited(_)
+        | ContainerEvent::PowerLost
+        | ContainerEvent::RestartPlanned { .. }
+        | ContainerEvent::NewAddressAssigned { .. }
+        | ContainerEvent::NetworkLost
+        | ContainerEvent::Paused
+        | ContainerEvent::Resumed
+        | ContainerEvent::Removed
+        | ContainerEvent::DiskLost => return None,
     };
     Some(print::daemon_error(&why))
 }
 
-/// Whether any container depends on `ix` with a condition that satisfies `so_far`.
-fn is_awaited(spec: &Spec, ix: ContainerIx, so_far: impl Fn(Until) -> bool) -> bool {
+/// Whether any container depends on `ix` with a condition that satisfies `partial_output`.
+fn is_awaited(spec: &Spec, ix: ContainerIx, so_far: impl Fn(DependencyCondition) -> bool) -> bool {
     let mut dependencies = spec.containers.iter().flat_map(|own| &own.depends_on);
-    dependencies.any(|dependency| dependency.on == ix && so_far(dependency.until))
+    dependencies.any(|dependency| dependency.container == ix && so_far(dependency.condition))
 }
 
 fn row(container: &Container, task: &Task, now: Time) -> Option<UpRow> {
@@ -254,12 +254,12 @@ fn row(container: &Container, task: &Task, now: Time) -> Option<UpRow> {
             (*since, *until, status.clone(), RowProgress::Failed)
         }
     };
-    let ms = until.micros_since(since) / 1000;
+    let elapsed_ms = until.micros_since(since) / 1000;
     // Omit a task that begins after the time being shown.
     (since <= now).then(|| UpRow {
-        what: format!("Container {}", container.name),
+        resource: format!("Container {}", container.name),
         status,
         progress,
-        ms,
+        elapsed_ms,
     })
 }

@@ -8,7 +8,7 @@ use super::workload::{Report, Write};
 use slotlab_client_tools::cli::Output;
 use slotlab_common::model::action::{Action, Place};
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_common::model::{Fact, Message, message};
+use slotlab_common::model::{ServerEvent, Message, message};
 use crate::node::io::Port;
 use crate::node::log::Line;
 use slotlab_common::primitives::resp::Protocol;
@@ -22,9 +22,9 @@ pub(crate) const POWER_LOSS_EXIT_CODE: i32 = 255;
 
 /// The subject of a log entry.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
-pub enum Who {
+pub enum EntrySource {
     /// The user: the subject of every [`EntryKind::Action`] entry.
-    Person,
+    #[serde(rename = "Person")] User,
     /// A container, or the server in it.
     Container(ContainerIx),
     /// A client, such as a connection, a `redis-cli` process or a workload.
@@ -35,13 +35,13 @@ pub enum Who {
 #[derive(Clone, PartialEq, Debug)]
 pub enum EntryKind {
     /// A server reported a protocol event, such as marking a node as failed or winning an election.
-    Fact(Fact),
+    Server(ServerEvent),
     /// A server wrote this line into its log.
     Logged(Line),
     /// An action was applied.
     Action(Action),
     /// A container changed state.
-    Life(Life),
+    Container(ContainerEvent),
     /// A client program, such as `redis-cli`, printed this output.
     Output(Output),
     /// The reply to an [`Action::Command`].
@@ -65,7 +65,7 @@ pub enum EntryKind {
 
 /// An event in the lifecycle of a container.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum Life {
+pub enum ContainerEvent {
     /// The container was created.
     Created,
     /// Docker began to start the container.
@@ -81,14 +81,14 @@ pub enum Life {
     /// Docker scheduled a restart under the container's restart policy.
     RestartPlanned {
         /// The delay before the restart, in milliseconds.
-        in_ms: u64,
+        #[serde(rename = "in_ms")] delay_ms: u64,
     },
     /// The server will start at a new address.
     NewAddressAssigned {
         /// Its new IP address.
         ip: Ipv4Addr,
         /// The delay before the start, in milliseconds.
-        in_ms: u64,
+        #[serde(rename = "in_ms")] delay_ms: u64,
     },
     /// The container could not start, because the one whose network it shares is not running.
     NoNetworkToJoin,
@@ -100,7 +100,7 @@ pub enum Life {
         port: u16,
     },
     /// The container has only loopback left, because the one whose network it shares stopped.
-    LostItsNetwork,
+    #[serde(rename = "LostItsNetwork")] NetworkLost,
     /// The server was paused by [`Action::Pause`].
     Paused,
     /// The server was resumed by [`Action::Resume`].
@@ -111,12 +111,12 @@ pub enum Life {
     DiskLost,
 }
 
-impl Life {
+impl ContainerEvent {
     /// The exit code that Docker reports, if the event ends the container's process.
     pub fn exit_code(self) -> Option<i32> {
         match self {
-            Life::Exited(code) => Some(code),
-            Life::PowerLost => Some(POWER_LOSS_EXIT_CODE),
+            ContainerEvent::Exited(code) => Some(code),
+            ContainerEvent::PowerLost => Some(POWER_LOSS_EXIT_CODE),
             _ => None,
         }
     }
@@ -138,7 +138,7 @@ pub enum Cause {
         /// The time at which the packet was sent.
         sent_at: Time,
         /// The entry that led the sender to send the packet, if any.
-        because: Option<EntryId>,
+        caused_by: Option<EntryId>,
     },
     /// An earlier entry, such as that of an action.
     Entry(EntryId),
@@ -146,10 +146,10 @@ pub enum Cause {
 
 impl Cause {
     /// The earlier entry that this cause refers to, directly or through a packet.
-    pub fn because(self) -> Option<EntryId> {
+    pub fn caused_by(self) -> Option<EntryId> {
         match self {
             Cause::Tick => None,
-            Cause::Packet { because, .. } => because,
+            Cause::Packet { caused_by, .. } => caused_by,
             Cause::Entry(id) => Some(id),
         }
     }
@@ -169,7 +169,7 @@ pub struct EntryData {
     /// The virtual time of the event.
     pub at: Time,
     /// The container, client or user that the event concerns.
-    pub source: Who,
+    pub source: EntrySource,
     /// The event.
     pub kind: EntryKind,
     /// The event's immediate trigger, if one is known.
@@ -199,8 +199,8 @@ impl fmt::Debug for Entry {
 impl Entry {
     /// The earlier entry that triggered this one, if any. [`why`](super::why()) also finds the
     /// causes of failover steps that a timer triggered.
-    pub fn because(&self) -> Option<EntryId> {
-        self.cause?.because()
+    pub fn caused_by(&self) -> Option<EntryId> {
+        self.cause?.caused_by()
     }
     /// The action, if this is an [`EntryKind::Action`] entry.
     pub fn action(&self) -> Option<&Action> {
@@ -212,7 +212,7 @@ impl Entry {
     /// The process's [exit code](Life::exit_code), if the entry ends a container's process.
     pub fn exit_code(&self) -> Option<i32> {
         match self.kind {
-            EntryKind::Life(life) => life.exit_code(),
+            EntryKind::Container(life) => life.exit_code(),
             _ => None,
         }
     }
@@ -223,10 +223,10 @@ impl Entry {
             _ => None,
         }
     }
-    /// The protocol event, if this is an [`EntryKind::Fact`] entry.
-    pub fn fact(&self) -> Option<&Fact> {
+    /// The protocol event, if this is an [`EntryKind::Server`] entry.
+    pub fn server_event(&self) -> Option<&ServerEvent> {
         match &self.kind {
-            EntryKind::Fact(fact) => Some(fact),
+            EntryKind::Server(fact) => Some(fact),
             _ => None,
         }
     }
@@ -253,7 +253,7 @@ pub enum PacketKind {
 
 /// A description of a packet that is in flight, was delivered or was dropped.
 #[derive(Clone, PartialEq, Debug)]
-pub struct PacketNote {
+pub struct PacketInfo {
     /// The packet's ID, as used by [`Action::DropPacket`].
     pub id: PacketId,
     /// The packet's type.
@@ -269,14 +269,14 @@ pub struct PacketNote {
     /// The time at which the packet arrived or is due to arrive.
     pub arrives_at: Time,
     /// The number of gossip entries in a cluster bus message; 0 for other packets.
-    pub mentions: u16,
+    pub gossip_count: u16,
     /// The node that a cluster bus message is about, such as the failed node of a `FAIL`.
-    pub about: Option<NodeId>,
+    pub subject: Option<NodeId>,
     /// The time at which the packet was dropped, if it was. TCP retransmits dropped packets.
     pub lost_at: Option<Time>,
 }
 
-impl PacketNote {
+impl PacketInfo {
     /// The time at which the packet was dropped, or else its arrival time.
     pub fn ended_at(&self) -> Time {
         self.lost_at.unwrap_or(self.arrives_at)
@@ -287,18 +287,18 @@ impl PacketNote {
 #[derive(Clone, Copy, Debug)]
 pub enum PacketEvent<'a> {
     /// The packet was sent.
-    Sent(&'a PacketNote, Option<&'a Message>),
+    Sent(&'a PacketInfo, Option<&'a Message>),
     /// The packet reached its receiver.
-    Delivered(&'a PacketNote, Option<&'a Message>),
+    Delivered(&'a PacketInfo, Option<&'a Message>),
     /// The network dropped the packet, and the sender holds it for retransmission.
-    Held(&'a PacketNote, Option<&'a Message>),
+    Held(&'a PacketInfo, Option<&'a Message>),
 }
 
 /// A server's reply to an external client, as passed to [`Log::answer`].
 #[derive(Clone, Copy, Debug)]
-pub struct OutsideReply<'a> {
+pub struct ExternalReply<'a> {
     /// The reply's sequence number, from 1. Replies are numbered separately from log entries.
-    pub nth: u64,
+    pub seq: u64,
     /// The time at which the reply arrived.
     pub at: Time,
     /// The last log entry before the reply.
@@ -323,7 +323,7 @@ pub trait Log {
         false
     }
     /// Called with each reply to an external client (see [`Action::Bytes`]).
-    fn answer(&mut self, _answer: OutsideReply<'_>) {}
+    fn answer(&mut self, _answer: ExternalReply<'_>) {}
     /// Called when an external client's connection is refused, closed or reset.
     ///
     /// `cut` is true if it ended partway through a reply. The client should then get only the bytes
@@ -350,8 +350,8 @@ impl<'a> Trace<'a> {
         Trace::of(Some(Cause::Entry(entry)), log)
     }
     /// The log entry to record as the cause of a packet sent now.
-    pub(in crate::sim) fn because(&self) -> Option<EntryId> {
-        self.cause.and_then(Cause::because)
+    pub(in crate::sim) fn caused_by(&self) -> Option<EntryId> {
+        self.cause.and_then(Cause::caused_by)
     }
 }
 

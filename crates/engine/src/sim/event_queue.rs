@@ -32,11 +32,11 @@ pub(in crate::sim) enum Event {
     /// A health check is due.
     HealthCheck(Pid),
     /// A container's initial sleep is over, and it runs its `redis-cli` or shell command.
-    JobStarts(Pid),
+    StartJob(Pid),
     /// Docker has finished starting a container.
     Started(Pid),
     /// The sender's kernel retransmits lost packets to the endpoint `to`. `round` counts the earlier retransmissions.
-    Retransmit { to: ConnId, round: u32 },
+    Retransmit { to: ConnId, attempt: u32 },
     /// The delayed ACK for data sent to the endpoint `to` reaches the sender.
     Acknowledged { to: ConnId },
     /// Data sent to the endpoint `to` was acknowledged, so the sender's buffer may have space again.
@@ -44,7 +44,7 @@ pub(in crate::sim) enum Event {
     /// A connection attempt fails because its address is unreachable.
     Unreachable { conn: ConnId },
     /// A program's sleep is over.
-    ProgramWakes { client: ClientId, turn: u32 },
+    WakeProgram { client: ClientId, wake_seq: u32 },
 }
 
 /// An item of the event queue.
@@ -59,21 +59,21 @@ pub(in crate::sim) enum QueueItem {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(in crate::sim) struct QueuePosition {
     pub(in crate::sim) at: Time,
-    pub(in crate::sim) turn: u64,
+    pub(in crate::sim) seq: u64,
 }
 
 /// An item of the heap: an event, or an arrival that does not fit in the timing wheel.
 #[derive(Clone, Copy, Debug)]
 struct HeapItem {
-    when: QueuePosition,
-    what: QueueItem,
+    position: QueuePosition,
+    item: QueueItem,
 }
 
 impl Ord for HeapItem {
     /// Reverses the order, so that the max-heap yields the earliest item. Compares one `u128` to avoid a branch.
     fn cmp(&self, other: &HeapItem) -> Ordering {
-        let number = |QueuePosition { at, turn }| u128::from(at.0) << 64 | u128::from(turn);
-        number(other.when).cmp(&number(self.when))
+        let number = |QueuePosition { at, seq }| u128::from(at.0) << 64 | u128::from(seq);
+        number(other.position).cmp(&number(self.position))
     }
 }
 
@@ -85,7 +85,7 @@ impl PartialOrd for HeapItem {
 
 impl PartialEq for HeapItem {
     fn eq(&self, other: &HeapItem) -> bool {
-        self.when == other.when
+        self.position == other.position
     }
 }
 
@@ -98,41 +98,41 @@ pub(in crate::sim) struct EventQueue {
     wheel: Wheel,
     others: BinaryHeap<HeapItem>,
     /// The number of items scheduled so far, used as the sequence number of each new one.
-    turns: u64,
+    scheduled_count: u64,
 }
 
 impl EventQueue {
     /// Adds `event` at `at`.
     pub(in crate::sim) fn add(&mut self, at: Time, event: Event) {
-        self.turns += 1;
+        self.scheduled_count += 1;
         self.add_other(at, QueueItem::Event(event));
     }
     /// Schedules the arrival of the packet in `slot` at `at`.
     #[inline]
     pub(in crate::sim) fn add_arrival(&mut self, at: Time, slot: u32) {
-        self.turns += 1;
-        if !self.wheel.add(at, self.turns, slot) {
+        self.scheduled_count += 1;
+        if !self.wheel.add(at, self.scheduled_count, slot) {
             self.add_other(at, QueueItem::Arrival(slot));
         }
     }
     #[inline(never)]
-    fn add_other(&mut self, at: Time, what: QueueItem) {
-        self.others.push(HeapItem { when: QueuePosition { at, turn: self.turns }, what });
+    fn add_other(&mut self, at: Time, item: QueueItem) {
+        self.others.push(HeapItem { position: QueuePosition { at, seq: self.scheduled_count }, item });
     }
     /// The sequence number that the next scheduled item will get.
     #[inline]
-    pub(in crate::sim) fn next_turn(&self) -> u64 {
-        self.turns + 1
+    pub(in crate::sim) fn next_seq(&self) -> u64 {
+        self.scheduled_count + 1
     }
     /// The time of the earliest item.
     pub(in crate::sim) fn next_time(&self) -> Option<Time> {
         let near = self.wheel.first().map(|(at, _)| at);
-        near.into_iter().chain(self.others.peek().map(|due| due.when.at)).min()
+        near.into_iter().chain(self.others.peek().map(|due| due.position.at)).min()
     }
     /// The server process whose timer is the earliest item of the heap, if that item is such a timer.
     #[inline]
     pub(in crate::sim) fn next_to_wake(&self) -> Option<Pid> {
-        match self.others.peek()?.what {
+        match self.others.peek()?.item {
             QueueItem::Event(Event::Cron(pid) | Event::Wake(pid)) => Some(pid),
             _ => None,
         }
@@ -141,18 +141,18 @@ impl EventQueue {
     #[inline]
     pub(in crate::sim) fn take(&mut self, until: Time) -> Option<(QueuePosition, QueueItem)> {
         if let Some((at, arrival)) = self.wheel.first()
-            && let when = (QueuePosition { at, turn: arrival.turn })
-            && self.others.peek().is_none_or(|due| when < due.when)
+            && let position = (QueuePosition { at, seq: arrival.seq })
+            && self.others.peek().is_none_or(|due| position < due.position)
         {
             return (at <= until).then(|| {
                 self.wheel.remove(at, arrival);
-                (when, QueueItem::Arrival(arrival.slot))
+                (position, QueueItem::Arrival(arrival.slot))
             });
         }
-        let HeapItem { when, what } = *self.others.peek().filter(|due| due.when.at <= until)?;
+        let HeapItem { position, item } = *self.others.peek().filter(|due| due.position.at <= until)?;
         self.others.pop();
-        self.wheel.turn_to(when.at);
-        Some((when, what))
+        self.wheel.advance_to(position.at);
+        Some((position, item))
     }
 }
 

@@ -21,7 +21,7 @@ pub(in crate::sim) struct SendPath {
     /// No earlier packet awaits retransmission, there are no network rules, and both namespaces are connected.
     pub(in crate::sim) is_clear: bool,
     is_nagled: bool,
-    takes_time: bool,
+    has_latency: bool,
 }
 
 impl World {
@@ -30,9 +30,9 @@ impl World {
         let is_free = !connection.held[side(to)] && self.network.rules.is_empty();
         SendPath {
             to,
-            is_clear: is_free && !self.is_unplugged(connection),
+            is_clear: is_free && !self.is_network_down(connection),
             is_nagled: connection.is_nagled(to),
-            takes_time: !connection.from_outside,
+            has_latency: !connection.is_external,
         }
     }
 
@@ -55,7 +55,7 @@ impl World {
     }
 
     /// Sends a packet that is certain to arrive, with `after_us` of extra delay.
-    pub(in crate::sim) fn launch(
+    pub(in crate::sim) fn send_with_delay(
         &mut self,
         to: ConnId,
         id: PacketId,
@@ -74,13 +74,13 @@ impl World {
     /// back.
     #[inline(always)]
     fn arrival(&mut self, path: SendPath, after_us: u64, may_wait: bool) -> Option<Time> {
-        let NetworkState { recent, latency, rng, .. } = &mut self.network;
-        let timing = recent.of(path.to, self.now);
+        let NetworkState { timings, latency, rng, .. } = &mut self.network;
+        let timing = timings.of(path.to, self.now);
         if may_wait && path.is_nagled && timing.may_cork() {
             return None;
         }
-        let travels = if path.takes_time { draw_latency(*latency, rng) } else { 0 };
-        let arrives_at = timing.in_order(path.to, self.now.plus_micros(travels + after_us));
+        let travels = if path.has_latency { draw_latency(*latency, rng) } else { 0 };
+        let arrives_at = timing.ordered_arrival(path.to, self.now.plus_micros(travels + after_us));
         if path.is_nagled {
             (timing.written, timing.is_unanswered, timing.round) = (arrives_at, true, self.rounds);
         }
@@ -89,9 +89,9 @@ impl World {
 
     #[inline(always)]
     fn schedule_packet(&mut self, to: ConnId, own: Unsent, arrives_at: Time, log: &mut dyn Log) {
-        let ((id, payload, because), sent_at) = (own, self.now);
-        let packet = Packet { id, to, sent_at, arrives_at, payload, because };
-        let slot = self.network.packets.insert(packet, self.event_queue.next_turn());
+        let ((id, payload, caused_by), sent_at) = (own, self.now);
+        let packet = Packet { id, to, sent_at, arrives_at, payload, caused_by };
+        let slot = self.network.packets.insert(packet, self.event_queue.next_seq());
         self.event_queue.add_arrival(arrives_at, slot);
         if log.wants_packets() {
             self.report_departure(slot, log);

@@ -12,7 +12,7 @@ impl World {
     ///
     /// See [Cluster health](World#cluster-health) for a comparison with the other checks.
     pub fn is_ok_for(&self, servers: &[ContainerIx]) -> bool {
-        self.each(servers, |node| node.cluster().state_ok())
+        self.all_servers_match(servers, |node| node.cluster().state_ok())
     }
 
     /// Whether [`World::is_ok_for`] holds, and each of `servers` owns slots or is a replica.
@@ -23,19 +23,19 @@ impl World {
             let me = node.cluster().me();
             me.is_replica() || !me.slots().is_empty()
         };
-        self.is_ok_for(servers) && self.each(servers, has_part)
+        self.is_ok_for(servers) && self.all_servers_match(servers, has_part)
     }
 
     /// Whether [`World::has_formed`] holds, and each replica among `servers` has synchronized with
     /// its master (`master_link_status:up`). It may still lack the latest writes.
-    pub fn is_whole(&self, servers: &[ContainerIx]) -> bool {
-        self.has_formed(servers) && self.each(servers, is_master_or_synced)
+    pub fn is_fully_synced(&self, servers: &[ContainerIx]) -> bool {
+        self.has_formed(servers) && self.all_servers_match(servers, is_master_or_synced)
     }
 
     /// Whether all running servers have `cluster_state:ok` and agree on the nodes, their masters
     /// and their slots, and each running replica has `master_link_status:up`.
     ///
-    /// Unlike [`World::is_whole`], this ignores stopped servers and allows masters without slots,
+    /// Unlike [`World::is_fully_synced`], this ignores stopped servers and allows masters without slots,
     /// so it becomes true again after a failover. It is false if no server is running.
     pub fn is_settled(&self) -> bool {
         let mut views = self.nodes().map(|(_, node)| {
@@ -51,14 +51,14 @@ impl World {
 
     /// Whether any running replica has `master_link_status:down` although its master is running, as
     /// during the first synchronization.
-    pub fn is_copying(&self) -> bool {
+    pub fn is_syncing(&self) -> bool {
         self.nodes().any(|(_, node)| {
-            let master = node.cluster().my_master().and_then(|id| self.had_id(id));
+            let master = node.cluster().my_master().and_then(|id| self.container_of_any_id(id));
             master.is_some_and(|ix| self.node(ix).is_some()) && !is_master_or_synced(node)
         })
     }
 
-    fn each(&self, servers: &[ContainerIx], holds: fn(&Node) -> bool) -> bool {
+    fn all_servers_match(&self, servers: &[ContainerIx], holds: fn(&Node) -> bool) -> bool {
         servers.iter().all(|&ix| self.node(ix).is_some_and(holds))
     }
 }

@@ -20,7 +20,7 @@ pub(in crate::sim) struct Pid {
 
 /// The result of a successful [`World::apply`](super::World::apply).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Done {
+pub struct ActionResult {
     /// The log entry that records the action.
     pub entry: EntryId,
     /// The client that the action started, if any.

@@ -12,15 +12,15 @@ use slotlab_common::model::spec::{ContainerIx, Program};
 
 impl World {
     /// The additional programs that run in container `ix`.
-    pub(in crate::sim) fn inside(&self, ix: ContainerIx) -> Vec<ContainerIx> {
+    pub(in crate::sim) fn inner_programs(&self, ix: ContainerIx) -> Vec<ContainerIx> {
         let all = self.spec.containers.iter().enumerate();
-        let beside = all.filter(|(_, own)| own.inside == Some(ix));
+        let beside = all.filter(|(_, own)| own.parent == Some(ix));
         beside.map(|(n, _)| ContainerIx(n as u16)).collect()
     }
 
     /// Starts the additional programs of a container that has just started.
-    pub(in crate::sim) fn start_inside(&mut self, ix: ContainerIx, log: &mut dyn Log) {
-        for inner in self.inside(ix) {
+    pub(in crate::sim) fn start_inner_programs(&mut self, ix: ContainerIx, log: &mut dyn Log) {
+        for inner in self.inner_programs(ix) {
             let runtime = self.runtime_mut(inner);
             runtime.incarnation += 1;
             runtime.state = RuntimeState::Starting;
@@ -30,26 +30,26 @@ impl World {
     }
 
     /// Kills the additional programs of a container whose main program has exited.
-    pub(in crate::sim) fn end_inside(
+    pub(in crate::sim) fn end_inner_programs(
         &mut self,
         ix: ContainerIx,
         because: EntryId,
         log: &mut dyn Log,
     ) {
-        for inner in self.inside(ix) {
+        for inner in self.inner_programs(ix) {
             let pid = self.pid(inner);
-            self.end_process(pid, crate::sim::container::KILLED, Some(because), log);
+            self.end_process(pid, crate::sim::container::SIGKILL_EXIT_CODE, Some(because), log);
         }
     }
 
     /// Whether a container's main program is a serving server, or all its additional servers are serving.
-    pub(in crate::sim) fn serves(&self, ix: ContainerIx) -> bool {
+    pub(in crate::sim) fn is_serving(&self, ix: ContainerIx) -> bool {
         let is_serving =
             |ix: ContainerIx| matches!(self.runtime(ix).state, RuntimeState::Serving(_));
         let is_server = |ix: &ContainerIx| {
             matches!(self.spec.containers[usize::from(ix.0)].program, Program::Server(_))
         };
-        let inside: Vec<ContainerIx> = self.inside(ix).into_iter().filter(is_server).collect();
+        let inside: Vec<ContainerIx> = self.inner_programs(ix).into_iter().filter(is_server).collect();
         is_serving(ix) || !inside.is_empty() && inside.into_iter().all(is_serving)
     }
 }

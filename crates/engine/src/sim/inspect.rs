@@ -4,7 +4,7 @@ mod prediction;
 
 use super::World;
 use super::client::ClientKind;
-use super::entry::PacketNote;
+use super::entry::PacketInfo;
 use super::ids::ClientId;
 use super::runtime::{Mode, RuntimeState};
 use slotlab_client_tools::cli::io::Request;
@@ -55,12 +55,12 @@ pub struct ClientView<'a> {
     /// command, as opposed to the answer to a question.
     pub awaits_command: bool,
     /// Whether the client is waiting for pushed messages, as after `SUBSCRIBE`.
-    pub listens: bool,
+    pub is_listening: bool,
     /// Whether the client writes continuously, as an [`Application`](super::Application) does.
-    pub writes: bool,
+    pub is_writing: bool,
     /// Whether a connection was closed while the client waits for input. It notices on its next
     /// command.
-    pub cut: bool,
+    pub is_disconnected: bool,
     /// The host and port of the node that a `redis-cli` talks to, connected or not.
     pub address: Option<(&'a str, i32)>,
 }
@@ -86,7 +86,7 @@ impl World {
         }
     }
     /// Whether a container is starting, loading, running, blocked or paused. For whether its server
-    /// accepts writes, use [`World::answer_of`].
+    /// accepts writes, use [`World::slot_status`].
     pub fn is_up(&self, ix: ContainerIx) -> bool {
         let runtime = self.containers.get(usize::from(ix.0));
         runtime.is_some_and(|own| own.is_up() || matches!(own.state, RuntimeState::Starting))
@@ -98,7 +98,7 @@ impl World {
     }
     /// The `myself` line of the `nodes.conf` that a stopped server left on disk, if there is one.
     /// For a running server, use [`World::node`].
-    pub fn last_belief(&self, ix: ContainerIx) -> Option<NodeLine> {
+    pub fn last_myself_line(&self, ix: ContainerIx) -> Option<NodeLine> {
         let server = self.server(ix)?;
         let conf = self.own_nodes_conf(server, self.disks.get(&server.disk)?.nodes_conf.clone())?;
         let mine = conf.lines().find(|line| line.contains("myself"))?;
@@ -140,7 +140,7 @@ impl World {
     }
     /// Like [`World::container_of`], but also finds former IDs. A server gets a new ID after
     /// `CLUSTER RESET HARD` or the loss of its `nodes.conf`.
-    pub fn had_id(&self, id: NodeId) -> Option<ContainerIx> {
+    pub fn container_of_any_id(&self, id: NodeId) -> Option<ContainerIx> {
         self.ids.get(&id).copied()
     }
     /// A display name for a node: the [`World::name`] of its container, or the first eight
@@ -156,7 +156,7 @@ impl World {
         self.spec.container(ix).map_or("?", |container| &container.service)
     }
     /// The packets in flight, ordered by ID. Cluster bus packets come with their message.
-    pub fn packets(&self) -> Vec<(PacketNote, Option<&Message>)> {
+    pub fn packets(&self) -> Vec<(PacketInfo, Option<&Message>)> {
         let mut all: Vec<_> = self
             .network
             .packets
@@ -166,15 +166,15 @@ impl World {
         all.arrange_by(|(note, _)| note.id);
         all
     }
-    /// Turns the recording of packets for [`World::arrived`] on or off, and clears what was
+    /// Turns the recording of packets for [`World::recent_packets`] on or off, and clears what was
     /// recorded.
     pub fn watch_packets(&mut self, watch: bool) {
-        self.network.arrived = watch.then(VecDeque::new);
+        self.network.recent_packets = watch.then(VecDeque::new);
     }
     /// The last 256 packets that were delivered or dropped, oldest first. Empty unless
     /// [`World::watch_packets`] is on.
-    pub fn arrived(&self) -> impl DoubleEndedIterator<Item = &PacketNote> {
-        self.network.arrived.iter().flatten()
+    pub fn recent_packets(&self) -> impl DoubleEndedIterator<Item = &PacketInfo> {
+        self.network.recent_packets.iter().flatten()
     }
     /// How many packets were sent since the start.
     pub fn packets_sent(&self) -> u64 {
@@ -186,8 +186,8 @@ impl World {
         self.containers.get(usize::from(ix.0))?.job
     }
     /// A rough measure of a snapshot's size, based on how many nodes each node knows.
-    pub fn weight(&self) -> u64 {
-        let views: usize = self.nodes().map(|(_, node)| 20 + node.cluster().known()).sum();
+    pub fn snapshot_cost(&self) -> u64 {
+        let views: usize = self.nodes().map(|(_, node)| 20 + node.cluster().known_count()).sum();
         views as u64
     }
     /// The active network rules in order of precedence, which is newest first.
@@ -200,7 +200,7 @@ impl World {
     }
     /// How far a container's clock is ahead of [`World::now`], in microseconds. Negative if it is
     /// behind.
-    pub fn clock_error(&self, ix: ContainerIx) -> i64 {
+    pub fn clock_offset(&self, ix: ContainerIx) -> i64 {
         let shows = self.clock(ix).0 as i64;
         shows - self.now.0 as i64
     }
@@ -215,16 +215,16 @@ impl World {
                 is_program: matches!(client.kind, ClientKind::Program(_) | ClientKind::Script(_)),
                 prompt: None,
                 awaits_command: false,
-                listens: false,
-                writes: false,
-                cut: false,
+                is_listening: false,
+                is_writing: false,
+                is_disconnected: false,
                 address: None,
             };
             match &client.kind {
-                ClientKind::Plain(_) | ClientKind::Outside(_) => view,
+                ClientKind::Direct(_) | ClientKind::External(_) => view,
                 ClientKind::Application(it) => it.writer().map_or(view, |it| ClientView {
                     is_program: true,
-                    writes: !it.is_finished(),
+                    is_writing: !it.is_finished(),
                     ..view
                 }),
                 ClientKind::Script(job) => ClientView {
@@ -233,15 +233,15 @@ impl World {
                     ..view
                 },
                 ClientKind::Program(program) => ClientView {
-                    prompt: match &program.waiting {
+                    prompt: match &program.pending_request {
                         Some(Request::ReadLine { prompt }) => Some(prompt.as_str()),
                         // The program has already printed its question.
                         Some(Request::ReadBytes { .. }) => Some(""),
                         _ => None,
                     },
                     awaits_command: program.awaits_command(),
-                    listens: matches!(program.waiting, Some(Request::Listen { .. })),
-                    cut: program.is_cut(),
+                    is_listening: matches!(program.pending_request, Some(Request::Listen { .. })),
+                    is_disconnected: program.is_disconnected(),
                     address: program.address(),
                     ..view
                 },

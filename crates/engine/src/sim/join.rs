@@ -9,14 +9,14 @@
 use slotlab_common::model::spec::{ContainerIx, Namespace, NetworkIx, Publish};
 use slotlab_common::primitives::order::Gather;
 use crate::sim::World;
-use crate::sim::entry::Life;
+use crate::sim::entry::ContainerEvent;
 use std::collections::BTreeSet;
 use std::net::Ipv4Addr;
 use std::sync::Arc;
 
 impl World {
     /// Attaches a container to its network. On failure, returns the lifecycle event that gives the reason.
-    pub(in crate::sim) fn join_network(&mut self, ix: ContainerIx) -> Result<(), Life> {
+    pub(in crate::sim) fn join_network(&mut self, ix: ContainerIx) -> Result<(), ContainerEvent> {
         let namespace = usize::from(self.spec.containers[usize::from(ix.0)].namespace.0);
         if self.namespace_owner(ix) == Some(ix) {
             if self.procedure().is_some() {
@@ -28,26 +28,26 @@ impl World {
         }
         let state = self.network.namespaces[namespace];
         self.runtime_mut(ix).generation = state.generation;
-        if state.up { Ok(()) } else { Err(Life::NoNetworkToJoin) }
+        if state.up { Ok(()) } else { Err(ContainerEvent::NoNetworkToJoin) }
     }
 
     /// Assigns the namespace's dynamic IP addresses. In Docker: `getAddress` (libnetwork's IPAM).
     fn assign_dynamic_addresses(&mut self, ix: ContainerIx, namespace: usize) {
         let own = &self.spec.namespaces[namespace];
-        if own.drawn.is_empty() {
+        if own.dynamic_networks.is_empty() {
             return;
         }
         let mut addresses = own.addresses.clone();
-        for (net, ip) in addresses.iter_mut().filter(|(net, _)| own.drawn.contains(net)) {
+        for (net, ip) in addresses.iter_mut().filter(|(net, _)| own.dynamic_networks.contains(net)) {
             let Some(network) = self.spec.networks.get(usize::from(net.0)) else { continue };
-            let taken = self.taken_in(*net, namespace);
+            let taken = self.used_addresses_in(*net, namespace);
             if !self.runtime(ix).has_run() && !taken.contains(ip) {
                 continue;
             }
             let all = (network.gateway.to_bits() + 1..).map(Ipv4Addr::from_bits);
             // Gaps below a pinned address belong to containers that the transcript does not show.
             let is_gap = |it: &Ipv4Addr| {
-                self.pins.is_some() && *it < *ip && !self.network.holders.contains_key(it)
+                self.pins.is_some() && *it < *ip && !self.network.address_index.contains_key(it)
             };
             *ip = all
                 .take(taken.len() + 1)
@@ -60,7 +60,7 @@ impl World {
     }
 
     /// The addresses of a network that others have, or will have once they start for the first time.
-    fn taken_in(&self, net: NetworkIx, namespace: usize) -> BTreeSet<Ipv4Addr> {
+    fn used_addresses_in(&self, net: NetworkIx, namespace: usize) -> BTreeSet<Ipv4Addr> {
         let others = self.spec.namespaces.iter().enumerate().filter(|(ix, _)| *ix != namespace);
         let holds = |(ix, own): &(usize, &Namespace)| {
             self.network.namespaces[*ix].up
@@ -71,16 +71,16 @@ impl World {
     }
 
     /// Checks that no running namespace uses this namespace's addresses or published ports.
-    fn check_free(&self, namespace: usize) -> Result<(), Life> {
+    fn check_free(&self, namespace: usize) -> Result<(), ContainerEvent> {
         let wanted = &self.spec.namespaces[namespace];
         let is_up = |ix: usize| ix != namespace && self.network.namespaces[ix].up;
         let others = self.spec.namespaces.iter().enumerate().filter(|(ix, _)| is_up(*ix));
         for (_, other) in others {
             if wanted.addresses.iter().any(|address| other.addresses.contains(address)) {
-                return Err(Life::AddressInUse);
+                return Err(ContainerEvent::AddressInUse);
             }
-            if let Some(port) = same_port(wanted, other) {
-                return Err(Life::PortAllocated { port });
+            if let Some(port) = conflicting_port(wanted, other) {
+                return Err(ContainerEvent::PortAllocated { port });
             }
         }
         Ok(())
@@ -88,7 +88,7 @@ impl World {
 }
 
 /// A port of the host that both publish.
-fn same_port(one: &Namespace, other: &Namespace) -> Option<u16> {
+fn conflicting_port(one: &Namespace, other: &Namespace) -> Option<u16> {
     let clash = |a: &Publish, b: &Publish| {
         let any = a.host_ip.is_unspecified() || b.host_ip.is_unspecified();
         a.host_port == b.host_port && (any || a.host_ip == b.host_ip)

@@ -2,7 +2,7 @@
 //!
 //! A pasted cluster should continue from the state in its text, not restart all its servers. A thousand nodes would
 //! open a million connections, each starting with gossip about a tenth of the cluster, which takes minutes and teaches
-//! nothing. So servers that share a `nodes.conf` ([`Spec::known`](slotlab_common::model::Spec::known)) start at the same
+//! nothing. So servers that share a `nodes.conf` ([`Spec::shared_nodes_conf`](slotlab_common::model::Spec::known)) start at the same
 //! instant, with their links already established.
 //!
 //! The first server's event creates the connections of all. Each server then has its own event, which changes only its
@@ -12,7 +12,7 @@
 //! the pasted text, or that restarts later, connects normally.
 
 use super::World;
-use super::connection::{Connection, End, Phase};
+use super::connection::{Connection, EndpointOwner, Phase};
 use super::event_queue::Event;
 use super::ids::Pid;
 use super::runtime::RuntimeState;
@@ -25,7 +25,7 @@ use std::net::SocketAddr;
 /// How long Docker takes to start one of these servers, and the server to load its files, in microseconds. Both are the
 /// averages for other servers.
 pub(in crate::sim) const STARTING_US: u64 = 300_000;
-pub(in crate::sim) const READING_US: u64 = 8000;
+pub(in crate::sim) const LOADING_US: u64 = 8000;
 
 /// The progress of link restoration.
 #[derive(Clone, Debug)]
@@ -47,21 +47,21 @@ impl LinkRestore {
 /// A server's outbound and inbound link with one peer.
 struct Pair {
     peer: NodeId,
-    out: Option<ConnId>,
+    outbound: Option<ConnId>,
     inbound: Option<(ConnId, [SocketAddr; 2])>,
 }
 
 impl World {
     /// Whether this is the first start of a server that was already running before the simulation began.
-    pub(in crate::sim) fn was_up_before(&self, ix: ContainerIx) -> bool {
+    pub(in crate::sim) fn was_already_running(&self, ix: ContainerIx) -> bool {
         let is_known = |ix| self.server(ix).is_some_and(|server| server.node_id.is_some());
-        let is_first = self.runtime(ix).incarnation == 1 && self.spec.known.is_some();
-        is_first && is_known(ix) && self.spec.container(ix).is_some_and(|container| !container.down)
+        let is_first = self.runtime(ix).incarnation == 1 && self.spec.shared_nodes_conf.is_some();
+        is_first && is_known(ix) && self.spec.container(ix).is_some_and(|container| !container.starts_stopped)
     }
 
     /// Schedules the restoration of a server's links for right after all servers that start at this instant.
     pub(in crate::sim) fn schedule_link_restore(&mut self, ix: ContainerIx) {
-        if self.was_up_before(ix) && self.network.rules.is_empty() {
+        if self.was_already_running(ix) && self.network.rules.is_empty() {
             self.event_queue.add(self.now, Event::RestoreLinks { ix });
         }
     }
@@ -70,7 +70,7 @@ impl World {
     pub(in crate::sim) fn restore_links(&mut self, ix: ContainerIx) {
         let is_up = |other: &ContainerIx| {
             matches!(self.runtime(*other).state, RuntimeState::Serving(_))
-                && self.was_up_before(*other)
+                && self.was_already_running(*other)
         };
         if !is_up(&ix) {
             return;
@@ -83,7 +83,7 @@ impl World {
             let known = self.connections.get(out).is_some() || self.connections.get(back).is_some();
             if !known {
                 for (from, to, conn) in [(ix, other, out), (other, ix, back)] {
-                    if let Some(connection) = self.restored(from, to, conn) {
+                    if let Some(connection) = self.restored_connection(from, to, conn) {
                         self.connections.insert(conn, connection);
                     }
                 }
@@ -108,7 +108,7 @@ impl World {
         for &from in up {
             let opened = |&to: &ContainerIx| {
                 let conn = restore.number(from, to);
-                Some((conn, self.restored(from, to, conn)?))
+                Some((conn, self.restored_connection(from, to, conn)?))
             };
             let row: Vec<_> = up.iter().filter(|to| **to != from).filter_map(opened).collect();
             self.connections.insert_all(&row);
@@ -117,27 +117,27 @@ impl World {
     }
 
     /// Builds the established bus connection from one server to another, if the network allows it.
-    fn restored(&self, from: ContainerIx, to: ContainerIx, conn: ConnId) -> Option<Connection> {
-        let ends = [from, to].map(|ix| End::Process(self.pid(ix)));
+    fn restored_connection(&self, from: ContainerIx, to: ContainerIx, conn: ConnId) -> Option<Connection> {
+        let ends = [from, to].map(|ix| EndpointOwner::Process(self.pid(ix)));
         let peer = self.runtime(to).node_id;
         let at = peer.and_then(|peer| self.node(from)?.cluster().bus_address(&peer));
         let first = Pid { ix: from, incarnation: 1 };
-        let dial = at.and_then(|at| self.dial_of(first, conn, &at, Port::Bus));
+        let dial = at.and_then(|at| self.build_dial(first, conn, &at, Port::Bus));
         let Some((connection, None)) = dial.map(|dial| self.plan_connection(&dial)) else {
             return None;
         };
         let listens =
-            self.listener(connection.namespaces[1], connection.at) == Some((to, Port::Bus));
+            self.listener(connection.namespaces[1], connection.acceptor_addr) == Some((to, Port::Bus));
         listens.then_some(Connection { ends, phase: Phase::Open, ..connection })
     }
 
     /// Collects a server's links with the peer `with`. `out` is the connection that the server opened, `back` the one
     /// that the peer opened.
     fn pair(&self, with: ContainerIx, out: ConnId, back: ConnId) -> Option<Pair> {
-        let ends = |own: &Connection| [own.seen, own.at].map(SocketAddr::V4);
+        let ends = |own: &Connection| [own.peer_addr, own.acceptor_addr].map(SocketAddr::V4);
         Some(Pair {
             peer: self.runtime(with).node_id?,
-            out: self.connections.get(out).map(|_| out),
+            outbound: self.connections.get(out).map(|_| out),
             inbound: self.connections.get(back).map(|own| (back.other(), ends(own))),
         })
     }
@@ -146,8 +146,8 @@ impl World {
         let (now, pid) = (self.clock(ix), self.pid(ix));
         if let Some((process, outbox)) = self.with_outbox(pid) {
             let node = process.node_mut();
-            for Pair { peer, out, inbound } in pairs {
-                if let Some(conn) = out {
+            for Pair { peer, outbound, inbound } in pairs {
+                if let Some(conn) = outbound {
                     node.restore_link(now, &peer, conn, &mut outbox.cards);
                 }
                 if let Some((conn, ends)) = inbound {

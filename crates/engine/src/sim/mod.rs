@@ -9,7 +9,7 @@
 //!
 //! Each server knows only what has reached it over the simulated network, so its view
 //! ([`World::node`]) can be out of date. For the actual state of the cluster, use [`World::state`],
-//! [`World::service`] and [`World::history`].
+//! [`World::availability`] and [`World::history`].
 //!
 //! # Terms
 //!
@@ -66,16 +66,16 @@ mod transport;
 mod up;
 mod wheel;
 
-pub use slotlab_common::model::action::{Action, ClockChange, Group, Place, Rule, Verdict};
+pub use slotlab_common::model::action::{Action, ClockChange, PlaceSet, Place, Rule, RuleEffect};
 pub use slotlab_common::model::refusal::Refusal;
 pub use client::DialState;
 pub use entry::{
-    Cause, Entry, EntryData, EntryKind, Life, Log, OutsideReply, PacketEvent, PacketKind,
-    PacketNote, Who,
+    Cause, Entry, EntryData, EntryKind, ContainerEvent, Log, ExternalReply, PacketEvent, PacketKind,
+    PacketInfo, EntrySource,
 };
-pub use ids::{ClientId, Done, EntryId, PacketId};
-pub use log_cause::why;
-pub use service::Service;
+pub use ids::{ClientId, ActionResult, EntryId, PacketId};
+pub use log_cause::find_cause;
+pub use service::SlotAvailability;
 pub use slotlab_client_tools::workload;
 pub use workload::{Application, Load, Report, Write, WriteOutcome};
 
@@ -83,12 +83,12 @@ pub use inspect::{ClientView, ContainerState};
 
 use slotlab_common::model::pins::Pins;
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_common::model::{Fact, Spec};
+use slotlab_common::model::{ServerEvent, Spec};
 use crate::node::cluster::LoadedConf;
 use crate::node::io::Outbox;
 use crate::node::persistence::Disk;
 use slotlab_common::primitives::{NodeId, Rng, Seed, Time};
-use client::PlacedClients;
+use client::ActiveClients;
 use connection::Connections;
 use entry::Trace;
 use event_queue::{Event, EventQueue, QueueItem, QueuePosition};
@@ -97,7 +97,7 @@ use history::{ClientConnections, History, SurvivalTracker};
 use link_restore::LinkRestore;
 use network::NetworkState;
 use runtime::{Runtime, ServingState};
-use socket_buffers::Kernels;
+use socket_buffers::SocketBuffers;
 use std::any::Any;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -140,24 +140,24 @@ pub struct World {
     containers: Vec<Runtime>,
     /// The files of stopped servers, by data directory.
     disks: BTreeMap<String, Disk>,
-    /// The parsed [`Spec::known`], cached on first use. The inner `None` means that it cannot be parsed.
+    /// The parsed [`Spec::shared_nodes_conf`], cached on first use. The inner `None` means that it cannot be parsed.
     shared_conf: Option<Option<Arc<LoadedConf>>>,
     /// Progress of restoring the bus links of servers that were already running before the simulation began.
     link_restore: Option<LinkRestore>,
     network: NetworkState,
     /// The addresses that each server has left by [`Action::new_address`].
     address_changes: Arc<BTreeMap<ContainerIx, Vec<new_address::AddressChange>>>,
-    kernels: Kernels,
+    socket_buffers: SocketBuffers,
     connections: Connections,
-    clients: PlacedClients,
+    clients: ActiveClients,
     /// The number of log entries so far.
-    entries: u64,
+    entry_count: u64,
     /// The number of replies sent to external clients so far.
-    answers: u64,
+    external_reply_count: u64,
     /// How many server processes were started.
-    processes: u32,
+    process_count: u32,
     /// How many events were handled.
-    handled: u64,
+    events_handled: u64,
     /// Every node ID that a server has ever had, with its container.
     ids: Arc<BTreeMap<NodeId, ContainerIx>>,
     /// The random outcomes that a transcript fixes.
@@ -165,7 +165,7 @@ pub struct World {
     /// The last slot claims of servers whose process is gone. They stay valid until another node claims the slots.
     stopped_claims: Arc<BTreeMap<NodeId, (ContainerIx, ServingState)>>,
     /// A counter that increases whenever slot availability may have changed.
-    service_revision: u64,
+    availability_revision: u64,
     /// The number of event loop iterations finished by all processes. The output of one iteration counts as a single
     /// `write` per socket.
     rounds: u64,
@@ -218,17 +218,17 @@ impl World {
             link_restore: None,
             network: NetworkState::new(&spec, Rng::new(seed, NETWORK_STREAM)),
             address_changes: Arc::default(),
-            kernels: Kernels::default(),
+            socket_buffers: SocketBuffers::default(),
             connections: Connections::default(),
-            clients: PlacedClients::default(),
-            entries: 0,
-            answers: 0,
-            processes: 0,
-            handled: 0,
+            clients: ActiveClients::default(),
+            entry_count: 0,
+            external_reply_count: 0,
+            process_count: 0,
+            events_handled: 0,
             ids: Arc::default(),
             pins: None,
             stopped_claims: Arc::default(),
-            service_revision: 0,
+            availability_revision: 0,
             rounds: 0,
             outbox: Outbox::default(),
             hosts: None,
@@ -245,7 +245,7 @@ impl World {
         };
         let spec = world.spec.clone();
         for (_, server) in spec.servers() {
-            let shared = || spec.known.clone().filter(|_| server.node_id.is_some());
+            let shared = || spec.shared_nodes_conf.clone().filter(|_| server.node_id.is_some());
             let nodes_conf = server.nodes_conf.as_deref().map(Arc::from).or_else(shared);
             if nodes_conf.is_some() {
                 world.disks.insert(server.disk.clone(), Disk { nodes_conf, ..Disk::default() });
@@ -299,7 +299,7 @@ impl World {
     }
     /// The number of timer and packet events processed so far. Most events write no log entry.
     pub fn events_handled(&self) -> u64 {
-        self.handled
+        self.events_handled
     }
 
     /// Processes every event up to and including `until`, then sets the clock to `until`.
@@ -313,14 +313,14 @@ impl World {
     ///
     /// Returns `false`, and leaves the clock unchanged, if there is no such event.
     pub fn step_event(&mut self, until: Time, log: &mut dyn Log) -> bool {
-        let Some((QueuePosition { at, turn }, next)) = self.event_queue.take(until) else {
+        let Some((QueuePosition { at, seq }, next)) = self.event_queue.take(until) else {
             return false;
         };
         assert!(self.now <= at, "simulated time never runs backwards");
         self.now = at;
-        self.handled += 1;
+        self.events_handled += 1;
         match next {
-            QueueItem::Arrival(slot) => self.deliver(slot, turn, log),
+            QueueItem::Arrival(slot) => self.deliver(slot, seq, log),
             QueueItem::Event(event) => self.handle(event, log),
         }
         self.check_survival(log);
@@ -332,34 +332,34 @@ impl World {
         self.prefetch_next_to_wake();
         match event {
             Event::Cron(pid) => self.cron_due(pid, log),
-            Event::Wake(pid) => self.sleep_over(pid, log),
+            Event::Wake(pid) => self.wake_process(pid, log),
             Event::RestoreLinks { ix } => self.restore_links(ix),
             Event::Ready(pid) => self.server_ready(pid, log),
             Event::KillStopped(pid) => self.kill_stopped(pid, log),
             Event::StartWaiting => self.start_waiting(log),
             Event::HealthCheck(pid) => self.health_check(pid),
-            Event::JobStarts(pid) => self.job_starts(pid, log),
+            Event::StartJob(pid) => self.start_container_job(pid, log),
             Event::Create { ix } => self.create(ix, log),
             Event::Start(pid) => self.start_due(pid, log),
             Event::Started(pid) => self.container_started(pid, log),
-            Event::Retransmit { to, round } => self.retransmit(to, round, log),
+            Event::Retransmit { to, attempt: round } => self.retransmit(to, round, log),
             Event::Acknowledged { to } => self.uncork(to, log),
             Event::SendBufferSpace { to } => self.check_send_space(to, log),
             Event::Unreachable { conn } => self.unreachable(conn, log),
-            Event::ProgramWakes { client, turn } => self.program_wakes(client, turn, log),
+            Event::WakeProgram { client, wake_seq } => self.wake_program(client, wake_seq, log),
         }
     }
 
     /// Appends an entry to the log and returns its ID.
-    fn note(&mut self, source: Who, kind: EntryKind, trace: &mut Trace<'_>) -> EntryId {
-        self.entries += 1;
-        let id = EntryId(self.entries);
+    fn log_entry(&mut self, source: EntrySource, kind: EntryKind, trace: &mut Trace<'_>) -> EntryId {
+        self.entry_count += 1;
+        let id = EntryId(self.entry_count);
         let entry = Entry::from(EntryData { id, at: self.now, source, kind, cause: trace.cause });
         match (&entry.kind, entry.source) {
-            (EntryKind::Life(_), _) => self.note_claim_change(),
-            (EntryKind::Action(_), _) => self.service_revision += 1,
-            (EntryKind::Fact(Fact::Forgotten { peer }), _) => self.drop_preserved_claim(*peer),
-            (EntryKind::Fact(Fact::DirtyKeysDeleted { .. }), Who::Container(ix)) => {
+            (EntryKind::Container(_), _) => self.note_claim_change(),
+            (EntryKind::Action(_), _) => self.availability_revision += 1,
+            (EntryKind::Server(ServerEvent::Forgotten { peer }), _) => self.drop_preserved_claim(*peer),
+            (EntryKind::Server(ServerEvent::DirtyKeysDeleted { .. }), EntrySource::Container(ix)) => {
                 self.track_dropped_keys(ix)
             }
             _ => {}

@@ -16,7 +16,7 @@
 //! Simplification: the quick ACKs of a new connection are modelled by counting its replies.
 
 use super::World;
-use super::connection::{Connection, End, side};
+use super::connection::{Connection, EndpointOwner, side};
 use super::entry::Log;
 use super::event_queue::Event;
 use super::ids::{EntryId, PacketId};
@@ -28,11 +28,11 @@ use slotlab_common::primitives::Time;
 /// Exclusive upper bound on how late the delayed ACK timer fires, in microseconds.
 const TIMER_SLACK_US: u64 = 5000;
 /// The number of replies after which a kernel expects further ones and starts delaying its ACKs.
-const ANSWERS_UNTIL_DELAY: u8 = 3;
+const QUICK_ACK_PACKETS: u8 = 3;
 
 impl World {
     /// Holds a packet in the sender's kernel if Nagle's algorithm applies. Returns whether it did.
-    pub(in crate::sim) fn corks(
+    pub(in crate::sim) fn try_cork(
         &mut self,
         to: ConnId,
         waiting: (PacketId, &Payload, Option<EntryId>),
@@ -41,19 +41,19 @@ impl World {
         if !self.connections.get(to).is_some_and(|connection| connection.is_nagled(to)) {
             return false;
         }
-        let timing = *self.network.recent.of(to, now);
+        let timing = *self.network.timings.of(to, now);
         let Some(arrives_at) = timing.unanswered() else { return false };
         let ConnectionTiming { round, corked, .. } = timing;
         let is_same_write = || round == self.rounds && !self.writes_singly(to);
         if !corked && (arrives_at + DELAYED_ACK <= now || is_same_write()) {
             return false;
         }
-        if self.connections.answers(to) < ANSWERS_UNTIL_DELAY
+        if self.connections.received_count(to) < QUICK_ACK_PACKETS
             || !matches!(waiting.1, Payload::Bus(_))
         {
             return false;
         }
-        self.network.recent.of(to, now).corked = true;
+        self.network.timings.of(to, now).corked = true;
         let (id, payload, because) = waiting;
         self.network.corked.entry(to).or_default().push_back((id, payload.clone(), because));
         if !corked {
@@ -66,7 +66,7 @@ impl World {
 
     /// Whether the opener of a connection writes each message by itself.
     fn writes_singly(&self, conn: ConnId) -> bool {
-        let Some(End::Process(pid)) = self.connections.get(conn).map(|it| it.ends[0]) else {
+        let Some(EndpointOwner::Process(pid)) = self.connections.get(conn).map(|it| it.ends[0]) else {
             return false;
         };
         self.node(pid.ix).is_some_and(|node| node.config().profile().rules().writes_messages_singly)
@@ -75,12 +75,12 @@ impl World {
     /// Handles a packet arriving at the opener of a bus connection. It acknowledges all data that had reached the peer
     /// by `sent_at`.
     #[inline(never)]
-    pub(in crate::sim) fn answered(&mut self, at: ConnId, sent_at: Time, log: &mut dyn Log) {
-        if self.connections.answers(at) < ANSWERS_UNTIL_DELAY {
-            self.connections.count_answer(at);
+    pub(in crate::sim) fn on_opener_received(&mut self, at: ConnId, sent_at: Time, log: &mut dyn Log) {
+        if self.connections.received_count(at) < QUICK_ACK_PACKETS {
+            self.connections.count_received(at);
         }
         let mut uncorks = false;
-        self.network.recent.change(at, self.now, |timing| {
+        self.network.timings.change(at, self.now, |timing| {
             let is_acknowledged = timing.unanswered().is_some_and(|last| last <= sent_at);
             timing.is_unanswered &= !is_acknowledged;
             uncorks = is_acknowledged && timing.corked;
@@ -93,7 +93,7 @@ impl World {
     /// Sends the packets that Nagle's algorithm held back, as one segment.
     pub(in crate::sim) fn uncork(&mut self, to: ConnId, log: &mut dyn Log) {
         let Some(waiting) = self.network.corked.remove(&to) else { return };
-        let timing = self.network.recent.of(to, self.now);
+        let timing = self.network.timings.of(to, self.now);
         (timing.corked, timing.is_unanswered) = (false, false);
         for (id, payload, because) in waiting {
             self.route_packet(to, id, payload, because, log);

@@ -2,11 +2,11 @@
 //!
 //! Routing is in `route`, and packet transmission in `transport`.
 
-use super::entry::PacketNote;
+use super::entry::PacketInfo;
 use super::packet::{PacketsInFlight, Unsent};
 use super::timing::ConnectionTimings;
 use slotlab_common::model::Spec;
-use slotlab_common::model::action::{Place, Rule, Verdict};
+use slotlab_common::model::action::{Place, Rule, RuleEffect};
 use slotlab_common::model::spec::{ContainerIx, Latency, NamespaceIx, NetworkIx, Program};
 use crate::node::io::{ConnId, Port};
 use slotlab_common::primitives::{Rng, Time};
@@ -31,7 +31,7 @@ pub(in crate::sim) struct RetransmitQueue {
     /// When acknowledgements stopped arriving.
     pub(in crate::sim) since: Time,
     /// The number of retransmissions so far.
-    pub(in crate::sim) round: u32,
+    pub(in crate::sim) attempt: u32,
     /// Whether data still gets through and only the acknowledgements are lost.
     pub(in crate::sim) one_way: bool,
     /// The packets waiting to be retransmitted.
@@ -45,20 +45,20 @@ pub(in crate::sim) struct NetworkState {
     pub(in crate::sim) host: NamespaceIx,
     pub(in crate::sim) listeners: BTreeMap<Socket, (ContainerIx, Port)>,
     /// Which servers are configured to use a port, for clients or for the bus.
-    pub(in crate::sim) configured: Arc<BTreeMap<u16, Vec<ContainerIx>>>,
+    pub(in crate::sim) servers_by_port: Arc<BTreeMap<u16, Vec<ContainerIx>>>,
     /// The namespaces that each IP address is assigned to.
-    pub(in crate::sim) holders: Arc<Holders>,
+    pub(in crate::sim) address_index: Arc<AddressIndex>,
     /// The active fault rules, newest first.
     pub(in crate::sim) rules: VecDeque<Rule>,
     pub(in crate::sim) latency: Latency,
     pub(in crate::sim) packets: PacketsInFlight,
-    pub(in crate::sim) recent: ConnectionTimings,
-    pub(in crate::sim) held: BTreeMap<ConnId, RetransmitQueue>,
+    pub(in crate::sim) timings: ConnectionTimings,
+    pub(in crate::sim) retransmit_queues: BTreeMap<ConnId, RetransmitQueue>,
     /// The packets that Nagle's algorithm holds back, by receiving endpoint.
     pub(in crate::sim) corked: BTreeMap<ConnId, VecDeque<Unsent>>,
     pub(in crate::sim) rng: Rng,
     /// The most recently delivered or dropped packets. `None` unless packet watching is on.
-    pub(in crate::sim) arrived: Option<VecDeque<PacketNote>>,
+    pub(in crate::sim) recent_packets: Option<VecDeque<PacketInfo>>,
 }
 
 impl NetworkState {
@@ -70,25 +70,25 @@ impl NetworkState {
             namespaces: (0..=count).map(state).collect(),
             host: NamespaceIx(host as u16),
             listeners: BTreeMap::new(),
-            configured: Arc::new(configured(spec)),
-            holders: Arc::new(holders(spec)),
+            servers_by_port: Arc::new(servers_by_port(spec)),
+            address_index: Arc::new(build_address_index(spec)),
             rules: VecDeque::new(),
             latency: spec.latency,
             packets: PacketsInFlight::default(),
-            recent: ConnectionTimings::default(),
-            held: BTreeMap::new(),
+            timings: ConnectionTimings::default(),
+            retransmit_queues: BTreeMap::new(),
             corked: BTreeMap::new(),
             rng,
-            arrived: None,
+            recent_packets: None,
         }
     }
     pub(in crate::sim) fn namespace(&self, ix: NamespaceIx) -> NamespaceState {
         self.namespaces[usize::from(ix.0)]
     }
     /// The verdict of the first rule that matches a packet.
-    pub(in crate::sim) fn verdict(&self, from: Place, to: Place, port: Port) -> Verdict {
+    pub(in crate::sim) fn verdict(&self, from: Place, to: Place, port: Port) -> RuleEffect {
         let matching = |rule: &&Rule| rule.matches(from, to, port);
-        self.rules.iter().find(matching).map_or(Verdict::Pass, |rule| rule.verdict)
+        self.rules.iter().find(matching).map_or(RuleEffect::Pass, |rule| rule.verdict)
     }
     /// Draws a random packet latency, in microseconds.
     pub(in crate::sim) fn draw_latency(&mut self) -> u64 {
@@ -108,9 +108,9 @@ impl NetworkState {
         wait
     }
     /// Records a delivered or dropped packet, if packet watching is on.
-    pub(in crate::sim) fn remember(&mut self, note: &PacketNote) {
+    pub(in crate::sim) fn record_packet(&mut self, note: &PacketInfo) {
         const KEPT: usize = 256;
-        if let Some(arrived) = &mut self.arrived {
+        if let Some(arrived) = &mut self.recent_packets {
             if arrived.len() == KEPT {
                 arrived.pop_front();
             }
@@ -125,11 +125,11 @@ pub(in crate::sim) fn draw_latency(Latency { base_us, jitter_us }: Latency, rng:
 }
 
 /// Maps an IP address to the networks and namespaces that it is assigned in.
-pub(in crate::sim) type Holders = BTreeMap<Ipv4Addr, Vec<(NetworkIx, NamespaceIx)>>;
+pub(in crate::sim) type AddressIndex = BTreeMap<Ipv4Addr, Vec<(NetworkIx, NamespaceIx)>>;
 
 /// Builds the address index, so that opening a connection need not search up to a thousand namespaces.
-pub(in crate::sim) fn holders(spec: &Spec) -> Holders {
-    let mut holders = Holders::new();
+pub(in crate::sim) fn build_address_index(spec: &Spec) -> AddressIndex {
+    let mut holders = AddressIndex::new();
     for (n, namespace) in spec.namespaces.iter().enumerate() {
         for &(network, ip) in &namespace.addresses {
             holders.entry(ip).or_default().push((network, NamespaceIx(n as u16)));
@@ -138,7 +138,7 @@ pub(in crate::sim) fn holders(spec: &Spec) -> Holders {
     holders
 }
 
-pub(in crate::sim) fn configured(spec: &Spec) -> BTreeMap<u16, Vec<ContainerIx>> {
+pub(in crate::sim) fn servers_by_port(spec: &Spec) -> BTreeMap<u16, Vec<ContainerIx>> {
     let mut ports: BTreeMap<u16, Vec<ContainerIx>> = BTreeMap::new();
     for (n, container) in spec.containers.iter().enumerate() {
         let Program::Server(server) = &container.program else { continue };
@@ -154,4 +154,4 @@ pub(in crate::sim) const FIRST_RETRANSMISSION_US: u64 = 200_000;
 /// The delay before the first retransmission of a SYN.
 pub(in crate::sim) const FIRST_SYN_RETRY_US: u64 = 1_000_000;
 /// The maximum delay between two retransmissions.
-pub(in crate::sim) const LONGEST_RETRANSMISSION_US: u64 = 120_000_000;
+pub(in crate::sim) const MAX_RETRANSMISSION_US: u64 = 120_000_000;

@@ -9,8 +9,8 @@
 //! Not simulated: another pod taking the old address, and DNS caches.
 
 use super::World;
-use super::connection::End;
-use super::entry::{Life, Log, Trace};
+use super::connection::EndpointOwner;
+use super::entry::{ContainerEvent, Log, Trace};
 use super::event_queue::Event;
 use super::ids::EntryId;
 use super::runtime::RuntimeState;
@@ -91,7 +91,7 @@ impl World {
         let Ok(Plan { spec, changes }) = self.plan_addresses(&fault.nodes) else { return };
         for &(ix, _) in &changes {
             self.kill_process(ix, because, log);
-            self.end_inside(ix, because, log);
+            self.end_inner_programs(ix, because, log);
         }
         self.replace_spec(spec);
         for (ix, changes) in changes {
@@ -108,8 +108,8 @@ impl World {
             runtime.incarnation += 1;
             (runtime.state, runtime.restarting, runtime.removing) =
                 (RuntimeState::Starting, false, None);
-            let event = Life::NewAddressAssigned { ip, in_ms };
-            self.life_entry(ix, event, &mut Trace::after(because, log));
+            let event = ContainerEvent::NewAddressAssigned { ip, in_ms };
+            self.log_container_event(ix, event, &mut Trace::after(because, log));
             self.event_queue.add(self.now + NewAddress::DELAY, Event::Start(self.pid(ix)));
         }
     }
@@ -124,7 +124,7 @@ impl World {
         let Some(config) = self.server(ix).map(|server| &server.config) else { return false };
         let home = self.spec.containers[usize::from(ix.0)].namespace;
         let is_own = |ip: Ipv4Addr| {
-            let mut holders = self.network.holders.get(&ip).into_iter().flatten();
+            let mut holders = self.network.address_index.get(&ip).into_iter().flatten();
             ip.is_loopback() || config.bind.contains(&ip.into()) || holders.any(|it| it.1 == home)
         };
         config.announce_ip.as_ref().is_some_and(|text| !text.parse().is_ok_and(is_own))
@@ -138,15 +138,15 @@ impl World {
     /// Whether `from` gets no answer at an address, because the server that was there has left it.
     pub(in crate::sim) fn is_vacated(
         &self,
-        from: End,
+        from: EndpointOwner,
         namespace: NamespaceIx,
         at: SocketAddrV4,
     ) -> bool {
-        let is_forwarded = *at.ip() == Ipv4Addr::LOCALHOST && matches!(from, End::Client(_));
+        let is_forwarded = *at.ip() == Ipv4Addr::LOCALHOST && matches!(from, EndpointOwner::Client(_));
         if self.address_changes.is_empty() || is_forwarded {
             return false;
         }
-        let servers = self.network.configured.get(&at.port()).into_iter().flatten();
+        let servers = self.network.servers_by_port.get(&at.port()).into_iter().flatten();
         let mut changes = servers.flat_map(|ix| self.address_changes(*ix));
         changes.any(|change| (change.namespace, change.old) == (namespace, *at.ip()))
     }
@@ -156,7 +156,7 @@ impl World {
         let config = &self.server(ix).ok_or(Refusal::AddressUnavailable(ix))?.config;
         let container = |ix: ContainerIx| &self.spec.containers[usize::from(ix.0)];
         let (home, owner) = (container(ix).namespace, self.namespace_owner(ix));
-        let outer = container(ix).inside;
+        let outer = container(ix).parent;
         if matches!(self.runtime(ix).state, RuntimeState::Absent)
             || owner != Some(ix) && !self.network.namespace(home).up
             || outer.is_some_and(|outer| !self.is_up(outer))
@@ -171,17 +171,17 @@ impl World {
         if sharers.is_empty() && !addresses.is_empty() {
             return Ok(Method::Renumber);
         }
-        if sharers.iter().any(|other| container(*other).inside == Some(ix)) {
+        if sharers.iter().any(|other| container(*other).parent == Some(ix)) {
             return Err(Refusal::AddressShared(ix));
         }
         let configured =
             config.announce_ip.clone().or(config.bind_source_addr.map(|ip| ip.to_string()));
         let known = configured
-            .or_else(|| [ix].iter().chain(&sharers).find_map(|ix| self.believed_address(*ix)));
+            .or_else(|| [ix].iter().chain(&sharers).find_map(|ix| self.self_address(*ix)));
         let ip = known
             .map_or(Ok(Ipv4Addr::LOCALHOST), |text| text.parse())
             .map_err(|_| Refusal::AddressShared(ix))?;
-        if ip.is_loopback() || self.spec.is_plain() && config.bind.contains(&ip.into()) {
+        if ip.is_loopback() || self.spec.is_host_only() && config.bind.contains(&ip.into()) {
             Ok(Method::Rebind(ip))
         } else if owner != Some(ix)
             && outer.is_none()
@@ -194,10 +194,10 @@ impl World {
     }
 
     /// The IP address or name in a server's own line of its node table.
-    fn believed_address(&self, ix: ContainerIx) -> Option<String> {
+    fn self_address(&self, ix: ContainerIx) -> Option<String> {
         match self.node(ix) {
             Some(node) => node.cluster().me().ip().map(|host| host.to_string()),
-            None => self.last_belief(ix).map(|line| line.address.ip).filter(|ip| !ip.is_empty()),
+            None => self.last_myself_line(ix).map(|line| line.address.ip).filter(|ip| !ip.is_empty()),
         }
     }
 
@@ -212,7 +212,7 @@ impl World {
             self.server(ix).ok_or(Refusal::NotAServer(ix))?;
             let method = self.address_method(ix)?;
             let changes = move_server(&mut plan.spec, ix, method, &mut used);
-            plan.changes.push((ix, changes.ok_or(Refusal::NoRoom)?));
+            plan.changes.push((ix, changes.ok_or(Refusal::NoFreeAddress)?));
         }
         Ok(plan)
     }
@@ -220,10 +220,10 @@ impl World {
     fn used_addresses(&self) -> BTreeSet<IpAddr> {
         let spec = &self.spec;
         let attached = spec.namespaces.iter().flat_map(|it| &it.addresses).map(|(_, ip)| *ip);
-        let of_host = spec.networks.iter().map(|it| it.gateway).chain(spec.host.iter().copied());
+        let of_host = spec.networks.iter().map(|it| it.gateway).chain(spec.host_addresses.iter().copied());
         let former = self.address_changes.values().flatten().map(|change| change.old);
         let of_servers = spec.servers().flat_map(|(ix, server)| {
-            let believed = self.believed_address(ix).and_then(|ip| ip.parse().ok());
+            let believed = self.self_address(ix).and_then(|ip| ip.parse().ok());
             server.config.bind.iter().copied().chain(server.config.bind_source_addr).chain(believed)
         });
         attached.chain(of_host).chain(former).map(IpAddr::V4).chain(of_servers).gather()
@@ -254,7 +254,7 @@ fn move_server(
         let home = if method == Method::Split { split_namespace(spec, ix)? } else { namespace };
         let home = &mut spec.namespaces[usize::from(home.0)];
         // Docker would hand out the old address again.
-        home.drawn.clear();
+        home.dynamic_networks.clear();
         for (network, ip) in &mut home.addresses {
             let new = take_address(*ip, spec.networks[usize::from(network.0)].prefix, used)?;
             changes.push(AddressChange { namespace, old: std::mem::replace(ip, new), new });
@@ -291,7 +291,7 @@ fn split_namespace(spec: &mut Spec, ix: ContainerIx) -> Option<NamespaceIx> {
     let home = NamespaceIx(u16::try_from(spec.namespaces.len()).ok()?);
     spec.namespaces.push(namespace);
     for (other, container) in (0..).map(ContainerIx).zip(&mut spec.containers) {
-        if other == ix || container.inside == Some(ix) {
+        if other == ix || container.parent == Some(ix) {
             container.namespace = home;
         }
     }

@@ -76,7 +76,7 @@ pub(in crate::sim) struct Packet {
     pub(in crate::sim) sent_at: Time,
     pub(in crate::sim) arrives_at: Time,
     pub(in crate::sim) payload: Payload,
-    pub(in crate::sim) because: Option<EntryId>,
+    pub(in crate::sim) caused_by: Option<EntryId>,
 }
 
 /// All packets in flight.

@@ -3,7 +3,7 @@
 
 use super::World;
 use slotlab_client_tools::cli::pins::CreatePins;
-use slotlab_client_tools::compose::{self, Caller, Files, Reading};
+use slotlab_client_tools::compose::{self, Caller, Files, LoadedProject};
 use slotlab_common::model::pins::{ArticleHost, IdEvent, Pins};
 use slotlab_common::model::spec::{ContainerIx, Server};
 use slotlab_client_tools::pins::addresses;
@@ -27,7 +27,7 @@ impl World {
         let events: Vec<IdEvent> = own.map(|it| it.1).collect();
         let mut periods =
             events.split(|it| *it == IdEvent::Reset).skip(self.runtime(ix).hard_resets);
-        let is_unused = |id: &NodeId| self.had_id(*id).is_none();
+        let is_unused = |id: &NodeId| self.container_of_any_id(*id).is_none();
         let first_unused =
             |events: &[IdEvent]| events.iter().filter_map(|it| it.id()).find(is_unused);
         let current = periods.next().unwrap_or_default();
@@ -54,8 +54,8 @@ impl World {
     }
 
     /// Reads a Compose project whose containers are added to the existing ones, applying any pinned addresses.
-    pub(in crate::sim) fn read_beside(&self, caller: &Caller, files: &Files) -> Reading {
-        let project = compose::read_beside(caller, files, &self.spec);
+    pub(in crate::sim) fn read_added_project(&self, caller: &Caller, files: &Files) -> LoadedProject {
+        let project = compose::read_joining(caller, files, &self.spec);
         let pinned = self.pins.as_ref().zip(project.spec.as_ref());
         pinned
             .and_then(|(pins, spec)| {

@@ -9,8 +9,8 @@
 //! the kernel had not yet written to disk.
 
 use super::World;
-use super::connection::{End, side};
-use super::entry::{Life, Log, POWER_LOSS_EXIT_CODE, Trace};
+use super::connection::{EndpointOwner, side};
+use super::entry::{ContainerEvent, Log, POWER_LOSS_EXIT_CODE, Trace};
 use super::ids::EntryId;
 use super::runtime::RuntimeState;
 use slotlab_common::model::action::Place;
@@ -28,7 +28,7 @@ impl World {
     }
 
     /// The servers on the same host as `ix`, including `ix`.
-    pub fn servers_beside(&self, ix: ContainerIx) -> Vec<ContainerIx> {
+    pub fn servers_on_host(&self, ix: ContainerIx) -> Vec<ContainerIx> {
         self.declared_host(ix).cloned().unwrap_or_else(|| self.spec.machine_of(ix))
     }
 
@@ -39,7 +39,7 @@ impl World {
 
     /// The given containers and all that share a network namespace with them, in index order. These
     /// are the containers that [`Action::LosePower`](super::Action::LosePower) stops.
-    pub fn all_on(&self, all: &[ContainerIx]) -> Vec<ContainerIx> {
+    pub fn with_namespace_peers(&self, all: &[ContainerIx]) -> Vec<ContainerIx> {
         let home = |ix: ContainerIx| self.spec.container(ix).map(|own| own.namespace);
         let homes: Vec<_> = all.iter().filter_map(|&ix| home(ix)).collect();
         let there = |ix: &ContainerIx| home(*ix).is_some_and(|home| homes.contains(&home));
@@ -52,7 +52,7 @@ impl World {
         because: EntryId,
         log: &mut dyn Log,
     ) {
-        let machine = self.all_on(all);
+        let machine = self.with_namespace_peers(all);
         for &ix in &machine {
             self.power_off(ix, because, log);
         }
@@ -86,23 +86,23 @@ impl World {
             self.preserve_claim(ix, process);
         }
         self.network.listeners.retain(|_, (listener, _)| *listener != ix);
-        self.life_entry(ix, Life::PowerLost, &mut Trace::after(because, log));
+        self.log_container_event(ix, ContainerEvent::PowerLost, &mut Trace::after(because, log));
     }
 
     /// Disconnects a powered-off container's endpoints without notifying peers on other machines.
     fn cut_connections(&mut self, ix: ContainerIx, machine: &[ContainerIx]) {
-        for conn in self.held_by(ix) {
+        for conn in self.endpoints_of(ix) {
             let Some(connection) = self.connections.get_mut(conn) else { continue };
             let ours = side(conn);
             let dies_too = match connection.ends[1 - ours] {
-                End::Nobody => true,
-                End::Process(pid) => machine.contains(&pid.ix),
-                End::Client(_) => {
+                EndpointOwner::Unowned => true,
+                EndpointOwner::Process(pid) => machine.contains(&pid.ix),
+                EndpointOwner::Client(_) => {
                     machine.iter().any(|&ix| connection.places[1 - ours] == Place::Container(ix))
                 }
             };
             if dies_too {
-                self.forget_connection(conn);
+                self.remove_connection(conn);
             } else {
                 connection.crosses_namespaces = true;
                 connection.namespaces[ours].generation = DISCONNECTED_GENERATION;
@@ -110,8 +110,8 @@ impl World {
         }
     }
 
-    fn held_by(&self, ix: ContainerIx) -> Vec<ConnId> {
-        let mine = |end| matches!(end, End::Process(pid) if pid.ix == ix);
+    fn endpoints_of(&self, ix: ContainerIx) -> Vec<ConnId> {
+        let mine = |end| matches!(end, EndpointOwner::Process(pid) if pid.ix == ix);
         self.connections.ends(mine)
     }
 
@@ -121,9 +121,9 @@ impl World {
             return;
         }
         let generation = self.runtime(ix).generation;
-        for conn in self.held_by(ix) {
+        for conn in self.endpoints_of(ix) {
             if let Some(connection) = self.connections.get_mut(conn) {
-                connection.ends[side(conn)] = End::Nobody;
+                connection.ends[side(conn)] = EndpointOwner::Unowned;
                 connection.namespaces[side(conn)].generation = generation;
             }
         }

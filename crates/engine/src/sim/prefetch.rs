@@ -5,7 +5,7 @@
 //! This affects only speed.
 
 use super::World;
-use super::connection::{End, side};
+use super::connection::{EndpointOwner, side};
 use super::runtime::RuntimeState;
 use crate::node::Node;
 use crate::node::io::Effect;
@@ -38,13 +38,13 @@ impl World {
     #[inline]
     pub(in crate::sim) fn prefetch_for_packets(&self, effects: &[Effect]) {
         if 1 < effects.len() {
-            effects.chunks(BATCH_SIZE).for_each(|effects| self.prefetch_for_some(effects));
+            effects.chunks(BATCH_SIZE).for_each(|effects| self.prefetch_batch(effects));
         }
     }
 
     /// Prefetches for one batch. For each kind of data, it first locates it for every packet, then reads all of it.
     #[inline(never)]
-    fn prefetch_for_some(&self, effects: &[Effect]) {
+    fn prefetch_batch(&self, effects: &[Effect]) {
         let (mut ends, mut rows) = ([None; BATCH_SIZE], [None; BATCH_SIZE]);
         for (effect, end) in effects.iter().zip(&mut ends) {
             if let Effect::SendBus { conn, .. } = effect {
@@ -52,10 +52,10 @@ impl World {
             }
         }
         for end in ends[..effects.len()].iter().flatten() {
-            black_box(matches!(end, End::Nobody));
+            black_box(matches!(end, EndpointOwner::Unowned));
         }
         for ((effect, end), rows) in effects.iter().zip(ends).zip(&mut rows) {
-            if let (Effect::SendBus { message, .. }, Some(End::Process(pid))) = (effect, end)
+            if let (Effect::SendBus { message, .. }, Some(EndpointOwner::Process(pid))) = (effect, end)
                 && let RuntimeState::Serving(process) = &self.runtime(pid.ix).state
             {
                 black_box(process.node.is_unique());
@@ -63,7 +63,7 @@ impl World {
             }
         }
         for rows in rows[..effects.len()].iter().flatten() {
-            rows.warm();
+            rows.prefetch();
         }
     }
 }

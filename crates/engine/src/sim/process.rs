@@ -4,7 +4,7 @@
 //! process reads again. In Redis: `aeProcessEvents`, `debugCommand` (`SLEEP`).
 
 use super::World;
-use super::connection::{Connection, End, side};
+use super::connection::{Connection, EndpointOwner, side};
 use super::entry::{Log, PacketKind, Trace};
 use super::ids::{EntryId, Pid};
 use super::inbox::Pending;
@@ -58,20 +58,20 @@ impl World {
         payload: Payload,
         trace: &mut Trace<'_>,
     ) {
-        if self.reads_later(pid) {
+        if self.must_buffer_input(pid) {
             let Some(process) = self.process_mut(pid) else { return };
             let bytes = buffered_len(&payload);
             process.inbox.push(Pending::Packet(to, payload, trace.cause));
-            return self.kernels.keep(to, bytes);
+            return self.socket_buffers.add_unread(to, bytes);
         }
-        if let Some(input) = self.as_input(to, payload, End::Process(pid)) {
+        if let Some(input) = self.as_input(to, payload, EndpointOwner::Process(pid)) {
             self.step(pid, input, trace);
         }
     }
 
     /// Passes an input to a process, or buffers it until the process reads again.
     pub(in crate::sim) fn send_input(&mut self, pid: Pid, input: Input, trace: &mut Trace<'_>) {
-        if self.reads_later(pid) {
+        if self.must_buffer_input(pid) {
             let Some(process) = self.process_mut(pid) else { return };
             return process.inbox.push(Pending::Input(input, trace.cause));
         }
@@ -79,7 +79,7 @@ impl World {
     }
 
     /// Whether input for a process must be buffered, because it is busy, frozen or has yet to wake up.
-    fn reads_later(&mut self, pid: Pid) -> bool {
+    fn must_buffer_input(&mut self, pid: Pid) -> bool {
         let mode = self.process_mut(pid).map(|process| process.mode);
         match mode {
             Some(Mode::Live) => self.wakes_up_later(pid),
@@ -99,12 +99,12 @@ impl World {
             Effect::SendBus { conn, message } => self.send_bus(pid, conn, message, because, log),
             Effect::SendClient { conn, data } => {
                 let payload = Payload::from(data);
-                if self.holds(pid, conn) && self.takes_from_client_port(conn.other(), &payload) {
+                if self.owns_connection(pid, conn) && self.accepts_client_write(conn.other(), &payload) {
                     self.transmit(conn.other(), payload, because, log);
                 }
             }
             Effect::Close { conn } => {
-                if self.holds(pid, conn) {
+                if self.owns_connection(pid, conn) {
                     if self
                         .process_mut(pid)
                         .is_some_and(|it| it.inbox.unread().any(|it| it == conn))
@@ -120,7 +120,7 @@ impl World {
                 }
             }
             Effect::Connect { conn, to, port } => {
-                if let Some(dial) = self.dial_of(pid, conn, &to, port) {
+                if let Some(dial) = self.build_dial(pid, conn, &to, port) {
                     self.dial(&dial, because, log);
                 }
             }
@@ -148,7 +148,7 @@ impl World {
 
     /// Builds the connection attempt that a process requests. `None` for an IPv6 address, which no simulated network
     /// has.
-    pub(in crate::sim) fn dial_of(
+    pub(in crate::sim) fn build_dial(
         &self,
         pid: Pid,
         conn: ConnId,
@@ -167,14 +167,14 @@ impl World {
         };
         // An unresolvable name becomes the broadcast address, which has no route.
         let to = SocketAddrV4::new(ip.unwrap_or(Ipv4Addr::BROADCAST), to.port());
-        Some(Dial { conn, end: End::Process(pid), place, source, to, port })
+        Some(Dial { conn, end: EndpointOwner::Process(pid), place, source, to, port })
     }
 
     /// Like [`World::accepts_write`], for a client port. Replies and replication data can block; requests always fit.
-    fn takes_from_client_port(&mut self, to: ConnId, payload: &Payload) -> bool {
+    fn accepts_client_write(&mut self, to: ConnId, payload: &Payload) -> bool {
         match payload.kind() {
             PacketKind::Reply | PacketKind::Stream => {
-                let outside = self.connections.get(to).is_some_and(|c| c.from_outside);
+                let outside = self.connections.get(to).is_some_and(|c| c.is_external);
                 if outside {
                     self.accepts_external_reply(to, payload)
                 } else {
@@ -185,13 +185,13 @@ impl World {
         }
     }
 
-    fn holds(&self, pid: Pid, conn: ConnId) -> bool {
+    fn owns_connection(&self, pid: Pid, conn: ConnId) -> bool {
         self.connection_of(pid, conn).is_some()
     }
 
     /// The connection with this end, if the process still holds it.
     #[inline(always)]
     fn connection_of(&self, pid: Pid, conn: ConnId) -> Option<&Connection> {
-        self.connections.get(conn).filter(|own| own.ends[side(conn)] == End::Process(pid))
+        self.connections.get(conn).filter(|own| own.ends[side(conn)] == EndpointOwner::Process(pid))
     }
 }

@@ -67,7 +67,7 @@ impl World {
         let conf =
             |nodes| format!("{}vars currentEpoch {masters} lastVoteEpoch 0\n", Topology { nodes });
         if MAX_SEPARATE_CONFS < count {
-            spec.known = Some(conf(lines).into());
+            spec.shared_nodes_conf = Some(conf(lines).into());
             return World::new(&spec, seed);
         }
         for (n, container) in spec.containers.iter_mut().enumerate() {
@@ -103,6 +103,6 @@ fn line(ids: &[NodeId], ranges: &[(u32, u32)], first_port: u16, n: u16) -> NodeL
         config_epoch: if is_master { Epoch(u64::from(n) + 1) } else { Epoch(0) },
         connected: true,
         slots: if is_master { slots() } else { SlotSet::EMPTY },
-        open: Vec::new(),
+        open_slots: Vec::new(),
     }
 }

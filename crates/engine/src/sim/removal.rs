@@ -5,7 +5,7 @@
 //! all addresses, so a recreated network would be identical.
 
 use super::World;
-use super::entry::{Life, Log, Trace};
+use super::entry::{ContainerEvent, Log, Trace};
 use super::event_queue::Event;
 use super::ids::EntryId;
 use super::runtime::RuntimeState;
@@ -34,28 +34,28 @@ impl World {
         }
         // The container is not running, so it can be removed at once.
         if let RuntimeState::Created | RuntimeState::Exited(_) = self.runtime(ix).state {
-            self.removed(ix, volumes, because, log);
+            self.finish_removal(ix, volumes, because, log);
         }
     }
 
-    pub(in crate::sim) fn removed(
+    pub(in crate::sim) fn finish_removal(
         &mut self,
         ix: ContainerIx,
         volumes: bool,
         because: EntryId,
         log: &mut dyn Log,
     ) {
-        self.runtime_mut(ix).forget();
+        self.runtime_mut(ix).reset();
         // If only the server process was killed, the container's network may still be up.
         let namespace = usize::from(self.spec.containers[usize::from(ix.0)].namespace.0);
         if self.network.namespaces.get(namespace).is_some_and(|own| own.up) {
             self.tear_down_namespace(ix, because, log);
         }
-        for program in self.inside(ix).into_iter().chain([ix]) {
+        for program in self.inner_programs(ix).into_iter().chain([ix]) {
             self.lose_own_files(program, volumes);
         }
-        self.life_entry(ix, Life::Removed, &mut Trace::after(because, log));
-        self.forget_claims();
+        self.log_container_event(ix, ContainerEvent::Removed, &mut Trace::after(because, log));
+        self.drop_stopped_claims();
     }
 
     fn lose_own_files(&mut self, ix: ContainerIx, volumes: bool) {
@@ -63,12 +63,12 @@ impl World {
         let goes = own.has_own_disk() || volumes && own.volume().is_some();
         if let Some(disk) = self.server(ix).map(|server| server.disk.clone()).filter(|_| goes) {
             self.disks.remove(&disk);
-            self.runtime_mut(ix).lost_its_id = true;
+            self.runtime_mut(ix).has_lost_id = true;
         }
     }
 
     /// Once no container is left, drops the slot claims of the servers whose files were deleted.
-    fn forget_claims(&mut self) {
+    fn drop_stopped_claims(&mut self) {
         if self.containers.iter().any(|own| !matches!(own.state, RuntimeState::Absent)) {
             return;
         }
@@ -82,15 +82,15 @@ impl World {
             CreatePins::of(&self.spec).is_pinned() && self.spec.servers().all(|(ix, _)| gone(ix));
         if restores_ids {
             let servers: Vec<_> = self.spec.servers().map(|(ix, _)| ix).collect();
-            servers.into_iter().for_each(|ix| self.runtime_mut(ix).lost_its_id = false);
+            servers.into_iter().for_each(|ix| self.runtime_mut(ix).has_lost_id = false);
         }
         self.stopped_claims = Arc::new(left);
-        self.service_revision += 1;
+        self.availability_revision += 1;
     }
 
     /// Whether `docker compose up` must create the container before starting it.
     pub(in crate::sim) fn needs_creation(&self, ix: ContainerIx) -> bool {
-        matches!(self.runtime(ix).state, RuntimeState::Absent) && !self.spec.is_plain()
+        matches!(self.runtime(ix).state, RuntimeState::Absent) && !self.spec.is_host_only()
     }
 
     /// Schedules a container's creation. It then starts once its dependencies are met.

@@ -13,8 +13,8 @@
 //! In Redis: `aeProcessEvents` (ae.c), `beforeSleep` (server.c).
 
 use super::World;
-use super::connection::End;
-use super::entry::{Cause, EntryKind, Log, Trace, Who};
+use super::connection::EndpointOwner;
+use super::entry::{Cause, EntryKind, Log, Trace, EntrySource};
 use super::event_queue::Event;
 use super::ids::{EntryId, Pid};
 use super::inbox::Pending;
@@ -33,7 +33,7 @@ const CRON_PERIOD: Millis = Millis(100);
 const CRON_DRIFT_US: u64 = 2000;
 /// The time to read one input of a backlog, in microseconds. In recordings of resumed masters that logged every packet,
 /// the first sixty packets took 12 and 20 ms.
-const READING_US: u64 = 250;
+const INPUT_READ_US: u64 = 250;
 
 impl World {
     /// Runs `serverCron` and schedules the next run, or marks it overdue if the process is not running.
@@ -45,10 +45,10 @@ impl World {
         }
         self.step(pid, Input::Cron, &mut Trace::of(Some(Cause::Tick), log));
         self.refresh_timed_state(pid);
-        self.plan_cron(pid);
+        self.schedule_cron(pid);
     }
 
-    fn plan_cron(&mut self, pid: Pid) {
+    fn schedule_cron(&mut self, pid: Pid) {
         let drift = self.containers[usize::from(pid.ix.0)].rng.below(CRON_DRIFT_US);
         let at = (self.now + CRON_PERIOD).plus_micros(drift);
         self.event_queue.add(at, Event::Cron(pid));
@@ -56,17 +56,17 @@ impl World {
 
     /// Runs one round of a live process with a single input.
     pub(in crate::sim) fn step(&mut self, pid: Pid, input: Input, trace: &mut Trace<'_>) {
-        self.read_one(pid, input);
+        self.handle_one_input(pid, input);
         self.finish_round(pid, trace);
     }
 
     /// Passes one input to a node and calls `before_sleep`. Returns whether another round must follow at once.
     #[inline(always)]
-    fn read_one(&mut self, pid: Pid, input: Input) -> bool {
+    fn handle_one_input(&mut self, pid: Pid, input: Input) -> bool {
         let now = self.begin_round(pid);
         let Some((process, out)) = self.with_outbox(pid) else { return false };
         let node = process.node_mut();
-        node.read(now, input, out);
+        node.handle_input(now, input, out);
         process.needs_another_round = node.before_sleep(now, out);
         process.needs_another_round
     }
@@ -80,19 +80,19 @@ impl World {
         message: Arc<Message>,
         trace: &mut Trace<'_>,
     ) {
-        let goes_on = self.read_one(pid, Input::Bus { conn, message });
+        let goes_on = self.handle_one_input(pid, Input::Bus { conn, message });
         if goes_on || !self.outbox.is_routine() {
             return self.finish_round(pid, trace);
         }
         self.rounds += 1;
         if let Some((conn, message)) = self.outbox.take_packet() {
-            self.send_bus(pid, conn, message, trace.because(), trace.log);
+            self.send_bus(pid, conn, message, trace.caused_by(), trace.log);
         }
         self.return_unsent_data(pid, trace.log);
     }
 
     /// Runs one round with several inputs.
-    fn read_all(&mut self, pid: Pid, ready: Vec<(Input, Option<Cause>)>, log: &mut dyn Log) {
+    fn handle_inputs(&mut self, pid: Pid, ready: Vec<(Input, Option<Cause>)>, log: &mut dyn Log) {
         let (now, mut trace) = (self.begin_round(pid), Trace::of(None, log));
         let (mut effects, mut aborted) = (Vec::new(), Vec::new());
         for (input, cause) in ready {
@@ -102,12 +102,12 @@ impl World {
                 self.end_with_reset(conn);
             }
             if let Some((process, out)) = self.with_outbox(pid) {
-                process.node_mut().read(now, input, out);
+                process.node_mut().handle_input(now, input, out);
                 process.node_mut().fill_in_node_names(out);
                 aborted.extend(process.node_mut().take_aborted());
             }
             trace.cause = cause;
-            let because = self.note_facts(pid.ix, &mut trace);
+            let because = self.log_server_events(pid.ix, &mut trace);
             effects.extend(self.outbox.effects.drain(..).map(|effect| (effect, because)));
         }
         if let Some((process, out)) = self.with_outbox(pid) {
@@ -117,11 +117,11 @@ impl World {
         effects.retain(
             |(it, _)| !matches!(it, Effect::SendClient { conn, .. } if aborted.contains(conn)),
         );
-        let because = self.note_facts(pid.ix, &mut trace);
+        let because = self.log_server_events(pid.ix, &mut trace);
         effects.extend(self.outbox.effects.drain(..).map(|effect| (effect, because)));
         self.read_journal(pid);
         let syncs = self.end_round();
-        self.write(pid, effects.into_iter(), syncs, log);
+        self.flush_effects(pid, effects.into_iter(), syncs, log);
     }
 
     /// Lets the process allocate connection IDs for this round, and returns the time on its clock.
@@ -140,23 +140,23 @@ impl World {
 
     /// Logs the facts and log lines in the outbox. Returns the entry to record as the cause of the process's effects.
     #[inline]
-    fn note_facts(&mut self, ix: ContainerIx, trace: &mut Trace<'_>) -> Option<EntryId> {
+    fn log_server_events(&mut self, ix: ContainerIx, trace: &mut Trace<'_>) -> Option<EntryId> {
         let out = &mut self.outbox;
-        let is_news = take(&mut out.stirred) || !(out.facts.is_empty() && out.log.lines.is_empty());
-        if is_news { self.log_round_output(ix, trace) } else { trace.because() }
+        let is_news = take(&mut out.availability_changed) || !(out.events.is_empty() && out.log.lines.is_empty());
+        if is_news { self.log_round_output(ix, trace) } else { trace.caused_by() }
     }
 
     #[inline(never)]
     fn log_round_output(&mut self, ix: ContainerIx, trace: &mut Trace<'_>) -> Option<EntryId> {
-        let mut because = trace.because();
+        let mut because = trace.caused_by();
         self.refresh_serving_state(self.pid(ix));
-        let who = Who::Container(ix);
-        for fact in take(&mut self.outbox.facts) {
-            because = Some(self.note(who, EntryKind::Fact(fact), trace));
+        let who = EntrySource::Container(ix);
+        for fact in take(&mut self.outbox.events) {
+            because = Some(self.log_entry(who, EntryKind::Server(fact), trace));
         }
         for line in take(&mut self.outbox.log.lines) {
-            let line = self.dated(ix, line);
-            self.note(who, EntryKind::Logged(line), trace);
+            let line = self.stamp_log_line(ix, line);
+            self.log_entry(who, EntryKind::Logged(line), trace);
         }
         because
     }
@@ -164,18 +164,18 @@ impl World {
     /// Logs the facts of a round and performs its effects.
     #[inline(never)]
     pub(in crate::sim) fn finish_round(&mut self, pid: Pid, trace: &mut Trace<'_>) {
-        let because = self.note_facts(pid.ix, trace);
+        let because = self.log_server_events(pid.ix, trace);
         self.read_journal(pid);
         let syncs = self.end_round();
         let mut effects = take(&mut self.outbox.effects);
         self.prefetch_for_packets(&effects);
-        self.write(pid, effects.drain(..).map(|effect| (effect, because)), syncs, trace.log);
+        self.flush_effects(pid, effects.drain(..).map(|effect| (effect, because)), syncs, trace.log);
         self.outbox.effects = effects;
     }
 
     /// Performs a round's effects, either at once or after its disk syncs have finished.
     #[inline]
-    fn write(
+    fn flush_effects(
         &mut self,
         pid: Pid,
         mut effects: impl Iterator<Item = (Effect, Option<EntryId>)>,
@@ -196,7 +196,7 @@ impl World {
         if process.mode != Mode::Live {
             process.after_sleep.extend(effects);
         } else if take(&mut process.needs_another_round) {
-            self.read_all(pid, Vec::new(), log);
+            self.handle_inputs(pid, Vec::new(), log);
         }
     }
 
@@ -217,7 +217,7 @@ impl World {
     /// this input and any later ones in one round.
     pub(in crate::sim) fn wakes_up_later(&mut self, pid: Pid) -> bool {
         let rng = &mut self.containers[usize::from(pid.ix.0)].rng;
-        let Some(span) = self.spec.wake_up.draw(rng) else { return false };
+        let Some(span) = self.spec.wake_up_delay.draw(rng) else { return false };
         self.sleep_until(pid, self.now.plus_micros(span), BlockedIn::End);
         true
     }
@@ -226,18 +226,18 @@ impl World {
         if let Some(process) = self.process_mut(pid) {
             process.mode = Mode::Asleep { until, within };
             self.event_queue.add(until, Event::Wake(pid));
-            self.service_revision += u64::from(within == BlockedIn::Command);
+            self.availability_revision += u64::from(within == BlockedIn::Command);
         }
     }
 
     /// Wakes a process whose sleep has ended, unless it is frozen.
-    pub(in crate::sim) fn sleep_over(&mut self, pid: Pid, log: &mut dyn Log) {
+    pub(in crate::sim) fn wake_process(&mut self, pid: Pid, log: &mut dyn Log) {
         let now = self.now;
         let Some(process) = self.process_mut(pid) else { return };
         match process.mode {
-            Mode::Asleep { until, within } if until <= now => {
-                self.service_revision += u64::from(within == BlockedIn::Command);
-                self.run_again(pid, within == BlockedIn::Command, log);
+            Mode::Asleep { until, blocked_in } if until <= now => {
+                self.availability_revision += u64::from(blocked_in == BlockedIn::Command);
+                self.resume_process(pid, blocked_in == BlockedIn::Command, log);
             }
             Mode::Frozen { asleep: Some((until, _)) } if until <= now => {
                 process.mode = Mode::Frozen { asleep: None };
@@ -247,12 +247,12 @@ impl World {
     }
 
     /// Resumes a process: performs its deferred effects, then reads its buffered input.
-    pub(in crate::sim) fn run_again(&mut self, pid: Pid, timers_first: bool, log: &mut dyn Log) {
+    pub(in crate::sim) fn resume_process(&mut self, pid: Pid, timers_first: bool, log: &mut dyn Log) {
         let Some(process) = self.process_mut(pid) else { return };
         process.mode = Mode::Live;
         let goes_on = take(&mut process.needs_another_round);
         let effects = take(&mut process.after_sleep);
-        self.write(pid, effects.into_iter(), 0, log);
+        self.flush_effects(pid, effects.into_iter(), 0, log);
         if timers_first
             && let Some(process) = self.process_mut(pid)
             && take(&mut process.cron_overdue)
@@ -260,7 +260,7 @@ impl World {
             self.cron_due(pid, log);
         }
         self.read_backlog(pid, goes_on, log);
-        self.reads_again(pid);
+        self.on_reading_resumed(pid);
     }
 
     /// Runs a round with all buffered input. If `comes_anyway` is set, runs it even without input.
@@ -276,9 +276,9 @@ impl World {
         if cron {
             ready.push((Input::Cron, Some(Cause::Tick)));
         }
-        self.read_all(pid, ready, log);
+        self.handle_inputs(pid, ready, log);
         if cron {
-            self.plan_cron(pid);
+            self.schedule_cron(pid);
         }
         self.charge_backlog_time(pid, count, log);
     }
@@ -291,10 +291,10 @@ impl World {
         if let Some(process) = self.process_mut(pid) {
             process.inbox = inbox;
         }
-        let mine = End::Process(pid);
+        let mine = EndpointOwner::Process(pid);
         let mut input = |pending| match pending {
             Pending::Packet(to, payload, cause) => {
-                self.was_read(to, buffered_len(&payload));
+                self.mark_bytes_read(to, buffered_len(&payload));
                 Some((self.as_input(to, payload, mine)?, cause))
             }
             Pending::Input(input, cause) => Some((input, cause)),
@@ -305,7 +305,7 @@ impl World {
     /// Keeps the process busy for the time that reading `count` inputs takes. Input that arrives meanwhile waits for
     /// the next round.
     fn charge_backlog_time(&mut self, pid: Pid, count: u64, log: &mut dyn Log) {
-        let until = self.now.plus_micros(count * READING_US);
+        let until = self.now.plus_micros(count * INPUT_READ_US);
         match self.process_mut(pid).map(|process| process.mode) {
             Some(Mode::Live) if 1 < count => self.sleep_until(pid, until, BlockedIn::End),
             Some(Mode::Live) => self.read_backlog(pid, false, log),

@@ -22,19 +22,19 @@ pub(in crate::sim) struct NamespaceRef {
 pub(in crate::sim) enum NetworkRoute {
     /// It reaches the address `at` in the namespace `there`. The opener's address is `local`, and the acceptor sees it
     /// as `seen`.
-    To {
-        there: NamespaceRef,
-        at: SocketAddrV4,
+    Reachable {
+        namespace: NamespaceRef,
+        address: SocketAddrV4,
         local: Ipv4Addr,
-        seen: Ipv4Addr,
+        peer_ip: Ipv4Addr,
         crosses_namespaces: bool,
     },
     /// There is no route, so it fails immediately.
-    Nowhere,
+    NoRoute,
     /// No host has the address, so it fails after a delay.
     Unreachable,
     /// The packets are silently dropped, so it times out.
-    Silence,
+    Dropped,
 }
 
 impl World {
@@ -57,12 +57,12 @@ impl World {
         to: SocketAddrV4,
     ) -> NetworkRoute {
         if to.ip().is_broadcast() {
-            return NetworkRoute::Nowhere;
+            return NetworkRoute::NoRoute;
         }
         let mine = self.namespace(here.namespace);
         let inside = |own: Ipv4Addr| {
             let local = source.unwrap_or(own);
-            NetworkRoute::To { there: here, at: to, local, seen: local, crosses_namespaces: false }
+            NetworkRoute::Reachable { there: here, at: to, local, seen: local, crosses_namespaces: false }
         };
         if to.ip().is_loopback() || to.ip().is_unspecified() {
             return match self.published_on_host(here, to) {
@@ -74,7 +74,7 @@ impl World {
             return inside(*to.ip());
         }
         if !self.is_connected(here) {
-            return NetworkRoute::Nowhere;
+            return NetworkRoute::NoRoute;
         }
         if mine.is_some_and(|ns| ns.addresses.iter().any(|(_, ip)| ip == to.ip())) {
             return inside(*to.ip());
@@ -103,7 +103,7 @@ impl World {
                 return forwarded;
             }
             let local = *to.ip();
-            return NetworkRoute::To {
+            return NetworkRoute::Reachable {
                 there: host,
                 at: to,
                 local,
@@ -112,9 +112,9 @@ impl World {
             };
         }
         match self.owner_of(*to.ip()) {
-            Some((ix, gateway)) => self.reach(ix, to, gateway, gateway),
+            Some((ix, gateway)) => self.route_to_namespace(ix, to, gateway, gateway),
             None if self.in_any_subnet(*to.ip()) => NetworkRoute::Unreachable,
-            None => NetworkRoute::Silence,
+            None => NetworkRoute::Dropped,
         }
     }
 
@@ -123,31 +123,31 @@ impl World {
         for &(net, own) in mine {
             let network = &self.spec.networks[usize::from(net.0)];
             if network.gateway == *to.ip() {
-                return self.to_host(to, own);
+                return self.route_to_host(to, own);
             }
             if !has_address(network, *to.ip()) {
                 continue;
             }
-            return match self.holder(*to.ip(), Some(net)) {
-                Some(holder) => self.reach(holder, to, own, own),
+            return match self.namespace_with_ip(*to.ip(), Some(net)) {
+                Some(holder) => self.route_to_namespace(holder, to, own, own),
                 None => NetworkRoute::Unreachable,
             };
         }
         if self.is_host(*to.ip()) {
-            mine.first().map_or(NetworkRoute::Nowhere, |&(_, own)| self.to_host(to, own))
+            mine.first().map_or(NetworkRoute::NoRoute, |&(_, own)| self.route_to_host(to, own))
         } else {
-            NetworkRoute::Silence
+            NetworkRoute::Dropped
         }
     }
 
     /// Routes from a container to an address of the host: to a published port, or else to the host itself.
-    fn to_host(&self, to: SocketAddrV4, own: Ipv4Addr) -> NetworkRoute {
+    fn route_to_host(&self, to: SocketAddrV4, own: Ipv4Addr) -> NetworkRoute {
         let host = NamespaceRef { namespace: self.network.host, generation: 0 };
         match self.published_on_host(host, to) {
-            Some(NetworkRoute::To { there, at, seen, .. }) => {
-                NetworkRoute::To { there, at, local: own, seen, crosses_namespaces: true }
+            Some(NetworkRoute::Reachable { namespace: there, address: at, peer_ip: seen, .. }) => {
+                NetworkRoute::Reachable { there, at, local: own, seen, crosses_namespaces: true }
             }
-            _ => NetworkRoute::To {
+            _ => NetworkRoute::Reachable {
                 there: host,
                 at: to,
                 local: own,
@@ -159,14 +159,14 @@ impl World {
 
     /// Whether an address is one of the host's own.
     fn is_host(&self, ip: Ipv4Addr) -> bool {
-        self.spec.host.contains(&ip)
+        self.spec.host_addresses.contains(&ip)
             || self.spec.networks.iter().any(|own| own.gateway == ip)
             || self
                 .article_host()
                 .is_some_and(|it| it.address == Some(ip) && !self.in_any_subnet(ip))
     }
 
-    fn reach(
+    fn route_to_namespace(
         &self,
         ix: NamespaceIx,
         at: SocketAddrV4,
@@ -176,7 +176,7 @@ impl World {
         let state = self.network.namespace(ix);
         let there = NamespaceRef { namespace: ix, generation: state.generation };
         if state.up {
-            NetworkRoute::To { there, at, local, seen, crosses_namespaces: true }
+            NetworkRoute::Reachable { there, at, local, seen, crosses_namespaces: true }
         } else {
             NetworkRoute::Unreachable
         }
@@ -196,14 +196,14 @@ impl World {
             let gateway = self.spec.networks[usize::from(net.0)].gateway;
             let at = SocketAddrV4::new(ip, publish.container_port);
             if self.network.namespaces[ix].up {
-                return Some(self.reach(NamespaceIx(ix as u16), at, gateway, gateway));
+                return Some(self.route_to_namespace(NamespaceIx(ix as u16), at, gateway, gateway));
             }
         }
         None
     }
 
     fn owner_of(&self, ip: Ipv4Addr) -> Option<(NamespaceIx, Ipv4Addr)> {
-        let holder = self.holder(ip, None)?;
+        let holder = self.namespace_with_ip(ip, None)?;
         let addresses = &self.spec.namespaces[usize::from(holder.0)].addresses;
         let &(net, _) = addresses.iter().find(|(_, own)| *own == ip)?;
         Some((holder, self.spec.networks[usize::from(net.0)].gateway))
@@ -211,8 +211,8 @@ impl World {
 
     /// The namespace that has `ip`, in the given network or in any. If two are assigned the address, prefers the one
     /// that is up.
-    fn holder(&self, ip: Ipv4Addr, network: Option<NetworkIx>) -> Option<NamespaceIx> {
-        let holders = self.network.holders.get(&ip)?.iter();
+    fn namespace_with_ip(&self, ip: Ipv4Addr, network: Option<NetworkIx>) -> Option<NamespaceIx> {
+        let holders = self.network.address_index.get(&ip)?.iter();
         let fitting = holders.filter(|(own, _)| network.is_none_or(|network| network == *own));
         let up = |ix: NamespaceIx| self.network.namespaces[usize::from(ix.0)].up;
         fitting.map(|&(_, ix)| ix).min_by_key(|&ix| !up(ix))

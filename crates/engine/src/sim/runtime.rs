@@ -10,7 +10,7 @@ use slotlab_common::model::action::ClockChange;
 use slotlab_common::model::spec::ContainerIx;
 use crate::node::io::Effect;
 use crate::node::log::Line;
-use crate::node::{Node, Stance};
+use crate::node::{Node, WriteHandling};
 use slotlab_common::primitives::{NodeId, Rng, SlotSet, Time};
 use std::sync::Arc;
 
@@ -51,7 +51,7 @@ pub(in crate::sim) struct Runtime {
     pub(in crate::sim) healthy: bool,
     /// The `redis-cli` that it ran last.
     pub(in crate::sim) job: Option<ClientId>,
-    pub(in crate::sim) failures: u32,
+    pub(in crate::sim) restart_count: u32,
     /// The user stopped it, so the restart policy does not apply.
     pub(in crate::sim) stopped: bool,
     /// `docker restart` is in progress: it starts again once it has exited.
@@ -63,7 +63,7 @@ pub(in crate::sim) struct Runtime {
     /// Its machine lost power, so peers may still consider their connections to it open.
     pub(in crate::sim) lost_power: bool,
     /// Its files were deleted, so the node ID that the spec gives for its first start no longer applies.
-    pub(in crate::sim) lost_its_id: bool,
+    pub(in crate::sim) has_lost_id: bool,
     /// How often `CLUSTER RESET HARD` has changed its id.
     pub(in crate::sim) hard_resets: usize,
     pub(in crate::sim) record: Arc<ContainerRecord>,
@@ -85,22 +85,22 @@ impl Runtime {
             node_id: None,
             healthy: false,
             job: None,
-            failures: 0,
+            restart_count: 0,
             stopped: false,
             restarting: false,
             removing: None,
             clock: Clock::default(),
             lost_power: false,
-            lost_its_id: false,
+            has_lost_id: false,
             hard_resets: 0,
             record: Arc::default(),
         }
     }
     /// Resets the state after the container's removal, and invalidates the events scheduled for it.
-    pub(in crate::sim) fn forget(&mut self) {
+    pub(in crate::sim) fn reset(&mut self) {
         (self.state, self.started_at, self.incarnation) =
             (RuntimeState::Absent, Time::default(), self.incarnation + 1);
-        (self.healthy, self.failures, self.removing) = (false, 0, None);
+        (self.healthy, self.restart_count, self.removing) = (false, 0, None);
         (self.stopped, self.restarting, self.job) = (false, false, None);
     }
     pub(in crate::sim) fn has_run(&self) -> bool {
@@ -126,7 +126,7 @@ pub(in crate::sim) enum Mode {
     /// It is idle and reads input as it arrives.
     Live,
     /// It is blocked until `until`, and its input is buffered.
-    Asleep { until: Time, within: BlockedIn },
+    Asleep { until: Time, blocked_in: BlockedIn },
     /// It is paused by `SIGSTOP`. `asleep` is set if it was blocked at the time.
     Frozen { asleep: Option<(Time, BlockedIn)> },
 }
@@ -189,12 +189,12 @@ impl ServerProcess {
 pub(in crate::sim) struct ServingState {
     pub(in crate::sim) epoch: Epoch,
     pub(in crate::sim) slots: Arc<SlotSet>,
-    pub(in crate::sim) stance: Stance,
+    pub(in crate::sim) write_handling: WriteHandling,
 }
 
 impl ServingState {
     pub(in crate::sim) fn serves_writes(&self) -> bool {
-        self.stance == Stance::Serves
+        self.write_handling == WriteHandling::Execute
     }
 }
 
@@ -216,16 +216,16 @@ impl World {
     pub(in crate::sim) fn change_clock(&mut self, ix: ContainerIx, change: ClockChange) {
         let (now, before) = (self.now, self.clock(ix));
         let runtime = self.runtime_mut(ix);
-        runtime.clock = runtime.clock.changed(now, change);
+        runtime.clock = runtime.clock.with_change(now, change);
         let after = runtime.clock.at(now);
         if let RuntimeState::Serving(process) = &mut runtime.state {
-            process.node_mut().clock_was_set(before, after);
+            process.node_mut().on_clock_jump(before, after);
         }
     }
 
     /// Stamps a server's log line with the time on that server's own clock.
-    pub(in crate::sim) fn dated(&self, ix: ContainerIx, line: Line) -> Line {
+    pub(in crate::sim) fn stamp_log_line(&self, ix: ContainerIx, line: Line) -> Line {
         let clock = self.clock(ix);
-        if clock == self.now { line } else { Line::raw(&line.shown(clock)) }
+        if clock == self.now { line } else { Line::raw(&line.format(clock)) }
     }
 }

@@ -4,16 +4,16 @@
 //! In Redis: `clusterLockConfig`, `listenToPort`, `clusterInit`.
 
 use super::World;
-use super::entry::{EntryKind, Life, Log, Trace, Who};
+use super::entry::{EntryKind, ContainerEvent, Log, Trace, EntrySource};
 use super::event_queue::Event;
 use super::ids::Pid;
 use super::network::Socket;
 use super::runtime::{RuntimeState, ServerProcess};
 use slotlab_common::model::action::Place;
 use slotlab_common::model::spec::{ContainerIx, Program, Server};
-use slotlab_common::model::topology::as_own;
+use slotlab_common::model::topology::for_node;
 use slotlab_common::model::variables::listed::ListedServer;
-use slotlab_common::model::{Config, Fact};
+use slotlab_common::model::{Config, ServerEvent};
 use crate::node::Node;
 use crate::node::cluster::{FoundConf, read_common};
 use crate::node::io::Port;
@@ -34,23 +34,23 @@ impl World {
             return;
         }
         let Some(mut server) = self.server(ix).cloned() else { return };
-        if self.runtime(ix).lost_its_id {
+        if self.runtime(ix).has_lost_id {
             server.node_id = None;
         }
         let mut journal =
             ServerLog { filter: LogFilter::new(&server.config), ..ServerLog::default() };
         if let Err(text) = self.begin_to_serve(ix, &server, &mut journal) {
-            let fact = EntryKind::Fact(Fact::Refused { text });
-            let entry = self.note(Who::Container(ix), fact, &mut Trace::of(None, log));
+            let fact = EntryKind::Server(ServerEvent::Refused { text });
+            let entry = self.log_entry(EntrySource::Container(ix), fact, &mut Trace::of(None, log));
             for line in journal.lines {
-                self.note(Who::Container(ix), EntryKind::Logged(line), &mut Trace::of(None, log));
+                self.log_entry(EntrySource::Container(ix), EntryKind::Logged(line), &mut Trace::of(None, log));
             }
             // A configuration file that includes itself endlessly overflows the stack, so the server crashes without a
             // message.
-            let code = if server.fatal.as_deref() == Some("") { 139 } else { 1 };
+            let code = if server.config_error.as_deref() == Some("") { 139 } else { 1 };
             return self.process_ended(pid, code, Some(entry), log);
         }
-        self.life_entry(ix, Life::Ready, &mut Trace::of(None, log));
+        self.log_container_event(ix, ContainerEvent::Ready, &mut Trace::of(None, log));
         for socket in self.sockets(ix, &server) {
             self.network.listeners.insert(socket.0, (ix, socket.1));
         }
@@ -66,11 +66,11 @@ impl World {
         if let Some(container) = first_start.filter(|it| it.listed_address().is_some()) {
             node.continue_listed(&ListedServer::of(container));
         }
-        self.processes += 1;
-        node.journal = Journal::new(self.processes);
+        self.process_count += 1;
+        node.journal = Journal::new(self.process_count);
         *node.key_changes() = Some(Vec::new());
         let starts_for =
-            node.persistence().starts_until().map_or(0, |until| until.micros_since(clock));
+            node.persistence().loading_until().map_or(0, |until| until.micros_since(clock));
         let starts_until = self.now.plus_micros(starts_for);
         self.runtime_mut(ix).node_id = Some(node.cluster().myself());
         Arc::make_mut(&mut self.ids).insert(node.cluster().myself(), ix);
@@ -105,7 +105,7 @@ impl World {
     /// The shared `nodes.conf`, which is parsed once for all servers. `None` if this server has a different file or is
     /// not listed in it.
     fn parse_shared_conf(&mut self, server: &Server, conf: Option<&Arc<str>>) -> Option<FoundConf> {
-        let (known, me) = (self.spec.known.as_ref()?, server.node_id?);
+        let (known, me) = (self.spec.shared_nodes_conf.as_ref()?, server.node_id?);
         if !conf.is_some_and(|conf| Arc::ptr_eq(known, conf)) {
             return None;
         }
@@ -120,9 +120,9 @@ impl World {
         conf: Option<Arc<str>>,
     ) -> Option<Arc<str>> {
         let conf = conf?;
-        match (&self.spec.known, server.node_id) {
+        match (&self.spec.shared_nodes_conf, server.node_id) {
             (Some(known), Some(id)) if Arc::ptr_eq(known, &conf) => {
-                as_own(known, id).map(Arc::from)
+                for_node(known, id).map(Arc::from)
             }
             _ => Some(conf),
         }
@@ -135,7 +135,7 @@ impl World {
         server: &Server,
         log: &mut ServerLog,
     ) -> Result<(), String> {
-        if let Some(text) = &server.fatal {
+        if let Some(text) = &server.config_error {
             match text.strip_prefix("Fatal error") {
                 // The configuration file cannot be opened, which is reported as an ordinary log line.
                 Some(_) => log.write_as(LogWriter::Early, Level::Warning, text.trim_end()),
@@ -146,7 +146,7 @@ impl World {
         }
         log.warn_of_databases(&server.config);
         log.open(server.config == Config::default().with_profile(server.config.profile()));
-        self.may_serve(ix, server).map_err(|lines| {
+        self.check_can_serve(ix, server).map_err(|lines| {
             lines.iter().for_each(|line| log.write(Level::Warning, line));
             lines[0].clone()
         })
@@ -154,7 +154,7 @@ impl World {
 
     /// Checks that no other process has locked the same `nodes.conf` or bound the same port. The error has the lines to
     /// log.
-    fn may_serve(&self, ix: ContainerIx, server: &Server) -> Result<(), Vec<String>> {
+    fn check_can_serve(&self, ix: ContainerIx, server: &Server) -> Result<(), Vec<String>> {
         for (n, runtime) in self.containers.iter().enumerate() {
             let other = self.server(ContainerIx(n as u16));
             let shares = |o: &Server| {
@@ -210,7 +210,7 @@ impl World {
             let bind = self.server(**ix).map(|server| server.config.bind.as_slice());
             bind.is_some_and(|bind| bind.is_empty() || bind.contains(&IpAddr::V4(*at.ip())))
         };
-        self.network.configured.get(&at.port())?.iter().find(listens).copied()
+        self.network.servers_by_port.get(&at.port())?.iter().find(listens).copied()
     }
 }
 

@@ -1,6 +1,6 @@
 //! Slot availability: what a client would get if it wrote to each hash slot now.
 //!
-//! [`World::service`] computes this without sending a command. It assumes a client on the host with
+//! [`World::availability`] computes this without sending a command. It assumes a client on the host with
 //! an up-to-date slot map, which connects to the address that the owner announces, subject to
 //! network rules and published ports.
 //!
@@ -16,10 +16,10 @@ use super::ids::Pid;
 use super::route::NetworkRoute;
 use super::runtime::{BlockedIn, Mode, RuntimeState, ServerProcess, ServingState};
 use slotlab_common::model::Epoch;
-use slotlab_common::model::action::{Place, Verdict};
+use slotlab_common::model::action::{Place, RuleEffect};
 use slotlab_common::model::spec::{ContainerIx, Program};
 use crate::node::io::Port;
-use crate::node::{Node, Stance};
+use crate::node::{Node, WriteHandling};
 use slotlab_common::primitives::order::Arrange;
 use slotlab_common::primitives::{Host, NodeId, Slot, SlotSet, Time};
 use std::cmp::Reverse;
@@ -28,37 +28,37 @@ use std::sync::Arc;
 
 /// What a client would get if it wrote to a slot.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub enum SlotAnswer {
+pub enum SlotStatus {
     /// The write is accepted.
     Served,
     /// The client gets no reply for now, or cannot connect.
-    Silent(Silence),
+    Silent(NoReplyReason),
     /// The write is rejected with this error, such as `CLUSTERDOWN ...`.
     Refused(&'static str),
     /// The slot is not assigned to any master.
     Unowned,
 }
 
-impl SlotAnswer {
-    /// The write is delayed ([`Silence::Held`]), which does not count as an outage.
-    pub const HELD: SlotAnswer = SlotAnswer::Silent(Silence::Held);
+impl SlotStatus {
+    /// The write is delayed ([`NoReplyReason::Held`]), which does not count as an outage.
+    pub const HELD: SlotStatus = SlotStatus::Silent(NoReplyReason::Held);
 
-    /// Whether the write is accepted, at once or after a delay ([`SlotAnswer::HELD`]).
+    /// Whether the write is accepted, at once or after a delay ([`SlotStatus::HELD`]).
     pub fn is_up(self) -> bool {
-        matches!(self, SlotAnswer::Served | SlotAnswer::HELD)
+        matches!(self, SlotStatus::Served | SlotStatus::HELD)
     }
     /// Whether writes are rejected but reads are served, because of `min-replicas-to-write` or
     /// `cluster-allow-reads-when-down`.
     pub fn is_read_only(self) -> bool {
-        matches!(self, SlotAnswer::Refused(error) if Stance::Refuses(error).allows_reads())
+        matches!(self, SlotStatus::Refused(error) if WriteHandling::Reject(error).allows_reads())
     }
 }
 
 /// Why a client gets no reply from the owner of a slot.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub enum Silence {
+pub enum NoReplyReason {
     /// The server is not running, or no longer has the node ID that owns the slot.
-    Gone,
+    NotRunning,
     /// The server is loading its files and does not accept connections yet.
     Loading,
     /// The server is paused, as by `SIGSTOP`.
@@ -66,10 +66,10 @@ pub enum Silence {
     /// The server is blocked in a command, such as `DEBUG SLEEP`.
     Busy,
     /// A network rule blocks the connection.
-    Cut,
+    Partitioned,
     /// The address that the server announces does not lead to it from the host, for example because
     /// the container that published its port has stopped.
-    NoPort,
+    Unroutable,
     /// The server delays writes, during `CLIENT PAUSE` or a manual failover.
     Held,
 }
@@ -85,7 +85,7 @@ pub struct SlotSpan {
     /// ID any more.
     pub owner: Option<ContainerIx>,
     /// What a write to one of these slots would get.
-    pub answer: SlotAnswer,
+    pub status: SlotStatus,
 }
 
 impl SlotSpan {
@@ -95,9 +95,9 @@ impl SlotSpan {
     }
 }
 
-/// The owner and availability of every slot at one time, as returned by [`World::service`].
+/// The owner and availability of every slot at one time, as returned by [`World::availability`].
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Service {
+pub struct SlotAvailability {
     /// Ranges that cover all 16384 slots, in ascending order.
     pub spans: Vec<SlotSpan>,
     /// The running servers that network rules keep from reaching a majority of the slot owners. If
@@ -109,27 +109,27 @@ pub struct Service {
     up: u32,
 }
 
-impl Service {
-    /// Creates a `Service` from its fields. `spans` must cover all slots in ascending order.
-    pub fn new(spans: Vec<SlotSpan>, cut_off: Vec<ContainerIx>) -> Service {
-        let all = Service { served: 0, up: 0, spans, cut_off };
-        let served = all.count(|answer| answer == SlotAnswer::Served);
-        Service { served, up: all.count(SlotAnswer::is_up), ..all }
+impl SlotAvailability {
+    /// Creates a `SlotAvailability` from its fields. `spans` must cover all slots in ascending order.
+    pub fn new(spans: Vec<SlotSpan>, cut_off: Vec<ContainerIx>) -> SlotAvailability {
+        let all = SlotAvailability { served: 0, up: 0, spans, cut_off };
+        let served = all.count(|answer| answer == SlotStatus::Served);
+        SlotAvailability { served, up: all.count(SlotStatus::is_up), ..all }
     }
-    /// The number of slots that accept writes at once ([`SlotAnswer::Served`]).
+    /// The number of slots that accept writes at once ([`SlotStatus::Served`]).
     pub fn served(&self) -> u32 {
         self.served
     }
-    /// The number of slots that accept writes at once or after a delay ([`SlotAnswer::is_up`]).
+    /// The number of slots that accept writes at once or after a delay ([`SlotStatus::is_up`]).
     pub fn up(&self) -> u32 {
         self.up
     }
     /// The number of slots whose answer satisfies the predicate.
-    pub fn count(&self, is: impl Fn(SlotAnswer) -> bool) -> u32 {
-        self.spans.iter().filter(|span| is(span.answer)).map(SlotSpan::count).sum()
+    pub fn count(&self, is: impl Fn(SlotStatus) -> bool) -> u32 {
+        self.spans.iter().filter(|span| is(span.status)).map(SlotSpan::count).sum()
     }
-    /// Whether `owner` is listed in [`Service::cut_off`]. False for `None`.
-    pub fn is_off(&self, owner: Option<ContainerIx>) -> bool {
+    /// Whether `owner` is listed in [`SlotAvailability::cut_off`]. False for `None`.
+    pub fn is_cut_off(&self, owner: Option<ContainerIx>) -> bool {
         owner.is_some_and(|owner| self.cut_off.contains(&owner))
     }
     /// The range that contains `slot`.
@@ -138,50 +138,50 @@ impl Service {
     }
     /// The containers that own slots, each once, ordered by their lowest slot.
     pub fn owners(&self) -> Vec<ContainerIx> {
-        let mut unseen = self.answers();
+        let mut unseen = self.statuses();
         let owners = self.spans.iter().filter_map(|span| span.owner);
         owners.filter(|ix| unseen[usize::from(ix.0)].take().is_some()).collect()
     }
     /// Each container's answer for its slots, by container index, or `None` if it owns none. The
     /// list ends at the last container that owns slots.
-    pub fn answers(&self) -> Vec<Option<SlotAnswer>> {
+    pub fn statuses(&self) -> Vec<Option<SlotStatus>> {
         let mut answers = Vec::new();
         for span in &self.spans {
             let Some(place) = span.owner.map(|ix| usize::from(ix.0)) else { continue };
             answers.resize(answers.len().max(place + 1), None);
-            answers[place].get_or_insert(span.answer);
+            answers[place].get_or_insert(span.status);
         }
         answers
     }
 }
 
-/// Slot availability over time, collected with [`Samples::look`].
+/// Slot availability over time, collected with [`AvailabilitySamples::sample`].
 #[derive(Clone, PartialEq, Debug, Default)]
-pub struct Samples {
+pub struct AvailabilitySamples {
     /// The time of each observed change and the availability from then on, oldest first.
-    pub list: Vec<(Time, Service)>,
-    /// The value of `World::stirs` when availability was last checked.
-    looked: Option<u64>,
+    pub list: Vec<(Time, SlotAvailability)>,
+    /// The value of `World::availability_revision` when availability was last checked.
+    checked_revision: Option<u64>,
 }
 
-impl Samples {
+impl AvailabilitySamples {
     /// Adds a sample if availability has changed. Call it after each action and each
     /// [`World::step_event`] for exact times. Replaying a period already sampled adds nothing.
     #[inline]
-    pub fn look(&mut self, world: &World) {
-        if self.looked < Some(world.stirs()) {
-            self.looked = Some(world.stirs());
-            self.add(world.now(), world.service());
+    pub fn sample(&mut self, world: &World) {
+        if self.checked_revision < Some(world.availability_revision()) {
+            self.checked_revision = Some(world.availability_revision());
+            self.add(world.now(), world.availability());
         }
     }
     /// A copy with the samples up to and including `now`, from which sampling can continue.
     #[must_use]
-    pub fn until(&self, now: Time) -> Samples {
+    pub fn until(&self, now: Time) -> AvailabilitySamples {
         let end = self.list.partition_point(|(at, _)| *at <= now);
-        Samples { list: self.list[..end].to_vec(), looked: None }
+        AvailabilitySamples { list: self.list[..end].to_vec(), checked_revision: None }
     }
     /// Adds a sample unless nothing changed. Of several changes at the same time, only the last is kept.
-    fn add(&mut self, now: Time, service: Service) {
+    fn add(&mut self, now: Time, service: SlotAvailability) {
         if self.list.last().is_some_and(|(last, _)| now < *last) {
             return;
         }
@@ -195,47 +195,47 @@ impl Samples {
 /// One node's claim of slots.
 struct Claim {
     epoch: Epoch,
-    by: Option<ContainerIx>,
+    container: Option<ContainerIx>,
     slots: Arc<SlotSet>,
 }
 
 impl World {
     /// The owner of every slot, and what a write to it from the host would get now. The
-    /// [`service`](super::service) module gives the assumptions.
-    pub fn service(&self) -> Service {
-        let owned = owned(&self.claims());
+    /// [`availability`](super::service) module gives the assumptions.
+    pub fn availability(&self) -> SlotAvailability {
+        let owned = owned_ranges(&self.claims());
         let mut known = vec![None; self.containers.len()];
         let mut spans: Vec<SlotSpan> = Vec::with_capacity(owned.len());
         for (first, last, owner) in owned {
-            let (owner, answer) = match owner {
-                None => (None, SlotAnswer::Unowned),
-                Some(None) => (None, SlotAnswer::Silent(Silence::Gone)),
+            let (owner, status) = match owner {
+                None => (None, SlotStatus::Unowned),
+                Some(None) => (None, SlotStatus::Silent(NoReplyReason::NotRunning)),
                 Some(Some(ix)) => {
-                    (Some(ix), *known[usize::from(ix.0)].get_or_insert_with(|| self.answer_of(ix)))
+                    (Some(ix), *known[usize::from(ix.0)].get_or_insert_with(|| self.slot_status(ix)))
                 }
             };
-            spans.push(SlotSpan { first, last, owner, answer });
+            spans.push(SlotSpan { first, last, owner, status });
         }
         let cut_off = if self.network.rules.is_empty() { Vec::new() } else { self.cut_off(&spans) };
-        Service::new(spans, cut_off)
+        SlotAvailability::new(spans, cut_off)
     }
 
     /// All slots in order, with the server that has the newest claim.
     pub(in crate::sim) fn slot_owners(
         &self,
     ) -> impl Iterator<Item = (Slot, Slot, Option<ContainerIx>)> {
-        owned(&self.claims()).into_iter().map(|(first, last, owner)| (first, last, owner.flatten()))
+        owned_ranges(&self.claims()).into_iter().map(|(first, last, owner)| (first, last, owner.flatten()))
     }
 
-    /// A counter that increases whenever the result of [`World::service`] may have changed.
+    /// A counter that increases whenever the result of [`World::availability`] may have changed.
     #[inline]
-    pub fn stirs(&self) -> u64 {
-        self.service_revision
+    pub fn availability_revision(&self) -> u64 {
+        self.availability_revision
     }
 
     /// Records that a slot's owner, or its availability, may have changed.
     pub(in crate::sim) fn note_claim_change(&mut self) {
-        self.service_revision += 1;
+        self.availability_revision += 1;
         self.tracker.invalidate_owners();
     }
 
@@ -248,7 +248,7 @@ impl World {
             ServingState {
                 epoch: me.config_epoch(),
                 slots: me.slots().clone(),
-                stance: process.node.stance(now),
+                write_handling: process.node.write_handling(now),
             }
         } else {
             ServingState::default()
@@ -259,7 +259,7 @@ impl World {
             self.note_claim_change();
         }
         // First compare with the ID that it started with, which is cheaper than a lookup.
-        if self.runtime(pid.ix).node_id != Some(id) && self.had_id(id).is_none() {
+        if self.runtime(pid.ix).node_id != Some(id) && self.container_of_any_id(id).is_none() {
             // CLUSTER RESET HARD gave it another one.
             Arc::make_mut(&mut self.ids).insert(id, pid.ix);
             self.runtime_mut(pid.ix).hard_resets += 1;
@@ -294,7 +294,7 @@ impl World {
     }
 
     /// The servers that have lost a node ID which still owns slots, with that ID.
-    pub(crate) fn former_owners(&self, service: &Service) -> Vec<(ContainerIx, NodeId)> {
+    pub(crate) fn former_owners(&self, service: &SlotAvailability) -> Vec<(ContainerIx, NodeId)> {
         let unserved = || service.spans.iter().filter(|span| span.owner.is_none());
         let former = self.stopped_claims.iter().filter(|(id, (ix, state))| {
             self.node_id(*ix) != Some(**id) && unserved().any(|it| state.slots.contains(it.first))
@@ -309,90 +309,90 @@ impl World {
             let me = node.cluster().me();
             if me.is_master() && me.owns_slots() {
                 let (epoch, slots) = (me.config_epoch(), me.slots().clone());
-                claims.push(Claim { epoch, by: Some(ix), slots });
+                claims.push(Claim { epoch, container: Some(ix), slots });
             }
         }
         for (id, (ix, state)) in &*self.stopped_claims {
             // A server that lost its files has a new node ID, so no container serves the old claim.
-            let by = Some(*ix).filter(|ix| self.node_id(*ix) == Some(*id));
-            claims.push(Claim { epoch: state.epoch, by, slots: state.slots.clone() });
+            let container = Some(*ix).filter(|ix| self.node_id(*ix) == Some(*id));
+            claims.push(Claim { epoch: state.epoch, container, slots: state.slots.clone() });
         }
         claims
     }
 
     /// What a client on the host would get if it wrote to a slot that this server owns.
-    pub fn answer_of(&self, ix: ContainerIx) -> SlotAnswer {
-        self.answer_from(Place::Host, ix)
+    pub fn slot_status(&self, ix: ContainerIx) -> SlotStatus {
+        self.slot_status_from(Place::Host, ix)
     }
 
-    /// Like [`World::answer_of`], for a client that runs in `at`.
-    pub fn answer_from(&self, at: Place, ix: ContainerIx) -> SlotAnswer {
+    /// Like [`World::slot_status`], for a client that runs in `at`.
+    pub fn slot_status_from(&self, at: Place, ix: ContainerIx) -> SlotStatus {
         let there = Place::Container(ix);
-        let beside = self.answer_beside(ix);
-        let is_mute = |silence| silence != Silence::Held;
+        let beside = self.local_slot_status(ix);
+        let is_mute = |silence| silence != NoReplyReason::Held;
         match (beside, self.node(ix)) {
-            (SlotAnswer::Silent(silence), _) if is_mute(silence) => beside,
-            (_, Some(_)) if at != there && !self.passes(at, there, Port::Client) => {
-                SlotAnswer::Silent(Silence::Cut)
+            (SlotStatus::Silent(silence), _) if is_mute(silence) => beside,
+            (_, Some(_)) if at != there && !self.allows_both_ways(at, there, Port::Client) => {
+                SlotStatus::Silent(NoReplyReason::Partitioned)
             }
-            (_, Some(node)) if at == Place::Host && !self.is_reached(ix, node) => {
-                SlotAnswer::Silent(Silence::NoPort)
+            (_, Some(node)) if at == Place::Host && !self.is_reachable(ix, node) => {
+                SlotStatus::Silent(NoReplyReason::Unroutable)
             }
             _ => beside,
         }
     }
 
-    /// Like [`World::answer_of`], but ignores the network between the client and the server.
-    pub fn answer_beside(&self, ix: ContainerIx) -> SlotAnswer {
+    /// Like [`World::slot_status`], but ignores the network between the client and the server.
+    pub fn local_slot_status(&self, ix: ContainerIx) -> SlotStatus {
         let Some(runtime) = self.containers.get(usize::from(ix.0)) else {
-            return SlotAnswer::Silent(Silence::Gone);
+            return SlotStatus::Silent(NoReplyReason::NotRunning);
         };
         let process = match &runtime.state {
             RuntimeState::Serving(process) => process,
-            RuntimeState::Loading => return SlotAnswer::Silent(Silence::Loading),
+            RuntimeState::Loading => return SlotStatus::Silent(NoReplyReason::Loading),
             RuntimeState::Absent
             | RuntimeState::Created
             | RuntimeState::Starting
             | RuntimeState::Job(_)
             | RuntimeState::Idle
-            | RuntimeState::Exited(_) => return SlotAnswer::Silent(Silence::Gone),
+            | RuntimeState::Exited(_) => return SlotStatus::Silent(NoReplyReason::NotRunning),
         };
         match process.mode {
-            Mode::Frozen { .. } => return SlotAnswer::Silent(Silence::Paused),
-            Mode::Asleep { within: BlockedIn::Command, .. } => {
-                return SlotAnswer::Silent(Silence::Busy);
+            Mode::Frozen { .. } => return SlotStatus::Silent(NoReplyReason::Paused),
+            Mode::Asleep { blocked_in: BlockedIn::Command, .. } => {
+                return SlotStatus::Silent(NoReplyReason::Busy);
             }
             // This is only a brief delay, after which it continues reading.
-            Mode::Asleep { within: BlockedIn::End, .. } | Mode::Live => {}
+            Mode::Asleep { blocked_in: BlockedIn::End, .. } | Mode::Live => {}
         }
-        match process.node.stance(self.now) {
-            Stance::Serves => SlotAnswer::Served,
-            Stance::Holds => SlotAnswer::Silent(Silence::Held),
-            Stance::Refuses(text) => SlotAnswer::Refused(text),
+        match process.node.write_handling(self.now) {
+            WriteHandling::Execute => SlotStatus::Served,
+            WriteHandling::Delay => SlotStatus::Silent(NoReplyReason::Held),
+            WriteHandling::Reject(text) => SlotStatus::Refused(text),
         }
     }
 
     /// Whether the network rules let packets pass in both directions between `a` and `b`.
-    pub(crate) fn passes(&self, a: Place, b: Place, port: Port) -> bool {
-        self.network.rules.is_empty() || self.delivers(a, b, port) && self.delivers(b, a, port)
+    pub(crate) fn allows_both_ways(&self, a: Place, b: Place, port: Port) -> bool {
+        self.network.rules.is_empty() || self.allows_one_way(a, b, port) && self.allows_one_way(b, a, port)
     }
 
     /// Whether the rules let packets through in one direction.
-    pub(crate) fn delivers(&self, from: Place, to: Place, port: Port) -> bool {
+    pub(crate) fn allows_one_way(&self, from: Place, to: Place, port: Port) -> bool {
         match self.network.verdict(from, to, port) {
-            Verdict::Drop | Verdict::Reject | Verdict::Reset => false,
-            Verdict::Slow(_) | Verdict::Lossy(_) | Verdict::Pass => true,
+            RuleEffect::Drop | RuleEffect::Reject | RuleEffect::Reset => false,
+            RuleEffect::Slow(_) | RuleEffect::Lossy(_) | RuleEffect::Pass => true,
         }
     }
 
     /// Whether a connection from the host to this server's announced address reaches it.
-    fn is_reached(&self, ix: ContainerIx, node: &Node) -> bool {
+    fn is_reachable(&self, ix: ContainerIx, node: &Node) -> bool {
         let host = self.namespace_ref(Place::Host);
         match self.route(host, None, self.announced_address(ix, node)) {
-            NetworkRoute::To { there, at, .. } => {
-                self.listener(there, at) == Some((ix, Port::Client))
+            NetworkRoute::Reachable { namespace, address, .. } => {
+                self.listener(namespace, address) == Some((ix, Port::Client))
             }
-            NetworkRoute::Nowhere | NetworkRoute::Unreachable | NetworkRoute::Silence => false,
+            NetworkRoute::NoRoute | NetworkRoute::Unreachable | NetworkRoute::Dropped => false,
         }
     }
 
@@ -430,7 +430,7 @@ impl World {
         };
         let servers: Vec<ContainerIx> = self.container_ixs().filter(runs).collect();
         let linked = |a: ContainerIx, b: ContainerIx| {
-            a == b || self.passes(Place::Container(a), Place::Container(b), Port::Bus)
+            a == b || self.allows_both_ways(Place::Container(a), Place::Container(b), Port::Bus)
         };
         let alone = |ix: &ContainerIx| {
             masters.iter().filter(|&&master| linked(*ix, master)).count() < needed
@@ -439,7 +439,7 @@ impl World {
             servers.into_iter().partition(alone);
         if most.is_empty() {
             let unheard =
-                |ix: &ContainerIx| !self.passes(Place::Host, Place::Container(*ix), Port::Client);
+                |ix: &ContainerIx| !self.allows_both_ways(Place::Host, Place::Container(*ix), Port::Client);
             lost.into_iter().filter(unheard).collect()
         } else {
             lost
@@ -449,22 +449,22 @@ impl World {
 
 /// All slot ranges in order, with the container of the newest claim. The outer `None` means unassigned, the inner one
 /// that no container has the owner's ID.
-type Owned = Vec<(Slot, Slot, Option<Option<ContainerIx>>)>;
+type OwnedRanges = Vec<(Slot, Slot, Option<Option<ContainerIx>>)>;
 
-fn owned(claims: &[Claim]) -> Owned {
+fn owned_ranges(claims: &[Claim]) -> OwnedRanges {
     let mut ranges: Vec<(Slot, Slot, usize)> = Vec::new();
     for (place, claim) in claims.iter().enumerate() {
         ranges.extend(claim.slots.ranges().into_iter().map(|(first, last)| (first, last, place)));
     }
     ranges.arrange(Ord::cmp);
     if ranges.windows(2).any(|pair| pair[1].0 <= pair[0].1) {
-        ranges = disputed(claims);
+        ranges = resolve_claims(claims);
     }
-    let mut owned: Owned = Vec::with_capacity(ranges.len());
+    let mut owned: OwnedRanges = Vec::with_capacity(ranges.len());
     let mut next = 0;
     for (first, last, place) in ranges {
         fill(&mut owned, next, first.number());
-        owned.push((first, last, Some(claims[place].by)));
+        owned.push((first, last, Some(claims[place].container)));
         next = last.number() + 1;
     }
     fill(&mut owned, next, Slot::COUNT);
@@ -472,7 +472,7 @@ fn owned(claims: &[Claim]) -> Owned {
 }
 
 /// Appends the slots from `next` up to, but excluding, `end` as unassigned.
-fn fill(owned: &mut Owned, next: u16, end: u16) {
+fn fill(owned: &mut OwnedRanges, next: u16, end: u16) {
     if let (true, Some(first), Some(last)) =
         (next < end, Slot::new(next), Slot::new(end.saturating_sub(1)))
     {
@@ -481,7 +481,7 @@ fn fill(owned: &mut Owned, next: u16, end: u16) {
 }
 
 /// Resolves overlapping claims: the highest epoch wins, and of equal ones the first.
-fn disputed(claims: &[Claim]) -> Vec<(Slot, Slot, usize)> {
+fn resolve_claims(claims: &[Claim]) -> Vec<(Slot, Slot, usize)> {
     let mut order: Vec<usize> = (0..claims.len()).collect();
     order.arrange_by(|&place| Reverse((claims[place].epoch, Reverse(place))));
     let (mut taken, mut ranges) = (SlotSet::EMPTY, Vec::new());

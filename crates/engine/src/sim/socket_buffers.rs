@@ -14,14 +14,14 @@
 //! but here it has one of two sizes. Requests always fit; only replies, replication and bus data can block.
 
 use super::World;
-use super::connection::{Connection, End, Phase, side};
+use super::connection::{Connection, EndpointOwner, Phase, side};
 use super::entry::{Cause, Log, Trace};
 use super::event_queue::Event;
 use super::ids::Pid;
 use super::packet::Payload;
 use super::runtime::{Mode, RuntimeState};
 use slotlab_common::model::Message;
-use slotlab_common::model::action::Verdict;
+use slotlab_common::model::action::RuleEffect;
 use slotlab_common::model::message::Body;
 use slotlab_common::model::stream::ClientData;
 use crate::node::io::{ConnId, Input};
@@ -57,43 +57,43 @@ pub(in crate::sim) struct BlockedWrite {
 
 /// The socket buffer state of all connections that have a backlog.
 #[derive(Clone, Debug, Default)]
-pub(in crate::sim) struct Kernels {
+pub(in crate::sim) struct SocketBuffers {
     /// The number of unread bytes at each receiving endpoint.
     unread: BTreeMap<ConnId, u64>,
     /// The blocked senders, by receiving endpoint.
-    full: BTreeMap<ConnId, BlockedWrite>,
+    blocked_writes: BTreeMap<ConnId, BlockedWrite>,
     /// The data that kernels did not accept during the current step, by receiving endpoint.
-    refused: Vec<(ConnId, Refused)>,
+    refused: Vec<(ConnId, RefusedWrite)>,
     /// The backlogged connections that were written to during the current step.
-    begun: Vec<ConnId>,
+    written_this_step: Vec<ConnId>,
 }
 
 /// Data that a kernel did not accept, except for the first `written` bytes.
 #[derive(Clone, Debug, Default)]
-struct Refused {
+struct RefusedWrite {
     payloads: Vec<Payload>,
     written: u64,
 }
 
-impl Kernels {
+impl SocketBuffers {
     /// Counts `bytes` as unread at the endpoint `at`, whose process is not reading.
-    pub(in crate::sim) fn keep(&mut self, at: ConnId, bytes: u64) {
+    pub(in crate::sim) fn add_unread(&mut self, at: ConnId, bytes: u64) {
         if bytes != 0 {
             *self.unread.entry(at).or_default() += bytes;
         }
     }
     /// Discards a closed endpoint's unread data and its blocked write.
-    pub(in crate::sim) fn end(&mut self, conn: ConnId) {
+    pub(in crate::sim) fn remove_endpoint(&mut self, conn: ConnId) {
         if !self.unread.is_empty() {
             self.unread.remove(&conn);
         }
-        if !self.full.is_empty() {
-            self.full.remove(&conn.other());
+        if !self.blocked_writes.is_empty() {
+            self.blocked_writes.remove(&conn.other());
         }
     }
     /// Whether no connection has a backlog, which is the usual case.
     fn are_idle(&self) -> bool {
-        self.unread.is_empty() && self.full.is_empty()
+        self.unread.is_empty() && self.blocked_writes.is_empty()
     }
 }
 
@@ -120,7 +120,7 @@ impl World {
     /// Whether the kernel accepts all of a write to the endpoint `to`. If not, the process is notified after the step.
     #[inline]
     pub(in crate::sim) fn accepts_write(&mut self, to: ConnId, payload: &Payload) -> bool {
-        self.has_no_backlog() && !is_large(payload) || self.fills(to, payload)
+        self.has_no_backlog() && !is_large(payload) || self.try_write(to, payload)
     }
 
     /// Like `accepts_write`, for a cluster bus message.
@@ -133,12 +133,12 @@ impl World {
     /// Whether no buffer has a backlog and no packet awaits retransmission, so that any small payload fits.
     #[inline]
     fn has_no_backlog(&self) -> bool {
-        self.kernels.are_idle() && self.network.held.is_empty()
+        self.socket_buffers.are_idle() && self.network.retransmit_queues.is_empty()
     }
 
     #[cold]
-    fn fills(&mut self, to: ConnId, payload: &Payload) -> bool {
-        match self.fill(to, payload) {
+    fn try_write(&mut self, to: ConnId, payload: &Payload) -> bool {
+        match self.write_to_buffer(to, payload) {
             None => true,
             Some(written) => {
                 self.refuse(to, payload.clone(), written);
@@ -149,20 +149,20 @@ impl World {
     }
 
     /// Writes a packet into the send buffer. Returns `None` if it fits, otherwise how many of its bytes were accepted.
-    fn fill(&mut self, to: ConnId, payload: &Payload) -> Option<u64> {
+    fn write_to_buffer(&mut self, to: ConnId, payload: &Payload) -> Option<u64> {
         if self.has_refused(to) {
             return Some(0);
         }
         let Some(sizes) = self.backlog_buffer_sizes(to, is_large(payload)) else {
-            self.kernels.full.remove(&to);
+            self.socket_buffers.blocked_writes.remove(&to);
             return None;
         };
-        let waits = self.kernels.full.get(&to).copied();
+        let waits = self.socket_buffers.blocked_writes.get(&to).copied();
         let written = waits.map_or(0, |waiting| waiting.written);
         let queued = self.queued(to, &sizes);
-        let begun = self.kernels.begun.contains(&to);
+        let begun = self.socket_buffers.written_this_step.contains(&to);
         if !begun {
-            self.kernels.begun.push(to);
+            self.socket_buffers.written_this_step.push(to);
         }
         // Redis writes to a client directly, and waits for writability only after a short write. On the bus it always
         // waits.
@@ -172,7 +172,7 @@ impl World {
         }
         let room = sizes.full.saturating_sub(queued);
         if buffered_len(payload) - written <= room {
-            self.kernels.full.remove(&to);
+            self.socket_buffers.blocked_writes.remove(&to);
             return None;
         }
         Some(written + room)
@@ -180,36 +180,36 @@ impl World {
 
     /// Whether the sender to the endpoint `to` is waiting for buffer space.
     pub(in crate::sim) fn has_blocked_sender(&self, to: ConnId) -> bool {
-        self.kernels.full.contains_key(&to)
+        self.socket_buffers.blocked_writes.contains_key(&to)
     }
 
     /// Clears the blocked state of the sender to the endpoint `to`.
-    pub(in crate::sim) fn forget_waiting(&mut self, to: ConnId) {
-        if !self.kernels.full.is_empty() {
-            self.kernels.full.remove(&to);
+    pub(in crate::sim) fn clear_blocked_write(&mut self, to: ConnId) {
+        if !self.socket_buffers.blocked_writes.is_empty() {
+            self.socket_buffers.blocked_writes.remove(&to);
         }
     }
 
     /// Whether a write to the endpoint `to` was not fully accepted during this step.
     pub(in crate::sim) fn has_refused(&self, to: ConnId) -> bool {
-        self.kernels.refused.iter().any(|(end, _)| *end == to)
+        self.socket_buffers.refused.iter().any(|(end, _)| *end == to)
     }
 
     /// Records a payload that the kernel did not accept. `written` applies only to the first such payload of a step.
     pub(in crate::sim) fn refuse(&mut self, to: ConnId, payload: Payload, written: u64) {
-        if let Some((_, refused)) = self.kernels.refused.iter_mut().find(|(end, _)| *end == to) {
+        if let Some((_, refused)) = self.socket_buffers.refused.iter_mut().find(|(end, _)| *end == to) {
             return refused.payloads.push(payload);
         }
-        self.kernels.full.insert(to, BlockedWrite { written, check_scheduled: false });
-        if !self.kernels.begun.contains(&to) {
-            self.kernels.begun.push(to);
+        self.socket_buffers.blocked_writes.insert(to, BlockedWrite { written, check_scheduled: false });
+        if !self.socket_buffers.written_this_step.contains(&to) {
+            self.socket_buffers.written_this_step.push(to);
         }
-        self.kernels.refused.push((to, Refused { payloads: vec![payload], written }));
+        self.socket_buffers.refused.push((to, RefusedWrite { payloads: vec![payload], written }));
     }
 
     /// Takes the payloads that were not accepted during this step, for a process that is closing the connection.
     pub(in crate::sim) fn take_refused(&mut self, to: ConnId) -> Vec<Payload> {
-        let refused = &mut self.kernels.refused;
+        let refused = &mut self.socket_buffers.refused;
         let at = refused.iter().position(|(end, _)| *end == to);
         at.map(|at| refused.remove(at).1.payloads).unwrap_or_default()
     }
@@ -217,15 +217,15 @@ impl World {
     /// After a step, returns to the process the data that its kernel did not accept.
     #[inline]
     pub(in crate::sim) fn return_unsent_data(&mut self, pid: Pid, log: &mut dyn Log) {
-        if !self.kernels.begun.is_empty() {
+        if !self.socket_buffers.written_this_step.is_empty() {
             self.return_all_unsent_data(pid, log);
         }
     }
 
     #[cold]
     fn return_all_unsent_data(&mut self, pid: Pid, log: &mut dyn Log) {
-        self.kernels.begun.clear();
-        for (to, Refused { payloads, written }) in std::mem::take(&mut self.kernels.refused) {
+        self.socket_buffers.written_this_step.clear();
+        for (to, RefusedWrite { payloads, written }) in std::mem::take(&mut self.socket_buffers.refused) {
             self.send_input(
                 pid,
                 unsent_input(to.other(), payloads, written),
@@ -239,25 +239,25 @@ impl World {
     fn backlog_buffer_sizes(&self, to: ConnId, large: bool) -> Option<BufferSizes> {
         let connection = self.connections.get(to)?;
         let leaves = connection.crosses_namespaces;
-        if connection.held[side(to)] || large && self.is_cut(to, connection) {
+        if connection.held[side(to)] || large && self.is_partitioned(to, connection) {
             return Some(if leaves { BRIDGE_CUT } else { LOOPBACK });
         }
-        let unread = self.kernels.unread.contains_key(&to);
-        let waits = unread || large && !self.reads(connection.ends[side(to)]);
+        let unread = self.socket_buffers.unread.contains_key(&to);
+        let waits = unread || large && !self.is_reading(connection.ends[side(to)]);
         waits.then_some(if leaves { BRIDGE } else { LOOPBACK })
     }
 
-    pub(in crate::sim) fn is_cut(&self, to: ConnId, connection: &Connection) -> bool {
+    pub(in crate::sim) fn is_partitioned(&self, to: ConnId, connection: &Connection) -> bool {
         let (from, place) = (connection.places[1 - side(to)], connection.places[side(to)]);
-        let dropped = || self.network.verdict(from, place, connection.port) == Verdict::Drop;
-        connection.phase == Phase::Open && (self.is_unplugged(connection) || dropped())
+        let dropped = || self.network.verdict(from, place, connection.port) == RuleEffect::Drop;
+        connection.phase == Phase::Open && (self.is_network_down(connection) || dropped())
     }
 
     /// Whether the owner of an endpoint is currently reading.
-    fn reads(&self, end: End) -> bool {
+    fn is_reading(&self, end: EndpointOwner) -> bool {
         match end {
-            End::Nobody | End::Client(_) => true,
-            End::Process(pid) => match self.containers.get(usize::from(pid.ix.0)) {
+            EndpointOwner::Unowned | EndpointOwner::Client(_) => true,
+            EndpointOwner::Process(pid) => match self.containers.get(usize::from(pid.ix.0)) {
                 Some(runtime) if runtime.incarnation == pid.incarnation => match &runtime.state {
                     RuntimeState::Serving(process) => process.mode == Mode::Live,
                     _ => true,
@@ -271,30 +271,30 @@ impl World {
     fn queued(&self, to: ConnId, sizes: &BufferSizes) -> u64 {
         let on_the_way = self.network.packets.iter().filter(|packet| packet.to == to);
         let on_the_way: u64 = on_the_way.map(|packet| buffered_len(&packet.payload)).sum();
-        let held = self.network.held.get(&to).into_iter().flat_map(|held| &held.queue);
+        let held = self.network.retransmit_queues.get(&to).into_iter().flat_map(|held| &held.queue);
         let held: u64 = held.map(|(_, payload, _)| buffered_len(payload)).sum();
         let corked = self.network.corked.get(&to).into_iter().flatten();
         let corked: u64 = corked.map(|(_, payload, _)| buffered_len(payload)).sum();
-        let unread = self.kernels.unread.get(&to).copied().unwrap_or_default();
-        let part = self.kernels.full.get(&to).map_or(0, |waiting| waiting.written);
+        let unread = self.socket_buffers.unread.get(&to).copied().unwrap_or_default();
+        let part = self.socket_buffers.blocked_writes.get(&to).map_or(0, |waiting| waiting.written);
         held + part + (corked + on_the_way + unread).saturating_sub(sizes.window)
     }
 
     /// Records that a process has read `bytes` of buffered data.
-    pub(in crate::sim) fn was_read(&mut self, at: ConnId, bytes: u64) {
-        if let Some(unread) = self.kernels.unread.get_mut(&at) {
+    pub(in crate::sim) fn mark_bytes_read(&mut self, at: ConnId, bytes: u64) {
+        if let Some(unread) = self.socket_buffers.unread.get_mut(&at) {
             *unread = unread.saturating_sub(bytes);
             if *unread == 0 {
-                self.kernels.unread.remove(&at);
+                self.socket_buffers.unread.remove(&at);
             }
         }
         self.may_have_room(at);
     }
 
     /// Rechecks the blocked senders to a process that has resumed reading. It also reads partly received packets.
-    pub(in crate::sim) fn reads_again(&mut self, pid: Pid) {
-        let mine = End::Process(pid);
-        let full: Vec<ConnId> = self.kernels.full.keys().copied().collect();
+    pub(in crate::sim) fn on_reading_resumed(&mut self, pid: Pid) {
+        let mine = EndpointOwner::Process(pid);
+        let full: Vec<ConnId> = self.socket_buffers.blocked_writes.keys().copied().collect();
         for to in full {
             if self.connections.get(to).is_some_and(|c| c.ends[side(to)] == mine) {
                 self.may_have_room(to);
@@ -305,18 +305,18 @@ impl World {
     /// Schedules a check for send buffer space, because data has reached the endpoint `to` and will be acknowledged.
     #[inline]
     pub(in crate::sim) fn may_have_room(&mut self, to: ConnId) {
-        if !self.kernels.full.is_empty() {
+        if !self.socket_buffers.blocked_writes.is_empty() {
             self.schedule_space_check(to);
         }
     }
 
     #[cold]
     fn schedule_space_check(&mut self, to: ConnId) {
-        if self.connections.get(to).is_some_and(|connection| connection.from_outside) {
+        if self.connections.get(to).is_some_and(|connection| connection.is_external) {
             return;
         }
         if let Some(waiting) =
-            self.kernels.full.get_mut(&to).filter(|waiting| !waiting.check_scheduled)
+            self.socket_buffers.blocked_writes.get_mut(&to).filter(|waiting| !waiting.check_scheduled)
         {
             waiting.check_scheduled = true;
             let at = self.now.plus_micros(self.network.draw_latency());
@@ -326,7 +326,7 @@ impl World {
 
     /// Handles an acknowledgement in the sender's kernel, and notifies the sender if its socket has become writable.
     pub(in crate::sim) fn check_send_space(&mut self, to: ConnId, log: &mut dyn Log) {
-        let Some(waiting) = self.kernels.full.get_mut(&to) else { return };
+        let Some(waiting) = self.socket_buffers.blocked_writes.get_mut(&to) else { return };
         waiting.check_scheduled = false;
         let sizes = self.backlog_buffer_sizes(to, true);
         if sizes.is_some_and(|sizes| sizes.writable < self.queued(to, &sizes)) {
@@ -338,7 +338,7 @@ impl World {
     /// Notifies the blocked sender to the endpoint `to` that its socket is writable.
     pub(in crate::sim) fn notify_writable(&mut self, to: ConnId, log: &mut dyn Log) {
         let Some(connection) = self.connections.get(to) else { return };
-        if let End::Process(pid) = connection.ends[1 - side(to)] {
+        if let EndpointOwner::Process(pid) = connection.ends[1 - side(to)] {
             let writable = Input::Writable { conn: to.other() };
             self.send_input(pid, writable, &mut Trace::of(Some(Cause::Tick), log));
         }

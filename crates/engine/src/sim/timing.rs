@@ -22,7 +22,7 @@ const SHRINKS_AFTER: Millis = Millis(1000);
 #[repr(Rust, packed(4))]
 pub(in crate::sim) struct ConnectionTiming {
     /// When the latest packet to each end arrives.
-    last: [Time; 2],
+    last_arrival: [Time; 2],
     /// The arrival time of the last data that the opener of a bus connection sent.
     pub(in crate::sim) written: Time,
     /// Whether the data in `written` is still unacknowledged.
@@ -36,9 +36,9 @@ pub(in crate::sim) struct ConnectionTiming {
 impl ConnectionTiming {
     /// Records and returns the arrival time of a packet for `to`: `soonest`, but never before an earlier packet.
     #[inline]
-    pub(in crate::sim) fn in_order(&mut self, to: ConnId, soonest: Time) -> Time {
-        self.last[side(to)] = soonest.max(self.last[side(to)]);
-        self.last[side(to)]
+    pub(in crate::sim) fn ordered_arrival(&mut self, to: ConnId, soonest: Time) -> Time {
+        self.last_arrival[side(to)] = soonest.max(self.last_arrival[side(to)]);
+        self.last_arrival[side(to)]
     }
     /// The arrival time of the unacknowledged data, if there is any.
     #[inline]
@@ -46,9 +46,9 @@ impl ConnectionTiming {
         self.is_unanswered.then_some(self.written)
     }
     #[inline]
-    fn matters(&self, now: Time) -> bool {
+    fn is_active(&self, now: Time) -> bool {
         let is_unacknowledged = self.unanswered().is_some_and(|at| now < at + DELAYED_ACK);
-        now < { self.last[0] }.max(self.last[1]) || is_unacknowledged || self.corked
+        now < { self.last_arrival[0] }.max(self.last_arrival[1]) || is_unacknowledged || self.corked
     }
 }
 
@@ -78,24 +78,24 @@ impl ConnectionTimings {
         now: Time,
         change: impl FnOnce(&mut ConnectionTiming),
     ) {
-        self.by_opener.keep_if(opener(end), |timing| {
+        self.by_opener.update_or_remove(opener(end), |timing| {
             change(timing);
-            timing.matters(now)
+            timing.is_active(now)
         });
     }
     /// Removes the entry of a closed connection.
-    pub(in crate::sim) fn forget(&mut self, end: ConnId) {
+    pub(in crate::sim) fn remove(&mut self, end: ConnId) {
         self.by_opener.remove(opener(end));
     }
 
     #[cold]
     fn sweep(&mut self, now: Time) {
         let kept: Vec<_> =
-            self.by_opener.iter().filter(|(_, timing)| timing.matters(now)).collect();
+            self.by_opener.iter().filter(|(_, timing)| timing.is_active(now)).collect();
         self.sweep_size = (kept.len() * 2).max(MIN_SWEEP_SIZE);
         self.until =
             if self.sweep_size == MIN_SWEEP_SIZE { Time(u64::MAX) } else { now + SHRINKS_AFTER };
-        self.by_opener = ConnTable::with_places(self.sweep_size * 4);
+        self.by_opener = ConnTable::with_capacity(self.sweep_size * 4);
         for (conn, timing) in kept {
             self.by_opener.insert(conn, timing);
         }
@@ -115,16 +115,16 @@ mod tests {
     fn entries_with_in_flight_or_unacknowledged_data_survive_sweeps() {
         let (mut recent, now) = (ConnectionTimings::default(), Time::from_unix_s(1000));
         let (slow, unanswered, far) = (ConnId(1), ConnId(3), now + Millis(500));
-        recent.of(slow, now).in_order(slow, far);
+        recent.of(slow, now).ordered_arrival(slow, far);
         recent.of(unanswered, now).written = now;
         recent.of(unanswered, now).is_unanswered = true;
         let later = now + Millis(39);
         for other in (2..1000).map(|number| ConnId(number << 1)) {
-            recent.of(other, later).in_order(other, later);
+            recent.of(other, later).ordered_arrival(other, later);
         }
         assert!(recent.by_opener.len() <= MIN_SWEEP_SIZE, "stale entries are swept");
-        assert_eq!(recent.of(slow, later).in_order(slow, later), far);
-        assert_eq!(recent.of(slow, later).in_order(slow.other(), later), later);
+        assert_eq!(recent.of(slow, later).ordered_arrival(slow, later), far);
+        assert_eq!(recent.of(slow, later).ordered_arrival(slow.other(), later), later);
         assert_eq!(recent.of(unanswered, later).unanswered(), Some(now));
     }
 }

@@ -6,17 +6,17 @@
 //! `socket_buffers` counts backlogged bytes.
 
 use super::World;
-use super::connection::{Connection, End, Phase, side};
-use super::entry::{Log, PacketEvent, PacketNote, Trace};
+use super::connection::{Connection, EndpointOwner, Phase, side};
+use super::entry::{Log, PacketEvent, PacketInfo, Trace};
 use super::event_queue::Event;
 use super::ids::EntryId;
 use super::network::{
-    FIRST_RETRANSMISSION_US, FIRST_SYN_RETRY_US, LONGEST_RETRANSMISSION_US, RetransmitQueue,
+    FIRST_RETRANSMISSION_US, FIRST_SYN_RETRY_US, MAX_RETRANSMISSION_US, RetransmitQueue,
 };
 use super::packet::{Packet, Payload, Unsent};
 use super::route::NetworkRoute;
 use slotlab_common::model::Message;
-use slotlab_common::model::action::{Place, Verdict};
+use slotlab_common::model::action::{Place, RuleEffect};
 use crate::node::io::{ConnId, Port};
 use std::net::{Ipv4Addr, SocketAddrV4};
 
@@ -30,7 +30,7 @@ const MAX_DATA_RETRIES: u32 = 15;
 /// A request to open a connection.
 pub(in crate::sim) struct Dial {
     pub(in crate::sim) conn: ConnId,
-    pub(in crate::sim) end: End,
+    pub(in crate::sim) end: EndpointOwner,
     pub(in crate::sim) place: Place,
     pub(in crate::sim) source: Option<Ipv4Addr>,
     pub(in crate::sim) to: SocketAddrV4,
@@ -47,7 +47,7 @@ impl World {
     ) {
         let (connection, nobody) = self.plan_connection(dial);
         self.connections.insert(dial.conn, connection);
-        if let End::Client(client) = dial.end {
+        if let EndpointOwner::Client(client) = dial.end {
             self.record_connection(dial.conn, client);
         }
         match nobody {
@@ -65,36 +65,36 @@ impl World {
         let here = self.namespace_ref(dial.place);
         let ephemeral = 32_768 + (dial.conn.connection() % 28_231) as u16;
         let mut connection = Connection {
-            ends: [dial.end, End::Nobody],
+            ends: [dial.end, EndpointOwner::Unowned],
             places: [dial.place, Place::Host],
             port: dial.port,
             phase: Phase::Opening,
-            from_outside: self.is_outside(dial.end),
+            is_external: self.is_external(dial.end),
             held: [false; 2],
-            local: SocketAddrV4::new(Ipv4Addr::UNSPECIFIED, ephemeral),
-            seen: SocketAddrV4::new(Ipv4Addr::UNSPECIFIED, ephemeral),
-            at: dial.to,
+            opener_addr: SocketAddrV4::new(Ipv4Addr::UNSPECIFIED, ephemeral),
+            peer_addr: SocketAddrV4::new(Ipv4Addr::UNSPECIFIED, ephemeral),
+            acceptor_addr: dial.to,
             namespaces: [here; 2],
             crosses_namespaces: false,
         };
         let wait = match self.route(here, dial.source, dial.to) {
-            NetworkRoute::To { there, at, .. }
-                if self.is_vacated(dial.end, there.namespace, at) =>
+            NetworkRoute::Reachable { namespace, address, .. }
+                if self.is_vacated(dial.end, namespace.namespace, address) =>
             {
                 ARP_TIMEOUT_US
             }
-            NetworkRoute::To { there, at, local, seen, crosses_namespaces } => {
-                connection.local.set_ip(local);
-                connection.seen.set_ip(seen);
-                connection.at = at;
-                connection.namespaces = [here, there];
+            NetworkRoute::Reachable { namespace, address, local, peer_ip, crosses_namespaces } => {
+                connection.opener_addr.set_ip(local);
+                connection.peer_addr.set_ip(peer_ip);
+                connection.acceptor_addr = address;
+                connection.namespaces = [here, namespace];
                 connection.crosses_namespaces = crosses_namespaces;
-                connection.places[1] = self.place_at(there, at);
+                connection.places[1] = self.place_at(namespace, address);
                 return (connection, None);
             }
-            NetworkRoute::Nowhere => 1,
+            NetworkRoute::NoRoute => 1,
             NetworkRoute::Unreachable => ARP_TIMEOUT_US,
-            NetworkRoute::Silence => FIRST_SYN_RETRY_US * 127,
+            NetworkRoute::Dropped => FIRST_SYN_RETRY_US * 127,
         };
         (connection, Some(wait))
     }
@@ -129,12 +129,12 @@ impl World {
         let Some(connection) = self.connections.get(to) else { return };
         let (held, id) = (connection.held[side(to)], self.network.packets.next_id());
         if !connection.is_nagled(to) && self.send_path(connection, to).is_clear {
-            return self.launch(to, id, payload, because, 0, log);
+            return self.send_with_delay(to, id, payload, because, 0, log);
         }
         if held && self.queue_behind_held(to, id, &payload, because) {
             return;
         }
-        if self.corks(to, (id, &payload, because)) {
+        if self.try_cork(to, (id, &payload, because)) {
             return;
         }
         if let Payload::Fin | Payload::Reset = payload {
@@ -155,19 +155,19 @@ impl World {
     ) {
         match self.packet_outcome(to) {
             PacketOutcome::Arrives { after_us } => {
-                self.launch(to, id, payload, because, after_us, log)
+                self.send_with_delay(to, id, payload, because, after_us, log)
             }
-            PacketOutcome::Vanishes => self.hold(to, (id, payload, because), false, log),
+            PacketOutcome::Dropped => self.hold(to, (id, payload, because), false, log),
             PacketOutcome::Unacknowledged => {
                 self.start_retransmit_timer(to, true);
-                self.launch(to, id, payload, because, 0, log);
+                self.send_with_delay(to, id, payload, because, 0, log);
             }
-            PacketOutcome::Refused => self.refused(to, payload, because, log),
+            PacketOutcome::Refused => self.reject_packet(to, payload, because, log),
         }
     }
 
     /// Answers a packet that a rule rejects with a reset. To a connecting client, any rejection looks like one.
-    fn refused(
+    fn reject_packet(
         &mut self,
         to: ConnId,
         payload: Payload,
@@ -176,15 +176,15 @@ impl World {
     ) {
         if payload != Payload::Reset {
             let id = self.network.packets.next_id();
-            self.launch(to.other(), id, Payload::Reset, because, 0, log);
+            self.send_with_delay(to.other(), id, Payload::Reset, because, 0, log);
         }
     }
 
     /// Describes a packet for observers, such as the log and the UI.
-    pub(in crate::sim) fn describe(&self, packet: &Packet) -> PacketNote {
+    pub(in crate::sim) fn describe(&self, packet: &Packet) -> PacketInfo {
         let connection = self.connections.get(packet.to);
         let place = |end: usize| connection.map_or(Place::Host, |c| c.places[end]);
-        PacketNote {
+        PacketInfo {
             id: packet.id,
             kind: packet.payload.kind(),
             port: connection.map_or(Port::Client, |c| c.port),
@@ -192,41 +192,41 @@ impl World {
             to: place(side(packet.to)),
             sent_at: packet.sent_at,
             arrives_at: packet.arrives_at,
-            mentions: packet.payload.message().map_or(0, |m| m.gossip().len() as u16),
-            about: packet.payload.message().and_then(Message::about),
+            gossip_count: packet.payload.message().map_or(0, |m| m.gossip().len() as u16),
+            subject: packet.payload.message().and_then(Message::subject),
             lost_at: None,
         }
     }
 
     /// Records a dropped packet, if packet watching is on.
-    pub(in crate::sim) fn show_loss(&mut self, packet: &Packet) {
-        if self.network.arrived.is_some() {
-            let note = PacketNote { lost_at: Some(self.now), ..self.describe(packet) };
-            self.network.remember(&note);
+    pub(in crate::sim) fn record_drop(&mut self, packet: &Packet) {
+        if self.network.recent_packets.is_some() {
+            let note = PacketInfo { lost_at: Some(self.now), ..self.describe(packet) };
+            self.network.record_packet(&note);
         }
     }
 
     /// Records a packet that is dropped as soon as it is sent, if packet watching is on.
-    fn show_swallowed(&mut self, to: ConnId, waiting: &Unsent) {
-        if self.network.arrived.is_some() {
-            let (id, payload, because) = waiting.clone();
+    fn record_immediate_drop(&mut self, to: ConnId, waiting: &Unsent) {
+        if self.network.recent_packets.is_some() {
+            let (id, payload, caused_by) = waiting.clone();
             let (sent_at, arrives_at) = (self.now, self.now);
-            self.show_loss(&Packet { id, to, sent_at, arrives_at, payload, because });
+            self.record_drop(&Packet { id, to, sent_at, arrives_at, payload, caused_by });
         }
     }
 
     /// Whether the connection crosses namespaces and one of them is disconnected.
     #[inline]
-    pub(in crate::sim) fn is_unplugged(&self, connection: &Connection) -> bool {
+    pub(in crate::sim) fn is_network_down(&self, connection: &Connection) -> bool {
         connection.crosses_namespaces
             && !connection.namespaces.iter().all(|&end| self.is_connected(end))
     }
 
     /// Decides what happens to a packet sent to the endpoint `to` now.
     fn packet_outcome(&mut self, to: ConnId) -> PacketOutcome {
-        let Some(connection) = self.connections.get(to) else { return PacketOutcome::Vanishes };
-        if self.is_unplugged(connection) {
-            return PacketOutcome::Vanishes;
+        let Some(connection) = self.connections.get(to) else { return PacketOutcome::Dropped };
+        if self.is_network_down(connection) {
+            return PacketOutcome::Dropped;
         }
         if self.network.rules.is_empty() {
             return PacketOutcome::Arrives { after_us: 0 };
@@ -235,17 +235,17 @@ impl World {
         let to_place = connection.places[side(to)];
         let from_place = connection.places[1 - side(to)];
         match self.network.verdict(from_place, to_place, port) {
-            Verdict::Drop => return PacketOutcome::Vanishes,
-            Verdict::Reject if phase == Phase::Open => return PacketOutcome::Vanishes,
-            Verdict::Reject | Verdict::Reset => return PacketOutcome::Refused,
-            Verdict::Slow(after_us) => return PacketOutcome::Arrives { after_us },
-            Verdict::Lossy(chance) => {
+            RuleEffect::Drop => return PacketOutcome::Dropped,
+            RuleEffect::Reject if phase == Phase::Open => return PacketOutcome::Dropped,
+            RuleEffect::Reject | RuleEffect::Reset => return PacketOutcome::Refused,
+            RuleEffect::Slow(after_us) => return PacketOutcome::Arrives { after_us },
+            RuleEffect::Lossy(chance) => {
                 return PacketOutcome::Arrives { after_us: self.network.draw_losses(chance) };
             }
-            Verdict::Pass => {}
+            RuleEffect::Pass => {}
         }
         let back = self.network.verdict(to_place, from_place, port);
-        let unheard = matches!(back, Verdict::Drop | Verdict::Reject);
+        let unheard = matches!(back, RuleEffect::Drop | RuleEffect::Reject);
         if phase == Phase::Open && unheard {
             PacketOutcome::Unacknowledged
         } else {
@@ -262,7 +262,7 @@ impl World {
         because: Option<EntryId>,
     ) -> bool {
         let now = self.now;
-        let Some(held) = self.network.held.get_mut(&to) else { return false };
+        let Some(held) = self.network.retransmit_queues.get_mut(&to) else { return false };
         if held.one_way && now.micros_since(held.since) < FIRST_RETRANSMISSION_US {
             return false;
         }
@@ -274,25 +274,25 @@ impl World {
     fn hold(&mut self, to: ConnId, waiting: Unsent, one_way: bool, log: &mut dyn Log) {
         let opens = waiting.1.is_handshake();
         if log.wants_packets() {
-            let (id, payload, because) = waiting.clone();
+            let (id, payload, caused_by) = waiting.clone();
             let now = self.now;
-            let packet = Packet { id, to, sent_at: now, arrives_at: now, payload, because };
+            let packet = Packet { id, to, sent_at: now, arrives_at: now, payload, caused_by };
             log.packet(now, PacketEvent::Held(&self.describe(&packet), packet.payload.message()));
         }
-        self.show_swallowed(to, &waiting);
+        self.record_immediate_drop(to, &waiting);
         let first = if opens { FIRST_SYN_RETRY_US } else { FIRST_RETRANSMISSION_US };
         if let Some(connection) = self.connections.get_mut(to) {
             connection.held[side(to)] = true;
         }
-        let held = RetransmitQueue { since: self.now, round: 0, one_way, queue: [waiting].into() };
-        self.network.held.insert(to, held);
+        let held = RetransmitQueue { since: self.now, attempt: 0, one_way, queue: [waiting].into() };
+        self.network.retransmit_queues.insert(to, held);
         self.event_queue.add(self.now.plus_micros(first), Event::Retransmit { to, round: 0 });
     }
 
     /// Starts retransmission for a partly written packet, if the network drops this connection's traffic.
     pub(in crate::sim) fn hold_part(&mut self, to: ConnId) {
         let connection = self.connections.get(to);
-        if connection.is_some_and(|connection| self.is_cut(to, connection)) {
+        if connection.is_some_and(|connection| self.is_partitioned(to, connection)) {
             self.start_retransmit_timer(to, false);
         }
     }
@@ -300,45 +300,45 @@ impl World {
     /// Starts retransmission with an empty queue, because nothing is acknowledged. With `one_way`, packets sent soon
     /// after still arrive.
     fn start_retransmit_timer(&mut self, to: ConnId, one_way: bool) {
-        if self.network.held.contains_key(&to) {
+        if self.network.retransmit_queues.contains_key(&to) {
             return;
         }
         if let Some(connection) = self.connections.get_mut(to) {
             connection.held[side(to)] = true;
         }
-        let held = RetransmitQueue { since: self.now, round: 0, one_way, queue: [].into() };
-        self.network.held.insert(to, held);
+        let held = RetransmitQueue { since: self.now, attempt: 0, one_way, queue: [].into() };
+        self.network.retransmit_queues.insert(to, held);
         let at = self.now.plus_micros(FIRST_RETRANSMISSION_US);
         self.event_queue.add(at, Event::Retransmit { to, round: 0 });
     }
 
     /// Retransmits dropped data. If it gets through, all queued packets follow.
     pub(in crate::sim) fn retransmit(&mut self, to: ConnId, round: u32, log: &mut dyn Log) {
-        let Some(held) = self.network.held.get(&to).filter(|held| held.round == round) else {
+        let Some(held) = self.network.retransmit_queues.get(&to).filter(|held| held.attempt == round) else {
             return;
         };
         let first = held.queue.front().cloned();
         let opens = first.as_ref().is_some_and(|(_, payload, _)| payload.is_handshake());
         if self.connections.get(to).is_none() {
-            self.network.held.remove(&to);
+            self.network.retransmit_queues.remove(&to);
             return;
         }
         match self.packet_outcome(to) {
             PacketOutcome::Arrives { after_us } => {
                 let released = self.release(to);
                 for (id, payload, because) in released {
-                    self.launch(to, id, payload, because, after_us, log);
+                    self.send_with_delay(to, id, payload, because, after_us, log);
                 }
                 self.may_have_room(to);
             }
             PacketOutcome::Refused => {
                 for (_, payload, because) in self.release(to).into_iter().take(1) {
-                    self.refused(to, payload, because, log);
+                    self.reject_packet(to, payload, because, log);
                 }
             }
-            PacketOutcome::Vanishes | PacketOutcome::Unacknowledged => {
+            PacketOutcome::Dropped | PacketOutcome::Unacknowledged => {
                 if let Some(waiting) = first {
-                    self.show_swallowed(to, &waiting);
+                    self.record_immediate_drop(to, &waiting);
                 }
                 self.schedule_retransmit(to, round, opens, log);
             }
@@ -349,7 +349,7 @@ impl World {
         if let Some(connection) = self.connections.get_mut(to) {
             connection.held[side(to)] = false;
         }
-        self.network.held.remove(&to).map(|held| held.queue.into()).unwrap_or_default()
+        self.network.retransmit_queues.remove(&to).map(|held| held.queue.into()).unwrap_or_default()
     }
 
     fn schedule_retransmit(&mut self, to: ConnId, round: u32, opens: bool, log: &mut dyn Log) {
@@ -362,10 +362,10 @@ impl World {
             self.release(to);
             return self.give_up(to, opens, log);
         }
-        if let Some(held) = self.network.held.get_mut(&to) {
-            held.round += 1;
+        if let Some(held) = self.network.retransmit_queues.get_mut(&to) {
+            held.attempt += 1;
         }
-        let wait = (first << (round + 1)).min(LONGEST_RETRANSMISSION_US);
+        let wait = (first << (round + 1)).min(MAX_RETRANSMISSION_US);
         let at = self.now.plus_micros(wait);
         self.event_queue.add(at, Event::Retransmit { to, round: round + 1 });
     }
@@ -391,33 +391,33 @@ impl World {
     ) {
         let Some(connection) = self.connections.get_mut(conn) else { return };
         let ours = side(conn);
-        connection.ends[ours] = End::Nobody;
-        self.kernels.end(conn);
+        connection.ends[ours] = EndpointOwner::Unowned;
+        self.socket_buffers.remove_endpoint(conn);
         let never_open = connection.phase == Phase::Opening && ours == 0;
-        if never_open || connection.ends[1 - ours] == End::Nobody {
-            self.forget_connection(conn);
+        if never_open || connection.ends[1 - ours] == EndpointOwner::Unowned {
+            self.remove_connection(conn);
         } else {
             self.transmit(conn.other(), Payload::Fin, because, log);
         }
     }
 
     /// Marks the endpoint `conn` as closed without sending a FIN. The peer finds out when it next sends.
-    pub(in crate::sim) fn leave(&mut self, conn: ConnId) {
+    pub(in crate::sim) fn close_without_fin(&mut self, conn: ConnId) {
         let Some(connection) = self.connections.get_mut(conn) else { return };
-        connection.ends[side(conn)] = End::Nobody;
-        self.kernels.end(conn);
-        if connection.ends[1 - side(conn)] == End::Nobody {
-            self.forget_connection(conn);
+        connection.ends[side(conn)] = EndpointOwner::Unowned;
+        self.socket_buffers.remove_endpoint(conn);
+        if connection.ends[1 - side(conn)] == EndpointOwner::Unowned {
+            self.remove_connection(conn);
         }
     }
 
-    pub(in crate::sim) fn forget_connection(&mut self, conn: ConnId) {
+    pub(in crate::sim) fn remove_connection(&mut self, conn: ConnId) {
         self.connections.remove(conn);
-        self.network.recent.forget(conn);
-        self.kernels.end(conn);
-        self.kernels.end(conn.other());
-        self.network.held.remove(&conn);
-        self.network.held.remove(&conn.other());
+        self.network.timings.remove(conn);
+        self.socket_buffers.remove_endpoint(conn);
+        self.socket_buffers.remove_endpoint(conn.other());
+        self.network.retransmit_queues.remove(&conn);
+        self.network.retransmit_queues.remove(&conn.other());
         self.network.corked.remove(&conn);
         self.network.corked.remove(&conn.other());
     }
@@ -428,7 +428,7 @@ enum PacketOutcome {
     /// It arrives, with `after_us` of extra delay.
     Arrives { after_us: u64 },
     /// It is silently dropped.
-    Vanishes,
+    Dropped,
     /// It arrives, but its acknowledgement is dropped.
     Unacknowledged,
     /// It is answered with a reset.

@@ -4,25 +4,25 @@
 //! check's command is not run; the check passes once the server serves.
 
 use super::World;
-use super::entry::{Life, Log, Trace};
+use super::entry::{ContainerEvent, Log, Trace};
 use super::event_queue::Event;
 use super::ids::Pid;
 use super::runtime::{RuntimeState, ServingState};
 use slotlab_common::model::Spec;
-use slotlab_common::model::spec::{ContainerIx, Dependency, Until};
+use slotlab_common::model::spec::{ContainerIx, Dependency, DependencyCondition};
 use slotlab_common::primitives::{Millis, Rng};
 use std::sync::Arc;
 
 impl World {
     /// Schedules the creation of all containers, or without Docker the start of each process in turn.
     pub(in crate::sim) fn compose_up(&mut self, mut rng: Rng) {
-        let plain = self.spec.is_plain();
+        let plain = self.spec.is_host_only();
         let mut created = self.now;
         let spec = self.spec.clone();
         let is_made =
-            |ix: &ContainerIx| spec.container(*ix).is_some_and(|own| own.inside.is_none());
+            |ix: &ContainerIx| spec.container(*ix).is_some_and(|own| own.parent.is_none());
         for ix in self.container_ixs().filter(is_made) {
-            created = created.plus_micros(if plain && spec.known.is_some() {
+            created = created.plus_micros(if plain && spec.shared_nodes_conf.is_some() {
                 // Servers that were already running start at the same instant (see `link_restore`). With Compose they
                 // start together anyway.
                 0
@@ -40,8 +40,8 @@ impl World {
 
     /// A time by which almost certainly all containers have been created: the mean plus nearly six standard deviations.
     /// Nothing else happens during creation.
-    pub fn made_within(spec: &Spec) -> Millis {
-        let (mean, more) = if spec.is_plain() { (6, 17) } else { (50, 100) };
+    pub fn creation_deadline(spec: &Spec) -> Millis {
+        let (mean, more) = if spec.is_host_only() { (6, 17) } else { (50, 100) };
         let count = spec.containers.len() as u64;
         Millis(mean * count + more * count.isqrt())
     }
@@ -51,13 +51,13 @@ impl World {
             return;
         }
         self.runtime_mut(ix).state = RuntimeState::Created;
-        if self.spec.is_plain() {
+        if self.spec.is_host_only() {
             if !self.is_initially_down(ix) {
                 self.start_due(Pid { ix, incarnation: 0 }, log);
             }
             return;
         }
-        self.life_entry(ix, Life::Created, &mut Trace::of(None, log));
+        self.log_container_event(ix, ContainerEvent::Created, &mut Trace::of(None, log));
         // A container recreated after removal is not covered by the initial start event, so schedule one.
         if 0 < self.runtime(ix).incarnation {
             self.event_queue.add(self.now.plus_micros(10_000), Event::StartWaiting);
@@ -77,8 +77,8 @@ impl World {
     /// Registers the node IDs and slot claims of servers that are down from the start, since other nodes refer to them.
     pub(in crate::sim) fn register_down_servers(&mut self) {
         let spec = self.spec.clone();
-        for ix in self.container_ixs().filter(|ix| spec.container(*ix).is_some_and(|it| it.down)) {
-            if let Some(line) = self.last_belief(ix) {
+        for ix in self.container_ixs().filter(|ix| spec.container(*ix).is_some_and(|it| it.starts_stopped)) {
+            if let Some(line) = self.last_myself_line(ix) {
                 self.runtime_mut(ix).node_id = Some(line.id);
                 Arc::make_mut(&mut self.ids).insert(line.id, ix);
                 if !line.slots.is_empty() {
@@ -95,7 +95,7 @@ impl World {
 
     /// Whether a container was down before the simulation began and has not been started since.
     fn is_initially_down(&self, ix: ContainerIx) -> bool {
-        self.spec.container(ix).is_some_and(|container| container.down)
+        self.spec.container(ix).is_some_and(|container| container.starts_stopped)
             && self.runtime(ix).incarnation == 0
     }
 
@@ -110,19 +110,19 @@ impl World {
     }
 
     pub(in crate::sim) fn is_met(&self, dependency: Dependency) -> bool {
-        let Some(runtime) = self.containers.get(usize::from(dependency.on.0)) else { return true };
-        match dependency.until {
-            Until::Started => runtime.has_run(),
-            Until::Healthy { .. } => runtime.healthy,
-            Until::Completed => {
+        let Some(runtime) = self.containers.get(usize::from(dependency.container.0)) else { return true };
+        match dependency.condition {
+            DependencyCondition::Started => runtime.has_run(),
+            DependencyCondition::Healthy { .. } => runtime.healthy,
+            DependencyCondition::Completed => {
                 runtime.has_run() && matches!(runtime.state, RuntimeState::Exited(0))
             }
         }
     }
 
     /// Schedules a start check for the dependents of a container that has started, become healthy or exited.
-    pub(in crate::sim) fn plan_dependents(&mut self, ix: ContainerIx) {
-        let waits = |dependency: &Dependency| dependency.on == ix;
+    pub(in crate::sim) fn schedule_dependents(&mut self, ix: ContainerIx) {
+        let waits = |dependency: &Dependency| dependency.container == ix;
         let shares = |n: usize| self.namespace_owner(ContainerIx(n as u16)) == Some(ix);
         let containers = self.spec.containers.iter().enumerate();
         let mut waiting = containers.filter(|(n, c)| c.depends_on.iter().any(waits) || shares(*n));
@@ -135,11 +135,11 @@ impl World {
     }
 
     /// Schedules the next health check, if any container waits for this one to be healthy.
-    pub(in crate::sim) fn plan_health_check(&mut self, pid: Pid) {
+    pub(in crate::sim) fn schedule_health_check(&mut self, pid: Pid) {
         let dependencies = self.spec.containers.iter().flat_map(|c| &c.depends_on);
-        let interval = dependencies.filter(|d| d.on == pid.ix).find_map(|d| match d.until {
-            Until::Healthy { interval } => Some(interval),
-            Until::Started | Until::Completed => None,
+        let interval = dependencies.filter(|d| d.container == pid.ix).find_map(|d| match d.condition {
+            DependencyCondition::Healthy { interval } => Some(interval),
+            DependencyCondition::Started | DependencyCondition::Completed => None,
         });
         if let Some(interval) = interval {
             self.event_queue.add(self.now + interval, Event::HealthCheck(pid));
@@ -151,11 +151,11 @@ impl World {
         if self.runtime(ix).incarnation != pid.incarnation || !self.runtime(ix).is_up() {
             return;
         }
-        if self.serves(ix) {
+        if self.is_serving(ix) {
             self.runtime_mut(ix).healthy = true;
-            self.plan_dependents(ix);
+            self.schedule_dependents(ix);
         } else {
-            self.plan_health_check(pid);
+            self.schedule_health_check(pid);
         }
     }
 }

@@ -17,7 +17,7 @@ const MAX_CELLS: usize = 4096;
 /// One arrival: the packet's slot among those in flight, and the sequence number that orders events with equal times.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::sim) struct WheelCell {
-    pub(in crate::sim) turn: u64,
+    pub(in crate::sim) seq: u64,
     pub(in crate::sim) slot: u32,
     /// The index of the next cell in its queue. Meaningless for the last one.
     next: u16,
@@ -55,12 +55,12 @@ impl Default for Wheel {
 impl Wheel {
     /// Appends an arrival to the queue for its time. Returns false if that is too far ahead, or the wheel is full.
     #[inline]
-    pub(in crate::sim) fn add(&mut self, at: Time, turn: u64, slot: u32) -> bool {
+    pub(in crate::sim) fn add(&mut self, at: Time, seq: u64, slot: u32) -> bool {
         if SPAN <= at.0.wrapping_sub(self.cursor.0) || MAX_CELLS <= self.cells.len() {
             return false;
         }
-        let (cell, (word, bit)) = (self.cells.len() as u16, mark(at));
-        self.cells.push(WheelCell { turn, slot, next: cell });
+        let (cell, (word, bit)) = (self.cells.len() as u16, bit_position(at));
+        self.cells.push(WheelCell { seq, slot, next: cell });
         let (queue, is_used) =
             (&mut self.queues[(at.0 % SPAN) as usize], self.used[word] & bit != 0);
         // Avoid branching on whether the queue is empty, which is unpredictable.
@@ -78,7 +78,7 @@ impl Wheel {
         }
         let mut from = self.cursor;
         let ahead = loop {
-            match self.used[mark(from).0] >> (from.0 % 64) {
+            match self.used[bit_position(from).0] >> (from.0 % 64) {
                 0 => from = Time((from.0 | 63) + 1),
                 ahead => break ahead,
             }
@@ -90,7 +90,7 @@ impl Wheel {
     /// Removes the arrival that [`Wheel::first`] returned.
     #[inline]
     pub(in crate::sim) fn remove(&mut self, at: Time, arrival: WheelCell) {
-        let (queue, (word, bit)) = (&mut self.queues[(at.0 % SPAN) as usize], mark(at));
+        let (queue, (word, bit)) = (&mut self.queues[(at.0 % SPAN) as usize], bit_position(at));
         self.used[word] ^= select_unpredictable(queue.first == queue.last, bit, 0);
         (queue.first, self.cursor) = (arrival.next, at);
         if self.used[0] | self.used[1] == 0 {
@@ -100,13 +100,13 @@ impl Wheel {
 
     /// Advances the cursor to `now`. No arrival may be earlier.
     #[inline]
-    pub(in crate::sim) fn turn_to(&mut self, now: Time) {
+    pub(in crate::sim) fn advance_to(&mut self, now: Time) {
         self.cursor = now;
     }
 }
 
 /// The word index and bit mask in `used` for the queue of the time `at`.
 #[inline]
-fn mark(at: Time) -> (usize, u64) {
+fn bit_position(at: Time) -> (usize, u64) {
     ((at.0 / 64 % 2) as usize, 1 << (at.0 % 64))
 }

@@ -9,7 +9,7 @@ use crate::sim::history::{Change, ChangeKind, ClientKind, History, Operation};
 use std::sync::Arc;
 
 /// The number of recent stories that a write can be attributed to.
-const LAST_STORIES: usize = 16;
+const RECENT_STORIES: usize = 16;
 /// The maximum number of writes of each kind that a story counts. It bounds the story's memory under `slotlab serve`.
 const MAX_COUNTED: usize = 1_000_000;
 /// A master that was in a minority refuses commands for at most this long afterwards.
@@ -27,17 +27,17 @@ impl Stories {
             self.next_change = next;
             let Some(write) = history.get(change.operation) else { continue };
             let Some(cause) = self.cause_of(&change, write) else { continue };
-            let (of, began, with) = (cause.of, cause.began, cause.with.clone());
+            let (of, began, with) = (cause.node, cause.began, cause.also_failed.clone());
             let is_same_incident = |story: &&mut Arc<Story>| {
                 story.began == began
-                    && (story.of == of || with.contains(&story.of) && !story.slots.is_empty())
+                    && (story.node == of || with.contains(&story.node) && !story.slots.is_empty())
             };
             for story in self.list.iter_mut().filter(is_same_incident) {
                 Arc::make_mut(story).count(&change, write);
             }
         }
         if history.is_partial() {
-            for story in self.list.iter_mut().filter(|story| !story.over && !story.is_partial) {
+            for story in self.list.iter_mut().filter(|story| !story.is_complete && !story.is_partial) {
                 Arc::make_mut(story).is_partial = true;
             }
         }
@@ -46,7 +46,7 @@ impl Stories {
     fn cause_of(&self, change: &Change, write: &Operation) -> Option<&Story> {
         let has_begun = |story: &&Story| story.chapters[0].entry <= change.after;
         let last = |is_cause: &dyn Fn(&Story) -> bool| {
-            self.all().rev().take(LAST_STORIES).filter(has_begun).find(|story| is_cause(story))
+            self.all().rev().take(RECENT_STORIES).filter(has_begun).find(|story| is_cause(story))
         };
         let (slot, sent, error) = (write.slot(), write.started_at, write.error_code());
         match change.kind {
@@ -62,16 +62,16 @@ impl Stories {
             ChangeKind::Rejected | ChangeKind::Unanswered => {
                 // A client notices a closed connection only with its next command, which may be much later.
                 let is_about_node = |story: &Story| {
-                    write.node() == Some(story.of) && (story.lasts_at(sent) || error.is_none())
+                    write.node() == Some(story.node) && (story.is_active_at(sent) || error.is_none())
                 };
                 let affects_others = |story: &Story| {
-                    matches!(story.fault, Fault::CutOff | Fault::Unreached)
+                    matches!(story.fault, Fault::CutOff | Fault::Unreachable)
                         || error == Some("NOREPLICAS")
                 };
-                last(&|story| story.has(slot) && story.stopped(sent))
-                    .or_else(|| last(&|story| story.stopped_all(sent)))
-                    .or_else(|| last(&|story| story.lasts_at(sent) && is_about_node(story)))
-                    .or_else(|| last(&|story| story.lasts_at(sent) && affects_others(story)))
+                last(&|story| story.has_slot(slot) && story.blocked_slot_write(sent))
+                    .or_else(|| last(&|story| story.blocked_other_write(sent)))
+                    .or_else(|| last(&|story| story.is_active_at(sent) && is_about_node(story)))
+                    .or_else(|| last(&|story| story.is_active_at(sent) && affects_others(story)))
                     .or_else(|| {
                         last(&|story| error == Some("CLUSTERDOWN") && story.may_be_flagged(sent))
                     })
@@ -82,51 +82,51 @@ impl Stories {
 }
 
 impl Story {
-    fn has(&self, slot: Option<Slot>) -> bool {
+    fn has_slot(&self, slot: Option<Slot>) -> bool {
         slot.is_some_and(|slot| self.slots.iter().any(|range| (range.0..=range.1).contains(&slot)))
     }
 
     /// Whether a write to one of the story's slots, sent at `sent`, can have failed because of this failure.
-    fn stopped(&self, sent: Time) -> bool {
+    fn blocked_slot_write(&self, sent: Time) -> bool {
         self.outage.is_some_and(|outage| outage.to.is_none_or(|to| sent <= to))
     }
 
     /// Whether a write to another shard, sent at `sent`, can have failed because of this failure.
-    fn stopped_all(&self, sent: Time) -> bool {
-        self.down.is_some_and(|down| down.to.is_none_or(|to| sent <= to))
+    fn blocked_other_write(&self, sent: Time) -> bool {
+        self.cluster_outage.is_some_and(|down| down.to.is_none_or(|to| sent <= to))
     }
 
     /// Whether the story was still in progress at `at`.
-    fn lasts_at(&self, at: Time) -> bool {
-        !self.over || self.chapters.last().is_some_and(|chapter| at <= chapter.at)
+    fn is_active_at(&self, at: Time) -> bool {
+        !self.is_complete || self.chapters.last().is_some_and(|chapter| at <= chapter.at)
     }
 
     /// Whether some nodes may still refuse commands because of it. They clear FAIL after twice the node timeout.
     fn may_be_flagged(&self, at: Time) -> bool {
-        let lag = Millis(2 * self.timeout.0 + REJOIN_DELAY.0);
+        let lag = Millis(2 * self.node_timeout.0 + REJOIN_DELAY.0);
         !self.slots.is_empty() && self.chapters.last().is_some_and(|last| at <= last.at + lag)
     }
 
     /// Whether the write was lost when its slots got an owner again, or was accepted by its server after that.
     fn has_lost(&self, write: &Operation, slot: Option<Slot>, at: Time) -> bool {
-        let is_own = write.loss().map(|loss| loss.node).or(write.node()) == Some(self.of);
-        let is_unsettled = self.settled().map_or(!self.over, |settled| at <= settled);
-        (is_own || self.has(slot)) && is_unsettled
-            || is_own && !self.agreed.is_empty() && self.may_be_flagged(at)
-            || is_own && write.ended_at == Some(at) && self.lasts_at(write.started_at)
+        let is_own = write.loss().map(|loss| loss.node).or(write.node()) == Some(self.node);
+        let is_unsettled = self.settled_at().map_or(!self.is_complete, |settled| at <= settled);
+        (is_own || self.has_slot(slot)) && is_unsettled
+            || is_own && !self.agreeing_masters.is_empty() && self.may_be_flagged(at)
+            || is_own && write.ended_at == Some(at) && self.is_active_at(write.started_at)
     }
 
     fn count(&mut self, change: &Change, write: &Operation) {
         let writes = &mut self.writes;
         let is_failure = matches!(change.kind, ChangeKind::Rejected | ChangeKind::Unanswered);
         if is_failure || write.kind == ClientKind::Application {
-            writes.watched.get_or_insert(change.at);
+            writes.observed_since.get_or_insert(change.at);
         }
         let list = match change.kind {
             ChangeKind::Rejected => &mut writes.refused,
             ChangeKind::Unanswered => &mut writes.unanswered,
             ChangeKind::Lost => {
-                if write.node() == Some(self.of) && Some(self.began) <= write.ended_at {
+                if write.node() == Some(self.node) && Some(self.began) <= write.ended_at {
                     self.first_late_loss.get_or_insert(change.at);
                 }
                 &mut writes.lost

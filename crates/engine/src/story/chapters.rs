@@ -1,8 +1,8 @@
 //! Formats the chapters of a failure's story, and the masters' votes, as localized text.
 
 use super::reason::Tense;
-use super::tell::{Audience, Teller};
-use super::{Ballot, Chapter, ChapterKind, Fault, Hindrance, Story, StoryOutcome, ToldElection};
+use super::tell::{Audience, Narrator};
+use super::{Ballot, Chapter, ChapterKind, Fault, FailoverObstacle, Story, StoryOutcome, StoryElection};
 use slotlab_common::i18n::{self, text, word};
 use slotlab_common::model::fact::Denial;
 use slotlab_common::model::spec::ContainerIx;
@@ -10,18 +10,18 @@ use slotlab_common::primitives::order::Arrange;
 
 /// The localized texts of a chapter.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct ToldChapter {
+pub struct ChapterText {
     /// The title, such as `7004 asks for votes`.
     pub title: String,
     /// An explanation in a line or two.
-    pub says: String,
+    pub description: String,
     /// A one-sentence version of the whole chapter.
-    pub line: String,
+    pub summary: String,
 }
 
-impl Teller<'_> {
+impl Narrator<'_> {
     /// Formats a chapter for the web page.
-    pub fn chapter(&self, story: &Story, chapter: &Chapter) -> ToldChapter {
+    pub fn chapter(&self, story: &Story, chapter: &Chapter) -> ChapterText {
         self.chapter_for(Audience::Page, story, chapter)
     }
 
@@ -30,14 +30,14 @@ impl Teller<'_> {
         audience: Audience,
         story: &Story,
         chapter: &Chapter,
-    ) -> ToldChapter {
+    ) -> ChapterText {
         let id = chapter_id(story, chapter);
-        let mut parts = self.parts(story);
-        let who = (self.name)(chapter.who);
+        let mut parts = self.common_args(story);
+        let who = (self.name)(chapter.node);
         parts.retain(|(name, _)| *name != "who");
         parts.push(("who", who.as_str().into()));
-        if chapter.kind == ChapterKind::Silence && !story.beside.is_empty() {
-            let mut all = [&story.slots[..], &story.beside].concat();
+        if chapter.kind == ChapterKind::Unresponsive && !story.other_slots.is_empty() {
+            let mut all = [&story.slots[..], &story.other_slots].concat();
             all.arrange(Ord::cmp);
             all.dedup_by(|next, last| {
                 let meets = last.1.number() + 1 == next.0.number();
@@ -51,7 +51,7 @@ impl Teller<'_> {
         if let Some(election) = election {
             parts.push(("candidate", (self.name)(election.candidate).into()));
         }
-        if let ChapterKind::Refusal(why) = chapter.kind {
+        if let ChapterKind::VoteDenied(why) = chapter.kind {
             parts.push(("why", self.denial(&who, why).into()));
         }
         if let ChapterKind::Migrated(to) = chapter.kind {
@@ -59,40 +59,40 @@ impl Teller<'_> {
         }
         if let Some(outage) = story.outage {
             let span = outage.to.unwrap_or(self.now).micros_since(outage.from);
-            parts.push(("span", self.span(span).into()));
+            parts.push(("span", self.duration(span).into()));
         }
-        let mut says = self.text(&format!("{id}.says"), &parts);
-        if let (ChapterKind::Asks, Some(election)) = (chapter.kind, election) {
-            says =
-                format!("{says} {}", self.turn(story, election, Tense::Now)).trim_end().to_owned();
+        let mut description = self.text(&format!("{id}.says"), &parts);
+        if let (ChapterKind::VoteRequest, Some(election)) = (chapter.kind, election) {
+            description =
+                format!("{description} {}", self.election_order(story, election, Tense::Present)).trim_end().to_owned();
         }
-        if chapter.kind == ChapterKind::Agreed && story.has_empty_reporter {
-            says = format!("{says} {}", self.text("chapter-empty-reporter", &[]));
+        if chapter.kind == ChapterKind::MarkedFail && story.has_slotless_reporter {
+            description = format!("{description} {}", self.text("chapter-empty-reporter", &[]));
         }
         for more in consequence_ids(story, chapter) {
-            says = format!("{says} {}", self.text(more, &parts));
+            description = format!("{description} {}", self.text(more, &parts));
         }
-        let line = match (audience, id) {
+        let summary = match (audience, id) {
             (Audience::Script, "chapter-paused") => self.text("script-chapter-paused", &parts),
             (Audience::Script, "chapter-cut-off") => self.text("script-chapter-cut-off", &parts),
             _ => self.text(&format!("{id}.line"), &parts),
         };
-        ToldChapter { title: self.text(id, &parts), says, line }
+        ChapterText { title: self.text(id, &parts), description, summary }
     }
 
     /// Each master's name and the state of its vote, such as `7002` and `says yes, on its way`.
-    pub fn ballots(&self, election: &ToldElection) -> Vec<(String, String)> {
+    pub fn ballots(&self, election: &StoryElection) -> Vec<(String, String)> {
         let said = |ix: &ContainerIx| {
             let name = (self.name)(*ix);
-            let ballot = election.ballots.iter().rev().find(|ballot| ballot.by == *ix);
+            let ballot = election.ballots.iter().rev().find(|ballot| ballot.voter == *ix);
             let words = match ballot {
-                _ if election.away.contains(ix) => word(self.lang, "ballot-down"),
+                _ if election.unavailable.contains(ix) => word(self.lang, "ballot-down"),
                 None => word(self.lang, "ballot-asked"),
                 Some(Ballot { denial: Some(why), .. }) => {
                     let why = self.denial(&name, *why);
                     text(self.lang, "ballot-refuses", &[("why", why.into())])
                 }
-                Some(Ballot { counted: Some(at), .. }) if *at <= self.now => {
+                Some(Ballot { counted_at: Some(at), .. }) if *at <= self.now => {
                     word(self.lang, "ballot-counted")
                 }
                 Some(_) => word(self.lang, "ballot-says-yes"),
@@ -103,25 +103,25 @@ impl Teller<'_> {
     }
 
     pub(super) fn denial(&self, who: &str, why: Denial) -> String {
-        i18n::why(self.lang, who, &why)
+        i18n::denial_reason(self.lang, who, &why)
     }
 }
 
 /// The message IDs of extra sentences on what the chapter means for replicas and clients. They promise no failover that
 /// is known to be impossible.
 fn consequence_ids(story: &Story, chapter: &Chapter) -> Vec<&'static str> {
-    let lasts = story.down.is_some_and(|down| down.to.is_none());
+    let lasts = story.cluster_outage.is_some_and(|down| down.to.is_none());
     let took_over = matches!(story.outcome, StoryOutcome::TookOver { at, .. } if at <= chapter.at);
     let waits = story.outage.is_some_and(|gap| gap.to.is_none_or(|to| chapter.at < to));
     match chapter.kind {
-        ChapterKind::Agreed => after_fail(story),
-        ChapterKind::Silence
+        ChapterKind::MarkedFail => after_fail_ids(story),
+        ChapterKind::Unresponsive
             if story.fault == Fault::CutOff && !story.slots.is_empty() && !lasts =>
         {
             vec!["chapter-still-writes"]
         }
-        ChapterKind::Silence | ChapterKind::Suspected if lasts => vec!["story-all-refused"],
-        ChapterKind::Returned if took_over && !story.agreed.is_empty() => {
+        ChapterKind::Unresponsive | ChapterKind::Suspected if lasts => vec!["story-all-refused"],
+        ChapterKind::Returned if took_over && !story.agreeing_masters.is_empty() => {
             vec!["chapter-still-fail"]
         }
         // In Redis: `clusterUpdateState`, CLUSTER_MAX_REJOIN_DELAY.
@@ -134,15 +134,15 @@ fn consequence_ids(story: &Story, chapter: &Chapter) -> Vec<&'static str> {
 
 /// The message IDs that follow a `FAIL`. Each master stops serving only once it has set the flag, so the whole cluster
 /// is down slightly later than the first master.
-fn after_fail(story: &Story) -> Vec<&'static str> {
+fn after_fail_ids(story: &Story) -> Vec<&'static str> {
     let is_open = match story.outcome {
         StoryOutcome::Open => true,
         StoryOutcome::Stuck { .. } => false,
-        StoryOutcome::TookOver { .. } | StoryOutcome::CameBack { .. } | StoryOutcome::Spare => {
+        StoryOutcome::TookOver { .. } | StoryOutcome::Recovered { .. } | StoryOutcome::NoSlots => {
             return Vec::new();
         }
     };
-    let refusal = match story.down.map(|down| down.to) {
+    let refusal = match story.cluster_outage.map(|down| down.to) {
         None => Some("chapter-refusal-spreads"),
         Some(None) if is_open => Some("chapter-all-refused-until"),
         Some(None) => Some("chapter-all-refused"),
@@ -151,56 +151,56 @@ fn after_fail(story: &Story) -> Vec<&'static str> {
     is_open
         .then_some("chapter-may-ask")
         .into_iter()
-        .chain(refusal.filter(|_| story.strict))
+        .chain(refusal.filter(|_| story.requires_full_coverage))
         .collect()
 }
 
 /// Whether the last known obstacle to a failover was that no replica could stand for election.
 fn lacks_candidate(story: &Story) -> bool {
     let last = story.outcome_history.iter().rev().map(|(_, outcome)| outcome).nth(1);
-    matches!(last, Some(StoryOutcome::Stuck { why, .. })
-        if !matches!(why, Hindrance::FewMasters { .. } | Hindrance::NotMissed))
+    matches!(last, Some(StoryOutcome::Stuck { obstacle, .. })
+        if !matches!(obstacle, FailoverObstacle::NoMajority { .. } | FailoverObstacle::NotDetected))
 }
 
 fn chapter_id(story: &Story, chapter: &Chapter) -> &'static str {
     let spare = story.slots.is_empty();
     let is_requested = story.is_requested_at(chapter.at);
     match (chapter.kind, story.fault) {
-        (ChapterKind::Silence, Fault::CutOff) => "chapter-cut-off",
-        (ChapterKind::Silence, _) if spare => "chapter-spare",
-        (ChapterKind::Silence, Fault::Died | Fault::Handover) => "chapter-died",
-        (ChapterKind::Silence, Fault::Stopped) => "chapter-stopped",
-        (ChapterKind::Silence, Fault::Paused) => "chapter-paused",
-        (ChapterKind::Silence, Fault::Unreached) => "chapter-unreached",
-        (ChapterKind::Silence, Fault::Unheard) if story.is_late() => "chapter-late",
-        (ChapterKind::Silence, Fault::Unheard) => "chapter-unheard",
-        (ChapterKind::Handover, _) if story.forced => "chapter-forced",
-        (ChapterKind::Handover, Fault::Handover | Fault::Unreached) => "chapter-handover",
-        (ChapterKind::Handover, _) => "chapter-handover-waits",
+        (ChapterKind::Unresponsive, Fault::CutOff) => "chapter-cut-off",
+        (ChapterKind::Unresponsive, _) if spare => "chapter-spare",
+        (ChapterKind::Unresponsive, Fault::Died | Fault::ManualFailover) => "chapter-died",
+        (ChapterKind::Unresponsive, Fault::Stopped) => "chapter-stopped",
+        (ChapterKind::Unresponsive, Fault::Paused) => "chapter-paused",
+        (ChapterKind::Unresponsive, Fault::Unreachable) => "chapter-unreached",
+        (ChapterKind::Unresponsive, Fault::Unresponsive) if story.was_only_slow() => "chapter-late",
+        (ChapterKind::Unresponsive, Fault::Unresponsive) => "chapter-unheard",
+        (ChapterKind::ManualFailover, _) if story.is_forced => "chapter-forced",
+        (ChapterKind::ManualFailover, Fault::ManualFailover | Fault::Unreachable) => "chapter-handover",
+        (ChapterKind::ManualFailover, _) => "chapter-handover-waits",
         (ChapterKind::Suspected, _) => "chapter-suspected",
-        (ChapterKind::Agreed, _) if spare => "chapter-agreed-spare",
-        (ChapterKind::Agreed, _) => "chapter-agreed",
-        (ChapterKind::Asks, _) if story.is_forced_at(chapter.at) => "chapter-asks-forced",
-        (ChapterKind::Asks, Fault::Handover) => "chapter-asks-handover",
-        (ChapterKind::Asks, _) if is_requested && story.agreed.is_empty() => {
+        (ChapterKind::MarkedFail, _) if spare => "chapter-agreed-spare",
+        (ChapterKind::MarkedFail, _) => "chapter-agreed",
+        (ChapterKind::VoteRequest, _) if story.is_forced_at(chapter.at) => "chapter-asks-forced",
+        (ChapterKind::VoteRequest, Fault::ManualFailover) => "chapter-asks-handover",
+        (ChapterKind::VoteRequest, _) if is_requested && story.agreeing_masters.is_empty() => {
             "chapter-asks-handover"
         }
-        (ChapterKind::Asks, _) => "chapter-asks",
+        (ChapterKind::VoteRequest, _) => "chapter-asks",
         (ChapterKind::Vote, _) => "chapter-vote",
-        (ChapterKind::Refusal(_), _) => "chapter-refusal",
+        (ChapterKind::VoteDenied(_), _) => "chapter-refusal",
         (ChapterKind::Promoted, _) if story.voters().is_empty() => "chapter-promoted-alone",
         (ChapterKind::Promoted, _) => "chapter-promoted",
-        (ChapterKind::ServedAgain, _) if story.is_orderly() => "chapter-waited",
+        (ChapterKind::ServedAgain, _) if story.is_coordinated() => "chapter-waited",
         (ChapterKind::ServedAgain, _) => "chapter-served",
         (ChapterKind::Migrated(_), _) => "chapter-migrated",
         (ChapterKind::Returned, _) if spare => "chapter-back-spare",
         (ChapterKind::Returned, fault) => match (&story.outcome, fault) {
-            (StoryOutcome::TookOver { at, .. }, Fault::Handover) if *at <= chapter.at => {
+            (StoryOutcome::TookOver { at, .. }, Fault::ManualFailover) if *at <= chapter.at => {
                 "chapter-steps-down"
             }
             (StoryOutcome::TookOver { at, .. }, _) if *at <= chapter.at => "chapter-back-replica",
             // In Redis: FAIL is taken back from a master with slots only after twice the node timeout.
-            (StoryOutcome::Open, _) if !story.agreed.is_empty() && !lacks_candidate(story) => {
+            (StoryOutcome::Open, _) if !story.agreeing_masters.is_empty() && !lacks_candidate(story) => {
                 "chapter-back-late"
             }
             (_, Fault::Died | Fault::Stopped) => "chapter-back",

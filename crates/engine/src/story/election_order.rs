@@ -4,7 +4,7 @@
 //! random delay decides among equals (`clusterHandleSlaveFailover`, `clusterGetSlaveRank`). The text is formatted in
 //! `reason`.
 
-use super::{Fault, Story, StoryOutcome, ToldElection};
+use super::{Fault, Story, StoryOutcome, StoryElection};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Time;
 
@@ -25,34 +25,34 @@ pub struct ElectionDelay {
 
 /// Another replica of the same master, as it was when the candidate requested votes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Rival {
+pub struct OtherReplica {
     /// The replica.
-    pub who: ContainerIx,
+    pub node: ContainerIx,
     /// Its own election delay, if it had scheduled an election.
-    pub turn: Option<ElectionDelay>,
+    pub election_delay: Option<ElectionDelay>,
     /// Whether it was down, frozen or cut off.
-    pub away: bool,
+    pub is_unavailable: bool,
 }
 
 /// Why a candidate requested votes rather than another replica.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Reason {
+pub enum ElectionReason {
     /// The master has no other replica.
-    Only,
+    OnlyReplica,
     /// All other replicas were down, paused or partitioned.
-    OnlyLeft,
+    OnlyAvailable,
     /// It had a higher offset than the next replica. The fields are its own delay, that replica, and that replica's
     /// delay.
-    Data(ElectionDelay, ContainerIx, ElectionDelay),
-    /// It had the same offset as the next replica, and a shorter random delay. The fields are as in `Data`.
-    Luck(ElectionDelay, ContainerIx, ElectionDelay),
+    HigherOffset(ElectionDelay, ContainerIx, ElectionDelay),
+    /// It had the same offset as the next replica, and a shorter random delay. The fields are as in `HigherOffset`.
+    ShorterDelay(ElectionDelay, ContainerIx, ElectionDelay),
     /// It had the same offset as the next replica and a longer random delay, but learnt of the failure sooner, or its
-    /// cron tick (ten a second) came first. The fields are as in `Data`.
-    Chance(ElectionDelay, ContainerIx, ElectionDelay),
+    /// cron tick (ten a second) came first. The fields are as in `HigherOffset`.
+    EarlierStart(ElectionDelay, ContainerIx, ElectionDelay),
     /// This other replica requested votes earlier, and did not get enough.
-    Second(ContainerIx),
+    OtherFailed(ContainerIx),
     /// This other replica had already won, which the candidate did not know yet.
-    Late(ContainerIx),
+    OtherAlreadyWon(ContainerIx),
 }
 
 impl ElectionDelay {
@@ -69,32 +69,32 @@ impl ElectionDelay {
 
 impl Story {
     /// Why this candidate requested votes rather than another. `None` for a manual failover, or if too little is known.
-    pub fn reason(&self, election: &ToldElection) -> Option<Reason> {
-        if self.fault == Fault::Handover {
+    pub fn reason(&self, election: &StoryElection) -> Option<ElectionReason> {
+        if self.fault == Fault::ManualFailover {
             return None;
         }
         let asked_before =
-            |other: &&ToldElection| other.at < election.at && other.candidate != election.candidate;
+            |other: &&StoryElection| other.at < election.at && other.candidate != election.candidate;
         if let Some(first) = self.elections.iter().rev().find(asked_before) {
             let won =
                 matches!(self.outcome, StoryOutcome::TookOver { at, .. } if at <= election.at);
-            let winner = self.won().filter(|_| won).map(|won| won.candidate);
-            return Some(winner.map_or(Reason::Second(first.candidate), Reason::Late));
+            let winner = self.winning_election().filter(|_| won).map(|won| won.candidate);
+            return Some(winner.map_or(ElectionReason::OtherFailed(first.candidate), ElectionReason::OtherAlreadyWon));
         }
-        if election.rivals.is_empty() {
-            return Some(Reason::Only);
+        if election.other_replicas.is_empty() {
+            return Some(ElectionReason::OnlyReplica);
         }
-        let mut there = election.rivals.iter().filter(|rival| !rival.away).peekable();
+        let mut there = election.other_replicas.iter().filter(|rival| !rival.is_unavailable).peekable();
         if there.peek().is_none() {
-            return Some(Reason::OnlyLeft);
+            return Some(ElectionReason::OnlyAvailable);
         }
-        let mine = election.turn?;
-        let turns = there.filter_map(|rival| Some((rival.who, rival.turn?)));
+        let mine = election.election_delay?;
+        let turns = there.filter_map(|rival| Some((rival.node, rival.election_delay?)));
         let (next, theirs) = turns.min_by_key(|(_, turn)| turn.due_at())?;
         Some(match theirs.offset < mine.offset {
-            true => Reason::Data(mine, next, theirs),
-            false if theirs.delay < mine.delay => Reason::Chance(mine, next, theirs),
-            false => Reason::Luck(mine, next, theirs),
+            true => ElectionReason::HigherOffset(mine, next, theirs),
+            false if theirs.delay < mine.delay => ElectionReason::EarlierStart(mine, next, theirs),
+            false => ElectionReason::ShorterDelay(mine, next, theirs),
         })
     }
 }

@@ -28,9 +28,9 @@ mod truncate;
 mod vote;
 mod writes;
 
-pub use chapters::ToldChapter;
-pub use election_order::{ElectionDelay, Reason, Rival};
-pub use numbers::{Measure, Number};
+pub use chapters::ChapterText;
+pub use election_order::{ElectionDelay, ElectionReason, OtherReplica};
+pub use numbers::{Metric, StoryMeasurement};
 pub use reader::Stories;
 pub use writes::Writes;
 
@@ -53,31 +53,31 @@ pub enum Fault {
     CutOff,
     /// Clients on the host cannot reach it, although the other servers can: a network rule blocks them, or the
     /// container that published its ports has stopped.
-    Unreached,
+    Unreachable,
     /// It is unresponsive although it is neither stopped, paused nor partitioned, for example because it is busy or
     /// packets are slow.
-    Unheard,
+    Unresponsive,
     /// A manual failover (`CLUSTER FAILOVER`) was requested. Nothing has failed.
-    Handover,
+    ManualFailover,
 }
 
 /// A step of a story.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum ChapterKind {
     /// The server stops responding.
-    Silence,
+    Unresponsive,
     /// A manual failover is requested on one of its replicas.
-    Handover,
+    ManualFailover,
     /// The first node marks it `PFAIL`.
     Suspected,
     /// A majority of the masters agrees, and it is marked `FAIL`.
-    Agreed,
+    MarkedFail,
     /// A replica asks for votes.
-    Asks,
+    VoteRequest,
     /// A master votes for it.
     Vote,
     /// A master refuses its vote, for this reason.
-    Refusal(Denial),
+    VoteDenied(Denial),
     /// The replica is the master now.
     Promoted,
     /// The server's slots are served again.
@@ -90,7 +90,7 @@ pub enum ChapterKind {
 
 impl ChapterKind {
     /// Whether this step, if it occurs at all, comes well after service has been restored.
-    pub const fn is_afterword(self) -> bool {
+    pub const fn is_after_recovery(self) -> bool {
         matches!(self, ChapterKind::Returned | ChapterKind::Migrated(_))
     }
 }
@@ -105,12 +105,12 @@ pub struct Chapter {
     /// The log entry that records it. For a change in availability, the last entry before it.
     pub entry: EntryId,
     /// The node that acts, or that is affected.
-    pub who: ContainerIx,
+    pub node: ContainerIx,
 }
 
 /// A replica's attempt to become master.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct ToldElection {
+pub struct StoryElection {
     /// The replica that requests votes.
     pub candidate: ContainerIx,
     /// The epoch of the election.
@@ -122,28 +122,28 @@ pub struct ToldElection {
     /// The masters that may vote: those with slots, including the failed one.
     pub masters: Vec<ContainerIx>,
     /// The masters that were down, paused or partitioned when the votes were requested.
-    pub away: Vec<ContainerIx>,
+    pub unavailable: Vec<ContainerIx>,
     /// The masters' decisions so far.
     pub ballots: Vec<Ballot>,
     /// The candidate's election delay and rank, which determined when it requested votes.
-    pub turn: Option<ElectionDelay>,
+    pub election_delay: Option<ElectionDelay>,
     /// The other replicas of the same master.
-    pub rivals: Vec<Rival>,
+    pub other_replicas: Vec<OtherReplica>,
 }
 
 /// A master's decision on a vote request.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Ballot {
     /// The master that decided.
-    pub by: ContainerIx,
+    pub voter: ContainerIx,
     /// When it decided.
     pub at: Time,
     /// Why it refused its vote. `None` if it granted it.
     pub denial: Option<Denial>,
     /// The candidate that it had already voted for in that epoch, if that is why it refused.
-    pub instead: Option<ContainerIx>,
+    pub voted_for: Option<ContainerIx>,
     /// When the candidate counted it.
-    pub counted: Option<Time>,
+    pub counted_at: Option<Time>,
 }
 
 /// The outcome of a failure, as far as it is known.
@@ -159,16 +159,16 @@ pub enum StoryOutcome {
         at: Time,
     },
     /// The server responds again, and has not been replaced.
-    CameBack {
+    Recovered {
         /// When its slots were served again.
         at: Time,
     },
     /// The server had no slots, so no failover is needed.
-    Spare,
+    NoSlots,
     /// No replica can take over in the current state.
     Stuck {
         /// The obstacle to a failover.
-        why: Hindrance,
+        obstacle: FailoverObstacle,
         /// When the obstacle became known.
         since: Time,
     },
@@ -176,28 +176,28 @@ pub enum StoryOutcome {
 
 /// The reason why no replica can take over from a master.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Hindrance {
+pub enum FailoverObstacle {
     /// It has no replica.
     NoReplica,
     /// These replicas are down, paused or partitioned too.
-    ReplicasGone(Vec<ContainerIx>),
+    ReplicasUnavailable(Vec<ContainerIx>),
     /// This replica has not completed its first synchronization.
-    NoCopyYet(ContainerIx),
+    NeverSynced(ContainerIx),
     /// This replica had been disconnected from its master for too long.
     DataTooOld(ContainerIx),
     /// This replica has `cluster-replica-no-failover` set.
-    Forbidden(ContainerIx),
+    FailoverDisabled(ContainerIx),
     /// Too few masters are left to mark it `FAIL` and to elect a replica.
-    FewMasters {
+    NoMajority {
         /// The number of masters in a majority.
         needed: u32,
         /// The number of masters with slots.
-        of: u32,
+        total: u32,
         /// The number of those that are running and reachable.
-        left: u32,
+        available: u32,
     },
     /// The other servers still reach it, so none detects a failure.
-    NotMissed,
+    NotDetected,
     /// The manual failover timed out.
     TimedOut,
 }
@@ -215,9 +215,9 @@ pub struct Outage {
 #[derive(Clone, PartialEq, Debug)]
 pub struct Story {
     /// The server that failed.
-    pub of: ContainerIx,
+    pub node: ContainerIx,
     /// The other servers that had the same fault at the same time.
-    pub with: Vec<ContainerIx>,
+    pub also_failed: Vec<ContainerIx>,
     /// What happened to it.
     pub fault: Fault,
     /// When the failure began.
@@ -225,32 +225,32 @@ pub struct Story {
     /// The slots that it owned then; none if it was a replica.
     pub slots: Vec<(Slot, Slot)>,
     /// The slots of the servers in `with`.
-    pub beside: Vec<(Slot, Slot)>,
+    pub other_slots: Vec<(Slot, Slot)>,
     /// How many masters had slots then.
     pub masters: u32,
     /// The steps of the failure, in time order.
     pub chapters: Vec<Chapter>,
     /// The masters that agreed that it failed.
-    pub agreed: Vec<ContainerIx>,
+    pub agreeing_masters: Vec<ContainerIx>,
     /// The elections that its replicas started, in order.
-    pub elections: Vec<ToldElection>,
+    pub elections: Vec<StoryElection>,
     /// How it ended.
     pub outcome: StoryOutcome,
     /// When its slots were without service.
     pub outage: Option<Outage>,
     /// When the whole cluster refused commands because of it.
-    pub down: Option<Outage>,
+    pub cluster_outage: Option<Outage>,
     /// Whether `cluster-require-full-coverage` is on, so that the whole cluster refuses commands once a master is
     /// marked `FAIL`.
-    pub strict: bool,
+    pub requires_full_coverage: bool,
     /// Whether a manual failover was requested with `FORCE` or `TAKEOVER`.
-    pub forced: bool,
+    pub is_forced: bool,
     /// The `cluster-node-timeout` of the first node that marked it `PFAIL`. It is 0 until then.
-    pub timeout: Millis,
+    pub node_timeout: Millis,
     /// The writes that failed or were lost because of it and of the servers that failed with it.
     pub writes: Writes,
     /// Whether the story is complete, so that later events are not added to it.
-    pub over: bool,
+    pub is_complete: bool,
     /// When the failure became known. This can be later than `began`, if it began with a suspicion that was confirmed
     /// later.
     known_since: Time,
@@ -265,62 +265,62 @@ pub struct Story {
     /// Whether some writes are not counted, because there were too many.
     is_partial: bool,
     /// Whether the whole cluster restarted at addresses that its nodes do not know.
-    all_moved: bool,
+    all_addresses_changed: bool,
     /// When the last manual failover during this failure timed out.
     request_timed_out: Option<Time>,
     /// Whether a master without slots is among those that agreed.
-    has_empty_reporter: bool,
+    has_slotless_reporter: bool,
 }
 
 impl Story {
     /// The number of slots that the failed server owned.
     pub fn slot_count(&self) -> u64 {
-        count(&self.slots)
+        count_slots(&self.slots)
     }
     /// The first chapter whose kind satisfies the predicate.
-    pub fn first(&self, is: impl Fn(ChapterKind) -> bool) -> Option<&Chapter> {
+    pub fn first_chapter(&self, is: impl Fn(ChapterKind) -> bool) -> Option<&Chapter> {
         self.chapters.iter().find(|chapter| is(chapter.kind))
     }
     /// The last election of the replica that took over, if there was one.
-    pub fn won(&self) -> Option<&ToldElection> {
+    pub fn winning_election(&self) -> Option<&StoryElection> {
         let StoryOutcome::TookOver { by, .. } = self.outcome else { return None };
         self.elections.iter().rev().find(|election| election.candidate == by)
     }
     /// The masters that voted for the replica that took over.
     pub fn voters(&self) -> Vec<ContainerIx> {
-        let ballots = self.won().into_iter().flat_map(|election| &election.ballots);
+        let ballots = self.winning_election().into_iter().flat_map(|election| &election.ballots);
         let yes = ballots.filter(|ballot| ballot.denial.is_none());
-        let mut voters: Vec<ContainerIx> = yes.map(|ballot| ballot.by).collect();
+        let mut voters: Vec<ContainerIx> = yes.map(|ballot| ballot.voter).collect();
         voters.arrange(Ord::cmp);
         voters.dedup();
         voters
     }
     /// Whether the server was only slow: it kept serving clients while its peers timed out on it.
-    pub(crate) fn is_late(&self) -> bool {
+    pub(crate) fn was_only_slow(&self) -> bool {
         let served = self.outage.is_none_or(|outage| self.began < outage.from);
-        self.fault == Fault::Unheard && served
+        self.fault == Fault::Unresponsive && served
     }
     /// Whether FORCE or TAKEOVER is in effect. A request that timed out has no part in a later election.
     fn is_forced_at(&self, at: Time) -> bool {
-        self.forced && self.is_requested_at(at)
+        self.is_forced && self.is_requested_at(at)
     }
     fn is_requested_at(&self, at: Time) -> bool {
-        self.first(|kind| kind == ChapterKind::Handover).is_some()
+        self.first_chapter(|kind| kind == ChapterKind::ManualFailover).is_some()
             && self.request_timed_out.is_none_or(|end| at < end)
     }
     /// Whether this is a manual failover without `FORCE` or `TAKEOVER`, in which the master pauses its clients until
     /// the replica has caught up.
-    pub fn is_orderly(&self) -> bool {
-        self.fault == Fault::Handover && !self.forced
+    pub fn is_coordinated(&self) -> bool {
+        self.fault == Fault::ManualFailover && !self.is_forced
     }
     /// When its slots were served again, or it became clear that no failover is needed. `None` while the outcome is
     /// open or no replica can take over.
-    pub fn settled(&self) -> Option<Time> {
+    pub fn settled_at(&self) -> Option<Time> {
         let answered = self.outage.map(|outage| outage.to);
         match self.outcome {
             StoryOutcome::Open | StoryOutcome::Stuck { .. } => None,
-            StoryOutcome::Spare => Some(self.began),
-            StoryOutcome::TookOver { at, .. } | StoryOutcome::CameBack { at } => {
+            StoryOutcome::NoSlots => Some(self.began),
+            StoryOutcome::TookOver { at, .. } | StoryOutcome::Recovered { at } => {
                 answered.unwrap_or(Some(at)).map(|served| served.max(at))
             }
         }
@@ -330,17 +330,17 @@ impl Story {
         self.is_partial
     }
     /// Whether the outcome is known and, unless no replica can take over, service has been restored.
-    pub fn is_told(&self) -> bool {
+    pub fn is_resolved(&self) -> bool {
         let served = self.outage.is_none_or(|outage| outage.to.is_some());
         match self.outcome {
             StoryOutcome::Open => false,
-            StoryOutcome::TookOver { .. } | StoryOutcome::CameBack { .. } => served,
-            StoryOutcome::Spare | StoryOutcome::Stuck { .. } => true,
+            StoryOutcome::TookOver { .. } | StoryOutcome::Recovered { .. } => served,
+            StoryOutcome::NoSlots | StoryOutcome::Stuck { .. } => true,
         }
     }
 }
 
 /// How many slots there are in these ranges.
-fn count(ranges: &[(Slot, Slot)]) -> u64 {
+fn count_slots(ranges: &[(Slot, Slot)]) -> u64 {
     ranges.iter().map(|(first, last)| u64::from(last.number() - first.number()) + 1).sum()
 }

@@ -6,17 +6,17 @@ use slotlab_common::primitives::Time;
 
 /// What is measured.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Measure {
+pub enum Metric {
     /// The time from the failure to the first `PFAIL`.
-    Noticed,
+    DetectionTime,
     /// The time from the first `PFAIL` to `FAIL`.
-    Agreed,
+    AgreementTime,
     /// The time from `FAIL`, or from a manual failover request, until a replica had the votes or took over without any.
-    Elected,
+    ElectionTime,
     /// How long its slots were without service; until now, if they still are.
-    WithoutService,
+    SlotDowntime,
     /// How long the whole cluster refused commands because of it; until now, if it still does.
-    AllRefused,
+    ClusterDowntime,
     /// The number of rejected writes.
     Refused,
     /// The number of writes without a reply. Omitted if there are none.
@@ -28,9 +28,9 @@ pub enum Measure {
 
 /// One measurement of a story.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Number {
+pub struct StoryMeasurement {
     /// What it measures.
-    pub measure: Measure,
+    pub metric: Metric,
     /// A duration in microseconds, or a count.
     pub value: u64,
     /// The point in time that the measurement links to.
@@ -43,9 +43,9 @@ const MAX_VOTE_FLIGHT_US: u64 = 100_000;
 impl Story {
     /// When the deciding vote was cast. This is used instead of when it was counted, so that a jump there shows the
     /// vote in flight.
-    fn decided(&self) -> Option<Time> {
+    fn deciding_vote_at(&self) -> Option<Time> {
         let StoryOutcome::TookOver { at, .. } = self.outcome else { return None };
-        let ballots = &self.won()?.ballots;
+        let ballots = &self.winning_election()?.ballots;
         let cast = ballots.iter().filter(|ballot| ballot.denial.is_none() && ballot.at <= at);
         // A delayed vote decided nothing until it arrived.
         cast.map(|ballot| ballot.at)
@@ -54,12 +54,12 @@ impl Story {
     }
 
     /// All measurements that are known at `now`.
-    pub fn numbers(&self, now: Time) -> Vec<Number> {
+    pub fn measurements(&self, now: Time) -> Vec<StoryMeasurement> {
         let mut numbers = Vec::new();
         let mut since = self.began;
-        let mut add = |measure, at: Option<Time>| {
+        let mut add = |metric, at: Option<Time>| {
             if let Some(at) = at {
-                numbers.push(Number { measure, value: at.micros_since(since), at: Some(at) });
+                numbers.push(StoryMeasurement { metric, value: at.micros_since(since), at: Some(at) });
                 since = at;
             }
         };
@@ -67,40 +67,40 @@ impl Story {
         let is_before_takeover =
             |step: &Time| !matches!(self.outcome, StoryOutcome::TookOver { at, .. } if at < *step);
         let first =
-            |kind| self.first(|other| other == kind).map(|it| it.at).filter(is_before_takeover);
-        add(Measure::Noticed, first(ChapterKind::Suspected));
-        add(Measure::Agreed, first(ChapterKind::Agreed));
+            |kind| self.first_chapter(|other| other == kind).map(|it| it.at).filter(is_before_takeover);
+        add(Metric::DetectionTime, first(ChapterKind::Suspected));
+        add(Metric::AgreementTime, first(ChapterKind::MarkedFail));
         if let StoryOutcome::TookOver { at, .. } = self.outcome {
-            add(Measure::Elected, Some(self.decided().unwrap_or(at)));
+            add(Metric::ElectionTime, Some(self.deciding_vote_at().unwrap_or(at)));
         }
-        let outages = [(Measure::WithoutService, self.outage), (Measure::AllRefused, self.down)];
-        for (measure, outage) in outages {
+        let outages = [(Metric::SlotDowntime, self.outage), (Metric::ClusterDowntime, self.cluster_outage)];
+        for (metric, outage) in outages {
             let Some(outage) = outage else { continue };
             let mut to = outage.to.unwrap_or(now);
             // Once its own slots are served, the cluster is not entirely down, although other masters may still refuse
             // for a while.
             let own = self.outage.and_then(|own| own.to).filter(|served| outage.from < *served);
-            if let (Measure::AllRefused, Some(served)) = (measure, own) {
+            if let (Metric::ClusterDowntime, Some(served)) = (metric, own) {
                 to = to.min(served);
             }
-            numbers.push(Number { measure, value: to.micros_since(outage.from), at: Some(to) });
+            numbers.push(StoryMeasurement { metric, value: to.micros_since(outage.from), at: Some(to) });
         }
         let writes = &self.writes;
-        let mut count = |measure, all: &[Time]| {
+        let mut count = |metric, all: &[Time]| {
             let at = all.first().copied();
-            numbers.push(Number { measure, value: all.len() as u64, at });
+            numbers.push(StoryMeasurement { metric, value: all.len() as u64, at });
         };
-        if writes.watched.is_some() {
-            count(Measure::Refused, &writes.refused);
+        if writes.observed_since.is_some() {
+            count(Metric::Refused, &writes.refused);
         }
         if !writes.unanswered.is_empty() {
-            count(Measure::Unanswered, &writes.unanswered);
+            count(Metric::Unanswered, &writes.unanswered);
         }
-        let is_decided = self.over
-            || self.fault == Fault::Unreached
+        let is_decided = self.is_complete
+            || self.fault == Fault::Unreachable
             || !matches!(self.outcome, StoryOutcome::Open | StoryOutcome::Stuck { .. });
-        if writes.watched.is_some() && is_decided || !writes.lost.is_empty() {
-            count(Measure::Lost, &writes.lost);
+        if writes.observed_since.is_some() && is_decided || !writes.lost.is_empty() {
+            count(Metric::Lost, &writes.lost);
         }
         numbers
     }

@@ -3,13 +3,13 @@
 use super::reader::EntryRef;
 use super::{ChapterKind, Outage, Story, StoryOutcome};
 use slotlab_common::primitives::Time;
-use crate::sim::service::{Service, SlotAnswer, SlotSpan};
+use crate::sim::service::{SlotAvailability, SlotStatus, SlotSpan};
 
 impl Story {
     /// Updates the story's outages from a new sample of slot availability. `is_temporary` means that service now would
     /// not last.
-    pub(super) fn serve(&mut self, service: &Service, is_temporary: bool, cause: EntryRef) {
-        if self.first(|kind| kind == ChapterKind::ServedAgain).is_some() {
+    pub(super) fn apply_sample(&mut self, service: &SlotAvailability, is_temporary: bool, cause: EntryRef) {
+        if self.first_chapter(|kind| kind == ChapterKind::ServedAgain).is_some() {
             return;
         }
         let is_mine = |span: &&SlotSpan| {
@@ -17,38 +17,38 @@ impl Story {
         };
         let (mine, others): (Vec<&SlotSpan>, Vec<&SlotSpan>) =
             service.spans.iter().partition(is_mine);
-        let is_served = |span: &&SlotSpan| span.answer == SlotAnswer::Served;
+        let is_served = |span: &&SlotSpan| span.status == SlotStatus::Served;
         let served = mine.iter().all(is_served);
-        let refuses = |span: &&SlotSpan| is_down(span.answer) && !service.is_off(span.owner);
+        let refuses = |span: &&SlotSpan| is_down(span.status) && !service.is_cut_off(span.owner);
         // A cluster-wide outage begins when no other slot is served, and ends when no master refuses any more. If
         // clients cannot reach the other masters at all, none refuses, but that also counts as down.
-        let lasts = self.down.is_some_and(|down| down.to.is_none());
+        let lasts = self.cluster_outage.is_some_and(|down| down.to.is_none());
         let nobody = !others.iter().any(is_served);
         let refused = others.iter().any(refuses) && (lasts || nobody)
             || !served && nobody && !others.is_empty();
         let owner = mine.first().and_then(|span| span.owner);
-        let before = [self.outage, self.down];
-        follow(&mut self.outage, !served, cause.at);
-        follow(&mut self.down, refused, cause.at);
-        if before != [self.outage, self.down] {
-            self.outage_history.push((cause.at, [self.outage, self.down]));
+        let before = [self.outage, self.cluster_outage];
+        update_outage(&mut self.outage, !served, cause.at);
+        update_outage(&mut self.cluster_outage, refused, cause.at);
+        if before != [self.outage, self.cluster_outage] {
+            self.outage_history.push((cause.at, [self.outage, self.cluster_outage]));
         }
         // A master that returns just after being marked `FAIL` is still replaced, or must wait until the flag is
         // cleared.
-        let is_flagged = self.strict
-            && self.down.is_none()
+        let is_flagged = self.requires_full_coverage
+            && self.cluster_outage.is_none()
             && self.outcome == StoryOutcome::Open
             && others.iter().any(refuses);
         if self.outage.is_some() && served && !refused && !is_flagged && !is_temporary {
-            self.add(ChapterKind::ServedAgain, owner.unwrap_or(self.of), cause);
+            self.add(ChapterKind::ServedAgain, owner.unwrap_or(self.node), cause);
             // The story is complete if the replaced master has already rejoined as a replica.
-            self.over = match self.outcome {
+            self.is_complete = match self.outcome {
                 StoryOutcome::TookOver { at, .. } => self
                     .chapters
                     .iter()
                     .any(|chapter| chapter.kind == ChapterKind::Returned && at <= chapter.at),
                 _ => {
-                    self.set_outcome(StoryOutcome::CameBack { at: cause.at }, cause.at);
+                    self.set_outcome(StoryOutcome::Recovered { at: cause.at }, cause.at);
                     true
                 }
             };
@@ -57,12 +57,12 @@ impl Story {
 }
 
 /// Whether a master refuses with `CLUSTERDOWN`, rather than for a reason of its own.
-fn is_down(answer: SlotAnswer) -> bool {
-    matches!(answer, SlotAnswer::Refused(error) if error.starts_with("CLUSTERDOWN"))
+fn is_down(answer: SlotStatus) -> bool {
+    matches!(answer, SlotStatus::Refused(error) if error.starts_with("CLUSTERDOWN"))
 }
 
 /// Opens or closes an outage. One that resumes is treated as never having ended.
-fn follow(outage: &mut Option<Outage>, out: bool, at: Time) {
+fn update_outage(outage: &mut Option<Outage>, out: bool, at: Time) {
     match outage {
         None if out => *outage = Some(Outage { from: at, to: None }),
         Some(outage) if out => outage.to = None,

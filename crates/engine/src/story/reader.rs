@@ -6,13 +6,13 @@
 use super::server_states::{ServerStates, Suspicion};
 use super::{ChapterKind, Fault, Story, StoryOutcome};
 use slotlab_common::model::action::ActionCategory;
-use slotlab_common::model::fact::CannotWhy;
-use slotlab_common::model::fact::ReplicaWhy;
+use slotlab_common::model::fact::NoFailoverReason;
+use slotlab_common::model::fact::ReplicaReason;
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_common::model::{Config, Fact};
+use slotlab_common::model::{Config, ServerEvent};
 use slotlab_common::primitives::{Millis, NodeId, Slot, Time};
 use crate::sim::history::History;
-use crate::sim::{Action, Entry, EntryId, EntryKind, Life, Service, Who, World, WriteOutcome};
+use crate::sim::{Action, Entry, EntryId, EntryKind, ContainerEvent, SlotAvailability, EntrySource, World, WriteOutcome};
 use crate::timeline::Timeline;
 use std::sync::Arc;
 
@@ -26,10 +26,10 @@ pub struct Stories {
     /// The last entry that changed a rule of the network.
     pub(super) last_rule_change: Option<(Time, EntryId)>,
     /// The last sample that was read.
-    pub(super) last_sample: Option<Arc<(Time, Service)>>,
+    pub(super) last_sample: Option<Arc<(Time, SlotAvailability)>>,
     /// The first sample. It gives the slots of a server that fails at that very time, since entries are read before the
     /// sample.
-    pub(super) first: Option<Arc<Service>>,
+    pub(super) first_sample: Option<Arc<SlotAvailability>>,
     /// When an application last wrote something.
     pub(super) last_write: Option<Time>,
     /// The index of the first change in the history of operations that was not read.
@@ -53,7 +53,7 @@ impl Stories {
 
     /// The stories to show, with their indices. A server without slots that fails at the same time as a master, as in a
     /// shared power loss or partition, gets no story of its own.
-    pub fn told(&self) -> impl Iterator<Item = (usize, &Story)> {
+    pub fn visible(&self) -> impl Iterator<Item = (usize, &Story)> {
         let is_told = |(_, story): &(usize, &Story)| {
             let beside = |other: &Story| other.began == story.began && !other.slots.is_empty();
             !story.slots.is_empty() || !self.all().any(beside)
@@ -62,14 +62,14 @@ impl Stories {
     }
 
     /// Reads the entries and samples that were added since the last call. `world` maps node IDs to containers.
-    pub fn read(&mut self, world: &World, log: &[Entry], services: &[(Time, Service)]) {
+    pub fn read(&mut self, world: &World, log: &[Entry], services: &[(Time, SlotAvailability)]) {
         self.read_with(world, world.history(), log, services);
     }
 
     /// Reads the cursor's branch up to its horizon, wherever the cursor is.
     pub fn read_branch(&mut self, timeline: &Timeline) {
         let branch = timeline.current_branch();
-        let (history, services) = (timeline.history_of(branch), timeline.services_of(branch));
+        let (history, services) = (timeline.history_of(branch), timeline.availability_of(branch));
         self.read_with(timeline.world(), history, timeline.whole_log(), services);
     }
 
@@ -78,16 +78,16 @@ impl Stories {
         world: &World,
         history: &History,
         log: &[Entry],
-        services: &[(Time, Service)],
+        services: &[(Time, SlotAvailability)],
     ) {
         // If the last sample is gone, because an action was undone at the same time, start over.
         let is_there =
-            |seen: &Arc<(Time, Service)>| services.binary_search_by_key(&seen.0, |s| s.0).is_ok();
+            |seen: &Arc<(Time, SlotAvailability)>| services.binary_search_by_key(&seen.0, |s| s.0).is_ok();
         if !self.last_sample.as_ref().is_none_or(is_there) {
             *self = Stories::default();
         }
-        if let (None, Some((_, first))) = (&self.first, services.first()) {
-            self.first = Some(Arc::new(first.clone()));
+        if let (None, Some((_, first))) = (&self.first_sample, services.first()) {
+            self.first_sample = Some(Arc::new(first.clone()));
         }
         let fresh = log.partition_point(|entry| Some(entry.id) <= self.last_entry);
         let mut entries = log[fresh..].iter().peekable();
@@ -98,7 +98,7 @@ impl Stories {
                 self.read_entry(world, history, entry);
             }
             self.count_writes(history, sample.0);
-            self.see(world, sample);
+            self.add_sample(world, sample);
         }
         for entry in entries {
             self.read_entry(world, history, entry);
@@ -107,7 +107,7 @@ impl Stories {
     }
 
     /// Reads the next log entry.
-    pub fn hear(&mut self, world: &World, entry: &Entry) {
+    pub fn add_entry(&mut self, world: &World, entry: &Entry) {
         self.read_entry(world, world.history(), entry);
     }
 
@@ -117,13 +117,13 @@ impl Stories {
         let cause = EntryRef { at: entry.at, entry: entry.id };
         match (&entry.kind, entry.source) {
             (EntryKind::Action(action), _) => return self.read_action(world, action, cause),
-            (EntryKind::Life(life), Who::Container(ix)) => self.read_life_event(ix, *life, cause),
-            (EntryKind::Fact(fact), Who::Container(ix)) => self.read_fact(world, ix, fact, cause),
-            (EntryKind::Write(write), _) if write.came != WriteOutcome::Lost => {
+            (EntryKind::Container(life), EntrySource::Container(ix)) => self.read_container_event(ix, *life, cause),
+            (EntryKind::Server(fact), EntrySource::Container(ix)) => self.read_server_event(world, ix, fact, cause),
+            (EntryKind::Write(write), _) if write.outcome != WriteOutcome::Lost => {
                 self.last_write = Some(entry.at);
                 return;
             }
-            (EntryKind::KeysAdded { .. } | EntryKind::Life(_) | EntryKind::Fact(_), _)
+            (EntryKind::KeysAdded { .. } | EntryKind::Container(_) | EntryKind::Server(_), _)
             | (EntryKind::Logged(_) | EntryKind::Output(_) | EntryKind::Ended(_), _)
             | (EntryKind::Reply(_) | EntryKind::NoReply(_), _)
             | (EntryKind::Load(_) | EntryKind::Write(_), _) => return,
@@ -151,7 +151,7 @@ impl Stories {
     }
 
     /// Reads the next sample of slot availability. Call it after all entries with the same time.
-    pub fn see(&mut self, world: &World, sample: &(Time, Service)) {
+    pub fn add_sample(&mut self, world: &World, sample: &(Time, SlotAvailability)) {
         let (at, service) = sample;
         let before = self.last_sample.replace(Arc::new(sample.clone()));
         let cause = EntryRef { at: *at, entry: self.last_entry.unwrap_or(EntryId(0)) };
@@ -160,17 +160,17 @@ impl Stories {
             self.outage_edges.push(*at);
         }
         self.note_cut_off(service, before.as_deref(), cause);
-        self.note_silence(service, before.as_deref(), cause);
+        self.note_unresponsive(service, before.as_deref(), cause);
         self.update_outages(world, service, cause);
         self.reassess_outcomes(world, *at);
     }
 
-    fn update_outages(&mut self, world: &World, service: &Service, cause: EntryRef) {
-        for story in self.list.iter_mut().filter(|story| !story.over && !story.slots.is_empty()) {
+    fn update_outages(&mut self, world: &World, service: &SlotAvailability, cause: EntryRef) {
+        for story in self.list.iter_mut().filter(|story| !story.is_complete && !story.slots.is_empty()) {
             // A master that finds no peer serves only until the node timeout.
-            let is_temporary = self.servers.get(story.of).has_stale_addresses
+            let is_temporary = self.servers.get(story.node).has_stale_addresses
                 || story.is_election_due(cause.at, &self.servers, service, world);
-            Arc::make_mut(story).serve(service, is_temporary, cause);
+            Arc::make_mut(story).apply_sample(service, is_temporary, cause);
         }
     }
 
@@ -178,8 +178,8 @@ impl Stories {
     /// announced address stays.
     #[inline(never)]
     fn note_new_addresses(&mut self, world: &World, nodes: &[ContainerIx]) {
-        let seen = self.last_sample.as_ref().map(|seen| &seen.1).or(self.first.as_deref());
-        let masters = seen.map(Service::owners).unwrap_or_default();
+        let seen = self.last_sample.as_ref().map(|seen| &seen.1).or(self.first_sample.as_deref());
+        let masters = seen.map(SlotAvailability::owners).unwrap_or_default();
         let is_member = |ix: &ContainerIx| {
             let server = self.servers.get(*ix);
             server.up && (masters.contains(ix) || server.master.is_some())
@@ -211,110 +211,110 @@ impl Stories {
     /// Reassesses, for each open story, whether a replica can take over.
     fn reassess_outcomes(&mut self, world: &World, at: Time) {
         let Some(seen) = self.last_sample.clone() else { return };
-        for story in self.list.iter_mut().filter(|story| !story.over) {
+        for story in self.list.iter_mut().filter(|story| !story.is_complete) {
             if let Some(outcome) = story.reassess(at, &self.servers, &seen.1, world) {
                 Arc::make_mut(story).set_outcome(outcome, at);
             }
         }
     }
 
-    fn read_life_event(&mut self, ix: ContainerIx, life: Life, cause: EntryRef) {
+    fn read_container_event(&mut self, ix: ContainerIx, life: ContainerEvent, cause: EntryRef) {
         let server = self.servers.get_mut(ix);
         match life {
-            Life::Ready => {
-                (server.up, server.paused, server.restarts) = (true, false, false);
-                (server.is_synced, server.too_old, server.link_down_since) = (false, false, None);
-                self.comes_back(ix, cause);
+            ContainerEvent::Ready => {
+                (server.up, server.paused, server.will_restart) = (true, false, false);
+                (server.is_synced, server.is_data_too_old, server.link_down_since) = (false, false, None);
+                self.note_return(ix, cause);
             }
-            Life::Exited(_) | Life::PowerLost => {
-                (server.up, server.paused, server.restarts) = (false, false, false);
+            ContainerEvent::Exited(_) | ContainerEvent::PowerLost => {
+                (server.up, server.paused, server.will_restart) = (false, false, false);
                 self.servers.note_exit(ix);
-                let is_graceful = matches!(life, Life::Exited(0 | 143));
+                let is_graceful = matches!(life, ContainerEvent::Exited(0 | 143));
                 let fault = if is_graceful { Fault::Stopped } else { Fault::Died };
                 self.begin(ix, fault, cause);
             }
-            Life::RestartPlanned { .. }
-            | Life::NewAddressAssigned { .. }
-            | Life::Starting
-            | Life::Started => server.restarts = true,
-            Life::Paused => {
+            ContainerEvent::RestartPlanned { .. }
+            | ContainerEvent::NewAddressAssigned { .. }
+            | ContainerEvent::Starting
+            | ContainerEvent::Started => server.will_restart = true,
+            ContainerEvent::Paused => {
                 server.paused = true;
                 self.begin(ix, Fault::Paused, cause);
             }
-            Life::Resumed => {
+            ContainerEvent::Resumed => {
                 server.paused = false;
-                self.comes_back(ix, cause);
+                self.note_return(ix, cause);
             }
             // Without its files a replica starts as another node, so it will not be back.
-            Life::DiskLost => {
+            ContainerEvent::DiskLost => {
                 if let Some(story) = self.open_story(ix) {
-                    story.over = story.slots.is_empty();
+                    story.is_complete = story.slots.is_empty();
                 }
             }
-            Life::Created => server.has_stale_addresses = false,
-            Life::NoNetworkToJoin
-            | Life::AddressInUse
-            | Life::PortAllocated { .. }
-            | Life::LostItsNetwork
-            | Life::Removed => {}
+            ContainerEvent::Created => server.has_stale_addresses = false,
+            ContainerEvent::NoNetworkToJoin
+            | ContainerEvent::AddressInUse
+            | ContainerEvent::PortAllocated { .. }
+            | ContainerEvent::NetworkLost
+            | ContainerEvent::Removed => {}
         }
     }
 
-    fn read_fact(&mut self, world: &World, ix: ContainerIx, fact: &Fact, cause: EntryRef) {
-        let who = |id: &NodeId| world.had_id(*id);
+    fn read_server_event(&mut self, world: &World, ix: ContainerIx, fact: &ServerEvent, cause: EntryRef) {
+        let who = |id: &NodeId| world.container_of_any_id(*id);
         self.servers.find_master(world, ix);
         match fact {
-            Fact::SyncStarted { master } => self.servers.follow(world, ix, Some(*master)),
-            Fact::Forgotten { peer } => self.servers.leave(world, ix, *peer),
-            Fact::SyncDone { .. } => {
+            ServerEvent::SyncStarted { master } => self.servers.set_master(world, ix, Some(*master)),
+            ServerEvent::Forgotten { peer } => self.servers.forget_node(world, ix, *peer),
+            ServerEvent::SyncDone { .. } => {
                 let server = self.servers.get_mut(ix);
-                (server.is_synced, server.too_old, server.link_down_since) = (true, false, None);
+                (server.is_synced, server.is_data_too_old, server.link_down_since) = (true, false, None);
             }
-            Fact::MasterLinkDown { .. } => {
+            ServerEvent::MasterLinkDown { .. } => {
                 self.servers.get_mut(ix).link_down_since.get_or_insert(cause.at);
             }
-            Fact::BecameReplica { master, why } => {
+            ServerEvent::BecameReplica { master, why } => {
                 let server = self.servers.get_mut(ix);
-                (server.is_synced, server.too_old) = (false, false);
-                self.servers.follow(world, ix, Some(*master));
+                (server.is_synced, server.is_data_too_old) = (false, false);
+                self.servers.set_master(world, ix, Some(*master));
                 self.note_demotion(ix, cause);
-                if let (ReplicaWhy::Migrated, Some(master)) = (why, who(master)) {
-                    self.migrated(ix, master, cause);
+                if let (ReplicaReason::Migrated, Some(master)) = (why, who(master)) {
+                    self.note_migration(ix, master, cause);
                 }
             }
-            Fact::Pfail { peer } => {
+            ServerEvent::Pfail { peer } => {
                 if let Some(peer) = who(peer).filter(|_| self.servers.is_active(ix)) {
                     let timeout =
                         config(world, ix).map_or(Millis(0), |own| own.cluster_node_timeout);
                     let EntryRef { at, entry } = cause;
-                    self.suspected(peer, Suspicion { by: ix, at, entry, timeout });
+                    self.note_pfail(peer, Suspicion { by: ix, at, entry, timeout });
                 }
             }
-            Fact::PfailCleared { peer } | Fact::FailCleared { peer, .. } => {
+            ServerEvent::PfailCleared { peer } | ServerEvent::FailCleared { peer, .. } => {
                 if let Some(peer) = who(peer) {
                     self.servers.clear_suspicion(peer, ix);
                     self.clear_fail(world, peer, ix, cause);
                 }
             }
-            Fact::FailureReported { peer, by } => {
+            ServerEvent::FailureReported { peer, by } => {
                 if let (Some(peer), Some(by)) = (who(peer), who(by)) {
-                    self.servers.reported(peer, ix, by);
+                    self.servers.add_report(peer, ix, by);
                 }
             }
-            Fact::Fail { peer, reports, .. } => {
+            ServerEvent::Fail { peer, reports, .. } => {
                 if let Some(peer) = who(peer) {
-                    self.agreed(peer, ix, *reports, config(world, ix), cause);
+                    self.note_fail(peer, ix, *reports, config(world, ix), cause);
                 }
             }
-            Fact::CannotFailOver { why: CannotWhy::DataTooOld } => {
-                self.servers.get_mut(ix).too_old = true;
+            ServerEvent::CannotFailOver { why: NoFailoverReason::DataTooOld } => {
+                self.servers.get_mut(ix).is_data_too_old = true;
             }
-            Fact::ManualRequested { mode } => self.asked_to_take_over(ix, *mode, cause),
-            Fact::AddressChanged { .. } | Fact::NodeJoined { .. } => {
+            ServerEvent::ManualRequested { mode } => self.note_manual_failover(ix, *mode, cause),
+            ServerEvent::AddressChanged { .. } | ServerEvent::NodeJoined { .. } => {
                 self.note_peer_found(world, ix, cause)
             }
-            Fact::ManualTimedOut => self.note_manual_timeout(ix, cause),
-            Fact::Promoted { .. } => self.note_promotion(world, ix, cause),
+            ServerEvent::ManualTimedOut => self.note_manual_timeout(ix, cause),
+            ServerEvent::Promoted { .. } => self.note_promotion(world, ix, cause),
             _ => self.vote(world, ix, fact, cause),
         }
     }
@@ -324,7 +324,7 @@ impl Stories {
             story.set_outcome(StoryOutcome::TookOver { by: ix, at: cause.at }, cause.at);
             story.add(ChapterKind::Promoted, ix, cause);
         }
-        self.servers.follow(world, ix, None);
+        self.servers.set_master(world, ix, None);
     }
 }
 

@@ -1,8 +1,8 @@
 //! Explains in localized text why a particular replica was elected, and which masters refused it their vote.
 
-use super::election_order::{ElectionDelay, Reason};
-use super::tell::Teller;
-use super::{Ballot, Story, ToldElection};
+use super::election_order::{ElectionDelay, ElectionReason};
+use super::tell::Narrator;
+use super::{Ballot, Story, StoryElection};
 use slotlab_common::i18n::Arg;
 use slotlab_common::model::fact::Denial;
 use slotlab_common::model::spec::ContainerIx;
@@ -12,64 +12,64 @@ use slotlab_common::primitives::order::Arrange;
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Tense {
     /// Present tense, while the replica is requesting votes.
-    Now,
+    Present,
     /// Past tense, once it has been promoted.
-    Then,
+    Past,
 }
 
-impl Teller<'_> {
+impl Narrator<'_> {
     /// Explains why this replica took over rather than another. Empty if none did, or the user chose it.
     pub fn reason(&self, story: &Story) -> String {
-        let Some(won) = story.won() else { return String::new() };
-        let mut says = self.turn(story, won, Tense::Then);
+        let Some(won) = story.winning_election() else { return String::new() };
+        let mut description = self.election_order(story, won, Tense::Past);
         for refusal in self.vote_refusals(story, won.candidate) {
-            says = format!("{says} {refusal}");
+            description = format!("{description} {refusal}");
         }
-        says.trim().to_owned()
+        description.trim().to_owned()
     }
 
     /// Explains why this candidate requested votes before the other replicas.
-    pub(super) fn turn(&self, story: &Story, election: &ToldElection, tense: Tense) -> String {
+    pub(super) fn election_order(&self, story: &Story, election: &StoryElection, tense: Tense) -> String {
         let Some(reason) = story.reason(election) else { return String::new() };
         let id = match (reason, tense) {
-            (Reason::Only, Tense::Then) => "won-only",
-            (Reason::Only, Tense::Now) => "won-only.now",
-            (Reason::OnlyLeft, Tense::Then) => "won-only-left",
-            (Reason::OnlyLeft, Tense::Now) => "won-only-left.now",
-            (Reason::Data(..), Tense::Then) => "won-by-data",
-            (Reason::Data(..), Tense::Now) => "won-by-data.now",
-            (Reason::Luck(mine, _, theirs) | Reason::Chance(mine, _, theirs), _)
+            (ElectionReason::OnlyReplica, Tense::Past) => "won-only",
+            (ElectionReason::OnlyReplica, Tense::Present) => "won-only.now",
+            (ElectionReason::OnlyAvailable, Tense::Past) => "won-only-left",
+            (ElectionReason::OnlyAvailable, Tense::Present) => "won-only-left.now",
+            (ElectionReason::HigherOffset(..), Tense::Past) => "won-by-data",
+            (ElectionReason::HigherOffset(..), Tense::Present) => "won-by-data.now",
+            (ElectionReason::ShorterDelay(mine, _, theirs) | ElectionReason::EarlierStart(mine, _, theirs), _)
                 if mine.is_ranked && mine.rank < theirs.rank =>
             {
                 "won-by-id"
             }
-            (Reason::Luck(..), Tense::Then) => "won-by-luck",
-            (Reason::Luck(..), Tense::Now) => "won-by-luck.now",
-            (Reason::Chance(..), Tense::Then) => "won-by-chance",
-            (Reason::Chance(..), Tense::Now) => "won-by-chance.now",
-            (Reason::Second(_), _) => "won-second",
-            (Reason::Late(_), _) => "won-already",
+            (ElectionReason::ShorterDelay(..), Tense::Past) => "won-by-luck",
+            (ElectionReason::ShorterDelay(..), Tense::Present) => "won-by-luck.now",
+            (ElectionReason::EarlierStart(..), Tense::Past) => "won-by-chance",
+            (ElectionReason::EarlierStart(..), Tense::Present) => "won-by-chance.now",
+            (ElectionReason::OtherFailed(_), _) => "won-second",
+            (ElectionReason::OtherAlreadyWon(_), _) => "won-already",
         };
         let name = |ix: ContainerIx| Arg::from((self.name)(ix));
-        let mut parts = vec![("by", name(election.candidate)), ("of", name(story.of))];
-        if let Reason::Data(mine, other, theirs)
-        | Reason::Luck(mine, other, theirs)
-        | Reason::Chance(mine, other, theirs) = reason
+        let mut parts = vec![("by", name(election.candidate)), ("of", name(story.node))];
+        if let ElectionReason::HigherOffset(mine, other, theirs)
+        | ElectionReason::ShorterDelay(mine, other, theirs)
+        | ElectionReason::EarlierStart(mine, other, theirs) = reason
         {
             parts.extend(numbers(["delay", "rank", "offset"], mine));
             parts.extend(numbers(["other-delay", "other-rank", "other-offset"], theirs));
             parts.push(("other", name(other)));
         }
-        if let Reason::Second(other) | Reason::Late(other) = reason {
+        if let ElectionReason::OtherFailed(other) | ElectionReason::OtherAlreadyWon(other) = reason {
             parts.push(("other", name(other)));
         }
-        let says = self.text(id, &parts);
-        let delay = match election.turn {
+        let description = self.text(id, &parts);
+        let delay = match election.election_delay {
             Some(turn) if turn.was_skipped(election.at) => "won-without-delay",
             Some(turn) if turn.is_ranked && turn.offset == 0 => "won-with-empty-stream",
-            _ => return says,
+            _ => return description,
         };
-        format!("{says} {}", self.text(delay, &[]))
+        format!("{description} {}", self.text(delay, &[]))
     }
 
     /// One sentence per reason for which masters refused a candidate. A master that had already voted in that epoch is
@@ -79,23 +79,23 @@ impl Teller<'_> {
         let mut reasons: Vec<(Why, Vec<ContainerIx>)> = Vec::new();
         let voters = story.voters();
         let own = story.elections.iter().filter(|election| election.candidate == candidate);
-        for Ballot { by, denial, instead, .. } in own.flat_map(|election| &election.ballots) {
-            let Some(why) = denial.map(|denial| (denial, *instead)) else { continue };
+        for Ballot { voter, denial, voted_for, .. } in own.flat_map(|election| &election.ballots) {
+            let Some(why) = denial.map(|denial| (denial, *voted_for)) else { continue };
             // A master without slots has no vote, so its refusal is not mentioned.
-            if why.0 == Denial::NoSlots || instead.is_none() && voters.contains(by) {
+            if why.0 == Denial::NoSlots || voted_for.is_none() && voters.contains(voter) {
                 continue;
             }
             match reasons.iter_mut().find(|(other, _)| *other == why) {
-                Some((_, all)) if all.contains(by) => {}
-                Some((_, all)) => all.push(*by),
-                None => reasons.push((why, vec![*by])),
+                Some((_, all)) if all.contains(voter) => {}
+                Some((_, all)) => all.push(*voter),
+                None => reasons.push((why, vec![*voter])),
             }
         }
-        let say = |((why, instead), mut all): (Why, Vec<ContainerIx>)| {
+        let say = |((why, voted_for), mut all): (Why, Vec<ContainerIx>)| {
             all.arrange(Ord::cmp);
             let who = self.masters(&all);
             let mut parts = vec![("who", Arg::from(who.as_str()))];
-            match (why, instead) {
+            match (why, voted_for) {
                 (Denial::AlreadyVoted { epoch }, Some(other)) => {
                     parts.push(("epoch", epoch.0.into()));
                     parts.push(("other", (self.name)(other).into()));

@@ -3,7 +3,7 @@
 //!
 //! The state describes the time up to which the log has been read, not the world's current time.
 
-use super::election_order::{ElectionDelay, Rival};
+use super::election_order::{ElectionDelay, OtherReplica};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::order::Arrange;
 use slotlab_common::primitives::{Millis, NodeId, Time};
@@ -18,7 +18,7 @@ pub(super) struct StoryServer {
     /// Whether it is paused.
     pub(super) paused: bool,
     /// Whether Docker will restart it automatically.
-    pub(super) restarts: bool,
+    pub(super) will_restart: bool,
     /// Whether it got a new address together with all its peers, and has found none of them yet.
     pub(super) has_stale_addresses: bool,
     /// Its master, if it is a replica.
@@ -28,13 +28,13 @@ pub(super) struct StoryServer {
     /// When its link to its master went down.
     pub(super) link_down_since: Option<Time>,
     /// Whether it reported that its data is too old for a failover.
-    pub(super) too_old: bool,
+    pub(super) is_data_too_old: bool,
     /// The node that marked it FAIL, until that node clears the flag or ends.
     pub(super) failed_by: Option<ContainerIx>,
     /// The delay and rank of the last election that it scheduled.
     pub(super) election_delay: Option<ElectionDelay>,
     /// The epoch and the candidate of its last vote.
-    pub(super) voted: Option<(u64, ContainerIx)>,
+    pub(super) last_vote: Option<(u64, ContainerIx)>,
 }
 
 /// A node's `PFAIL` flag for a server.
@@ -68,22 +68,22 @@ impl ServerStates {
         self.servers.entry(ix).or_default()
     }
     /// Records that `ix` now replicates `master`, or is a master if that is `None`.
-    pub(super) fn follow(&mut self, world: &World, ix: ContainerIx, master: Option<NodeId>) {
-        let known = master.and_then(|id| world.had_id(id));
+    pub(super) fn set_master(&mut self, world: &World, ix: ContainerIx, master: Option<NodeId>) {
+        let known = master.and_then(|id| world.container_of_any_id(id));
         self.get_mut(ix).master = known;
         self.unresolved_masters.remove(&ix);
         self.unresolved_masters.extend(master.filter(|_| known.is_none()).map(|id| (ix, id)));
     }
     /// Records that `ix` has forgotten a node. A replica forgets its master only in `CLUSTER RESET`, which makes it a
     /// master.
-    pub(super) fn leave(&mut self, world: &World, ix: ContainerIx, forgotten: NodeId) {
+    pub(super) fn forget_node(&mut self, world: &World, ix: ContainerIx, forgotten: NodeId) {
         let master = world.container_of(forgotten);
         self.get_mut(ix).master.take_if(|it| Some(*it) == master);
     }
     /// Tries again to resolve the master of a replica that started before its master did.
     pub(super) fn find_master(&mut self, world: &World, ix: ContainerIx) {
         if let Some(&master) = self.unresolved_masters.get(&ix) {
-            self.follow(world, ix, Some(master));
+            self.set_master(world, ix, Some(master));
         }
     }
     /// Whether a server is running, not paused and not partitioned.
@@ -97,13 +97,13 @@ impl ServerStates {
         copies.map(|(ix, _)| *ix).collect()
     }
     /// The other replicas of a candidate's master, each with its election delay if it has scheduled one since `began`.
-    pub(super) fn rivals(&self, candidate: ContainerIx, began: Time) -> Vec<Rival> {
+    pub(super) fn other_replicas(&self, candidate: ContainerIx, began: Time) -> Vec<OtherReplica> {
         let Some(master) = self.get(candidate).master else { return Vec::new() };
         let others = self.replicas(master).into_iter().filter(|ix| *ix != candidate);
-        let rival = |who| Rival {
-            who,
-            turn: self.get(who).election_delay.filter(|turn| began <= turn.since),
-            away: !self.is_active(who),
+        let rival = |node| OtherReplica {
+            node,
+            election_delay: self.get(node).election_delay.filter(|turn| began <= turn.since),
+            is_unavailable: !self.is_active(node),
         };
         others.map(rival).collect()
     }
@@ -119,11 +119,11 @@ impl ServerStates {
         }
     }
     /// Records that the node `to` received a failure report about `whom` from the master `by`.
-    pub(super) fn reported(&mut self, whom: ContainerIx, to: ContainerIx, by: ContainerIx) {
+    pub(super) fn add_report(&mut self, whom: ContainerIx, to: ContainerIx, by: ContainerIx) {
         self.reports.entry(whom).or_default().push((to, by));
     }
     /// The `count` masters whose reports led `judge` to mark `whom` as `FAIL`.
-    pub(super) fn agree_on(
+    pub(super) fn agreeing_masters(
         &self,
         whom: ContainerIx,
         judge: ContainerIx,

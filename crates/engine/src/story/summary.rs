@@ -1,42 +1,42 @@
 //! Summarizes a failure in a few localized sentences: what happened, which replica took over or why none can, and the
 //! effect on clients.
 
-use super::tell::{Audience, MAX_RANGES, StoryPiece, Teller, ranges};
-use super::{Chapter, ChapterKind, Fault, Hindrance, Measure, Number, Story, StoryOutcome};
+use super::tell::{Audience, MAX_RANGES, StoryPiece, Narrator, ranges};
+use super::{Chapter, ChapterKind, Fault, FailoverObstacle, Metric, StoryMeasurement, Story, StoryOutcome};
 use slotlab_common::i18n::Arg;
 use slotlab_common::model::spec::ContainerIx;
 
 /// An ongoing outage shorter than this, in microseconds, is reported without its duration.
 const JUST_BEGUN_US: u64 = 100_000;
-impl Teller<'_> {
+impl Narrator<'_> {
     /// The full summary: the fault, its detection, the failover or why there can be none, and the effect on clients.
     pub fn summary(&self, story: &Story) -> Vec<StoryPiece> {
         let mut pieces = self.summary_for(Audience::Page, story);
-        if matches!(story.outcome, StoryOutcome::Stuck { .. }) && story.fault != Fault::Handover {
-            pieces.push(StoryPiece { text: format!(" {}", self.stuck(story)), at: None });
+        if matches!(story.outcome, StoryOutcome::Stuck { .. }) && story.fault != Fault::ManualFailover {
+            pieces.push(StoryPiece { text: format!(" {}", self.stuck_sentence(story)), at: None });
         }
         pieces
     }
 
     /// The summary without the reason why an outage lasts.
     pub(crate) fn summary_for(&self, audience: Audience, story: &Story) -> Vec<StoryPiece> {
-        let mut pieces = self.began_for(audience, story);
+        let mut pieces = self.opening_for(audience, story);
         self.failover_steps(story, &mut pieces);
         let reason = self.reason(story);
         if !reason.is_empty() {
             pieces.push(StoryPiece { text: format!(" {reason}"), at: None });
         }
-        self.cost(story, &mut pieces);
-        self.ending(story, &mut pieces);
+        self.append_impact(story, &mut pieces);
+        self.append_ending(story, &mut pieces);
         pieces
     }
 
     /// The opening of the summary: what happened to which server, and when.
-    pub fn began(&self, story: &Story) -> Vec<StoryPiece> {
-        self.began_for(Audience::Page, story)
+    pub fn opening(&self, story: &Story) -> Vec<StoryPiece> {
+        self.opening_for(Audience::Page, story)
     }
 
-    fn began_for(&self, audience: Audience, story: &Story) -> Vec<StoryPiece> {
+    fn opening_for(&self, audience: Audience, story: &Story) -> Vec<StoryPiece> {
         let mut pieces = Vec::new();
         let began = match story.fault {
             Fault::Died => "story-died",
@@ -45,45 +45,45 @@ impl Teller<'_> {
             Fault::CutOff if audience == Audience::Script => "script-story-cut-off",
             Fault::Paused => "story-paused",
             Fault::CutOff => "story-cut-off",
-            Fault::Unreached => "story-unreached",
-            Fault::Unheard if story.is_late() => "story-late",
-            Fault::Unheard => "story-unheard",
-            Fault::Handover => "story-handover",
+            Fault::Unreachable => "story-unreached",
+            Fault::Unresponsive if story.was_only_slow() => "story-late",
+            Fault::Unresponsive => "story-unheard",
+            Fault::ManualFailover => "story-handover",
         };
-        let mut parts = self.parts(story);
+        let mut parts = self.common_args(story);
         parts.push(("at", self.moment(story.began).into()));
-        self.say(&mut pieces, began, &parts, &[("at", Some(story.began))]);
-        if story.all_moved {
-            self.say(&mut pieces, "story-all-moved", &parts, &[]);
+        self.append_message(&mut pieces, began, &parts, &[("at", Some(story.began))]);
+        if story.all_addresses_changed {
+            self.append_message(&mut pieces, "story-all-moved", &parts, &[]);
         }
         // If the majority side cannot replace it either, the reason is given instead.
-        let stuck = story.was(|outcome| matches!(outcome, StoryOutcome::Stuck { .. }));
+        let stuck = story.had_outcome(|outcome| matches!(outcome, StoryOutcome::Stuck { .. }));
         if story.fault == Fault::CutOff && !story.slots.is_empty() && !stuck {
-            self.say(&mut pieces, "story-side", &parts, &[]);
+            self.append_message(&mut pieces, "story-side", &parts, &[]);
             if story.first_late_loss.is_some() && !story.writes.lost.is_empty() {
-                self.say(&mut pieces, "story-side-lost", &parts, &[]);
+                self.append_message(&mut pieces, "story-side-lost", &parts, &[]);
             }
         }
         if let Some(at) = story.request_timed_out {
             let parts = [("at", self.moment(at).into())];
-            self.say(&mut pieces, "story-request-timed-out", &parts, &[("at", Some(at))]);
+            self.append_message(&mut pieces, "story-request-timed-out", &parts, &[("at", Some(at))]);
         }
         pieces
     }
 
     /// The summary without its links.
-    pub fn plain(&self, story: &Story) -> String {
+    pub fn plain_summary(&self, story: &Story) -> String {
         self.summary(story).into_iter().map(|piece| piece.text).collect()
     }
 
     /// Appends which nodes detected the failure, agreed on it and won the election, and how long each step took.
     fn failover_steps(&self, story: &Story, pieces: &mut Vec<StoryPiece>) {
-        let numbers = story.numbers(self.now);
-        let found = |measure| numbers.iter().find(|number| number.measure == measure);
+        let numbers = story.measurements(self.now);
+        let found = |measure| numbers.iter().find(|number| number.metric == measure);
         let names = [
-            (Measure::Noticed, "noticed"),
-            (Measure::Agreed, "agreed"),
-            (Measure::Elected, "elected"),
+            (Metric::DetectionTime, "noticed"),
+            (Metric::AgreementTime, "agreed"),
+            (Metric::ElectionTime, "elected"),
         ];
         let known = names.map(|(measure, name)| (name, found(measure)));
         // If the story begins with the first `PFAIL`, that node has already been named.
@@ -99,25 +99,25 @@ impl Teller<'_> {
             [true, false, false] => "story-noticed",
             [false, _, false] => return,
         };
-        let mut parts = self.parts(story);
+        let mut parts = self.common_args(story);
         let mut links = Vec::new();
         for (name, number) in known {
-            let Some(Number { value, at, .. }) = number else { continue };
-            parts.push((name, self.span(*value).into()));
+            let Some(StoryMeasurement { value, at, .. }) = number else { continue };
+            parts.push((name, self.duration(*value).into()));
             links.push((name, *at));
         }
-        self.say(pieces, id, &parts, &links);
+        self.append_message(pieces, id, &parts, &links);
     }
 
     /// Appends the outage, and the counts of affected writes.
-    fn cost(&self, story: &Story, pieces: &mut Vec<StoryPiece>) {
-        let numbers = story.numbers(self.now);
-        let found = |measure| numbers.iter().find(|number| number.measure == measure);
-        if let (Some(number), Some(outage)) = (found(Measure::WithoutService), story.outage) {
+    fn append_impact(&self, story: &Story, pieces: &mut Vec<StoryPiece>) {
+        let numbers = story.measurements(self.now);
+        let found = |measure| numbers.iter().find(|number| number.metric == measure);
+        if let (Some(number), Some(outage)) = (found(Metric::SlotDowntime), story.outage) {
             let begins = number.value < JUST_BEGUN_US;
             let id = match (outage.to.is_some(), story.slots.len() <= MAX_RANGES) {
-                (true, _) if story.is_orderly() => "story-waited",
-                (false, _) if story.is_orderly() => "story-waits",
+                (true, _) if story.is_coordinated() => "story-waited",
+                (false, _) if story.is_coordinated() => "story-waits",
                 (true, true) => "story-outage",
                 (true, false) => "story-outage-many",
                 (false, true) if begins => "story-outage-begins",
@@ -129,56 +129,56 @@ impl Teller<'_> {
                 ("slots", self.slots(&story.slots).into()),
                 ("count", Arg::from(story.slot_count())),
                 ("list", ranges(&story.slots).into()),
-                ("span", self.span(number.value).into()),
+                ("span", self.duration(number.value).into()),
             ];
-            self.say(pieces, id, &parts, &[("span", number.at)]);
-            self.refusals(story, outage.to.is_some(), found(Measure::AllRefused), pieces);
+            self.append_message(pieces, id, &parts, &[("span", number.at)]);
+            self.append_cluster_outage(story, outage.to.is_some(), found(Metric::ClusterDowntime), pieces);
         }
-        self.writes(story, &numbers, pieces);
+        self.append_writes(story, &numbers, pieces);
     }
 
     /// Appends how many writes failed or were lost.
-    fn writes(&self, story: &Story, numbers: &[Number], pieces: &mut Vec<StoryPiece>) {
-        let [refused, unanswered, lost] = [Measure::Refused, Measure::Unanswered, Measure::Lost]
-            .map(|measure| numbers.iter().find(|it| it.measure == measure).map(|it| it.value));
+    fn append_writes(&self, story: &Story, numbers: &[StoryMeasurement], pieces: &mut Vec<StoryPiece>) {
+        let [refused, unanswered, lost] = [Metric::Refused, Metric::Unanswered, Metric::Lost]
+            .map(|measure| numbers.iter().find(|it| it.metric == measure).map(|it| it.value));
         let id = match (refused, lost) {
             (None, None) => return,
             // The master that failed with this replica has the counts.
-            _ if story.slots.is_empty() && !story.beside.is_empty() => return,
+            _ if story.slots.is_empty() && !story.other_slots.is_empty() => return,
             (None, Some(_)) => "story-lost",
             (Some(_), None) => "story-writes-so-far",
             (Some(_), Some(_)) => "story-writes",
         };
         let parts = [("refused", refused), ("unanswered", unanswered), ("lost", lost)];
-        self.say(pieces, id, &parts.map(|(name, count)| (name, count.unwrap_or(0).into())), &[]);
-        if !story.beside.is_empty() {
-            self.say(pieces, "story-writes-together", &self.parts(story), &[]);
+        self.append_message(pieces, id, &parts.map(|(name, count)| (name, count.unwrap_or(0).into())), &[]);
+        if !story.other_slots.is_empty() {
+            self.append_message(pieces, "story-writes-together", &self.common_args(story), &[]);
         }
         if story.is_partial {
-            self.say(pieces, "story-writes-partial", &[], &[]);
+            self.append_message(pieces, "story-writes-partial", &[], &[]);
         }
     }
 
     /// Appends a sentence if the whole cluster refused commands, not only the failed master's slots.
-    fn refusals(
+    fn append_cluster_outage(
         &self,
         story: &Story,
         served: bool,
-        number: Option<&Number>,
+        number: Option<&StoryMeasurement>,
         pieces: &mut Vec<StoryPiece>,
     ) {
-        let (Some(down), Some(number)) = (story.down, number) else { return };
+        let (Some(down), Some(number)) = (story.cluster_outage, number) else { return };
         let id = match (down.to.is_some(), served) {
             (true, _) => "story-all-were-refused",
             (false, true) => "story-others-refused",
             (false, false) => "story-all-refused",
         };
-        let parts = [("span", Arg::from(self.span(number.value)))];
-        self.say(pieces, id, &parts, &[("span", number.at)]);
+        let parts = [("span", Arg::from(self.duration(number.value)))];
+        self.append_message(pieces, id, &parts, &[("span", number.at)]);
     }
 
     /// A sentence saying that the failed server is back, and in which role. Empty until it is.
-    pub fn returned(&self, story: &Story) -> Vec<StoryPiece> {
+    pub fn return_sentence(&self, story: &Story) -> Vec<StoryPiece> {
         let mut pieces = Vec::new();
         let replaced = match story.outcome {
             StoryOutcome::TookOver { at, .. } => Some(at),
@@ -190,72 +190,72 @@ impl Teller<'_> {
         let Some(back) = story.chapters.iter().rfind(is_back).map(|chapter| chapter.at) else {
             return pieces;
         };
-        let noticed = story.first(|kind| kind == ChapterKind::Suspected).is_some();
+        let noticed = story.first_chapter(|kind| kind == ChapterKind::Suspected).is_some();
         let id = match (&story.outcome, story.fault) {
             (StoryOutcome::TookOver { .. }, _) => "story-returned-replica",
-            (StoryOutcome::Spare, _) => "story-returned-spare",
-            (_, Fault::Unreached) => "story-reached-again",
+            (StoryOutcome::NoSlots, _) => "story-returned-spare",
+            (_, Fault::Unreachable) => "story-reached-again",
             _ if noticed => "story-returned",
             _ => "story-returned-unnoticed",
         };
-        let mut parts = self.parts(story);
+        let mut parts = self.common_args(story);
         parts.push(("back", self.moment(back).into()));
-        parts.push(("span", self.span(back.micros_since(story.began)).into()));
-        self.say(&mut pieces, id, &parts, &[("back", Some(back)), ("span", Some(back))]);
+        parts.push(("span", self.duration(back.micros_since(story.began)).into()));
+        self.append_message(&mut pieces, id, &parts, &[("back", Some(back)), ("span", Some(back))]);
         pieces
     }
 
     /// Appends how the story ended.
-    fn ending(&self, story: &Story, pieces: &mut Vec<StoryPiece>) {
-        let returned = self.returned(story);
+    fn append_ending(&self, story: &Story, pieces: &mut Vec<StoryPiece>) {
+        let returned = self.return_sentence(story);
         let is_back = !returned.is_empty();
         if is_back {
             pieces.push(StoryPiece { text: " ".into(), at: None });
             pieces.extend(returned);
         }
         match &story.outcome {
-            StoryOutcome::Open | StoryOutcome::TookOver { .. } | StoryOutcome::CameBack { .. } => {}
-            StoryOutcome::Spare if is_back => {}
-            StoryOutcome::Spare => self.say(pieces, "story-spare", &self.parts(story), &[]),
-            StoryOutcome::Stuck { .. } if story.fault != Fault::Handover => {}
+            StoryOutcome::Open | StoryOutcome::TookOver { .. } | StoryOutcome::Recovered { .. } => {}
+            StoryOutcome::NoSlots if is_back => {}
+            StoryOutcome::NoSlots => self.append_message(pieces, "story-spare", &self.common_args(story), &[]),
+            StoryOutcome::Stuck { .. } if story.fault != Fault::ManualFailover => {}
             StoryOutcome::Stuck { .. } => {
-                pieces.push(StoryPiece { text: format!(" {}", self.stuck(story)), at: None });
+                pieces.push(StoryPiece { text: format!(" {}", self.stuck_sentence(story)), at: None });
             }
         }
     }
 
     /// A sentence on why no replica can take over. Empty if one has, or still may.
-    pub fn stuck(&self, story: &Story) -> String {
-        let StoryOutcome::Stuck { why, .. } = &story.outcome else { return String::new() };
-        let id = match why {
-            Hindrance::NotMissed => "story-not-missed",
-            Hindrance::TimedOut => "story-given-up",
+    pub fn stuck_sentence(&self, story: &Story) -> String {
+        let StoryOutcome::Stuck { obstacle, .. } = &story.outcome else { return String::new() };
+        let id = match obstacle {
+            FailoverObstacle::NotDetected => "story-not-missed",
+            FailoverObstacle::TimedOut => "story-given-up",
             _ => "story-stuck",
         };
-        self.text(id, &[("of", (self.name)(story.of).into()), ("why", self.hindrance(why).into())])
+        self.text(id, &[("of", (self.name)(story.node).into()), ("why", self.obstacle(obstacle).into())])
     }
 
     /// Formats an obstacle to failover, such as `7004 has no copy yet`.
-    fn hindrance(&self, why: &Hindrance) -> String {
+    fn obstacle(&self, why: &FailoverObstacle) -> String {
         let replica = |ix: &ContainerIx| vec![("replica", Arg::from((self.name)(*ix)))];
         let (id, parts) = match why {
-            Hindrance::NoReplica => ("stuck-no-replica", Vec::new()),
-            Hindrance::ReplicasGone(all) => {
+            FailoverObstacle::NoReplica => ("stuck-no-replica", Vec::new()),
+            FailoverObstacle::ReplicasUnavailable(all) => {
                 let names: Vec<String> = all.iter().map(|ix| (self.name)(*ix)).collect();
                 let parts = vec![("count", all.len().into()), ("list", names.join(", ").into())];
                 ("stuck-replicas-gone", parts)
             }
-            Hindrance::NoCopyYet(ix) => ("stuck-no-copy-yet", replica(ix)),
-            Hindrance::DataTooOld(ix) => ("stuck-data-too-old", replica(ix)),
-            Hindrance::Forbidden(ix) => ("stuck-forbidden", replica(ix)),
-            Hindrance::FewMasters { needed, of, left } => {
+            FailoverObstacle::NeverSynced(ix) => ("stuck-no-copy-yet", replica(ix)),
+            FailoverObstacle::DataTooOld(ix) => ("stuck-data-too-old", replica(ix)),
+            FailoverObstacle::FailoverDisabled(ix) => ("stuck-forbidden", replica(ix)),
+            FailoverObstacle::NoMajority { needed, total, available } => {
                 let number = |number: u32| Arg::from(u64::from(number));
                 let parts =
-                    vec![("needed", number(*needed)), ("of", number(*of)), ("left", number(*left))];
+                    vec![("needed", number(*needed)), ("of", number(*total)), ("left", number(*available))];
                 ("stuck-few-masters", parts)
             }
-            Hindrance::NotMissed => ("stuck-not-missed", Vec::new()),
-            Hindrance::TimedOut => ("stuck-timed-out", Vec::new()),
+            FailoverObstacle::NotDetected => ("stuck-not-missed", Vec::new()),
+            FailoverObstacle::TimedOut => ("stuck-timed-out", Vec::new()),
         };
         self.text(id, &parts)
     }

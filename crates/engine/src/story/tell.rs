@@ -4,7 +4,7 @@
 //! A text consists of pieces, so that each number can link to its point in time. It includes only what is known at the
 //! time to which the story was truncated. Layout is left to `view`.
 
-use super::{ChapterKind, Fault, Story, StoryOutcome, count};
+use super::{ChapterKind, Fault, Story, StoryOutcome, count_slots};
 pub use slotlab_common::i18n::StoryPiece;
 use slotlab_common::i18n::{self, Arg, Lang, text};
 use slotlab_common::model::spec::ContainerIx;
@@ -13,7 +13,7 @@ use slotlab_common::primitives::{Millis, Slot, Time};
 
 /// Formats stories in one language, with the caller's server names and time origin.
 #[derive(Clone, Copy)]
-pub struct Teller<'a> {
+pub struct Narrator<'a> {
     /// The language.
     pub lang: Lang,
     /// The time that is shown as 0.
@@ -32,15 +32,15 @@ pub(crate) enum Audience {
 }
 
 /// Private-use characters that mark the start of each link in a formatted message. `END` marks its end.
-const LINKS: [char; 3] = ['\u{e000}', '\u{e001}', '\u{e002}'];
-const END: char = '\u{e003}';
+const LINK_STARTS: [char; 3] = ['\u{e000}', '\u{e001}', '\u{e002}'];
+const LINK_END: char = '\u{e003}';
 
-impl Teller<'_> {
+impl Narrator<'_> {
     /// The story's title, such as `7004 replaced 7001`.
     pub fn title(&self, story: &Story) -> String {
         let id = match (&story.outcome, story.fault) {
             (StoryOutcome::TookOver { .. }, _) => "story-title-took-over",
-            (StoryOutcome::CameBack { .. }, _) => "story-title-came-back",
+            (StoryOutcome::Recovered { .. }, _) => "story-title-came-back",
             (StoryOutcome::Stuck { .. }, Fault::Died | Fault::Stopped | Fault::Paused) => {
                 "story-title-stuck"
             }
@@ -48,30 +48,30 @@ impl Teller<'_> {
             (_, Fault::Stopped) => "story-title-stopped",
             (_, Fault::Paused) => "story-title-paused",
             (_, Fault::CutOff) => "story-title-cut-off",
-            (_, Fault::Unreached) => "story-title-unreached",
-            (_, Fault::Unheard) if story.is_late() => "story-title-late",
-            (_, Fault::Unheard) => "story-title-unheard",
-            (_, Fault::Handover) => "story-title-handover",
+            (_, Fault::Unreachable) => "story-title-unreached",
+            (_, Fault::Unresponsive) if story.was_only_slow() => "story-title-late",
+            (_, Fault::Unresponsive) => "story-title-unheard",
+            (_, Fault::ManualFailover) => "story-title-handover",
         };
-        self.text(id, &self.parts(story))
+        self.text(id, &self.common_args(story))
     }
 
     /// The message arguments that most sentences of a story use.
-    pub fn parts(&self, story: &Story) -> Vec<(&'static str, Arg)> {
-        let of = (self.name)(story.of);
-        let by = match (&story.outcome, story.first(|kind| kind == ChapterKind::Handover)) {
+    pub fn common_args(&self, story: &Story) -> Vec<(&'static str, Arg)> {
+        let of = (self.name)(story.node);
+        let by = match (&story.outcome, story.first_chapter(|kind| kind == ChapterKind::ManualFailover)) {
             (StoryOutcome::TookOver { by, .. }, _) => (self.name)(*by),
-            (_, Some(asked)) => (self.name)(asked.who),
+            (_, Some(asked)) => (self.name)(asked.node),
             _ => String::new(),
         };
-        let mut fell = [&[story.of][..], &story.with].concat();
+        let mut fell = [&[story.node][..], &story.also_failed].concat();
         fell.arrange(Ord::cmp);
         let masters = u64::from(story.masters);
-        let agreers = match &story.agreed[..] {
+        let agreers = match &story.agreeing_masters[..] {
             [] => self.text("story-masters", &[("count", (masters / 2 + 1).into())]),
             agreed => self.masters(agreed),
         };
-        let noticed = story.first(|kind| kind == ChapterKind::Suspected).map(|chapter| chapter.who);
+        let noticed = story.first_chapter(|kind| kind == ChapterKind::Suspected).map(|chapter| chapter.node);
         vec![
             ("first", noticed.map(|ix| (self.name)(ix)).unwrap_or_default().into()),
             ("agreers", agreers.into()),
@@ -84,7 +84,7 @@ impl Teller<'_> {
             ("slots", self.slots(&story.slots).into()),
             ("masters", masters.into()),
             ("needed", (masters / 2 + 1).into()),
-            ("timeout", self.setting(story.timeout).into()),
+            ("timeout", self.exact_duration(story.node_timeout).into()),
             ("election", election_delay(story).into()),
         ]
     }
@@ -115,13 +115,13 @@ impl Teller<'_> {
 
     /// Formats slot ranges, such as `slots 0–5460`.
     pub fn slots(&self, all: &[(Slot, Slot)]) -> String {
-        let parts = [("count", Arg::from(count(all))), ("list", ranges(all).into())];
+        let parts = [("count", Arg::from(count_slots(all))), ("list", ranges(all).into())];
         let few = all.len() <= MAX_RANGES;
         self.text(if few { "story-slots" } else { "story-many-slots" }, &parts)
     }
 
     /// Formats a duration given in microseconds, such as `8.1 s` or `12 ms`.
-    pub fn span(&self, micros: u64) -> String {
+    pub fn duration(&self, micros: u64) -> String {
         let (id, number) = match micros {
             100_000.. => ("story-seconds", format!("{:.1}", micros as f64 / 1e6)),
             10_000.. => ("story-milliseconds", format!("{:.0}", micros as f64 / 1e3)),
@@ -131,7 +131,7 @@ impl Teller<'_> {
     }
 
     /// Formats a configured duration without rounding, such as `5 s`, `1.5 s` or `500 ms`.
-    pub fn setting(&self, span: Millis) -> String {
+    pub fn exact_duration(&self, span: Millis) -> String {
         let (id, number) = match span.0 {
             1_000.. => ("story-seconds", format!("{}", span.0 as f64 / 1e3)),
             millis => ("story-milliseconds", millis.to_string()),
@@ -149,7 +149,7 @@ impl Teller<'_> {
     }
 
     /// Appends a formatted message to `pieces`. The arguments named in `links` become links to points in time.
-    pub(super) fn say(
+    pub(super) fn append_message(
         &self,
         pieces: &mut Vec<StoryPiece>,
         id: &str,
@@ -160,7 +160,7 @@ impl Teller<'_> {
             let link = links.iter().position(|(link, at)| link == name && at.is_some());
             match (part, link) {
                 (Arg::Text(text), Some(link)) => {
-                    (*name, Arg::Text(format!("{}{text}{END}", LINKS[link])))
+                    (*name, Arg::Text(format!("{}{text}{LINK_END}", LINK_STARTS[link])))
                 }
                 _ => (*name, part.clone()),
             }
@@ -170,8 +170,8 @@ impl Teller<'_> {
         if !pieces.is_empty() {
             said.insert(0, ' ');
         }
-        for part in said.split_inclusive(END) {
-            let (before, link) = match part.find(LINKS) {
+        for part in said.split_inclusive(LINK_END) {
+            let (before, link) = match part.find(LINK_STARTS) {
                 Some(at) => part.split_at(at),
                 None => (part, ""),
             };
@@ -179,8 +179,8 @@ impl Teller<'_> {
                 pieces.push(StoryPiece { text: before.to_owned(), at: None });
             }
             let mut letters = link.chars();
-            if let Some(place) = letters.next().and_then(|c| LINKS.iter().position(|m| *m == c)) {
-                let text = letters.as_str().trim_end_matches(END).to_owned();
+            if let Some(place) = letters.next().and_then(|c| LINK_STARTS.iter().position(|m| *m == c)) {
+                let text = letters.as_str().trim_end_matches(LINK_END).to_owned();
                 pieces.push(StoryPiece { text, at: links[place].1 });
             }
         }
@@ -189,7 +189,7 @@ impl Teller<'_> {
 
 /// How long the elected replica waited before it asked for votes, as a selector of its message.
 fn election_delay(story: &Story) -> &'static str {
-    let turn = story.won().and_then(|won| won.turn.filter(|turn| !turn.was_skipped(won.at)));
+    let turn = story.winning_election().and_then(|won| won.election_delay.filter(|turn| !turn.was_skipped(won.at)));
     match turn.filter(|turn| !story.is_forced_at(turn.since)).map(|turn| turn.delay) {
         None | Some(0) => "immediate",
         Some(500..=1000) => "usual",

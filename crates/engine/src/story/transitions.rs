@@ -2,14 +2,14 @@
 
 use super::reader::{EntryRef, Stories};
 use super::server_states::Suspicion;
-use super::{Chapter, ChapterKind, Fault, Hindrance, Outage, Story, StoryOutcome, Writes};
+use super::{Chapter, ChapterKind, Fault, FailoverObstacle, Outage, Story, StoryOutcome, Writes};
 use slotlab_common::model::Config;
 use slotlab_common::model::fact::ManualMode;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::order::Arrange;
 use slotlab_common::primitives::{Millis, Slot, Time};
-use crate::sim::Service;
-use crate::sim::service::{Silence, SlotAnswer};
+use crate::sim::SlotAvailability;
+use crate::sim::service::{NoReplyReason, SlotStatus};
 use std::sync::Arc;
 
 /// An application that wrote within this many microseconds before a failure is assumed to keep writing during it.
@@ -18,7 +18,7 @@ const RECENT_WRITE_US: u64 = 5_000_000;
 impl Stories {
     /// The open story of a server.
     pub(super) fn open_story(&mut self, ix: ContainerIx) -> Option<&mut Story> {
-        let open = self.list.iter_mut().rev().find(|story| story.of == ix && !story.over);
+        let open = self.list.iter_mut().rev().find(|story| story.node == ix && !story.is_complete);
         open.map(Arc::make_mut)
     }
 
@@ -30,56 +30,56 @@ impl Stories {
 
     /// Starts a story for a server's fault, if it is a master with slots or a replica, and no story of it is in
     /// progress.
-    pub(super) fn begin(&mut self, of: ContainerIx, fault: Fault, cause: EntryRef) {
-        let seen = self.last_sample.as_ref().map(|seen| &seen.1).or(self.first.as_deref());
-        let slots = seen.map(|seen| slots_of(seen, of)).unwrap_or_default();
+    pub(super) fn begin(&mut self, node: ContainerIx, fault: Fault, cause: EntryRef) {
+        let seen = self.last_sample.as_ref().map(|seen| &seen.1).or(self.first_sample.as_deref());
+        let slots = seen.map(|seen| slots_of(seen, node)).unwrap_or_default();
         let masters = seen.map_or(0, |seen| seen.owners().len() as u32);
-        let has_part = !slots.is_empty() || self.servers.get(of).master.is_some();
+        let has_part = !slots.is_empty() || self.servers.get(node).master.is_some();
         if !has_part
-            || self.open_story(of).is_some_and(|story| story.goes_on() && !story.was_back())
+            || self.open_story(node).is_some_and(|story| story.includes_new_fault() && !story.has_recovered())
         {
             return;
         }
-        if let Some(story) = self.open_story(of) {
-            story.ends_unserved(cause.at);
-            story.over = true;
+        if let Some(story) = self.open_story(node) {
+            story.close_outages(cause.at);
+            story.is_complete = true;
         }
-        let (with, beside) = self.link_simultaneous(of, &slots, fault, cause.at);
+        let (also_failed, other_slots) = self.link_simultaneous(node, &slots, fault, cause.at);
         let kind =
-            if fault == Fault::Handover { ChapterKind::Handover } else { ChapterKind::Silence };
+            if fault == Fault::ManualFailover { ChapterKind::ManualFailover } else { ChapterKind::Unresponsive };
         let writes = self.last_write.is_some_and(|at| cause.at.micros_since(at) < RECENT_WRITE_US);
         self.list.push(Arc::new(Story {
-            of,
-            with,
-            beside,
+            node,
+            also_failed,
+            other_slots,
             fault,
             began: cause.at,
             known_since: cause.at,
-            outcome: if slots.is_empty() { StoryOutcome::Spare } else { StoryOutcome::Open },
+            outcome: if slots.is_empty() { StoryOutcome::NoSlots } else { StoryOutcome::Open },
             outcome_history: slots
                 .is_empty()
-                .then_some((cause.at, StoryOutcome::Spare))
+                .then_some((cause.at, StoryOutcome::NoSlots))
                 .into_iter()
                 .collect(),
             slots,
             masters,
-            chapters: vec![Chapter { kind, at: cause.at, entry: cause.entry, who: of }],
-            agreed: Vec::new(),
+            chapters: vec![Chapter { kind, at: cause.at, entry: cause.entry, node }],
+            agreeing_masters: Vec::new(),
             elections: Vec::new(),
             outage: None,
-            down: None,
-            strict: false,
-            forced: false,
-            timeout: Millis(0),
-            writes: Writes { watched: writes.then_some(cause.at), ..Writes::default() },
-            over: false,
+            cluster_outage: None,
+            requires_full_coverage: false,
+            is_forced: false,
+            node_timeout: Millis(0),
+            writes: Writes { observed_since: writes.then_some(cause.at), ..Writes::default() },
+            is_complete: false,
             outage_history: Vec::new(),
             recovered: Vec::new(),
             first_late_loss: None,
             is_partial: false,
-            all_moved: self.servers.get(of).has_stale_addresses,
+            all_addresses_changed: self.servers.get(node).has_stale_addresses,
             request_timed_out: None,
-            has_empty_reporter: false,
+            has_slotless_reporter: false,
         }));
     }
 
@@ -93,15 +93,15 @@ impl Stories {
         at: Time,
     ) -> (Vec<ContainerIx>, Vec<(Slot, Slot)>) {
         let (mut with, mut beside) = (Vec::new(), Vec::new());
-        if let Fault::Handover | Fault::Unheard = fault {
+        if let Fault::ManualFailover | Fault::Unresponsive = fault {
             return (with, beside);
         }
         let same = |story: &&mut Arc<Story>| (story.began, story.fault) == (at, fault);
         for story in self.list.iter_mut().filter(same) {
             let story = Arc::make_mut(story);
-            story.with.push(of);
-            story.beside.extend(slots);
-            with.push(story.of);
+            story.also_failed.push(of);
+            story.other_slots.extend(slots);
+            with.push(story.node);
             beside.extend(&story.slots);
         }
         with.arrange(Ord::cmp);
@@ -109,12 +109,12 @@ impl Stories {
     }
 
     /// Records that a failed server is responsive again.
-    pub(super) fn comes_back(&mut self, ix: ContainerIx, cause: EntryRef) {
+    pub(super) fn note_return(&mut self, ix: ContainerIx, cause: EntryRef) {
         let Some(story) = self.open_story(ix) else { return };
         // A replaced master counts as back only once it has become a replica.
-        if !matches!(story.outcome, StoryOutcome::TookOver { .. }) && !story.is_back() {
+        if !matches!(story.outcome, StoryOutcome::TookOver { .. }) && !story.has_returned() {
             story.add(ChapterKind::Returned, ix, cause);
-            story.over = story.slots.is_empty();
+            story.is_complete = story.slots.is_empty();
         }
     }
 
@@ -123,37 +123,37 @@ impl Stories {
         let Some(story) = self.open_story(ix) else { return };
         if let StoryOutcome::TookOver { .. } = story.outcome {
             story.add(ChapterKind::Returned, ix, cause);
-            story.over = story.is_served() && !story.is_down();
+            story.is_complete = story.is_served() && !story.is_cluster_down();
         }
     }
 
     /// Records a replica's migration to a master that has no replica, because its replica failed or it was just
     /// promoted itself.
-    pub(super) fn migrated(&mut self, ix: ContainerIx, to: ContainerIx, cause: EntryRef) {
+    pub(super) fn note_migration(&mut self, ix: ContainerIx, to: ContainerIx, cause: EntryRef) {
         let orphaned = |story: &&mut Arc<Story>| match story.outcome {
-            StoryOutcome::Spare => self.servers.get(story.of).master == Some(to),
+            StoryOutcome::NoSlots => self.servers.get(story.node).master == Some(to),
             StoryOutcome::TookOver { by, .. } => by == to,
             _ => false,
         };
-        if let Some(story) = self.list.iter_mut().filter(|story| !story.over).rfind(orphaned) {
+        if let Some(story) = self.list.iter_mut().filter(|story| !story.is_complete).rfind(orphaned) {
             Arc::make_mut(story).add(ChapterKind::Migrated(to), ix, cause);
         }
     }
 
-    pub(super) fn suspected(&mut self, whom: ContainerIx, suspicion: Suspicion) {
+    pub(super) fn note_pfail(&mut self, whom: ContainerIx, suspicion: Suspicion) {
         self.servers.suspects(whom, suspicion);
         let Suspicion { by, at, entry, timeout } = suspicion;
         if let Some(story) = self.open_story(whom)
-            && story.fault != Fault::Handover
-            && story.first(|kind| kind == ChapterKind::Suspected).is_none()
+            && story.fault != Fault::ManualFailover
+            && story.first_chapter(|kind| kind == ChapterKind::Suspected).is_none()
         {
-            story.timeout = timeout;
+            story.node_timeout = timeout;
             story.add(ChapterKind::Suspected, by, EntryRef { at, entry });
         }
     }
 
     /// Records that `by`, which has this `config`, marked `whom` as `FAIL` based on `reports` masters.
-    pub(super) fn agreed(
+    pub(super) fn note_fail(
         &mut self,
         whom: ContainerIx,
         by: ContainerIx,
@@ -165,9 +165,9 @@ impl Stories {
             // The log shows no fault for it, so it was slow or packets were lost.
             let first = self.servers.first_suspicion(whom);
             let since = first.map_or(cause, |first| EntryRef { at: first.at, entry: first.entry });
-            self.begin(whom, Fault::Unheard, since);
+            self.begin(whom, Fault::Unresponsive, since);
             if let (Some(first), Some(story)) = (first, self.open_story(whom)) {
-                story.timeout = first.timeout;
+                story.node_timeout = first.timeout;
                 story.add(ChapterKind::Suspected, first.by, since);
                 story.known_since = cause.at;
             }
@@ -178,18 +178,18 @@ impl Stories {
         let owners = self.last_sample.as_ref().map(|seen| seen.1.owners()).unwrap_or_default();
         let is_master = |ix| self.servers.get(ix).master.is_none();
         let may_report = |ix| is_master(ix) && (!needs_slots || owners.contains(&ix));
-        let agreed = self.servers.agree_on(whom, by, reports, &may_report);
+        let agreed = self.servers.agreeing_masters(whom, by, reports, &may_report);
         let has_empty =
             !needs_slots && agreed.iter().any(|ix| is_master(*ix) && !owners.contains(ix));
         if let Some(story) = self.open_story(whom)
-            && story.first(|kind| kind == ChapterKind::Agreed).is_none()
+            && story.first_chapter(|kind| kind == ChapterKind::MarkedFail).is_none()
         {
-            (story.agreed, story.strict, story.has_empty_reporter) = (agreed, strict, has_empty);
-            story.add(ChapterKind::Agreed, by, cause);
+            (story.agreeing_masters, story.requires_full_coverage, story.has_slotless_reporter) = (agreed, strict, has_empty);
+            story.add(ChapterKind::MarkedFail, by, cause);
         }
     }
 
-    pub(super) fn asked_to_take_over(
+    pub(super) fn note_manual_failover(
         &mut self,
         ix: ContainerIx,
         mode: ManualMode,
@@ -197,30 +197,30 @@ impl Stories {
     ) {
         let forced = mode != ManualMode::Default;
         let Some(master) = self.servers.get(ix).master else { return };
-        if let Some(story) = self.open_story(master).filter(|story| story.goes_on()) {
-            (story.forced, story.request_timed_out) = (forced, None);
-            return story.add(ChapterKind::Handover, ix, cause);
+        if let Some(story) = self.open_story(master).filter(|story| story.includes_new_fault()) {
+            (story.is_forced, story.request_timed_out) = (forced, None);
+            return story.add(ChapterKind::ManualFailover, ix, cause);
         }
         // The master was already down before this run, so this is not an orderly handover.
         if !self.servers.get(master).up {
             return;
         }
-        self.begin(master, Fault::Handover, cause);
+        self.begin(master, Fault::ManualFailover, cause);
         if let Some(story) = self.open_story(master) {
-            (story.chapters[0].who, story.forced) = (ix, forced);
+            (story.chapters[0].node, story.is_forced) = (ix, forced);
         }
     }
 
     pub(super) fn note_manual_timeout(&mut self, ix: ContainerIx, cause: EntryRef) {
         let of = self.servers.get(ix).master.unwrap_or(ix);
         let Some(story) = self.open_story(of) else { return };
-        if story.fault == Fault::Handover {
+        if story.fault == Fault::ManualFailover {
             story.set_outcome(
-                StoryOutcome::Stuck { why: Hindrance::TimedOut, since: cause.at },
+                StoryOutcome::Stuck { why: FailoverObstacle::TimedOut, since: cause.at },
                 cause.at,
             );
-            story.over = true;
-        } else if ix != of && story.is_requested_at(cause.at) && story.settled().is_none() {
+            story.is_complete = true;
+        } else if ix != of && story.is_requested_at(cause.at) && story.settled_at().is_none() {
             story.request_timed_out = Some(cause.at);
         }
     }
@@ -228,8 +228,8 @@ impl Stories {
     /// Starts or advances the stories of servers that have become partitioned, or no longer are.
     pub(super) fn note_cut_off(
         &mut self,
-        service: &Service,
-        before: Option<&(Time, Service)>,
+        service: &SlotAvailability,
+        before: Option<&(Time, SlotAvailability)>,
         cause: EntryRef,
     ) {
         let ruled = self.last_rule_change.filter(|(at, _)| *at == cause.at);
@@ -241,7 +241,7 @@ impl Stories {
         }
         for &ix in was.iter().filter(|ix| !service.cut_off.contains(ix)) {
             if self.servers.is_active(ix) {
-                self.comes_back(ix, cause);
+                self.note_return(ix, cause);
             }
         }
     }
@@ -257,7 +257,7 @@ impl Stories {
 
     /// Removes a `Returned` chapter just added for a master that restarted without its files. It has a new node ID, so
     /// its slots still have no owner.
-    fn note_lost_identity(&mut self, service: &Service, now: Time) {
+    fn note_lost_identity(&mut self, service: &SlotAvailability, now: Time) {
         for story in &mut self.list {
             let last = story.chapters.last().map(|chapter| (chapter.kind, chapter.at));
             if last == Some((ChapterKind::Returned, now))
@@ -270,15 +270,15 @@ impl Stories {
 
     /// Starts stories for masters that stop answering clients without a log entry that explains it, and records their
     /// return.
-    pub(super) fn note_silence(
+    pub(super) fn note_unresponsive(
         &mut self,
-        service: &Service,
-        before: Option<&(Time, Service)>,
+        service: &SlotAvailability,
+        before: Option<&(Time, SlotAvailability)>,
         cause: EntryRef,
     ) {
         self.note_lost_identity(service, cause.at);
         let Some((_, before)) = before else { return };
-        let [before, answers] = [before, service].map(Service::answers);
+        let [before, answers] = [before, service].map(SlotAvailability::statuses);
         for of in service.owners() {
             let [before, now] =
                 [&before, &answers].map(|all| all.get(usize::from(of.0)).copied().flatten());
@@ -288,58 +288,58 @@ impl Stories {
             match now {
                 // An unreachable replica that takes over starts no new story, since its slots were already unavailable.
                 // Nor does an unreachable node that gets its first slots, since no client has ever reached it.
-                Some(SlotAnswer::Silent(Silence::Cut | Silence::NoPort))
+                Some(SlotStatus::Silent(NoReplyReason::Partitioned | NoReplyReason::Unroutable))
                     if !self.has_taken_over(of) && before.is_some() =>
                 {
-                    self.begin(of, Fault::Unreached, cause);
+                    self.begin(of, Fault::Unreachable, cause);
                 }
-                Some(SlotAnswer::Silent(Silence::Busy)) => self.begin(of, Fault::Unheard, cause),
-                Some(SlotAnswer::Served | SlotAnswer::Refused(_)) => {
-                    let quiet = [Fault::Unreached, Fault::Unheard];
+                Some(SlotStatus::Silent(NoReplyReason::Busy)) => self.begin(of, Fault::Unresponsive, cause),
+                Some(SlotStatus::Served | SlotStatus::Refused(_)) => {
+                    let quiet = [Fault::Unreachable, Fault::Unresponsive];
                     if self.open_story(of).is_some_and(|story| quiet.contains(&story.fault)) {
-                        self.comes_back(of, cause);
+                        self.note_return(of, cause);
                     }
                 }
-                Some(SlotAnswer::Silent(_) | SlotAnswer::Unowned) | None => {}
+                Some(SlotStatus::Silent(_) | SlotStatus::Unowned) | None => {}
             }
         }
     }
 }
 
-fn slots_of(service: &Service, of: ContainerIx) -> Vec<(Slot, Slot)> {
+fn slots_of(service: &SlotAvailability, of: ContainerIx) -> Vec<(Slot, Slot)> {
     let mine = service.spans.iter().filter(|span| span.owner == Some(of));
     mine.map(|span| (span.first, span.last)).collect()
 }
 
 impl Story {
-    pub(super) fn add(&mut self, kind: ChapterKind, who: ContainerIx, cause: EntryRef) {
-        self.chapters.push(Chapter { kind, at: cause.at, entry: cause.entry, who });
+    pub(super) fn add(&mut self, kind: ChapterKind, node: ContainerIx, cause: EntryRef) {
+        self.chapters.push(Chapter { kind, at: cause.at, entry: cause.entry, node });
     }
     /// Whether a new fault of the same server still belongs to this story.
-    fn goes_on(&self) -> bool {
-        let is_past = self.is_back() && self.is_served();
-        !self.over && !is_past
+    fn includes_new_fault(&self) -> bool {
+        let is_past = self.has_returned() && self.is_served();
+        !self.is_complete && !is_past
     }
     /// Whether the server has returned without being replaced, so that a new fault starts another story.
-    fn was_back(&self) -> bool {
-        self.is_back() && !matches!(self.outcome, StoryOutcome::TookOver { .. })
+    fn has_recovered(&self) -> bool {
+        self.has_returned() && !matches!(self.outcome, StoryOutcome::TookOver { .. })
     }
     /// Closes the story's outages because a new story takes over, even if service was not restored in between.
-    fn ends_unserved(&mut self, at: Time) {
+    fn close_outages(&mut self, at: Time) {
         let close = |outage: &mut Outage| _ = outage.to.get_or_insert(at);
-        let before = [self.outage, self.down];
-        self.outage.iter_mut().chain(&mut self.down).for_each(close);
-        if before != [self.outage, self.down] {
-            self.outage_history.push((at, [self.outage, self.down]));
+        let before = [self.outage, self.cluster_outage];
+        self.outage.iter_mut().chain(&mut self.cluster_outage).for_each(close);
+        if before != [self.outage, self.cluster_outage] {
+            self.outage_history.push((at, [self.outage, self.cluster_outage]));
         }
     }
     /// Whether the server has returned since the failure.
-    fn is_back(&self) -> bool {
-        self.first(|kind| kind == ChapterKind::Returned).is_some()
+    fn has_returned(&self) -> bool {
+        self.first_chapter(|kind| kind == ChapterKind::Returned).is_some()
     }
     /// Whether the whole cluster is refusing commands because of this failure, as far as is known.
-    fn is_down(&self) -> bool {
-        self.down.is_some_and(|down| down.to.is_none())
+    fn is_cluster_down(&self) -> bool {
+        self.cluster_outage.is_some_and(|down| down.to.is_none())
     }
     /// Whether its slots are served, as far as is known.
     fn is_served(&self) -> bool {

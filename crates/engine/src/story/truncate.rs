@@ -1,6 +1,6 @@
 //! Truncates a story to what was known at an earlier time, so that a view of that time does not reveal later events.
 
-use super::{ChapterKind, Story, StoryOutcome, ToldElection};
+use super::{ChapterKind, Story, StoryOutcome, StoryElection};
 use slotlab_common::primitives::{Millis, Time};
 
 impl Story {
@@ -12,30 +12,30 @@ impl Story {
         let last = self.chapters.last().map_or(self.began, |chapter| chapter.at);
         let outcome = self.outcome_history.iter().rev().find(|(at, _)| *at <= now);
         let gaps = self.outage_history.iter().rev().find(|(at, _)| *at <= now);
-        let [outage, down] = gaps.map_or([None; 2], |(_, both)| *both);
+        let [outage, cluster_outage] = gaps.map_or([None; 2], |(_, both)| *both);
         let agreed =
-            self.first(|kind| kind == ChapterKind::Agreed).is_some_and(|own| own.at <= now);
+            self.first_chapter(|kind| kind == ChapterKind::MarkedFail).is_some_and(|own| own.at <= now);
         let suspected =
-            self.first(|kind| kind == ChapterKind::Suspected).is_some_and(|own| own.at <= now);
+            self.first_chapter(|kind| kind == ChapterKind::Suspected).is_some_and(|own| own.at <= now);
         let elections = self.elections.iter().filter(|election| election.at <= now);
         Some(Story {
             slots: self.slots.clone(),
-            with: self.with.clone(),
-            beside: self.beside.clone(),
+            also_failed: self.also_failed.clone(),
+            other_slots: self.other_slots.clone(),
             chapters: self.chapters.iter().copied().filter(|chapter| chapter.at <= now).collect(),
-            agreed: if agreed { self.agreed.clone() } else { Vec::new() },
-            strict: self.strict && agreed,
-            timeout: if suspected { self.timeout } else { Millis(0) },
-            elections: elections.map(|election| cut_election(election, now)).collect(),
+            agreeing_masters: if agreed { self.agreeing_masters.clone() } else { Vec::new() },
+            requires_full_coverage: self.requires_full_coverage && agreed,
+            node_timeout: if suspected { self.node_timeout } else { Millis(0) },
+            elections: elections.map(|election| truncate_election(election, now)).collect(),
             outcome: outcome.map_or(StoryOutcome::Open, |(_, outcome)| outcome.clone()),
             outage,
-            down,
+            cluster_outage,
             writes: self.writes.until(now, &self.recovered),
             recovered: self.recovered.iter().filter(|(_, at)| *at <= now).copied().collect(),
             first_late_loss: self.first_late_loss.filter(|at| *at <= now),
             request_timed_out: self.request_timed_out.filter(|at| *at <= now),
-            has_empty_reporter: self.has_empty_reporter && agreed,
-            over: self.over && last <= now,
+            has_slotless_reporter: self.has_slotless_reporter && agreed,
+            is_complete: self.is_complete && last <= now,
             outcome_history: self
                 .outcome_history
                 .iter()
@@ -53,7 +53,7 @@ impl Story {
     }
 
     /// Whether the story ever had a matching outcome, even one that was later withdrawn.
-    pub fn was(&self, is: impl Fn(&StoryOutcome) -> bool) -> bool {
+    pub fn had_outcome(&self, is: impl Fn(&StoryOutcome) -> bool) -> bool {
         self.outcome_history.iter().any(|(_, outcome)| is(outcome))
     }
 
@@ -64,11 +64,11 @@ impl Story {
     }
 }
 
-fn cut_election(election: &ToldElection, now: Time) -> ToldElection {
+fn truncate_election(election: &StoryElection, now: Time) -> StoryElection {
     let mut election = election.clone();
     election.ballots.retain(|ballot| ballot.at <= now);
     for ballot in &mut election.ballots {
-        ballot.counted = ballot.counted.filter(|at| *at <= now);
+        ballot.counted_at = ballot.counted_at.filter(|at| *at <= now);
     }
     election
 }

@@ -3,18 +3,18 @@
 
 use super::election_order::ElectionDelay;
 use super::reader::{EntryRef, Stories};
-use super::{Ballot, ChapterKind, ToldElection};
-use slotlab_common::model::Fact;
+use super::{Ballot, ChapterKind, StoryElection};
+use slotlab_common::model::ServerEvent;
 use slotlab_common::model::fact::Denial;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::NodeId;
 use crate::sim::World;
 
 impl Stories {
-    pub(super) fn vote(&mut self, world: &World, ix: ContainerIx, fact: &Fact, cause: EntryRef) {
-        let who = |id: &NodeId| world.had_id(*id);
+    pub(super) fn vote(&mut self, world: &World, ix: ContainerIx, fact: &ServerEvent, cause: EntryRef) {
+        let who = |id: &NodeId| world.container_of_any_id(*id);
         match fact {
-            Fact::ElectionScheduled { delay, rank, offset } => {
+            ServerEvent::ElectionScheduled { delay, rank, offset } => {
                 let (delay, rank, offset) = (*delay, *rank, *offset);
                 let is_ranked = world
                     .node(ix)
@@ -22,29 +22,29 @@ impl Stories {
                 self.servers.get_mut(ix).election_delay =
                     Some(ElectionDelay { since: cause.at, is_ranked, rank, delay, offset });
             }
-            Fact::RankUpdated { rank, added } => {
+            ServerEvent::RankUpdated { rank, added } => {
                 if let Some(turn) = &mut self.servers.get_mut(ix).election_delay {
                     (turn.rank, turn.delay) = (*rank, turn.delay + added);
                 }
             }
-            Fact::ElectionStarted { epoch, needed } => {
+            ServerEvent::ElectionStarted { epoch, needed } => {
                 self.start_election(ix, epoch.0, *needed, cause)
             }
-            Fact::Voted { candidate, epoch } => {
+            ServerEvent::Voted { candidate, epoch } => {
                 let Some(of) = who(candidate) else { return };
-                self.servers.get_mut(ix).voted = Some((epoch.0, of));
+                self.servers.get_mut(ix).last_vote = Some((epoch.0, of));
                 self.ballot(of, ix, None, cause);
             }
-            Fact::VoteDenied { candidate, why } if *why != Denial::IAmReplica => {
+            ServerEvent::VoteDenied { candidate, why } if *why != Denial::VoterIsReplica => {
                 if let Some(of) = who(candidate) {
                     self.ballot(of, ix, Some(*why), cause);
                 }
             }
-            Fact::VoteReceived { from, .. } => {
+            ServerEvent::VoteReceived { from, .. } => {
                 let from = who(from);
                 let Some(election) = self.election_of(ix) else { return };
-                for ballot in election.ballots.iter_mut().filter(|b| Some(b.by) == from) {
-                    ballot.counted.get_or_insert(cause.at);
+                for ballot in election.ballots.iter_mut().filter(|b| Some(b.voter) == from) {
+                    ballot.counted_at.get_or_insert(cause.at);
                 }
             }
             _ => {}
@@ -53,50 +53,50 @@ impl Stories {
 
     fn start_election(&mut self, candidate: ContainerIx, epoch: u64, needed: u32, cause: EntryRef) {
         let masters = self.last_sample.as_ref().map(|seen| seen.1.owners()).unwrap_or_default();
-        let away = masters.iter().copied().filter(|ix| !self.servers.is_active(*ix)).collect();
-        let turn = self.servers.get(candidate).election_delay;
+        let unavailable = masters.iter().copied().filter(|ix| !self.servers.is_active(*ix)).collect();
+        let election_delay = self.servers.get(candidate).election_delay;
         let Some(began) = self.open_story_of_master(candidate).map(|story| story.began) else {
             return;
         };
-        let rivals = self.servers.rivals(candidate, began);
+        let other_replicas = self.servers.other_replicas(candidate, began);
         let Some(story) = self.open_story_of_master(candidate) else { return };
         let at = cause.at;
-        story.elections.push(ToldElection {
+        story.elections.push(StoryElection {
             candidate,
             epoch,
             at,
             needed,
             masters,
-            away,
+            unavailable,
             ballots: Vec::new(),
-            turn,
-            rivals,
+            election_delay,
+            other_replicas,
         });
-        story.add(ChapterKind::Asks, candidate, cause);
+        story.add(ChapterKind::VoteRequest, candidate, cause);
     }
 
     fn ballot(
         &mut self,
         candidate: ContainerIx,
-        by: ContainerIx,
+        voter: ContainerIx,
         denial: Option<Denial>,
         cause: EntryRef,
     ) {
-        let voted = self.servers.get(by).voted;
-        let instead = match denial {
+        let voted = self.servers.get(voter).last_vote;
+        let voted_for = match denial {
             Some(Denial::AlreadyVoted { epoch }) => voted.filter(|(own, _)| *own == epoch.0),
             _ => None,
         };
-        let instead = instead.map(|(_, other)| other);
+        let voted_for = voted_for.map(|(_, other)| other);
         let Some(election) = self.election_of(candidate) else { return };
-        election.ballots.push(Ballot { by, at: cause.at, denial, instead, counted: None });
+        election.ballots.push(Ballot { voter, at: cause.at, denial, voted_for, counted_at: None });
         if let Some(story) = self.open_story_of_master(candidate) {
-            story.add(denial.map_or(ChapterKind::Vote, ChapterKind::Refusal), by, cause);
+            story.add(denial.map_or(ChapterKind::Vote, ChapterKind::VoteDenied), voter, cause);
         }
     }
 
     /// The last election of a candidate.
-    fn election_of(&mut self, candidate: ContainerIx) -> Option<&mut ToldElection> {
+    fn election_of(&mut self, candidate: ContainerIx) -> Option<&mut StoryElection> {
         let elections = &mut self.open_story_of_master(candidate)?.elections;
         elections.iter_mut().rev().find(|election| election.candidate == candidate)
     }

@@ -7,7 +7,7 @@ use slotlab_common::primitives::order::Arrange;
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Writes {
     /// Since when a client is known to be writing. Without one, a count of zero rejected writes means nothing.
-    pub watched: Option<Time>,
+    pub observed_since: Option<Time>,
     /// The time of each rejected write.
     pub refused: Vec<Time>,
     /// The time of each write whose client gave up waiting for a reply. It may or may not have been applied.
@@ -25,7 +25,7 @@ impl Writes {
         lost.extend(recovered.iter().filter(|it| (it.0..it.1).contains(&now)).map(|it| it.0));
         lost.arrange(Ord::cmp);
         Writes {
-            watched: self.watched.filter(|at| *at <= now),
+            observed_since: self.observed_since.filter(|at| *at <= now),
             refused: before(&self.refused),
             unanswered: before(&self.unanswered),
             lost,

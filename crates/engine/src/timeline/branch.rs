@@ -7,81 +7,81 @@
 use slotlab_common::primitives::Time;
 use crate::sim::client::application::keys::is_adding_keys;
 use crate::sim::history::History;
-use crate::sim::service::Samples;
+use crate::sim::service::AvailabilitySamples;
 use crate::sim::{Action, Entry, World};
 use crate::timeline::BranchId;
-use crate::timeline::new_entries::{Answered, NewEntries};
+use crate::timeline::new_entries::{RecordedReply, NewEntries};
 use std::sync::Arc;
 
 /// A world, and how many of its branch's actions have been applied to it.
 #[derive(Clone, Debug)]
 pub(super) struct BranchPoint {
     pub(super) world: World,
-    pub(super) played: usize,
+    pub(super) applied: usize,
 }
 
 #[derive(Clone, Debug)]
 pub(super) struct BranchState {
-    pub(super) parted: Option<(BranchId, Time)>,
+    pub(super) forked_from: Option<(BranchId, Time)>,
     pub(super) actions: Vec<(Time, Action)>,
     /// In order of time; the first is the origin. Branches share those of their common past.
     pub(super) snapshots: Vec<Arc<BranchPoint>>,
     /// The log entries up to the horizon.
     pub(super) log: Vec<Entry>,
     /// The most recent replies to external clients, up to the horizon.
-    pub(super) answers: Vec<Answered>,
+    pub(super) external_replies: Vec<RecordedReply>,
     /// Each change in slot availability up to the horizon.
-    pub(super) services: Samples,
+    pub(super) availability: AvailabilitySamples,
     pub(super) horizon: Time,
     /// The operations up to the horizon, while the cursor is elsewhere.
     pub(super) history: History,
     /// How many events lie between two snapshots.
-    pub(super) spacing: u64,
+    pub(super) snapshot_spacing: u64,
 }
 
 /// The initial spacing of snapshots in events, which is a few milliseconds of replay for a small world.
 const FIRST_SPACING: u64 = 2500;
-/// What all snapshots of a branch may take together, in units of [`World::weight`]: 25 snapshots of 100 nodes, at about
+/// What all snapshots of a branch may take together, in units of [`World::snapshot_cost`]: 25 snapshots of 100 nodes, at about
 /// 2 MB each.
-const BUDGET: u64 = 300_000;
+const SNAPSHOT_BUDGET: u64 = 300_000;
 /// The lower bound on the snapshot limit of a branch.
 const MIN_SNAPSHOTS: u64 = 3;
 /// The upper bound on the snapshot limit of a branch.
 const MAX_SNAPSHOTS: u64 = 128;
 /// The number of recent replies to external clients that are kept.
-const MAX_ANSWERS: usize = 2_000;
+const MAX_EXTERNAL_REPLIES: usize = 2_000;
 
 impl BranchState {
     pub(super) fn new(origin: &BranchPoint) -> BranchState {
-        let mut services = Samples::default();
-        services.look(&origin.world);
+        let mut availability = AvailabilitySamples::default();
+        availability.sample(&origin.world);
         BranchState {
-            parted: None,
+            forked_from: None,
             actions: Vec::new(),
             snapshots: vec![Arc::new(origin.clone())],
             log: Vec::new(),
-            answers: Vec::new(),
-            services,
+            external_replies: Vec::new(),
+            availability,
             horizon: origin.world.now(),
             history: History::default(),
-            spacing: FIRST_SPACING,
+            snapshot_spacing: FIRST_SPACING,
         }
     }
 
     /// A branch that shares this one's past up to `now`.
     pub(super) fn fork(&self, from: BranchId, now: Time, played: usize) -> BranchState {
         let past =
-            |moment: &&Arc<BranchPoint>| moment.played <= played && moment.world.now() <= now;
+            |moment: &&Arc<BranchPoint>| moment.applied <= played && moment.world.now() <= now;
         BranchState {
-            parted: Some((from, now)),
+            forked_from: Some((from, now)),
             actions: self.actions[..played].to_vec(),
             snapshots: self.snapshots.iter().filter(past).cloned().collect(),
             log: self.log_until(now).to_vec(),
-            answers: self.answers_until(now).to_vec(),
-            services: self.services.until(now),
+            external_replies: self.replies_until(now).to_vec(),
+            availability: self.availability.until(now),
             horizon: now,
             history: History::default(),
-            spacing: self.spacing,
+            snapshot_spacing: self.snapshot_spacing,
         }
     }
 
@@ -94,10 +94,10 @@ impl BranchState {
         } else {
             BranchState { actions: self.actions[..played].to_vec(), ..BranchState::new(origin) }
         };
-        branch.parted = Some((from, at));
+        branch.forked_from = Some((from, at));
         // Replay resumes from the last snapshot, so availability is sampled again from there.
         let last = branch.snapshots.last().map_or(at, |moment| moment.world.now());
-        branch.services = branch.services.until(last);
+        branch.availability = branch.availability.until(last);
         branch
     }
 
@@ -109,18 +109,18 @@ impl BranchState {
         &self.log[..self.log.partition_point(|entry| entry.at <= now)]
     }
 
-    pub(super) fn answers_until(&self, now: Time) -> &[Answered] {
-        &self.answers[..self.answers.partition_point(|answer| answer.at <= now)]
+    pub(super) fn replies_until(&self, now: Time) -> &[RecordedReply] {
+        &self.external_replies[..self.external_replies.partition_point(|answer| answer.at <= now)]
     }
 
     /// Appends the entries and replies that are new. A replay produces known ones again, which are skipped.
-    pub(super) fn remember(&mut self, fresh: NewEntries) {
+    pub(super) fn append_new(&mut self, fresh: NewEntries) {
         let last = self.log.last().map(|entry| entry.id);
         self.log.extend(fresh.entries.into_iter().filter(|entry| last < Some(entry.id)));
-        let last = self.answers.last().map(|answer| answer.nth);
-        self.answers.extend(fresh.answers.into_iter().filter(|answer| last < Some(answer.nth)));
-        if 2 * MAX_ANSWERS < self.answers.len() {
-            self.answers.drain(..self.answers.len() - MAX_ANSWERS);
+        let last = self.external_replies.last().map(|answer| answer.seq);
+        self.external_replies.extend(fresh.external_replies.into_iter().filter(|answer| last < Some(answer.seq)));
+        if 2 * MAX_EXTERNAL_REPLIES < self.external_replies.len() {
+            self.external_replies.drain(..self.external_replies.len() - MAX_EXTERNAL_REPLIES);
         }
     }
 
@@ -132,16 +132,16 @@ impl BranchState {
         if to < now || now < nearest.world.now() {
             *moment = BranchPoint::clone(nearest);
         }
-        while let Some((at, action)) = self.actions.get(moment.played).filter(|(at, _)| *at <= to) {
+        while let Some((at, action)) = self.actions.get(moment.applied).filter(|(at, _)| *at <= to) {
             let (at, action) = (*at, action.clone());
             self.run(moment, at);
             let mut fresh = NewEntries::default();
             let again = moment.world.apply(&action, &mut fresh);
             assert!(again.is_ok(), "an action that was possible once is possible in every replay");
             moment.world.run_until(at, &mut fresh);
-            self.services.look(&moment.world);
-            moment.played += 1;
-            self.remember(fresh);
+            self.availability.sample(&moment.world);
+            moment.applied += 1;
+            self.append_new(fresh);
         }
         self.run(moment, to);
     }
@@ -166,33 +166,33 @@ impl BranchState {
             let amid = |world: &World| world.next_event_time().is_some_and(|at| at <= world.now());
             while moment.world.events_handled() < next || amid(&moment.world) {
                 if *events == 0 {
-                    self.remember(fresh);
+                    self.append_new(fresh);
                     return false;
                 }
                 *events -= 1;
                 if !moment.world.step_event(to, &mut fresh) {
                     moment.world.run_until(to, &mut fresh);
                     self.horizon = self.horizon.max(to);
-                    self.remember(fresh);
+                    self.append_new(fresh);
                     return true;
                 }
                 // Sample only after the last event of an instant, since a thousand servers may start in one.
                 if !amid(&moment.world) {
-                    self.services.look(&moment.world);
+                    self.availability.sample(&moment.world);
                 }
             }
             // Each batch of keys changes most pages of a dataset, so each snapshot would be a full copy.
             if !is_adding_keys(&moment.world) {
-                self.keep(moment);
+                self.take_snapshot(moment);
             }
         }
     }
 
     /// Takes a snapshot, unless one exists at this time or later.
-    pub(super) fn keep(&mut self, moment: &BranchPoint) {
+    pub(super) fn take_snapshot(&mut self, moment: &BranchPoint) {
         if self.snapshots.last().is_some_and(|s| s.world.now() < moment.world.now()) {
             self.snapshots.push(Arc::new(moment.clone()));
-            self.thin_out(&moment.world);
+            self.prune_snapshots(&moment.world);
         }
     }
 
@@ -209,11 +209,11 @@ impl BranchState {
     /// The snapshot spacing for `world`. It grows with the world's size, because after a snapshot everything that
     /// changes is copied.
     fn spacing_in(&self, world: &World) -> u64 {
-        self.spacing.max(world.weight() / 8)
+        self.snapshot_spacing.max(world.snapshot_cost() / 8)
     }
 
-    fn thin_out(&mut self, world: &World) {
-        let most = (BUDGET / world.weight().max(1)).clamp(MIN_SNAPSHOTS, MAX_SNAPSHOTS);
+    fn prune_snapshots(&mut self, world: &World) {
+        let most = (SNAPSHOT_BUDGET / world.snapshot_cost().max(1)).clamp(MIN_SNAPSHOTS, MAX_SNAPSHOTS);
         if (self.snapshots.len() as u64) < most {
             return;
         }
@@ -222,6 +222,6 @@ impl BranchState {
             nth += 1;
             nth % 2 == 1
         });
-        self.spacing = 2 * self.spacing_in(world);
+        self.snapshot_spacing = 2 * self.spacing_in(world);
     }
 }

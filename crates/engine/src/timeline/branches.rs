@@ -7,7 +7,7 @@
 //! Invariant: a branch keeps its number. The caller decides when branches are replayed.
 
 use slotlab_common::primitives::Time;
-use crate::sim::service::Samples;
+use crate::sim::service::AvailabilitySamples;
 use crate::sim::{Action, Entry, EntryId};
 use crate::timeline::branch::{BranchPoint, BranchState};
 use crate::timeline::link::{pack_version, unpack_version};
@@ -20,7 +20,7 @@ pub struct Branches {
     /// The number of the recorded branch.
     current: usize,
     /// For each branch, the branch that it forked from, and when.
-    parted: Vec<Option<(usize, u64)>>,
+    #[serde(rename = "parted")] forked_from: Vec<Option<(usize, u64)>>,
     /// The other branches, each listed after its base branch.
     others: Vec<Branch>,
 }
@@ -29,9 +29,9 @@ pub struct Branches {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Branch {
     /// The branch's number.
-    lane: usize,
+    #[serde(rename = "lane")] number: usize,
     /// The number of the base branch.
-    like: usize,
+    #[serde(rename = "like")] base: usize,
     /// The time up to which it equals the base branch.
     until: u64,
     /// The number of leading actions that it shares with the base branch.
@@ -46,7 +46,7 @@ pub struct Branch {
 #[derive(Clone, Debug)]
 pub struct BranchReplay {
     id: BranchId,
-    lane: BranchState,
+    branch: BranchState,
     cursor: (BranchId, BranchPoint),
 }
 
@@ -62,7 +62,7 @@ impl Branches {
     pub fn read(text: &str) -> Option<Branches> {
         let (_, json) = unpack_version(text, Branches::VERSION).ok()?;
         let read: Branches = serde_json::from_slice(&json).ok()?;
-        read.is_whole().then_some(read)
+        read.is_valid().then_some(read)
     }
     /// The number of actions that it stores in addition to those of the recording.
     pub fn actions(&self) -> usize {
@@ -73,12 +73,12 @@ impl Branches {
         &self.others
     }
     /// Whether each branch occurs once, is listed after its base branch, and forked from an older one.
-    fn is_whole(&self) -> bool {
-        let mut told = vec![false; self.parted.len()];
+    fn is_valid(&self) -> bool {
+        let mut told = vec![false; self.forked_from.len()];
         let first = told.get_mut(self.current).map(|told| *told = true);
         let others = self.others.iter().all(|branch| {
-            told.get(branch.like) == Some(&true)
-                && told.get_mut(branch.lane).is_some_and(|told| !std::mem::replace(told, true))
+            told.get(branch.base) == Some(&true)
+                && told.get_mut(branch.number).is_some_and(|told| !std::mem::replace(told, true))
         });
         let older = |(branch_id, from): (usize, &Option<(usize, u64)>)| match from {
             Some((from, _)) => *from < branch_id,
@@ -87,7 +87,7 @@ impl Branches {
         first.is_some()
             && others
             && told.iter().all(|told| *told)
-            && self.parted.iter().enumerate().all(older)
+            && self.forked_from.iter().enumerate().all(older)
     }
 }
 
@@ -105,11 +105,11 @@ impl BranchReplay {
 impl Branch {
     /// The branch's ID.
     pub fn branch_id(&self) -> BranchId {
-        BranchId(self.lane)
+        BranchId(self.number)
     }
     /// The base branch, which must be replayed first.
-    pub fn like(&self) -> BranchId {
-        BranchId(self.like)
+    pub fn base(&self) -> BranchId {
+        BranchId(self.base)
     }
 }
 
@@ -118,21 +118,21 @@ impl Timeline {
     pub fn branches(&self) -> Option<Branches> {
         let since = |at: Time| at.micros_since(self.origin());
         let parted =
-            self.branches.iter().map(|branch| branch.parted.map(|(from, at)| (from.0, since(at))));
+            self.branches.iter().map(|branch| branch.forked_from.map(|(from, at)| (from.0, since(at))));
         // Walk from the current branch up to the first, storing each ancestor relative to its child.
         let mut others = Vec::new();
         let mut known = vec![self.current];
         let mut branch = self.current;
-        while let Some((from, at)) = self.branches[branch.0].parted {
+        while let Some((from, at)) = self.branches[branch.0].forked_from {
             others.push(self.branch(from, branch, at));
             known.push(from);
             branch = from;
         }
         for (id, branch) in self.branches.iter().enumerate() {
-            let parted = branch.parted.filter(|_| !known.contains(&BranchId(id)));
+            let parted = branch.forked_from.filter(|_| !known.contains(&BranchId(id)));
             others.extend(parted.map(|(from, at)| self.branch(BranchId(id), from, at)));
         }
-        let branches = Branches { current: self.current.0, parted: parted.collect(), others };
+        let branches = Branches { current: self.current.0, forked_from: parted.collect(), others };
         (!branches.others.is_empty()).then_some(branches)
     }
     fn branch(&self, id: BranchId, like: BranchId, until: Time) -> Branch {
@@ -142,8 +142,8 @@ impl Timeline {
         let since = |at: Time| at.micros_since(self.origin());
         let own = branch.actions[shared..].iter().map(|(at, action)| (since(*at), action.clone()));
         Branch {
-            lane: id.0,
-            like: like.0,
+            number: id.0,
+            base: like.0,
             until: since(until),
             shared,
             actions: own.collect(),
@@ -153,54 +153,54 @@ impl Timeline {
 
     /// Adds stored branches beside the current one. Each gets its actions and its horizon, but has no log until it is
     /// replayed.
-    pub fn lay_out(&mut self, branches: &Branches) {
+    pub fn add_stored_branches(&mut self, branches: &Branches) {
         let start = self.origin();
-        let origin = self.state().origin().clone();
-        let mut states = vec![BranchState::new(&origin); branches.parted.len()];
+        let origin = self.branch_state().origin().clone();
+        let mut states = vec![BranchState::new(&origin); branches.forked_from.len()];
         states[branches.current] = self.branches.swap_remove(self.current.0);
         for branch in &branches.others {
-            let like = &states[branch.like].actions;
+            let like = &states[branch.base].actions;
             let shared = like[..branch.shared.min(like.len())].iter().cloned();
-            states[branch.lane].actions = shared.chain(self.timed(branch)).collect();
-            states[branch.lane].horizon = start.plus_micros(branch.end);
-            states[branch.lane].services = Samples::default();
+            states[branch.number].actions = shared.chain(self.timed_actions(branch)).collect();
+            states[branch.number].horizon = start.plus_micros(branch.end);
+            states[branch.number].availability = AvailabilitySamples::default();
         }
-        for (state, parted) in states.iter_mut().zip(&branches.parted) {
-            state.parted = parted.map(|(from, at)| (BranchId(from), start.plus_micros(at)));
+        for (state, parted) in states.iter_mut().zip(&branches.forked_from) {
+            state.forked_from = parted.map(|(from, at)| (BranchId(from), start.plus_micros(at)));
         }
         (self.branches, self.current) = (states, BranchId(branches.current));
     }
     /// A stored branch's actions after the shared ones, and its horizon.
-    pub fn rest(&self, branch: &Branch) -> (Vec<(Time, Action)>, Time) {
-        (self.timed(branch).collect(), self.origin().plus_micros(branch.end))
+    pub fn remaining_actions(&self, branch: &Branch) -> (Vec<(Time, Action)>, Time) {
+        (self.timed_actions(branch).collect(), self.origin().plus_micros(branch.end))
     }
-    fn timed<'a>(&self, branch: &'a Branch) -> impl Iterator<Item = (Time, Action)> + use<'a> {
+    fn timed_actions<'a>(&self, branch: &'a Branch) -> impl Iterator<Item = (Time, Action)> + use<'a> {
         let start = self.origin();
         branch.actions.iter().map(move |(at, action)| (start.plus_micros(*at), action.clone()))
     }
 
     /// Starts replaying a branch whose base has been replayed. Also returns the ID of the first log entry that may
     /// differ from the base.
-    pub fn part_again(&self, branch: &Branch) -> (BranchReplay, EntryId) {
+    pub fn start_branch_replay(&self, branch: &Branch) -> (BranchReplay, EntryId) {
         let (id, until) = (branch.branch_id(), self.origin().plus_micros(branch.until));
-        let like = &self.branches[branch.like];
-        let mut state = like.fork_before(branch.like(), until, branch.shared);
-        state.parted = self.branches[id.0].parted;
+        let like = &self.branches[branch.base];
+        let mut state = like.fork_before(branch.base(), until, branch.shared);
+        state.forked_from = self.branches[id.0].forked_from;
         let same = like.log.partition_point(|entry: &Entry| entry.at < until);
         let first = like.log[..same].last().map_or(0, |entry| entry.id.0) + 1;
         let mut moment = state.origin().clone();
         state.replay_to(&mut moment, until);
-        (BranchReplay { id, lane: state, cursor: (id, moment) }, EntryId(first))
+        (BranchReplay { id, branch: state, cursor: (id, moment) }, EntryId(first))
     }
     /// Swaps the cursor onto the branch being replayed. A second call swaps it back.
-    pub fn exchange(&mut self, replay: &mut BranchReplay) {
+    pub fn swap_cursor(&mut self, replay: &mut BranchReplay) {
         self.save_history();
-        std::mem::swap(&mut self.branches[replay.id.0], &mut replay.lane);
+        std::mem::swap(&mut self.branches[replay.id.0], &mut replay.branch);
         std::mem::swap(&mut self.current, &mut replay.cursor.0);
-        std::mem::swap(&mut self.present, &mut replay.cursor.1);
+        std::mem::swap(&mut self.cursor, &mut replay.cursor.1);
     }
     /// Stores a fully replayed branch in the timeline.
-    pub fn take_in(&mut self, replay: BranchReplay) {
-        self.branches[replay.id.0] = replay.lane;
+    pub fn finish_branch_replay(&mut self, replay: BranchReplay) {
+        self.branches[replay.id.0] = replay.branch;
     }
 }

@@ -8,7 +8,7 @@ use crate::timeline::Timeline;
 impl Timeline {
     /// A recording of the current branch up to the cursor, for sharing.
     pub fn recording(&self) -> Recording {
-        self.build_recording(self.actions_played(), self.now())
+        self.build_recording(self.applied_actions(), self.now())
     }
     /// A recording of the current branch up to its horizon.
     pub fn whole_recording(&self) -> Recording {
@@ -20,7 +20,7 @@ impl Timeline {
             actions: actions.iter().map(|(at, action)| (since(*at), action.clone())).collect(),
             at: since(at),
             // Use the initial spec: servers added later are recreated by their actions.
-            ..Recording::new(self.state().origin().world.spec().clone(), self.world().seed())
+            ..Recording::new(self.branch_state().origin().world.spec().clone(), self.world().seed())
         }
     }
 }

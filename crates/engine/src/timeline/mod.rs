@@ -16,13 +16,13 @@ mod past;
 
 pub use slotlab_common::model::history::BranchId;
 pub use slotlab_common::model::recording_error::RecordingError;
-pub use slotlab_client_tools::recording::{Recording, Setting, check, link, setting};
+pub use slotlab_client_tools::recording::{Recording, RecordingContext, check, link, setting};
 pub use branches::Branches;
-pub use new_entries::Answered;
+pub use new_entries::RecordedReply;
 
 use slotlab_common::primitives::{Millis, Time};
 use crate::sim::history::History;
-use crate::sim::{Action, Done, Entry, Refusal, Service, World};
+use crate::sim::{Action, ActionResult, Entry, Refusal, SlotAvailability, World};
 use branch::{BranchPoint, BranchState};
 use new_entries::NewEntries;
 use serde::{Deserialize, Serialize};
@@ -33,7 +33,7 @@ pub struct BranchView {
     /// The branch's ID.
     pub id: BranchId,
     /// The branch that it forked from, and when. `None` for the first branch.
-    pub parted: Option<(BranchId, Time)>,
+    pub forked_from: Option<(BranchId, Time)>,
     /// The time up to which the branch has been simulated.
     pub horizon: Time,
     /// How many actions it has.
@@ -44,11 +44,11 @@ pub struct BranchView {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct HistoryMark {
     /// The branch.
-    pub lane: BranchId,
+    #[serde(rename = "lane")] pub branch: BranchId,
     /// The simulated time.
     pub at: Time,
     /// The number of the branch's actions that precede the position.
-    pub played: usize,
+    #[serde(rename = "played")] pub applied: usize,
 }
 
 /// A simulation with its past and its branches, and a cursor that can move through them.
@@ -56,7 +56,7 @@ pub struct HistoryMark {
 pub struct Timeline {
     branches: Vec<BranchState>,
     current: BranchId,
-    present: BranchPoint,
+    cursor: BranchPoint,
 }
 
 /// How far to look for the next event before giving up.
@@ -65,46 +65,46 @@ const LOOK_AHEAD: Millis = Millis(60_000);
 impl Timeline {
     /// Creates a timeline that starts with the world `origin`.
     pub fn new(origin: World) -> Timeline {
-        let present = BranchPoint { world: origin, played: 0 };
-        Timeline { branches: vec![BranchState::new(&present)], current: BranchId(0), present }
+        let cursor = BranchPoint { world: origin, applied: 0 };
+        Timeline { branches: vec![BranchState::new(&cursor)], current: BranchId(0), cursor }
     }
 
     /// The world at the cursor.
     pub fn world(&self) -> &World {
-        &self.present.world
+        &self.cursor.world
     }
     /// The time at the cursor.
     pub fn now(&self) -> Time {
-        self.present.world.now()
+        self.cursor.world.now()
     }
     /// The start time of the simulation.
     pub fn origin(&self) -> Time {
-        self.present.world.spec().start
+        self.cursor.world.spec().start
     }
     /// The time up to which the current branch has been simulated.
     pub fn horizon(&self) -> Time {
-        self.state().horizon
+        self.branch_state().horizon
     }
     /// The log entries up to the cursor.
     pub fn log(&self) -> &[Entry] {
-        self.state().log_until(self.now())
+        self.branch_state().log_until(self.now())
     }
     /// The log entries up to the horizon, including those after the cursor.
     pub fn whole_log(&self) -> &[Entry] {
-        &self.state().log
+        &self.branch_state().log
     }
     /// Each change in slot availability up to the cursor, with its time.
-    pub fn services(&self) -> &[(Time, Service)] {
-        let services = &self.state().services.list;
+    pub fn availability(&self) -> &[(Time, SlotAvailability)] {
+        let services = &self.branch_state().availability.list;
         &services[..services.partition_point(|(at, _)| *at <= self.now())]
     }
     /// Each change in slot availability in a branch, up to its horizon. Empty if there is no such branch.
-    pub fn services_of(&self, branch: BranchId) -> &[(Time, Service)] {
-        self.branches.get(branch.0).map_or(&[], |branch| &branch.services.list)
+    pub fn availability_of(&self, branch: BranchId) -> &[(Time, SlotAvailability)] {
+        self.branches.get(branch.0).map_or(&[], |branch| &branch.availability.list)
     }
     /// The most recent replies to external clients, up to the cursor.
-    pub fn answers(&self) -> &[Answered] {
-        self.state().answers_until(self.now())
+    pub fn external_replies(&self) -> &[RecordedReply] {
+        self.branch_state().replies_until(self.now())
     }
     /// The log entries of a branch, up to its horizon. Empty if there is no such branch.
     pub fn log_of(&self, branch: BranchId) -> &[Entry] {
@@ -118,12 +118,12 @@ impl Timeline {
         }
     }
     /// The time at which two branches diverge. `None` if they are the same branch.
-    pub fn parting(&self, a: BranchId, b: BranchId) -> Option<Time> {
+    pub fn fork_time(&self, a: BranchId, b: BranchId) -> Option<Time> {
         let (mut a, mut b, mut parting) = (a, b, None::<Time>);
         while a != b {
             // A branch has a higher ID than the one that it forked from.
             let younger = if a < b { &mut b } else { &mut a };
-            let (from, at) = self.branches.get(younger.0)?.parted?;
+            let (from, at) = self.branches.get(younger.0)?.forked_from?;
             *younger = from;
             parting = Some(parting.map_or(at, |known| known.min(at)));
         }
@@ -131,11 +131,11 @@ impl Timeline {
     }
     /// All actions of the current branch, including those after the cursor.
     pub fn actions(&self) -> &[(Time, Action)] {
-        &self.state().actions
+        &self.branch_state().actions
     }
     /// The actions before the cursor. Together with the spec and the seed, they determine the current state.
-    pub fn actions_played(&self) -> &[(Time, Action)] {
-        &self.state().actions[..self.present.played]
+    pub fn applied_actions(&self) -> &[(Time, Action)] {
+        &self.branch_state().actions[..self.cursor.applied]
     }
     /// The branch of the cursor.
     pub fn current_branch(&self) -> BranchId {
@@ -145,48 +145,48 @@ impl Timeline {
     pub fn branch_views(&self) -> impl Iterator<Item = BranchView> {
         self.branches.iter().enumerate().map(|(ix, branch)| BranchView {
             id: BranchId(ix),
-            parted: branch.parted,
+            forked_from: branch.forked_from,
             horizon: branch.horizon,
             actions: branch.actions.len(),
         })
     }
     /// How many snapshots are kept, and how many events a replay between two handles at most.
     pub fn snapshots(&self) -> (usize, u64) {
-        (self.branches.iter().map(|branch| branch.snapshots.len()).sum(), self.state().spacing)
+        (self.branches.iter().map(|branch| branch.snapshots.len()).sum(), self.branch_state().snapshot_spacing)
     }
 
     /// Applies `action` at the cursor. If the cursor is not at the end of its branch, a new branch is created.
-    pub fn act(&mut self, action: Action) -> Result<Done, Refusal> {
+    pub fn act(&mut self, action: Action) -> Result<ActionResult, Refusal> {
         let (now, action) = (self.now(), action.as_replayed());
         let mut fresh = NewEntries::default();
-        let world = &mut self.present.world;
+        let world = &mut self.cursor.world;
         // A refused action changes nothing, so no branch is created for it.
         let done = world.apply(&action, &mut fresh)?;
         world.run_until(now, &mut fresh);
         if !self.is_at_horizon() {
-            let branch = self.state().fork(self.current, now, self.present.played);
+            let branch = self.branch_state().fork(self.current, now, self.cursor.applied);
             self.branches.push(branch);
             self.current = BranchId(self.branches.len() - 1);
         }
-        self.present.played += 1;
+        self.cursor.applied += 1;
         let branch = &mut self.branches[self.current.0];
-        branch.services.look(&self.present.world);
+        branch.availability.sample(&self.cursor.world);
         branch.actions.push((now, action));
-        branch.remember(fresh);
+        branch.append_new(fresh);
         Ok(done)
     }
 
     /// The cursor's current position.
     pub fn mark(&self) -> HistoryMark {
-        HistoryMark { lane: self.current, at: self.now(), played: self.present.played }
+        HistoryMark { branch: self.current, at: self.now(), applied: self.cursor.applied }
     }
     /// Undoes everything from `mark` on: creates a branch that ends at the mark, and moves the cursor there. The undone
     /// actions stay in their own branch.
-    pub fn go_without(&mut self, mark: HistoryMark) {
+    pub fn undo_from(&mut self, mark: HistoryMark) {
         self.save_history();
-        let Some(branch) = self.branches.get(mark.lane.0) else { return };
-        let branch = branch.fork_before(mark.lane, mark.at, mark.played);
-        self.present = branch.origin().clone();
+        let Some(branch) = self.branches.get(mark.branch.0) else { return };
+        let branch = branch.fork_before(mark.branch, mark.at, mark.applied);
+        self.cursor = branch.origin().clone();
         self.branches.push(branch);
         self.current = BranchId(self.branches.len() - 1);
         self.seek(mark.at);
@@ -199,24 +199,24 @@ impl Timeline {
             self.save_history();
         }
         let branch = &mut self.branches[self.current.0];
-        branch.replay_to(&mut self.present, to);
+        branch.replay_to(&mut self.cursor, to);
     }
 
     /// Seeks to `at` and keeps a snapshot just before it, so that returning there or undoing an action there replays
     /// nothing earlier. Automatic snapshots go by event count, and creating a cluster is slow despite having few
     /// events.
-    pub fn anchor(&mut self, at: Time) {
+    pub fn seek_and_snapshot(&mut self, at: Time) {
         self.seek(Time(at.0.saturating_sub(1)));
-        self.branches[self.current.0].keep(&self.present);
+        self.branches[self.current.0].take_snapshot(&self.cursor);
         self.seek(at);
     }
 
     /// Advances the cursor towards `to`, which is beyond the horizon, handling at most `events` events and deducting
     /// them. Returns true on arrival. Until then, events due at the cursor may be pending, and no action may be
     /// applied.
-    pub fn approach(&mut self, to: Time, events: &mut u64) -> bool {
+    pub fn advance_towards(&mut self, to: Time, events: &mut u64) -> bool {
         let branch = &mut self.branches[self.current.0];
-        branch.run_within(&mut self.present, to, events)
+        branch.run_within(&mut self.cursor, to, events)
     }
 
     /// Moves the cursor to the next entry for which `matters` is true. Returns false if there is none within a
@@ -228,9 +228,9 @@ impl Timeline {
             self.seek(at);
             return true;
         }
-        self.seek(start.max(self.state().horizon));
+        self.seek(start.max(self.branch_state().horizon));
         let limit = self.now() + LOOK_AHEAD;
-        while let Some(at) = self.present.world.next_event_time().filter(|&at| at <= limit) {
+        while let Some(at) = self.cursor.world.next_event_time().filter(|&at| at <= limit) {
             let seen = self.whole_log().len();
             self.seek(at);
             if self.whole_log()[seen..].iter().any(&matters) {
@@ -255,24 +255,24 @@ impl Timeline {
         self.save_history();
         let Some(branch) = self.branches.get(to.0) else { return false };
         let at = self.now().min(branch.horizon);
-        self.present = branch.origin().clone();
+        self.cursor = branch.origin().clone();
         self.current = to;
         self.seek(at);
         true
     }
 
     fn is_at_horizon(&self) -> bool {
-        self.state().horizon <= self.now() && self.present.played == self.state().actions.len()
+        self.branch_state().horizon <= self.now() && self.cursor.applied == self.branch_state().actions.len()
     }
 
     /// Saves the branch's complete history of operations before the cursor moves back or to another branch.
     fn save_history(&mut self) {
         if self.is_at_horizon() {
-            self.branches[self.current.0].history = self.present.world.history().clone();
+            self.branches[self.current.0].history = self.cursor.world.history().clone();
         }
     }
 
-    fn state(&self) -> &BranchState {
+    fn branch_state(&self) -> &BranchState {
         &self.branches[self.current.0]
     }
 }

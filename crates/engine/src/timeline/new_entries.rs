@@ -2,13 +2,13 @@
 
 use slotlab_common::primitives::resp::Protocol;
 use slotlab_common::primitives::{Reply, Time};
-use crate::sim::{ClientId, Entry, EntryId, Log, OutsideReply};
+use crate::sim::{ClientId, Entry, EntryId, Log, ExternalReply};
 
 /// A recorded reply to an external client.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Answered {
+pub struct RecordedReply {
     /// The reply's sequence number, from 1.
-    pub nth: u64,
+    pub seq: u64,
     /// When the reply arrived.
     pub at: Time,
     /// The last entry of the log before it.
@@ -26,15 +26,15 @@ pub struct Answered {
 #[derive(Debug, Default)]
 pub(super) struct NewEntries {
     pub(super) entries: Vec<Entry>,
-    pub(super) answers: Vec<Answered>,
+    pub(super) external_replies: Vec<RecordedReply>,
 }
 
 impl Log for NewEntries {
     fn entry(&mut self, entry: Entry) {
         self.entries.push(entry);
     }
-    fn answer(&mut self, answer: OutsideReply<'_>) {
-        let OutsideReply { nth, at, after, to, reply, protocol } = answer;
-        self.answers.push(Answered { nth, at, after, to, reply: reply.clone(), protocol });
+    fn answer(&mut self, answer: ExternalReply<'_>) {
+        let ExternalReply { seq, at, after, to, reply, protocol } = answer;
+        self.external_replies.push(RecordedReply { seq, at, after, to, reply: reply.clone(), protocol });
     }
 }

@@ -14,11 +14,11 @@ impl Timeline {
         to: Time,
         holds: &dyn Fn(&World) -> bool,
     ) -> Option<World> {
-        let (branch, to) = (self.state(), to.min(self.now()));
+        let (branch, to) = (self.branch_state(), to.min(self.now()));
         let is_before = |world: &World| world.now() < from || world.now() <= to && !holds(world);
         let start = branch.snapshots.iter().take_while(|point| is_before(&point.world)).last();
-        let BranchPoint { mut world, played } = start.map_or(branch.origin(), |it| &**it).clone();
-        let mut actions = self.actions_played().iter().skip(played).peekable();
+        let BranchPoint { mut world, applied } = start.map_or(branch.origin(), |it| &**it).clone();
+        let mut actions = self.applied_actions().iter().skip(applied).peekable();
         let mut next = from.max(world.now());
         while next <= to {
             while let Some((at, action)) = actions.next_if(|(at, _)| *at <= next) {

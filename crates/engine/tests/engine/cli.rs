@@ -69,11 +69,11 @@ fn screen(line: &str, events: Vec<Event>) -> String {
 }
 
 fn show(screen: &mut String, step: &CliStep) -> Option<Request> {
-    for output in &step.printed {
+    for output in &step.output {
         *screen += &String::from_utf8_lossy(&output.bytes);
     }
-    match &step.then {
-        StepOutcome::Ask(request) => {
+    match &step.outcome {
+        StepOutcome::Request(request) => {
             *screen += &match request {
                 Request::Connect { host, port, .. } => format!("[connect {host}:{port}]\n"),
                 Request::Call { argv, .. } => format!("[{}]\n", words(argv)),

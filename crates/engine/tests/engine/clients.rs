@@ -52,7 +52,7 @@ impl Lab {
     /// Applies a directive, waits, and returns the time of the directive.
     fn act(&mut self, directive: &str, ms: u64) -> Time {
         let (request, at) = (live(&self.world, directive), self.world.now());
-        let Ok(ScriptRequest::Act(actions)) = request else { panic!("{directive}: {request:?}") };
+        let Ok(ScriptRequest::Apply(actions)) = request else { panic!("{directive}: {request:?}") };
         for action in actions {
             self.world.apply(&action, &mut ()).expect(directive);
         }

@@ -1,11 +1,11 @@
 //! Tests reading Docker Compose projects: every folder in `testdata/compose` and every built-in lab. `REWRITE=1`
 //! records the current results.
 
-use slotlab_client_tools::compose::{self, Diagnostic, DiagnosticCode, Files, Reading, labs};
+use slotlab_client_tools::compose::{self, Diagnostic, DiagnosticCode, Files, LoadedProject, labs};
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::spec::{Container, Program};
 use slotlab_common::primitives::{Millis, Seed};
-use slotlab_engine::sim::{Entry, EntryKind, Life, World};
+use slotlab_engine::sim::{Entry, EntryKind, ContainerEvent, World};
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 use std::path::Path;
@@ -58,12 +58,12 @@ fn summary(files: &Files) -> String {
 
 fn container_line(container: &Container) -> String {
     let waits: Vec<String> =
-        container.depends_on.iter().map(|wait| format!("{}:{:?}", wait.on.0, wait.until)).collect();
+        container.depends_on.iter().map(|wait| format!("{}:{:?}", wait.container.0, wait.condition)).collect();
     let program = match &container.program {
         Program::Server(server) => {
             let config = &server.config;
             let fatal =
-                server.fatal.as_ref().map_or(String::new(), |text| format!(" fatal {text:?}"));
+                server.config_error.as_ref().map_or(String::new(), |text| format!(" fatal {text:?}"));
             format!(
                 "redis-server port {} bus {} cluster {} timeout {} aof {} disk {:?}{fatal}",
                 config.port,
@@ -295,7 +295,7 @@ struct Booted {
     printed: String,
 }
 
-fn boot(reading: &Reading) -> Option<Booted> {
+fn boot(reading: &LoadedProject) -> Option<Booted> {
     let spec = reading.spec.as_ref()?;
     let (mut world, mut log) = (World::new(spec, Seed(1)), Vec::new());
     world.run_until(spec.start + LONG_ENOUGH, &mut log);
@@ -308,8 +308,8 @@ fn boot(reading: &Reading) -> Option<Booted> {
 }
 
 impl Booted {
-    fn lived(&self, is: fn(&Life) -> bool) -> bool {
-        self.log.iter().any(|entry| matches!(&entry.kind, EntryKind::Life(life) if is(life)))
+    fn lived(&self, is: fn(&ContainerEvent) -> bool) -> bool {
+        self.log.iter().any(|entry| matches!(&entry.kind, EntryKind::Container(life) if is(life)))
     }
     /// Whether some server sees the cluster as ok at the end.
     fn has_cluster(&self) -> bool {
@@ -347,12 +347,12 @@ impl Booted {
             | DiagnosticCode::ReplicaofInCluster
             | DiagnosticCode::PortTooHigh
             | DiagnosticCode::NodesConfShared => {
-                self.lived(|life| matches!(life, Life::Exited(code) if *code != 0))
+                self.lived(|life| matches!(life, ContainerEvent::Exited(code) if *code != 0))
             }
             DiagnosticCode::HostPortTwice => {
-                self.lived(|life| matches!(life, Life::PortAllocated { .. }))
+                self.lived(|life| matches!(life, ContainerEvent::PortAllocated { .. }))
             }
-            DiagnosticCode::AddressTwice => self.lived(|life| matches!(life, Life::AddressInUse)),
+            DiagnosticCode::AddressTwice => self.lived(|life| matches!(life, ContainerEvent::AddressInUse)),
             _ => return None,
         })
     }

@@ -118,7 +118,7 @@ fn our_service(project: &Project, caller: &Caller, spec: &Spec, first: &Containe
             Restart::OnFailure(0) => "on-failure".into(),
             Restart::OnFailure(times) => format!("on-failure:{times}"),
         },
-        depends_on: first.depends_on.iter().map(|dependency| service_of(dependency.on)).collect(),
+        depends_on: first.depends_on.iter().map(|dependency| service_of(dependency.container)).collect(),
     }
 }
 
@@ -140,7 +140,7 @@ fn ask_slotlab(project: &Project) -> Value {
     let Some(spec) = reading.spec.filter(|_| !reading.diagnostics.iter().any(refuses)) else {
         return REFUSED.into();
     };
-    let started = spec.containers.iter().filter(|container| !container.down);
+    let started = spec.containers.iter().filter(|container| !container.starts_stopped);
     started
         .map(|first| (first.service.clone(), our_service(project, &caller, &spec, first).json()))
         .collect()

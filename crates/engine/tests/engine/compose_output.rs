@@ -8,11 +8,11 @@ const KOREA: i32 = 540;
 
 #[test]
 fn the_table_of_up_is_drawn_as_in_the_article() {
-    let row = |what: &str, status: &str, ms| UpRow {
-        what: what.into(),
+    let row = |what: &str, status: &str, elapsed_ms| UpRow {
+        resource: what.into(),
         status: status.into(),
         progress: RowProgress::Done,
-        ms,
+        elapsed_ms,
     };
     let rows = [
         row("Network redis_cluster_ex_redis-cluster-network", "Created", 112),

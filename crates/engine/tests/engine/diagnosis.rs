@@ -2,7 +2,7 @@
 //! running on confirms whether waiting helps.
 
 use slotlab_engine::diagnosis::Waiting::{No, Uncertain, Yes};
-use slotlab_engine::diagnosis::{Cause, Diagnosis, Evidence, Statement, Waiting, Wording};
+use slotlab_engine::diagnosis::{Cause, Diagnosis, Evidence, Statement, SelfRecovery, DiagnosisFormatter};
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::NodeLine;
 use slotlab_common::model::message::Flags;
@@ -36,7 +36,7 @@ fn wait(world: &mut World, ms: u64) {
 }
 
 fn lines(world: &World, lang: Lang) -> Vec<String> {
-    Wording { lang, name: &|ix| world.name(ix).to_owned() }.lines(&Diagnosis::of(world))
+    DiagnosisFormatter { lang, name: &|ix| world.name(ix).to_owned() }.lines(&Diagnosis::of(world))
 }
 
 /// Whether the node's reply to the command shows the statement.
@@ -53,9 +53,9 @@ fn is_shown(world: &World, evidence: &Evidence) -> bool {
     let have = |peers: &[ContainerIx], flag| {
         peers
             .iter()
-            .all(|ix| nodes.iter().any(|it| world.had_id(it.id) == Some(*ix) && it.flags.has(flag)))
+            .all(|ix| nodes.iter().any(|it| world.container_of_any_id(it.id) == Some(*ix) && it.flags.has(flag)))
     };
-    match &evidence.says {
+    match &evidence.statement {
         Statement::Suspects(peers) => have(peers, Flags::PFAIL),
         Statement::MarksFailed(peers) => have(peers, Flags::FAIL),
         Statement::HasNoAddress(peers) => have(peers, Flags::NOADDR),
@@ -74,7 +74,7 @@ fn is_shown(world: &World, evidence: &Evidence) -> bool {
 }
 
 /// Each case is a script, the names of its causes, and whether waiting helps.
-fn check(cases: &[(&str, &str, Waiting)]) {
+fn check(cases: &[(&str, &str, SelfRecovery)]) {
     let mut wrong = Vec::new();
     for &(script, causes, waiting) in cases {
         let mut world = world_of(&play(script));
@@ -85,9 +85,9 @@ fn check(cases: &[(&str, &str, Waiting)]) {
         let is_true =
             found.findings.iter().flat_map(|it| &it.evidence).all(|it| is_shown(&world, it));
         wait(&mut world, 70_000);
-        let recovers = world.service().served() == 16384 && Diagnosis::of(&world).is_healthy();
+        let recovers = world.availability().served() == 16384 && Diagnosis::of(&world).is_healthy();
         let is_borne_out = waiting == Uncertain || recovers == (waiting == Yes);
-        if names.join(" ") != causes || found.waiting != waiting || !is_true || !is_borne_out {
+        if names.join(" ") != causes || found.self_recovery != waiting || !is_true || !is_borne_out {
             wrong.push(format!(
                 "{script}\n  evidence shown: {is_true}, recovers: {recovers}, {found:?}"
             ));
@@ -159,7 +159,7 @@ fn a_restart_policy_keeps_a_crash_from_being_final() {
         let mut world = World::new(&spec, Seed(1));
         wait(&mut world, 5000);
         world.apply(&action, &mut ()).expect("it runs");
-        assert_eq!(Diagnosis::of(&world).waiting, waiting);
+        assert_eq!(Diagnosis::of(&world).self_recovery, waiting);
     }
 }
 
@@ -203,7 +203,7 @@ fn creating_a_cluster_is_never_a_lasting_outage() {
         for _ in 0..1000 {
             let found = Diagnosis::of(&world);
             let is_early = |it: &Cause| matches!(it, Cause::NotCreated | Cause::Recovering { .. });
-            assert!(found.waiting != No && found.causes().all(is_early), "{lab}: {found:?}");
+            assert!(found.self_recovery != No && found.causes().all(is_early), "{lab}: {found:?}");
             wait(&mut world, 20);
         }
         assert!(Diagnosis::of(&world).is_healthy());
@@ -232,7 +232,7 @@ fn a_restarted_namespace_owner_is_not_blamed_on_a_network_rule() {
     wait(&mut world, 30_000);
     let found = Diagnosis::of(&world);
     assert_eq!(found.causes().map(Cause::name).collect::<Vec<_>>(), ["shared-network-namespace"]);
-    assert_eq!((found.findings[0].cause.nodes()[0], found.waiting), (owner, No));
+    assert_eq!((found.findings[0].cause.nodes()[0], found.self_recovery), (owner, No));
 }
 
 #[test]
@@ -357,8 +357,8 @@ fn whether_waiting_helps_agrees_with_running_on() {
         if last.causes().any(|it| matches!(it, Cause::Recovering { .. })) {
             wrong.push(format!("{cluster}; {}\n  is still recovering", faults.join("; ")));
         }
-        claims.iter().for_each(|it| counts[it.waiting as usize] += 1);
-        if let Some(claim) = claims.iter().find(|it| it.waiting == untrue || it.is_healthy()) {
+        claims.iter().for_each(|it| counts[it.self_recovery as usize] += 1);
+        if let Some(claim) = claims.iter().find(|it| it.self_recovery == untrue || it.is_healthy()) {
             let (causes, end) = (Vec::from_iter(claim.causes()), lines(&world, Lang::En));
             wrong.push(format!(
                 "{cluster}; {}\n  {untrue:?} {causes:?}, then {end:?}",

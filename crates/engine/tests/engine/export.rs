@@ -20,7 +20,7 @@ fn the_folder_has_the_project_and_a_log_that_other_programs_read() {
     let log: serde_json::Value = serde_json::from_str(text(&files, "log.json")).expect("JSON");
     let rows = log.as_array().expect("a list");
     let fail =
-        rows.iter().find(|row| row["says"].as_str().is_some_and(|says| says.contains("FAIL")));
+        rows.iter().find(|row| row["says"].as_str().is_some_and(|description| description.contains("FAIL")));
     assert!(12_000_000 < fail.expect("somebody failed")["at_us"].as_u64().expect("a moment"));
     let csv = text(&files, "log.csv");
     assert!(csv.starts_with("at_us,unix_ms,who,kind,says\r\n"));

@@ -5,7 +5,7 @@ use slotlab_common::model::Config;
 use slotlab_common::model::config::ConfigFile;
 use slotlab_common::primitives::{Millis, Seed, Time};
 use slotlab_engine::script::fingerprint;
-use slotlab_engine::sim::{Action, Entry, Group, Place, Rule, Verdict, World};
+use slotlab_engine::sim::{Action, Entry, PlaceSet, Place, Rule, RuleEffect, World};
 use std::collections::BTreeSet;
 
 /// The fingerprint of the next state in which a packet is in flight.
@@ -67,7 +67,7 @@ fn every_kind_of_packet_and_file_keeps_its_fingerprint() {
     let config = Config {
         cluster_enabled: true,
         cluster_node_timeout: Millis(1000),
-        file: ConfigFile::Ours,
+        file: ConfigFile::Writable,
         ..Config::default()
     };
     let mut world = World::ready(Time::from_unix_s(1_726_896_968), 3, 3, &config, Seed(7));
@@ -79,10 +79,10 @@ fn every_kind_of_packet_and_file_keeps_its_fingerprint() {
             "kill" => Action::Kill(node),
             "start" => Action::Start(node),
             "lossy" => Action::Rule(Rule {
-                from: Group::These(vec![Place::Container(node)]),
-                to: Group::Everyone,
+                from: PlaceSet::Only(vec![Place::Container(node)]),
+                to: PlaceSet::Everyone,
                 port: None,
-                verdict: Verdict::Lossy(300),
+                verdict: RuleEffect::Lossy(300),
                 both_ways: true,
             }),
             _ => Action::Command { node, argv: words.iter().map(|&word| word.into()).collect() },

@@ -9,7 +9,7 @@ mod survival;
 use slotlab_common::model::{Config, ContainerIx, Profile};
 use slotlab_common::primitives::{Millis, Reply, Seed, Time};
 use slotlab_engine::sim::history::Operation;
-use slotlab_engine::sim::{Action, Entry, Group, Place, World};
+use slotlab_engine::sim::{Action, Entry, PlaceSet, Place, World};
 
 /// The master of `score` (slot 5176), another master, and the first one's replica.
 const MASTER: ContainerIx = ContainerIx(0);
@@ -46,7 +46,7 @@ impl Lab {
         self.world.apply(action, &mut self.log).expect("it is possible");
     }
     fn isolate(&mut self, node: ContainerIx) {
-        self.act(&Action::partition(Group::of([node]), Group::all_but([node]), true));
+        self.act(&Action::partition(PlaceSet::of([node]), PlaceSet::all_but([node]), true));
     }
     /// Sends commands on one direct connection to a node, and returns the last reply.
     fn call(&mut self, node: ContainerIx, lines: &[&str]) -> Option<Reply> {
@@ -54,7 +54,7 @@ impl Lab {
         for line in lines {
             reply = self.world.call_logged(client, *line, &mut self.log);
         }
-        self.world.hang_up(client);
+        self.world.close_direct(client);
         reply
     }
     /// Starts `redis-cli` on the host, and gives it 100 ms.

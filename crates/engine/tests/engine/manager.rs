@@ -86,7 +86,7 @@ fn a_run_can_be_cloned_at_its_question_and_answered_both_ways() {
     let mut cluster = tutorial();
     let mut run = manager::start(&argv(&line), CliEnv::default());
     let mut step = run.start(ITS_SECOND);
-    while let StepOutcome::Ask(request) = &step.then {
+    while let StepOutcome::Request(request) = &step.outcome {
         if matches!(request, Request::ReadBytes { .. }) {
             break;
         }
@@ -94,9 +94,9 @@ fn a_run_can_be_cloned_at_its_question_and_answered_both_ways() {
     }
     let answer = |text: &'static [u8]| CliAnswer::Line(Some(text.into()));
     let no = run.clone().resume(ITS_SECOND, answer(b"no\n"));
-    assert_eq!(no, CliStep { printed: Vec::new(), then: StepOutcome::Exit(0) });
+    assert_eq!(no, CliStep { output: Vec::new(), outcome: StepOutcome::Exit(0) });
     let yes = run.resume(ITS_SECOND, answer(b"yes\n"));
-    assert!(matches!(yes.then, StepOutcome::Ask(Request::Call { .. })), "{yes:?}");
+    assert!(matches!(yes.outcome, StepOutcome::Request(Request::Call { .. })), "{yes:?}");
 }
 
 /// Scripts three fresh nodes that never join: after MEET, two of them keep describing the others with `later`.
@@ -137,14 +137,14 @@ fn unreachable_nodes_are_listed_after_twenty_dots() {
     let mut shown = String::new();
     let mut step = run.start(ITS_SECOND);
     let mut sleeps = 0;
-    while let StepOutcome::Ask(request) = &step.then {
+    while let StepOutcome::Request(request) = &step.outcome {
         sleeps += usize::from(matches!(request, Request::Sleep(_)));
         if sleeps > 23 {
             break;
         }
         let answer = answer(request);
         step = run.resume(ITS_SECOND, answer);
-        step.printed.iter().for_each(|o| shown += &String::from_utf8_lossy(&o.bytes));
+        step.output.iter().for_each(|o| shown += &String::from_utf8_lossy(&o.bytes));
     }
     let (_, waiting) = shown.split_once("Waiting").expect("it waits");
     assert_eq!(
@@ -167,10 +167,10 @@ fn a_wrong_password_is_told_before_anything_else() {
     run.start(ITS_SECOND);
     let step = run.resume(ITS_SECOND, CliAnswer::Connected);
     assert!(
-        matches!(&step.then, StepOutcome::Ask(Request::Call { argv, .. }) if argv.name() == "auth")
+        matches!(&step.outcome, StepOutcome::Request(Request::Call { argv, .. }) if argv.name() == "auth")
     );
     let step = run.resume(ITS_SECOND, CliAnswer::Reply(Reply::error("WRONGPASS no")));
-    let text: Vec<_> = step.printed.iter().map(|o| String::from_utf8_lossy(&o.bytes)).collect();
+    let text: Vec<_> = step.output.iter().map(|o| String::from_utf8_lossy(&o.bytes)).collect();
     assert_eq!(text.concat(), "Node h:1 replied with error:\nWRONGPASS no\n");
-    assert_eq!(step.then, StepOutcome::Exit(1));
+    assert_eq!(step.outcome, StepOutcome::Exit(1));
 }

@@ -3,7 +3,7 @@
 
 use slotlab_common::model::Profile::{self, Redis70, Redis74, Redis88, Valkey91};
 use slotlab_common::model::spec::{ContainerIx, Program, Server};
-use slotlab_common::model::{Config, Fact, Spec};
+use slotlab_common::model::{Config, ServerEvent, Spec};
 use slotlab_engine::node::Node;
 use slotlab_engine::node::io::{Effect, Outbox};
 use slotlab_common::primitives::{Argv, Millis, Reply, Seed, Time};
@@ -73,9 +73,9 @@ fn restart(node: &Node, config: Config, now: Time) -> (Node, String, bool) {
     let log = out.log.lines.iter().map(|line| line.text.clone() + "\n").collect();
     let exits = out.effects.iter().any(|it| matches!(it, Effect::Exit { code: 1 }));
     assert_eq!(
-        out.facts
+        out.events
             .iter()
-            .any(|it| matches!(it, Fact::Refused { .. } | Fact::DataFileUnreadable { .. })),
+            .any(|it| matches!(it, ServerEvent::Refused { .. } | ServerEvent::DataFileUnreadable { .. })),
         exits
     );
     (node, log, exits)
@@ -87,7 +87,7 @@ fn a_full_sync_needs_a_snapshot_that_the_replica_can_read() {
         let mut world = pair([master, replica].map(config));
         let log = replicate(&mut world);
         assert_eq!(replica.can_load(master), refused == 0, "{master} to {replica}");
-        assert_eq!(world.is_whole(&[SECOND]), refused == 0, "{master} to {replica}");
+        assert_eq!(world.is_fully_synced(&[SECOND]), refused == 0, "{master} to {replica}");
         let refusals = log.matches(&format!("Can't handle RDB format version {refused}\n")).count();
         assert_eq!(2 <= refusals, refused != 0, "{log}");
     }
@@ -181,7 +181,7 @@ fn the_log_says_that_another_version_wrote_a_data_file() {
         world.apply(&action, &mut log).expect("it is possible");
     }
     world.run_until(world.now() + Millis::from_s(3), &mut log);
-    let refused = log.iter().find(|it| matches!(it.fact(), Some(Fact::DataFileUnreadable { .. })));
+    let refused = log.iter().find(|it| matches!(it.server_event(), Some(ServerEvent::DataFileUnreadable { .. })));
     assert_eq!(
         slotlab_engine::script::sentence(&world, refused.expect("it does not start")),
         "127.0.0.1:7002 does not start: Can't handle RDB format version 14 \

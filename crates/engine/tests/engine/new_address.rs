@@ -67,7 +67,7 @@ fn clusters() -> Vec<(String, World)> {
 
 fn inject(world: &mut World, args: &str) {
     let request = live(world, &format!("new-address {args}"));
-    let Ok(ScriptRequest::Act(actions)) = request else { panic!("{request:?}") };
+    let Ok(ScriptRequest::Apply(actions)) = request else { panic!("{request:?}") };
     world.apply(&actions[0], &mut ()).expect("it is possible");
     assert_eq!(world.spec().check(), Ok(()));
     wait(world, 40);
@@ -80,7 +80,7 @@ fn call(world: &mut World, ix: ContainerIx, command: &str) -> Reply {
 
 /// The owner of the key `b`, its name, and another master.
 fn masters(world: &World) -> (ContainerIx, String, ContainerIx) {
-    let owner = |key| world.service().of(Slot::of(key)).owner.expect("it has an owner");
+    let owner = |key| world.availability().of(Slot::of(key)).owner.expect("it has an owner");
     (owner(b"b"), world.name(owner(b"b")).to_owned(), owner(b"a"))
 }
 
@@ -90,7 +90,7 @@ fn seen_address(world: &World, by: ContainerIx, of: ContainerIx) -> Option<Strin
 }
 
 fn served(world: &World) -> u32 {
-    world.service().spans.iter().filter(|span| span.answer.is_up()).map(|span| span.count()).sum()
+    world.availability().spans.iter().filter(|span| span.status.is_up()).map(|span| span.count()).sum()
 }
 
 #[test]
@@ -104,7 +104,7 @@ fn a_node_with_its_disk_rejoins_but_still_lists_its_first_address() {
             assert!(address.is_some() && !addresses.contains(&address), "{kind}: {address:?}");
             addresses.push(address);
             let servers: Vec<_> = world.spec().servers().map(|(ix, _)| ix).collect();
-            assert!(world.is_whole(&servers) && world.is_settled(), "{kind}");
+            assert!(world.is_fully_synced(&servers) && world.is_settled(), "{kind}");
             assert_eq!((served(&world), masters(&world).0), (16384, master), "{kind}");
             assert_eq!(seen_address(&world, master, master), addresses[0], "{kind}");
         }
@@ -116,7 +116,7 @@ fn a_node_without_its_disk_stays_alone_and_its_replica_takes_over() {
     for (kind, mut world) in clusters() {
         let (master, name, peer) = masters(&world);
         inject(&mut world, &format!("{name} no-disk"));
-        assert_eq!(world.node(master).expect(&kind).cluster().known(), 1, "{kind}");
+        assert_eq!(world.node(master).expect(&kind).cluster().known_count(), 1, "{kind}");
         assert_eq!((served(&world), seen_address(&world, peer, master)), (16384, None), "{kind}");
     }
 }
@@ -136,7 +136,7 @@ fn if_all_nodes_move_the_cluster_is_down_until_they_meet() {
         wait(&mut world, 60);
         // A Redis replica that hears of its master through gossip keeps trying the old address.
         let servers: Vec<_> = spec.servers().map(|(ix, _)| ix).collect();
-        assert!(world.is_whole(&servers) || spec.profiles() == [Profile::Redis70], "{kind}");
+        assert!(world.is_fully_synced(&servers) || spec.profiles() == [Profile::Redis70], "{kind}");
         assert_eq!(served(&world), 16384, "{kind}");
     }
 }
@@ -160,7 +160,7 @@ fn an_announced_address_and_a_writer_follow_the_node() {
     let new = world.spec().address_of(node);
     assert_ne!(new, old);
     assert_eq!(seen_address(&world, node, node), new.map(|ip| ip.to_string()));
-    let is_written = |it: &Entry| matches!(&it.kind, EntryKind::Write(write) if write.came == WriteOutcome::Fine);
+    let is_written = |it: &Entry| matches!(&it.kind, EntryKind::Write(write) if write.outcome == WriteOutcome::Acknowledged);
     assert!(wait(&mut world, 1).iter().any(is_written));
 }
 
@@ -175,14 +175,14 @@ fn nodes_that_announce_dns_names_find_each_other_again() {
 fn a_shared_nodes_conf_does_not_come_back_with_a_lost_disk() {
     let mut spec = pasted(|n| (format!("10.0.0.{}", 5 + n), 6379));
     let Program::Server(server) = &mut spec.containers[0].program else { panic!("no server") };
-    spec.known = server.nodes_conf.take().map(|text| text.replace("myself,", "").into());
+    spec.shared_nodes_conf = server.nodes_conf.take().map(|text| text.replace("myself,", "").into());
     server.node_id = "1".repeat(40).parse().ok();
     let mut world = boot(&spec);
     let (master, name, _) = masters(&world);
     let id = world.node_id(master);
     inject(&mut world, &format!("{name} no-disk"));
     assert_ne!(world.node_id(master), id);
-    assert_eq!(world.node(master).expect("it runs").cluster().known(), 1);
+    assert_eq!(world.node(master).expect("it runs").cluster().known_count(), 1);
 }
 
 #[test]

@@ -3,14 +3,14 @@
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::{Millis, Reply, Seed};
 use slotlab_engine::script::loopback;
-use slotlab_engine::sim::{Action, Entry, Log, OutsideReply, World};
+use slotlab_engine::sim::{Action, Entry, Log, ExternalReply, World};
 
 #[derive(Default)]
 struct Replies(Vec<Reply>);
 
 impl Log for Replies {
     fn entry(&mut self, _: Entry) {}
-    fn answer(&mut self, answer: OutsideReply<'_>) {
+    fn answer(&mut self, answer: ExternalReply<'_>) {
         self.0.push(answer.reply.clone());
     }
 }
@@ -27,7 +27,7 @@ fn replies(lines: &str) -> Vec<Reply> {
     let mut world = World::new(&loopback(7001, 1, &directives).expect("a spec"), Seed(1));
     let mut replies = Replies::default();
     world.run_until(world.now() + Millis(100), &mut replies);
-    let dial = Action::Dial { to: world.front_door(ContainerIx(0)) };
+    let dial = Action::Dial { to: world.local_address(ContainerIx(0)) };
     let client = world.apply(&dial, &mut replies).ok().and_then(|it| it.client).expect("a client");
     let bytes = format!("{lines}\n").into();
     world.apply(&Action::Bytes { client, bytes }, &mut replies).expect("it is connected");

@@ -7,7 +7,7 @@ use slotlab_client_tools::compose::{self, Files};
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::message::Flags;
 use slotlab_common::model::topology::{NodeLine, Topology};
-use slotlab_client_tools::paste::{self, PasteNote, Pasted, Summary, lab};
+use slotlab_client_tools::paste::{self, PasteNote, ParsedPaste, Summary, lab};
 use slotlab_common::primitives::{Millis, Rng, Seed};
 use slotlab_engine::sim::{Action, World};
 use std::fs;
@@ -16,13 +16,13 @@ fn recorded(name: &str) -> String {
     fs::read_to_string(format!("../../tests/pasted/{name}")).expect("a recording")
 }
 
-fn summary(pasted: &Pasted) -> String {
+fn summary(pasted: &ParsedPaste) -> String {
     Summary::of(pasted).map_or("nothing".into(), |summary| summary.message(Lang::En))
 }
 
 /// One line per node, with its port, role and slots.
-fn told(pasted: &Pasted) -> String {
-    let known = &pasted.best().expect("a cluster").known;
+fn told(pasted: &ParsedPaste) -> String {
+    let known = &pasted.best().expect("a cluster").topology;
     let role = |node: &NodeLine| match node.master.and_then(|id| known.node(id)) {
         Some(master) => format!("slave {}", master.address.port),
         None => format!("master {}", node.slots),
@@ -36,7 +36,7 @@ fn real_server_output_is_recognised() {
     let lost = "Failed: 7113, 7116. 5461 slots are unavailable because their master failed. \
          Master 7112 is up but has no replica to fail over to.";
     let open = "Slot 5460 is being migrated.";
-    for (file, says) in [
+    for (file, description) in [
         ("nodes.txt", format!("CLUSTER NODES: {cluster} {open}")),
         ("nodes.conf", format!("CLUSTER NODES: {cluster} {open}")),
         ("nodes-failed.txt", format!("CLUSTER NODES: {cluster} {lost} {open}")),
@@ -52,7 +52,7 @@ fn real_server_output_is_recognised() {
         ("create.txt", format!("redis-cli --cluster: {cluster}")),
     ] {
         let pasted = paste::read(&recorded(file));
-        assert_eq!(summary(&pasted), says, "{file}");
+        assert_eq!(summary(&pasted), description, "{file}");
         assert_eq!(pasted.notes, [], "{file}");
     }
 }
@@ -95,13 +95,13 @@ fn start(files: &Files) -> World {
         .diagnostics
         .iter()
         .filter(|diagnostic| diagnostic.severity() == compose::Severity::Error)
-        .map(|diagnostic| diagnostic.localize(Lang::En).says)
+        .map(|diagnostic| diagnostic.localize(Lang::En).description)
         .collect();
     assert_eq!(grave, Vec::<String>::new(), "{files:#?}");
     let spec = reading.spec.expect("it runs");
     spec.check().expect("it can be built");
     let mut world = World::new(&spec, Seed(1));
-    let made = World::made_within(&spec).max(Millis(7000));
+    let made = World::creation_deadline(&spec).max(Millis(7000));
     world.run_until(world.now() + made + Millis(1000), &mut ());
     world
 }
@@ -126,7 +126,7 @@ fn cluster_nodes_comes_out_as_it_was_pasted() {
         let pasted = paste::read(&text);
         assert_eq!(
             timeless(&node.cluster().topology()),
-            timeless(&pasted.views[0].known),
+            timeless(&pasted.views[0].topology),
             "{file}"
         );
     }
@@ -225,7 +225,7 @@ fn damaged_replies_never_keep_a_server_from_starting() {
         let text = recorded("nodes.txt") + &spoilt(&replies, &mut rng);
         let files = paste::Listing::read(&text).project(Lang::En).files.expect("a project");
         let spec = compose::read(&files).spec.expect("a spec");
-        assert!(spec.servers().all(|(_, server)| server.fatal.is_none()), "{files:#?}");
+        assert!(spec.servers().all(|(_, server)| server.config_error.is_none()), "{files:#?}");
     }
 }
 
@@ -291,7 +291,7 @@ fn a_large_cluster_comes_out_as_it_was_pasted() {
     let node = world.find("redis-10-1-0-8").and_then(|ix| world.node(ix)).expect("it runs");
     assert_eq!(others(node.cluster().topology()), others(own.parse().expect("CLUSTER NODES")));
     let ix = world.find("redis-10-1-0-9").expect("its container is made");
-    assert!(world.last_belief(ix).expect("it has a file").flags.has(Flags::MASTER));
+    assert!(world.last_myself_line(ix).expect("it has a file").flags.has(Flags::MASTER));
     world.apply(&Action::Start(ix), &mut ()).expect("it can be started");
     world.run_until(world.now() + Millis(20_000), &mut ());
     assert!(world.nodes().all(|(_, node)| node.cluster().state_ok()));
@@ -321,8 +321,8 @@ fn a_thousand_nodes_are_connected_from_the_start() {
 fn five_megabytes_do_not_take_long() {
     let project = lab::project(&paste::read(&many(1001)), Lang::En);
     assert_eq!(project.files, None);
-    let says: Vec<String> = project.notes.iter().map(|note| note.message(Lang::En)).collect();
-    assert_eq!(says, ["It has 1001 nodes; up to 1000 can be opened as a lab."]);
+    let description: Vec<String> = project.notes.iter().map(|note| note.message(Lang::En)).collect();
+    assert_eq!(description, ["It has 1001 nodes; up to 1000 can be opened as a lab."]);
     let thousand = many(1000);
     let greedy = "e7d1eecce10fd6bb5eb35b9f99a514335d9ba9ca :1 master - 0 0 1 connected 0-16383\n";
     for text in [

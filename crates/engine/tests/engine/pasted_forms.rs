@@ -17,7 +17,7 @@ fn after_a_minute(text: &str, seed: u64) -> World {
     let files = project.files.unwrap_or_else(|| panic!("no cluster in:\n{text}"));
     let reading = compose::read(&files);
     let errors = reading.diagnostics.iter().filter(|it| it.severity() == compose::Severity::Error);
-    assert_eq!(errors.map(|it| it.localize(Lang::En).says).collect::<Vec<_>>(), [""; 0], "{text}");
+    assert_eq!(errors.map(|it| it.localize(Lang::En).description).collect::<Vec<_>>(), [""; 0], "{text}");
     let mut world = World::new(&reading.spec.expect("it runs"), Seed(seed));
     world.run_until(world.now() + Millis(60_000), &mut ());
     world
@@ -60,7 +60,7 @@ fn every_case_opens_as_expected() {
         let counts = ["nodes", "masters", "replicas"].map(|key| expect[key].as_u64().expect(key));
         if expect["state"] != "ok" {
             let down = world.nodes().filter(|(_, node)| !node.cluster().state_ok());
-            let stopped = world.spec().containers.iter().filter(|it| it.down);
+            let stopped = world.spec().containers.iter().filter(|it| it.starts_stopped);
             assert_eq!((down.count() + stopped.count()) as u64, counts[0], "{folder:?}");
             continue;
         }
@@ -170,7 +170,7 @@ fn a_healthy_listing_stays_healthy_in_every_disguise() {
         let (plain, counts) = listing(&mut rng);
         let text = disguised(&plain, &mut rng);
         let nodes = |text: &str| -> Vec<Vec<NodeLine>> {
-            paste::read(text).views.into_iter().map(|view| view.known.nodes).collect()
+            paste::read(text).views.into_iter().map(|view| view.topology.nodes).collect()
         };
         assert!(nodes(&text) == nodes(&plain), "seed {seed}:\n{text}");
         assert!(notes(&text).iter().all(|note| !note.starts_with("Line")), "seed {seed}:\n{text}");
@@ -185,7 +185,7 @@ fn a_real_listing_is_read_alike_at_every_width() {
     for (file, narrowest) in [("nodes.txt", 20), ("nodes.conf", 20), ("check.txt", 41)] {
         let text = fs::read_to_string(format!("../../tests/pasted/{file}")).expect("a recording");
         let text = paste::without_colours(&text);
-        let known = |text: &str| paste::read(text).best().map(|view| view.known.clone());
+        let known = |text: &str| paste::read(text).best().map(|view| view.topology.clone());
         for width in narrowest..200 {
             let text_at_width = wrapped(&text, width);
             assert!(known(&text_at_width) == known(&text), "{file} at {width}:\n{text_at_width}");
@@ -235,7 +235,7 @@ fn the_slots_of_an_unreadable_node_do_not_go_to_the_one_before() {
     let text = "M: 3e3a6c... 10.0.0.1:6379\n   slots:[0-99] (100 slots) master\n\
                 M: 9e2b3c... 10.0.0.2\n   slots:[100-199] (100 slots) master\n\
                 S: 77aa01... 10.0.0.3:6379\n   replicates 3e3a6c...\n";
-    let nodes = paste::read(text).views.remove(0).known.nodes;
+    let nodes = paste::read(text).views.remove(0).topology.nodes;
     assert_eq!((nodes[0].slots.to_string(), nodes[1].master), ("0-99".into(), Some(nodes[0].id)));
     assert_eq!(notes(text)[0], "Lines 3-4 were skipped: no node could be read from them.");
 }
@@ -244,7 +244,7 @@ fn the_slots_of_an_unreadable_node_do_not_go_to_the_one_before() {
 fn shortened_ids_are_read_in_every_format() {
     for file in ["nodes.txt", "shards.txt", "shards.json", "slots.txt", "check.txt"] {
         let text = fs::read_to_string(format!("../../tests/pasted/{file}")).expect("a recording");
-        let ids = paste::read(&text).views.remove(0).known.nodes.into_iter().map(|it| it.id);
+        let ids = paste::read(&text).views.remove(0).topology.nodes.into_iter().map(|it| it.id);
         let short = ids
             .map(|id| id.to_string())
             .fold(text.clone(), |text, id| text.replace(&id, &format!("{}...", &id[..8])));

@@ -5,7 +5,7 @@
 
 use slotlab_client_tools::compose::{self, Files, labs};
 use slotlab_common::i18n::Lang;
-use slotlab_common::model::start::Start;
+use slotlab_common::model::start::StartCommand;
 use slotlab_common::primitives::{Millis, Rng, Seed};
 use slotlab_client_tools::shell::{Pause, ScriptRun, Syscall, SyscallResult};
 use slotlab_engine::sim::World;
@@ -142,7 +142,7 @@ fn real() -> Vec<Files> {
             }
         }
     }
-    let mut all: Vec<Files> = labs::LABS.iter().map(labs::ReadyLab::files).collect();
+    let mut all: Vec<Files> = labs::LABS.iter().map(labs::BuiltInLab::files).collect();
     for folder in ["../../tests/testdata/compose", "../../tests/testdata/projects"] {
         let mut folders: Vec<_> = fs::read_dir(folder).expect("the folder").flatten().collect();
         folders.sort_by_key(fs::DirEntry::path);
@@ -197,16 +197,16 @@ fn open(files: &Files, boots: bool) {
 /// Runs a script to its end, with a canned result for every external program.
 fn run(shell: &str, script: &str) {
     let argv = [shell, "-c", script].map(str::to_owned).into();
-    let start = Start { argv, folder: "/data".into(), hostname: "box".into(), ..Start::default() };
-    let mut run = ScriptRun::new(start).guessing();
+    let start = StartCommand { argv, folder: "/data".into(), hostname: "box".into(), ..StartCommand::default() };
+    let mut run = ScriptRun::new(start).into_dry_run();
     for _ in 0..500 {
         match run.resume() {
-            Pause::Ended(_) | Pause::Spent | Pause::Ask(Syscall::Forever) => return,
-            Pause::Ask(Syscall::Resolve(_)) => run.answer(SyscallResult::Found(None)),
-            Pause::Ask(Syscall::Cli { .. } | Syscall::Unknown(_)) => {
+            Pause::Ended(_) | Pause::LimitExceeded | Pause::Syscall(Syscall::BlockForever) => return,
+            Pause::Syscall(Syscall::Resolve(_)) => run.answer(SyscallResult::Resolved(None)),
+            Pause::Syscall(Syscall::Cli { .. } | Syscall::Unknown(_)) => {
                 run.answer(SyscallResult::success("PONG\n"))
             }
-            Pause::Ask(_) => run.answer(SyscallResult::Done(true)),
+            Pause::Syscall(_) => run.answer(SyscallResult::Done(true)),
         }
     }
 }

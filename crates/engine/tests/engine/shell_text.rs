@@ -3,7 +3,7 @@
 //! `RECORD=1 cargo test --test engine shell_text` records `testdata/shell/text.txt` anew with this machine's programs.
 
 use slotlab_client_tools::cli::OutputStream;
-use slotlab_common::model::start::Start;
+use slotlab_common::model::start::StartCommand;
 use slotlab_client_tools::shell::{Pause, ScriptRun, Syscall};
 use std::fs;
 use std::process::{Command, Stdio};
@@ -35,7 +35,7 @@ fn shown(out: &str, err: &str, status: i32) -> String {
 fn simulated(script: &str) -> (String, Option<Pause>) {
     let argv = ["bash", "-c", script].map(str::to_owned).into();
     let files = FILES.iter().map(|(name, text)| (format!("/data/{name}"), (*text).to_owned()));
-    let start = Start { argv, folder: "/data".into(), files: files.collect(), ..Start::default() };
+    let start = StartCommand { argv, folder: "/data".into(), files: files.collect(), ..StartCommand::default() };
     let mut run = ScriptRun::new(start);
     let pause = run.resume();
     let mut streams = [String::new(), String::new()];
@@ -135,7 +135,7 @@ fn what_is_not_implemented_or_invalid_is_not_simulated_and_prints_nothing() {
         "paste -z abc",
     ] {
         let (said, pause) = simulated(script);
-        assert!(matches!(pause, Some(Pause::Ask(Syscall::Unknown(_)))), "{script}: {pause:?}");
+        assert!(matches!(pause, Some(Pause::Syscall(Syscall::Unknown(_)))), "{script}: {pause:?}");
         assert_eq!(said, "", "{script}");
     }
 }
@@ -153,13 +153,13 @@ fn endless_and_growing_programs_use_up_the_budget() {
         "sed 'G; D' abc",
         "seq 1000000000",
     ] {
-        assert_eq!(simulated(script).1, Some(Pause::Spent), "{script}");
+        assert_eq!(simulated(script).1, Some(Pause::LimitExceeded), "{script}");
     }
 }
 
 #[test]
 fn tail_prints_the_end_of_a_file_and_then_follows_it() {
-    let forever = Some(Pause::Ask(Syscall::Forever));
+    let forever = Some(Pause::Syscall(Syscall::BlockForever));
     assert_eq!(simulated("tail -n 1 -f abc"), ("  g\n".into(), forever.clone()));
     assert_eq!(simulated("tail -f /dev/null /proc/1/fd/1 -q"), (String::new(), forever));
 }

@@ -4,9 +4,9 @@
 use slotlab_common::model::application::ApplicationSpec;
 use slotlab_common::model::{Config, ContainerIx};
 use slotlab_common::primitives::{Millis, Rng, Seed, Time};
-use slotlab_engine::sim::service::SlotAnswer;
-use slotlab_engine::sim::{Action, Application, Group, Place, World};
-use slotlab_engine::story::{ChapterKind, Outage, Reason, Stories, Story, StoryOutcome};
+use slotlab_engine::sim::service::SlotStatus;
+use slotlab_engine::sim::{Action, Application, PlaceSet, Place, World};
+use slotlab_engine::story::{ChapterKind, Outage, ElectionReason, Stories, Story, StoryOutcome};
 use slotlab_engine::timeline::Timeline;
 use std::collections::BTreeSet;
 
@@ -25,16 +25,16 @@ fn history(seed: u64) -> (Timeline, Vec<(Time, Stories)>) {
     let mut history = Timeline::new(World::ready(START, 3, 4, &config, Seed(seed)));
     history.seek(START + Millis(4000));
     let application = Application::default();
-    let (at, door) = (Place::Host, ContainerIx(0));
+    let (at, entry_node) = (Place::Host, ContainerIx(0));
     history
-        .act(ApplicationSpec::built_in(&application, vec![door]).start(at))
+        .act(ApplicationSpec::built_in(&application, vec![entry_node]).start(at))
         .expect("anybody may write");
     let (mut rng, mut stories, mut known) =
         (Rng::new(Seed(seed), 77), Stories::default(), Vec::new());
     for step in 0..140 {
         if step % 12 == 5 {
             let ix = ContainerIx(rng.below(7) as u16);
-            let cut = Action::partition(Group::of([ix]), Group::all_but([ix]), true);
+            let cut = Action::partition(PlaceSet::of([ix]), PlaceSet::all_but([ix]), true);
             let faults =
                 [Action::Kill(ix), Action::Start(ix), Action::Pause(ix), Action::Resume(ix), cut];
             let fault = faults[rng.below(5) as usize].clone();
@@ -42,7 +42,7 @@ fn history(seed: u64) -> (Timeline, Vec<(Time, Stories)>) {
             _ = history.act(if step % 36 == 29 { Action::Heal } else { fault });
         }
         history.seek(history.now() + STEP);
-        stories.read(history.world(), history.log(), history.services());
+        stories.read(history.world(), history.log(), history.availability());
         // Skip times at which an action follows, since a story cut there includes that action.
         if (step + 1) % 12 != 5 {
             known.push((history.now(), stories.clone()));
@@ -56,7 +56,7 @@ fn a_story_cut_at_a_moment_is_what_was_known_then() {
     for seed in 0..12 {
         let (history, known) = history(seed);
         let mut at_once = Stories::default();
-        at_once.read(history.world(), history.log(), history.services());
+        at_once.read(history.world(), history.log(), history.availability());
         for (at, then) in &known {
             let cut: Vec<Story> = at_once.all().filter_map(|story| story.until(*at)).collect();
             let then: Vec<Story> = then.all().cloned().collect();
@@ -77,19 +77,19 @@ fn why_a_replica_asked_first_is_not_denied_by_its_numbers() {
     for seed in 0..12 {
         let (history, _) = history(seed);
         let mut stories = Stories::default();
-        stories.read(history.world(), history.log(), history.services());
+        stories.read(history.world(), history.log(), history.availability());
         for story in stories.all() {
             for election in &story.elections {
                 match story.reason(election) {
-                    Some(Reason::Luck(mine, _, theirs)) => {
+                    Some(ElectionReason::ShorterDelay(mine, _, theirs)) => {
                         rng += 1;
                         assert!(mine.delay <= theirs.delay, "seed {seed}: {mine:?}, {theirs:?}");
                     }
-                    Some(Reason::Second(other)) => {
+                    Some(ElectionReason::OtherFailed(other)) => {
                         let won = matches!(story.outcome, StoryOutcome::TookOver { by, at } if by == other && at <= election.at);
                         assert!(!won, "seed {seed}: who asked before had won");
                     }
-                    Some(Reason::Late(_)) => late += 1,
+                    Some(ElectionReason::OtherAlreadyWon(_)) => late += 1,
                     _ => {}
                 }
             }
@@ -116,8 +116,8 @@ fn a_master_that_is_started_again_has_a_story_with_an_end() {
         history.act(Action::Start(ContainerIx(0))).expect("it is there");
         history.seek(history.now() + Millis(25_000));
         let mut stories = Stories::default();
-        stories.read(history.world(), history.log(), history.services());
-        let served = history.world().service().count(|answer| answer == SlotAnswer::Served);
+        stories.read(history.world(), history.log(), history.availability());
+        let served = history.world().availability().count(|answer| answer == SlotStatus::Served);
         assert_eq!(served, 16_384, "{wait:?}: all is well again");
         assert_eq!(stories.all().len(), 1, "{wait:?}");
         for story in stories.all() {
@@ -127,7 +127,7 @@ fn a_master_that_is_started_again_has_a_story_with_an_end() {
             assert!(kinds.contains(&ChapterKind::Returned), "{wait:?}: {kinds:?}");
             let lasts = |outage: Option<Outage>| outage.is_some_and(|outage| outage.to.is_none());
             assert!(
-                story.over && !lasts(story.outage) && !lasts(story.down),
+                story.is_complete && !lasts(story.outage) && !lasts(story.cluster_outage),
                 "{wait:?}: {story:?}"
             );
         }
@@ -154,9 +154,9 @@ fn a_replica_migration_is_narrated_with_the_failure_that_caused_it() {
         history.act(Action::Kill(ContainerIx(victim))).expect("it runs");
         history.seek(START + Millis(30_000));
         let mut stories = Stories::default();
-        stories.read(history.world(), history.log(), history.services());
+        stories.read(history.world(), history.log(), history.availability());
         let last = stories.all().next().and_then(|story| story.chapters.last()).expect("one");
         assert_eq!(last.kind, ChapterKind::Migrated(ContainerIx(orphan)));
-        assert!([3, 6].contains(&last.who.0), "{last:?}");
+        assert!([3, 6].contains(&last.node.0), "{last:?}");
     }
 }

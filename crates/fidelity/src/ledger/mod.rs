@@ -17,7 +17,7 @@ pub(crate) struct Claim {
     /// Which part of Redis it is about: the folder of its test, or the family of its recording.
     pub(crate) area: String,
     /// What is claimed, in a sentence.
-    pub(crate) says: String,
+    pub(crate) description: String,
     /// Function and version, section of the specification, or recording.
     pub(crate) source: String,
     /// The test that checks it; empty if there is none.

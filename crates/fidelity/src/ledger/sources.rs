@@ -24,14 +24,14 @@ pub(crate) fn transcripts() -> Vec<Claim> {
             let comment: Vec<&str> =
                 block.comment.lines().map(|line| line.trim_start_matches('#').trim()).collect();
             let comment = comment.join(" ");
-            let (says, from) = comment.split_once("Source:").unwrap_or((&comment, ""));
+            let (description, from) = comment.split_once("Source:").unwrap_or((&comment, ""));
             if !from.is_empty() {
                 from.trim().clone_into(&mut source);
             }
-            if !(says.trim().is_empty() || source.is_empty()) {
+            if !(description.trim().is_empty() || source.is_empty()) {
                 claims.push(Claim {
                     area: area.clone(),
-                    says: says.trim().to_owned(),
+                    description: description.trim().to_owned(),
                     source: std::mem::take(&mut source),
                     test: path.to_string_lossy().replace('\\', "/"),
                     state: State::Matches,
@@ -51,7 +51,7 @@ pub(crate) fn recordings() -> Vec<Claim> {
         let is_listed = different.lines().any(|line| line.starts_with(&format!("{family}/{name}")));
         Some(Claim {
             area: format!("recordings: {family}"),
-            says: format!("{}: the same replies and output", name.replace('_', " ")),
+            description: format!("{}: the same replies and output", name.replace('_', " ")),
             source: "recording of redis 7.0.15".into(),
             test: format!("tests/oracle, {}", path.display()).replace('\\', "/"),
             state: if is_listed { State::Differs } else { State::Matches },
@@ -70,7 +70,7 @@ pub(crate) fn recordings() -> Vec<Claim> {
     claims.extend(cases.filter(|(case, _)| !case.starts_with('#') && !is_later(case)).map(
         |(case, why)| Claim {
             area: format!("recordings: {}", case.split('/').next().unwrap_or_default()),
-            says: format!("{case}: {why}"),
+            description: format!("{case}: {why}"),
             source: "recording of redis 7.0.15".into(),
             test: format!("{RECORDINGS}/differences.txt"),
             state: State::Differs,
@@ -97,7 +97,7 @@ fn experiment(section: &str) -> Option<Claim> {
     let (all, close) = (rows.len(), rows.len() - apart);
     Some(Claim {
         area: "failover timing".into(),
-        says: format!(
+        description: format!(
             "{name}: {what} {close} of {all} quantities and outcomes overlap with the real ones and do not differ significantly."
         ),
         source: "recording of redis 7.0.15".into(),
@@ -111,12 +111,12 @@ pub(crate) fn listed(path: &str, state: State) -> Vec<Claim> {
     let text = fs::read_to_string(path).expect("the list is in the repository");
     let lines = text.lines().filter(|line| !(line.is_empty() || line.starts_with('#')));
     let claim = |line: &str| {
-        let [area, says, source] = line.split('\t').collect::<Vec<_>>()[..] else {
+        let [area, description, source] = line.split('\t').collect::<Vec<_>>()[..] else {
             panic!("{path}: three parts with tabs between them: {line}");
         };
         Claim {
             area: area.into(),
-            says: says.into(),
+            description: description.into(),
             source: source.into(),
             test: String::new(),
             state,

@@ -32,7 +32,7 @@ pub(crate) fn markdown(claims: &[Claim]) -> String {
         _ = write!(out, "\n## {area}\n\n| Claim | Source | Test | Result |\n|---|---|---|---|\n");
         for claim in claims {
             let cells =
-                [&claim.says, &claim.source, &claim.test].map(|cell| cell.replace('|', "\\|"));
+                [&claim.description, &claim.source, &claim.test].map(|cell| cell.replace('|', "\\|"));
             _ = writeln!(out, "| {} | {} |", cells.join(" | "), claim.state);
         }
     }
@@ -50,7 +50,7 @@ pub(crate) fn json(claims: &[Claim]) -> String {
                 State::Open => "open",
                 State::Absent => "absent",
             };
-            json!([claim.area, claim.says, claim.source, claim.test, state])
+            json!([claim.area, claim.description, claim.source, claim.test, state])
         })
         .collect();
     let mut out = String::from("[\n");

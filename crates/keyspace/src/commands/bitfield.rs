@@ -14,7 +14,7 @@ use bytes::Bytes;
 pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
     const {
         &[
-            data("bitfield", -2, GROW.or(CommandFlags::TELLS_KEY_USE), key(1), |db, argv| {
+            data("bitfield", -2, GROW.or(CommandFlags::VARIABLE_KEY_FLAGS), key(1), |db, argv| {
                 bitfield(db, argv, false)
             }),
             data("bitfield_ro", -2, READ_FAST, key(1), |db, argv| bitfield(db, argv, true)),
@@ -52,7 +52,7 @@ struct Operation {
 }
 
 fn bitfield(db: &mut Db<'_>, argv: &Argv, read_only: bool) -> CommandResult {
-    let operations = parse(&argv[2..], db.longest)?;
+    let operations = parse(&argv[2..], db.max_string_len)?;
     let writes = |operation: &&Operation| !matches!(operation.action, Action::Get);
     let room = operations.iter().filter(writes).map(|operation| operation.field.end()).max();
     if read_only && room.is_some() {

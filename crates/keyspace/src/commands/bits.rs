@@ -3,7 +3,7 @@
 //! In Redis: bitops.c. BITFIELD is in `bitfield`.
 
 use super::strings::bytes_of;
-use crate::arguments::{clip_bytes, int, is, lower};
+use crate::arguments::{clamp_byte_range, int, is_keyword, lower};
 use slotlab_common::primitives::{Argv, Reply};
 use crate::row::{CommandRow, DERIVE, Executor, GROW, READ, READ_FAST, data, key, keys_from};
 use crate::{CommandError, CommandResult, Db, StringForm, Text};
@@ -26,7 +26,7 @@ fn bit_offset(db: &Db<'_>, word: &[u8]) -> Result<usize, CommandError> {
     let invalid = || CommandError::text("ERR bit offset is not an integer or out of range");
     let offset = int(word).map_err(|_| invalid())?;
     let bounded = u32::try_from(offset).map_err(|_| invalid())?;
-    if db.longest <= u64::from(bounded) / 8 {
+    if db.max_string_len <= u64::from(bounded) / 8 {
         return Err(invalid());
     }
     usize::try_from(bounded).map_err(|_| invalid())
@@ -83,7 +83,7 @@ fn bitcount(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let range = match &argv[2..] {
         [] => Some(0..bytes.len() * 8),
         [start, end] => {
-            let range = clip_bytes(int(start)?, int(end)?, bytes.len());
+            let range = clamp_byte_range(int(start)?, int(end)?, bytes.len());
             range.map(|range| range.start * 8..range.end * 8)
         }
         [start, end, unit] => {
@@ -92,7 +92,7 @@ fn bitcount(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
                 return Ok(Reply::Int(0));
             }
             let unit = bits_of(unit)?;
-            let range = clip_bytes(start, end, bytes.len() * 8 / unit);
+            let range = clamp_byte_range(start, end, bytes.len() * 8 / unit);
             range.map(|range| range.start * unit..range.end * unit)
         }
         _ => return Err(CommandError::Syntax),
@@ -103,9 +103,9 @@ fn bitcount(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
 
 /// The number of bits in the range unit `BIT` or `BYTE`.
 fn bits_of(unit: &[u8]) -> Result<usize, CommandError> {
-    if is(unit, "bit") {
+    if is_keyword(unit, "bit") {
         Ok(1)
-    } else if is(unit, "byte") {
+    } else if is_keyword(unit, "byte") {
         Ok(8)
     } else {
         Err(CommandError::Syntax)

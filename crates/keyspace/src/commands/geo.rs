@@ -3,8 +3,8 @@
 //! In Redis: geo.c. `GEOADD` is propagated as the equivalent `ZADD`. Searching is in `geo_search`.
 
 use super::zsets::zadd;
-use crate::arguments::{float, is, lower, number_word};
-use crate::geohash::{GeoPoint, LATITUDE, LONGITUDE};
+use crate::arguments::{float, is_keyword, lower, number_word};
+use crate::geohash::{GeoPoint, MAX_LATITUDE, MAX_LONGITUDE};
 use slotlab_common::primitives::{Argv, Reply};
 use crate::row::{CommandRow, Executor, GROW, READ, data, key};
 use crate::{CommandError, CommandResult, Db, Zset};
@@ -17,20 +17,20 @@ pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
             data("geoadd", -5, GROW, key(1), geoadd),
             data("geodist", -4, READ, key(1), geodist),
             data("geohash", -2, READ, key(1), |db, argv| {
-                each(db, argv, Reply::Nil, |place| Reply::bulk(place.geohash_string()))
+                reply_per_member(db, argv, Reply::Nil, |place| Reply::bulk(place.geohash_string()))
             }),
             data("geopos", -2, READ, key(1), |db, argv| {
-                each(db, argv, Reply::NilArray, coordinates)
+                reply_per_member(db, argv, Reply::NilArray, coordinates)
             }),
         ]
     }
 }
 
 fn geoadd(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
-    let is_option = |word: &&Bytes| is(word, "nx") || is(word, "xx") || is(word, "ch");
+    let is_option = |word: &&Bytes| is_keyword(word, "nx") || is_keyword(word, "xx") || is_keyword(word, "ch");
     let options = argv[2..].iter().take_while(is_option).count();
     let (options, places) = argv[2..].split_at(options);
-    let has = |name: &str| options.iter().any(|word| is(word, name));
+    let has = |name: &str| options.iter().any(|word| is_keyword(word, name));
     if !places.len().is_multiple_of(3) || has("nx") && has("xx") {
         return Err(CommandError::Syntax);
     }
@@ -49,7 +49,7 @@ fn geoadd(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
 pub(super) fn parse(longitude: &[u8], latitude: &[u8]) -> Result<GeoPoint, CommandError> {
     let place = GeoPoint { longitude: float(longitude)?, latitude: float(latitude)? };
     let on_the_map =
-        place.longitude.abs() <= LONGITUDE && (-LATITUDE..=LATITUDE).contains(&place.latitude);
+        place.longitude.abs() <= MAX_LONGITUDE && (-MAX_LATITUDE..=MAX_LATITUDE).contains(&place.latitude);
     if on_the_map {
         return Ok(place);
     }
@@ -85,17 +85,17 @@ pub(super) fn coordinates(place: GeoPoint) -> Reply {
     Reply::Array(vec![shown(place.longitude), shown(place.latitude)])
 }
 
-fn place_of(zset: &Zset, member: &[u8]) -> Option<GeoPoint> {
+fn position_of(zset: &Zset, member: &[u8]) -> Option<GeoPoint> {
     zset.score(member).map(|score| GeoPoint::of_score(score.get()))
 }
 
 /// The position of `member` in the sorted set at `key`.
-pub(super) fn place_at(
+pub(super) fn position_at(
     db: &mut Db<'_>,
     key: &Bytes,
     member: &[u8],
 ) -> Result<Option<GeoPoint>, CommandError> {
-    Ok(db.get::<Zset>(key)?.and_then(|zset| place_of(zset, member)))
+    Ok(db.get::<Zset>(key)?.and_then(|zset| position_of(zset, member)))
 }
 
 fn geodist(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
@@ -104,23 +104,23 @@ fn geodist(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
         [unit] => metres(unit)?,
         _ => return Err(CommandError::Syntax),
     };
-    let one = place_at(db, &argv[1], &argv[2])?;
+    let one = position_at(db, &argv[1], &argv[2])?;
     db.stop_counting_lookups();
-    let other = place_at(db, &argv[1], &argv[3])?;
+    let other = position_at(db, &argv[1], &argv[3])?;
     Ok(match (one, other) {
         (Some(one), Some(other)) => distance(one.distance(other) / unit),
         _ => Reply::Nil,
     })
 }
 
-fn each(
+fn reply_per_member(
     db: &mut Db<'_>,
     argv: &Argv,
     missing: Reply,
     shown: fn(GeoPoint) -> Reply,
 ) -> CommandResult {
     let zset = db.get::<Zset>(&argv[1])?;
-    let place = |member: &Bytes| zset.and_then(|zset| place_of(zset, member));
+    let place = |member: &Bytes| zset.and_then(|zset| position_of(zset, member));
     let reply = |member: &Bytes| place(member).map_or(missing.clone(), shown);
     Ok(Reply::Array(argv[2..].iter().map(reply).collect()))
 }

@@ -3,13 +3,13 @@
 //! Without `ASC` or `DESC`, results come in the order in which Redis finds them: cell by cell, lowest score first.
 //! In Redis: `georadiusGeneric` (geo.c).
 
-use super::geo::{coordinates, distance, metres, parse, place_at};
+use super::geo::{coordinates, distance, metres, parse, position_at};
 use crate::arguments::{int, lower, text};
 use crate::geohash::GeoPoint;
 use slotlab_common::primitives::order::Arrange;
 use slotlab_common::primitives::{Argv, Reply};
-use crate::row::{CommandFlags, CommandRow, DERIVE, Executor, GROW, READ, TWO, data, key};
-use crate::{CommandError, CommandResult, Db, KeyPlaces, Score, Zset, number};
+use crate::row::{CommandFlags, CommandRow, DERIVE, Executor, GROW, READ, TWO_KEYS, data, key};
+use crate::{CommandError, CommandResult, Db, KeyPositions, Score, Zset, number};
 use bytes::Bytes;
 
 const STORES: CommandFlags = GROW.or(CommandFlags::MOVABLE);
@@ -18,25 +18,25 @@ const STORES: CommandFlags = GROW.or(CommandFlags::MOVABLE);
 pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
     const {
         &[
-            data("geosearch", -7, READ, key(1), |db, argv| run(db, argv, Form::Search)),
-            data("geosearchstore", -8, DERIVE, TWO, |db, argv| run(db, argv, Form::SearchStore)),
+            data("geosearch", -7, READ, key(1), |db, argv| run(db, argv, SearchCommand::Search)),
+            data("geosearchstore", -8, DERIVE, TWO_KEYS, |db, argv| run(db, argv, SearchCommand::SearchStore)),
             data(
                 "georadius",
                 -6,
                 STORES.or(CommandFlags::COUNTS_LOOKUPS),
-                KeyPlaces::Radius,
-                |db, argv| run(db, argv, Form::Radius),
+                KeyPositions::Radius,
+                |db, argv| run(db, argv, SearchCommand::Radius),
             ),
-            data("georadius_ro", -6, READ, key(1), |db, argv| run(db, argv, Form::RadiusRo)),
+            data("georadius_ro", -6, READ, key(1), |db, argv| run(db, argv, SearchCommand::RadiusRo)),
             data(
                 "georadiusbymember",
                 -5,
                 STORES.or(CommandFlags::COUNTS_LOOKUPS),
-                KeyPlaces::Radius,
-                |db, argv| run(db, argv, Form::Member),
+                KeyPositions::Radius,
+                |db, argv| run(db, argv, SearchCommand::Member),
             ),
             data("georadiusbymember_ro", -5, READ, key(1), |db, argv| {
-                run(db, argv, Form::MemberRo)
+                run(db, argv, SearchCommand::MemberRo)
             }),
         ]
     }
@@ -44,7 +44,7 @@ pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
 
 /// Which of the search commands is running.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Form {
+enum SearchCommand {
     Search,
     SearchStore,
     Radius,
@@ -53,9 +53,9 @@ enum Form {
     MemberRo,
 }
 
-impl Form {
-    fn searches(self) -> bool {
-        matches!(self, Form::Search | Form::SearchStore)
+impl SearchCommand {
+    fn is_geosearch(self) -> bool {
+        matches!(self, SearchCommand::Search | SearchCommand::SearchStore)
     }
 }
 
@@ -71,18 +71,18 @@ enum Shape {
 enum Centre {
     At(GeoPoint),
     /// `FROMMEMBER` was given, but the key does not exist.
-    Nowhere,
+    MissingKey,
 }
 
 /// The parsed arguments of a search.
 #[derive(Default)]
 struct SearchArgs {
-    middle: Option<Centre>,
+    centre: Option<Centre>,
     shape: Option<Shape>,
     unit: f64,
     with_distance: bool,
     with_hash: bool,
-    with_place: bool,
+    with_coordinates: bool,
     descending: Option<bool>,
     count: Option<usize>,
     any: bool,
@@ -91,24 +91,24 @@ struct SearchArgs {
 }
 
 /// A member that was found.
-struct Found {
+struct SearchHit {
     member: Bytes,
     score: f64,
     metres: f64,
 }
 
-fn run(db: &mut Db<'_>, argv: &Argv, form: Form) -> CommandResult {
-    let source = &argv[if form == Form::SearchStore { 2 } else { 1 }];
+fn run(db: &mut Db<'_>, argv: &Argv, form: SearchCommand) -> CommandResult {
+    let source = &argv[if form == SearchCommand::SearchStore { 2 } else { 1 }];
     let exists = db.get::<Zset>(source)?.is_some();
     db.stop_counting_lookups();
     let mut query = SearchArgs { unit: 1.0, ..SearchArgs::default() };
-    let options = query.fixed_words(db, argv, form, exists)?;
+    let options = query.parse_positional(db, argv, form, exists)?;
     let mut words = &argv[options..];
     while !words.is_empty() {
         words = query.option(db, source, exists, words, form)?;
     }
     query.check(argv, form)?;
-    let found = match (query.middle, query.shape) {
+    let found = match (query.centre, query.shape) {
         (Some(Centre::At(middle)), Some(shape)) if exists => {
             query.find(db, source, middle, shape)?
         }
@@ -116,7 +116,7 @@ fn run(db: &mut Db<'_>, argv: &Argv, form: Form) -> CommandResult {
     };
     match query.target.clone() {
         Some(target) => {
-            let search = form == Form::SearchStore;
+            let search = form == SearchCommand::SearchStore;
             let event = if search { "geosearchstore" } else { "georadiusstore" };
             query.store(db, &target, &found, event)
         }
@@ -138,26 +138,26 @@ fn radius(word: &[u8], unit: &[u8]) -> Result<(Shape, f64), CommandError> {
 
 impl SearchArgs {
     /// Parses the positional arguments and returns the index of the first option.
-    fn fixed_words(
+    fn parse_positional(
         &mut self,
         db: &mut Db<'_>,
         argv: &Argv,
-        form: Form,
+        form: SearchCommand,
         exists: bool,
     ) -> Result<usize, CommandError> {
         let options = match form {
-            Form::Search => return Ok(2),
-            Form::SearchStore => {
+            SearchCommand::Search => return Ok(2),
+            SearchCommand::SearchStore => {
                 self.target = Some(argv[1].clone());
                 return Ok(3);
             }
-            Form::Radius | Form::RadiusRo => {
-                self.middle = Some(Centre::At(parse(&argv[2], &argv[3])?));
+            SearchCommand::Radius | SearchCommand::RadiusRo => {
+                self.centre = Some(Centre::At(parse(&argv[2], &argv[3])?));
                 6
             }
-            Form::Member | Form::MemberRo if !exists => return Ok(5),
-            Form::Member | Form::MemberRo => {
-                self.middle = Some(member(db, &argv[1], &argv[2])?);
+            SearchCommand::Member | SearchCommand::MemberRo if !exists => return Ok(5),
+            SearchCommand::Member | SearchCommand::MemberRo => {
+                self.centre = Some(member(db, &argv[1], &argv[2])?);
                 5
             }
         };
@@ -173,18 +173,18 @@ impl SearchArgs {
         source: &Bytes,
         exists: bool,
         words: &'a [Bytes],
-        form: Form,
+        form: SearchCommand,
     ) -> Result<&'a [Bytes], CommandError> {
         let (name, rest) = (lower(&words[0]), &words[1..]);
-        let stores = matches!(form, Form::Radius | Form::Member);
+        let stores = matches!(form, SearchCommand::Radius | SearchCommand::Member);
         match (name.as_str(), rest) {
             ("withdist", _) => self.with_distance = true,
             ("withhash", _) => self.with_hash = true,
-            ("withcoord", _) => self.with_place = true,
+            ("withcoord", _) => self.with_coordinates = true,
             ("any", _) => self.any = true,
             ("asc", _) => self.descending = Some(false),
             ("desc", _) => self.descending = Some(true),
-            ("storedist", _) if form == Form::SearchStore => self.store_distance = true,
+            ("storedist", _) if form == SearchCommand::SearchStore => self.store_distance = true,
             ("count", [count, rest @ ..]) => {
                 let count = usize::try_from(int(count)?).ok().filter(|&count| 0 < count);
                 self.count =
@@ -196,13 +196,13 @@ impl SearchArgs {
                 self.store_distance = name == "storedist";
                 return Ok(rest);
             }
-            _ if form.searches() => return self.where_to_search(db, source, exists, words),
+            _ if form.is_geosearch() => return self.parse_search_area(db, source, exists, words),
             _ => return Err(CommandError::Syntax),
         }
         Ok(rest)
     }
 
-    fn where_to_search<'a>(
+    fn parse_search_area<'a>(
         &mut self,
         db: &mut Db<'_>,
         source: &Bytes,
@@ -213,12 +213,12 @@ impl SearchArgs {
         let is_circle = matches!(self.shape, Some(Shape::Circle { .. }));
         match (lower(&words[0]).as_str(), &words[1..]) {
             ("frommember", [name, rest @ ..]) => {
-                self.middle =
-                    Some(if exists { member(db, source, name)? } else { Centre::Nowhere });
+                self.centre =
+                    Some(if exists { member(db, source, name)? } else { Centre::MissingKey });
                 Ok(rest)
             }
             ("fromlonlat", [longitude, latitude, rest @ ..]) => {
-                self.middle = Some(Centre::At(parse(longitude, latitude)?));
+                self.centre = Some(Centre::At(parse(longitude, latitude)?));
                 Ok(rest)
             }
             ("byradius", [word, unit, rest @ ..]) if !is_box => {
@@ -239,10 +239,10 @@ impl SearchArgs {
         }
     }
 
-    fn check(&mut self, argv: &Argv, form: Form) -> Result<(), CommandError> {
-        if self.target.is_some() && (self.with_distance || self.with_hash || self.with_place) {
+    fn check(&mut self, argv: &Argv, form: SearchCommand) -> Result<(), CommandError> {
+        if self.target.is_some() && (self.with_distance || self.with_hash || self.with_coordinates) {
             let what = match form {
-                Form::SearchStore => "GEOSEARCHSTORE",
+                SearchCommand::SearchStore => "GEOSEARCHSTORE",
                 _ => "STORE option in GEORADIUS",
             };
             return Err(CommandError::text(format!(
@@ -253,10 +253,10 @@ impl SearchArgs {
             let name = text(&argv[0]);
             CommandError::text(format!("ERR exactly one of {what} can be specified for {name}"))
         };
-        if form.searches() && self.middle.is_none() {
+        if form.is_geosearch() && self.centre.is_none() {
             return Err(one_of("FROMMEMBER or FROMLONLAT"));
         }
-        if form.searches() && self.shape.is_none() {
+        if form.is_geosearch() && self.shape.is_none() {
             return Err(one_of("BYRADIUS and BYBOX"));
         }
         if self.any && self.count.is_none() {
@@ -274,7 +274,7 @@ impl SearchArgs {
         source: &Bytes,
         middle: GeoPoint,
         shape: Shape,
-    ) -> Result<Vec<Found>, CommandError> {
+    ) -> Result<Vec<SearchHit>, CommandError> {
         let (width, height, radius) = match shape {
             Shape::Circle { radius } => (radius, radius, radius),
             Shape::Box { width, height } => {
@@ -293,7 +293,7 @@ impl SearchArgs {
                 let place = GeoPoint::of_score(score.get());
                 let reached = distance_if_inside(middle, place, shape, unit);
                 if let Some(metres) = reached.filter(|_| found.len() < enough) {
-                    found.push(Found { member: member.clone(), score: score.get(), metres });
+                    found.push(SearchHit { member: member.clone(), score: score.get(), metres });
                 }
             }
         }
@@ -311,9 +311,9 @@ impl SearchArgs {
         Ok(found)
     }
 
-    fn reply(&self, found: &Found) -> Reply {
+    fn reply(&self, found: &SearchHit) -> Reply {
         let name = Reply::Bulk(found.member.clone());
-        if !(self.with_distance || self.with_hash || self.with_place) {
+        if !(self.with_distance || self.with_hash || self.with_coordinates) {
             return name;
         }
         let mut parts = vec![name];
@@ -323,7 +323,7 @@ impl SearchArgs {
         if self.with_hash {
             parts.push(Reply::Int(found.score as i64));
         }
-        if self.with_place {
+        if self.with_coordinates {
             parts.push(coordinates(GeoPoint::of_score(found.score)));
         }
         Reply::Array(parts)
@@ -333,7 +333,7 @@ impl SearchArgs {
         &self,
         db: &mut Db<'_>,
         target: &Bytes,
-        found: &[Found],
+        found: &[SearchHit],
         event: &'static str,
     ) -> CommandResult {
         let mut zset = Zset::default();
@@ -356,7 +356,7 @@ impl SearchArgs {
 }
 
 fn member(db: &mut Db<'_>, source: &Bytes, name: &[u8]) -> Result<Centre, CommandError> {
-    let place = place_at(db, source, name)?;
+    let place = position_at(db, source, name)?;
     place
         .map(Centre::At)
         .ok_or_else(|| CommandError::text("ERR could not decode requested zset member"))

@@ -2,7 +2,7 @@
 //!
 //! In Redis: t_hash.c.
 
-use super::picks::{SampleArgs, one};
+use super::picks::{SampleArgs, pick_one};
 use super::sets::scan_reply;
 use super::strings::add_decimals;
 use crate::arguments::{command, int, number_word};
@@ -63,7 +63,7 @@ fn hset(db: &mut Db<'_>, argv: &Argv, name: &str) -> CommandResult {
     if !argv.len().is_multiple_of(2) {
         return Err(CommandError::WrongArity(name.into()));
     }
-    let hash = db.get_or_make::<Hash>(&argv[1])?;
+    let hash = db.get_or_create::<Hash>(&argv[1])?;
     let pairs = argv[2..].as_chunks::<2>().0.iter();
     let added = pairs.filter(|pair| hash.set(pair[0].clone(), pair[1].clone())).count();
     db.changed_by(&argv[1], argv.len() / 2 - 1);
@@ -75,7 +75,7 @@ fn hsetnx(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     if field(db, &argv[1], &argv[2])?.is_some() {
         return Ok(Reply::Int(0));
     }
-    db.get_or_make::<Hash>(&argv[1])?.set(argv[2].clone(), argv[3].clone());
+    db.get_or_create::<Hash>(&argv[1])?.set(argv[2].clone(), argv[3].clone());
     db.changed(&argv[1]);
     db.notify("hset", &argv[1]);
     Ok(Reply::Int(1))
@@ -115,7 +115,7 @@ fn hincrby(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
         None => 0,
     };
     let after = before.checked_add(by).ok_or(CommandError::Overflow)?;
-    db.get_or_make::<Hash>(&argv[1])?.set(argv[2].clone(), number_word(after));
+    db.get_or_create::<Hash>(&argv[1])?.set(argv[2].clone(), number_word(after));
     db.changed(&argv[1]);
     db.notify("hincrby", &argv[1]);
     Ok(Reply::Int(after))
@@ -128,7 +128,7 @@ fn hincrbyfloat(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
         return Err(CommandError::text("ERR hash value is not a float"));
     }
     let sum = add_decimals(before.as_deref(), &argv[3])?;
-    db.get_or_make::<Hash>(&argv[1])?.set(argv[2].clone(), sum.clone());
+    db.get_or_create::<Hash>(&argv[1])?.set(argv[2].clone(), sum.clone());
     db.changed(&argv[1]);
     db.notify("hincrbyfloat", &argv[1]);
     db.rewrite(command([b"HSET", &argv[1], &argv[2], &sum]));
@@ -139,11 +139,11 @@ fn hrandfield(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let wanted = SampleArgs::read(&argv[2..], Some("withvalues"))?;
     let all = pairs(db, &argv[1])?;
     let Some(wanted) = wanted else {
-        return Ok(one(&all, db.rng).map_or(Reply::Nil, |(field, _)| Reply::Bulk(field)));
+        return Ok(pick_one(&all, db.rng).map_or(Reply::Nil, |(field, _)| Reply::Bulk(field)));
     };
     let rows = wanted.pick(all.len(), db.rng)?.into_iter().map(|place| all[place].clone());
     let rows = rows.map(|(field, value)| (Reply::Bulk(field), Reply::Bulk(value)));
-    Ok(if wanted.paired {
+    Ok(if wanted.with_values {
         Reply::pairs(rows)
     } else {
         Reply::Array(rows.map(|(field, _)| field).collect())

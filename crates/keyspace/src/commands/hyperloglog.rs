@@ -8,7 +8,7 @@ use crate::row::{
     CommandFlags, CommandRow, DERIVE, Executor, GROW, GROW_FAST, READ, data, key, keys_from,
 };
 use crate::{
-    CommandError, CommandResult, Db, Hll, HllParseError, KeyPlaces, REGISTERS, StringForm, Text,
+    CommandError, CommandResult, Db, Hll, HllParseError, KeyPositions, REGISTERS, StringForm, Text,
     estimate,
 };
 use bytes::Bytes;
@@ -22,7 +22,7 @@ pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
             data("pfmerge", -2, DERIVE, keys_from(1), pfmerge),
             data("pfdebug", 3, GROW.or(CommandFlags::ADMIN), key(2), pfdebug),
             // Redis runs a long self-test of its two encodings; this only replies `OK`.
-            data("pfselftest", 1, CommandFlags::ADMIN, KeyPlaces::None, |_, _| Ok(Reply::OK)),
+            data("pfselftest", 1, CommandFlags::ADMIN, KeyPositions::None, |_, _| Ok(Reply::OK)),
         ]
     }
 }
@@ -31,7 +31,7 @@ fn read(db: &mut Db<'_>, key: &Bytes) -> Result<Option<Hll>, CommandError> {
     let Some(text) = db.get::<Text>(key)? else { return Ok(None) };
     Hll::parse(&text.bytes).map(Some).map_err(|why| {
         CommandError::text(match why {
-            HllParseError::Other => "WRONGTYPE Key is not a valid HyperLogLog string value.",
+            HllParseError::InvalidHeader => "WRONGTYPE Key is not a valid HyperLogLog string value.",
             HllParseError::Corrupt => "INVALIDOBJ Corrupted HLL object detected",
         })
     })
@@ -49,7 +49,7 @@ fn pfadd(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let raised = argv[2..].iter().filter(|element| hll.add(element)).count();
     let changes = usize::from(made) + raised;
     if 0 < changes {
-        hll.forget_estimate();
+        hll.invalidate_estimate();
         write(db, &argv[1], &hll, changes);
         db.notify("pfadd", &argv[1]);
     }
@@ -90,7 +90,7 @@ fn pfmerge(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     for (place, value) in all.into_iter().enumerate().filter(|(_, value)| *value != 0) {
         target.raise(place, value);
     }
-    target.forget_estimate();
+    target.invalidate_estimate();
     write(db, &argv[1], &target, 1);
     db.notify("pfadd", &argv[1]);
     Ok(Reply::OK)

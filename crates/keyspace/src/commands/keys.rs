@@ -3,13 +3,13 @@
 //! Expiry is propagated as an absolute time (`PEXPIREAT`), never as a relative one. `KEYS` and `SCAN` see only this
 //! node's keys. `SCAN` goes slot by slot, and its cursor is a slot number. In Redis: db.c, expire.c, object.c, sort.c.
 
-use crate::arguments::{command, int, is, lower, number_word, text};
+use crate::arguments::{command, int, is_keyword, lower, number_word, text};
 use slotlab_common::primitives::{Argv, Reply, Slot};
 use crate::row::{
-    CommandFlags, CommandRow, Executor, GROW, READ, READ_FAST, TWO, WRITE, WRITE_FAST, data, group,
+    CommandFlags, CommandRow, Executor, GROW, READ, READ_FAST, TWO_KEYS, WRITE, WRITE_FAST, data, group,
     help, key, keys_from,
 };
-use crate::{CommandError, CommandResult, Db, KeyPlaces};
+use crate::{CommandError, CommandResult, Db, KeyPositions};
 use slotlab_common::primitives::glob::matches;
 use bytes::Bytes;
 
@@ -28,16 +28,16 @@ pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
             data("exists", -2, READ_FAST, keys_from(1), exists),
             data("touch", -2, READ_FAST, keys_from(1), exists),
             data("type", 2, READ_FAST, key(1), type_of),
-            data("rename", 3, WRITE, TWO, |db, argv| rename(db, argv, false)),
-            data("renamenx", 3, WRITE_FAST, TWO, |db, argv| rename(db, argv, true)),
-            data("copy", -3, GROW.or(CommandFlags::COUNTS_LOOKUPS), TWO, copy),
+            data("rename", 3, WRITE, TWO_KEYS, |db, argv| rename(db, argv, false)),
+            data("renamenx", 3, WRITE_FAST, TWO_KEYS, |db, argv| rename(db, argv, true)),
+            data("copy", -3, GROW.or(CommandFlags::COUNTS_LOOKUPS), TWO_KEYS, copy),
             data("move", 3, WRITE_FAST, key(1), move_),
-            data("keys", 2, READ, KeyPlaces::None, keys),
-            data("scan", -2, READ, KeyPlaces::None, scan),
-            data("dbsize", 1, READ_FAST, KeyPlaces::None, |db, _| {
+            data("keys", 2, READ, KeyPositions::None, keys),
+            data("scan", -2, READ, KeyPositions::None, scan),
+            data("dbsize", 1, READ_FAST, KeyPositions::None, |db, _| {
                 Ok(Reply::Int(db.keys.len() as i64))
             }),
-            data("randomkey", 1, READ, KeyPlaces::None, randomkey),
+            data("randomkey", 1, READ, KeyPositions::None, randomkey),
             data("expire", -3, WRITE_FAST, key(1), |db, argv| {
                 expire(db, argv, TimeUnit::Seconds, true)
             }),
@@ -59,8 +59,8 @@ pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
                 ttl(db, argv, TimeUnit::Millis, false)
             }),
             data("persist", 2, WRITE_FAST, key(1), persist),
-            data("flushall", -1, WRITE, KeyPlaces::None, flush),
-            data("flushdb", -1, WRITE, KeyPlaces::None, flush),
+            data("flushall", -1, WRITE, KeyPositions::None, flush),
+            data("flushdb", -1, WRITE, KeyPositions::None, flush),
             group(
                 "object",
                 -2,
@@ -123,9 +123,9 @@ fn copy(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let mut replace = false;
     let mut words = argv[3..].iter();
     while let Some(word) = words.next() {
-        if is(word, "replace") {
+        if is_keyword(word, "replace") {
             replace = true;
-        } else if is(word, "db") {
+        } else if is_keyword(word, "db") {
             let number = int(words.next().ok_or(CommandError::Syntax)?)?;
             if db.in_cluster && number != 0 {
                 return Err(CommandError::text(
@@ -266,8 +266,8 @@ fn expire(db: &mut Db<'_>, argv: &Argv, unit: TimeUnit, relative: bool) -> Comma
 /// NX, XX, GT and LT of EXPIRE.
 #[derive(Clone, Copy, Default)]
 struct Condition {
-    only_without: bool,
-    only_with: bool,
+    only_without_ttl: bool,
+    only_with_ttl: bool,
     only_later: bool,
     only_sooner: bool,
 }
@@ -277,8 +277,8 @@ impl Condition {
         let mut condition = Condition::default();
         for word in words {
             match lower(word).as_str() {
-                "nx" => condition.only_without = true,
-                "xx" => condition.only_with = true,
+                "nx" => condition.only_without_ttl = true,
+                "xx" => condition.only_with_ttl = true,
                 "gt" => condition.only_later = true,
                 "lt" => condition.only_sooner = true,
                 _ => {
@@ -289,7 +289,7 @@ impl Condition {
                 }
             }
         }
-        let Condition { only_without: nx, only_with: xx, only_later: gt, only_sooner: lt } =
+        let Condition { only_without_ttl: nx, only_with_ttl: xx, only_later: gt, only_sooner: lt } =
             condition;
         if nx && (xx || gt || lt) {
             return Err(CommandError::text(
@@ -307,8 +307,8 @@ impl Condition {
     /// late.
     fn allows(self, current: Option<u64>, at: i64) -> bool {
         let current = current.map(|at| at as i64);
-        !(self.only_without && current.is_some()
-            || self.only_with && current.is_none()
+        !(self.only_without_ttl && current.is_some()
+            || self.only_with_ttl && current.is_none()
             || self.only_later && current.is_none_or(|current| at <= current)
             || self.only_sooner && current.is_some_and(|current| current <= at))
     }
@@ -341,7 +341,7 @@ fn persist(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
 fn flush(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     match &argv[1..] {
         [] => {}
-        [how] if is(how, "async") || is(how, "sync") => {}
+        [how] if is_keyword(how, "async") || is_keyword(how, "sync") => {}
         _ => return Err(CommandError::Syntax),
     }
     // Expired keys count as changed too.
@@ -350,7 +350,7 @@ fn flush(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     }
     db.keys.clear();
     db.flushed();
-    db.force();
+    db.force_propagation();
     Ok(Reply::OK)
 }
 

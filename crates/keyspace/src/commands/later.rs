@@ -2,15 +2,15 @@
 
 use super::score_reply;
 use super::strings::options;
-use crate::arguments::{int, is, lower};
+use crate::arguments::{int, is_keyword, lower};
 use slotlab_common::primitives::{Argv, Reply};
 use crate::row::{CommandRow, Executor, GROW, READ_FAST, WRITE_FAST, data, key};
 use crate::value::Text;
 use crate::zset::Zset;
-use crate::{CommandError, CommandResult, Db, KeyPlaces};
+use crate::{CommandError, CommandResult, Db, KeyPositions};
 use bytes::Bytes;
 
-const COUNTED_PAIRS: KeyPlaces = KeyPlaces::Range { first: 2, last: 0, step: 2 };
+const COUNTED_PAIRS: KeyPositions = KeyPositions::Range { first: 2, last: 0, step: 2 };
 
 /// The commands that Redis 7.4 changes: `ZRANK` and `ZREVRANK` accept `WITHSCORE`.
 pub const fn redis_7_4<E: Executor>() -> &'static [CommandRow<E>] {
@@ -51,7 +51,7 @@ pub const fn valkey_9_1<E: Executor>() -> &'static [CommandRow<E>] {
 fn rank(db: &mut Db<'_>, argv: &Argv, reversed: bool) -> CommandResult {
     let with_score = match &argv[3..] {
         [] => false,
-        [word] if is(word, "withscore") => true,
+        [word] if is_keyword(word, "withscore") => true,
         [_] => return Err(CommandError::Syntax),
         _ => return Err(CommandError::WrongArity(lower(&argv[0]))),
     };
@@ -108,7 +108,7 @@ fn msetex(db: &mut Db<'_>, argv: &Argv, bad_count: &str, too_few: &str) -> Comma
     let options = options(db, argv, end, "msetex")?;
     let present = pairs.iter().step_by(2).filter(|key| db.has(key)).count();
     if options.only_if_missing && present != 0
-        || options.only_if_there && present != pairs.len() / 2
+        || options.only_if_exists && present != pairs.len() / 2
     {
         return Ok(Reply::Int(0));
     }

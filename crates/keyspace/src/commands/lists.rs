@@ -2,11 +2,11 @@
 //!
 //! In Redis: t_list.c. A blocking command is propagated as its non-blocking equivalent.
 
-use super::sets::positive;
-use crate::arguments::{clip, command, deadline, int, is, lower};
+use super::sets::parse_count;
+use crate::arguments::{clamp_range, command, deadline, int, is_keyword, lower};
 use slotlab_common::primitives::{Argv, Reply};
 use crate::row::{
-    BUT_LAST, CommandFlags, CommandRow, Executor, GROW, GROW_FAST, READ, READ_FAST, TWO, WRITE,
+    ALL_BUT_LAST, CommandFlags, CommandRow, Executor, GROW, GROW_FAST, READ, READ_FAST, TWO_KEYS, WRITE,
     WRITE_FAST, data, key,
 };
 use crate::wait::KeyWait;
@@ -36,19 +36,19 @@ pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
             data("lrem", 4, WRITE, key(1), lrem),
             data("ltrim", 4, WRITE, key(1), ltrim),
             data("lpos", -3, READ, key(1), lpos),
-            data("rpoplpush", 3, GROW, TWO, |db, argv| {
+            data("rpoplpush", 3, GROW, TWO_KEYS, |db, argv| {
                 transfer(db, argv, ListEnd::Right, ListEnd::Left)
             }),
-            data("lmove", 5, GROW, TWO, |db, argv| {
+            data("lmove", 5, GROW, TWO_KEYS, |db, argv| {
                 let (from, to) = (ListEnd::parse(&argv[3])?, ListEnd::parse(&argv[4])?);
                 transfer(db, argv, from, to)
             }),
-            data("blpop", -3, BLOCKS, BUT_LAST, |db, argv| blocking_pop(db, argv, ListEnd::Left)),
-            data("brpop", -3, BLOCKS, BUT_LAST, |db, argv| blocking_pop(db, argv, ListEnd::Right)),
-            data("blmove", 6, MOVES, TWO, |db, argv| {
+            data("blpop", -3, BLOCKS, ALL_BUT_LAST, |db, argv| blocking_pop(db, argv, ListEnd::Left)),
+            data("brpop", -3, BLOCKS, ALL_BUT_LAST, |db, argv| blocking_pop(db, argv, ListEnd::Right)),
+            data("blmove", 6, MOVES, TWO_KEYS, |db, argv| {
                 blocking_move(db, argv, ListEnd::parse(&argv[3])?, ListEnd::parse(&argv[4])?)
             }),
-            data("brpoplpush", 4, MOVES, TWO, |db, argv| {
+            data("brpoplpush", 4, MOVES, TWO_KEYS, |db, argv| {
                 blocking_move(db, argv, ListEnd::Right, ListEnd::Left)
             }),
         ]
@@ -64,9 +64,9 @@ pub(super) enum ListEnd {
 
 impl ListEnd {
     pub(super) fn parse(word: &[u8]) -> Result<ListEnd, CommandError> {
-        if is(word, "left") {
+        if is_keyword(word, "left") {
             Ok(ListEnd::Left)
-        } else if is(word, "right") {
+        } else if is_keyword(word, "right") {
             Ok(ListEnd::Right)
         } else {
             Err(CommandError::Syntax)
@@ -100,7 +100,7 @@ fn push(db: &mut Db<'_>, argv: &Argv, end: ListEnd, make: bool) -> CommandResult
     if !make && db.get::<List>(key)?.is_none() {
         return Ok(Reply::Int(0));
     }
-    let list = db.get_or_make::<List>(key)?;
+    let list = db.get_or_create::<List>(key)?;
     for element in &argv[2..] {
         end.push(list, element.clone());
     }
@@ -114,7 +114,7 @@ fn pop(db: &mut Db<'_>, argv: &Argv, end: ListEnd) -> CommandResult {
     let key = &argv[1];
     let count = match &argv[2..] {
         [] => None,
-        [count] => Some(positive(count)?),
+        [count] => Some(parse_count(count)?),
         _ => return Err(CommandError::WrongArity(lower(&argv[0]))),
     };
     let Some(list) = db.get_mut::<List>(key)? else {
@@ -138,26 +138,26 @@ fn llen(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
 fn lrange(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let (start, end) = (int(&argv[2])?, int(&argv[3])?);
     let Some(list) = db.get::<List>(&argv[1])? else { return Ok(Reply::Array(Vec::new())) };
-    let range = clip(start, end, list.len()).unwrap_or(0..0);
+    let range = clamp_range(start, end, list.len()).unwrap_or(0..0);
     Ok(Reply::Array(list.range(range).cloned().map(Reply::Bulk).collect()))
 }
 
 /// Converts an index, where negative ones count from the end, to a position. `None` if it is out of range.
-fn place(index: i64, len: usize) -> Option<usize> {
+fn resolve_index(index: i64, len: usize) -> Option<usize> {
     let index = if index < 0 { len as i64 + index } else { index };
     usize::try_from(index).ok().filter(|&at| at < len)
 }
 
 fn lindex(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let Some(list) = db.get::<List>(&argv[1])? else { return Ok(Reply::Nil) };
-    let at = place(int(&argv[2])?, list.len());
+    let at = resolve_index(int(&argv[2])?, list.len());
     Ok(at.and_then(|at| list.get(at)).cloned().map_or(Reply::Nil, Reply::Bulk))
 }
 
 fn lset(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let key = &argv[1];
     let Some(list) = db.get_mut::<List>(key)? else { return Err(CommandError::NoSuchKey) };
-    let at = place(int(&argv[2])?, list.len()).ok_or(CommandError::IndexOutOfRange)?;
+    let at = resolve_index(int(&argv[2])?, list.len()).ok_or(CommandError::IndexOutOfRange)?;
     list[at] = argv[3].clone();
     db.changed(key);
     db.notify("lset", key);
@@ -165,9 +165,9 @@ fn lset(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
 }
 
 fn linsert(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
-    let after = if is(&argv[2], "before") {
+    let after = if is_keyword(&argv[2], "before") {
         0
-    } else if is(&argv[2], "after") {
+    } else if is_keyword(&argv[2], "after") {
         1
     } else {
         return Err(CommandError::Syntax);
@@ -212,7 +212,7 @@ fn ltrim(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let (start, end) = (int(&argv[2])?, int(&argv[3])?);
     let key = &argv[1];
     let Some(list) = db.get_mut::<List>(key)? else { return Ok(Reply::OK) };
-    let range = clip(start, end, list.len()).unwrap_or(0..0);
+    let range = clamp_range(start, end, list.len()).unwrap_or(0..0);
     let gone = list.len() - range.len();
     list.truncate(range.end);
     list.drain(..range.start);
@@ -269,7 +269,7 @@ fn transfer(db: &mut Db<'_>, argv: &Argv, from: ListEnd, to: ListEnd) -> Command
     let Some(element) = db.get_mut::<List>(source)?.and_then(|list| from.pop(list)) else {
         return Ok(Reply::Nil);
     };
-    to.push(db.get_or_make::<List>(target)?, element.clone());
+    to.push(db.get_or_create::<List>(target)?, element.clone());
     db.notify(to.push_event(), target);
     db.notify(from.pop_event(), source);
     db.drop_if_empty(source);

@@ -26,5 +26,5 @@ use bytes::Bytes;
 
 /// Formats a score as a reply.
 fn score_reply(score: Score) -> Reply {
-    Reply::Double(Bytes::from(number::show_float(score.get())))
+    Reply::Double(Bytes::from(number::format_float(score.get())))
 }

@@ -6,19 +6,19 @@
 
 use super::lists::ListEnd;
 use super::zsets::{lowest_or_highest, pair, pop_event, remove_members};
-use crate::arguments::{deadline, int, is, number_word};
+use crate::arguments::{deadline, int, is_keyword, number_word};
 use slotlab_common::primitives::{Argv, Reply};
-use crate::row::{BUT_LAST, CommandFlags, CommandRow, Executor, WRITE, data};
+use crate::row::{ALL_BUT_LAST, CommandFlags, CommandRow, Executor, WRITE, data};
 use crate::wait::KeyWait;
-use crate::{CommandError, CommandResult, Db, KeyPlaces, List, Zset};
+use crate::{CommandError, CommandResult, Db, KeyPositions, List, Zset};
 use bytes::Bytes;
 
 const POPS: CommandFlags = WRITE.or(CommandFlags::MOVABLE);
 const WAITS: CommandFlags = WRITE.or(CommandFlags::BLOCKING).or(CommandFlags::MOVABLE);
 const WAITS_FAST: CommandFlags =
     WRITE.or(CommandFlags::NOSCRIPT).or(CommandFlags::BLOCKING).or(CommandFlags::FAST);
-const KEYS: KeyPlaces = KeyPlaces::Counted { count: 1, store: 0 };
-const KEYS_AFTER_TIMEOUT: KeyPlaces = KeyPlaces::Counted { count: 2, store: 0 };
+const KEYS: KeyPositions = KeyPositions::Counted { count: 1, store: 0 };
+const KEYS_AFTER_TIMEOUT: KeyPositions = KeyPositions::Counted { count: 2, store: 0 };
 
 /// The commands of this family.
 pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
@@ -34,30 +34,30 @@ pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
             data("bzmpop", -5, WAITS, KEYS_AFTER_TIMEOUT, |db, argv| {
                 wait(db, argv, &PopArgs::parse(argv, 2, end_of_zset)?, 1)
             }),
-            data("bzpopmin", -3, WAITS_FAST, BUT_LAST, |db, argv| wait_for_one(db, argv, false)),
-            data("bzpopmax", -3, WAITS_FAST, BUT_LAST, |db, argv| wait_for_one(db, argv, true)),
+            data("bzpopmin", -3, WAITS_FAST, ALL_BUT_LAST, |db, argv| wait_for_one(db, argv, false)),
+            data("bzpopmax", -3, WAITS_FAST, ALL_BUT_LAST, |db, argv| wait_for_one(db, argv, true)),
         ]
     }
 }
 
 /// The data type to pop from, and which end.
 #[derive(Clone, Copy)]
-enum From {
+enum PopSource {
     List(ListEnd),
     Zset { highest: bool },
 }
 
 impl ListEnd {
-    fn of_list(word: &[u8]) -> Result<From, CommandError> {
-        ListEnd::parse(word).map(From::List)
+    fn of_list(word: &[u8]) -> Result<PopSource, CommandError> {
+        ListEnd::parse(word).map(PopSource::List)
     }
 }
 
-fn end_of_zset(word: &[u8]) -> Result<From, CommandError> {
-    if is(word, "min") {
-        Ok(From::Zset { highest: false })
-    } else if is(word, "max") {
-        Ok(From::Zset { highest: true })
+fn end_of_zset(word: &[u8]) -> Result<PopSource, CommandError> {
+    if is_keyword(word, "min") {
+        Ok(PopSource::Zset { highest: false })
+    } else if is_keyword(word, "max") {
+        Ok(PopSource::Zset { highest: true })
     } else {
         Err(CommandError::Syntax)
     }
@@ -69,7 +69,7 @@ type Popped = (&'static [u8], Vec<Reply>);
 /// The parsed arguments of a pop.
 struct PopArgs {
     keys: Vec<Bytes>,
-    from: From,
+    from: PopSource,
     /// How many elements to pop. `None` pops one and does not wrap it in an array.
     count: Option<usize>,
 }
@@ -79,9 +79,9 @@ impl PopArgs {
     fn parse(
         argv: &Argv,
         at: usize,
-        end: fn(&[u8]) -> Result<From, CommandError>,
+        end: fn(&[u8]) -> Result<PopSource, CommandError>,
     ) -> Result<PopArgs, CommandError> {
-        let count = above_zero(&argv[at], "numkeys")?;
+        let count = parse_positive(&argv[at], "numkeys")?;
         let rest = &argv[at + 1..];
         if rest.len() <= count {
             return Err(CommandError::Syntax);
@@ -90,7 +90,7 @@ impl PopArgs {
         let from = end(&rest[0])?;
         let count = match &rest[1..] {
             [] => 1,
-            [word, count] if is(word, "count") => above_zero(count, "count")?,
+            [word, count] if is_keyword(word, "count") => parse_positive(count, "count")?,
             _ => return Err(CommandError::Syntax),
         };
         Ok(PopArgs { keys: keys.to_vec(), from, count: Some(count) })
@@ -100,8 +100,8 @@ impl PopArgs {
         for key in &self.keys {
             let count = self.count.unwrap_or(1);
             let popped = match self.from {
-                From::List(end) => pop_list(db, key, end, count)?,
-                From::Zset { highest } => self.pop_zset(db, key, highest, count)?,
+                PopSource::List(end) => pop_list(db, key, end, count)?,
+                PopSource::Zset { highest } => self.pop_zset(db, key, highest, count)?,
             };
             let Some((name, popped)) = popped else { continue };
             let counted = self.count.map(|_| number_word(popped.len()));
@@ -149,7 +149,7 @@ fn pop_list(
     Ok(Some((end.pop_name(), popped)))
 }
 
-fn above_zero(word: &[u8], what: &str) -> Result<usize, CommandError> {
+fn parse_positive(word: &[u8], what: &str) -> Result<usize, CommandError> {
     let number = int(word).ok().and_then(|number| usize::try_from(number).ok());
     let refused = || CommandError::text(format!("ERR {what} should be greater than 0"));
     number.filter(|&number| 0 < number).ok_or_else(refused)
@@ -169,6 +169,6 @@ fn wait(db: &mut Db<'_>, argv: &Argv, args: &PopArgs, timeout: usize) -> Command
 fn wait_for_one(db: &mut Db<'_>, argv: &Argv, highest: bool) -> CommandResult {
     let timeout = argv.len() - 1;
     let keys = argv[1..timeout].to_vec();
-    let args = PopArgs { keys, from: From::Zset { highest }, count: None };
+    let args = PopArgs { keys, from: PopSource::Zset { highest }, count: None };
     wait(db, argv, &args, timeout)
 }

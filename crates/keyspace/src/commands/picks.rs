@@ -5,7 +5,7 @@
 //! `zrandmemberWithCountCommand` (t_zset.c).
 
 use super::score_reply;
-use crate::arguments::{int, is};
+use crate::arguments::{int, is_keyword};
 use slotlab_common::primitives::{Argv, Reply, Rng};
 use crate::row::{CommandRow, Executor, READ, data, key};
 use crate::{CommandError, CommandResult, Db, Zset};
@@ -22,7 +22,7 @@ const MAX_REPEATED: u64 = 1 << 20;
 /// The count argument, and whether `WITHVALUES` or `WITHSCORES` was given (`paired`).
 pub(super) struct SampleArgs {
     count: i64,
-    pub(super) paired: bool,
+    pub(super) with_values: bool,
 }
 
 impl SampleArgs {
@@ -39,15 +39,15 @@ impl SampleArgs {
                  9223372036854775807",
             ));
         }
-        let paired = match rest {
+        let with_values = match rest {
             [] => false,
-            [word] if option.is_some_and(|option| is(word, option)) => true,
+            [word] if option.is_some_and(|option| is_keyword(word, option)) => true,
             _ => return Err(CommandError::Syntax),
         };
-        if paired && i64::MAX.unsigned_abs() / 2 < count.unsigned_abs() {
+        if with_values && i64::MAX.unsigned_abs() / 2 < count.unsigned_abs() {
             return Err(CommandError::text("ERR value is out of range"));
         }
-        Ok(Some(SampleArgs { count, paired }))
+        Ok(Some(SampleArgs { count, with_values }))
     }
 
     /// Picks indices into a collection of `len` elements.
@@ -82,7 +82,7 @@ fn distinct_indices(count: usize, len: usize, rng: &mut Rng) -> Vec<usize> {
 }
 
 /// Picks one random element, for a command without a count.
-pub(super) fn one<T: Clone>(all: &[T], rng: &mut Rng) -> Option<T> {
+pub(super) fn pick_one<T: Clone>(all: &[T], rng: &mut Rng) -> Option<T> {
     (!all.is_empty()).then(|| all[rng.below(all.len() as u64) as usize].clone())
 }
 
@@ -95,7 +95,7 @@ fn zrandmember(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
         .map(|(score, member)| (member.clone(), *score))
         .collect();
     let Some(wanted) = wanted else {
-        return Ok(one(&all, db.rng).map_or(Reply::Nil, |(member, _)| Reply::Bulk(member)));
+        return Ok(pick_one(&all, db.rng).map_or(Reply::Nil, |(member, _)| Reply::Bulk(member)));
     };
     let mut places = wanted.pick(all.len(), db.rng)?;
     // Redis returns a whole sorted set in reverse order (`zuiNext`).
@@ -104,7 +104,7 @@ fn zrandmember(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     }
     let picked = places.into_iter().map(|place| all[place].clone());
     let rows = picked.map(|(member, score)| (Reply::Bulk(member), score_reply(score)));
-    Ok(if wanted.paired {
+    Ok(if wanted.with_values {
         Reply::pairs(rows)
     } else {
         Reply::Array(rows.map(|(member, _)| member).collect())

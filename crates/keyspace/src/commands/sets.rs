@@ -2,18 +2,18 @@
 //!
 //! In Redis: t_set.c. `SPOP` is propagated as the equivalent `SREM`.
 
-use super::picks::{SampleArgs, one};
-use crate::arguments::{command, int, is, lower, number_word, text};
+use super::picks::{SampleArgs, pick_one};
+use crate::arguments::{command, int, is_keyword, lower, number_word, text};
 use slotlab_common::primitives::{Argv, Reply};
 use crate::row::{
-    CommandFlags, CommandRow, DERIVE, Executor, GROW_FAST, READ, READ_FAST, TWO, WRITE_FAST, data,
+    CommandFlags, CommandRow, DERIVE, Executor, GROW_FAST, READ, READ_FAST, TWO_KEYS, WRITE_FAST, data,
     key, keys_from,
 };
-use crate::{CommandError, CommandResult, Db, KeyPlaces, Set};
+use crate::{CommandError, CommandResult, Db, KeyPositions, Set};
 use slotlab_common::primitives::glob::matches;
 use bytes::Bytes;
 
-const COUNTED: KeyPlaces = KeyPlaces::Counted { count: 1, store: 0 };
+const COUNTED: KeyPositions = KeyPositions::Counted { count: 1, store: 0 };
 
 /// The commands of this family.
 pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
@@ -25,7 +25,7 @@ pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
             data("scard", 2, READ_FAST, key(1), scard),
             data("sismember", 3, READ_FAST, key(1), sismember),
             data("smismember", -3, READ_FAST, key(1), smismember),
-            data("smove", 4, WRITE_FAST, TWO, smove),
+            data("smove", 4, WRITE_FAST, TWO_KEYS, smove),
             data("spop", -2, WRITE_FAST, key(1), spop),
             data("srandmember", -2, READ, key(1), srandmember),
             data("sinter", -2, READ, keys_from(1), |db, argv| {
@@ -53,7 +53,7 @@ pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
 }
 
 fn sadd(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
-    let set = db.get_or_make::<Set>(&argv[1])?;
+    let set = db.get_or_create::<Set>(&argv[1])?;
     let added = argv[2..].iter().filter(|member| set.insert((*member).clone())).count();
     if 0 < added {
         db.changed_by(&argv[1], added);
@@ -111,7 +111,7 @@ fn smove(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     }
     db.notify("srem", from);
     db.drop_if_empty(from);
-    let is_new = db.get_or_make::<Set>(to)?.insert(member.clone());
+    let is_new = db.get_or_create::<Set>(to)?.insert(member.clone());
     db.changed(from);
     if is_new {
         db.changed(to);
@@ -121,14 +121,14 @@ fn smove(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
 }
 
 /// Parses a non-negative count. In Redis: `getPositiveLongFromObjectOrReply`.
-pub(super) fn positive(word: &[u8]) -> Result<usize, CommandError> {
+pub(super) fn parse_count(word: &[u8]) -> Result<usize, CommandError> {
     let count = int(word).ok().and_then(|count| usize::try_from(count).ok());
     count.ok_or_else(|| CommandError::text("ERR value is out of range, must be positive"))
 }
 
 fn spop(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let key = &argv[1];
-    let count = argv.get(2).map(|word| positive(word)).transpose()?;
+    let count = argv.get(2).map(|word| parse_count(word)).transpose()?;
     let mut all = members(db, key)?;
     if !all.is_empty() && count.is_some_and(|count| all.len() <= count) {
         // Redis pops a whole set through `SUNION`, which counts another lookup.
@@ -165,7 +165,7 @@ fn srandmember(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let wanted = SampleArgs::read(&argv[2..], None)?;
     let all = members(db, &argv[1])?;
     let Some(wanted) = wanted else {
-        return Ok(one(&all, db.rng).map_or(Reply::Nil, Reply::Bulk));
+        return Ok(pick_one(&all, db.rng).map_or(Reply::Nil, Reply::Bulk));
     };
     let picked = wanted.pick(all.len(), db.rng)?.into_iter();
     Ok(Reply::Array(picked.map(|place| Reply::Bulk(all[place].clone())).collect()))
@@ -242,8 +242,8 @@ fn sintercard(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     }
     let limit = match &argv[2 + count..] {
         [] => 0,
-        [word, limit] if is(word, "limit") => {
-            positive(limit).map_err(|_| CommandError::text("ERR LIMIT can't be negative"))?
+        [word, limit] if is_keyword(word, "limit") => {
+            parse_count(limit).map_err(|_| CommandError::text("ERR LIMIT can't be negative"))?
         }
         _ => return Err(CommandError::Syntax),
     };

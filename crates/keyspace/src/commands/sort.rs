@@ -8,7 +8,7 @@ use crate::arguments::{float, int, lower};
 use slotlab_common::primitives::order::Arrange;
 use slotlab_common::primitives::{Argv, Reply};
 use crate::row::{CommandFlags, CommandRow, Executor, GROW, READ, data, key};
-use crate::{CommandError, CommandResult, Db, KeyPlaces, List, Value, Zset};
+use crate::{CommandError, CommandResult, Db, KeyPositions, List, Value, Zset};
 use bytes::Bytes;
 
 /// The commands of this family.
@@ -19,13 +19,13 @@ pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
                 "sort",
                 -2,
                 GROW.or(CommandFlags::MOVABLE).or(CommandFlags::COUNTS_LOOKUPS),
-                KeyPlaces::Sort,
+                KeyPositions::Sort,
                 sort,
             ),
             data(
                 "sort_ro",
                 -2,
-                READ.or(CommandFlags::MOVABLE).or(CommandFlags::TELLS_KEY_USE),
+                READ.or(CommandFlags::MOVABLE).or(CommandFlags::VARIABLE_KEY_FLAGS),
                 key(1),
                 sort,
             ),

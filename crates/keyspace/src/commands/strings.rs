@@ -2,7 +2,7 @@
 //!
 //! In Redis: t_string.c. Relative expiry times are propagated as absolute ones (`PXAT`).
 
-use crate::arguments::{clip_bytes, command, int, is, lower, number_word};
+use crate::arguments::{clamp_byte_range, command, int, is_keyword, lower, number_word};
 use slotlab_common::model::config::strict_integer;
 use crate::number::LongDouble;
 use slotlab_common::primitives::{Argv, Reply};
@@ -10,17 +10,17 @@ use crate::row::{
     CommandFlags, CommandRow, DERIVE, Executor, GROW, GROW_FAST, READ, READ_FAST, WRITE_FAST, data,
     key, keys_from,
 };
-use crate::{CommandError, CommandResult, Db, KeyPlaces, StringForm, Text};
+use crate::{CommandError, CommandResult, Db, KeyPositions, StringForm, Text};
 use bytes::Bytes;
 
-const PAIRS: KeyPlaces = KeyPlaces::Range { first: 1, last: -1, step: 2 };
+const PAIRS: KeyPositions = KeyPositions::Range { first: 1, last: -1, step: 2 };
 
 /// The commands of this family.
 pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
     const {
         &[
             data("get", 2, READ_FAST, key(1), |db, argv| get(db, &argv[1])),
-            data("set", -3, DERIVE.or(CommandFlags::TELLS_KEY_USE), key(1), set),
+            data("set", -3, DERIVE.or(CommandFlags::VARIABLE_KEY_FLAGS), key(1), set),
             data("setnx", 3, GROW_FAST, key(1), setnx),
             data("setex", 4, GROW, key(1), |db, argv| setex(db, argv, 1000)),
             data("psetex", 4, GROW, key(1), |db, argv| setex(db, argv, 1)),
@@ -43,7 +43,7 @@ pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
             }),
             data("decrby", 3, GROW_FAST, key(1), decrby),
             data("incrbyfloat", 3, GROW_FAST, key(1), incrbyfloat),
-            data("lcs", -3, READ, KeyPlaces::Range { first: 1, last: 2, step: 1 }, lcs),
+            data("lcs", -3, READ, KeyPositions::Range { first: 1, last: 2, step: 1 }, lcs),
         ]
     }
 }
@@ -55,7 +55,7 @@ fn get(db: &mut Db<'_>, key: &Bytes) -> CommandResult {
 /// The parsed options of `SET`, `GETEX` or `MSETEX`.
 #[derive(Default)]
 pub(super) struct Options {
-    pub(super) only_if_there: bool,
+    pub(super) only_if_exists: bool,
     pub(super) only_if_missing: bool,
     /// IFEQ (true) or IFNE, and the value.
     compare: Option<(bool, Bytes)>,
@@ -69,7 +69,7 @@ pub(super) struct Options {
 impl Options {
     fn may_compare(&self, db: &Db<'_>, equal: bool) -> bool {
         let exists = if equal { db.rules.set_if_equal } else { db.rules.set_if_not_equal };
-        exists && !self.only_if_there && !self.only_if_missing && self.compare.is_none()
+        exists && !self.only_if_exists && !self.only_if_missing && self.compare.is_none()
     }
 }
 
@@ -82,7 +82,7 @@ fn set(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
         Some((equal, value)) => (get(db, key)? == Reply::Bulk(value.clone())) != *equal,
         None => false,
     };
-    if differs || options.only_if_missing && there || options.only_if_there && !there {
+    if differs || options.only_if_missing && there || options.only_if_exists && !there {
         return Ok(before.unwrap_or(Reply::Nil));
     }
     let value = Text::from(argv[2].clone());
@@ -119,11 +119,11 @@ pub(super) fn options(
     while let Some(word) = words.next() {
         let timed = options.expires.is_some() || options.keep_ttl || options.persist;
         match lower(word).as_str() {
-            "nx" if sets && !options.only_if_there && options.compare.is_none() => {
+            "nx" if sets && !options.only_if_exists && options.compare.is_none() => {
                 options.only_if_missing = true
             }
             "xx" if sets && !options.only_if_missing && options.compare.is_none() => {
-                options.only_if_there = true
+                options.only_if_exists = true
             }
             test @ ("ifeq" | "ifne") if is_set && options.may_compare(db, test == "ifeq") => {
                 options.compare =
@@ -259,7 +259,7 @@ fn append(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
 fn check_length(db: &Db<'_>, len: u64) -> Result<(), CommandError> {
     let too_long =
         || CommandError::text("ERR string exceeds maximum allowed size (proto-max-bulk-len)");
-    if db.longest < len { Err(too_long()) } else { Ok(()) }
+    if db.max_string_len < len { Err(too_long()) } else { Ok(()) }
 }
 
 fn strlen(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
@@ -269,7 +269,7 @@ fn strlen(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
 fn getrange(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let (start, end) = (int(&argv[2])?, int(&argv[3])?);
     let bytes = db.get::<Text>(&argv[1])?.map(|text| text.bytes.clone()).unwrap_or_default();
-    let range = clip_bytes(start, end, bytes.len());
+    let range = clamp_byte_range(start, end, bytes.len());
     Ok(Reply::Bulk(range.map_or(Bytes::new(), |range| bytes.slice(range))))
 }
 
@@ -351,7 +351,7 @@ fn lcs(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let b = bytes_of(db, &argv[2]).map_err(strings)?;
     let only_length = lcs_asks_for_length(&argv[3..])?;
     let width = b.len() + 1;
-    if db.longest < (a.len() as u64 + 1) * width as u64 * 4 {
+    if db.max_string_len < (a.len() as u64 + 1) * width as u64 * 4 {
         let text = "ERR Insufficient memory, transient memory for LCS exceeds proto-max-bulk-len";
         return Err(CommandError::text(text));
     }
@@ -390,13 +390,13 @@ fn lcs(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
 fn lcs_asks_for_length(options: &[Bytes]) -> Result<bool, CommandError> {
     let (mut length, mut indexes, mut options) = (false, false, options.iter());
     while let Some(option) = options.next() {
-        if is(option, "len") {
+        if is_keyword(option, "len") {
             length = true;
-        } else if is(option, "idx") {
+        } else if is_keyword(option, "idx") {
             indexes = true;
-        } else if is(option, "minmatchlen") {
+        } else if is_keyword(option, "minmatchlen") {
             int(options.next().ok_or(CommandError::Syntax)?)?;
-        } else if !is(option, "withmatchlen") {
+        } else if !is_keyword(option, "withmatchlen") {
             return Err(CommandError::Syntax);
         }
     }

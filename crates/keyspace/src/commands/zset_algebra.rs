@@ -6,18 +6,18 @@
 
 use super::sets::members;
 use super::zsets::{pair, store};
-use crate::arguments::{float, int, is, lower};
+use crate::arguments::{float, int, is_keyword, lower};
 use slotlab_common::primitives::order::{Arrange, Gather};
 use slotlab_common::primitives::{Argv, Reply};
 use crate::row::{CommandFlags, CommandRow, Executor, GROW, READ, data};
-use crate::{CommandError, CommandResult, Db, KeyPlaces, Score, Value, Zset};
+use crate::{CommandError, CommandResult, Db, KeyPositions, Score, Value, Zset};
 use bytes::Bytes;
 use std::collections::BTreeMap;
 
 const READS: CommandFlags = READ.or(CommandFlags::MOVABLE);
 const STORES: CommandFlags = GROW.or(CommandFlags::MOVABLE);
-const KEYS: KeyPlaces = KeyPlaces::Counted { count: 1, store: 0 };
-const KEYS_AND_TARGET: KeyPlaces = KeyPlaces::Counted { count: 2, store: 1 };
+const KEYS: KeyPositions = KeyPositions::Counted { count: 1, store: 0 };
+const KEYS_AND_TARGET: KeyPositions = KeyPositions::Counted { count: 2, store: 1 };
 
 /// The commands of this family.
 pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
@@ -75,7 +75,7 @@ impl Aggregate {
     fn of(self, one: f64, other: f64) -> f64 {
         match self {
             // Adding infinities of opposite signs gives NaN, which counts as 0.
-            Aggregate::Sum => number(one + other),
+            Aggregate::Sum => zero_if_nan(one + other),
             Aggregate::Min => {
                 if other < one {
                     other
@@ -95,7 +95,7 @@ impl Aggregate {
 }
 
 /// Replaces NaN with 0.
-fn number(score: f64) -> f64 {
+fn zero_if_nan(score: f64) -> f64 {
     if score.is_nan() { 0.0 } else { score }
 }
 
@@ -115,10 +115,10 @@ struct CombineArgs {
 
 /// Whether the command returns, stores or counts its result, which decides the options that it accepts.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Form {
-    Shown,
-    Stored,
-    Counted,
+enum OutputMode {
+    Reply,
+    Store,
+    Count,
 }
 
 fn parse_args(
@@ -126,7 +126,7 @@ fn parse_args(
     argv: &Argv,
     at: usize,
     operation: Operation,
-    form: Form,
+    form: OutputMode,
 ) -> Result<CombineArgs, CommandError> {
     let count = int(&argv[at])?;
     let name = lower(&argv[0]);
@@ -168,9 +168,9 @@ impl CombineArgs {
         &mut self,
         mut words: &[Bytes],
         operation: Operation,
-        form: Form,
+        form: OutputMode,
     ) -> Result<(), CommandError> {
-        let combines = operation != Operation::Diff && form != Form::Counted;
+        let combines = operation != Operation::Diff && form != OutputMode::Count;
         while let Some((word, rest)) = words.split_first() {
             words = match lower(word).as_str() {
                 "weights" if combines && self.sources.len() <= rest.len() => {
@@ -185,11 +185,11 @@ impl CombineArgs {
                     self.aggregate = aggregate(&rest[0])?;
                     &rest[1..]
                 }
-                "withscores" if form == Form::Shown => {
+                "withscores" if form == OutputMode::Reply => {
                     self.with_scores = true;
                     rest
                 }
-                "limit" if form == Form::Counted && !rest.is_empty() => {
+                "limit" if form == OutputMode::Count && !rest.is_empty() => {
                     let limit = int(&rest[0]).ok().and_then(|limit| usize::try_from(limit).ok());
                     let negative = || CommandError::text("ERR LIMIT can't be negative");
                     self.limit = limit.ok_or_else(negative)?;
@@ -216,7 +216,7 @@ impl CombineArgs {
         let mut scores: BTreeMap<&Bytes, f64> = BTreeMap::new();
         for source in &self.sources {
             for (member, score) in &source.rows {
-                let score = number(source.weight * score);
+                let score = zero_if_nan(source.weight * score);
                 let all = scores.get(member).map_or(score, |&all| self.aggregate.of(all, score));
                 scores.insert(member, all);
             }
@@ -229,7 +229,7 @@ impl CombineArgs {
         let others: Vec<(f64, BTreeMap<&Bytes, f64>)> =
             others.iter().map(|source| (source.weight, source.index())).collect();
         zset(first.rows.iter().filter_map(|(member, score)| {
-            let start = number(first.weight * score);
+            let start = zero_if_nan(first.weight * score);
             let total = others.iter().try_fold(start, |all, (weight, scores)| {
                 Some(self.aggregate.of(all, weight * scores.get(member)?))
             });
@@ -253,11 +253,11 @@ impl Source {
 }
 
 fn aggregate(word: &[u8]) -> Result<Aggregate, CommandError> {
-    if is(word, "sum") {
+    if is_keyword(word, "sum") {
         Ok(Aggregate::Sum)
-    } else if is(word, "min") {
+    } else if is_keyword(word, "min") {
         Ok(Aggregate::Min)
-    } else if is(word, "max") {
+    } else if is_keyword(word, "max") {
         Ok(Aggregate::Max)
     } else {
         Err(CommandError::Syntax)
@@ -275,7 +275,7 @@ fn zset<'a>(rows: impl Iterator<Item = (&'a Bytes, f64)>) -> Zset {
 }
 
 fn reply_with_result(db: &mut Db<'_>, argv: &Argv, operation: Operation) -> CommandResult {
-    let parsed = parse_args(db, argv, 1, operation, Form::Shown)?;
+    let parsed = parse_args(db, argv, 1, operation, OutputMode::Reply)?;
     let with_scores = parsed.with_scores;
     let zset = parsed.result(operation);
     let rows = zset.iter().cloned();
@@ -287,7 +287,7 @@ fn reply_with_result(db: &mut Db<'_>, argv: &Argv, operation: Operation) -> Comm
 }
 
 fn stored(db: &mut Db<'_>, argv: &Argv, operation: Operation) -> CommandResult {
-    let zset = parse_args(db, argv, 2, operation, Form::Stored)?.result(operation);
+    let zset = parse_args(db, argv, 2, operation, OutputMode::Store)?.result(operation);
     let event = match operation {
         Operation::Union => "zunionstore",
         Operation::Inter => "zinterstore",
@@ -297,7 +297,7 @@ fn stored(db: &mut Db<'_>, argv: &Argv, operation: Operation) -> CommandResult {
 }
 
 fn zintercard(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
-    let parsed = parse_args(db, argv, 1, Operation::Inter, Form::Counted)?;
+    let parsed = parse_args(db, argv, 1, Operation::Inter, OutputMode::Count)?;
     let limit = if parsed.limit == 0 { usize::MAX } else { parsed.limit };
     let len = parsed.result(Operation::Inter).len().min(limit);
     Ok(Reply::Int(len as i64))

@@ -4,10 +4,10 @@
 //! In Redis: `zrangeGenericCommand` and its siblings (t_zset.c).
 
 use super::zsets::{pair, remove_members};
-use crate::arguments::{clip, int, lower};
+use crate::arguments::{clamp_range, int, lower};
 use slotlab_common::primitives::{Argv, Reply};
 use crate::row::{CommandRow, DERIVE, Executor, READ, READ_FAST, WRITE, data, key};
-use crate::{CommandError, CommandResult, Db, KeyPlaces, Score, Zset, number};
+use crate::{CommandError, CommandResult, Db, KeyPositions, Score, Zset, number};
 use bytes::Bytes;
 
 /// The commands of this family.
@@ -34,7 +34,7 @@ pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
                 "zrangestore",
                 -5,
                 DERIVE,
-                KeyPlaces::Range { first: 1, last: 2, step: 1 },
+                KeyPositions::Range { first: 1, last: 2, step: 1 },
                 zrangestore,
             ),
             data("zremrangebyrank", 4, WRITE, key(1), |db, argv| remove(db, argv, RangeKind::Rank)),
@@ -77,14 +77,14 @@ impl Range {
         Ok(match by {
             RangeKind::Rank => Range::Rank(int(low)?, int(high)?),
             RangeKind::Score => Range::Score(bound(low)?, bound(high)?),
-            RangeKind::Member => Range::Member(edge(low)?, edge(high)?),
+            RangeKind::Member => Range::Member(lex_bound(low)?, lex_bound(high)?),
         })
     }
 
     /// The members in the range with their scores, in descending order if `reversed`.
     fn rows(&self, zset: &Zset, reversed: bool) -> Vec<(Score, Bytes)> {
         if let Range::Rank(start, end) = *self {
-            let range = clip(start, end, zset.len()).unwrap_or(0..0);
+            let range = clamp_range(start, end, zset.len()).unwrap_or(0..0);
             let (skip, count) = (range.start, range.len());
             return if reversed {
                 zset.iter().rev().skip(skip).take(count).cloned().collect()
@@ -92,7 +92,7 @@ impl Range {
                 zset.iter().skip(skip).take(count).cloned().collect()
             };
         }
-        let inside = |(score, member): &&(Score, Bytes)| self.holds(score.get(), member);
+        let inside = |(score, member): &&(Score, Bytes)| self.contains(score.get(), member);
         if reversed {
             zset.iter().rev().filter(inside).cloned().collect()
         } else {
@@ -100,7 +100,7 @@ impl Range {
         }
     }
 
-    fn holds(&self, score: f64, member: &Bytes) -> bool {
+    fn contains(&self, score: f64, member: &Bytes) -> bool {
         match self {
             Range::Rank(..) => true,
             Range::Score((low, low_open), (high, high_open)) => {
@@ -126,7 +126,7 @@ fn bound(word: &[u8]) -> Result<(f64, bool), CommandError> {
 }
 
 /// Parses a lexicographic bound (`[member`, `(member`, `-` or `+`), and whether it is exclusive.
-fn edge(word: &Bytes) -> Result<(LexBound, bool), CommandError> {
+fn lex_bound(word: &Bytes) -> Result<(LexBound, bool), CommandError> {
     match word.as_ref() {
         b"-" => Ok((LexBound::Lowest, false)),
         b"+" => Ok((LexBound::Highest, false)),

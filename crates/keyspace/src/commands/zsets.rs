@@ -3,7 +3,7 @@
 //! Ranges are in `zset_range`, unions and the like in `zset_algebra`. In Redis: t_zset.c.
 
 use super::score_reply;
-use super::sets::{positive, scan_reply};
+use super::sets::{parse_count, scan_reply};
 use crate::arguments::{float, lower};
 use slotlab_common::primitives::{Argv, Reply};
 use crate::row::{CommandRow, Executor, GROW_FAST, READ, READ_FAST, WRITE_FAST, data, key};
@@ -41,11 +41,11 @@ fn score_of(db: &mut Db<'_>, key: &Bytes, member: &Bytes) -> Result<Option<Score
 #[derive(Clone, Copy, Default)]
 struct ZaddOptions {
     only_new: bool,
-    only_known: bool,
+    only_existing: bool,
     only_greater: bool,
     only_less: bool,
     count_changed: bool,
-    add: bool,
+    increment: bool,
 }
 
 impl ZaddOptions {
@@ -56,11 +56,11 @@ impl ZaddOptions {
         for word in words {
             match lower(word).as_str() {
                 "nx" => adding.only_new = true,
-                "xx" => adding.only_known = true,
+                "xx" => adding.only_existing = true,
                 "gt" => adding.only_greater = true,
                 "lt" => adding.only_less = true,
                 "ch" => adding.count_changed = true,
-                "incr" => adding.add = true,
+                "incr" => adding.increment = true,
                 _ => break,
             }
             taken += 1;
@@ -69,7 +69,7 @@ impl ZaddOptions {
         if pairs == 0 || !pairs.is_multiple_of(2) {
             return Err(CommandError::Syntax);
         }
-        let ZaddOptions { only_new: nx, only_known: xx, only_greater: gt, only_less: lt, .. } =
+        let ZaddOptions { only_new: nx, only_existing: xx, only_greater: gt, only_less: lt, .. } =
             adding;
         if nx && xx {
             return Err(CommandError::text(
@@ -81,7 +81,7 @@ impl ZaddOptions {
                 "ERR GT, LT, and/or NX options at the same time are not compatible",
             ));
         }
-        if adding.add && pairs != 2 {
+        if adding.increment && pairs != 2 {
             return Err(CommandError::text(
                 "ERR INCR option supports a single increment-element pair",
             ));
@@ -92,10 +92,10 @@ impl ZaddOptions {
     /// update.
     fn score(self, before: Option<Score>, asked: f64) -> Result<Option<Score>, CommandError> {
         let nan = || CommandError::text("ERR resulting score is not a number (NaN)");
-        let base = before.filter(|_| self.add).map(Score::get);
+        let base = before.filter(|_| self.increment).map(Score::get);
         let score = Score::new(base.map_or(asked, |base| base + asked)).ok_or_else(nan)?;
         let allowed = match before {
-            None => !self.only_known,
+            None => !self.only_existing,
             Some(before) => {
                 !(self.only_new
                     || self.only_greater && score <= before
@@ -113,10 +113,10 @@ pub(super) fn zadd(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
         pairs.push((float(&pair[0])?, &pair[1]));
     }
     let key = &argv[1];
-    if adding.only_known && db.get::<Zset>(key)?.is_none() {
-        return Ok(if adding.add { Reply::Nil } else { Reply::Int(0) });
+    if adding.only_existing && db.get::<Zset>(key)?.is_none() {
+        return Ok(if adding.increment { Reply::Nil } else { Reply::Int(0) });
     }
-    let zset = db.get_or_make::<Zset>(key)?;
+    let zset = db.get_or_create::<Zset>(key)?;
     let (mut added, mut changed, mut last) = (0, 0, Reply::Nil);
     let mut failure = None;
     for (asked, member) in pairs {
@@ -137,14 +137,14 @@ pub(super) fn zadd(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     }
     if 0 < changed {
         db.changed_by(key, changed as usize);
-        db.notify(if adding.add { "zincr" } else { "zadd" }, key);
+        db.notify(if adding.increment { "zincr" } else { "zadd" }, key);
     }
     db.drop_if_empty(key);
     if let Some(refused) = failure {
         return Err(refused);
     }
     Ok(match adding {
-        ZaddOptions { add: true, .. } => last,
+        ZaddOptions { increment: true, .. } => last,
         ZaddOptions { count_changed: true, .. } => Reply::Int(changed),
         _ => Reply::Int(added),
     })
@@ -153,9 +153,9 @@ pub(super) fn zadd(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
 fn zincrby(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let by = float(&argv[2])?;
     let before = score_of(db, &argv[1], &argv[3])?;
-    let adding = ZaddOptions { add: true, ..ZaddOptions::default() };
+    let adding = ZaddOptions { increment: true, ..ZaddOptions::default() };
     let Some(score) = adding.score(before, by)? else { return Ok(Reply::Nil) };
-    db.get_or_make::<Zset>(&argv[1])?.set(&argv[3], score);
+    db.get_or_create::<Zset>(&argv[1])?.set(&argv[3], score);
     if before != Some(score) {
         db.changed(&argv[1]);
         db.notify("zincr", &argv[1]);
@@ -215,7 +215,7 @@ fn zpop(db: &mut Db<'_>, argv: &Argv, highest: bool) -> CommandResult {
     if 3 < argv.len() {
         return Err(CommandError::Syntax);
     }
-    let count = argv.get(2).map_or(Ok(1), |word| positive(word))?;
+    let count = argv.get(2).map_or(Ok(1), |word| parse_count(word))?;
     let Some(zset) = db.get::<Zset>(&argv[1])? else { return Ok(Reply::Array(Vec::new())) };
     let rows = lowest_or_highest(zset, highest, count);
     let members: Vec<Bytes> = rows.iter().map(|(_, member)| member.clone()).collect();
@@ -248,7 +248,7 @@ pub(super) fn store(
 fn zscan(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let zset = db.get::<Zset>(&argv[1])?.cloned().unwrap_or_default();
     let row = |(score, member): &(Score, Bytes)| {
-        vec![member.clone(), Bytes::from(number::show_float(score.get()))]
+        vec![member.clone(), Bytes::from(number::format_float(score.get()))]
     };
     scan_reply(argv, zset.iter().map(row).collect())
 }

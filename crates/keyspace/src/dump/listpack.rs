@@ -53,14 +53,14 @@ impl ListpackWriter {
             -4096..4096 => {
                 self.bytes.extend_from_slice(&(0xC000 | (n as u16 & 0x1FFF)).to_be_bytes());
             }
-            -0x8000..0x8000 => self.wide(0xF1, &bytes[..2]),
-            -0x80_0000..0x80_0000 => self.wide(0xF2, &bytes[..3]),
-            -0x8000_0000..0x8000_0000 => self.wide(0xF3, &bytes[..4]),
-            _ => self.wide(0xF4, &bytes),
+            -0x8000..0x8000 => self.wide_integer(0xF1, &bytes[..2]),
+            -0x80_0000..0x80_0000 => self.wide_integer(0xF2, &bytes[..3]),
+            -0x8000_0000..0x8000_0000 => self.wide_integer(0xF3, &bytes[..4]),
+            _ => self.wide_integer(0xF4, &bytes),
         }
         self.end_entry(begin);
     }
-    fn wide(&mut self, kind: u8, bytes: &[u8]) {
+    fn wide_integer(&mut self, kind: u8, bytes: &[u8]) {
         self.bytes.push(kind);
         self.bytes.extend_from_slice(bytes);
     }
@@ -75,7 +75,7 @@ impl ListpackWriter {
         self.count += 1;
     }
     /// The finished listpack.
-    pub(super) fn done(mut self) -> Vec<u8> {
+    pub(super) fn finish(mut self) -> Vec<u8> {
         self.bytes.push(END);
         let (size, count) = (self.bytes.len() as u32, u16::try_from(self.count));
         self.bytes[..4].copy_from_slice(&size.to_le_bytes());

@@ -5,26 +5,26 @@
 //! In Redis: lzf_c.c, lzf_d.c (with `VERY_FAST`). No maintained crate writes the same bytes.
 
 /// Entries of the hash table.
-const TABLE: usize = 1 << 16;
+const TABLE_SIZE: usize = 1 << 16;
 /// How far back a reference reaches, in bytes.
-const REACH: usize = 1 << 13;
+const MAX_OFFSET: usize = 1 << 13;
 /// The longest reference, in bytes.
-const LONGEST: usize = (1 << 8) + (1 << 3);
+const MAX_MATCH_LEN: usize = (1 << 8) + (1 << 3);
 /// The longest run of literals, in bytes.
-const RUN: usize = 1 << 5;
+const MAX_LITERALS: usize = 1 << 5;
 
 /// Compresses `input`. `None` if the result would exceed `limit` bytes.
 pub(super) fn compress(input: &[u8], limit: usize) -> Option<Vec<u8>> {
     if input.len() < 4 {
         return None;
     }
-    let mut table = vec![0usize; TABLE];
+    let mut table = vec![0usize; TABLE_SIZE];
     let mut out = Output { bytes: vec![0], literals: 0 };
     let mut at = 0;
     while at + 2 < input.len() {
         let slot = hash(input, at);
         let seen = std::mem::replace(&mut table[slot], at + 1);
-        let found = seen.checked_sub(1).filter(|&from| at - from - 1 < REACH && from > 0);
+        let found = seen.checked_sub(1).filter(|&from| at - from - 1 < MAX_OFFSET && from > 0);
         let found = found.filter(|&from| input[from..from + 3] == input[at..at + 3]);
         let Some(from) = found else {
             if limit <= out.bytes.len() {
@@ -38,7 +38,7 @@ pub(super) fn compress(input: &[u8], limit: usize) -> Option<Vec<u8>> {
         if limit + open <= out.bytes.len() + 4 {
             return None;
         }
-        let len = matching(input, from, at);
+        let len = match_len(input, from, at);
         out.reference(len, at - from - 1);
         at += len;
         if input.len() <= at + 2 {
@@ -53,7 +53,7 @@ pub(super) fn compress(input: &[u8], limit: usize) -> Option<Vec<u8>> {
         return None;
     }
     input[at..].iter().for_each(|&byte| out.literal(byte));
-    Some(out.done())
+    Some(out.finish())
 }
 
 /// Decompresses `input`. `None` if it is malformed or the result is not `len` bytes long.
@@ -62,7 +62,7 @@ pub(super) fn decompress(mut input: &[u8], len: usize) -> Option<Vec<u8>> {
     while let Some((&first, rest)) = input.split_first() {
         input = rest;
         let first = usize::from(first);
-        if first < RUN {
+        if first < MAX_LITERALS {
             let (literals, rest) = input.split_at_checked(first + 1)?;
             out.extend_from_slice(literals);
             input = rest;
@@ -85,15 +85,15 @@ pub(super) fn decompress(mut input: &[u8], len: usize) -> Option<Vec<u8>> {
 }
 
 /// The length of the match between positions `from` and `at`, whose first three bytes are known to be equal.
-fn matching(input: &[u8], from: usize, at: usize) -> usize {
+fn match_len(input: &[u8], from: usize, at: usize) -> usize {
     // The last two bytes are never a part of a match.
-    let most = LONGEST.min((input.len() - at).saturating_sub(2)).max(3);
+    let most = MAX_MATCH_LEN.min((input.len() - at).saturating_sub(2)).max(3);
     (3..most).take_while(|&n| input[from + n] == input[at + n]).last().map_or(3, |n| n + 1)
 }
 
 fn hash(input: &[u8], at: usize) -> usize {
     let three = u32::from_be_bytes([0, input[at], input[at + 1], input[at + 2]]);
-    ((three >> 8).wrapping_sub(three.wrapping_mul(5)) as usize) & (TABLE - 1)
+    ((three >> 8).wrapping_sub(three.wrapping_mul(5)) as usize) & (TABLE_SIZE - 1)
 }
 
 /// The compressed output so far, and the number of literals in its open run.
@@ -107,7 +107,7 @@ impl Output {
     fn literal(&mut self, byte: u8) {
         self.bytes.push(byte);
         self.literals += 1;
-        if self.literals == RUN {
+        if self.literals == MAX_LITERALS {
             self.end_run();
         }
     }
@@ -132,7 +132,7 @@ impl Output {
         self.bytes.push(far as u8);
         self.bytes.push(0);
     }
-    fn done(mut self) -> Vec<u8> {
+    fn finish(mut self) -> Vec<u8> {
         self.end_run();
         self.bytes.pop();
         self.bytes

@@ -62,13 +62,13 @@ pub fn dump_in(rules: &slotlab_common::model::profile::Rules, value: &Value) -> 
             let mut out = vec![kind::SET_LISTPACK];
             let mut members = listpack::ListpackWriter::new();
             set.iter().for_each(|member| members.string(member));
-            put(&mut out, &members.done());
+            put(&mut out, &members.finish());
             out
         }
         _ => encode(value),
     };
     out.extend_from_slice(&rules.dump_version.to_le_bytes());
-    sign(&mut out);
+    append_checksum(&mut out);
     out.into()
 }
 
@@ -95,12 +95,12 @@ pub fn encode(value: &Value) -> Vec<u8> {
 /// Completes a payload by appending the version and checksum.
 pub fn payload(mut out: Vec<u8>) -> Bytes {
     out.extend_from_slice(&VERSION.to_le_bytes());
-    sign(&mut out);
+    append_checksum(&mut out);
     out.into()
 }
 
 /// Adds the checksum of all bytes so far.
-pub fn sign(out: &mut Vec<u8>) {
+pub fn append_checksum(out: &mut Vec<u8>) {
     let checksum = CRC64.checksum(out);
     out.extend_from_slice(&checksum.to_le_bytes());
 }
@@ -114,7 +114,7 @@ fn list_nodes(list: &List) -> Vec<(u64, Vec<u8>)> {
         let is_large = LIST_NODE < element.len();
         if any && (is_large || LIST_NODE < pack.size() + element.len() + LIST_ENTRY) {
             let full = std::mem::replace(&mut pack, listpack::ListpackWriter::new());
-            nodes.push((PACKED, full.done()));
+            nodes.push((PACKED, full.finish()));
             any = false;
         }
         if is_large {
@@ -125,7 +125,7 @@ fn list_nodes(list: &List) -> Vec<(u64, Vec<u8>)> {
         }
     }
     if any {
-        nodes.push((PACKED, pack.done()));
+        nodes.push((PACKED, pack.finish()));
     }
     nodes
 }
@@ -157,7 +157,7 @@ fn put_hash(out: &mut Vec<u8>, hash: &Hash, is_small: bool) {
         let mut pack = listpack::ListpackWriter::new();
         words.for_each(|word| pack.string(word));
         out.push(kind::HASH_LISTPACK);
-        return put(out, &pack.done());
+        return put(out, &pack.finish());
     }
     out.push(kind::HASH);
     put_len(out, hash.fields.len() as u64);
@@ -169,10 +169,10 @@ fn put_zset(out: &mut Vec<u8>, zset: &Zset) {
         let mut pack = listpack::ListpackWriter::new();
         for (score, member) in zset.iter() {
             pack.string(member);
-            pack.string(number::show_float(score.get()).as_bytes());
+            pack.string(number::format_float(score.get()).as_bytes());
         }
         out.push(kind::ZSET_LISTPACK);
-        return put(out, &pack.done());
+        return put(out, &pack.finish());
     }
     out.push(kind::ZSET);
     put_len(out, zset.len() as u64);
@@ -184,7 +184,7 @@ fn put_zset(out: &mut Vec<u8>, zset: &Zset) {
 }
 
 /// Whether a payload's version and checksum are right.
-pub fn is_whole(payload: &[u8]) -> bool {
+pub fn is_valid_payload(payload: &[u8]) -> bool {
     is_readable(payload, |version| version <= VERSION)
 }
 

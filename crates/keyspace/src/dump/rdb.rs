@@ -7,11 +7,11 @@ use slotlab_common::model::config::strict_integer;
 use bytes::Bytes;
 
 /// Strings longer than this are compressed if that helps, in bytes.
-const WORTH_COMPRESSING: usize = 20;
+const COMPRESS_THRESHOLD: usize = 20;
 /// The minimum number of bytes that compression must save.
-const WORTH_KEEPING: usize = 4;
+const MIN_SAVED_BYTES: usize = 4;
 /// The longest text that may be stored as an integer.
-const INTEGER_TEXT: usize = 11;
+const MAX_INTEGER_LEN: usize = 11;
 
 /// Appends a length in one, two, five or nine bytes. The top bits of the first byte give the form.
 pub fn put_len(out: &mut Vec<u8>, len: u64) {
@@ -31,11 +31,11 @@ pub fn put_len(out: &mut Vec<u8>, len: u64) {
 
 /// Appends a string, encoded as an integer if it is a small one, or compressed if it is long.
 pub fn put(out: &mut Vec<u8>, string: &[u8]) {
-    let integer = strict_integer(string).filter(|_| string.len() <= INTEGER_TEXT);
+    let integer = strict_integer(string).filter(|_| string.len() <= MAX_INTEGER_LEN);
     match integer.and_then(|n| i32::try_from(n).ok()) {
         Some(n) => return put_integer(out, n),
-        None if WORTH_COMPRESSING < string.len() => {
-            if let Some(packed) = lzf::compress(string, string.len() - WORTH_KEEPING) {
+        None if COMPRESS_THRESHOLD < string.len() => {
+            if let Some(packed) = lzf::compress(string, string.len() - MIN_SAVED_BYTES) {
                 out.push(0xC3);
                 put_len(out, packed.len() as u64);
                 put_len(out, string.len() as u64);

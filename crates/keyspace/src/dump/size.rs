@@ -26,9 +26,9 @@ const POINTER: u64 = 8;
 /// The extra size of a keyspace entry in cluster mode: `clusterDictEntryMetadata`.
 const SLOT_LINKS: u64 = 16;
 /// The minimum number of buckets in a hash table.
-const SMALLEST_TABLE: u64 = 4;
+const MIN_BUCKETS: u64 = 4;
 /// The overhead of an `embstr` string, which shares one allocation with its object.
-const SHARED_HEADER: u64 = OBJECT + 3 + 1;
+const EMBSTR_HEADER: u64 = OBJECT + 3 + 1;
 /// The size of a skiplist's header node. The next two are a one-level node, and `zset` plus `zskiplist`.
 const SKIPLIST_HEADER: u64 = 640;
 const SKIPLIST_NODE: u64 = 40;
@@ -82,7 +82,7 @@ fn of_value(value: &Value, samples: usize) -> u64 {
         Value::Hash(hash) => of_hash(hash, samples),
         Value::Zset(zset) if !zset.is_large() => {
             let words = zset.iter().flat_map(|(score, member)| {
-                [member.clone(), Bytes::from(number::show_float(score.get()).to_string())]
+                [member.clone(), Bytes::from(number::format_float(score.get()).to_string())]
             });
             OBJECT + packed(words.collect::<Vec<_>>().iter())
         }
@@ -106,7 +106,7 @@ fn sds(len: usize) -> u64 {
 fn of_text(text: &Text, encoding: &str) -> u64 {
     match encoding {
         "int" => OBJECT,
-        "embstr" => size_class(SHARED_HEADER + text.bytes.len() as u64),
+        "embstr" => size_class(EMBSTR_HEADER + text.bytes.len() as u64),
         _ => OBJECT + sds(text.bytes.len()),
     }
 }
@@ -128,7 +128,7 @@ fn sampled(sizes: impl Iterator<Item = u64>, count: usize, samples: usize) -> u6
 
 /// The size of a `dict` and its bucket array for `count` entries.
 fn table(count: usize) -> u64 {
-    TABLE + POINTER * (count as u64).next_power_of_two().max(SMALLEST_TABLE)
+    TABLE + POINTER * (count as u64).next_power_of_two().max(MIN_BUCKETS)
 }
 
 fn of_list(list: &List, samples: usize) -> u64 {
@@ -147,7 +147,7 @@ fn of_list(list: &List, samples: usize) -> u64 {
 fn old_table(count: usize) -> u64 {
     let old = (count as u64).next_power_of_two() / 2;
     let moved = (count as u64).saturating_sub(old + 1);
-    if SMALLEST_TABLE <= old && moved * 8 < old * 5 { POINTER * old } else { 0 }
+    if MIN_BUCKETS <= old && moved * 8 < old * 5 { POINTER * old } else { 0 }
 }
 
 fn of_set(set: &Set, samples: usize) -> u64 {

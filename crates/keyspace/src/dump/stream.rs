@@ -27,7 +27,7 @@ pub(super) fn write(out: &mut Vec<u8>, stream: &Stream) {
         put(out, &first.to_bytes());
         put(out, &packed(*first, node));
     }
-    let marks = &stream.marks;
+    let marks = &stream.metadata;
     put_len(out, marks.len);
     for id in [marks.last, marks.first, marks.max_deleted] {
         put_id(out, id);
@@ -45,7 +45,7 @@ fn put_id(out: &mut Vec<u8>, id: StreamId) {
 fn put_group(out: &mut Vec<u8>, name: &[u8], group: &ConsumerGroup) {
     put(out, name);
     put_id(out, group.last);
-    put_len(out, group.read.unwrap_or(UNKNOWN) as u64);
+    put_len(out, group.entries_read.unwrap_or(UNKNOWN) as u64);
     put_len(out, group.pending().len() as u64);
     for (id, pending) in group.pending() {
         out.extend(id.to_bytes());
@@ -69,13 +69,13 @@ fn packed(first: StreamId, node: &StreamNode) -> Vec<u8> {
     node.fields.iter().for_each(|name| pack.string(name));
     pack.integer(0);
     node.entries.iter().for_each(|entry| pack_entry(&mut pack, first, entry));
-    pack.done()
+    pack.finish()
 }
 
 fn pack_entry(pack: &mut listpack::ListpackWriter, first: StreamId, entry: &StreamEntry) {
     let same = if entry.same_fields { SAME_FIELDS } else { 0 };
     pack.integer(same | if entry.deleted { DELETED } else { 0 });
-    let (ms, seq) = entry.id.from_first(first);
+    let (ms, seq) = entry.id.delta_from(first);
     pack.integer(ms);
     pack.integer(seq);
     let count = entry.words.len() as i64 / 2;
@@ -111,11 +111,11 @@ pub(super) fn read(from: &mut Reader<'_>, is_old: bool) -> Option<Stream> {
     }
     let mut stream = Stream::of(nodes, marks, BTreeMap::new());
     if is_old {
-        stream.note_first();
+        stream.update_first_id();
     }
     for _ in 0..from.len()? {
         let name = from.string()?;
-        let group = read_group(from, is_old.then_some(&stream.marks))?;
+        let group = read_group(from, is_old.then_some(&stream.metadata))?;
         if !stream.add_group(&name, group) {
             return None;
         }
@@ -184,7 +184,7 @@ fn read_node(first: StreamId, pack: &[u8]) -> Option<StreamNode> {
             pairs.extend(words.by_ref().take(count.checked_mul(2)?));
         }
         words.next()?;
-        let id = StreamId::after_first(first, ms, seq);
+        let id = StreamId::from_delta(first, ms, seq);
         node.push(
             first,
             StreamEntry { id, words: pairs, same_fields, deleted: flags & DELETED != 0 },

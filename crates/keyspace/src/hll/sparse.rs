@@ -6,8 +6,8 @@
 use super::REGISTERS;
 
 /// The largest value that a run can have.
-const LARGEST_VALUE: u8 = 32;
-const MAX_VALUES: usize = 4;
+const MAX_RUN_VALUE: u8 = 32;
+const MAX_VALUE_RUN_LEN: usize = 4;
 /// The most zeros in one byte.
 const MAX_ZEROS: usize = 64;
 /// How many runs are scanned for merging after an update.
@@ -86,7 +86,7 @@ impl Runs {
     /// Raises register `at` to `value` and returns whether it changed. `None` if the sparse encoding cannot hold the
     /// value, or would exceed `most_bytes`.
     pub(super) fn raise(&mut self, at: usize, value: u8, most_bytes: usize) -> Option<bool> {
-        if LARGEST_VALUE < value {
+        if MAX_RUN_VALUE < value {
             return None;
         }
         let mut first = 0;
@@ -120,7 +120,7 @@ impl Runs {
             let Some([one, other]) = self.0.get(at..at + 2) else { return };
             let len = one.len + other.len;
             let equal = one.value != 0 && one.value == other.value;
-            if equal && len <= MAX_VALUES {
+            if equal && len <= MAX_VALUE_RUN_LEN {
                 self.0[at + 1].len = len;
                 self.0.remove(at);
             } else {

@@ -14,7 +14,7 @@ pub struct ConsumerGroup {
     /// The last delivered ID.
     pub last: StreamId,
     /// How many entries it has read, if that is known.
-    pub read: Option<i64>,
+    pub entries_read: Option<i64>,
     pending: BTreeMap<StreamId, PendingEntry>,
     consumers: BTreeMap<Bytes, Consumer>,
 }
@@ -41,8 +41,8 @@ pub struct PendingEntry {
 
 impl ConsumerGroup {
     /// A group that has read up to `last`.
-    pub fn new(last: StreamId, read: Option<i64>) -> ConsumerGroup {
-        ConsumerGroup { last, read, ..ConsumerGroup::default() }
+    pub fn new(last: StreamId, entries_read: Option<i64>) -> ConsumerGroup {
+        ConsumerGroup { last, entries_read, ..ConsumerGroup::default() }
     }
     /// Its consumers, in the order of their names.
     pub fn consumers(&self) -> &BTreeMap<Bytes, Consumer> {

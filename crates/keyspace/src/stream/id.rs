@@ -15,7 +15,7 @@ pub struct StreamId {
 }
 
 /// The maximum length of an ID argument, in bytes.
-const LONGEST: usize = 127;
+const MAX_TEXT_LEN: usize = 127;
 
 impl StreamId {
     /// The least id.
@@ -74,7 +74,7 @@ impl fmt::Display for StreamId {
 
 /// The text up to its first zero byte, as C would read it. `None` if it is too long for an ID.
 fn c_string(text: &[u8]) -> Option<&[u8]> {
-    if LONGEST < text.len() {
+    if MAX_TEXT_LEN < text.len() {
         return None;
     }
     text.split(|&byte| byte == 0).next()

@@ -49,15 +49,15 @@ impl StreamMetadata {
         if self.added == 0 {
             return Some(0);
         }
-        let counted = group.read.filter(|_| !self.has_deleted_from(group.last));
+        let counted = group.entries_read.filter(|_| !self.has_deleted_from(group.last));
         let read = counted.or_else(|| self.added_until(group.last))?;
         Some(self.added.wrapping_sub(read))
     }
     /// Advances a group's last delivered ID to `id` and updates its read count.
     pub fn read_to(&self, group: &mut ConsumerGroup, id: StreamId) {
-        match group.read {
-            Some(read) if !self.has_deleted_from(id) => group.read = Some(read.wrapping_add(1)),
-            _ if self.added != 0 => group.read = self.added_until(id),
+        match group.entries_read {
+            Some(read) if !self.has_deleted_from(id) => group.entries_read = Some(read.wrapping_add(1)),
+            _ if self.added != 0 => group.entries_read = self.added_until(id),
             _ => {}
         }
         group.last = id;

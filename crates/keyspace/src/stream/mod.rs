@@ -15,7 +15,7 @@ pub use id::StreamId;
 pub use metadata::StreamMetadata;
 pub use node::{NODE_ENTRIES, StreamEntry, StreamNode};
 pub(crate) use tree::tree_nodes;
-pub use trim::{Keep, Trim};
+pub use trim::{TrimStrategy, Trim};
 
 use bytes::Bytes;
 use std::collections::BTreeMap;
@@ -25,7 +25,7 @@ use std::sync::Arc;
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Stream {
     /// The length and the other metadata of `XINFO STREAM`.
-    pub marks: StreamMetadata,
+    pub metadata: StreamMetadata,
     nodes: BTreeMap<StreamId, Arc<StreamNode>>,
     groups: BTreeMap<Bytes, Arc<ConsumerGroup>>,
 }
@@ -34,10 +34,10 @@ impl Stream {
     /// A stream of these parts.
     pub fn of(
         nodes: BTreeMap<StreamId, Arc<StreamNode>>,
-        marks: StreamMetadata,
+        metadata: StreamMetadata,
         groups: BTreeMap<Bytes, Arc<ConsumerGroup>>,
     ) -> Stream {
-        Stream { marks, nodes, groups }
+        Stream { metadata, nodes, groups }
     }
     /// Its nodes by the id of their first entry.
     pub fn nodes(&self) -> &BTreeMap<StreamId, Arc<StreamNode>> {
@@ -57,28 +57,28 @@ impl Stream {
         let node = Arc::make_mut(node);
         let same_fields = node.has_fields_of(&words);
         node.push(first, StreamEntry { id, words, same_fields, deleted: false });
-        self.marks.len += 1;
-        self.marks.added = self.marks.added.wrapping_add(1);
-        self.marks.last = id;
-        if self.marks.len == 1 {
-            self.marks.first = id;
+        self.metadata.len += 1;
+        self.metadata.added = self.metadata.added.wrapping_add(1);
+        self.metadata.last = id;
+        if self.metadata.len == 1 {
+            self.metadata.first = id;
         }
     }
     /// Deletes an entry and returns whether it existed.
     pub fn delete(&mut self, id: StreamId) -> bool {
-        let Some((first, at)) = self.place(id) else { return false };
+        let Some((first, at)) = self.locate(id) else { return false };
         if self.nodes[&first].live() == 1 {
             self.nodes.remove(&first);
         } else if let Some(node) = self.nodes.get_mut(&first) {
             Arc::make_mut(node).delete(at);
         }
-        self.marks.len -= 1;
+        self.metadata.len -= 1;
         true
     }
     /// Recomputes `marks.first` after entries were removed.
-    pub fn note_first(&mut self) {
+    pub fn update_first_id(&mut self) {
         let first = self.range(StreamId::MIN, StreamId::MAX).next();
-        self.marks.first = first.map_or(StreamId::MIN, |entry| entry.id);
+        self.metadata.first = first.map_or(StreamId::MIN, |entry| entry.id);
     }
 
     /// The entries from `low` to `high` inclusive, in ascending order.
@@ -104,7 +104,7 @@ impl Stream {
         self.range_back(StreamId::MIN, StreamId::MAX).next()
     }
     /// The ID of the first stored entry, even if it is marked as deleted.
-    pub fn first_ever(&self) -> Option<StreamId> {
+    pub fn first_stored_id(&self) -> Option<StreamId> {
         self.nodes.values().flat_map(|node| &node.entries).map(|entry| entry.id).next()
     }
     /// The node where a search for `id` begins.
@@ -112,7 +112,7 @@ impl Stream {
         self.nodes.range(..=id).next_back().map_or(StreamId::MIN, |(&first, _)| first)
     }
     /// The key of the node that holds an entry, and the entry's index in it.
-    fn place(&self, id: StreamId) -> Option<(StreamId, usize)> {
+    fn locate(&self, id: StreamId) -> Option<(StreamId, usize)> {
         for (&first, node) in self.nodes.range(self.node_of(id)..) {
             let at = node.entries.iter().position(|entry| id <= entry.id && !entry.deleted);
             if let Some(at) = at {
@@ -139,7 +139,7 @@ impl Stream {
             };
             stream.groups.iter().map(group).collect::<Vec<_>>()
         };
-        self.marks.last == other.marks.last
+        self.metadata.last == other.metadata.last
             && entries(self) == entries(other)
             && groups(self) == groups(other)
     }

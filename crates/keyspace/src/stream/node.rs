@@ -12,7 +12,7 @@ const NODE_BYTES: usize = 4096;
 /// `stream-node-max-entries`.
 pub const NODE_ENTRIES: usize = 100;
 /// The size of a listpack's header and end marker, in bytes.
-const FRAME: usize = 7;
+const LISTPACK_OVERHEAD: usize = 7;
 
 /// A stream entry.
 #[derive(Clone, PartialEq, Debug)]
@@ -36,15 +36,15 @@ pub struct StreamNode {
     pub entries: Vec<StreamEntry>,
     live: usize,
     /// The listpack's size in bytes, without its counts of live and deleted entries.
-    rest: usize,
+    base_size: usize,
 }
 
 impl StreamNode {
     /// A node without entries.
     pub fn new(fields: Vec<Bytes>) -> StreamNode {
         let names: usize = fields.iter().map(|name| string_size(name)).sum();
-        let rest = FRAME + integer_size(fields.len() as i64) + names + integer_size(0);
-        StreamNode { fields, entries: Vec::new(), live: 0, rest }
+        let base_size = LISTPACK_OVERHEAD + integer_size(fields.len() as i64) + names + integer_size(0);
+        StreamNode { fields, entries: Vec::new(), live: 0, base_size }
     }
     /// How many entries are not deleted.
     pub fn live(&self) -> usize {
@@ -56,7 +56,7 @@ impl StreamNode {
     }
     /// How large its listpack is, in bytes.
     pub fn size(&self) -> usize {
-        self.rest + integer_size(self.live as i64) + integer_size(self.deleted() as i64)
+        self.base_size + integer_size(self.live as i64) + integer_size(self.deleted() as i64)
     }
     /// Whether an entry with these fields and values must go to a new node.
     pub fn is_full_for(&self, words: &[Bytes]) -> bool {
@@ -69,7 +69,7 @@ impl StreamNode {
     }
     /// Appends an entry. `first` is the ID under which this node is stored.
     pub fn push(&mut self, first: StreamId, entry: StreamEntry) {
-        self.rest += entry_size(first, &entry);
+        self.base_size += entry_size(first, &entry);
         self.live += usize::from(!entry.deleted);
         self.entries.push(entry);
     }
@@ -83,7 +83,7 @@ impl StreamNode {
 
 fn entry_size(first: StreamId, entry: &StreamEntry) -> usize {
     const FLAGS: usize = 2;
-    let (ms, seq) = entry.id.from_first(first);
+    let (ms, seq) = entry.id.delta_from(first);
     let pairs = entry.words.len() as i64 / 2;
     let head = FLAGS + integer_size(ms) + integer_size(seq);
     let values = entry.words.iter().skip(1).step_by(2).map(|word| string_size(word));
@@ -97,11 +97,11 @@ fn entry_size(first: StreamId, entry: &StreamEntry) -> usize {
 
 impl StreamId {
     /// The difference between this ID and the node's `first`, as the listpack stores it.
-    pub fn from_first(self, first: StreamId) -> (i64, i64) {
+    pub fn delta_from(self, first: StreamId) -> (i64, i64) {
         (self.ms.wrapping_sub(first.ms) as i64, self.seq.wrapping_sub(first.seq) as i64)
     }
     /// Rebuilds an ID from the node's `first` and the stored differences.
-    pub fn after_first(first: StreamId, ms: i64, seq: i64) -> StreamId {
+    pub fn from_delta(first: StreamId, ms: i64, seq: i64) -> StreamId {
         StreamId { ms: first.ms.wrapping_add_signed(ms), seq: first.seq.wrapping_add_signed(seq) }
     }
 }

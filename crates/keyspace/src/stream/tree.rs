@@ -9,11 +9,11 @@ use super::StreamId;
 /// `radix-tree-nodes` for these keys, which are in order.
 pub(crate) fn tree_nodes(keys: impl Iterator<Item = StreamId>) -> usize {
     let keys: Vec<[u8; 16]> = keys.map(StreamId::to_bytes).collect();
-    if keys.is_empty() { 1 } else { below(&keys, 0) }
+    if keys.is_empty() { 1 } else { subtree_size(&keys, 0) }
 }
 
 /// The size of the subtree for keys that share their first `depth` bytes.
-fn below(keys: &[[u8; 16]], depth: usize) -> usize {
+fn subtree_size(keys: &[[u8; 16]], depth: usize) -> usize {
     let (first, last) = (&keys[0], &keys[keys.len() - 1]);
     let alike = first.iter().zip(last).skip(depth).take_while(|(a, b)| a == b).count();
     let parts = depth + alike;

@@ -8,20 +8,20 @@ use std::sync::Arc;
 
 /// The entries that a trim keeps.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Keep {
+pub enum TrimStrategy {
     /// `MAXLEN`: the newest entries, up to this number.
-    Newest(u64),
+    MaxLen(u64),
     /// `MINID`: the entries with at least this ID.
-    From(StreamId),
+    MinId(StreamId),
 }
 
 /// How a stream is trimmed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Trim {
     /// The entries to keep.
-    pub keep: Keep,
+    pub strategy: TrimStrategy,
     /// Whether the trim is approximate (`~`), so that only whole nodes are removed.
-    pub nearly: bool,
+    pub is_approximate: bool,
     /// The maximum number of entries to remove; 0 means no limit.
     pub limit: u64,
 }
@@ -32,43 +32,43 @@ impl Stream {
         let mut gone = 0;
         while let Some((&first, node)) = self.nodes.first_key_value() {
             let live = node.live() as u64;
-            if trim.keep.is_done(self.marks.len) || trim.limit != 0 && trim.limit < gone + live {
+            if trim.strategy.is_done(self.metadata.len) || trim.limit != 0 && trim.limit < gone + live {
                 break;
             }
             let last = node.entries.last().map_or(first, |entry| entry.id);
-            if trim.keep.allows_all(self.marks.len, live, last) {
+            if trim.strategy.allows_all(self.metadata.len, live, last) {
                 self.nodes.remove(&first);
-                self.marks.len -= live;
+                self.metadata.len -= live;
                 gone += live;
                 continue;
             }
-            if !trim.nearly {
-                gone += self.trim_first_node(trim.keep);
+            if !trim.is_approximate {
+                gone += self.trim_first_node(trim.strategy);
             }
             break;
         }
-        if 0 < gone || self.marks.len == 0 {
-            self.note_first();
+        if 0 < gone || self.metadata.len == 0 {
+            self.update_first_id();
         }
         gone
     }
 
-    fn trim_first_node(&mut self, keep: Keep) -> u64 {
+    fn trim_first_node(&mut self, keep: TrimStrategy) -> u64 {
         let Some(mut node) = self.nodes.first_entry() else { return 0 };
         let node = Arc::make_mut(node.get_mut());
         let mut gone = 0;
         for at in 0..node.entries.len() {
             let entry = &node.entries[at];
             let done = match keep {
-                Keep::Newest(len) => self.marks.len <= len,
-                Keep::From(id) => id <= entry.id,
+                TrimStrategy::MaxLen(len) => self.metadata.len <= len,
+                TrimStrategy::MinId(id) => id <= entry.id,
             };
             if done {
                 break;
             }
             if !entry.deleted {
                 node.delete(at);
-                self.marks.len -= 1;
+                self.metadata.len -= 1;
                 gone += 1;
             }
         }
@@ -76,15 +76,15 @@ impl Stream {
     }
 }
 
-impl Keep {
+impl TrimStrategy {
     fn is_done(self, len: u64) -> bool {
-        matches!(self, Keep::Newest(wanted) if len <= wanted)
+        matches!(self, TrimStrategy::MaxLen(wanted) if len <= wanted)
     }
     /// Whether a whole node can be removed: it has `live` of the stream's `len` entries, and its last ID is `last`.
     fn allows_all(self, len: u64, live: u64, last: StreamId) -> bool {
         match self {
-            Keep::Newest(wanted) => wanted <= len - live,
-            Keep::From(id) => last < id,
+            TrimStrategy::MaxLen(wanted) => wanted <= len - live,
+            TrimStrategy::MinId(id) => last < id,
         }
     }
 }

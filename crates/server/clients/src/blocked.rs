@@ -14,7 +14,7 @@ use bytes::Bytes;
 #[expect(missing_docs, reason = "fields are named for what they are")]
 pub enum Blocked {
     /// Data in one of `keys`, as for `BLPOP`. The client with the lowest `place` is served first.
-    Keys { wants: BlockedOperation, keys: Vec<Bytes>, until: Option<Time>, place: u64 },
+    Keys { operation: BlockedOperation, keys: Vec<Bytes>, until: Option<Time>, seq: u64 },
     /// Acknowledgements of `offset` from `wanted` replicas (`WAIT`).
     Replicas { wanted: i64, offset: u64, until: Option<Time> },
     /// The end of a pause, after which the request `argv` is processed again.
@@ -55,7 +55,7 @@ impl Clients {
     }
 
     /// Blocks a client on keys, behind all clients that are already blocked.
-    pub fn wait_for_keys(&mut self, conn: ConnId, KeyWait { wants, keys, until }: KeyWait) {
+    pub fn wait_for_keys(&mut self, conn: ConnId, KeyWait { operation: wants, keys, until }: KeyWait) {
         self.blocked_count += 1;
         let place = self.blocked_count;
         self.block(conn, Blocked::Keys { wants, keys, until, place });
@@ -66,13 +66,13 @@ impl Clients {
     pub fn waiting_for(&self, key: &Bytes) -> Vec<(u64, ConnId)> {
         let mut waiting = Vec::new();
         for (conn, client) in self.iter() {
-            if let Some(Blocked::Keys { keys, place, .. }) = &client.blocked
+            if let Some(Blocked::Keys { keys, seq, .. }) = &client.blocked
                 && keys.contains(key)
             {
-                waiting.push((*place, conn));
+                waiting.push((*seq, conn));
             }
         }
-        waiting.arrange_by(|(place, _)| *place);
+        waiting.arrange_by(|(seq, _)| *seq);
         waiting
     }
 

@@ -7,7 +7,7 @@ use super::blocked::Blocked;
 use super::output::ClientOutput;
 use super::transaction::{IncompleteArray, Transaction};
 use slotlab_common::model::config::AclUser;
-use slotlab_common::primitives::request::Requests;
+use slotlab_common::primitives::request::RequestParser;
 use slotlab_common::primitives::resp::Protocol;
 use slotlab_common::primitives::{Argv, Time};
 use bytes::Bytes;
@@ -26,9 +26,9 @@ pub struct Client {
     /// When the client connected.
     pub since: Time,
     /// The time of the last request or reply, from which `idle` is counted.
-    pub asked: Time,
+    pub last_interaction: Time,
     /// Whether the client has sent anything yet.
-    pub has_asked: bool,
+    pub has_sent_request: bool,
     /// The name set by `CLIENT SETNAME`, or empty.
     pub name: Bytes,
     /// The RESP version, selected with `HELLO`.
@@ -45,8 +45,8 @@ pub struct Client {
     pub asking: bool,
     /// Whether `READONLY` is in effect.
     pub readonly: bool,
-    /// The `CLIENT REPLY` mode. See [`Client::is_told_nothing`].
-    pub silence: ReplyMode,
+    /// The `CLIENT REPLY` mode. See [`Client::suppresses_replies`].
+    pub reply_mode: ReplyMode,
     /// The transaction opened by `MULTI`, if any.
     pub transaction: Option<Transaction>,
     /// The number of commands in the transaction, while `EXEC` is running it.
@@ -67,11 +67,11 @@ pub struct Client {
     /// What the client waits for, if it is blocked.
     pub blocked: Option<Blocked>,
     /// Requests that wait behind the one that blocks.
-    pub waiting: VecDeque<Argv>,
+    pub queued_requests: VecDeque<Argv>,
     /// The query buffer: bytes received but not yet processed.
-    pub unread: Requests,
+    pub query_buffer: RequestParser,
     /// The replication offset that `WAIT` would wait for.
-    pub wrote_to: u64,
+    pub write_offset: u64,
     /// The name of the last command, or `"NULL"` if there was none or it was unknown.
     pub last_command: &'static str,
     /// State that only versions after Redis 7.0 have.
@@ -110,7 +110,7 @@ pub struct ReplyMode {
 }
 
 impl ReplyMode {
-    fn holds(self) -> bool {
+    fn suppresses_reply(self) -> bool {
         self.off || self.skip
     }
     /// Advances the skip flags after a command has finished.
@@ -135,8 +135,8 @@ impl Client {
             peer,
             local,
             since: now,
-            asked: now,
-            has_asked: false,
+            last_interaction: now,
+            has_sent_request: false,
             name: Bytes::new(),
             protocol: Protocol::Resp2,
             authenticated: false,
@@ -145,7 +145,7 @@ impl Client {
             rdb_only: false,
             asking: false,
             readonly: false,
-            silence: ReplyMode::default(),
+            reply_mode: ReplyMode::default(),
             transaction: None,
             executing_count: None,
             incomplete_array: None,
@@ -156,16 +156,16 @@ impl Client {
             output: ClientOutput::new(now),
             never_evicted: false,
             blocked: None,
-            waiting: VecDeque::new(),
-            unread: Requests::default(),
-            wrote_to: 0,
+            queued_requests: VecDeque::new(),
+            query_buffer: RequestParser::default(),
+            write_offset: 0,
             last_command: "NULL",
             details: ClientDetails::default(),
         }
     }
     /// Clears the `CLIENT CACHING` flag, which applies only to the next command or transaction. In Redis:
     /// `resetClient`.
-    pub fn next_may_not_cache(&mut self) {
+    pub fn reset_caching_flag(&mut self) {
         if self.transaction.is_none()
             && !self.last_command.starts_with("client")
             && let Some(tracking) = &mut self.tracking
@@ -174,8 +174,8 @@ impl Client {
         }
     }
     /// Whether `CLIENT REPLY OFF` or `SKIP` currently suppresses replies.
-    pub fn is_told_nothing(&self) -> bool {
-        self.silence.holds()
+    pub fn suppresses_replies(&self) -> bool {
+        self.reply_mode.suppresses_reply()
     }
     /// Whether CLIENT UNBLOCK may end its wait.
     pub fn may_be_unblocked(&self) -> bool {
@@ -188,7 +188,7 @@ impl Client {
     /// Whether the final reply is written and the connection can be closed. Never true while
     /// replies are suppressed. In Redis: `writeToClient`.
     pub fn is_done(&self) -> bool {
-        self.close_after_reply && !self.silence.holds() && !self.output.waits()
+        self.close_after_reply && !self.reply_mode.suppresses_reply() && !self.output.has_unsent()
     }
     /// Whether the client is blocked with a timeout.
     pub fn has_deadline(&self) -> bool {

@@ -5,7 +5,7 @@
 use super::{Client, Clients, Tracking};
 use slotlab_context::io::ConnId;
 use slotlab_context::replica_links::ReplicaLinks;
-use slotlab_keyspace::arguments::{is, text};
+use slotlab_keyspace::arguments::{is_keyword, text};
 use slotlab_keyspace::memory::size_class;
 use slotlab_common::primitives::resp::Protocol;
 use slotlab_common::primitives::{Argv, Time};
@@ -33,7 +33,7 @@ impl ClientType {
             ("pubsub", ClientType::Pubsub),
             ("master", ClientType::Master),
         ];
-        NAMES.iter().find(|(name, _)| is(word, name)).map(|(_, of_type)| *of_type)
+        NAMES.iter().find(|(name, _)| is_keyword(word, name)).map(|(_, of_type)| *of_type)
     }
 }
 
@@ -82,10 +82,10 @@ impl Clients {
             8 + client.id,
             text(&client.name),
             seconds(client.since),
-            seconds(client.asked),
+            seconds(client.last_interaction),
             self.flags(line_cx, conn, client),
             memory(line_cx, conn, client),
-            if client.output.waits() { "rw" } else { "r" },
+            if client.output.has_unsent() { "rw" } else { "r" },
             client.last_command,
             text(&client.user),
             client.tracking.as_ref().map_or(-1, |tracking| tracking.redirect() as i64),
@@ -150,8 +150,8 @@ const SDS_BYTES: u64 = 4;
 /// Redis: `clientsCronResizeQueryBuffer`.
 fn query_buffer_capacity(now: Time, client: &Client) -> u64 {
     const PIECE: u64 = 20_474;
-    let idle = now.unix_s().saturating_sub(client.asked.unix_s());
-    match client.has_asked {
+    let idle = now.unix_s().saturating_sub(client.last_interaction.unix_s());
+    match client.has_sent_request {
         false => 4,
         true if 2 < idle => 0,
         true => PIECE,

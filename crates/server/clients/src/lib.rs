@@ -22,7 +22,7 @@ pub use client::ClientDetails;
 pub use client::Watched;
 pub use info_line::{ClientLineContext, ClientType};
 pub use replies::CloseMode;
-pub use stats::Ending;
+pub use stats::CommandStatus;
 pub use subscriptions::ChannelKind;
 pub use tracking::{Tracking, TrackingMode};
 pub use transaction::Queued;
@@ -77,7 +77,7 @@ pub struct Clients {
     pub active_expire: bool,
 
     /// The tracking table for client-side caching: the keys that clients may have cached.
-    pub kept: TrackedKeys,
+    pub tracked_keys: TrackedKeys,
 
     /// The counters of `INFO stats`, with `u64` fields such as `commands_processed`,
     /// `keyspace_hits`, `keyspace_misses`, `expired_keys` and `evicted_keys`.
@@ -135,7 +135,7 @@ impl Default for Clients {
             may_be_blocked: false,
             active_expire: true,
 
-            kept: TrackedKeys::default(),
+            tracked_keys: TrackedKeys::default(),
 
             stats: Stats::default(),
 
@@ -174,7 +174,7 @@ impl Clients {
     /// Signals that `key` changed: fails `WATCH`, invalidates client-side caches, and wakes clients blocked on it.
     pub fn touch(&mut self, key: &Bytes) {
         self.touch_watchers(key);
-        self.invalidate(key, self.kept.current);
+        self.invalidate(key, self.tracked_keys.current);
         self.signal(key);
     }
     /// Fails the `WATCH` of every client that watches `key`.
@@ -185,7 +185,7 @@ impl Clients {
     }
     /// Signals that `key` expired: invalidates caches, and fails the `WATCH` of clients that watched it before it
     /// expired.
-    pub fn ended(&mut self, key: &Bytes) {
+    pub fn key_expired(&mut self, key: &Bytes) {
         for client in self.by_conn.values_mut() {
             for watched in client.watched.iter_mut().filter(|watched| watched.key == *key) {
                 client.watch_broken |= !std::mem::take(&mut watched.had_expired);
@@ -281,7 +281,7 @@ impl Clients {
         self.events.extend(effects.events);
 
         self.stats.count_lookups(effects.lookups);
-        effects.ended.iter().for_each(|key| self.ended(key));
+        effects.expired_keys.iter().for_each(|key| self.key_expired(key));
         for key in &effects.touched {
             self.touch_watchers(key);
             if !effects.flushed {

@@ -23,7 +23,7 @@ use std::collections::VecDeque;
 /// The size of a new client's fixed buffer, and the minimum size of a block. In Redis: `PROTO_REPLY_CHUNK_BYTES`.
 const CHUNK: u64 = 16 * 1024;
 /// The minimum size of the fixed buffer. In Redis: `PROTO_REPLY_MIN_BYTES`.
-const SMALLEST: u64 = 1024;
+const MIN_BUFFER_BYTES: u64 = 1024;
 /// How often the cron resets the fixed buffer's peak usage, in ms.
 const PEAK_RESET_MS: u64 = 5000;
 /// The overhead of a block in bytes: `clientReplyBlock` and its `listNode`.
@@ -80,7 +80,7 @@ impl ReplyBuffer {
         let before = self.blocks.len();
         reply.pieces(protocol, &mut |piece| match piece {
             RespChunk::Small(bytes) => self.add_small(bytes as u64),
-            RespChunk::Whole(bytes) => self.add_piece(bytes as u64),
+            RespChunk::BulkBody(bytes) => self.add_piece(bytes as u64),
         });
         before < self.blocks.len()
     }
@@ -134,7 +134,7 @@ impl ReplyBuffer {
     pub(super) fn resize(&mut self, now: Time) -> std::cmp::Ordering {
         let (less, more) = (self.usable / 2, self.usable * 2);
         let wanted = match self.peak {
-            peak if SMALLEST <= less && peak < less => Some(SMALLEST.max(peak + 1)),
+            peak if MIN_BUFFER_BYTES <= less && peak < less => Some(MIN_BUFFER_BYTES.max(peak + 1)),
             peak if more < CHUNK * 2 && peak == self.usable => Some(CHUNK.min(more)),
             _ => None,
         };
@@ -154,7 +154,7 @@ pub(super) struct ClientOutput {
     /// The memory layout of the pending replies.
     pub(super) buffer: ReplyBuffer,
     /// The data that the kernel did not accept, in order.
-    pub(super) waiting: VecDeque<ClientData>,
+    pub(super) unsent: VecDeque<ClientData>,
     /// The buffer as it was when last written to the kernel, kept in case the kernel does not accept all of it.
     last_written: Option<Box<ReplyBuffer>>,
     /// Whether a reply was sent in this event loop iteration.
@@ -169,7 +169,7 @@ impl ClientOutput {
     pub(super) fn new(now: Time) -> ClientOutput {
         ClientOutput {
             buffer: ReplyBuffer::new(now),
-            waiting: VecDeque::new(),
+            unsent: VecDeque::new(),
             last_written: None,
             wrote_this_round: false,
             soft_since: None,
@@ -177,12 +177,12 @@ impl ClientOutput {
         }
     }
     /// Whether output is waiting for the connection to become writable.
-    pub(super) fn waits(&self) -> bool {
-        !self.waiting.is_empty()
+    pub(super) fn has_unsent(&self) -> bool {
+        !self.unsent.is_empty()
     }
     /// Whether `bytes` reaches the hard limit, or has exceeded the soft limit for too long. In Redis:
     /// `checkClientOutputBufferLimits`.
-    pub(super) fn is_over(
+    pub(super) fn exceeds_limit(
         &mut self,
         bytes: u64,
         limit: OutputLimit,
@@ -203,7 +203,7 @@ impl ClientOutput {
     /// Empties the buffer, since its contents are being written to the kernel.
     pub(super) fn flush(&mut self) {
         self.wrote_this_round = false;
-        if self.waits() || self.buffer.is_empty() {
+        if self.has_unsent() || self.buffer.is_empty() {
             return;
         }
         let ReplyBuffer { usable, peak, peak_reset_ms, .. } = self.buffer;
@@ -216,7 +216,7 @@ impl ClientOutput {
         }
     }
     /// Takes back the `unsent` data, of which the kernel did not accept `bytes`.
-    pub(super) fn keep(&mut self, unsent: Vec<ClientData>, bytes: u64) {
+    pub(super) fn requeue_unsent(&mut self, unsent: Vec<ClientData>, bytes: u64) {
         // Replication data has no per-client buffer, so only replies restore it.
         let answers = unsent.iter().any(|data| matches!(data, ClientData::Reply { .. }));
         if answers && let Some(given) = self.last_written.take() {
@@ -224,7 +224,7 @@ impl ClientOutput {
             let taken = self.buffer.len().saturating_sub(bytes);
             self.buffer.take(taken);
         }
-        self.waiting.extend(unsent);
+        self.unsent.extend(unsent);
     }
 }
 

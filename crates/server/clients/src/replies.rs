@@ -9,16 +9,16 @@ use slotlab_context::io::{ConnId, Outbox};
 use slotlab_context::log::Level::Warning;
 use slotlab_common::model::config::ClientClass;
 use slotlab_common::model::stream::ClientData;
-use slotlab_common::model::{Config, Fact};
+use slotlab_common::model::{Config, ServerEvent};
 use slotlab_common::primitives::{Reply, Time};
 
 /// How a client is to be closed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum CloseMode {
     /// Close it after its pending replies have been sent.
-    Orderly(ConnId),
+    AfterReplies(ConnId),
     /// Close it at once, discarding the replies not yet written to the kernel.
-    AtOnce(ConnId),
+    Immediately(ConnId),
 }
 
 impl Clients {
@@ -26,7 +26,7 @@ impl Clients {
     pub fn reply(&mut self, conn: ConnId, reply: Reply, cx: &mut ClientContext<'_>) {
         let Some(client) = self.by_conn.get(&conn) else { return };
         self.stats.count_error(&reply);
-        if client.is_told_nothing() && !matches!(reply, Reply::Push(_)) {
+        if client.suppresses_replies() && !matches!(reply, Reply::Push(_)) {
             return;
         }
         match &mut self.execution {
@@ -40,7 +40,7 @@ impl Clients {
     /// Sends a reply, or adds it to the client's incomplete `EXEC` array.
     pub(super) fn send_reply(&mut self, conn: ConnId, reply: Reply, cx: &mut ClientContext<'_>) {
         let Some(client) = self.by_conn.get_mut(&conn) else { return };
-        self.stats.says(reply.encoded_len(client.protocol));
+        self.stats.count_reply_bytes(reply.encoded_len(client.protocol));
         let reply = match client.incomplete_array.take() {
             None => reply,
             Some(array) => match array.with(reply) {
@@ -57,7 +57,7 @@ impl Clients {
     }
 
     /// Sends a line to all `MONITOR` clients.
-    pub fn show(&mut self, line: Option<Reply>, cx: &mut ClientContext<'_>) {
+    pub fn feed_monitors(&mut self, line: Option<Reply>, cx: &mut ClientContext<'_>) {
         let Some(line) = line else { return };
         for conn in self.monitors.clone() {
             self.reply(conn, line.clone(), cx);
@@ -72,8 +72,8 @@ impl Clients {
         }
         let grew = client.output.buffer.add(&reply, client.protocol);
         let data = ClientData::Reply { reply, protocol: client.protocol };
-        if client.output.waits() {
-            client.output.waiting.push_back(data);
+        if client.output.has_unsent() {
+            client.output.unsent.push_back(data);
         } else {
             if !std::mem::replace(&mut client.output.wrote_this_round, true) {
                 self.replied_this_round.push(conn);
@@ -98,7 +98,7 @@ impl Clients {
 
     #[inline]
     fn is_over_limit(&mut self, conn: ConnId, cx: &ClientContext<'_>) -> bool {
-        let of_type = self.type_of(conn, cx.beside);
+        let of_type = self.type_of(conn, cx.others);
 
         let class = match of_type {
             ClientType::Normal | ClientType::Master => ClientClass::Normal,
@@ -106,7 +106,7 @@ impl Clients {
             ClientType::Pubsub => ClientClass::Pubsub,
         };
         let (bytes, least_hard) = match class {
-            ClientClass::Replica => (cx.beside.unsent(conn).1, cx.config.repl_backlog_size),
+            ClientClass::Replica => (cx.others.unsent(conn).1, cx.config.repl_backlog_size),
             ClientClass::Normal | ClientClass::Pubsub => {
                 (self.get(conn).map_or(0, |client| client.output.buffer.memory()), 0)
             }
@@ -115,26 +115,26 @@ impl Clients {
         let Some(client) = self.get_mut(conn) else { return false };
         let nothing = class != ClientClass::Replica && bytes == 0;
         !(nothing || client.output.close_asap)
-            && client.output.is_over(bytes, limit, least_hard, cx.now)
+            && client.output.exceeds_limit(bytes, limit, least_hard, cx.now)
     }
 
     fn note_over_limit(&mut self, conn: ConnId, what: &str, cx: &mut ClientContext<'_>) {
         let Some(client) = self.get(conn) else { return };
-        let of_type = self.type_of(conn, cx.beside);
+        let of_type = self.type_of(conn, cx.others);
         let (class, bytes) = match of_type {
             ClientType::Normal | ClientType::Master => {
                 (ClientClass::Normal, client.output.buffer.memory())
             }
-            ClientType::Replica => (ClientClass::Replica, cx.beside.unsent(conn).1),
+            ClientType::Replica => (ClientClass::Replica, cx.others.unsent(conn).1),
             ClientType::Pubsub => (ClientClass::Pubsub, client.output.buffer.memory()),
         };
         let address = client.peer.to_string();
-        let line_cx = ClientLineContext { now: cx.now, request: None, replicas: cx.beside };
+        let line_cx = ClientLineContext { now: cx.now, request: None, replicas: cx.others };
         let line = self.describe(line_cx, conn, client);
         let text = format!("Client {line} {what} for overcoming of output buffer limits.");
         cx.out.log.write(Warning, text);
         self.stats.over_output_limit += 1;
-        cx.out.note(Fact::ClientOverLimit { class, address, bytes });
+        cx.out.record_event(ServerEvent::ClientOverLimit { class, address, bytes });
     }
 
     /// In Redis: `clientsCronHandleTimeout`.
@@ -143,9 +143,9 @@ impl Clients {
         let Some(client) = self.get(conn).filter(|_| limit != 0) else { return false };
         let exempt = client.blocked.is_some()
             || self.is_monitor(conn)
-            || cx.beside.has(conn)
+            || cx.others.has(conn)
             || self.is_subscriber(conn);
-        !exempt && limit < cx.now.unix_s().saturating_sub(client.asked.unix_s())
+        !exempt && limit < cx.now.unix_s().saturating_sub(client.last_interaction.unix_s())
     }
 
     /// How many clients one cron tick checks, so that each is checked about once a second.
@@ -161,7 +161,7 @@ impl Clients {
         let conn = self.cron_order.pop_back()?;
         self.cron_order.push_front(conn);
         if self.is_idle_too_long(conn, cx) {
-            return Some(CloseMode::Orderly(conn));
+            return Some(CloseMode::AfterReplies(conn));
         }
         let change = self.get_mut(conn)?.output.buffer.resize(cx.now);
         self.stats.reply_buffer_shrinks += u64::from(change.is_lt());
@@ -170,16 +170,16 @@ impl Clients {
             return None;
         }
         self.note_over_limit(conn, "closed", cx);
-        Some(CloseMode::AtOnce(conn))
+        Some(CloseMode::Immediately(conn))
     }
 
     /// Marks this iteration's replies as written to the kernel. Returns the clients to close for exceeding a limit.
     #[inline]
     pub fn end_round(&mut self, now: Time) -> Vec<ConnId> {
-        self.stats.writes();
+        self.stats.count_written();
         for conn in std::mem::take(&mut self.replied_this_round) {
             let Some(client) = self.get_mut(conn) else { continue };
-            client.asked = now;
+            client.last_interaction = now;
             client.output.flush();
         }
         std::mem::take(&mut self.pending_close)
@@ -187,16 +187,16 @@ impl Clients {
     /// Whether [`Clients::end_round`] would do anything. It would not in most iterations, which only handle bus
     /// packets.
     #[inline]
-    pub fn ends_round_with_work(&self) -> bool {
+    pub fn has_round_work(&self) -> bool {
         self.stats.has_unwritten()
             || !self.replied_this_round.is_empty()
             || !self.pending_close.is_empty()
     }
 
     /// Takes back data that the kernel did not accept: the last `bytes` of `unsent`.
-    pub fn keep_unsent(&mut self, conn: ConnId, unsent: Vec<ClientData>, bytes: u64) {
+    pub fn requeue_unsent(&mut self, conn: ConnId, unsent: Vec<ClientData>, bytes: u64) {
         if let Some(client) = self.get_mut(conn) {
-            client.output.keep(unsent, bytes);
+            client.output.requeue_unsent(unsent, bytes);
         }
     }
 
@@ -204,8 +204,8 @@ impl Clients {
     /// later.
     pub fn writable(&mut self, now: Time, conn: ConnId, out: &mut Outbox) {
         let Some(client) = self.get_mut(conn) else { return };
-        client.asked = now;
-        for data in std::mem::take(&mut client.output.waiting) {
+        client.last_interaction = now;
+        for data in std::mem::take(&mut client.output.unsent) {
             out.send_client(conn, data);
         }
         client.output.flush();

@@ -11,13 +11,13 @@ use std::collections::BTreeMap;
 
 /// How a command that ran has ended.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Ending {
+pub enum CommandStatus {
     /// It replied without an error.
     Done,
     /// It replied with an error.
     Failed,
     /// It blocked its client, and has not replied yet.
-    Waits,
+    Blocked,
 }
 
 /// Counters of INFO.
@@ -72,7 +72,7 @@ struct CommandStats {
 
 impl Stats {
     /// Counts `bytes` of replies that will be written at the end of this iteration.
-    pub fn says(&mut self, bytes: u64) {
+    pub fn count_reply_bytes(&mut self, bytes: u64) {
         self.unwritten += bytes;
     }
     /// Resets the counters for `CONFIG RESETSTAT`. Replies that are not written yet will still be counted.
@@ -80,7 +80,7 @@ impl Stats {
         *self = Stats { unwritten: self.unwritten, ..Stats::default() };
     }
     /// Counts the pending reply bytes as written. In Redis: `handleClientsWithPendingWrites`.
-    pub fn writes(&mut self) {
+    pub fn count_written(&mut self) {
         self.net_output += std::mem::take(&mut self.unwritten);
     }
     pub fn has_unwritten(&self) -> bool {
@@ -125,13 +125,13 @@ impl Stats {
         self.expired_keys += lookups.expired;
     }
     /// Counts a command that ran.
-    pub fn count_call(&mut self, command: &'static str, ending: Ending) {
+    pub fn count_call(&mut self, command: &'static str, ending: CommandStatus) {
         self.commands_processed += 1;
 
         let stats = self.commands.entry(command).or_default();
         stats.calls += 1;
-        stats.timed |= ending != Ending::Waits;
-        stats.failed += u64::from(ending == Ending::Failed);
+        stats.timed |= ending != CommandStatus::Blocked;
+        stats.failed += u64::from(ending == CommandStatus::Failed);
     }
     /// Records the completion of a command that had blocked.
     pub fn count_served(&mut self, command: &'static str, reply: &Reply) {

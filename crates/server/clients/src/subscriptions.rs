@@ -21,7 +21,7 @@ pub enum ChannelKind {
 }
 
 impl ChannelKind {
-    const fn word(self, subscribe: bool) -> &'static str {
+    const fn as_str(self, subscribe: bool) -> &'static str {
         match (self, subscribe) {
             (ChannelKind::Channel, true) => "subscribe",
             (ChannelKind::Channel, false) => "unsubscribe",
@@ -158,7 +158,7 @@ impl Clients {
         cx: &mut ClientContext<'_>,
     ) {
         let count = self.subscriptions.shown_count(kind, conn);
-        let word = Reply::bulk(kind.word(subscribed));
+        let word = Reply::bulk(kind.as_str(subscribed));
         self.reply(conn, Reply::Push(vec![word, name, Reply::Int(count)]), cx);
     }
 
@@ -189,7 +189,7 @@ impl Clients {
         }
         let heard = sends.len();
         for (conn, push) in sends {
-            if self.kept.current == Some(conn) && cx.config.profile().rules().defers_own_messages {
+            if self.tracked_keys.current == Some(conn) && cx.config.profile().rules().defers_own_messages {
                 self.own_messages.push((conn, push));
             } else {
                 self.reply(conn, push, cx);

@@ -61,7 +61,7 @@ impl Tracking {
         self.redirect
     }
     /// Whether keys that the client reads now are added to the tracking table.
-    pub fn remembers(&self) -> bool {
+    pub fn tracks_reads(&self) -> bool {
         match self.mode {
             TrackingMode::Plain => true,
             TrackingMode::OptIn => self.caching,
@@ -73,7 +73,7 @@ impl Tracking {
 
 /// A key that changed, or all of them.
 #[derive(Clone, PartialEq, Eq, Debug)]
-enum Changed {
+enum Invalidation {
     Key(Bytes),
     Everything,
 }
@@ -97,9 +97,9 @@ pub struct TrackedKeys {
     /// The declared keys of the running script.
     pub declared: Vec<Bytes>,
     /// Invalidations for other clients, sent before the command's reply.
-    for_others: Vec<(ConnId, Changed)>,
+    for_others: Vec<(ConnId, Invalidation)>,
     /// Invalidations for the command's own client, sent after its reply.
-    pending: Vec<Changed>,
+    pending: Vec<Invalidation>,
     /// The number of consecutive eviction attempts that left the table over its limit.
     over_limit_streak: u64,
 }
@@ -111,7 +111,7 @@ impl TrackedKeys {
         [self.readers.len(), items, self.prefixes.len()]
     }
     /// Records that the client with this ID has read `keys`.
-    pub fn remember(&mut self, id: u64, keys: Vec<Bytes>) {
+    pub fn record_reads(&mut self, id: u64, keys: Vec<Bytes>) {
         for key in keys {
             self.readers.entry(key).or_default().insert(id.to_le_bytes());
         }
@@ -130,7 +130,7 @@ impl TrackedKeys {
 
     /// Whether invalidation messages may be pending at the end of an event loop iteration.
     #[inline]
-    pub fn may_have_news(&self) -> bool {
+    pub fn may_have_invalidations(&self) -> bool {
         !self.for_others.is_empty() || !self.prefixes.is_empty()
     }
 
@@ -153,31 +153,31 @@ impl Clients {
     /// Queues the invalidations for a changed key. `by` is the client that changed it, if any. In Redis:
     /// `trackingInvalidateKey`.
     pub fn invalidate(&mut self, key: &Bytes, by: Option<ConnId>) {
-        if self.kept.is_idle() {
+        if self.tracked_keys.is_idle() {
             return;
         }
-        for (name, prefix) in &mut self.kept.prefixes {
+        for (name, prefix) in &mut self.tracked_keys.prefixes {
             if key.starts_with(name) {
                 prefix.keys.insert(key.clone(), by);
             }
         }
-        self.forget_readers(key);
+        self.invalidate_readers(key);
     }
 
     /// Removes a key from the table, and queues an invalidation for each client that had read it.
-    fn forget_readers(&mut self, key: &Bytes) {
-        let current = self.kept.current;
-        for id in self.kept.readers.remove(key).unwrap_or_default() {
+    fn invalidate_readers(&mut self, key: &Bytes) {
+        let current = self.tracked_keys.current;
+        for id in self.tracked_keys.readers.remove(key).unwrap_or_default() {
             let Some(conn) = self.with_id(u64::from_le_bytes(id)) else { continue };
             let tracking = self.by_conn.get(&conn).and_then(|client| client.tracking.as_ref());
             let Some(tracking) = tracking.filter(|own| own.mode != TrackingMode::Broadcast) else {
                 continue;
             };
-            let changed = Changed::Key(key.clone());
+            let changed = Invalidation::Key(key.clone());
             match current == Some(conn) {
                 true if tracking.no_loop => {}
-                true => self.kept.pending.push(changed),
-                false => self.kept.for_others.push((conn, changed)),
+                true => self.tracked_keys.pending.push(changed),
+                false => self.tracked_keys.for_others.push((conn, changed)),
             }
         }
     }
@@ -188,13 +188,13 @@ impl Clients {
         let mut all: Vec<(u64, ConnId)> = tracks.map(|(conn, client)| (client.id, *conn)).collect();
         all.arrange(Ord::cmp);
         for (_, conn) in all {
-            if self.kept.current == Some(conn) {
-                self.kept.pending.push(Changed::Everything)
+            if self.tracked_keys.current == Some(conn) {
+                self.tracked_keys.pending.push(Invalidation::Everything)
             } else {
-                self.kept.for_others.push((conn, Changed::Everything))
+                self.tracked_keys.for_others.push((conn, Invalidation::Everything))
             }
         }
-        self.kept.readers.clear();
+        self.tracked_keys.readers.clear();
     }
 
     /// In Redis: `disableTracking`.
@@ -202,7 +202,7 @@ impl Clients {
         if let Some(client) = self.by_conn.get_mut(&conn) {
             client.tracking = None;
         }
-        self.kept.prefixes.retain(|_, prefix| {
+        self.tracked_keys.prefixes.retain(|_, prefix| {
             prefix.clients.remove(&conn);
             !prefix.clients.is_empty()
         });
@@ -213,25 +213,25 @@ impl Clients {
     #[inline]
     pub fn limit_tracked_keys(&mut self, most: u64, rng: &mut Rng) {
         const EFFORT: u64 = 100;
-        if most == 0 || self.kept.readers.len() as u64 <= most {
-            self.kept.over_limit_streak = 0;
+        if most == 0 || self.tracked_keys.readers.len() as u64 <= most {
+            self.tracked_keys.over_limit_streak = 0;
             return;
         }
-        for _ in 0..EFFORT * (self.kept.over_limit_streak + 1) {
-            let at = rng.below(self.kept.readers.len() as u64) as usize;
-            let Some(key) = self.kept.readers.keys().nth(at).cloned() else { return };
-            self.forget_readers(&key);
-            if self.kept.readers.len() as u64 <= most {
-                self.kept.over_limit_streak = 0;
+        for _ in 0..EFFORT * (self.tracked_keys.over_limit_streak + 1) {
+            let at = rng.below(self.tracked_keys.readers.len() as u64) as usize;
+            let Some(key) = self.tracked_keys.readers.keys().nth(at).cloned() else { return };
+            self.invalidate_readers(&key);
+            if self.tracked_keys.readers.len() as u64 <= most {
+                self.tracked_keys.over_limit_streak = 0;
                 return;
             }
         }
-        self.kept.over_limit_streak += 1;
+        self.tracked_keys.over_limit_streak += 1;
     }
 
     /// Sends the queued invalidations to clients other than the one whose command is running.
     pub fn send_invalidations(&mut self, cx: &mut ClientContext<'_>) {
-        for (conn, changed) in std::mem::take(&mut self.kept.for_others) {
+        for (conn, changed) in std::mem::take(&mut self.tracked_keys.for_others) {
             self.send_invalidation(conn, &changed, cx);
         }
     }
@@ -241,15 +241,15 @@ impl Clients {
         for (publisher, message) in std::mem::take(&mut self.own_messages) {
             self.reply(publisher, message, cx);
         }
-        for changed in std::mem::take(&mut self.kept.pending) {
+        for changed in std::mem::take(&mut self.tracked_keys.pending) {
             self.send_invalidation(conn, &changed, cx);
         }
     }
 
-    fn send_invalidation(&mut self, conn: ConnId, changed: &Changed, cx: &mut ClientContext<'_>) {
+    fn send_invalidation(&mut self, conn: ConnId, changed: &Invalidation, cx: &mut ClientContext<'_>) {
         let what = match changed {
-            Changed::Key(key) => Reply::Array(vec![Reply::Bulk(key.clone())]),
-            Changed::Everything => Reply::Nil,
+            Invalidation::Key(key) => Reply::Array(vec![Reply::Bulk(key.clone())]),
+            Invalidation::Everything => Reply::Nil,
         };
         self.send_change(conn, what, cx);
     }
@@ -294,7 +294,7 @@ impl Clients {
     /// In Redis: `trackingBroadcastInvalidationMessages`.
     pub fn broadcast_changes(&mut self, cx: &mut ClientContext<'_>) {
         let mut sends = Vec::new();
-        for prefix in self.kept.prefixes.values_mut() {
+        for prefix in self.tracked_keys.prefixes.values_mut() {
             let keys = std::mem::take(&mut prefix.keys);
             if keys.is_empty() {
                 continue;

@@ -4,7 +4,7 @@
 
 use super::{ClientContext, Clients};
 use slotlab_context::io::ConnId;
-use slotlab_keyspace::KeyPlaces;
+use slotlab_keyspace::KeyPositions;
 use slotlab_keyspace::row::CommandFlags;
 use slotlab_common::primitives::resp::Protocol;
 use slotlab_common::primitives::{Argv, Reply};
@@ -25,7 +25,7 @@ pub struct Queued {
     /// The command's flags.
     pub flags: CommandFlags,
     /// The positions of its key arguments.
-    pub keys: KeyPlaces,
+    pub keys: KeyPositions,
     /// The command name and its arguments.
     pub argv: Argv,
 }
@@ -73,7 +73,7 @@ impl Clients {
     pub fn begin_execution(&mut self, conn: ConnId, transaction: Transaction) {
         let Some(client) = self.get_mut(conn) else { return };
         client.executing_count = Some(transaction.commands.len());
-        let length = (!client.is_told_nothing()).then_some(transaction.commands.len());
+        let length = (!client.suppresses_replies()).then_some(transaction.commands.len());
         let commands = transaction.commands.into();
         self.execution = Some(Execution { commands, length, ..Execution::default() });
     }
@@ -94,7 +94,7 @@ impl Clients {
     }
 
     /// Notes, after a queued command has run, whether it closed the connection.
-    pub fn queued_has_run(&mut self, conn: ConnId) {
+    pub fn finish_queued_command(&mut self, conn: ConnId) {
         let closes = self.get(conn).is_some_and(|client| client.close_after_reply);
         if let Some(execution) = &mut self.execution {
             execution.ended |= closes;
@@ -107,12 +107,12 @@ impl Clients {
     }
 
     /// Sends the collected replies of a finished transaction as its `EXEC` reply.
-    pub fn answer_exec(&mut self, conn: ConnId, cx: &mut ClientContext<'_>) {
+    pub fn send_exec_reply(&mut self, conn: ConnId, cx: &mut ClientContext<'_>) {
         let Some(execution) = self.execution.take() else { return };
         let Execution { length, replies, .. } = execution;
         let now = self.get(conn).map(|client| client.protocol);
         let convert = |(then, reply)| match now {
-            Some(now) if now != then => Reply::Said(then, Box::new(reply)),
+            Some(now) if now != then => Reply::WithProtocol(then, Box::new(reply)),
             _ => reply,
         };
         let mut replies: Vec<Reply> = replies.into_iter().map(convert).collect();
@@ -138,6 +138,6 @@ impl Clients {
         let told = [&begins].into_iter().chain(&parts);
         let bytes = told.map(|reply| reply.encoded_len(client.protocol)).sum();
         client.incomplete_array = Some(IncompleteArray { length, parts });
-        self.stats.says(bytes);
+        self.stats.count_reply_bytes(bytes);
     }
 }

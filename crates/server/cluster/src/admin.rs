@@ -4,11 +4,11 @@
 //! `clusterCommand`, `clusterReset`.
 
 use super::peer_ix::PeerIx;
-use super::{BusContext, Cluster, Consequence};
+use super::{BusContext, Cluster, ClusterEffect};
 use slotlab_context::io::Outbox;
 use slotlab_context::log::Level;
-use slotlab_common::model::fact::ReplicaWhy;
-use slotlab_common::model::{Epoch, Fact};
+use slotlab_common::model::fact::ReplicaReason;
+use slotlab_common::model::{Epoch, ServerEvent};
 use slotlab_common::primitives::{NodeId, Slot, SlotSet};
 
 impl Cluster {
@@ -59,7 +59,7 @@ impl Cluster {
         self.log_topology(cx.out, |it| {
             format!("Assigning slot {slot} to node {}", it.label_in_shard(to))
         });
-        if !cx.beside.has_keys_in(slot) {
+        if !cx.others.has_keys_in(slot) {
             self.slots.migrating.remove(&slot);
         }
         // Only a replicated SETSLOT runs on a replica.
@@ -67,14 +67,14 @@ impl Cluster {
         if my_master == Some(to) {
             self.slots.importing.remove(&slot);
         }
-        let was = self.slots.give(&mut self.roster, slot, to);
+        let was = self.slots.reassign(&mut self.roster, slot, to);
         let source = my_master.unwrap_or(PeerIx::MYSELF);
         let emptied = was == Some(source)
             && to != source
             && to != PeerIx::MYSELF
             && self.peer(source).slots().is_empty();
         if emptied && cx.config.allow_replica_migration {
-            self.become_replica_of(to, ReplicaWhy::LostItsSlots, cx);
+            self.become_replica_of(to, ReplicaReason::LostItsSlots, cx);
         }
         if to == PeerIx::MYSELF && self.importing(slot).is_some() {
             if self.bump_epoch(cx.out).is_some() {
@@ -91,7 +91,7 @@ impl Cluster {
 
     /// REPLICATE.
     pub fn replicate(&mut self, master: PeerIx, cx: &mut BusContext<'_>) {
-        self.become_replica_of(master, ReplicaWhy::Told, cx);
+        self.become_replica_of(master, ReplicaReason::Command, cx);
         self.save_and_update_state();
     }
 
@@ -100,7 +100,7 @@ impl Cluster {
         let id = self.peer(peer).id();
         self.ban(id, cx);
         self.remove_peer(peer, cx.out);
-        cx.out.note(Fact::Forgotten { peer: id });
+        cx.out.record_event(ServerEvent::Forgotten { peer: id });
         self.save_and_update_state();
     }
 
@@ -110,18 +110,18 @@ impl Cluster {
         if self.me().is_replica() {
             self.start_shard(cx);
             self.promote_peer(PeerIx::MYSELF, cx.out);
-            Consequence::Lead.apply(cx);
-            Consequence::Flush.apply(cx);
+            ClusterEffect::BecomeMaster.apply(cx);
+            ClusterEffect::Flush.apply(cx);
         }
         self.slots.close_all();
         self.manual.reset();
-        for (peer, _) in self.in_order() {
+        for (peer, _) in self.peers_in_hash_order() {
             self.slots.unbind_all(&mut self.roster, peer);
         }
-        for (peer, id) in self.in_order() {
+        for (peer, id) in self.peers_in_hash_order() {
             if peer != PeerIx::MYSELF {
                 self.remove_peer(peer, cx.out);
-                cx.out.note(Fact::Forgotten { peer: id });
+                cx.out.record_event(ServerEvent::Forgotten { peer: id });
             }
         }
         if hard {

@@ -33,12 +33,12 @@ const MILLISECOND: u32 = 12;
 /// The bit offset of the last pong's second.
 const SECOND: u32 = 22;
 /// Set if a ping to the peer is unanswered.
-const AWAITED: u32 = 1 << 31;
+const PING_PENDING: u32 = 1 << 31;
 /// The mask of all bits below the timestamp.
 const BELOW_STAMP_MASK: u32 = (1 << MILLISECOND) - 1;
 
 impl ShortStamp {
-    pub(super) const LAST_SECOND: u32 = (AWAITED >> SECOND) - 1;
+    pub(super) const LAST_SECOND: u32 = (PING_PENDING >> SECOND) - 1;
     pub(super) const LONG_AGO: ShortStamp = ShortStamp { second: 0, millisecond: 0 };
 
     #[inline]
@@ -76,11 +76,11 @@ impl PeerBits {
     #[inline]
     pub(super) const fn pong(self) -> ShortStamp {
         let millisecond = (self.0 & ((1 << SECOND) - 1)) >> MILLISECOND;
-        ShortStamp { second: (self.0 & !AWAITED) >> SECOND, millisecond }
+        ShortStamp { second: (self.0 & !PING_PENDING) >> SECOND, millisecond }
     }
     #[inline]
     pub(super) fn set_pong(&mut self, at: ShortStamp) {
-        self.0 = at.bits() | self.0 & (AWAITED | BELOW_STAMP_MASK);
+        self.0 = at.bits() | self.0 & (PING_PENDING | BELOW_STAMP_MASK);
     }
     /// Whether its last pong came at `at` or later, and no ping is pending.
     #[inline]
@@ -101,8 +101,8 @@ impl PeerBits {
 
     /// Whether a ping is not answered.
     #[inline]
-    pub(super) const fn is_awaited(self) -> bool {
-        self.0 & AWAITED != 0
+    pub(super) const fn is_ping_pending(self) -> bool {
+        self.0 & PING_PENDING != 0
     }
     /// Whether there is a link.
     #[inline]
@@ -114,8 +114,8 @@ impl PeerBits {
     pub(super) const fn owns_slots(self) -> bool {
         self.0 & OWNS_SLOTS != 0
     }
-    pub(super) fn mark_awaited(&mut self, awaited: bool) {
-        self.mark(AWAITED, awaited);
+    pub(super) fn mark_ping_pending(&mut self, awaited: bool) {
+        self.mark(PING_PENDING, awaited);
     }
     pub(super) fn mark_linked(&mut self, linked: bool) {
         self.mark(LINKED, linked);

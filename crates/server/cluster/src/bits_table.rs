@@ -13,7 +13,7 @@ use slotlab_common::model::message::Flags;
 use std::collections::BTreeMap;
 
 /// The compact second that the latest pong gets when the origin is moved.
-const KEPT_S: u32 = ShortStamp::LAST_SECOND / 4 * 3;
+const REBASED_PONG_S: u32 = ShortStamp::LAST_SECOND / 4 * 3;
 
 /// The packed state of all peers, indexed by `PeerIx`, including vacant indices.
 #[derive(Clone, Debug, Default)]
@@ -43,7 +43,7 @@ impl BitsTable {
         &mut self.rows
     }
     /// Adds a peer that has never answered, at a vacant index or at the end.
-    pub(super) fn enter(&mut self, ix: PeerIx, flags: Flags) {
+    pub(super) fn add_peer(&mut self, ix: PeerIx, flags: Flags) {
         self.long_ago.remove(&ix);
         match self.rows.get_mut(ix.index()) {
             Some(row) => *row = PeerBits::new(flags),
@@ -63,14 +63,14 @@ impl BitsTable {
     #[inline]
     pub(super) fn pong_received(&self, ix: PeerIx) -> Stamp {
         match self.rows[ix.index()].pong() {
-            ShortStamp { second: 0, .. } => self.pong_of_long_ago(ix),
+            ShortStamp { second: 0, .. } => self.old_pong(ix),
             ShortStamp { second, millisecond } => {
                 Stamp::new((self.origin_s + u64::from(second)) * 1000 + u64::from(millisecond))
             }
         }
     }
     #[cold]
-    fn pong_of_long_ago(&self, ix: PeerIx) -> Stamp {
+    fn old_pong(&self, ix: PeerIx) -> Stamp {
         self.long_ago.get(&ix).copied().unwrap_or(Stamp::NEVER)
     }
     /// The Unix second to add to a compact second to get the value that gossip carries.
@@ -80,21 +80,21 @@ impl BitsTable {
     }
     #[inline]
     pub(super) fn set_pong_received(&mut self, ix: PeerIx, at: Stamp) {
-        match self.short(at) {
+        match self.to_compact(at) {
             Some(short) => self.rows[ix.index()].set_pong(short),
-            None => self.set_unusual_pong(ix, at),
+            None => self.set_out_of_range_pong(ix, at),
         }
     }
     #[cold]
-    fn set_unusual_pong(&mut self, ix: PeerIx, at: Stamp) {
+    fn set_out_of_range_pong(&mut self, ix: PeerIx, at: Stamp) {
         if self.origin_s < at.ms() / 1000 {
-            self.move_origin(at.ms() / 1000 - u64::from(KEPT_S));
+            self.move_origin(at.ms() / 1000 - u64::from(REBASED_PONG_S));
         }
         self.put_pong(ix, at);
     }
     /// Stores a pong time, which must not be later than the compact range.
     fn put_pong(&mut self, ix: PeerIx, at: Stamp) {
-        let short = self.short(at);
+        let short = self.to_compact(at);
         self.rows[ix.index()].set_pong(short.unwrap_or(ShortStamp::LONG_AGO));
         if short.is_none() && at.is_set() {
             self.long_ago.insert(ix, at);
@@ -112,21 +112,21 @@ impl BitsTable {
     /// Takes a pong time in Unix seconds from gossip, if it is newer and no ping is pending.
     pub(super) fn merge_gossip_pong(&mut self, ix: PeerIx, seen_s: u32) {
         let seen = Stamp::new(u64::from(seen_s) * 1000);
-        if !self.rows[ix.index()].is_awaited() && self.pong_received(ix) < seen {
+        if !self.rows[ix.index()].is_ping_pending() && self.pong_received(ix) < seen {
             self.set_pong_received(ix, seen);
         }
     }
 
     /// Converts a time to its compact form, if it is in range.
     #[inline]
-    fn short(&self, at: Stamp) -> Option<ShortStamp> {
+    fn to_compact(&self, at: Stamp) -> Option<ShortStamp> {
         let (second, millisecond) = ((at.ms() / 1000).wrapping_sub(self.origin_s), at.ms() % 1000);
         let fits = (1..=u64::from(ShortStamp::LAST_SECOND)).contains(&second);
         fits.then_some(ShortStamp { second: second as u32, millisecond: millisecond as u32 })
     }
     /// A compact threshold such that any peer with this or a later compact time has certainly answered since `at`.
-    pub(super) fn surely_since(&self, at: Stamp) -> ShortStamp {
-        self.short(at).unwrap_or(if self.origin_s < at.ms() / 1000 {
+    pub(super) fn compact_threshold(&self, at: Stamp) -> ShortStamp {
+        self.to_compact(at).unwrap_or(if self.origin_s < at.ms() / 1000 {
             ShortStamp { second: ShortStamp::LAST_SECOND, millisecond: 1000 }
         } else {
             ShortStamp { second: 1, millisecond: 0 }
@@ -144,7 +144,7 @@ impl BitsTable {
 impl CompactRange {
     /// Converts a Unix second to a compact second, if it is in this range.
     #[inline]
-    pub(super) fn short(self, unix_s: u32) -> Option<u32> {
+    pub(super) fn to_compact(self, unix_s: u32) -> Option<u32> {
         let nth = unix_s.wrapping_sub(self.first_s);
         (nth < self.count).then(|| nth + 1)
     }
@@ -160,7 +160,7 @@ mod check {
         let mut rng = Rng::new(Seed(4), 0);
         for start_s in [0, 1_726_896_968, u64::from(u32::MAX) - 3000] {
             let (mut table, mut plain) = (BitsTable::default(), [Stamp::NEVER; 9]);
-            (0..plain.len()).for_each(|at| table.enter(PeerIx::from_index(at), Flags::MASTER));
+            (0..plain.len()).for_each(|at| table.add_peer(PeerIx::from_index(at), Flags::MASTER));
             let mut now_ms = start_s * 1000;
             for _ in 0..20_000 {
                 now_ms = match rng.below(400) {
@@ -174,7 +174,7 @@ mod check {
                 let latest_s = u32::try_from(now_ms / 1000).unwrap_or(u32::MAX);
                 match rng.below(50) {
                     0 => {
-                        table.enter(ix, Flags::MASTER);
+                        table.add_peer(ix, Flags::MASTER);
                         *pong = Stamp::NEVER;
                     }
                     1..20 => {
@@ -182,7 +182,7 @@ mod check {
                         table.set_pong_received(ix, *pong);
                     }
                     _ => {
-                        match table.compact_range(latest_s).short(seen_s) {
+                        match table.compact_range(latest_s).to_compact(seen_s) {
                             Some(second) => table.rows[ix.index()].merge_gossip_pong(second),
                             None => table.merge_gossip_pong(ix, seen_s),
                         }
@@ -191,7 +191,7 @@ mod check {
                 }
                 for (at, &pong) in plain.iter().enumerate() {
                     assert_eq!(table.pong_received(PeerIx::from_index(at)), pong);
-                    let is_passed = table.rows[at].has_answered_since(table.surely_since(earlier));
+                    let is_passed = table.rows[at].has_answered_since(table.compact_threshold(earlier));
                     assert!(
                         !is_passed || earlier <= pong,
                         "a tick passes over nobody who is silent"

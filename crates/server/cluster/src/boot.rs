@@ -21,7 +21,7 @@ use slotlab_context::log::Level;
 use slotlab_common::model::message::Flags;
 use slotlab_common::model::profile::Rules;
 use slotlab_common::model::topology::{NodeLine, SlotDirection};
-use slotlab_common::model::{Card, Cards, Config, Epoch, Fact};
+use slotlab_common::model::{Card, Cards, Config, Epoch, ServerEvent};
 use slotlab_common::primitives::{Host, NodeId, Rng, Slot, SlotSet, Time};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -55,9 +55,9 @@ impl Cluster {
             }
             Some(Err(why)) if config.cluster_enabled => {
                 why.terminate_server(out);
-                Cluster::alone(now, id, key, rules)
+                Cluster::single_node(now, id, key, rules)
             }
-            Some(Err(_)) | None => Cluster::alone(now, id, key, rules),
+            Some(Err(_)) | None => Cluster::single_node(now, id, key, rules),
         };
         cluster.pins = pins;
         if fresh && rules.shard_ids {
@@ -77,7 +77,7 @@ impl Cluster {
         }
         cluster.configure(config);
         if let Some(common) = common {
-            cluster.number_as_filed(&common, &mut out.cards);
+            cluster.number_in_file_order(&common, &mut out.cards);
         }
         cluster
     }
@@ -85,7 +85,7 @@ impl Cluster {
     /// Numbers the node cards in the order of a `nodes.conf` that all nodes share, so that no node needs its own lookup
     /// table (`directory`). Without a shared file, a card must be numbered when a packet first names it, because
     /// fingerprints include these numbers.
-    fn number_as_filed(&mut self, conf: &parse_conf::LoadedConf, cards: &mut Cards) {
+    fn number_in_file_order(&mut self, conf: &parse_conf::LoadedConf, cards: &mut Cards) {
         for card in conf.unique_cards() {
             if let Some(ix) = self.find(&card.node) {
                 self.roster.number(ix, cards);
@@ -94,13 +94,13 @@ impl Cluster {
     }
 
     /// The view of a master that knows no other node and owns no slots.
-    fn alone(now: Time, id: NodeId, key: u64, rules: &'static Rules) -> Cluster {
+    fn single_node(now: Time, id: NodeId, key: u64, rules: &'static Rules) -> Cluster {
         let nothing = Arc::new(SlotSet::EMPTY);
         let flags = Flags::MYSELF.with(Flags::MASTER);
         let me = PeerRecord::new(Arc::new(Card::named(id)), Stamp::from(now));
         Cluster {
             rules,
-            announced: Default::default(),
+            extensions: Default::default(),
             meeting: Vec::new(),
             roster: Roster::new(flags, me, nothing.clone(), key),
             slots: SlotTable::new(nothing),
@@ -145,7 +145,7 @@ impl Cluster {
             let name = config
                 .get("cluster-announce-human-nodename")
                 .filter(|name| !name.is_empty() && !name.contains([',', ' ']));
-            self.announced.edit(PeerIx::MYSELF).name = name.map(Arc::from);
+            self.extensions.edit(PeerIx::MYSELF).name = name.map(Arc::from);
         }
         let bits = self.roster.bits_mut(PeerIx::MYSELF);
         bits.remove(Flags::NOFAILOVER);
@@ -157,7 +157,7 @@ impl Cluster {
     fn restore(now: Time, found: &FoundConf, key: u64, rules: &'static Rules) -> Cluster {
         let FoundConf { conf, me } = found;
         let lines = &conf.topology.nodes;
-        let mut cluster = Cluster::alone(now, *me, key, rules);
+        let mut cluster = Cluster::single_node(now, *me, key, rules);
         let others = conf.unique_cards().filter(|card| card.node != *me);
         let record = |card: &Arc<Card>| PeerRecord::new(card.clone(), Stamp::from(now));
         cluster.roster.add_all(others.map(record));
@@ -168,13 +168,13 @@ impl Cluster {
             cluster.restore_master(now, line);
         }
         for (line, claim) in lines.iter().zip(&conf.claims) {
-            let owner = cluster.place_of(now, line.id);
+            let owner = cluster.find_or_add_peer(now, line.id);
             cluster.slots.restore(&mut cluster.roster, claim, owner);
         }
-        let open = conf.topology.node(*me).into_iter().flat_map(|line| &line.open);
+        let open = conf.topology.node(*me).into_iter().flat_map(|line| &line.open_slots);
         for open in open {
-            let peer = cluster.place_of(now, open.peer);
-            match open.way {
+            let peer = cluster.find_or_add_peer(now, open.peer);
+            match open.direction {
                 SlotDirection::Migrating => cluster.slots.migrating.insert(open.slot, peer),
                 SlotDirection::Importing => cluster.slots.importing.insert(open.slot, peer),
             };
@@ -189,7 +189,7 @@ impl Cluster {
     /// Restores a node's entry from its line. A shared file has no `myself` flag, so if `is_me`, that flag is added and
     /// the failure flags are cleared.
     fn restore_peer(&mut self, now: Time, line: &NodeLine, card: &Arc<Card>, is_me: bool) {
-        let ix = self.place_of(now, line.id);
+        let ix = self.find_or_add_peer(now, line.id);
         let stamp = |time: u64| if time == 0 { Stamp::NEVER } else { Stamp::from(now) };
         let failed = Flags::FAIL.with(Flags::PFAIL).with(Flags::NOADDR);
         let flags = if is_me && !line.flags.has(Flags::MYSELF) {
@@ -215,13 +215,13 @@ impl Cluster {
 
     fn restore_master(&mut self, now: Time, line: &NodeLine) {
         if let Some(master) = line.master {
-            let (replica, master) = (self.place_of(now, line.id), self.place_of(now, master));
-            self.follow(replica, master);
+            let (replica, master) = (self.find_or_add_peer(now, line.id), self.find_or_add_peer(now, master));
+            self.attach_replica(replica, master);
         }
     }
 
     /// The index of a node that the file names, which is added if it is not known yet.
-    fn place_of(&mut self, now: Time, id: NodeId) -> PeerIx {
+    fn find_or_add_peer(&mut self, now: Time, id: NodeId) -> PeerIx {
         self.find(&id).unwrap_or_else(|| {
             let card = Arc::new(Card::named(id));
             self.add_peer(Flags::default(), PeerRecord::new(card, Stamp::from(now)))
@@ -233,16 +233,16 @@ impl Cluster {
     pub fn verify_config_with_data(&mut self, cx: &mut BusContext<'_>) {
         for slot in Slot::all() {
             let known = self.owner(slot) == Some(PeerIx::MYSELF) || self.importing(slot).is_some();
-            if known || !cx.beside.has_keys_in(slot) {
+            if known || !cx.others.has_keys_in(slot) {
                 continue;
             }
             match self.owner(slot) {
                 None => {
-                    cx.out.note(Fact::SlotAdopted { slot });
+                    cx.out.record_event(ServerEvent::SlotAdopted { slot });
                     self.slots.bind(&mut self.roster, slot, PeerIx::MYSELF);
                 }
                 Some(owner) => {
-                    cx.out.note(Fact::SlotHeldForOther { slot, owner: self.peer(owner).id() });
+                    cx.out.record_event(ServerEvent::SlotHeldForOther { slot, owner: self.peer(owner).id() });
                     self.slots.importing.insert(slot, owner);
                 }
             }

@@ -16,7 +16,7 @@ use std::collections::VecDeque;
 use triomphe::Arc;
 
 /// Beyond this size a string grows by this much instead of doubling. In Redis: `SDS_MAX_PREALLOC`.
-const LARGEST_DOUBLING: u64 = 1024 * 1024;
+const MAX_PREALLOC: u64 = 1024 * 1024;
 /// The capacity of an empty string, since the allocator's smallest size is eight bytes.
 pub(super) const EMPTY: u64 = 4;
 /// A cron tick trims the buffer if its free space exceeds this multiple of the used space.
@@ -25,8 +25,8 @@ const TRIM_FACTOR: u64 = 4;
 /// The messages that a link still has to send.
 #[derive(Clone, Debug)]
 pub(super) struct SendBuffer {
-    waiting: VecDeque<Arc<Message>>,
-    room: BufferSize,
+    queue: VecDeque<Arc<Message>>,
+    size: BufferSize,
 }
 
 /// A buffer's used and allocated sizes.
@@ -46,7 +46,7 @@ impl BufferSize {
     pub(super) fn add(&mut self, bytes: u64) {
         let needed = self.used + bytes;
         if self.allocated < needed {
-            self.allocated = grown(needed);
+            self.allocated = grown_capacity(needed);
         }
         self.used = needed;
     }
@@ -59,39 +59,39 @@ impl BufferSize {
 }
 
 impl SendBuffer {
-    pub(super) fn new(room: BufferSize) -> SendBuffer {
-        SendBuffer { waiting: VecDeque::new(), room }
+    pub(super) fn new(size: BufferSize) -> SendBuffer {
+        SendBuffer { queue: VecDeque::new(), size }
     }
-    pub(super) const fn room(&self) -> BufferSize {
-        self.room
+    pub(super) const fn size(&self) -> BufferSize {
+        self.size
     }
     /// Whether the kernel has all that was sent.
     pub(super) fn is_empty(&self) -> bool {
-        self.waiting.is_empty()
+        self.queue.is_empty()
     }
     /// Queues a message behind the others.
     pub(super) fn push(&mut self, message: Arc<Message>) {
-        self.room.add(message.wire_len() as u64);
-        self.waiting.push_back(message);
+        self.size.add(message.wire_len() as u64);
+        self.queue.push_back(message);
     }
     /// A buffer of messages that the kernel did not accept, except for `written` bytes of the first.
-    pub(super) fn kept(unsent: Vec<Arc<Message>>, written: u64, allocated: u64) -> SendBuffer {
+    pub(super) fn from_unsent(unsent: Vec<Arc<Message>>, written: u64, allocated: u64) -> SendBuffer {
         let bytes: u64 = unsent.iter().map(|message| message.wire_len() as u64).sum();
-        SendBuffer { waiting: unsent.into(), room: BufferSize { used: bytes - written, allocated } }
+        SendBuffer { queue: unsent.into(), size: BufferSize { used: bytes - written, allocated } }
     }
     /// Takes all queued messages to write them. Those that the kernel does not accept are returned later.
     pub(super) fn take(&mut self) -> VecDeque<Arc<Message>> {
-        self.room.used = 0;
-        std::mem::take(&mut self.waiting)
+        self.size.used = 0;
+        std::mem::take(&mut self.queue)
     }
     pub(super) fn trim(&mut self) {
-        self.room.trim();
+        self.size.trim();
     }
 }
 
 /// The capacity to which a string grows when it must hold `needed` bytes.
-fn grown(needed: u64) -> u64 {
-    let wanted = if needed < LARGEST_DOUBLING { needed * 2 } else { needed + LARGEST_DOUBLING };
+fn grown_capacity(needed: u64) -> u64 {
+    let wanted = if needed < MAX_PREALLOC { needed * 2 } else { needed + MAX_PREALLOC };
     // The SDS header stores the length, so a longer string has a larger header.
     let (header, longest) = match wanted {
         0x0..0x100 => (3, 0xff),

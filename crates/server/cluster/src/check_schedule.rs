@@ -42,7 +42,7 @@ pub(super) struct PeerCheck {
 #[derive(Clone, Debug, Default)]
 pub(super) struct PeerCheckSchedule {
     /// The peers that may be due before `until`, in hash order.
-    soon: Vec<PeerCheck>,
+    due_soon: Vec<PeerCheck>,
     /// The earliest due time in `soon`, in Unix milliseconds.
     earliest: u64,
     /// When the list expires. No unlisted peer is due before this time.
@@ -73,20 +73,20 @@ impl PeerCheckSchedule {
             self.timeout = timeout;
             self.list(now, roster, forced_peer);
         }
-        (self.earliest <= now.ms()).then(|| std::mem::take(&mut self.soon))
+        (self.earliest <= now.ms()).then(|| std::mem::take(&mut self.due_soon))
     }
     /// Takes back the list from `begin`, with its updated due times.
     #[inline]
     pub(super) fn end(&mut self, soon: Vec<PeerCheck>) {
         self.earliest = soon.iter().map(|check| check.due).min().unwrap_or(u64::MAX);
-        self.soon = soon;
+        self.due_soon = soon;
     }
     /// Makes the next tick rebuild the list.
     pub(super) fn invalidate(&mut self) {
         self.until = Stamp::NEVER;
     }
     /// Handles a change of the machine's clock. `latest` is the latest time that it has shown.
-    pub(super) fn clock_was_set(&mut self, latest: Stamp) {
+    pub(super) fn on_clock_jump(&mut self, latest: Stamp) {
         self.clock_replay_until = self.clock_replay_until.max(latest);
         self.invalidate();
     }
@@ -97,8 +97,8 @@ impl PeerCheckSchedule {
             if roster.len() < SMALL_CLUSTER_NODES { half } else { half / LOOKAHEAD_DIVISOR };
         self.until = Stamp::new(now.ms().saturating_add(ahead));
         let recent = Stamp::new(now.ms().saturating_sub(half - ahead));
-        let recent = roster.bits_table().surely_since(recent);
-        self.soon.clear();
+        let recent = roster.bits_table().compact_threshold(recent);
+        self.due_soon.clear();
         self.earliest = 0;
         prefetch(roster.all_bits());
         for chunk in roster.directory().hash_order().chunks(RowMask::MAX) {
@@ -109,7 +109,7 @@ impl PeerCheckSchedule {
             };
             for ix in RowMask::of(chunk, is_listed).map(|at| RawPeerIx(chunk[at]).ix()) {
                 let check = PeerCheck::at(ix, roster.get(ix), self.timeout);
-                self.soon.push(if Some(ix) == forced_peer {
+                self.due_soon.push(if Some(ix) == forced_peer {
                     PeerCheck { ix, due: 0 }
                 } else {
                     check
@@ -123,8 +123,8 @@ impl PeerCheck {
     /// Schedules a peer's check for half a node timeout after its pending ping or, without one, its last pong.
     #[inline]
     pub(super) fn at(ix: PeerIx, peer: Peer<'_>, timeout: Millis) -> PeerCheck {
-        let silent_since = if peer.is_awaited() { peer.ping_sent() } else { peer.pong_received() };
-        let never = peer.flags().has(PASSIVE) || !(peer.is_awaited() || peer.is_linked());
+        let silent_since = if peer.is_ping_pending() { peer.ping_sent() } else { peer.pong_received() };
+        let never = peer.flags().has(PASSIVE) || !(peer.is_ping_pending() || peer.is_linked());
         PeerCheck { ix, due: if never { u64::MAX } else { silent_since.ms() + timeout.0 / 2 + 1 } }
     }
     #[inline]
@@ -139,7 +139,7 @@ mod tests {
     use slotlab_context::step::StepContext;
     use slotlab_common::model::Config;
     use slotlab_common::primitives::{Millis, NodeId, Rng, Seed, Slot, Time};
-    use crate::{Cluster, Consequence, DataSide};
+    use crate::{Cluster, ClusterEffect, DataSide};
 
     /// A `DataSide` stub without data.
     struct Empty;
@@ -157,7 +157,7 @@ mod tests {
         fn has_keys_in(&self, _: Slot) -> bool {
             false
         }
-        fn draw(&mut self, _: Consequence<'_>, _: &mut StepContext<'_>) {}
+        fn draw(&mut self, _: ClusterEffect<'_>, _: &mut StepContext<'_>) {}
     }
 
     const NODES_CONF: &str = "\
@@ -176,8 +176,8 @@ bbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbb 127.0.0.1:7001@17001 master - 0 0 2 con
         let (rng, out) = (&mut Rng::new(Seed(1), 0), &mut Outbox::default());
         let identity = crate::Identity { preset: None, pins: None };
         let mut cluster = Cluster::boot(now, &config, Some(NODES_CONF), None, identity, rng, out);
-        let beside: &mut dyn DataSide = &mut Empty;
-        let cx = &mut StepContext { now, config: &config, rng, out, beside };
+        let others: &mut dyn DataSide = &mut Empty;
+        let cx = &mut StepContext { now, config: &config, rng, out, others };
         let other =
             cluster.find(&"b".repeat(40).parse::<NodeId>().expect("an id")).expect("it is known");
         cluster.cron(cx);

@@ -57,7 +57,7 @@ impl Cluster {
         }
         if std::mem::replace(&mut file.pings_sent, roster.pings_sent()) != roster.pings_sent() {
             file.pings.clear();
-            file.pings.extend(roster.awaited().map(|ix| (ix, roster.activity(ix).ping_sent)));
+            file.pings.extend(roster.ping_pending_peers().map(|ix| (ix, roster.activity(ix).ping_sent)));
         }
     }
 
@@ -66,7 +66,7 @@ impl Cluster {
         if self.file.saves == 0 {
             return None;
         }
-        let saved = |peer: Peer<'_>| peer.added() < self.file.saves && !peer.in_handshake();
+        let saved = |peer: Peer<'_>| peer.saves_when_added() < self.file.saves && !peer.in_handshake();
         let lines =
             self.peers().filter(|(_, peer)| saved(*peer)).map(|(ix, _)| self.saved_line(ix));
         let nodes = lines.collect();
@@ -79,7 +79,7 @@ impl Cluster {
         let mut line = self.node_line(ix);
         if let Some(bits) = self.file.bits.rows().get(ix.index()) {
             let ping = self.file.pings.binary_search_by_key(&ix, |ping| ping.0);
-            let ping = ping.ok().filter(|_| bits.is_awaited());
+            let ping = ping.ok().filter(|_| bits.is_ping_pending());
             line.ping_sent = ping.map_or(0, |at| self.file.pings[at].1.ms());
             line.pong_received = self.file.bits.pong_received(ix).ms();
         }

@@ -83,7 +83,7 @@ pub(super) struct BusConnections {
     by_conn: Arc<ConnTable<BusConnection>>,
     ends: Arc<Accepted>,
     /// The number of inbound connections that are not bound to a peer yet.
-    unbound: usize,
+    unbound_count: usize,
     pub(super) outgoing: Outgoing,
 }
 
@@ -93,15 +93,15 @@ impl BusConnections {
         self.by_conn.get(conn)
     }
     /// The number of connections that are bound to a peer.
-    pub(super) fn known(&self) -> usize {
-        self.by_conn.len() - self.unbound
+    pub(super) fn bound_count(&self) -> usize {
+        self.by_conn.len() - self.unbound_count
     }
     /// Clears the list of recent writes after a cron tick, except for connections that are not bound to a peer yet.
-    pub(super) fn forget_written(&mut self) {
-        let BusConnections { by_conn, outgoing, unbound, .. } = self;
+    pub(super) fn clear_written(&mut self) {
+        let BusConnections { by_conn, outgoing, unbound_count, .. } = self;
         let is_unbound =
             |conn| by_conn.get(conn).is_some_and(|connection| connection.peer.is_none());
-        outgoing.forget_written((*unbound != 0).then_some(is_unbound));
+        outgoing.clear_written((*unbound_count != 0).then_some(is_unbound));
     }
     /// The address at the other end of an accepted connection.
     pub(super) fn remote(&self, conn: ConnId) -> Option<Host> {
@@ -125,20 +125,20 @@ impl BusConnections {
         let connection = BusConnection { peer: None, outbound: false };
         Arc::make_mut(&mut self.by_conn).insert(conn, connection);
         Arc::make_mut(&mut self.ends).insert(conn, ends);
-        self.unbound += 1;
+        self.unbound_count += 1;
     }
     fn bind(&mut self, conn: ConnId, peer: PeerIx) {
         if let Some(connection) = Arc::make_mut(&mut self.by_conn).get_mut(conn) {
             connection.peer = Some(peer);
-            self.unbound -= 1;
+            self.unbound_count -= 1;
         }
     }
-    pub(super) fn forget(&mut self, conn: ConnId) {
+    pub(super) fn remove(&mut self, conn: ConnId) {
         let was = self.by_conn.get(conn);
-        self.unbound -= usize::from(was.is_some_and(|connection| connection.peer.is_none()));
+        self.unbound_count -= usize::from(was.is_some_and(|connection| connection.peer.is_none()));
         Arc::make_mut(&mut self.by_conn).remove(conn);
         Arc::make_mut(&mut self.ends).remove(conn);
-        self.outgoing.forget(conn);
+        self.outgoing.remove(conn);
     }
 }
 
@@ -156,7 +156,7 @@ impl Cluster {
         if let Some(link) = self.peer(peer).link() {
             self.roster.set_link(peer, None);
             self.check_schedule.settled = false;
-            self.connections.forget(link.conn);
+            self.connections.remove(link.conn);
             out.close(link.conn);
         }
     }
@@ -164,7 +164,7 @@ impl Cluster {
     /// Closes the connection a peer opened, if there is one.
     pub(super) fn free_inbound(&mut self, peer: PeerIx, out: &mut Outbox) {
         if let Some(link) = self.roster.relations_mut(peer).inbound.take() {
-            self.connections.forget(link.conn);
+            self.connections.remove(link.conn);
             out.close(link.conn);
         }
     }
@@ -197,7 +197,7 @@ impl Cluster {
 
     /// Invalidates what was cached about a peer after its address changed or became unknown.
     pub(super) fn address_changed(&mut self, peer: PeerIx) {
-        self.roster.set_comes_from_its_ip(peer, false);
+        self.roster.set_from_peer_ip(peer, false);
         self.check_schedule.invalidate();
         self.check_schedule.settled = false;
     }
@@ -205,7 +205,7 @@ impl Cluster {
     /// Handles a connection that closed or failed to connect. The time of a pending ping is unchanged.
     pub fn closed(&mut self, conn: ConnId) {
         let Some(connection) = self.connections.get(conn) else { return };
-        self.connections.forget(conn);
+        self.connections.remove(conn);
         if let Some(peer) = connection.peer {
             if connection.outbound {
                 self.roster.set_link(peer, None)

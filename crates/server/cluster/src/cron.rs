@@ -8,9 +8,9 @@ use super::peer_ix::PeerIx;
 use super::record::BusLink;
 use super::row_mask::RowMask;
 use super::stamp::Stamp;
-use super::{BusContext, Cluster, Consequence, Peer};
+use super::{BusContext, Cluster, ClusterEffect, Peer};
 use slotlab_context::io::Outbox;
-use slotlab_common::model::Fact;
+use slotlab_common::model::ServerEvent;
 use slotlab_common::model::message::Flags;
 use slotlab_common::primitives::Millis;
 
@@ -85,7 +85,7 @@ impl Cluster {
             let peer = self.peer(ix);
             if peer.in_handshake() && now.since(peer.created()) > timeout.0 {
                 if let Some(ip) = peer.ip() {
-                    cx.out.note(Fact::HandshakeExpired { ip, port: peer.port() });
+                    cx.out.record_event(ServerEvent::HandshakeExpired { ip, port: peer.port() });
                 }
                 self.remove_peer(ix, cx.out);
             } else if !peer.is_linked() {
@@ -101,7 +101,7 @@ impl Cluster {
             let ix = self.roster.directory().sampler().draw(cx.rng).ix();
             let peer = self.peer(ix);
             if !peer.is_linked()
-                || peer.is_awaited()
+                || peer.is_ping_pending()
                 || peer.flags().has(Flags::MYSELF.with(Flags::HANDSHAKE))
             {
                 continue;
@@ -136,7 +136,7 @@ impl Cluster {
             }
             for at in due {
                 let ix = checks[at].ix;
-                if self.peer(ix).link_stalls(stamp, timeout) {
+                if self.peer(ix).is_link_stalled(stamp, timeout) {
                     self.free_link(ix, cx.out);
                 }
                 match self.peer(ix).required_action(stamp, timeout, waiting == Some(ix)) {
@@ -159,7 +159,7 @@ impl Cluster {
     fn lists_all_due_peers(&self, soon: &[PeerCheck], now: Stamp, timeout: u64) -> bool {
         let is_due = |ix| soon.iter().any(|check| check.ix == ix && check.is_due(now));
         let is_fine = |peer: Peer<'_>| {
-            !peer.link_stalls(now, timeout)
+            !peer.is_link_stalled(now, timeout)
                 && peer.required_action(now, timeout, false) == PeerAction::Nothing
         };
         64 < self.roster.len() || self.roster.iter().all(|(ix, peer)| is_fine(peer) || is_due(ix))
@@ -168,12 +168,12 @@ impl Cluster {
     /// Step 5: a replica that is not replicating starts to, as soon as its master's address is known.
     fn ensure_replication(&mut self, cx: &mut BusContext<'_>) {
         let me = self.me();
-        if !me.is_replica() || cx.beside.is_replicating() {
+        if !me.is_replica() || cx.others.is_replicating() {
             return;
         }
         let Some(master) = me.master().map(|ix| self.peer(ix)) else { return };
         if let Some(addr) = master.client_addr().filter(|_| !master.flags().has(Flags::NOADDR)) {
-            Consequence::Follow { master: master.id(), at: addr }.apply(cx);
+            ClusterEffect::Replicate { master: master.id(), at: addr }.apply(cx);
         }
     }
 
@@ -181,7 +181,7 @@ impl Cluster {
         match self.peer(ix).ip() {
             Some(ip) => self.open_link(ix, ip, now, out),
             // Without an address no link can be opened, but `ping_sent` must still be set so that the peer times out.
-            None if self.peer(ix).is_awaited() => {}
+            None if self.peer(ix).is_ping_pending() => {}
             None => self.roster.set_ping_sent(ix, now),
         }
     }
@@ -192,9 +192,9 @@ impl Cluster {
         self.suspected.insert(ix, saves);
         self.check_schedule.settled = false;
         self.roster.bits_mut(ix).insert(Flags::PFAIL);
-        let fact = Fact::Pfail { peer: self.peer(ix).id() };
+        let fact = ServerEvent::Pfail { peer: self.peer(ix).id() };
         if self.rules.only_voters_report && self.may_report(PeerIx::MYSELF) {
-            cx.out.facts.push(fact);
+            cx.out.events.push(fact);
             self.mark_failed_if_agreed(ix, cx);
         } else {
             self.note_with_text(fact, cx.out, |it| {
@@ -208,8 +208,8 @@ impl Peer<'_> {
     /// Whether the link is older than the node timeout and a ping has gone without any data for half of it.
     /// Reconnecting may then help.
     #[inline]
-    fn link_stalls(self, now: Stamp, timeout: u64) -> bool {
-        if !self.is_awaited() || self.flags().has(Flags::NOADDR.with(Flags::HANDSHAKE)) {
+    fn is_link_stalled(self, now: Stamp, timeout: u64) -> bool {
+        if !self.is_ping_pending() || self.flags().has(Flags::NOADDR.with(Flags::HANDSHAKE)) {
             return false;
         }
         let is_old = |link: BusLink| now.since(link.created) > timeout;
@@ -225,11 +225,11 @@ impl Peer<'_> {
         if self.flags().has(PASSIVE) {
             return PeerAction::Nothing;
         }
-        let silent = !self.is_awaited() && now.since(self.pong_received()) > timeout / 2;
+        let silent = !self.is_ping_pending() && now.since(self.pong_received()) > timeout / 2;
         if self.is_linked() && (silent || paused_for) {
             return PeerAction::Ping;
         }
-        if !self.is_awaited() || self.flags().has(Flags::PFAIL.with(Flags::FAIL)) {
+        if !self.is_ping_pending() || self.flags().has(Flags::PFAIL.with(Flags::FAIL)) {
             return PeerAction::Nothing;
         }
         let silence = now.since(self.ping_sent()).min(now.since(self.data_received()));

@@ -25,15 +25,15 @@ pub trait DataSide {
     /// Forces a full resynchronization with the next master.
     fn require_full_sync(&mut self) {}
     /// Applies the effect of a cluster decision.
-    fn draw(&mut self, consequence: Consequence<'_>, cx: &mut StepContext<'_>);
+    fn draw(&mut self, consequence: ClusterEffect<'_>, cx: &mut StepContext<'_>);
 }
 
 /// An effect of a cluster decision or bus message on the rest of the server.
-pub enum Consequence<'a> {
+pub enum ClusterEffect<'a> {
     /// Start replicating `master`, whose address is `at`.
-    Follow { master: NodeId, at: HostPort },
+    Replicate { master: NodeId, at: HostPort },
     /// Stop replicating and become a master.
-    Lead,
+    BecomeMaster,
     /// Delete all keys, without propagating that.
     Flush,
     /// Delete the keys of these slots, which another node now owns.
@@ -44,10 +44,10 @@ pub enum Consequence<'a> {
     Deliver { channel: &'a Bytes, message: &'a Bytes, shard: bool },
 }
 
-impl Consequence<'_> {
+impl ClusterEffect<'_> {
     /// Applies the effect immediately, because the next packet that the cluster sends may depend on it.
     pub(super) fn apply(self, cx: &mut BusContext<'_>) {
-        let StepContext { now, config, rng, out, beside } = cx;
-        beside.draw(self, &mut StepContext { now: *now, config, rng, out, beside: () });
+        let StepContext { now, config, rng, out, others } = cx;
+        others.draw(self, &mut StepContext { now: *now, config, rng, out, others: () });
     }
 }

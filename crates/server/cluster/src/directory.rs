@@ -49,7 +49,7 @@ pub(super) struct FileOrderIndex {
 /// The mapping for any other order, as two lookup tables.
 #[derive(Clone, Copy)]
 pub(super) struct TableIndex<'a> {
-    places: &'a [u16],
+    indices: &'a [u16],
     numbers: &'a [u16],
 }
 
@@ -70,16 +70,16 @@ impl Directory {
         let file_order_index = FileOrderIndex::of(numbering);
         let (mut words, mut numbers_at) = (Vec::new(), 0);
         if file_order_index.is_none() {
-            words.extend(numbering.places().iter().map(|place| place.map_or(0, PeerIx::word)));
+            words.extend(numbering.indices().iter().map(|place| place.map_or(0, PeerIx::raw)));
             numbers_at = words.len();
             words.extend(
-                numbering.numbers().iter().map(|number| number.map_or(0, ShortCardNo::word)),
+                numbering.numbers().iter().map(|number| number.map_or(0, ShortCardNo::raw)),
             );
         }
         let chains_at = words.len();
         words.extend(order.chains());
         let hash_order_at = words.len();
-        words.extend(order.indices().iter().map(|ix| ix.word()));
+        words.extend(order.indices().iter().map(|ix| ix.raw()));
         Directory { words: words.into(), file_order_index, numbers_at, chains_at, hash_order_at }
     }
     /// The number of known nodes.
@@ -99,21 +99,21 @@ impl Directory {
     /// The table-based mapping. Its tables are empty if `file_order_index` is set.
     #[inline]
     pub(super) fn table_index(&self) -> TableIndex<'_> {
-        let (places, numbers) = self.words[..self.chains_at].split_at(self.numbers_at);
-        TableIndex { places, numbers }
+        let (indices, numbers) = self.words[..self.chains_at].split_at(self.numbers_at);
+        TableIndex { indices, numbers }
     }
     /// The peer that has this card number.
     #[inline]
     pub(super) fn peer_by_card(&self, number: CardNo) -> Option<PeerIx> {
         if let Some(&word) = self.words[..self.numbers_at].get(number.index()) {
-            return PeerIx::from_word(word);
+            return PeerIx::from_raw(word);
         }
         let filed = self.file_order_index.filter(|_| number.index() < self.len())?;
         Some(PeerIx::from_index(filed.index(number)))
     }
     /// The card number of a peer; `None` for the node itself.
     pub(super) fn number(&self, ix: PeerIx) -> Option<CardNo> {
-        let peer = (ix != PeerIx::MYSELF).then(|| RawPeerIx(ix.word()))?;
+        let peer = (ix != PeerIx::MYSELF).then(|| RawPeerIx(ix.raw()))?;
         self.file_order_index
             .map_or_else(|| self.table_index().number(peer), |filed| filed.number(peer))
     }
@@ -132,9 +132,9 @@ impl Directory {
 impl FileOrderIndex {
     fn of(numbering: &Numbering) -> Option<FileOrderIndex> {
         let (own, others) = numbering.numbers().split_first()?;
-        let filed = FileOrderIndex { own: u32::from(own.as_ref()?.word() - 1) };
+        let filed = FileOrderIndex { own: u32::from(own.as_ref()?.raw() - 1) };
         let is_in_line = |(number, word): (&Option<ShortCardNo>, u16)| {
-            number.is_some_and(|number| Some(number.long()) == filed.number(RawPeerIx(word)))
+            number.is_some_and(|number| Some(number.to_card_no()) == filed.number(RawPeerIx(word)))
         };
         (filed.own as usize <= others.len() && others.iter().zip(2..).all(is_in_line))
             .then_some(filed)
@@ -158,18 +158,18 @@ impl TableIndex<'_> {
     /// Loads the table that processing received gossip reads into the CPU cache.
     #[inline]
     pub(super) fn prefetch_for_receiving(self) {
-        prefetch(self.places);
+        prefetch(self.indices);
     }
 }
 
 impl CardIndex for TableIndex<'_> {
     #[inline(always)]
     fn index(self, number: CardNo) -> usize {
-        RawPeerIx(self.places.get(number.index()).copied().unwrap_or(0)).index()
+        RawPeerIx(self.indices.get(number.index()).copied().unwrap_or(0)).index()
     }
     #[inline(always)]
     fn number(self, peer: RawPeerIx) -> Option<CardNo> {
-        ShortCardNo::from_word(*self.numbers.get(peer.index())?).map(ShortCardNo::long)
+        ShortCardNo::from_raw(*self.numbers.get(peer.index())?).map(ShortCardNo::to_card_no)
     }
 }
 
@@ -181,7 +181,7 @@ impl RawPeerIx {
     }
     #[inline]
     pub(super) fn ix(self) -> PeerIx {
-        PeerIx::from_word(self.0).expect("the hash order has no empty entry")
+        PeerIx::from_raw(self.0).expect("the hash order has no empty entry")
     }
 }
 
@@ -220,10 +220,10 @@ mod check {
     fn directory(numbers: &[u16]) -> Directory {
         let (mut order, mut numbering) = (HashOrder::new(1), Numbering::default());
         let places: Vec<PeerIx> = (0..numbers.len()).map(PeerIx::from_index).collect();
-        order.insert_all(&places, |ix| slotlab_common::primitives::NodeId([ix.word() as u8; 20]));
+        order.insert_all(&places, |ix| slotlab_common::primitives::NodeId([ix.raw() as u8; 20]));
         for (&ix, &number) in places.iter().zip(numbers) {
-            numbering.add_place();
-            ShortCardNo::from_word(number).into_iter().for_each(|short| numbering.note(ix, short));
+            numbering.add_row();
+            ShortCardNo::from_raw(number).into_iter().for_each(|short| numbering.insert(ix, short));
         }
         Directory::of(&order, &numbering)
     }
@@ -240,7 +240,7 @@ mod check {
                 "{numbers:?}"
             );
             for word in 1..=6 {
-                let number = ShortCardNo::from_word(word).expect("it is not 0").long();
+                let number = ShortCardNo::from_raw(word).expect("it is not 0").to_card_no();
                 let place = numbers.iter().position(|own| *own == word).map(PeerIx::from_index);
                 assert_eq!(directory.peer_by_card(number), place, "{word} of {numbers:?}");
                 if let Some(other) = place.filter(|ix| *ix != PeerIx::MYSELF) {

@@ -16,9 +16,9 @@ use super::peer_ix::PeerIx;
 use super::stamp::Stamp;
 use super::{BusContext, Cluster};
 use slotlab_context::io::Outbox;
-use slotlab_common::model::fact::CannotWhy;
+use slotlab_common::model::fact::NoFailoverReason;
 use slotlab_common::model::message::Header;
-use slotlab_common::model::{Epoch, Fact};
+use slotlab_common::model::{Epoch, ServerEvent};
 use slotlab_common::primitives::Millis;
 
 /// The unit of the election delay.
@@ -43,7 +43,7 @@ fn election_delay_ms(unit: u64, jitter: u64, rank: u32) -> u64 {
 pub(super) struct Election {
     /// When the delay ends, or ended.
     start: Stamp,
-    has_asked: bool,
+    has_requested_votes: bool,
     votes: u32,
     /// The rank that the delay accounts for.
     rank: u32,
@@ -52,13 +52,13 @@ pub(super) struct Election {
     /// The epoch in which this replica asked for votes.
     epoch: Epoch,
     /// The latest reason for not proceeding, so that the log does not repeat it.
-    obstacle: Option<CannotWhy>,
+    obstacle: Option<NoFailoverReason>,
     obstacle_reported: Stamp,
 }
 
 /// The replica's next step in the election.
 enum Step {
-    Blocked(CannotWhy),
+    Blocked(NoFailoverReason),
     Schedule,
     AskForVotes,
     Promote,
@@ -94,22 +94,22 @@ impl Cluster {
     fn next_step(&self, cx: &BusContext<'_>) -> Step {
         let election = &self.election;
         // This is two node timeouts, and at least two seconds.
-        let voting_time = cx.config.voting_time().0;
+        let voting_time = cx.config.election_timeout().0;
         let now = Stamp::from(cx.now);
         let age = now.since(election.start);
         if self.data_is_too_old(cx) {
-            Step::Blocked(CannotWhy::DataTooOld)
+            Step::Blocked(NoFailoverReason::DataTooOld)
         } else if voting_time.saturating_mul(2) < age {
             // There was no attempt yet, or so long ago that its voters may vote again.
             Step::Schedule
         } else if now < election.start {
-            Step::Blocked(CannotWhy::WaitingDelay)
+            Step::Blocked(NoFailoverReason::WaitingDelay)
         } else if voting_time < age {
-            Step::Blocked(CannotWhy::Expired)
-        } else if !election.has_asked {
+            Step::Blocked(NoFailoverReason::Expired)
+        } else if !election.has_requested_votes {
             Step::AskForVotes
         } else if election.votes < self.quorum() {
-            Step::Blocked(CannotWhy::WaitingVotes)
+            Step::Blocked(NoFailoverReason::WaitingVotes)
         } else {
             Step::Promote
         }
@@ -121,10 +121,10 @@ impl Cluster {
             return false;
         }
         let timeout = cx.config.cluster_node_timeout.0;
-        let silence = cx.beside.data_age_ms(cx.now);
+        let silence = cx.others.data_age_ms(cx.now);
         // Detecting the failure takes a node timeout, which is not held against the replica.
         let age = if timeout < silence { silence - timeout } else { silence };
-        cx.config.oldest_data().0 < age
+        cx.config.max_data_age().0 < age
     }
 
     fn schedule_election(&mut self, cx: &mut BusContext<'_>) {
@@ -138,34 +138,34 @@ impl Cluster {
             self.todo.failover = true;
             self.start_waiting(0, 0, cx);
         } else {
-            let rank = self.rank(cx.beside.offset());
+            let rank = self.rank(cx.others.offset());
             self.start_waiting(election_delay_ms(DELAY_UNIT_MS, jitter, rank), rank, cx);
         }
     }
 
     fn start_waiting(&mut self, delay_ms: u64, rank: u32, cx: &mut BusContext<'_>) {
         let start = Stamp::from(cx.now + Millis(delay_ms));
-        self.election = Election { start, rank, has_asked: false, votes: 0, ..self.election };
-        self.note_scheduled(delay_ms, cx.beside.offset(), cx.out);
+        self.election = Election { start, rank, has_requested_votes: false, votes: 0, ..self.election };
+        self.note_scheduled(delay_ms, cx.others.offset(), cx.out);
         // The other replicas need this one's offset to work out their ranks.
         self.broadcast_pong_to_local_replicas(cx);
     }
 
     /// Whether an automatic election is scheduled and has not begun.
     fn may_update_delay(&self, cx: &BusContext<'_>) -> bool {
-        !self.election.has_asked
+        !self.election.has_requested_votes
             && !self.manual.is_pending()
-            && !matches!(self.next_step(cx), Step::Schedule | Step::Blocked(CannotWhy::DataTooOld))
+            && !matches!(self.next_step(cx), Step::Schedule | Step::Blocked(NoFailoverReason::DataTooOld))
     }
 
     /// Waits longer if another replica turns out to have more data.
     fn update_delay(&mut self, cx: &mut BusContext<'_>) {
-        let rank = self.rank(cx.beside.offset());
+        let rank = self.rank(cx.others.offset());
         if self.election.rank < rank {
             let added = u64::from(rank - self.election.rank) * UNITS_PER_RANK * self.delay_unit(cx);
             self.election.start = Stamp::new(self.election.start.ms() + added);
             self.election.rank = rank;
-            cx.out.note(Fact::RankUpdated { rank, added });
+            cx.out.record_event(ServerEvent::RankUpdated { rank, added });
         }
         self.update_ranked_delay(cx);
     }
@@ -174,10 +174,10 @@ impl Cluster {
         // A master votes once in an epoch, so each attempt needs a new one.
         self.current_epoch = self.current_epoch.next();
         self.election.epoch = self.current_epoch;
-        self.election.has_asked = true;
+        self.election.has_requested_votes = true;
         self.note_started(cx.out);
         // Voters must not insist on FAIL if there is none, or if an undelayed request may overtake it.
-        let force_ack = self.manual.is_pending() || self.is_best_ranked(cx.beside.offset());
+        let force_ack = self.manual.is_pending() || self.is_best_ranked(cx.others.offset());
         self.broadcast_auth_request(force_ack, cx);
         self.save_and_fsync();
         self.save_and_update_state();
@@ -191,19 +191,19 @@ impl Cluster {
             let (from, needed) = (voter.id(), self.quorum());
             self.election.votes += 1;
             self.todo.failover = true;
-            out.note(Fact::VoteReceived { from, votes: self.election.votes, needed });
+            out.record_event(ServerEvent::VoteReceived { from, votes: self.election.votes, needed });
         }
     }
 
     fn win(&mut self, cx: &mut BusContext<'_>) {
         let epoch = self.election.epoch;
-        cx.out.note(Fact::ElectionWon { epoch });
+        cx.out.record_event(ServerEvent::ElectionWon { epoch });
         // The higher config epoch makes every node prefer this claim to the old master's.
         if self.me().config_epoch() < epoch {
             self.roster.set_config_epoch(PeerIx::MYSELF, epoch);
             log::config_epoch_set(epoch, cx.out);
         }
-        self.take_masters_place(cx);
+        self.replace_master(cx);
     }
 }
 

@@ -8,7 +8,7 @@ use super::Cluster;
 use super::peer_ix::PeerIx;
 use slotlab_context::io::Outbox;
 use slotlab_common::model::message::Header;
-use slotlab_common::model::{Epoch, Fact};
+use slotlab_common::model::{Epoch, ServerEvent};
 
 impl Cluster {
     /// The greatest epoch that this node knows of.
@@ -31,7 +31,7 @@ impl Cluster {
             return None;
         }
         let epoch = self.take_next_epoch();
-        out.note(Fact::EpochBumped { epoch });
+        out.record_event(ServerEvent::EpochBumped { epoch });
         Some(epoch)
     }
 
@@ -44,7 +44,7 @@ impl Cluster {
             && peer.id() > me.id();
         if collide {
             let epoch = self.take_next_epoch();
-            out.note(Fact::EpochCollision { peer: header.sender, epoch });
+            out.record_event(ServerEvent::EpochCollision { peer: header.sender, epoch });
         }
     }
 }

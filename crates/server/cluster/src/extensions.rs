@@ -6,7 +6,7 @@
 
 use super::peer_ix::PeerIx;
 use super::{BusContext, Cluster};
-use slotlab_common::model::Fact;
+use slotlab_common::model::ServerEvent;
 use slotlab_common::model::message::Header;
 use slotlab_common::primitives::NodeId;
 use std::collections::BTreeMap;
@@ -17,7 +17,7 @@ const MASTER_FAILED: &str = "master-failed";
 
 /// The extensions last received from one node.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Announced {
+pub(super) struct NodeExtensions {
     pub(super) shard: Option<NodeId>,
     /// `cluster-announce-human-nodename`.
     pub(super) name: Option<Arc<str>>,
@@ -30,14 +30,14 @@ pub(super) struct Announced {
 
 /// The extensions of all peers. Snapshots share the table until it changes.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Announcements(Arc<BTreeMap<PeerIx, Announced>>);
+pub(super) struct ExtensionTable(Arc<BTreeMap<PeerIx, NodeExtensions>>);
 
-impl Announcements {
-    pub(super) fn get(&self, ix: PeerIx) -> Option<&Announced> {
+impl ExtensionTable {
+    pub(super) fn get(&self, ix: PeerIx) -> Option<&NodeExtensions> {
         self.0.get(&ix)
     }
 
-    pub(super) fn edit(&mut self, ix: PeerIx) -> &mut Announced {
+    pub(super) fn edit(&mut self, ix: PeerIx) -> &mut NodeExtensions {
         Arc::make_mut(&mut self.0).entry(ix).or_default()
     }
 
@@ -82,7 +82,7 @@ impl Cluster {
 
     /// The name that a node announces for logs.
     pub(super) fn human_name(&self, ix: PeerIx) -> Option<&str> {
-        self.announced.get(ix)?.name.as_deref()
+        self.extensions.get(ix)?.name.as_deref()
     }
 
     /// Whether a packet repeats the sender's last hostname and extensions.
@@ -91,7 +91,7 @@ impl Cluster {
         if !self.rules.shard_ids {
             return self.peer(sender).hostname() == header.hostname.as_ref();
         }
-        self.announced.get(sender).and_then(|known| known.text.as_ref()) == header.hostname.as_ref()
+        self.extensions.get(sender).and_then(|known| known.text.as_ref()) == header.hostname.as_ref()
     }
 
     /// Applies the hostname and extensions of a received packet.
@@ -113,7 +113,7 @@ impl Cluster {
         }
         let forgotten = split(text).1.filter(|(name, _)| *name == "forgotten");
         let forgotten: Vec<&str> = forgotten.map(|(_, value)| value).collect();
-        self.announced.edit(sender).text = header.hostname.clone().filter(|_| forgotten.is_empty());
+        self.extensions.edit(sender).text = header.hostname.clone().filter(|_| forgotten.is_empty());
         for (id, until) in forgotten.iter().filter_map(|value| value.split_once('@')) {
             if let (Ok(id), Ok(until)) = (id.parse(), until.parse()) {
                 self.apply_forgotten_extension(id, until, sender, cx);
@@ -140,7 +140,7 @@ impl Cluster {
             }
         }
         changed |= self.human_name(ix) != name;
-        let known = self.announced.edit(ix);
+        let known = self.extensions.edit(ix);
         (known.name, known.master_failed) = (name.map(Arc::from), master_failed);
         changed
     }
@@ -158,7 +158,7 @@ impl Cluster {
         let Some(gone) = self.find(&id).filter(|ix| !kept.contains(&Some(*ix))) else { return };
         self.blacklist.insert(id, until);
         self.remove_peer(gone, cx.out);
-        cx.out.note(Fact::Forgotten { peer: id });
+        cx.out.record_event(ServerEvent::Forgotten { peer: id });
         self.shared_header = None;
         self.save_and_update_state();
     }

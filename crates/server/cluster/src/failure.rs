@@ -12,8 +12,8 @@ use super::peer_ix::PeerIx;
 use super::roster::{FailureReport, Peer};
 use super::stamp::Stamp;
 use super::{BusContext, Cluster};
-use slotlab_common::model::Fact;
-use slotlab_common::model::fact::ClearedWhy;
+use slotlab_common::model::ServerEvent;
+use slotlab_common::model::fact::FailClearedReason;
 use slotlab_common::model::message::{Body, Flags};
 use slotlab_common::primitives::{Millis, NodeId, Time};
 
@@ -21,11 +21,11 @@ use slotlab_common::primitives::{Millis, NodeId, Time};
 pub(super) const REPORT_VALIDITY: u64 = 2;
 /// After how many node timeouts `FAIL` is cleared on a reachable master that still has its slots
 /// (`CLUSTER_FAIL_UNDO_TIME_MULT`). This is longer than its replicas need to win an election.
-const UNDO_AFTER: u64 = 2;
+const FAIL_UNDO_TIMEOUTS: u64 = 2;
 
 impl Cluster {
     /// The nodes flagged `PFAIL` or `FAIL`, in the order of [`Cluster::peers`].
-    pub fn missed(&self) -> impl Iterator<Item = PeerIx> {
+    pub fn failing_peers(&self) -> impl Iterator<Item = PeerIx> {
         let failing = Flags::PFAIL.with(Flags::FAIL);
         let any = PeerBits::any(self.roster.all_bits()).flags().has(failing);
         let all = if any { self.roster.order() } else { &[] };
@@ -36,7 +36,7 @@ impl Cluster {
     pub(super) fn valid_reports(&mut self, now: Time, node: PeerIx, timeout: Millis) -> usize {
         let now = Stamp::from(now);
         let valid = |report: &FailureReport| now.since(report.at) <= REPORT_VALIDITY * timeout.0;
-        self.keep_reports(node, valid);
+        self.retain_reports(node, valid);
         self.reports_about(node).len()
     }
     /// The failure reports about a node, oldest first.
@@ -48,7 +48,7 @@ impl Cluster {
     pub(super) fn is_reported(&self, node: PeerIx) -> bool {
         !self.reports.is_empty() && self.reports.contains_key(&node)
     }
-    pub(super) fn keep_reports(&mut self, node: PeerIx, keep: impl Fn(&FailureReport) -> bool) {
+    pub(super) fn retain_reports(&mut self, node: PeerIx, keep: impl Fn(&FailureReport) -> bool) {
         if let Some(reports) = self.reports.get_mut(&node) {
             reports.retain(keep);
             if reports.is_empty() {
@@ -84,7 +84,7 @@ impl Cluster {
         bits.insert(Flags::FAIL);
         self.roster.set_fail_time(node, Stamp::from(now));
         if self.rules.drops_reports_at_fail {
-            self.keep_reports(node, |_| false);
+            self.retain_reports(node, |_| false);
         }
         self.on_fail_flag_changed(node);
         self.save_and_update_state();
@@ -102,7 +102,7 @@ impl Cluster {
             Some(report) => report.at = at,
             None => {
                 reports.push(FailureReport { by, at });
-                cx.out.note(Fact::FailureReported { peer: peer_id, by: by_id });
+                cx.out.record_event(ServerEvent::FailureReported { peer: peer_id, by: by_id });
             }
         }
         self.mark_failed_if_agreed(node, cx);
@@ -111,7 +111,7 @@ impl Cluster {
     /// Removes the failure report of master `by`, whose gossip shows `node` as healthy.
     pub(super) fn drop_report(&mut self, node: PeerIx, by: PeerIx, cx: &BusContext<'_>) {
         if self.reports_about(node).iter().any(|report| report.by == by) {
-            self.keep_reports(node, |report| report.by != by);
+            self.retain_reports(node, |report| report.by != by);
             self.valid_reports(cx.now, node, cx.config.cluster_node_timeout);
         }
     }
@@ -130,7 +130,7 @@ impl Cluster {
         }
         self.set_failed(cx.now, node);
         let peer = self.peer(node).id();
-        cx.out.note(Fact::Fail { peer, reports, needed });
+        cx.out.record_event(ServerEvent::Fail { peer, reports, needed });
         self.broadcast(Body::Fail(peer), cx);
     }
 
@@ -141,7 +141,7 @@ impl Cluster {
             return;
         }
         self.set_failed(cx.now, node);
-        cx.out.note(Fact::FailHeard { peer: id, from: self.peer(from).id() });
+        cx.out.record_event(ServerEvent::FailReceived { peer: id, from: self.peer(from).id() });
     }
 
     /// Handles a pong from a failing node on the outbound link: clears `PFAIL`, or `FAIL` if that is allowed.
@@ -150,13 +150,13 @@ impl Cluster {
         let id = peer.id();
         if peer.flags().has(Flags::PFAIL) {
             self.roster.bits_mut(node).remove(Flags::PFAIL);
-            cx.out.note(Fact::PfailCleared { peer: id });
+            cx.out.record_event(ServerEvent::PfailCleared { peer: id });
         } else if let Some(why) =
             may_be_cleared(peer, Stamp::from(cx.now), cx.config.cluster_node_timeout)
         {
             self.roster.bits_mut(node).remove(Flags::FAIL);
             self.on_fail_flag_changed(node);
-            cx.out.note(Fact::FailCleared { peer: id, why });
+            cx.out.record_event(ServerEvent::FailCleared { peer: id, why });
         } else {
             return;
         }
@@ -165,13 +165,13 @@ impl Cluster {
 }
 
 /// The reason why `FAIL` may be cleared on a node that answers, or `None` if it must stay.
-fn may_be_cleared(peer: Peer<'_>, now: Stamp, timeout: Millis) -> Option<ClearedWhy> {
+fn may_be_cleared(peer: Peer<'_>, now: Stamp, timeout: Millis) -> Option<FailClearedReason> {
     if peer.is_replica() {
-        Some(ClearedWhy::ReplicaReachable)
+        Some(FailClearedReason::ReplicaReachable)
     } else if !peer.owns_slots() {
-        Some(ClearedWhy::MasterWithoutSlots)
-    } else if now.since(peer.fail_time()) > UNDO_AFTER * timeout.0 {
-        Some(ClearedWhy::NobodyServesItsSlots)
+        Some(FailClearedReason::MasterWithoutSlots)
+    } else if now.since(peer.fail_time()) > FAIL_UNDO_TIMEOUTS * timeout.0 {
+        Some(FailClearedReason::NobodyServesItsSlots)
     } else {
         None
     }

@@ -14,7 +14,7 @@ use super::stamp::Stamp;
 use super::{BusContext, Cluster};
 use slotlab_context::io::Outbox;
 use slotlab_common::model::message::{Flags, Gossip};
-use slotlab_common::model::{Card, Fact};
+use slotlab_common::model::{Card, ServerEvent};
 use slotlab_common::primitives::{Millis, Time};
 
 /// How far in the future a gossiped pong time may be and still be accepted, since clocks differ slightly.
@@ -139,7 +139,7 @@ impl Cluster {
         let card = out.cards.get(entry.card).clone();
         let peer = card.node;
         self.add_peer(entry.flags, PeerRecord::new(card, Stamp::from(now)));
-        out.note(Fact::NodeJoined { peer });
+        out.record_event(ServerEvent::NodeJoined { peer });
     }
 }
 
@@ -166,7 +166,7 @@ fn update_pong_times(
 ) -> usize {
     let mut rest = section.iter();
     while let Some(entry) = rest.next() {
-        match (rows.get_mut(cards.index(entry.card)), range.short(entry.pong_received_s)) {
+        match (rows.get_mut(cards.index(entry.card)), range.to_compact(entry.pong_received_s)) {
             (Some(bits), Some(second)) if !bits.flags().with(entry.flags).has(FAILING) => {
                 bits.merge_gossip_pong(second);
             }

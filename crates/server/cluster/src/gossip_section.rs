@@ -109,7 +109,7 @@ fn fill_entries(
     section: &mut [Gossip],
     filled: usize,
 ) -> (usize, usize) {
-    if roster.awaits_any() {
+    if roster.has_pending_ping() {
         fill_entries_fast::<true>(roster, cards, drawn, sample, section, filled)
     } else {
         fill_entries_fast::<false>(roster, cards, drawn, sample, section, filled)
@@ -144,7 +144,7 @@ fn fill_entries_fast<const AWAITS: bool>(
             return (filled, rest.len() + 1);
         };
         let ping_sent_s = select_unpredictable(
-            AWAITS && bits.is_awaited(),
+            AWAITS && bits.is_ping_pending(),
             &activities[peer.index()].ping_sent_s,
             &0,
         );

@@ -11,10 +11,10 @@ use super::peer_ix::PeerIx;
 use super::record::PeerRecord;
 use super::roster::Peer;
 use super::stamp::Stamp;
-use super::{BusContext, Cluster, Consequence};
+use super::{BusContext, Cluster, ClusterEffect};
 use slotlab_context::io::{ConnId, Outbox};
 use slotlab_common::model::message::{Flags, Header, MessageKind};
-use slotlab_common::model::{Card, Fact};
+use slotlab_common::model::{Card, ServerEvent};
 use slotlab_common::primitives::{Host, HostPort, NodeId};
 use std::sync::Arc;
 
@@ -48,7 +48,7 @@ impl Cluster {
         if self.rules.logs_topology && flags.has(Flags::MEET) {
             self.meeting.push(ix);
         }
-        cx.out.note(Fact::HandshakeStarted { ip, port });
+        cx.out.record_event(ServerEvent::HandshakeStarted { ip, port });
     }
 
     /// Learns addresses from a PING or MEET: this node takes its own IP from the connection, and a MEET from an unknown
@@ -67,7 +67,7 @@ impl Cluster {
         let local = if may_learn { self.connections.local(conn) } else { None };
         if let Some(ip) = local.filter(|&ip| me.ip() != Some(ip)) {
             self.roster.card_mut(PeerIx::MYSELF).ip = Some(ip);
-            cx.out.note(Fact::OwnAddress { ip });
+            cx.out.record_event(ServerEvent::OwnAddress { ip });
             self.save();
         }
         if sender.is_none() && kind == MessageKind::Meet {
@@ -99,11 +99,11 @@ impl Cluster {
             return false;
         }
         self.roster.rename(node, header.sender);
-        let role = header.flags.only(Flags::MASTER.with(Flags::REPLICA));
+        let role = header.flags.intersection(Flags::MASTER.with(Flags::REPLICA));
         let bits = self.roster.bits_mut(node);
         bits.remove(Flags::HANDSHAKE);
         bits.insert(role);
-        cx.out.note(Fact::NodeJoined { peer: header.sender });
+        cx.out.record_event(ServerEvent::NodeJoined { peer: header.sender });
         if let Some(at) = self.meeting.iter().position(|ix| *ix == node) {
             self.meeting.remove(at);
             self.log_topology(cx.out, |it| {
@@ -121,7 +121,7 @@ impl Cluster {
         let id = self.peer(node).id();
         self.roster.bits_mut(node).insert(Flags::NOADDR);
         *self.roster.card_mut(node) = Card::named(id);
-        out.note(Fact::AddressLost { peer: id });
+        out.record_event(ServerEvent::AddressLost { peer: id });
         self.address_changed(node);
         self.free_link(node, out);
         self.save();
@@ -146,9 +146,9 @@ impl Cluster {
             return self.move_to(node, ip, header, cx);
         }
         let inbound = self.roster.relations(node).inbound;
-        let is_news = inbound.is_some_and(|own| { own.conn } == conn && !own.comes_from_its_ip);
+        let is_news = inbound.is_some_and(|own| { own.conn } == conn && !own.is_from_peer_ip);
         if is_news && header.announced_ip.is_none() {
-            self.roster.set_comes_from_its_ip(node, true);
+            self.roster.set_from_peer_ip(node, true);
         }
     }
 
@@ -177,7 +177,7 @@ impl Cluster {
     ) {
         if self.me().is_replica() && self.me().master() == Some(node) {
             let (master, at) = (self.peer(node).id(), HostPort::new(ip, port));
-            Consequence::Follow { master, at }.apply(cx);
+            ClusterEffect::Replicate { master, at }.apply(cx);
         }
     }
 }

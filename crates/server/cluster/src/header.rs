@@ -27,11 +27,11 @@ impl Cluster {
         let is_true = |SharedHeader { header, .. }: &&SharedHeader| {
             (header.flags == me.flags())
                 & (header.current_epoch == self.current_epoch)
-                & (header.offset == cx.beside.offset())
+                & (header.offset == cx.others.offset())
                 & (header.state_ok == self.state.ok)
                 & (header.paused == (self.manual.is_pending() && me.is_master()))
         };
-        match self.shared().filter(is_true) {
+        match self.cached_header().filter(is_true) {
             Some(SharedHeader { header, cards, .. }) => {
                 debug_assert_eq!(**header, self.header(cx), "a header is never out of date");
                 (header.clone(), *cards)
@@ -42,17 +42,17 @@ impl Cluster {
 
     /// Whether the cached header shows that this node knows its own IP. False if there is no valid cached header.
     #[inline]
-    pub(super) fn surely_knows_own_ip(&self) -> bool {
-        self.shared().is_some_and(|shared| shared.knows_own_ip)
+    pub(super) fn header_has_own_ip(&self) -> bool {
+        self.cached_header().is_some_and(|shared| shared.knows_own_ip)
     }
 
     /// The cached header, if its ID and address are still current. It is cheaper to read than this node's roster entry.
     pub(super) fn last_header(&self) -> Option<&Header> {
-        self.shared().map(|shared| &*shared.header)
+        self.cached_header().map(|shared| &*shared.header)
     }
 
     #[inline]
-    fn shared(&self) -> Option<&SharedHeader> {
+    fn cached_header(&self) -> Option<&SharedHeader> {
         self.shared_header.as_ref().filter(|shared| shared.revision == self.roster.revision())
     }
 
@@ -84,7 +84,7 @@ impl Cluster {
             sender: me.id(),
             current_epoch: self.current_epoch,
             config_epoch: claim.config_epoch(),
-            offset: cx.beside.offset(),
+            offset: cx.others.offset(),
             slots: claim.slots().clone(),
             master: master.map(|master| master.id()),
             announced_ip: self.announced_ip(cx),

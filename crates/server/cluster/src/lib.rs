@@ -65,7 +65,7 @@ mod topology_log;
 mod vote;
 
 pub use counters::Counters;
-pub use data_side::{BusContext, Consequence, DataSide};
+pub use data_side::{BusContext, ClusterEffect, DataSide};
 pub use parse_conf::{FoundConf, LoadedConf, read_common};
 pub use peer_ix::PeerIx;
 pub use pins::{Identity, NodePins};
@@ -92,7 +92,7 @@ use std::collections::BTreeMap;
 pub struct Cluster {
     rules: &'static Rules,
     /// The extra fields that each node announces besides its hostname. Empty in Redis 7.0.
-    announced: extensions::Announcements,
+    extensions: extensions::ExtensionTable,
     /// The nodes introduced by `CLUSTER MEET` that have not answered yet. Kept only in versions that log this.
     meeting: Vec<PeerIx>,
     roster: Roster,
@@ -147,7 +147,7 @@ struct Todo {
 
 impl Todo {
     #[inline]
-    fn is_nothing(self) -> bool {
+    fn is_empty(self) -> bool {
         !(self.manual_failover
             | self.failover
             | self.state
@@ -176,12 +176,12 @@ impl Cluster {
             }
         }
         let owned: u16 = self.peers().map(|(_, peer)| peer.slots().len()).sum();
-        assert_eq!(owned, self.assigned(), "an assigned slot has one owner");
+        assert_eq!(owned, self.assigned_count(), "an assigned slot has one owner");
     }
 
     /// Handles a jump of the wall clock from `before` to `after`. The next cron ticks check every node.
-    pub fn clock_was_set(&mut self, before: Time, after: Time) {
-        self.check_schedule.clock_was_set(Stamp::from(before.max(after)));
+    pub fn on_clock_jump(&mut self, before: Time, after: Time) {
+        self.check_schedule.on_clock_jump(Stamp::from(before.max(after)));
     }
     /// Schedules a save of `nodes.conf` before the process sleeps.
     fn save(&mut self) {
@@ -201,8 +201,8 @@ impl Cluster {
 
     /// A fast path for [`Cluster::before_sleep`] when no work is pending. Returns false if the full call is needed.
     #[inline(always)]
-    pub fn sleeps_at_once(&mut self) -> bool {
-        let is_idle = self.todo.is_nothing() && self.slots.lost.is_empty();
+    pub fn try_fast_sleep(&mut self) -> bool {
+        let is_idle = self.todo.is_empty() && self.slots.lost.is_empty();
         if is_idle {
             self.sent_at_last_sleep = self.counters.total_sent();
         }
@@ -217,21 +217,21 @@ impl Cluster {
     pub fn before_sleep(&mut self, cx: &mut BusContext<'_>) -> bool {
         if !self.slots.lost.is_empty() {
             for slot in std::mem::take(&mut self.slots.lost) {
-                Consequence::EndChannels(slot).apply(cx);
+                ClusterEffect::EndChannels(slot).apply(cx);
             }
         }
         let todo = std::mem::take(&mut self.todo);
-        if !todo.is_nothing() {
+        if !todo.is_empty() {
             self.do_before_sleep(todo, cx);
         }
         let sent = self.counters.total_sent();
         let wrote = std::mem::replace(&mut self.sent_at_last_sleep, sent) != sent;
-        wrote && !self.todo.is_nothing()
+        wrote && !self.todo.is_empty()
     }
 
     #[inline(never)]
     fn do_before_sleep(&mut self, todo: Todo, cx: &mut BusContext<'_>) {
-        cx.out.stirred = true;
+        cx.out.availability_changed = true;
         if todo.manual_failover {
             if self.me().is_replica() {
                 self.manual_failover_step(cx);

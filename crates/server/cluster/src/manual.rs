@@ -11,7 +11,7 @@ use super::peer_ix::PeerIx;
 use super::stamp::Stamp;
 use super::{BusContext, Cluster};
 use slotlab_context::io::{ConnId, Outbox};
-use slotlab_common::model::Fact;
+use slotlab_common::model::ServerEvent;
 use slotlab_common::model::fact::ManualMode;
 use slotlab_common::model::message::{Body, Header, MessageKind};
 use slotlab_common::primitives::{Millis, Time};
@@ -75,7 +75,7 @@ impl Cluster {
     pub fn begin_manual_failover(&mut self, mode: ManualMode, cx: &mut BusContext<'_>) {
         self.manual.reset();
         self.manual.end = Stamp::from(cx.now + timeout(cx));
-        cx.out.note(Fact::ManualRequested { mode });
+        cx.out.record_event(ServerEvent::ManualRequested { mode });
         self.reset_election();
         match mode {
             ManualMode::Default => {
@@ -89,7 +89,7 @@ impl Cluster {
             }
             ManualMode::Takeover => {
                 self.bump_epoch(cx.out);
-                self.take_masters_place(cx);
+                self.replace_master(cx);
             }
         }
     }
@@ -103,8 +103,8 @@ impl Cluster {
         self.manual.end = Stamp::from(cx.now + timeout(cx));
         self.manual.replica = Some(replica);
         self.manual.paused_until = Stamp::from(cx.now + Millis(PAUSE_TIMEOUTS * timeout(cx).0));
-        cx.out.note(Fact::ManualPaused { replica: self.peer(replica).id() });
-        self.answer(conn, MessageKind::Ping, cx);
+        cx.out.record_event(ServerEvent::ManualPaused { replica: self.peer(replica).id() });
+        self.reply(conn, MessageKind::Ping, cx);
     }
 
     /// On the replica: stores the replication offset from the first packet of the paused master.
@@ -120,7 +120,7 @@ impl Cluster {
         if from_master && manual.is_pending() && manual.master_offset.is_none() {
             manual.master_offset = Some(header.offset);
             self.todo.manual_failover = true;
-            out.note(Fact::ManualOffset { offset: header.offset });
+            out.record_event(ServerEvent::ManualOffset { offset: header.offset });
         }
     }
 
@@ -132,10 +132,10 @@ impl Cluster {
         else {
             return;
         };
-        if cx.beside.offset() == offset {
+        if cx.others.offset() == offset {
             manual.can_start = true;
             self.todo.failover = true;
-            cx.out.note(Fact::ManualCaughtUp);
+            cx.out.record_event(ServerEvent::ManualCaughtUp);
         } else {
             self.todo.manual_failover = true;
         }
@@ -145,7 +145,7 @@ impl Cluster {
         let manual = &mut self.manual;
         if manual.is_pending() && manual.end < Stamp::from(cx.now) {
             manual.reset();
-            cx.out.note(Fact::ManualTimedOut);
+            cx.out.record_event(ServerEvent::ManualTimedOut);
         }
     }
 }

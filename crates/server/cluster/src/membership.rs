@@ -7,11 +7,11 @@
 
 use super::peer_ix::PeerIx;
 use super::record::PeerRecord;
-use super::{BusContext, Cluster, Consequence};
+use super::{BusContext, Cluster, ClusterEffect};
 use slotlab_context::io::Outbox;
-use slotlab_common::model::fact::ReplicaWhy;
+use slotlab_common::model::fact::ReplicaReason;
 use slotlab_common::model::message::Flags;
-use slotlab_common::model::{Card, Fact};
+use slotlab_common::model::{Card, ServerEvent};
 use slotlab_common::primitives::{Host, NodeId, Time};
 
 /// How long gossip cannot bring back a node that was forgotten, in seconds.
@@ -19,12 +19,12 @@ const BLACKLIST_TTL_S: u64 = 60;
 
 impl Cluster {
     /// A copy of the indices and IDs of all known nodes in hash order, for loops that modify the roster.
-    pub(super) fn in_order(&self) -> Vec<(PeerIx, NodeId)> {
+    pub(super) fn peers_in_hash_order(&self) -> Vec<(PeerIx, NodeId)> {
         self.roster.iter().map(|(ix, peer)| (ix, peer.id())).collect()
     }
 
     pub(super) fn add_peer(&mut self, flags: Flags, record: PeerRecord) -> PeerIx {
-        let record = PeerRecord { added: self.file.saves(), ..record };
+        let record = PeerRecord { saves_when_added: self.file.saves(), ..record };
         self.orphans = None;
         self.check_schedule.settled = false;
         self.check_schedule.invalidate();
@@ -39,10 +39,10 @@ impl Cluster {
         self.slots.importing.retain(|_, from| *from != gone);
         self.reports.remove(&gone);
         for node in self.reports.keys().copied().collect::<Vec<_>>() {
-            self.keep_reports(node, |report| report.by != gone);
+            self.retain_reports(node, |report| report.by != gone);
         }
         self.suspected.remove(&gone);
-        self.announced.remove(gone);
+        self.extensions.remove(gone);
         self.meeting.retain(|ix| *ix != gone);
         self.voted.remove(&gone);
         self.orphaned.remove(&gone);
@@ -59,7 +59,7 @@ impl Cluster {
     }
 
     /// Records `replica` as a replica of `master`.
-    pub(super) fn follow(&mut self, replica: PeerIx, master: PeerIx) {
+    pub(super) fn attach_replica(&mut self, replica: PeerIx, master: PeerIx) {
         self.leave_master(replica);
         self.roster.add_replica(master, replica);
         if self.rules.shard_ids {
@@ -119,7 +119,7 @@ impl Cluster {
         *self.roster.card_mut(node) = Card { node: peer, ip, port, bus_port };
         self.roster.bits_mut(node).remove(Flags::NOADDR);
         if let Some(ip) = ip {
-            out.note(Fact::AddressChanged { peer, ip, port });
+            out.record_event(ServerEvent::AddressChanged { peer, ip, port });
         }
         self.address_changed(node);
     }
@@ -156,7 +156,7 @@ impl Cluster {
     pub(super) fn become_replica_of(
         &mut self,
         master: PeerIx,
-        why: ReplicaWhy,
+        why: ReplicaReason,
         cx: &mut BusContext<'_>,
     ) {
         assert!(master != PeerIx::MYSELF, "a node cannot be its own replica");
@@ -169,20 +169,20 @@ impl Cluster {
                 self.slots.close_all();
             }
         }
-        if !self.share_a_shard(PeerIx::MYSELF, master) {
+        if !self.in_same_shard(PeerIx::MYSELF, master) {
             if self.rules.replicated_setslot {
                 self.slots.close_all();
             }
             if self.rules.full_sync_for_new_shard {
-                cx.beside.require_full_sync();
+                cx.others.require_full_sync();
             }
         }
         self.note_new_master(master, why, cx.out);
-        self.follow(PeerIx::MYSELF, master);
+        self.attach_replica(PeerIx::MYSELF, master);
         self.todo.broadcast |= self.rules.announces_new_master;
         self.reset_election();
         if let Some(addr) = self.peer(master).client_addr() {
-            Consequence::Follow { master: self.peer(master).id(), at: addr }.apply(cx);
+            ClusterEffect::Replicate { master: self.peer(master).id(), at: addr }.apply(cx);
         }
         self.manual.reset();
     }

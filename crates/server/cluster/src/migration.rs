@@ -7,8 +7,8 @@ use super::peer_ix::PeerIx;
 use super::roster::Peer;
 use super::stamp::Stamp;
 use super::{BusContext, Cluster};
-use slotlab_common::model::Fact;
-use slotlab_common::model::fact::ReplicaWhy;
+use slotlab_common::model::ServerEvent;
+use slotlab_common::model::fact::ReplicaReason;
 use slotlab_common::model::message::Flags;
 
 /// How long a master must be without replicas (`CLUSTER_SLAVE_MIGRATION_DELAY`), in ms.
@@ -54,7 +54,7 @@ impl Cluster {
     /// the masters that have `most` working replicas. Also records since when each master is orphaned.
     fn find_target(&mut self, now: Stamp, most: u32) -> (Option<PeerIx>, PeerIx) {
         let (mut target, mut candidate) = (None, PeerIx::MYSELF);
-        for (ix, _) in self.in_order() {
+        for (ix, _) in self.peers_in_hash_order() {
             let working = self.working_replicas(self.peer(ix));
             let peer = self.peer(ix);
             let inviting = peer.is_master() && !peer.has_failed();
@@ -85,7 +85,7 @@ impl Cluster {
         if counted.orphaned == 0 || !rich || !cx.config.allow_replica_migration {
             return;
         }
-        if !self.state.ok || !self.master_can_spare_one(cx) {
+        if !self.state.ok || !self.master_has_spare_replica(cx) {
             return;
         }
         let stamp = Stamp::from(cx.now);
@@ -94,15 +94,15 @@ impl Cluster {
         let since = self.orphaned.get(&target).copied().unwrap_or(stamp);
         let orphaned_for = stamp.since(since);
         if orphaned_for > MIGRATION_DELAY {
-            let fact = Fact::Migrating { to: self.peer(target).id() };
+            let fact = ServerEvent::Migrating { to: self.peer(target).id() };
             self.note_with_text(fact, cx.out, |it| {
                 format!("Migrating to orphaned primary {}", it.label_in_shard(target))
             });
-            self.become_replica_of(target, ReplicaWhy::Migrated, cx);
+            self.become_replica_of(target, ReplicaReason::Migrated, cx);
         }
     }
 
-    fn master_can_spare_one(&self, cx: &BusContext<'_>) -> bool {
+    fn master_has_spare_replica(&self, cx: &BusContext<'_>) -> bool {
         let Some(master) = self.me().master() else { return false };
         let failing = Flags::PFAIL.with(Flags::FAIL);
         let replicas = self.peer(master).replicas();

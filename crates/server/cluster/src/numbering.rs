@@ -18,15 +18,15 @@ impl ShortCardNo {
         NonZeroU16::try_from(NonZeroU32::from(number)).ok().map(ShortCardNo)
     }
     /// The raw value, which is never 0.
-    pub(super) fn word(self) -> u16 {
+    pub(super) fn raw(self) -> u16 {
         self.0.get()
     }
     #[inline]
-    pub(super) fn from_word(word: u16) -> Option<ShortCardNo> {
+    pub(super) fn from_raw(word: u16) -> Option<ShortCardNo> {
         NonZeroU16::new(word).map(ShortCardNo)
     }
     #[inline]
-    pub(super) fn long(self) -> CardNo {
+    pub(super) fn to_card_no(self) -> CardNo {
         NonZeroU32::from(self.0).into()
     }
 }
@@ -34,44 +34,44 @@ impl ShortCardNo {
 /// The two lookup tables: peer index by card number, and card number by peer index.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Numbering {
-    places: Vec<Option<PeerIx>>,
+    indices: Vec<Option<PeerIx>>,
     numbers: Vec<Option<ShortCardNo>>,
 }
 
 impl Numbering {
     /// The peer that has this card number.
     #[inline]
-    pub(super) fn place(&self, number: CardNo) -> Option<PeerIx> {
-        self.places.get(number.index()).copied().flatten()
+    pub(super) fn peer_ix(&self, number: CardNo) -> Option<PeerIx> {
+        self.indices.get(number.index()).copied().flatten()
     }
     /// The peer indices, indexed by card number.
-    pub(super) fn places(&self) -> &[Option<PeerIx>] {
-        &self.places
+    pub(super) fn indices(&self) -> &[Option<PeerIx>] {
+        &self.indices
     }
     /// The card number of a peer.
-    pub(super) fn short(&self, ix: PeerIx) -> Option<ShortCardNo> {
+    pub(super) fn card_number(&self, ix: PeerIx) -> Option<ShortCardNo> {
         self.numbers.get(ix.index()).copied().flatten()
     }
     /// The card numbers, indexed by peer.
     pub(super) fn numbers(&self) -> &[Option<ShortCardNo>] {
         &self.numbers
     }
-    pub(super) fn note(&mut self, ix: PeerIx, short: ShortCardNo) {
-        let number = short.long();
-        if self.places.len() <= number.index() {
-            self.places.resize(number.index() + 1, None);
+    pub(super) fn insert(&mut self, ix: PeerIx, short: ShortCardNo) {
+        let number = short.to_card_no();
+        if self.indices.len() <= number.index() {
+            self.indices.resize(number.index() + 1, None);
         }
-        self.places[number.index()] = Some(ix);
+        self.indices[number.index()] = Some(ix);
         self.numbers[ix.index()] = Some(short);
     }
     /// Makes room for one more peer.
-    pub(super) fn add_place(&mut self) {
+    pub(super) fn add_row(&mut self) {
         self.numbers.push(None);
     }
     /// Removes a peer's mapping, because its card changed or the peer was removed.
-    pub(super) fn forget(&mut self, ix: PeerIx) {
+    pub(super) fn remove(&mut self, ix: PeerIx) {
         if let Some(number) = self.numbers.get_mut(ix.index()).and_then(Option::take) {
-            self.places[number.long().index()] = None;
+            self.indices[number.to_card_no().index()] = None;
         }
     }
 }

@@ -4,7 +4,7 @@
 use super::peer_ix::PeerIx;
 use super::{BusContext, Cluster};
 use slotlab_context::io::Outbox;
-use slotlab_common::model::Fact;
+use slotlab_common::model::ServerEvent;
 use slotlab_common::primitives::{Slot, SlotSet};
 use std::collections::BTreeMap;
 
@@ -21,7 +21,7 @@ impl Cluster {
             return;
         }
         let moved = |open: &BTreeMap<Slot, PeerIx>| -> Vec<Slot> {
-            let is_replaced = |other: PeerIx| other != master && self.share_a_shard(other, master);
+            let is_replaced = |other: PeerIx| other != master && self.in_same_shard(other, master);
             open.iter().filter(|(_, other)| is_replaced(**other)).map(|(slot, _)| *slot).collect()
         };
         let (importing, migrating) = (moved(&self.slots.importing), moved(&self.slots.migrating));
@@ -48,7 +48,7 @@ impl Cluster {
         let mut moved: BTreeMap<PeerIx, SlotSet> = BTreeMap::new();
         for slot in slots.iter() {
             let Some(owner) =
-                self.owner(slot).filter(|&owner| !self.share_a_shard(owner, claimant))
+                self.owner(slot).filter(|&owner| !self.in_same_shard(owner, claimant))
             else {
                 continue;
             };
@@ -113,14 +113,14 @@ impl Cluster {
     /// Completes an import: assigns the slots to this node, bumps its config epoch if needed, and broadcasts a PONG.
     pub fn take_over_slots(&mut self, slots: &SlotSet, cx: &mut BusContext<'_>) {
         for slot in slots.iter() {
-            self.slots.give(&mut self.roster, slot, PeerIx::MYSELF);
+            self.slots.reassign(&mut self.roster, slot, PeerIx::MYSELF);
             self.slots.set_unclaimed(slot, false);
         }
         self.bump_epoch(cx.out);
         if let Some(first) = slots.iter().next() {
             let (to, count, epoch) =
                 (self.myself(), u32::from(slots.len()), self.me().config_epoch());
-            cx.out.note(Fact::SlotsMoved { to, first, count, epoch });
+            cx.out.record_event(ServerEvent::SlotsMoved { to, first, count, epoch });
         }
         self.save_and_fsync();
         self.save_and_update_state();

@@ -14,7 +14,7 @@ use super::buffer::{BufferSize, EMPTY, SendBuffer};
 use super::record::BusLink;
 use super::stamp::Stamp;
 use slotlab_context::io::{ConnId, Outbox};
-use slotlab_common::model::{Fact, Message};
+use slotlab_common::model::{ServerEvent, Message};
 use std::collections::BTreeMap;
 use triomphe::Arc;
 
@@ -28,7 +28,7 @@ struct Written {
     conn: ConnId,
     bytes: u32,
     /// Identifies the event loop iteration by the number of packets sent before it.
-    turn: u32,
+    round: u32,
 }
 
 /// The send buffers and recent writes of all links.
@@ -37,7 +37,7 @@ pub(super) struct Outgoing {
     buffers: BTreeMap<ConnId, SendBuffer>,
     written: Vec<Written>,
     /// The time of the last cron tick, when the buffers were trimmed.
-    ticked: Stamp,
+    last_tick: Stamp,
     /// `mem_cluster_links` at that tick, in bytes.
     memory: u64,
     /// How many links were freed because their buffers were over the limit.
@@ -58,7 +58,7 @@ impl Outgoing {
             return true;
         }
         let bytes = message.wire_len() as u32;
-        self.written.push(Written { conn, bytes, turn: turn as u32 });
+        self.written.push(Written { conn, bytes, round: turn as u32 });
         false
     }
 
@@ -87,7 +87,7 @@ impl Outgoing {
     fn buffer_unsent(&mut self, link: BusLink, unsent: Vec<Arc<Message>>, written: u64) {
         let BufferSize { allocated, .. } = self.buffer_size(link, None);
         self.written.retain(|written| written.conn != link.conn);
-        self.buffers.insert(link.conn, SendBuffer::kept(unsent, written, allocated));
+        self.buffers.insert(link.conn, SendBuffer::from_unsent(unsent, written, allocated));
     }
 
     /// Whether a link has unsent data.
@@ -95,22 +95,22 @@ impl Outgoing {
         self.buffers.get(&conn).is_some_and(|buffer| !buffer.is_empty())
     }
 
-    pub(super) fn forget(&mut self, conn: ConnId) {
+    pub(super) fn remove(&mut self, conn: ConnId) {
         self.buffers.remove(&conn);
     }
 
     /// The used and allocated size of a link's send buffer. Packets of the event loop iteration `turn` count as not yet
     /// written.
     pub(super) fn buffer_size(&self, link: BusLink, turn: Option<u64>) -> BufferSize {
-        let unused = if link.created < self.ticked { 0 } else { EMPTY };
+        let unused = if link.created < self.last_tick { 0 } else { EMPTY };
         let buffer = self.buffers.get(&link.conn);
-        let mut room = buffer.map_or(BufferSize::new(unused), SendBuffer::room);
+        let mut room = buffer.map_or(BufferSize::new(unused), SendBuffer::size);
         let (waiting, mut last) = (room.used, None);
         for written in self.written.iter().filter(|written| written.conn == link.conn) {
-            if last.is_some_and(|last| last != written.turn) {
+            if last.is_some_and(|last| last != written.round) {
                 room.used = waiting;
             }
-            last = Some(written.turn);
+            last = Some(written.round);
             room.add(u64::from(written.bytes));
         }
         if last.is_none_or(|last| turn.is_none_or(|turn| last != turn as u32)) {
@@ -120,7 +120,7 @@ impl Outgoing {
     }
 
     /// Clears the list of writes, except those on the connections that `but` accepts.
-    pub(super) fn forget_written(&mut self, but: Option<impl Fn(ConnId) -> bool>) {
+    pub(super) fn clear_written(&mut self, but: Option<impl Fn(ConnId) -> bool>) {
         match but {
             Some(but) => self.written.retain(|written| but(written.conn)),
             None => self.written.clear(),
@@ -130,14 +130,14 @@ impl Outgoing {
     /// Shrinks oversized buffers. Returns the connections whose buffers still exceed `limit`, with their allocated
     /// bytes.
     fn trim(&mut self, now: Stamp, limit: u64) -> Vec<(ConnId, u64)> {
-        self.ticked = now;
+        self.last_tick = now;
         if self.buffers.is_empty() {
             return Vec::new();
         }
         self.buffers.values_mut().for_each(SendBuffer::trim);
-        self.buffers.retain(|_, buffer| buffer.room() != BufferSize::new(0));
+        self.buffers.retain(|_, buffer| buffer.size() != BufferSize::new(0));
         let over = |room: BufferSize| limit != 0 && limit < room.allocated;
-        let sizes = self.buffers.iter().map(|(&conn, buffer)| (conn, buffer.room()));
+        let sizes = self.buffers.iter().map(|(&conn, buffer)| (conn, buffer.size()));
         sizes.filter(|(_, room)| over(*room)).map(|(conn, room)| (conn, room.allocated)).collect()
     }
 }
@@ -150,7 +150,7 @@ impl Cluster {
             let Some(connection) = self.connections.get(conn) else { continue };
             let Some(peer) = connection.peer else { continue };
             let (id, outbound) = (self.peer(peer).id(), connection.outbound);
-            out.note(Fact::LinkOverLimit { peer: id, outbound, bytes });
+            out.record_event(ServerEvent::LinkOverLimit { peer: id, outbound, bytes });
             if outbound {
                 self.free_link(peer, out)
             } else {
@@ -159,10 +159,10 @@ impl Cluster {
             self.connections.outgoing.exceeded += 1;
         }
         // Writes to a connection from an unknown node are kept until that node is identified.
-        self.connections.forget_written();
+        self.connections.clear_written();
         let buffers: u64 =
-            self.connections.outgoing.buffers.values().map(|b| b.room().allocated).sum();
-        self.connections.outgoing.memory = self.connections.known() as u64 * LINK_BYTES + buffers;
+            self.connections.outgoing.buffers.values().map(|b| b.size().allocated).sum();
+        self.connections.outgoing.memory = self.connections.bound_count() as u64 * LINK_BYTES + buffers;
     }
 
     /// `send-buffer-used` and `send-buffer-allocated` of a link, in bytes.

@@ -7,11 +7,11 @@
 //! In Redis: `clusterUpdateSlotsConfigWith`, `clusterSendUpdate`. Spec: epochs 4 and 5.
 
 use super::peer_ix::PeerIx;
-use super::{BusContext, Cluster, Consequence};
+use super::{BusContext, Cluster, ClusterEffect};
 use slotlab_context::io::Outbox;
-use slotlab_common::model::fact::{ReplicaWhy, Role};
+use slotlab_common::model::fact::{ReplicaReason, Role};
 use slotlab_common::model::message::Header;
-use slotlab_common::model::{Epoch, Fact};
+use slotlab_common::model::{Epoch, ServerEvent};
 use slotlab_common::primitives::{NodeId, Slot, SlotSet};
 use std::sync::Arc;
 
@@ -46,7 +46,7 @@ impl Cluster {
         }
         if let Some(newer) = self.newer_owner(sender, header) {
             let (peer, owner) = (header.sender, self.peer(newer).id());
-            cx.out.note(Fact::StaleClaim { peer, owner });
+            cx.out.record_event(ServerEvent::StaleClaim { peer, owner });
             self.send_update(sender, newer, cx);
         }
     }
@@ -64,7 +64,7 @@ impl Cluster {
             return;
         }
         if self.promote_peer(node, cx.out) {
-            cx.out.note(Fact::RoleSeen { peer: self.peer(node).id(), role: Role::Master });
+            cx.out.record_event(ServerEvent::RoleSeen { peer: self.peer(node).id(), role: Role::Master });
         }
         self.roster.set_config_epoch(node, epoch);
         self.save_and_fsync();
@@ -104,20 +104,20 @@ impl Cluster {
             && self.should_follow_claimant(my_master, claimant, slots, &changes, cx)
         {
             let why = if my_master == Some(PeerIx::MYSELF) {
-                ReplicaWhy::LostItsSlots
+                ReplicaReason::LostItsSlots
             } else {
-                ReplicaWhy::MasterLostItsSlots
+                ReplicaReason::MasterLostItsSlots
             };
             self.become_replica_of(claimant, why, cx);
             self.save_and_fsync();
             self.save_and_update_state();
         } else if let Some(head) = self.master_of_master() {
-            self.become_replica_of(head, ReplicaWhy::MasterIsReplica, cx);
+            self.become_replica_of(head, ReplicaReason::MasterIsReplica, cx);
         } else {
             for slot in changes
                 .mine
                 .iter()
-                .filter(|&slot| self.rules.logs_topology && cx.beside.has_keys_in(slot))
+                .filter(|&slot| self.rules.logs_topology && cx.others.has_keys_in(slot))
             {
                 self.log_topology(cx.out, |it| {
                     format!(
@@ -126,7 +126,7 @@ impl Cluster {
                     )
                 });
             }
-            Consequence::DropKeys(&changes.mine).apply(cx);
+            ClusterEffect::DropKeys(&changes.mine).apply(cx);
         }
     }
 
@@ -142,7 +142,7 @@ impl Cluster {
     ) -> bool {
         my_master.is_some_and(|master| self.peer(master).slots().is_empty())
             && (cx.config.allow_replica_migration
-                || self.share_a_shard(claimant, PeerIx::MYSELF)
+                || self.in_same_shard(claimant, PeerIx::MYSELF)
                 || claimed.len() == changes.from_my_master && !self.rules.replicated_setslot)
     }
 
@@ -155,7 +155,7 @@ impl Cluster {
     ) {
         let Some(first) = changes.taken.iter().next() else { return };
         let (to, count) = (self.peer(to).id(), u32::from(changes.taken.len()));
-        out.note(Fact::SlotsMoved { to, first, count, epoch });
+        out.record_event(ServerEvent::SlotsMoved { to, first, count, epoch });
         self.save_and_fsync();
         self.save_and_update_state();
     }
@@ -213,7 +213,7 @@ impl Cluster {
             if owner == Some(PeerIx::MYSELF) {
                 changes.mine.insert(slot);
             }
-            self.slots.give(&mut self.roster, slot, claimant);
+            self.slots.reassign(&mut self.roster, slot, claimant);
             self.slots.set_unclaimed(slot, false);
         }
         changes
@@ -233,7 +233,7 @@ impl Cluster {
         let owner = self.owner(first);
         let all_of = |owner| self.slots.is_settled() && **self.peer(owner).slots() == *claimed;
         match owner {
-            None if self.slots.are_plainly_free(claimed) => {}
+            None if self.slots.are_settled_and_free(claimed) => {}
             Some(old) if all_of(old) && self.claim_wins(first, owner, epoch) => {
                 self.slots.unbind_all(&mut self.roster, old)
             }

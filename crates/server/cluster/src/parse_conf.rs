@@ -10,7 +10,7 @@ use slotlab_context::log::Level::Warning;
 use slotlab_context::log::Line;
 use slotlab_common::model::message::Flags;
 use slotlab_common::model::topology::{Address, NodeLine, OpenSlot, SlotDirection, Topology};
-use slotlab_common::model::{Card, Epoch, Fact};
+use slotlab_common::model::{Card, Epoch, ServerEvent};
 use slotlab_common::primitives::{Host, NodeId, Slot, SlotSet, quote};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -75,11 +75,11 @@ impl LoadError {
             Segfault => vec!["Redis 7.0.15 crashed by signal: 11, si_code: 128".into()],
         };
         let code = if self == Corrupted { 1 } else { 139 };
-        if self != Corrupted && out.log.is_heard(Warning) {
+        if self != Corrupted && out.log.is_enabled(Warning) {
             let begin = "\n\n=== REDIS BUG REPORT START: Cut & paste starting from here ===";
             out.log.lines.push(Line::raw(begin));
         }
-        out.note(Fact::Refused { text: lines.last().cloned().unwrap_or_default() });
+        out.record_event(ServerEvent::Refused { text: lines.last().cloned().unwrap_or_default() });
         lines.iter().for_each(|line| out.log.write(Warning, line));
         out.effects.push(Effect::Exit { code });
     }
@@ -175,7 +175,7 @@ impl LoadedConf {
             config_epoch: Epoch(number(epoch).max(0) as u64),
             connected: false,
             slots: SlotSet::EMPTY,
-            open: Vec::new(),
+            open_slots: Vec::new(),
         };
         for word in slots {
             take_slots(&mut node, word)?;
@@ -231,10 +231,10 @@ fn take_slots(node: &mut NodeLine, word: &str) -> Result<(), LoadError> {
     let slot = |text: &str| u16::try_from(number(text)).ok().and_then(Slot::new).ok_or(Corrupted);
     if let Some(open) = word.strip_prefix('[') {
         let (number, rest) = open.split_once('-').ok_or(NO_ARROW)?;
-        let way =
+        let direction =
             if rest.starts_with('>') { SlotDirection::Migrating } else { SlotDirection::Importing };
         let peer = rest.get(2..).and_then(|rest| rest.split_once(']')).ok_or(Corrupted)?.0;
-        node.open.push(OpenSlot { slot: slot(number)?, way, peer: node_id(peer)? });
+        node.open_slots.push(OpenSlot { slot: slot(number)?, direction, peer: node_id(peer)? });
         return Ok(());
     }
     let (first, last) = word.split_once('-').unwrap_or((word, word));

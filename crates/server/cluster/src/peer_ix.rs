@@ -19,11 +19,11 @@ impl PeerIx {
     }
     /// The raw value: the index plus one, so never 0.
     #[inline]
-    pub(super) fn word(self) -> u16 {
+    pub(super) fn raw(self) -> u16 {
         self.0.get()
     }
     #[inline]
-    pub(super) fn from_word(word: u16) -> Option<PeerIx> {
+    pub(super) fn from_raw(word: u16) -> Option<PeerIx> {
         NonZeroU16::new(word).map(PeerIx)
     }
     /// The zero-based index, or `usize::MAX` for `None`, so that one comparison covers both cases.

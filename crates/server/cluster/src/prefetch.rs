@@ -44,7 +44,7 @@ impl Cluster {
 
 impl SenderRows<'_> {
     #[inline]
-    pub fn warm(&self) {
+    pub fn prefetch(&self) {
         black_box(self.relations[0].master);
         black_box(self.relations[1].master);
         black_box(self.activity.offset);

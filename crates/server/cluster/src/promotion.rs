@@ -3,12 +3,12 @@
 //! In Redis: `clusterFailoverReplaceYourMaster`. Spec: failover 4.
 
 use super::peer_ix::PeerIx;
-use super::{BusContext, Cluster, Consequence};
-use slotlab_common::model::Fact;
+use super::{BusContext, Cluster, ClusterEffect};
+use slotlab_common::model::ServerEvent;
 
 impl Cluster {
     /// Makes this replica a master, gives it its old master's slots, and broadcasts a PONG.
-    pub(super) fn take_masters_place(&mut self, cx: &mut BusContext<'_>) {
+    pub(super) fn replace_master(&mut self, cx: &mut BusContext<'_>) {
         let Some(old) = self.me().master().filter(|_| self.me().is_replica()) else {
             return;
         };
@@ -21,13 +21,13 @@ impl Cluster {
         });
         self.promote_peer(PeerIx::MYSELF, cx.out);
         self.reset_election();
-        Consequence::Lead.apply(cx);
+        ClusterEffect::BecomeMaster.apply(cx);
         let slots = self.peer(old).slots().clone();
         for slot in slots.iter() {
-            self.slots.give(&mut self.roster, slot, PeerIx::MYSELF);
+            self.slots.reassign(&mut self.roster, slot, PeerIx::MYSELF);
         }
         let (epoch, slots) = (self.me().config_epoch(), u32::from(slots.len()));
-        cx.out.note(Fact::Promoted { epoch, slots });
+        cx.out.record_event(ServerEvent::Promoted { epoch, slots });
         self.update_state(cx);
         self.write_conf();
         cx.out.disk_syncs += 1;

@@ -56,7 +56,7 @@ impl Cluster {
     /// Whether this replica and its shard both have rank 0, and all sibling replicas have announced the master's
     /// failure, so that their offsets are final. Only with ranked elections.
     pub(super) fn is_best_ranked(&self, offset: u64) -> bool {
-        let agrees = |ix| self.announced.get(ix).is_some_and(|known| known.master_failed);
+        let agrees = |ix| self.extensions.get(ix).is_some_and(|known| known.master_failed);
         self.rules.ranked_elections
             && offset != 0
             && self.rank(offset) == 0

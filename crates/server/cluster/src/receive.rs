@@ -7,11 +7,11 @@
 use super::connections::BusConnection;
 use super::peer_ix::PeerIx;
 use super::stamp::Stamp;
-use super::{BusContext, Cluster, Consequence};
+use super::{BusContext, Cluster, ClusterEffect};
 use slotlab_context::io::{ConnId, Outbox};
 use slotlab_common::model::fact::Role;
 use slotlab_common::model::message::{Body, Flags, Gossip, Header, MessageKind};
-use slotlab_common::model::{Fact, Message};
+use slotlab_common::model::{ServerEvent, Message};
 
 impl Cluster {
     /// Processes one packet received on `conn`.
@@ -43,7 +43,7 @@ impl Cluster {
             }
             Body::Publish { channel, message, shard } => {
                 if sender.is_some() {
-                    Consequence::Deliver { channel, message, shard: *shard }.apply(cx);
+                    ClusterEffect::Deliver { channel, message, shard: *shard }.apply(cx);
                 }
             }
             Body::Fail(_)
@@ -113,7 +113,7 @@ impl Cluster {
             if sender.is_none() && kind == MessageKind::Meet {
                 self.process_gossip(None, gossip, cx);
             }
-            self.answer(conn, MessageKind::Pong, cx);
+            self.reply(conn, MessageKind::Pong, cx);
         }
         if let Some(peer) = connection.peer.filter(|_| connection.outbound)
             && !self.check_identity(peer, sender, header, cx)
@@ -157,7 +157,7 @@ impl Cluster {
     fn note_nofailover(&mut self, sender: PeerIx, header: &Header) {
         let bits = self.roster.bits_mut(sender);
         bits.remove(Flags::NOFAILOVER);
-        bits.insert(header.flags.only(Flags::NOFAILOVER));
+        bits.insert(header.flags.intersection(Flags::NOFAILOVER));
     }
 
     #[inline(always)]
@@ -192,7 +192,7 @@ impl Cluster {
     fn note_role(&mut self, sender: PeerIx, header: &Header, cx: &mut BusContext<'_>) -> bool {
         let Some(master) = header.master else {
             if self.promote_peer(sender, cx.out) {
-                cx.out.note(Fact::RoleSeen { peer: header.sender, role: Role::Master });
+                cx.out.record_event(ServerEvent::RoleSeen { peer: header.sender, role: Role::Master });
             }
             return true;
         };
@@ -201,7 +201,7 @@ impl Cluster {
                 return false;
             }
             self.set_as_replica(sender);
-            cx.out.note(Fact::RoleSeen { peer: header.sender, role: Role::Replica });
+            cx.out.record_event(ServerEvent::RoleSeen { peer: header.sender, role: Role::Replica });
         }
         let known = self.peer(sender).master();
         if known.is_some_and(|ix| self.peer(ix).id() == master) {
@@ -215,7 +215,7 @@ impl Cluster {
                     it.label_in_shard(master)
                 )
             });
-            self.follow(sender, master);
+            self.attach_replica(sender, master);
             self.save();
         }
         true

@@ -33,7 +33,7 @@ pub(super) struct PeerRecord {
     /// The next replica of the same master, in the order in which they were added.
     pub(super) next_replica: Option<PeerIx>,
     /// How often `nodes.conf` had been written when it became known.
-    pub(super) added: u32,
+    pub(super) saves_when_added: u32,
 }
 
 /// The size matters: a thousand nodes have a million of these rows. Data that few peers have, such as hostnames, is
@@ -49,7 +49,7 @@ impl PeerRecord {
             inbound_created: Stamp::NEVER,
             first_replica: None,
             next_replica: None,
-            added: 0,
+            saves_when_added: 0,
         }
     }
 }

@@ -23,7 +23,7 @@ pub(super) struct Inbound {
     pub(super) conn: ConnId,
     /// Whether the connection is known to come from the peer's stored IP address, so that packets need no address
     /// check.
-    pub(super) comes_from_its_ip: bool,
+    pub(super) is_from_peer_ip: bool,
 }
 
 /// A peer's connections, master and slots.

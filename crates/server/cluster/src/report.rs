@@ -48,7 +48,7 @@ impl Cluster {
         self.roster.iter()
     }
     /// How many nodes are known (`cluster_known_nodes`).
-    pub fn known(&self) -> usize {
+    pub fn known_count(&self) -> usize {
         self.roster.len()
     }
     /// The owner of `slot`, or `None` if it is unassigned.
@@ -57,7 +57,7 @@ impl Cluster {
         self.slots.owner(slot)
     }
     /// How many slots have an owner (`cluster_slots_assigned`).
-    pub fn assigned(&self) -> u16 {
+    pub fn assigned_count(&self) -> u16 {
         self.slots.assigned()
     }
     /// The target node, if `slot` is in the `MIGRATING` state here.
@@ -132,7 +132,7 @@ impl Cluster {
             config_epoch: self.shown_epoch(ix),
             connected: peer.shown_connected(),
             slots: (**peer.slots()).clone(),
-            open: if ix == PeerIx::MYSELF { self.open_slots() } else { Vec::new() },
+            open_slots: if ix == PeerIx::MYSELF { self.open_slots() } else { Vec::new() },
         }
     }
     /// All lines of `CLUSTER NODES`, in order.
@@ -146,7 +146,7 @@ impl Cluster {
         let entering = self.all_importing().filter(|&(slot, _)| self.migrating(slot).is_none());
         let entering = entering.map(|(slot, from)| (slot, SlotDirection::Importing, id(from)));
         let mut open: Vec<OpenSlot> =
-            out.chain(entering).map(|(slot, way, peer)| OpenSlot { slot, way, peer }).collect();
+            out.chain(entering).map(|(slot, direction, peer)| OpenSlot { slot, direction, peer }).collect();
         open.arrange_by(|open| open.slot);
         open
     }
@@ -174,7 +174,7 @@ impl Cluster {
         self.dropped_packet_type.is_some_and(|kind| 0 <= kind)
     }
     /// Whether a manual failover is under way here (`mf_end`).
-    pub fn manual_failover_is_on(&self) -> bool {
+    pub fn in_manual_failover(&self) -> bool {
         self.manual.is_pending()
     }
     /// When a manual failover's pause of writes ends at the latest, in Unix milliseconds.

@@ -32,7 +32,7 @@ impl Cluster {
         let Some(ix) = self.find(peer) else { return };
         // A node that came up earlier is already connecting. The end of that attempt must not end this link.
         if let Some(attempt) = self.peer(ix).link() {
-            self.connections.forget(attempt.conn);
+            self.connections.remove(attempt.conn);
         }
         self.check_schedule.invalidate();
         let silent = rng.below((timeout.0 / 2).max(1));

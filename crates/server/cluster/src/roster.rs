@@ -48,7 +48,7 @@ pub(super) struct Roster {
     fail_times: BTreeMap<PeerIx, Stamp>,
     vacant: Vec<PeerIx>,
     /// The number of peers with an unanswered ping.
-    awaited: usize,
+    pending_ping_count: usize,
     pings_sent: u64,
     /// Incremented by every change that can affect a packet header, except changes of flags.
     revision: u64,
@@ -70,7 +70,7 @@ impl Roster {
             hostnames: BTreeMap::new(),
             fail_times: BTreeMap::new(),
             vacant: Vec::new(),
-            awaited: 0,
+            pending_ping_count: 0,
             pings_sent: 0,
             revision: 0,
         };
@@ -81,7 +81,7 @@ impl Roster {
     /// Panics if the redundant copies of a peer's data disagree.
     pub(super) fn check(&self, ix: PeerIx) {
         let (bits, relations) = (self.bits(ix), self.relations(ix));
-        assert_eq!(bits.is_awaited(), self.activity(ix).ping_sent.is_set(), "the mark of a ping");
+        assert_eq!(bits.is_ping_pending(), self.activity(ix).ping_sent.is_set(), "the mark of a ping");
         assert_eq!(bits.is_linked(), relations.outbound.is_some(), "the mark of a link");
         assert_eq!(bits.owns_slots(), !relations.slots.is_empty(), "the mark of slots");
         let listed = self.known_number(ix).and_then(|number| self.directory.peer_by_card(number));
@@ -146,21 +146,21 @@ impl Roster {
     }
     /// Whether any peer has an unanswered ping.
     #[inline]
-    pub(super) fn awaits_any(&self) -> bool {
-        self.awaited != 0
+    pub(super) fn has_pending_ping(&self) -> bool {
+        self.pending_ping_count != 0
     }
     /// Counts how often a `ping_sent` time was set. While it is unchanged, no new ping has become pending.
     pub(super) fn pings_sent(&self) -> u64 {
         self.pings_sent
     }
     /// The peers with an unanswered ping, by ascending index.
-    pub(super) fn awaited(&self) -> impl Iterator<Item = PeerIx> {
+    pub(super) fn ping_pending_peers(&self) -> impl Iterator<Item = PeerIx> {
         const RUN: usize = 32;
         let runs = self.all_bits().chunks(RUN).enumerate();
         let awaited = runs
-            .filter(|(_, run)| PeerBits::any(run).is_awaited())
-            .flat_map(|(nth, run)| (nth * RUN..).zip(run).filter(|(_, bits)| bits.is_awaited()));
-        awaited.take(self.awaited).map(|(index, _)| PeerIx::from_index(index))
+            .filter(|(_, run)| PeerBits::any(run).is_ping_pending())
+            .flat_map(|(nth, run)| (nth * RUN..).zip(run).filter(|(_, bits)| bits.is_ping_pending()));
+        awaited.take(self.pending_ping_count).map(|(index, _)| PeerIx::from_index(index))
     }
     /// The index of the node with this ID.
     #[inline]
@@ -222,10 +222,10 @@ impl Roster {
     pub(super) fn set_ping_sent(&mut self, ix: PeerIx, at: Stamp) {
         let activity = &mut self.activities[ix.index()];
         (activity.ping_sent, activity.ping_sent_s) = (at, (at.ms() / 1000) as u32);
-        self.awaited =
-            self.awaited + usize::from(at.is_set()) - usize::from(self.bits(ix).is_awaited());
+        self.pending_ping_count =
+            self.pending_ping_count + usize::from(at.is_set()) - usize::from(self.bits(ix).is_ping_pending());
         self.pings_sent += u64::from(at.is_set());
-        self.bits_mut(ix).mark_awaited(at.is_set());
+        self.bits_mut(ix).mark_ping_pending(at.is_set());
     }
     pub(super) fn set_link(&mut self, ix: PeerIx, link: Option<BusLink>) {
         self.relations_mut(ix).outbound =
@@ -235,14 +235,14 @@ impl Roster {
         }
         self.bits_mut(ix).mark_linked(link.is_some());
     }
-    pub(super) fn set_inbound(&mut self, ix: PeerIx, link: BusLink, comes_from_its_ip: bool) {
-        self.relations_mut(ix).inbound = Some(Inbound { conn: link.conn, comes_from_its_ip });
+    pub(super) fn set_inbound(&mut self, ix: PeerIx, link: BusLink, is_from_peer_ip: bool) {
+        self.relations_mut(ix).inbound = Some(Inbound { conn: link.conn, is_from_peer_ip });
         self.record_mut(ix).inbound_created = link.created;
     }
     /// Records whether the peer's inbound connection, if any, is known to come from its stored IP address.
-    pub(super) fn set_comes_from_its_ip(&mut self, ix: PeerIx, is_known: bool) {
+    pub(super) fn set_from_peer_ip(&mut self, ix: PeerIx, is_known: bool) {
         if let Some(inbound) = &mut self.relations_mut(ix).inbound {
-            inbound.comes_from_its_ip = is_known;
+            inbound.is_from_peer_ip = is_known;
         }
     }
     pub(super) fn set_slots(&mut self, ix: PeerIx, slots: Arc<SlotSet>) {
@@ -274,7 +274,7 @@ impl Roster {
     /// The peer with this card number, if the number has been recorded. Otherwise use `look_up`.
     #[inline]
     pub(super) fn peer_by_card(&self, number: CardNo) -> Option<PeerIx> {
-        self.numbering.place(number)
+        self.numbering.peer_ix(number)
     }
     /// The lookup tables for gossip.
     #[inline]
@@ -308,7 +308,7 @@ impl Roster {
     /// The peer's card number, if one has been recorded.
     #[inline]
     pub(super) fn known_number(&self, ix: PeerIx) -> Option<CardNo> {
-        self.numbering.short(ix).map(ShortCardNo::long)
+        self.numbering.card_number(ix).map(ShortCardNo::to_card_no)
     }
     /// The peer's card number. Interns its ID and address in `cards` if it has none yet.
     pub(super) fn number(&mut self, ix: PeerIx, cards: &mut Cards) -> CardNo {
@@ -321,14 +321,14 @@ impl Roster {
     /// Records a peer's card number and replaces its card with the shared copy `card`.
     fn note_number(&mut self, ix: PeerIx, number: CardNo, card: &Arc<Card>) {
         let Some(short) = ShortCardNo::of(number) else { return };
-        Arc::make_mut(&mut self.numbering).note(ix, short);
+        Arc::make_mut(&mut self.numbering).insert(ix, short);
         self.directory_is_stale = true;
         self.record_mut(ix).card = card.clone();
     }
     /// Mutable access to a peer's ID and address. This discards its card number.
     pub(super) fn card_mut(&mut self, ix: PeerIx) -> &mut Card {
         if self.known_number(ix).is_some() {
-            Arc::make_mut(&mut self.numbering).forget(ix);
+            Arc::make_mut(&mut self.numbering).remove(ix);
             self.renew_directory();
         }
         Arc::make_mut(&mut self.record_mut(ix).card)
@@ -340,7 +340,7 @@ impl Roster {
         debug_assert!(self.find(&id).is_none(), "a node has one place");
         let ix = match self.vacant.pop() {
             Some(ix) => {
-                self.bits.enter(ix, flags);
+                self.bits.add_peer(ix, flags);
                 self.activities[ix.index()] = PeerActivity::default();
                 *self.relations_mut(ix) = PeerRelations::empty(self.empty_slots.clone());
                 *self.record_mut(ix) = record;
@@ -368,18 +368,18 @@ impl Roster {
     /// Appends a row to every table.
     fn push(&mut self, flags: Flags, record: PeerRecord) -> PeerIx {
         let ix = PeerIx::from_index(self.row_count());
-        self.bits.enter(ix, flags);
+        self.bits.add_peer(ix, flags);
         self.activities.push(PeerActivity::default());
         self.relations.push(PeerRelations::empty(self.empty_slots.clone()));
         self.records.push(record);
-        Arc::make_mut(&mut self.numbering).add_place();
+        Arc::make_mut(&mut self.numbering).add_row();
         ix
     }
     /// Removes a node and marks its row as vacant.
     pub(super) fn remove(&mut self, ix: PeerIx) {
         let id = self.get(ix).id();
         Arc::make_mut(&mut self.order).remove(ix, &id);
-        Arc::make_mut(&mut self.numbering).forget(ix);
+        Arc::make_mut(&mut self.numbering).remove(ix);
         self.set_ping_sent(ix, Stamp::NEVER);
         self.hostnames.remove(&ix);
         self.fail_times.remove(&ix);

@@ -33,9 +33,9 @@ impl Cluster {
                 relations.outbound.is_some_and(|Outbound { conn: own, .. }| own == conn)
             }
             Body::Ping(_) => {
-                relations.inbound.is_some_and(|Inbound { conn: own, comes_from_its_ip }| {
-                    own == conn && (comes_from_its_ip || message.header.announced_ip.is_some())
-                }) && self.surely_knows_own_ip()
+                relations.inbound.is_some_and(|Inbound { conn: own, is_from_peer_ip }| {
+                    own == conn && (is_from_peer_ip || message.header.announced_ip.is_some())
+                }) && self.header_has_own_ip()
             }
             _ => false,
         };
@@ -65,8 +65,8 @@ impl Cluster {
                 == PeerIx::index_or_none(select_unpredictable(follows, Some(owner), None)))
             & (follows | (header.config_epoch != self.me().config_epoch()));
         black_box(has_its_role)
-            && peer.flags().only(NON_ROUTINE_FLAGS.with(Flags::NOFAILOVER))
-                == header.flags.only(Flags::NOFAILOVER)
+            && peer.flags().intersection(NON_ROUTINE_FLAGS.with(Flags::NOFAILOVER))
+                == header.flags.intersection(Flags::NOFAILOVER)
             && Arc::ptr_eq(self.peer(owner).slots(), &header.slots)
             && self.repeats_extensions(sender, header)
     }
@@ -83,7 +83,7 @@ impl Cluster {
         self.note_sender(sender, &message.header, cx);
         if let Body::Ping(_) = message.body {
             self.counters.count_received(MessageKind::Ping);
-            self.answer(conn, MessageKind::Pong, cx);
+            self.reply(conn, MessageKind::Pong, cx);
         } else {
             self.counters.count_received(MessageKind::Pong);
             self.pong_arrived(sender, cx);

@@ -20,7 +20,7 @@ impl Cluster {
     pub(super) fn send_to(&mut self, peer: PeerIx, message: Arc<Message>, out: &mut Outbox) {
         let Some(link) = self.roster.relations(peer).outbound else { return };
         if link.up {
-            self.put(link.conn, message, out)
+            self.write_packet(link.conn, message, out)
         } else {
             self.counters.count_sent(message.kind());
             self.count_bytes_sent(&message);
@@ -30,7 +30,7 @@ impl Cluster {
 
     /// Sends a packet on an established connection, after any data that is queued there.
     #[inline(never)]
-    fn put(&mut self, conn: ConnId, message: Arc<Message>, out: &mut Outbox) {
+    fn write_packet(&mut self, conn: ConnId, message: Arc<Message>, out: &mut Outbox) {
         self.counters.count_sent(message.kind());
         self.count_bytes_sent(&message);
         if !self.connections.outgoing.queue_if_blocked(conn, &message, self.sent_at_last_sleep) {
@@ -93,9 +93,9 @@ impl Cluster {
     }
 
     /// Replies with a PONG or PING on the connection that the request came from.
-    pub(super) fn answer(&mut self, conn: ConnId, kind: MessageKind, cx: &mut BusContext<'_>) {
+    pub(super) fn reply(&mut self, conn: ConnId, kind: MessageKind, cx: &mut BusContext<'_>) {
         let message = self.build_heartbeat(kind, cx);
-        self.put(conn, message, cx.out);
+        self.write_packet(conn, message, cx.out);
     }
 
     /// Sends an UPDATE with the config epoch and slots of `about` to a node whose claim is stale.

@@ -5,15 +5,15 @@
 use super::peer_ix::PeerIx;
 use super::{BusContext, Cluster};
 use slotlab_context::log::Level::Notice;
-use slotlab_common::model::Fact;
-use slotlab_common::model::fact::{ReplicaWhy, Role};
+use slotlab_common::model::ServerEvent;
+use slotlab_common::model::fact::{ReplicaReason, Role};
 use slotlab_common::model::message::Header;
 use slotlab_common::primitives::NodeId;
 
 impl Cluster {
     /// A node's shard ID. Until the node announces one, this is a unique placeholder: its node ID reversed.
     pub fn shard(&self, ix: PeerIx) -> NodeId {
-        self.announced.get(ix).and_then(|known| known.shard).unwrap_or_else(|| {
+        self.extensions.get(ix).and_then(|known| known.shard).unwrap_or_else(|| {
             let mut bytes = self.peer(ix).id().0;
             bytes.reverse();
             NodeId(bytes)
@@ -21,7 +21,7 @@ impl Cluster {
     }
 
     /// Whether this version has shard IDs and the two nodes are in the same shard.
-    pub(super) fn share_a_shard(&self, one: PeerIx, other: PeerIx) -> bool {
+    pub(super) fn in_same_shard(&self, one: PeerIx, other: PeerIx) -> bool {
         self.rules.shard_ids && self.shard(one) == self.shard(other)
     }
 
@@ -29,7 +29,7 @@ impl Cluster {
     pub(super) fn set_shard(&mut self, ix: PeerIx, shard: NodeId) {
         let replicas: Vec<PeerIx> = self.peer(ix).replicas().collect();
         for member in replicas.into_iter().chain([ix]) {
-            self.announced.edit(member).shard = Some(shard);
+            self.extensions.edit(member).shard = Some(shard);
         }
         self.shared_header = None;
     }
@@ -62,7 +62,7 @@ impl Cluster {
         cx: &mut BusContext<'_>,
     ) -> bool {
         let master = header.master.and_then(|id| self.find(&id));
-        match master.filter(|&master| self.share_a_shard(master, sender)) {
+        match master.filter(|&master| self.in_same_shard(master, sender)) {
             Some(_) if header.config_epoch < self.peer(sender).config_epoch() => return false,
             Some(PeerIx::MYSELF) if self.is_replica() => {}
             Some(master) => self.note_failover(sender, master, header, cx),
@@ -82,17 +82,17 @@ impl Cluster {
     ) {
         let (slots, epoch) = (self.peer(old).slots().clone(), header.config_epoch);
         for slot in slots.iter() {
-            self.slots.give(&mut self.roster, slot, new);
+            self.slots.reassign(&mut self.roster, slot, new);
         }
         if self.promote_peer(new, cx.out) {
-            cx.out.note(Fact::RoleSeen { peer: self.peer(new).id(), role: Role::Master });
+            cx.out.record_event(ServerEvent::RoleSeen { peer: self.peer(new).id(), role: Role::Master });
         }
         if self.peer(new).config_epoch() < epoch {
             self.roster.set_config_epoch(new, epoch);
         }
         let (to, count) = (self.peer(new).id(), u32::from(slots.len()));
         if let Some(first) = slots.iter().next() {
-            cx.out.note(Fact::SlotsMoved { to, first, count, epoch });
+            cx.out.record_event(ServerEvent::SlotsMoved { to, first, count, epoch });
         }
         if count != 0 || !self.rules.logs_topology {
             let how = if self.rules.logs_topology { " and failed over" } else { "" };
@@ -103,7 +103,7 @@ impl Cluster {
         }
         self.redirect_open_slots(new, cx.out);
         if self.me().master() == Some(old) && new != PeerIx::MYSELF {
-            self.become_replica_of(new, ReplicaWhy::MasterIsReplica, cx);
+            self.become_replica_of(new, ReplicaReason::MasterIsReplica, cx);
         }
     }
 
@@ -121,8 +121,8 @@ impl Cluster {
     /// CLUSTER REPLICATE NO ONE: a replica becomes an empty master in a shard of its own.
     pub fn leave_shard(&mut self, cx: &mut BusContext<'_>) {
         self.promote_peer(PeerIx::MYSELF, cx.out);
-        super::Consequence::Lead.apply(cx);
-        super::Consequence::Flush.apply(cx);
+        super::ClusterEffect::BecomeMaster.apply(cx);
+        super::ClusterEffect::Flush.apply(cx);
         self.slots.close_all();
         self.manual.reset();
         self.start_shard(cx);

@@ -54,7 +54,7 @@ impl SlotTable {
         self.owner(slot).is_none() || self.unclaimed.contains(slot)
     }
     /// Whether all of `slots` are unassigned, and no slot at all is importing or unclaimed.
-    pub(super) fn are_plainly_free(&self, slots: &SlotSet) -> bool {
+    pub(super) fn are_settled_and_free(&self, slots: &SlotSet) -> bool {
         self.is_settled() && self.owners.are_free(&slots.ranges())
     }
     /// Whether no slot is importing or unclaimed, so that config epochs alone decide ownership.
@@ -97,7 +97,7 @@ impl SlotTable {
     }
 
     /// Assigns a slot to `to` and returns its previous owner.
-    pub(super) fn give(&mut self, roster: &mut Roster, slot: Slot, to: PeerIx) -> Option<PeerIx> {
+    pub(super) fn reassign(&mut self, roster: &mut Roster, slot: Slot, to: PeerIx) -> Option<PeerIx> {
         let owner = self.owner(slot);
         if let Some(owner) = owner {
             self.remove_from_owner(roster, slot, owner);

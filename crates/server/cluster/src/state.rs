@@ -8,8 +8,8 @@
 use super::peer_ix::PeerIx;
 use super::stamp::Stamp;
 use super::{BusContext, Cluster};
-use slotlab_common::model::Fact;
-use slotlab_common::model::fact::DownWhy;
+use slotlab_common::model::ServerEvent;
+use slotlab_common::model::fact::DownReason;
 use slotlab_common::model::message::Flags;
 use slotlab_common::primitives::{Millis, Slot};
 
@@ -61,18 +61,18 @@ impl Cluster {
         if me_master && !state.ok && now.since(state.first_computed) < WRITABLE_DELAY.0 {
             return;
         }
-        let down = self.why_down(now, cx.config.require_full_coverage);
+        let down = self.down_reason(now, cx.config.require_full_coverage);
         let rejoin = cx.config.cluster_node_timeout.0.clamp(MIN_REJOIN_DELAY, MAX_REJOIN_DELAY);
         match (state.ok, down) {
             (true, Some(why)) => {
                 self.state.ok = false;
-                cx.out.note(Fact::StateFail { why });
+                cx.out.record_event(ServerEvent::StateFail { why });
             }
             (false, None) => {
                 let waits = now.since(self.state.last_minority) < rejoin;
                 if !(me_master && waits) {
                     self.state.ok = true;
-                    cx.out.note(Fact::StateOk);
+                    cx.out.record_event(ServerEvent::StateOk);
                 }
             }
             (true, None) | (false, Some(_)) => {}
@@ -84,14 +84,14 @@ impl Cluster {
 
     /// The reason why the cluster is down in this node's view, if it is. Also updates the cluster size and
     /// `last_minority`.
-    fn why_down(&mut self, now: Stamp, require_full_coverage: bool) -> Option<DownWhy> {
+    fn down_reason(&mut self, now: Stamp, require_full_coverage: bool) -> Option<DownReason> {
         let hole = if require_full_coverage { self.first_uncovered_slot() } else { None };
         let MasterCounts { size, reachable } = self.count_masters();
         self.state.size = size;
         let needed = self.quorum();
         if reachable < needed {
             self.state.last_minority = now;
-            return hole.or(Some(DownWhy::Minority { reachable, needed }));
+            return hole.or(Some(DownReason::Minority { reachable, needed }));
         }
         hole
     }
@@ -108,16 +108,16 @@ impl Cluster {
     }
 
     /// The first slot that is unassigned or whose owner is flagged `FAIL`.
-    fn first_uncovered_slot(&self) -> Option<DownWhy> {
+    fn first_uncovered_slot(&self) -> Option<DownReason> {
         let served =
             |(_, peer): (PeerIx, super::Peer<'_>)| !peer.has_failed() || !peer.owns_slots();
-        if self.assigned() == Slot::COUNT && self.peers().all(served) {
+        if self.assigned_count() == Slot::COUNT && self.peers().all(served) {
             return None;
         }
         self.slots.runs().find_map(|(slot, owner)| match owner {
-            None => Some(DownWhy::SlotUnassigned { slot }),
+            None => Some(DownReason::SlotUnassigned { slot }),
             Some(owner) if self.peer(owner).has_failed() => {
-                Some(DownWhy::SlotOwnerFailed { slot, owner: self.peer(owner).id() })
+                Some(DownReason::SlotOwnerFailed { slot, owner: self.peer(owner).id() })
             }
             Some(_) => None,
         })

@@ -4,8 +4,8 @@ use super::Cluster;
 use super::peer_ix::PeerIx;
 use slotlab_context::io::Outbox;
 use slotlab_context::log::Level::{Notice, Warning};
-use slotlab_common::model::Fact;
-use slotlab_common::model::fact::ReplicaWhy;
+use slotlab_common::model::ServerEvent;
+use slotlab_common::model::fact::ReplicaReason;
 use slotlab_common::primitives::NodeId;
 
 const ID_LEN: usize = 40;
@@ -43,7 +43,7 @@ impl Cluster {
     }
 
     pub(super) fn log_topology(&self, out: &mut Outbox, text: impl FnOnce(&Cluster) -> String) {
-        if self.rules.logs_topology && out.log.is_heard(Notice) {
+        if self.rules.logs_topology && out.log.is_enabled(Notice) {
             out.log.write_verbatim(Notice, text(self));
         }
     }
@@ -52,15 +52,15 @@ impl Cluster {
     /// line.
     pub(super) fn note_with_text(
         &self,
-        fact: Fact,
+        fact: ServerEvent,
         out: &mut Outbox,
         text: impl FnOnce(&Cluster) -> String,
     ) {
         if self.rules.logs_topology {
             self.log_topology(out, text);
-            out.facts.push(fact);
+            out.events.push(fact);
         } else {
-            out.note(fact);
+            out.record_event(fact);
         }
     }
 
@@ -75,17 +75,17 @@ impl Cluster {
     }
 
     /// Records and logs that this node becomes a replica of `master`. Call it before the node leaves its old shard.
-    pub(super) fn note_new_master(&self, master: PeerIx, why: ReplicaWhy, out: &mut Outbox) {
-        let fact = Fact::BecameReplica { master: self.peer(master).id(), why };
+    pub(super) fn note_new_master(&self, master: PeerIx, why: ReplicaReason, out: &mut Outbox) {
+        let fact = ServerEvent::BecameReplica { master: self.peer(master).id(), why };
         let reconfiguring = "Reconfiguring myself as a replica of";
-        let failed_over = self.share_a_shard(PeerIx::MYSELF, master);
+        let failed_over = self.in_same_shard(PeerIx::MYSELF, master);
         match why {
-            ReplicaWhy::Told | ReplicaWhy::Migrated => out.note(fact),
-            ReplicaWhy::MasterIsReplica => self.note_with_text(fact, out, |it| {
+            ReplicaReason::Command | ReplicaReason::Migrated => out.record_event(fact),
+            ReplicaReason::MasterIsReplica => self.note_with_text(fact, out, |it| {
                 let (new, old) = (it.peer(master).id(), it.my_master().unwrap_or(NodeId::ZERO));
                 format!("I'm a sub-replica! {reconfiguring} {new} from {old}")
             }),
-            ReplicaWhy::LostItsSlots | ReplicaWhy::MasterLostItsSlots => {
+            ReplicaReason::LostItsSlots | ReplicaReason::MasterLostItsSlots => {
                 self.note_with_text(fact, out, |it| {
                     let new = it.label_in_shard(master);
                     if failed_over {

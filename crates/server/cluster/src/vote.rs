@@ -7,13 +7,13 @@
 use super::peer_ix::PeerIx;
 use super::stamp::Stamp;
 use super::{BusContext, Cluster};
-use slotlab_common::model::Fact;
+use slotlab_common::model::ServerEvent;
 use slotlab_common::model::fact::Denial;
 use slotlab_common::model::message::{Body, Header};
 use slotlab_common::primitives::Millis;
 
 /// The minimum time between two votes for replicas of the same master, in node timeouts.
-const BETWEEN_VOTES: u64 = 2;
+const VOTE_INTERVAL_TIMEOUTS: u64 = 2;
 
 impl Cluster {
     /// Handles a replica's vote request: grants the vote, or records why not.
@@ -33,9 +33,9 @@ impl Cluster {
                 self.voted.insert(about, stamp);
                 self.save_and_fsync();
                 self.send_plain(candidate, Body::AuthAck, cx);
-                cx.out.note(Fact::Voted { candidate: request.sender, epoch });
+                cx.out.record_event(ServerEvent::Voted { candidate: request.sender, epoch });
             }
-            Err(why) => cx.out.note(Fact::VoteDenied { candidate: request.sender, why }),
+            Err(why) => cx.out.record_event(ServerEvent::VoteDenied { candidate: request.sender, why }),
         }
     }
 
@@ -59,8 +59,8 @@ impl Cluster {
         let about = self.failed_master_of(candidate, request.force_ack)?;
         let voted = self.voted.get(&about).copied().unwrap_or(Stamp::NEVER);
         let since = now.since(voted);
-        if since < BETWEEN_VOTES * timeout.0 && !self.rules.elections_reset {
-            return Err(Denial::VotedRecently { wait: BETWEEN_VOTES * timeout.0 - since });
+        if since < VOTE_INTERVAL_TIMEOUTS * timeout.0 && !self.rules.elections_reset {
+            return Err(Denial::VotedRecently { wait: VOTE_INTERVAL_TIMEOUTS * timeout.0 - since });
         }
         match self.newer_claim(request) {
             Some(denial) => Err(denial),
@@ -70,7 +70,7 @@ impl Cluster {
 
     fn may_vote(&self) -> Result<(), Denial> {
         match (self.me().is_replica(), self.me().slots().is_empty()) {
-            (true, _) => Err(Denial::IAmReplica),
+            (true, _) => Err(Denial::VoterIsReplica),
             (false, true) => Err(Denial::NoSlots),
             (false, false) => Ok(()),
         }

@@ -18,11 +18,11 @@ pub struct ConnTable<T> {
 
 /// Marks a vacant slot. No connection has this ID.
 const VACANT: ConnId = ConnId(u32::MAX);
-const SMALLEST: usize = 8;
+const MIN_CAPACITY: usize = 8;
 
 impl<T: Copy + Default> ConnTable<T> {
     /// Creates a table with this many slots, for callers that want a lower load factor.
-    pub fn with_places(places: usize) -> ConnTable<T> {
+    pub fn with_capacity(places: usize) -> ConnTable<T> {
         ConnTable { slots: vec![(VACANT, T::default()); places], len: 0 }
     }
     /// The value stored for a connection.
@@ -66,7 +66,7 @@ impl<T: Copy + Default> ConnTable<T> {
     }
     /// Calls `change` on a connection's value, if there is one, and removes the entry if it returns false.
     #[inline(always)]
-    pub fn keep_if(&mut self, conn: ConnId, change: impl FnOnce(&mut T) -> bool) {
+    pub fn update_or_remove(&mut self, conn: ConnId, change: impl FnOnce(&mut T) -> bool) {
         if let Ok(at) = self.find_slot(conn)
             && !change(&mut self.slots[at].1)
         {
@@ -77,7 +77,7 @@ impl<T: Copy + Default> ConnTable<T> {
     /// Removes a connection's entry.
     #[inline(never)]
     pub fn remove(&mut self, conn: ConnId) {
-        self.keep_if(conn, |_| false);
+        self.update_or_remove(conn, |_| false);
     }
 
     /// `Ok` with the slot that holds `conn`, or `Err` with the vacant slot where it would go.
@@ -86,7 +86,7 @@ impl<T: Copy + Default> ConnTable<T> {
         if self.slots.is_empty() {
             return Err(0);
         }
-        let mut at = self.home(conn);
+        let mut at = self.home_slot(conn);
         loop {
             match self.slots[at].0 {
                 VACANT => return Err(at),
@@ -98,7 +98,7 @@ impl<T: Copy + Default> ConnTable<T> {
     /// The slot at which probing starts. One multiplication spreads the dense IDs, and another scales them to the table
     /// size.
     #[inline]
-    fn home(&self, conn: ConnId) -> usize {
+    fn home_slot(&self, conn: ConnId) -> usize {
         let hash = conn.0.wrapping_mul(0x9E37_79B9);
         ((u64::from(hash) * self.slots.len() as u64) >> 32) as usize
     }
@@ -113,7 +113,7 @@ impl<T: Copy + Default> ConnTable<T> {
         let mut at = self.next(gap);
         while self.slots[at].0 != VACANT {
             let behind = |from: usize| if from <= at { at - from } else { at + all - from };
-            if behind(gap) <= behind(self.home(self.slots[at].0)) {
+            if behind(gap) <= behind(self.home_slot(self.slots[at].0)) {
                 self.slots[gap] = self.slots[at];
                 gap = at;
             }
@@ -123,7 +123,7 @@ impl<T: Copy + Default> ConnTable<T> {
     }
     #[cold]
     fn grow(&mut self) {
-        let size = (self.slots.len() * 5 / 4).max(SMALLEST);
+        let size = (self.slots.len() * 5 / 4).max(MIN_CAPACITY);
         let old = std::mem::replace(&mut self.slots, vec![(VACANT, T::default()); size]);
         for (conn, value) in old.into_iter().filter(|(conn, _)| *conn != VACANT) {
             let at = self.find_slot(conn).expect_err("each number is there once");

@@ -4,10 +4,10 @@
 //! Latency, packet loss and process lifetime are up to the caller. A node never learns whether a
 //! packet that it sent arrived.
 
-use crate::log::{ServerLog, log_fact};
+use crate::log::{ServerLog, log_event};
 pub use slotlab_common::model::spec::Port;
 use slotlab_common::model::stream::ClientData;
-use slotlab_common::model::{Cards, Fact, Message};
+use slotlab_common::model::{Cards, ServerEvent, Message};
 use slotlab_common::primitives::{HostPort, Millis};
 pub use crate::scratch::Scratch;
 use std::net::SocketAddr;
@@ -39,7 +39,7 @@ pub enum Input {
     /// A connection this node opened is up; `local` is its own address on it.
     Connected { conn: ConnId, local: SocketAddr },
     /// A connection this node opened was refused or timed out; `why` is the system's error text.
-    ConnectFailed { conn: ConnId, why: &'static str },
+    ConnectFailed { conn: ConnId, reason: &'static str },
     /// A connection from `peer` was accepted on the client or bus port, at address `local`.
     Accepted { conn: ConnId, port: Port, peer: SocketAddr, local: SocketAddr },
     /// The other side closed, or the connection was reset.
@@ -87,7 +87,7 @@ pub struct Outbox {
     /// The operations for the caller to perform.
     pub effects: Vec<Effect>,
     /// The events that occurred, such as a vote or a change of role.
-    pub facts: Vec<Fact>,
+    pub events: Vec<ServerEvent>,
     /// The lines written to the server log.
     pub log: ServerLog,
     /// The [number](ConnId::connection) of the next connection that a node opens. Keep it above the
@@ -98,7 +98,7 @@ pub struct Outbox {
     pub disk_syncs: u32,
     /// Whether the node's availability to clients may have changed, even if `facts` is empty. The
     /// caller resets it.
-    pub stirred: bool,
+    pub availability_changed: bool,
     /// The interned node IDs and addresses that bus packets refer to by number.
     pub cards: Cards,
     /// Reusable memory for building packets, shared by all nodes that use this outbox.
@@ -109,7 +109,7 @@ impl Outbox {
     /// Whether the outbox holds nothing, or only a single bus packet, as after most event loop iterations.
     #[inline(always)]
     pub fn is_routine(&self) -> bool {
-        let is_news = self.stirred | !self.facts.is_empty() | !self.log.lines.is_empty();
+        let is_news = self.availability_changed | !self.events.is_empty() | !self.log.lines.is_empty();
         !is_news
             && self.disk_syncs == 0
             && matches!(self.effects[..], [] | [Effect::SendBus { .. }])
@@ -149,8 +149,8 @@ impl Outbox {
         self.effects.push(Effect::Close { conn });
     }
     /// Records a fact and writes the log line that Redis has for it, if any.
-    pub fn note(&mut self, fact: Fact) {
-        log_fact(&mut self.log, &fact);
-        self.facts.push(fact);
+    pub fn record_event(&mut self, fact: ServerEvent) {
+        log_event(&mut self.log, &fact);
+        self.events.push(fact);
     }
 }

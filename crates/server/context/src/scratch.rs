@@ -31,19 +31,19 @@ pub struct Scratch {
 pub struct IncludedPeers<'a> {
     packet: u32,
     /// For each peer index, the sequence number of the last packet that included that peer.
-    named: &'a mut [u32],
+    included_in: &'a mut [u32],
 }
 
 impl IncludedPeers<'_> {
     /// Reborrows the set, limited to the first `places` peer indices.
     #[inline]
     pub fn of(&mut self, places: usize) -> IncludedPeers<'_> {
-        IncludedPeers { packet: self.packet, named: &mut self.named[..places] }
+        IncludedPeers { packet: self.packet, included_in: &mut self.included_in[..places] }
     }
     /// Adds the peer with index `place` to the set. Returns false if it was already included.
     #[inline]
     pub fn insert(&mut self, place: usize) -> bool {
-        std::mem::replace(&mut self.named[place], self.packet) != self.packet
+        std::mem::replace(&mut self.included_in[place], self.packet) != self.packet
     }
 }
 
@@ -68,7 +68,7 @@ impl Scratch {
         if self.included_in.len() < places || self.packet == 0 {
             (self.included_in, self.drawn, self.packet) = (vec![0; places], vec![0; places], 1);
         }
-        (IncludedPeers { packet: self.packet, named: &mut self.included_in }, &mut self.drawn)
+        (IncludedPeers { packet: self.packet, included_in: &mut self.included_in }, &mut self.drawn)
     }
     /// Records `table` as the source of the current packet, and returns whether the previous packet came from another
     /// table. A cron tick builds many packets from the same one.

@@ -16,12 +16,12 @@ pub struct StepContext<'a, Beside = ()> {
     /// Collects the subsystem's effects, facts and log lines.
     pub out: &'a mut Outbox,
     /// The subsystem's view of the other subsystems. Each subsystem defines its own type for this.
-    pub beside: Beside,
+    pub others: Beside,
 }
 
 impl<Beside> StepContext<'_, Beside> {
     /// Reborrows the context for another subsystem, with a different `beside`.
-    pub fn with<Other>(&mut self, beside: Other) -> StepContext<'_, Other> {
-        StepContext { now: self.now, config: self.config, rng: self.rng, out: self.out, beside }
+    pub fn with<Other>(&mut self, others: Other) -> StepContext<'_, Other> {
+        StepContext { now: self.now, config: self.config, rng: self.rng, out: self.out, others }
     }
 }

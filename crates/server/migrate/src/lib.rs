@@ -81,15 +81,15 @@ pub struct Migrated {
     /// The command as it was sent.
     pub argv: Argv,
     /// The keys that the target accepted and the source must delete. Empty with `COPY`.
-    pub gone: Vec<Bytes>,
+    pub moved_keys: Vec<Bytes>,
     /// The reply to send to the client.
     pub reply: Reply,
 }
 
 impl Migration {
     fn end(self, reply: Reply) -> Migrated {
-        let gone = if self.request.copy { Vec::new() } else { self.acknowledged };
-        Migrated { client: self.client, argv: self.argv, gone, reply }
+        let moved_keys = if self.request.copy { Vec::new() } else { self.acknowledged };
+        Migrated { client: self.client, argv: self.argv, moved_keys, reply }
     }
 
     fn fail(self) -> Migrated {
@@ -165,7 +165,7 @@ impl Migrations {
             migration.expected.push_back(Expected::Select);
         }
         for key in &request.keys {
-            let Some(entry) = cx.beside.get(key) else { continue };
+            let Some(entry) = cx.others.get(key) else { continue };
             let ttl = entry.expires.map_or(0, |at| at.saturating_sub(now.unix_ms()).max(1));
             let name = if cluster { "RESTORE-ASKING" } else { "RESTORE" };
             let ttl = Bytes::from(ttl.to_string());
@@ -185,7 +185,7 @@ impl Migrations {
     }
 
     /// Handles one reply from the target. Returns the result after the last one.
-    pub fn answer(&mut self, now: Time, reply: &Reply) -> Option<Migrated> {
+    pub fn handle_reply(&mut self, now: Time, reply: &Reply) -> Option<Migrated> {
         let migration = self.running.as_mut()?;
         let error = reply.as_error().map(str::to_string);
         match migration.expected.pop_front() {
@@ -213,15 +213,15 @@ impl Migrations {
     }
 
     /// The connection to the target failed or was closed.
-    pub fn lost(&mut self, conn: ConnId) -> Option<Migrated> {
+    pub fn connection_lost(&mut self, conn: ConnId) -> Option<Migrated> {
         self.cached.retain(|_, cached| cached.conn != conn);
         self.running.take_if(|migration| migration.conn == conn).map(Migration::fail)
     }
 
     /// Fails the running migration if its timeout has passed.
-    pub fn deadline(&mut self, now: Time, out: &mut Outbox) -> Option<Migrated> {
+    pub fn check_timeout(&mut self, now: Time, out: &mut Outbox) -> Option<Migrated> {
         let migration = self.running.take_if(|migration| migration.until <= now)?;
-        self.forget_target(migration.target, Some(migration.conn), out);
+        self.drop_cached_connection(migration.target, Some(migration.conn), out);
         Some(migration.fail())
     }
 
@@ -233,11 +233,11 @@ impl Migrations {
         let targets: Vec<_> =
             cached.iter().filter(|(_, cached)| old(cached)).map(|(at, _)| *at).collect();
         for target in targets {
-            self.forget_target(target, None, out);
+            self.drop_cached_connection(target, None, out);
         }
     }
 
-    fn forget_target(&mut self, target: SocketAddr, conn: Option<ConnId>, out: &mut Outbox) {
+    fn drop_cached_connection(&mut self, target: SocketAddr, conn: Option<ConnId>, out: &mut Outbox) {
         let cached = self.cached.remove(&target).map(|cached| cached.conn);
         if let Some(conn) = cached.or(conn) {
             out.close(conn);

@@ -1,12 +1,12 @@
 //! Simulates background saves and append-only file (AOF) rewrites, and writes their log lines.
 //!
 //! A child process does its work instantly here, but its exit is noticed only at the next `serverCron`, as in Redis.
-//! Child PIDs count up from [`FIRST_CHILD`].
+//! Child PIDs count up from [`FIRST_CHILD_PID`].
 //! In Redis: `rdbSaveBackground`, `rewriteAppendOnlyFileBackground`, `backgroundRewriteDoneHandler`,
 //! `loadAppendOnlyFiles`, `aofOpenIfNeededOnServerStart` (rdb.c, aof.c 7.0.15).
 
 use super::{DiskContext, Persistence};
-use slotlab_context::dataset::{Saved, Snapshot, log_fork_cow, log_keys_loaded, log_keys_saved, log_rdb_header, log_rdb_refusal, used_memory};
+use slotlab_context::dataset::{SavedSnapshot, Snapshot, log_fork_cow, log_keys_loaded, log_keys_saved, log_rdb_header, log_rdb_refusal, used_memory};
 use slotlab_context::log::Level::{Notice, Warning};
 use slotlab_context::log::LogWriter;
 use slotlab_common::model::profile::RdbFormat;
@@ -14,9 +14,9 @@ use slotlab_common::primitives::Time;
 
 /// The PID of a server's first child. In the Docker image, the startup script and the server's threads use the lower
 /// ones.
-const FIRST_CHILD: u32 = 20;
+const FIRST_CHILD_PID: u32 = 20;
 /// The file that receives commands during the rewrite that turns the AOF on.
-const TEMPORARY: &str = "temp-appendonly.aof.incr";
+const TEMP_INCR_FILE: &str = "temp-appendonly.aof.incr";
 
 /// The server's child processes.
 #[derive(Clone, Copy, Debug, Default)]
@@ -24,18 +24,18 @@ pub(super) struct Children {
     /// The number of children forked so far.
     forked: u32,
     /// The child whose exit has not been handled yet.
-    pub(super) working: Option<Child>,
+    pub(super) running: Option<Child>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Child {
-    Saves,
+    Save,
     /// An AOF rewrite. `before` is whether AOF files already existed; `restarts` is whether commands go to a temporary
     /// file meanwhile.
-    Rewrites {
+    Rewrite {
         pid: u32,
-        before: bool,
-        restarts: bool,
+        had_aof: bool,
+        is_restart: bool,
     },
 }
 
@@ -43,7 +43,7 @@ impl Children {
     /// Allocates the PID of a new child.
     pub(super) fn fork(&mut self) -> u32 {
         self.forked += 1;
-        FIRST_CHILD + self.forked - 1
+        FIRST_CHILD_PID + self.forked - 1
     }
 }
 
@@ -56,9 +56,9 @@ pub struct AofFiles {
     /// The number of keys in the base file.
     pub base_keys: u64,
     /// When the base file was written.
-    pub made: Time,
+    pub created_at: Time,
     /// Whether any command was appended after the base file was written.
-    pub grown: bool,
+    pub has_appends: bool,
 }
 
 impl AofFiles {
@@ -69,12 +69,12 @@ impl AofFiles {
         format!("{name}.{}.incr.aof", self.generation)
     }
     /// When the base file was written.
-    pub(super) fn made(self) -> Time {
-        self.made
+    pub(super) fn created_at(self) -> Time {
+        self.created_at
     }
     /// Records that a command was appended.
-    pub(super) fn grow(&mut self) {
-        self.grown = true;
+    pub(super) fn mark_appended(&mut self) {
+        self.has_appends = true;
     }
 }
 
@@ -98,7 +98,7 @@ impl Persistence {
                 .write(Notice, format!("Opening AOF incr file {incr} on server start"));
         }
         log_saving(LogWriter::Master, cx);
-        let files = AofFiles { generation: 1, made: cx.now, ..AofFiles::default() };
+        let files = AofFiles { generation: 1, created_at: cx.now, ..AofFiles::default() };
         cx.out
             .log
             .write(Notice, format!("Creating AOF base file {} on server start", files.base(&name)));
@@ -114,11 +114,11 @@ impl Persistence {
         let (name, files) = (self.aof_name(cx), self.aof);
         let log = &mut cx.out.log;
         log.write(Notice, "Reading RDB base file on AOF loading...");
-        log_rdb_header(log, self.aof_format, cx.now, files.made, used_memory(0));
+        log_rdb_header(log, self.aof_format, cx.now, files.created_at, used_memory(0));
         log.write(Notice, "RDB is base AOF");
         log_keys_loaded(log, files.base_keys, 0);
         log.write(Notice, format!("DB loaded from base file {}: 0.000 seconds", files.base(&name)));
-        if files.grown {
+        if files.has_appends {
             let incr = files.incr(&name);
             log.write(Notice, format!("DB loaded from incr file {incr}: 0.000 seconds"));
         }
@@ -126,7 +126,7 @@ impl Persistence {
     }
 
     /// Logs why the base file is not loaded, and returns the line with the reason.
-    pub(super) fn log_aof_refusal(&self, file: &Saved, cx: &mut DiskContext<'_>) -> String {
+    pub(super) fn log_aof_refusal(&self, file: &SavedSnapshot, cx: &mut DiskContext<'_>) -> String {
         const ADVICE: &str =
             "make a backup of your AOF file, then use ./redis-check-aof --fix <filename.manifest>";
         let base = self.aof.base(&self.aof_name(cx));
@@ -164,7 +164,7 @@ impl Persistence {
         log_saving(LogWriter::Child(pid), cx);
         cx.out.log.write_as(LogWriter::Child(pid), Notice, "DB saved on disk");
         log_fork_cow(&mut cx.out.log, pid, "RDB");
-        self.children.working = Some(Child::Saves);
+        self.children.running = Some(Child::Save);
 
         self.save(cx);
     }
@@ -180,12 +180,12 @@ impl Persistence {
         let before = self.aof.generation != 0;
         let next = AofFiles {
             generation: self.aof.generation + 1,
-            base_keys: cx.beside.keys.len() as u64,
-            made: cx.now,
-            grown: false,
+            base_keys: cx.others.keys.len() as u64,
+            created_at: cx.now,
+            has_appends: false,
         };
         if restarts {
-            let text = format!("Creating AOF incr file {TEMPORARY} on background rewrite");
+            let text = format!("Creating AOF incr file {TEMP_INCR_FILE} on background rewrite");
             cx.out.log.write(Notice, text);
         } else if cx.config.appendonly {
             let incr = next.incr(&self.aof_name(cx));
@@ -200,10 +200,10 @@ impl Persistence {
         let text = format!("Background append only file rewriting started by pid {pid}");
         cx.out.log.write(Notice, text);
         log_saving(LogWriter::Child(pid), cx);
-        let file = format!("Successfully created the temporary AOF base file {}", temporary(pid));
+        let file = format!("Successfully created the temporary AOF base file {}", temp_aof_name(pid));
         cx.out.log.write_as(LogWriter::Child(pid), Notice, file);
         log_fork_cow(&mut cx.out.log, pid, "AOF rewrite");
-        self.children.working = Some(Child::Rewrites { pid, before, restarts });
+        self.children.running = Some(Child::Rewrite { pid, before, restarts });
     }
 
     /// After a full synchronization the append-only file starts again from the new dataset.
@@ -218,10 +218,10 @@ impl Persistence {
             return self.rewrite_aof(true, cx);
         }
         let (name, old) = (self.aof_name(cx), self.aof);
-        self.aof_format = self.rdb.as_ref().map_or(self.aof_format, Saved::format);
-        let base_keys = cx.beside.keys.len() as u64;
+        self.aof_format = self.rdb.as_ref().map_or(self.aof_format, SavedSnapshot::format);
+        let base_keys = cx.others.keys.len() as u64;
         self.aof =
-            AofFiles { generation: old.generation + 1, base_keys, made: cx.now, grown: false };
+            AofFiles { generation: old.generation + 1, base_keys, created_at: cx.now, has_appends: false };
         for file in [old.incr(&name), old.base(&name)] {
             cx.out.log.write(Notice, format!("Removing the history file {file} in the background"));
         }
@@ -232,12 +232,12 @@ impl Persistence {
 
     /// Logs the exit of a finished child. Runs at each `serverCron`. In Redis: `checkChildrenDone`.
     pub(super) fn check_children_done(&mut self, cx: &mut DiskContext<'_>) {
-        match self.children.working.take() {
+        match self.children.running.take() {
             None => {}
-            Some(Child::Saves) => {
+            Some(Child::Save) => {
                 cx.out.log.write(Notice, "Background saving terminated with success");
             }
-            Some(Child::Rewrites { pid, before, restarts }) => {
+            Some(Child::Rewrite { pid, had_aof: before, is_restart: restarts }) => {
                 self.log_rewrite_done(pid, before, restarts, cx);
             }
         }
@@ -247,13 +247,13 @@ impl Persistence {
         let (name, files) = (self.aof_name(cx), self.aof);
         let log = &mut cx.out.log;
         log.write(Notice, "Background AOF rewrite terminated with success");
-        let (from, to) = (temporary(pid), files.base(&name));
+        let (from, to) = (temp_aof_name(pid), files.base(&name));
         let renamed = |kind, from: &str, to: &str| {
             format!("Successfully renamed the temporary AOF {kind} file {from} into {to}")
         };
         log.write(Notice, renamed("base", &from, &to));
         if restarts {
-            log.write(Notice, renamed("incr", TEMPORARY, &files.incr(&name)));
+            log.write(Notice, renamed("incr", TEMP_INCR_FILE, &files.incr(&name)));
         }
         let old = AofFiles { generation: files.generation - 1, ..files };
         for file in [old.incr(&name), old.base(&name)].iter().filter(|_| before) {
@@ -263,11 +263,11 @@ impl Persistence {
     }
 }
 
-fn temporary(pid: u32) -> String {
+fn temp_aof_name(pid: u32) -> String {
     format!("temp-rewriteaof-bg-{pid}.aof")
 }
 
 fn log_saving(writer: LogWriter, cx: &mut DiskContext<'_>) {
-    let (now, memory) = (cx.now, &cx.beside);
+    let (now, memory) = (cx.now, &cx.others);
     log_keys_saved(&mut cx.out.log, writer, || Snapshot::new(now, memory.keys, *memory.history));
 }

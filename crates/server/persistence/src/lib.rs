@@ -45,8 +45,8 @@ pub struct InMemory<'a> {
 }
 
 impl InMemory<'_> {
-    fn saved(self, made: Time, format: RdbFormat) -> Saved {
-        Saved::new(Snapshot::new(made, self.keys, *self.history)).with_format(format)
+    fn to_saved(self, made: Time, format: RdbFormat) -> SavedSnapshot {
+        SavedSnapshot::new(Snapshot::new(made, self.keys, *self.history)).with_format(format)
     }
 }
 
@@ -56,11 +56,11 @@ pub struct Disk {
     /// `cluster-config-file`, as text.
     pub nodes_conf: Option<Arc<str>>,
     /// The dataset that loading the append-only file gives.
-    pub aof: Option<Saved>,
+    pub aof: Option<SavedSnapshot>,
     /// The metadata of the append-only file.
     pub aof_files: AofFiles,
     /// `dump.rdb`.
-    pub rdb: Option<Saved>,
+    pub rdb: Option<SavedSnapshot>,
     /// The configuration saved by `CONFIG REWRITE`, if any. It replaces the original at the next
     /// start.
     pub redis_conf: Option<Arc<Config>>,
@@ -69,10 +69,10 @@ pub struct Disk {
 /// The saving and loading state of a running server.
 #[derive(Clone, Debug)]
 pub struct Persistence {
-    rdb: Option<Saved>,
+    rdb: Option<SavedSnapshot>,
     redis_conf: Option<Arc<Config>>,
     /// The contents of an append-only file that this process does not write to, because `appendonly` is off.
-    old_aof: Option<Saved>,
+    old_aof: Option<SavedSnapshot>,
     /// The parts of the append-only file.
     aof: AofFiles,
     /// The format of its base file, which stays until the next rewrite.
@@ -92,7 +92,7 @@ pub struct Persistence {
 
 impl Persistence {
     /// Shifts the end of loading when the clock is set, so that loading still takes the same time.
-    pub fn move_work(&mut self, moved: impl Fn(Time) -> Time) {
+    pub fn shift_deadlines(&mut self, moved: impl Fn(Time) -> Time) {
         self.loading_until = self.loading_until.map(moved);
     }
     /// Creates the state of a process that starts with this disk. Nothing is loaded yet.
@@ -102,7 +102,7 @@ impl Persistence {
             redis_conf: disk.redis_conf.clone(),
             old_aof: disk.aof.clone(),
             aof: disk.aof_files,
-            aof_format: disk.aof.as_ref().map_or(RdbFormat::of(Profile::default()), Saved::format),
+            aof_format: disk.aof.as_ref().map_or(RdbFormat::of(Profile::default()), SavedSnapshot::format),
             load_failed: false,
             children: Children::default(),
             stats: stats::PersistenceStats::default(),
@@ -121,15 +121,15 @@ impl Persistence {
         self.changes
     }
     /// Stores a snapshot received from the master as this node's `dump.rdb`.
-    pub fn received(&mut self, snapshot: &Snapshot) {
-        self.replace_rdb(Saved::new(snapshot.clone()));
+    pub fn store_received_rdb(&mut self, snapshot: &Snapshot) {
+        self.replace_rdb(SavedSnapshot::new(snapshot.clone()));
     }
-    /// Like [`Persistence::received`], for a file of any version.
-    pub fn replace_rdb(&mut self, file: Saved) {
+    /// Like [`Persistence::store_received_rdb`], for a file of any version.
+    pub fn replace_rdb(&mut self, file: SavedSnapshot) {
         self.rdb = Some(file);
     }
     /// Adds to the number of changes since the last snapshot.
-    pub fn changed(&mut self, changes: u64) {
+    pub fn add_changes(&mut self, changes: u64) {
         self.changes += changes;
     }
     /// Resets the change count to an earlier value, so that a blocked command that is served later does not count.
@@ -137,14 +137,14 @@ impl Persistence {
         self.changes = changes;
     }
     /// Records that a write command was propagated to the append-only file and the replicas.
-    pub fn propagates(&mut self, command: &Argv) {
-        self.aof.grow();
+    pub fn record_propagated(&mut self, command: &Argv) {
+        self.aof.mark_appended();
         self.flushed |= command.first().is_some_and(|word| word.eq_ignore_ascii_case(b"flushall"));
     }
 
     /// When loading at startup ends. Send no cron tick before then. `None` if loading takes no
     /// time, and after the first tick.
-    pub fn starts_until(&self) -> Option<Time> {
+    pub fn loading_until(&self) -> Option<Time> {
         self.loading_until
     }
     /// Whether the server is still loading its files at startup.
@@ -162,7 +162,7 @@ impl Persistence {
 
     /// Writes `dump.rdb`.
     fn save(&mut self, cx: &DiskContext<'_>) {
-        self.rdb = Some(cx.beside.saved(cx.now, RdbFormat::of(cx.config.profile())));
+        self.rdb = Some(cx.others.to_saved(cx.now, RdbFormat::of(cx.config.profile())));
         self.saved_at = cx.now;
         self.changes = 0;
     }
@@ -170,7 +170,7 @@ impl Persistence {
     /// The current contents of the disk, without `nodes.conf`.
     pub fn disk(&self, config: &Config, memory: InMemory<'_>) -> Disk {
         let aof = if config.appendonly && !self.load_failed {
-            Some(memory.saved(self.aof.made(), self.aof_format))
+            Some(memory.to_saved(self.aof.created_at(), self.aof_format))
         } else {
             self.old_aof.clone()
         };
@@ -180,7 +180,7 @@ impl Persistence {
 
     /// Keeps the append-only file as it is now. In Redis: `stopAppendOnly`.
     pub fn stop_aof(&mut self, cx: &DiskContext<'_>) {
-        self.old_aof = self.disk(cx.config, cx.beside).aof;
+        self.old_aof = self.disk(cx.config, cx.others).aof;
     }
 
     /// Writes the configuration into its file. In Redis: `rewriteConfig`.
@@ -195,7 +195,7 @@ impl Persistence {
     }
 
     /// Ends the loading phase at the first cron tick, and logs that the server is ready.
-    pub fn end_start(&mut self, out: &mut Outbox) {
+    pub fn finish_loading(&mut self, out: &mut Outbox) {
         if self.loading_until.take().is_some() {
             out.log.write(Notice, READY);
         }
@@ -219,4 +219,4 @@ impl Persistence {
     }
 }
 
-pub use slotlab_context::dataset::{Saved, Snapshot};
+pub use slotlab_context::dataset::{SavedSnapshot, Snapshot};

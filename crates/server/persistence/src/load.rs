@@ -3,11 +3,11 @@
 //! In Redis: `loadDataFromDisk`. Spec: replication 9, bus 9.
 
 use super::{Disk, DiskContext, Persistence};
-use slotlab_context::dataset::{CACHED_MYSELF, History, Saved, log_keys_loaded, log_rdb_header, log_rdb_refusal, travel_time, used_memory};
+use slotlab_context::dataset::{CACHED_MYSELF, History, SavedSnapshot, log_keys_loaded, log_rdb_header, log_rdb_refusal, transfer_time, used_memory};
 use slotlab_context::io::Outbox;
 use slotlab_context::log::Level::{Notice, Warning};
 use slotlab_keyspace::Keyspace;
-use slotlab_common::model::Fact;
+use slotlab_common::model::ServerEvent;
 use slotlab_common::model::fact::DiskKind;
 use slotlab_common::primitives::{Millis, Time};
 
@@ -28,7 +28,7 @@ impl Persistence {
     }
 
     #[inline(never)]
-    fn refuse(&mut self, file: &Saved, cx: &mut DiskContext<'_>) -> String {
+    fn refuse(&mut self, file: &SavedSnapshot, cx: &mut DiskContext<'_>) -> String {
         self.load_failed = true;
         if cx.config.appendonly {
             return self.log_aof_refusal(file, cx);
@@ -48,7 +48,7 @@ impl Persistence {
         let restored = file.as_ref().map(|saved| self.read(saved, from, is_replica, cx));
         // An existing `nodes.conf` shows that this is a restart, so data may have been lost.
         if file.is_none() && disk.nodes_conf.is_some() {
-            cx.out.note(Fact::StartedEmpty);
+            cx.out.record_event(ServerEvent::StartedEmpty);
         }
         self.open_aof(file.is_some(), cx);
         restored.unwrap_or_default()
@@ -56,7 +56,7 @@ impl Persistence {
 
     fn read(
         &mut self,
-        file: &Saved,
+        file: &SavedSnapshot,
         from: DiskKind,
         is_replica: bool,
         cx: &mut DiskContext<'_>,
@@ -74,17 +74,17 @@ impl Persistence {
             if from == DiskKind::Aof { self.aof.base_keys } else { kept },
             all - kept,
         );
-        let window = travel_time(&restored.keyspace);
+        let window = transfer_time(&restored.keyspace);
         if window != Millis(0) {
             self.loading_until = Some(cx.now + window);
         }
-        cx.out.note(Fact::Loaded { keys: restored.keyspace.len() as u32, from });
+        cx.out.record_event(ServerEvent::Loaded { keys: restored.keyspace.len() as u32, from });
         restored
     }
 }
 
 /// Loads an RDB snapshot. A master skips keys that have expired. In Redis: `rdbLoadRioWithLoadingCtx`.
-fn read_dump(now: Time, file: &Saved, is_replica: bool, out: &mut Outbox) -> Restored {
+fn read_dump(now: Time, file: &SavedSnapshot, is_replica: bool, out: &mut Outbox) -> Restored {
     let snapshot = file.snapshot();
     let mut keyspace = snapshot.keyspace.clone();
     while !is_replica
@@ -99,7 +99,7 @@ fn read_dump(now: Time, file: &Saved, is_replica: bool, out: &mut Outbox) -> Res
         &mut out.log,
         file.format(),
         now,
-        snapshot.made,
+        snapshot.created_at,
         used_memory(snapshot.keyspace.approximate_bytes()),
     );
     log_keys_loaded(&mut out.log, kept, all - kept);

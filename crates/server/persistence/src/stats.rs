@@ -66,8 +66,8 @@ impl Persistence {
 
     /// Starts or stops the timers. `feeds_replicas`: whether replication has a child of its own.
     pub fn time_children(&mut self, now: Time, feeds_replicas: bool) {
-        let child = self.children.working;
-        self.stats.snapshot.set_running(now, feeds_replicas || child == Some(Child::Saves));
-        self.stats.rewrite.set_running(now, matches!(child, Some(Child::Rewrites { .. })));
+        let child = self.children.running;
+        self.stats.snapshot.set_running(now, feeds_replicas || child == Some(Child::Save));
+        self.stats.rewrite.set_running(now, matches!(child, Some(Child::Rewrite { .. })));
     }
 }

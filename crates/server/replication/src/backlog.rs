@@ -71,7 +71,7 @@ impl Backlog {
     /// Appends a command and returns whether that allocated a new block. `size` is `repl-backlog-size`.
     pub fn append(&mut self, command: Argv, size: u64) -> bool {
         let before = self.blocks.len();
-        self.lay_out(&command, size);
+        self.allocate_blocks(&command, size);
         let bytes = command.encoded_len();
         if self.pages.back().is_none_or(|page| CHUNK <= page.bytes) {
             self.pages.push_back(Arc::default());
@@ -85,16 +85,16 @@ impl Backlog {
     }
 
     /// Allocates blocks for a command piece by piece, as Redis copies its header and arguments separately.
-    fn lay_out(&mut self, command: &Argv, size: u64) {
+    fn allocate_blocks(&mut self, command: &Argv, size: u64) {
         let mut at = self.end + 1;
         let mut piece = |bytes: u64| {
             at += bytes;
-            self.lay_out_piece(at, bytes, size);
+            self.allocate_piece(at, bytes, size);
         };
-        let lens = command.iter().map(|word| word.len() as u64);
-        let words: u64 = lens.clone().map(bulk_len).sum();
+        let zoom = command.iter().map(|word| word.len() as u64);
+        let words: u64 = zoom.clone().map(bulk_len).sum();
         piece(command.encoded_len() - words);
-        for len in lens {
+        for len in zoom {
             piece(bulk_len(len) - len - 2);
             piece(len);
             piece(2);
@@ -102,7 +102,7 @@ impl Backlog {
     }
 
     /// Allocates blocks until they cover a piece of `bytes` bytes that ends just before offset `end`.
-    fn lay_out_piece(&mut self, end: u64, bytes: u64, size: u64) {
+    fn allocate_piece(&mut self, end: u64, bytes: u64, size: u64) {
         loop {
             let laid = self.blocks.back().map_or(end - bytes, |block| block.first + block.size);
             if end <= laid {
@@ -143,7 +143,7 @@ impl Backlog {
     }
 
     /// Whether a replica that wants the stream from the byte `wanted` finds it here.
-    pub fn holds(&self, wanted: u64) -> bool {
+    pub fn contains_offset(&self, wanted: u64) -> bool {
         (self.first..=self.end + 1).contains(&wanted)
     }
 

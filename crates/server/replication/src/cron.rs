@@ -14,7 +14,7 @@ use slotlab_common::primitives::Time;
 
 impl Replication {
     /// The replica's tasks: connects to the master if there is no link, or acknowledges its offset.
-    pub fn tend_master(&mut self, cx: &mut SyncContext<'_>) {
+    pub fn replica_cron(&mut self, cx: &mut SyncContext<'_>) {
         if matches!(self.upstream.as_ref().map(|up| &up.link), Some(MasterLink::Waiting)) {
             // No fact is recorded, because the retries may go on for hours.
             self.open_link(ConnectReason::First, cx);
@@ -23,15 +23,15 @@ impl Replication {
     }
 
     /// The master's tasks, which end each cron run. Returns whether to fork for the waiting replicas.
-    pub fn tend_replicas(&mut self, cx: &mut SyncContext<'_>) -> bool {
+    pub fn master_cron(&mut self, cx: &mut SyncContext<'_>) -> bool {
         self.send_keepalives(cx.out);
         self.drop_silent_replicas(cx);
         self.free_unused_backlog(cx);
         self.count_good_replicas(cx.now, cx.config.min_replicas_max_lag);
         if self.idle_since.0 != self.offset() {
-            self.idle_since = (self.offset(), self.seconds);
+            self.idle_since = (self.offset(), self.cron_runs);
         }
-        self.seconds += 1;
+        self.cron_runs += 1;
         self.fork_is_due(cx)
     }
 
@@ -40,11 +40,11 @@ impl Replication {
     }
 
     /// Whether the master has been silent for longer than `repl-timeout`. Logs the timeout if so.
-    pub fn gives_up_on_master(&mut self, cx: &mut SyncContext<'_>) -> bool {
+    pub fn master_timed_out(&mut self, cx: &mut SyncContext<'_>) -> bool {
         let Some(up) = &self.upstream else { return false };
         let silent = up.link.last_activity().is_some_and(|heard| self.has_timed_out(heard, cx));
         if silent {
-            cx.out.log.write(Warning, timeout(&up.link));
+            cx.out.log.write(Warning, timeout_message(&up.link));
         }
         silent
     }
@@ -54,9 +54,9 @@ impl Replication {
         let (period, rules) = (config.repl_ping_replica_period.max(1), config.profile().rules());
         let is_time = if rules.pings_when_idle {
             let (offset, since) = self.idle_since;
-            offset == self.offset() && period <= self.seconds - since
+            offset == self.offset() && period <= self.cron_runs - since
         } else {
-            self.seconds.is_multiple_of(period)
+            self.cron_runs.is_multiple_of(period)
         };
         let is_first = rules.pings_first_replica
             && self.offset() == 0
@@ -66,7 +66,7 @@ impl Replication {
 
     fn send_keepalives(&mut self, out: &mut Outbox) {
         for replica in &self.replicas {
-            if let ReplicaState::AwaitingFork { .. } = replica.progress {
+            if let ReplicaState::AwaitingFork { .. } = replica.state {
                 out.send_client(replica.conn, ClientData::Stream(ReplData::Newline));
             }
         }
@@ -105,7 +105,7 @@ impl Replication {
 
     /// Whether no fork is running and a replica has waited out the delay that lets others share its transfer.
     fn fork_is_due(&self, cx: &SyncContext<'_>) -> bool {
-        let waiting = self.replicas.iter().filter_map(|replica| match replica.progress {
+        let waiting = self.replicas.iter().filter_map(|replica| match replica.state {
             ReplicaState::AwaitingFork { since } => {
                 Some(cx.now.unix_s().saturating_sub(since.unix_s()))
             }
@@ -118,7 +118,7 @@ impl Replication {
 }
 
 /// The log message for a master that timed out in this link state.
-fn timeout(link: &MasterLink) -> &'static str {
+fn timeout_message(link: &MasterLink) -> &'static str {
     match link {
         MasterLink::Waiting | MasterLink::Connecting { .. } | MasterLink::Handshake { .. } => {
             "Timeout connecting to the MASTER..."

@@ -6,13 +6,13 @@
 //! `replicaStartCommandStream`. Spec: replication 3 to 5.
 
 use super::{Replication, SyncContext};
-use slotlab_context::dataset::{Saved, Snapshot, log_fork_cow, log_keys_saved, travel_time};
+use slotlab_context::dataset::{SavedSnapshot, Snapshot, log_fork_cow, log_keys_saved, transfer_time};
 use slotlab_context::io::{ConnId, Outbox};
 use slotlab_context::log::Level::{Notice, Warning};
 use slotlab_context::log::LogWriter;
 use slotlab_context::step::StepContext;
 use slotlab_keyspace::Keyspace;
-use slotlab_common::model::Fact;
+use slotlab_common::model::ServerEvent;
 use slotlab_common::model::profile::RdbFormat;
 use slotlab_common::model::stream::{ClientData, ReplData};
 use slotlab_common::primitives::Time;
@@ -24,15 +24,15 @@ pub(super) struct Replica {
     /// The address that the replica announced, or else the connection's remote address.
     pub(super) address: String,
     pub(super) port: u16,
-    pub(super) progress: ReplicaState,
+    pub(super) state: ReplicaState,
     /// Offset of the last byte that was put on its connection.
     pub(super) sent: u64,
     /// How many of the bytes up to `sent` the socket has not accepted yet.
     pub(super) unsent: u64,
     /// Whether the last write was incomplete. The next data is then sent in smaller pieces.
-    pub(super) lags: bool,
+    pub(super) last_write_incomplete: bool,
     /// Whether the replica has ever referenced a block of the backlog.
-    pub(super) holds: bool,
+    pub(super) has_backlog_ref: bool,
     /// The offset that the replica last acknowledged.
     pub(super) acked: u64,
     /// When its last acknowledgement arrived.
@@ -66,7 +66,7 @@ pub(super) struct Fork {
 
 impl ReplicaState {
     /// The state's name in `INFO` and the log. In Redis: `replstateToString`.
-    pub(super) const fn word(self) -> &'static str {
+    pub(super) const fn as_str(self) -> &'static str {
         match self {
             ReplicaState::AwaitingFork { .. } | ReplicaState::Receiving => "wait_bgsave",
             ReplicaState::AwaitingAck | ReplicaState::Streaming => "online",
@@ -76,7 +76,7 @@ impl ReplicaState {
 
 impl Replica {
     pub(super) fn is_online(&self) -> bool {
-        matches!(self.progress, ReplicaState::AwaitingAck | ReplicaState::Streaming)
+        matches!(self.state, ReplicaState::AwaitingAck | ReplicaState::Streaming)
     }
     /// The offset of the last byte that the socket accepted.
     pub(super) fn written(&self) -> u64 {
@@ -84,7 +84,7 @@ impl Replica {
     }
     /// Whether it needs the stream from `sent` on, at once or later.
     pub(super) fn holds_backlog(&self) -> bool {
-        !matches!(self.progress, ReplicaState::AwaitingFork { .. })
+        !matches!(self.state, ReplicaState::AwaitingFork { .. })
     }
     /// `ip:port`, as log lines name it. In Redis: `replicationGetSlaveName`.
     pub(super) fn name(&self) -> String {
@@ -99,17 +99,17 @@ impl Replica {
 
 impl Replication {
     /// Records that the socket has not yet accepted the last `bytes` bytes sent to a replica.
-    pub fn keep_unsent(&mut self, conn: ConnId, bytes: u64) {
+    pub fn record_unsent(&mut self, conn: ConnId, bytes: u64) {
         for replica in self.replicas.iter_mut().filter(|replica| replica.conn == conn) {
             replica.unsent = bytes;
-            replica.lags |= bytes != 0;
+            replica.last_write_incomplete |= bytes != 0;
         }
     }
 
     /// The number of backlog blocks that a replica holds, and their size in bytes.
     pub fn unsent_blocks(&self, conn: ConnId) -> (u64, u64) {
         let Some(backlog) = &self.backlog else { return (0, 0) };
-        let replica = self.replicas.iter().find(|replica| replica.conn == conn && replica.holds);
+        let replica = self.replicas.iter().find(|replica| replica.conn == conn && replica.has_backlog_ref);
         replica.map_or((0, 0), |replica| backlog.held_from(replica.written()))
     }
 
@@ -129,8 +129,8 @@ impl Replication {
         log_fork_done(fork, &self.replicas, cx.out);
         self.fork = None;
         for replica in &mut self.replicas {
-            if replica.progress == ReplicaState::Receiving {
-                replica.progress = ReplicaState::AwaitingAck;
+            if replica.state == ReplicaState::Receiving {
+                replica.state = ReplicaState::AwaitingAck;
                 replica.acked_at = cx.now;
             }
         }
@@ -143,7 +143,7 @@ impl Replication {
         let waiting = self
             .replicas
             .iter()
-            .filter(|it| matches!(it.progress, ReplicaState::AwaitingFork { .. }));
+            .filter(|it| matches!(it.state, ReplicaState::AwaitingFork { .. }));
         let on_channel: Vec<String> =
             waiting.filter(|_| cx.config.uses_rdb_channel()).map(Replica::name).collect();
         log_fork_started(pid, diskless, &on_channel, cx.out);
@@ -151,22 +151,22 @@ impl Replication {
             Snapshot::new(cx.now, keyspace, self.history)
         });
         let snapshot = Snapshot::new(cx.now, keyspace, self.history);
-        let file = Saved::new(Snapshot { from_file: !diskless, ..snapshot });
+        let file = SavedSnapshot::new(Snapshot { from_file: !diskless, ..snapshot });
         let dataset = file.with_format(RdbFormat::of(cx.config.profile())).into_dataset();
         let (replid, offset) = (self.history.id, self.history.offset);
         for replica in &mut self.replicas {
-            if let ReplicaState::AwaitingFork { .. } = replica.progress {
+            if let ReplicaState::AwaitingFork { .. } = replica.state {
                 let begin = ReplData::FullResync { replid, offset };
                 cx.out.send_client(replica.conn, ClientData::Stream(begin));
                 let all = ReplData::Dataset(dataset.clone());
                 cx.out.send_client(replica.conn, ClientData::Stream(all));
-                replica.progress = ReplicaState::Receiving;
+                replica.state = ReplicaState::Receiving;
                 replica.sent = offset;
                 self.stats.output_bytes += keyspace.approximate_bytes();
             }
         }
         self.selected = false;
-        self.fork = Some(Fork { ends: cx.now + travel_time(keyspace), pid, diskless });
+        self.fork = Some(Fork { ends: cx.now + transfer_time(keyspace), pid, diskless });
     }
 
     /// `REPLCONF ACK <offset>` from a replica.
@@ -179,8 +179,8 @@ impl Replication {
         };
         replica.acked = replica.acked.max(offset);
         replica.acked_at = cx.now;
-        if replica.progress == ReplicaState::AwaitingAck {
-            replica.progress = ReplicaState::Streaming;
+        if replica.state == ReplicaState::AwaitingAck {
+            replica.state = ReplicaState::Streaming;
             let text = format!("Synchronization with replica {} succeeded", replica.name());
             cx.out.log.write(Notice, text);
             self.count_good_replicas(cx.now, lag);
@@ -195,18 +195,18 @@ impl Replication {
         if self.replicas.is_empty() {
             self.no_replicas_since = cx.now;
         }
-        if !self.replicas.iter().any(|r| r.progress == ReplicaState::Receiving) {
+        if !self.replicas.iter().any(|r| r.state == ReplicaState::Receiving) {
             self.fork = None;
         }
         self.count_good_replicas(cx.now, cx.config.min_replicas_max_lag);
-        cx.out.note(Fact::ReplicaLost { replica: replica.name() });
+        cx.out.record_event(ServerEvent::ReplicaLost { replica: replica.name() });
     }
 
     /// Closes the connection of one replica.
     pub(super) fn drop_replica(&mut self, conn: ConnId, cx: &mut SyncContext<'_>) {
         cx.out.close(conn);
         self.replica_closed(conn, cx);
-        cx.beside.dropped.push(conn);
+        cx.others.dropped.push(conn);
     }
 
     /// In Redis: `disconnectSlaves`.
@@ -234,7 +234,7 @@ fn log_fork_started(pid: u32, diskless: bool, on_channel: &[String], out: &mut O
 /// Logs the exit of that child, and the replicas that it served.
 fn log_fork_done(fork: Fork, fed: &[Replica], out: &mut Outbox) {
     let Fork { pid, diskless, .. } = fork;
-    let fed = fed.iter().filter(|replica| replica.progress == ReplicaState::Receiving);
+    let fed = fed.iter().filter(|replica| replica.state == ReplicaState::Receiving);
     let names: Vec<String> = fed.map(Replica::name).collect();
     if !diskless {
         let child = LogWriter::Child(pid);

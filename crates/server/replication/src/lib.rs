@@ -31,7 +31,7 @@ pub use stream::GETACK;
 pub use upstream::FromMaster;
 
 
-use slotlab_context::dataset::{CACHED_MYSELF, Former, History};
+use slotlab_context::dataset::{CACHED_MYSELF, PreviousId, History};
 use slotlab_context::io::ConnId;
 use slotlab_context::log::Level::Notice;
 use slotlab_context::replica_links::ReplicaLinks;
@@ -44,10 +44,10 @@ use log::log_master_lost;
 use std::collections::BTreeMap;
 
 /// The context in which the replication subsystem runs.
-pub type SyncContext<'a> = StepContext<'a, Partners>;
+pub type SyncContext<'a> = StepContext<'a, ReplicationIo>;
 
 /// The data that replication exchanges with the other subsystems during a step.
-pub struct Partners {
+pub struct ReplicationIo {
     /// Input: the cluster node ID of this node's master, for use in facts.
     pub master: NodeId,
     /// Output: the replica connections that replication closed, whose client state must be removed too.
@@ -84,7 +84,7 @@ pub struct Replication {
     /// Whether `SELECT 0` was written to the stream since it last restarted. In Redis: `slaveseldb`.
     selected: bool,
     /// The number of replication cron runs, one a second.
-    seconds: u64,
+    cron_runs: u64,
     /// The offset at the last cron run, and the value of `seconds` when it was first seen.
     idle_since: (u64, u64),
     /// Whether a `WAIT` blocked in this event loop iteration, so that the replicas must be asked for an ACK.
@@ -133,7 +133,7 @@ impl Replication {
             listed_down_since: None,
             no_replicas_since: now,
             selected: false,
-            seconds: 0,
+            cron_runs: 0,
             idle_since: (0, 0),
             acks_wanted: false,
             good_replicas: 0,
@@ -199,7 +199,7 @@ impl Replication {
         self.syncs
     }
     /// Resets the counters for `CONFIG RESETSTAT`.
-    pub fn forget_syncs(&mut self) {
+    pub fn reset_syncs(&mut self) {
         self.syncs = Syncs::default();
         (self.stats.input_bytes, self.stats.output_bytes) = (0, 0);
     }
@@ -239,7 +239,7 @@ impl Replication {
             self.history.id = saved.id;
             self.cached = true;
         } else {
-            self.history.former = Some(Former { id: saved.id, until: saved.offset + 1 });
+            self.history.previous = Some(PreviousId { id: saved.id, until: saved.offset + 1 });
             self.begin_backlog();
         }
     }
@@ -253,7 +253,7 @@ impl Replication {
     pub fn data_age_ms(&self, now: Time) -> u64 {
         let Some(up) = &self.upstream else { return 0 };
         let since = match up.link {
-            MasterLink::Connected { heard, .. } => heard.unix_s(),
+            MasterLink::Connected { last_received, .. } => last_received.unix_s(),
             _ => up.down_since.map_or(0, Time::unix_s),
         };
         now.unix_s().saturating_sub(since) * 1000

@@ -3,7 +3,7 @@
 //!
 //! In Redis: `repl_state` and the fields around it (server.h). Spec: replication 4.
 
-use slotlab_context::dataset::Saved;
+use slotlab_context::dataset::SavedSnapshot;
 use slotlab_context::io::ConnId;
 use slotlab_common::primitives::{HostPort, ReplId, Time};
 
@@ -26,11 +26,11 @@ pub(super) enum MasterLink {
     /// The connection is being established.
     Connecting { conn: ConnId, since: Time },
     /// The handshake is waiting for the reply to `asked`.
-    Handshake { conn: ConnId, asked: HandshakeStep, heard: Time },
+    Handshake { conn: ConnId, step: HandshakeStep, last_received: Time },
     /// A full resynchronization is in progress.
-    Transfer { conn: ConnId, heard: Time, transfer: Transfer },
+    Transfer { conn: ConnId, last_received: Time, transfer: Transfer },
     /// The link is up, and the replica applies the command stream.
-    Connected { conn: ConnId, heard: Time },
+    Connected { conn: ConnId, last_received: Time },
 }
 
 /// Why a connection to the master is opened.
@@ -39,7 +39,7 @@ pub(super) enum ConnectReason {
     /// A first attempt, or a retry by the cron.
     First,
     /// An established link was lost.
-    Again,
+    Reconnect,
     /// A full resynchronization failed.
     AfterFailure,
 }
@@ -62,9 +62,9 @@ pub(super) enum Transfer {
     /// cached master before that.
     Announced { id: ReplId, offset: u64, cached: bool },
     /// The snapshot is being transferred, which ends at `until`.
-    Receiving { id: ReplId, offset: u64, file: Saved, until: Time },
+    Receiving { id: ReplId, offset: u64, file: SavedSnapshot, until: Time },
     /// The snapshot is being loaded into memory, which ends at `until`.
-    Loading { id: ReplId, offset: u64, file: Saved, until: Time },
+    Loading { id: ReplId, offset: u64, file: SavedSnapshot, until: Time },
 }
 
 impl MasterLink {
@@ -82,9 +82,9 @@ impl MasterLink {
         match *self {
             MasterLink::Waiting => None,
             MasterLink::Connecting { since, .. } => Some(since),
-            MasterLink::Handshake { heard, .. }
-            | MasterLink::Transfer { heard, .. }
-            | MasterLink::Connected { heard, .. } => Some(heard),
+            MasterLink::Handshake { last_received, .. }
+            | MasterLink::Transfer { last_received, .. }
+            | MasterLink::Connected { last_received, .. } => Some(last_received),
         }
     }
 }

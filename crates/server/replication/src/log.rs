@@ -7,7 +7,7 @@ use super::link::ConnectReason;
 use super::{Replication, SyncContext};
 use slotlab_context::io::Outbox;
 use slotlab_context::log::Level::{Notice, Warning};
-use slotlab_common::model::fact::FullWhy;
+use slotlab_common::model::fact::FullSyncReason;
 use slotlab_common::primitives::ReplId;
 
 pub(super) const DISCARDED: &str = "Discarding previously cached master state.";
@@ -17,7 +17,7 @@ pub(super) const LOST: &str = "Connection with master lost.";
 impl Replication {
     /// Logs the switch to a new replication ID when a replica is promoted.
     pub(super) fn log_replid_shift(&self, out: &mut Outbox) {
-        let Some(former) = self.history.former else { return };
+        let Some(former) = self.history.previous else { return };
         let text = format!(
             "Setting secondary replication ID to {}, valid up to offset: {}. New replication ID is {}",
             former.id, former.until, self.history.id
@@ -31,7 +31,7 @@ impl Replication {
         let (ip, port) = (master.host(), master.port());
         let (verb, why) = match how {
             ConnectReason::First => ("Connecting", ""),
-            ConnectReason::Again => ("Reconnecting", ""),
+            ConnectReason::Reconnect => ("Reconnecting", ""),
             ConnectReason::AfterFailure => ("Reconnecting", " after failure"),
         };
         out.log.write(Notice, format_args!("{verb} to MASTER {ip}:{port}{why}"));
@@ -61,18 +61,18 @@ impl Replication {
         &self,
         name: &str,
         asked: (&str, u64),
-        why: FullWhy,
+        why: FullSyncReason,
         out: &mut Outbox,
     ) {
         let (id, wanted) = asked;
         let history = &self.history;
-        let (mine, second) = (history.id, history.former.map_or(ReplId::ZERO, |former| former.id));
+        let (mine, second) = (history.id, history.previous.map_or(ReplId::ZERO, |former| former.id));
         let refused = "Partial resynchronization not accepted:";
         let own_id = id == mine.to_string();
         let log = &mut out.log;
         if id == "?" {
             log.write(Notice, format_args!("Full resync requested by replica {name}"));
-        } else if own_id || (id == second.to_string() && why == FullWhy::NotInBacklog) {
+        } else if own_id || (id == second.to_string() && why == FullSyncReason::NotInBacklog) {
             log.write(
                 Notice,
                 format_args!("Unable to partial resync with replica {name} for lack of backlog (Replica request was: {wanted})."),
@@ -83,7 +83,7 @@ impl Replication {
                     format_args!("Warning: replica {name} tried to PSYNC with an offset that is greater than the master replication offset."),
                 );
             }
-        } else if let Some(former) = history.former.filter(|_| id == second.to_string()) {
+        } else if let Some(former) = history.previous.filter(|_| id == second.to_string()) {
             log.write(
                 Notice,
                 format_args!("{refused} Requested offset for second ID was {wanted}, but I can reply up to {}", former.until),
@@ -102,13 +102,13 @@ impl Replication {
         let offset = self.history.offset;
         let late = |replica: &&Replica| replica.acked != offset;
         for replica in replicas.iter().filter(late) {
-            let lag = match replica.progress {
+            let lag = match replica.state {
                 ReplicaState::Streaming => {
                     cx.now.unix_s().saturating_sub(replica.acked_at.unix_s())
                 }
                 _ => 0,
             };
-            let (name, state) = (replica.name(), replica.progress.word());
+            let (name, state) = (replica.name(), replica.state.as_str());
             let behind = offset.saturating_sub(replica.acked);
             cx.out.log.write(
                 Warning,

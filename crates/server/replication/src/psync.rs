@@ -7,8 +7,8 @@ use super::downstream::{Replica, ReplicaState};
 use super::{Replication, SyncContext};
 use slotlab_context::io::ConnId;
 use slotlab_context::log::Level::Notice;
-use slotlab_common::model::Fact;
-use slotlab_common::model::fact::FullWhy;
+use slotlab_common::model::ServerEvent;
+use slotlab_common::model::fact::FullSyncReason;
 use slotlab_common::model::stream::{ClientData, ReplData};
 use slotlab_common::primitives::{Argv, ReplId, Reply, Time};
 use bytes::Bytes;
@@ -21,9 +21,9 @@ const MAX_HOST_LEN: usize = 255;
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum PsyncOutcome {
     /// The replica resumes from the backlog, or was already attached. It needs no snapshot.
-    Follows,
+    Continue,
     /// The replica needs a snapshot and waits for a fork, which other replicas may share.
-    Waits,
+    WaitForFork,
     /// The replica needs a snapshot, and the caller must start a fork at once.
     NeedsFork,
 }
@@ -31,19 +31,19 @@ pub enum PsyncOutcome {
 impl Replication {
     /// Checks whether a partial resynchronization from offset `wanted` of replication ID `id` is possible. Changes
     /// nothing.
-    fn check_partial_resync(&self, id: &[u8], wanted: u64) -> Result<(), FullWhy> {
+    fn check_partial_resync(&self, id: &[u8], wanted: u64) -> Result<(), FullSyncReason> {
         if id == b"?" {
-            return Err(FullWhy::FirstSync);
+            return Err(FullSyncReason::FirstSync);
         }
-        let id = ReplId::from_hex(id).ok_or(FullWhy::OtherHistory)?;
+        let id = ReplId::from_hex(id).ok_or(FullSyncReason::OtherHistory)?;
         if let Err(why) = self.history.includes(id, wanted) {
             // A new node asks for offset 1 of its own replication ID.
-            return Err(if wanted == 1 { FullWhy::FirstSync } else { why });
+            return Err(if wanted == 1 { FullSyncReason::FirstSync } else { why });
         }
         match &self.backlog {
-            Some(backlog) if backlog.holds(wanted) => Ok(()),
-            Some(_) if self.history.offset + 1 < wanted => Err(FullWhy::BeyondMyHistory),
-            Some(_) | None => Err(FullWhy::NotInBacklog),
+            Some(backlog) if backlog.contains_offset(wanted) => Ok(()),
+            Some(_) if self.history.offset + 1 < wanted => Err(FullSyncReason::OffsetAhead),
+            Some(_) | None => Err(FullSyncReason::NotInBacklog),
         }
     }
 
@@ -109,9 +109,9 @@ impl Replication {
         cx: &mut SyncContext<'_>,
     ) -> Result<PsyncOutcome, Reply> {
         if self.is_replica_link(conn) {
-            return Ok(PsyncOutcome::Follows);
+            return Ok(PsyncOutcome::Continue);
         }
-        if !self.may_be_copied() {
+        if !self.can_serve_sync() {
             let text = "NOMASTERLINK Can't SYNC while not connected with my master";
             return Err(Reply::error(text));
         }
@@ -127,7 +127,7 @@ impl Replication {
         match self.check_partial_resync(id, wanted) {
             Ok(()) => {
                 self.resume_replica(replica, cx);
-                Ok(PsyncOutcome::Follows)
+                Ok(PsyncOutcome::Continue)
             }
             Err(why) => {
                 let id = String::from_utf8_lossy(id).into_owned();
@@ -139,7 +139,7 @@ impl Replication {
     }
 
     /// Whether the server can synchronize a replica: it is a master, or its own master link is up.
-    pub fn may_be_copied(&self) -> bool {
+    pub fn can_serve_sync(&self) -> bool {
         self.upstream.is_none() || self.link_is_up()
     }
 
@@ -156,11 +156,11 @@ impl Replication {
             conn,
             address: announced.address.unwrap_or_else(seen),
             port: announced.port,
-            progress: ReplicaState::AwaitingFork { since: now },
+            state: ReplicaState::AwaitingFork { since: now },
             sent: wanted.saturating_sub(1),
             unsent: 0,
-            lags: false,
-            holds: false,
+            last_write_incomplete: false,
+            has_backlog_ref: false,
             acked: 0,
             acked_at: now,
             fsynced: None,
@@ -179,9 +179,9 @@ impl Replication {
             replica.name(),
             replica.sent + 1
         ));
-        cx.out.note(Fact::PartialResync { replica: replica.name(), bytes });
-        replica.progress = ReplicaState::Streaming;
-        replica.holds = self.backlog.as_ref().is_some_and(|backlog| !backlog.is_empty());
+        cx.out.record_event(ServerEvent::PartialResync { replica: replica.name(), bytes });
+        replica.state = ReplicaState::Streaming;
+        replica.has_backlog_ref = self.backlog.as_ref().is_some_and(|backlog| !backlog.is_empty());
         self.replicas.push(replica);
         self.count_good_replicas(cx.now, cx.config.min_replicas_max_lag);
     }
@@ -190,11 +190,11 @@ impl Replication {
     fn queue_full_resync(
         &mut self,
         replica: Replica,
-        why: FullWhy,
+        why: FullSyncReason,
         cx: &mut SyncContext<'_>,
     ) -> PsyncOutcome {
         let (conn, name) = (replica.conn, replica.name());
-        cx.out.note(Fact::FullResync { replica: name.clone(), why });
+        cx.out.record_event(ServerEvent::FullResync { replica: name.clone(), why });
         self.syncs.full += 1;
         self.replicas.push(replica);
         if self.backlog.is_none() {
@@ -217,9 +217,9 @@ impl Replication {
             return PsyncOutcome::NeedsFork;
         }
         if cx.config.repl_diskless_sync_delay != 0 {
-            cx.out.note(Fact::SyncDelayed { seconds: cx.config.repl_diskless_sync_delay });
+            cx.out.record_event(ServerEvent::SyncDelayed { seconds: cx.config.repl_diskless_sync_delay });
         }
-        PsyncOutcome::Waits
+        PsyncOutcome::WaitForFork
     }
 }
 

@@ -47,7 +47,7 @@ impl Replication {
                 Reply::bulk("slave"),
                 Reply::bulk(up.master.host().to_string()),
                 Reply::Int(i64::from(up.master.port())),
-                Reply::bulk(up.link.word()),
+                Reply::bulk(up.link.as_str()),
                 Reply::Int(match up.link {
                     MasterLink::Connected { .. } => self.history.offset as i64,
                     _ => -1,
@@ -61,7 +61,7 @@ impl Replication {
         line(text, "master_host", up.master.host());
         line(text, "master_port", up.master.port());
         let (status, last_io) = match up.link {
-            MasterLink::Connected { heard, .. } => ("up", ago(heard).to_string()),
+            MasterLink::Connected { last_received, .. } => ("up", ago(last_received).to_string()),
             _ => ("down", "-1".to_owned()),
         };
         line(text, "master_link_status", status);
@@ -74,8 +74,8 @@ impl Replication {
         let offset = if up.resumable { self.history.offset } else { 1 };
         line(text, "slave_read_repl_offset", offset);
         line(text, "slave_repl_offset", offset);
-        if let MasterLink::Transfer { heard, transfer, .. } = &up.link {
-            info_transfer(transfer, ago(*heard), text);
+        if let MasterLink::Transfer { last_received, transfer, .. } = &up.link {
+            info_transfer(transfer, ago(*last_received), text);
         }
         if !matches!(up.link, MasterLink::Connected { .. }) {
             let since = up.down_since.map_or("-1".to_owned(), |since| ago(since).to_string());
@@ -86,7 +86,7 @@ impl Replication {
     fn info_history(&self, backlog_size: u64, text: &mut String) {
         line(text, "master_failover_state", "no-failover");
         line(text, "master_replid", self.history.id);
-        let former = self.history.former;
+        let former = self.history.previous;
         line(text, "master_replid2", former.map_or(ReplId::ZERO, |former| former.id));
         line(text, "master_repl_offset", self.history.offset);
         let until = former.map_or("-1".to_owned(), |former| former.until.to_string());
@@ -115,7 +115,7 @@ fn info_transfer(transfer: &Transfer, last_io_s: u64, text: &mut String) {
 
 impl Replica {
     fn describe(&self, now: Time) -> String {
-        let (state, lag) = match self.progress {
+        let (state, lag) = match self.state {
             ReplicaState::AwaitingFork { .. } | ReplicaState::Receiving => ("wait_bgsave", 0),
             ReplicaState::AwaitingAck | ReplicaState::Streaming => {
                 ("online", now.unix_s().saturating_sub(self.acked_at.unix_s()))
@@ -131,7 +131,7 @@ impl Replica {
 }
 
 impl MasterLink {
-    fn word(&self) -> &'static str {
+    fn as_str(&self) -> &'static str {
         match self {
             MasterLink::Waiting => "connect",
             MasterLink::Connecting { .. } => "connecting",

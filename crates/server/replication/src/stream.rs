@@ -32,14 +32,14 @@ impl Replication {
         }
         let mut burdened = Vec::new();
         for replica in self.replicas.iter_mut().filter(|replica| replica.holds_backlog()) {
-            replica.holds = true;
+            replica.has_backlog_ref = true;
             burdened.extend(grew.then_some(replica.conn));
         }
         burdened
     }
 
     /// Whether `SELECT 0` must precede the next write. Marks it as sent, so it returns true only once.
-    pub fn selects(&mut self) -> bool {
+    pub fn take_select_needed(&mut self) -> bool {
         self.backlog.is_some() && !std::mem::replace(&mut self.selected, true)
     }
 
@@ -49,7 +49,7 @@ impl Replication {
     }
 
     /// Records that `REPLCONF GETACK` was sent.
-    pub fn acks_are_asked(&mut self) {
+    pub fn mark_getack_sent(&mut self) {
         self.acks_wanted = false;
     }
 
@@ -76,11 +76,11 @@ impl Replication {
         let end = self.history.offset;
         let mut sends = Vec::new();
         for replica in &mut self.replicas {
-            let takes = replica.progress == ReplicaState::Streaming && replica.unsent == 0;
+            let takes = replica.state == ReplicaState::Streaming && replica.unsent == 0;
             if takes && replica.sent < end {
                 let conn = replica.conn;
                 self.stats.output_bytes += end - replica.sent;
-                let data = replica.next_of_stream(backlog, end).map(ClientData::Stream);
+                let data = replica.next_chunks(backlog, end).map(ClientData::Stream);
                 sends.extend(data.map(|data| Effect::SendClient { conn, data }));
             }
         }
@@ -95,9 +95,9 @@ impl Replication {
 
 impl Replica {
     /// The stream data to send now: in one piece, or in pieces of about 64 KiB if the last write was incomplete.
-    fn next_of_stream(&mut self, backlog: &Backlog, end: u64) -> impl Iterator<Item = ReplData> {
+    fn next_chunks(&mut self, backlog: &Backlog, end: u64) -> impl Iterator<Item = ReplData> {
         const PIECE: u64 = 64 * 1024;
-        let largest = if std::mem::take(&mut self.lags) { PIECE } else { u64::MAX };
+        let largest = if std::mem::take(&mut self.last_write_incomplete) { PIECE } else { u64::MAX };
         let mut pieces = Vec::new();
         let mut commands = Vec::new();
         let mut bytes = 0;

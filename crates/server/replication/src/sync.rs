@@ -10,12 +10,12 @@ use super::backlog::Backlog;
 use super::link::{ConnectReason, HandshakeStep, MasterLink, Transfer, Upstream};
 use super::log::DISCARDED;
 use super::{Replication, SyncContext};
-use slotlab_context::dataset::{History, Saved, Snapshot, log_keys_loaded, log_rdb_header, log_rdb_refusal, travel_time, used_memory};
+use slotlab_context::dataset::{History, SavedSnapshot, Snapshot, log_keys_loaded, log_rdb_header, log_rdb_refusal, transfer_time, used_memory};
 use slotlab_context::io::{ConnId, Outbox};
 use slotlab_context::log::Level::{Notice, Warning};
 use slotlab_common::model::profile::RdbFormat;
 use slotlab_common::model::stream::Dataset;
-use slotlab_common::model::{Config, Fact};
+use slotlab_common::model::{Config, ServerEvent};
 use slotlab_common::primitives::{Millis, ReplId, Time};
 use std::sync::Arc;
 
@@ -36,13 +36,13 @@ pub enum LoadMode {
 
 impl Replication {
     /// Whether the server is sending, receiving or loading the dataset of a full resynchronization.
-    pub fn moves_a_dataset(&self) -> bool {
+    pub fn is_full_syncing(&self) -> bool {
         self.fork.is_some()
             || matches!(self.upstream, Some(Upstream { link: MasterLink::Transfer { .. }, .. }))
     }
 
     /// Shifts the end of a transfer or load when the clock is set, so that it still takes the same time.
-    pub fn move_work(&mut self, moved: impl Fn(Time) -> Time) {
+    pub fn shift_deadlines(&mut self, moved: impl Fn(Time) -> Time) {
         if let Some(Upstream { link: MasterLink::Transfer { transfer, .. }, .. }) =
             &mut self.upstream
         {
@@ -64,7 +64,7 @@ impl Replication {
         cx: &mut SyncContext<'_>,
     ) {
         let Some(up) = &mut self.upstream else { return };
-        if let MasterLink::Handshake { asked: HandshakeStep::Psync, .. } = up.link {
+        if let MasterLink::Handshake { step: HandshakeStep::Psync, .. } = up.link {
             let cached = std::mem::replace(&mut up.resumable, false);
             cx.out.log.write(Notice, format_args!("Full resync from master: {id}:{offset}"));
             let transfer = Transfer::Announced { id, offset, cached };
@@ -79,11 +79,11 @@ impl Replication {
             return;
         };
         if let Transfer::Announced { id, offset, cached } = *transfer {
-            let Some(file) = Saved::from_dataset(dataset) else { return };
+            let Some(file) = SavedSnapshot::from_dataset(dataset) else { return };
             let format = RdbFormat::of_sync(file.format().writer, cx.config.profile());
             let (snapshot, file) = (file.shared(), file.with_format(format));
             let least = if format.is_readable_by(cx.config) { Millis(0) } else { REFUSED_TRANSFER };
-            let until = cx.now + travel_time(&snapshot.keyspace).max(least);
+            let until = cx.now + transfer_time(&snapshot.keyspace).max(least);
             self.stats.input_bytes += snapshot.keyspace.approximate_bytes();
             log_receiving(&snapshot, to_memory, cached, cx.out);
             *transfer = Transfer::Receiving { id, offset, file, until };
@@ -91,7 +91,7 @@ impl Replication {
     }
 
     /// The snapshot that has arrived, if this version cannot load it.
-    pub fn unreadable_file(&self, now: Time, config: &Config) -> Option<Saved> {
+    pub fn unreadable_file(&self, now: Time, config: &Config) -> Option<SavedSnapshot> {
         match &self.upstream.as_ref()?.link {
             MasterLink::Transfer { transfer: Transfer::Receiving { file, until, .. }, .. }
                 if *until <= now && !file.format().is_readable_by(config) =>
@@ -135,7 +135,7 @@ impl Replication {
         match transfer {
             Transfer::Receiving { id, offset, file, until } if *until <= cx.now => {
                 let (id, offset, file) = (*id, *offset, file.clone());
-                let until = cx.now + travel_time(&file.snapshot().keyspace);
+                let until = cx.now + transfer_time(&file.snapshot().keyspace);
                 *transfer = Transfer::Loading { id, offset, file: file.clone(), until };
                 // The old dataset is discarded, so this node's own replicas must resynchronize.
                 self.drop_all_replicas(cx);
@@ -153,12 +153,12 @@ impl Replication {
     }
 
     /// Like [`Replication::loading`], with the snapshot's format.
-    pub fn loading_file(&self) -> Option<(Saved, History)> {
+    pub fn loading_file(&self) -> Option<(SavedSnapshot, History)> {
         let MasterLink::Transfer { transfer, .. } = &self.upstream.as_ref()?.link else {
             return None;
         };
         let Transfer::Loading { id, offset, file, .. } = transfer else { return None };
-        Some((file.clone(), History { id: *id, offset: *offset, former: None }))
+        Some((file.clone(), History { id: *id, offset: *offset, previous: None }))
     }
 
     /// Completes a full resynchronization: adopts the master's replication ID and offset, and marks the link as up.
@@ -179,7 +179,7 @@ impl Replication {
     pub fn confirm_sync(&mut self, cx: &mut SyncContext<'_>) {
         let History { id, offset, .. } = self.history;
         self.acknowledge(cx.out);
-        cx.out.note(Fact::SyncDone { master: cx.beside.master, replid: id, offset, full: true });
+        cx.out.record_event(ServerEvent::SyncDone { master: cx.others.master, replid: id, offset, full: true });
     }
 }
 
@@ -198,12 +198,12 @@ fn log_receiving(snapshot: &Snapshot, to_memory: bool, cached: bool, out: &mut O
 }
 
 /// Logs that the old data is flushed and the snapshot is being loaded.
-fn log_loading(now: Time, file: &Saved, out: &mut Outbox) {
+fn log_loading(now: Time, file: &SavedSnapshot, out: &mut Outbox) {
     let snapshot = file.snapshot();
     out.log.write(Notice, "MASTER <-> REPLICA sync: Flushing old data");
     out.log.write(Notice, "MASTER <-> REPLICA sync: Loading DB in memory");
     let used = used_memory(snapshot.keyspace.approximate_bytes());
-    log_rdb_header(&mut out.log, file.format(), now, snapshot.made, used);
+    log_rdb_header(&mut out.log, file.format(), now, snapshot.created_at, used);
 }
 
 fn log_refusal(format: RdbFormat, mode: LoadMode, out: &mut Outbox) {

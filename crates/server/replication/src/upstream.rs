@@ -9,7 +9,7 @@ use super::log::log_master_lost;
 use super::{Replication, SyncContext};
 use slotlab_context::io::{ConnId, Outbox, Port};
 use slotlab_context::log::Level::{Notice, Warning};
-use slotlab_common::model::Fact;
+use slotlab_common::model::ServerEvent;
 use slotlab_common::model::stream::{ClientData, Dataset, ReplData};
 use slotlab_common::primitives::{Argv, ReplId, Reply, Time};
 use bytes::Bytes;
@@ -26,7 +26,7 @@ impl Replication {
     /// Opens the connection to the master and records `Fact::SyncStarted`.
     pub(super) fn connect_to_master(&mut self, how: ConnectReason, cx: &mut SyncContext<'_>) {
         self.open_link(how, cx);
-        cx.out.note(Fact::SyncStarted { master: cx.beside.master });
+        cx.out.record_event(ServerEvent::SyncStarted { master: cx.others.master });
     }
 
     /// Opens the connection. In Redis: `connectWithMaster`.
@@ -69,10 +69,10 @@ impl Replication {
             }
             MasterLink::Connected { .. } => {
                 up.down_since = Some(cx.now);
-                cx.out.note(Fact::MasterLinkDown { offset: self.history.offset });
+                cx.out.record_event(ServerEvent::MasterLinkDown { offset: self.history.offset });
                 self.stats.link_down(cx.now);
                 log_master_lost(cx.out);
-                self.connect_to_master(ConnectReason::Again, cx);
+                self.connect_to_master(ConnectReason::Reconnect, cx);
             }
         }
     }
@@ -86,13 +86,13 @@ impl Replication {
     ) -> Option<FromMaster> {
         let up = self.upstream.as_mut().filter(|up| up.link.conn() == Some(conn))?;
         match &mut up.link {
-            MasterLink::Handshake { heard, .. }
-            | MasterLink::Transfer { heard, .. }
-            | MasterLink::Connected { heard, .. } => *heard = cx.now,
+            MasterLink::Handshake { last_received, .. }
+            | MasterLink::Transfer { last_received, .. }
+            | MasterLink::Connected { last_received, .. } => *last_received = cx.now,
             MasterLink::Waiting | MasterLink::Connecting { .. } => {}
         }
         match data {
-            ClientData::Reply { reply, .. } => self.handshake_answer(conn, &reply, cx),
+            ClientData::Reply { reply, .. } => self.handle_handshake_reply(conn, &reply, cx),
             ClientData::Stream(data) => return self.stream_data(conn, data, cx),
             ClientData::Request(_) | ClientData::Bytes(_) => {}
         }
@@ -121,12 +121,12 @@ impl Replication {
     }
 
     /// Handles one handshake reply and moves to the next step. In Redis: `syncWithMaster`.
-    fn handshake_answer(&mut self, conn: ConnId, reply: &Reply, cx: &mut SyncContext<'_>) {
+    fn handle_handshake_reply(&mut self, conn: ConnId, reply: &Reply, cx: &mut SyncContext<'_>) {
         let Some(up) = &self.upstream else { return };
-        let MasterLink::Handshake { asked, .. } = up.link else { return };
+        let MasterLink::Handshake { step, .. } = up.link else { return };
         let refused = reply.as_error();
-        self.log_handshake_reply(asked, refused, cx.out);
-        match asked {
+        self.log_handshake_reply(step, refused, cx.out);
+        match step {
             HandshakeStep::Ping if refused.is_some_and(|text| !is_auth_error(text)) => {
                 self.abort_handshake(cx.out)
             }
@@ -141,10 +141,10 @@ impl Replication {
             }
             // Errors in reply to `REPLCONF` are ignored, because old masters do not support these options.
             HandshakeStep::ListeningPort if cx.config.replica_announce_ip.is_some() => {
-                self.await_answer(cx.now, conn, HandshakeStep::IpAddress);
+                self.await_reply(cx.now, conn, HandshakeStep::IpAddress);
             }
             HandshakeStep::ListeningPort | HandshakeStep::IpAddress => {
-                self.await_answer(cx.now, conn, HandshakeStep::Capabilities);
+                self.await_reply(cx.now, conn, HandshakeStep::Capabilities);
             }
             HandshakeStep::Capabilities => self.send_handshake_step(conn, HandshakeStep::Psync, cx),
             HandshakeStep::Psync
@@ -202,10 +202,10 @@ impl Replication {
         for question in self.handshake_commands(asked, cx) {
             cx.out.send_client(conn, ClientData::Request(question));
         }
-        self.await_answer(cx.now, conn, asked);
+        self.await_reply(cx.now, conn, asked);
     }
 
-    fn await_answer(&mut self, now: Time, conn: ConnId, asked: HandshakeStep) {
+    fn await_reply(&mut self, now: Time, conn: ConnId, asked: HandshakeStep) {
         if let Some(up) = &mut self.upstream {
             up.link = MasterLink::Handshake { conn, asked, heard: now };
         }
@@ -274,7 +274,7 @@ impl Replication {
         self.up_since = Some(cx.now);
         self.stats.link_up(cx.now);
         let offset = self.history.offset;
-        cx.out.note(Fact::SyncDone { master: cx.beside.master, replid, offset, full: false });
+        cx.out.record_event(ServerEvent::SyncDone { master: cx.others.master, replid, offset, full: false });
     }
 
     /// Sends `REPLCONF ACK` with the current offset. The master does not reply.

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 /// An action in the application panel. A client is written as `lettuce:6.8`, optionally followed by `NAME=VALUE`
 /// options.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum ApplicationMsg {
+pub enum ApplicationMessage {
     /// Opens or closes the panel.
     Show(bool),
     /// Opens the panel and runs the application with this client. After a fault, the run is
@@ -22,19 +22,19 @@ pub enum ApplicationMsg {
 
 /// A replay is a second run of the same incident with one change.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum ReplayMsg {
+pub enum ReplayMessage {
     /// Replays with `client:CLIENT`, `node-timeout:MILLISECONDS`, `server:VERSION` or `other-side`.
     Change(String),
     /// Undoes a switch of the server version, and replays the incident on that version instead.
     OnNewVersion,
     /// Puts the replay (true) or the original on the stage, at the same moment.
-    Stage(bool),
+    ShowOnStage(bool),
     /// Moves the playhead to this position on the time axis, in thousandths.
     Seek(u32),
     /// Plays the replay from the fault.
     Watch,
     /// Continues in the replay, as a new run of the lab.
-    Keep,
+    ContinueInReplay,
     /// Opens What if's comparison of the same values.
     Compare,
     /// Discards the replay.

@@ -4,11 +4,11 @@ use serde::{Deserialize, Serialize};
 
 /// An action in the exercise editor.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum AuthorMsg {
+pub enum AuthorMessage {
     /// Starts a draft from the current moment, or continues the existing draft if it belongs to this run.
     Open,
     /// Starts a new draft from the current moment. Text that has not been handed out is kept.
-    Anew,
+    NewDraft,
     /// Sets the title.
     Title(String),
     /// Sets the task text.
@@ -16,11 +16,11 @@ pub enum AuthorMsg {
     /// Adds a check.
     Add(DraftCheck),
     /// Sets the description of the check with this index.
-    Says(usize, String),
+    SetDescription(usize, String),
     /// Sets the condition of the check with this index.
-    Asks(usize, String),
+    SetCondition(usize, String),
     /// Removes the check with this index.
-    Drop(usize),
+    RemoveCheck(usize),
     /// Downloads the exercise as a file.
     Save,
     /// Opens the exercise in the teacher's dialog, to hand it out.
@@ -31,9 +31,9 @@ pub enum AuthorMsg {
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct DraftCheck {
     /// The description that the student reads.
-    pub says: String,
+    #[serde(rename = "says")] pub description: String,
     /// The condition, written in the language of lesson checks.
-    pub ask: String,
+    #[serde(rename = "ask")] pub condition: String,
     /// Whether the condition must stay true, rather than become true.
-    pub stays: bool,
+    #[serde(rename = "stays")] pub is_invariant: bool,
 }

@@ -10,9 +10,9 @@ pub enum BrowserMessage {
     /// The page is being closed or hidden, so unsaved data must be saved now.
     Leave,
     /// Another window stored or removed the value under this key.
-    Elsewhere { key: String, value: Option<String> },
+    StorageChanged { key: String, value: Option<String> },
     /// The browser refused the storage effect `wish`, because its storage is `full` or else forbidden.
-    NotKept { wish: Effect, full: bool },
+    SaveFailed { effect: Effect, is_full: bool },
     /// The sizes of the window and the stage, and the timeline's width, in pixels.
     Resized { window: (f64, f64), stage: (f64, f64), track: f64 },
 }

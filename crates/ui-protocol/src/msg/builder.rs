@@ -19,7 +19,7 @@ pub enum LayoutField {
 
 /// An action in the builder.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub enum BuildMsg {
+pub enum BuildMessage {
     /// A field has this text.
     Set(LayoutField, String),
     /// Selects a node of the preview or of the create steps, by its index.
@@ -31,28 +31,28 @@ pub enum BuildMsg {
     /// Downloads the layout as a compose project.
     Download,
     /// An action in the steps of cluster creation.
-    Steps(CreateStepsMsg),
+    Steps(CreateStepsMessage),
 }
 
 /// An action in the walkthrough of `redis-cli --cluster create`.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub enum CreateStepsMsg {
+pub enum CreateStepsMessage {
     /// Opens the steps for the builder's layout.
-    OfLayout,
+    OpenForLayout,
     /// Opens the steps for the open lab, at this output line if it has it.
-    OfLab(String),
+    OpenForLab(String),
     /// Opens the steps for this output of a real create; an empty text shows the field.
     Paste(String),
     /// Back to the builder, or to the lab whose cluster the steps explain.
     Close,
     /// Goes to a step, from 0.
-    Go(usize),
+    GoToStep(usize),
     /// Goes to the step of an output line, by its index.
-    Line(usize),
+    GoToLine(usize),
     /// Shows the next anti-affinity swap, and after the last one the result.
     Swap,
     /// Runs create one second later, which seeds other swaps.
-    Again,
+    Rerun,
     /// Opens the steps for the same number of nodes on three hosts.
     OnThreeHosts,
     /// Shows all output lines, or those of the step.
@@ -63,7 +63,7 @@ pub enum CreateStepsMsg {
 
 /// An action on a host. Hosts and nodes are identified by their index.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub enum HostMsg {
+pub enum HostMessage {
     /// Moves a node of the preview, or regroups a node of the open lab. One past the last host is a new one.
     Move(usize, usize),
     /// Puts a host into the zone with this name.

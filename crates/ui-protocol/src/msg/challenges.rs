@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-/// A learner's action on the Learn page or on a challenge link. `CourseMsg` opens the list and the course's end.
+/// A learner's action on the Learn page or on a challenge link. `CourseMessage` opens the list and the course's end.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub enum ChallengesMessage {
     /// Shows the whole Learn page.

@@ -5,9 +5,9 @@ use serde::{Deserialize, Serialize};
 
 /// A learner's action in a lesson, or the result of fetching the lessons.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum ClassMsg {
+pub enum LessonsMessage {
     /// The text of the lessons in this language has been fetched; `None` if that failed.
-    Book(Lang, Option<String>),
+    Fetched(Lang, Option<String>),
     /// Fetches the lessons again.
     Fetch,
     /// Looks for lessons with these words: an error message, or anything else.
@@ -17,27 +17,27 @@ pub enum ClassMsg {
     /// Leaves the lesson and returns to the user's own lab.
     Leave,
     /// Chooses an answer to a prediction.
-    Guess(usize),
+    SelectPrediction(usize),
     /// Locks in the prediction, if there is one, and shows what happens.
-    Lock,
+    ConfirmPrediction,
     /// Skips to the end of what happens.
-    End,
+    SkipToEnd,
     /// Continues to the next part, or skips this one.
     Next,
     /// Goes to the beginning of this part.
-    Part(usize),
+    GoToPart(usize),
     /// Shows the next hint.
     Hint,
     /// Scrolls to the question about the cause.
-    ToWhy,
+    ScrollToFollowUp,
     /// Answers a question about the cause.
-    Why(usize),
+    AnswerFollowUp(usize),
     /// Runs a line that the lesson offers.
-    Do(LessonLine),
+    RunLine(LessonLine),
     /// Presents this lesson to a class.
     Present(String),
     /// Records the vote count for a choice: its index, then the number of raised hands.
-    Hands(usize, u32),
+    SetVoteCount(usize, u32),
     /// Begins the exercise that was handed out, as the student with this name.
     Accept(String),
     /// Shows the student's hand-in.
@@ -47,12 +47,12 @@ pub enum ClassMsg {
     /// Downloads a file with the learner's progress in each lesson.
     SaveProgress,
     /// An action in the open assignment.
-    Assignment(AssignmentMsg),
+    Assignment(AssignmentMessage),
 }
 
 /// A student's action in an assignment.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum AssignmentMsg {
+pub enum AssignmentMessage {
     /// Shows the list of exercises, after asking for the name if it is not known.
     List,
     /// Begins or continues the exercise with this index.
@@ -65,10 +65,10 @@ pub enum AssignmentMsg {
     Leave,
 }
 
-impl ClassMsg {
+impl LessonsMessage {
     /// Whether it changes the run in a way that can be undone.
     pub const fn is_user_action(&self) -> bool {
-        matches!(self, ClassMsg::Do(_))
+        matches!(self, LessonsMessage::RunLine(_))
     }
 }
 
@@ -87,11 +87,11 @@ pub enum LessonLine {
     /// `$ set user:1 ada`: typed into the console.
     Type(String),
     /// `kill 7001`: a directive, as in a transcript.
-    Do(String),
+    Directive(String),
     /// `wait 10 s`: advances time by this many virtual microseconds.
     Wait(u64),
     /// `again`: back to where the lesson began.
-    Again,
+    Restart,
     /// `application`: starts an application that keeps writing.
     Application,
 }

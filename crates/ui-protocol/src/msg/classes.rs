@@ -1,16 +1,16 @@
 //! The messages of the teacher's tab Teach.
 
-use crate::msg::classroom::ExerciseEditorMsg;
+use crate::msg::classroom::ExerciseEditorMessage;
 use serde::{Deserialize, Serialize};
 
 /// What a teacher does with classes. Each string is the id of a class.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub enum ClassesMsg {
+pub enum ClassesMessage {
     /// Shows a plan, or the list again.
     Plan(Option<String>),
     /// Hands out its homework.
     Homework(String),
-    Editor(String, ExerciseEditorMsg),
+    Editor(String, ExerciseEditorMessage),
     /// Filters the steps that the editor lists.
     FindSteps(String),
     Delete(String),

@@ -5,9 +5,9 @@ use serde::{Deserialize, Serialize};
 
 /// An action in the teacher's dialog.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum ClassroomMsg {
+pub enum ClassroomMessage {
     /// Adds a text that contains hand-ins or an exercise.
-    Take(String),
+    ImportText(String),
     /// Hands out the lesson with this name or the teacher's own exercise with this digest, and grades it.
     Choose(String),
     /// Sorts by this column, or reverses the order if it is sorted by it already.
@@ -25,11 +25,11 @@ pub enum ClassroomMsg {
     /// Files that were chosen or dropped while the teacher's dialog is open, readable or not.
     Files(Vec<Upload>),
     /// Changes the gradebook, or opens another.
-    Gradebook(GradebookMsg),
+    Gradebook(GradebookMessage),
     /// Changes the assignment that is handed out.
-    HandOut(HandOutMsg),
+    HandOut(HandOutMessage),
     /// Works on the file of the chosen exercise.
-    Editor(ExerciseEditorMsg),
+    Editor(ExerciseEditorMessage),
     /// Saves the change that lowers the grades in the question with this id.
     ConfirmChange(u64),
     /// Takes that change back.
@@ -40,7 +40,7 @@ pub enum ClassroomMsg {
 
 /// An action on gradebooks.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum GradebookMsg {
+pub enum GradebookMessage {
     /// Starts an empty one.
     New,
     /// Opens the one with this id.
@@ -60,12 +60,12 @@ pub enum GradebookMsg {
     /// Restores the one that was deleted last.
     Restore,
     /// Loads, configures or exports its roster.
-    RosterTable(super::roster::RosterMsg),
+    RosterTable(super::roster::RosterMessage),
 }
 
 /// An action on the assignment that is handed out.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum HandOutMsg {
+pub enum HandOutMessage {
     /// Hands out the assignment with this index; one past the last starts a new one.
     Assignment(usize),
     /// Gives it a title.
@@ -86,7 +86,7 @@ pub enum HandOutMsg {
 
 /// An action in the editor for the file of a teacher's own exercise.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum ExerciseEditorMsg {
+pub enum ExerciseEditorMessage {
     /// Opens the editor.
     Open,
     /// The editor's text has changed.

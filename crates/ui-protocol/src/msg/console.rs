@@ -11,7 +11,7 @@ pub const HEIGHT: &str = "console";
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum PromptKey {
     /// Accepts the prompt's suggestion, which types a line or switches to another node.
-    Offer,
+    AcceptSuggestion,
     /// The line before, from the history.
     Older,
     /// The line after.
@@ -27,9 +27,9 @@ pub enum PromptKey {
     /// Ctrl-R: searches the history, or goes to the previous match.
     Search,
     /// Accepts the line that the search found.
-    Take,
+    AcceptMatch,
     /// Cancels the search.
-    Forget,
+    CancelSearch,
 }
 
 /// Applies Ctrl plus `key` to a line whose cursor is at the character index `cursor`. Returns the new line and cursor,
@@ -61,21 +61,21 @@ pub enum ConsoleMessage {
     /// Open a terminal that is connected to this server.
     OpenTerminal(ContainerIx),
     /// Focus the prompt.
-    Prompt,
+    FocusPrompt,
     /// The text in the console's prompt has changed.
     Input(String),
     /// Submit the prompt's line. An empty line does nothing.
     Submit,
     /// Type a line into the console and submit it, on behalf of a button.
-    Say(String),
+    RunLine(String),
     /// A special key was pressed in the prompt.
     Press(PromptKey),
     /// Whether the console follows redirections.
-    Follow(bool),
+    FollowRedirects(bool),
     /// Set the height of the console panel, in pixels.
     ConsoleHeight(f64),
     /// Go to the first moment, to watch the containers start.
     WatchBoot,
     /// Show this tab of the console.
-    Console(ConsoleTab),
+    ShowTab(ConsoleTab),
 }

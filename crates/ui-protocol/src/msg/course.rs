@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 /// Where the learner wants to go. If the lessons are not loaded yet, it happens once they are.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum CourseMsg {
+pub enum CourseMessage {
     /// To the step at which the course was left, or to its first.
     Continue,
     /// To this chapter and step, both counted from 0.

@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 /// An action in the drills.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum DrillMsg {
+pub enum DrillMessage {
     /// Practises this topic; None: all of them in turn.
     Begin(Option<Topic>),
     /// Chooses an answer.
@@ -21,9 +21,9 @@ pub enum Topic {
     /// Which keys share a slot.
     Tags,
     /// What happens to commands with several keys.
-    Together,
+    #[serde(rename = "Together")] MultiKey,
     /// Which node answers while a slot is being migrated.
-    Moving,
+    #[serde(rename = "Moving")] Migration,
     /// How to read the output of CLUSTER NODES.
     Nodes,
 }
@@ -31,15 +31,15 @@ pub enum Topic {
 impl Topic {
     /// All of them, the easiest first.
     pub const ALL: [Topic; 5] =
-        [Topic::Route, Topic::Tags, Topic::Together, Topic::Moving, Topic::Nodes];
+        [Topic::Route, Topic::Tags, Topic::MultiKey, Topic::Migration, Topic::Nodes];
 
     /// The id of its name, in the locale files.
     pub const fn id(self) -> &'static str {
         match self {
             Topic::Route => "drill-route",
             Topic::Tags => "drill-tags",
-            Topic::Together => "drill-together",
-            Topic::Moving => "drill-moving",
+            Topic::MultiKey => "drill-together",
+            Topic::Migration => "drill-moving",
             Topic::Nodes => "drill-nodes",
         }
     }

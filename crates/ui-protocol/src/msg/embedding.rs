@@ -12,22 +12,22 @@ pub enum LoadWhen {
     /// When its button is pressed.
     Click,
     /// When it scrolls into view.
-    Seen,
+    Visible,
     /// At once.
     Now,
 }
 
 /// A change to one option of the embed.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum EmbedMsg {
+pub enum EmbedMessage {
     /// Start at the current moment.
-    Moment,
+    StartAtMoment,
     /// Replay this run from before its first failure.
-    Beginning,
+    StartAtBeginning,
     /// Show the lesson with this name.
     Lesson(String),
     /// Set when the embed loads.
-    Launch(LoadWhen),
+    SetLoadWhen(LoadWhen),
     /// Toggle whether this control is shown.
     Control(Control),
     /// Toggle the narration beside the ring.

@@ -9,7 +9,7 @@ pub const MAX_COMMENT_CHARS: usize = 2_000;
 
 /// A teacher's or student's action on feedback.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum FeedbackMsg {
+pub enum FeedbackMessage {
     /// Limits wrong answers and feedback to the assignment with this index.
     Assignment(Option<usize>),
     /// Downloads all wrong answers as CSV.

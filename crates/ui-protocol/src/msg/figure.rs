@@ -7,7 +7,7 @@ pub enum FigureMessage {
     /// Runs the author's button with this index.
     Press(usize),
     /// Returns to the beginning. A replay plays again.
-    Again,
+    Restart,
     TogglePlay,
     /// Moves the scrubber to this position.
     Seek(u32),

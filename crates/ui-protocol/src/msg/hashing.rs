@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 /// A change to the keys that are hashed, or to the key list.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum HashMsg {
+pub enum HashMessage {
     /// Opens the topic with this key alone.
     Show(String),
     /// The field with this index has a new text.

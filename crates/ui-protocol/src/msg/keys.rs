@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 /// An action on a node's keys.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum KeysMsg {
+pub enum NodeKeysMessage {
     /// Shows the value of this key; `None` closes it.
     Open(Option<String>),
     /// Deletes a key.

@@ -19,11 +19,11 @@ pub enum FileChange {
     Delete(String),
     /// Imports dropped or pasted files. They form a new project if they include a Compose file, and are otherwise added
     /// to this one.
-    Take(Files),
+    Import(Files),
     /// Applies the change in the open file to the other servers' files.
-    Spread,
+    ApplyToOthers,
     /// Makes the Compose file publish the ports of the cluster bus as well.
-    OpenBus,
+    PublishBusPorts,
 }
 
 /// The name with which `ProjectMessage::OpenLab` opens a lab without files or servers.

@@ -4,17 +4,17 @@ use serde::{Deserialize, Serialize};
 
 /// An operation on the saved labs.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum LabStoreMsg {
+pub enum LabStoreMessage {
     /// Opens or closes the list of labs.
     List(bool),
     /// Opens this lab as it was left.
-    Go(LabId),
+    Open(LabId),
     /// Opens an earlier run of a lab.
-    Run(RunRef),
+    OpenRun(RunRef),
     /// The browser's Back or Forward came to this lab.
     Return(LabId),
     /// Renames a lab.
-    Name(LabId, String),
+    Rename(LabId, String),
     /// Deletes a lab.
     Delete(LabId),
     /// Restores a deleted lab.

@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 /// An action on the lesson screen, other than moving through the lesson.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum LessonMsg {
+pub enum LessonScreenMessage {
     /// Selects an answer to the follow-up question without submitting it.
     SelectAnswer(usize),
     /// Plays the prediction's run again.

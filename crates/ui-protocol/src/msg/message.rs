@@ -1,32 +1,32 @@
 //! The requests and messages that the page sends to the backend.
 
-use super::application::{ApplicationMsg, ReplayMsg};
-use super::author::AuthorMsg;
-use super::builder::{BuildMsg, HostMsg};
+use super::application::{ApplicationMessage, ReplayMessage};
+use super::author::AuthorMessage;
+use super::builder::{BuildMessage, HostMessage};
 use super::card::CardMessage;
 use super::challenges::ChallengesMessage;
-use super::class::ClassMsg;
-use super::classes::ClassesMsg;
-use super::classroom::ClassroomMsg;
-use super::course::CourseMsg;
-use super::drill::DrillMsg;
+use super::class::LessonsMessage;
+use super::classes::ClassesMessage;
+use super::classroom::ClassroomMessage;
+use super::course::CourseMessage;
+use super::drill::DrillMessage;
 use super::failures_panel::FailuresMessage;
-use super::feedback::FeedbackMsg;
+use super::feedback::FeedbackMessage;
 use super::figure::FigureMessage;
-use super::hashing::HashMsg;
+use super::hashing::HashMessage;
 use super::keys_panel::KeysMessage;
-use super::lab_store::LabStoreMsg;
-use super::lesson::LessonMsg;
+use super::lab_store::LabStoreMessage;
+use super::lesson::LessonScreenMessage;
 use super::nodes_panel::NodesMessage;
 use super::outside_work::AcceptWork;
-use super::partition::PartitionMsg;
+use super::partition::PartitionMessage;
 use super::pins::PinsMessage;
-use super::requests::RequestsMsg;
-use super::slot_selection::SlotsMsg;
-use super::storage::StorageMsg;
+use super::requests::RequestsMessage;
+use super::slot_selection::SlotsMessage;
+use super::storage::StorageMessage;
 use super::submitters::SubmittersMessage;
 use super::teacher_tab::TeacherTab;
-use super::what_if::WhatIfMsg;
+use super::what_if::WhatIfMessage;
 use super::why::Question;
 use super::{
     BrowserMessage, ConsoleMessage, Navigation, OperationMessage, PageMessage, PlaybackMessage,
@@ -91,35 +91,35 @@ pub enum Message {
     /// The page's panels, dialogs, notices and preferences.
     Page(PageMessage),
     /// An operation on the user's saved labs.
-    Shelf(LabStoreMsg),
+    LabStore(LabStoreMessage),
     /// An operation on saved data.
-    Storage(StorageMsg),
+    Storage(StorageMessage),
     /// Apply this action to the simulation.
     Act(Action),
     /// Select slots on the ring, move them to another master, or cancel.
-    Slots(SlotsMsg),
+    Slots(SlotsMessage),
     /// Switches the topic; the cluster, the time and the selection stay.
     Topic(Topic),
     /// An action in the topic "Hash a key".
-    Hash(HashMsg),
+    Hash(HashMessage),
     /// An action in the topic "Build a cluster".
-    Build(BuildMsg),
+    Build(BuildMessage),
     /// An action in the topic "What if".
-    WhatIf(WhatIfMsg),
+    WhatIf(WhatIfMessage),
     /// An action on a host of the preview or of the open lab.
-    Host(HostMsg),
+    Host(HostMessage),
     /// Opens an explanation, or closes it.
     Why(Option<Question>),
     /// Draw, change or heal a network partition.
-    Partition(PartitionMsg),
+    Partition(PartitionMessage),
     /// Enter, move through or leave a lesson.
-    Class(ClassMsg),
+    Lessons(LessonsMessage),
     /// A teacher's action on an exercise or its hand-ins.
-    Desk(ClassroomMsg),
+    Classroom(ClassroomMessage),
     /// An action in the practice drills.
-    Drill(DrillMsg),
+    Drill(DrillMessage),
     /// An action in the editor that turns a moment into an exercise.
-    Author(AuthorMsg),
+    Author(AuthorMessage),
     /// Changes the address, the view or a selection.
     Navigate(Navigation),
     /// A control of the bar.
@@ -135,19 +135,19 @@ pub enum Message {
     /// A control of the panel Failures.
     Failures(FailuresMessage),
     /// Chooses the client library or its options.
-    Application(ApplicationMsg),
+    Application(ApplicationMessage),
     /// Opens or controls a replay.
-    Replay(ReplayMsg),
+    Replay(ReplayMessage),
     /// A control of a lesson's step.
-    Lesson(LessonMsg),
+    LessonScreen(LessonScreenMessage),
     /// Answers the graded question with this index in the open step of a lesson.
     Answer(usize, String),
     /// Changes the answer to that question without submitting it.
     DraftAnswer(usize, String),
     /// Goes to a step of the course or of a lesson.
-    Course(CourseMsg),
+    Course(CourseMessage),
     /// Opens, edits or exports feedback.
-    Feedback(FeedbackMsg),
+    Feedback(FeedbackMessage),
     /// A control of the card "Why is it down?".
     Diagnosis(DiagnosisMessage),
     /// A message of the design editor.
@@ -165,7 +165,7 @@ pub enum Message {
     /// Starts or controls a presentation.
     Presentation(PresentationMessage),
     /// The teacher's classes.
-    Classes(ClassesMsg),
+    Classes(ClassesMessage),
     /// The teacher assigns a hand-in to a student.
     Submitters(SubmittersMessage),
     /// A control of a figure.
@@ -209,15 +209,15 @@ impl_from! {
     Console(ConsoleMessage),
     Page(PageMessage),
     Navigate(Navigation),
-    Application(ApplicationMsg),
-    Replay(ReplayMsg),
-    Course(CourseMsg),
-    Lesson(LessonMsg),
-    Feedback(FeedbackMsg),
+    Application(ApplicationMessage),
+    Replay(ReplayMessage),
+    Course(CourseMessage),
+    LessonScreen(LessonScreenMessage),
+    Feedback(FeedbackMessage),
 }
 
-impl From<RequestsMsg> for Message {
-    fn from(message: RequestsMsg) -> Message {
+impl From<RequestsMessage> for Message {
+    fn from(message: RequestsMessage) -> Message {
         Message::Navigate(Navigation::Requests(message))
     }
 }

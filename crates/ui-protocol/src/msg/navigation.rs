@@ -1,7 +1,7 @@
 //! Navigation messages.
 
 use super::lab_store::LabId;
-use super::requests::RequestsMsg;
+use super::requests::RequestsMessage;
 use crate::page::{NarrationPace, StageKind};
 use crate::view::navigation::SideTab;
 use serde::{Deserialize, Serialize};
@@ -24,5 +24,5 @@ pub enum Navigation {
     /// Selects a log entry in the view Sequence, by its id, to highlight its causes.
     Event(Option<u64>),
     /// Selects something in the view Requests.
-    Requests(RequestsMsg),
+    Requests(RequestsMessage),
 }

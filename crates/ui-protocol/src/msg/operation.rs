@@ -1,6 +1,6 @@
 //! Operation messages.
 
-use super::keys::KeysMsg;
+use super::keys::NodeKeysMessage;
 use slotlab_common::model::spec::ContainerIx;
 use serde::{Deserialize, Serialize};
 
@@ -17,7 +17,7 @@ pub enum OperationMessage {
     /// Migrate these slots to another master, step by step.
     MoveSlots { first: u16, last: u16, to: ContainerIx },
     /// An action on the keys of a node.
-    Keys(KeysMsg),
+    Keys(NodeKeysMessage),
     /// Moves the client behind the partition, or back.
     ClientBehind(bool),
     /// Moves a node's slots to the other masters, then removes it from the cluster.

@@ -9,27 +9,27 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub enum PageMessage {
     /// Choose the container whose lines `docker compose logs` shows; `None` for all.
-    LogsOf(Option<ContainerIx>),
+    FilterLogs(Option<ContainerIx>),
     /// Show this tab of the inspector.
     Inspector(InspectorTab),
     /// Open a panel, or close it.
-    Panel(Panel),
+    TogglePanel(Panel),
     /// Open a panel.
-    Show(Panel),
+    ShowPanel(Panel),
     /// Open a dialog, or close the open one.
     Dialog(Option<Dialog>),
     /// Set the search words of the ledger of claims.
-    LedgerWords(String),
+    SearchLedger(String),
     /// Show only the ledger's claims with this status.
-    LedgerState(Option<ClaimStatus>),
+    FilterLedger(Option<ClaimStatus>),
     /// Open the explanation of a glossary term.
-    Explain(OpenTerm),
+    OpenTerm(OpenTerm),
     /// Close the explanation of the glossary term at this position.
     CloseTerm(u32),
     /// Dismiss the notice.
     Dismiss,
     /// Dismiss the notice that another person shared this lab.
-    Greeted,
+    DismissGreeting,
     /// Show the first steps, or close them.
     Steps(bool),
     /// Change the language.

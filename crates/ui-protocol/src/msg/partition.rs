@@ -1,36 +1,36 @@
 //! The messages for drawing, changing and healing a network partition, which the user draws as a line between nodes.
 
-use slotlab_common::model::action::Verdict;
+use slotlab_common::model::action::RuleEffect;
 use slotlab_common::model::spec::ContainerIx;
 use serde::{Deserialize, Serialize};
 
 /// An action on a partition line.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub enum PartitionMsg {
+pub enum PartitionMessage {
     /// Starts or cancels drawing a line.
     Draw,
     /// Like `Draw`, but from the keyboard, so the focus moves to a node.
-    Key,
+    DrawWithKeyboard,
     /// Puts a node behind the line, or takes it back.
     Mark(ContainerIx),
     /// Like `Mark`, for the whole shard of this node.
-    Shard(ContainerIx),
+    MarkShard(ContainerIx),
     /// Like `Mark`, for the master that serves this slot.
-    Slot(u16),
+    MarkSlotOwner(u16),
     /// The line was drawn around these nodes, which puts them behind it.
-    Around(Vec<ContainerIx>),
+    MarkEnclosed(Vec<ContainerIx>),
     /// Sets the scope of the line being drawn, or else of the existing one.
     Scope(Scope),
     /// Sets the blocked directions of the line being drawn, or else of the existing one.
-    Way(CutDirection),
+    Direction(CutDirection),
     /// Sets the effect on packets of the line being drawn, or else of the existing one.
-    Harm(PartitionEffect),
+    Effect(PartitionEffect),
     /// Finishes the line and applies the partition.
-    Cut,
+    Apply,
     /// Removes the partition.
     Heal,
     /// Removes the partition and starts drawing it again, with the same nodes behind it.
-    Move,
+    Redraw,
 }
 
 /// Which nodes a partition separates.
@@ -72,24 +72,24 @@ impl CutDirection {
 pub enum PartitionEffect {
     /// Nothing gets through.
     #[default]
-    Stop,
+    Block,
     /// Packets are delayed.
-    Slow,
+    Delay,
     /// Many packets are lost and retransmitted.
-    Lose,
+    PacketLoss,
 }
 
 impl PartitionEffect {
     /// All of them.
     pub const ALL: [PartitionEffect; 3] =
-        [PartitionEffect::Stop, PartitionEffect::Slow, PartitionEffect::Lose];
+        [PartitionEffect::Block, PartitionEffect::Delay, PartitionEffect::PacketLoss];
 
     /// The verdict of the corresponding network rule.
-    pub const fn verdict(self) -> Verdict {
+    pub const fn verdict(self) -> RuleEffect {
         match self {
-            PartitionEffect::Stop => Verdict::Drop,
-            PartitionEffect::Slow => Verdict::Slow(300_000),
-            PartitionEffect::Lose => Verdict::Lossy(300),
+            PartitionEffect::Block => RuleEffect::Drop,
+            PartitionEffect::Delay => RuleEffect::Slow(300_000),
+            PartitionEffect::PacketLoss => RuleEffect::Lossy(300),
         }
     }
 }

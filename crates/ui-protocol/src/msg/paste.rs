@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 /// An action in the paste dialog.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum PasteMsg {
+pub enum PasteMessage {
     /// The pasted text has changed.
     Text(String),
     /// Opens the recognised cluster as a lab.

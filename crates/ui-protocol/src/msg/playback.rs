@@ -33,13 +33,13 @@ pub enum PlaybackMessage {
     /// Go to this moment.
     Seek(Time),
     /// Switch to another branch of the timeline, at the same moment.
-    Lane(BranchId),
+    SwitchBranch(BranchId),
     /// Move forwards or backwards by this many virtual microseconds.
-    Nudge(i64),
+    SeekBy(i64),
     /// Set the playback speed, or Auto.
-    Tempo(PlaybackSpeed),
+    SetSpeed(PlaybackSpeed),
     /// Go one speed step faster (true) or slower (false).
-    Faster(bool),
+    StepSpeed(bool),
     /// Goes on from the chapter on the screen to the next one.
     Continue,
     /// Chooses how long chapters stay on the screen, and plays.

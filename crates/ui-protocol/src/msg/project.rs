@@ -1,7 +1,7 @@
 //! Project messages.
 
 use super::lab::FileChange;
-use super::paste::PasteMsg;
+use super::paste::PasteMessage;
 use slotlab_common::model::files::Upload;
 use serde::{Deserialize, Serialize};
 
@@ -14,7 +14,7 @@ pub enum ProjectMessage {
     /// Show a file in the editor.
     OpenFile(String),
     /// Show a line of a file.
-    ShowRemark { file: String, line: u32 },
+    ShowDiagnostic { file: String, line: u32 },
     /// The text of a file was edited.
     Edit { file: String, text: String },
     /// Open and start the built-in lab with this name.
@@ -26,9 +26,9 @@ pub enum ProjectMessage {
     /// A text was pasted into the prompt, which had another line `before`. It is taken out again if it is a cluster.
     PasteInPrompt { text: String, before: String },
     /// An action in the dialog for pasting a cluster.
-    Cluster(PasteMsg),
+    PasteDialog(PasteMessage),
     /// Starts the lab again on the server version with this name, or sets the version in the builder.
-    Server(String),
+    SetServerVersion(String),
     /// Files were chosen or dropped, readable or not.
     Uploads(Vec<Upload>),
     /// Creates the missing configuration files as copies of an existing one, each with its own port.

@@ -5,11 +5,11 @@ use serde::{Deserialize, Serialize};
 
 /// An action in the Requests view. None of these changes the cluster or moves the playhead.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub enum RequestsMsg {
+pub enum RequestsMessage {
     /// Follows the operation with this number.
     Follow(u64),
     /// Shows the present again, with the request that is followed by default.
-    Present,
+    ShowLatest,
     /// Follows the application instead of the last typed command.
     FollowApplication,
     /// Shows the cluster as it was at this hop, counted from 0.

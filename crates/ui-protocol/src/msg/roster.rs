@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 /// A message about the open gradebook's roster.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum RosterMsg {
+pub enum RosterMessage {
     /// Replaces it by a file, or by one of a workbook's sheets.
     Files(Vec<Upload>),
     /// Changes how it is read or exported.
@@ -66,12 +66,12 @@ impl ColumnRole {
 
     /// Its name on the command line.
     pub fn name(self) -> &'static str {
-        self.names().0
+        self.name_and_label_id().0
     }
 
     /// The locale id of its label.
     pub fn label_id(self) -> &'static str {
-        self.names().1
+        self.name_and_label_id().1
     }
 
     /// Whether an export writes into the column.
@@ -79,7 +79,7 @@ impl ColumnRole {
         matches!(self, Self::Score | Self::Feedback)
     }
 
-    fn names(self) -> (&'static str, &'static str) {
+    fn name_and_label_id(self) -> (&'static str, &'static str) {
         match self {
             Self::Name => ("name", "roster-role-name"),
             Self::FirstName => ("first-name", "roster-role-first-name"),

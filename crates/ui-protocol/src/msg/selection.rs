@@ -13,17 +13,17 @@ pub enum SelectionMessage {
     Pick(ContainerIx),
     /// Enter on a node: as [`Self::Pick`], but a line that is drawn is finished.
     Enter(ContainerIx),
-    /// Enter on a disc that stands for a shard: as [`Self::Unfold`], but a line that is drawn is finished if the
+    /// Enter on a disc that stands for a shard: as [`Self::ExpandShard`], but a line that is drawn is finished if the
     /// shard is behind it.
     EnterShard(ContainerIx),
     /// Show the nodes of a shard that is drawn as one disc, or all shards as one again.
-    Unfold(Option<ContainerIx>),
+    ExpandShard(Option<ContainerIx>),
     /// Clear the selection.
     Deselect,
     /// Open the menu of a server. Time is paused meanwhile.
-    Menu(ContainerIx),
+    OpenMenu(ContainerIx),
     /// Close that menu.
     CloseMenu,
     /// Focus a node.
-    Nodes,
+    FocusNode,
 }

@@ -1,6 +1,6 @@
 //! Share messages.
 
-use super::embedding::EmbedMsg;
+use super::embedding::EmbedMessage;
 use slotlab_common::model::recording_error::RecordingError;
 use serde::{Deserialize, Serialize};
 
@@ -11,7 +11,7 @@ pub enum ShareMessage {
     /// Put a text on the clipboard.
     Copy(String),
     /// Open this moment in a window of its own.
-    Window,
+    OpenInWindow,
     /// Open a recording: the text of a link or of a file.
     Open(String),
     /// Opening a recording failed with this error.
@@ -19,9 +19,9 @@ pub enum ShareMessage {
     /// Cancel opening a recording, or dismiss its error.
     CloseOpening,
     /// Change an option in the embed dialog.
-    Embed(EmbedMsg),
+    Embed(EmbedMessage),
     /// Render this moment for a picture, or the last failure as an animation if `moves` is set.
-    Shoot { moves: bool },
+    ExportPicture { is_animated: bool },
     /// Download this moment as a recording file.
     Save,
     /// Download this lab as a project for real containers.

@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 /// A message about saved data.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum StorageMsg {
+pub enum StorageMessage {
     /// A write that asked for confirmation succeeded.
     Saved(String),
     /// Whether the browser granted persistent storage.

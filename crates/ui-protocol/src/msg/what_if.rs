@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 /// An action in the topic "What if". Analyses run on copies, and do not change the open cluster.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum WhatIfMsg {
+pub enum WhatIfMessage {
     /// A text is typed for the option with this name in the page's address.
     Type(String, String),
     /// A value is chosen for the option with this name, which also starts a short analysis.

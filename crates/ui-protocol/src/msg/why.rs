@@ -12,7 +12,7 @@ pub enum Question {
     /// What the selected node's `CLUSTER NODES` says of the node with this name.
     Peer(String),
     /// The remark with this text below a reply that ended at this moment.
-    Remark(String, Time),
+    Tip(String, Time),
 }
 
 /// The cluster errors that have an explanation, each identified by a substring.

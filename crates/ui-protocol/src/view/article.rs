@@ -8,13 +8,13 @@ use serde::{Deserialize, Serialize};
 pub struct Snippet {
     /// The platform's name.
     #[serde(with = "token")]
-    pub place: Token,
+    pub platform: Token,
     /// The instructions.
-    pub how: String,
+    pub instructions: String,
     /// The code to paste.
     pub code: String,
     /// The preparation that is needed before pasting.
-    pub first: SnippetPreparation,
+    pub preparation: SnippetPreparation,
 }
 
 /// A step that must be done before a snippet can be pasted.
@@ -23,10 +23,10 @@ pub enum SnippetPreparation {
     /// Nothing.
     Nothing,
     /// Open a CodePen that is prefilled with this JSON, in the format of its "define" API.
-    Pen(String),
+    CodePen(String),
     /// Save a picture, which is animated if this is true.
     Picture(bool),
 }
 
 /// The file name of a saved picture, without its extension.
-pub const PICTURE: &str = "redis-cluster";
+pub const PICTURE_FILE_STEM: &str = "redis-cluster";

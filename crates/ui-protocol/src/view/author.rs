@@ -13,12 +13,12 @@ pub struct AuthorView {
     /// Its checks, each with a text on its current status.
     pub checks: Vec<(DraftCheck, String)>,
     /// A sentence on the moment at which the exercise begins.
-    pub begins: String,
+    pub start_text: String,
     /// Suggestions for further checks.
-    pub offers: Vec<DraftCheck>,
+    pub suggestions: Vec<DraftCheck>,
     /// Validation results, each a pass flag and an explanation: the goal is unmet at the start, and the author's own
     /// run meets it.
-    pub lights: Vec<(bool, String)>,
+    pub validations: Vec<(bool, String)>,
     /// Whether it can be handed out.
-    pub works: bool,
+    pub can_hand_out: bool,
 }

@@ -20,13 +20,13 @@ pub struct BranchesLabel {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct BranchChoice {
     /// Its branch.
-    pub lane: BranchId,
+    pub branch: BranchId,
     /// `Run 2: You killed 7001`
     pub name: String,
     /// How far it has been simulated, such as `12.4 s`.
     pub until: String,
     /// Whether the cursor is on it.
-    pub is_here: bool,
+    pub is_current: bool,
 }
 
 /// A branch other than the current one, as drawn on the timeline.
@@ -39,23 +39,23 @@ pub struct OtherBranch {
     /// The x positions at which it forks and ends, in pixels.
     pub ends: (f64, f64),
     /// Whether its fork point is within the visible range.
-    pub parts: bool,
+    pub is_fork_visible: bool,
     /// The periods of outage or partition in it.
-    pub windows: Vec<DisruptionSpan>,
+    pub disruptions: Vec<DisruptionSpan>,
     /// The marks of its events.
     pub marks: Vec<TrackMark>,
     /// The horizontal range in which it can be clicked, in pixels.
-    pub reach: (f64, f64),
+    pub click_range: (f64, f64),
     /// Its label, such as `Run 2`, followed by its first action if there is room.
     pub name: String,
     /// The x position of the label, in pixels.
-    pub name_at: f64,
+    pub name_x: f64,
     /// The label's text anchor class: empty, or `end`.
     #[serde(with = "token")]
     pub anchor: Token,
     /// The label for a screen reader, including what a click does.
-    pub spoken: String,
+    pub aria_label: String,
 }
 
 /// Where the line of this run lies, in pixels from the top of the track.
-pub const THIS_RUN: f64 = 36.0;
+pub const CURRENT_BRANCH_Y: f64 = 36.0;

@@ -8,9 +8,9 @@ use serde::{Deserialize, Serialize};
 
 /// A part of a lesson on the screen.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct ClassView {
+pub struct LessonPartView {
     /// `Failures, lesson 4 of 12, about 8 minutes`
-    pub place: String,
+    pub position: String,
     /// The lesson's title.
     pub lesson: String,
     /// The part's title.
@@ -18,17 +18,17 @@ pub struct ClassView {
     /// All parts of the lesson.
     pub parts: Vec<PartMark>,
     /// The content before the task.
-    pub before: Vec<PieceView>,
+    pub before: Vec<BlockView>,
     /// The task.
     pub body: TaskView,
     /// The content after the task.
-    pub after: Vec<PieceView>,
+    pub after: Vec<BlockView>,
     /// The main button, which continues.
-    pub main: Option<Button>,
+    pub main_button: Option<Button>,
     /// The secondary buttons.
-    pub side: Vec<Button>,
+    pub secondary_buttons: Vec<Button>,
     /// During a presentation, the button that hides what was revealed last.
-    pub back: Option<Button>,
+    pub back_button: Option<Button>,
     /// The latest result, for a screen reader.
     pub status: String,
     /// Warnings that the student's work cannot be graded, or is not being saved.
@@ -56,11 +56,11 @@ pub struct PartMark {
     /// Whether it is on the screen.
     pub is_current: bool,
     /// Whether the learner has been through it.
-    pub is_behind: bool,
+    pub is_visited: bool,
     /// Whether the learner moved on without solving its exercise.
     pub is_skipped: bool,
     /// The message that goes to its beginning, if the learner has reached it.
-    pub to: Option<Message>,
+    pub message: Option<Message>,
 }
 
 /// The task of a lesson part, in its current phase.
@@ -69,7 +69,7 @@ pub enum TaskView {
     /// There is only text to read.
     Read,
     /// The learner predicts what will happen.
-    Ask {
+    Predict {
         /** The question. */
         question: Rich,
         /** Each possible prediction, and whether it is selected. */
@@ -80,36 +80,36 @@ pub enum TaskView {
         /** The question. */
         question: Rich,
         /** The learner's prediction. */
-        guess: Rich,
+        prediction: Rich,
     },
     /// The prediction is compared with what happened.
-    Seen {
+    Outcome {
         /** The learner's prediction. */
-        guess: Rich,
+        prediction: Rich,
         /** The actual outcome. */
-        happened: Rich,
+        outcome: Rich,
         /** Links to the events that led to the outcome. */
         moments: Vec<MomentLink>,
         /** Why no replica was promoted, if none was. */
         cause: String,
     },
     /// A class votes by show of hands, and the counts are compared with what happened.
-    Counted {
+    Poll {
         /** The question. */
         question: Rich,
         /** The possible predictions, with their votes. */
-        choices: Vec<CountedChoice>,
+        choices: Vec<PollChoice>,
         /** Whether hands can be counted now. */
-        counts: bool,
+        can_count: bool,
         /** Whether the outcome is none of the choices. */
-        other: bool,
+        is_other_outcome: bool,
         /** Links to the events that have been shown so far. */
         moments: Vec<MomentLink>,
         /** Why no replica was promoted, if none was. */
         cause: String,
     },
     /// An exercise in which the learner has to reach a goal.
-    Work {
+    Exercise {
         /** The conditions that must become true. */
         goals: Vec<CheckView>,
         /** The conditions that must stay true. */
@@ -129,9 +129,9 @@ pub struct CheckView {
     /// Whether it currently holds.
     pub holds: bool,
     /// Its status, such as `reached` or `so far`.
-    pub says: String,
+    pub status: String,
     /// The current value if it does not hold, such as `Now: 1`.
-    pub miss: String,
+    pub current_value: String,
 }
 
 /// A hint.
@@ -140,7 +140,7 @@ pub struct Hint {
     /// `Idea`
     pub title: String,
     /// Its content, if it is open.
-    pub says: Option<Vec<PieceView>>,
+    pub content: Option<Vec<BlockView>>,
     /// Whether it is the next to open.
     pub is_next: bool,
 }
@@ -164,31 +164,31 @@ pub struct MomentLink {
 
 /// A choice in a class vote.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct CountedChoice {
+pub struct PollChoice {
     /// The choice's text.
     pub text: Rich,
     /// How many hands were up for it.
-    pub hands: u32,
+    pub votes: u32,
     /// Whether it is what happened; None while that is not shown.
-    pub happened: Option<bool>,
+    pub is_outcome: Option<bool>,
 }
 
 /// A block of lesson content.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub enum PieceView {
+pub enum BlockView {
     /// A paragraph.
     Text(Rich),
     /// Lines that can be run, each with its message, and the waits between them.
-    Do(Vec<(String, Option<Message>)>),
+    Commands(Vec<(String, Option<Message>)>),
     /// Program output.
     Output(Vec<String>),
     /// A question about the cause.
-    Why {
+    FollowUp {
         /** The question. */
         question: Rich,
         /** The answers, and whether one is chosen. */
         choices: Vec<(Rich, bool)>,
         /** Whether the chosen answer is right, and its explanation. */
-        says: Option<(bool, Rich)>,
+        feedback: Option<(bool, Rich)>,
     },
 }

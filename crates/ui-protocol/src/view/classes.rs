@@ -1,6 +1,6 @@
 //! The teacher's tab Teach: the list of classes, a class's plan, and its editor.
 
-pub use crate::msg::classes::ClassesMsg;
+pub use crate::msg::classes::ClassesMessage;
 
 use super::button::Button;
 use crate::view::rich::Rich;
@@ -20,7 +20,7 @@ pub struct ClassList {
     pub status: String,
     pub restore: Option<Button>,
     /// The label of the file chooser.
-    pub open: String,
+    pub open_label: String,
 }
 
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
@@ -43,7 +43,7 @@ pub struct ClassPlan {
     pub chapters: Vec<PlanChapter>,
     pub homework: PlanList,
     /// The label of the button that prints it.
-    pub print: String,
+    pub print_label: String,
     pub buttons: Vec<Button>,
 }
 
@@ -88,7 +88,7 @@ pub struct ClassEditor {
     pub search_label: String,
     pub search: String,
     /// How many names match.
-    pub found: String,
+    pub match_count: String,
     /// The names that a file can use, each with a description.
     pub names: Vec<(String, String)>,
 }

@@ -30,17 +30,17 @@ pub struct ClassroomView {
     /// The address to hand out; None while nothing is chosen.
     pub link: Option<String>,
     /// A warning if other people cannot open the link.
-    pub only_here: Option<String>,
+    pub link_warning: Option<String>,
     /// The message that presents the exercise to a class.
     pub present: Option<Message>,
     /// Whether the chosen exercise is the teacher's own, saved in this browser, and can be removed.
     pub is_own: bool,
     /// A sentence on what was removed last and can be restored.
-    pub taken: Option<String>,
+    pub removal_notice: Option<String>,
     /// The link as a QR code.
-    pub code: Option<QrCodeView>,
+    pub qr_code: Option<QrCodeView>,
     /// `25 of 29 solved`, or what to do first.
-    pub says: String,
+    pub summary: String,
     /// While hand-ins are being replayed for grading: how many are done, and the total.
     pub progress: Option<(usize, usize)>,
     /// The columns: each one's title and, if the table is sorted by it, whether the order is reversed.

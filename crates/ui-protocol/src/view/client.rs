@@ -13,9 +13,9 @@ pub struct ClientSign {
     /// Its name; empty if nothing runs.
     pub name: String,
     /// The reason why it cannot reach its node, if it cannot.
-    pub cut: Option<String>,
+    pub unreachable_reason: Option<String>,
     /// Its tooltip text.
-    pub says: String,
+    pub tooltip: String,
     /// The centre of the tooltip's top edge.
     pub tip_at: (f64, f64),
 }

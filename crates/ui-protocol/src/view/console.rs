@@ -14,21 +14,21 @@ pub struct Console {
     /// The panel's height, in pixels.
     pub height: f64,
     /// The panel's maximum height, in pixels.
-    pub most: f64,
+    pub max_height: f64,
     /// The open tab.
     pub tab: ConsoleTab,
     /// Its lines, the newest last.
     pub lines: Vec<ConsoleLine>,
     /// The prompt and the last reply.
-    pub entry: PromptView,
+    pub prompt: PromptView,
     /// The servers to choose from: index, name, chosen.
     pub choices: Vec<(ContainerIx, String, bool)>,
     /// Commands for reaching servers that are not reachable from outside their containers.
-    pub ways_in: Vec<String>,
+    pub access_commands: Vec<String>,
     /// The containers whose lines `docker compose logs` can show: index, service, chosen.
     pub services: Vec<(ContainerIx, String, bool)>,
     /// Whether redirections are followed.
-    pub follow: bool,
+    pub follows_redirects: bool,
 }
 
 /// A line.
@@ -53,8 +53,8 @@ impl ConsoleLine {
         self.spans.iter().map(|span| span.text.as_str()).collect()
     }
     /// A line with the same time and class, but this plain text and no prompt.
-    pub fn with(&self, text: String) -> ConsoleLine {
-        let spans = vec![StyledSpan { text, ink: TextStyle::Plain }];
+    pub fn with_text(&self, text: String) -> ConsoleLine {
+        let spans = vec![StyledSpan { text, style: TextStyle::Plain }];
         ConsoleLine { spans, prompt: String::new(), ..self.clone() }
     }
 }
@@ -94,7 +94,7 @@ pub struct StyledSpan {
     /// The text.
     pub text: String,
     /// Its style.
-    pub ink: TextStyle,
+    pub style: TextStyle,
 }
 
 /// The state of the console's prompt.
@@ -109,29 +109,29 @@ pub struct PromptView {
     /// A hint on the arguments that may follow.
     pub hint: String,
     /// A description of the typed command.
-    pub does: String,
+    pub command_summary: String,
     /// The command that is suggested while nothing is typed.
-    pub ghost: String,
+    pub suggested_command: String,
     /// Whether there is a server to send commands to.
-    pub works: bool,
+    pub has_server: bool,
     /// Whether a program is running in the foreground without reading input. Ctrl-C ends it.
     pub busy: bool,
     /// The placeholder text of the empty prompt.
-    pub empty: String,
+    pub placeholder: String,
     /// Whether a history search is active.
-    pub searches: bool,
+    pub is_searching: bool,
     /// The last typed line, and the end of its output.
-    pub answer: Vec<ConsoleLine>,
+    pub last_output: Vec<ConsoleLine>,
     /// Whether there is more output than `answer` shows.
-    pub more: bool,
+    pub has_more_output: bool,
     /// A one-click suggestion for how to continue.
-    pub choice: Option<PromptSuggestion>,
+    pub suggestion: Option<PromptSuggestion>,
     /// Shortcut hints, each a key and its description, for when the prompt has the focus.
     #[serde(with = "token")]
-    pub inside: Vec<(Token, String)>,
+    pub focused_hints: Vec<(Token, String)>,
     /// Shortcut hints for when the prompt does not have the focus.
     #[serde(with = "token")]
-    pub outside: Vec<(Token, String)>,
+    pub unfocused_hints: Vec<(Token, String)>,
     /// Whether time runs.
     pub playing: bool,
 }
@@ -140,11 +140,11 @@ pub struct PromptView {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct PromptSuggestion {
     /// `7001 has been down since 7.2 s.`
-    pub why: String,
+    pub reason: String,
     /// `Go on with 7002`
     pub label: String,
     /// Whether the button resumes time, rather than switching to another node.
-    pub plays: bool,
+    pub resumes_playback: bool,
     /// If the node is reachable only from inside its container: the label `From inside`, and the command for that.
-    pub inside: Option<(String, String)>,
+    pub container_access: Option<(String, String)>,
 }

@@ -22,7 +22,7 @@ impl Point {
     }
     /// The point `share` of the way from `self` to `other`.
     #[must_use]
-    pub fn toward(self, other: Point, share: f64) -> Point {
+    pub fn lerp(self, other: Point, share: f64) -> Point {
         Point { x: self.x + (other.x - self.x) * share, y: self.y + (other.y - self.y) * share }
     }
     /// How far `other` is, in pixels.
@@ -35,7 +35,7 @@ impl Point {
     #[must_use]
     pub fn step_to(self, other: Point, pixels: f64) -> Point {
         let distance = self.distance(other);
-        if distance == 0.0 { self } else { self.toward(other, pixels / distance) }
+        if distance == 0.0 { self } else { self.lerp(other, pixels / distance) }
     }
     /// The point as `x y`, for SVG path data.
     pub fn svg(self) -> String {

@@ -48,7 +48,7 @@ pub struct NodeData {
     /// Its `DBSIZE`; None without a process.
     pub keys: Option<u64>,
     /// Its `DBSIZE` when its process exited.
-    pub had: Option<u64>,
+    pub keys_at_exit: Option<u64>,
     /// Its percentage of the recent requests; None without traffic.
     pub share: Option<u8>,
 }
@@ -113,7 +113,7 @@ pub struct DataRing {
     pub add_button: Option<AddButton>,
     pub pin_button: Option<PinButton>,
     /// The summary for a screen reader.
-    pub spoken: String,
+    pub aria_label: String,
 }
 
 /// What the client in the centre knows and sends.
@@ -127,9 +127,9 @@ pub struct ClientDrawing {
     /// The hops of the latest request, as far as they have been drawn.
     pub hops: Vec<DrawnHop>,
     /// The last hop, while it is on its way.
-    pub travel: Option<Travel>,
+    pub hop_animation: Option<HopAnimation>,
     /// The hops as sentences, for a screen reader.
-    pub spoken: String,
+    pub aria_label: String,
 }
 
 /// The served or the failed attempts on one node. It runs from the client along the x axis.
@@ -165,7 +165,7 @@ pub struct DrawnHop {
 
 /// A label that moves along a hop.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Travel {
+pub struct HopAnimation {
     /// The numbers of the request and of the hop. Other numbers restart the animation.
     pub id: (u64, usize),
     pub paths: Vec<(Point, Point)>,

@@ -32,7 +32,7 @@ pub struct DiagnosisView {
 pub struct CardView {
     pub findings: Vec<FindingView>,
     /// Names the findings after the first, which are collapsed so that the remedies stay in view.
-    pub further: String,
+    pub further_findings: String,
     pub waiting: String,
     /// What is left out, and what a listing did not show.
     pub notes: Vec<String>,
@@ -75,7 +75,7 @@ pub struct RemediesView {
     /// Why a press has had no effect, or none yet.
     pub notice: String,
     /// The best result, for a screen reader; empty while they are tried.
-    pub spoken: String,
+    pub aria_label: String,
 }
 
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]

@@ -19,7 +19,7 @@ pub struct Disc {
     /// Its name.
     pub name: String,
     /// The typeface of its name; `None` if the name does not fit into the disc and is a separate label.
-    pub face: Option<Typeface>,
+    pub typeface: Option<Typeface>,
     /// How many nodes it stands for, if a shard is one disc.
     pub count: Option<usize>,
     /// Whether it is selected: corner brackets.
@@ -29,7 +29,7 @@ pub struct Disc {
     /// The state marks drawn on it.
     pub marks: Vec<DiscMark>,
     /// Its name and state, for a screen reader and the tooltip.
-    pub spoken: String,
+    pub aria_label: String,
     /// The centre of the tooltip's top edge, in pixels of the stage.
     pub tip_at: (f64, f64),
 }
@@ -45,27 +45,27 @@ pub enum DiscMark {
     /// Suspected: amber dashed ring.
     Pfail,
     /// Frozen: two bars.
-    Bars,
+    Frozen,
     /// Reading its files, or copying its master's keys: part of a ring.
-    Part(String),
+    Progress(String),
     /// A shard beyond the eighth: a second ring.
-    Second,
+    SecondRing,
     /// Behind the partition line that is being drawn: a dotted ring.
-    Behind,
+    BehindPartition,
     /// A master that can receive the selected slots: a dotted ring, which is solid (true) while they are dragged over
     /// it.
-    Takes(bool),
+    DropTarget(bool),
     /// One of the votes that a candidate needs: the path of its segment, and whether it has been received.
     Vote(String, bool),
 }
 
 impl Disc {
     /// The radius including all marks around the disc, in pixels.
-    pub fn reach(&self) -> f64 {
+    pub fn outer_radius(&self) -> f64 {
         let around = |mark: &DiscMark| match mark {
-            DiscMark::Vote(..) | DiscMark::Behind | DiscMark::Takes(_) => 11.0,
-            DiscMark::Pfail | DiscMark::Part(_) => 8.0,
-            DiscMark::Fail { .. } | DiscMark::Bars | DiscMark::Second => 1.0,
+            DiscMark::Vote(..) | DiscMark::BehindPartition | DiscMark::DropTarget(_) => 11.0,
+            DiscMark::Pfail | DiscMark::Progress(_) => 8.0,
+            DiscMark::Fail { .. } | DiscMark::Frozen | DiscMark::SecondRing => 1.0,
         };
         let selected = if self.selected { 14.0 } else { 2.0 };
         self.radius + self.marks.iter().map(around).fold(selected, f64::max)

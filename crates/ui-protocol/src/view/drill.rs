@@ -14,13 +14,13 @@ pub struct DrillView {
     /// The question.
     pub question: Rich,
     /// The material that the question refers to.
-    pub shown: String,
+    pub material: String,
     /// The possible answers.
     pub choices: Vec<DrillChoice>,
     /// Whether the answer was right; empty before it.
     pub verdict: String,
     /// The explanation of the right answer.
-    pub why: Rich,
+    pub explanation: Rich,
 }
 
 /// An answer.

@@ -12,7 +12,7 @@ pub struct EmbedView {
     /// The frame's height, in pixels.
     pub height: u32,
     /// The choice between the figure and the playground. It is empty where there is no figure.
-    pub forms: Vec<Button>,
+    pub embed_kinds: Vec<Button>,
     /// The text of the field for the buttons, while a figure is chosen.
     pub buttons: Option<String>,
     /// What is wrong with that text.
@@ -24,15 +24,15 @@ pub struct EmbedView {
     /// Groups of exclusive options, each with its label. The first one chooses how the embed starts.
     pub rows: Vec<(String, Vec<Button>)>,
     /// Switches for the parts that can be shown or hidden.
-    pub shows: Vec<Button>,
+    pub part_toggles: Vec<Button>,
     /// If a lesson is embedded, the lessons to choose from: name, title, and whether it is chosen.
     pub lessons: Vec<(String, String, bool)>,
     /// The instructions for the reader; `None` for a lesson, which has its own.
     pub task: Option<String>,
     /// The snippet for each publishing platform; empty if the run is too long for a link.
-    pub ways: Vec<Snippet>,
+    pub snippets: Vec<Snippet>,
     /// A warning if readers will not be able to see the embed.
     pub warning: Option<String>,
     /// Whether the run has a failure from which an animated picture can be made.
-    pub moves: bool,
+    pub can_animate: bool,
 }

@@ -10,15 +10,15 @@ pub struct ExerciseOffer {
     /// The exercise's title; what is wrong, if it cannot begin.
     pub title: String,
     /// How long it takes, and what its parts are.
-    pub says: String,
+    pub description: String,
     /// The student name that was entered last.
     pub name: String,
     /// Whether the run depends on the student's name. It does not if the author has fixed a moment or a seed.
     pub is_own_run: bool,
     /// Whether it can begin.
-    pub works: bool,
+    pub can_begin: bool,
     /// Whether the student with that name has saved work on it.
-    pub continues: bool,
+    pub has_saved_work: bool,
     /// Whether the lessons could not be fetched, so that another try may help.
     pub can_retry: bool,
     /// The exercises of an assignment, shown instead of the name form once the name is known.
@@ -57,7 +57,7 @@ pub struct HandInView {
     /// A title with the student's name and the exercise.
     pub title: String,
     /// The graded parts, solved or not.
-    pub tasks: Vec<HandedTask>,
+    pub tasks: Vec<HandInTask>,
     /// For an assignment, its exercises instead of `tasks`.
     pub exercises: Vec<ExerciseRow>,
     /// For an assignment, how many exercises are unsolved or not begun.
@@ -72,9 +72,9 @@ pub struct HandInView {
 
 /// A graded part of an exercise.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct HandedTask {
+pub struct HandInTask {
     /// The part's title.
     pub title: String,
     /// The message that returns to it; `None` if it is solved.
-    pub back: Option<Message>,
+    pub return_message: Option<Message>,
 }

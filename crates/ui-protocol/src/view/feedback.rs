@@ -27,7 +27,7 @@ pub struct ClassFeedback {
     /// How many there are in all, or why there are none.
     pub summary: String,
     /// Why the links cannot be saved yet.
-    pub obstacle: Option<String>,
+    pub export_error: Option<String>,
 }
 
 /// A wrong answer and the students who gave it.

@@ -29,7 +29,7 @@ pub struct FigureView {
     /// The labels of the author's buttons.
     pub buttons: Vec<String>,
     /// Whether Again follows those buttons, and whether there is something to take back.
-    pub again: Option<bool>,
+    pub restart: Option<bool>,
     pub player: Option<Player>,
 }
 

@@ -15,24 +15,24 @@ pub struct FilesPanelView {
     /// Its lines, as they are drawn under the text.
     pub lines: Vec<SourceLine>,
     /// Which servers read this file when they start, and which do not; empty if none does.
-    pub readers: String,
+    pub readers_note: String,
     /// All diagnostics.
-    pub remarks: Vec<DiagnosticView>,
+    pub diagnostics: Vec<DiagnosticView>,
     /// The index of the most severe diagnostic.
-    pub gravest: Option<usize>,
+    pub most_severe: Option<usize>,
     /// The line to jump to, from 1; 0 if there is none.
     pub line: u32,
     /// An offer to make the same change in the other servers' files, if there is one to make.
-    pub spread: Option<SpreadView>,
+    pub apply_to_others: Option<ApplyToOthersView>,
     /// The label of the button that starts the lab.
-    pub boot: String,
+    pub boot_label: String,
     /// A description of what that button does.
-    pub boot_says: String,
+    pub boot_description: String,
 }
 
 /// A change that can be made in more files.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct SpreadView {
+pub struct ApplyToOthersView {
     /// `Same change in all 6 files`
     pub label: String,
     /// `cluster-node-timeout 2000`
@@ -48,7 +48,7 @@ pub struct FileTab {
     pub open: bool,
     /// The number of its diagnostics, and the highest severity among them.
     #[serde(with = "token")]
-    pub remarks: Option<(usize, Token)>,
+    pub diagnostics: Option<(usize, Token)>,
 }
 
 /// A line of the open file.
@@ -56,10 +56,10 @@ pub struct FileTab {
 pub struct SourceLine {
     /// Its pieces and their classes: `key`, `cm`, or none.
     #[serde(with = "token")]
-    pub pieces: Vec<(Token, String)>,
+    pub spans: Vec<(Token, String)>,
     /// The severity of its diagnostic: `error`, `warning`, `hint`, or empty.
     #[serde(with = "token")]
-    pub remark: Token,
+    pub severity: Token,
 }
 
 /// A diagnostic.
@@ -69,13 +69,13 @@ pub struct DiagnosticView {
     #[serde(with = "token")]
     pub severity: Token,
     /// The diagnostic's message.
-    pub says: String,
+    pub message: String,
     /// An explanation, and how to fix it.
-    pub more: String,
+    pub help: String,
     /// `docker-compose.yml:11`
-    pub place: String,
+    pub location: String,
     /// The file that is missing, and the label of the button that creates it.
-    pub make: Option<(String, String)>,
+    pub missing_file: Option<(String, String)>,
     /// The file that it refers to.
     pub file: String,
     /// The line that it refers to, from 1; 0 for the whole file.

@@ -16,7 +16,7 @@ pub struct GradebookView {
     /// Warnings on why it is incomplete or cannot be saved.
     pub warnings: Vec<String>,
     /// `31 files: 29 graded, 1 duplicate, 1 unreadable`; empty if nothing was added.
-    pub account: String,
+    pub input_summary: String,
     /// Each input that was not graded, with the reason.
     pub problems: Vec<String>,
     /// Its exercises.

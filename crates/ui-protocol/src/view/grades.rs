@@ -8,7 +8,7 @@ pub enum GradeOutcome {
     /** The hand-in solves the exercise. */
     Solved,
     /** The hand-in was replayed, and does not solve the exercise. */
-    NotYet,
+    Unsolved,
     /** The hand-in could not be replayed. */
     Refused,
 }
@@ -17,15 +17,15 @@ pub enum GradeOutcome {
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct GradeRow {
     /// Its index in order of arrival.
-    pub nth: usize,
+    pub index: usize,
     /// The student's name.
     pub name: String,
     /// The outcome.
-    pub came: GradeOutcome,
+    pub outcome: GradeOutcome,
     /// The outcome as text.
     pub result: String,
     /// The actions that the student took, or the reason why the hand-in was refused.
-    pub way: String,
+    pub actions: String,
     /// How many hints were opened.
     pub hints: usize,
     /// How long the exercise was on the screen, in seconds.
@@ -35,7 +35,7 @@ pub struct GradeRow {
     /// The number of correct predictions, such as `1 of 2`.
     pub predicted: String,
     /// The student's first mistake.
-    pub wrong: String,
+    pub first_mistake: String,
     /// Notes for the teacher to judge, such as that the run equals another student's.
     pub notes: Vec<String>,
     /// The run as a link, to watch it.
@@ -47,9 +47,9 @@ pub struct GradeRow {
 impl GradeRow {
     /// The text of each column.
     pub fn cells(&self) -> [String; 8] {
-        let GradeRow { name, result, way, hints, time, predicted, wrong, notes, .. } = self;
+        let GradeRow { name, result, actions: way, hints, time, predicted, first_mistake: wrong, notes, .. } = self;
         let hints =
-            if self.came == GradeOutcome::Refused { String::new() } else { hints.to_string() };
+            if self.outcome == GradeOutcome::Refused { String::new() } else { hints.to_string() };
         let own = [name, result, way, &hints, time, predicted, wrong, &notes.join(" ")];
         own.map(String::clone)
     }

@@ -14,7 +14,7 @@ pub struct HashView {
     /// Whether another field can be added.
     pub can_add: bool,
     /// With several keys: whether one command may use them together, and why.
-    pub together: Option<(bool, String)>,
+    pub multi_key_note: Option<(bool, String)>,
     /// The key before, in and after its hashed part.
     pub parts: [String; 3],
     /// Why that part is hashed.
@@ -32,7 +32,7 @@ pub struct HashView {
     /// The master's range, or why nobody serves the slot.
     pub master_note: String,
     /// The result in one sentence, for a screen reader.
-    pub spoken: String,
+    pub aria_label: String,
     /// The label of the button that opens the key list.
     pub list_button: String,
     /// The marks on the ring.

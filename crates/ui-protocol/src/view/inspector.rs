@@ -16,11 +16,11 @@ pub struct Inspector {
     /// `127.0.0.1:7004`, or its container's name.
     pub title: String,
     /// A subtitle with its role and container.
-    pub sub: String,
+    pub subtitle: String,
     /// Its drawing on the stage.
     pub disc: Option<Disc>,
     /// A note that this is the node's own view of the cluster. The ring shows what clients get, which may differ.
-    pub whose: String,
+    pub perspective_note: String,
     /// Its properties: each name, with glossary terms marked, and the value.
     pub values: Vec<(Rich, String)>,
     /// The open tab.
@@ -62,7 +62,7 @@ pub struct BeliefRow {
     /// Its flags, each a word.
     pub flags: Vec<String>,
     /// Its master's name.
-    pub of: String,
+    pub master: String,
     /// Its config epoch.
     pub epoch: String,
     /// Its slots, each a range; the last may say how many more there are.
@@ -80,7 +80,7 @@ pub struct ServerChoice {
     /// Its name on the stage.
     pub name: String,
     /// Its role and state.
-    pub says: String,
+    pub description: String,
     /// Its drawing on the stage.
     pub disc: Option<Disc>,
 }

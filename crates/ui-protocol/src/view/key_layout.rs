@@ -55,7 +55,7 @@ pub struct Stacks {
 #[derive(Clone, Copy, Debug)]
 pub struct Bars {
     /// The number of keys in a bar that reaches `inner`.
-    pub full: u32,
+    pub max_keys: u32,
     /// The radius of the scale's circle.
     pub inner: f64,
     /// The length that one key adds.
@@ -123,9 +123,9 @@ impl KeyArea {
     /// The bar scale when the fullest column has `most` keys. The scale ends at the next round number.
     pub fn bars(&self, most: u32) -> Bars {
         let unit = 10_u32.pow(most.ilog10());
-        let full = most.next_multiple_of(if most < 3 * unit { unit.div_ceil(2) } else { unit });
+        let max_keys = most.next_multiple_of(if most < 3 * unit { unit.div_ceil(2) } else { unit });
         let depth = self.outer * DEPTH * 0.85;
-        Bars { full, inner: self.outer - depth, per_key: depth / f64::from(full) }
+        Bars { max_keys, inner: self.outer - depth, per_key: depth / f64::from(max_keys) }
     }
 
     /// The starting depth, length and width of a crowded slot's bar, whatever its number of keys.

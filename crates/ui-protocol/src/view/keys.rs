@@ -33,11 +33,11 @@ pub struct ValueView {
     /// The key.
     pub key: String,
     /// Its type, size and time to live.
-    pub facts: String,
+    pub summary: String,
     /// Its items: each index, field or score with its value.
     pub lines: Vec<(String, String)>,
     /// A note on the items that are omitted; empty if there are none.
-    pub rest: String,
+    pub omitted_note: String,
     /// Other masters that its slot can move to.
-    pub moves: Vec<(String, Message)>,
+    pub move_targets: Vec<(String, Message)>,
 }

@@ -19,11 +19,11 @@ pub struct LabMenu {
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct LabListing {
     /// The built-in labs.
-    pub ready: Vec<BuiltInLabRow>,
+    pub built_in: Vec<BuiltInLabRow>,
     /// The user's own labs, newest first.
-    pub mine: Vec<OwnLabRow>,
+    pub own: Vec<OwnLabRow>,
     /// The deleted labs, newest first.
-    pub gone: Vec<OwnLabRow>,
+    pub deleted: Vec<OwnLabRow>,
     /// The state of the browser's storage, or the result of an import; may be empty.
     pub storage: String,
     /// Saved data that cannot be opened: its key, and the reason.
@@ -39,7 +39,7 @@ pub struct BuiltInLabRow {
     /// Its title.
     pub title: String,
     /// One line on what it teaches.
-    pub learn: String,
+    pub description: String,
 }
 
 /// One of the user's own labs.
@@ -50,9 +50,9 @@ pub struct OwnLabRow {
     /// Its name.
     pub title: String,
     /// When and how far: `5 minutes ago, 34.2 s, 3 actions`.
-    pub says: String,
+    pub description: String,
     /// Whether it is open.
     pub open: bool,
     /// Its earlier runs from before a restart, newest first, each with a summary like `says`.
-    pub earlier: Vec<(RunRef, String)>,
+    pub earlier_runs: Vec<(RunRef, String)>,
 }

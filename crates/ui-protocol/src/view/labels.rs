@@ -24,7 +24,7 @@ impl Area {
         Point { x: self.x + self.width / 2.0, y: self.y + self.height / 2.0 }
     }
     /// Whether the two rectangles overlap.
-    pub fn meets(&self, other: &Area) -> bool {
+    pub fn intersects(&self, other: &Area) -> bool {
         self.x < other.x + other.width
             && other.x < self.x + self.width
             && self.y < other.y + other.height
@@ -38,8 +38,8 @@ impl Area {
     /// discs.
     #[inline]
     pub fn is_nearer(&self, point: Point, bound: f64) -> bool {
-        let square = Area { x: point.x, y: point.y, width: 0.0, height: 0.0 }.grown(bound);
-        self.meets(&square) && self.distance(point) < bound
+        let square = Area { x: point.x, y: point.y, width: 0.0, height: 0.0 }.expanded(bound);
+        self.intersects(&square) && self.distance(point) < bound
     }
     /// The nearest of its points to `point`.
     pub fn nearest(&self, point: Point) -> Point {
@@ -49,13 +49,13 @@ impl Area {
         }
     }
     /// How far the farthest of its points is from `point`.
-    pub fn reach(&self, point: Point) -> f64 {
+    pub fn max_distance(&self, point: Point) -> f64 {
         let middle = self.middle();
         let far = |at: f64, middle: f64, size: f64| (at - middle).abs() + size / 2.0;
         far(point.x, middle.x, self.width).hypot(far(point.y, middle.y, self.height))
     }
     /// Wider by `by` on all sides.
-    pub fn grown(&self, by: f64) -> Area {
+    pub fn expanded(&self, by: f64) -> Area {
         Area {
             x: self.x - by,
             y: self.y - by,
@@ -68,7 +68,7 @@ impl Area {
         /// Lines are drawn with some width, in pixels.
         const HALF: f64 = 5.0;
         let steps = (a.distance(b) / 6.0).ceil().max(1.0);
-        (0..=steps as u32).any(|n| self.distance(a.toward(b, f64::from(n) / steps)) < HALF)
+        (0..=steps as u32).any(|n| self.distance(a.lerp(b, f64::from(n) / steps)) < HALF)
     }
 }
 
@@ -78,7 +78,7 @@ pub struct LabelLine {
     /// The text.
     pub text: String,
     /// Its typeface.
-    pub face: Typeface,
+    pub typeface: Typeface,
     /// The CSS class for its colour, such as `sec` or `bad`.
     #[serde(with = "token")]
     pub tone: Token,
@@ -88,8 +88,8 @@ pub struct LabelLine {
 
 impl LabelLine {
     /// A line that has not been positioned yet.
-    pub fn new(text: impl Into<String>, face: Typeface, tone: &'static str) -> LabelLine {
-        LabelLine { text: text.into(), face, tone, at: Point::default() }
+    pub fn new(text: impl Into<String>, typeface: Typeface, tone: &'static str) -> LabelLine {
+        LabelLine { text: text.into(), typeface, tone, at: Point::default() }
     }
 }
 
@@ -128,5 +128,5 @@ pub struct Label {
     #[serde(with = "token")]
     pub pill: Option<Token>,
     /// A leader line from a pill to the disc that it describes, unless they nearly touch.
-    pub tail: Option<(Point, Point)>,
+    pub leader_line: Option<(Point, Point)>,
 }

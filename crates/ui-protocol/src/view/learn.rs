@@ -17,7 +17,7 @@ pub struct LearnView {
     /// Starts or continues the course.
     pub main: Option<Button>,
     /// The search results; `None` if there is no search.
-    pub found: Option<Vec<LearnLink>>,
+    pub search_results: Option<Vec<LearnLink>>,
     /// Present at the course's end.
     pub ending: Option<Box<CourseEnding>>,
     /// Whether the chapters have only their challenges, each with its summary and score.

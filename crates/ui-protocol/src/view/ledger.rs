@@ -13,7 +13,7 @@ pub struct Ledger {
     /// The status filters, starting with the one for all claims.
     pub states: Vec<StateFilter>,
     /// How many claims are shown, in words.
-    pub shown: String,
+    pub count_text: String,
     /// The matching claims, grouped by area.
     pub areas: Vec<ClaimArea>,
 }
@@ -22,7 +22,7 @@ pub struct Ledger {
 #[derive(Clone, PartialEq, Debug)]
 pub struct StateFilter {
     /// The status that it selects; `None` for all.
-    pub which: Option<ClaimStatus>,
+    pub status: Option<ClaimStatus>,
     /// Its name, with how many claims there are.
     pub text: String,
     /// Whether it is chosen.
@@ -42,7 +42,7 @@ pub struct ClaimArea {
 #[derive(Clone, PartialEq, Debug)]
 pub struct ClaimRow {
     /// The claim.
-    pub says: String,
+    pub statement: String,
     /// Where it comes from.
     pub source: String,
     /// The test that verifies it; empty if there is none.
@@ -58,19 +58,19 @@ struct Claim(String, String, String, String, ClaimStatus);
 /// because few users need it.
 pub fn draw(data: &str, lang: Lang, filter: &LedgerFilter) -> Ledger {
     let claims: Vec<Claim> = serde_json::from_str(data).expect("a test reads the same file");
-    let choice = |which: Option<ClaimStatus>| {
+    let choice = |status: Option<ClaimStatus>| {
         let count =
-            claims.iter().filter(|claim| which.is_none_or(|which| which == claim.4)).count();
-        let name = word(lang, which.map_or("ledger-all", ClaimStatus::id));
-        StateFilter { which, text: format!("{name} {count}"), chosen: filter.state == which }
+            claims.iter().filter(|claim| status.is_none_or(|status| status == claim.4)).count();
+        let name = word(lang, status.map_or("ledger-all", ClaimStatus::id));
+        StateFilter { status, text: format!("{name} {count}"), chosen: filter.state == status }
     };
     let states = [None].into_iter().chain(ClaimStatus::ALL.map(Some)).map(choice).collect();
     let mut areas: Vec<ClaimArea> = Vec::new();
     let mut shown = 0;
-    for claim in claims.iter().filter(|claim| is_wanted(claim, filter)) {
-        let Claim(area, says, source, test, state) = claim;
+    for claim in claims.iter().filter(|claim| matches_filter(claim, filter)) {
+        let Claim(area, description, source, test, state) = claim;
         let row = ClaimRow {
-            says: says.clone(),
+            statement: description.clone(),
             source: source.clone(),
             test: test.clone(),
             state: (word(lang, state.id()), state.class()),
@@ -81,13 +81,13 @@ pub fn draw(data: &str, lang: Lang, filter: &LedgerFilter) -> Ledger {
             None => areas.push(ClaimArea { name: area.clone(), rows: vec![row] }),
         }
     }
-    Ledger { states, shown: text(lang, "ledger-shown", &[("count", Arg::Count(shown))]), areas }
+    Ledger { states, count_text: text(lang, "ledger-shown", &[("count", Arg::Count(shown))]), areas }
 }
 
 /// Whether the claim has the wanted status and contains every search word.
-fn is_wanted(claim: &Claim, filter: &LedgerFilter) -> bool {
-    let Claim(area, says, source, test, state) = claim;
-    let text = [area, says, source, test].map(|part| part.to_lowercase()).join(" ");
+fn matches_filter(claim: &Claim, filter: &LedgerFilter) -> bool {
+    let Claim(area, description, source, test, state) = claim;
+    let text = [area, description, source, test].map(|part| part.to_lowercase()).join(" ");
     let words = filter.words.to_lowercase();
     filter.state.is_none_or(|wanted| wanted == *state)
         && words.split_whitespace().all(|word| text.contains(word))

@@ -1,4 +1,4 @@
-//! The view data that the lesson screen needs besides a [`ClassView`](super::class::ClassView).
+//! The view data that the lesson screen needs besides a [`LessonPartView`](super::class::LessonPartView).
 
 use super::button::Button;
 use super::class::MomentLink;

@@ -11,7 +11,7 @@ pub struct Loupe {
     /// The time at which it ends.
     pub to: String,
     /// The cursor's position, from 0 to 1.
-    pub head: f64,
+    pub playhead: f64,
     /// The positions at which chapters begin, from 0 to 1.
     pub marks: Vec<f64>,
 }

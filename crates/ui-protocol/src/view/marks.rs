@@ -1,7 +1,7 @@
 //! The marks on a line of the timeline, and the periods of outage or partition.
 
 use slotlab_common::primitives::Time;
-use crate::view::part::StoryPart;
+use crate::view::part::StoryPhase;
 use serde::{Deserialize, Serialize};
 
 /// A mark: a chapter, or the first of several that belong together.
@@ -12,9 +12,9 @@ pub struct TrackMark {
     /// Its simulated time.
     pub at: Time,
     /// The phase that it stands for, which determines its symbol.
-    pub part: StoryPart,
+    pub phase: StoryPhase,
     /// The story index and the chapter index.
-    pub of: (usize, usize),
+    pub chapter: (usize, usize),
     /// Its description, including those of nearby marks that had no room.
     pub text: String,
 }
@@ -23,11 +23,11 @@ pub struct TrackMark {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum DisruptionKind {
     /// Some slots were not served: loose hatching.
-    Some,
+    PartialOutage,
     /// No slots were served: dense hatching.
-    All,
+    FullOutage,
     /// All slots were served, but servers were cut off: a dotted line.
-    Wall,
+    Partition,
 }
 
 /// A period of outage or partition on the timeline.
@@ -38,5 +38,5 @@ pub struct DisruptionSpan {
     /// Its end, in pixels.
     pub to: f64,
     /// The kind of disruption.
-    pub lack: DisruptionKind,
+    pub kind: DisruptionKind,
 }

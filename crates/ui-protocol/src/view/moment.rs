@@ -10,13 +10,13 @@ pub struct Moment {
     /// The clock.
     pub clock: String,
     /// A description of the current playback speed.
-    pub pace: String,
+    pub speed_text: String,
     /// Whether the cursor is before the latest simulated moment.
-    pub past: bool,
+    pub is_in_past: bool,
     /// The magnified piece of the timeline, while packets decide what happens next.
     pub loupe: Option<Loupe>,
     /// The playhead, in pixels of the track.
-    pub head: f64,
+    pub playhead: f64,
     /// The packets.
     pub packets: Packets,
 }

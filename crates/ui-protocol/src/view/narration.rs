@@ -8,7 +8,7 @@ pub struct Voter {
     /// Its name.
     pub name: String,
     /// Its reply as text.
-    pub says: String,
+    pub description: String,
     /// Its reply, for choosing a symbol.
     pub vote: Vote,
 }
@@ -17,11 +17,11 @@ pub struct Voter {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Vote {
     /// The vote request is on its way.
-    Asked,
+    Requested,
     /// It voted for the candidate.
     Yes,
     /// It refused to vote.
     No,
     /// It cannot vote.
-    Away,
+    Unavailable,
 }

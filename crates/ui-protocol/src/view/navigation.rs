@@ -73,7 +73,7 @@ pub struct NavigationView {
     /// The tabs of the side panel; none if each panel has its own column.
     pub tabs: Vec<SideTab>,
     /// The tab in front.
-    pub front: SideTab,
+    pub active_tab: SideTab,
     /// The server versions, with the one that runs selected. Only that one if it cannot be changed.
     pub servers: Vec<super::button::Button>,
 }
@@ -81,7 +81,7 @@ pub struct NavigationView {
 impl NavigationView {
     /// Whether a panel can be seen if it is open.
     pub fn shows(&self, tab: SideTab) -> bool {
-        !self.tabs.contains(&tab) || self.front == tab
+        !self.tabs.contains(&tab) || self.active_tab == tab
     }
 }
 

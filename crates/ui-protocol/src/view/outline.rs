@@ -21,11 +21,11 @@ pub struct Outline {
     /// The embed options, if an article shows the page.
     pub article: Option<Article>,
     /// Whether a lesson is being presented to a class.
-    pub on_wall: bool,
+    pub is_presenting: bool,
     /// Whether an exercise draft is waiting for its author to return to it.
-    pub drafting: bool,
+    pub has_draft: bool,
     /// Whether the user's own files have an error or a warning, so that the button that opens them is marked.
-    pub warns: bool,
+    pub has_file_warnings: bool,
     /// Whether there is an assignment to go back to.
     pub has_assignment: bool,
 }

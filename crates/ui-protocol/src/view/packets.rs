@@ -59,12 +59,12 @@ impl Glyph {
         self.rank() < 2
     }
     /// Whether its symbol is rotated to its direction of travel.
-    pub const fn points(self) -> bool {
+    pub const fn is_directional(self) -> bool {
         matches!(self, Glyph::Request | Glyph::Reply | Glyph::Stream | Glyph::Handshake)
     }
     /// The message IDs of its caption: the main text, the note while in flight, and the note after arrival. `None` for
     /// packets without a caption.
-    pub const fn words(self) -> Option<[&'static str; 3]> {
+    pub const fn caption_ids(self) -> Option<[&'static str; 3]> {
         match self {
             Glyph::Fail => Some(["say-fail", "to-everybody", "to-everybody"]),
             Glyph::AuthRequest => Some(["say-vote-for-me", "to-everybody", "to-everybody"]),
@@ -100,7 +100,7 @@ impl Glyph {
         }
     }
     /// The message ID of its explanation.
-    pub const fn means(self) -> &'static str {
+    pub const fn explanation_id(self) -> &'static str {
         match self {
             Glyph::Ping => "means-ping",
             Glyph::Pong => "means-pong",
@@ -136,11 +136,11 @@ pub struct Packets {
     /// In flight.
     pub flights: Vec<Flight>,
     /// Arrived a moment ago.
-    pub ghosts: Vec<Ghost>,
+    pub arrived: Vec<ArrivedPacket>,
     /// The captions of the packets.
-    pub said: Vec<PacketCaption>,
+    pub captions: Vec<PacketCaption>,
     /// Whether time is paused, so that packets in flight can be reached by keyboard.
-    pub resting: bool,
+    pub is_paused: bool,
 }
 
 /// The packets while time runs. They are not interactive then, so they are painted instead of being elements.
@@ -149,13 +149,13 @@ pub struct Traffic {
     /// In flight.
     pub flights: Vec<Flight>,
     /// Arrived a moment ago.
-    pub ghosts: Vec<Ghost>,
+    pub arrived: Vec<ArrivedPacket>,
 }
 
 impl Packets {
     /// Takes out the moving packets, leaving the captions.
     pub fn take_traffic(&mut self) -> Traffic {
-        Traffic { flights: take(&mut self.flights), ghosts: take(&mut self.ghosts) }
+        Traffic { flights: take(&mut self.flights), arrived: take(&mut self.arrived) }
     }
 }
 
@@ -169,26 +169,26 @@ pub struct Flight {
     /// Where it is.
     pub at: Point,
     /// The rotation of its symbol, in degrees clockwise from the right.
-    pub turn: f64,
+    pub rotation: f64,
     /// The SVG path that it has travelled.
-    pub behind: String,
+    pub path_behind: String,
     /// The SVG path still ahead of it.
-    pub ahead: String,
+    pub path_ahead: String,
     /// The SVG transform of the arrowhead; only set for reduced motion, where the packet is drawn as an arrow.
-    pub tip: Option<String>,
+    pub arrowhead: Option<String>,
     /// Its kind, sender and receiver.
     pub title: String,
     /// An explanation of its kind.
-    pub means: String,
+    pub explanation: String,
     /// The actions on it; empty while it moves.
-    pub acts: Vec<Button>,
+    pub actions: Vec<Button>,
     /// The upper left corner of the menu with those actions, in pixels of the stage.
     pub menu_at: (f64, f64),
 }
 
 /// A packet that arrived: dotted, at its target, fading.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Ghost {
+pub struct ArrivedPacket {
     /// Its number, and when its path ended in microseconds. The time is needed because a packet may be lost more than
     /// once.
     pub key: (u64, u64),
@@ -197,11 +197,11 @@ pub struct Ghost {
     /// Where it arrived or was dropped.
     pub at: Point,
     /// The rotation of its symbol, in degrees clockwise from the right.
-    pub turn: f64,
+    pub rotation: f64,
     /// The SVG path that it travelled.
     pub trail: String,
     /// Whether it was dropped, which is marked with a red cross.
-    pub held: bool,
+    pub is_dropped: bool,
     /// The class of its trail: `trail`, `trail loud`, `trail loud error`.
     #[serde(with = "token")]
     pub trail_class: Token,
@@ -210,9 +210,9 @@ pub struct Ghost {
 }
 
 /// How long an arrived packet is shown, in wall-clock microseconds.
-pub const GHOST_US: u64 = 900_000;
+pub const FADE_OUT_US: u64 = 900_000;
 /// How long an important arrived packet is shown, in wall-clock microseconds.
-pub const IMPORTANT_GHOST_US: u64 = 2_400_000;
+pub const IMPORTANT_FADE_OUT_US: u64 = 2_400_000;
 
 /// The caption of a message, shown beside its sender.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
@@ -222,5 +222,5 @@ pub struct PacketCaption {
     /// The caption's text and position.
     pub label: Label,
     /// Whether the message has arrived, so that the caption fades.
-    pub past: bool,
+    pub has_arrived: bool,
 }

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 
 /// A phase of a failure. Its symbol is that of the state or packet that it stands for.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
-pub enum StoryPart {
+pub enum StoryPhase {
     /// The node stops answering: a filled red circle with a cross.
     Silence,
     /// The network cuts the node off from the others: a cut line.
@@ -30,36 +30,36 @@ pub enum StoryPart {
     Migrated,
 }
 
-impl StoryPart {
+impl StoryPhase {
     /// Its translated name.
     pub fn name(self, lang: Lang) -> String {
         word(
             lang,
             match self {
-                StoryPart::Silence => "part-silence",
-                StoryPart::CutOff => "part-cut-off",
-                StoryPart::Handover => "part-handover",
-                StoryPart::Suspected => "part-suspected",
-                StoryPart::Agreed => "part-agreed",
-                StoryPart::Votes => "part-votes",
-                StoryPart::Promoted => "part-promoted",
-                StoryPart::Served => "part-served",
-                StoryPart::Returned => "part-returned",
-                StoryPart::SteppedDown => "part-stepped-down",
-                StoryPart::Migrated => "part-migrated",
+                StoryPhase::Silence => "part-silence",
+                StoryPhase::CutOff => "part-cut-off",
+                StoryPhase::Handover => "part-handover",
+                StoryPhase::Suspected => "part-suspected",
+                StoryPhase::Agreed => "part-agreed",
+                StoryPhase::Votes => "part-votes",
+                StoryPhase::Promoted => "part-promoted",
+                StoryPhase::Served => "part-served",
+                StoryPhase::Returned => "part-returned",
+                StoryPhase::SteppedDown => "part-stepped-down",
+                StoryPhase::Migrated => "part-migrated",
             },
         )
     }
     /// Its priority when there is room for only one mark. 0 is the most important.
     pub fn rank(self) -> u8 {
         match self {
-            StoryPart::Silence | StoryPart::CutOff | StoryPart::Handover => 0,
-            StoryPart::Served => 1,
-            StoryPart::Agreed => 2,
-            StoryPart::Promoted => 3,
-            StoryPart::Returned | StoryPart::SteppedDown | StoryPart::Migrated => 4,
-            StoryPart::Suspected => 5,
-            StoryPart::Votes => 6,
+            StoryPhase::Silence | StoryPhase::CutOff | StoryPhase::Handover => 0,
+            StoryPhase::Served => 1,
+            StoryPhase::Agreed => 2,
+            StoryPhase::Promoted => 3,
+            StoryPhase::Returned | StoryPhase::SteppedDown | StoryPhase::Migrated => 4,
+            StoryPhase::Suspected => 5,
+            StoryPhase::Votes => 6,
         }
     }
 }

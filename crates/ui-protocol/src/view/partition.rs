@@ -15,19 +15,19 @@ pub struct PartitionNote {
     /// The explanation, or the instructions while a line is being drawn.
     pub text: String,
     /// The keyboard instructions while a line is being drawn.
-    pub keys: String,
+    pub keyboard_help: String,
     /// A warning that the partition will be made in the past; otherwise empty.
-    pub past: String,
+    pub past_warning: String,
     /// The nodes that are behind the line so far, while it is being drawn.
-    pub who: String,
+    pub marked_nodes: String,
     /// The heading above the choice of effects.
-    pub does: String,
+    pub effect_heading: String,
     /// Groups of exclusive options: the effect, the direction and, for two nodes, the scope.
     pub choices: Vec<Vec<Button>>,
     /// An explanation of the chosen direction.
-    pub way_says: String,
+    pub direction_description: String,
     /// The actions, the main one first.
-    pub acts: Vec<Button>,
+    pub actions: Vec<Button>,
     /// The replies that a client behind the line and the learner's own client get.
     pub clients: Vec<ClientReply>,
 }
@@ -40,7 +40,7 @@ pub struct ClientReply {
     /// The reply as `redis-cli` prints it.
     pub answer: String,
     /// Whether the reply is an error.
-    pub bad: bool,
+    pub is_error: bool,
     /// The explanation of the reply.
     pub text: String,
 }

@@ -7,15 +7,15 @@ use std::rc::Rc;
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Paste {
     /// The initial text. The field itself keeps what is typed afterwards.
-    pub given: Rc<str>,
+    pub initial_text: Rc<str>,
     /// A one-line summary of what was recognised.
-    pub says: String,
+    pub summary: String,
     /// Messages about the parts that could not be read.
-    pub flaws: Vec<String>,
+    pub errors: Vec<String>,
     /// Messages about disagreements between the pasted nodes' views.
-    pub quarrels: Vec<String>,
+    pub conflicts: Vec<String>,
     /// Messages about how the lab will differ from the real cluster.
-    pub differs: Vec<String>,
+    pub differences: Vec<String>,
     /// Whether it can be opened.
-    pub opens: bool,
+    pub can_open: bool,
 }

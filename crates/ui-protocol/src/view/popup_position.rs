@@ -18,7 +18,7 @@ const GAP: f64 = 8.0;
 
 impl ScreenRect {
     /// How much of `other` it covers, in square pixels.
-    fn over(&self, other: &ScreenRect) -> f64 {
+    fn overlap_area(&self, other: &ScreenRect) -> f64 {
         let common = |a: f64, a_size: f64, b: f64, b_size: f64| {
             ((a + a_size).min(b + b_size) - a.max(b)).max(0.0)
         };
@@ -29,7 +29,7 @@ impl ScreenRect {
 
 /// The position for a card of this size. Below the word is preferred, then above or beside it, whichever covers the
 /// least of the rectangles in `seen`.
-pub fn beside(
+pub fn popup_position(
     word: ScreenRect,
     card: (f64, f64),
     window: (f64, f64),
@@ -51,9 +51,9 @@ pub fn beside(
     ];
     let inside = |at: f64, size: f64, of: f64| at.min(of - size - GAP).max(GAP);
     let cost = |area: &ScreenRect| {
-        let covered: f64 = seen.iter().map(|thing| area.over(thing)).sum();
+        let covered: f64 = seen.iter().map(|thing| area.overlap_area(thing)).sum();
         // Covering the word itself costs more than anything else.
-        area.over(&word) * 1e6 + covered
+        area.overlap_area(&word) * 1e6 + covered
     };
     places
         .into_iter()
@@ -79,17 +79,17 @@ mod tests {
 
     #[test]
     fn a_card_lies_below_its_word() {
-        let card = beside(word(100.0, 100.0), (300.0, 140.0), CLASSROOM, &[]);
+        let card = popup_position(word(100.0, 100.0), (300.0, 140.0), CLASSROOM, &[]);
         assert_eq!((card.left, card.top), (100.0, 128.0));
     }
 
     #[test]
     fn a_card_does_not_cover_a_node() {
         let node = ScreenRect { left: 200.0, top: 150.0, width: 64.0, height: 64.0 };
-        let card = beside(word(100.0, 300.0), (300.0, 140.0), CLASSROOM, &[node]);
-        assert_eq!(card.over(&node), 0.0);
-        let card = beside(word(190.0, 100.0), (300.0, 140.0), CLASSROOM, &[node]);
-        assert_eq!(card.over(&node), 0.0, "{card:?}");
+        let card = popup_position(word(100.0, 300.0), (300.0, 140.0), CLASSROOM, &[node]);
+        assert_eq!(card.overlap_area(&node), 0.0);
+        let card = popup_position(word(190.0, 100.0), (300.0, 140.0), CLASSROOM, &[node]);
+        assert_eq!(card.overlap_area(&node), 0.0, "{card:?}");
     }
 
     #[test]
@@ -99,10 +99,10 @@ mod tests {
                 for y in 0..8 {
                     let at = (f64::from(x) / 8.0, f64::from(y) / 8.0);
                     let word = word(at.0 * (window.0 - 60.0), at.1 * (window.1 - 20.0));
-                    let card = beside(word, (300.0, 140.0), window, &[]);
+                    let card = popup_position(word, (300.0, 140.0), window, &[]);
                     assert!(GAP <= card.left && card.left + card.width <= window.0 - GAP);
                     assert!(GAP <= card.top && card.top + card.height <= window.1 - GAP);
-                    assert_eq!(card.over(&word), 0.0, "{window:?} {word:?} {card:?}");
+                    assert_eq!(card.overlap_area(&word), 0.0, "{window:?} {word:?} {card:?}");
                 }
             }
         }

@@ -6,22 +6,22 @@ use serde::{Deserialize, Serialize};
 
 /// A replication link, drawn as a double line.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct ReplicationRail {
+pub struct ReplicationLine {
     /// The two lines.
     pub paths: [String; 2],
     /// Its ends.
     pub ends: (Point, Point),
     /// Where the cross of a cut link is.
-    pub cut: Option<Point>,
+    pub cut_at: Option<Point>,
     /// Its tooltip text.
-    pub says: String,
+    pub tooltip: String,
     /// The centre of the tooltip's top edge.
     pub tip_at: (f64, f64),
 }
 
 /// A line from a master outside the ring to its slots.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Stem {
+pub struct SlotConnector {
     /// The CSS class of its shard's colour, such as `sh-a`.
     #[serde(with = "token")]
     pub hue: Token,

@@ -16,16 +16,16 @@ pub struct PictureOptions {
     /// Light or dark.
     pub theme: Theme,
     /// Whether it is an animation of the last failure, chapter by chapter.
-    pub moves: bool,
+    pub is_animated: bool,
 }
 
 /// The options and frames of an exported picture.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct PictureFrames {
     /// The options.
-    pub look: PictureOptions,
+    pub options: PictureOptions,
     /// The frames; at least one.
-    pub shots: Vec<PictureFrame>,
+    pub frames: Vec<PictureFrame>,
     /// Set if the frames are the drawings of a figure's still, in the order of `figure::STILL_SIZES`.
     pub still: Option<Still>,
 }
@@ -55,10 +55,10 @@ pub struct PictureFrame {
     /// The headline below the ring.
     pub title: String,
     /// The sentence below the headline.
-    pub says: String,
+    pub description: String,
     /// How long it is shown, in milliseconds.
-    pub lasts: u64,
+    pub duration_ms: u64,
 }
 
 /// The size of the stage in an exported picture, in pixels.
-pub const STAGE: (f64, f64) = (720.0, 420.0);
+pub const STAGE_SIZE: (f64, f64) = (720.0, 420.0);

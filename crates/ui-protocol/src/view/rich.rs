@@ -35,12 +35,12 @@ pub enum RichPiece {
 }
 
 /// Private-use characters that replace the markup characters in an argument while the sentence is parsed.
-const HIDDEN: [(char, char); 2] = [('[', '\u{E000}'), ('`', '\u{E001}')];
+const ESCAPED_MARKUP: [(char, char); 2] = [('[', '\u{E000}'), ('`', '\u{E001}')];
 
 /// The sentence `id` with these arguments, in pieces.
 pub fn text(lang: Lang, id: &str, args: &[(&str, Arg)]) -> Rich {
     let hide = |arg: &Arg| match arg {
-        Arg::Text(text) => Arg::Text(HIDDEN.iter().fold(text.clone(), |text, &(c, hidden)| {
+        Arg::Text(text) => Arg::Text(ESCAPED_MARKUP.iter().fold(text.clone(), |text, &(c, hidden)| {
             text.replace(c, hidden.encode_utf8(&mut [0; 4]))
         })),
         Arg::Count(count) => Arg::Count(*count),
@@ -51,7 +51,7 @@ pub fn text(lang: Lang, id: &str, args: &[(&str, Arg)]) -> Rich {
 
 impl Rich {
     /// Parses a sentence of a lesson, which has the same markup as a locale file.
-    pub fn marked(text: &str) -> Rich {
+    pub fn from_markup(text: &str) -> Rich {
         Rich::read(text)
     }
 
@@ -101,11 +101,11 @@ impl Rich {
 
     /// Like `of`, for a sentence of the narration. The first occurrences of "slot" and "epoch" also become terms.
     pub fn of_narration(lang: Lang, text: &str) -> Rich {
-        ["slot", "epoch"].into_iter().fold(Rich::of(text), |rich, id| rich.explained(lang, id))
+        ["slot", "epoch"].into_iter().fold(Rich::of(text), |rich, id| rich.with_term(lang, id))
     }
 
     /// Marks the first occurrence of a term's name, including a plural ending.
-    fn explained(mut self, lang: Lang, id: &'static str) -> Rich {
+    fn with_term(mut self, lang: Lang, id: &'static str) -> Rich {
         let name = i18n::word(lang, &format!("term-{id}"));
         let found = self.0.iter().enumerate().find_map(|(nth, piece)| match piece {
             RichPiece::Text(text) => text.find(&name).map(|at| (nth, at)),
@@ -136,7 +136,7 @@ impl Rich {
         if text.is_empty() {
             return;
         }
-        let text = shown(text);
+        let text = unescape_markup(text);
         match self.0.last_mut() {
             Some(RichPiece::Text(last)) => last.push_str(&text),
             _ => self.0.push(RichPiece::Text(text)),
@@ -145,22 +145,22 @@ impl Rich {
 }
 
 /// Restores the markup characters that `HIDDEN` replaced.
-fn shown(text: &str) -> String {
-    HIDDEN.iter().fold(text.to_owned(), |text, &(c, hidden)| {
+fn unescape_markup(text: &str) -> String {
+    ESCAPED_MARKUP.iter().fold(text.to_owned(), |text, &(c, hidden)| {
         text.replace(hidden, c.encode_utf8(&mut [0; 4]))
     })
 }
 
 fn code(from: &str) -> Option<(RichPiece, &str)> {
     let (text, after) = from.strip_prefix('`')?.split_once('`')?;
-    Some((RichPiece::Code(shown(text)), after))
+    Some((RichPiece::Code(unescape_markup(text)), after))
 }
 
 fn term(from: &str) -> Option<(RichPiece, &str)> {
     let (text, after) = from.strip_prefix('[')?.split_once("](")?;
     let (id, after) = after.split_once(')')?;
     let id = find(id)?.id;
-    Some((RichPiece::Term { id, text: shown(text) }, after))
+    Some((RichPiece::Term { id, text: unescape_markup(text) }, after))
 }
 
 #[cfg(test)]

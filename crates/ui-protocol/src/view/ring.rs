@@ -24,7 +24,7 @@ pub struct Arc {
     /// The paths of its inner and outer edge, drawn when no node answers for it.
     pub edges: [String; 2],
     /// Its tooltip text.
-    pub says: String,
+    pub tooltip: String,
     /// The centre of the tooltip's top edge.
     pub tip_at: (f64, f64),
 }
@@ -35,7 +35,7 @@ pub enum ArcService {
     /// They are served normally.
     Served,
     /// They are served with a delay, because the owner has paused writes.
-    Held,
+    Delayed,
     /// No answer: the owner is gone, silent or out of reach.
     Silent,
     /// They get an error, although the owner is running.
@@ -70,7 +70,7 @@ pub struct KeyTick {
     /// The tick through the band.
     pub path: String,
     /// Its tooltip text.
-    pub says: String,
+    pub tooltip: String,
     /// The centre of the tooltip's top edge.
     pub tip_at: (f64, f64),
 }
@@ -84,7 +84,7 @@ pub struct MigrationArc {
     /// Their path, at the outer edge of the band.
     pub path: String,
     /// Its tooltip text.
-    pub says: String,
+    pub tooltip: String,
     /// The centre of the tooltip's top edge.
     pub tip_at: (f64, f64),
 }

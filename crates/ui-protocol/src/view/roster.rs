@@ -36,7 +36,7 @@ pub struct RosterExportView {
     /// How to upload the file.
     pub help: String,
     /// Why it cannot be saved yet.
-    pub obstacle: Option<String>,
+    pub export_error: Option<String>,
     /// The choices that the roster leaves open, also once they are made. These are not in `selects`.
     #[serde(default)]
     pub questions: Vec<RosterSelect>,
@@ -45,7 +45,7 @@ pub struct RosterExportView {
     pub asks_points: bool,
     /// Which score goes into which column, on which scale. Empty while that is open.
     #[serde(default)]
-    pub writes: String,
+    pub target_summary: String,
 }
 
 /// A drop-down list.

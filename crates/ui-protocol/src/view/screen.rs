@@ -54,14 +54,14 @@ pub struct ScreenOptions {
 impl ScreenOptions {
     /// The options of an embed with these attributes, or else of the playground.
     pub fn new(article: Option<&Article>) -> ScreenOptions {
-        let has = |control| article.is_none_or(|it| !it.without.contains(&control));
+        let has = |control| article.is_none_or(|it| !it.hidden_controls.contains(&control));
         let tabs = ControlTab::ALL.into_iter().filter(|_| has(Control::Tools)).collect();
         ScreenOptions {
             tabs,
             whole_tabs: tabs,
             sections: Sections::default(),
             follows_run: true,
-            has_text: article.is_none_or(|it| !it.ring_alone),
+            has_text: article.is_none_or(|it| !it.is_ring_only),
             has_header: has(Control::Bar),
             has_status: true,
             has_undo: true,

@@ -9,11 +9,11 @@ pub struct Share {
     /// The whole address; None if it is too long, or if nothing runs.
     pub link: Option<String>,
     /// A note on the link's length, or on why there is no link.
-    pub says: String,
+    pub note: String,
     /// Whether there is a run to save as a file.
-    pub works: bool,
+    pub can_save: bool,
     /// A warning if other people cannot open the link.
-    pub only_here: Option<String>,
+    pub link_warning: Option<String>,
 }
 
 /// The progress of opening a recording, or the error if that failed.
@@ -22,18 +22,18 @@ pub struct OpeningView {
     /// Its title.
     pub title: String,
     /// The progress or the error, as text.
-    pub says: String,
+    pub status: String,
     /// Advice on how to fix the error.
-    pub mend: String,
+    pub fix: String,
     /// Progress in percent; `None` if opening has failed.
     pub percent: Option<u64>,
     /// The label of the button that cancels or closes it.
-    pub close: String,
+    pub close_label: String,
 }
 
 /// The card that describes a run that another person shared.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct GuestCard {
+pub struct SharedRunCard {
     /// Its title.
     pub title: String,
     /// The notice beside the stage that the lab was shared, until it is dismissed.
@@ -41,11 +41,11 @@ pub struct GuestCard {
     /// Whether it is a student's hand-in, from which the teacher returns to the class.
     pub is_hand_in: bool,
     /// A summary of its servers, actions and time.
-    pub what: String,
+    pub summary: String,
     /// A note on the files that came with it.
     pub files: String,
     /// The message that returns to the user's own lab, if there is one.
-    pub back: Option<Message>,
+    pub return_message: Option<Message>,
     /// Whether the replay matched the recorded state, with an explanation.
-    pub same: Option<(bool, String)>,
+    pub replay_check: Option<(bool, String)>,
 }

@@ -6,10 +6,10 @@ use crate::view::curve::Point;
 use crate::view::curve::angle_of;
 use crate::view::disc::Disc;
 use crate::view::labels::Label;
-use crate::view::rails::{ReplicationRail, Stem};
+use crate::view::rails::{ReplicationLine, SlotConnector};
 use crate::view::ring::{Arc, CurvedText, KeyTick, MigrationArc};
-use crate::view::slot_selection::{Grip, SlotSelectionView};
-use crate::view::wall::Wall;
+use crate::view::slot_selection::{SlotHandle, SlotSelectionView};
+use crate::view::wall::PartitionLine;
 use serde::{Deserialize, Serialize};
 
 /// The drawing of the ring with its nodes, links and labels.
@@ -26,21 +26,21 @@ pub struct Stage {
     /// The arcs.
     pub arcs: Vec<Arc>,
     /// SVG paths for the boundaries between arcs. The engine leaves this empty.
-    pub bounds: Vec<String>,
+    pub boundaries: Vec<String>,
     /// Curved labels for slot ranges along the ring.
     pub ranges: Vec<CurvedText>,
     /// Slots on their way to another master.
-    pub on_the_way: Vec<MigrationArc>,
+    pub migrations: Vec<MigrationArc>,
     /// The slots that the user has selected to move.
-    pub hand: Option<SlotSelectionView>,
+    pub slot_selection: Option<SlotSelectionView>,
     /// The marks for named keys.
     pub keys: Vec<KeyTick>,
     /// Replication links.
-    pub rails: Vec<ReplicationRail>,
+    pub replication_lines: Vec<ReplicationLine>,
     /// From masters outside the ring to their slots.
-    pub stems: Vec<Stem>,
+    pub slot_connectors: Vec<SlotConnector>,
     /// The lines for partitions and other network rules.
-    pub walls: Vec<Wall>,
+    pub partition_lines: Vec<PartitionLine>,
     /// The nodes, along the ring.
     pub discs: Vec<Disc>,
     /// The text labels.
@@ -48,11 +48,11 @@ pub struct Stage {
     /// Where commands come from.
     pub client: ClientSign,
     /// Where each server stands, and its disc's radius.
-    pub seats: Vec<Seated>,
+    pub positions: Vec<NodePlacement>,
     /// Whether a partition line is being drawn.
     pub drawing: bool,
     /// A one-sentence summary of the ring, for a screen reader.
-    pub spoken: String,
+    pub aria_label: String,
 }
 
 impl Stage {
@@ -71,27 +71,27 @@ pub struct Ring {
     /// The radius to the middle of the band, in pixels.
     pub radius: f64,
     /// The band's width, in pixels.
-    pub band: f64,
+    pub band_width: f64,
     /// The radius of a master's disc, in pixels.
-    pub master: f64,
+    pub master_radius: f64,
     /// The radius of a replica's disc, in pixels.
-    pub replica: f64,
+    pub replica_radius: f64,
     /// How far outside the ring replicas stand, in pixels.
-    pub out: f64,
+    pub replica_offset: f64,
 }
 
 /// A server, where it stands, and its disc's radius in pixels.
-pub type Seated = (ContainerIx, Point, f64);
+pub type NodePlacement = (ContainerIx, Point, f64);
 
 impl Stage {
     /// The slot or key that can be picked up at a point of the ring; `None` if a node covers the point.
-    pub fn grip_at(&self, at: Point) -> Option<Grip> {
+    pub fn slot_handle_at(&self, at: Point) -> Option<SlotHandle> {
         /// The touch tolerance around a key and the band's edge, in pixels.
         const NEAR: f64 = 10.0;
         let ring = &self.ring;
         let off = at.distance(ring.center) - ring.radius;
         let covered = self.discs.iter().any(|disc| disc.at.distance(at) < disc.radius + 2.0);
-        if ring.band / 2.0 + NEAR < off.abs() || covered {
+        if ring.band_width / 2.0 + NEAR < off.abs() || covered {
             return None;
         }
         let degrees = (at.x - ring.center.x).atan2(ring.center.y - at.y).to_degrees();
@@ -103,14 +103,14 @@ impl Stage {
         let key = keys.min_by(|a, b| away(a.slot).total_cmp(&away(b.slot)));
         let slot = (degrees.rem_euclid(360.0) / angle_of(1)) as u16;
         Some(match key {
-            Some(key) => Grip { slot: key.slot, key: Some(key.name.clone()) },
-            None => Grip { slot, key: None },
+            Some(key) => SlotHandle { slot: key.slot, key: Some(key.name.clone()) },
+            None => SlotHandle { slot, key: None },
         })
     }
     /// The server that would receive slots dropped at this point: the node there, or the owner of the arc.
     pub fn drop_target_at(&self, at: Point) -> Option<ContainerIx> {
         self.disc_at(at).map(|disc| disc.ix).or_else(|| {
-            let slot = self.grip_at(at)?.slot;
+            let slot = self.slot_handle_at(at)?.slot;
             self.arcs.iter().find(|arc| (arc.first..=arc.last).contains(&slot))?.owner
         })
     }

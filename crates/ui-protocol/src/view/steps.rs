@@ -8,28 +8,28 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct StepsView {
     /// A description of what is on the screen, or the result of the last step.
-    pub says: Rich,
+    pub description: Rich,
     /// Whether `says` is a new result, which is shown larger.
-    pub news: bool,
+    pub is_new_result: bool,
     /// The position, such as `Step 2 of 3`, for when there is room for only one step.
-    pub nth: String,
+    pub position: String,
     /// The steps, in their order.
     pub steps: Vec<Step>,
     /// Whether all are done.
     pub done: bool,
     /// Whether to mention the next step while a failure's narration takes the place of the steps.
-    pub goes_on: bool,
+    pub mentions_next_step: bool,
 }
 
 /// A step.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Step {
     /// Its status.
-    pub stands: StepStatus,
+    pub status: StepStatus,
     /// The instruction.
     pub title: String,
     /// More about it, while it is the current one.
-    pub says: String,
+    pub description: String,
     /// The button that carries out the step for the learner.
     pub button: Option<Button>,
 }

@@ -21,11 +21,11 @@ pub struct StoryCard {
     /// A sentence that the failed node is back, and in which role.
     pub returned: Vec<StoryPiece>,
     /// Why no replica took over, if none did.
-    pub stuck: String,
+    pub stuck_reason: String,
     /// A button that brings back the failed node.
-    pub help: Option<Button>,
+    pub restore_button: Option<Button>,
     /// All of it as text, to be copied.
-    pub plain: String,
+    pub plain_text: String,
     /// A key that was in the affected slots, for checking whether it still exists.
     pub key: Option<String>,
 }
@@ -42,7 +42,7 @@ pub struct FigureRow {
     /// That moment as the clock shows it, such as `14.260`.
     pub moment: String,
     /// Whether the cursor is at that moment.
-    pub is_here: bool,
+    pub is_current: bool,
     /// An explanation of why it took this long.
-    pub why: String,
+    pub explanation: String,
 }

@@ -2,10 +2,10 @@
 
 use slotlab_common::model::spec::ContainerIx;
 use crate::view::curve::Point;
-use crate::view::stage::{Seated, Stage};
+use crate::view::stage::{NodePlacement, Stage};
 
 /// The nodes behind a freehand line: those inside it if it is closed, and otherwise those on the side with fewer nodes.
-pub fn behind(stage: &Stage, line: &[Point]) -> Vec<ContainerIx> {
+pub fn nodes_behind(stage: &Stage, line: &[Point]) -> Vec<ContainerIx> {
     /// Farther than any stage, in pixels.
     const FAR: f64 = 100_000.0;
     let [first, .., last] = line else { return Vec::new() };
@@ -22,15 +22,15 @@ pub fn behind(stage: &Stage, line: &[Point]) -> Vec<ContainerIx> {
         line.push(end.step_to(*last, FAR));
     }
     let outside = Point { x: -FAR * 0.71, y: -FAR * 0.37 };
-    let crossings = |at: Point| line.windows(2).filter(|pair| cross(outside, at, pair)).count();
-    let (within, without): (Vec<&Seated>, Vec<&Seated>) =
-        stage.seats.iter().partition(|(_, at, _)| crossings(*at) % 2 == 1);
+    let crossings = |at: Point| line.windows(2).filter(|pair| segments_intersect(outside, at, pair)).count();
+    let (within, without): (Vec<&NodePlacement>, Vec<&NodePlacement>) =
+        stage.positions.iter().partition(|(_, at, _)| crossings(*at) % 2 == 1);
     let behind = if closes || within.len() <= without.len() { within } else { without };
     behind.into_iter().map(|(ix, ..)| *ix).collect()
 }
 
 /// Whether the segment from `a` to `b` crosses the segment `piece`.
-fn cross(a: Point, b: Point, piece: &[Point]) -> bool {
+fn segments_intersect(a: Point, b: Point, piece: &[Point]) -> bool {
     let [c, d] = *piece else { return false };
     let left =
         |a: Point, b: Point, c: Point| 0.0 < (b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x);

@@ -11,13 +11,13 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct TermCard {
     /// The occurrence on the page that the user opened.
-    pub of: OpenTerm,
+    pub occurrence: OpenTerm,
     /// Its name.
     pub name: String,
     /// Its definition.
-    pub says: String,
+    pub definition: String,
     /// A button that shows it in action: the label and the message.
-    pub see: Option<(String, Message)>,
+    pub demo: Option<(String, Message)>,
 }
 
 /// A term.
@@ -35,7 +35,7 @@ impl Term {
         word(lang, &format!("term-{}", self.id))
     }
     /// Its definition, in two sentences.
-    pub fn says(&self, lang: Lang) -> String {
+    pub fn definition(&self, lang: Lang) -> String {
         word(lang, &format!("term-{}.says", self.id))
     }
 }
@@ -117,21 +117,21 @@ pub fn find(id: &str) -> Option<&'static Term> {
 
 /// The id of the term for which Redis prints this word.
 pub fn of_protocol(printed: &str) -> Option<&'static str> {
-    let mut spoken = TERMS.iter().filter(|term| !term.protocol.is_empty());
-    spoken.find(|term| term.protocol == printed).map(|term| term.id)
+    let mut aria_label = TERMS.iter().filter(|term| !term.protocol.is_empty());
+    aria_label.find(|term| term.protocol == printed).map(|term| term.id)
 }
 
 /// The terms in which every word of `wanted` occurs; all of them if there is none.
 pub fn search(lang: Lang, wanted: &str) -> Vec<&'static Term> {
     let wanted = wanted.to_lowercase();
     let has = |term: &&Term| {
-        let text = format!("{} {} {}", term.id, term.name(lang), term.says(lang)).to_lowercase();
+        let text = format!("{} {} {}", term.id, term.name(lang), term.definition(lang)).to_lowercase();
         wanted.split_whitespace().all(|word| text.contains(word))
     };
     TERMS.iter().filter(has).collect()
 }
 
 /// The number of search results, as text.
-pub fn found(lang: Lang, count: usize) -> String {
+pub fn result_count_text(lang: Lang, count: usize) -> String {
     text(lang, "help-found", &[("count", count.into())])
 }

@@ -18,25 +18,25 @@ pub struct TimelineView {
     /// Ticks of the axis: x and text.
     pub ticks: Vec<(f64, String)>,
     /// The position of the latest simulated moment, in pixels.
-    pub seen: f64,
+    pub latest_x: f64,
     /// The latest simulated moment.
     pub until: Time,
     /// The periods of outage or partition.
-    pub windows: Vec<DisruptionSpan>,
+    pub disruptions: Vec<DisruptionSpan>,
     /// The marks of events.
     pub marks: Vec<TrackMark>,
     /// The outcomes of an application's writes.
     pub writes: WritesRow,
     /// Other branches of history.
-    pub lanes: Vec<OtherBranch>,
+    pub branches: Vec<OtherBranch>,
     /// The branch selector beside the track.
     pub label: BranchesLabel,
     /// The placeholder text, shown until something happens or the playhead reaches it.
-    pub empty: String,
+    pub placeholder: String,
     /// Whether it is zoomed in.
-    pub is_near: bool,
+    pub is_zoomed: bool,
     /// The label of the zoom button, which zooms in or shows the whole run again.
-    pub lens: String,
+    pub zoom_label: String,
 }
 
 impl TimelineView {
@@ -44,7 +44,7 @@ impl TimelineView {
     pub fn time_at(&self, x: f64) -> Time {
         /// The snapping distance, in pixels.
         const NEAR: f64 = 6.0;
-        if (x - self.seen).abs() < NEAR {
+        if (x - self.latest_x).abs() < NEAR {
             return self.until;
         }
         let share = (x / self.width.max(1.0)).clamp(0.0, 1.0);

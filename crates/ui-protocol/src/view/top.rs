@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 
 /// The top bar.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Top {
+pub struct TopBar {
     /// `pill`, `pill idle`, `pill down`, `pill warn`.
     #[serde(with = "token")]
     pub tone: Token,
@@ -14,5 +14,5 @@ pub struct Top {
     /// `5461 slots`
     pub detail: String,
     /// Whether the log is open.
-    pub log: bool,
+    pub is_log_open: bool,
 }

@@ -10,12 +10,12 @@ pub struct Transport {
     /// Whether time runs.
     pub playing: bool,
     /// The playback speed.
-    pub tempo: PlaybackSpeed,
+    pub speed: PlaybackSpeed,
 }
 
 /// A speed as text, such as `Auto` or `0.001×`.
-pub fn speed(lang: Lang, tempo: PlaybackSpeed) -> String {
-    match tempo {
+pub fn speed_text(lang: Lang, speed: PlaybackSpeed) -> String {
+    match speed {
         PlaybackSpeed::Auto => word(lang, "speed-auto"),
         PlaybackSpeed::Fixed(index) => FIXED_SPEEDS[index].text(),
     }

@@ -19,7 +19,7 @@ pub struct Undo {
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Toast {
     /// `You killed 7001.`
-    pub says: String,
+    pub text: String,
     /// `Undo`; empty if there is no button.
     pub button: String,
     /// `Ctrl Z`

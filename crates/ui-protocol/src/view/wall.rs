@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 /// The drawing of a network rule.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Wall {
+pub struct PartitionLine {
     /// The SVG path of the line.
     pub path: String,
     /// The line as lists of points. Empty for a rule between single nodes, which cuts none off from the rest.
@@ -20,11 +20,11 @@ pub struct Wall {
     /// Arrows that cross the wall in an open direction, and stop at it in a blocked one.
     pub arrows: Vec<Arrow>,
     /// The nodes around which it goes closely, and how far from their middles it ends, in pixels.
-    pub rounds: Vec<(Point, f64)>,
+    pub encircled: Vec<(Point, f64)>,
     /// Its labels.
     pub labels: Vec<Label>,
     /// Its tooltip text.
-    pub says: String,
+    pub tooltip: String,
     /// The centre of the tooltip's top edge.
     pub tip_at: (f64, f64),
 }

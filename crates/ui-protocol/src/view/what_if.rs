@@ -111,7 +111,7 @@ pub struct CaseGroup {
     /// Its cases.
     pub rows: Vec<CaseRow>,
     /// How many more there are, if not all are shown.
-    pub more: String,
+    pub omitted_note: String,
 }
 
 /// A case, or several with the same result. Its results are empty until it has a run.
@@ -146,7 +146,7 @@ pub struct CaseRow {
     /// The downtime of the chosen client library; empty without one.
     pub client_downtime: String,
     /// Why that library does not recover, and its duplicated and failed but applied writes.
-    pub client_remarks: String,
+    pub client_notes: String,
     /// Whether it does not recover.
     pub client_fails: bool,
     /// Whether a run has lost a confirmed write.

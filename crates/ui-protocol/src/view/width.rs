@@ -66,17 +66,17 @@ pub fn width(text: &str, face: Typeface) -> f64 {
             if letter.is_ascii() {
                 0.62
             } else {
-                wide(letter)
+                char_width(letter)
             }
         }
-        Typeface::Small => wide(letter),
-        Typeface::SmallBold | Typeface::Bold | Typeface::Title => wide(letter) * 1.07,
+        Typeface::Small => char_width(letter),
+        Typeface::SmallBold | Typeface::Bold | Typeface::Title => char_width(letter) * 1.07,
     };
     text.chars().map(em).sum::<f64>() * face.size()
 }
 
 /// A letter's width in em: the widest among the fonts of the list.
-const fn wide(letter: char) -> f64 {
+const fn char_width(letter: char) -> f64 {
     match letter {
         'i' | 'j' | 'l' | '.' | ',' | ':' | ';' | '\'' | '|' | '!' | '·' | ' ' => 0.32,
         'f' | 't' | 'r' | 'I' | '(' | ')' | '[' | ']' | '/' | '-' | '"' | '“' | '”' | '’' => {

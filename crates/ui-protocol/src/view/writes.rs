@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
 pub enum WriteResult {
     /// Acknowledged, perhaps after a redirection.
-    Fine,
+    Acknowledged,
     /// Acknowledged by another server than the one that was asked first.
     Redirected,
     /// Refused.
@@ -20,7 +20,7 @@ pub enum WriteResult {
 impl WriteResult {
     /// All of them, in the order of the legend.
     pub const ALL: [WriteResult; 5] = [
-        WriteResult::Fine,
+        WriteResult::Acknowledged,
         WriteResult::Redirected,
         WriteResult::Refused,
         WriteResult::Unanswered,
@@ -29,7 +29,7 @@ impl WriteResult {
     /// The id of its sentence in the locale files.
     pub fn id(self) -> &'static str {
         match self {
-            WriteResult::Fine => "writes-fine",
+            WriteResult::Acknowledged => "writes-fine",
             WriteResult::Redirected => "writes-redirected",
             WriteResult::Refused => "writes-refused",
             WriteResult::Unanswered => "writes-unanswered",

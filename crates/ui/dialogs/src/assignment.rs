@@ -8,7 +8,7 @@ use slotlab_ui_kit::input::on_press;
 use slotlab_ui_kit::shared::Shared;
 use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::class::{AssignmentMsg, ClassMsg};
+use slotlab_ui_protocol::msg::class::{AssignmentMessage, LessonsMessage};
 use slotlab_ui_protocol::view::exercise::{ExerciseList, ExerciseRow};
 use slotlab_ui_protocol::view::scorm_package::ScormView;
 use yew::prelude::*;
@@ -40,7 +40,7 @@ pub(crate) fn AssignmentDialog(props: &AssignmentDialogProps) -> Html {
                 <p class="student">
                     <span>{ &list.student }</span>
                     if !is_hosted {
-                        <button class="btn bare" onclick={send(AssignmentMsg::ChangeName, &dispatch)}>{ say("assignment-change-name") }</button>
+                        <button class="btn bare" onclick={send(AssignmentMessage::ChangeName, &dispatch)}>{ say("assignment-change-name") }</button>
                     }
                 </p>
                 { exercises(&list.exercises, first.map(|nth| (nth, &next)), &dispatch) }
@@ -49,10 +49,10 @@ pub(crate) fn AssignmentDialog(props: &AssignmentDialogProps) -> Html {
                 <p class="row-of">
                     if list.can_hand_in {
                         <button class={classes!("btn", if is_hosted { Some("bare") } else { first.is_none().then_some("pri") })} ref={hand_in}
-                            onclick={send(AssignmentMsg::HandIn, &dispatch)}>{ say("hand-in") }</button>
+                            onclick={send(AssignmentMessage::HandIn, &dispatch)}>{ say("hand-in") }</button>
                     }
                     if !is_hosted {
-                        <button class="btn bare" onclick={send(AssignmentMsg::Leave, &dispatch)}>{ say("assignment-close") }</button>
+                        <button class="btn bare" onclick={send(AssignmentMessage::Leave, &dispatch)}>{ say("assignment-close") }</button>
                     }
                 </p>
             </div>
@@ -60,8 +60,8 @@ pub(crate) fn AssignmentDialog(props: &AssignmentDialogProps) -> Html {
     }
 }
 
-pub(crate) fn send(msg: AssignmentMsg, dispatch: &Callback<Message>) -> Callback<MouseEvent> {
-    dispatch.reform(move |_| Message::Class(ClassMsg::Assignment(msg)))
+pub(crate) fn send(msg: AssignmentMessage, dispatch: &Callback<Message>) -> Callback<MouseEvent> {
+    dispatch.reform(move |_| Message::Lessons(LessonsMessage::Assignment(msg)))
 }
 
 /// Renders the rows. `main` is the index of the row whose button is highlighted, and the node ref for that button.

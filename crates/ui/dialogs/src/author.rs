@@ -8,7 +8,7 @@ use slotlab_ui_kit::input;
 use slotlab_ui_kit::shared::Shared;
 use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::author::{AuthorMsg, DraftCheck};
+use slotlab_ui_protocol::msg::author::{AuthorMessage, DraftCheck};
 use slotlab_ui_protocol::view::author::AuthorView;
 use slotlab_ui_protocol::view::classroom::HandOutView;
 use web_sys::HtmlTextAreaElement;
@@ -35,12 +35,12 @@ pub fn AuthorDialog(AuthorDialogProps { author, hand_out, lang }: &AuthorDialogP
     let first = use_node_ref();
     use_focus(&first);
     let say = |id: &str| word(*lang, id);
-    let AuthorView { lights: results, begins: start_description, works: is_valid, .. } = author;
+    let AuthorView { validations: results, start_text: start_description, can_hand_out: is_valid, .. } = author;
     let title = dispatch
-        .reform(|event: InputEvent| Message::Author(AuthorMsg::Title(input::value(&event))));
+        .reform(|event: InputEvent| Message::Author(AuthorMessage::Title(input::value(&event))));
     let task = dispatch.reform(|event: InputEvent| {
         let field = event.target_dyn_into::<HtmlTextAreaElement>();
-        Message::Author(AuthorMsg::Task(field.map(|field| field.value()).unwrap_or_default()))
+        Message::Author(AuthorMessage::Task(field.map(|field| field.value()).unwrap_or_default()))
     });
     html! {
         <DialogFrame name="author" title={say("author-title")} lang={*lang}>
@@ -52,55 +52,55 @@ pub fn AuthorDialog(AuthorDialogProps { author, hand_out, lang }: &AuthorDialogP
                     <textarea class="field" id="author-task" rows="4" value={author.task.clone()} oninput={task} />
                     <h3>{ say("author-checks") }</h3>
                     <ul class="author-checks">{ for author.checks.iter().enumerate().map(|(nth, own)| check(nth, nth + 1 == author.checks.len(), own, *lang, &dispatch)) }</ul>
-                    <button class="btn" id="author-other" onclick={send(&dispatch, AuthorMsg::Add(DraftCheck::default()))}>{ say("author-other") }</button>
+                    <button class="btn" id="author-other" onclick={send(&dispatch, AuthorMessage::Add(DraftCheck::default()))}>{ say("author-other") }</button>
                 </section>
                 <section>
                     <ul class="lights" role="status">{ for results.iter().map(|(holds, text)| html! {
                         <li class={holds.then_some("holds")}><span class="n">if *holds { <IconView icon={Icon::Check} /> }</span><span>{ text }</span></li>
                     }) }</ul>
                     <h3>{ say("author-offers") }</h3>
-                    <ul class="author-offers">{ for author.offers.iter().map(|own| html! {
-                        <li key={own.ask.clone()}><button onclick={send(&dispatch, AuthorMsg::Add(own.clone()))}>
-                            <IconView icon={Icon::Plus} /><span>{ &own.says }</span><code>{ &own.ask }</code>
+                    <ul class="author-offers">{ for author.suggestions.iter().map(|own| html! {
+                        <li key={own.condition.clone()}><button onclick={send(&dispatch, AuthorMessage::Add(own.clone()))}>
+                            <IconView icon={Icon::Plus} /><span>{ &own.description }</span><code>{ &own.condition }</code>
                         </button></li>
                     }) }</ul>
                 </section>
             </div>
             <p class="sec">{ start_description }</p>
             <p class="row-of">
-                <button class="btn pri" disabled={!is_valid} aria-describedby="author-error" onclick={send(&dispatch, AuthorMsg::HandOut)}>{ say("desk-hand-out") }</button>
-                <button class="btn" disabled={!is_valid} aria-describedby="author-error" onclick={send(&dispatch, AuthorMsg::Save)}>{ say("share-save") }</button>
-                <button class="btn" onclick={send(&dispatch, AuthorMsg::Anew)}>{ say("author-anew") }</button>
+                <button class="btn pri" disabled={!is_valid} aria-describedby="author-error" onclick={send(&dispatch, AuthorMessage::HandOut)}>{ say("desk-hand-out") }</button>
+                <button class="btn" disabled={!is_valid} aria-describedby="author-error" onclick={send(&dispatch, AuthorMessage::Save)}>{ say("share-save") }</button>
+                <button class="btn" onclick={send(&dispatch, AuthorMessage::NewDraft)}>{ say("author-anew") }</button>
                 <span class="sec" id="author-error">{ &hand_out.draft_error }</span>
             </p>
         </DialogFrame>
     }
 }
 
-fn send(dispatch: &Callback<Message>, msg: AuthorMsg) -> Callback<MouseEvent> {
+fn send(dispatch: &Callback<Message>, msg: AuthorMessage) -> Callback<MouseEvent> {
     dispatch.reform(move |_: MouseEvent| Message::Author(msg.clone()))
 }
 
 fn check(
     nth: usize,
     is_last: bool,
-    (own, says): &(DraftCheck, String),
+    (own, description): &(DraftCheck, String),
     lang: Lang,
     dispatch: &Callback<Message>,
 ) -> Html {
     let word = |id: &str| word(lang, id);
-    let kind = if own.stays { "lesson-stay" } else { "lesson-must" };
-    let change = |make: fn(usize, String) -> AuthorMsg| {
+    let kind = if own.is_invariant { "lesson-stay" } else { "lesson-must" };
+    let change = |make: fn(usize, String) -> AuthorMessage| {
         dispatch.reform(move |event: InputEvent| Message::Author(make(nth, input::value(&event))))
     };
     html! {
         <li key={nth}>
             <small>{ word(kind) }</small>
-            <input class="field" id={is_last.then_some("last-check")} value={own.says.clone()} oninput={change(AuthorMsg::Says)} aria-label={word("author-says")} placeholder={word("author-says")} />
-            <input class="field mono" value={own.ask.clone()} oninput={change(AuthorMsg::Asks)} aria-label={word("author-asks")} placeholder={EXAMPLE}
+            <input class="field" id={is_last.then_some("last-check")} value={own.description.clone()} oninput={change(AuthorMessage::SetDescription)} aria-label={word("author-says")} placeholder={word("author-says")} />
+            <input class="field mono" value={own.condition.clone()} oninput={change(AuthorMessage::SetCondition)} aria-label={word("author-asks")} placeholder={EXAMPLE}
                 spellcheck="false" autocapitalize="off" autocomplete="off" />
-            <small role="status">{ says }</small>
-            <button class="ib" aria-label={word("author-drop")} onclick={send(dispatch, AuthorMsg::Drop(nth))}><IconView icon={Icon::Trash} /></button>
+            <small role="status">{ description }</small>
+            <button class="ib" aria-label={word("author-drop")} onclick={send(dispatch, AuthorMessage::RemoveCheck(nth))}><IconView icon={Icon::Trash} /></button>
         </li>
     }
 }

@@ -22,7 +22,7 @@ use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_kit::tab_keys::next_tab;
 use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::classroom::ClassroomMsg;
+use slotlab_ui_protocol::msg::classroom::ClassroomMessage;
 use slotlab_ui_protocol::view::classes::ClassesView;
 use slotlab_ui_protocol::view::classroom::{ClassroomView, HandOutView};
 use slotlab_ui_protocol::view::feedback::FeedbackView;
@@ -42,7 +42,7 @@ const TABS: [(TeacherTab, &str, &str); 3] = [
 #[derive(Properties, PartialEq)]
 pub struct ClassroomDialogProps {
     /// The dialog's view data.
-    pub desk: ClassroomView,
+    pub classroom: ClassroomView,
     /// The content of the Teach tab.
     pub classes: Shared<Option<ClassesView>>,
     /// The options of the open assignment.
@@ -60,7 +60,7 @@ pub struct ClassroomDialogProps {
 /// The dialog. Its open tab takes the focus.
 #[component]
 pub fn ClassroomDialog(props: &ClassroomDialogProps) -> Html {
-    let ClassroomDialogProps { desk: classroom, classes, lang, .. } = props;
+    let ClassroomDialogProps { classroom: classroom, classes, lang, .. } = props;
     let dispatch = use_dispatch();
     let tab = classroom.tab;
     let (first, panel) = (use_node_ref(), use_node_ref());
@@ -74,8 +74,8 @@ pub fn ClassroomDialog(props: &ClassroomDialogProps) -> Html {
             { tabs(tab, &first, *lang, &dispatch) }
             <div id="teacher-panel" ref={panel} role="tabpanel" aria-labelledby={label} tabindex="-1">
                 <p role="status" class="desk-notice">{ classroom.exercise_notice.as_deref().unwrap_or_default() }</p>
-                if let Some(says) = &classroom.taken {
-                    { gradebook::restore("desk-restore", says, send(&dispatch, ClassroomMsg::Restore), *lang) }
+                if let Some(description) = &classroom.removal_notice {
+                    { gradebook::restore("desk-restore", description, send(&dispatch, ClassroomMessage::Restore), *lang) }
                 }
                 if tab == TeacherTab::Teach { <teach::TeachTab view={classes} lang={*lang} /> }
                 if tab == TeacherTab::HandOut { { hand_out::section(props, &copied, &dispatch) } }
@@ -108,12 +108,12 @@ fn tabs(open: TeacherTab, first: &NodeRef, lang: Lang, dispatch: &Callback<Messa
     html! { <div class="tabs" role="tablist" aria-labelledby="desk-title">{ for TABS.into_iter().enumerate().map(button) }</div> }
 }
 
-fn fold(title: String, content: Html) -> Html {
+fn collapsible(title: String, content: Html) -> Html {
     html! { <details class="desk-more"><summary>{ title }</summary><div>{ content }</div></details> }
 }
 
-fn send(dispatch: &Callback<Message>, step: ClassroomMsg) -> Callback<MouseEvent> {
-    dispatch.reform(move |_: MouseEvent| Message::Desk(step.clone()))
+fn send(dispatch: &Callback<Message>, step: ClassroomMessage) -> Callback<MouseEvent> {
+    dispatch.reform(move |_: MouseEvent| Message::Classroom(step.clone()))
 }
 
 /// Once a user has chosen an option, a browser ignores its `selected` attribute; the key makes a new element instead.

@@ -8,9 +8,9 @@ use slotlab_ui_kit::focus::use_focus;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::shared::Shared;
 use slotlab_common::i18n::{Lang, word};
-use slotlab_ui_protocol::msg::class::{AssignmentMsg, ClassMsg};
+use slotlab_ui_protocol::msg::class::{AssignmentMessage, LessonsMessage};
 use slotlab_ui_protocol::msg::{Message, ShareMessage};
-use slotlab_ui_protocol::view::exercise::{ExerciseOffer, HandInView, HandedTask};
+use slotlab_ui_protocol::view::exercise::{ExerciseOffer, HandInView, HandInTask};
 use slotlab_ui_protocol::view::scorm_package::ScormView;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -35,7 +35,7 @@ pub fn OfferDialog(OfferDialogProps { offer, scorm, lang }: &OfferDialogProps) -
         }
         // The key gives the field the focus when it appears.
         None => {
-            html! { <NameDialog key={u8::from(offer.works)} offer={offer.clone()} lang={*lang} /> }
+            html! { <NameDialog key={u8::from(offer.can_begin)} offer={offer.clone()} lang={*lang} /> }
         }
     }
 }
@@ -51,25 +51,25 @@ struct NameDialogProps {
 fn NameDialog(NameDialogProps { offer, lang }: &NameDialogProps) -> Html {
     let dispatch = use_dispatch();
     let (field, close) = (use_node_ref(), use_node_ref());
-    use_focus(if offer.works { &field } else { &close });
+    use_focus(if offer.can_begin { &field } else { &close });
     let say = |id: &str| word(*lang, id);
-    let begin = if offer.continues { "exercise-continue" } else { "map-begin" };
+    let begin = if offer.has_saved_work { "exercise-continue" } else { "map-begin" };
     let onsubmit = {
         let (field, dispatch) = (field.clone(), dispatch.clone());
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             if let Some(field) = field.cast::<HtmlInputElement>() {
-                dispatch.emit(Message::Class(ClassMsg::Accept(field.value())));
+                dispatch.emit(Message::Lessons(LessonsMessage::Accept(field.value())));
             }
         })
     };
     html! {
         <DialogFrame name="offer" title={offer.title.clone()} lang={*lang} {close}>
-            <p class="sec" role={(!offer.works).then_some("alert")}>{ &offer.says }</p>
+            <p class="sec" role={(!offer.can_begin).then_some("alert")}>{ &offer.description }</p>
             if offer.can_retry {
-                <p class="row-of"><button class="btn" onclick={dispatch.reform(|_: MouseEvent| Message::Class(ClassMsg::Fetch))}>{ say("map-again") }</button></p>
+                <p class="row-of"><button class="btn" onclick={dispatch.reform(|_: MouseEvent| Message::Lessons(LessonsMessage::Fetch))}>{ say("map-again") }</button></p>
             }
-            if offer.works {
+            if offer.can_begin {
                 <form {onsubmit}>
                     <label for="student">{ say("exercise-name") }</label>
                     <input class="field" id="student" ref={field} value={offer.name.clone()} required=true maxlength="80"
@@ -89,7 +89,7 @@ fn NameDialog(NameDialogProps { offer, lang }: &NameDialogProps) -> Html {
 #[derive(Properties, PartialEq)]
 pub struct HandInDialogProps {
     /// The hand-in to show.
-    pub hand: HandInView,
+    pub hand_in: HandInView,
     /// Whether a learning platform hosts the page and saves the work.
     pub scorm: Shared<ScormView>,
     /// The language.
@@ -98,7 +98,7 @@ pub struct HandInDialogProps {
 
 /// The dialog that offers the hand-in as a link, a code or a file. The button that copies the link takes the focus.
 #[component]
-pub fn HandInDialog(HandInDialogProps { hand, scorm, lang }: &HandInDialogProps) -> Html {
+pub fn HandInDialog(HandInDialogProps { hand_in: hand, scorm, lang }: &HandInDialogProps) -> Html {
     let dispatch = use_dispatch();
     let button = use_node_ref();
     use_focus(&button);
@@ -127,14 +127,14 @@ pub fn HandInDialog(HandInDialogProps { hand, scorm, lang }: &HandInDialogProps)
             <p class="row-of">
                 <button class="btn pri" ref={button} aria-describedby={is_set.then_some("hand-in-summary")} onclick={copy(&hand.link)}>{ say("share-copy") }</button>
                 <button class="btn" onclick={copy(&hand.code)}>{ say("hand-in-code") }</button>
-                <button class="btn" onclick={dispatch.reform(|_: MouseEvent| Message::Class(ClassMsg::SaveHandIn))}>{ say("share-save") }</button>
-                if is_set { <button class="btn bare" onclick={send(AssignmentMsg::List, &dispatch)}>{ say("assignment-list") }</button> }
+                <button class="btn" onclick={dispatch.reform(|_: MouseEvent| Message::Lessons(LessonsMessage::SaveHandIn))}>{ say("share-save") }</button>
+                if is_set { <button class="btn bare" onclick={send(AssignmentMessage::List, &dispatch)}>{ say("assignment-list") }</button> }
             </p>
         </DialogFrame>
     }
 }
 
-fn task(HandedTask { title, back }: &HandedTask, lang: Lang, dispatch: &Callback<Message>) -> Html {
+fn task(HandInTask { title, return_message: back }: &HandInTask, lang: Lang, dispatch: &Callback<Message>) -> Html {
     let solved = back.is_none();
     let stands = if solved { "grade-solved" } else { "grade-not-yet" };
     html! {

@@ -8,8 +8,8 @@ use slotlab_ui_kit::input;
 use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_kit::task_feedback::{button_row, task_card};
 use slotlab_common::i18n::{Lang, word};
-use slotlab_ui_protocol::msg::classroom::ClassroomMsg;
-use slotlab_ui_protocol::msg::feedback::{FeedbackMsg, MAX_COMMENT_CHARS};
+use slotlab_ui_protocol::msg::classroom::ClassroomMessage;
+use slotlab_ui_protocol::msg::feedback::{FeedbackMessage, MAX_COMMENT_CHARS};
 use slotlab_ui_protocol::msg::{Message, ShareMessage};
 use slotlab_ui_protocol::view::feedback::{
     ExerciseFeedback, FeedbackEditor, FeedbackReport, FeedbackView,
@@ -45,7 +45,7 @@ fn ReportDialog(ReportProps { report, lang }: &ReportProps) -> Html {
     use_focus(&first);
     let lang = *lang;
     let comment = dispatch
-        .reform(|event: InputEvent| Message::Feedback(FeedbackMsg::Comment(input::value(&event))));
+        .reform(|event: InputEvent| Message::Feedback(FeedbackMessage::Comment(input::value(&event))));
     // Each list has its own fragment. Otherwise a new note would recreate the field before it, which loses the focus.
     let exercise = |(index, it): (usize, &ExerciseFeedback)| {
         html! {
@@ -109,9 +109,9 @@ fn override_field(
     dispatch: &Callback<Message>,
 ) -> Html {
     let oninput = dispatch.reform(move |event: InputEvent| {
-        Message::Feedback(FeedbackMsg::Score(index, input::value(&event)))
+        Message::Feedback(FeedbackMessage::Score(index, input::value(&event)))
     });
-    let end = dispatch.reform(|()| Message::Desk(ClassroomMsg::EndTyping));
+    let end = dispatch.reform(|()| Message::Classroom(ClassroomMessage::EndTyping));
     let (onblur, onchange) = (end.reform(|_| ()), end.reform(|_| ()));
     let (id, error) = (format!("override-{index}"), format!("override-error-{index}"));
     html! {

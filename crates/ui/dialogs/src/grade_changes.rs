@@ -5,7 +5,7 @@ use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::focus::{trap_focus, use_focus};
 use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::classroom::ClassroomMsg;
+use slotlab_ui_protocol::msg::classroom::ClassroomMessage;
 use slotlab_ui_protocol::view::teacher::{GradeChangeRow, GradeChangesView};
 use yew::prelude::*;
 
@@ -50,7 +50,7 @@ pub fn GradeChangesDialog(GradeChangesProps { question, lang }: &GradeChangesPro
                     { for question.gradebooks.iter().map(|(title, rows)| table(title, rows, *lang)) }
                 </div>
                 <p class="row-of">
-                    <button class="btn pri" onclick={dispatch.reform(|_| Message::Desk(ClassroomMsg::CancelChange))}>{ say("grade-changes-cancel") }</button>
+                    <button class="btn pri" onclick={dispatch.reform(|_| Message::Classroom(ClassroomMessage::CancelChange))}>{ say("grade-changes-cancel") }</button>
                     <button class="btn" onclick={confirm}>{ say("grade-changes-confirm") }</button>
                 </p>
             </section>

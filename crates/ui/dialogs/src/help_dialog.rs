@@ -85,14 +85,14 @@ fn GlossarySearch(GlossarySearchProps { lang }: &GlossarySearchProps) -> Html {
             <input type="search" value={(*wanted).clone()} {oninput} aria-label={word(*lang, "help-search")}
                 placeholder={word(*lang, "help-search")} />
             <p class="vh" role="status">
-                if searched { { terms::found(*lang, found.len()) } }
+                if searched { { terms::result_count_text(*lang, found.len()) } }
             </p>
-            if found.is_empty() { <p class="sec">{ terms::found(*lang, 0) }</p> }
+            if found.is_empty() { <p class="sec">{ terms::result_count_text(*lang, 0) }</p> }
             <ul class={classes!("words", searched.then_some("read"))}>
                 { for found.iter().map(|term| html! {
                     <li key={term.id}>
                         <Term id={term.id} />
-                        if searched { <span>{ term.says(*lang) }</span> }
+                        if searched { <span>{ term.definition(*lang) }</span> }
                     </li>
                 }) }
             </ul>

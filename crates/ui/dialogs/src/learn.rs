@@ -15,9 +15,9 @@ use slotlab_ui_kit::input;
 use slotlab_ui_kit::manual::ManualPage;
 use slotlab_ui_kit::shared::Shared;
 use slotlab_common::i18n::{Lang, text, word};
-use slotlab_ui_protocol::msg::class::ClassMsg;
-use slotlab_ui_protocol::msg::course::CourseMsg;
-use slotlab_ui_protocol::msg::drill::DrillMsg;
+use slotlab_ui_protocol::msg::class::LessonsMessage;
+use slotlab_ui_protocol::msg::course::CourseMessage;
+use slotlab_ui_protocol::msg::drill::DrillMessage;
 use slotlab_ui_protocol::msg::{Message, PageMessage};
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::button::Button;
@@ -130,7 +130,7 @@ fn heading(
         None => "learn-title",
     };
     let oninput =
-        dispatch.reform(|event: InputEvent| Message::Class(ClassMsg::Search(input::value(&event))));
+        dispatch.reform(|event: InputEvent| Message::Lessons(LessonsMessage::Search(input::value(&event))));
     let label = word(*lang, "learn-search");
     html! {
         <div class="learn-top">
@@ -143,7 +143,7 @@ fn heading(
                 if let Some(button) = view.main.clone() { <ActionButton {button} class="btn pri" /> }
             }
             <p class="learn-status" role="status">{ &view.status }</p>
-            if view.can_retry { { button(props, "map-again", "btn learn-retry", Message::Class(ClassMsg::Fetch)) } }
+            if view.can_retry { { button(props, "map-again", "btn learn-retry", Message::Lessons(LessonsMessage::Fetch)) } }
         </div>
     }
 }
@@ -153,7 +153,7 @@ fn content(props: &LearnPageProps, view: &LearnView, dispatch: &Callback<Message
     if let Some(question) = &props.practice {
         return html! { <div class="drill">{ practice::view(question, *lang, dispatch) }</div> };
     }
-    if let Some(found) = &view.found {
+    if let Some(found) = &view.search_results {
         return html! { <div class="learn-found">{ chapter::list(found, *lang, dispatch) }</div> };
     }
     let chapters = view
@@ -194,14 +194,14 @@ fn footer(props: &LearnPageProps, view: &LearnView) -> Html {
     let LearnPageProps { practice, lang, .. } = props;
     html! {
         <p class="row-of learn-footer">
-            if !view.shows_challenges { { button(props, "challenges-all", "btn to-challenges", Message::Course(CourseMsg::Challenges)) } }
-            if practice.is_none() { { button(props, "drill-open", "btn", Message::Drill(DrillMsg::Begin(None))) } }
-            if practice.is_none() && !view.shows_challenges && view.found.is_none() {
+            if !view.shows_challenges { { button(props, "challenges-all", "btn to-challenges", Message::Course(CourseMessage::Challenges)) } }
+            if practice.is_none() { { button(props, "drill-open", "btn", Message::Drill(DrillMessage::Begin(None))) } }
+            if practice.is_none() && !view.shows_challenges && view.search_results.is_none() {
                 <button class="btn" onclick={|_| _ = web_sys::window().map(|it| it.print())}>{ word(*lang, "learn-print") }</button>
             }
-            { button(props, "map-save", "btn", Message::Class(ClassMsg::SaveProgress)) }
+            { button(props, "map-save", "btn", Message::Lessons(LessonsMessage::SaveProgress)) }
             <ChooseFiles label={word(*lang, "map-load")} accept=".json,application/json" />
-            { button(props, "desk-open", "btn", Message::Page(PageMessage::Dialog(Some(Dialog::Desk)))) }
+            { button(props, "desk-open", "btn", Message::Page(PageMessage::Dialog(Some(Dialog::Classroom)))) }
             { ManualPage::Course.link(*lang) }
         </p>
     }

@@ -42,12 +42,12 @@ pub fn Ledger(LedgerProps { lang, filter }: &LedgerProps) -> Html {
             <p class="sec">{ word(*lang, "ledger-note") }</p>
             <input type="search" ref={search} value={filter.words.clone()} aria-label={word(*lang, "ledger-search")}
                 placeholder={word(*lang, "ledger-search")}
-                oninput={dispatch.reform(|event: InputEvent| Message::Page(PageMessage::LedgerWords(input::value(&event))))} />
+                oninput={dispatch.reform(|event: InputEvent| Message::Page(PageMessage::SearchLedger(input::value(&event))))} />
             if let Some(shown) = &*shown {
                 <div class="chips" role="group" aria-label={word(*lang, "ledger-states")}>
                     { for shown.states.iter().map(|choice| chip(choice, &dispatch)) }
                 </div>
-                <p class="sec" role="status">{ &shown.shown }</p>
+                <p class="sec" role="status">{ &shown.count_text }</p>
                 { for shown.areas.iter().map(area) }
             }
         </DialogFrame>
@@ -55,10 +55,10 @@ pub fn Ledger(LedgerProps { lang, filter }: &LedgerProps) -> Html {
 }
 
 fn chip(choice: &StateFilter, dispatch: &Callback<Message>) -> Html {
-    let which = choice.which;
+    let which = choice.status;
     html! {
         <button aria-pressed={choice.chosen.to_string()}
-            onclick={dispatch.reform(move |_| Message::Page(PageMessage::LedgerState(which)))}>{ &choice.text }</button>
+            onclick={dispatch.reform(move |_| Message::Page(PageMessage::FilterLedger(which)))}>{ &choice.text }</button>
     }
 }
 
@@ -69,7 +69,7 @@ fn area(area: &ClaimArea) -> Html {
             <ul>
                 { for area.rows.iter().map(|row| html! {
                     <li>
-                        <p><span class={classes!("claim", row.state.1)}>{ &row.state.0 }</span>{ " " }{ &row.says }</p>
+                        <p><span class={classes!("claim", row.state.1)}>{ &row.state.0 }</span>{ " " }{ &row.statement }</p>
                         <p class="from">{ &row.source }</p>
                         if !row.test.is_empty() { <p class="from">{ &row.test }</p> }
                     </li>

@@ -30,14 +30,14 @@ pub fn OpeningDialog(OpeningDialogProps { opening, lang }: &OpeningDialogProps) 
                 onkeydown={Callback::from(|event: KeyboardEvent| trap_focus(&event))}>
                 <h2 id="opening-title">{ &opening.title }</h2>
                 <div id="opening-says">
-                    <p>{ &opening.says }</p>
-                    if !opening.mend.is_empty() { <p class="sec">{ &opening.mend }</p> }
+                    <p>{ &opening.status }</p>
+                    if !opening.fix.is_empty() { <p class="sec">{ &opening.fix }</p> }
                 </div>
                 if let Some(percent) = opening.percent {
                     <progress max="100" value={percent.to_string()} aria-label={word(*lang, "opening-progress")} />
                 }
                 <p class="row-of">
-                    <button class="btn" ref={close} onclick={dispatch.reform(|_| Message::Share(ShareMessage::CloseOpening))}>{ &opening.close }</button>
+                    <button class="btn" ref={close} onclick={dispatch.reform(|_| Message::Share(ShareMessage::CloseOpening))}>{ &opening.close_label }</button>
                 </p>
             </section>
         </div>

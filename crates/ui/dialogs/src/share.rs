@@ -8,7 +8,7 @@ use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::focus::use_focus;
 use slotlab_ui_kit::transfer;
 use slotlab_common::i18n::{Lang, word};
-use slotlab_ui_protocol::msg::author::AuthorMsg;
+use slotlab_ui_protocol::msg::author::AuthorMessage;
 use slotlab_ui_protocol::msg::{Message, PageMessage, ShareMessage};
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::share::Share;
@@ -35,12 +35,12 @@ pub fn ShareDialog(ShareDialogProps { share, lang }: &ShareDialogProps) -> Html 
         <DialogFrame name="share" title={say("share-title")} lang={*lang} {close}>
             <p class="sec">{ say("share-note") }</p>
             <ShareLink share={share.clone()} button={copy} label="share-link" lang={*lang} />
-            if share.works {
+            if share.can_save {
                 <h2>{ say("share-article") }</h2>
                 <p class="sec">{ say("share-article-says") }</p>
                 <p class="row-of">
                     <button class="btn" onclick={dispatch.reform(|_| Message::Page(PageMessage::Dialog(Some(Dialog::Embed))))}>{ say("embed-title") }</button>
-                    <button class="btn" onclick={dispatch.reform(|_| Message::Author(AuthorMsg::Open))}>{ say("author-make") }</button>
+                    <button class="btn" onclick={dispatch.reform(|_| Message::Author(AuthorMessage::Open))}>{ say("author-make") }</button>
                 </p>
             }
             <h2>{ say("record-title") }</h2>
@@ -82,7 +82,7 @@ pub(crate) fn ShareLink(ShareLinkProps { share, button, label, lang }: &ShareLin
     let tell = dispatch.reform(|_: MouseEvent| Message::Share(ShareMessage::Transcript));
     let says = match (told.message("export-copied"), *copied) {
         (Some(id), _) => say(id),
-        (None, None) => share.says.clone(),
+        (None, None) => share.note.clone(),
         (None, Some(true)) => say("share-copied"),
         (None, Some(false)) => say("share-select"),
     };
@@ -93,14 +93,14 @@ pub(crate) fn ShareLink(ShareLinkProps { share, button, label, lang }: &ShareLin
                     onfocus={Callback::from(select)} />
             }
             <p class="sec" role="status">{ says }</p>
-            if let Some(says) = &share.only_here {
+            if let Some(says) = &share.link_warning {
                 <p class="sec">{ says }</p>
             }
             <p class="row-of">
                 if share.link.is_some() {
                     <button class="btn pri" ref={button} onclick={copy}>{ say("share-copy") }</button>
                 }
-                if share.works {
+                if share.can_save {
                     <button class={classes!("btn", share.link.is_none().then_some("pri"))}
                         onclick={dispatch.reform(|_| Message::Share(ShareMessage::Save))}>{ say("share-save") }</button>
                     <button class="btn" onclick={dispatch.reform(|_| Message::Share(ShareMessage::Export))}>{ say("export-open") }</button>

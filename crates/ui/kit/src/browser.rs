@@ -11,7 +11,7 @@ use slotlab_ui_protocol::article::Article;
 use slotlab_ui_protocol::effect::{BrowserState, Effect};
 use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::msg::console::HEIGHT;
-use slotlab_ui_protocol::msg::storage::StorageMsg;
+use slotlab_ui_protocol::msg::storage::StorageMessage;
 use slotlab_ui_protocol::msg::{BrowserMessage, Message};
 use slotlab_ui_protocol::page::{Page, Theme};
 use slotlab_common::primitives::order::Gather;
@@ -47,28 +47,28 @@ fn session_storage() -> Option<Storage> {
 /// Reads Slotlab's stored values, and the URL and date that the session starts from.
 pub fn load_browser_state() -> BrowserState {
     let (lab, article) = (transfer::lab(), Article::read(&transfer::query_parameters()));
-    let mut stored = all(local_storage());
+    let mut stored = read_entries(local_storage());
     // The address's language counts as chosen for this visit, and is not stored.
     stored.extend(
         transfer::language()
             .filter(|_| article.is_none())
             .map(|it| ("lang".into(), it.tag().into())),
     );
-    let mut noted = all(session_storage());
+    let mut noted = read_entries(session_storage());
     noted.extend(saved_lab().map(|it| (EmbedWork::SAVED_KEY.into(), it)));
     noted.extend(resumed_lab().map(|it| (EmbedWork::RESUMED_KEY.into(), it)));
     BrowserState {
-        always: stored,
-        noted,
+        local_storage: stored,
+        session_storage: noted,
         lab,
         link: transfer::link().filter(|_| lab.is_none() || article.is_some()),
         article,
         date: js_sys::Date::now() as u64,
-        luck: (js_sys::Math::random() * (1u64 << 53) as f64) as u64,
+        tab_id: (js_sys::Math::random() * (1u64 << 53) as f64) as u64,
     }
 }
 
-fn all(storage: Option<Storage>) -> BTreeMap<String, String> {
+fn read_entries(storage: Option<Storage>) -> BTreeMap<String, String> {
     let Some(storage) = storage else { return BTreeMap::new() };
     let keys = (0..storage.length().unwrap_or(0)).filter_map(|at| storage.key(at).ok()?);
     let ours = keys.filter_map(|key| {
@@ -79,9 +79,9 @@ fn all(storage: Option<Storage>) -> BTreeMap<String, String> {
 }
 
 /// `localStorage`.
-struct Local(Storage);
+struct LocalStorage(Storage);
 
-impl StorageBackend for Local {
+impl StorageBackend for LocalStorage {
     fn get(&self, key: &str) -> Option<String> {
         self.0.get_item(&format!("{KEY_PREFIX}{key}")).ok()?
     }
@@ -96,20 +96,20 @@ impl StorageBackend for Local {
 /// Carries out a storage effect. Returns a message if that failed, or if the session asked for a confirmation.
 pub fn store(effect: Effect) -> Option<Message> {
     let done = match &effect {
-        Effect::Keep { key, value } => set_or_remove(local_storage(), key, Some(value)),
-        Effect::Forget(key) => set_or_remove(local_storage(), key, None),
-        Effect::Note { key, value } => set_or_remove(session_storage(), key, value.as_deref()),
+        Effect::SetPreference { key, value } => set_or_remove(local_storage(), key, Some(value)),
+        Effect::RemovePreference(key) => set_or_remove(local_storage(), key, None),
+        Effect::SetTabValue { key, value } => set_or_remove(session_storage(), key, value.as_deref()),
         Effect::Store(write) => {
-            local_storage().is_some_and(|storage| write.apply(&mut Local(storage)))
+            local_storage().is_some_and(|storage| write.apply(&mut LocalStorage(storage)))
         }
         _ => true,
     };
     match effect {
         Effect::Store(write) if done => {
-            write.confirm.then_some(Message::Storage(StorageMsg::Saved(write.key)))
+            write.confirm.then_some(Message::Storage(StorageMessage::Saved(write.key)))
         }
         effect => (!done).then(|| {
-            Message::Browser(BrowserMessage::NotKept {
+            Message::Browser(BrowserMessage::SaveFailed {
                 wish: effect,
                 full: local_storage().is_some(),
             })
@@ -129,7 +129,7 @@ pub fn is_input() -> bool {
 }
 
 /// Scrolls the text beside the stage and the node's panel to the top.
-pub fn to_top() {
+pub fn scroll_panels_to_top() {
     let columns = document().and_then(|document| {
         document
             .query_selector_all(".lead, .card-body, .insp, .lesson-body, .lesson-text, .task-brief")
@@ -144,7 +144,7 @@ pub fn to_top() {
 pub fn storage_event_message(event: &StorageEvent) -> Option<Message> {
     let key = event.key()?.strip_prefix(KEY_PREFIX)?.to_owned();
     let here = event.storage_area().is_some_and(|area| Some(area) == local_storage());
-    here.then(|| Message::Browser(BrowserMessage::Elsewhere { key, value: event.new_value() }))
+    here.then(|| Message::Browser(BrowserMessage::StorageChanged { key, value: event.new_value() }))
 }
 
 /// Whether the page is in a frame that does not have the focus. It must then not move the focus or scroll the article.
@@ -170,19 +170,19 @@ fn set_or_remove(storage: Option<Storage>, key: &str, value: Option<&str>) -> bo
 }
 
 /// The page's initial state. Language and theme are the user's stored choices, or else the browser's preferences.
-pub fn page(kept: &BrowserState) -> Page {
+pub fn initial_page(kept: &BrowserState) -> Page {
     let language = || window().and_then(|window| window.navigator().language());
-    let lang = kept.always.get("lang").cloned().or_else(language);
+    let lang = kept.local_storage.get("lang").cloned().or_else(language);
     let lang = lang.map(|tag| Lang::of_tag(&tag)).unwrap_or_default();
-    let theme = match kept.always.get("theme").map(String::as_str) {
+    let theme = match kept.local_storage.get("theme").map(String::as_str) {
         Some("light") => Theme::Light,
         Some("dark") => Theme::Dark,
-        _ if prefers("(prefers-color-scheme: light)") => Theme::Light,
+        _ if matches_media("(prefers-color-scheme: light)") => Theme::Light,
         _ => Theme::Dark,
     };
-    let still = prefers("(prefers-reduced-motion: reduce)");
-    let page = Page { lang, theme, still, address: transfer::address(), ..Page::default() };
-    let height = kept.always.get(HEIGHT).and_then(|height| height.parse().ok());
+    let prefers_reduced_motion = matches_media("(prefers-reduced-motion: reduce)");
+    let page = Page { lang, theme, prefers_reduced_motion, address: transfer::address(), ..Page::default() };
+    let height = kept.local_storage.get(HEIGHT).and_then(|height| height.parse().ok());
     let page = Page { console_height: height.unwrap_or(page.console_height), ..page };
     match &kept.article {
         Some(article) => article.apply_to_page(page),
@@ -194,11 +194,11 @@ pub fn page(kept: &BrowserState) -> Page {
 pub fn is_desktop() -> bool {
     let Some(window) = window() else { return false };
     let framed = window.top().ok().flatten().is_none_or(|top| top != window);
-    !framed && prefers("(pointer: fine)")
+    !framed && matches_media("(pointer: fine)")
 }
 
 /// Whether a media query holds.
-pub fn prefers(what: &str) -> bool {
+pub fn matches_media(what: &str) -> bool {
     let query = window().and_then(|window| window.match_media(what).ok()?);
     query.is_some_and(|query| query.matches())
 }
@@ -272,9 +272,9 @@ pub fn apply_focus_effect(effect: &Effect) {
         Effect::Focus("stage") if node_in_focus().is_some() => {}
         Effect::Focus(id) => focus(id),
         Effect::Select(id) => select(id),
-        Effect::See(id) => reveal_element(id, false),
-        Effect::Read(id) => reveal_element(id, true),
-        Effect::Nodes if node_in_focus().is_none() => focus_first_node(),
+        Effect::ScrollIntoView(id) => reveal_element(id, false),
+        Effect::ScrollToTop(id) => reveal_element(id, true),
+        Effect::FocusNode if node_in_focus().is_none() => focus_first_node(),
         _ => {}
     }
 }
@@ -346,7 +346,7 @@ pub fn is_typing() -> bool {
 }
 
 /// Whether the focus is in a text field with text in it.
-pub fn is_writing() -> bool {
+pub fn has_typed_text() -> bool {
     use wasm_bindgen::JsCast;
     let active = document().and_then(|document| document.active_element());
     active.is_some_and(|element| match element.dyn_ref::<web_sys::HtmlTextAreaElement>() {
@@ -358,7 +358,7 @@ pub fn is_writing() -> bool {
 }
 
 /// Whether the focused element answers to Space and Enter itself.
-pub fn on_button() -> bool {
+pub fn is_button_focused() -> bool {
     let active = document().and_then(|document| document.active_element());
     active.is_some_and(|element| {
         element.tag_name() == "BUTTON" || element.get_attribute("role").as_deref() == Some("button")
@@ -412,7 +412,7 @@ pub fn type_text(text: &str) -> bool {
 }
 
 /// Whether a click hit no interactive element and selected no text.
-pub fn is_bare_click(event: &web_sys::MouseEvent) -> bool {
+pub fn is_background_click(event: &web_sys::MouseEvent) -> bool {
     use wasm_bindgen::JsCast;
     const ACTIVE: &str = "button, select, input, a, [role=separator]";
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());

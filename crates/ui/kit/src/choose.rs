@@ -25,7 +25,7 @@ pub struct ChooseFilesProps {
     pub class: Option<&'static str>,
     /// A description shown with the label.
     #[prop_or_default]
-    pub says: String,
+    pub description: String,
     /// Receives the message with the chosen files, which otherwise goes straight to the engine.
     #[prop_or_default]
     pub on_upload: Option<Callback<Message>>,
@@ -45,10 +45,10 @@ pub fn ChooseFiles(props: &ChooseFilesProps) -> Html {
     let accept = Some(props.accept).filter(|accept| !accept.is_empty());
     html! {
         <label class={props.class.unwrap_or("btn")}>
-            if props.says.is_empty() {
+            if props.description.is_empty() {
                 { &props.label }
             } else {
-                <b>{ &props.label }</b><span>{ &props.says }</span>
+                <b>{ &props.label }</b><span>{ &props.description }</span>
             }
             <input type="file" multiple={props.multiple} webkitdirectory={props.folder} {accept}
                 onchange={choose} />

@@ -5,7 +5,7 @@
 
 use crate::browser;
 use js_sys::Promise;
-use slotlab_ui_protocol::msg::class::ClassMsg;
+use slotlab_ui_protocol::msg::class::LessonsMessage;
 use slotlab_ui_protocol::msg::{BrowserMessage, Message, Request};
 use slotlab_ui_protocol::update::Update;
 use slotlab_ui_protocol::{FrameCadence, Hello, WireFormat};
@@ -67,7 +67,7 @@ enum PendingRequest {
     /// Any other action in a field, which may change its text.
     FieldAction,
     /// Any other user action.
-    Act,
+    UserAction,
 }
 
 /// The connection with the backend.
@@ -82,7 +82,7 @@ pub struct Connection {
     /// Whether the page's size has been sent to the engine. Earlier views do not fit the page.
     is_measured: bool,
     /// How many of the learner's messages were answered.
-    pub acts: u64,
+    pub action_count: u64,
 }
 
 impl Connection {
@@ -98,10 +98,10 @@ impl Connection {
         Connection {
             sent,
             held: Vec::new(),
-            cadence: FrameCadence::Rests,
+            cadence: FrameCadence::Idle,
             last_frame_at: None,
             is_measured: false,
-            acts: 0,
+            action_count: 0,
         }
     }
 
@@ -111,14 +111,14 @@ impl Connection {
             matches!(request, Request::Message(Message::Browser(BrowserMessage::Resized { .. })));
         self.sent.push_back(match request {
             Request::Message(Message::Frame { .. }) => PendingRequest::Frame,
-            Request::Message(Message::Class(ClassMsg::Book(..))) => PendingRequest::Lessons,
+            Request::Message(Message::Lessons(LessonsMessage::Fetched(..))) => PendingRequest::Lessons,
             Request::ConnectArticle | Request::Article(_) => PendingRequest::Call,
             _ if browser::is_input() => PendingRequest::TextInput,
             _ if browser::is_typing() => PendingRequest::FieldAction,
-            _ => PendingRequest::Act,
+            _ => PendingRequest::UserAction,
         });
         send(request.to_bytes());
-        self.report();
+        self.report_pending();
     }
 
     /// Sends the elapsed time, unless a request is unanswered. Each update schedules the next frame.
@@ -135,23 +135,23 @@ impl Connection {
     /// Takes an update, and returns the updates that can be shown now, in order.
     pub fn receive(&mut self, update: Update) -> Vec<Update> {
         let cadence = update.cadence;
-        self.acts += u64::from(!matches!(
+        self.action_count += u64::from(!matches!(
             self.sent.pop_front(),
             Some(PendingRequest::Frame | PendingRequest::Call)
         ));
-        if self.cadence == FrameCadence::Rests && cadence != FrameCadence::Rests {
+        if self.cadence == FrameCadence::Idle && cadence != FrameCadence::Idle {
             // Time spent paused must not count as elapsed time of the run.
             self.last_frame_at = browser::wall_clock_micros();
         }
         self.cadence = cadence;
         match cadence {
-            FrameCadence::Rests => ask_for_frame(90, false),
-            FrameCadence::Drifts => ask_for_frame(58, false),
-            FrameCadence::Plays => ask_for_frame(0, false),
-            FrameCadence::Works => ask_for_frame(1, true),
+            FrameCadence::Idle => ask_for_frame(90, false),
+            FrameCadence::Throttled => ask_for_frame(58, false),
+            FrameCadence::EveryFrame => ask_for_frame(0, false),
+            FrameCadence::Immediate => ask_for_frame(1, true),
         }
         self.held.push(update);
-        self.report();
+        self.report_pending();
         let typed_since = self.waits_for(&[PendingRequest::TextInput, PendingRequest::FieldAction]);
         if typed_since { Vec::new() } else { std::mem::take(&mut self.held) }
     }
@@ -161,7 +161,7 @@ impl Connection {
         self.waits_for(&[
             PendingRequest::TextInput,
             PendingRequest::FieldAction,
-            PendingRequest::Act,
+            PendingRequest::UserAction,
             PendingRequest::Lessons,
         ])
     }
@@ -170,10 +170,10 @@ impl Connection {
         self.sent.iter().any(|sent| kinds.contains(sent))
     }
 
-    fn report(&self) {
+    fn report_pending(&self) {
         let act = self.waits_for(&[
             PendingRequest::FieldAction,
-            PendingRequest::Act,
+            PendingRequest::UserAction,
             PendingRequest::Lessons,
         ]);
         // Cancel drops the oldest request, and nobody would send these again.

@@ -20,8 +20,8 @@ pub fn use_focus(element: &NodeRef) {
 pub fn use_field_focus(field: &NodeRef, other: &NodeRef) {
     let (field, other) = (field.clone(), other.clone());
     use_effect_with((), move |()| {
-        let before = active();
-        focus_element(if browser::prefers("(pointer: coarse)") {
+        let before = active_element();
+        focus_element(if browser::matches_media("(pointer: coarse)") {
             other.cast()
         } else {
             field.cast()
@@ -52,7 +52,7 @@ pub fn trap_focus(event: &KeyboardEvent) {
     };
     let (first, last) = (at(0), (0..all.length()).rev().find_map(at));
     let (edge, next) = if event.shift_key() { (first, last) } else { (last, first) };
-    if active() == edge {
+    if active_element() == edge {
         event.prevent_default();
         focus_element(next);
     }
@@ -63,10 +63,10 @@ pub fn trap_focus(event: &KeyboardEvent) {
 pub fn use_temporary_focus(element: &NodeRef) {
     let element = element.clone();
     use_effect_with((), move |()| {
-        let before = active();
+        let before = active_element();
         focus_element(element.cast());
         move || {
-            let idle = active().is_none_or(|active| {
+            let idle = active_element().is_none_or(|active| {
                 active.tag_name() == "BODY"
                     || active.closest(".menu").is_ok_and(|menu| menu.is_some())
             });
@@ -81,8 +81,8 @@ pub fn use_temporary_focus(element: &NodeRef) {
 pub fn use_overlay_focus(panel: &NodeRef, open: bool) {
     let panel = panel.clone();
     use_effect_with(open, move |&open| {
-        let before = active().filter(|active| active.tag_name() != "BODY");
-        let before = before.filter(|_| open && covers());
+        let before = active_element().filter(|active| active.tag_name() != "BODY");
+        let before = before.filter(|_| open && panel_covers_text());
         if before.is_some() {
             focus_element(panel.cast());
         }
@@ -91,11 +91,11 @@ pub fn use_overlay_focus(panel: &NodeRef, open: bool) {
             let hidden = |active: &HtmlElement| {
                 panel.cast::<Node>().is_some_and(|panel| panel.contains(Some(active)))
             };
-            let lost = active().is_none_or(|active| active.tag_name() == "BODY" || hidden(&active));
+            let lost = active_element().is_none_or(|active| active.tag_name() == "BODY" || hidden(&active));
             match before {
                 Some(before) if lost && before.is_connected() => focus_element(Some(before)),
                 // The previous element was a button of a card that is gone, so return to that card's node.
-                Some(_) if lost => browser::apply_focus_effect(&Effect::Nodes),
+                Some(_) if lost => browser::apply_focus_effect(&Effect::FocusNode),
                 _ => {}
             }
         }
@@ -111,19 +111,19 @@ pub fn use_refocus_on_change<T: PartialEq + 'static>(panel: &NodeRef, open: bool
             return;
         };
         element.set_scroll_top(0);
-        if open && active().is_none_or(|active| active.tag_name() == "BODY") {
+        if open && active_element().is_none_or(|active| active.tag_name() == "BODY") {
             focus_element(Some(element));
         }
     });
 }
 
 /// Whether a panel takes the text's place (see `narrow.css`).
-fn covers() -> bool {
-    browser::prefers("(max-width: 899px)")
+fn panel_covers_text() -> bool {
+    browser::matches_media("(max-width: 899px)")
 }
 
 /// An `onfocusout` handler for `frame` that calls `left` when the focus moves outside it.
-pub fn on_left(frame: &NodeRef, left: Callback<()>) -> Callback<FocusEvent> {
+pub fn on_focus_leave(frame: &NodeRef, left: Callback<()>) -> Callback<FocusEvent> {
     let frame = frame.clone();
     Callback::from(move |event: FocusEvent| {
         let to = event.related_target().and_then(|to| to.dyn_into::<Node>().ok());
@@ -135,7 +135,7 @@ pub fn on_left(frame: &NodeRef, left: Callback<()>) -> Callback<FocusEvent> {
 }
 
 /// The focused element. An SVG element is not an `HtmlElement`, but has the same `focus` method.
-fn active() -> Option<HtmlElement> {
+fn active_element() -> Option<HtmlElement> {
     Some(web_sys::window()?.document()?.active_element()?.unchecked_into())
 }
 
@@ -154,7 +154,7 @@ pub fn focus_child(element: &NodeRef, place: usize) {
 }
 
 /// For an arrow key: the step in document order (1 or -1), and the direction on the screen.
-fn arrow(key: &str) -> Option<(i32, (f64, f64))> {
+fn arrow_direction(key: &str) -> Option<(i32, (f64, f64))> {
     Some(match key {
         "ArrowRight" => (1, (1.0, 0.0)),
         "ArrowDown" => (1, (0.0, 1.0)),
@@ -167,7 +167,7 @@ fn arrow(key: &str) -> Option<(i32, (f64, f64))> {
 /// Moves the focus with the arrow keys among the sibling elements that match the selector `kind`; Tab reaches only the
 /// first of them. If `near` is set, it goes to the nearest one in that direction instead of the next in document order.
 pub fn step_among(event: &KeyboardEvent, kind: &str, near: bool) {
-    let Some((by, way)) = arrow(&event.key()) else { return };
+    let Some((by, way)) = arrow_direction(&event.key()) else { return };
     // Yew attaches its listeners at the root of the page, so `currentTarget` is of no use.
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
     let here = target.and_then(|target| target.closest(kind).ok()?);
@@ -220,6 +220,6 @@ pub fn focused_child(element: &NodeRef) -> usize {
     let Some(children) = element.cast::<Element>().map(|element| element.children()) else {
         return 0;
     };
-    let active = active().map(Element::from);
+    let active = active_element().map(Element::from);
     (0..children.length()).find(|&nth| children.item(nth) == active).unwrap_or(0) as usize
 }

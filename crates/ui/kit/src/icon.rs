@@ -36,8 +36,8 @@ pub enum Icon {
     Power,
     Eye,
     Layers,
-    Lens,
-    Part,
+    Magnifier,
+    BrokenLink,
     Window,
     Nodes,
     Key,
@@ -58,7 +58,7 @@ impl Icon {
                  M3.5 3.5l.8.8M11.7 11.7l.8.8M12.5 3.5l-.8.8M4.3 11.7l-.8.8"
             }
             Icon::Moon => "M13.2 9.6A5.6 5.6 0 0 1 6.4 2.8a5.6 5.6 0 1 0 6.8 6.8Z",
-            Icon::Lens => "M7 12A5 5 0 1 0 7 2a5 5 0 0 0 0 10ZM10.7 10.7 14 14M7 5v4M5 7h4",
+            Icon::Magnifier => "M7 12A5 5 0 1 0 7 2a5 5 0 0 0 0 10ZM10.7 10.7 14 14M7 5v4M5 7h4",
             Icon::Menu => "M3 4.5h10M3 8h10M3 11.5h10",
             Icon::Left => "M9.5 4.5 6 8l3.5 3.5M13 3v10",
             Icon::Warning => "M8 2.2 14.4 13.3H1.6ZM8 6.4v3.2M8 11.5v.1",
@@ -85,7 +85,7 @@ impl Icon {
             Icon::Trash => "M3 4.5h10M6 4.5v-2h4v2M4.3 4.5l.6 9h6.2l.6-9M6.8 7v4M9.2 7v4",
             Icon::Plus => "M8 3v10M3 8h10",
             Icon::Window => "M6.5 3.5h-4v10h10v-4M9 2.5h4.5V7M13.2 2.8 7.5 8.5",
-            Icon::Part => "M1.5 8h4M10.5 8h4M7.2 3.5l-1.4 9M10.2 3.5l-1.4 9",
+            Icon::BrokenLink => "M1.5 8h4M10.5 8h4M7.2 3.5l-1.4 9M10.2 3.5l-1.4 9",
             Icon::Share => "M8 9.5v-7M5 5.2 8 2.2l3 3M4.5 7.5H3v6h10v-6h-1.5",
             Icon::Power => "M8 2v5.5M4.6 4.4a5 5 0 1 0 6.8 0",
             Icon::Eye => {

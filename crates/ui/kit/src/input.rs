@@ -8,10 +8,10 @@ use yew::Callback;
 
 /// The text of the field that an event comes from.
 pub fn value(event: &Event) -> String {
-    event.target().map(|target| of(&target)).unwrap_or_default()
+    event.target().map(|target| target_value(&target)).unwrap_or_default()
 }
 
-fn of(target: &EventTarget) -> String {
+fn target_value(target: &EventTarget) -> String {
     if let Some(field) = target.dyn_ref::<HtmlInputElement>() {
         return field.value();
     }

@@ -41,14 +41,14 @@ pub const SHORTCUTS: &[(&[&str], &str)] = &[
 ];
 
 /// The request for a key press, if any. A text field keeps its keys, and a button keeps Space and Enter.
-pub fn pressed(event: &KeyboardEvent, keymap: &Keymap) -> Option<Request> {
+pub fn request_for_key(event: &KeyboardEvent, keymap: &Keymap) -> Option<Request> {
     // AltGr, which types a character, arrives as Ctrl and Alt.
     if event.default_prevented() || event.alt_key() && (event.ctrl_key() || event.meta_key()) {
         return None;
     }
     if event.ctrl_key() || event.meta_key() {
         // A text field with text in it has an undo of its own.
-        return undo(event).filter(|_| !browser::is_writing()).map(Request::Message);
+        return undo(event).filter(|_| !browser::has_typed_text()).map(Request::Message);
     }
     let key = name(event);
     if needs_alt(&key) != event.alt_key() {
@@ -59,16 +59,16 @@ pub fn pressed(event: &KeyboardEvent, keymap: &Keymap) -> Option<Request> {
     // A button handles these keys itself, except that Enter on the partition tool's button finishes the line.
     let presses = key == " " || (key == "Enter" && !browser::focus_matches(".line-tool"));
     if typing
-        || (browser::on_button() && presses)
+        || (browser::is_button_focused() && presses)
         || (key == "Enter" && browser::focus_matches("a[href]"))
     {
         return None;
     }
     if key == "`" {
-        return Some(Request::Message(Message::Console(ConsoleMessage::Prompt)));
+        return Some(Request::Message(Message::Console(ConsoleMessage::FocusPrompt)));
     }
     // A node's shortcut acts only on the focused node.
-    let node = browser::node_in_focus().filter(|_| actions::is_key(&key));
+    let node = browser::node_in_focus().filter(|_| actions::is_node_shortcut(&key));
     keymap.get(&key).map(Request::Message).or_else(|| Some(Request::NodeKey { node: node?, key }))
 }
 

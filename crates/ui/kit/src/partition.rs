@@ -5,12 +5,12 @@ use crate::browser;
 use crate::dispatch::use_dispatch;
 use crate::shared::Shared;
 use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::partition::PartitionMsg;
+use slotlab_ui_protocol::msg::partition::PartitionMessage;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::curve::Point;
 use slotlab_ui_protocol::view::partition::PartitionNote;
 use slotlab_ui_protocol::view::stage::Stage;
-use slotlab_ui_protocol::view::stroke::behind;
+use slotlab_ui_protocol::view::stroke::nodes_behind;
 use std::fmt::Write;
 use web_sys::{Element, PointerEvent};
 use yew::prelude::*;
@@ -68,11 +68,11 @@ pub fn LineLayer(LineLayerProps { stage }: &LineLayerProps) -> Html {
             line.set(Vec::new());
             let Some(&first) = drawn.first() else { return };
             let step = if drawn.iter().any(|at| DRAG_THRESHOLD < at.distance(first)) {
-                PartitionMsg::Around(behind(&stage, &drawn))
+                PartitionMessage::MarkEnclosed(nodes_behind(&stage, &drawn))
             } else {
                 match stage.disc_at(first) {
-                    Some(disc) if disc.count.is_some() => PartitionMsg::Shard(disc.ix),
-                    Some(disc) => PartitionMsg::Mark(disc.ix),
+                    Some(disc) if disc.count.is_some() => PartitionMessage::MarkShard(disc.ix),
+                    Some(disc) => PartitionMessage::Mark(disc.ix),
                     None => return,
                 }
             };
@@ -109,8 +109,8 @@ pub struct PartitionNoteProps {
 #[component]
 pub fn PartitionNoteView(PartitionNoteProps { note, commands }: &PartitionNoteProps) -> Html {
     let dispatch = use_dispatch();
-    let acts = note.acts.iter().enumerate().map(|(nth, act)| match (nth, act.message.clone()) {
-        (0, Some(msg)) if 1 < note.acts.len() => {
+    let acts = note.actions.iter().enumerate().map(|(nth, act)| match (nth, act.message.clone()) {
+        (0, Some(msg)) if 1 < note.actions.len() => {
             let button =
                 Button { commands: commands.to_vec(), ..Button::new(act.label.clone(), msg) };
             html! { <ActionButton {button} class="btn pri" /> }
@@ -124,7 +124,7 @@ pub fn PartitionNoteView(PartitionNoteProps { note, commands }: &PartitionNotePr
                 <h2>{ &note.title }</h2>
                 // The buttons are above the text that changes while nodes are marked, so that they do not move.
                 <div class="row-of">{ for acts }</div>
-                if !note.past.is_empty() { <p class="why">{ &note.past }</p> }
+                if !note.past_warning.is_empty() { <p class="why">{ &note.past_warning }</p> }
                 { editor(note, &dispatch) }
             </section>
         };
@@ -139,7 +139,7 @@ pub fn PartitionNoteView(PartitionNoteProps { note, commands }: &PartitionNotePr
             { for note.clients.iter().map(|client| html! {
                 <div class="beside">
                     <h3>{ &client.title }</h3>
-                    <code class={client.bad.then_some("bad")}>{ &client.answer }</code>
+                    <code class={client.is_error.then_some("bad")}>{ &client.answer }</code>
                     if !client.text.is_empty() { <p>{ &client.text }</p> }
                 </div>
             }) }
@@ -151,8 +151,8 @@ pub fn PartitionNoteView(PartitionNoteProps { note, commands }: &PartitionNotePr
 pub fn editor(note: &PartitionNote, dispatch: &Callback<Message>) -> Html {
     html! {
         <>
-            <p class="who" role="status" id="partition-who">{ &note.who }</p>
-            <p class="why">{ &note.text }<span class="keys">{ " " }{ &note.keys }</span></p>
+            <p class="who" role="status" id="partition-who">{ &note.marked_nodes }</p>
+            <p class="why">{ &note.text }<span class="keys">{ " " }{ &note.keyboard_help }</span></p>
             { choices(note, dispatch) }
         </>
     }
@@ -162,9 +162,9 @@ pub fn editor(note: &PartitionNote, dispatch: &Callback<Message>) -> Html {
 fn choices(note: &PartitionNote, dispatch: &Callback<Message>) -> Html {
     html! {
         <>
-            <p class="since">{ &note.does }</p>
-            { for note.choices.iter().map(|choices| segments(choices, &note.does, dispatch)) }
-            <p class="way-says">{ &note.way_says }</p>
+            <p class="since">{ &note.effect_heading }</p>
+            { for note.choices.iter().map(|choices| segments(choices, &note.effect_heading, dispatch)) }
+            <p class="way-says">{ &note.direction_description }</p>
         </>
     }
 }

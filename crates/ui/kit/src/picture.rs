@@ -32,11 +32,11 @@ const STYLES: [&str; 19] = [
 ];
 
 /// The stage as currently drawn, as SVG text; `None` if there is none.
-pub fn stage() -> Option<String> {
+pub fn stage_svg() -> Option<String> {
     let document = web_sys::window()?.document()?;
     let drawn = document.query_selector(".stage-svg, .diagram .diagram-svg").ok()??;
     let copy: Element = call(&drawn, "cloneNode", &true.into())?.dyn_into().ok()?;
-    for (element, copied) in all(&drawn)?.iter().zip(all(&copy)?.iter()) {
+    for (element, copied) in descendants(&drawn)?.iter().zip(descendants(&copy)?.iter()) {
         inline_styles(element.dyn_ref()?, copied.dyn_ref()?);
     }
     let background = document.body().and_then(|body| window_style(&body, "background-color"));
@@ -57,7 +57,7 @@ pub fn stage() -> Option<String> {
 const PNG_SCALE: f64 = 2.0;
 
 /// Draws an SVG on a canvas, scaled by `scale`.
-async fn painted(svg: &str, scale: f64) -> Option<CanvasRenderingContext2d> {
+async fn rasterize(svg: &str, scale: f64) -> Option<CanvasRenderingContext2d> {
     let image = HtmlImageElement::new().ok()?;
     image.set_src(&format!("data:image/svg+xml,{}", encode_uri_component(svg)));
     JsFuture::from(image.decode()).await.ok()?;
@@ -75,13 +75,13 @@ async fn painted(svg: &str, scale: f64) -> Option<CanvasRenderingContext2d> {
 
 /// The pixels of a drawing of this size, four bytes each.
 pub async fn pixels(svg: &str, (width, height): (u16, u16)) -> Option<Vec<u8>> {
-    let context = painted(svg, 1.0).await?;
+    let context = rasterize(svg, 1.0).await?;
     Some(context.get_image_data(0.0, 0.0, width.into(), height.into()).ok()?.data().0)
 }
 
 /// Converts an SVG to PNG, for sites that do not accept SVG; `None` if the browser cannot.
 pub async fn png(svg: &str) -> Option<Vec<u8>> {
-    let drawn = painted(svg, PNG_SCALE).await?.canvas()?.to_data_url().ok()?;
+    let drawn = rasterize(svg, PNG_SCALE).await?.canvas()?.to_data_url().ok()?;
     // `atob` returns one character per byte.
     let bytes = call(&web_sys::window()?.into(), "atob", &drawn.split_once(',')?.1.into())?;
     Some(bytes.as_string()?.chars().map(|letter| letter as u8).collect())
@@ -107,7 +107,7 @@ fn inline_styles(drawn: &Element, copied: &Element) {
 }
 
 /// Everything inside an element, in the order of the document.
-fn all(element: &Element) -> Option<Array> {
+fn descendants(element: &Element) -> Option<Array> {
     Some(Array::from(&call(element, "querySelectorAll", &"*".into())?))
 }
 

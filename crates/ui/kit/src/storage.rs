@@ -2,7 +2,7 @@
 
 use js_sys::{Function, Promise, Reflect};
 use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::storage::StorageMsg;
+use slotlab_ui_protocol::msg::storage::StorageMessage;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use yew::Callback;
@@ -12,7 +12,7 @@ pub fn request_persistence(dispatch: Callback<Message>) {
     let Some(request) = call_storage_manager("persist") else { return };
     spawn_local(async move {
         let granted = JsFuture::from(request).await.is_ok_and(|answer| answer.is_truthy());
-        dispatch.emit(Message::Storage(StorageMsg::Persistent(granted)));
+        dispatch.emit(Message::Storage(StorageMessage::Persistent(granted)));
     });
 }
 
@@ -21,7 +21,7 @@ pub fn check_persistence(dispatch: Callback<Message>) {
     let Some(query) = call_storage_manager("persisted") else { return };
     spawn_local(async move {
         if JsFuture::from(query).await.is_ok_and(|answer| answer.is_truthy()) {
-            dispatch.emit(Message::Storage(StorageMsg::Persistent(true)));
+            dispatch.emit(Message::Storage(StorageMessage::Persistent(true)));
         }
     });
 }

@@ -63,28 +63,28 @@ struct HoverState {
 pub fn Term(TermProps { id, text }: &TermProps) -> Html {
     let dispatch = use_dispatch();
     let glossary = use_context::<Glossary>();
-    let place = *use_memo((), |()| next_place());
+    let place = *use_memo((), |()| next_occurrence());
     let button = use_node_ref();
     let hover = use_mut_ref(HoverState::default);
     let Some(Glossary { lang, card }) = glossary else { return html! { text } };
-    let of = OpenTerm { term: id, place };
-    let card = card.as_ref().filter(|card| card.of == of);
+    let of = OpenTerm { term: id, occurrence: place };
+    let card = card.as_ref().filter(|card| card.occurrence == of);
     let word =
-        TermHandlers { of, is_open: card.is_some(), hover, button: button.clone(), dispatch };
+        TermHandlers { occurrence: of, is_open: card.is_some(), hover, button: button.clone(), dispatch };
     let name = if text.is_empty() {
         terms::find(id).map(|term| term.name(lang)).unwrap_or_default().into()
     } else {
         text.clone()
     };
     html! {
-        <span class="word" onpointerover={word.on(TermHandlers::reached)} onpointermove={word.on(TermHandlers::pointed)}
-            onpointerout={word.on(TermHandlers::left)} onfocusin={word.on(TermHandlers::focused)}
-            onfocusout={word.on(TermHandlers::blurred)} onkeydown={word.on(TermHandlers::key)}>
+        <span class="word" onpointerover={word.on(TermHandlers::on_pointer_enter)} onpointermove={word.on(TermHandlers::on_pointer_move)}
+            onpointerout={word.on(TermHandlers::on_pointer_leave)} onfocusin={word.on(TermHandlers::on_focus)}
+            onfocusout={word.on(TermHandlers::on_blur)} onkeydown={word.on(TermHandlers::on_key)}>
             <button type="button" class="term" ref={&button} aria-expanded={word.is_open.to_string()}
-                onclick={word.on(TermHandlers::pressed)}>{ name }</button>
+                onclick={word.on(TermHandlers::on_press)}>{ name }</button>
             if let Some(card) = card {
                 <TermCardView card={card.clone()} word={button} {lang} close={word.on(|word, ()| word.close())}
-                    back={word.on(|word, ()| word.back())} />
+                    close_and_refocus={word.on(|word, ()| word.close_and_refocus())} />
             }
         </span>
     }
@@ -93,7 +93,7 @@ pub fn Term(TermProps { id, text }: &TermProps) -> Html {
 /// A snapshot of a term's state, with its event handlers.
 #[derive(Clone)]
 struct TermHandlers {
-    of: OpenTerm,
+    occurrence: OpenTerm,
     is_open: bool,
     hover: Rc<RefCell<HoverState>>,
     button: NodeRef,
@@ -106,21 +106,21 @@ impl TermHandlers {
         let word = self.clone();
         Callback::from(move |event| act(&word, event))
     }
-    fn ask(&self) {
-        self.dispatch.emit(Message::Page(PageMessage::Explain(self.of)));
+    fn open(&self) {
+        self.dispatch.emit(Message::Page(PageMessage::OpenTerm(self.occurrence)));
     }
     fn close(&self) {
-        self.dispatch.emit(Message::Page(PageMessage::CloseTerm(self.of.place)));
+        self.dispatch.emit(Message::Page(PageMessage::CloseTerm(self.occurrence.occurrence)));
     }
     /// Closes the card and takes the focus back.
-    fn back(&self) {
+    fn close_and_refocus(&self) {
         self.close();
         *self.hover.borrow_mut() = HoverState { is_focus_returning: true, ..HoverState::default() };
         focus(self.button.cast());
         self.hover.borrow_mut().is_focus_returning = false;
     }
 
-    fn reached(&self, event: PointerEvent) {
+    fn on_pointer_enter(&self, event: PointerEvent) {
         if event.pointer_type() == "mouse" {
             let mut hover = self.hover.borrow_mut();
             hover.is_pinned &= self.is_open;
@@ -128,7 +128,7 @@ impl TermHandlers {
         }
     }
     /// Starts the hover timer, but only if the pointer itself moved, not if the term moved under a resting pointer.
-    fn pointed(&self, event: PointerEvent) {
+    fn on_pointer_move(&self, event: PointerEvent) {
         let mut hover = self.hover.borrow_mut();
         if event.pointer_type() == "mouse"
             && has_moved(&event)
@@ -136,17 +136,17 @@ impl TermHandlers {
             && hover.timer.is_none()
         {
             let word = self.clone();
-            hover.timer = Some(Timeout::new(OPEN_DELAY_MS, move || word.ask()));
+            hover.timer = Some(Timeout::new(OPEN_DELAY_MS, move || word.open()));
         }
     }
-    fn left(&self, event: PointerEvent) {
+    fn on_pointer_leave(&self, event: PointerEvent) {
         let word = self.clone();
         let mut hover = self.hover.borrow_mut();
         let is_asked = self.is_open || hover.timer.is_some();
         let leaves = is_asked && !hover.is_pinned && event.pointer_type() == "mouse";
         hover.timer = leaves.then(|| Timeout::new(CLOSE_DELAY_MS, move || word.close()));
     }
-    fn pressed(&self, event: MouseEvent) {
+    fn on_press(&self, event: MouseEvent) {
         // A click from Enter or Space has `detail` 0. It moves the focus into an open card.
         let by_key = event.detail() == 0;
         let was_kept = {
@@ -158,30 +158,30 @@ impl TermHandlers {
             true if by_key => enter_card(&event),
             true if was_kept => self.close(),
             true => {}
-            false => self.ask(),
+            false => self.open(),
         }
     }
-    fn focused(&self, event: FocusEvent) {
+    fn on_focus(&self, event: FocusEvent) {
         let by_key = element(event.target())
             .is_some_and(|element| element.matches(":focus-visible").unwrap_or(false));
         if by_key && !self.is_open && !self.hover.borrow().is_focus_returning {
             self.hover.borrow_mut().is_pinned = true;
-            self.ask();
+            self.open();
         }
     }
-    fn blurred(&self, event: FocusEvent) {
+    fn on_blur(&self, event: FocusEvent) {
         // The card may have been requested but not yet sent by the engine.
         let is_asked = self.is_open || self.hover.borrow().is_pinned;
-        if is_asked && !stays(&event) {
+        if is_asked && !focus_stays_within(&event) {
             self.hover.borrow_mut().is_pinned = false;
             self.close();
         }
     }
-    fn key(&self, event: KeyboardEvent) {
+    fn on_key(&self, event: KeyboardEvent) {
         if self.is_open && event.key() == "Escape" {
             event.prevent_default();
             event.stop_propagation();
-            self.back();
+            self.close_and_refocus();
         }
     }
 }
@@ -223,21 +223,21 @@ static LAST_POINTER_POSITION: AtomicU64 = AtomicU64::new(0);
 
 /// Whether the pointer itself has moved, rather than the content under it.
 pub fn has_moved(event: &PointerEvent) -> bool {
-    LAST_POINTER_POSITION.load(Ordering::Relaxed) != place(event)
+    LAST_POINTER_POSITION.load(Ordering::Relaxed) != packed_position(event)
 }
 
 /// Records the pointer's position. The page calls this after the terms have handled the event.
 pub fn record_pointer_position(event: PointerEvent) {
-    LAST_POINTER_POSITION.store(place(&event), Ordering::Relaxed);
+    LAST_POINTER_POSITION.store(packed_position(&event), Ordering::Relaxed);
 }
 
-fn place(event: &PointerEvent) -> u64 {
+fn packed_position(event: &PointerEvent) -> u64 {
     (u64::from(event.screen_x().cast_unsigned()) << 32)
         | u64::from(event.screen_y().cast_unsigned())
 }
 
 /// A unique number for each occurrence of a term, so that each recognises its own card.
-fn next_place() -> u32 {
+fn next_occurrence() -> u32 {
     static PLACES: AtomicU32 = AtomicU32::new(0);
     PLACES.fetch_add(1, Ordering::Relaxed)
 }
@@ -247,18 +247,18 @@ fn element(target: Option<EventTarget>) -> Option<Element> {
 }
 
 /// The wrapper element of the term and its card that contains an event's target.
-fn whole(target: Option<EventTarget>) -> Option<Element> {
+fn term_wrapper(target: Option<EventTarget>) -> Option<Element> {
     element(target)?.closest(".word").ok()?
 }
 
 /// Whether the focus moves within the same term and its card.
-fn stays(event: &FocusEvent) -> bool {
+fn focus_stays_within(event: &FocusEvent) -> bool {
     let to = event.related_target().and_then(|target| target.dyn_into::<Node>().ok());
-    whole(event.target()).is_some_and(|whole| to.is_some() && whole.contains(to.as_ref()))
+    term_wrapper(event.target()).is_some_and(|whole| to.is_some() && whole.contains(to.as_ref()))
 }
 
 fn enter_card(event: &MouseEvent) {
-    let button = whole(event.target())
+    let button = term_wrapper(event.target())
         .and_then(|whole| whole.query_selector(".term-card button").ok()?)
         .and_then(|button| button.dyn_into().ok());
     focus(button);

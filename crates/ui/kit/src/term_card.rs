@@ -3,7 +3,7 @@
 use crate::dispatch::use_dispatch;
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::msg::{Message, PageMessage};
-use slotlab_ui_protocol::view::popup_position::{ScreenRect, beside};
+use slotlab_ui_protocol::view::popup_position::{ScreenRect, popup_position};
 use slotlab_ui_protocol::view::terms::TermCard;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
@@ -22,13 +22,13 @@ pub(super) struct TermCardViewProps {
     /// Closes it.
     pub close: Callback<()>,
     /// Closes it and gives the focus back to the word.
-    pub back: Callback<()>,
+    pub close_and_refocus: Callback<()>,
 }
 
 /// The card. It is mounted for as long as it is open.
 #[component]
 pub(super) fn TermCardView(props: &TermCardViewProps) -> Html {
-    let TermCardViewProps { card, word, lang, close, back } = props;
+    let TermCardViewProps { card, word, lang, close, close_and_refocus } = props;
     let dispatch = use_dispatch();
     let element = use_node_ref();
     let veil = use_node_ref();
@@ -61,16 +61,16 @@ pub(super) fn TermCardView(props: &TermCardViewProps) -> Html {
         <span class="veil" popover="manual" aria-hidden="true" ref={veil} onclick={away}></span>
         <span class="term-card" popover="manual" role="group" aria-label={card.name.clone()} ref={element}>
             <strong>{ &card.name }</strong>
-            <span class="says" role="status">{ &card.says }</span>
-            if let Some((label, msg)) = &card.see {
-                <button type="button" class="link" onclick={see(msg, back, &dispatch)}>{ label }</button>
+            <span class="says" role="status">{ &card.definition }</span>
+            if let Some((label, msg)) = &card.demo {
+                <button type="button" class="link" onclick={on_demo_click(msg, close_and_refocus, &dispatch)}>{ label }</button>
             }
         </span>
         </>
     }
 }
 
-fn see(msg: &Message, back: &Callback<()>, dispatch: &Callback<Message>) -> Callback<MouseEvent> {
+fn on_demo_click(msg: &Message, back: &Callback<()>, dispatch: &Callback<Message>) -> Callback<MouseEvent> {
     let (msg, back, dispatch) = (msg.clone(), back.clone(), dispatch.clone());
     Callback::from(move |_| {
         back.emit(());
@@ -87,7 +87,7 @@ fn position_card(card: &NodeRef, word: &NodeRef) {
     };
     let Some(window) = window_size() else { return };
     let size = area(&card);
-    let place = beside(area(&word), (size.width, size.height), window, &nodes());
+    let place = popup_position(area(&word), (size.width, size.height), window, &nodes());
     for (name, value) in [("left", place.left), ("top", place.top)] {
         // Setting a length cannot fail.
         let _ = card.style().set_property(name, &format!("{value:.0}px"));
@@ -116,21 +116,21 @@ fn nodes() -> Vec<ScreenRect> {
 
 /// The window listeners of an open card: a press elsewhere closes it, and scrolling or resizing repositions it.
 struct WindowListeners {
-    pressed: Closure<dyn FnMut(web_sys::Event)>,
-    moved: Closure<dyn FnMut()>,
+    on_press: Closure<dyn FnMut(web_sys::Event)>,
+    on_move: Closure<dyn FnMut()>,
 }
 
 impl WindowListeners {
     fn listen(card: NodeRef, word: NodeRef, close: Callback<()>) -> WindowListeners {
         let whole = word.cast::<Element>().and_then(|word| word.closest(".word").ok()?);
-        let pressed = Closure::<dyn FnMut(web_sys::Event)>::new(move |event: web_sys::Event| {
+        let on_press = Closure::<dyn FnMut(web_sys::Event)>::new(move |event: web_sys::Event| {
             let on = event.target().and_then(|target| target.dyn_into::<Node>().ok());
             if whole.as_ref().is_none_or(|whole| !whole.contains(on.as_ref())) {
                 close.emit(());
             }
         });
-        let moved = Closure::<dyn FnMut()>::new(move || position_card(&card, &word));
-        let listeners = WindowListeners { pressed, moved };
+        let on_move = Closure::<dyn FnMut()>::new(move || position_card(&card, &word));
+        let listeners = WindowListeners { on_press, on_move };
         if let Some(window) = window() {
             for (event, callback) in listeners.all() {
                 // The window outlives the card.
@@ -145,7 +145,7 @@ impl WindowListeners {
     }
 
     fn all(&self) -> [(&'static str, &JsValue); 3] {
-        let (pressed, moved) = (self.pressed.as_ref(), self.moved.as_ref());
+        let (pressed, moved) = (self.on_press.as_ref(), self.on_move.as_ref());
         [("pointerdown", pressed), ("scroll", moved), ("resize", moved)]
     }
 }

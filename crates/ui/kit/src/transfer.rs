@@ -9,9 +9,9 @@ mod download;
 mod fetch;
 mod upload;
 
-pub use address::{address, lab, link, query_parameters, show_query, visit};
+pub use address::{address, lab, link, query_parameters, show_query, record_visit};
 pub(crate) use address::{language, show_language};
-pub use clipboard::{copy, copy_or_download, copy_text, pasted};
+pub use clipboard::{copy, copy_or_download, copy_text, pasted_text};
 pub use download::{
     SINGLE_FILE_NAME, save, save_bytes, save_lab, save_picture, save_scorm, save_view,
 };

@@ -16,11 +16,11 @@ macro_rules! define_parts {
         impl Parts {
             /// The parts of an engine's first update; `None` if one is missing.
             pub fn new(changes: &ViewChanges) -> Option<Parts> {
-                Some(Parts { $($($name: Shared::new(changes.$name.open()?),)*)* })
+                Some(Parts { $($($name: Shared::new(changes.$name.unpack()?),)*)* })
             }
             /// Replaces the parts that changed, and returns whether any did.
             pub fn renew(&mut self, changes: &ViewChanges) -> bool {
-                $($(self.$name.renew(changes.$name.open()))|*)|*
+                $($(self.$name.renew(changes.$name.unpack()))|*)|*
             }
         }
     };

@@ -46,7 +46,7 @@ pub fn ConsoleView(ConsoleViewProps { console, screen, lang }: &ConsoleViewProps
 }
 
 fn focus_prompt(event: MouseEvent) {
-    if browser::is_bare_click(&event) {
+    if browser::is_background_click(&event) {
         browser::focus("cli");
     }
 }
@@ -84,7 +84,7 @@ fn PanelView(ConsoleViewProps { console, screen, lang }: &ConsoleViewProps) -> H
         let (body, went) = (body.clone(), went.clone());
         use_effect_with(console.clone(), move |_| {
             if follows {
-                to_end(&body);
+                scroll_to_end(&body);
                 end_top.replace(body.cast().map_or(0, |it: HtmlElement| it.scroll_top()));
             }
             if went.take() {
@@ -99,16 +99,16 @@ fn PanelView(ConsoleViewProps { console, screen, lang }: &ConsoleViewProps) -> H
     {
         let (body, at_end) = (body.clone(), at_end.clone());
         use_effect_with(console.tab, move |_| {
-            to_end(&body);
+            scroll_to_end(&body);
             at_end.set(true);
         });
     }
     {
         // Sending a command scrolls to the end, so that its reply is visible.
         let (body, at_end) = (body.clone(), at_end.clone());
-        use_effect_with(console.entry.line.is_empty(), move |sent| {
+        use_effect_with(console.prompt.line.is_empty(), move |sent| {
             if *sent {
-                to_end(&body);
+                scroll_to_end(&body);
                 at_end.set(true);
             }
         });
@@ -125,18 +125,18 @@ fn PanelView(ConsoleViewProps { console, screen, lang }: &ConsoleViewProps) -> H
     let read = key_handler(&body);
     let go_to_end = {
         let body = body.clone();
-        Callback::from(move |_: MouseEvent| to_end(&body))
+        Callback::from(move |_: MouseEvent| scroll_to_end(&body))
     };
     html! {
         <div class="panel-con" ref={panel}>
-            <Splitter height={console.height} most={console.most} lang={*lang} />
+            <Splitter height={console.height} max_height={console.max_height} lang={*lang} />
             <div class="tabs">
                 <ConsoleTabs open={Some(console.tab)} screen={*screen} lang={*lang} />
                 <span class="grow" />
                 if console.tab == ConsoleTab::Cli { { cli_toolbar(console, *lang, &dispatch) } }
                 if console.tab == ConsoleTab::Compose { { compose_toolbar(console, *lang, &dispatch) } }
                 <button class="ib" aria-label={say("shell-close")} title={say("shell-close")}
-                    onclick={dispatch.reform(|_| Message::Page(PageMessage::Panel(Panel::Console)))}><IconView icon={Icon::Cross} /></button>
+                    onclick={dispatch.reform(|_| Message::Page(PageMessage::TogglePanel(Panel::Console)))}><IconView icon={Icon::Cross} /></button>
             </div>
             <div class="body" ref={body} role="tabpanel" tabindex="0" aria-label={say("console")} onscroll={scrolled} onkeydown={read}>
                 <Lines console={console.clone()} {on_seek} />
@@ -153,7 +153,7 @@ fn is_at_end(body: &HtmlElement) -> bool {
     body.scroll_height() - body.scroll_top() - body.client_height() < AUTOSCROLL_MARGIN
 }
 
-fn to_end(body: &NodeRef) {
+fn scroll_to_end(body: &NodeRef) {
     if let Some(body) = body.cast::<HtmlElement>() {
         body.set_scroll_top(body.scroll_height());
     }
@@ -167,21 +167,21 @@ fn empty_text_id(tab: ConsoleTab) -> &'static str {
 }
 
 fn cli_toolbar(console: &Console, lang: Lang, dispatch: &Callback<Message>) -> Html {
-    let follow = !console.follow;
+    let follow = !console.follows_redirects;
     let label = word(lang, "follow");
     let choose = filter_messages(dispatch, |event: Event| {
         let chosen = value(&event);
         Some(match chosen.parse() {
             Ok(node) => Message::Console(ConsoleMessage::OpenTerminal(ContainerIx(node))),
             // The option is a command line that opens a shell inside an unreachable node.
-            Err(_) if chosen.contains(' ') => Message::Console(ConsoleMessage::Say(chosen)),
+            Err(_) if chosen.contains(' ') => Message::Console(ConsoleMessage::RunLine(chosen)),
             Err(_) => return None,
         })
     });
     html! {
         <div class="tools">
-            <button class="switch" role="switch" aria-checked={console.follow.to_string()}
-                aria-label={label.clone()} title={label} onclick={dispatch.reform(move |_| Message::Console(ConsoleMessage::Follow(follow)))}>
+            <button class="switch" role="switch" aria-checked={console.follows_redirects.to_string()}
+                aria-label={label.clone()} title={label} onclick={dispatch.reform(move |_| Message::Console(ConsoleMessage::FollowRedirects(follow)))}>
                 <i /><code>{ "-c" }</code>
             </button>
             <select class="select" aria-label={word(lang, "ask-node")} onchange={choose}>
@@ -189,9 +189,9 @@ fn cli_toolbar(console: &Console, lang: Lang, dispatch: &Callback<Message>) -> H
                 { for console.choices.iter().map(|(ix, name, chosen)| html! {
                     <option value={ix.0.to_string()} selected={*chosen}>{ name }</option>
                 }) }
-                if !console.ways_in.is_empty() {
+                if !console.access_commands.is_empty() {
                     <optgroup label={word(lang, "ask-inside")}>
-                        { for console.ways_in.iter().map(|line| html! { <option value={line.clone()}>{ line }</option> }) }
+                        { for console.access_commands.iter().map(|line| html! { <option value={line.clone()}>{ line }</option> }) }
                     </optgroup>
                 }
             </select>
@@ -205,7 +205,7 @@ fn compose_toolbar(console: &Console, lang: Lang, dispatch: &Callback<Message>) 
         return html! {};
     }
     let choose = filter_messages(dispatch, |event: Event| {
-        Some(Message::Page(PageMessage::LogsOf(value(&event).parse().ok().map(ContainerIx))))
+        Some(Message::Page(PageMessage::FilterLogs(value(&event).parse().ok().map(ContainerIx))))
     });
     let all = console.services.iter().all(|(.., chosen)| !chosen);
     html! {

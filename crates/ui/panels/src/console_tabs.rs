@@ -20,8 +20,8 @@ pub(crate) fn ConsoleTabs(ConsoleTabsProps { open, screen, lang }: &ConsoleTabsP
     let dispatch = use_dispatch();
     let tab = |tab: Option<ConsoleTab>, label: String| {
         let onclick = dispatch.reform(move |_| {
-            tab.map_or(Message::Page(PageMessage::Show(Panel::Files)), |it| {
-                Message::Console(ConsoleMessage::Console(it))
+            tab.map_or(Message::Page(PageMessage::ShowPanel(Panel::Files)), |it| {
+                Message::Console(ConsoleMessage::ShowTab(it))
             })
         });
         html! { <button role="tab" aria-selected={(*open == tab).to_string()} {onclick}>{ label }</button> }

@@ -2,7 +2,7 @@
 
 use slotlab_ui_kit::browser;
 use slotlab_ui_kit::command_preview::CommandPreviewState;
-use slotlab_ui_kit::focus::{focus_element, on_left, step_among};
+use slotlab_ui_kit::focus::{focus_element, on_focus_leave, step_among};
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::popup::place_popup;
 use wasm_bindgen::JsCast;
@@ -66,7 +66,7 @@ pub(crate) fn Dropdown(props: &DropdownProps) -> Html {
         step_among(&event, ".dropdown-items > button", false);
     };
     html! {
-        <div class={classes!("dropdown", props.class)} ref={&frame} {onkeydown} onfocusout={on_left(&frame, set_open.reform(|()| false))}>
+        <div class={classes!("dropdown", props.class)} ref={&frame} {onkeydown} onfocusout={on_focus_leave(&frame, set_open.reform(|()| false))}>
             <button type="button" class="btn" tabindex="0" id={props.id} ref={button} aria-expanded={was_open.to_string()} onclick={toggle}>
                 { props.label.clone() }<IconView icon={Icon::Down} />
             </button>

@@ -21,7 +21,7 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub(crate) struct EditorProps {
     /// The state of the files panel, including the open file.
-    pub(crate) rail: Shared<FilesPanelView>,
+    pub(crate) panel: Shared<FilesPanelView>,
     /// The language.
     pub(crate) lang: Lang,
 }
@@ -31,7 +31,7 @@ const LINE_HEIGHT: i32 = 20;
 
 /// The editor.
 #[component]
-pub(crate) fn Editor(EditorProps { rail, lang }: &EditorProps) -> Html {
+pub(crate) fn Editor(EditorProps { panel: rail, lang }: &EditorProps) -> Html {
     let dispatch = use_dispatch();
     let frame = use_node_ref();
     {
@@ -64,12 +64,12 @@ pub(crate) fn Editor(EditorProps { rail, lang }: &EditorProps) -> Html {
             </div>
         </div>
         <p class="ed-says" id="ed-says">
-            if !rail.readers.is_empty() { <span>{ &rail.readers }</span> }
+            if !rail.readers_note.is_empty() { <span>{ &rail.readers_note }</span> }
             <span class="keys">{ word(*lang, "editor-keys") }</span>
         </p>
-        if let Some(spread) = &rail.spread {
+        if let Some(spread) = &rail.apply_to_others {
             <p class="ed-spread">
-                <button class="btn" onclick={dispatch.reform(|_: MouseEvent| Message::Project(ProjectMessage::Files(FileChange::Spread)))}>{ &spread.label }</button>
+                <button class="btn" onclick={dispatch.reform(|_: MouseEvent| Message::Project(ProjectMessage::Files(FileChange::ApplyToOthers)))}>{ &spread.label }</button>
                 <code>{ &spread.settings }</code>
             </p>
         }
@@ -126,9 +126,9 @@ fn apply_edit(field: &HtmlTextAreaElement, edit: &TextEdit) -> bool {
 
 fn gutter_line((line, number): (&SourceLine, usize)) -> Html {
     html! {
-        <li class={line.remark}>
-            if !line.remark.is_empty() {
-                <IconView icon={if line.remark == "hint" { Icon::Info } else { Icon::Warning }} />
+        <li class={line.severity}>
+            if !line.severity.is_empty() {
+                <IconView icon={if line.severity == "hint" { Icon::Info } else { Icon::Warning }} />
             }
             { number }
         </li>
@@ -137,8 +137,8 @@ fn gutter_line((line, number): (&SourceLine, usize)) -> Html {
 
 fn highlighted_line(line: &SourceLine) -> Html {
     html! {
-        <span class={line.remark}>
-            { for line.pieces.iter().map(|(class, piece)| html! { <span class={*class}>{ piece }</span> }) }
+        <span class={line.severity}>
+            { for line.spans.iter().map(|(class, piece)| html! { <span class={*class}>{ piece }</span> }) }
         </span>
     }
 }

@@ -15,22 +15,22 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub(crate) struct FilesProps {
     /// The state of the files panel, including the list of files.
-    pub(crate) rail: Shared<FilesPanelView>,
+    pub(crate) panel: Shared<FilesPanelView>,
     /// The language.
     pub(crate) lang: Lang,
 }
 
 /// The purpose of the path field: closed, naming a new file, or renaming the open file.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Naming {
-    Nothing,
+enum PathFieldMode {
+    Closed,
     New,
-    Open,
+    Rename,
 }
 
 /// The tabs.
 #[component]
-pub(crate) fn FileTabs(FilesProps { rail, lang }: &FilesProps) -> Html {
+pub(crate) fn FileTabs(FilesProps { panel: rail, lang }: &FilesProps) -> Html {
     let dispatch = use_dispatch();
     let list = use_node_ref();
     use_effect_with((list.clone(), rail.open.clone()), |(list, _)| scroll_to_selected(list));
@@ -54,18 +54,18 @@ fn scroll_to_selected(list: &NodeRef) {
 
 /// The toolbar that creates, uploads, renames and deletes files.
 #[component]
-pub(crate) fn FileTools(FilesProps { rail, lang }: &FilesProps) -> Html {
+pub(crate) fn FileTools(FilesProps { panel: rail, lang }: &FilesProps) -> Html {
     let dispatch = use_dispatch();
-    let naming = use_state(|| Naming::Nothing);
-    let begin = |what: Naming| {
+    let naming = use_state(|| PathFieldMode::Closed);
+    let begin = |what: PathFieldMode| {
         let naming = naming.clone();
         Callback::from(move |_: MouseEvent| naming.set(what))
     };
     let done = {
         let (naming, dispatch, from) = (naming.clone(), dispatch.clone(), rail.open.clone());
         Callback::from(move |path: Option<String>| {
-            let is_new = *naming == Naming::New;
-            naming.set(Naming::Nothing);
+            let is_new = *naming == PathFieldMode::New;
+            naming.set(PathFieldMode::Closed);
             if let Some(path) = path {
                 let rename = |to| FileChange::Rename { from: from.clone(), to };
                 let change = if is_new { FileChange::New(path) } else { rename(path) };
@@ -73,7 +73,7 @@ pub(crate) fn FileTools(FilesProps { rail, lang }: &FilesProps) -> Html {
             }
         })
     };
-    let name = if *naming == Naming::Open { rail.open.clone() } else { String::new() };
+    let name = if *naming == PathFieldMode::Rename { rail.open.clone() } else { String::new() };
     let open = rail.open.clone();
     let delete = dispatch.reform(move |_: MouseEvent| {
         Message::Project(ProjectMessage::Files(FileChange::Delete(open.clone())))
@@ -81,15 +81,15 @@ pub(crate) fn FileTools(FilesProps { rail, lang }: &FilesProps) -> Html {
     let on = |id: &str| text(*lang, id, &[("name", rail.open.as_str().into())]);
     html! {
         <div class="file-tools">
-            if *naming == Naming::Nothing {
-                { tool(Icon::Plus, word(*lang, "file-new"), begin(Naming::New)) }
+            if *naming == PathFieldMode::Closed {
+                { tool(Icon::Plus, word(*lang, "file-new"), begin(PathFieldMode::New)) }
                 <ChooseFiles label={word(*lang, "file-add")} multiple=true />
                 if !rail.open.is_empty() {
-                    { tool(Icon::Edit, on("file-rename"), begin(Naming::Open)) }
+                    { tool(Icon::Edit, on("file-rename"), begin(PathFieldMode::Rename)) }
                     { tool(Icon::Trash, on("file-delete"), delete) }
                 }
             } else {
-                <NameField label={word(*lang, "file-path")} {name} {done} />
+                <NameField label={word(*lang, "file-path")} {name} on_done={done} />
             }
         </div>
     }
@@ -107,7 +107,7 @@ fn tab(file: &FileTab, lang: Lang, dispatch: &Callback<Message>) -> Html {
         <button role="tab" key={file.path.clone()} aria-selected={file.open.to_string()} {onclick}>
             <IconView icon={Icon::File} />
             <code>{ &file.path }</code>
-            if let Some((count, severity)) = file.remarks {
+            if let Some((count, severity)) = file.diagnostics {
                 <span class={classes!("count", severity_style(severity).1)}>
                     <IconView icon={severity_style(severity).0} />{ text(lang, "file-remarks", &[("count", count.into())]) }
                 </span>

@@ -11,7 +11,7 @@ use slotlab_ui_protocol::msg::{Message, PageMessage, ShareMessage};
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::diagnosis::{DiagnosisMessage, DiagnosisView};
 use slotlab_ui_protocol::view::screen::ScreenOptions;
-use slotlab_ui_protocol::view::top::Top;
+use slotlab_ui_protocol::view::top::TopBar;
 use slotlab_ui_protocol::view::undo::Undo;
 use yew::prelude::*;
 
@@ -19,7 +19,7 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub struct HeaderProps {
     /// The cluster's status.
-    pub top: Shared<Top>,
+    pub top: Shared<TopBar>,
     /// The actions that can be undone and redone.
     pub undo: Shared<Undo>,
     /// The diagnosis, if something is down.
@@ -27,7 +27,7 @@ pub struct HeaderProps {
     /// What the screen offers.
     pub options: ScreenOptions,
     /// The open lab or lesson, after the logo.
-    pub place: Html,
+    pub location: Html,
     /// The button that takes the place of Share.
     pub action: Option<Html>,
     /// Play and the clock, for a window without room for the timeline.
@@ -39,7 +39,7 @@ pub struct HeaderProps {
 /// The header.
 #[component]
 pub fn Header(props: &HeaderProps) -> Html {
-    let HeaderProps { top, undo, diagnosis, options, place, action, clock, lang } = props;
+    let HeaderProps { top, undo, diagnosis, options, location, action, clock, lang } = props;
     let dispatch = use_dispatch();
     let say = |id: &str| word(*lang, id);
     let link = |class: &'static str, icon: Icon, id: &str, dialog: Dialog| {
@@ -52,7 +52,7 @@ pub fn Header(props: &HeaderProps) -> Html {
     };
     html! {
         <header class="top">
-            <div class="brand"><Logo /><h1 class="name">{ say("brand") }</h1>{ place.clone() }</div>
+            <div class="brand"><Logo /><h1 class="name">{ say("brand") }</h1>{ location.clone() }</div>
             if options.has_status {
                 <p class={classes!("state", top.tone, (!top.detail.is_empty()).then_some("has-detail"))} role="group" title={say("state-for-clients")}>
                     <IconView icon={icon(top.tone)} /><span>{ &top.state }</span><i>{ &top.detail }</i>
@@ -67,7 +67,7 @@ pub fn Header(props: &HeaderProps) -> Html {
                     { action.clone().unwrap_or_else(|| link("to-share", Icon::Share, "share", Dialog::Share)) }
                 } else if options.has_exits {
                     <button class="ib" aria-label={say("window-open")} title={say("window-open")}
-                        onclick={dispatch.reform(|_: MouseEvent| Message::Share(ShareMessage::Window))}><IconView icon={Icon::Window} /></button>
+                        onclick={dispatch.reform(|_: MouseEvent| Message::Share(ShareMessage::OpenInWindow))}><IconView icon={Icon::Window} /></button>
                 }
                 <Languages lang={*lang} />
                 { link("to-more", Icon::Menu, "more-title", Dialog::More) }

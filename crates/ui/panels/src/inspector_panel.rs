@@ -43,7 +43,7 @@ pub fn InspectorPanel(props: &InspectorPanelProps) -> Html {
     use_refocus_on_change(&frame, *open, inspector.as_ref().map(|node| node.title.clone()));
     let close = html! {
         <button class="ib" aria-label={say("close")} title={say("close")}
-            onclick={dispatch.reform(|_| Message::Page(PageMessage::Panel(Panel::Node)))}><IconView icon={Icon::Cross} /></button>
+            onclick={dispatch.reform(|_| Message::Page(PageMessage::TogglePanel(Panel::Node)))}><IconView icon={Icon::Cross} /></button>
     };
     let Some(inspector) = &**inspector else {
         return html! {
@@ -56,14 +56,14 @@ pub fn InspectorPanel(props: &InspectorPanelProps) -> Html {
     html! {
         <aside class="insp" tabindex="-1" aria-label={say("inspector")} ref={frame}>
             <div class="insp-head">
-                { inspector.disc.as_ref().map(portrait).unwrap_or_default() }
-                <div><h2>{ &inspector.title }</h2><p>{ &inspector.sub }</p></div>
+                { inspector.disc.as_ref().map(thumbnail).unwrap_or_default() }
+                <div><h2>{ &inspector.title }</h2><p>{ &inspector.subtitle }</p></div>
                 <button class="ib" aria-label={say("inspector-all")} title={say("inspector-all")}
                     onclick={dispatch.reform(|_| Message::Selection(SelectionMessage::Deselect))}><IconView icon={Icon::Menu} /></button>
                 { close }
             </div>
             <div class="insp-answer">
-                <p class="whose">{ &inspector.whose }</p>
+                <p class="whose">{ &inspector.perspective_note }</p>
                 { details_toggle(&has_details, *lang) }
             </div>
             <dl class="values">
@@ -87,15 +87,15 @@ fn entry(node: &ServerChoice, dispatch: &Callback<Message>) -> Html {
     html! {
         <li key={ix.0}>
             <button onclick={dispatch.reform(move |_: MouseEvent| Message::Selection(SelectionMessage::Select(ix)))}>
-                { node.disc.as_ref().map(portrait).unwrap_or_default() }
-                <b>{ &node.name }</b><span>{ &node.says }</span>
+                { node.disc.as_ref().map(thumbnail).unwrap_or_default() }
+                <b>{ &node.name }</b><span>{ &node.description }</span>
             </button>
         </li>
     }
 }
 
 /// A small copy of the node's disc on the stage.
-fn portrait(disc: &Disc) -> Html {
+fn thumbnail(disc: &Disc) -> Html {
     html! {
         <svg viewBox="-40 -40 80 80" aria-hidden="true">
             <g class={disc.class.clone()}><circle class="disc" r={disc.radius.to_string()} /></g>
@@ -179,7 +179,7 @@ fn row(row: &BeliefRow) -> Html {
         <tr class={(row.class == "me").then_some("me")}>
             <th scope="row">{ &row.name }<WhyButton question={Question::Peer(row.name.clone())} /></th>
             <td class={flags}>{ words(&row.flags) }</td>
-            <td>{ &row.of }</td>
+            <td>{ &row.master }</td>
             <td>{ &row.epoch }</td>
             <td class="num">{ words(&row.slots) }</td>
         </tr>

@@ -6,7 +6,7 @@ use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input::value;
 use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::hashing::HashMsg;
+use slotlab_ui_protocol::msg::hashing::HashMessage;
 use slotlab_ui_protocol::view::hashing::{
     FullSlot, Growth, KeyListView, MasterShare, MasterTag, MovedKeys,
 };
@@ -26,13 +26,13 @@ pub struct KeyListProps {
 pub fn KeyListPanel(KeyListProps { list, lang }: &KeyListProps) -> Html {
     let dispatch = use_dispatch();
     let say = |id: &str| word(*lang, id);
-    let send = |msg: HashMsg| dispatch.reform(move |_: MouseEvent| Message::Hash(msg.clone()));
-    let oninput = dispatch.reform(|event: InputEvent| Message::Hash(HashMsg::List(value(&event))));
+    let send = |msg: HashMessage| dispatch.reform(move |_: MouseEvent| Message::Hash(msg.clone()));
+    let oninput = dispatch.reform(|event: InputEvent| Message::Hash(HashMessage::List(value(&event))));
     html! {
         <aside class="key-list" id="key-list" tabindex="-1" aria-labelledby="key-list-title">
             <header>
                 <h2 id="key-list-title">{ say("key-list-title") }</h2><p role="status">{ &list.count }</p>
-                <button class="ib" aria-label={say("close")} onclick={send(HashMsg::OpenList(false))}><IconView icon={Icon::Cross} /></button>
+                <button class="ib" aria-label={say("close")} onclick={send(HashMessage::OpenList(false))}><IconView icon={Icon::Cross} /></button>
             </header>
             if let Some(text) = &list.text {
                 <textarea class="field mono" rows="3" value={text.clone()} {oninput} spellcheck="false" autocapitalize="off" wrap="off"
@@ -41,9 +41,9 @@ pub fn KeyListPanel(KeyListProps { list, lang }: &KeyListProps) -> Html {
             <p class="row-of">
                 <ChooseFiles label={say("key-list-file")} multiple=true />
                 if list.masters.is_empty() {
-                    <button class="btn" onclick={send(HashMsg::Sample)}>{ say("key-list-sample") }</button>
+                    <button class="btn" onclick={send(HashMessage::Sample)}>{ say("key-list-sample") }</button>
                 } else {
-                    <button class="btn" onclick={send(HashMsg::List(String::new()))}>{ say("key-list-clear") }</button>
+                    <button class="btn" onclick={send(HashMessage::List(String::new()))}>{ say("key-list-clear") }</button>
                 }
             </p>
             <div role="status">{ for list.notes.iter().map(|note| html! { <p class="wrn">{ note }</p> }) }</div>
@@ -62,7 +62,7 @@ pub fn KeyListPanel(KeyListProps { list, lang }: &KeyListProps) -> Html {
             }
             { for list.growth.iter().map(|it| growth(it, *lang)) }
             if let Some(label) = &list.write {
-                <button class="btn write-keys" onclick={send(HashMsg::Write)}>{ label }</button>
+                <button class="btn write-keys" onclick={send(HashMessage::Write)}>{ label }</button>
                 <p class="sec">{ say("key-list-write-note") }</p>
             }
         </aside>
@@ -96,7 +96,7 @@ fn full_slot(row: &FullSlot, dispatch: &Callback<Message>) -> Html {
         <tr>
             <th scope="row">{ row.slot }</th>
             <td>if let Some(key) = row.key.clone() {
-                <button class="link" onclick={dispatch.reform(move |_: MouseEvent| Message::Hash(HashMsg::Show(key.clone())))}>{ &row.label }</button>
+                <button class="link" onclick={dispatch.reform(move |_: MouseEvent| Message::Hash(HashMessage::Show(key.clone())))}>{ &row.label }</button>
             } else {
                 { &row.label }
             }</td>

@@ -12,8 +12,8 @@ use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::manual::ManualPage;
 use slotlab_ui_kit::shared::Shared;
 use slotlab_common::i18n::{Lang, text, word};
-use slotlab_ui_protocol::msg::lab_store::LabStoreMsg;
-use slotlab_ui_protocol::msg::storage::StorageMsg;
+use slotlab_ui_protocol::msg::lab_store::LabStoreMessage;
+use slotlab_ui_protocol::msg::storage::StorageMessage;
 use slotlab_ui_protocol::msg::{Message, PageMessage, ProjectMessage};
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::lab_store::{BuiltInLabRow, LabListing, LabMenu, OwnLabRow};
@@ -23,18 +23,18 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub struct LabButtonProps {
     /// The open lab's name and, while the list is open, all labs.
-    pub shelf: Shared<LabMenu>,
+    pub labs: Shared<LabMenu>,
     /// The language.
     pub lang: Lang,
 }
 
-fn send_on_click(dispatch: &Callback<Message>, ask: LabStoreMsg) -> Callback<MouseEvent> {
-    dispatch.reform(move |_: MouseEvent| Message::Shelf(ask.clone()))
+fn send_on_click(dispatch: &Callback<Message>, ask: LabStoreMessage) -> Callback<MouseEvent> {
+    dispatch.reform(move |_: MouseEvent| Message::LabStore(ask.clone()))
 }
 
 /// The button, and the list while it is open.
 #[component]
-pub fn LabButton(LabButtonProps { shelf: lab_store, lang }: &LabButtonProps) -> Html {
+pub fn LabButton(LabButtonProps { labs: lab_store, lang }: &LabButtonProps) -> Html {
     let dispatch = use_dispatch();
     let label = text(*lang, "lab-open", &[("name", lab_store.name.as_str().into())]);
     let unsaved = lab_store.unsaved.then(|| word(*lang, "storage-unsaved"));
@@ -43,7 +43,7 @@ pub fn LabButton(LabButtonProps { shelf: lab_store, lang }: &LabButtonProps) -> 
     html! {
         <div class="labs">
             <button class="labs-open" id="labs" aria-haspopup="dialog" aria-expanded={open.to_string()} aria-label={label}
-                onclick={send_on_click(&dispatch, LabStoreMsg::List(!open))}>
+                onclick={send_on_click(&dispatch, LabStoreMessage::List(!open))}>
                 <span>{ &lab_store.name }</span>
                 if let Some(unsaved) = unsaved { <b class="unsaved">{ unsaved }</b> }
                 <IconView icon={Icon::Down} />
@@ -71,7 +71,7 @@ fn LabList(LabListProps { list, lang }: &LabListProps) -> Html {
     let open = |dialog| {
         let dispatch = dispatch.clone();
         Callback::from(move |_: MouseEvent| {
-            dispatch.emit(Message::Shelf(LabStoreMsg::List(false)));
+            dispatch.emit(Message::LabStore(LabStoreMessage::List(false)));
             let dispatch = dispatch.clone();
             Timeout::new(0, move || {
                 dispatch.emit(Message::Page(PageMessage::Dialog(Some(dialog))))
@@ -87,7 +87,7 @@ fn LabList(LabListProps { list, lang }: &LabListProps) -> Html {
     let take = {
         let dispatch = dispatch.clone();
         Callback::from(move |files: Message| {
-            dispatch.emit(Message::Shelf(LabStoreMsg::List(false)));
+            dispatch.emit(Message::LabStore(LabStoreMessage::List(false)));
             dispatch.emit(files);
         })
     };
@@ -96,38 +96,38 @@ fn LabList(LabListProps { list, lang }: &LabListProps) -> Html {
         Callback::from(move |event: KeyboardEvent| match event.key().as_str() {
             "Escape" => {
                 event.prevent_default();
-                dispatch.emit(Message::Shelf(LabStoreMsg::List(false)));
+                dispatch.emit(Message::LabStore(LabStoreMessage::List(false)));
             }
             _ => trap_focus(&event),
         })
     };
     html! {
         <>
-            <div class="labs-behind" onclick={send_on_click(&dispatch, LabStoreMsg::List(false))} />
+            <div class="labs-behind" onclick={send_on_click(&dispatch, LabStoreMessage::List(false))} />
             <section class="labs-list" role="dialog" aria-modal="true" aria-label={say("lab-list")} onkeydown={press}>
                 <div class="head">
                     <h2>{ say("labs-mine") }</h2>
                     { ManualPage::Playground.link(*lang) }
-                    <button class="ib" ref={first} aria-label={say("close")} onclick={send_on_click(&dispatch, LabStoreMsg::List(false))}>
+                    <button class="ib" ref={first} aria-label={say("close")} onclick={send_on_click(&dispatch, LabStoreMessage::List(false))}>
                         <IconView icon={Icon::Cross} />
                     </button>
                 </div>
                 <ul>{ for list.unreadable.iter().map(|item| unreadable(item, *lang, &dispatch)) }</ul>
-                if list.mine.is_empty() { <p class="mut">{ say("labs-none") }</p> }
-                <ul>{ for list.mine.iter().map(|lab| html! {
+                if list.own.is_empty() { <p class="mut">{ say("labs-none") }</p> }
+                <ul>{ for list.own.iter().map(|lab| html! {
                     <SavedLabRow key={lab.id.0.to_string()} lab={lab.clone()} lang={*lang} />
                 }) }</ul>
-                if !list.gone.is_empty() {
+                if !list.deleted.is_empty() {
                     <details>
                         <summary>{ say("labs-gone") }</summary>
-                        <ul>{ for list.gone.iter().map(|lab| deleted_lab(lab, *lang, &dispatch)) }</ul>
+                        <ul>{ for list.deleted.iter().map(|lab| deleted_lab(lab, *lang, &dispatch)) }</ul>
                     </details>
                 }
                 { dialog_entry(Dialog::Lessons, "lesson-title", "lesson-door-says") }
-                <ChooseFiles class="lab" folder=true label={say("folder-door")} says={say("folder-door-says")} on_upload={take} />
+                <ChooseFiles class="lab" folder=true label={say("folder-door")} description={say("folder-door-says")} on_upload={take} />
                 { dialog_entry(Dialog::Paste, "paste-door", "paste-door-says") }
                 <h2>{ say("labs-ready") }</h2>
-                <ul>{ for list.ready.iter().map(|lab| preset_lab(lab, &dispatch)) }</ul>
+                <ul>{ for list.built_in.iter().map(|lab| preset_lab(lab, &dispatch)) }</ul>
                 { saved_data(*lang, &dispatch) }
                 <p class="mut" id="storage-status" role="status">{ &list.storage }</p>
             </section>
@@ -137,12 +137,12 @@ fn LabList(LabListProps { list, lang }: &LabListProps) -> Html {
 
 fn saved_data(lang: Lang, dispatch: &Callback<Message>) -> Html {
     let say = |id: &str| word(lang, id);
-    let export = dispatch.reform(|_: MouseEvent| Message::Storage(StorageMsg::Export));
+    let export = dispatch.reform(|_: MouseEvent| Message::Storage(StorageMessage::Export));
     html! {
         <>
             <h2>{ say("storage-title") }</h2>
             <button class="lab" onclick={export}><b>{ say("storage-export") }</b><span>{ say("storage-export-says") }</span></button>
-            <ChooseFiles class="lab" accept=".json" label={say("storage-import")} says={say("storage-import-says")} />
+            <ChooseFiles class="lab" accept=".json" label={say("storage-import")} description={say("storage-import-says")} />
         </>
     }
 }
@@ -152,7 +152,7 @@ fn unreadable((key, reason): &(String, String), lang: Lang, dispatch: &Callback<
     let label = text(lang, "storage-download", &[("key", key.as_str().into())]);
     let key = key.clone();
     let onclick =
-        dispatch.reform(move |_: MouseEvent| Message::Storage(StorageMsg::Download(key.clone())));
+        dispatch.reform(move |_: MouseEvent| Message::Storage(StorageMessage::Download(key.clone())));
     html! { <li><button class="lab unreadable" {onclick}><b>{ label }</b><span>{ reason }</span></button></li> }
 }
 
@@ -161,7 +161,7 @@ fn deleted_lab(lab: &OwnLabRow, lang: Lang, dispatch: &Callback<Message>) -> Htm
     let label = text(lang, "lab-restore", &[("name", lab.title.as_str().into())]);
     html! {
         <li key={lab.id.0.to_string()}>
-            <button class="lab" onclick={send_on_click(dispatch, LabStoreMsg::Restore(lab.id))}><b>{ label }</b><span>{ &lab.says }</span></button>
+            <button class="lab" onclick={send_on_click(dispatch, LabStoreMessage::Restore(lab.id))}><b>{ label }</b><span>{ &lab.description }</span></button>
         </li>
     }
 }
@@ -171,7 +171,7 @@ fn preset_lab(lab: &BuiltInLabRow, dispatch: &Callback<Message>) -> Html {
     let onclick = dispatch
         .reform(move |_: MouseEvent| Message::Project(ProjectMessage::OpenLab(name.into())));
     html! {
-        <li key={name}><button class="lab" {onclick}><b>{ &lab.title }</b><span>{ &lab.learn }</span></button></li>
+        <li key={name}><button class="lab" {onclick}><b>{ &lab.title }</b><span>{ &lab.description }</span></button></li>
     }
 }
 
@@ -190,7 +190,7 @@ fn SavedLabRow(SavedLabProps { lab, lang }: &SavedLabProps) -> Html {
         Callback::from(move |name: Option<String>| {
             naming.set(false);
             name.into_iter()
-                .for_each(|name| dispatch.emit(Message::Shelf(LabStoreMsg::Name(id, name))));
+                .for_each(|name| dispatch.emit(Message::LabStore(LabStoreMessage::Rename(id, name))));
         })
     };
     let on = |id: &str| text(*lang, id, &[("name", lab.title.as_str().into())]);
@@ -202,24 +202,24 @@ fn SavedLabRow(SavedLabProps { lab, lang }: &SavedLabProps) -> Html {
         let naming = naming.clone();
         Callback::from(move |_: MouseEvent| naming.set(true))
     };
-    let earlier = lab.earlier.iter().map(|(spot, says)| {
-        html! { <li><button class="lab" onclick={send_on_click(&dispatch, LabStoreMsg::Run(*spot))}><span>{ says }</span></button></li> }
+    let earlier = lab.earlier_runs.iter().map(|(spot, says)| {
+        html! { <li><button class="lab" onclick={send_on_click(&dispatch, LabStoreMessage::OpenRun(*spot))}><span>{ says }</span></button></li> }
     });
     html! {
         <li>
             if *naming {
-                <NameField label={word(*lang, "lab-name")} name={lab.title.clone()} done={named} />
+                <NameField label={word(*lang, "lab-name")} name={lab.title.clone()} on_done={named} />
             } else {
                 <div class="lab-row">
-                    <button class="lab" aria-current={lab.open.then_some("true")} onclick={send_on_click(&dispatch, LabStoreMsg::Go(lab.id))}>
-                        <b>{ &lab.title }</b><span>{ &lab.says }</span>
+                    <button class="lab" aria-current={lab.open.then_some("true")} onclick={send_on_click(&dispatch, LabStoreMessage::Open(lab.id))}>
+                        <b>{ &lab.title }</b><span>{ &lab.description }</span>
                     </button>
                     { tool(Icon::Edit, "lab-rename", name) }
-                    { tool(Icon::Copy, "lab-copy", send_on_click(&dispatch, LabStoreMsg::Copy(lab.id))) }
-                    { tool(Icon::Trash, "lab-delete", send_on_click(&dispatch, LabStoreMsg::Delete(lab.id))) }
+                    { tool(Icon::Copy, "lab-copy", send_on_click(&dispatch, LabStoreMessage::Copy(lab.id))) }
+                    { tool(Icon::Trash, "lab-delete", send_on_click(&dispatch, LabStoreMessage::Delete(lab.id))) }
                 </div>
             }
-            if !lab.earlier.is_empty() {
+            if !lab.earlier_runs.is_empty() {
                 <details><summary>{ word(*lang, "lab-earlier") }</summary><ul>{ for earlier }</ul></details>
             }
         </li>

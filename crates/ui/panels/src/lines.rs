@@ -29,21 +29,21 @@ pub(crate) fn Lines(LinesProps { console, on_seek }: &LinesProps) -> Html {
     let blocks = console.lines.len().div_ceil(LINES_PER_BLOCK);
     non_empty(html! {
         { for (0..blocks).map(|nth| html! {
-            <Block key={nth} {nth} console={console.clone()} {on_seek} />
+            <Block key={nth} index={nth} console={console.clone()} {on_seek} />
         }) }
     })
 }
 
 #[derive(Properties)]
 struct BlockProps {
-    nth: usize,
+    index: usize,
     console: Shared<Console>,
     on_seek: Callback<Time>,
 }
 
 impl BlockProps {
     fn lines(&self) -> &[ConsoleLine] {
-        self.console.lines.chunks(LINES_PER_BLOCK).nth(self.nth).unwrap_or_default()
+        self.console.lines.chunks(LINES_PER_BLOCK).nth(self.index).unwrap_or_default()
     }
 }
 
@@ -122,7 +122,7 @@ fn view(line: &ConsoleLine, on_seek: &Callback<Time>) -> Html {
 /// Renders a line's prompt and text. In a Redis error, glossary terms get their explanations.
 pub(super) fn text(line: &ConsoleLine) -> Html {
     let said: Html = match line.class {
-        "bad" => explained(&line.spans),
+        "bad" => with_terms(&line.spans),
         _ => line.spans.iter().map(span).collect(),
     };
     html! {
@@ -130,11 +130,11 @@ pub(super) fn text(line: &ConsoleLine) -> Html {
     }
 }
 
-fn explained(spans: &[StyledSpan]) -> Html {
+fn with_terms(spans: &[StyledSpan]) -> Html {
     spans.iter().map(|span| html! { <RichText text={Rich::of(&span.text)} /> }).collect()
 }
 
-fn span(StyledSpan { text, ink }: &StyledSpan) -> Html {
+fn span(StyledSpan { text, style: ink }: &StyledSpan) -> Html {
     match ink.class() {
         None => html! { text },
         Some(class) => html! { <b {class}>{ text }</b> },

@@ -11,7 +11,7 @@ use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_kit::transfer;
 use slotlab_common::i18n::{Lang, word};
-use slotlab_ui_protocol::msg::course::CourseMsg;
+use slotlab_ui_protocol::msg::course::CourseMessage;
 use slotlab_ui_protocol::msg::speed::PlaybackSpeed;
 use slotlab_ui_protocol::msg::{ConsoleMessage, Message, Navigation, PageMessage, PlaybackMessage};
 use slotlab_ui_protocol::page::{ConsoleTab, Dialog, Panel, StageKind, Theme, Topic};
@@ -29,7 +29,7 @@ pub struct MoreMenuProps {
     /// The open topic and view.
     pub navigation: Shared<NavigationView>,
     /// The chosen speed.
-    pub tempo: PlaybackSpeed,
+    pub speed: PlaybackSpeed,
     /// The language.
     pub lang: Lang,
     /// The current theme.
@@ -70,23 +70,23 @@ pub fn MoreMenu(props: &MoreMenuProps) -> Html {
 }
 
 fn lab_entries(props: &MoreMenuProps, dispatch: &Callback<Message>) -> Html {
-    let MoreMenuProps { options, navigation, tempo, lang, .. } = props;
+    let MoreMenuProps { options, navigation, speed: tempo, lang, .. } = props;
     let row =
         |icon: Icon, id: &str, msg: Message| more_entry(icon, &word(*lang, id), msg, dispatch);
     let speed = |it: PlaybackSpeed| Button {
         is_on: it == *tempo,
-        ..Button::new(transport::speed(*lang, it), Message::Playback(PlaybackMessage::Tempo(it)))
+        ..Button::new(transport::speed_text(*lang, it), Message::Playback(PlaybackMessage::SetSpeed(it)))
     };
     html! {
         <div class="more-group panels">
             if navigation.has_views { { view_entries(props, dispatch) } }
             if options.has_prompt {
-                <button class="btn if-small" onclick={close_and_send(dispatch, Message::Console(ConsoleMessage::Console(ConsoleTab::Cli)))}><IconView icon={Icon::Play} />{ word(*lang, "console") }</button>
+                <button class="btn if-small" onclick={close_and_send(dispatch, Message::Console(ConsoleMessage::ShowTab(ConsoleTab::Cli)))}><IconView icon={Icon::Play} />{ word(*lang, "console") }</button>
             }
-            if options.has_files { { row(Icon::File, "files", Message::Page(PageMessage::Show(Panel::Files))) } }
+            if options.has_files { { row(Icon::File, "files", Message::Page(PageMessage::ShowPanel(Panel::Files))) } }
             if options.has_log {
-                { row(Icon::Layers, "console-log", Message::Console(ConsoleMessage::Console(ConsoleTab::Log))) }
-                { row(Icon::Eye, "more-node", Message::Page(PageMessage::Panel(Panel::Node))) }
+                { row(Icon::Layers, "console-log", Message::Console(ConsoleMessage::ShowTab(ConsoleTab::Log))) }
+                { row(Icon::Eye, "more-node", Message::Page(PageMessage::TogglePanel(Panel::Node))) }
             }
             if options.has_start_over {
                 <button class="btn" onclick={|_| slotlab_ui_kit::resume::start_over()}><IconView icon={Icon::Start} />{ word(*lang, "lesson-again") }</button>
@@ -133,16 +133,16 @@ fn site_entries(props: &MoreMenuProps, dispatch: &Callback<Message>) -> Html {
                 if is_site && is_lab { { row(Icon::Play, "more-tour", Message::Page(PageMessage::Steps(true))) } }
                 // The tabs also open these topics, but an embed that names a topic may have no tabs.
                 if !is_site && navigation.has_topics {
-                    { topic(Icon::Lens, Topic::Hash) }
+                    { topic(Icon::Magnifier, Topic::Hash) }
                     { topic(Icon::Plus, Topic::Build) }
                     { topic(Icon::Warning, Topic::WhatIf) }
                 }
                 { dialog_entry(props, true, Icon::Book, "lesson-title", Dialog::Lessons, dispatch) }
                 if is_site {
                     if is_lab {
-                        <button class="btn" onclick={close_and_send(dispatch, CourseMsg::Challenges.into())}><IconView icon={Icon::Star} />{ word(*lang, "challenges-title") }</button>
+                        <button class="btn" onclick={close_and_send(dispatch, CourseMessage::Challenges.into())}><IconView icon={Icon::Star} />{ word(*lang, "challenges-title") }</button>
                     }
-                    { dialog_entry(props, false, Icon::Board, "desk-open", Dialog::Desk, dispatch) }
+                    { dialog_entry(props, false, Icon::Board, "desk-open", Dialog::Classroom, dispatch) }
                 }
             </div>
         }

@@ -14,12 +14,12 @@ pub(crate) struct NameFieldProps {
     /// The current name.
     pub(crate) name: String,
     /// Receives the new name, or `None` if it was cancelled, empty or unchanged.
-    pub(crate) done: Callback<Option<String>>,
+    pub(crate) on_done: Callback<Option<String>>,
 }
 
 /// The field. It takes the focus when it is mounted.
 #[component]
-pub(crate) fn NameField(NameFieldProps { label, name, done }: &NameFieldProps) -> Html {
+pub(crate) fn NameField(NameFieldProps { label, name, on_done: done }: &NameFieldProps) -> Html {
     let field = use_node_ref();
     use_focus(&field);
     let told = use_mut_ref(|| false);

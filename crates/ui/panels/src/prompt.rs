@@ -22,7 +22,7 @@ use slotlab_ui_protocol::msg::{
 };
 use slotlab_ui_protocol::page::{ConsoleTab, Panel};
 use slotlab_ui_protocol::view::console::{Console, PromptSuggestion, PromptView};
-use slotlab_ui_protocol::view::remark::REMARK_CLASS;
+use slotlab_ui_protocol::view::remark::TIP_CLASS;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::HtmlInputElement;
@@ -41,56 +41,56 @@ pub(crate) struct PromptProps {
 #[component]
 pub(crate) fn Prompt(PromptProps { console, lang }: &PromptProps) -> Html {
     let dispatch = use_dispatch();
-    let entry = &console.entry;
+    let entry = &console.prompt;
     let say = |id: &str| word(*lang, id);
     let shown = console.open && console.tab == ConsoleTab::Cli;
     let toggle = if shown {
-        Message::Page(PageMessage::Panel(Panel::Console))
+        Message::Page(PageMessage::TogglePanel(Panel::Console))
     } else {
-        Message::Console(ConsoleMessage::Console(ConsoleTab::Cli))
+        Message::Console(ConsoleMessage::ShowTab(ConsoleTab::Cli))
     };
     let more =
-        dispatch.reform(|_: MouseEvent| Message::Console(ConsoleMessage::Console(ConsoleTab::Cli)));
+        dispatch.reform(|_: MouseEvent| Message::Console(ConsoleMessage::ShowTab(ConsoleTab::Cli)));
     let error = entry
-        .answer
+        .last_output
         .iter()
-        .rfind(|line| line.class == REMARK_CLASS || error_of(&line.text()).is_some());
+        .rfind(|line| line.class == TIP_CLASS || error_of(&line.text()).is_some());
     html! {
         <div class={classes!("prompt-row", shown.then_some("below-output"))}>
             <CommandPreview lang={*lang} />
             // The reply's space is always reserved, so that a reply does not move the stage.
             <div class="answer">
-                <div role="log">{ for entry.answer.iter().map(|line| html! { <p>{ text(line) }</p> }) }</div>
+                <div role="log">{ for entry.last_output.iter().map(|line| html! { <p>{ text(line) }</p> }) }</div>
                 { for error.filter(|_| !shown).map(why::button_for_line) }
-                if entry.more && !shown { <button class="btn" onclick={more}>{ say("shell-more") }</button> }
+                if entry.has_more_output && !shown { <button class="btn" onclick={more}>{ say("shell-more") }</button> }
             </div>
             <div class="type">
                 <Field console={console.clone()} lang={*lang} />
-                <span class="keys-in">{ for entry.inside.iter().map(hint) }</span>
-                <span class="keys-out">{ for entry.outside.iter().map(hint) }</span>
+                <span class="keys-in">{ for entry.focused_hints.iter().map(hint) }</span>
+                <span class="keys-out">{ for entry.unfocused_hints.iter().map(hint) }</span>
                 <button class="ib" aria-expanded={shown.to_string()} aria-label={say("shell-open")} title={say("shell-open")}
                     onclick={dispatch.reform(move |_| toggle.clone())}>
                     <IconView icon={if shown { Icon::Down } else { Icon::Up }} />
                 </button>
             </div>
             // Displayed above the field, but after it in the DOM, so that the field comes first in the tab order.
-            if let Some(choice) = &entry.choice { { unreachable_choices(choice, &dispatch) } }
-            <TouchKeys lang={*lang} does={entry.does.clone()} playing={entry.playing} />
+            if let Some(choice) = &entry.suggestion { { unreachable_choices(choice, &dispatch) } }
+            <TouchKeys lang={*lang} command_summary={entry.command_summary.clone()} playing={entry.playing} />
         </div>
     }
 }
 
 /// The choices when a node does not reply: continue without it, or open a shell inside it.
 fn unreachable_choices(choice: &PromptSuggestion, dispatch: &Callback<Message>) -> Html {
-    let go = if choice.plays {
+    let go = if choice.resumes_playback {
         play(dispatch)
     } else {
-        dispatch.reform(|_| Message::Console(ConsoleMessage::Press(PromptKey::Offer)))
+        dispatch.reform(|_| Message::Console(ConsoleMessage::Press(PromptKey::AcceptSuggestion)))
     };
     html! {
         <div class="choice">
-            <span>{ &choice.why }</span>
-            if let Some((name, line)) = choice.inside.clone() {
+            <span>{ &choice.reason }</span>
+            if let Some((name, line)) = choice.container_access.clone() {
                 <button class="btn" title={line.clone()} onclick={enter_container(dispatch, line)}>
                     { name }
                 </button>
@@ -107,7 +107,7 @@ fn play(dispatch: &Callback<Message>) -> Callback<MouseEvent> {
     Callback::from(move |event| {
         dispatch.emit(Message::Playback(PlaybackMessage::TogglePlay));
         if !browser::is_touch(&event) {
-            dispatch.emit(Message::Console(ConsoleMessage::Prompt));
+            dispatch.emit(Message::Console(ConsoleMessage::FocusPrompt));
         }
     })
 }
@@ -116,8 +116,8 @@ fn play(dispatch: &Callback<Message>) -> Callback<MouseEvent> {
 fn enter_container(dispatch: &Callback<Message>, line: String) -> Callback<MouseEvent> {
     let dispatch = dispatch.clone();
     Callback::from(move |_| {
-        dispatch.emit(Message::Console(ConsoleMessage::Say(line.clone())));
-        dispatch.emit(Message::Console(ConsoleMessage::Prompt));
+        dispatch.emit(Message::Console(ConsoleMessage::RunLine(line.clone())));
+        dispatch.emit(Message::Console(ConsoleMessage::FocusPrompt));
     })
 }
 
@@ -128,7 +128,7 @@ fn hint((key, does): &(&'static str, String)) -> Html {
 #[component]
 fn Field(PromptProps { console, lang }: &PromptProps) -> Html {
     let dispatch = use_dispatch();
-    let entry = &console.entry;
+    let entry = &console.prompt;
     let previews = use_context::<CommandPreviewState>();
     // Closes the command preview, which covers the field.
     let uncover = Callback::from(move |()| previews.iter().for_each(CommandPreviewState::close));
@@ -155,7 +155,7 @@ fn Field(PromptProps { console, lang }: &PromptProps) -> Html {
         let dispatch = dispatch.clone();
         Callback::from(move |event: Event| {
             let Some(text) =
-                transfer::pasted(&event).filter(|text| !send_lines(&event, text, &dispatch))
+                transfer::pasted_text(&event).filter(|text| !send_lines(&event, text, &dispatch))
             else {
                 return;
             };
@@ -180,17 +180,17 @@ fn Field(PromptProps { console, lang }: &PromptProps) -> Html {
                     <span class="hint" aria-hidden="true"><i>{ &entry.line }</i>{ &entry.hint }</span>
                 }
                 <input id="cli" ref={field} onfocus={uncover.reform(|_| ())} aria-label={word(*lang, "command-line")} aria-describedby="cli-does" autocomplete="off" autocapitalize="off"
-                    autocorrect="off" spellcheck="false" enterkeyhint="send" disabled={!entry.works}
-                    placeholder={entry.empty.clone()} value={entry.line.clone()} oninput={typed} onpaste={paste} onkeydown={press} />
+                    autocorrect="off" spellcheck="false" enterkeyhint="send" disabled={!entry.has_server}
+                    placeholder={entry.placeholder.clone()} value={entry.line.clone()} oninput={typed} onpaste={paste} onkeydown={press} />
             </span>
-            <span class="does" id="cli-does">{ &entry.does }</span>
+            <span class="does" id="cli-does">{ &entry.command_summary }</span>
         </label>
     }
 }
 
 fn on_key(console: Shared<Console>, dispatch: Callback<Message>) -> Callback<KeyboardEvent> {
     Callback::from(move |event: KeyboardEvent| {
-        if let Some(msg) = key_message(&event, &console.entry) {
+        if let Some(msg) = key_message(&event, &console.prompt) {
             event.prevent_default();
             event.stop_propagation();
             dispatch.emit(msg);
@@ -224,15 +224,15 @@ fn key_message(event: &KeyboardEvent, entry: &PromptView) -> Option<Message> {
         }
         "ArrowUp" => Message::Console(ConsoleMessage::Press(PromptKey::Older)),
         "ArrowDown" => Message::Console(ConsoleMessage::Press(PromptKey::Newer)),
-        "ArrowRight" if entry.searches => Message::Console(ConsoleMessage::Press(PromptKey::Take)),
-        "ArrowRight" if line.is_empty() && !entry.ghost.is_empty() => {
-            Message::Console(ConsoleMessage::Input(entry.ghost.clone()))
+        "ArrowRight" if entry.is_searching => Message::Console(ConsoleMessage::Press(PromptKey::AcceptMatch)),
+        "ArrowRight" if line.is_empty() && !entry.suggested_command.is_empty() => {
+            Message::Console(ConsoleMessage::Input(entry.suggested_command.clone()))
         }
-        "Tab" if entry.searches => Message::Console(ConsoleMessage::Press(PromptKey::Take)),
+        "Tab" if entry.is_searching => Message::Console(ConsoleMessage::Press(PromptKey::AcceptMatch)),
         "Tab" if !event.shift_key() && !line.is_empty() => {
             Message::Console(ConsoleMessage::Press(PromptKey::Complete))
         }
-        "Escape" if entry.searches => Message::Console(ConsoleMessage::Press(PromptKey::Forget)),
+        "Escape" if entry.is_searching => Message::Console(ConsoleMessage::Press(PromptKey::CancelSearch)),
         "Escape" => {
             event.prevent_default();
             browser::focus("stage");
@@ -261,7 +261,7 @@ fn ctrl_key_message(
         }
         "l" => Some(Message::Console(ConsoleMessage::Press(PromptKey::Clear))),
         // A second Ctrl+R with an empty search is left to the browser, which reloads the page.
-        "r" if !(entry.searches && line.is_empty()) => {
+        "r" if !(entry.is_searching && line.is_empty()) => {
             Some(Message::Console(ConsoleMessage::Press(PromptKey::Search)))
         }
         key => {
@@ -285,7 +285,7 @@ fn ctrl_key_message(
 struct TouchKeysProps {
     lang: Lang,
     /// A description of the typed command, for which the field has no room.
-    does: String,
+    command_summary: String,
     playing: bool,
 }
 
@@ -293,7 +293,7 @@ struct TouchKeysProps {
 /// They cover the play button, so they include their own: a user who typed while paused in the past could not otherwise
 /// resume.
 #[component]
-fn TouchKeys(TouchKeysProps { lang, does, playing }: &TouchKeysProps) -> Html {
+fn TouchKeys(TouchKeysProps { lang, command_summary: does, playing }: &TouchKeysProps) -> Html {
     let dispatch = use_dispatch();
     let key = |label: Html, name: &str, msg: Message| {
         let hold = Callback::from(|event: PointerEvent| event.prevent_default());

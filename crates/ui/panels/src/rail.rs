@@ -16,19 +16,19 @@ use slotlab_ui_protocol::page::{Dialog, Panel};
 use slotlab_ui_protocol::view::application::ApplicationOffers;
 use slotlab_ui_protocol::view::files_panel::{DiagnosticView, FilesPanelView};
 use slotlab_ui_protocol::view::screen::ScreenOptions;
-use slotlab_ui_protocol::view::share::GuestCard;
+use slotlab_ui_protocol::view::share::SharedRunCard;
 use std::cell::Cell;
 use yew::prelude::*;
 
-/// Properties of [`RailView`].
+/// Properties of [`FilesPanel`].
 #[derive(Properties, PartialEq)]
-pub struct RailViewProps {
+pub struct FilesPanelProps {
     /// Whether the panel is open.
     pub open: bool,
     /// The files, the open file's text and the diagnostics.
-    pub rail: Shared<FilesPanelView>,
+    pub panel: Shared<FilesPanelView>,
     /// Describes the open run, if it is not the user's own.
-    pub guest: Shared<Option<GuestCard>>,
+    pub shared_run: Shared<Option<SharedRunCard>>,
     /// Has the next steps that are offered below the files.
     pub offers: Shared<ApplicationOffers>,
     /// Decides which tabs and buttons are offered.
@@ -39,8 +39,8 @@ pub struct RailViewProps {
 
 /// The files panel.
 #[component]
-pub fn RailView(props: &RailViewProps) -> Html {
-    let RailViewProps { open, rail, guest, offers, screen, lang } = props;
+pub fn FilesPanel(props: &FilesPanelProps) -> Html {
+    let FilesPanelProps { open, panel, shared_run, offers, screen, lang } = props;
     let dispatch = use_dispatch();
     let say = |id: &str| word(*lang, id);
     let frame = use_node_ref();
@@ -48,7 +48,7 @@ pub fn RailView(props: &RailViewProps) -> Html {
     // Render nothing until the panel is first opened, for a faster first screen. After that it stays mounted, so the
     // editor keeps its cursor and undo history.
     let was_open = use_memo((), |()| Cell::new(false));
-    was_open.set(was_open.get() || *open || guest.is_some());
+    was_open.set(was_open.get() || *open || shared_run.is_some());
     if !was_open.get() {
         return Html::from("");
     }
@@ -56,21 +56,21 @@ pub fn RailView(props: &RailViewProps) -> Html {
         <aside class="rail" tabindex="-1" aria-label={say("lab")} ref={frame}>
             <div class="tabs">
                 <ConsoleTabs open={None::<ConsoleTab>} screen={*screen} lang={*lang} />
-                <FileTools rail={rail.clone()} lang={*lang} />
+                <FileTools rail={panel.clone()} lang={*lang} />
                 <button class="ib" aria-label={say("rail-toggle")} title={say("rail-toggle")}
-                    onclick={dispatch.reform(|_| Message::Page(PageMessage::Panel(Panel::Files)))}><IconView icon={Icon::Cross} /></button>
+                    onclick={dispatch.reform(|_| Message::Page(PageMessage::TogglePanel(Panel::Files)))}><IconView icon={Icon::Cross} /></button>
             </div>
-            { guest_view(guest, *lang, &dispatch) }
-            <FileTabs rail={rail.clone()} lang={*lang} />
-            <Editor rail={rail.clone()} lang={*lang} />
-            { diagnostics_view(rail, *lang, &dispatch) }
+            { shared_run_view(shared_run, *lang, &dispatch) }
+            <FileTabs rail={panel.clone()} lang={*lang} />
+            <Editor panel={panel.clone()} lang={*lang} />
+            { diagnostics_view(panel, *lang, &dispatch) }
             if !offers.in_files.is_empty() {
                 <div class="next-step">{ buttons(&offers.in_files, &dispatch) }</div>
             }
-            <p class="foot-says" id="boot-says">{ &rail.boot_says }</p>
+            <p class="foot-says" id="boot-says">{ &panel.boot_description }</p>
             <div class="foot">
                 <button class="btn pri" id="boot" aria-describedby="boot-says"
-                    onclick={dispatch.reform(|_| Message::Project(ProjectMessage::Boot))}>{ &rail.boot }</button>
+                    onclick={dispatch.reform(|_| Message::Project(ProjectMessage::Boot))}>{ &panel.boot_label }</button>
                 if screen.has_exits {
                     <button class="ib" aria-label={say("share-open")} title={say("share-open")}
                         onclick={dispatch.reform(|_| Message::Page(PageMessage::Dialog(Some(Dialog::Share))))}><IconView icon={Icon::Share} /></button>
@@ -81,19 +81,19 @@ pub fn RailView(props: &RailViewProps) -> Html {
 }
 
 /// A notice that the open run does not come from the files below, with a button that returns to them.
-fn guest_view(guest: &Option<GuestCard>, lang: Lang, dispatch: &Callback<Message>) -> Html {
+fn shared_run_view(guest: &Option<SharedRunCard>, lang: Lang, dispatch: &Callback<Message>) -> Html {
     let Some(card) = guest else { return html! {} };
     html! {
-        <details class="guest" open={card.same.as_ref().is_some_and(|(same, _)| !same)}>
+        <details class="guest" open={card.replay_check.as_ref().is_some_and(|(same, _)| !same)}>
             <summary><h2>{ &card.title }</h2></summary>
-            <p>{ &card.what }</p>
-            if let Some((same, says)) = &card.same {
+            <p>{ &card.summary }</p>
+            if let Some((same, description)) = &card.replay_check {
                 <p class={classes!((!same).then_some("wrn"))}>
-                    <IconView icon={if *same { Icon::Check } else { Icon::Warning }} />{ says }
+                    <IconView icon={if *same { Icon::Check } else { Icon::Warning }} />{ description }
                 </p>
             }
             <p class="mut">{ &card.files }</p>
-            if let Some(back) = card.back.clone() {
+            if let Some(back) = card.return_message.clone() {
                 <button class="btn" onclick={dispatch.reform(move |_: MouseEvent| back.clone())}>{ word(lang, "guest-back") }</button>
             }
         </details>
@@ -102,21 +102,21 @@ fn guest_view(guest: &Option<GuestCard>, lang: Lang, dispatch: &Callback<Message
 
 /// The diagnostics, collapsed to leave room for the editor. The most severe one is always visible.
 fn diagnostics_view(rail: &FilesPanelView, lang: Lang, dispatch: &Callback<Message>) -> Html {
-    let gravest = rail.gravest.and_then(|nth| rail.remarks.get(nth));
+    let gravest = rail.most_severe.and_then(|nth| rail.diagnostics.get(nth));
     html! {
         <details class="remarks">
             <summary id="remarks">
                 <b>{ word(lang, "remarks") }</b>
                 if let Some(diagnostic) = gravest {
                     <span class={classes!("count", severity_style(diagnostic.severity).1)}>
-                        <IconView icon={severity_style(diagnostic.severity).0} />{ rail.remarks.len() }
+                        <IconView icon={severity_style(diagnostic.severity).0} />{ rail.diagnostics.len() }
                     </span>
-                    <span class="says">{ &diagnostic.says }</span>
+                    <span class="says">{ &diagnostic.message }</span>
                 } else {
                     <span class="says">{ word(lang, "remarks-none") }</span>
                 }
             </summary>
-            <ul>{ for rail.remarks.iter().map(|diagnostic| diagnostic_view(diagnostic, dispatch)) }</ul>
+            <ul>{ for rail.diagnostics.iter().map(|diagnostic| diagnostic_view(diagnostic, dispatch)) }</ul>
         </details>
     }
 }
@@ -125,7 +125,7 @@ fn diagnostic_view(diagnostic: &DiagnosticView, dispatch: &Callback<Message>) ->
     let (icon, class) = severity_style(diagnostic.severity);
     let (file, line) = (diagnostic.file.clone(), diagnostic.line);
     let onclick = dispatch.reform(move |_: MouseEvent| {
-        Message::Project(ProjectMessage::ShowRemark { file: file.clone(), line })
+        Message::Project(ProjectMessage::ShowDiagnostic { file: file.clone(), line })
     });
     let make = |file: &String| {
         let file = file.clone();
@@ -138,12 +138,12 @@ fn diagnostic_view(diagnostic: &DiagnosticView, dispatch: &Callback<Message>) ->
             <button {onclick}>
                 <IconView {icon} {class} />
                 <span>
-                    <b>{ &diagnostic.says }</b>{ " " }<code class="mut">{ &diagnostic.place }</code>
-                    if !diagnostic.more.is_empty() { <small>{ &diagnostic.more }</small> }
+                    <b>{ &diagnostic.message }</b>{ " " }<code class="mut">{ &diagnostic.location }</code>
+                    if !diagnostic.help.is_empty() { <small>{ &diagnostic.help }</small> }
                 </span>
             </button>
-            if let Some((file, says)) = &diagnostic.make {
-                <button class="btn make" onclick={make(file)}>{ says }</button>
+            if let Some((file, description)) = &diagnostic.missing_file {
+                <button class="btn make" onclick={make(file)}>{ description }</button>
             }
         </li>
     }

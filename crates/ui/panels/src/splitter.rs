@@ -12,7 +12,7 @@ pub(crate) struct SplitterProps {
     /// The panel's height in pixels.
     pub(crate) height: f64,
     /// The panel's maximum height in pixels.
-    pub(crate) most: f64,
+    pub(crate) max_height: f64,
     /// The language.
     pub(crate) lang: Lang,
 }
@@ -22,7 +22,7 @@ const STEP: f64 = 24.0;
 
 /// The splitter. It captures the pointer during a drag, so that no text is selected.
 #[component]
-pub(crate) fn Splitter(SplitterProps { height, most, lang }: &SplitterProps) -> Html {
+pub(crate) fn Splitter(SplitterProps { height, max_height: most, lang }: &SplitterProps) -> Html {
     let dispatch = use_dispatch();
     let (height, most) = (*height, *most);
     let held = use_mut_ref(|| None::<(f64, f64)>);

@@ -6,17 +6,17 @@ use slotlab_common::i18n::word;
 use slotlab_ui_protocol::msg::Message;
 use slotlab_ui_protocol::msg::why::{Question, has_explanation};
 use slotlab_ui_protocol::view::console::ConsoleLine;
-use slotlab_ui_protocol::view::remark::REMARK_CLASS;
+use slotlab_ui_protocol::view::remark::TIP_CLASS;
 use yew::prelude::*;
 
 /// The number of characters of the line in the button's label, so that a screen reader can distinguish the buttons.
-const SPOKEN_CHARS: usize = 64;
+const ARIA_LABEL_CHARS: usize = 64;
 
 /// The button for a printed line, if that has an explanation.
 pub(crate) fn button_for_line(line: &ConsoleLine) -> Html {
     let text = line.text();
-    if line.class == REMARK_CLASS {
-        return html! { <WhyButton question={Question::Remark(text, line.at)} /> };
+    if line.class == TIP_CLASS {
+        return html! { <WhyButton question={Question::Tip(text, line.at)} /> };
     }
     if line.class == "cmd" || !has_explanation(&text) {
         return html! {};
@@ -36,10 +36,10 @@ pub(crate) fn WhyButton(WhyButtonProps { question }: &WhyButtonProps) -> Html {
     let Some(Glossary { lang, .. }) = use_context::<Glossary>() else {
         return Html::from("");
     };
-    let (Question::Line(subject, _) | Question::Peer(subject) | Question::Remark(subject, _)) =
+    let (Question::Line(subject, _) | Question::Peer(subject) | Question::Tip(subject, _)) =
         question;
     let label = word(lang, "ask-why");
-    let spoken = format!("{label} {}", subject.chars().take(SPOKEN_CHARS).collect::<String>());
+    let spoken = format!("{label} {}", subject.chars().take(ARIA_LABEL_CHARS).collect::<String>());
     let question = question.clone();
     let onclick = dispatch.reform(move |_| Message::Why(Some(question.clone())));
     html! { <button class="ask-why" data-label={label} aria-label={spoken} {onclick} /> }

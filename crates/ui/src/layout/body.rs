@@ -1,7 +1,7 @@
 //! Lays out everything below the header: the tab bar, the text column, the stage, the timeline and the prompt.
 
 use super::bar::{Bar, PANEL_ID};
-use super::card::{CardView, announcements, use_focus_kept};
+use super::card::{CardView, announcements, use_retained_focus};
 use super::step::{Step, StepTime};
 use super::{ScreenProps, stage};
 use slotlab_ui_kit::shared::Shared;
@@ -13,7 +13,7 @@ use slotlab_ui_panels::key_list::KeyListPanel;
 use slotlab_ui_panels::keys_panel::KeysPanel;
 use slotlab_ui_panels::nodes_panel::NodesPanel;
 use slotlab_ui_panels::pin_strip::PinStrip;
-use slotlab_ui_panels::rail::RailView;
+use slotlab_ui_panels::rail::FilesPanel;
 use slotlab_common::i18n::word;
 use slotlab_ui_protocol::page::{Panel, Topic};
 use slotlab_ui_protocol::view::bar::{ControlTab, PanelPlacement};
@@ -33,7 +33,7 @@ use slotlab_ui_story::topic_text::TopicText;
 use yew::prelude::*;
 
 pub(super) fn view(props: &ScreenProps) -> Html {
-    let ScreenProps { parts, acts, places, .. } = props;
+    let ScreenProps { parts, action_count, refs, .. } = props;
     let (lang, navigation, screen) = (parts.outline.lang, &parts.navigation, *parts.screen);
     let has_panels_in_column = navigation.tabs.contains(&SideTab::Text);
     let is_collapsed = parts.bar.placement == PanelPlacement::Collapsed;
@@ -55,20 +55,20 @@ pub(super) fn view(props: &ScreenProps) -> Html {
                     if let Some(loupe) = parts.moment.loupe.as_ref().filter(|_| screen.has_timeline) { <LoupeView loupe={loupe.clone()} /> }
                     <NavigationBar {navigation} in_lesson={!screen.follows_run} {lang} />
                 </section>
-                <ContextProvider<RingControls> context={ring_controls}>{ stage(parts, *acts, places) }</ContextProvider<RingControls>>
+                <ContextProvider<RingControls> context={ring_controls}>{ stage(parts, *action_count, refs) }</ContextProvider<RingControls>>
                 <PinStrip pins={&parts.pins} {lang} />
                 // While the client settings fill the column, their replay panel replaces the timeline.
                 if parts.main_card.is_none() { { replay(parts) } }
                 if screen.has_timeline {
                     <div class="time-area"><TimelineRow timeline={&parts.timeline} transport={*parts.transport} moment={without_loupe(&parts.moment)} {lang}
-                        action_marks={&parts.action_marks} flagged={&parts.flagged_writes} track={places.track.clone()} /></div>
+                        action_marks={&parts.action_marks} flagged={&parts.flagged_writes} track={refs.track.clone()} /></div>
                 } else if screen.has_clock {
                     <StepTime parts={parts.clone()} />
                 }
                 if parts.builder.is_some() { <StepBar builder={&parts.builder} {lang} /> }
             </div>
             if !has_panels_in_column { { side_panels(props) } }
-            <RailView open={parts.outline.open.has(Panel::Files)} rail={&parts.rail} guest={&parts.guest} offers={&parts.offers} {screen} {lang} />
+            <FilesPanel open={parts.outline.open.has(Panel::Files)} panel={&parts.rail} shared_run={&parts.guest} offers={&parts.offers} {screen} {lang} />
             if screen.has_prompt || parts.console.open { <ConsoleView console={&parts.console} {screen} {lang} /> }
         </>
     }
@@ -115,7 +115,7 @@ fn column(parts: &Parts) -> Html {
 
 #[component]
 fn CardColumn(ScreenProps { parts, .. }: &ScreenProps) -> Html {
-    let onclick = use_focus_kept();
+    let onclick = use_retained_focus();
     let role = if shows_bar(parts) { "tabpanel" } else { "group" };
     let has_card = parts.main_card.iter().any(|it| it.placement == CardPlacement::Column);
     html! {

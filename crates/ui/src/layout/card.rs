@@ -31,7 +31,7 @@ pub(super) struct CardProps {
 pub(super) fn CardView(CardProps { parts }: &CardProps) -> Html {
     let dispatch = use_dispatch();
     let is_open = parts.main_card.iter().any(|it| it.details.is_some());
-    use_effect_with((parts.main_card.as_ref().map(|it| it.kind), is_open), |_| browser::to_top());
+    use_effect_with((parts.main_card.as_ref().map(|it| it.kind), is_open), |_| browser::scroll_panels_to_top());
     let Some(card) = &*parts.main_card else { return Html::from("") };
     let lang = parts.outline.lang;
     let class = classes!(
@@ -64,7 +64,7 @@ pub(super) fn CardView(CardProps { parts }: &CardProps) -> Html {
 
 /// Moves the focus to the card when a pressed button disappears. Returns the click handler that records the press.
 #[hook]
-pub(super) fn use_focus_kept() -> Callback<MouseEvent> {
+pub(super) fn use_retained_focus() -> Callback<MouseEvent> {
     let was_pressed = use_mut_ref(|| false);
     use_effect({
         let was_pressed = was_pressed.clone();

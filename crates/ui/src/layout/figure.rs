@@ -12,7 +12,7 @@ use slotlab_ui_stage::controls::RingControls;
 use yew::prelude::*;
 
 #[component]
-pub(super) fn FigureScreen(ScreenProps { parts, acts, places, .. }: &ScreenProps) -> Html {
+pub(super) fn FigureScreen(ScreenProps { parts, action_count: acts, refs: places, .. }: &ScreenProps) -> Html {
     let send = use_dispatch().reform(Message::Figure);
     let Some(figure) = &*parts.figure else { return Html::from("") };
     let (lang, caption) = (parts.outline.lang, &figure.caption);
@@ -45,10 +45,10 @@ fn buttons(figure: &FigureView, lang: Lang, send: &Callback<FigureMessage>) -> H
     html! {
         <div class="figure-buttons">
             { for figure.buttons.iter().zip(BUTTON_IDS).enumerate().map(button) }
-            if let Some(is_needed) = figure.again {
+            if let Some(is_needed) = figure.restart {
                 // It keeps its place and the focus when there is nothing to take back.
                 <button class={classes!("btn", "figure-again", (!is_needed).then_some("is-idle"))} aria-label={again.clone()} title={again}
-                    tabindex={if is_needed { "0" } else { "-1" }} onclick={send.reform(|_| FigureMessage::Again)}><IconView icon={Icon::Undo} /></button>
+                    tabindex={if is_needed { "0" } else { "-1" }} onclick={send.reform(|_| FigureMessage::Restart)}><IconView icon={Icon::Undo} /></button>
             }
         </div>
     }
@@ -62,7 +62,7 @@ fn player(player: &Player, phase: &str, lang: Lang, send: &Callback<FigureMessag
     html! {
         <div class="figure-player">
             <button id={PLAY_ID} class="btn" onclick={send.reform(|_| FigureMessage::TogglePlay)}><IconView {icon} /><span>{ word(lang, label) }</span></button>
-            <button class="btn" onclick={send.reform(|_| FigureMessage::Again)}><IconView icon={Icon::Undo} /><span>{ word(lang, "figure-again") }</span></button>
+            <button class="btn" onclick={send.reform(|_| FigureMessage::Restart)}><IconView icon={Icon::Undo} /><span>{ word(lang, "figure-again") }</span></button>
             <div class="figure-scrubber">
                 <ol aria-hidden="true">{ for player.phases.iter().map(|it| html! { <li>{ it }</li> }) }</ol>
                 <input type="range" max={player.length.to_string()} value={player.position.to_string()} {oninput}

@@ -10,33 +10,33 @@ use slotlab_ui_panels::lab_store::LabButton;
 use slotlab_ui_panels::more::server;
 use slotlab_ui_panels::more_menu::{MoreMenu, more_entry};
 use slotlab_common::i18n::word;
-use slotlab_ui_protocol::msg::class::{AssignmentMsg, ClassMsg};
-use slotlab_ui_protocol::msg::lesson::LessonMsg;
+use slotlab_ui_protocol::msg::class::{AssignmentMessage, LessonsMessage};
+use slotlab_ui_protocol::msg::lesson::LessonScreenMessage;
 use slotlab_ui_protocol::msg::{Message, Navigation, PageMessage, PlaybackMessage};
 use slotlab_ui_protocol::page::{Dialog, Topic};
 use slotlab_ui_protocol::view::bar::BarMessage;
-use slotlab_ui_protocol::view::class::{ClassView, PartMark};
+use slotlab_ui_protocol::view::class::{LessonPartView, PartMark};
 use slotlab_ui_protocol::view::outline::Outline;
 use yew::prelude::*;
 
 pub(super) fn view(parts: &Parts, dispatch: &Callback<Message>) -> Html {
     let (lang, navigation) = (parts.outline.lang, &parts.navigation);
-    let (place, action) = match (&*parts.presentation, &*parts.class) {
+    let (location, action) = match (&*parts.presentation, &*parts.class) {
         (Some(it), _) => (presentation::position(it), Some(presentation::end_button(it, dispatch))),
         (None, Some(class)) => (
             position(parts, class, dispatch),
-            parts.screen.has_exits.then(|| open_copy(parts, dispatch)),
+            parts.screen.has_exits.then(|| open_copy_button(parts, dispatch)),
         ),
         (None, None) => {
             let servers =
                 if navigation.topic == Topic::Build { &navigation.servers[..] } else { &[] };
-            let place =
-                html! { <><LabButton shelf={&parts.shelf} {lang} />{ server(servers, lang) }</> };
-            (place, None)
+            let location =
+                html! { <><LabButton labs={&parts.shelf} {lang} />{ server(servers, lang) }</> };
+            (location, None)
         }
     };
     let clock = html! { if has_clock(parts) { <HeaderClock parts={parts.clone()} /> } };
-    html! { <Header top={&parts.top} undo={&parts.undo} diagnosis={&parts.diagnosis} options={*parts.screen} {place} {action} {clock} {lang} /> }
+    html! { <Header top={&parts.top} undo={&parts.undo} diagnosis={&parts.diagnosis} options={*parts.screen} {location} {action} {clock} {lang} /> }
 }
 
 /// Whether the screen has a row with Play and the clock.
@@ -55,17 +55,17 @@ fn HeaderClock(ScreenProps { parts, .. }: &ScreenProps) -> Html {
     html! {
         <div class="header-clock">
             <button class="ib" aria-label={word(lang, id)} title={word(lang, id)} onclick={dispatch.reform(|_| Message::Playback(PlaybackMessage::TogglePlay))}><IconView {icon} class="solid" /></button>
-            <button class={classes!("to-timeline", parts.moment.past.then_some("is-past"))} title={word(lang, "timeline")}
+            <button class={classes!("to-timeline", parts.moment.is_in_past.then_some("is-past"))} title={word(lang, "timeline")}
                 aria-expanded={parts.bar.shows_timeline.to_string()} onclick={toggle}><span class="vh">{ word(lang, "timeline") }{ " " }</span>{ &parts.moment.clock }</button>
         </div>
     }
 }
 
 #[inline(never)]
-fn open_copy(parts: &Parts, dispatch: &Callback<Message>) -> Html {
+fn open_copy_button(parts: &Parts, dispatch: &Callback<Message>) -> Html {
     let label = word(parts.outline.lang, "lesson-open-playground");
     html! {
-        <button class="btn bare to-playground" aria-label={label.clone()} title={label.clone()} onclick={dispatch.reform(|_| LessonMsg::OpenInPlayground.into())}>
+        <button class="btn bare to-playground" aria-label={label.clone()} title={label.clone()} onclick={dispatch.reform(|_| LessonScreenMessage::OpenInPlayground.into())}>
             <IconView icon={Icon::Window} /><span>{ label }</span>
         </button>
     }
@@ -73,16 +73,16 @@ fn open_copy(parts: &Parts, dispatch: &Callback<Message>) -> Html {
 
 /// The open chapter, challenge or lesson, as a button that opens the list that it belongs to.
 #[inline(never)]
-fn position(parts: &Parts, class: &ClassView, dispatch: &Callback<Message>) -> Html {
+fn position(parts: &Parts, class: &LessonPartView, dispatch: &Callback<Message>) -> Html {
     let challenge = parts.lesson_controls.iter().find_map(|it| it.challenge.as_ref());
     let lessons = Some(Message::Page(PageMessage::Dialog(Some(Dialog::Lessons))));
     let (prefix, title, list, detail) = match (&parts.course.header, &class.assignment, challenge) {
         (Some(it), ..) => (&*it.prefix, &it.button.label, it.button.message.clone(), &*it.detail),
         (_, Some(nav), _) => {
-            (&*nav.position, &class.lesson, nav.list.message.clone(), &*class.place)
+            (&*nav.position, &class.lesson, nav.list.message.clone(), &*class.position)
         }
         (_, _, Some(it)) => (&*it.position, &it.mechanism, lessons, ""),
-        _ => ("", &class.lesson, lessons, &*class.place),
+        _ => ("", &class.lesson, lessons, &*class.position),
     };
     let hint = if class.assignment.is_some() { "assignment-back" } else { "lesson-title" };
     let name = html! { <>if !prefix.is_empty() { <span>{ prefix }</span> }<b>{ title }</b></> };
@@ -111,19 +111,19 @@ pub(super) fn More(ScreenProps { parts, .. }: &ScreenProps) -> Html {
     let dispatch = use_dispatch();
     let Outline { lang, theme, .. } = *parts.outline;
     html! {
-        <MoreMenu options={*parts.screen} navigation={&parts.navigation} tempo={parts.transport.tempo} {lang} {theme}>
+        <MoreMenu options={*parts.screen} navigation={&parts.navigation} speed={parts.transport.speed} {lang} {theme}>
             <>{ for parts.class.iter().map(|class| step_entries(parts, class, &dispatch)) }</>
         </MoreMenu>
     }
 }
 
 #[inline(never)]
-fn step_entries(parts: &Parts, class: &ClassView, dispatch: &Callback<Message>) -> Html {
+fn step_entries(parts: &Parts, class: &LessonPartView, dispatch: &Callback<Message>) -> Html {
     let lang = parts.outline.lang;
     let row = |icon: Icon, id: &str, msg: Message| more_entry(icon, &word(lang, id), msg, dispatch);
     let step = |part: &PartMark| {
-        let icon = if part.is_behind && !part.is_skipped { Icon::Check } else { Icon::Next };
-        Some(more_entry(icon, &part.title, part.to.clone()?, dispatch))
+        let icon = if part.is_visited && !part.is_skipped { Icon::Check } else { Icon::Next };
+        Some(more_entry(icon, &part.title, part.message.clone()?, dispatch))
     };
     let steps: Vec<Html> = match &*parts.presentation {
         Some(view) => presentation::slide_buttons(view, dispatch),
@@ -132,19 +132,19 @@ fn step_entries(parts: &Parts, class: &ClassView, dispatch: &Callback<Message>) 
     };
     let current = class.parts.iter().position(|part| part.is_current).unwrap_or(0);
     let is_table = parts.navigation.is_text;
-    let hand_in = Message::Class(ClassMsg::Assignment(AssignmentMsg::HandIn));
+    let hand_in = Message::Lessons(LessonsMessage::Assignment(AssignmentMessage::HandIn));
     html! {
         <>
             <div class="more-group step">
                 if class.assignment.is_some() { { row(Icon::Check, "hand-in", hand_in.clone()) } }
-                { row(Icon::Undo, "lesson-part-again", Message::Class(ClassMsg::Part(current))) }
+                { row(Icon::Undo, "lesson-part-again", Message::Lessons(LessonsMessage::GoToPart(current))) }
                 { row(Icon::Menu, if is_table { "lesson-as-picture" } else { "lesson-as-table" }, Message::Navigate(Navigation::AsText(!is_table))) }
-                if parts.screen.has_exits { { row(Icon::Window, "lesson-open-playground", LessonMsg::OpenInPlayground.into()) } }
+                if parts.screen.has_exits { { row(Icon::Window, "lesson-open-playground", LessonScreenMessage::OpenInPlayground.into()) } }
                 if let Some(nav) = &class.assignment {
                     if let Some(next) = nav.next.message.clone().filter(|it| *it != hand_in) { { more_entry(Icon::Next, &nav.next.label, next, dispatch) } }
                     if let Some(list) = nav.list.message.clone() { { row(Icon::Left, "assignment-back", list) } }
                 } else if parts.screen.has_exits && !is_only_lesson(&parts.outline) {
-                    { row(Icon::Left, "lesson-back", Message::Class(ClassMsg::Leave)) }
+                    { row(Icon::Left, "lesson-back", Message::Lessons(LessonsMessage::Leave)) }
                 }
             </div>
             if !steps.is_empty() { <h3>{ word(lang, "lesson-parts") }</h3><div class="more-group">{ for steps }</div> }

@@ -7,7 +7,7 @@ use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::view_parts::Parts;
 use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::class::ClassMsg;
+use slotlab_ui_protocol::msg::class::LessonsMessage;
 use slotlab_ui_protocol::view::presentation::{
     PresentationMessage, PresentationView, SlideContent,
 };
@@ -54,7 +54,7 @@ pub(super) fn position(view: &PresentationView) -> Html {
 #[inline(never)]
 pub(super) fn end_button(view: &PresentationView, dispatch: &Callback<Message>) -> Html {
     html! {
-        <button class="btn bare" id="end-presentation" aria-label={view.end_label.clone()} onclick={dispatch.reform(|_| Message::Class(ClassMsg::Leave))}>
+        <button class="btn bare" id="end-presentation" aria-label={view.end_label.clone()} onclick={dispatch.reform(|_| Message::Lessons(LessonsMessage::Leave))}>
             <IconView icon={Icon::Cross} /><span>{ &view.end_label }</span>
         </button>
     }

@@ -8,9 +8,9 @@ use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::view_parts::Parts;
 use slotlab_common::i18n::word;
 use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::lesson::LessonMsg;
+use slotlab_ui_protocol::msg::lesson::LessonScreenMessage;
 use slotlab_ui_protocol::view::card::{CardMessage, CardPlacement};
-use slotlab_ui_protocol::view::class::{ClassView, MomentLink, TaskView};
+use slotlab_ui_protocol::view::class::{LessonPartView, MomentLink, TaskView};
 use slotlab_ui_protocol::view::lesson_controls::LessonControlsMessage;
 use slotlab_ui_story::class::step_card::StepCard;
 use slotlab_ui_story::transport::{Clock, Transport};
@@ -18,16 +18,16 @@ use yew::prelude::*;
 
 /// The CSS classes that divide the space between the step's picture and its text.
 #[inline(never)]
-pub(super) fn classes(parts: &Parts, class: &ClassView) -> Classes {
+pub(super) fn classes(parts: &Parts, class: &LessonPartView) -> Classes {
     classes!(
         "has-step",
         match class.body {
             TaskView::Read => "is-reading",
-            TaskView::Ask { .. } | TaskView::Counted { counts: true, .. } => "is-asking",
+            TaskView::Predict { .. } | TaskView::Poll { can_count: true, .. } => "is-asking",
             TaskView::Watch { .. } => "is-watching",
-            TaskView::Seen { .. } | TaskView::Counted { .. } => "is-answered",
-            TaskView::Work { solved: false, .. } => "is-working",
-            TaskView::Work { .. } => "is-solved",
+            TaskView::Outcome { .. } | TaskView::Poll { .. } => "is-answered",
+            TaskView::Exercise { solved: false, .. } => "is-working",
+            TaskView::Exercise { .. } => "is-solved",
         },
         parts.lesson_controls.iter().any(|it| it.pins_task).then_some("pins-task"),
         has_board(parts).then_some("has-board"),
@@ -59,7 +59,7 @@ pub(super) fn Step(ScreenProps { parts, .. }: &ScreenProps) -> Html {
     let run_link = html! { if has_details { <button class="link" {onclick}>{ word(lang, "play-run-details") }</button> } };
     let presented = (*parts.presentation).as_ref().map(|it| it.content.clone());
     html! {
-        <StepCard {class} lesson={&parts.lesson} controls={&parts.lesson_controls} input={&parts.lesson_input} design={&parts.design}
+        <StepCard part={class} lesson={&parts.lesson} controls={&parts.lesson_controls} input={&parts.lesson_input} design={&parts.design}
             challenges={&parts.challenges} is_hosted={parts.scorm.is_hosted} {event} {details_link} {run_link} {presented} {lang} />
     }
 }
@@ -81,12 +81,12 @@ pub(super) fn StepTime(ScreenProps { parts, .. }: &ScreenProps) -> Html {
             html! {
                 <>
                     <Transport playing={parts.transport.playing} {next} {lang} />
-                    <Clock clock={moment.clock.clone()} pace={moment.pace.clone()} past=false {lang} />
+                    <Clock clock={moment.clock.clone()} speed_text={moment.speed_text.clone()} is_in_past=false {lang} />
                 </>
             },
         ),
-        TaskView::Seen { .. } => ("time moment-strip", moments(parts, &dispatch)),
-        TaskView::Ask { .. } => ("time is-reserved", Html::default()),
+        TaskView::Outcome { .. } => ("time moment-strip", moments(parts, &dispatch)),
+        TaskView::Predict { .. } => ("time is-reserved", Html::default()),
         _ => return Html::from(""),
     };
     let label = word(lang, if has_clock { "timeline" } else { "lesson-how" });
@@ -111,7 +111,7 @@ fn moments(parts: &Parts, dispatch: &Callback<Message>) -> Html {
     };
     html! {
         <>
-            <button class="btn replay-part" onclick={dispatch.reform(|_| LessonMsg::Replay.into())}>
+            <button class="btn replay-part" onclick={dispatch.reform(|_| LessonScreenMessage::Replay.into())}>
                 <IconView icon={Icon::Play} /><span>{ word(parts.outline.lang, "lesson-replay") }</span>
             </button>
             { for parts.lesson.moments.iter().filter(|_| !has_hops).map(moment) }

@@ -5,11 +5,11 @@ use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::non_empty::non_empty;
 use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::slot_selection::SlotsMsg;
+use slotlab_ui_protocol::msg::slot_selection::SlotsMessage;
 use slotlab_common::primitives::Slot;
 use slotlab_ui_protocol::view::data::{Boundary, DataView};
 use slotlab_ui_protocol::view::nodes_panel::NodesMessage;
-use slotlab_ui_protocol::view::slot_selection::Grip;
+use slotlab_ui_protocol::view::slot_selection::SlotHandle;
 use yew::prelude::*;
 
 /// The index of the focused boundary, and the number of slots by which the keys have moved it.
@@ -19,7 +19,7 @@ pub(crate) type FocusedBoundary = Option<(usize, i16)>;
 pub(crate) struct BoundariesProps {
     pub(crate) data: Shared<DataView>,
     pub(crate) focused: UseStateHandle<FocusedBoundary>,
-    pub(crate) on_grip: Callback<(Option<MouseEvent>, Grip)>,
+    pub(crate) on_slot_press: Callback<(Option<MouseEvent>, SlotHandle)>,
 }
 
 /// The boundaries that can be moved now.
@@ -30,7 +30,7 @@ pub(crate) fn use_boundaries(data: &DataView) -> Vec<Boundary> {
 }
 
 #[component]
-pub(crate) fn Boundaries(BoundariesProps { data, focused, on_grip }: &BoundariesProps) -> Html {
+pub(crate) fn Boundaries(BoundariesProps { data, focused, on_slot_press: on_grip }: &BoundariesProps) -> Html {
     let dispatch = use_dispatch();
     let boundaries = use_boundaries(data);
     // An element that is removed gets no blur event.
@@ -45,14 +45,14 @@ pub(crate) fn Boundaries(BoundariesProps { data, focused, on_grip }: &Boundaries
         let offset = focused.filter(|it| it.0 == index).map_or(0, |it| it.1);
         let update = {
             let (focused, dispatch) = (focused.setter(), dispatch.clone());
-            move |next: Option<i16>, end: SlotsMsg| {
+            move |next: Option<i16>, end: SlotsMessage| {
                 focused.set(next.map(|next| (index, next)));
                 match next.unwrap_or(0) {
                     0 if offset == 0 => {}
                     0 => dispatch.emit(Message::Slots(end)),
                     next => {
                         if offset == 0 {
-                            dispatch.emit(Grip { slot, key: None }.take(true));
+                            dispatch.emit(SlotHandle { slot, key: None }.select_message(true));
                         }
                         dispatch.emit(Message::Nodes(NodesMessage::ShiftBoundary(next)));
                     }
@@ -63,10 +63,10 @@ pub(crate) fn Boundaries(BoundariesProps { data, focused, on_grip }: &Boundaries
         let onkeydown = move |event: KeyboardEvent| {
             match (event.key().as_str(), step(&event)) {
                 (_, Some(step)) => {
-                    update(Some((offset + step).clamp(limits.0, limits.1)), SlotsMsg::Leave)
+                    update(Some((offset + step).clamp(limits.0, limits.1)), SlotsMessage::Cancel)
                 }
-                ("Enter" | " ", _) => update(Some(0), SlotsMsg::Drop),
-                ("Escape", _) if offset != 0 => update(Some(0), SlotsMsg::Leave),
+                ("Enter" | " ", _) => update(Some(0), SlotsMessage::Drop),
+                ("Escape", _) if offset != 0 => update(Some(0), SlotsMessage::Cancel),
                 _ => return,
             }
             event.prevent_default();
@@ -76,9 +76,9 @@ pub(crate) fn Boundaries(BoundariesProps { data, focused, on_grip }: &Boundaries
         html! {
             <g class="boundary grip" role="slider" tabindex="0" aria-label={label} aria-valuenow={value.to_string()}
                 aria-valuemin="0" aria-valuemax="16383" {onkeydown}
-                onfocus={move |_| focus(Some(0), SlotsMsg::Leave)} onblur={move |_| blur(None, SlotsMsg::Leave)}
+                onfocus={move |_| focus(Some(0), SlotsMessage::Cancel)} onblur={move |_| blur(None, SlotsMessage::Cancel)}
                 onmousedown={|event: MouseEvent| event.prevent_default()}
-                onclick={on_grip.reform(move |event| (Some(event), Grip { slot, key: None }))}>
+                onclick={on_grip.reform(move |event| (Some(event), SlotHandle { slot, key: None }))}>
                 <path class="reach" d={path.clone()} />
                 <path class="handle" d={path} />
             </g>

@@ -1,7 +1,7 @@
 //! Draws one node on the stage as a disc that acts as a button.
 
 use crate::long_press;
-use crate::pointed::{Pointed, Pointing, TipTrigger};
+use crate::pointed::{TooltipTarget, ActiveTarget, TipTrigger};
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::focus::step_among;
 use slotlab_ui_kit::term::has_moved;
@@ -17,19 +17,19 @@ pub(crate) struct DiscViewProps {
     /// The node's position, label and state marks.
     pub(crate) disc: Disc,
     /// Receives changes of the node's hover and focus state.
-    pub(crate) on_point: Callback<Pointing>,
+    pub(crate) on_hover: Callback<ActiveTarget>,
 }
 
 /// A node. A click, Enter or Space selects it.
 #[component]
-pub(crate) fn DiscView(DiscViewProps { disc, on_point }: &DiscViewProps) -> Html {
+pub(crate) fn DiscView(DiscViewProps { disc, on_hover: on_point }: &DiscViewProps) -> Html {
     let dispatch = use_dispatch();
     let (ix, is_control) = (disc.ix, crate::controls::use_ring_controls().has_nodes);
     let dispatch = if is_control { dispatch } else { Callback::noop() };
     // A disc that represents a whole shard expands into its nodes first.
     let folded = disc.count.is_some();
     let pick = if folded {
-        Message::Selection(SelectionMessage::Unfold(Some(ix)))
+        Message::Selection(SelectionMessage::ExpandShard(Some(ix)))
     } else {
         Message::Selection(SelectionMessage::Pick(ix))
     };
@@ -41,18 +41,18 @@ pub(crate) fn DiscView(DiscViewProps { disc, on_point }: &DiscViewProps) -> Html
         dispatch.reform(move |_: MouseEvent| Message::Console(ConsoleMessage::OpenTerminal(ix)));
     let menu = dispatch.reform(move |event: MouseEvent| {
         event.prevent_default();
-        Message::Selection(SelectionMessage::Menu(ix))
+        Message::Selection(SelectionMessage::OpenMenu(ix))
     });
     let hold = {
         let dispatch = dispatch.clone();
         move |event: PointerEvent| {
             long_press::watch(
                 &event,
-                dispatch.reform(move |()| Message::Selection(SelectionMessage::Menu(ix))),
+                dispatch.reform(move |()| Message::Selection(SelectionMessage::OpenMenu(ix))),
             )
         }
     };
-    let point = |by: TipTrigger| on_point.reform(move |()| Some((Pointed::Node(ix), by)));
+    let point = |by: TipTrigger| on_point.reform(move |()| Some((TooltipTarget::Node(ix), by)));
     let off = on_point.reform(|()| None);
     let (over, focus) = (point(TipTrigger::Pointer), point(TipTrigger::Focus));
     let (out, blur) = (off.clone(), off);
@@ -63,8 +63,8 @@ pub(crate) fn DiscView(DiscViewProps { disc, on_point }: &DiscViewProps) -> Html
                 " " => pick.clone(),
                 "Enter" if folded => Message::Selection(SelectionMessage::EnterShard(ix)),
                 "Enter" => Message::Selection(SelectionMessage::Enter(ix)),
-                "ContextMenu" => Message::Selection(SelectionMessage::Menu(ix)),
-                "F10" if event.shift_key() => Message::Selection(SelectionMessage::Menu(ix)),
+                "ContextMenu" => Message::Selection(SelectionMessage::OpenMenu(ix)),
+                "F10" if event.shift_key() => Message::Selection(SelectionMessage::OpenMenu(ix)),
                 _ => return step_among(&event, ".node", true),
             };
             event.prevent_default();
@@ -76,7 +76,7 @@ pub(crate) fn DiscView(DiscViewProps { disc, on_point }: &DiscViewProps) -> Html
     let failed = disc.marks.iter().any(|mark| matches!(mark, DiscMark::Fail { .. }));
     html! {
         <g class={disc.class.clone()} transform={disc.at.translate()} {role} tabindex={is_control.then_some("0")}
-            aria-label={disc.spoken.clone()} aria-pressed={is_control.then(|| disc.pressed.to_string())}
+            aria-label={disc.aria_label.clone()} aria-pressed={is_control.then(|| disc.pressed.to_string())}
             data-node={disc.name.clone()} onclick={select} ondblclick={open} onkeydown={press} onpointerdown={hold}
             oncontextmenu={menu} onpointermove={move |event: PointerEvent| if has_moved(&event) { over.emit(()) }} onpointerleave={move |_| out.emit(())}
             onfocus={move |_| focus.emit(())} onblur={move |_| blur.emit(())}>
@@ -87,7 +87,7 @@ pub(crate) fn DiscView(DiscViewProps { disc, on_point }: &DiscViewProps) -> Html
             <circle class="cut" r={(disc.radius + 4.0).to_string()} />
             <circle class="disc" r={disc.radius.to_string()} />
             { for disc.marks.iter().map(|mark| mark_view(mark, disc.radius)) }
-            if let Some(face) = disc.face {
+            if let Some(face) = disc.typeface {
                 if failed {
                     <rect class="plate" x={(-name_half_width(&disc.name, face)).to_string()} y="-10" rx="4" height="20"
                         width={(name_half_width(&disc.name, face) * 2.0).to_string()} />
@@ -120,15 +120,15 @@ fn mark_view(mark: &DiscMark, radius: f64) -> Html {
             }
         }
         DiscMark::Pfail => html! { <circle class="pfail" r={(radius + 5.5).to_string()} /> },
-        DiscMark::Bars => {
+        DiscMark::Frozen => {
             html! { <path class="bars" d={format!("M-5 {0}v6M5 {0}v6", radius * 0.42)} /> }
         }
-        DiscMark::Part(path) => html! { <path class="part" d={path.clone()} /> },
-        DiscMark::Behind => html! { <circle class="behind" r={(radius + 9.0).to_string()} /> },
-        DiscMark::Takes(over) => {
+        DiscMark::Progress(path) => html! { <path class="part" d={path.clone()} /> },
+        DiscMark::BehindPartition => html! { <circle class="behind" r={(radius + 9.0).to_string()} /> },
+        DiscMark::DropTarget(over) => {
             html! { <circle class={classes!("takes", over.then_some("over"))} r={(radius + 9.0).to_string()} /> }
         }
-        DiscMark::Second => {
+        DiscMark::SecondRing => {
             html! { <circle class="second" r={(radius - 4.0).max(radius / 2.0).to_string()} /> }
         }
         DiscMark::Vote(path, counted) => {

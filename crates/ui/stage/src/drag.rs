@@ -6,17 +6,17 @@ use crate::node_menu::step;
 use crate::place::use_place;
 use slotlab_ui_kit::browser;
 use slotlab_ui_kit::dispatch::use_dispatch;
-use slotlab_ui_kit::focus::{on_left, use_temporary_focus};
+use slotlab_ui_kit::focus::{on_focus_leave, use_temporary_focus};
 use slotlab_ui_kit::shared::Shared;
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::hashing::HashMsg;
-use slotlab_ui_protocol::msg::slot_selection::SlotsMsg;
+use slotlab_ui_protocol::msg::hashing::HashMessage;
+use slotlab_ui_protocol::msg::slot_selection::SlotsMessage;
 use slotlab_ui_protocol::view::curve::{Point, angle_of};
 use slotlab_ui_protocol::view::data::{Boundary, DataView};
 use slotlab_ui_protocol::view::nodes_panel::{NodeDragView, NodesMessage};
-use slotlab_ui_protocol::view::slot_selection::{Grip, MoveCard};
+use slotlab_ui_protocol::view::slot_selection::{SlotHandle, MoveCard};
 use slotlab_ui_protocol::view::stage::Stage;
 use std::rc::Rc;
 use web_sys::{Element, KeyboardEvent, PointerEvent};
@@ -35,7 +35,7 @@ enum DragState {
     #[default]
     Nothing,
     /// Pressed on slots at this point, but not yet dragging.
-    Pressed(Point, Grip),
+    Pressed(Point, SlotHandle),
     /// Dragging slots, with the node under the pointer if there is one.
     DragsSlots(Option<ContainerIx>),
     /// A drag has just ended, so the click event that follows it is ignored.
@@ -73,7 +73,7 @@ impl DragState {
     ) -> DragState {
         let replica =
             stage.disc_at(at).filter(|it| it.count.is_none() && replicas.contains(&it.ix));
-        match (stage.grip_at(at), replica) {
+        match (stage.slot_handle_at(at), replica) {
             (Some(grip), _) => match boundaries.iter().find(|it| is_on_boundary(stage, it, at)) {
                 Some(boundary) if grip.key.is_none() => {
                     DragState::PressedBoundary(at, boundary.slot)
@@ -97,7 +97,7 @@ impl DragState {
         let mut messages = Vec::new();
         match self.clone() {
             DragState::Pressed(from, grip) if MIN_DRAG < from.distance(to) => {
-                messages.push(grip.take(true));
+                messages.push(grip.select_message(true));
                 *self = DragState::DragsSlots(None);
             }
             DragState::PressedReplica(from, replica) if MIN_DRAG < from.distance(to) => {
@@ -106,7 +106,7 @@ impl DragState {
                 *self = DragState::DragsReplica;
             }
             DragState::PressedBoundary(from, slot) if MIN_DRAG < from.distance(to) => {
-                messages.push(Grip { slot, key: None }.take(true));
+                messages.push(SlotHandle { slot, key: None }.select_message(true));
                 *self = DragState::DragsBoundary(slot, 0);
             }
             _ => {}
@@ -119,7 +119,7 @@ impl DragState {
             && *over != stage.drop_target_at(to)
         {
             *over = stage.drop_target_at(to);
-            messages.push(Message::Slots(SlotsMsg::Over(*over)));
+            messages.push(Message::Slots(SlotsMessage::DragOver(*over)));
         }
         messages
     }
@@ -128,10 +128,10 @@ impl DragState {
     fn released(&mut self, stage: &Stage, at: Option<Point>) -> Option<Message> {
         let message = match (&self, at) {
             (DragState::DragsSlots(_) | DragState::DragsBoundary(..), Some(_)) => {
-                Some(Message::Slots(SlotsMsg::Drop))
+                Some(Message::Slots(SlotsMessage::Drop))
             }
             (DragState::DragsSlots(_) | DragState::DragsBoundary(..), None) => {
-                Some(Message::Slots(SlotsMsg::Leave))
+                Some(Message::Slots(SlotsMessage::Cancel))
             }
             (DragState::DragsReplica, _) => Some(Message::Nodes(NodesMessage::DropReplica(
                 at.and_then(|at| stage.drop_target_at(at)),
@@ -148,13 +148,13 @@ pub(crate) struct DragHandlers {
     /// The `pointerdown` handler.
     pub(crate) down: Callback<PointerEvent>,
     /// The `pointermove` handler.
-    pub(crate) moved: Callback<PointerEvent>,
+    pub(crate) on_move: Callback<PointerEvent>,
     /// The `pointerup` handler.
     pub(crate) up: Callback<PointerEvent>,
     /// The `pointercancel` handler.
     pub(crate) cancel: Callback<PointerEvent>,
-    /// Handles a press on the ring: on the slots under the pointer, or on the given `Grip` for a key press.
-    pub(crate) press: Callback<(Option<MouseEvent>, Grip)>,
+    /// Handles a press on the ring: on the slots under the pointer, or on the given `SlotHandle` for a key press.
+    pub(crate) press: Callback<(Option<MouseEvent>, SlotHandle)>,
     /// The pointer's position during a drag, in stage pixels.
     pub(crate) at: Point,
 }
@@ -184,7 +184,7 @@ pub(crate) fn use_ring_drag(
             *state.borrow_mut() = if free { pressed } else { DragState::Nothing };
         })
     };
-    let moved = {
+    let on_move = {
         let (state, place, stage) = (state.clone(), place.clone(), stage.clone());
         let (layer, at, dispatch) = (layer.clone(), at.clone(), dispatch.clone());
         Callback::from(move |event: PointerEvent| {
@@ -211,25 +211,25 @@ pub(crate) fn use_ring_drag(
     // Memoised per stage, so that the layer below the packets is not rendered on every frame.
     let press = use_callback(
         (stage.clone(), dispatch.clone()),
-        move |(event, grip): (Option<MouseEvent>, Grip), (stage, dispatch)| {
+        move |(event, grip): (Option<MouseEvent>, SlotHandle), (stage, dispatch)| {
             if std::mem::take(&mut *state.borrow_mut()) == DragState::Dropped {
                 return;
             }
             // A click that was not made by a pointer has no position.
             let event = event.filter(|event| event.detail() != 0);
             let there = event.map(|event| place(event.client_x(), event.client_y()));
-            let grip = there.and_then(|point| stage.grip_at(point)).unwrap_or(grip);
-            dispatch.emit(grip.take(false));
+            let grip = there.and_then(|point| stage.slot_handle_at(point)).unwrap_or(grip);
+            dispatch.emit(grip.select_message(false));
         },
     );
-    DragHandlers { down, moved, up, cancel, press, at: *at }
+    DragHandlers { down, on_move, up, cancel, press, at: *at }
 }
 
-/// Properties of [`Carried`].
+/// Properties of [`DragLabel`].
 #[derive(Properties, PartialEq)]
-pub(crate) struct CarriedProps {
+pub(crate) struct DragLabelProps {
     /// The text that describes the dragged item and its target.
-    pub(crate) says: String,
+    pub(crate) text: String,
     /// The pointer's position, in stage pixels.
     pub(crate) at: Point,
     /// The stage's width, in pixels.
@@ -238,7 +238,7 @@ pub(crate) struct CarriedProps {
 
 /// The label that follows above the pointer during a drag.
 #[component]
-pub(crate) fn Carried(CarriedProps { says, at, width }: &CarriedProps) -> Html {
+pub(crate) fn DragLabel(DragLabelProps { text: says, at, width }: &DragLabelProps) -> Html {
     /// Half of the label's maximum width, in pixels.
     const HALF_WIDTH: f64 = 124.0;
     let element = use_node_ref();
@@ -284,7 +284,7 @@ pub(crate) fn ReplicaHint(ReplicaProps { stage, drag, at }: &ReplicaProps) -> Ht
     let over = stage.drop_target_at(at);
     let target = held.targets.iter().find(|(ix, _)| Some(*ix) == over);
     let says = target.map_or(&held.hint, |(_, hint)| hint).clone();
-    html! { <Carried {says} {at} width={stage.width} /> }
+    html! { <DragLabel text={says} {at} width={stage.width} /> }
 }
 
 /// Properties of [`SlotCard`].
@@ -308,29 +308,29 @@ pub(crate) fn SlotCard(SlotCardProps { card, is_key_by_key, lang }: &SlotCardPro
     let give = |msg: &Message| {
         let (dispatch, msg) = (dispatch.clone(), msg.clone());
         Callback::from(move |_: MouseEvent| {
-            dispatch.emit(Message::Slots(SlotsMsg::Leave));
+            dispatch.emit(Message::Slots(SlotsMessage::Cancel));
             dispatch.emit(msg.clone());
         })
     };
     html! {
         <div class="menu slots" role="dialog" tabindex="-1" aria-labelledby="hand-title" ref={frame.clone()}
-            onkeydown={keys(&frame, &dispatch)} onfocusout={on_left(&frame, dispatch.reform(|()| Message::Slots(SlotsMsg::Leave)))}>
-            <header><h2 id="hand-title">{ &card.title }</h2><p>{ &card.sub }</p></header>
-            if !card.much.is_empty() {
+            onkeydown={key_handler(&frame, &dispatch)} onfocusout={on_focus_leave(&frame, dispatch.reform(|()| Message::Slots(SlotsMessage::Cancel)))}>
+            <header><h2 id="hand-title">{ &card.title }</h2><p>{ &card.subtitle }</p></header>
+            if !card.range_choices.is_empty() {
                 <div class="seg" role="group" aria-label={card.title.clone()}>
-                    { for card.much.iter().map(|(label, on, msg)| {
+                    { for card.range_choices.iter().map(|(label, on, msg)| {
                         let msg = msg.clone();
                         html! { <button aria-pressed={on.to_string()} onclick={dispatch.reform(move |_: MouseEvent| msg.clone())}>{ label }</button> }
                     }) }
                 </div>
             }
             if let Some(key) = card.key.clone() {
-                <button class="btn" onclick={give(&Message::Hash(HashMsg::Show(key)))}>{ word(*lang, "hash-this-key") }</button>
+                <button class="btn" onclick={give(&Message::Hash(HashMessage::Show(key)))}>{ word(*lang, "hash-this-key") }</button>
             }
-            <p>{ &card.says }</p>
-            if !card.takers.is_empty() {
+            <p>{ &card.description }</p>
+            if !card.targets.is_empty() {
                 <div class="takers" role="group" aria-label={word(*lang, "hand-to")}>
-                    { for card.takers.iter().map(|(name, msg)| html! {
+                    { for card.targets.iter().map(|(name, msg)| html! {
                         <button class="btn" onclick={give(msg)}>{ text(*lang, "hand-to-whom", &[("name", name.as_str().into())]) }</button>
                     }) }
                 </div>
@@ -345,13 +345,13 @@ pub(crate) fn SlotCard(SlotCardProps { card, is_key_by_key, lang }: &SlotCardPro
     }
 }
 
-fn keys(frame: &NodeRef, dispatch: &Callback<Message>) -> Callback<KeyboardEvent> {
+fn key_handler(frame: &NodeRef, dispatch: &Callback<Message>) -> Callback<KeyboardEvent> {
     let (frame, dispatch) = (frame.clone(), dispatch.clone());
     Callback::from(move |event: KeyboardEvent| {
         match event.key().as_str() {
             "ArrowDown" | "ArrowRight" => step(&frame, 1),
             "ArrowUp" | "ArrowLeft" => step(&frame, -1),
-            "Escape" => dispatch.emit(Message::Slots(SlotsMsg::Leave)),
+            "Escape" => dispatch.emit(Message::Slots(SlotsMessage::Cancel)),
             _ => return,
         }
         event.prevent_default();

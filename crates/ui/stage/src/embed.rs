@@ -12,7 +12,7 @@ use slotlab_ui_kit::input::on_press;
 use slotlab_ui_kit::input::value;
 use slotlab_ui_kit::shared::Shared;
 use slotlab_common::i18n::{Lang, text, word};
-use slotlab_ui_protocol::msg::embedding::EmbedMsg;
+use slotlab_ui_protocol::msg::embedding::EmbedMessage;
 use slotlab_ui_protocol::msg::{Message, ShareMessage};
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::embed::EmbedView;
@@ -25,7 +25,7 @@ pub struct EmbedDialogProps {
     /// The options, the code snippets and the preview's URL.
     pub embed: EmbedView,
     /// The frames that the engine captured for a picture export.
-    pub reel: Shared<Option<PictureFrames>>,
+    pub frames: Shared<Option<PictureFrames>>,
     /// The language.
     pub lang: Lang,
 }
@@ -33,11 +33,11 @@ pub struct EmbedDialogProps {
 /// The dialog. The preview is last in the tab order, because it has many tab stops of its own.
 #[component]
 pub fn EmbedDialog(props: &EmbedDialogProps) -> Html {
-    let EmbedDialogProps { embed, reel, lang } = props;
+    let EmbedDialogProps { embed, frames, lang } = props;
     let say = |id: &str| word(*lang, id);
     let close = use_node_ref();
     use_focus(&close);
-    let (export, progress) = use_picture_export(reel);
+    let (export, progress) = use_picture_export(frames);
     let on_picture = export.reform(|(format, moves)| Export::Picture(format, moves));
     // The picture that belongs to a figure's snippet is its still.
     let is_figure = embed.buttons.is_some();
@@ -51,7 +51,7 @@ pub fn EmbedDialog(props: &EmbedDialogProps) -> Html {
             <div class="halves">
                 <div>
                     <Choices embed={embed.clone()} lang={*lang} />
-                    <SnippetPicker ways={embed.ways.clone()} lang={*lang} on_picture={on_snippet_picture} />
+                    <SnippetPicker snippets={embed.snippets.clone()} lang={*lang} on_picture={on_snippet_picture} />
                     if let Some(warning) = &embed.warning { <p class="sec">{ warning }</p> }
                 </div>
                 <div>
@@ -61,7 +61,7 @@ pub fn EmbedDialog(props: &EmbedDialogProps) -> Html {
                         <div><iframe key={address.clone()} src={address.clone()} height={embed.height.to_string()}
                             title={say("embed-preview")} /></div>
                     }
-                    { pictures(embed.moves, &progress, *lang, &on_picture) }
+                    { pictures(embed.can_animate, &progress, *lang, &on_picture) }
                 </div>
             </div>
         </DialogFrame>
@@ -111,26 +111,26 @@ fn Choices(ChoicesProps { embed, lang }: &ChoicesProps) -> Html {
         if embed.is_widget || embed.buttons.is_some() { "embed-caption" } else { "embed-task" };
     html! {
         <div class="picks">
-            if !embed.forms.is_empty() { { toggles(word(lang, "embed-form"), &embed.forms) } }
+            if !embed.embed_kinds.is_empty() { { toggles(word(lang, "embed-form"), &embed.embed_kinds) } }
             { for embed.rows.iter().take(usize::from(!embed.is_widget)).map(row) }
             if let Some(task) = embed.task.clone() {
                 <label for="embed-task">{ word(lang, task_label) }</label>
                 <input class="field" id="embed-task" value={task} maxlength="400" autocomplete="off"
                     placeholder={word(lang, "embed-task-like")}
-                    oninput={dispatch.reform(|event: InputEvent| Message::Share(ShareMessage::Embed(EmbedMsg::Task(value(&event)))))} />
+                    oninput={dispatch.reform(|event: InputEvent| Message::Share(ShareMessage::Embed(EmbedMessage::Task(value(&event)))))} />
             } else {
                 <label for="embed-lesson">{ word(lang, "embed-which") }</label>
-                <select class="field" id="embed-lesson" onchange={dispatch.reform(|event: Event| Message::Share(ShareMessage::Embed(EmbedMsg::Lesson(value(&event)))))}>
+                <select class="field" id="embed-lesson" onchange={dispatch.reform(|event: Event| Message::Share(ShareMessage::Embed(EmbedMessage::Lesson(value(&event)))))}>
                     { for embed.lessons.iter().map(|(name, title, chosen)| html! {
                         <option value={name.clone()} selected={*chosen}>{ title }</option>
                     }) }
                 </select>
             }
             { buttons_field(embed, lang, &dispatch) }
-            if !embed.shows.is_empty() {
+            if !embed.part_toggles.is_empty() {
                 <b>{ word(lang, "embed-shows") }</b>
                 <div class="shows" role="group" aria-label={word(lang, "embed-shows")}>
-                    { for embed.shows.iter().map(|one| html! {
+                    { for embed.part_toggles.iter().map(|one| html! {
                         <button class="switch" role="switch" aria-checked={one.is_on.to_string()} onclick={press(one)}><i />{ &one.label }</button>
                     }) }
                 </div>
@@ -154,7 +154,7 @@ fn toggles(name: String, buttons: &[Button]) -> Html {
 
 fn buttons_field(embed: &EmbedView, lang: Lang, dispatch: &Callback<Message>) -> Html {
     let oninput = dispatch.reform(|it: InputEvent| {
-        Message::Share(ShareMessage::Embed(EmbedMsg::Buttons(value(&it))))
+        Message::Share(ShareMessage::Embed(EmbedMessage::Buttons(value(&it))))
     });
     html! {
         if let Some(text) = embed.buttons.clone() {
@@ -182,7 +182,7 @@ fn pictures(
         ("picture-gif", PictureFormat::Gif, true),
         ("picture-film", PictureFormat::Svg, true),
     ];
-    let says = match progress {
+    let description = match progress {
         ExportProgress::Idle => {
             word(lang, if can_move { "picture-says" } else { "picture-no-failure" })
         }
@@ -196,7 +196,7 @@ fn pictures(
         <>
             <h3>{ word(lang, "picture-title") }</h3>
             <p class="sec" role="status">
-                { &says }
+                { &description }
                 if let ExportProgress::Busy(done) = progress {
                     <progress max="100" value={done.to_string()} aria-hidden="true" />
                 }

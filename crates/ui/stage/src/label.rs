@@ -8,7 +8,7 @@ pub(crate) fn label(label: &Label) -> Html {
     let area = label.area;
     html! {
         <>
-            if let Some((from, to)) = label.tail {
+            if let Some((from, to)) = label.leader_line {
                 <path class={label.pill.map_or("key-callout".into(), |pill| format!("tail tag-{pill}"))} d={format!("M{:.1} {:.1}L{:.1} {:.1}", from.x, from.y, to.x, to.y)} />
             }
             if let Some(pill) = label.pill {
@@ -17,7 +17,7 @@ pub(crate) fn label(label: &Label) -> Html {
                     rx={(area.height / 2.0).to_string()} />
             }
             { for label.lines.iter().map(|line| html! {
-                <text class={classes!(line.face.class(), line.tone, label.anchor.class(), label.pill.is_none().then_some("halo"))}
+                <text class={classes!(line.typeface.class(), line.tone, label.anchor.class(), label.pill.is_none().then_some("halo"))}
                     x={format!("{:.1}", line.at.x)} y={format!("{:.1}", line.at.y)}>{ &line.text }</text>
             }) }
         </>

@@ -5,7 +5,7 @@ use slotlab_ui_kit::action_button::ActionButton;
 use slotlab_ui_kit::browser;
 use slotlab_ui_kit::command_preview::{CommandPreview, CommandPreviewState, ShowCommands};
 use slotlab_ui_kit::dispatch::use_dispatch;
-use slotlab_ui_kit::focus::on_left;
+use slotlab_ui_kit::focus::on_focus_leave;
 use slotlab_ui_kit::keyboard;
 use slotlab_ui_kit::popup::place_popup;
 use slotlab_common::i18n::{Lang, word};
@@ -61,7 +61,7 @@ pub fn OpenMenu(OpenMenuProps { menu, lang }: &OpenMenuProps) -> Html {
     };
     html! {
         <div class="menu node-menu" role="dialog" tabindex="-1" aria-labelledby="menu-title" ref={frame.clone()}
-            onkeydown={keys(&frame, menu, &dispatch, &act)} onfocusout={on_left(&frame, dispatch.reform(|()| Message::Selection(SelectionMessage::CloseMenu)))}>
+            onkeydown={key_handler(&frame, menu, &dispatch, &act)} onfocusout={on_focus_leave(&frame, dispatch.reform(|()| Message::Selection(SelectionMessage::CloseMenu)))}>
             if previews.is_some_and(|it| it.is_on()) { <div class="menu-preview"><CommandPreview lang={*lang} /></div> }
             <header>
                 <h2 id="menu-title">{ &menu.title }</h2>
@@ -118,7 +118,7 @@ fn take_focus(frame: &NodeRef) {
     }
 }
 
-fn keys(
+fn key_handler(
     frame: &NodeRef,
     menu: &NodeMenu,
     dispatch: &Callback<Message>,

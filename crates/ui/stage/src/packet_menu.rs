@@ -3,7 +3,7 @@
 
 use crate::place::use_place;
 use slotlab_ui_kit::dispatch::use_dispatch;
-use slotlab_ui_kit::focus::{on_left, use_temporary_focus};
+use slotlab_ui_kit::focus::{on_focus_leave, use_temporary_focus};
 use slotlab_ui_protocol::view::packets::Flight;
 use web_sys::KeyboardEvent;
 use yew::prelude::*;
@@ -31,7 +31,7 @@ pub(crate) fn PacketMenu(PacketMenuProps { flight, on_close }: &PacketMenuProps)
             press.emit(event);
         }
     });
-    let items = flight.acts.iter().map(|act| {
+    let items = flight.actions.iter().map(|act| {
         let (dispatch, on_close, msg) = (dispatch.clone(), on_close.clone(), act.message.clone());
         let onclick = Callback::from(move |_: MouseEvent| {
             on_close.emit(());
@@ -41,8 +41,8 @@ pub(crate) fn PacketMenu(PacketMenuProps { flight, on_close }: &PacketMenuProps)
     });
     html! {
         <div class="menu packet" role="group" tabindex="-1" aria-label={flight.title.clone()} ref={frame.clone()}
-            onkeydown={press} onfocusout={on_left(&frame, on_close.clone())}>
-            <p><b>{ &flight.title }</b>{ &flight.means }</p>
+            onkeydown={press} onfocusout={on_focus_leave(&frame, on_close.clone())}>
+            <p><b>{ &flight.title }</b>{ &flight.explanation }</p>
             { for items }
         </div>
     }

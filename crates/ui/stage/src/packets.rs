@@ -4,12 +4,12 @@
 //! focused. A "ghost" is the fading mark of a packet that has arrived.
 
 use crate::label::label;
-use crate::pointed::{Pointed, Pointing, TipTrigger};
+use crate::pointed::{TooltipTarget, ActiveTarget, TipTrigger};
 use slotlab_ui_kit::focus::step_among;
 use slotlab_ui_kit::glyph::{GlyphView, LOST};
 use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_protocol::view::curve::Point;
-use slotlab_ui_protocol::view::packets::{Flight, Ghost, Packets};
+use slotlab_ui_protocol::view::packets::{Flight, ArrivedPacket, Packets};
 use yew::prelude::*;
 
 /// Properties of both layers.
@@ -19,7 +19,7 @@ pub(crate) struct PacketsProps {
     pub(crate) packets: Shared<Packets>,
     /// Receives changes of the focused packet.
     #[prop_or_default]
-    pub(crate) on_point: Callback<Pointing>,
+    pub(crate) on_hover: Callback<ActiveTarget>,
     /// Receives the id of the packet whose menu should open.
     #[prop_or_default]
     pub(crate) on_open: Callback<u64>,
@@ -27,10 +27,10 @@ pub(crate) struct PacketsProps {
 
 /// The packets' paths: a fading trail for an arrived packet; solid behind and dotted ahead of one in flight.
 #[component]
-pub(crate) fn PacketWays(PacketsProps { packets, .. }: &PacketsProps) -> Html {
+pub(crate) fn PacketPaths(PacketsProps { packets, .. }: &PacketsProps) -> Html {
     html! {
         <g aria-hidden="true">
-            { for packets.ghosts.iter().map(|ghost| html! {
+            { for packets.arrived.iter().map(|ghost| html! {
                 <path key={key(ghost)} class={ghost.trail_class} d={ghost.trail.clone()} />
             }) }
             { for packets.flights.iter().map(flight_path) }
@@ -40,9 +40,9 @@ pub(crate) fn PacketWays(PacketsProps { packets, .. }: &PacketsProps) -> Html {
 
 /// The shapes: ghosts below, packets in flight above.
 #[component]
-pub(crate) fn PacketShapes(PacketsProps { packets, on_point, on_open }: &PacketsProps) -> Html {
+pub(crate) fn PacketShapes(PacketsProps { packets, on_hover: on_point, on_open }: &PacketsProps) -> Html {
     let flights = packets.flights.iter().enumerate().map(|(nth, packet)| {
-        if packets.resting {
+        if packets.is_paused {
             focusable_packet(packet, nth == 0, on_point, on_open)
         } else {
             html! { <g key={packet.id} class="flight" aria-hidden="true">{ flight(packet) }</g> }
@@ -50,11 +50,11 @@ pub(crate) fn PacketShapes(PacketsProps { packets, on_point, on_open }: &Packets
     });
     html! {
         <>
-            <g aria-hidden="true">{ for packets.ghosts.iter().map(ghost) }</g>
+            <g aria-hidden="true">{ for packets.arrived.iter().map(arrived_packet) }</g>
             { for flights }
             <g class="labels" aria-hidden="true">
-                { for packets.said.iter().map(|said| html! {
-                    <g key={format!("{:?}", said.key)} class={said.past.then_some("ghost loud")}>{ label(&said.label) }</g>
+                { for packets.captions.iter().map(|said| html! {
+                    <g key={format!("{:?}", said.key)} class={said.has_arrived.then_some("ghost loud")}>{ label(&said.label) }</g>
                 }) }
             </g>
         </>
@@ -65,12 +65,12 @@ pub(crate) fn PacketShapes(PacketsProps { packets, on_point, on_open }: &Packets
 fn focusable_packet(
     packet: &Flight,
     first: bool,
-    on_point: &Callback<Pointing>,
+    on_point: &Callback<ActiveTarget>,
     on_open: &Callback<u64>,
 ) -> Html {
     let id = packet.id;
     let focus =
-        on_point.reform(move |_: FocusEvent| Some((Pointed::Packet(id), TipTrigger::Focus)));
+        on_point.reform(move |_: FocusEvent| Some((TooltipTarget::Packet(id), TipTrigger::Focus)));
     let blur = on_point.reform(|_: FocusEvent| None);
     let open = on_open.reform(move |_: MouseEvent| id);
     let press = {
@@ -91,11 +91,11 @@ fn focusable_packet(
     }
 }
 
-fn pose(at: Point, turn: f64) -> String {
+fn svg_transform(at: Point, turn: f64) -> String {
     if turn == 0.0 { at.translate() } else { format!("{} rotate({turn:.0})", at.translate()) }
 }
 
-fn key(ghost: &Ghost) -> String {
+fn key(ghost: &ArrivedPacket) -> String {
     format!("{}-{}", ghost.key.0, ghost.key.1)
 }
 
@@ -103,23 +103,23 @@ fn flight_path(flight: &Flight) -> Html {
     let quiet = if flight.glyph.is_routine() { "quiet" } else { "live" };
     html! {
         <g key={flight.id}>
-            <path class={classes!("ch", "ahead", quiet)} d={flight.ahead.clone()} />
-            <path class={classes!("ch", quiet)} d={flight.behind.clone()} />
-            if let Some(tip) = &flight.tip {
+            <path class={classes!("ch", "ahead", quiet)} d={flight.path_ahead.clone()} />
+            <path class={classes!("ch", quiet)} d={flight.path_behind.clone()} />
+            if let Some(tip) = &flight.arrowhead {
                 <path class={classes!("ch", quiet)} d="M-7-5 0 0-7 5" transform={tip.clone()} />
             }
         </g>
     }
 }
 
-fn ghost(ghost: &Ghost) -> Html {
+fn arrived_packet(ghost: &ArrivedPacket) -> Html {
     let loud = ghost.glyph.is_important().then_some("loud");
     html! {
-        <g key={key(ghost)} class={classes!("ghost", loud)} transform={pose(ghost.at, ghost.turn)}>
+        <g key={key(ghost)} class={classes!("ghost", loud)} transform={svg_transform(ghost.at, ghost.rotation)}>
             <title>{ &ghost.title }</title>
             <circle class="hit" r="10" />
             <GlyphView glyph={ghost.glyph} />
-            if ghost.held {
+            if ghost.is_dropped {
                 <path class={LOST.0} d={LOST.1} />
             }
         </g>
@@ -128,7 +128,7 @@ fn ghost(ghost: &Ghost) -> Html {
 
 fn flight(flight: &Flight) -> Html {
     html! {
-        <g transform={pose(flight.at, flight.turn)}>
+        <g transform={svg_transform(flight.at, flight.rotation)}>
             <title>{ &flight.title }</title>
             <circle class="hit" r="10" />
             <GlyphView glyph={flight.glyph} />

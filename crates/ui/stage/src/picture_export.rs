@@ -3,14 +3,14 @@
 //! The engine captures the frames. This module renders them one by one, yielding between them so that the page stays
 //! responsive.
 
-use crate::still::{self, PictureFormat, RenderedFrames, ShotView};
+use crate::still::{self, PictureFormat, RenderedFrames, FrameView};
 use gloo_timers::callback::Timeout;
 use js_sys::Promise;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_kit::{picture, transfer};
 use slotlab_ui_protocol::msg::{Message, ShareMessage};
-use slotlab_ui_protocol::view::article::PICTURE;
+use slotlab_ui_protocol::view::article::PICTURE_FILE_STEM;
 use slotlab_ui_protocol::view::reel::PictureFrames;
 use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
@@ -58,7 +58,7 @@ pub(super) fn use_picture_export(
     let ask = Callback::from(move |export| {
         let (format, message) = match export {
             Export::Picture(format, moves) => {
-                (format, Message::Share(ShareMessage::Shoot { moves }))
+                (format, Message::Share(ShareMessage::ExportPicture { moves }))
             }
             Export::Still => (PictureFormat::Svg, Message::Share(ShareMessage::SaveStill)),
         };
@@ -82,13 +82,13 @@ async fn save(
     let drawing = if format == PictureFormat::Gif { 20 } else { 100 };
     let mut print = RenderedFrames::new(reel);
     let unseen = web_sys::window()?.document()?.create_element("div").ok()?;
-    for (nth, shot) in reel.shots.iter().enumerate() {
+    for (nth, shot) in reel.frames.iter().enumerate() {
         let props = still::props(reel, shot);
-        let drawn = yew::Renderer::<ShotView>::with_root_and_props(unseen.clone(), props).render();
+        let drawn = yew::Renderer::<FrameView>::with_root_and_props(unseen.clone(), props).render();
         yield_to_browser().await;
         print.add(shot, &unseen.inner_html());
         drawn.destroy();
-        tell(drawing * nth / reel.shots.len());
+        tell(drawing * nth / reel.frames.len());
     }
     let (bytes, extension, is) = match format {
         PictureFormat::Svg => (print.svg().into_bytes(), "svg", "image/svg+xml"),
@@ -103,7 +103,7 @@ async fn save(
         }
     };
     let still = reel.still.as_ref().map(|it| it.file.clone());
-    let name = still.unwrap_or_else(|| format!("{PICTURE}.{extension}"));
+    let name = still.unwrap_or_else(|| format!("{PICTURE_FILE_STEM}.{extension}"));
     transfer::save_picture(&name, &bytes, is);
     Some(name)
 }

@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 /// The hovered or focused item. A `usize` is an index into the stage's list of that kind.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum Pointed {
+pub(crate) enum TooltipTarget {
     /// A node.
     Node(ContainerIx),
     /// The packet with this id.
@@ -18,13 +18,13 @@ pub(crate) enum Pointed {
     /// A range of slots.
     Arc(usize),
     /// Slots that are being migrated.
-    Trip(usize),
+    Migration(usize),
     /// A key.
     Key(usize),
     /// A replication link.
-    Rail(usize),
+    ReplicationLine(usize),
     /// The wall that represents a network rule, such as a partition.
-    Wall(usize),
+    PartitionLine(usize),
     /// The client.
     Client,
 }
@@ -39,26 +39,26 @@ pub(crate) enum TipTrigger {
 }
 
 /// The hovered or focused item and the trigger, or `None` when the pointer or focus leaves.
-pub(crate) type Pointing = Option<(Pointed, TipTrigger)>;
+pub(crate) type ActiveTarget = Option<(TooltipTarget, TipTrigger)>;
 
-/// Properties of [`Explained`].
+/// Properties of [`WithTooltip`].
 #[derive(Properties, PartialEq)]
-pub(crate) struct ExplainedProps {
+pub(crate) struct WithTooltipProps {
     /// The item that this element draws.
-    pub(crate) what: Pointed,
+    pub(crate) target: TooltipTarget,
     /// The item's description for screen readers.
-    pub(crate) says: String,
+    pub(crate) aria_label: String,
     /// Receives changes of the item's hover and focus state.
-    pub(crate) on_point: Callback<Pointing>,
+    pub(crate) on_hover: Callback<ActiveTarget>,
     /// Called on a press, with the mouse event, or with `None` for a key press.
     #[prop_or_default]
     pub(crate) on_press: Option<Callback<Option<MouseEvent>>>,
     /// Whether it can also be dragged.
     #[prop_or_default]
-    pub(crate) grip: bool,
+    pub(crate) is_draggable: bool,
     /// Whether it is the tab stop. The arrow keys move on to the other items.
     #[prop_or_default]
-    pub(crate) stop: bool,
+    pub(crate) is_tab_stop: bool,
     /// Whether it ignores focus and presses, because the user is drawing a partition line across it.
     pub(crate) covered: bool,
     /// Its drawing.
@@ -67,11 +67,11 @@ pub(crate) struct ExplainedProps {
 
 /// Wraps a part of the drawing so that it shows a tooltip when hovered, tapped or focused.
 #[component]
-pub(crate) fn Explained(props: &ExplainedProps) -> Html {
-    let ExplainedProps { what, says, on_point, on_press, grip, stop, covered, children } = props;
-    let what = *what;
-    let on = |by: TipTrigger| on_point.reform(move |()| Some((what, by)));
-    let off = on_point.reform(|()| None);
+pub(crate) fn WithTooltip(props: &WithTooltipProps) -> Html {
+    let WithTooltipProps { target, aria_label, on_hover, on_press, is_draggable, is_tab_stop, covered, children } = props;
+    let target = *target;
+    let on = |by: TipTrigger| on_hover.reform(move |()| Some((target, by)));
+    let off = on_hover.reform(|()| None);
     let (over, focus) = (on(TipTrigger::Pointer), on(TipTrigger::Focus));
     let (out, blur) = (off.clone(), off);
     let press = on_press.clone().filter(|_| !covered);
@@ -86,9 +86,9 @@ pub(crate) fn Explained(props: &ExplainedProps) -> Html {
         event.stop_propagation();
         press.emit(None);
     });
-    let reached = if *stop { "0" } else { "-1" };
+    let reached = if *is_tab_stop { "0" } else { "-1" };
     html! {
-        <g class={classes!("explained", grip.then_some("grip"))} {role} tabindex={(!covered).then_some(reached)} aria-label={says.clone()} onclick={click} onkeydown={key}
+        <g class={classes!("explained", is_draggable.then_some("grip"))} {role} tabindex={(!covered).then_some(reached)} aria-label={aria_label.clone()} onclick={click} onkeydown={key}
             onpointermove={move |event: PointerEvent| if has_moved(&event) { over.emit(()) }} onpointerleave={move |_: PointerEvent| out.emit(())}
             onfocus={move |_: FocusEvent| focus.emit(())} onblur={move |_: FocusEvent| blur.emit(())}>
             { children.clone() }
@@ -97,19 +97,19 @@ pub(crate) fn Explained(props: &ExplainedProps) -> Html {
 }
 
 /// The hovered or focused item, the trigger, and the number of user actions at that time.
-type TipState = (Pointed, TipTrigger, u64);
+type TipState = (TooltipTarget, TipTrigger, u64);
 
 /// Returns the callback to which items report hover and focus, and the current item's tooltip. The tooltip is hidden
 /// when its item disappears or when `acts`, the number of user actions, changes.
 #[hook]
-pub(crate) fn use_tip(stage: &Stage, packets: &Packets, acts: u64) -> (Callback<Pointing>, Html) {
+pub(crate) fn use_tip(stage: &Stage, packets: &Packets, acts: u64) -> (Callback<ActiveTarget>, Html) {
     let pointed = use_state_eq(|| None::<TipState>);
     let known = use_mut_ref(|| acts);
-    let told = use_mut_ref(|| None::<(Pointed, u64)>);
+    let told = use_mut_ref(|| None::<(TooltipTarget, u64)>);
     let place = use_mut_ref(|| None::<(TipState, (f64, f64))>);
     *known.borrow_mut() = acts;
     let set = pointed.setter();
-    let on_point = use_callback((), move |now: Pointing, ()| {
+    let on_point = use_callback((), move |now: ActiveTarget, ()| {
         let acts = *known.borrow();
         if let Some((what, by)) = now {
             // Do not show the same tooltip again when the focus returns after an action.
@@ -131,12 +131,12 @@ pub(crate) fn use_tip(stage: &Stage, packets: &Packets, acts: u64) -> (Callback<
     // focus.
     let before = place.borrow().filter(|(known, _)| *known == since);
     let (_, first) = *place.borrow_mut().insert(before.unwrap_or((since, at)));
-    let same = first == at || matches!(since.0, Pointed::Packet(_)) || since.1 == TipTrigger::Focus;
+    let same = first == at || matches!(since.0, TooltipTarget::Packet(_)) || since.1 == TipTrigger::Focus;
     let late = since.1 == TipTrigger::Pointer;
     (
         on_point,
         if same {
-            html! { <Tip {text} {at} pointed={late} /> }
+            html! { <Tip {text} {at} is_hovered={late} /> }
         } else {
             html! {}
         },
@@ -144,25 +144,25 @@ pub(crate) fn use_tip(stage: &Stage, packets: &Packets, acts: u64) -> (Callback<
 }
 
 /// An item's tooltip text and position, or `None` if the item is gone.
-fn tip_content(stage: &Stage, packets: &Packets, pointed: Pointed) -> Option<(String, (f64, f64))> {
+fn tip_content(stage: &Stage, packets: &Packets, pointed: TooltipTarget) -> Option<(String, (f64, f64))> {
     /// The distance from a packet's centre to its tooltip, in pixels.
     const PACKET_TIP_OFFSET: f64 = 16.0;
     match pointed {
-        Pointed::Node(ix) => {
+        TooltipTarget::Node(ix) => {
             let disc = stage.discs.iter().find(|disc| disc.ix == ix);
-            disc.map(|disc| (disc.spoken.clone(), disc.tip_at))
+            disc.map(|disc| (disc.aria_label.clone(), disc.tip_at))
         }
-        Pointed::Packet(id) => {
+        TooltipTarget::Packet(id) => {
             let flight = packets.flights.iter().find(|flight| flight.id == id);
             flight.map(|flight| {
                 (flight.title.clone(), (flight.at.x, flight.at.y + PACKET_TIP_OFFSET))
             })
         }
-        Pointed::Arc(nth) => stage.arcs.get(nth).map(|arc| (arc.says.clone(), arc.tip_at)),
-        Pointed::Trip(nth) => stage.on_the_way.get(nth).map(|way| (way.says.clone(), way.tip_at)),
-        Pointed::Key(nth) => stage.keys.get(nth).map(|key| (key.says.clone(), key.tip_at)),
-        Pointed::Rail(nth) => stage.rails.get(nth).map(|rail| (rail.says.clone(), rail.tip_at)),
-        Pointed::Wall(nth) => stage.walls.get(nth).map(|wall| (wall.says.clone(), wall.tip_at)),
-        Pointed::Client => Some((stage.client.says.clone(), stage.client.tip_at)),
+        TooltipTarget::Arc(nth) => stage.arcs.get(nth).map(|arc| (arc.tooltip.clone(), arc.tip_at)),
+        TooltipTarget::Migration(nth) => stage.migrations.get(nth).map(|way| (way.tooltip.clone(), way.tip_at)),
+        TooltipTarget::Key(nth) => stage.keys.get(nth).map(|key| (key.tooltip.clone(), key.tip_at)),
+        TooltipTarget::ReplicationLine(nth) => stage.replication_lines.get(nth).map(|rail| (rail.tooltip.clone(), rail.tip_at)),
+        TooltipTarget::PartitionLine(nth) => stage.partition_lines.get(nth).map(|wall| (wall.tooltip.clone(), wall.tip_at)),
+        TooltipTarget::Client => Some((stage.client.tooltip.clone(), stage.client.tip_at)),
     }
 }

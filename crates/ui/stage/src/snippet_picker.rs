@@ -16,7 +16,7 @@ const CODEPEN_URL: &str = "https://codepen.io/pen/define";
 #[derive(Properties, PartialEq)]
 pub(crate) struct SnippetPickerProps {
     /// One snippet for each platform.
-    pub(crate) ways: Vec<Snippet>,
+    pub(crate) snippets: Vec<Snippet>,
     /// The language.
     pub(crate) lang: Lang,
     /// Starts a picture export: its format, and whether it is animated.
@@ -26,7 +26,7 @@ pub(crate) struct SnippetPickerProps {
 /// The platform buttons, and the instructions and code for the selected platform.
 #[component]
 pub(crate) fn SnippetPicker(
-    SnippetPickerProps { ways, lang, on_picture }: &SnippetPickerProps,
+    SnippetPickerProps { snippets: ways, lang, on_picture }: &SnippetPickerProps,
 ) -> Html {
     let dispatch = use_dispatch();
     let say = |id: &str| word(*lang, id);
@@ -45,17 +45,17 @@ pub(crate) fn SnippetPicker(
             <h3>{ say("article-where") }</h3>
             <div class="seg places" role="group" aria-label={say("article-where")}>
                 { for ways.iter().enumerate().map(|(nth, way)| html! {
-                    <button key={nth} aria-pressed={(nth == *chosen).to_string()} onclick={choose(nth)}>{ way.place }</button>
+                    <button key={nth} aria-pressed={(nth == *chosen).to_string()} onclick={choose(nth)}>{ way.platform }</button>
                 }) }
             </div>
-            { preparation_button(&way.first, *lang, on_picture) }
+            { preparation_button(&way.preparation, *lang, on_picture) }
             <p class="row-of snippet">
-                <textarea class="field mono" rows="3" readonly=true value={way.code.clone()} aria-label={way.place} onfocus={Callback::from(select)} />
+                <textarea class="field mono" rows="3" readonly=true value={way.code.clone()} aria-label={way.platform} onfocus={Callback::from(select)} />
                 <button class="btn pri" aria-live="polite" onclick={copy}>
                     { say(copied.message_for(&way.code, "share-code-copied").unwrap_or("share-code-copy")) }
                 </button>
             </p>
-            <p class="sec" role="status">{ &way.how }</p>
+            <p class="sec" role="status">{ &way.instructions }</p>
         </>
     }
 }
@@ -73,7 +73,7 @@ fn preparation_button(
     match first {
         SnippetPreparation::Nothing => html! {},
         // CodePen requires a form post. Nothing is sent until the button is pressed.
-        SnippetPreparation::Pen(pen) => html! {
+        SnippetPreparation::CodePen(pen) => html! {
             <form class="row-of" action={CODEPEN_URL} method="POST" target="_blank">
                 <input type="hidden" name="data" value={pen.clone()} />
                 <button class="btn">{ word(lang, "article-pen") }</button>

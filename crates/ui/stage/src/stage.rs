@@ -3,11 +3,11 @@
 use crate::boundary::{Boundaries, FocusedBoundary};
 use crate::data::{KeyLabels, KeyLayer};
 use crate::disc::DiscView;
-use crate::drag::{Carried, ReplicaHint, ReplicaTargets, SlotCard, use_ring_drag};
+use crate::drag::{DragLabel, ReplicaHint, ReplicaTargets, SlotCard, use_ring_drag};
 use crate::label::label;
 use crate::packet_menu::PacketMenu;
-use crate::packets::{PacketShapes, PacketWays};
-use crate::pointed::{Explained, Pointed, Pointing, use_tip};
+use crate::packets::{PacketShapes, PacketPaths};
+use crate::pointed::{WithTooltip, TooltipTarget, ActiveTarget, use_tip};
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::non_empty::non_empty;
 use slotlab_ui_kit::partition::LineLayer;
@@ -18,11 +18,11 @@ use slotlab_ui_protocol::view::client::ClientSign;
 use slotlab_ui_protocol::view::data::DataView;
 use slotlab_ui_protocol::view::nodes_panel::NodeDragView;
 use slotlab_ui_protocol::view::packets::Packets;
-use slotlab_ui_protocol::view::rails::{ReplicationRail, Stem};
+use slotlab_ui_protocol::view::rails::{ReplicationLine, SlotConnector};
 use slotlab_ui_protocol::view::ring::{Arc, ArcService, CurvedText, KeyTick};
-use slotlab_ui_protocol::view::slot_selection::Grip;
+use slotlab_ui_protocol::view::slot_selection::SlotHandle;
 use slotlab_ui_protocol::view::stage::Stage;
-use slotlab_ui_protocol::view::wall::Wall;
+use slotlab_ui_protocol::view::wall::PartitionLine;
 use yew::prelude::*;
 
 /// Properties of [`StageView`].
@@ -39,7 +39,7 @@ pub struct StageViewProps {
     /// Whether pressing the keys looks them up.
     pub can_find_key: bool,
     /// The number of user actions so far. A change hides the tooltip.
-    pub acts: u64,
+    pub action_count: u64,
     /// The language.
     pub lang: Lang,
 }
@@ -48,12 +48,12 @@ pub struct StageViewProps {
 /// labels.
 #[component]
 pub fn StageView(props: &StageViewProps) -> Html {
-    let StageViewProps { stage, packets, data, node_drag, can_find_key, acts, lang } = props;
+    let StageViewProps { stage, packets, data, node_drag, can_find_key, action_count, lang } = props;
     let dispatch = use_dispatch();
-    let (on_point, tip) = use_tip(stage, packets, *acts);
+    let (on_point, tip) = use_tip(stage, packets, *action_count);
     let layer = use_node_ref();
     let drag = use_ring_drag(&layer, stage, data, node_drag, &dispatch);
-    let fold = dispatch.reform(|_: MouseEvent| Message::Selection(SelectionMessage::Unfold(None)));
+    let fold = dispatch.reform(|_: MouseEvent| Message::Selection(SelectionMessage::ExpandShard(None)));
     let focused = use_state_eq(FocusedBoundary::default);
     let opened = use_state_eq(|| None::<u64>);
     let on_open = {
@@ -65,26 +65,26 @@ pub fn StageView(props: &StageViewProps) -> Html {
         Callback::from(move |()| opened.set(None))
     };
     let chosen =
-        packets.flights.iter().find(|flight| packets.resting && Some(flight.id) == *opened);
-    let card = stage.hand.as_ref().and_then(|hand| hand.card.as_ref());
-    let carried = stage.hand.as_ref().filter(|hand| hand.card.is_none());
+        packets.flights.iter().find(|flight| packets.is_paused && Some(flight.id) == *opened);
+    let card = stage.slot_selection.as_ref().and_then(|hand| hand.card.as_ref());
+    let carried = stage.slot_selection.as_ref().filter(|hand| hand.card.is_none());
     html! {
         <>
         <svg class={classes!("stage-svg", carried.is_some().then_some("carrying"))} ref={layer} role="group"
-            width={stage.width.to_string()} height={stage.height.to_string()} aria-label={stage.spoken.clone()}
-            onpointerdown={drag.down} onpointermove={drag.moved} onpointerup={drag.up}
+            width={stage.width.to_string()} height={stage.height.to_string()} aria-label={stage.aria_label.clone()}
+            onpointerdown={drag.down} onpointermove={drag.on_move} onpointerup={drag.up}
             onpointercancel={drag.cancel}>
             <rect class="ground" width="100%" height="100%" onclick={fold} />
             <ArcLayer {stage} on_point={&on_point} on_grip={&drag.press} />
             <KeyLayer {data} can_find={can_find_key} covered={stage.drawing} />
             <LinkLayer {stage} on_point={&on_point} on_grip={&drag.press} />
-            <Boundaries {data} focused={focused.clone()} on_grip={drag.press} />
-            <PacketWays packets={packets} />
+            <Boundaries {data} focused={focused.clone()} on_slot_press={drag.press} />
+            <PacketPaths {packets} />
             { for stage.discs.iter().map(|disc| {
-                html! { <DiscView key={disc.ix.0} disc={disc.clone()} on_point={&on_point} /> }
+                html! { <DiscView key={disc.ix.0} disc={disc.clone()} on_hover={&on_point} /> }
             }) }
             <ReplicaTargets {stage} drag={node_drag} at={drag.at} />
-            <PacketShapes packets={packets} on_point={&on_point} on_open={on_open} />
+            <PacketShapes {packets} on_point={&on_point} {on_open} />
             // Hidden from screen readers, because tooltips and ARIA labels have the same text.
             <g class="labels" aria-hidden="true"><KeyLabels {data} /><Labels {stage} /></g>
             if stage.drawing {
@@ -95,9 +95,9 @@ pub fn StageView(props: &StageViewProps) -> Html {
         if let Some(flight) = chosen {
             <PacketMenu flight={flight.clone()} {on_close} />
         } else if focused.is_some() {
-            <Carried says={carried.map_or_else(|| word(*lang, "boundary.keys"), |it| it.says.clone())} at={stage.ring.center} width={stage.width} />
+            <DragLabel text={carried.map_or_else(|| word(*lang, "boundary.keys"), |it| it.drag_label.clone())} at={stage.ring.center} width={stage.width} />
         } else if let Some(hand) = carried {
-            <Carried says={hand.says.clone()} at={drag.at} width={stage.width} />
+            <DragLabel text={hand.drag_label.clone()} at={drag.at} width={stage.width} />
         } else if let Some(card) = card {
             <SlotCard card={card.clone()} is_key_by_key={node_drag.is_key_by_key} lang={*lang} />
         } else {
@@ -110,23 +110,23 @@ pub fn StageView(props: &StageViewProps) -> Html {
 #[derive(Properties, PartialEq)]
 struct LayerProps {
     stage: Shared<Stage>,
-    on_point: Callback<Pointing>,
-    on_grip: Callback<(Option<MouseEvent>, Grip)>,
+    on_hover: Callback<ActiveTarget>,
+    on_slot_press: Callback<(Option<MouseEvent>, SlotHandle)>,
 }
 
 /// The ring's arcs, below the keys. They are rendered again only when the stage changes.
 #[component]
-fn ArcLayer(LayerProps { stage, on_point, on_grip }: &LayerProps) -> Html {
+fn ArcLayer(LayerProps { stage, on_hover: on_point, on_slot_press: on_grip }: &LayerProps) -> Html {
     let controls = crate::controls::use_ring_controls();
-    let (width, covered) = (stage.ring.band, stage.drawing || !controls.has_slots);
+    let (width, covered) = (stage.ring.band_width, stage.drawing || !controls.has_slots);
     html! {
         <>
             <Patterns />
             <path class="band" d={stage.band.clone()} stroke-width={width.to_string()} />
             { for stage.arcs.iter().enumerate().map(|(nth, arc)| html! {
-                <Explained what={Pointed::Arc(nth)} says={arc.says.clone()} {on_point} stop={nth == 0} {covered} grip=true on_press={take(on_grip, arc.first, None)}>
+                <WithTooltip target={TooltipTarget::Arc(nth)} aria_label={arc.tooltip.clone()} on_hover={on_point} is_tab_stop={nth == 0} {covered} is_draggable=true on_press={slot_press_handler(on_grip, arc.first, None)}>
                     { arc_view(arc, width) }
-                </Explained>
+                </WithTooltip>
             }) }
         </>
     }
@@ -134,52 +134,52 @@ fn ArcLayer(LayerProps { stage, on_point, on_grip }: &LayerProps) -> Html {
 
 /// The links, walls and client, between the keys and the packets. They are rendered again only when the stage changes.
 #[component]
-fn LinkLayer(LayerProps { stage, on_point, on_grip }: &LayerProps) -> Html {
+fn LinkLayer(LayerProps { stage, on_hover: on_point, on_slot_press: on_grip }: &LayerProps) -> Html {
     let dispatch = use_dispatch();
-    let press = dispatch.reform(|_: Option<MouseEvent>| Message::Console(ConsoleMessage::Prompt));
+    let press = dispatch.reform(|_: Option<MouseEvent>| Message::Console(ConsoleMessage::FocusPrompt));
     let controls = crate::controls::use_ring_controls();
     let covered = stage.drawing || !controls.has_slots;
     non_empty(html! {
         <>
-            { for stage.on_the_way.iter().enumerate().map(|(nth, way)| html! {
-                <Explained what={Pointed::Trip(nth)} says={way.says.clone()} {on_point} {covered}>
+            { for stage.migrations.iter().enumerate().map(|(nth, way)| html! {
+                <WithTooltip target={TooltipTarget::Migration(nth)} aria_label={way.tooltip.clone()} on_hover={on_point} {covered}>
                     <path class={classes!("on-the-way", way.hue)} d={way.path.clone()} />
-                </Explained>
+                </WithTooltip>
             }) }
-            { for stage.stems.iter().map(stem_view) }
+            { for stage.slot_connectors.iter().map(slot_connector_view) }
             { for stage.keys.iter().enumerate().map(|(nth, key)| html! {
-                <Explained what={Pointed::Key(nth)} says={key.says.clone()} {on_point} {covered} grip=true on_press={take(on_grip, key.slot, Some(key.name.clone()))}>
+                <WithTooltip target={TooltipTarget::Key(nth)} aria_label={key.tooltip.clone()} on_hover={on_point} {covered} is_draggable=true on_press={slot_press_handler(on_grip, key.slot, Some(key.name.clone()))}>
                     { key_view(key) }
-                </Explained>
+                </WithTooltip>
             }) }
-            { for stage.rails.iter().enumerate().map(|(nth, rail)| html! {
-                <Explained what={Pointed::Rail(nth)} says={rail.says.clone()} {on_point} {covered}>
-                    { rail_view(rail) }
-                </Explained>
+            { for stage.replication_lines.iter().enumerate().map(|(nth, rail)| html! {
+                <WithTooltip target={TooltipTarget::ReplicationLine(nth)} aria_label={rail.tooltip.clone()} on_hover={on_point} {covered}>
+                    { replication_line_view(rail) }
+                </WithTooltip>
             }) }
-            { for stage.walls.iter().enumerate().map(|(nth, wall)| html! {
-                <Explained what={Pointed::Wall(nth)} says={wall.says.clone()} {on_point} {covered}>
-                    { wall_view(wall) }
-                </Explained>
+            { for stage.partition_lines.iter().enumerate().map(|(nth, wall)| html! {
+                <WithTooltip target={TooltipTarget::PartitionLine(nth)} aria_label={wall.tooltip.clone()} on_hover={on_point} {covered}>
+                    { partition_line_view(wall) }
+                </WithTooltip>
             }) }
-            if let Some(hand) = &stage.hand {
+            if let Some(hand) = &stage.slot_selection {
                 <path class="hand" d={hand.path.clone()} />
             }
             if !stage.client.name.is_empty() {
-                <Explained what={Pointed::Client} says={stage.client.says.clone()} {on_point} stop=true {covered} on_press={press}>
+                <WithTooltip target={TooltipTarget::Client} aria_label={stage.client.tooltip.clone()} on_hover={on_point} is_tab_stop=true {covered} on_press={press}>
                     { client_view(&stage.client) }
-                </Explained>
+                </WithTooltip>
             }
         </>
     })
 }
 
-fn take(
-    on_grip: &Callback<(Option<MouseEvent>, Grip)>,
+fn slot_press_handler(
+    on_grip: &Callback<(Option<MouseEvent>, SlotHandle)>,
     slot: u16,
     key: Option<String>,
 ) -> Callback<Option<MouseEvent>> {
-    on_grip.reform(move |event| (event, Grip { slot, key: key.clone() }))
+    on_grip.reform(move |event| (event, SlotHandle { slot, key: key.clone() }))
 }
 
 /// Defines one hatch pattern per shard colour, for slots that no node serves and for failed nodes.
@@ -203,12 +203,12 @@ fn arc_view(arc: &Arc, width: f64) -> Html {
     let width = width.to_string();
     let [inner, outer] = arc.edges.clone();
     let class = classes!("arc", arc.hue);
-    let why = if arc.service == ArcService::Held { "held" } else { "refused" };
+    let why = if arc.service == ArcService::Delayed { "held" } else { "refused" };
     match arc.service {
         ArcService::Served => {
             html! { <path {class} d={arc.path.clone()} stroke-width={width} /> }
         }
-        ArcService::Refused | ArcService::Held => html! {
+        ArcService::Refused | ArcService::Delayed => html! {
             <>
                 <path {class} d={arc.path.clone()} stroke-width={width} />
                 <path class={classes!("arc-edge", why)} d={inner} />
@@ -232,7 +232,7 @@ fn arc_view(arc: &Arc, width: f64) -> Html {
     }
 }
 
-fn stem_view(stem: &Stem) -> Html {
+fn slot_connector_view(stem: &SlotConnector) -> Html {
     html! { <path class={classes!("stem", stem.hue)} d={stem.path.clone()} /> }
 }
 
@@ -245,20 +245,20 @@ fn key_view(key: &KeyTick) -> Html {
     }
 }
 
-fn rail_view(rail: &ReplicationRail) -> Html {
-    let class = classes!("rails", rail.cut.map(|_| "cut"));
+fn replication_line_view(rail: &ReplicationLine) -> Html {
+    let class = classes!("rails", rail.cut_at.map(|_| "cut"));
     html! {
         <>
             { for rail.paths.iter().map(|path| html! { <path class="reach" d={path.clone()} /> }) }
             { for rail.paths.iter().map(|path| html! { <path class={class.clone()} d={path.clone()} /> }) }
-            if let Some(at) = rail.cut {
+            if let Some(at) = rail.cut_at {
                 <path class="cross" transform={at.translate()} d="M-5-5 5 5M5-5-5 5" />
             }
         </>
     }
 }
 
-fn wall_view(wall: &Wall) -> Html {
+fn partition_line_view(wall: &PartitionLine) -> Html {
     html! {
         <>
             <path class={wall.class} d={wall.path.clone()} />
@@ -285,7 +285,7 @@ fn wall_view(wall: &Wall) -> Html {
 fn client_view(client: &ClientSign) -> Html {
     let [x, y, width, height] = client.frame;
     html! {
-        <g class={classes!("client", client.cut.as_ref().map(|_| "cut"))} transform={format!("translate({x:.1} {y:.1})")}>
+        <g class={classes!("client", client.unreachable_reason.as_ref().map(|_| "cut"))} transform={format!("translate({x:.1} {y:.1})")}>
             <rect class="card" width={width.to_string()} height={height.to_string()} rx={(height / 2.0).to_string()} />
             <text class="t12 b mid" x={(width / 2.0).to_string()} y={(height / 2.0 + 4.0).to_string()}>{ &client.name }</text>
         </g>

@@ -12,12 +12,12 @@ pub(crate) struct TipProps {
     /// The midpoint of its top edge, in stage pixels.
     pub(crate) at: (f64, f64),
     /// Whether hovering opened it, and not the focus. It then appears after a delay.
-    pub(crate) pointed: bool,
+    pub(crate) is_hovered: bool,
 }
 
 /// A tooltip.
 #[component]
-pub(crate) fn Tip(TipProps { text, at, pointed }: &TipProps) -> Html {
+pub(crate) fn Tip(TipProps { text, at, is_hovered: pointed }: &TipProps) -> Html {
     let element = use_node_ref();
     use_place(&element, *at);
     html! {

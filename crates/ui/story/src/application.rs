@@ -7,7 +7,7 @@ use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::term::RichText;
 use slotlab_ui_kit::topic_card::TopicCard;
 use slotlab_common::i18n::{Lang, word};
-use slotlab_ui_protocol::msg::application::ApplicationMsg;
+use slotlab_ui_protocol::msg::application::ApplicationMessage;
 use slotlab_ui_protocol::msg::{Message, ShareMessage};
 use slotlab_ui_protocol::view::application::{ApplicationView, OptionRow, SnippetView};
 use slotlab_ui_protocol::view::button::Button;
@@ -16,7 +16,7 @@ use yew::prelude::*;
 /// The library picker beside the narration, while the panel is closed.
 #[inline(never)]
 pub fn picker(libraries: &[Button], lang: Lang, dispatch: &Callback<Message>) -> Html {
-    let onclick = dispatch.reform(|_| Message::Application(ApplicationMsg::Show(true)));
+    let onclick = dispatch.reform(|_| Message::Application(ApplicationMessage::Show(true)));
     html! {
         <div class="library compact">
             <DropDown label={word(lang, "application-library")} choices={libraries.to_vec()} />
@@ -38,7 +38,7 @@ pub(crate) struct ApplicationProps {
 pub(crate) fn ApplicationCard(ApplicationProps { view, sides, lang }: &ApplicationProps) -> Html {
     let dispatch = use_dispatch();
     let (lang, is_open) = (*lang, use_state(|| false));
-    let on_close = dispatch.reform(|_| Message::Application(ApplicationMsg::Show(false)));
+    let on_close = dispatch.reform(|_| Message::Application(ApplicationMessage::Show(false)));
     let close = Some((word(lang, "application-close"), on_close));
     let (title, actions) = (view.title.clone(), buttons(&view.actions, &dispatch));
     html! {

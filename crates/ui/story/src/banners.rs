@@ -9,9 +9,9 @@ use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::non_empty::non_empty;
 use slotlab_ui_kit::view_parts::Parts;
 use slotlab_common::i18n::{Lang, word};
-use slotlab_ui_protocol::msg::author::AuthorMsg;
-use slotlab_ui_protocol::msg::class::{AssignmentMsg, ClassMsg};
-use slotlab_ui_protocol::msg::lesson::LessonMsg;
+use slotlab_ui_protocol::msg::author::AuthorMessage;
+use slotlab_ui_protocol::msg::class::{AssignmentMessage, LessonsMessage};
+use slotlab_ui_protocol::msg::lesson::LessonScreenMessage;
 use slotlab_ui_protocol::msg::{Message, PageMessage};
 use slotlab_ui_protocol::page::Dialog;
 use yew::prelude::*;
@@ -38,8 +38,8 @@ pub fn Banners(BannersProps { parts }: &BannersProps) -> Html {
             { for watched.map(|it| watching(it, &dispatch)) }
             if outline.has_assignment { { back_to_assignment(lang, &dispatch) } }
             if parts.lesson.can_return { { return_button(lang, &dispatch) } }
-            if outline.drafting {
-                <p><button class="btn" onclick={dispatch.reform(|_| Message::Author(AuthorMsg::Open))}>{ word(lang, "author-back") }</button></p>
+            if outline.has_draft {
+                <p><button class="btn" onclick={dispatch.reform(|_| Message::Author(AuthorMessage::Open))}>{ word(lang, "author-back") }</button></p>
             }
             if let Some(offer) = &parts.offers.on_new_version { <p class="version-offer">{ button(offer, &dispatch) }</p> }
         </>
@@ -49,29 +49,29 @@ pub fn Banners(BannersProps { parts }: &BannersProps) -> Html {
 /// Not inlined, so that it stays out of the code that the first screen needs.
 #[inline(never)]
 fn back_to_assignment(lang: Lang, dispatch: &Callback<Message>) -> Html {
-    let onclick = dispatch.reform(|_| Message::Class(ClassMsg::Assignment(AssignmentMsg::List)));
+    let onclick = dispatch.reform(|_| Message::Lessons(LessonsMessage::Assignment(AssignmentMessage::List)));
     html! { <p class="to-assignment"><button class="btn" {onclick}>{ word(lang, "assignment-back") }</button></p> }
 }
 
 /// A notice that another person's lab is open, with a button that returns to the user's own.
 fn guest_banner(parts: &Parts, dispatch: &Callback<Message>) -> Html {
     let (guest, lang) = (&*parts.guest, parts.outline.lang);
-    let Some((card, says)) = guest.as_ref().and_then(|card| Some((card, card.greeting.as_ref()?)))
+    let Some((card, description)) = guest.as_ref().and_then(|card| Some((card, card.greeting.as_ref()?)))
     else {
         return html! {};
     };
     html! {
         <div class="greeting" role="status">
-            <p>{ says }</p>
+            <p>{ description }</p>
             <ChallengeLinks challenges={&parts.challenges} />
             if card.is_hand_in {
-                <button class="btn" onclick={dispatch.reform(|_: MouseEvent| Message::Page(PageMessage::Dialog(Some(Dialog::Desk))))}>{ word(lang, "guest-to-desk") }</button>
+                <button class="btn" onclick={dispatch.reform(|_: MouseEvent| Message::Page(PageMessage::Dialog(Some(Dialog::Classroom))))}>{ word(lang, "guest-to-desk") }</button>
             }
-            if let Some(back) = card.back.clone() {
+            if let Some(back) = card.return_message.clone() {
                 <button class="btn" onclick={dispatch.reform(move |_: MouseEvent| back.clone())}>{ word(lang, "guest-back") }</button>
             }
             <button class="ib" aria-label={word(lang, "close")} title={word(lang, "close")}
-                onclick={dispatch.reform(|_: MouseEvent| Message::Page(PageMessage::Greeted))}><IconView icon={Icon::Cross} /></button>
+                onclick={dispatch.reform(|_: MouseEvent| Message::Page(PageMessage::DismissGreeting))}><IconView icon={Icon::Cross} /></button>
         </div>
     }
 }
@@ -79,6 +79,6 @@ fn guest_banner(parts: &Parts, dispatch: &Callback<Message>) -> Html {
 /// The button that returns to the lesson from a lab made by "Open in playground".
 #[inline(never)]
 fn return_button(lang: Lang, dispatch: &Callback<Message>) -> Html {
-    let onclick = dispatch.reform(|_| Message::Lesson(LessonMsg::Return));
+    let onclick = dispatch.reform(|_| Message::LessonScreen(LessonScreenMessage::Return));
     html! { <p class="to-lesson"><button class="btn" {onclick}><IconView icon={Icon::Left} />{ word(lang, "lesson-return") }</button></p> }
 }

@@ -7,7 +7,7 @@ use slotlab_ui_kit::non_empty::non_empty;
 use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_protocol::msg::{Message, PlaybackMessage};
 use slotlab_ui_protocol::view::action_marks::ActionMark;
-use slotlab_ui_protocol::view::branches::{OtherBranch, THIS_RUN};
+use slotlab_ui_protocol::view::branches::{OtherBranch, CURRENT_BRANCH_Y};
 use slotlab_ui_protocol::view::marks::{DisruptionKind, DisruptionSpan, TrackMark};
 use slotlab_ui_protocol::view::timeline::TimelineView;
 use slotlab_ui_protocol::view::writes::FlaggedWrites;
@@ -32,9 +32,9 @@ const BRANCH_HEIGHT: f64 = 26.0;
 #[component]
 pub(crate) fn BranchView(BranchProps { timeline, action_marks, flagged }: &BranchProps) -> Html {
     let dispatch = use_dispatch();
-    let at = |x: f64| share(x, timeline.width);
-    let line = THIS_RUN.to_string();
-    let height = (72.0 + BRANCH_HEIGHT * timeline.lanes.len() as f64).to_string();
+    let at = |x: f64| track_percent(x, timeline.width);
+    let line = CURRENT_BRANCH_Y.to_string();
+    let height = (72.0 + BRANCH_HEIGHT * timeline.branches.len() as f64).to_string();
     html! {
         <svg class="lane" width="100%" {height} role="group">
             <defs>
@@ -52,15 +52,15 @@ pub(crate) fn BranchView(BranchProps { timeline, action_marks, flagged }: &Branc
                 <text class={classes!("tick", (12.0 < *x).then_some("mid"))} x={at(*x)} y="14">{ label }</text>
             }) }
             <line class="tl-line" x2="100%" y1={line.clone()} y2={line.clone()} />
-            { for timeline.windows.iter().map(|window| window_view(window, timeline.width, THIS_RUN, 22.0)) }
-            <line class="tl-past" x2={at(timeline.seen)} y1={line.clone()} y2={line} />
-            if !timeline.empty.is_empty() {
-                <text class="mid empty halo" x="50%" y={(THIS_RUN + 4.0).to_string()}>{ &timeline.empty }</text>
+            { for timeline.disruptions.iter().map(|window| disruption_view(window, timeline.width, CURRENT_BRANCH_Y, 22.0)) }
+            <line class="tl-past" x2={at(timeline.latest_x)} y1={line.clone()} y2={line} />
+            if !timeline.placeholder.is_empty() {
+                <text class="mid empty halo" x="50%" y={(CURRENT_BRANCH_Y + 4.0).to_string()}>{ &timeline.placeholder }</text>
             }
             { writes::ticks(&timeline.writes, timeline.width) }
             <writes::FlaggedTicks {flagged} width={timeline.width} />
-            { for timeline.lanes.iter().map(|branch| html! {
-                <OtherBranchView key={branch.id.0} lane={branch.clone()} width={timeline.width} />
+            { for timeline.branches.iter().map(|branch| html! {
+                <OtherBranchView key={branch.id.0} branch={branch.clone()} width={timeline.width} />
             }) }
             <ActionMarks marks={action_marks} width={timeline.width} />
             { for timeline.marks.iter().map(|mark| mark_view(mark, timeline.width, &dispatch)) }
@@ -69,7 +69,7 @@ pub(crate) fn BranchView(BranchProps { timeline, action_marks, flagged }: &Branc
 }
 
 /// A position on the track, as a percentage of its width.
-fn share(x: f64, width: f64) -> String {
+fn track_percent(x: f64, width: f64) -> String {
     format!("{:.3}%", x / width.max(1.0) * 100.0)
 }
 
@@ -107,12 +107,12 @@ fn ActionMarks(ActionMarksProps { marks, width }: &ActionMarksProps) -> Html {
             press_handlers(&dispatch, Message::Playback(PlaybackMessage::Seek(mark.at)));
         let onpointerdown = Callback::from(|event: PointerEvent| event.stop_propagation());
         html! {
-            <svg class="ev action-mark" x={share(mark.x, *width)} y={THIS_RUN.to_string()} overflow="visible"
+            <svg class="ev action-mark" x={track_percent(mark.x, *width)} y={CURRENT_BRANCH_Y.to_string()} overflow="visible"
                 role="button" tabindex="0" aria-label={mark.text.clone()} {onpointerdown} {onclick} {onkeydown}>
                 <title>{ &mark.text }</title>
                 <rect class="hit" rx="6" />
                 <circle r="4" />
-                <text class="tick" x="-4" y={(14.0 - THIS_RUN).to_string()}>{ &mark.label }</text>
+                <text class="tick" x="-4" y={(14.0 - CURRENT_BRANCH_Y).to_string()}>{ &mark.label }</text>
             </svg>
         }
     };
@@ -120,65 +120,65 @@ fn ActionMarks(ActionMarksProps { marks, width }: &ActionMarksProps) -> Html {
 }
 
 fn mark_view(mark: &TrackMark, width: f64, dispatch: &Callback<Message>) -> Html {
-    let (story, chapter) = mark.of;
+    let (story, chapter) = mark.chapter;
     let (onclick, onkeydown) =
         press_handlers(dispatch, Message::Playback(PlaybackMessage::Chapter(story, chapter)));
     let onpointerdown = Callback::from(|event: PointerEvent| event.stop_propagation());
     html! {
-        <svg class="ev" x={share(mark.x, width)} y={THIS_RUN.to_string()} overflow="visible" role="button" tabindex="0"
+        <svg class="ev" x={track_percent(mark.x, width)} y={CURRENT_BRANCH_Y.to_string()} overflow="visible" role="button" tabindex="0"
             key={format!("{story}-{chapter}")} aria-label={mark.text.clone()} {onpointerdown} {onclick} {onkeydown}>
             <title>{ &mark.text }</title>
             <rect class="hit" rx="6" />
-            { symbol(mark.part) }
+            { symbol(mark.phase) }
         </svg>
     }
 }
 
 /// A hatched interval in which some or all slots were unavailable to clients, or the network was partitioned.
-fn window_view(window: &DisruptionSpan, width: f64, y: f64, height: f64) -> Html {
-    let fill = match window.lack {
-        DisruptionKind::Some => "url(#loose)",
-        DisruptionKind::All => "url(#dense)",
-        DisruptionKind::Wall => "url(#wall)",
+fn disruption_view(window: &DisruptionSpan, width: f64, y: f64, height: f64) -> Html {
+    let fill = match window.kind {
+        DisruptionKind::PartialOutage => "url(#loose)",
+        DisruptionKind::FullOutage => "url(#dense)",
+        DisruptionKind::Partition => "url(#wall)",
     };
     let long = (window.to - window.from).max(1.0);
     html! {
-        <rect x={share(window.from, width)} y={(y - height / 2.0).to_string()} width={share(long, width)}
+        <rect x={track_percent(window.from, width)} y={(y - height / 2.0).to_string()} width={track_percent(long, width)}
             height={height.to_string()} {fill} />
     }
 }
 
 #[derive(Properties, PartialEq)]
 struct OtherBranchProps {
-    lane: OtherBranch,
+    branch: OtherBranch,
     width: f64,
 }
 
 /// Another branch, drawn as one button with a thin line and small marks.
 #[component]
-fn OtherBranchView(OtherBranchProps { lane: branch, width }: &OtherBranchProps) -> Html {
+fn OtherBranchView(OtherBranchProps { branch: branch, width }: &OtherBranchProps) -> Html {
     let dispatch = use_dispatch();
-    let at = |x: f64| share(x, *width);
+    let at = |x: f64| track_percent(x, *width);
     let (onclick, onkeydown) =
-        press_handlers(&dispatch, Message::Playback(PlaybackMessage::Lane(branch.id)));
+        press_handlers(&dispatch, Message::Playback(PlaybackMessage::SwitchBranch(branch.id)));
     let onpointerdown = Callback::from(|event: PointerEvent| event.stop_propagation());
-    let ((from, to), y) = (branch.reach, branch.y.to_string());
+    let ((from, to), y) = (branch.click_range, branch.y.to_string());
     let (begins, ends) = (at(branch.ends.0), at(branch.ends.1));
     html! {
-        <g class="fork" role="button" tabindex="0" aria-label={branch.spoken.clone()} {onpointerdown} {onclick} {onkeydown}>
-            <title>{ &branch.spoken }</title>
+        <g class="fork" role="button" tabindex="0" aria-label={branch.aria_label.clone()} {onpointerdown} {onclick} {onkeydown}>
+            <title>{ &branch.aria_label }</title>
             <rect class="hit" x={at(from)} y={(branch.y - 12.0).to_string()} height="24" rx="6" width={at(to - from)} />
-            { for branch.windows.iter().map(|window| window_view(window, *width, branch.y, 14.0)) }
-            if branch.parts {
-                <line class="tl-fork" x1={begins.clone()} x2={begins.clone()} y1={THIS_RUN.to_string()} y2={y.clone()} />
+            { for branch.disruptions.iter().map(|window| disruption_view(window, *width, branch.y, 14.0)) }
+            if branch.is_fork_visible {
+                <line class="tl-fork" x1={begins.clone()} x2={begins.clone()} y1={CURRENT_BRANCH_Y.to_string()} y2={y.clone()} />
             }
             <line class="tl-fork" x1={begins} x2={ends} y1={y.clone()} y2={y.clone()} />
             { for branch.marks.iter().map(|mark| html! {
                 <svg class="ev" x={at(mark.x)} y={y.clone()} overflow="visible">
-                    <g transform="scale(.8)">{ symbol(mark.part) }</g>
+                    <g transform="scale(.8)">{ symbol(mark.phase) }</g>
                 </svg>
             }) }
-            <text class={classes!("halo", branch.anchor)} x={at(branch.name_at)} y={(branch.y + 4.0).to_string()}>
+            <text class={classes!("halo", branch.anchor)} x={at(branch.name_x)} y={(branch.y + 4.0).to_string()}>
                 { &branch.name }
             </text>
         </g>

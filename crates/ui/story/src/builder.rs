@@ -8,7 +8,7 @@ use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input::{filter_messages, value};
 use slotlab_ui_kit::shared::Shared;
 use slotlab_common::i18n::{Lang, text, word};
-use slotlab_ui_protocol::msg::builder::{BuildMsg, CreateStepsMsg};
+use slotlab_ui_protocol::msg::builder::{BuildMessage, CreateStepsMessage};
 use slotlab_ui_protocol::msg::{Message, ShareMessage};
 use slotlab_ui_protocol::view::builder::{BuildView, LayoutForm, NumberField};
 use yew::prelude::*;
@@ -32,7 +32,7 @@ pub(crate) fn Builder(BuilderProps { builder, lang }: &BuilderProps) -> Html {
             let (typed, text) = (pasted.clone(), pasted.borrow().clone());
             let oninput = Callback::from(move |event: InputEvent| _ = typed.replace(value(&event)));
             let explain =
-                dispatch.reform(move |_| steps(CreateStepsMsg::Paste(pasted.borrow().clone())));
+                dispatch.reform(move |_| steps(CreateStepsMessage::Paste(pasted.borrow().clone())));
             paste(error, text, (oninput, explain), *lang, &dispatch)
         }
         _ => html! {},
@@ -40,8 +40,8 @@ pub(crate) fn Builder(BuilderProps { builder, lang }: &BuilderProps) -> Html {
     html! { <div class="builder">{ content }</div> }
 }
 
-fn steps(msg: CreateStepsMsg) -> Message {
-    Message::Build(BuildMsg::Steps(msg))
+fn steps(msg: CreateStepsMessage) -> Message {
+    Message::Build(BuildMessage::Steps(msg))
 }
 
 fn form(form: &LayoutForm, lang: Lang, dispatch: &Callback<Message>) -> Html {
@@ -56,15 +56,15 @@ fn form(form: &LayoutForm, lang: Lang, dispatch: &Callback<Message>) -> Html {
             <div class="build-server"><DropDown label={word(lang, "server-version")} choices={form.servers.clone()} /></div>
             <div class="build-actions">
                 <p class="bad" id="build-error" tabindex="-1" role="alert">{ &form.error }</p>
-                { button("btn pri", "build-create", Message::Build(BuildMsg::Create)) }
-                { button("btn", "build-steps", steps(CreateStepsMsg::OfLayout)) }
+                { button("btn pri", "build-create", Message::Build(BuildMessage::Create)) }
+                { button("btn", "build-steps", steps(CreateStepsMessage::OpenForLayout)) }
             </div>
             <p class="mut">{ word(lang, "build-replaces") }</p>
             <ul class="build-checks" aria-live="polite">{ for form.checks.iter().map(check) }</ul>
             <p class="build-links">
-                { button("link", "build-of-lab", steps(CreateStepsMsg::OfLab(String::new()))) }
-                { button("link", "build-paste", steps(CreateStepsMsg::Paste(String::new()))) }
-                { button("link", "build-download", Message::Build(BuildMsg::Download)) }
+                { button("link", "build-of-lab", steps(CreateStepsMessage::OpenForLab(String::new()))) }
+                { button("link", "build-paste", steps(CreateStepsMessage::Paste(String::new()))) }
+                { button("link", "build-download", Message::Build(BuildMessage::Download)) }
             </p>
             if let Some(command) = &form.command {
                 <code class="build-command" tabindex="0">{ command }</code>
@@ -78,7 +78,7 @@ fn form(form: &LayoutForm, lang: Lang, dispatch: &Callback<Message>) -> Html {
 
 fn field(number: &NumberField, lang: Lang, dispatch: &Callback<Message>) -> Html {
     let (field, [lower, higher]) = (number.field, number.neighbours);
-    let set = move |text: String| Message::Build(BuildMsg::Set(field, text));
+    let set = move |text: String| Message::Build(BuildMessage::Set(field, text));
     let step = |id: &str, sign: char, to: usize| {
         let label = text(lang, id, &[("field", number.label.as_str().into())]);
         html! { <button tabindex="-1" aria-label={label} onclick={dispatch.reform(move |_| set(to.to_string()))}>{ sign }</button> }
@@ -128,7 +128,7 @@ fn paste(
             <p class="row-of">
                 <button class="btn pri" onclick={explain}>{ word(lang, "create-paste-explain") }</button>
                 <ChooseFiles label={word(lang, "key-list-file")} />
-                <button class="btn" onclick={dispatch.reform(|_| steps(CreateStepsMsg::Close))}>{ word(lang, "create-close") }</button>
+                <button class="btn" onclick={dispatch.reform(|_| steps(CreateStepsMessage::Close))}>{ word(lang, "create-close") }</button>
             </p>
         </>
     }

@@ -10,13 +10,13 @@ use slotlab_ui_kit::term::RichText;
 use slotlab_ui_kit::topic_card::TopicCard;
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::builder::{BuildMsg, CreateStepsMsg};
+use slotlab_ui_protocol::msg::builder::{BuildMessage, CreateStepsMessage};
 use slotlab_ui_protocol::view::builder::{BuildView, CreateStepView, OutputLine};
 use slotlab_ui_protocol::view::button::Button;
 use yew::prelude::*;
 
-fn steps(msg: CreateStepsMsg) -> Message {
-    Message::Build(BuildMsg::Steps(msg))
+fn steps(msg: CreateStepsMessage) -> Message {
+    Message::Build(BuildMessage::Steps(msg))
 }
 
 #[derive(Properties, PartialEq)]
@@ -30,25 +30,25 @@ pub(crate) struct CreateStepProps {
 pub(crate) fn CreateStepCard(CreateStepProps { step, lang }: &CreateStepProps) -> Html {
     let dispatch = use_dispatch();
     let (lang, is_open) = (*lang, use_state(|| false));
-    let send = |msg: CreateStepsMsg| dispatch.reform(move |_: MouseEvent| steps(msg.clone()));
+    let send = |msg: CreateStepsMessage| dispatch.reform(move |_: MouseEvent| steps(msg.clone()));
     let place = [("nth", (step.step + 1).into()), ("count", step.names.len().into())];
     let line = |(nth, line): (usize, &OutputLine)| {
         html! {
             <button key={line.index} class={classes!("output-line", line.class.clone())} tabindex={if nth == 0 { "0" } else { "-1" }}
-                onclick={send(CreateStepsMsg::Line(line.index))}>{ &line.text }</button>
+                onclick={send(CreateStepsMessage::GoToLine(line.index))}>{ &line.text }</button>
         }
     };
     let toggle = if step.has_all_lines { "create-step-lines" } else { "create-all-lines" };
     let paragraphs = step.paragraphs.iter().take(if *is_open { usize::MAX } else { 1 });
     let (label, title) = (Html::from(text(lang, "create-place", &place)), step.title.clone());
-    let close = Some((word(lang, "create-close"), send(CreateStepsMsg::Close)));
+    let close = Some((word(lang, "create-close"), send(CreateStepsMessage::Close)));
     html! {
         <TopicCard class="create-step" {label} title_id="build-title" {title} is_open={is_open.clone()} {close} {lang}>
             <div aria-live="polite">{ for paragraphs.map(|text| html! { <p class="card-text"><RichText text={text.clone()} /></p> }) }</div>
             <section class="create-output" aria-label={word(lang, "create-lines")}>
                 <p>
                     <b>{ word(lang, "create-lines") }</b>
-                    <button class="link quiet" onclick={send(CreateStepsMsg::AllLines(!step.has_all_lines))}>{ word(lang, toggle) }</button>
+                    <button class="link quiet" onclick={send(CreateStepsMessage::AllLines(!step.has_all_lines))}>{ word(lang, toggle) }</button>
                 </p>
                 <div onkeydown={|event| step_among(&event, ".output-line", false)}>{ for step.lines.iter().enumerate().map(line) }</div>
             </section>
@@ -72,13 +72,13 @@ pub fn StepBar(StepBarProps { builder, lang }: &StepBarProps) -> Html {
     let dispatch = use_dispatch();
     let Some(BuildView::Steps(step)) = &**builder else { return Html::from("") };
     let go = |to: Option<usize>| {
-        filter_messages(&dispatch, move |_: MouseEvent| to.map(CreateStepsMsg::Go).map(steps))
+        filter_messages(&dispatch, move |_: MouseEvent| to.map(CreateStepsMessage::GoToStep).map(steps))
     };
     let (previous, next) =
         (step.step.checked_sub(1), Some(step.step + 1).filter(|it| *it < step.names.len()));
     let choice = |(index, name): (usize, &String)| Button {
         is_on: index == step.step,
-        ..Button::new(format!("{} {name}", index + 1), steps(CreateStepsMsg::Go(index)))
+        ..Button::new(format!("{} {name}", index + 1), steps(CreateStepsMessage::GoToStep(index)))
     };
     let choices: Vec<Button> = step.names.iter().enumerate().map(choice).collect();
     let item = |(index, it): (usize, &Button)| {
@@ -92,7 +92,7 @@ pub fn StepBar(StepBarProps { builder, lang }: &StepBarProps) -> Html {
                 aria-description={previous.is_none().then(|| word(*lang, "disabled-first-step"))}
                 aria-disabled={previous.is_none().to_string()} onclick={go(previous)}><IconView icon={Icon::Back} /></button>
             <button class="ib" aria-label={word(*lang, play)} title={word(*lang, play)}
-                onclick={dispatch.reform(move |_| steps(CreateStepsMsg::Play(plays)))}><IconView {icon} /></button>
+                onclick={dispatch.reform(move |_| steps(CreateStepsMessage::Play(plays)))}><IconView {icon} /></button>
             <ol>{ for choices.iter().enumerate().map(item) }</ol>
             <DropDown label={word(*lang, "create-steps")} choices={choices.clone()} />
             <button class="btn pri" aria-disabled={next.is_none().to_string()} onclick={go(next)}

@@ -33,7 +33,7 @@ pub fn DiagnosisCard(DiagnosisProps { view, lang }: &DiagnosisProps) -> Html {
     let card = view.as_ref().and_then(|it| it.card.as_ref());
     use_effect_with(card.and_then(|it| it.remedies.as_ref()?.selected), |selected| {
         if selected.is_some() {
-            browser::apply_focus_effect(&Effect::See("selected-remedy"));
+            browser::apply_focus_effect(&Effect::ScrollIntoView("selected-remedy"));
         }
     });
     let painter = Card { lang: *lang, send: &send };
@@ -66,7 +66,7 @@ impl Card<'_> {
                 <h2 id="diagnosis-title" tabindex="-1" onfocus={|_: FocusEvent| browser::scroll_to("diagnosis-title", true)}>{ title }</h2>
                 if let Some(first) = card.findings.first() { { self.finding(first) } }
                 if card.findings.len() > 1 {
-                    <details><summary>{ &card.further }</summary>{ for card.findings.iter().skip(1).map(|it| self.finding(it)) }</details>
+                    <details><summary>{ &card.further_findings }</summary>{ for card.findings.iter().skip(1).map(|it| self.finding(it)) }</details>
                 }
                 <p class="cause"><b>{ &card.waiting }</b></p>
                 <>{ for card.notes.iter().map(|it| html! { <p class="panel-note">{ it }</p> }) }</>
@@ -141,7 +141,7 @@ impl Card<'_> {
                 <ul class="results" role="listbox" tabindex="0" aria-labelledby="remedies-title" aria-activedescendant={view.selected.map(row_id)} {onkeydown}>
                     { for view.rows.iter().map(|row| self.row(view, row)) }
                 </ul>
-                <p class="vh" role="status">{ &view.spoken }</p>
+                <p class="vh" role="status">{ &view.aria_label }</p>
                 if !commands.is_empty() {
                     <ActionButton button={copy} class="btn" icon={Icon::Copy} />
                 }

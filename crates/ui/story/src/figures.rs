@@ -32,19 +32,19 @@ fn send_at_present(msg: Message, dispatch: &Callback<Message>) -> Callback<Mouse
 
 /// A button that types a command for the learner.
 fn command_button(line: &str, lang: Lang, dispatch: &Callback<Message>) -> Html {
-    let onclick = send_at_present(Message::Console(ConsoleMessage::Say(line.to_owned())), dispatch);
+    let onclick = send_at_present(Message::Console(ConsoleMessage::RunLine(line.to_owned())), dispatch);
     html! { <button class="link" {onclick}>{ word(lang, "card-run") }{ " " }<code>{ line.to_owned() }</code></button> }
 }
 
 /// A fragment of a sentence. One that has a time is a link to that moment.
 fn part(piece: &StoryPiece, dispatch: &Callback<Message>) -> Html {
     match piece.at {
-        Some(at) => to_moment(&piece.text, at, dispatch),
+        Some(at) => moment_link(&piece.text, at, dispatch),
         None => html! { { &piece.text } },
     }
 }
 
-fn to_moment(text: &str, at: Time, dispatch: &Callback<Message>) -> Html {
+fn moment_link(text: &str, at: Time, dispatch: &Callback<Message>) -> Html {
     let onclick =
         dispatch.reform(move |_: MouseEvent| Message::Playback(PlaybackMessage::Seek(at)));
     html! { <button class="link" {onclick}>{ text.to_owned() }</button> }
@@ -52,14 +52,14 @@ fn to_moment(text: &str, at: Time, dispatch: &Callback<Message>) -> Html {
 
 fn figure_row(row: &FigureRow, dispatch: &Callback<Message>) -> Html {
     html! {
-        <div key={row.label.clone()} class={classes!(row.is_here.then_some("here"))}>
+        <div key={row.label.clone()} class={classes!(row.is_current.then_some("here"))}>
             <dt>{ &row.label }</dt>
             <dd>{ match row.at {
-                Some(at) => to_moment(&row.value, at, dispatch),
+                Some(at) => moment_link(&row.value, at, dispatch),
                 None => html! { <b>{ &row.value }</b> },
             } }</dd>
             <dd class="mono">{ &row.moment }</dd>
-            if !row.why.is_empty() { <dd class="why">{ &row.why }</dd> }
+            if !row.explanation.is_empty() { <dd class="why">{ &row.explanation }</dd> }
         </div>
     }
 }

@@ -6,7 +6,7 @@ use slotlab_ui_kit::input::value;
 use slotlab_ui_kit::topic_card::TopicCard;
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::hashing::HashMsg;
+use slotlab_ui_protocol::msg::hashing::HashMessage;
 use slotlab_common::primitives::Slot;
 use slotlab_ui_protocol::view::hashing::{HashView, HashedByte};
 use yew::prelude::*;
@@ -23,22 +23,22 @@ pub(crate) struct HashStepsProps {
 pub(crate) fn HashSteps(HashStepsProps { view, lang }: &HashStepsProps) -> Html {
     let dispatch = use_dispatch();
     let say = |id: &str| word(*lang, id);
-    let send = |msg: HashMsg| dispatch.reform(move |_: MouseEvent| Message::Hash(msg.clone()));
+    let send = |msg: HashMessage| dispatch.reform(move |_: MouseEvent| Message::Hash(msg.clone()));
     let example = |key: &str| {
-        html! { <button class="link mono" onclick={send(HashMsg::Key(view.selected, key.into()))}>{ key }</button> }
+        html! { <button class="link mono" onclick={send(HashMessage::Key(view.selected, key.into()))}>{ key }</button> }
     };
     let is_open = use_state(|| false);
     let actions = html! {
         <>
-            if view.can_add { <button class="btn" onclick={send(HashMsg::Add)}>{ say("hash-add") }</button> }
-            <button class="btn" id="key-list-open" onclick={send(HashMsg::OpenList(true))}>{ &view.list_button }</button>
+            if view.can_add { <button class="btn" onclick={send(HashMessage::Add)}>{ say("hash-add") }</button> }
+            <button class="btn" id="key-list-open" onclick={send(HashMessage::OpenList(true))}>{ &view.list_button }</button>
         </>
     };
-    let (label, title) = (Html::from(say("hash-title")), view.spoken.clone());
+    let (label, title) = (Html::from(say("hash-title")), view.aria_label.clone());
     html! {
         <TopicCard class="hashing" {label} title_id="hash-title" {title} is_open={is_open.clone()} {actions} lang={*lang}>
             <div>{ for (0..view.keys.len()).map(|index| field(view, index, *lang, &dispatch)) }</div>
-            if let Some((is_allowed, why)) = &view.together {
+            if let Some((is_allowed, why)) = &view.multi_key_note {
                 <p class={classes!("together", (!is_allowed).then_some("bad"))} role="status">{ why }</p>
             }
             { steps(view, *is_open, *lang) }
@@ -51,9 +51,9 @@ fn field(view: &HashView, index: usize, lang: Lang, dispatch: &Callback<Message>
     let ((key, slot), is_selected) = (&view.keys[index], index == view.selected);
     let label = text(lang, "hash-key", &[("nth", (index + 1).into())]);
     let oninput =
-        dispatch.reform(move |event: InputEvent| Message::Hash(HashMsg::Key(index, value(&event))));
-    let onfocus = dispatch.reform(move |_: FocusEvent| Message::Hash(HashMsg::Select(index)));
-    let remove = dispatch.reform(move |_: MouseEvent| Message::Hash(HashMsg::Remove(index)));
+        dispatch.reform(move |event: InputEvent| Message::Hash(HashMessage::Key(index, value(&event))));
+    let onfocus = dispatch.reform(move |_: FocusEvent| Message::Hash(HashMessage::Select(index)));
+    let remove = dispatch.reform(move |_: MouseEvent| Message::Hash(HashMessage::Remove(index)));
     html! {
         <p class={classes!("hash-field", is_selected.then_some("selected"))}>
             <input id={is_selected.then_some("hash-key")} value={key.clone()} aria-label={label} {oninput} {onfocus}

@@ -22,7 +22,7 @@ pub fn LoupeView(LoupeViewProps { loupe }: &LoupeViewProps) -> Html {
             { for loupe.marks.iter().map(|mark| html! {
                 <circle class="dot" cx={at(*mark)} cy="33" r="3" />
             }) }
-            <line class="tl-now" x1={at(loupe.head)} x2={at(loupe.head)} y1="23" y2="43" />
+            <line class="tl-now" x1={at(loupe.playhead)} x2={at(loupe.playhead)} y1="23" y2="43" />
         </svg>
     }
 }

@@ -41,13 +41,13 @@ fn views(navigation: &NavigationView, lang: Lang, dispatch: &Callback<Message>) 
     let (open, is_text) = (navigation.view, navigation.is_text);
     let item = |&view: &StageKind| PickerItem {
         name: word(lang, view.label()),
-        says: String::new(),
+        description: String::new(),
         chosen: view == open,
         msg: Message::Navigate(Navigation::View(view)),
     };
-    let (name, shows) = (word(lang, "views"), word(lang, open.label()));
-    let spoken = format!("{name}: {shows}");
-    let all: Vec<_> = StageKind::ALL.iter().map(item).collect();
+    let (name, button_text) = (word(lang, "views"), word(lang, open.label()));
+    let aria_label = format!("{name}: {button_text}");
+    let items: Vec<_> = StageKind::ALL.iter().map(item).collect();
     let mut actions = vec![MenuAction {
         label: word(lang, "view-as-text"),
         is_checked: Some(is_text),
@@ -58,5 +58,5 @@ fn views(navigation: &NavigationView, lang: Lang, dispatch: &Callback<Message>) 
         is_checked: None,
         run: Callback::from(move |()| transfer::save_view(open)),
     }));
-    html! { <Picker class="view-option" {shows} {spoken} {name} {all} {actions} /> }
+    html! { <Picker class="view-option" {button_text} {aria_label} {name} {items} {actions} /> }
 }

@@ -1,7 +1,7 @@
 //! A dropdown for choosing one item from a list. The simulation pauses while it is open.
 
 use slotlab_ui_kit::dispatch::use_dispatch;
-use slotlab_ui_kit::focus::{focus_child, focused_child, on_left};
+use slotlab_ui_kit::focus::{focus_child, focused_child, on_focus_leave};
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_protocol::msg::{Message, PlaybackMessage};
 use web_sys::{HtmlElement, KeyboardEvent};
@@ -13,7 +13,7 @@ pub(crate) struct PickerItem {
     /// The item's label.
     pub(crate) name: String,
     /// A description below the label; may be empty.
-    pub(crate) says: String,
+    pub(crate) description: String,
     /// Whether it is the selected item.
     pub(crate) chosen: bool,
     /// The message sent when it is chosen.
@@ -26,13 +26,13 @@ pub(crate) struct PickerProps {
     /// The picker's CSS class. The list gets the same class with an `s` appended.
     pub(crate) class: &'static str,
     /// The button's visible text.
-    pub(crate) shows: String,
+    pub(crate) button_text: String,
     /// The button's accessible name and tooltip.
-    pub(crate) spoken: String,
+    pub(crate) aria_label: String,
     /// The list's accessible name.
     pub(crate) name: String,
     /// The items.
-    pub(crate) all: Vec<PickerItem>,
+    pub(crate) items: Vec<PickerItem>,
     /// The entries below the items.
     #[prop_or_default]
     pub(crate) actions: Vec<MenuAction>,
@@ -51,7 +51,7 @@ pub(crate) struct MenuAction {
 /// The button, and the list if it is open.
 #[component]
 pub(crate) fn Picker(
-    PickerProps { class, shows, spoken, name, all, actions }: &PickerProps,
+    PickerProps { class, button_text: shows, aria_label: spoken, name, items: all, actions }: &PickerProps,
 ) -> Html {
     let dispatch = use_dispatch();
     let open = use_state(|| false);
@@ -74,7 +74,7 @@ pub(crate) fn Picker(
                 <span>{ shows }</span><IconView icon={Icon::Down} />
             </button>
             if *open {
-                <List class={*class} name={name.clone()} all={all.clone()} actions={actions.clone()} {turn} {button} />
+                <List class={*class} name={name.clone()} items={all.clone()} actions={actions.clone()} set_open={turn} {button} />
             }
         </div>
     }
@@ -84,15 +84,15 @@ pub(crate) fn Picker(
 struct ListProps {
     class: &'static str,
     name: String,
-    all: Vec<PickerItem>,
+    items: Vec<PickerItem>,
     actions: Vec<MenuAction>,
-    turn: Callback<bool>,
+    set_open: Callback<bool>,
     /// The button, which gets the focus back when the list closes.
     button: NodeRef,
 }
 
 #[component]
-fn List(ListProps { class, name, all, actions, turn, button }: &ListProps) -> Html {
+fn List(ListProps { class, name, items: all, actions, set_open: turn, button }: &ListProps) -> Html {
     let dispatch = use_dispatch();
     let frame = use_node_ref();
     let count = all.len() + actions.len();
@@ -129,7 +129,7 @@ fn List(ListProps { class, name, all, actions, turn, button }: &ListProps) -> Ht
             event.stop_propagation();
         })
     };
-    let onfocusout = on_left(&frame, turn.reform(|()| false));
+    let onfocusout = on_focus_leave(&frame, turn.reform(|()| false));
     html! {
         <div class={format!("menu {class}s")} role="menu" tabindex="-1" aria-label={name.clone()} ref={frame} {onkeydown}
             {onfocusout}>
@@ -142,7 +142,7 @@ fn List(ListProps { class, name, all, actions, turn, button }: &ListProps) -> Ht
                 html! {
                     <button role="menuitemradio" aria-checked={one.chosen.to_string()} {onclick}>
                         { &one.name }
-                        if !one.says.is_empty() { <small>{ &one.says }</small> }
+                        if !one.description.is_empty() { <small>{ &one.description }</small> }
                     </button>
                 }
             }) }</>

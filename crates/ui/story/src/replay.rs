@@ -9,7 +9,7 @@ use slotlab_ui_kit::non_empty::non_empty;
 use slotlab_ui_kit::shared::Shared;
 use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::application::ReplayMsg;
+use slotlab_ui_protocol::msg::application::ReplayMessage;
 use slotlab_ui_protocol::view::moment::Moment;
 use slotlab_ui_protocol::view::replay::{ComparedRun, DowntimeRow, ReplayView};
 use yew::prelude::*;
@@ -42,7 +42,7 @@ fn percent(fraction: f64) -> String {
 fn panel(view: &ReplayView, props: &ReplayPanelProps, dispatch: &Callback<Message>) -> Html {
     let (lang, on_replay) = (props.lang, dispatch.reform(Message::Replay));
     let close = word(lang, "replay-close");
-    let seek = on_replay.reform(ReplayMsg::Seek);
+    let seek = on_replay.reform(ReplayMessage::Seek);
     let oninput = move |event: InputEvent| {
         if let Ok(position) = value(&event).parse() {
             seek.emit(position);
@@ -57,7 +57,7 @@ fn panel(view: &ReplayView, props: &ReplayPanelProps, dispatch: &Callback<Messag
                 <Transport playing={props.playing} {lang} />
                 <b role="timer" aria-label={word(lang, "virtual-time")}>{ &props.moment.clock }</b>
                 <button class="ib" aria-label={close.clone()} title={close}
-                    onclick={on_replay.reform(|_| ReplayMsg::Close)}><IconView icon={Icon::Cross} /></button>
+                    onclick={on_replay.reform(|_| ReplayMessage::Close)}><IconView icon={Icon::Cross} /></button>
             </div>
             <p class="replay-legend">
                 <span>{ if view.is_computing { word(lang, "replay-computing") } else { view.fault.clone() } }</span>
@@ -85,8 +85,8 @@ fn panel(view: &ReplayView, props: &ReplayPanelProps, dispatch: &Callback<Messag
     }
 }
 
-fn run(run: &ComparedRun, is_replay: bool, on_replay: &Callback<ReplayMsg>) -> Html {
-    let oninput = on_replay.reform(move |_| ReplayMsg::Stage(is_replay));
+fn run(run: &ComparedRun, is_replay: bool, on_replay: &Callback<ReplayMessage>) -> Html {
+    let oninput = on_replay.reform(move |_| ReplayMessage::ShowOnStage(is_replay));
     html! {
         <label class="compared-run">
             <input type="radio" name="staged-run" checked={run.is_staged} {oninput} />

@@ -24,10 +24,10 @@ pub(crate) fn RunMenu(RunMenuProps { label, lang }: &RunMenuProps) -> Html {
     let spoken = text(*lang, "run-choose", &[("name", label.text.as_str().into())]);
     let all = label.all.iter().map(|run| PickerItem {
         name: run.name.clone(),
-        says: text(*lang, "run-until", &[("at", run.until.as_str().into())]),
-        chosen: run.is_here,
-        msg: Message::Playback(PlaybackMessage::Lane(run.lane)),
+        description: text(*lang, "run-until", &[("at", run.until.as_str().into())]),
+        chosen: run.is_current,
+        msg: Message::Playback(PlaybackMessage::SwitchBranch(run.branch)),
     });
     let all: Vec<PickerItem> = all.collect();
-    html! { <Picker class="run" shows={label.text.clone()} {spoken} name={word(*lang, "runs")} {all} /> }
+    html! { <Picker class="run" button_text={label.text.clone()} aria_label={spoken} name={word(*lang, "runs")} items={all} /> }
 }

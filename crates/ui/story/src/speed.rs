@@ -18,25 +18,25 @@ const LISTED_SPEEDS: [Speed; 3] = [
 #[derive(Properties, PartialEq)]
 pub(crate) struct SpeedMenuProps {
     /// The speed that is chosen.
-    pub(crate) tempo: PlaybackSpeed,
+    pub(crate) speed: PlaybackSpeed,
     /// The language.
     pub(crate) lang: Lang,
 }
 
 /// The button, and the list if it is open.
 #[component]
-pub(crate) fn SpeedMenu(SpeedMenuProps { tempo, lang }: &SpeedMenuProps) -> Html {
-    let shows = transport::speed(*lang, *tempo);
+pub(crate) fn SpeedMenu(SpeedMenuProps { speed: tempo, lang }: &SpeedMenuProps) -> Html {
+    let shows = transport::speed_text(*lang, *tempo);
     let spoken = text(*lang, "speed-spoken", &[("speed", shows.as_str().into())]);
     let choice = |one: PlaybackSpeed| PickerItem {
-        name: transport::speed(*lang, one),
-        says: if one == PlaybackSpeed::Auto {
+        name: transport::speed_text(*lang, one),
+        description: if one == PlaybackSpeed::Auto {
             word(*lang, "speed-auto-says")
         } else {
             String::new()
         },
         chosen: one == *tempo,
-        msg: Message::Playback(PlaybackMessage::Tempo(one)),
+        msg: Message::Playback(PlaybackMessage::SetSpeed(one)),
     };
     let is_listed = |it: &PlaybackSpeed| {
         [PlaybackSpeed::Auto, *tempo].contains(it)
@@ -44,5 +44,5 @@ pub(crate) fn SpeedMenu(SpeedMenuProps { tempo, lang }: &SpeedMenuProps) -> Html
     };
     let all: Vec<_> = PlaybackSpeed::all().filter(is_listed).map(choice).collect();
     let name = word(*lang, "speed");
-    html! { <Picker class="speed" {shows} {spoken} {name} {all} /> }
+    html! { <Picker class="speed" button_text={shows} aria_label={spoken} {name} items={all} /> }
 }

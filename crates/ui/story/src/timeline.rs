@@ -47,15 +47,15 @@ pub fn TimelineRow(props: &TimelineRowProps) -> Html {
         props;
     let dispatch = use_dispatch();
     let clock: AttrValue = moment.clock.clone().into();
-    let branches = (!timeline.lanes.is_empty()).then(|| format!("lanes-{}", timeline.lanes.len()));
+    let branches = (!timeline.branches.is_empty()).then(|| format!("lanes-{}", timeline.branches.len()));
     let writes = !timeline.writes.legend.is_empty();
     let near =
         dispatch.reform(|_: MouseEvent| Message::Playback(PlaybackMessage::Zoom(Zoom::Toggle)));
     html! {
         <section class={classes!("time", branches, writes.then_some("has-writes"))} aria-label={word(*lang, "timeline")}>
             <Transport playing={transport.playing} lang={*lang} />
-            <Clock clock={clock.clone()} pace={moment.pace.clone()} past={moment.past} lang={*lang} />
-            <Track {timeline} head={moment.head} {clock} {action_marks} {flagged} lang={*lang} {track} />
+            <Clock clock={clock.clone()} speed_text={moment.speed_text.clone()} is_in_past={moment.is_in_past} lang={*lang} />
+            <Track {timeline} playhead={moment.playhead} {clock} {action_marks} {flagged} lang={*lang} {track} />
             <div class="by-track">
                 if let Some(loupe) = &moment.loupe {
                     <LoupeView loupe={loupe.clone()} />
@@ -65,9 +65,9 @@ pub fn TimelineRow(props: &TimelineRowProps) -> Html {
                 // Where only one of them fits, the run menu is hidden while the loupe is shown.
                 <RunMenu label={timeline.label.clone()} lang={*lang} />
             </div>
-            <button class="ib lens" aria-label={timeline.lens.clone()} title={timeline.lens.clone()}
-                aria-pressed={timeline.is_near.to_string()} onclick={near}><IconView icon={Icon::Lens} /></button>
-            <SpeedMenu tempo={transport.tempo} lang={*lang} />
+            <button class="ib lens" aria-label={timeline.zoom_label.clone()} title={timeline.zoom_label.clone()}
+                aria-pressed={timeline.is_zoomed.to_string()} onclick={near}><IconView icon={Icon::Magnifier} /></button>
+            <SpeedMenu speed={transport.speed} lang={*lang} />
         </section>
     }
 }

@@ -26,7 +26,7 @@ pub fn TopicText(TopicTextProps { parts }: &TopicTextProps) -> Html {
     let dispatch = use_dispatch();
     let lang = parts.outline.lang;
     let is_form = matches!(*parts.builder, Some(BuildView::Form(_) | BuildView::Paste(_)));
-    use_effect_with(parts.navigation.topic, |_| browser::to_top());
+    use_effect_with(parts.navigation.topic, |_| browser::scroll_panels_to_top());
     let task = parts.outline.article.as_ref().map(|it| &it.task).filter(|it| !it.is_empty());
     html! {
         <section class={classes!("lead", (!is_form).then_some("has-card"))} tabindex="-1" aria-label={word(lang, parts.navigation.topic.label())}>

@@ -10,7 +10,7 @@ use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::msg::zoom::Zoom;
 use slotlab_ui_protocol::msg::{Message, PlaybackMessage};
 use slotlab_ui_protocol::view::action_marks::ActionMark;
-use slotlab_ui_protocol::view::branches::THIS_RUN;
+use slotlab_ui_protocol::view::branches::CURRENT_BRANCH_Y;
 use slotlab_ui_protocol::view::timeline::TimelineView;
 use slotlab_ui_protocol::view::writes::FlaggedWrites;
 use std::collections::BTreeMap;
@@ -25,7 +25,7 @@ pub(crate) struct TrackProps {
     /// The track's time range, marks and branches.
     pub(crate) timeline: Shared<TimelineView>,
     /// The playhead in pixels.
-    pub(crate) head: f64,
+    pub(crate) playhead: f64,
     /// The clock at the playhead.
     pub(crate) clock: AttrValue,
     /// The marks for added keys and changes of the traffic.
@@ -51,7 +51,7 @@ struct ActivePointers {
 /// The track.
 #[component]
 pub(crate) fn Track(props: &TrackProps) -> Html {
-    let TrackProps { timeline, head, clock, action_marks, flagged, lang, track } = props;
+    let TrackProps { timeline, playhead, clock, action_marks, flagged, lang, track } = props;
     let dispatch = use_dispatch();
     let fingers = use_mut_ref(ActivePointers::default);
     use_wheel(track, timeline, &dispatch);
@@ -104,7 +104,7 @@ pub(crate) fn Track(props: &TrackProps) -> Html {
         <div class="track" ref={track.clone()} {onpointerdown} {onpointermove} onpointerup={up.clone()}
             onpointercancel={up}>
             <BranchView {timeline} {action_marks} {flagged} />
-            <Playhead {timeline} {head} {clock} lang={*lang} />
+            <Playhead {timeline} {playhead} {clock} lang={*lang} />
         </div>
     }
 }
@@ -173,14 +173,14 @@ fn use_wheel(track: &NodeRef, timeline: &Shared<TimelineView>, dispatch: &Callba
 #[derive(Properties, PartialEq)]
 struct PlayheadProps {
     timeline: Shared<TimelineView>,
-    head: f64,
+    playhead: f64,
     clock: AttrValue,
     lang: Lang,
 }
 
 /// The playhead: arrow keys scrub, with Shift by a millisecond; plus and minus zoom.
 #[component]
-fn Playhead(PlayheadProps { timeline, head, clock, lang }: &PlayheadProps) -> Html {
+fn Playhead(PlayheadProps { timeline, playhead: head, clock, lang }: &PlayheadProps) -> Html {
     let dispatch = use_dispatch();
     const MILLISECOND: i64 = 1_000;
     let share = head / timeline.width.max(1.0);
@@ -189,10 +189,10 @@ fn Playhead(PlayheadProps { timeline, head, clock, lang }: &PlayheadProps) -> Ht
         filter_messages(&dispatch, move |event: KeyboardEvent| {
             let step = if event.shift_key() { MILLISECOND } else { step };
             let msg = match event.key().as_str() {
-                "ArrowLeft" | "ArrowDown" => Message::Playback(PlaybackMessage::Nudge(-step)),
-                "ArrowRight" | "ArrowUp" => Message::Playback(PlaybackMessage::Nudge(step)),
-                "PageDown" => Message::Playback(PlaybackMessage::Nudge(-10 * step)),
-                "PageUp" => Message::Playback(PlaybackMessage::Nudge(10 * step)),
+                "ArrowLeft" | "ArrowDown" => Message::Playback(PlaybackMessage::SeekBy(-step)),
+                "ArrowRight" | "ArrowUp" => Message::Playback(PlaybackMessage::SeekBy(step)),
+                "PageDown" => Message::Playback(PlaybackMessage::SeekBy(-10 * step)),
+                "PageUp" => Message::Playback(PlaybackMessage::SeekBy(10 * step)),
                 "+" | "=" => Message::Playback(PlaybackMessage::Zoom(Zoom::By(0.5, now))),
                 "-" => Message::Playback(PlaybackMessage::Zoom(Zoom::By(2.0, now))),
                 "0" => Message::Playback(PlaybackMessage::Zoom(Zoom::Toggle)),
@@ -209,8 +209,8 @@ fn Playhead(PlayheadProps { timeline, head, clock, lang }: &PlayheadProps) -> Ht
             <svg {x} class="head" overflow="visible" role="slider" tabindex="0" aria-label={word(*lang, "scrubber")}
                 aria-valuemin="0" aria-valuemax="100" aria-valuenow={format!("{:.0}", share * 100.0)}
                 aria-valuetext={clock.clone()} onkeydown={press}>
-                <rect class="hit" x="-10" y={(THIS_RUN - 22.0).to_string()} width="20" height="44" rx="6" />
-                <path class="tl-now" d={format!("M0 {}V{}", THIS_RUN - 19.0, THIS_RUN + 19.0)} />
+                <rect class="hit" x="-10" y={(CURRENT_BRANCH_Y - 22.0).to_string()} width="20" height="44" rx="6" />
+                <path class="tl-now" d={format!("M0 {}V{}", CURRENT_BRANCH_Y - 19.0, CURRENT_BRANCH_Y + 19.0)} />
             </svg>
         </svg>
     }

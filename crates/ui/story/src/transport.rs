@@ -49,16 +49,16 @@ pub struct ClockProps {
     /// The formatted time, such as `00:16.099`.
     pub clock: AttrValue,
     /// A description of the playback speed.
-    pub pace: AttrValue,
+    pub speed_text: AttrValue,
     /// Whether the playhead is in the past. A button that returns to the present then replaces `pace`.
-    pub past: bool,
+    pub is_in_past: bool,
     /// The language.
     pub lang: Lang,
 }
 
 /// The clock and the playback speed.
 #[component]
-pub fn Clock(ClockProps { clock, pace, past, lang }: &ClockProps) -> Html {
+pub fn Clock(ClockProps { clock, speed_text: pace, is_in_past: past, lang }: &ClockProps) -> Html {
     let dispatch = use_dispatch();
     html! {
         <div class="clock" role="timer" aria-label={word(*lang, "virtual-time")}>

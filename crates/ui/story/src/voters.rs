@@ -12,18 +12,18 @@ pub fn voters(all: &[Voter], lang: Lang) -> Html {
 fn voter(voter: &Voter) -> Html {
     html! {
         <li key={voter.name.clone()}>
-            <svg class="gl" viewBox="-9 -9 18 18" aria-hidden="true">{ ballot(voter.vote) }</svg>
+            <svg class="gl" viewBox="-9 -9 18 18" aria-hidden="true">{ vote_icon(voter.vote) }</svg>
             <b>{ &voter.name }</b>
-            <span>{ &voter.says }</span>
+            <span>{ &voter.description }</span>
         </li>
     }
 }
 
 /// The icon for a vote, in the shape of the corresponding packet.
-fn ballot(vote: Vote) -> Html {
+fn vote_icon(vote: Vote) -> Html {
     const CROSS: &str = "M-2.8-2.8 2.8 2.8M2.8-2.8-2.8 2.8";
     match vote {
-        Vote::Asked => html! {
+        Vote::Requested => html! {
             <>
                 <path class="m" d="M0-7.8 7.8 0 0 7.8-7.8 0Z" />
                 <path class="m bare" d="M-1.8-1.7a1.9 1.9 0 1 1 2.8 1.6C.3.3 0 .7 0 1.3M0 3.4v.1" />
@@ -38,7 +38,7 @@ fn ballot(vote: Vote) -> Html {
         Vote::No => html! {
             <><rect class="m" x="-7" y="-7" width="14" height="14" rx="3" /><path class="m bare" d={CROSS} /></>
         },
-        Vote::Away => {
+        Vote::Unavailable => {
             html! { <><circle class="m full" r="7" /><path class="m inv" d={CROSS} /></> }
         }
     }

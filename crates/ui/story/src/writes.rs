@@ -24,7 +24,7 @@ pub(super) fn ticks(writes: &WritesRow, width: f64) -> Html {
 /// The mark for a write's outcome, centred on the origin.
 fn shape(result: WriteResult) -> Html {
     match result {
-        WriteResult::Fine => html! { <path class="w" d="M0-4V4" /> },
+        WriteResult::Acknowledged => html! { <path class="w" d="M0-4V4" /> },
         WriteResult::Redirected => html! { <path class="w" d="M-3-4V1H3M0-2 3 1 0 4" /> },
         WriteResult::Refused => html! { <path class="w refused" d="M-5-5H5V5H-5ZM-2.5 2.5l5-5" /> },
         WriteResult::Unanswered => {

@@ -87,10 +87,10 @@ pub(super) fn start(
 ) -> Action {
     let seeds = cluster.masters().map(|it| it.ix).collect();
     let number = 1 + u8::from(at == Place::Container(master.ix));
-    let tag = master.tag.as_deref().unwrap_or_default();
+    let tag = master.hash_tag.as_deref().unwrap_or_default();
     let mut spec = ApplicationSpec::new(client.clone(), seeds);
     spec.workload = WorkloadKind::Push(format!("app{number}:{{{tag}}}"));
-    (spec.interval, spec.wait) = (interval(cluster), cluster.wait);
+    (spec.interval, spec.wait) = (interval(cluster), cluster.wait_replicas);
     spec.credentials =
         cluster.config(master.ix).into_iter().flat_map(logins).next().unwrap_or_default();
     spec.start(at)
@@ -106,7 +106,7 @@ pub(super) fn calls(world: &World) -> impl DoubleEndedIterator<Item = &Operation
 #[derive(Clone, Debug)]
 pub(super) struct Applications {
     ids: Vec<ClientId>,
-    are_all: bool,
+    includes_all: bool,
     since: Time,
 }
 
@@ -116,7 +116,7 @@ impl Applications {
         let (own, others): (Vec<_>, Vec<_>) =
             world.applications().partition(|it| it.place == place);
         let ids = own.iter().map(|it| it.id).collect();
-        Applications { ids, are_all: others.is_empty(), since: world.now() }
+        Applications { ids, includes_all: others.is_empty(), since: world.now() }
     }
 
     /// The applications' downtime, or `None` while it is still undecided. The cluster serves every slot from `settled`
@@ -147,7 +147,7 @@ impl Applications {
     /// The longest total downtime of the applications, or `None` while an outage lasts.
     fn total(&self, world: &World) -> Option<Result<Millis, ClientCause>> {
         let clients =
-            if self.are_all { vec![None] } else { self.ids.iter().copied().map(Some).collect() };
+            if self.includes_all { vec![None] } else { self.ids.iter().copied().map(Some).collect() };
         let mut longest = Millis(0);
         for client in clients {
             for outage in world.application_outages(client, self.since, None) {
@@ -191,7 +191,7 @@ fn cause(world: &World, id: ClientId) -> ClientCause {
         .waiting
         .as_ref()
         .filter(|it| RECOVERY_LIMIT.0 * 3 / 4 < world.now().since(it.since).0);
-    let is_stale = state.range_of(slot).and_then(|it| it.node) != world.service().of(slot).owner;
+    let is_stale = state.range_of(slot).and_then(|it| it.node) != world.availability().of(slot).owner;
     match hanging.map(|call| call.reason) {
         Some(WaitReason::Reply) => ClientCause::NoTimeout,
         Some(WaitReason::Queued) => ClientCause::Queued,

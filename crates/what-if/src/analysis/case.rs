@@ -7,7 +7,7 @@ use slotlab_common::model::Spec;
 use slotlab_common::model::fault::FaultKind;
 use slotlab_common::model::spec::{ContainerIx, Restart};
 use slotlab_common::primitives::Millis;
-use slotlab_engine::sim::{Action, Group, Rule, Verdict, World};
+use slotlab_engine::sim::{Action, PlaceSet, Rule, RuleEffect, World};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -183,7 +183,7 @@ impl Case {
     }
 
     /// Every loss, then every isolation.
-    pub fn singles(cluster: &Cluster) -> Vec<Case> {
+    pub fn single_failures(cluster: &Cluster) -> Vec<Case> {
         let losses = Case::losses(cluster);
         let isolations = losses
             .iter()
@@ -273,10 +273,10 @@ impl Case {
 
     /// The case with this id. An empty id selects the isolation of the first master, which can also lose writes.
     pub fn find(cluster: &Cluster, id: &str) -> Result<Case, Error> {
-        let mut cases = [Case::singles(cluster), Case::crashes(cluster, true)].concat();
+        let mut cases = [Case::single_failures(cluster), Case::crashes(cluster, true)].concat();
         cases.extend(Case::of_each_node(cluster, Fault::Freeze));
         match Case::new_addresses(cluster) {
-            Err(error @ Error::Differs(_))
+            Err(error @ Error::InputMismatch(_))
                 if id.trim().split(':').next()
                     == Some(Fault::NewAddress { keeps_disk: true }.name()) =>
             {
@@ -300,7 +300,7 @@ impl Case {
         cluster
             .members
             .iter()
-            .try_for_each(|it| gaps::check(&cluster.spec, it.ix, gaps::ALWAYS))?;
+            .try_for_each(|it| gaps::check(&cluster.spec, it.ix, gaps::ALWAYS_RELEVANT))?;
         case.checked(cluster)
     }
 
@@ -373,11 +373,11 @@ impl Case {
 
 /// The container that Docker runs a server in.
 fn container_of(spec: &Spec, ix: ContainerIx) -> ContainerIx {
-    spec.container(ix).and_then(|it| it.inside).unwrap_or(ix)
+    spec.container(ix).and_then(|it| it.parent).unwrap_or(ix)
 }
 
 /// The rule that cuts these nodes off from everything else.
 pub(super) fn isolation(nodes: &[ContainerIx]) -> Rule {
-    let (from, to) = (Group::of(nodes.iter().copied()), Group::all_but(nodes.iter().copied()));
-    Rule { from, to, port: None, verdict: Verdict::Drop, both_ways: true }
+    let (from, to) = (PlaceSet::of(nodes.iter().copied()), PlaceSet::all_but(nodes.iter().copied()));
+    Rule { from, to, port: None, verdict: RuleEffect::Drop, both_ways: true }
 }

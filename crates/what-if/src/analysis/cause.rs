@@ -5,11 +5,11 @@
 
 use super::service::{broken_migrations, lacks_replicas};
 use super::{Case, Cluster, Fault};
-use slotlab_engine::diagnosis::{Survey, running_node};
+use slotlab_engine::diagnosis::{ClusterSurvey, running_node};
 use slotlab_common::model::message::Flags;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::sim::World;
-use slotlab_engine::sim::service::SlotAnswer;
+use slotlab_engine::sim::service::SlotStatus;
 use serde::{Deserialize, Serialize};
 
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -17,7 +17,7 @@ pub(crate) enum Cause {
     /// This many further nodes use the network of a lost container.
     SharedNetwork(usize),
     NoMajority {
-        left: usize,
+        #[serde(rename = "left")] remaining: usize,
         masters: usize,
     },
     /// All masters run and reach each other, but clients reach none.
@@ -111,7 +111,7 @@ pub(super) struct Impact {
     /// The masters with slots before the run.
     pub(super) masters: Vec<ContainerIx>,
     /// The nodes that are permanently unavailable to clients.
-    pub(super) gone: Vec<ContainerIx>,
+    pub(super) unavailable: Vec<ContainerIx>,
     /// The nodes of `gone` that were killed. `unreachable` has those that keep running.
     pub(super) killed: Vec<ContainerIx>,
     pub(super) unreachable: Vec<ContainerIx>,
@@ -125,7 +125,7 @@ impl Impact {
             fault: Some(case.fault),
             has_script: false,
             masters: cluster.masters().map(|master| master.ix).collect(),
-            gone: if case.fault.is_permanent() { case.affected(cluster) } else { Vec::new() },
+            unavailable: if case.fault.is_permanent() { case.affected(cluster) } else { Vec::new() },
             killed: if case.fault == Fault::Lose { case.nodes.clone() } else { Vec::new() },
             unreachable: case.unreachable(cluster),
             dependents: case.dependents(cluster).len(),
@@ -140,19 +140,19 @@ impl Impact {
     fn masters(&self, world: &World) -> Vec<ContainerIx> {
         // The far side of a partition may have elected masters that clients do not know, so use the masters from before
         // the run unless a script may have changed them.
-        if self.has_script { world.service().owners() } else { self.masters.clone() }
+        if self.has_script { world.availability().owners() } else { self.masters.clone() }
     }
 
-    fn survey<'a>(&self, world: &'a World) -> Survey<'a> {
-        Survey::assuming(world, &self.masters(world), &self.gone)
+    fn survey<'a>(&self, world: &'a World) -> ClusterSurvey<'a> {
+        ClusterSurvey::assuming(world, &self.masters(world), &self.unavailable)
     }
 }
 
 /// The causes that currently prevent a failover, at most one of each kind. Empty if a failover may still happen.
-pub(super) fn blocking(world: &World, impact: &Impact) -> Vec<Cause> {
+pub(super) fn blocking_causes(world: &World, impact: &Impact) -> Vec<Cause> {
     let survey = impact.survey(world);
     let (masters, lost, owners) =
-        (survey.masters(), survey.lost_masters(), world.service().owners());
+        (survey.masters(), survey.lost_masters(), world.availability().owners());
     let offline = |ix: ContainerIx| impact.may_restart() && world.has_lost_network(ix);
     let dependents = impact.dependents.max(world.nodes().filter(|(ix, _)| offline(*ix)).count());
     let runs_unreached = |ix| impact.unreachable.contains(&ix) || offline(ix);
@@ -178,7 +178,7 @@ pub(super) fn blocking(world: &World, impact: &Impact) -> Vec<Cause> {
 /// The first obstacle to replacing a lost master.
 fn of_shard(
     world: &World,
-    survey: &Survey<'_>,
+    survey: &ClusterSurvey<'_>,
     impact: &Impact,
     master: ContainerIx,
 ) -> Option<Cause> {
@@ -207,7 +207,7 @@ fn of_shard(
 fn missing_address(world: &World, impact: &Impact) -> Option<Cause> {
     let mut pairs = impact.survey(world).missing_addresses().into_iter();
     let (ix, peer) =
-        pairs.find(|(_, peer)| impact.gone.contains(peer) || world.node(*peer).is_some())?;
+        pairs.find(|(_, peer)| impact.unavailable.contains(peer) || world.node(*peer).is_some())?;
     Some(Cause::NoAddress(ix, peer))
 }
 
@@ -226,32 +226,32 @@ pub(super) fn lost_redirection(
 }
 
 /// Why writes fail although every slot has a running master.
-pub(super) fn refusing(world: &World, impact: &Impact, wait: u32) -> Option<Cause> {
-    let (service, survey) = (world.service(), impact.survey(world));
+pub(super) fn write_refusal_cause(world: &World, impact: &Impact, wait: u32) -> Option<Cause> {
+    let (service, survey) = (world.availability(), impact.survey(world));
     if !service.spans.iter().all(|span| span.owner.is_some_and(|ix| survey.is_available(ix))) {
         return None;
     }
     let owners = || service.owners().into_iter();
-    let open = broken_migrations(world, &service, &impact.gone).iter().next();
+    let open = broken_migrations(world, &service, &impact.unavailable).iter().next();
     open.map(|slot| Cause::OpenSlot(slot.number()))
         .or_else(|| owners().find(|ix| survey.lacks_good_replicas(*ix)).map(Cause::TooFewReplicas))
         .or_else(|| {
             owners()
-                .find(|ix| lacks_replicas(world, *ix, wait, &impact.gone))
+                .find(|ix| lacks_replicas(world, *ix, wait, &impact.unavailable))
                 .map(Cause::WaitUnsatisfied)
         })
 }
 
 /// Why the cluster is still down when every election is over.
-pub(super) fn remaining(world: &World, impact: &Impact) -> Cause {
-    let service = world.service();
-    let has = |answer| service.spans.iter().any(|span| span.answer == answer);
+pub(super) fn remaining_cause(world: &World, impact: &Impact) -> Cause {
+    let service = world.availability();
+    let has = |answer| service.spans.iter().any(|span| span.status == answer);
     match impact.fault {
         Some(Fault::NewAddress { keeps_disk: false }) => Cause::DiskLost,
         Some(Fault::NewAddress { keeps_disk: true }) => Cause::AddressesChanged,
-        _ if has(SlotAnswer::Unowned) => Cause::UnassignedSlots,
+        _ if has(SlotStatus::Unowned) => Cause::UnassignedSlots,
         _ if service.spans.iter().any(|span| span.owner.is_none()) => Cause::DiskLost,
-        _ if has(SlotAnswer::HELD) => Cause::WritesPaused,
+        _ if has(SlotStatus::HELD) => Cause::WritesPaused,
         _ => missing_address(world, impact).unwrap_or(Cause::NoElection),
     }
 }

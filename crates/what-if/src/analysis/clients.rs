@@ -4,7 +4,7 @@ use super::application;
 use super::cluster::{Cluster, Member};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::model::writer::Writer;
-use slotlab_common::model::{Config, Fact};
+use slotlab_common::model::{Config, ServerEvent};
 use slotlab_common::primitives::{Argv, Millis, Slot};
 use slotlab_engine::sim::history::{ClientKind, Operation, Outcome, Survival};
 use slotlab_engine::sim::{Action, Entry, EntryKind, Log, Place, World};
@@ -41,21 +41,21 @@ pub(super) fn cli_options(world: &World, at: Place, node: ContainerIx) -> Vec<St
         }
         _ => Vec::new(),
     };
-    let door = world.door_from(at, node);
+    let entry_node = world.entry_address(at, node);
     let options = [
         "--no-auth-warning".into(),
         "-h".into(),
-        door.ip().to_string(),
+        entry_node.ip().to_string(),
         "-p".into(),
-        door.port().to_string(),
+        entry_node.port().to_string(),
     ];
     options.into_iter().chain(login).collect()
 }
 
 /// A place for clients that does not fail with the `affected` nodes: the user's machine if it reaches the cluster, or
 /// else a surviving node's container.
-pub(super) fn outside(cluster: &Cluster, world: &World, affected: &[ContainerIx]) -> Place {
-    let is_reached = cluster.masters().all(|master| world.answer_of(master.ix).is_up());
+pub(super) fn unaffected_place(cluster: &Cluster, world: &World, affected: &[ContainerIx]) -> Place {
+    let is_reached = cluster.masters().all(|master| world.slot_status(master.ix).is_up());
     let survivor = cluster.members.iter().rfind(|member| !affected.contains(&member.ix));
     survivor.filter(|_| !is_reached).map_or(Place::Host, |member| Place::Container(member.ix))
 }
@@ -80,16 +80,16 @@ pub(super) fn start_writers(
     cluster: &Cluster,
     clients: &[(&Member, Place)],
 ) -> Vec<(Millis, Action)> {
-    let round_trips = if cluster.wait == 0 { 1 } else { 3 };
+    let round_trips = if cluster.wait_replicas == 0 { 1 } else { 3 };
     let shortest = MIN_INTERVAL.0.max(round_trips * 2 * (cluster.max_latency().0 + 1) + 1);
     let rate = cluster.write_rate;
     let connections = (rate * shortest).div_ceil(1000);
     let start = |(master, place): &(&Member, Place)| {
         let writer = Writer {
-            tag: master.tag.clone().unwrap_or_default(),
+            tag: master.hash_tag.clone().unwrap_or_default(),
             nodes: [master.ix].into_iter().chain(cluster.replicas(master.ix)).collect(),
             interval: Millis((connections * 1000 + rate / 2) / rate),
-            wait: cluster.wait,
+            wait: cluster.wait_replicas,
             credentials: cluster.config(master.ix).map(credentials).unwrap_or_default(),
         };
         writer.start(*place)
@@ -108,7 +108,7 @@ pub(super) fn rejecting_masters(
     keys: &[String],
     tries_more: bool,
 ) -> Vec<(ContainerIx, String)> {
-    let (service, mut probe) = (world.service(), world.clone());
+    let (service, mut probe) = (world.availability(), world.clone());
     let argv = |words: &[String]| Argv::new(words.iter().cloned().map(bytes::Bytes::from));
     let rejection = |ix: ContainerIx| {
         let key = keys.iter().find(|key| service.of(Slot::of(key.as_bytes())).owner == Some(ix))?;
@@ -171,8 +171,8 @@ pub(super) struct RunLog {
 impl Log for RunLog {
     fn entry(&mut self, entry: Entry) {
         match &entry.kind {
-            EntryKind::Fact(Fact::Promoted { .. }) => self.promotions += 1,
-            EntryKind::Fact(Fact::Fail { .. }) => self.has_fail = true,
+            EntryKind::Server(ServerEvent::Promoted { .. }) => self.promotions += 1,
+            EntryKind::Server(ServerEvent::Fail { .. }) => self.has_fail = true,
             EntryKind::Action(action) if action.is_fault() => self.container_actions += 1,
             _ => {}
         }
@@ -185,7 +185,7 @@ impl Log for RunLog {
 /// How many acknowledged writes are lost. None if that is unknown: nothing was acknowledged, the
 /// history is incomplete, or a writer's slot belongs to no running node, or to one that is `gone`.
 pub(super) fn lost_writes(world: &World, gone: &[ContainerIx]) -> Option<u32> {
-    let (history, service) = (world.history(), world.service());
+    let (history, service) = (world.history(), world.availability());
     let is_counted = |write: &&Operation| write.outcome == Outcome::Acknowledged;
     // A writer has one key, so its first write shows whether the fate of all is known.
     let mut writers = Vec::new();

@@ -15,7 +15,7 @@ use slotlab_common::model::{Config, Spec};
 use slotlab_common::primitives::order::Gather;
 use slotlab_common::primitives::{Millis, NodeId, Slot};
 use crate::server_names;
-use slotlab_engine::sim::{Rule, Service, World};
+use slotlab_engine::sim::{Rule, SlotAvailability, World};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{DefaultHasher, Hash, Hasher};
@@ -35,7 +35,7 @@ pub struct Member {
     /// The master that it replicates.
     pub(crate) master: Option<ContainerIx>,
     /// If it is a master with slots: a hash tag for one of them.
-    pub(crate) tag: Option<String>,
+    #[serde(rename = "tag")] pub(crate) hash_tag: Option<String>,
     /// Its state when it was captured, which a copy must reach.
     #[serde(default)]
     pub(super) state: NodeState,
@@ -46,7 +46,7 @@ pub struct Member {
 
 impl Member {
     pub(crate) fn has_slots(&self) -> bool {
-        self.tag.is_some()
+        self.hash_tag.is_some()
     }
 }
 
@@ -90,7 +90,7 @@ pub struct Cluster {
     /// Writes per second of each client.
     pub(super) write_rate: u64,
     /// How many replicas a client waits for after each write.
-    pub(super) wait: u32,
+    #[serde(rename = "wait")] pub(super) wait_replicas: u32,
     /// The library that clients use. Without one they find the current master at once.
     #[serde(default)]
     pub client: Option<ClientConfig>,
@@ -119,7 +119,7 @@ impl Cluster {
     /// [`Error::NoCluster`] if no server owns slots, and [`Error::Down`] if some slots are not
     /// served.
     pub fn capture(world: &World, hosts: &[Host]) -> Result<Cluster, Error> {
-        let service = world.service();
+        let service = world.availability();
         match unserved(world, &service) {
             slots if 0 < slots && !service.owners().is_empty() => Err(Error::Down(slots)),
             _ => Cluster::capture_in_any_state(world, hosts),
@@ -127,7 +127,7 @@ impl Cluster {
     }
 
     pub(super) fn capture_in_any_state(world: &World, hosts: &[Host]) -> Result<Cluster, Error> {
-        let service = world.service();
+        let service = world.availability();
         let owners = service.owners();
         let error =
             if owners.is_empty() { Error::NoCluster } else { Error::Down(Slot::COUNT.into()) };
@@ -151,7 +151,7 @@ impl Cluster {
             hosts: Vec::new(),
             planned_hosts: Vec::new(),
             write_rate: DEFAULT_WRITE_RATE,
-            wait: 0,
+            wait_replicas: 0,
             client: None,
             client_options: Vec::new(),
             first_listed: service.spans.iter().find_map(|span| span.owner),
@@ -175,7 +175,7 @@ impl Cluster {
         self.check_client_options(self.client.as_ref().as_slice())?;
         for ix in self.members.iter().map(|it| it.ix).filter(|_| !self.is_layout_only) {
             gaps::check_pasted_settings(&self.spec, ix)?;
-            gaps::check(&self.spec, ix, gaps::ALWAYS)?;
+            gaps::check(&self.spec, ix, gaps::ALWAYS_RELEVANT)?;
             if gaps::restarts_after_crash(&self.spec, ix) {
                 gaps::check(&self.spec, ix, gaps::AT_RESTART)?;
             }
@@ -303,7 +303,7 @@ impl Cluster {
     /// The longest time that a packet takes.
     pub(super) fn max_latency(&self) -> Millis {
         let delay = |rule: &Rule| {
-            if let slotlab_engine::sim::Verdict::Slow(micros) = rule.verdict { micros } else { 0 }
+            if let slotlab_engine::sim::RuleEffect::Slow(micros) = rule.verdict { micros } else { 0 }
         };
         let added = self.rules.iter().map(delay).max().unwrap_or(0).min(MAX_ADDED_LATENCY.micros());
         Millis((self.spec.latency.base_us + self.spec.latency.jitter_us + added) / 1000)
@@ -311,20 +311,20 @@ impl Cluster {
 }
 
 /// The running servers that own slots, or that an owner knows.
-fn members(world: &World, service: &Service, servers: &[ContainerIx]) -> Vec<Member> {
+fn members(world: &World, service: &SlotAvailability, servers: &[ContainerIx]) -> Vec<Member> {
     let (mut tags, owners) = (hash_tags(world, service), service.owners());
     let member = |(&ix, name): (&ContainerIx, String)| {
         let (state, id) = (NodeState::of(world, ix)?, world.node(ix)?.cluster().myself());
         owners.iter().find_map(|owner| world.node(*owner)?.cluster().find(&id))?;
-        let (tag, unreachable) = (tags.remove(&ix), unreachable_peer(world, ix));
-        Some(Member { ix, id, name, master: state.master, tag, state, unreachable })
+        let (hash_tag, unreachable) = (tags.remove(&ix), unreachable_peer(world, ix));
+        Some(Member { ix, id, name, master: state.master, hash_tag, state, unreachable })
     };
     servers.iter().zip(server_names::of(world.spec(), servers)).filter_map(member).collect()
 }
 
 /// The scripts that still run, other than those which only keep their servers running.
 fn unfinished_jobs(world: &World) -> Vec<String> {
-    let has_server = |ix| world.spec().containers.iter().any(|it| it.inside == Some(ix));
+    let has_server = |ix| world.spec().containers.iter().any(|it| it.parent == Some(ix));
     let is_shared = |ix| {
         world.nodes().any(|(node, _)| crate::hosts::network_owner(world.spec(), node) == Some(ix))
     };
@@ -335,7 +335,7 @@ fn unfinished_jobs(world: &World) -> Vec<String> {
 }
 
 /// For each master with slots, a hash tag of one of them; if possible of one that is not migrating.
-fn hash_tags(world: &World, service: &Service) -> BTreeMap<ContainerIx, String> {
+fn hash_tags(world: &World, service: &SlotAvailability) -> BTreeMap<ContainerIx, String> {
     let owners = service.owners();
     let mut tags = BTreeMap::new();
     for number in 0_u32.. {

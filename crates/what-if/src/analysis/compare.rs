@@ -1,7 +1,7 @@
 //! Compares several values of one setting by running each with the same seeds, the same fault and the same pause of a
 //! master.
 
-use super::job::{Analysis, Job, Output, Product, Work, total_time};
+use super::job::{Analysis, Job, Output, JobResult, Work, total_time};
 use super::settings::SERVER;
 use super::settings::client::{
     CLIENT, CLIENT_OPTION, cluster_clients, is_client_setting, option_setting,
@@ -274,10 +274,10 @@ impl Analysis for Comparison {
             return;
         };
         match output.result {
-            Ok(Product::Outcomes(outcomes)) => row
+            Ok(JobResult::Outcomes(outcomes)) => row
                 .runs
                 .extend(<[Outcome; 2]>::try_from(outcomes).ok().map(|both| (output.seed, both))),
-            Ok(Product::Changed(Some(changed))) => {
+            Ok(JobResult::Changed(Some(changed))) => {
                 row.variant = Variant::Ready(Arc::new(changed.cluster))
             }
             Ok(_) => {}

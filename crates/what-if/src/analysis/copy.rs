@@ -38,21 +38,21 @@ pub(super) fn copy_spec(
             .filter(|_| world.node(ix).is_some() || is_member(ix).is_some())?
             .nodes_conf
     };
-    let mut spec = Spec { latency: world.latency(), known: None, ..world.spec().clone() };
+    let mut spec = Spec { latency: world.latency(), shared_nodes_conf: None, ..world.spec().clone() };
     if MAX_OWN_FILES < spec.servers().count() {
         let newer = world.nodes().filter(|(_, node)| is_outdated(world, master, node));
         let newer = newer.filter_map(|(ix, _)| {
             conf_of(ix)?.lines().find(|line| line.contains(" myself,")).map(str::to_owned)
         });
         let newer: Vec<String> = newer.collect();
-        spec.known = conf_of(master).map(|conf| shared_conf(&conf, &newer).into());
+        spec.shared_nodes_conf = conf_of(master).map(|conf| shared_conf(&conf, &newer).into());
     }
-    spec.namespaces.iter_mut().for_each(|namespace| namespace.drawn.clear());
+    spec.namespaces.iter_mut().for_each(|namespace| namespace.dynamic_networks.clear());
     let host_of: BTreeMap<ContainerIx, &Host> =
         hosts.iter().flat_map(|host| host.servers.iter().map(move |ix| (*ix, host))).gather();
     for (ix, container) in (0..).map(ContainerIx).zip(&mut spec.containers) {
         container.depends_on.clear();
-        container.down = !is_running(world, ix) && !stopped_owners.contains(&ix);
+        container.starts_stopped = !is_running(world, ix) && !stopped_owners.contains(&ix);
         if let Some(host) = host_of.get(&ix) {
             container.variables.extend(host.variables().entries());
         }
@@ -61,12 +61,12 @@ pub(super) fn copy_spec(
                 *program = Program::Other { image: String::new() }
             }
             // A program inside another container would start with it.
-            Program::Server(server) if !container.down || container.inside.is_none() => {
+            Program::Server(server) if !container.starts_stopped || container.parent.is_none() => {
                 if let Some(node) = world.node(ix) {
                     server.config = node.config().clone();
                 }
                 let is_known = |id: &NodeId| {
-                    spec.known.as_ref().is_some_and(|known| known.contains(&id.to_string()))
+                    spec.shared_nodes_conf.as_ref().is_some_and(|known| known.contains(&id.to_string()))
                 };
                 // Only a node's own file has its open slots.
                 let has_open_slots = || {
@@ -142,7 +142,7 @@ impl RuntimeSettings {
             }
             for directive in present.profile().directives() {
                 let value = startup.read(directive);
-                if directive.when == Mutability::Anytime && value != present.read(directive) {
+                if directive.mutability == Mutability::Anytime && value != present.read(directive) {
                     settings.push((ix, directive.name.to_owned(), value));
                 }
             }

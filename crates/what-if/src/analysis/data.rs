@@ -29,7 +29,7 @@ pub(super) fn has_key(world: &World, ix: ContainerIx, key: &str) -> bool {
 
 /// Whether any of these keys is known to be lost. That is not known while the master of its slot is down or `gone`.
 pub(super) fn is_any_lost(world: &World, keys: &[String], gone: &[ContainerIx]) -> bool {
-    let service = world.service();
+    let service = world.availability();
     let is_lost = |key: &String| {
         let slot = Slot::of(key.as_bytes());
         let Some(owner) = service.of(slot).owner else {

@@ -45,7 +45,7 @@ pub enum Error {
     TooManyPairs(usize),
     /// The simulated cluster differs from its input before any fault. Holds the reason in each
     /// language of `Lang::ALL`, as do the next two.
-    Differs(Vec<String>),
+    #[serde(rename = "Differs")] InputMismatch(Vec<String>),
     /// Writes are not acknowledged at the stated rate before any fault.
     NoWrites(Vec<String>),
     /// A script cannot be simulated to its end.
@@ -72,7 +72,7 @@ impl Error {
     pub fn no_verdict_reason(&self) -> Option<&'static str> {
         match self {
             Error::Down(_) | Error::DownWithSettings(_) => Some("down"),
-            Error::Differs(_) => Some("copy-differs"),
+            Error::InputMismatch(_) => Some("copy-differs"),
             Error::NoWrites(_) => Some("no-writes"),
             Error::Project(_) => Some("project-error"),
             Error::Script(_) => Some("script"),
@@ -134,7 +134,7 @@ impl Error {
             Error::ValueCount(max) => count("what-if-value-count", *max as u64),
             Error::InvalidCheck(reasons) => with_reason("what-if-invalid-check", reasons),
             Error::TooManyPairs(max) => count("what-if-too-many-pairs", *max as u64),
-            Error::Differs(reasons)
+            Error::InputMismatch(reasons)
             | Error::NoWrites(reasons)
             | Error::Script(reasons)
             | Error::Project(reasons) => with_reason("what-if-no-verdict", reasons),

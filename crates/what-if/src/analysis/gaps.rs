@@ -10,7 +10,7 @@ use slotlab_common::model::variables::listed::ListedServer;
 
 /// The kinds of gap that matter in every case. `AT_RESTART` has those that matter when a server restarts, and
 /// `AT_REPLACEMENT` those that matter when its container is replaced.
-pub(super) const ALWAYS: &[GapKind] = &[GapKind::Setting, GapKind::Versions];
+pub(super) const ALWAYS_RELEVANT: &[GapKind] = &[GapKind::Setting, GapKind::Versions];
 pub(super) const AT_RESTART: &[GapKind] =
     &[GapKind::Deletes, GapKind::Tmpfs, GapKind::StartsOnce, GapKind::SharedFiles];
 pub(super) const AT_REPLACEMENT: &[GapKind] = &[
@@ -29,7 +29,7 @@ pub(super) fn is_supervised(spec: &Spec, ix: ContainerIx) -> bool {
 }
 
 pub(super) fn restarts_after_crash(spec: &Spec, ix: ContainerIx) -> bool {
-    let outer = spec.container(ix).and_then(|it| spec.container(it.inside.unwrap_or(ix)));
+    let outer = spec.container(ix).and_then(|it| spec.container(it.parent.unwrap_or(ix)));
     outer.is_some_and(|it| it.restart != Restart::No) || is_supervised(spec, ix)
 }
 
@@ -41,7 +41,7 @@ pub(super) fn check_pasted_settings(spec: &Spec, ix: ContainerIx) -> Result<(), 
         return Ok(());
     }
     let args = [("names", names.join(", ").into())];
-    Err(Error::Differs(Lang::ALL.map(|lang| text(lang, "listing-ambiguous", &args)).into()))
+    Err(Error::InputMismatch(Lang::ALL.map(|lang| text(lang, "listing-ambiguous", &args)).into()))
 }
 
 /// Fails if the server has a gap of one of these kinds.
@@ -59,9 +59,9 @@ pub(super) fn check(spec: &Spec, ix: ContainerIx, kinds: &[GapKind]) -> Result<(
         _ => "procedure-gap-setting",
     };
     let args = [
-        ("place", gap.place.as_str().into()),
+        ("place", gap.location.as_str().into()),
         ("node", container.service.as_str().into()),
-        ("what", gap.what.as_str().into()),
+        ("what", gap.detail.as_str().into()),
     ];
-    Err(Error::Differs(Lang::ALL.map(|lang| text(lang, id, &args)).into()))
+    Err(Error::InputMismatch(Lang::ALL.map(|lang| text(lang, id, &args)).into()))
 }

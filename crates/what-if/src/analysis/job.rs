@@ -2,8 +2,8 @@
 
 use super::advice::candidates;
 use super::cause::Cause;
-use super::fix::{self, Changed};
-use super::rehearsal::run::{Baseline, Moment, Undisturbed};
+use super::fix::{self, ChangedCluster};
+use super::rehearsal::run::{Baseline, Moment, UndisturbedRun};
 use super::search::goal::Goal;
 use super::search::run::{self, Hit};
 use super::search::schedule::{Schedule, SearchFault};
@@ -81,20 +81,20 @@ pub(super) enum Work {
 pub struct Output {
     pub(super) seed: u64,
     pub(super) index: usize,
-    pub(super) result: Result<Product, Error>,
+    pub(super) result: Result<JobResult, Error>,
 }
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub(super) enum Product {
+pub(super) enum JobResult {
     Outcomes(Vec<Outcome>),
     /// The changed cluster, or `None` if no change helps.
-    Changed(Option<Box<Changed>>),
+    Changed(Option<Box<ChangedCluster>>),
     /// The first schedule of a seed that reaches the goal, and its number.
     Found(Option<(u64, Schedule)>),
     Shrunk(Hit),
-    Undisturbed(Box<Undisturbed>),
+    Undisturbed(Box<UndisturbedRun>),
     /// The outcome at each step, with its index.
-    Disturbed(Vec<(usize, Moment, Outcome)>),
+    #[serde(rename = "Disturbed")] WithFailure(Vec<(usize, Moment, Outcome)>),
     /// The recommended client configuration, or `None` if no option helps.
     Advised(Option<ClientConfig>),
 }
@@ -111,10 +111,10 @@ pub struct Runner {
 impl Runner {
     /// Runs a job on the current thread. Any error is part of the output.
     pub fn run(&mut self, job: &Job) -> Output {
-        Output { seed: job.seed, index: job.index, result: self.product(job) }
+        Output { seed: job.seed, index: job.index, result: self.compute_result(job) }
     }
 
-    fn product(&mut self, Job { cluster, seed, work, .. }: &Job) -> Result<Product, Error> {
+    fn compute_result(&mut self, Job { cluster, seed, work, .. }: &Job) -> Result<JobResult, Error> {
         // Drop the old snapshot first: two copies of a large cluster need twice the memory.
         let snapshot =
             match self.snapshot.take().filter(|(known, its, _)| its == seed && known == cluster) {
@@ -126,18 +126,18 @@ impl Runner {
             };
         let (.., settled) = self.snapshot.insert(snapshot);
         Ok(match work {
-            Work::Cases(cases) => Product::Outcomes(
+            Work::Cases(cases) => JobResult::Outcomes(
                 cases.iter().map(|case| trial::run(cluster, settled.clone(), case).0).collect(),
             ),
-            Work::Advise(runs, limit) => Product::Advised(candidates::best(cluster, runs, *limit)),
+            Work::Advise(runs, limit) => JobResult::Advised(candidates::best(cluster, runs, *limit)),
             Work::Fix(causes) => {
-                Product::Changed(fix::find(cluster, settled, causes)?.map(Box::new))
+                JobResult::Changed(fix::find(cluster, settled, causes)?.map(Box::new))
             }
             Work::Replicas(count) => {
-                Product::Changed(Some(Box::new(fix::with_replicas(cluster, settled, *count)?)))
+                JobResult::Changed(Some(Box::new(fix::with_replicas(cluster, settled, *count)?)))
             }
             Work::Search(goal, kinds) => {
-                Product::Found(run::first_hit(cluster, settled, goal, kinds)?)
+                JobResult::Found(run::first_hit(cluster, settled, goal, kinds)?)
             }
             Work::Rehearse { script, case, waits_long } => {
                 let baseline = match self.baseline.take().filter(|it| it.is_of(script)) {
@@ -146,12 +146,12 @@ impl Runner {
                 };
                 let baseline = self.baseline.insert(baseline);
                 match case {
-                    Some(case) => Product::Disturbed(baseline.outcomes(case, *waits_long)?),
-                    None => Product::Undisturbed(Box::new(baseline.undisturbed(*waits_long))),
+                    Some(case) => JobResult::WithFailure(baseline.outcomes(case, *waits_long)?),
+                    None => JobResult::Undisturbed(Box::new(baseline.undisturbed(*waits_long))),
                 }
             }
             Work::Shrink(goal, schedule) => {
-                Product::Shrunk(run::shrink(cluster, settled, goal, schedule.clone()))
+                JobResult::Shrunk(run::shrink(cluster, settled, goal, schedule.clone()))
             }
         })
     }

@@ -39,7 +39,7 @@ pub(crate) fn differences(world: &World, lang: Lang) -> Vec<String> {
     let running: BTreeSet<NodeId> = listed.iter().map(|(_, line)| line.id).gather();
     let delay_s = world.nodes().map(|(_, node)| node.config().repl_diskless_sync_delay).max();
     let delay = Millis::from_s(delay_s.unwrap_or(0));
-    let is_sync_due = spec.start + World::made_within(spec) + delay + SYNC_TIME <= world.now();
+    let is_sync_due = spec.start + World::creation_deadline(spec) + delay + SYNC_TIME <= world.now();
     let mut found: BTreeMap<&str, Vec<String>> = BTreeMap::new();
     for (ix, line) in &listed {
         let message = difference(world, *ix, line, &running, is_sync_due);
@@ -57,9 +57,9 @@ fn listed_lines(spec: &Spec) -> Vec<(ContainerIx, NodeLine)> {
         conf.unwrap_or_default().lines().filter_map(|line| line.parse().ok())
     }
     let mut shared: BTreeMap<NodeId, NodeLine> =
-        lines(spec.known.as_deref()).map(|line| (line.id, line)).gather();
+        lines(spec.shared_nodes_conf.as_deref()).map(|line| (line.id, line)).gather();
     let listed = spec.servers().filter_map(|(ix, server)| {
-        spec.container(ix).filter(|container| !container.down)?.listed_address()?;
+        spec.container(ix).filter(|container| !container.starts_stopped)?.listed_address()?;
         let own = lines(server.nodes_conf.as_deref()).find(|line| line.flags.has(Flags::MYSELF));
         Some((ix, own.or_else(|| shared.remove(&server.node_id?))?))
     });
@@ -84,7 +84,7 @@ fn difference(
         Some("listing-copy-role")
     } else if line.slots != listed.slots {
         Some("listing-copy-slots")
-    } else if listed.open.iter().any(|open| !line.open.contains(open)) {
+    } else if listed.open_slots.iter().any(|open| !line.open_slots.contains(open)) {
         Some("listing-copy-open")
     } else if cluster.peers().any(|(_, it)| it.flags().has(failing) && running.contains(&it.id())) {
         Some("listing-copy-unreachable")

@@ -62,7 +62,7 @@ pub use procedure::{Script, ScriptError};
 pub use rehearsal::Rehearsal;
 pub use report::Report;
 pub use search::Search;
-pub use settings::{Configured, configure};
+pub use settings::{ConfigureResult, configure};
 pub use settings::{parse_directives, parse_seeds};
 pub use simulation::start_cluster;
 pub use tally::{Tally, Verdict};

@@ -11,19 +11,19 @@ use slotlab_engine::sim::World;
 use slotlab_engine::sim::history::{ClientKind, Operation, Outcome};
 
 /// For how long the write rate is measured.
-const MEASURED: Millis = Millis::from_s(2);
+const MEASURE_TIME: Millis = Millis::from_s(2);
 /// The share of the stated rate that must be acknowledged, in percent.
 const MIN_RATE: u64 = 90;
 
 /// Checks that a world which was started from a pasted listing is the cluster that the listing describes.
 ///
 /// # Errors
-/// [`Error::Differs`] if it is not. A world from another source always passes.
+/// [`Error::InputMismatch`] if it is not. A world from another source always passes.
 pub fn check_listing(world: &World) -> Result<(), Error> {
     if listing::differences(world, Lang::En).is_empty() {
         return Ok(());
     }
-    Err(Error::Differs(Lang::ALL.map(|lang| listing::differences(world, lang).join(" ")).into()))
+    Err(Error::InputMismatch(Lang::ALL.map(|lang| listing::differences(world, lang).join(" ")).into()))
 }
 
 /// Compares a settled copy with the cluster that was captured.
@@ -61,7 +61,7 @@ pub(super) fn check_layout(cluster: &Cluster, copy: &World) -> Result<(), Error>
     };
     let peer = member.unreachable.map_or("", |ix| cluster.name(ix));
     let args = [("node", member.name.as_str().into()), ("peer", peer.into())];
-    Err(Error::Differs(Lang::ALL.map(|lang| text(lang, id, &args)).into()))
+    Err(Error::InputMismatch(Lang::ALL.map(|lang| text(lang, id, &args)).into()))
 }
 
 /// Fails if a node redirects clients to a hostname that another does not announce. The writers are never redirected.
@@ -82,18 +82,18 @@ pub(super) fn check_endpoints(cluster: &Cluster, world: &World) -> Result<(), Er
         ("node", member.name.as_str().into()),
         ("what", format!("{DIRECTIVE} hostname; cluster-announce-hostname \"\"").into()),
     ];
-    Err(Error::Differs(Lang::ALL.map(|lang| text(lang, "procedure-gap-setting", &args)).into()))
+    Err(Error::InputMismatch(Lang::ALL.map(|lang| text(lang, "procedure-gap-setting", &args)).into()))
 }
 
 /// Whether a replica has what was written to its master.
 fn has_data(cluster: &Cluster, copy: &World, replica: &Member) -> bool {
-    let tag = cluster.master_of(replica.ix).and_then(|master| master.tag.as_deref());
+    let tag = cluster.master_of(replica.ix).and_then(|master| master.hash_tag.as_deref());
     tag.is_none_or(|tag| data::has_key(copy, replica.ix, &data::key(tag)))
 }
 
 /// Writes to every master of a settled copy, and checks the rate of the acknowledgements.
 pub(super) fn check_writes(cluster: &Cluster, mut copy: World) -> Result<(), Error> {
-    let (place, start) = (clients::outside(cluster, &copy, &[]), copy.now());
+    let (place, start) = (clients::unaffected_place(cluster, &copy, &[]), copy.now());
     let writers: Vec<_> = cluster.masters().map(|master| (master, place)).collect();
     for (delay, action) in clients::start_writers(cluster, &writers) {
         copy.run_until(start + delay, &mut ());
@@ -101,17 +101,17 @@ pub(super) fn check_writes(cluster: &Cluster, mut copy: World) -> Result<(), Err
         _ = copy.apply(&action, &mut ());
     }
     let from = copy.now() + clients::connect_time(cluster);
-    copy.run_until(from + MEASURED + clients::connect_time(cluster), &mut ());
+    copy.run_until(from + MEASURE_TIME + clients::connect_time(cluster), &mut ());
     let is_measured = |write: &&Operation| {
-        write.kind == ClientKind::Application && (from..from + MEASURED).contains(&write.started_at)
+        write.kind == ClientKind::Application && (from..from + MEASURE_TIME).contains(&write.started_at)
     };
     let writes: Vec<_> =
         copy.history().writes().filter(is_measured).map(|it| (it.slot(), it)).collect();
     for master in cluster.masters() {
-        let slot = master.tag.as_ref().map(|tag| Slot::of(tag.as_bytes()));
+        let slot = master.hash_tag.as_ref().map(|tag| Slot::of(tag.as_bytes()));
         let own = || writes.iter().filter(|(it, _)| *it == slot).map(|(_, write)| *write);
         let acknowledged = own().filter(|it| it.outcome == Outcome::Acknowledged).count() as u64;
-        if acknowledged < cluster.write_rate * MEASURED.0 / 1000 * MIN_RATE / 100 {
+        if acknowledged < cluster.write_rate * MEASURE_TIME.0 / 1000 * MIN_RATE / 100 {
             let error = own().find_map(|write| write.reply()?.as_error());
             return Err(too_few_writes(cluster, master, acknowledged, error));
         }
@@ -122,7 +122,7 @@ pub(super) fn check_writes(cluster: &Cluster, mut copy: World) -> Result<(), Err
 /// Checks that the chosen library writes to every master of a settled copy without an error.
 pub(super) fn check_client(cluster: &Cluster, settled: &World) -> Result<(), Error> {
     let Some(client) = &cluster.client else { return Ok(()) };
-    let (mut copy, place) = (settled.clone(), clients::outside(cluster, settled, &[]));
+    let (mut copy, place) = (settled.clone(), clients::unaffected_place(cluster, settled, &[]));
     for master in cluster.masters() {
         // An application that does not start has no acknowledged writes.
         _ = copy.apply(&application::start(cluster, client, master, place), &mut ());
@@ -131,7 +131,7 @@ pub(super) fn check_client(cluster: &Cluster, settled: &World) -> Result<(), Err
     let ended = application::calls(&copy).filter(|call| call.ended_at.is_some());
     let calls: Vec<_> = ended.map(|call| (call.slot(), call)).collect();
     for master in cluster.masters() {
-        let slot = master.tag.as_ref().map(|tag| Slot::of(tag.as_bytes()));
+        let slot = master.hash_tag.as_ref().map(|tag| Slot::of(tag.as_bytes()));
         let last = calls.iter().rfind(|(it, _)| *it == slot).map(|(_, call)| *call);
         let error = last.and_then(Operation::caller_error);
         let id = match last {
@@ -157,15 +157,15 @@ pub(super) fn check_client(cluster: &Cluster, settled: &World) -> Result<(), Err
 fn too_few_writes(cluster: &Cluster, master: &Member, count: u64, error: Option<&str>) -> Error {
     let id = match (count, error) {
         (0, Some(_)) => "what-if-no-writes-error",
-        (0, None) if 0 < cluster.wait => "what-if-no-writes-wait",
+        (0, None) if 0 < cluster.wait_replicas => "what-if-no-writes-wait",
         (0, None) => "what-if-no-writes",
         _ => "what-if-slow-writes",
     };
     let args = [
         ("node", master.name.as_str().into()),
         ("error", error.unwrap_or_default().into()),
-        ("wait", u64::from(cluster.wait).into()),
-        ("count", (count * 1000 / MEASURED.0).into()),
+        ("wait", u64::from(cluster.wait_replicas).into()),
+        ("count", (count * 1000 / MEASURE_TIME.0).into()),
         ("rate", cluster.write_rate.into()),
     ];
     Error::NoWrites(Lang::ALL.map(|lang| text(lang, id, &args)).into())

@@ -69,7 +69,7 @@ pub enum ScriptError {
     /// It has a syntax error, or syntax that is not simulated.
     Syntax { line: u32 },
     /// It reached a program, an option or a construct that is not simulated.
-    NotSimulated { line: u32, what: String },
+    NotSimulated { line: u32, #[serde(rename = "what")] feature: String },
     /// It asked for input.
     WaitsForInput { line: u32 },
     /// It exceeded the limit on simulated time, on programs or on shell commands.
@@ -263,8 +263,8 @@ impl ScriptError {
                 text(lang, "procedure-too-large", &[("max", (*max as u64 >> 10).into())])
             }
             ScriptError::Syntax { line } => text(lang, "procedure-syntax", &[at(line)]),
-            ScriptError::NotSimulated { line, what } => {
-                text(lang, "procedure-not-simulated", &[at(line), ("what", what.as_str().into())])
+            ScriptError::NotSimulated { line, feature } => {
+                text(lang, "procedure-not-simulated", &[at(line), ("what", feature.as_str().into())])
             }
             ScriptError::WaitsForInput { line } => text(lang, "procedure-input", &[at(line)]),
             ScriptError::NeverEnds { line } => {

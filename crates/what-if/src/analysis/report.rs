@@ -5,7 +5,7 @@ use super::advice::Advice;
 use super::cause::Cause;
 use super::equivalence::{self, Class};
 use super::fix::state::FixState;
-use super::job::{Analysis, Job, Output, Product, Work, run_time, total_time};
+use super::job::{Analysis, Job, Output, JobResult, Work, run_time, total_time};
 use super::trial::Outcome;
 use super::{Case, Cluster, Error, Fault, Tally, Thresholds, trial};
 use slotlab_common::model::fault::FAULTS;
@@ -35,7 +35,7 @@ pub(crate) struct Selection {
     has_pairs: bool,
     skips_isolation: bool,
     /// Those of [`OPTIONAL_FAULTS`] that were asked for.
-    also: Vec<Fault>,
+    extra_faults: Vec<Fault>,
     /// If not empty, the ids of the only cases.
     pub(super) only: Vec<String>,
     /// Whether equivalent cases are simulated and listed one by one.
@@ -54,13 +54,13 @@ impl Selection {
                 .collect();
         }
         let mut cases =
-            if self.skips_isolation { Case::losses(cluster) } else { Case::singles(cluster) };
+            if self.skips_isolation { Case::losses(cluster) } else { Case::single_failures(cluster) };
         cases.extend(pairs);
-        cases.extend(Case::crashes(cluster, self.also.contains(&Fault::Crash)));
-        if self.also.contains(&Fault::Freeze) {
+        cases.extend(Case::crashes(cluster, self.extra_faults.contains(&Fault::Crash)));
+        if self.extra_faults.contains(&Fault::Freeze) {
             cases.extend(Case::of_each_node(cluster, Fault::Freeze));
         }
-        if self.also.contains(&Fault::NewAddress { keeps_disk: true }) {
+        if self.extra_faults.contains(&Fault::NewAddress { keeps_disk: true }) {
             cases.extend(Case::new_addresses(cluster)?);
         }
         cases.into_iter().map(|case| case.checked(cluster)).collect()
@@ -87,7 +87,7 @@ pub struct Report {
     pub(super) selection: Selection,
     pub(super) classes: Vec<Class>,
     /// The seed and the first class of the next job.
-    next: (u64, usize),
+    next_job_start: (u64, usize),
     runs: u64,
     error: Option<Error>,
 }
@@ -137,7 +137,7 @@ impl Report {
             cluster: Arc::new(cluster),
             tallies: Vec::new(),
             cases,
-            next: (seeds.start, 0),
+            next_job_start: (seeds.start, 0),
             seeds,
             fix: FixState::Off,
             advice: None,
@@ -185,7 +185,7 @@ impl Report {
                 // Every report has these cases.
                 Fault::Lose => {}
                 Fault::Isolate => self.selection.skips_isolation = false,
-                _ => self.selection.also.push(fault),
+                _ => self.selection.extra_faults.push(fault),
             }
         }
         self.select()
@@ -265,14 +265,14 @@ impl Report {
 
     fn next_cases(&mut self) -> Option<Job> {
         let (seed, first) =
-            Some(self.next).filter(|(seed, _)| *seed < self.seeds.end && !self.cases.is_empty())?;
+            Some(self.next_job_start).filter(|(seed, _)| *seed < self.seeds.end && !self.cases.is_empty())?;
         let count =
             (JOB_TIME.as_micros() / run_time(&self.cluster).as_micros().max(1)).max(1) as usize;
         // Each thread that gets a part of a seed starts its own copy, so a short seed stays whole.
         let is_short = total_time(&self.cluster, self.classes.len() as u64) <= MAX_SEED_TIME;
         let count = if is_short { self.classes.len() } else { count };
         let end = self.classes.len().min(first + count);
-        self.next = if end == self.classes.len() { (seed + 1, 0) } else { (seed, end) };
+        self.next_job_start = if end == self.classes.len() { (seed + 1, 0) } else { (seed, end) };
         let cases = self.classes[first..end].iter().map(|class| self.cases[class.first()].clone());
         Some(self.job(seed, first, Work::Cases(cases.collect())))
     }
@@ -339,8 +339,8 @@ impl Analysis for Report {
         }
         match (output.result, &self.fix) {
             (_, FixState::NotFound(_)) => {}
-            (Ok(Product::Outcomes(outcomes)), _) => self.add(output.seed, output.index, &outcomes),
-            (Ok(Product::Changed(Some(changed))), _) => {
+            (Ok(JobResult::Outcomes(outcomes)), _) => self.add(output.seed, output.index, &outcomes),
+            (Ok(JobResult::Changed(Some(changed))), _) => {
                 self.fix = FixState::verifying(self, *changed)
             }
             (Ok(_), _) => self.fix = FixState::NotFound(None),

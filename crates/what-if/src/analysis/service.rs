@@ -5,13 +5,13 @@ pub(super) use slotlab_engine::diagnosis::{broken_migrations, is_served};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::{Millis, Slot, Time};
 use slotlab_engine::sim::World;
-use slotlab_engine::sim::service::{Service, SlotSpan};
+use slotlab_engine::sim::service::{SlotAvailability, SlotSpan};
 
 /// Writes that a master delays for longer count as downtime, since clients time out.
 const MAX_DELAY: Millis = Millis(1000);
 
 /// How many slots refuse writes or do not answer.
-pub(super) fn unserved(world: &World, service: &Service) -> u32 {
+pub(super) fn unserved(world: &World, service: &SlotAvailability) -> u32 {
     service.spans.iter().filter(|span| !is_served(world, span)).map(SlotSpan::count).sum()
 }
 
@@ -36,10 +36,10 @@ pub(super) struct DowntimeMeter {
     version: u64,
     since: Time,
     /// How many replicas must confirm a write.
-    pub(super) wait: u32,
-    pub(super) unserved: u32,
+    pub(super) wait_replicas: u32,
+    pub(super) unserved_slots: u32,
     /// The number of slots whose writes are delayed.
-    pub(super) held: u32,
+    pub(super) delayed_slots: u32,
     /// The most slots that were down at once.
     pub(super) peak: u32,
     /// The length of the current delay, and the part of it that is not counted yet.
@@ -50,46 +50,46 @@ pub(super) struct DowntimeMeter {
 }
 
 impl DowntimeMeter {
-    pub(super) fn new(world: &World, wait: u32) -> DowntimeMeter {
-        let mut meter = DowntimeMeter { since: world.now(), wait, ..DowntimeMeter::default() };
+    pub(super) fn new(world: &World, wait_replicas: u32) -> DowntimeMeter {
+        let mut meter = DowntimeMeter { since: world.now(), wait_replicas, ..DowntimeMeter::default() };
         meter.measure(world, &[]);
         meter
     }
 
     pub(super) fn is_serving(&self) -> bool {
-        self.unserved + self.held == 0
+        self.unserved_slots + self.delayed_slots == 0
     }
 
     #[inline]
     pub(super) fn after_event(&mut self, world: &World, gone: &[ContainerIx]) {
-        if self.version != world.stirs() {
+        if self.version != world.availability_revision() {
             self.measure(world, gone);
         }
     }
 
     /// Measures again if replication links or open slots matter, since the world's change counter does not track them.
     pub(super) fn after_tick(&mut self, world: &World, gone: &[ContainerIx]) {
-        if 0 < self.wait || self.has_open_slots {
+        if 0 < self.wait_replicas || self.has_open_slots {
             self.measure(world, gone);
         }
     }
 
     pub(super) fn measure(&mut self, world: &World, gone: &[ContainerIx]) {
         self.count_until(world.now());
-        let (service, wait) = (world.service(), self.wait);
+        let (service, wait) = (world.availability(), self.wait_replicas);
         let is_down = |span: &SlotSpan| {
             !is_served(world, span)
                 || span.owner.is_some_and(|ix| lacks_replicas(world, ix, wait, gone))
         };
         let broken = broken_migrations(world, &service, gone);
-        self.unserved =
+        self.unserved_slots =
             service.spans.iter().filter(|it| is_down(it)).map(SlotSpan::count).sum::<u32>()
                 + broken.iter().filter(|slot| !is_down(service.of(*slot))).count() as u32;
-        self.held = if self.unserved == 0 { service.up() - service.served() } else { 0 };
-        if self.held == 0 {
+        self.delayed_slots = if self.unserved_slots == 0 { service.up() - service.served() } else { 0 };
+        if self.delayed_slots == 0 {
             self.delay_us = (0, 0);
         }
-        (self.version, self.has_open_slots) = (world.stirs(), !broken.is_empty());
+        (self.version, self.has_open_slots) = (world.availability_revision(), !broken.is_empty());
     }
 
     /// The time for which at least one slot was not served, and the time for which no slot was served.
@@ -100,16 +100,16 @@ impl DowntimeMeter {
 
     fn count_until(&mut self, now: Time) {
         let span = now.micros_since(std::mem::replace(&mut self.since, now));
-        if 0 < self.unserved && 0 < span {
+        if 0 < self.unserved_slots && 0 < span {
             self.any_down_us += span;
-            self.all_down_us += if self.unserved == u32::from(Slot::COUNT) { span } else { 0 };
-            self.peak = self.peak.max(self.unserved);
-        } else if 0 < self.held {
+            self.all_down_us += if self.unserved_slots == u32::from(Slot::COUNT) { span } else { 0 };
+            self.peak = self.peak.max(self.unserved_slots);
+        } else if 0 < self.delayed_slots {
             let (length, uncounted) = &mut self.delay_us;
             (*length, *uncounted) = (*length + span, *uncounted + span);
             if MAX_DELAY.micros() < *length {
                 self.any_down_us += std::mem::take(uncounted);
-                self.peak = self.peak.max(self.held);
+                self.peak = self.peak.max(self.delayed_slots);
             }
         }
     }

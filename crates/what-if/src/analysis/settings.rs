@@ -7,7 +7,7 @@ mod left_out;
 
 pub use crate::redact::conf_text::parse_directives;
 pub(super) use directives::is_per_node;
-pub use directives::{Configured, configure};
+pub use directives::{ConfigureResult, configure};
 
 use super::{Cluster, Error};
 use crate::redact::conf_text::{MASK, is_password_directive, name_and_value};
@@ -70,7 +70,7 @@ impl Cluster {
                 self.spec = self.spec.clone().with_profile(value.parse().map_err(invalid)?);
             }
             WRITE_RATE => self.write_rate = parse_number(&name, value, 1..=1000)?,
-            WAIT => self.wait = parse_number(&name, value, 0..=9)? as u32,
+            WAIT => self.wait_replicas = parse_number(&name, value, 0..=9)? as u32,
             NODE_TIMEOUT => {
                 let millis =
                     parse_micros(&name, value.trim_matches(['"', '\'']), NODE_TIMEOUTS)? / 1000;
@@ -108,7 +108,7 @@ impl Cluster {
                 lines.push((name, value.clone()));
             }
         }
-        let Configured { ignored, changed } =
+        let ConfigureResult { ignored, changed } =
             configure(&mut self.spec, &lines).map_err(|(nth, error)| (indices[nth], error))?;
         changed.into_iter().for_each(|(key, line)| self.list_assumed(&key, line));
         self.ignored.retain(|name| !ignored.contains(name));
@@ -155,7 +155,7 @@ impl Cluster {
             LATENCY => vec![millis(self.spec.latency.base_us)],
             SERVER => self.configs().map(|config| config.profile().name().into()).collect(),
             WRITE_RATE => vec![self.write_rate.to_string()],
-            WAIT => vec![self.wait.to_string()],
+            WAIT => vec![self.wait_replicas.to_string()],
             REPLICAS => {
                 self.masters().map(|master| self.replicas(master.ix).count().to_string()).collect()
             }
@@ -258,7 +258,7 @@ mod tests {
         let listed = ["save 3600 1 300 100 60 10000 5 5", "masterauth ***", "user app on >***"];
         assert_eq!(cluster.assumed, listed);
         assert_eq!(cluster.ignored, ["port", "slave-announce-ip", "tls-cluster"]);
-        assert_eq!((cluster.wait, cluster.setting("masterauth")), (1, Some("***".into())));
+        assert_eq!((cluster.wait_replicas, cluster.setting("masterauth")), (1, Some("***".into())));
         for config in cluster.configs() {
             assert!(config.users()[1].accepts(b"c; d") && config.port != 1);
             assert_eq!(config.masterauth.as_deref(), Some("a;b"));

@@ -7,7 +7,7 @@ use slotlab_common::model::Spec;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::{Millis, Rng, Seed, Slot, Time};
 use slotlab_engine::script::fingerprint;
-use slotlab_engine::sim::{Action, Done, Log, World};
+use slotlab_engine::sim::{Action, ActionResult, Log, World};
 use slotlab_engine::timeline::Recording;
 
 /// How often a condition is checked while time passes.
@@ -18,7 +18,7 @@ const RESTART_TIMEOUT: Millis = Millis::from_s(15);
 /// How long a project may take to create its cluster.
 const CREATE_TIMEOUT: Millis = Millis::from_s(120);
 /// The time until a replica acknowledges its first sync, after which its master sends it the replication stream.
-const FIRST_ACK: Millis = Millis(1100);
+const FIRST_ACK_DELAY: Millis = Millis(1100);
 /// The RNG stream of the time at which a run begins.
 const PHASE_STREAM: u64 = 101;
 /// Enough for about 800,000 writes in one run. With more, the number of lost ones is unknown.
@@ -41,7 +41,7 @@ impl Simulation {
     /// A settled copy that meets the preconditions of a verdict.
     pub(super) fn boot(cluster: &Cluster, seed: u64) -> Result<Simulation, Error> {
         let copy = Simulation::settled(cluster, seed);
-        match DowntimeMeter::new(&copy.world, 0).unserved {
+        match DowntimeMeter::new(&copy.world, 0).unserved_slots {
             0 => {}
             slots => return Err(Error::DownWithSettings(slots)),
         }
@@ -59,22 +59,22 @@ impl Simulation {
         let world = World::new(&cluster.runtime_settings.startup_spec(&cluster.spec), Seed(seed));
         let mut copy = Simulation::new(world);
         for rule in &cluster.rules {
-            copy.act(Action::Rule(rule.clone()), &mut ());
+            copy.apply_action(Action::Rule(rule.clone()), &mut ());
         }
         for (ix, words) in cluster.runtime_settings.commands(&cluster.spec) {
             wait_for_start(&mut copy.world, &[ix], RESTART_TIMEOUT);
             let words: Vec<&str> = words.iter().map(String::as_str).collect();
-            copy.act(super::clients::command(&copy.world, ix, &words), &mut ());
+            copy.apply_action(super::clients::command(&copy.world, ix, &words), &mut ());
         }
         let world = &mut copy.world;
         world.set_history_limit(HISTORY_BYTES);
         settle(world, &cluster.members.iter().map(|member| member.ix).collect::<Vec<_>>());
         let cycle = cluster.node_timeout().clamp(Millis::from_s(1), Millis::from_s(60));
         let phase = Rng::new(Seed(seed), PHASE_STREAM).below(cycle.micros());
-        copy.advance(FIRST_ACK, &mut ());
+        copy.advance(FIRST_ACK_DELAY, &mut ());
         copy.store(
             cluster,
-            cluster.masters().filter_map(|it| it.tag.as_deref()).map(data::key).collect(),
+            cluster.masters().filter_map(|it| it.hash_tag.as_deref()).map(data::key).collect(),
         );
         copy.world.run_until(copy.world.now().plus_micros(phase), &mut ());
         copy
@@ -82,10 +82,10 @@ impl Simulation {
 
     /// Writes these keys. One in a migrating slot is redirected, and left out.
     pub(super) fn store(&mut self, cluster: &Cluster, mut keys: Vec<String>) {
-        let service = self.world.service();
+        let service = self.world.availability();
         let owner = |key: &String| service.of(Slot::of(key.as_bytes())).owner;
         for (key, ix) in keys.iter().filter_map(|key| Some((key, owner(key)?))) {
-            self.act(clients::command(&self.world, ix, &["RPUSH", key, "1"]), &mut ());
+            self.apply_action(clients::command(&self.world, ix, &["RPUSH", key, "1"]), &mut ());
         }
         self.advance(clients::connect_time(cluster), &mut ());
         keys.retain(|key| owner(key).is_some_and(|ix| data::has_key(&self.world, ix, key)));
@@ -93,7 +93,7 @@ impl Simulation {
     }
 
     /// Applies an action as a replay will; None if the world refuses it.
-    pub(super) fn act(&mut self, action: Action, log: &mut dyn Log) -> Option<Done> {
+    pub(super) fn apply_action(&mut self, action: Action, log: &mut dyn Log) -> Option<ActionResult> {
         let now = self.world.now();
         self.world.run_until(now, log);
         let done = self.world.apply(&action, log).ok();
@@ -117,7 +117,7 @@ impl Simulation {
         let start = cluster.spec.start;
         let recording = Recording {
             at: self.world.now().micros_since(start),
-            zero: zero.micros_since(start),
+            clock_origin: zero.micros_since(start),
             fingerprint: Some(fingerprint(&self.world, &[])),
             actions: self.actions,
             ..Recording::new(
@@ -142,12 +142,12 @@ impl Cluster {
     ) -> Result<Cluster, Error> {
         let mut cluster = Cluster::capture_in_any_state(world, hosts)?;
         cluster.assume_all(settings)?;
-        let down = DowntimeMeter::new(world, 0).unserved;
+        let down = DowntimeMeter::new(world, 0).unserved_slots;
         if down == 0 {
             return Ok(cluster);
         }
         let with_settings = (!settings.is_empty())
-            .then(|| DowntimeMeter::new(&Simulation::settled(&cluster, 0).world, 0).unserved);
+            .then(|| DowntimeMeter::new(&Simulation::settled(&cluster, 0).world, 0).unserved_slots);
         Err(Error::Down(with_settings.filter(|slots| 0 < *slots).unwrap_or(down)))
     }
 }
@@ -162,7 +162,7 @@ pub(super) fn wait_for(world: &mut World, timeout: Millis, holds: impl Fn(&World
 }
 
 fn wait_for_start(world: &mut World, servers: &[ContainerIx], timeout: Millis) {
-    let timeout = Millis(World::made_within(world.spec()).0 + timeout.0);
+    let timeout = Millis(World::creation_deadline(world.spec()).0 + timeout.0);
     wait_for(world, timeout, |world| servers.iter().all(|ix| world.node(*ix).is_some()));
 }
 
@@ -172,7 +172,7 @@ fn settle(world: &mut World, servers: &[ContainerIx]) {
     let sync_delay =
         world.nodes().map(|(_, node)| node.config().repl_diskless_sync_delay).max().unwrap_or(0);
     let timeout = Millis(RESTART_TIMEOUT.0 + sync_delay.min(600) * 1000);
-    wait_for(world, timeout, |world| world.is_ok_for(servers) && !world.is_copying());
+    wait_for(world, timeout, |world| world.is_ok_for(servers) && !world.is_syncing());
 }
 
 /// Starts `spec` with seed 1 and runs it until the cluster is ready for [`Cluster::capture`].
@@ -185,18 +185,18 @@ fn settle(world: &mut World, servers: &[ContainerIx]) {
 pub fn start_cluster(spec: &Spec, create: Option<&Action>) -> World {
     let mut world = World::new(spec, Seed(1));
     let is_started =
-        |ix: &ContainerIx| spec.container(*ix).is_some_and(|container| !container.down);
+        |ix: &ContainerIx| spec.container(*ix).is_some_and(|container| !container.starts_stopped);
     let servers: Vec<ContainerIx> = spec.servers().map(|(ix, _)| ix).filter(is_started).collect();
     wait_for_start(&mut world, &servers, CREATE_TIMEOUT);
     if spec.is_fresh() {
         create.map(|action| world.apply(action, &mut ()));
-        wait_for(&mut world, CREATE_TIMEOUT, |world| world.is_whole(&servers));
-    } else if world.service().spans.iter().all(|span| span.owner.is_some_and(|ix| is_started(&ix)))
+        wait_for(&mut world, CREATE_TIMEOUT, |world| world.is_fully_synced(&servers));
+    } else if world.availability().spans.iter().all(|span| span.owner.is_some_and(|ix| is_started(&ix)))
     {
         settle(&mut world, &servers);
     } else {
         return world;
     }
-    world.run_until(world.now() + FIRST_ACK, &mut ());
+    world.run_until(world.now() + FIRST_ACK_DELAY, &mut ());
     world
 }

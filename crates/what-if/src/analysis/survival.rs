@@ -57,7 +57,7 @@ pub(crate) fn survives(world: &World, scope: Scope) -> Verdict {
     let hosts = hosts_of(world);
     let Some(cluster) = Cluster::capture(world, &hosts)
         .ok()
-        .filter(|it| !world.is_copying() && it.check_timeout().is_ok())
+        .filter(|it| !world.is_syncing() && it.check_timeout().is_ok())
     else {
         return Err(Vec::new());
     };

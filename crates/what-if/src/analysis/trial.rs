@@ -24,19 +24,19 @@ const LEAD_IN: Millis = Millis(500);
 const CLIENT_TICK: Millis = Millis(1000);
 /// How long a run continues after the client's recovery if a call has failed, since the library may still send that
 /// command.
-const LATE_WRITES: Millis = Millis::from_s(5);
+const LATE_WRITE_TIME: Millis = Millis::from_s(5);
 /// An election that was scheduled during a pause is over this long after it.
-const AFTER_PAUSE: Millis = Millis(3000);
+const ELECTION_AFTER_PAUSE: Millis = Millis(3000);
 /// A crashed node without a restart policy is started again after this long.
 const RESTART_DELAY: Millis = Millis(1000);
 /// A node that restarts serves again within this time.
-const RESTART: Millis = Millis::from_s(10);
+const RESTART_TIME: Millis = Millis::from_s(10);
 /// The longest time that replica migration takes. A master that refuses writes may get a replica that way.
-const MIGRATION: Millis = Millis::from_s(20);
-/// How long a recorded run continues after its outcome is known. `WATCHED_AFTER_HEAL` applies after a partition is
+const MIGRATION_TIME: Millis = Millis::from_s(20);
+/// How long a recorded run continues after its outcome is known. `RECORDING_TAIL_AFTER_HEAL` applies after a partition is
 /// healed.
-pub(super) const WATCHED_AFTER: Millis = Millis::from_s(2);
-const WATCHED_AFTER_HEAL: Millis = Millis::from_s(20);
+pub(super) const RECORDING_TAIL: Millis = Millis::from_s(2);
+const RECORDING_TAIL_AFTER_HEAL: Millis = Millis::from_s(20);
 
 /// The result of one run.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
@@ -88,7 +88,7 @@ impl Limits {
         // A script may have changed the settings.
         let configs = || world.nodes().map(|(_, it)| it.config()).chain(initial.iter().copied());
         let timeout = configs().map(|it| it.cluster_node_timeout.0.min(600_000)).max().unwrap_or(0);
-        let restart = if impact.may_restart() { RESTART.0 } else { 0 };
+        let restart = if impact.may_restart() { RESTART_TIME.0 } else { 0 };
         let detection = restart + 2 * timeout + 1500 + 4 * latency.0;
         let limited = configs().filter(|config| 0 < config.min_replicas_to_write);
         let lag =
@@ -96,17 +96,17 @@ impl Limits {
         let sync =
             configs().map(|it| it.repl_diskless_sync_delay.min(600) * 1000).max().unwrap_or(0);
         let stable = match impact.fault {
-            Some(Fault::Pause(span)) => span.0 + AFTER_PAUSE.0,
+            Some(Fault::Pause(span)) => span.0 + ELECTION_AFTER_PAUSE.0,
             // A master that reaches no other node keeps serving until its node timeout.
             None | Some(Fault::NewAddress { .. }) => detection.max(lag),
-            _ if impact.may_restart() => AFTER_PAUSE.0.max(lag),
+            _ if impact.may_restart() => ELECTION_AFTER_PAUSE.0.max(lag),
             _ => lag,
         };
         // A failed election is repeated after four node timeouts, and a replica's data is valid for ten.
         Limits {
             stable: Millis(stable),
             detection: Millis(detection),
-            migration: Millis(stable + detection + sync + MIGRATION.0),
+            migration: Millis(stable + detection + sync + MIGRATION_TIME.0),
             end: Millis(stable + detection + sync + 12 * timeout + 30_000),
         }
     }
@@ -138,10 +138,10 @@ pub(super) fn record(cluster: &Cluster, case: &Case, seed: u64) -> Recording {
     let copy = Simulation::settled(cluster, seed);
     let zero = copy.world.now();
     let (outcome, mut copy) = run(cluster, copy, case);
-    copy.advance(WATCHED_AFTER, &mut ());
+    copy.advance(RECORDING_TAIL, &mut ());
     if case.fault == Fault::Isolate && outcome.lost_writes.is_some() {
-        copy.act(Action::Lift(isolation(&case.nodes)), &mut ());
-        copy.advance(Millis(WATCHED_AFTER_HEAL.0 + cluster.node_timeout().0 / 2), &mut ());
+        copy.apply_action(Action::RemoveRule(isolation(&case.nodes)), &mut ());
+        copy.advance(Millis(RECORDING_TAIL_AFTER_HEAL.0 + cluster.node_timeout().0 / 2), &mut ());
     }
     copy.recording(cluster, zero)
 }
@@ -150,7 +150,7 @@ pub(super) fn record(cluster: &Cluster, case: &Case, seed: u64) -> Recording {
 /// master gets a second writer on its side of the partition.
 fn writers<'a>(cluster: &'a Cluster, world: &World, case: &Case) -> Vec<(&'a Member, Place)> {
     let affected = case.affected(cluster);
-    let outside = clients::outside(cluster, world, &affected);
+    let outside = clients::unaffected_place(cluster, world, &affected);
     let failing = || cluster.masters().filter(|master| affected.contains(&master.ix));
     let nearest =
         affected.iter().find_map(|ix| cluster.master_of(*ix)).or(cluster.masters().next());
@@ -170,11 +170,11 @@ impl Trial {
         let start = copy.world.now();
         for (delay, action) in clients::start(cluster, writers) {
             copy.world.run_until(start + delay, &mut ());
-            copy.act(action, &mut ());
+            copy.apply_action(action, &mut ());
         }
         let lead_in = if cluster.client.is_some() { lead_in(copy.world.seed()) } else { LEAD_IN };
         copy.advance(Millis(lead_in.0 + clients::connect_time(cluster).0), &mut ());
-        let meter = DowntimeMeter::new(&copy.world, cluster.wait);
+        let meter = DowntimeMeter::new(&copy.world, cluster.wait_replicas);
         let outside = writers.first().filter(|_| cluster.client.is_some());
         let applications = outside.map(|(_, place)| Applications::at(&copy.world, *place));
         Trial { copy, impact: Impact::default(), meter, log: RunLog::default(), applications }
@@ -192,7 +192,7 @@ impl Trial {
     }
 
     pub(super) fn served_slots(&self) -> u32 {
-        u32::from(Slot::COUNT) - self.meter.unserved - self.meter.held
+        u32::from(Slot::COUNT) - self.meter.unserved_slots - self.meter.delayed_slots
     }
 
     pub(super) fn world(&self) -> &World {
@@ -200,7 +200,7 @@ impl Trial {
     }
 
     pub(super) fn is_down(&self) -> bool {
-        0 < self.meter.unserved
+        0 < self.meter.unserved_slots
     }
 
     /// How many times a container was stopped, started or otherwise acted on.
@@ -214,9 +214,9 @@ impl Trial {
         self.impact.killed.iter().any(|ix| self.world().node(*ix).is_some())
     }
 
-    pub(super) fn act(&mut self, action: Action) {
-        self.copy.act(action, &mut self.log);
-        self.meter.measure(&self.copy.world, &self.impact.gone);
+    pub(super) fn apply_action(&mut self, action: Action) {
+        self.copy.apply_action(action, &mut self.log);
+        self.meter.measure(&self.copy.world, &self.impact.unavailable);
     }
 
     /// Injects a failure. For a pause, or a crash without a restart policy, also runs until the nodes are resumed or
@@ -224,7 +224,7 @@ impl Trial {
     pub(super) fn inject(&mut self, cluster: &Cluster, case: &Case) {
         self.impact = Impact { has_script: self.impact.has_script, ..Impact::of(cluster, case) };
         self.log.has_fail = false;
-        case.actions(cluster, &self.copy.world).into_iter().for_each(|action| self.act(action));
+        case.actions(cluster, &self.copy.world).into_iter().for_each(|action| self.apply_action(action));
         let (span, end): (_, fn(ContainerIx) -> Action) = match case.fault {
             Fault::Pause(span) => (span, Action::Resume),
             Fault::Crash if !case.has_restart_policy() => (RESTART_DELAY, Action::Start),
@@ -232,7 +232,7 @@ impl Trial {
         };
         let until = self.world().now() + span;
         while self.step(until) {}
-        case.nodes.iter().for_each(|ix| self.act(end(*ix)));
+        case.nodes.iter().for_each(|ix| self.apply_action(end(*ix)));
     }
 
     /// Handles the next event. If there is none before `until`, time passes until then, and it returns false.
@@ -240,11 +240,11 @@ impl Trial {
     pub(super) fn step(&mut self, until: Time) -> bool {
         let world = &mut self.copy.world;
         if world.step_event(until, &mut self.log) {
-            self.meter.after_event(world, &self.impact.gone);
+            self.meter.after_event(world, &self.impact.unavailable);
             return true;
         }
         world.run_until(until, &mut self.log);
-        self.meter.after_tick(world, &self.impact.gone);
+        self.meter.after_tick(world, &self.impact.unavailable);
         false
     }
 
@@ -254,7 +254,7 @@ impl Trial {
         let causes = loop {
             let until = self.world().now() + TICK;
             while self.step(until) {}
-            if let Some(causes) = self.decided(until.since(since), &limits) {
+            if let Some(causes) = self.final_causes(until.since(since), &limits) {
                 break causes;
             }
         };
@@ -274,7 +274,7 @@ impl Trial {
 
     /// `None` until the outcome is certain. Then the reasons why the cluster stays down, which are empty if it has
     /// recovered.
-    pub(super) fn decided(&self, elapsed: Millis, limits: &Limits) -> Option<Vec<Cause>> {
+    pub(super) fn final_causes(&self, elapsed: Millis, limits: &Limits) -> Option<Vec<Cause>> {
         if self.meter.is_serving() {
             self.has_recovered(elapsed, limits).then(Vec::new)
         } else {
@@ -289,7 +289,7 @@ impl Trial {
             let downtime = applications.downtime(self.world(), settled);
             let may_send =
                 downtime.is_some() && calls(self.world()).any(|it| it.caller_error().is_some());
-            let until = self.world().now() + if may_send { LATE_WRITES } else { CLIENT_TICK };
+            let until = self.world().now() + if may_send { LATE_WRITE_TIME } else { CLIENT_TICK };
             while self.step(until) {}
             if let Some(downtime) = downtime {
                 return downtime;
@@ -298,10 +298,10 @@ impl Trial {
     }
 
     fn outcome(&mut self, cluster: &Cluster, mut causes: Vec<Cause>) -> Outcome {
-        let (world, gone) = (&self.copy.world, &self.impact.gone);
+        let (world, gone) = (&self.copy.world, &self.impact.unavailable);
         let (mut downtime, full_outage) = self.meter.read(world.now());
         let mut slots_down =
-            if causes.is_empty() { self.meter.peak } else { self.meter.unserved + self.meter.held };
+            if causes.is_empty() { self.meter.peak } else { self.meter.unserved_slots + self.meter.delayed_slots };
         // Permissions, limits and addresses change only with a script or a restart, and the meter does not see them.
         if causes.is_empty() && self.impact.may_restart() {
             downtime = downtime.max(clients::time_rejected(world));
@@ -324,7 +324,7 @@ impl Trial {
         }
         Outcome {
             downtime: is_up.then_some(downtime),
-            full_outage: (self.meter.unserved < Slot::COUNT.into()).then_some(full_outage),
+            full_outage: (self.meter.unserved_slots < Slot::COUNT.into()).then_some(full_outage),
             slots_down,
             lost_writes: clients::lost_writes(world, gone),
             has_lost_data,
@@ -336,15 +336,15 @@ impl Trial {
 
     /// Whether all slots stay served and no more writes can be lost, given that all are served now.
     fn has_recovered(&self, elapsed: Millis, limits: &Limits) -> bool {
-        let (world, Impact { gone, masters, .. }) = (self.world(), &self.impact);
-        let is_syncing = self.impact.may_restart() && world.is_copying();
-        let is_settled = (self.log.has_fail || gone.is_empty()) && !is_syncing;
+        let (world, Impact { unavailable, masters, .. }) = (self.world(), &self.impact);
+        let is_syncing = self.impact.may_restart() && world.is_syncing();
+        let is_settled = (self.log.has_fail || unavailable.is_empty()) && !is_syncing;
         let accepts_writes =
-            |ix: &ContainerIx| masters.contains(ix) && world.answer_beside(*ix).is_up();
+            |ix: &ContainerIx| masters.contains(ix) && world.local_slot_status(*ix).is_up();
         limits.end <= elapsed
             || limits.stable <= elapsed
                 && (is_settled || limits.detection <= elapsed)
-                && !gone.iter().any(accepts_writes)
+                && !unavailable.iter().any(accepts_writes)
     }
 
     /// Why the cluster stays down, once that is certain.
@@ -352,12 +352,12 @@ impl Trial {
         if elapsed < limits.detection {
             return None;
         }
-        let mut causes = cause::blocking(self.world(), &self.impact);
+        let mut causes = cause::blocking_causes(self.world(), &self.impact);
         if causes.is_empty() && limits.migration <= elapsed {
-            causes.extend(cause::refusing(self.world(), &self.impact, self.meter.wait));
+            causes.extend(cause::write_refusal_cause(self.world(), &self.impact, self.meter.wait_replicas));
         }
         if causes.is_empty() && limits.end <= elapsed {
-            causes.push(cause::remaining(self.world(), &self.impact));
+            causes.push(cause::remaining_cause(self.world(), &self.impact));
         }
         (!causes.is_empty()).then_some(causes)
     }

@@ -2,10 +2,10 @@
 //! the outcomes of its calls.
 
 use super::check_context::{CheckContext, number, slot_arg};
-use super::evaluated::Evaluated;
+use super::evaluated::CheckValue;
 use slotlab_engine::sim::Action;
 use slotlab_engine::sim::history::{ApplicationOutage, ClientKind, Operation};
-use slotlab_engine::sim::service::SlotAnswer;
+use slotlab_engine::sim::service::SlotStatus;
 
 impl<'a> CheckContext<'a> {
     /// The outages of this part, as far as they are known at `now`. The history may reach further.
@@ -17,33 +17,33 @@ impl<'a> CheckContext<'a> {
         }
         outages
     }
-    pub(super) fn application_downtime(&self) -> Evaluated {
+    pub(super) fn application_downtime(&self) -> CheckValue {
         let length = |it: &ApplicationOutage| it.to.unwrap_or(self.now).micros_since(it.from);
-        Evaluated::Span(self.application_outages().iter().map(length).sum())
+        CheckValue::Duration(self.application_outages().iter().map(length).sum())
     }
-    pub(super) fn application_recovered(&self) -> Evaluated {
-        Evaluated::Truth(self.application_outages().last().is_some_and(|it| it.to.is_some()))
+    pub(super) fn application_recovered(&self) -> CheckValue {
+        CheckValue::Bool(self.application_outages().last().is_some_and(|it| it.to.is_some()))
     }
-    pub(super) fn application_restarted(&self) -> Evaluated {
-        let failure = self.services.iter().find(|(at, service)| {
-            self.since <= *at && service.spans.iter().any(|span| span.answer != SlotAnswer::Served)
+    pub(super) fn application_restarted(&self) -> CheckValue {
+        let failure = self.service_history.iter().find(|(at, service)| {
+            self.since <= *at && service.spans.iter().any(|span| span.status != SlotStatus::Served)
         });
         let mut later = self.entries().filter(|it| failure.is_some_and(|(at, _)| *at < it.at));
-        Evaluated::Truth(
+        CheckValue::Bool(
             later.any(|it| matches!(it.action(), Some(Action::StartApplication { .. }))),
         )
     }
 
-    pub(super) fn application_client(&self) -> Evaluated {
+    pub(super) fn application_client(&self) -> CheckValue {
         let name = self.world.applications().last().map(|it| it.config.preset().name());
-        Evaluated::Text(name.unwrap_or_default().to_owned())
+        CheckValue::Text(name.unwrap_or_default().to_owned())
     }
-    pub(super) fn application_waiting(&self) -> Evaluated {
+    pub(super) fn application_waiting(&self) -> CheckValue {
         let calls = self.world.applications().filter_map(|it| it.waiting);
-        Evaluated::Span(calls.map(|call| self.now.micros_since(call.since)).max().unwrap_or(0))
+        CheckValue::Duration(calls.map(|call| self.now.micros_since(call.since)).max().unwrap_or(0))
     }
-    pub(super) fn mapped_master(&self, args: &[Evaluated]) -> Evaluated {
-        self.named(
+    pub(super) fn mapped_master(&self, args: &[CheckValue]) -> CheckValue {
+        self.name_value(
             self.world.applications().last().and_then(|it| it.range_of(slot_arg(args))?.node),
         )
     }
@@ -52,14 +52,14 @@ impl<'a> CheckContext<'a> {
     pub(super) fn calls(&self) -> impl Iterator<Item = &'a Operation> {
         self.operations().filter(|it| it.kind == ClientKind::Application)
     }
-    pub(super) fn application_error(&self) -> Evaluated {
+    pub(super) fn application_error(&self) -> CheckValue {
         let error = self.calls().filter_map(Operation::caller_error).last();
-        Evaluated::Text(error.unwrap_or_default().to_owned())
+        CheckValue::Text(error.unwrap_or_default().to_owned())
     }
-    pub(super) fn duplicated(&self) -> Evaluated {
+    pub(super) fn duplicated(&self) -> CheckValue {
         number(self.calls().filter(|it| it.is_duplicated()).count())
     }
-    pub(super) fn failed_but_applied(&self) -> Evaluated {
+    pub(super) fn failed_but_applied(&self) -> CheckValue {
         number(self.calls().filter(|it| it.is_failed_but_applied()).count())
     }
 }

@@ -11,24 +11,24 @@
 
 pub(super) mod predicate;
 
-use self::predicate::{ExpressionType, Predicate};
+use self::predicate::{ExpressionType, CheckFunction};
 use super::check_context::CheckContext;
 use super::topology::NameKind;
 use slotlab_common::primitives::Slot;
 use slotlab_engine::sim::access::lacks_writes;
-use crate::checks::evaluated::Evaluated;
+use crate::checks::evaluated::CheckValue;
 use std::cmp::Ordering;
 
 /// The placeholder result of an undefined calculation, such as a division by zero.
-pub(super) const NO_VALUE: Evaluated = Evaluated::Text(String::new());
+pub(super) const NO_VALUE: CheckValue = CheckValue::Text(String::new());
 
 /// An expression that can be evaluated against a run.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Expression {
     /// A literal value.
-    Just(Evaluated),
+    Literal(CheckValue),
     /// A call of a function or operator, with its arguments.
-    Call(&'static Predicate, Vec<Expression>),
+    Call(&'static CheckFunction, Vec<Expression>),
     /// `answered`: a client got this reply, `OK` or an error code.
     Answered(String),
     /// `used`: this action, such as `TAKEOVER`, was used.
@@ -36,7 +36,7 @@ pub enum Expression {
     /// Logical negation.
     Not(Box<Expression>),
     /// Logical `and` if the flag is true, and `or` otherwise.
-    Join(Box<Expression>, bool, Box<Expression>),
+    Logical(Box<Expression>, bool, Box<Expression>),
     /// A comparison, which holds if the ordering of the two values is among those listed.
     Compare(Box<Expression>, &'static [Ordering], Box<Expression>),
     /// `within`: the expression became true within this many microseconds of the part's start.
@@ -46,22 +46,22 @@ pub enum Expression {
 impl Expression {
     /// Whether it is known to be true. Returns `false` if that depends on operations which the history has dropped.
     pub fn holds(&self, seen: &CheckContext<'_>) -> bool {
-        self.value(seen) == Evaluated::Truth(true) && !self.is_unknown(seen)
+        self.value(seen) == CheckValue::Bool(true) && !self.is_unknown(seen)
     }
     /// Whether operations that the history lacks could change the value.
     pub fn is_unknown(&self, seen: &CheckContext<'_>) -> bool {
         if !lacks_writes(seen.world.history()) {
             return false;
         }
-        let is_unproven = || self.value(seen) != Evaluated::Truth(true);
+        let is_unproven = || self.value(seen) != CheckValue::Bool(true);
         match self {
-            Expression::Just(_) | Expression::Used(_) => false,
+            Expression::Literal(_) | Expression::Used(_) => false,
             Expression::Call(word, operands) => {
                 word.reads_history && is_unproven() || operands.iter().any(|it| it.is_unknown(seen))
             }
             Expression::Answered(_) => is_unproven(),
             Expression::Not(ask) => ask.is_unknown(seen),
-            Expression::Join(a, is_and, b) => {
+            Expression::Logical(a, is_and, b) => {
                 let decides = |it: &Expression| !it.is_unknown(seen) && it.holds(seen) != *is_and;
                 (a.is_unknown(seen) || b.is_unknown(seen)) && !decides(a) && !decides(b)
             }
@@ -76,16 +76,16 @@ impl Expression {
     }
     /// Describes the first failing comparison of a function: the function's name, its value, and whether that is a
     /// duration which already exceeds its limit, so that waiting cannot help.
-    pub fn miss(&self, seen: &CheckContext<'_>) -> Option<(&'static str, Evaluated, bool)> {
+    pub fn failing_comparison(&self, seen: &CheckContext<'_>) -> Option<(&'static str, CheckValue, bool)> {
         match self {
-            Expression::Join(a, true, b) => if a.holds(seen) { b } else { a }.miss(seen),
+            Expression::Logical(a, true, b) => if a.holds(seen) { b } else { a }.miss(seen),
             Expression::Compare(a, _, b) if !self.holds(seen) => {
                 let Expression::Call(word, _) = **a else { return None };
                 let value = a.value(seen);
-                let too_long = word.past
+                let too_long = word.supports_past
                     && !a.is_computed()
                     && !b.is_computed()
-                    && word.gives == ExpressionType::Span
+                    && word.result_type == ExpressionType::Duration
                     && b.value(seen) < value;
                 Some((word.name, value, too_long))
             }
@@ -93,19 +93,19 @@ impl Expression {
         }
     }
     /// Evaluates the expression.
-    pub fn value(&self, seen: &CheckContext<'_>) -> Evaluated {
-        Evaluated::Truth(match self {
-            Expression::Just(value) => return value.clone(),
+    pub fn value(&self, seen: &CheckContext<'_>) -> CheckValue {
+        CheckValue::Bool(match self {
+            Expression::Literal(value) => return value.clone(),
             Expression::Call(word, _) => match self.defined_value(seen) {
                 Some(value) => return value,
-                None if word.gives == ExpressionType::Truth => false,
+                None if word.result_type == ExpressionType::Bool => false,
                 None => return NO_VALUE,
             },
             Expression::Answered(word) => seen.answered(word),
             Expression::Used(action) => seen.used(action),
             Expression::Not(ask) => !ask.holds(seen) && !ask.lacks_value(seen),
-            Expression::Join(a, true, b) => a.holds(seen) && b.holds(seen),
-            Expression::Join(a, false, b) => a.holds(seen) || b.holds(seen),
+            Expression::Logical(a, true, b) => a.holds(seen) && b.holds(seen),
+            Expression::Logical(a, false, b) => a.holds(seen) || b.holds(seen),
             Expression::Compare(a, orders, b) => {
                 let values = a.defined_value(seen).zip(b.defined_value(seen));
                 let order = values.and_then(|(a, b)| a.partial_cmp(&b));
@@ -116,30 +116,30 @@ impl Expression {
     }
 
     /// The value, or `None` for an undefined calculation and for a property of a node or slot that does not exist.
-    pub fn defined_value(&self, seen: &CheckContext<'_>) -> Option<Evaluated> {
+    pub fn defined_value(&self, seen: &CheckContext<'_>) -> Option<CheckValue> {
         let Expression::Call(word, operands) = self else { return Some(self.value(seen)) };
         let args: Vec<_> =
             operands.iter().map(|it| it.defined_value(seen)).collect::<Option<_>>()?;
         let exists = match args.first() {
             // A node that is yet to be added owns no slots and has not failed, but it has no host or master.
-            Some(Evaluated::Text(name))
+            Some(CheckValue::Text(name))
                 if word.takes_node && (word.result_name.is_some() || self.is_computed()) =>
             {
                 seen.find(name).is_some()
             }
-            Some(Evaluated::Number(slot))
-                if self.is_computed() && word.args.first() == Some(&ExpressionType::Place) =>
+            Some(CheckValue::Number(slot))
+                if self.is_computed() && word.args.first() == Some(&ExpressionType::KeyOrSlot) =>
             {
                 (0..i64::from(Slot::COUNT)).contains(slot)
             }
             _ => true,
         };
         let value = exists.then(|| (word.evaluate)(seen, &args))?;
-        (word.gives == ExpressionType::Text || value != NO_VALUE).then_some(value)
+        (word.result_type == ExpressionType::Text || value != NO_VALUE).then_some(value)
     }
 
     fn lacks_value(&self, seen: &CheckContext<'_>) -> bool {
-        self.terms()
+        self.subexpressions()
             .iter()
             .any(|it| matches!(it, Expression::Call(..)) && it.defined_value(seen).is_none())
     }
@@ -147,34 +147,34 @@ impl Expression {
     /// Whether it is a call with computed arguments, which includes arithmetic.
     pub fn is_computed(&self) -> bool {
         let Expression::Call(_, operands) = self else { return false };
-        operands.iter().any(|it| !matches!(it, Expression::Just(_)))
+        operands.iter().any(|it| !matches!(it, Expression::Literal(_)))
     }
 
     /// Itself and all its subexpressions.
-    pub fn terms(&self) -> Vec<&Expression> {
+    pub fn subexpressions(&self) -> Vec<&Expression> {
         let children: Vec<&Expression> = match self {
-            Expression::Just(_) | Expression::Answered(_) | Expression::Used(_) => Vec::new(),
+            Expression::Literal(_) | Expression::Answered(_) | Expression::Used(_) => Vec::new(),
             Expression::Call(_, operands) => operands.iter().collect(),
             Expression::Not(inner) | Expression::Within(inner, _) => vec![inner],
-            Expression::Join(a, _, b) | Expression::Compare(a, _, b) => vec![a, b],
+            Expression::Logical(a, _, b) | Expression::Compare(a, _, b) => vec![a, b],
         };
         [self].into_iter().chain(children.into_iter().flat_map(Expression::terms)).collect()
     }
 
     /// The nodes, hosts and zones that it names in quotes.
     pub fn names(&self) -> Vec<(NameKind, &str)> {
-        self.terms().into_iter().filter_map(Expression::own_name).collect()
+        self.subexpressions().into_iter().filter_map(Expression::own_name).collect()
     }
 
     fn own_name(&self) -> Option<(NameKind, &str)> {
         let (kind, literal) = match self {
             Expression::Call(word, operands) if word.takes_node => match operands.first()? {
-                Expression::Just(first) => (NameKind::Node, first),
+                Expression::Literal(first) => (NameKind::Node, first),
                 _ => return None,
             },
             Expression::Compare(a, _, b) => match (&**a, &**b) {
-                (Expression::Call(word, _), Expression::Just(other))
-                | (Expression::Just(other), Expression::Call(word, _)) => {
+                (Expression::Call(word, _), Expression::Literal(other))
+                | (Expression::Literal(other), Expression::Call(word, _)) => {
                     (word.result_name?, other)
                 }
                 _ => return None,
@@ -182,7 +182,7 @@ impl Expression {
             _ => return None,
         };
         match literal {
-            Evaluated::Text(name) if !name.is_empty() => Some((kind, name)),
+            CheckValue::Text(name) if !name.is_empty() => Some((kind, name)),
             _ => None,
         }
     }

@@ -4,28 +4,28 @@ use super::arithmetic::{self, ABS, TO_NUMBER};
 use super::ask::Expression;
 use super::key_pattern::key_set;
 use super::error::LessonError;
-use super::evaluated::Evaluated;
-use super::table::{ACTION_NAMES, ANSWERS, ExpressionType, Predicate, TABLE};
+use super::evaluated::CheckValue;
+use super::table::{ACTION_NAMES, ANSWERS, ExpressionType, CheckFunction, TABLE};
 use super::tokens::{ExpressionToken, tokens};
 use std::cmp::Ordering;
 
 /// Function names that authors try for giving each student a different value. They get a specific error.
-const DRAWING_NAMES: [&str; 5] = ["name", "student", "random", "rand", "pick"];
+const RANDOM_FUNCTION_NAMES: [&str; 5] = ["name", "student", "random", "rand", "pick"];
 
 impl Expression {
     /// Parses a check, which must be a Boolean expression. `line` is its line in the file, for errors.
     pub fn read(text: &str, line: usize) -> Result<Expression, LessonError> {
         let mut reader = Parser::new(text, line)?;
         let (ask, kind) = reader.parse_or()?;
-        reader.end()?;
-        reader.expect(ExpressionType::Truth, kind)?;
+        reader.expect_end()?;
+        reader.expect(ExpressionType::Bool, kind)?;
         Ok(ask)
     }
     /// Parses an expression of any type, such as a value in a sentence.
     pub fn read_value(text: &str, line: usize) -> Result<Expression, LessonError> {
         let mut reader = Parser::new(text, line)?;
         let (ask, _) = reader.parse_or()?;
-        reader.end()?;
+        reader.expect_end()?;
         Ok(ask)
     }
 }
@@ -33,17 +33,17 @@ impl Expression {
 /// A recursive-descent parser over the tokens of a check.
 struct Parser {
     tokens: Vec<ExpressionToken>,
-    at: usize,
+    position: usize,
     line: usize,
     /// A function seen so far that cannot be evaluated at an earlier moment, and so cannot be used with `within`.
     present_only_function: Option<&'static str>,
 }
 
-type Typed = (Expression, ExpressionType);
-type Read = Result<Typed, LessonError>;
+type TypedExpression = (Expression, ExpressionType);
+type ParseResult = Result<TypedExpression, LessonError>;
 
 /// Redis stores numbers as strings, so a key's value may stand where a number is wanted.
-fn coerce(found: Typed, wanted: ExpressionType) -> Typed {
+fn coerce(found: TypedExpression, wanted: ExpressionType) -> TypedExpression {
     let is_stored = matches!(found.0, Expression::Call(word, _) if word.name == "value");
     if is_stored && wanted == ExpressionType::Number {
         (Expression::Call(TO_NUMBER, vec![found.0]), wanted)
@@ -54,29 +54,29 @@ fn coerce(found: Typed, wanted: ExpressionType) -> Typed {
 
 impl Parser {
     fn new(text: &str, line: usize) -> Result<Parser, LessonError> {
-        Ok(Parser { tokens: tokens(text, line)?, at: 0, line, present_only_function: None })
+        Ok(Parser { tokens: tokens(text, line)?, position: 0, line, present_only_function: None })
     }
     fn error(&self, id: &'static str) -> LessonError {
         LessonError::new(self.line, id)
     }
-    fn misused(&self, word: &Predicate) -> LessonError {
+    fn usage_error(&self, word: &CheckFunction) -> LessonError {
         self.error("wrong-usage").with("name", word.name).with("usage", word.usage())
     }
     fn next(&mut self) -> Option<ExpressionToken> {
-        self.at += 1;
-        self.tokens.get(self.at - 1).cloned()
+        self.position += 1;
+        self.tokens.get(self.position - 1).cloned()
     }
     fn eat(&mut self, name: &str) -> bool {
-        let there = match self.tokens.get(self.at) {
+        let there = match self.tokens.get(self.position) {
             Some(ExpressionToken::Name(own)) => own == name,
-            Some(ExpressionToken::Sign(own)) => *own == name,
+            Some(ExpressionToken::Symbol(own)) => *own == name,
             _ => false,
         };
-        self.at += usize::from(there);
+        self.position += usize::from(there);
         there
     }
-    fn end(&mut self) -> Result<(), LessonError> {
-        match self.tokens.get(self.at) {
+    fn expect_end(&mut self) -> Result<(), LessonError> {
+        match self.tokens.get(self.position) {
             None => Ok(()),
             Some(ExpressionToken::Name(name)) => {
                 let joints = ["and", "or", "within"];
@@ -92,31 +92,31 @@ impl Parser {
         Err(self.error("wrong-type").with("wanted", wanted.key()).with("found", found.key()))
     }
 
-    fn parse_or(&mut self) -> Read {
+    fn parse_or(&mut self) -> ParseResult {
         let (mut ask, mut kind) = self.parse_and()?;
         while self.eat("or") {
             let (other, its) = self.parse_and()?;
-            self.expect(ExpressionType::Truth, kind)?;
-            self.expect(ExpressionType::Truth, its)?;
+            self.expect(ExpressionType::Bool, kind)?;
+            self.expect(ExpressionType::Bool, its)?;
             (ask, kind) =
-                (Expression::Join(ask.into(), false, other.into()), ExpressionType::Truth);
+                (Expression::Logical(ask.into(), false, other.into()), ExpressionType::Bool);
         }
         Ok((ask, kind))
     }
-    fn parse_and(&mut self) -> Read {
+    fn parse_and(&mut self) -> ParseResult {
         let (mut ask, mut kind) = self.parse_unary()?;
         while self.eat("and") {
             let (other, its) = self.parse_unary()?;
-            self.expect(ExpressionType::Truth, kind)?;
-            self.expect(ExpressionType::Truth, its)?;
-            (ask, kind) = (Expression::Join(ask.into(), true, other.into()), ExpressionType::Truth);
+            self.expect(ExpressionType::Bool, kind)?;
+            self.expect(ExpressionType::Bool, its)?;
+            (ask, kind) = (Expression::Logical(ask.into(), true, other.into()), ExpressionType::Bool);
         }
         Ok((ask, kind))
     }
-    fn parse_unary(&mut self) -> Read {
+    fn parse_unary(&mut self) -> ParseResult {
         if self.eat("not") {
             let (ask, kind) = self.parse_unary()?;
-            self.expect(ExpressionType::Truth, kind)?;
+            self.expect(ExpressionType::Bool, kind)?;
             return Ok((Expression::Not(ask.into()), kind));
         }
         let before = self.present_only_function.take();
@@ -124,23 +124,23 @@ impl Parser {
         let now = std::mem::replace(&mut self.present_only_function, before);
         if !self.eat("within") {
             // An operand in parentheses belongs to the comparison around it.
-            if kind != ExpressionType::Truth {
+            if kind != ExpressionType::Bool {
                 self.present_only_function = before.or(now);
             }
             return Ok((ask, kind));
         }
-        self.expect(ExpressionType::Truth, kind)?;
+        self.expect(ExpressionType::Bool, kind)?;
         if let Some(word) = now {
             return Err(self.error("wrong-within").with("name", word));
         }
         match self.next() {
-            Some(ExpressionToken::Span(span)) => {
-                Ok((Expression::Within(ask.into(), span), ExpressionType::Truth))
+            Some(ExpressionToken::Duration(span)) => {
+                Ok((Expression::Within(ask.into(), span), ExpressionType::Bool))
             }
             _ => Err(self.error("wrong-no-span").with("name", "within")),
         }
     }
-    fn parse_comparison(&mut self) -> Read {
+    fn parse_comparison(&mut self) -> ParseResult {
         use Ordering::{Equal, Greater, Less};
         const SIGNS: [(&str, &[Ordering]); 6] = [
             ("==", &[Equal]),
@@ -158,18 +158,18 @@ impl Parser {
             Expression::Call(word, _) => word.values,
             _ => &[],
         };
-        let is_call = self.tokens.get(self.at + 1) == Some(&ExpressionToken::Sign("("));
+        let is_call = self.tokens.get(self.position + 1) == Some(&ExpressionToken::Symbol("("));
         let right = if values.is_empty() || is_call { self.sum()? } else { self.term(values)? };
         let (right, its) = coerce(right, kind);
         let (left, kind) = coerce((left, kind), its);
         self.expect(kind, its)?;
-        Ok((Expression::Compare(left.into(), orders, right.into()), ExpressionType::Truth))
+        Ok((Expression::Compare(left.into(), orders, right.into()), ExpressionType::Bool))
     }
-    fn sum(&mut self) -> Read {
+    fn sum(&mut self) -> ParseResult {
         self.chain(&["+", "-"], |it| it.chain(&["*", "/", "%"], |it| it.term(&[])))
     }
     /// Operands joined by operators of one precedence, from left to right.
-    fn chain(&mut self, signs: &[&'static str], operand: fn(&mut Parser) -> Read) -> Read {
+    fn chain(&mut self, signs: &[&'static str], operand: fn(&mut Parser) -> ParseResult) -> ParseResult {
         let mut left = operand(self)?;
         while let Some(sign) = signs.iter().find(|sign| self.eat(sign)) {
             let right = operand(self)?;
@@ -177,66 +177,66 @@ impl Parser {
         }
         Ok(left)
     }
-    fn calculate(&self, left: Typed, sign: &'static str, right: Typed) -> Read {
+    fn calculate(&self, left: TypedExpression, sign: &'static str, right: TypedExpression) -> ParseResult {
         let [left, right] = [left, right].map(|it| coerce(it, ExpressionType::Number));
         let operator = arithmetic::operator(sign, [left.1, right.1])
             .ok_or_else(|| self.error("wrong-operands").with("sign", sign))?;
-        Ok((Expression::Call(operator, vec![left.0, right.0]), operator.gives))
+        Ok((Expression::Call(operator, vec![left.0, right.0]), operator.result_type))
     }
     /// Parses an operand. `values` are the names that may appear here without quotes.
-    fn term(&mut self, values: &'static [&'static str]) -> Read {
-        let just = |value, kind| Ok((Expression::Just(value), kind));
+    fn term(&mut self, values: &'static [&'static str]) -> ParseResult {
+        let just = |value, kind| Ok((Expression::Literal(value), kind));
         match self.next() {
             Some(ExpressionToken::Number(number)) => {
-                just(Evaluated::Number(number), ExpressionType::Number)
+                just(CheckValue::Number(number), ExpressionType::Number)
             }
-            Some(ExpressionToken::Span(span)) => just(Evaluated::Span(span), ExpressionType::Span),
+            Some(ExpressionToken::Duration(span)) => just(CheckValue::Duration(span), ExpressionType::Duration),
             Some(ExpressionToken::Name(name) | ExpressionToken::Text(name))
                 if !values.is_empty() =>
             {
                 just(self.value(name, values)?, ExpressionType::Text)
             }
-            Some(ExpressionToken::Text(text)) => just(Evaluated::Text(text), ExpressionType::Text),
-            Some(ExpressionToken::Sign("(")) => {
+            Some(ExpressionToken::Text(text)) => just(CheckValue::Text(text), ExpressionType::Text),
+            Some(ExpressionToken::Symbol("(")) => {
                 let inner = self.parse_or()?;
                 if !self.eat(")") {
                     return Err(self.error("wrong-open-bracket"));
                 }
                 Ok(inner)
             }
-            Some(ExpressionToken::Sign("-")) => {
-                let zero = (Expression::Just(Evaluated::Number(0)), ExpressionType::Number);
+            Some(ExpressionToken::Symbol("-")) => {
+                let zero = (Expression::Literal(CheckValue::Number(0)), ExpressionType::Number);
                 let operand = self.term(&[])?;
                 self.calculate(zero, "-", operand)
             }
             Some(ExpressionToken::Name(name)) => self.named(&name),
-            Some(ExpressionToken::Sign(sign)) => Err(self.error("wrong-sign").with("found", sign)),
+            Some(ExpressionToken::Symbol(sign)) => Err(self.error("wrong-sign").with("found", sign)),
             None => Err(self.error("wrong-end")),
         }
     }
     /// Accepts only one of `values`, even in quotes: a comparison with any other would always be false.
-    fn value(&self, name: String, values: &[&str]) -> Result<Evaluated, LessonError> {
+    fn value(&self, name: String, values: &[&str]) -> Result<CheckValue, LessonError> {
         if values.contains(&&*name) {
-            return Ok(Evaluated::Text(name));
+            return Ok(CheckValue::Text(name));
         }
         let error = LessonError::unknown(self.line, "wrong-value", &name, values.iter().copied());
         Err(error.with("known", values.join(", ")))
     }
-    fn named(&mut self, name: &str) -> Read {
+    fn named(&mut self, name: &str) -> ParseResult {
         match name {
             "never" | "answered" => {
                 let word = self.one_of("wrong-answer", &ANSWERS)?;
                 let ask = Expression::Answered(word);
                 let ask = if name == "never" { Expression::Not(ask.into()) } else { ask };
-                return Ok((ask, ExpressionType::Truth));
+                return Ok((ask, ExpressionType::Bool));
             }
             "used" => {
                 return Ok((
                     Expression::Used(self.one_of("wrong-way", &ACTION_NAMES)?),
-                    ExpressionType::Truth,
+                    ExpressionType::Bool,
                 ));
             }
-            _ if DRAWING_NAMES.contains(&name) => {
+            _ if RANDOM_FUNCTION_NAMES.contains(&name) => {
                 return Err(self.error("wrong-not-drawn").with("found", name));
             }
             _ => {}
@@ -245,35 +245,35 @@ impl Parser {
             let known = TABLE.iter().map(|word| word.name).chain(["never", "used", "answered"]);
             return Err(LessonError::unknown(self.line, "wrong-check", name, known));
         };
-        if !word.past {
+        if !word.supports_past {
             self.present_only_function = Some(word.name);
         }
         let mut args = Vec::new();
         if !word.args.is_empty() && !self.eat("(") {
-            return Err(self.misused(word));
+            return Err(self.usage_error(word));
         }
         for (nth, kind) in word.args.iter().enumerate() {
             let comma = nth == 0 || self.eat(",");
-            args.push(self.argument(*kind)?.filter(|_| comma).ok_or_else(|| self.misused(word))?);
+            args.push(self.argument(*kind)?.filter(|_| comma).ok_or_else(|| self.usage_error(word))?);
         }
         if !word.args.is_empty() && !self.eat(")") {
-            return Err(self.misused(word));
+            return Err(self.usage_error(word));
         }
         for argument in args.iter().filter(|_| word.takes_patterns) {
-            if let Expression::Just(Evaluated::Text(pattern)) = argument {
+            if let Expression::Literal(CheckValue::Text(pattern)) = argument {
                 key_set(self.line, pattern)?;
             }
         }
-        Ok((Expression::Call(word, args), word.gives))
+        Ok((Expression::Call(word, args), word.result_type))
     }
     /// Parses an argument. `None` if it is missing or has the wrong type.
     fn argument(&mut self, wanted: ExpressionType) -> Result<Option<Expression>, LessonError> {
-        use ExpressionType::{Number, Place, Text};
-        if matches!(self.tokens.get(self.at), None | Some(ExpressionToken::Sign(")" | ","))) {
+        use ExpressionType::{Number, KeyOrSlot, Text};
+        if matches!(self.tokens.get(self.position), None | Some(ExpressionToken::Symbol(")" | ","))) {
             return Ok(None);
         }
         let (argument, found) = coerce(self.sum()?, wanted);
-        Ok((found == wanted || matches!((wanted, found), (Place, Text | Number)))
+        Ok((found == wanted || matches!((wanted, found), (KeyOrSlot, Text | Number)))
             .then_some(argument))
     }
     fn one_of(
@@ -317,8 +317,8 @@ mod tests {
     #[test]
     fn what_is_wrong_is_said_in_the_language_of_the_page() {
         for text in ["serve(1)", "promotions", "(masters == 1", "never", "masters == 1 2", "1x"] {
-            let says = Expression::read(text, 7).expect_err("it is wrong").says(Lang::Ko);
-            assert!(says.starts_with('7') && !says.contains(" is "), "{says}");
+            let description = Expression::read(text, 7).expect_err("it is wrong").description(Lang::Ko);
+            assert!(description.starts_with('7') && !description.contains(" is "), "{description}");
         }
     }
 

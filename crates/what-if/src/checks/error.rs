@@ -27,7 +27,7 @@ impl LessonError {
         LessonError { client: Some(Box::new(error)), ..LessonError::new(line, "wrong-directive") }
     }
     /// The error for a file in the `format` of a newer Slotlab.
-    pub fn newer(line: usize, format: String) -> LessonError {
+    pub fn newer_version(line: usize, format: String) -> LessonError {
         LessonError::new(line, "wrong-newer").with("form", format)
     }
     /// The error for a repeated block or field that may occur only once.
@@ -55,7 +55,7 @@ impl LessonError {
     }
 
     /// The reason and the suggestion, without the line number.
-    pub fn why(&self, lang: Lang) -> String {
+    pub fn reason(&self, lang: Lang) -> String {
         if let Some(error) = &self.client {
             return error.message(lang);
         }
@@ -69,13 +69,13 @@ impl LessonError {
         }
     }
     /// The full message, with the line number.
-    pub fn says(&self, lang: Lang) -> String {
-        text(lang, "wrong-at", &[("line", self.line.into()), ("why", self.why(lang).into())])
+    pub fn description(&self, lang: Lang) -> String {
+        text(lang, "wrong-at", &[("line", self.line.into()), ("why", self.reason(lang).into())])
     }
 }
 
 impl fmt::Display for LessonError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.says(Lang::En))
+        f.write_str(&self.description(Lang::En))
     }
 }

@@ -2,28 +2,28 @@
 
 /// An argument or a result in a check.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Debug, serde::Serialize, serde::Deserialize)]
-pub enum Evaluated {
+pub enum CheckValue {
     /// A Boolean.
-    Truth(bool),
+    #[serde(rename = "Truth")] Bool(bool),
     /// An integer.
     Number(i64),
     /// A duration in microseconds.
-    Span(u64),
+    #[serde(rename = "Span")] Duration(u64),
     /// A text, such as a name or a key's value.
     Text(String),
 }
 
-impl Evaluated {
+impl CheckValue {
     /// The value as it is typed, in no particular language.
     pub fn to_plain(&self) -> String {
         match self {
-            Evaluated::Truth(holds) => if *holds { "yes" } else { "no" }.to_owned(),
-            Evaluated::Number(number) => number.to_string(),
-            Evaluated::Span(micros) => {
+            CheckValue::Bool(holds) => if *holds { "yes" } else { "no" }.to_owned(),
+            CheckValue::Number(number) => number.to_string(),
+            CheckValue::Duration(micros) => {
                 let seconds = format!("{}.{:06}", micros / 1_000_000, micros % 1_000_000);
                 format!("{} s", seconds.trim_end_matches('0').trim_end_matches('.'))
             }
-            Evaluated::Text(text) => text.clone(),
+            CheckValue::Text(text) => text.clone(),
         }
     }
 }

@@ -2,10 +2,10 @@
 
 use super::ask::NO_VALUE;
 use super::ask::predicate::ExpressionType::{Number, Text};
-use super::ask::predicate::{Predicate, of_data, of_node, of_patterns, present_only, word};
+use super::ask::predicate::{CheckFunction, with_data_result, with_node_arg, with_pattern_args, present_only, function};
 use super::check_context::{CheckContext, number, text};
 use super::key_pattern::key_set;
-use super::evaluated::Evaluated;
+use super::evaluated::CheckValue;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Slot;
 use slotlab_common::primitives::slot::hash_tag;
@@ -13,15 +13,15 @@ use slotlab_engine::sim::client::application::keys::add_progress;
 use slotlab_engine::sim::client::application::traffic::traffic;
 use std::collections::BTreeMap;
 
-pub(super) const ROWS: &[Predicate] = &[
-    present_only(word(
+pub(super) const ROWS: &[CheckFunction] = &[
+    present_only(function(
         "refused_keys",
         &[],
         Number,
         "How many keys of the last added set could not be written.",
         |s, _| number(add_progress(s.world).map_or(0, |it| it.failures() as usize)),
     )),
-    present_only(word(
+    present_only(function(
         "keys_named",
         &[Text],
         Number,
@@ -30,7 +30,7 @@ pub(super) const ROWS: &[Predicate] = &[
             number(names(s).filter(|it| String::from_utf8_lossy(it).contains(text(a, 0))).count())
         },
     )),
-    present_only(word(
+    present_only(function(
         "keys_per_tag",
         &[],
         Number,
@@ -41,45 +41,45 @@ pub(super) const ROWS: &[Predicate] = &[
             number(counts.into_values().fold(0, usize::max))
         },
     )),
-    present_only(of_patterns(word(
+    present_only(with_pattern_args(function(
         "renamed_keys",
         &[Text],
         Number,
         "How many keys of this pattern exist, under any name that keeps their letters and numbers.",
         |s, a| renames(s, text(a, 0)).map_or(NO_VALUE, |all| number(all.len())),
     ))),
-    present_only(of_patterns(word(
+    present_only(with_pattern_args(function(
         "added_characters",
         &[Text],
         Number,
         "The most characters that such a name has gained. Removed ones are not subtracted.",
         |s, a| {
             renames(s, text(a, 0))
-                .map_or(NO_VALUE, |all| number(all.iter().map(Rename::added).fold(0, usize::max)))
+                .map_or(NO_VALUE, |all| number(all.iter().map(Rename::added_chars).fold(0, usize::max)))
         },
     ))),
-    present_only(of_patterns(word(
+    present_only(with_pattern_args(function(
         "paired_keys",
         &[Text, Text],
         Number,
         "For how many n the nth keys of these two patterns, renamed or not, share a slot.",
         |s, a| paired_keys(s, text(a, 0), text(a, 1)).map_or(NO_VALUE, number),
     ))),
-    present_only(of_data(word(
+    present_only(with_data_result(function(
         "hot_key",
         &[],
         Text,
         "The hot key of the traffic; \"\" if there is none.",
-        |s, _| Evaluated::Text(String::from_utf8_lossy(hot_key(s).unwrap_or_default()).into()),
+        |s, _| CheckValue::Text(String::from_utf8_lossy(hot_key(s).unwrap_or_default()).into()),
     ))),
-    present_only(of_node(word(
+    present_only(with_node_arg(function(
         "request_share",
         &[Text],
         Number,
         "The rounded percentage of the traffic that is for this master's keys; 0 without traffic.",
         |s, a| number(s.find(text(a, 0)).map_or(0, |ix| request_share(s, ix))),
     ))),
-    present_only(word("max_request_share", &[], Number, "The largest request_share.", |s, _| {
+    present_only(function("max_request_share", &[], Number, "The largest request_share.", |s, _| {
         number(s.owners().into_iter().map(|ix| request_share(s, ix)).fold(0, usize::max))
     })),
 ];
@@ -93,7 +93,7 @@ struct Rename<'a> {
 }
 
 impl Rename<'_> {
-    fn added(&self) -> usize {
+    fn added_chars(&self) -> usize {
         let mut added: Vec<char> = String::from_utf8_lossy(self.new).chars().collect();
         for kept in String::from_utf8_lossy(&self.old).chars() {
             if let Some(index) = added.iter().position(|it| *it == kept) {

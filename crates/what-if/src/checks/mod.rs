@@ -23,6 +23,6 @@ pub mod topology;
 pub use ask::Expression;
 pub use check_context::CheckContext;
 pub use error::LessonError;
-pub use evaluated::Evaluated;
-pub use table::{ACTION_NAMES, ANSWERS, ExpressionType, Predicate, TABLE};
+pub use evaluated::CheckValue;
+pub use table::{ACTION_NAMES, ANSWERS, ExpressionType, CheckFunction, TABLE};
 pub use topology::NameKind;

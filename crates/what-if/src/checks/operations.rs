@@ -1,7 +1,7 @@
 //! The lesson checks that read the history of client operations. None of them looks at what a terminal printed.
 
 use super::check_context::{CheckContext, slot_arg, text};
-use super::evaluated::Evaluated;
+use super::evaluated::CheckValue;
 use super::replies::is_command;
 use slotlab_common::primitives::{Reply, Time};
 use slotlab_engine::sim::history::{ClientKind, Operation, Outcome};
@@ -32,7 +32,7 @@ impl<'a> CheckContext<'a> {
     }
 
     /// Whether a client removed the only copy of a key. `MIGRATE` and a deletion after a copy only move it.
-    pub(super) fn deleted(&self, args: &[Evaluated]) -> Evaluated {
+    pub(super) fn deleted(&self, args: &[CheckValue]) -> CheckValue {
         let key = text(args, 0).as_bytes();
         let owner_at = |at| self.service_at(at).and_then(|it| it.of(slot_arg(args)).owner);
         let (source, target) = (owner_at(self.since), owner_at(self.now));
@@ -56,37 +56,37 @@ impl<'a> CheckContext<'a> {
                 holders.push(target);
             }
             if removes && holders.is_empty() {
-                return Evaluated::Truth(true);
+                return CheckValue::Bool(true);
             }
         }
-        Evaluated::Truth(false)
+        CheckValue::Bool(false)
     }
 
     /// Whether the last two acknowledged writes to a key are the same command.
-    pub(super) fn repeated_write(&self, args: &[Evaluated]) -> Evaluated {
+    pub(super) fn repeated_write(&self, args: &[CheckValue]) -> CheckValue {
         let key = text(args, 0).as_bytes();
         let writes: Vec<&Operation> = self
             .operations()
             .filter(|it| it.outcome == Outcome::Acknowledged && it.is_write())
             .filter(|it| it.keys().iter().any(|name| name == key))
             .collect();
-        let [.., first, second] = writes[..] else { return Evaluated::Truth(false) };
+        let [.., first, second] = writes[..] else { return CheckValue::Bool(false) };
         let (first, second) = (&first.command, &second.command);
-        Evaluated::Truth(first[0].eq_ignore_ascii_case(&second[0]) && first[1..] == second[1..])
+        CheckValue::Bool(first[0].eq_ignore_ascii_case(&second[0]) && first[1..] == second[1..])
     }
 
-    fn application_writes(&self, outcomes: &[Outcome]) -> Evaluated {
-        Evaluated::Number(self.calls().filter(|it| outcomes.contains(&it.outcome)).count() as i64)
+    fn application_writes(&self, outcomes: &[Outcome]) -> CheckValue {
+        CheckValue::Number(self.calls().filter(|it| outcomes.contains(&it.outcome)).count() as i64)
     }
-    pub(super) fn acknowledged(&self) -> Evaluated {
+    pub(super) fn acknowledged(&self) -> CheckValue {
         self.application_writes(&[Outcome::Acknowledged])
     }
-    pub(super) fn refused(&self) -> Evaluated {
+    pub(super) fn refused(&self) -> CheckValue {
         self.application_writes(&[Outcome::Rejected, Outcome::Unknown])
     }
     /// The acknowledged writes of any client that were lost in this part.
-    pub(super) fn lost(&self) -> Evaluated {
+    pub(super) fn lost(&self) -> CheckValue {
         let lost = self.world.history().lost_writes();
-        Evaluated::Number(lost.filter(|it| self.includes(it, it.lost_at())).count() as i64)
+        CheckValue::Number(lost.filter(|it| self.includes(it, it.lost_at())).count() as i64)
     }
 }

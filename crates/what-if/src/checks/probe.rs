@@ -2,24 +2,24 @@
 //! changes nothing.
 
 use super::check_context::{CheckContext, text};
-use super::evaluated::Evaluated;
+use super::evaluated::CheckValue;
 use slotlab_client_tools::cli::args::ReplyFormat;
 use slotlab_client_tools::cli::format::{as_received, format};
 use slotlab_common::model::ContainerIx;
 use slotlab_common::primitives::resp::Protocol;
 use slotlab_common::primitives::{Millis, Reply};
-use slotlab_engine::sim::{Action, Entry, EntryKind, Who, World};
+use slotlab_engine::sim::{Action, Entry, EntryKind, EntrySource, World};
 
 const TIMEOUT: Millis = Millis(2000);
 
 impl CheckContext<'_> {
     /// The reply as redis-cli prints it, on one line; empty if there is none.
     #[inline(never)]
-    pub(super) fn reply(&self, args: &[Evaluated]) -> Evaluated {
+    pub(super) fn reply(&self, args: &[CheckValue]) -> CheckValue {
         let argv: Vec<String> = text(args, 1).split_whitespace().map(str::to_owned).collect();
         let node = self.find(text(args, 0)).filter(|_| !argv.is_empty());
         let reply = node.and_then(|node| send(self.world.clone(), node, argv));
-        Evaluated::Text(reply.map(one_line).unwrap_or_default())
+        CheckValue::Text(reply.map(one_line).unwrap_or_default())
     }
 }
 
@@ -28,7 +28,7 @@ fn send(mut world: World, node: ContainerIx, argv: Vec<String>) -> Option<Reply>
     let client = world.apply(&Action::Command { node, argv }, &mut log).ok()?.client?;
     loop {
         let reply = log.drain(..).find_map(|entry| match &entry.kind {
-            EntryKind::Reply(reply) if entry.source == Who::Client(client) => Some(reply.clone()),
+            EntryKind::Reply(reply) if entry.source == EntrySource::Client(client) => Some(reply.clone()),
             _ => None,
         });
         if reply.is_some() || !world.step_event(until, &mut log) {

@@ -1,7 +1,7 @@
 //! The lesson checks on what servers sent to clients: errors, redirections, values and pub/sub messages.
 
 use super::check_context::{CheckContext, number, slot_arg, text};
-use super::evaluated::Evaluated;
+use super::evaluated::CheckValue;
 use slotlab_common::primitives::Reply;
 use slotlab_engine::sim::history::{Attempt, Operation};
 use std::collections::BTreeMap;
@@ -53,30 +53,30 @@ impl<'a> CheckContext<'a> {
         results
     }
 
-    pub(super) fn rejected(&self, args: &[Evaluated]) -> Evaluated {
+    pub(super) fn rejected(&self, args: &[CheckValue]) -> CheckValue {
         let (server, code) = (self.find(text(args, 0)), text(args, 1));
         let matches = |it: &Operation| it.node() == server && it.error_code() == Some(code);
-        Evaluated::Truth(server.is_some() && self.operations().any(matches))
+        CheckValue::Bool(server.is_some() && self.operations().any(matches))
     }
 
-    pub(super) fn redirected(&self, args: &[Evaluated]) -> Evaluated {
+    pub(super) fn redirected(&self, args: &[CheckValue]) -> CheckValue {
         let (slot, address) = (slot_arg(args).number(), text(args, 1));
         let errors = ["MOVED", "ASK"].map(|code| format!("{code} {slot} {address}"));
         let replies = self.operations().flat_map(|it| &it.attempts).filter_map(Attempt::reply);
-        Evaluated::Truth(
+        CheckValue::Bool(
             replies.filter_map(Reply::as_error).any(|it| errors.iter().any(|error| error == it)),
         )
     }
 
-    pub(super) fn read(&self, args: &[Evaluated]) -> Evaluated {
+    pub(super) fn read(&self, args: &[CheckValue]) -> CheckValue {
         let mut results = self.results().into_iter();
-        Evaluated::Truth(
+        CheckValue::Bool(
             results.any(|(it, reply)| reads_value(it, reply, text(args, 0), text(args, 1))),
         )
     }
 
-    pub(super) fn read_from_replica(&self, args: &[Evaluated]) -> Evaluated {
-        Evaluated::Truth(self.results().into_iter().any(|(operation, reply)| {
+    pub(super) fn read_from_replica(&self, args: &[CheckValue]) -> CheckValue {
+        CheckValue::Bool(self.results().into_iter().any(|(operation, reply)| {
             reads_value(operation, reply, text(args, 0), text(args, 1))
                 && operation
                     .node()
@@ -84,7 +84,7 @@ impl<'a> CheckContext<'a> {
         }))
     }
 
-    pub(super) fn shard_messages(&self) -> Evaluated {
+    pub(super) fn shard_messages(&self) -> CheckValue {
         let pushes =
             self.world.history().pushes().filter(|it| self.since < it.at && it.at <= self.now);
         number(

@@ -5,10 +5,10 @@ mod keys;
 mod requests;
 mod servers;
 
-pub use super::ask::predicate::{ExpressionType, Predicate};
+pub use super::ask::predicate::{ExpressionType, CheckFunction};
 
-pub(super) use super::ask::predicate::word;
-use super::ask::predicate::{naming, of_data, of_history, of_node, one_of, present_only};
+pub(super) use super::ask::predicate::function;
+use super::ask::predicate::{with_result_name, with_data_result, with_history, with_node_arg, one_of, present_only};
 use super::check_context::CheckContext;
 use super::topology::NameKind;
 use crate::analysis::Scope;
@@ -31,11 +31,11 @@ pub const ANSWERS: [&str; 11] = [
 /// The actions that `used` accepts.
 pub const ACTION_NAMES: [&str; 6] = ["FAILOVER", "FORCE", "TAKEOVER", "START", "KILL", "HEAL"];
 
-use ExpressionType::{Number, Place, Span, Text, Truth};
+use ExpressionType::{Number, KeyOrSlot, Duration, Text, Bool};
 
 /// All check functions besides `answered`, `never` and `used`.
-pub const TABLE: &[Predicate] = &{
-    let mut rows = [const { Predicate { ..ROWS[0] } }; count_rows(SECTIONS)];
+pub const TABLE: &[CheckFunction] = &{
+    let mut rows = [const { CheckFunction { ..ROWS[0] } }; count_rows(SECTIONS)];
     let mut index = 0;
     while index < rows.len() {
         rows[index] = row(SECTIONS, index);
@@ -44,28 +44,28 @@ pub const TABLE: &[Predicate] = &{
     rows
 };
 
-const SECTIONS: &[&[Predicate]] =
+const SECTIONS: &[&[CheckFunction]] =
     &[ROWS, keys::ROWS, super::key_checks::ROWS, servers::ROWS, actions::ROWS, requests::ROWS];
 
-const fn count_rows(sections: &[&[Predicate]]) -> usize {
+const fn count_rows(sections: &[&[CheckFunction]]) -> usize {
     match sections {
         [] => 0,
         [first, rest @ ..] => first.len() + count_rows(rest),
     }
 }
 
-const fn row(sections: &[&[Predicate]], index: usize) -> Predicate {
+const fn row(sections: &[&[CheckFunction]], index: usize) -> CheckFunction {
     match index.checked_sub(sections[0].len()) {
-        None => Predicate { ..sections[0][index] },
+        None => CheckFunction { ..sections[0][index] },
         Some(later) => row(sections.split_at(1).1, later),
     }
 }
 
-const ROWS: &[Predicate] = &[
+const ROWS: &[CheckFunction] = &[
     // Functions of the cluster's state.
     one_of(
         &["ok", "partly", "down"],
-        word(
+        function(
             "state",
             &[],
             Text,
@@ -73,36 +73,36 @@ const ROWS: &[Predicate] = &[
             |s, _| s.state(),
         ),
     ),
-    word("serves", &[Place], Truth, "Whether a client can write this key.", |s, a| s.serves(a)),
-    word("slots_served", &[], Number, "How many slots are served.", |s, _| s.slots_served()),
-    naming(
+    function("serves", &[KeyOrSlot], Bool, "Whether a client can write this key.", |s, a| s.serves(a)),
+    function("slots_served", &[], Number, "How many slots are served.", |s, _| s.slots_served()),
+    with_result_name(
         NameKind::Node,
-        word(
+        function(
             "master_of",
-            &[Place],
+            &[KeyOrSlot],
             Text,
             "Who owns the slot of this key; \"\" if nobody does.",
             |s, a| s.master_of(a),
         ),
     ),
-    of_node(word("slots", &[Text], Number, "How many slots this server owns.", |s, a| s.slots(a))),
-    word("slot", &[Text], Number, "The slot of this key.", |_, a| CheckContext::slot(a)),
-    of_data(word(
+    with_node_arg(function("slots", &[Text], Number, "How many slots this server owns.", |s, a| s.slots(a))),
+    function("slot", &[Text], Number, "The slot of this key.", |_, a| CheckContext::slot(a)),
+    with_data_result(function(
         "hashed_part",
         &[Text],
         Text,
         "The hash tag of this key, or else the whole key.",
         |_, a| CheckContext::hashed_part(a),
     )),
-    present_only(word(
+    present_only(function(
         "keys_in_slot",
-        &[Place],
+        &[KeyOrSlot],
         Number,
         "How many keys this slot has on its master.",
         |s, a| s.keys_in_slot(a),
     )),
-    word("masters", &[], Number, "How many servers own slots.", |s, _| s.masters()),
-    word(
+    function("masters", &[], Number, "How many servers own slots.", |s, _| s.masters()),
+    function(
         "moved_slots",
         &[],
         Number,
@@ -111,7 +111,7 @@ const ROWS: &[Predicate] = &[
     ),
     present_only(one_of(
         &["master", "replica", "replaced", "gone"],
-        of_node(word(
+        with_node_arg(function(
             "role",
             &[Text],
             Text,
@@ -119,9 +119,9 @@ const ROWS: &[Predicate] = &[
             |s, a| s.role(a),
         )),
     )),
-    present_only(naming(
+    present_only(with_result_name(
         NameKind::Node,
-        of_node(word(
+        with_node_arg(function(
             "follows",
             &[Text],
             Text,
@@ -129,9 +129,9 @@ const ROWS: &[Predicate] = &[
             |s, a| s.follows(a),
         )),
     )),
-    present_only(naming(
+    present_only(with_result_name(
         NameKind::Node,
-        of_node(word(
+        with_node_arg(function(
             "replica_of",
             &[Text],
             Text,
@@ -139,13 +139,13 @@ const ROWS: &[Predicate] = &[
             |s, a| s.replica_of(a),
         )),
     )),
-    present_only(naming(
+    present_only(with_result_name(
         NameKind::Host,
-        of_node(word("host", &[Text], Text, "The host of this server.", |s, a| s.host(a))),
+        with_node_arg(function("host", &[Text], Text, "The host of this server.", |s, a| s.host(a))),
     )),
-    present_only(naming(
+    present_only(with_result_name(
         NameKind::Zone,
-        of_node(word(
+        with_node_arg(function(
             "zone",
             &[Text],
             Text,
@@ -153,325 +153,325 @@ const ROWS: &[Predicate] = &[
             |s, a| s.zone(a),
         )),
     )),
-    present_only(of_node(word(
+    present_only(with_node_arg(function(
         "replicas",
         &[Text],
         Number,
         "How many replicas copy this server now.",
         |s, a| s.replicas(a),
     ))),
-    present_only(word(
+    present_only(function(
         "masters_with_replica",
         &[],
         Number,
         "How many servers that own slots have a running replica, synced or not.",
         |s, _| s.masters_with_replica(),
     )),
-    present_only(word(
+    present_only(function(
         "masters_with_remote_replica",
         &[],
         Number,
         "How many servers that own slots have a synced replica on another host.",
         |s, _| s.masters_with_remote_replica(),
     )),
-    present_only(word(
+    present_only(function(
         "members",
         &[],
         Number,
         "How many servers the largest cluster has, as its members see it.",
         |s, _| s.members(),
     )),
-    present_only(of_node(word(
+    present_only(with_node_arg(function(
         "known_by",
         &[Text],
         Number,
         "How many other running servers have this one in their node table.",
         |s, a| s.known_by(a),
     ))),
-    present_only(of_node(word(
+    present_only(with_node_arg(function(
         "address",
         &[Text],
         Text,
         "The address that this server announces, as ip:port@bus-port.",
         |s, a| s.address(a),
     ))),
-    present_only(of_node(word(
+    present_only(with_node_arg(function(
         "has",
         &[Text, Text],
-        Truth,
+        Bool,
         "Whether this server has this key.",
         |s, a| s.has(a),
     ))),
-    present_only(of_node(word(
+    present_only(with_node_arg(function(
         "reply",
         &[Text, Text],
         Text,
         "What this server would reply to this command, on one line. It changes nothing.",
         |s, a| s.reply(a),
     ))),
-    present_only(of_data(word(
+    present_only(with_data_result(function(
         "value",
         &[Text],
         Text,
         "What the master of this key has under it; \"\" if nothing.",
         |s, a| s.value_of(a),
     ))),
-    present_only(of_node(word(
+    present_only(with_node_arg(function(
         "keys",
         &[Text],
         Number,
         "How many keys this server has.",
         |s, a| s.keys(a),
     ))),
-    present_only(word(
+    present_only(function(
         "keys_together",
         &[],
         Number,
         "The largest number of keys in one slot.",
         |s, _| s.keys_together(),
     )),
-    present_only(word(
+    present_only(function(
         "share_slot",
         &[Text, Text],
-        Truth,
+        Bool,
         "Whether a key with only the first text in its name shares a slot with a key that has the second.",
         |s, a| s.share_slot(a),
     )),
-    present_only(of_node(word(
+    present_only(with_node_arg(function(
         "keys_together_on",
         &[Text],
         Number,
         "How many keys the fullest slot of this server has.",
         |s, a| s.keys_together_on(a),
     ))),
-    present_only(word(
+    present_only(function(
         "total_keys",
         &[],
         Number,
         "How many keys the running masters have together.",
         |s, _| s.total_keys(),
     )),
-    present_only(word(
+    present_only(function(
         "open_slots",
         &[],
         Number,
         "How many slots are on their way to another master.",
         |s, _| s.open_slots(),
     )),
-    present_only(word(
+    present_only(function(
         "imported_atomically",
-        &[Place],
-        Truth,
+        &[KeyOrSlot],
+        Bool,
         "Whether the owner of this slot got it by an atomic slot migration.",
         |s, a| s.imported_atomically(a),
     )),
-    present_only(word(
+    present_only(function(
         "node_timeout",
         &[],
-        Span,
+        Duration,
         "cluster-node-timeout, as the first server has it.",
         |s, _| s.node_timeout(),
     )),
-    present_only(word(
+    present_only(function(
         "masters_together",
         &[],
         Number,
         "The largest number of masters on one host.",
         |s, _| s.masters_together(),
     )),
-    present_only(word(
+    present_only(function(
         "survives_any_node",
         &[],
-        Truth,
+        Bool,
         "Whether the What if report shows a recovery from the loss of each node.",
         |s, _| s.survives(Scope::Node),
     )),
-    present_only(word(
+    present_only(function(
         "survives_any_host",
         &[],
-        Truth,
+        Bool,
         "Whether the What if report shows a recovery from the loss of each host.",
         |s, _| s.survives(Scope::Host),
     )),
-    present_only(word(
+    present_only(function(
         "survives_any_zone",
         &[],
-        Truth,
+        Bool,
         "Whether the What if report shows a recovery from the loss of each zone; no if there are no zones.",
         |s, _| s.survives(Scope::Zone),
     )),
-    present_only(word(
+    present_only(function(
         "elements",
         &[Text],
         Number,
         "How many elements this list, set, hash or sorted set has; 0 for any other key.",
         |s, a| s.elements(a),
     )),
-    present_only(word(
+    present_only(function(
         "application_client",
         &[],
         Text,
         "The running application's library, such as \"lettuce:6.8\"; \"\" if none runs.",
         |s, _| s.application_client(),
     )),
-    present_only(naming(
+    present_only(with_result_name(
         NameKind::Node,
-        word(
+        function(
             "mapped_master",
-            &[Place],
+            &[KeyOrSlot],
             Text,
             "The master that the application's cached slot map names; \"\" if none.",
             |s, a| s.mapped_master(a),
         ),
     )),
-    present_only(word(
+    present_only(function(
         "application_waiting",
         &[],
-        Span,
+        Duration,
         "How long the application's current call has been waiting.",
         |s, _| s.application_waiting(),
     )),
     // Functions of the events since the part began.
-    of_node(word(
+    with_node_arg(function(
         "suspected",
         &[Text],
-        Truth,
+        Bool,
         "Whether a server suspected this one (PFAIL).",
         |s, a| s.suspected(a),
     )),
-    of_node(word(
+    with_node_arg(function(
         "failed",
         &[Text],
-        Truth,
+        Bool,
         "Whether a majority agreed that this server failed (FAIL).",
         |s, a| s.failed(a),
     )),
-    of_node(word(
+    with_node_arg(function(
         "started",
         &[Text],
-        Truth,
+        Bool,
         "Whether this server was started or restarted, by hand or by Docker.",
         |s, a| s.started(a),
     )),
-    word("elections", &[], Number, "How often a replica asked for votes.", |s, _| s.elections()),
-    of_node(word("promoted", &[Text], Truth, "Whether this replica became a master.", |s, a| {
+    function("elections", &[], Number, "How often a replica asked for votes.", |s, _| s.elections()),
+    with_node_arg(function("promoted", &[Text], Bool, "Whether this replica became a master.", |s, a| {
         s.promoted(a)
     })),
-    word("promotions", &[], Number, "How many replicas became masters.", |s, _| s.promotions()),
-    word("outage", &[Place], Span, "How long this key was not served.", |s, a| s.outage(a)),
-    of_history(word(
+    function("promotions", &[], Number, "How many replicas became masters.", |s, _| s.promotions()),
+    function("outage", &[KeyOrSlot], Duration, "How long this key was not served.", |s, a| s.outage(a)),
+    with_history(function(
         "acknowledged_writes",
         &[],
         Number,
         "How many writes of the application were acknowledged.",
         |s, _| s.acknowledged(),
     )),
-    of_history(word(
+    with_history(function(
         "refused_writes",
         &[],
         Number,
         "How many writes of the application were refused or not answered.",
         |s, _| s.refused(),
     )),
-    of_history(word(
+    with_history(function(
         "lost_writes",
         &[],
         Number,
         "How many acknowledged writes are known to be gone.",
         |s, _| s.lost(),
     )),
-    of_history(word(
+    with_history(function(
         "deleted",
         &[Text],
-        Truth,
+        Bool,
         "Whether a client deleted or flushed this key without copying it to another server first.",
         |s, a| s.deleted(a),
     )),
-    of_history(of_node(word(
+    with_history(with_node_arg(function(
         "rejected",
         &[Text, Text],
-        Truth,
+        Bool,
         "Whether this server rejected a command with this error code, such as NOREPLICAS.",
         |s, a| s.rejected(a),
     ))),
-    of_history(word(
+    with_history(function(
         "redirected",
-        &[Place, Text],
-        Truth,
+        &[KeyOrSlot, Text],
+        Bool,
         "Whether MOVED or ASK named this ip:port for this slot, followed or not.",
         |s, a| s.redirected(a),
     )),
-    of_history(word(
+    with_history(function(
         "read",
         &[Text, Text],
-        Truth,
+        Bool,
         "Whether a client read this key and got this value. Scripts do not count.",
         |s, a| s.read(a),
     )),
-    of_history(word(
+    with_history(function(
         "read_from_replica",
         &[Text, Text],
-        Truth,
+        Bool,
         "Whether a client read this key from a replica and got this value. Scripts do not count.",
         |s, a| s.read_from_replica(a),
     )),
-    of_history(word(
+    with_history(function(
         "shard_messages",
         &[],
         Number,
         "How many sharded pub/sub messages subscribers received.",
         |s, _| s.shard_messages(),
     )),
-    of_history(word(
+    with_history(function(
         "application_downtime",
         &[],
-        Span,
+        Duration,
         "How long the application could not write so far. Combine it with application_recovered.",
         |s, _| s.application_downtime(),
     )),
-    of_history(word(
+    with_history(function(
         "application_recovered",
         &[],
-        Truth,
+        Bool,
         "Whether the application was unable to write, and writes again.",
         |s, _| s.application_recovered(),
     )),
-    word(
+    function(
         "application_restarted",
         &[],
-        Truth,
+        Bool,
         "Whether an application was started after a slot became unavailable.",
         |s, _| s.application_restarted(),
     ),
-    of_history(word(
+    with_history(function(
         "application_error",
         &[],
         Text,
         "The last error that the client library gave the application; \"\" if none.",
         |s, _| s.application_error(),
     )),
-    present_only(of_history(word(
+    present_only(with_history(function(
         "duplicated_writes",
         &[],
         Number,
         "How many writes of the application were applied more than once.",
         |s, _| s.duplicated(),
     ))),
-    present_only(of_history(word(
+    present_only(with_history(function(
         "failed_but_applied_writes",
         &[],
         Number,
         "How many writes of the application were applied although the call failed.",
         |s, _| s.failed_but_applied(),
     ))),
-    of_history(word(
+    with_history(function(
         "repeated_write",
         &[Text],
-        Truth,
+        Bool,
         "Whether the last two acknowledged writes to this key were the same command.",
         |s, a| s.repeated_write(a),
     )),
-    word("printed", &[Text], Truth, "Whether any program printed this text, even echo.", |s, a| {
+    function("printed", &[Text], Bool, "Whether any program printed this text, even echo.", |s, a| {
         s.printed(a)
     }),
 ];

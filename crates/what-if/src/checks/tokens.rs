@@ -13,14 +13,14 @@ pub enum ExpressionToken {
     /// `5461`
     Number(i64),
     /// `10 s`, in microseconds.
-    Span(u64),
+    Duration(u64),
     /// `==`, `(`
-    Sign(&'static str),
+    Symbol(&'static str),
 }
 
 /// Limits the parser's recursion, since each token may add a level.
 const MAX_TOKENS: usize = 200;
-const SIGNS: [&str; 14] =
+const SYMBOLS: [&str; 14] =
     ["==", "!=", "<=", ">=", "<", ">", "(", ")", ",", "+", "-", "*", "/", "%"];
 /// Operators from other languages, each with the equivalent to suggest.
 const FOREIGN_OPERATORS: [(char, &str); 5] =
@@ -34,10 +34,10 @@ pub fn tokens(text: &str, line: usize) -> Result<Vec<ExpressionToken>, LessonErr
         if MAX_TOKENS <= found.len() {
             return Err(LessonError::new(line, "wrong-long").with("most", MAX_TOKENS));
         }
-        let sign = SIGNS.into_iter().find(|sign| rest.starts_with(sign));
+        let sign = SYMBOLS.into_iter().find(|sign| rest.starts_with(sign));
         if let Some(sign) = sign {
             rest = &rest[sign.len()..];
-            found.push(ExpressionToken::Sign(sign));
+            found.push(ExpressionToken::Symbol(sign));
         } else if first == '"' {
             let (inner, after) =
                 rest[1..].split_once('"').ok_or(LessonError::new(line, "wrong-open-text"))?;
@@ -56,10 +56,10 @@ pub fn tokens(text: &str, line: usize) -> Result<Vec<ExpressionToken>, LessonErr
             // `2.5 s` is two words but one duration.
             let next = after.trim_start();
             let unit = next.find(|c: char| !c.is_ascii_alphabetic()).unwrap_or(next.len());
-            let whole = (0 < unit).then(|| span(&format!("{own}{}", &next[..unit]))).flatten();
+            let whole = (0 < unit).then(|| parse_duration(&format!("{own}{}", &next[..unit]))).flatten();
             match whole.filter(|_| first.is_ascii_digit()) {
                 Some(span) => {
-                    found.push(ExpressionToken::Span(span));
+                    found.push(ExpressionToken::Duration(span));
                     rest = &next[unit..];
                 }
                 None => {
@@ -77,15 +77,15 @@ fn word(text: &str, line: usize) -> Result<ExpressionToken, LessonError> {
     if !text.starts_with(|c: char| c.is_ascii_digit()) {
         return Ok(ExpressionToken::Name(text.to_owned()));
     }
-    match (text.parse(), span(text)) {
+    match (text.parse(), parse_duration(text)) {
         (Ok(number), _) => Ok(ExpressionToken::Number(number)),
-        (_, Some(span)) => Ok(ExpressionToken::Span(span)),
+        (_, Some(span)) => Ok(ExpressionToken::Duration(span)),
         _ => Err(LessonError::new(line, "wrong-amount").with("found", text)),
     }
 }
 
 /// `10s`, `1.5s`, `500ms` in microseconds.
-pub fn span(text: &str) -> Option<u64> {
+pub fn parse_duration(text: &str) -> Option<u64> {
     duration::parse_micros(text, None)
 }
 
@@ -98,20 +98,20 @@ pub fn split_at_arrow(line: &str) -> Option<(&str, &str)> {
 
 #[cfg(test)]
 mod tests {
-    use super::{ExpressionToken, span, tokens};
+    use super::{ExpressionToken, parse_duration, tokens};
 
     #[test]
     fn a_check_is_cut_into_words() {
         let found = tokens(r#"outage("user:1") <= 10 s"#, 1).expect("it is one");
         let name = ExpressionToken::Name("outage".into());
         let key = ExpressionToken::Text("user:1".into());
-        let sign = ExpressionToken::Sign;
+        let sign = ExpressionToken::Symbol;
         assert_eq!(
             found,
-            [name, sign("("), key, sign(")"), sign("<="), ExpressionToken::Span(10_000_000)]
+            [name, sign("("), key, sign(")"), sign("<="), ExpressionToken::Duration(10_000_000)]
         );
-        assert_eq!(span("1.5s"), Some(1_500_000));
-        assert_eq!(span("250 ms"), Some(250_000));
+        assert_eq!(parse_duration("1.5s"), Some(1_500_000));
+        assert_eq!(parse_duration("250 ms"), Some(250_000));
         assert!(tokens("serves(\"user", 1).is_err());
     }
 }

@@ -2,7 +2,7 @@
 //! hosts and addresses.
 
 use super::check_context::{CheckContext, number, text};
-use super::evaluated::Evaluated;
+use super::evaluated::CheckValue;
 use crate::hosts::{Host, is_placed_by_network};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::node::Node;
@@ -42,31 +42,31 @@ impl<'a> CheckContext<'a> {
     /// The servers on the same host as `server`. A host label takes precedence over the guess from its network.
     pub(super) fn servers_beside(&self, server: ContainerIx) -> Vec<ContainerIx> {
         if is_placed_by_network(self.world.spec(), server) {
-            return self.world.servers_beside(server);
+            return self.world.servers_on_host(server);
         }
         let mut hosts = hosts_of(self.world).into_iter().map(|host| host.servers);
         hosts.find(|servers| servers.contains(&server)).unwrap_or_default()
     }
 
-    fn host_of(&self, args: &[Evaluated]) -> Option<Host> {
+    fn host_of(&self, args: &[CheckValue]) -> Option<Host> {
         let server = self.find(text(args, 0))?;
         hosts_of(self.world).into_iter().find(|host| host.servers.contains(&server))
     }
 
-    pub(super) fn host(&self, args: &[Evaluated]) -> Evaluated {
-        Evaluated::Text(self.host_of(args).map(|host| host.name).unwrap_or_default())
+    pub(super) fn host(&self, args: &[CheckValue]) -> CheckValue {
+        CheckValue::Text(self.host_of(args).map(|host| host.name).unwrap_or_default())
     }
 
-    pub(super) fn zone(&self, args: &[Evaluated]) -> Evaluated {
-        Evaluated::Text(self.host_of(args).map(|host| host.zone).unwrap_or_default())
+    pub(super) fn zone(&self, args: &[CheckValue]) -> CheckValue {
+        CheckValue::Text(self.host_of(args).map(|host| host.zone).unwrap_or_default())
     }
 
-    pub(super) fn replica_of(&self, args: &[Evaluated]) -> Evaluated {
+    pub(super) fn replica_of(&self, args: &[CheckValue]) -> CheckValue {
         let master = self.find(text(args, 0));
-        let follows = |node: &Node| node.cluster().my_master().and_then(|id| self.world.had_id(id));
+        let follows = |node: &Node| node.cluster().my_master().and_then(|id| self.world.container_of_any_id(id));
         let replica =
             self.world.nodes().find(|(_, node)| master.is_some() && follows(node) == master);
-        self.named(replica.map(|(ix, _)| ix))
+        self.name_value(replica.map(|(ix, _)| ix))
     }
 
     /// The running servers that are set to replicate `master`, synced or not.
@@ -75,11 +75,11 @@ impl<'a> CheckContext<'a> {
         self.world.nodes().filter(move |(_, node)| id.is_some() && node.cluster().my_master() == id)
     }
 
-    pub(super) fn masters_with_replica(&self) -> Evaluated {
+    pub(super) fn masters_with_replica(&self) -> CheckValue {
         number(self.owners().iter().filter(|ix| self.replicas_of(**ix).next().is_some()).count())
     }
 
-    pub(super) fn masters_with_remote_replica(&self) -> Evaluated {
+    pub(super) fn masters_with_remote_replica(&self) -> CheckValue {
         let has_one = |master: &ContainerIx| {
             let host = self.servers_beside(*master);
             self.replicas_of(*master)
@@ -88,22 +88,22 @@ impl<'a> CheckContext<'a> {
         number(self.owners().into_iter().filter(has_one).count())
     }
 
-    pub(super) fn known_by(&self, args: &[Evaluated]) -> Evaluated {
+    pub(super) fn known_by(&self, args: &[CheckValue]) -> CheckValue {
         let Some(server) = self.find(text(args, 0)) else { return number(0) };
         let address = self.node(args).and_then(|node| node.cluster().me().client_addr());
         let knows = |node: &Node| {
             node.cluster().peers().any(|(_, peer)| {
                 // During a handshake, the entry has a random ID.
-                self.world.had_id(peer.id()) == Some(server)
+                self.world.container_of_any_id(peer.id()) == Some(server)
                     || (peer.in_handshake() && address.is_some() && peer.client_addr() == address)
             })
         };
         number(self.world.nodes().filter(|(ix, node)| *ix != server && knows(node)).count())
     }
 
-    pub(super) fn address(&self, args: &[Evaluated]) -> Evaluated {
+    pub(super) fn address(&self, args: &[CheckValue]) -> CheckValue {
         let me = self.node(args).map(|node| node.cluster().me());
         let address = me.and_then(|me| Some(format!("{}@{}", me.client_addr()?, me.bus_port())));
-        Evaluated::Text(address.unwrap_or_default())
+        CheckValue::Text(address.unwrap_or_default())
     }
 }

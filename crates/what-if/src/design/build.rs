@@ -100,7 +100,7 @@ impl Design {
 
     /// Writes the keys, and starts an idle application with the design's `WAIT`, which failure tests then use.
     fn clients(&self, world: &World, keys: Option<&KeySet>) -> Vec<Action> {
-        let seeds: Vec<ContainerIx> = world.service().owners();
+        let seeds: Vec<ContainerIx> = world.availability().owners();
         let access = Access { seeds: seeds.clone(), credentials: Vec::new(), is_cluster: true };
         let mut actions = Vec::from_iter(keys.map(|it| spec::add_keys(Place::Host, it, access)));
         if self.get(Setting::Wait) != application_wait(world) {

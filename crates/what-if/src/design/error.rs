@@ -26,7 +26,7 @@ pub enum DesignError {
     /// The task does not offer this setting's value.
     NotOffered(Setting),
     /// The world has no cluster that the editor can make.
-    OtherCluster,
+    UnsupportedCluster,
     /// The cluster did not form.
     NotBuilt,
 }
@@ -49,7 +49,7 @@ impl DesignError {
             Self::TooManyHosts(max) => ("design-error-hosts", vec![("max", (*max).into())]),
             Self::FixedNodes => ("design-error-fixed", Vec::new()),
             Self::NotOffered(setting) => ("design-error-not-offered", named(setting.name())),
-            Self::OtherCluster => ("design-error-other-cluster", Vec::new()),
+            Self::UnsupportedCluster => ("design-error-other-cluster", Vec::new()),
             Self::NotBuilt => ("design-error-not-built", Vec::new()),
         }
     }

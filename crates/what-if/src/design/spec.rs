@@ -82,14 +82,14 @@ impl DesignSpec {
     /// Checks that the editor could have made a world's cluster. A replayed solution may have changed any directive.
     #[inline(never)]
     pub fn check_world(&self, world: &World) -> Result<(), DesignError> {
-        let design = Design::of(world).ok_or(DesignError::OtherCluster)?;
+        let design = Design::of(world).ok_or(DesignError::UnsupportedCluster)?;
         self.check(&design)?;
         let expected =
-            compose::read(&design.files(Lang::En)).spec.ok_or(DesignError::OtherCluster)?;
+            compose::read(&design.files(Lang::En)).spec.ok_or(DesignError::UnsupportedCluster)?;
         let is_same = expected.servers().all(|(_, server)| {
             let node = container(world, server.config.port).and_then(|ix| world.node(ix));
             node.is_some_and(|node| *node.config() == server.config)
         });
-        if is_same { Ok(()) } else { Err(DesignError::OtherCluster) }
+        if is_same { Ok(()) } else { Err(DesignError::UnsupportedCluster) }
     }
 }

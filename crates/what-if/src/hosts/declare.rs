@@ -137,7 +137,7 @@ fn has_name(spec: &Spec, ix: ContainerIx, server: &Server, name: &str) -> bool {
     let Some(container) = spec.container(ix) else { return false };
     let config = &server.config;
     let mut names = vec![container.service.clone(), container.name.clone()];
-    names.extend(container.inside.and_then(|outer| Some(spec.container(outer)?.name.clone())));
+    names.extend(container.parent.and_then(|outer| Some(spec.container(outer)?.name.clone())));
     names.extend(config.get("cluster-announce-hostname"));
     match container.listed_address() {
         Some((host, _)) => names.push(host.into()),

@@ -60,7 +60,7 @@ impl Content {
 
     /// The tag of the sender's language.
     pub(super) fn lang(&self) -> &str {
-        self.recording.setting.as_ref().map_or("", |it| &it.lang)
+        self.recording.context.as_ref().map_or("", |it| &it.lang)
     }
 
     /// Where the project is on the simulated host, with a slash.
@@ -71,7 +71,7 @@ impl Content {
     /// Each state of the project's files: those of the lab, and the host's copy after each update.
     pub(super) fn projects(&self) -> Vec<Files> {
         let (root, mut copy) = (self.root(), Files::new());
-        let mut all: Vec<_> = self.recording.setting.iter().map(|it| it.files.clone()).collect();
+        let mut all: Vec<_> = self.recording.context.iter().map(|it| it.files.clone()).collect();
         for (_, action) in &self.recording.actions {
             let Action::CopyFiles { files, .. } = action else { continue };
             for (path, text) in files {
@@ -85,7 +85,7 @@ impl Content {
 
     pub(super) fn visit(&mut self, visit: &mut dyn FnMut(Item<'_>)) {
         visit_spec(&mut self.recording.spec, visit);
-        if let Some(setting) = self.recording.setting.as_mut().filter(|it| !it.files.is_empty()) {
+        if let Some(setting) = self.recording.context.as_mut().filter(|it| !it.files.is_empty()) {
             let mut files = setting.files.iter().map(|it| (it.0.into(), it.1.into())).gather();
             visit(Item::Files(&mut files));
             setting.files = Files::from(files);
@@ -155,7 +155,7 @@ fn visit_action(action: &mut Action, visit: &mut dyn FnMut(Item<'_>)) {
         | Action::AddServer { .. }
         | Action::NewAddress(_)
         | Action::Rule(_)
-        | Action::Lift(_)
+        | Action::RemoveRule(_)
         | Action::Heal
         | Action::Latency(_)
         | Action::DropPacket(_)
@@ -164,7 +164,7 @@ fn visit_action(action: &mut Action, visit: &mut dyn FnMut(Item<'_>)) {
         | Action::StartLoad { .. }
         | Action::CancelAddKeys
         | Action::Dial { .. }
-        | Action::Took { .. }
+        | Action::BytesAccepted { .. }
         | Action::CloseClient(_)
         | Action::Interrupt(_)
         | Action::InvalidScript { .. } => {}

@@ -44,7 +44,7 @@ use usage::Usage;
 /// assert_eq!(secrets.replace("AUTH hunter2"), "AUTH password-1");
 /// ```
 pub fn redact(recording: Recording) -> (Recording, Secrets) {
-    let files = recording.setting.as_ref().map(|it| &it.files).filter(|it| !it.is_empty());
+    let files = recording.context.as_ref().map(|it| &it.files).filter(|it| !it.is_empty());
     let is_from_files =
         files.is_some_and(|it| compose::read(it).spec.as_ref() == Some(&recording.spec));
     let mut content = Content::new(recording);
@@ -64,7 +64,7 @@ pub fn redact(recording: Recording) -> (Recording, Secrets) {
 /// files would now give another cluster, they are left out.
 #[inline(never)]
 fn agree_with_files(recording: &mut Recording) {
-    let Some(setting) = &mut recording.setting else { return };
+    let Some(setting) = &mut recording.context else { return };
     let of_files = compose::read(&setting.files).spec;
     let has_files = |spec: &Spec| file_paths(&recording.spec).is_subset(&file_paths(spec));
     match of_files.filter(|it| has_files(it) && cluster_of(it) == cluster_of(&recording.spec)) {
@@ -80,7 +80,7 @@ fn cluster_of(spec: &Spec) -> Spec {
         container.variables.clear();
         match &mut container.program {
             Program::Server(server) => {
-                server.fatal.iter_mut().chain(&mut server.aborts).for_each(String::clear);
+                server.config_error.iter_mut().chain(&mut server.startup_error).for_each(String::clear);
             }
             Program::Shell(start) => {
                 (start.argv, start.variables, start.files) = Default::default()

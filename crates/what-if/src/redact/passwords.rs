@@ -134,7 +134,7 @@ impl Secrets {
             }
             Item::Server(server) => {
                 let rejected =
-                    server.fatal.iter().chain(&server.aborts).flat_map(|it| rejected_passwords(it));
+                    server.config_error.iter().chain(&server.startup_error).flat_map(|it| rejected_passwords(it));
                 passwords(&server.config).into_iter().chain(rejected).for_each(|it| self.add(&it));
                 self.names.extend(user_lines(&server.config.others).map(|words| words[0].clone()));
             }
@@ -247,9 +247,9 @@ impl Secrets {
             Item::Server(server) => {
                 self.replace_in_config(&mut server.config);
                 server
-                    .fatal
+                    .config_error
                     .iter_mut()
-                    .chain(&mut server.aborts)
+                    .chain(&mut server.startup_error)
                     .for_each(|it| *it = self.replace(it));
             }
         }

@@ -26,7 +26,7 @@ impl Usage {
     /// A typed line.
     pub(super) fn reduce_line(&mut self, line: &str) -> String {
         let reduced = self.edited(line, true);
-        if !only_shows(&reduced) {
+        if !only_prints(&reduced) {
             self.note_script(&reduced);
         }
         reduced
@@ -124,7 +124,7 @@ impl Usage {
         for words in &found.commands {
             self.edit_command(text, words, is_script, &mut edits);
         }
-        for document in found.documents {
+        for document in found.heredocs {
             self.edit_document(text, document, &mut edits);
         }
         edits.sort_by_key(|it| it.0.start);
@@ -316,7 +316,7 @@ fn is_simulated(word: &str) -> bool {
 }
 
 /// Whether a line only prints files or variables.
-fn only_shows(line: &str) -> bool {
+fn only_prints(line: &str) -> bool {
     let is_viewer = |command: &str| {
         let mut words = command.split_whitespace();
         let first = words.next().unwrap_or_default();

@@ -23,7 +23,7 @@ pub(crate) fn files(text: &str) -> Files {
 pub(crate) fn spec(files: &Files) -> Spec {
     let reading = compose::read(files);
     let errors = reading.diagnostics.iter().filter(|it| it.severity() == compose::Severity::Error);
-    assert_eq!(errors.map(|it| it.localize(Lang::En).says).collect::<Vec<_>>(), [""; 0]);
+    assert_eq!(errors.map(|it| it.localize(Lang::En).description).collect::<Vec<_>>(), [""; 0]);
     reading.spec.expect("a spec")
 }
 
@@ -312,7 +312,7 @@ fn ipv4_addresses_stay_and_an_added_server_is_not_listed() {
             let (host, _) = spec.container(ix).and_then(|it| it.listed_address()).expect("listed");
             assert_eq!(spec.address_of(ix), host.parse().ok());
         }
-        let added = spec.add_beside(Default::default()).expect("a free address");
+        let added = spec.add_server_like(Default::default()).expect("a free address");
         assert_eq!(spec.container(added).and_then(|it| it.listed_address()), None);
     }
 }

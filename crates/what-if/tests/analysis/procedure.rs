@@ -198,7 +198,7 @@ fn a_script_can_generate_the_configuration_of_its_project() {
     assert_eq!(prepared.get("data/redis.conf"), Some("protected-mode no\ncluster-enabled yes\n"));
     let mut world = start_cluster(&compose::read(&prepared).spec.expect("a spec"), None);
     assert_eq!(script.run(&mut world), Ok(()));
-    assert_eq!(world.service().served(), 16384);
+    assert_eq!(world.availability().served(), 16384);
     assert_eq!(Script::files_after(&world, &files), prepared);
 }
 

@@ -172,7 +172,7 @@ fn the_rolling_restarts_restart_every_node() {
         let (before, after) = run_on_copy(&files, &example("rolling-restart-careless.sh"));
         assert_eq!(restarted(&before, &after), count);
         let (before, after) = run_on_copy(&files, &example("rolling-restart.sh"));
-        assert_eq!((restarted(&before, &after), after.service()), (count, before.service()));
+        assert_eq!((restarted(&before, &after), after.availability()), (count, before.availability()));
     }
 }
 
@@ -180,7 +180,7 @@ fn the_rolling_restarts_restart_every_node() {
 fn the_upgrade_reaches_every_node() {
     let (before, after) = run_on_copy(&example_project(""), &example("upgrade.sh"));
     assert!(after.nodes().all(|(_, node)| node.config().profile().name() == "redis:8.8"));
-    assert_eq!((restarted(&before, &after), after.service()), (6, before.service()));
+    assert_eq!((restarted(&before, &after), after.availability()), (6, before.availability()));
 }
 
 #[test]
@@ -188,7 +188,7 @@ fn the_scale_in_leaves_three_masters() {
     let files = example_project("four-shards");
     let (_, mut after) = run_on_copy(&files, &example("scale-in.sh"));
     assert_eq!(
-        (after.nodes().count(), after.service().owners().len(), after.service().served()),
+        (after.nodes().count(), after.availability().owners().len(), after.availability().served()),
         (6, 3, 16384)
     );
     let error = run(&mut after, &files, &example("scale-in.sh")).expect_err("three are left");
@@ -203,7 +203,7 @@ fn the_safe_examples_leave_an_unhealthy_cluster_alone() {
         let mut after = before.clone();
         let error = run(&mut after, &files, &example(name)).expect_err(name);
         assert!(error.to_string().contains("healthy"), "{error}");
-        assert_eq!((restarted(&before, &after), after.service()), (0, before.service()));
+        assert_eq!((restarted(&before, &after), after.availability()), (0, before.availability()));
     }
 }
 

@@ -7,7 +7,7 @@ use slotlab_common::model::{Config, Profile};
 use slotlab_common::primitives::{Millis, Reply, Rng, Seed, Slot, Time};
 use slotlab_engine::sim::access::reseed;
 use slotlab_engine::sim::key_census::KeyCensus;
-use slotlab_engine::sim::{Action, ContainerState, Group, Place, World};
+use slotlab_engine::sim::{Action, ContainerState, PlaceSet, Place, World};
 use slotlab_what_if::analysis::remedy::{Recovery, Remedies, Remedy, Shell, Source, Step};
 use slotlab_what_if::analysis::start_cluster;
 
@@ -58,7 +58,7 @@ fn send(world: &mut World, ix: Ix, commands: &[&str]) -> Option<Reply> {
     for command in commands {
         reply = world.call(client, *command);
     }
-    world.hang_up(client);
+    world.close_direct(client);
     reply
 }
 
@@ -126,7 +126,7 @@ fn rows(remedies: &Remedies) -> Vec<String> {
 /// The first row begins as given, the text has the others, and every result holds.
 #[track_caller]
 fn check(world: &World, first: &str, others: &[&str]) {
-    let remedies = Remedies::tried(world, Source::Simulation);
+    let remedies = Remedies::run_all(world, Source::Simulation);
     let text = text(&remedies);
     assert!(
         rows(&remedies)[0].starts_with(first) && others.iter().all(|it| text.contains(it)),
@@ -139,7 +139,7 @@ fn check(world: &World, first: &str, others: &[&str]) {
 
 /// Moves `user:1` to another master, and leaves its slot open.
 fn open_slot(world: &mut World) -> Option<Reply> {
-    let (slot, service) = (Slot::of(b"user:1"), world.service());
+    let (slot, service) = (Slot::of(b"user:1"), world.availability());
     let source = service.of(slot).owner?;
     let target = service.owners().into_iter().find(|ix| *ix != source)?;
     let (source_id, target_id) = (world.node_id(source)?, world.node_id(target)?);
@@ -162,7 +162,7 @@ fn a_healthy_cluster_has_no_remedies() {
 
 #[test]
 fn without_a_majority_or_files_only_takeover_keeps_the_keys() {
-    let remedies = Remedies::tried(&two_masters_dead(300), Source::Simulation);
+    let remedies = Remedies::run_all(&two_masters_dead(300), Source::Simulation);
     let expected = [
         "Promote both without a vote: Works",
         "Start both masters: Loses 196 keys",
@@ -194,11 +194,11 @@ fn slices_change_no_result_and_applying_gives_the_first_copy() {
         slices += 1;
     }
     assert!((200..3000).contains(&slices), "{slices}");
-    assert_eq!(text(&sliced), text(&Remedies::tried(&world, Source::Simulation)));
+    assert_eq!(text(&sliced), text(&Remedies::run_all(&world, Source::Simulation)));
     for remedy in sliced.list() {
         let (after, outcome) =
             (apply(world.clone(), remedy), remedy.outcome.as_ref().expect("tried"));
-        assert_eq!(after.service(), outcome.slots);
+        assert_eq!(after.availability(), outcome.slots);
         assert_eq!(KeyCensus::of(&after).slots().collect::<Vec<_>>(), outcome.keys);
     }
 }
@@ -289,15 +289,15 @@ fn the_users_of_a_shared_network_restart_after_its_owner() {
     let spec = compose::read(&labs::find("tutorial-6").expect("built in").files()).spec;
     let mut world = start_cluster(&spec.expect("it has servers"), None);
     kill(&mut world, &[0], 30);
-    let remedies = Remedies::tried(&world, Source::Simulation);
+    let remedies = Remedies::run_all(&world, Source::Simulation);
     let best = remedies.best().unwrap_or_else(|| panic!("{}", text(&remedies)));
     assert!(matches!(best.steps[..], [Step::Start(_), Step::Restart(_)]), "{:?}", best.steps);
-    assert_eq!(apply(world, best).service().served(), 16384);
+    assert_eq!(apply(world, best).availability().served(), 16384);
 }
 
 #[test]
 fn a_listing_gets_assumptions_and_no_key_count() {
-    let remedies = Remedies::tried(&two_masters_dead(0), Source::Listing);
+    let remedies = Remedies::run_all(&two_masters_dead(0), Source::Listing);
     let expected =
         ["Promote both without a vote: Works on the copy", "Start both masters: May lose data"];
     assert_eq!(rows(&remedies)[..2], expected);
@@ -311,12 +311,12 @@ fn a_listing_gets_assumptions_and_no_key_count() {
 #[test]
 fn a_listed_replica_that_a_majority_has_not_elected_may_lack_data() {
     let mut world = cluster(3, 3, &config(), 0);
-    let cut = Action::partition(Group::of([Ix(0)]), Group::of([Ix(3)]), true);
+    let cut = Action::partition(PlaceSet::of([Ix(0)]), PlaceSet::of([Ix(3)]), true);
     world.apply(&cut, &mut ()).expect("a rule");
     wait(&mut world, 140);
     kill(&mut world, &[0], 20);
     world.apply(&Action::Heal, &mut ()).expect("it is possible");
-    let remedies = Remedies::tried(&world, Source::Listing);
+    let remedies = Remedies::run_all(&world, Source::Listing);
     assert_eq!(rows(&remedies)[0], "Force an election for 7004: May lose data");
     assert!(!remedies.list().iter().any(Remedy::works), "{}", text(&remedies));
 }
@@ -347,7 +347,7 @@ fn broken_at_random(seed: u64) -> World {
     for _ in 0..2 + rng.below(3) {
         let among = if rng.below(3) == 0 { masters + replicas } else { masters };
         let ix = Ix(rng.below(among.into()) as u16);
-        let isolate = Action::partition(Group::of([ix]), Group::all_but([ix]), true);
+        let isolate = Action::partition(PlaceSet::of([ix]), PlaceSet::all_but([ix]), true);
         match rng.below(10) {
             0 => _ = world.apply(&Action::Pause(ix), &mut ()),
             1 => _ = world.apply(&isolate, &mut ()),
@@ -368,7 +368,7 @@ fn a_stated_result_follows_under_another_seed() {
     let (mut wrong, mut tried, mut uncertain) = (Vec::new(), 0, 0);
     for seed in 0..seeds {
         let world = broken_at_random(seed);
-        let remedies = Remedies::tried(&world, Source::Simulation);
+        let remedies = Remedies::run_all(&world, Source::Simulation);
         let text = text(&remedies);
         for remedy in remedies.list() {
             tried += 1;

@@ -3,27 +3,27 @@
 mod limits;
 
 use slotlab_client_tools::cli::OutputStream;
-use slotlab_common::model::start::Start;
+use slotlab_common::model::start::StartCommand;
 use slotlab_client_tools::shell::{Pause, ScriptRun, Syscall, SyscallResult};
 use std::fs;
 
 /// A script's output, if every `redis-cli` in it replies PONG.
 fn printed(shell: &str, script: &str) -> String {
     let argv = [shell, "-c", script].map(str::to_owned).into();
-    let start = Start { argv, folder: "/data".into(), hostname: "box".into(), ..Start::default() };
-    let mut run = ScriptRun::new(start).guessing();
+    let start = StartCommand { argv, folder: "/data".into(), hostname: "box".into(), ..StartCommand::default() };
+    let mut run = ScriptRun::new(start).into_dry_run();
     let mut out = String::new();
     for _ in 0..500 {
         let pause = run.resume();
         let shown = run.take_printed().into_iter().filter(|it| it.stream == OutputStream::Stdout);
         out.extend(shown.map(|it| it.text()));
         match pause {
-            Pause::Ended(_) | Pause::Spent | Pause::Ask(Syscall::Forever) => break,
-            Pause::Ask(Syscall::Resolve(_)) => run.answer(SyscallResult::Found(None)),
-            Pause::Ask(Syscall::Cli { .. } | Syscall::Unknown(_)) => {
+            Pause::Ended(_) | Pause::LimitExceeded | Pause::Syscall(Syscall::BlockForever) => break,
+            Pause::Syscall(Syscall::Resolve(_)) => run.answer(SyscallResult::Resolved(None)),
+            Pause::Syscall(Syscall::Cli { .. } | Syscall::Unknown(_)) => {
                 run.answer(SyscallResult::success("PONG\n"))
             }
-            Pause::Ask(_) => run.answer(SyscallResult::Done(true)),
+            Pause::Syscall(_) => run.answer(SyscallResult::Done(true)),
         }
     }
     out

@@ -13,7 +13,7 @@ use super::{hash_widget, visit};
 use crate::{progress, project};
 
 /// Writes the prerendered screens into the page in `folder`. `built` is Cargo's output directory.
-pub(super) fn draw(folder: &Path, built: &Path) -> Result<()> {
+pub(super) fn write_screens(folder: &Path, built: &Path) -> Result<()> {
     let drawn = progress::step("Drawing the first screens", || {
         visit::run_script("first/draw.mjs", folder)
     })?;

@@ -22,7 +22,7 @@ pub(super) fn add_manifest(folder: &Path) -> Result<()> {
 /// Writes the service worker, and the version into it and the page. The files that it lists must not change afterwards.
 pub(super) fn write(folder: &Path) -> Result<()> {
     let mut digests = BTreeMap::new();
-    for path in files::under(folder)? {
+    for path in files::list_files(folder)? {
         let name = path.to_string_lossy().replace('\\', "/");
         if is_cached(&name) {
             digests.insert(name, STANDARD.encode(Sha256::digest(fs::read(folder.join(path))?)));

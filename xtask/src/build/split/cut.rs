@@ -48,7 +48,7 @@ pub(super) fn traced(mut module: Module) -> Vec<u8> {
 }
 
 /// The parts, in the order of [`PARTS`].
-pub(super) fn cut(program: &[u8], plan: &Plan) -> Result<Vec<Vec<u8>>> {
+pub(super) fn split_parts(program: &[u8], plan: &Plan) -> Result<Vec<Vec<u8>>> {
     let mut parts = Vec::new();
     // The items that each part must export. Later parts add to it, so the parts are processed in reverse.
     let mut imported: BTreeMap<String, BTreeSet<usize>> = BTreeMap::new();
@@ -209,7 +209,7 @@ mod tests {
     fn each_function_is_in_one_part_and_an_earlier_part_exports_each_import() {
         let graph = CallGraph::of(&parse(&program()).unwrap());
         let list = LateFunctions::parse("[course]\nslotlab::of_1000\n[rest]\nslotlab::of_2000");
-        let parts = cut(&program(), &graph.plan(&list.unwrap())).unwrap();
+        let parts = split_parts(&program(), &graph.plan(&list.unwrap())).unwrap();
         let parts: Vec<Module> = parts.iter().map(|part| parse(part).unwrap()).collect();
         let thousands =
             |part: &Module| part.funcs.iter_local().map(|(_, it)| it.size() / 1000).sum();

@@ -85,7 +85,7 @@ struct CommandResult {
     /// The indices of the lines that the article shows.
     quoted: Vec<usize>,
     failed: bool,
-    open: bool,
+    #[serde(rename = "open")] is_running: bool,
     waited: u64,
 }
 
@@ -206,7 +206,7 @@ impl BlockRunner {
                 }
                 Progress::Running(running, delay) => {
                     let mut reply = running.poll(0, session)?;
-                    reply.waited += delay.0;
+                    reply.waited_ms += delay.0;
                     self.has_join |= reply.has_join;
                     self.has_question = reply.unanswered.is_some();
                     self.results.push(Ok(reply));
@@ -253,13 +253,13 @@ impl BlockRunner {
         let commands = self.commands.drain(..).zip(results).map(
             |(Command { prompt, text, output, .. }, result)| {
                 let (lines, failed, open, waited) = match result {
-                    Ok(reply) => (reply.lines, reply.failed, reply.open, reply.waited),
+                    Ok(reply) => (reply.lines, reply.failed, reply.is_running, reply.waited_ms),
                     Err(error) => (vec![error], true, false, 0),
                 };
                 let notes = lines.iter().filter_map(|it| bytes_note(session.page.lang, it));
                 let notes = notes.take(MAX_NOTES).collect();
                 let quoted = quoted_lines(&output, &lines);
-                CommandResult { prompt, text, lines, notes, quoted, failed, open, waited }
+                CommandResult { prompt, text, lines, notes, quoted, failed, is_running: open, waited }
             },
         );
         Some(RunBlockReply { id, commands: commands.collect() })

@@ -13,7 +13,7 @@ mod pause;
 use crate::Session;
 use crate::session::block_command::NOT_CONNECTED;
 use crate::session::block_command::{is_redis, skip_narration};
-use crate::simulation::console::shell::command::is_for_a_shell;
+use crate::simulation::console::shell::command::is_shell_command;
 use crate::simulation::run::Run;
 use crate::article::Command;
 use crate::article::compare::{Comparison, is_inspection, is_v1_heading};
@@ -75,14 +75,14 @@ pub struct BlockReply {
     /// The output lines.
     pub lines: Vec<String>,
     /// Whether the command is still running.
-    pub open: bool,
+    #[serde(rename = "open")] pub is_running: bool,
     /// Whether it has had an error, or is not simulated.
     pub failed: bool,
     /// Whether its prompt names an unknown node, so that it ran on another one.
     pub unknown_node: bool,
     /// The pause before it, in simulated milliseconds.
     #[serde(skip)]
-    pub waited: u64,
+    pub waited_ms: u64,
     /// Whether it needed a pause that the article does not state.
     #[serde(skip)]
     pub lacks_wait: bool,
@@ -211,14 +211,14 @@ impl RunningCommand {
                     session.playback.pause();
                 }
                 Phase::Executing(execution) => {
-                    break execution.poll(session, &self.pause.uncut, &mut budget)?;
+                    break execution.poll(session, &self.pause.untruncated, &mut budget)?;
                 }
             }
         };
         session.playback.play_if(self.was_playing);
-        let waited = self.pause.length.0;
-        let lacks_wait = 0 < waited && !self.command.has_stated_time();
-        Some(BlockReply { id, waited, lacks_wait, ..reply })
+        let waited_ms = self.pause.length.0;
+        let lacks_wait = 0 < waited_ms && !self.command.has_stated_time();
+        Some(BlockReply { id, waited_ms, lacks_wait, ..reply })
     }
 }
 
@@ -233,5 +233,5 @@ fn is_fault(run: &Run, text: &str) -> bool {
         return !is_process || run.directive(without_comment(text)).is_ok();
     }
     let is_directive = slotlab_engine::script::DIRECTIVES.iter().any(|it| it.name == name && it.is_live());
-    is_directive && name != "help" && !is_redis(name) && !is_for_a_shell(text)
+    is_directive && name != "help" && !is_redis(name) && !is_shell_command(text)
 }

@@ -27,7 +27,7 @@ pub(super) struct WorkReply {
 
 impl WorkReply {
     pub(super) fn of(id: u64, session: &Session) -> WorkReply {
-        WorkReply { id, work: figure::work(session) }
+        WorkReply { id, work: figure::press_options(session) }
     }
 }
 
@@ -35,11 +35,11 @@ impl PressRequest {
     /// The error says why the press had no effect.
     #[inline(never)]
     pub(super) fn apply(self, session: &mut Session) -> Result<(), String> {
-        let count = session.figure.as_ref().ok_or("this embed is no figure")?.buttons.len();
+        let count = session.embed.figure.as_ref().ok_or("this embed is no figure")?.buttons.len();
         let (message, id) = match self.index {
             Some(index) if index < count => (FigureMessage::Press(index), BUTTON_IDS[index]),
             Some(index) => return Err(format!("the figure has no button {index}")),
-            None => (FigureMessage::Again, PLAY_ID),
+            None => (FigureMessage::Restart, PLAY_ID),
         };
         // A script is told of a refusal even while the last press still plays.
         figure::skip_to_end(session);

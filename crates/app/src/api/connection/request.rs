@@ -41,7 +41,7 @@ pub(super) enum ApiCommand {
     /// Do something to nodes or the network, in the words of `SLOTLAB HELP`.
     Act {
         /// `kill 7001`, `partition 7001 7004`
-        what: String,
+        #[serde(rename = "what")] directive: String,
     },
     /// Go to a moment and stay there.
     Seek {

@@ -31,7 +31,7 @@ pub(super) struct ResumeRequest {
 /// The exercise or assignment that was resumed. Work on anything else that the student opens in the frame must not
 /// replace it.
 #[derive(Debug, Default)]
-pub(super) struct Resumed {
+pub(super) struct ResumedWork {
     handout: Option<String>,
     max_length: Option<usize>,
     /// The open attempt's drafts when they were last reported.
@@ -46,7 +46,7 @@ pub(super) struct Resumed {
 pub(super) struct SaveEvent {
     event: &'static str,
     pub(super) solved: usize,
-    pub(super) of: usize,
+    #[serde(rename = "of")] pub(super) total: usize,
     pub(super) hand_in: String,
     score: Option<usize>,
     finished: bool,
@@ -62,44 +62,44 @@ impl ResumeRequest {
         self,
         session: &mut Session,
         is_hosted: bool,
-    ) -> Result<Resumed, &'static str> {
+    ) -> Result<ResumedWork, &'static str> {
         let draw = self.attempt.unwrap_or_default();
         if MAX_ATTEMPT_CHARS < draw.chars().count() || draw.contains(char::is_control) {
             return Err("`attempt` must be one line of at most 100 characters");
         }
-        if resume::offered(session).is_empty() {
+        if resume::offered_exercises(session).is_empty() {
             return Err("there is no exercise in the frame's address");
         }
         let texts = [self.hand_in.as_str(), self.local_copy.as_deref().unwrap_or_default()];
         let attempts = resume::read(session, &texts).map_err(|error| match error {
-            HandInError::None => "the text holds no hand-in",
+            HandInError::NotFound => "the text holds no hand-in",
             HandInError::Damaged => "the hand-in is damaged or incomplete",
-            HandInError::OtherForm => "the hand-in is from a newer version of Slotlab",
-            HandInError::TooMuch => "the hand-in is too long to replay",
-            HandInError::Impossible => "the hand-in cannot be replayed",
-            HandInError::OtherExercise => "the hand-in is for another exercise",
+            HandInError::NewerVersion => "the hand-in is from a newer version of Slotlab",
+            HandInError::TooLarge => "the hand-in is too long to replay",
+            HandInError::Invalid => "the hand-in cannot be replayed",
+            HandInError::WrongExercise => "the hand-in is for another exercise",
         })?;
         if is_hosted {
             session.storage.clear();
-            (session.warnings.is_hosted, session.class.draw) = (true, draw);
+            (session.warnings.is_hosted, session.lessons.attempt_seed) = (true, draw);
         }
         resume::start(session, &self.name, &attempts);
         let handout = handout(session).cloned();
-        Ok(Resumed { handout, max_length: self.max_length, ..Resumed::default() })
+        Ok(ResumedWork { handout, max_length: self.max_length, ..ResumedWork::default() })
     }
 }
 
 /// The link of the open assignment, or the digest of the single exercise.
 fn handout(session: &Session) -> Option<&String> {
-    let link = session.class.assignment.as_ref().map(|it| &it.link);
-    link.or(session.open_attempt().map(|it| &it.hand.exercise))
-        .or(session.class.offered_lesson().map(|it| &it.digest))
+    let link = session.lessons.assignment.as_ref().map(|it| &it.link);
+    link.or(session.open_attempt().map(|it| &it.hand_in.exercise))
+        .or(session.lessons.offered_lesson().map(|it| &it.digest))
 }
 
-impl Resumed {
+impl ResumedWork {
     /// The work with its drafts checked, which the host stores if the student leaves now. `None` if the host has that
     /// already. `has_saved` is whether a `save` event was just sent, which replaces the previous result.
-    pub(super) fn leaving(&mut self, session: &Session, has_saved: bool) -> Option<SaveEvent> {
+    pub(super) fn leaving_event(&mut self, session: &Session, has_saved: bool) -> Option<SaveEvent> {
         let open = session.open_attempt()?;
         if !has_saved && self.drafts == open.drafts {
             return None;
@@ -128,7 +128,7 @@ impl Resumed {
 impl SaveEvent {
     /// None until an exercise is begun.
     #[inline(never)]
-    pub(super) fn of(session: &mut Session, resumed: Option<&Resumed>) -> Option<SaveEvent> {
+    pub(super) fn of(session: &mut Session, resumed: Option<&ResumedWork>) -> Option<SaveEvent> {
         if resumed.is_some_and(|it| it.handout.as_ref() != handout(session)) {
             return None;
         }
@@ -153,14 +153,14 @@ impl SaveEvent {
         let (lessons, mut attempts): (Vec<&Lesson>, Vec<StudentAttempt>) =
             exercises.iter().filter_map(|it| Some((it.0, it.1.clone()?))).unzip();
         let first = attempts.first()?;
-        let (hand_in, score) = match &session.class.assignment {
+        let (hand_in, score) = match &session.lessons.assignment {
             Some(assignment) => {
                 let all = attempts.iter().map(StudentAttempt::attempt).collect();
                 let submission = Submission::of_attempts(&assignment.title, all);
                 let of = |lesson: &Lesson| {
                     exercises.iter().find(|it| it.0.digest == lesson.digest)?.1.as_ref()
                 };
-                (submission.to_text(), assignment.percent(&session.class, |_, lesson| of(lesson)))
+                (submission.to_text(), assignment.percent(&session.lessons, |_, lesson| of(lesson)))
             }
             None => (first.attempt().to_text(), Some(percent(first.score(lessons[0])))),
         };
@@ -176,14 +176,14 @@ impl SaveEvent {
             parts.map(|part| task_title(lesson, part))
         });
         let (state, omitted) = (state::to_text(&attempts), omitted.collect());
-        Some(SaveEvent { event, solved, of, hand_in, score, finished, state, full_state, omitted })
+        Some(SaveEvent { event, solved, total: of, hand_in, score, finished, state, full_state, omitted })
     }
 }
 
 /// The distinct exercises of the assignment, or the single one, with the work on them.
 fn exercises(session: &Session) -> Option<Vec<(&Lesson, Option<StudentAttempt>)>> {
-    let Some(assignment) = &session.class.assignment else {
-        return Some(vec![(session.class.open_lesson()?.0, session.open_attempt().cloned())]);
+    let Some(assignment) = &session.lessons.assignment else {
+        return Some(vec![(session.lessons.open_lesson()?.0, session.open_attempt().cloned())]);
     };
     let open = session.assigned_position();
     if open.is_none() && session.open_attempt().is_some() {
@@ -193,16 +193,16 @@ fn exercises(session: &Session) -> Option<Vec<(&Lesson, Option<StudentAttempt>)>
     for (nth, assigned) in assignment.exercises.iter().enumerate() {
         let given =
             if open == Some(nth) { session.open_attempt() } else { assigned.attempt.as_ref() };
-        let lesson = assigned.lesson(&session.class).ok();
+        let lesson = assigned.lesson(&session.lessons).ok();
         let lesson = lesson.filter(|new| all.iter().all(|it| it.0.digest != new.digest));
         all.extend(lesson.map(|it| (it, given.cloned())));
     }
     Some(all)
 }
 
-fn is_started(StudentAttempt { hand, log, solved, .. }: &StudentAttempt) -> bool {
+fn is_started(StudentAttempt { hand_in: hand, log, solved, .. }: &StudentAttempt) -> bool {
     let has_answered = !hand.guesses.is_empty() || !log.answers.is_empty();
-    let has_acted = hand.works.iter().any(|it| !it.acts.is_empty());
+    let has_acted = hand.parts.iter().any(|it| !it.actions.is_empty());
     has_answered || has_acted || !solved.is_empty() || !log.omitted.is_empty()
 }
 

@@ -52,7 +52,7 @@ pub(super) struct Line {
 }
 
 impl Line {
-    pub(super) fn gap() -> Line {
+    pub(super) fn omission() -> Line {
         Line { presence: Presence::Omission, ..Line::default() }
     }
 
@@ -86,13 +86,13 @@ impl Line {
 
     /// The item of a reply, as redis-cli prints it into a pipe.
     pub(super) fn value(&self) -> &str {
-        notation::without_remark(&self.plain).trim_start_matches("(integer) ").trim_matches('"')
+        notation::without_trailing_comment(&self.plain).trim_start_matches("(integer) ").trim_matches('"')
     }
 }
 
 /// The form of a command's output.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Form {
+enum OutputKind {
     Data,
     Ttl { per_second: u64 },
     Stream,
@@ -110,7 +110,7 @@ enum Form {
 pub(super) struct LineNormalizer<'a> {
     source: &'a CommandInfo,
     printed: &'a [String],
-    form: Form,
+    output_kind: OutputKind,
     ids: Vec<&'a str>,
     has_info: bool,
     has_nodes: bool,
@@ -125,27 +125,27 @@ impl<'a> LineNormalizer<'a> {
         let forms = [
             (
                 source.sent("ttl") && source.sent_only("ttl,get,set,setex"),
-                Form::Ttl { per_second: 1 },
+                OutputKind::Ttl { per_second: 1 },
             ),
-            (source.sent_only("pttl"), Form::Ttl { per_second: 1000 }),
-            (source.sent_only("xadd,xrange,xrevrange,xread,xreadgroup"), Form::Stream),
-            (source.sent_only("randomkey,srandmember,spop,hrandfield,zrandmember"), Form::Random),
-            (source.sent_only(SCANS) && has_cursor, Form::Random),
-            (source.sent_only(MEASUREMENTS) || is_pid, Form::Measurement),
-            (source.sent_only(REPORTS), Form::Report),
-            (source.prints_data(), Form::Data),
-            (source.sent("role"), Form::Role),
-            (source.sent("cluster shards"), Form::Shards),
-            (source.has_word("wc,-c"), Form::Other),
-            (is_program("pgrep,pidof"), Form::Measurement),
-            (source.lists_containers(), Form::Containers),
-            (is_program("ps") && !source.has_word("inspect"), Form::Processes),
+            (source.sent_only("pttl"), OutputKind::Ttl { per_second: 1000 }),
+            (source.sent_only("xadd,xrange,xrevrange,xread,xreadgroup"), OutputKind::Stream),
+            (source.sent_only("randomkey,srandmember,spop,hrandfield,zrandmember"), OutputKind::Random),
+            (source.sent_only(SCANS) && has_cursor, OutputKind::Random),
+            (source.sent_only(MEASUREMENTS) || is_pid, OutputKind::Measurement),
+            (source.sent_only(REPORTS), OutputKind::Report),
+            (source.prints_data(), OutputKind::Data),
+            (source.sent("role"), OutputKind::Role),
+            (source.sent("cluster shards"), OutputKind::Shards),
+            (source.has_word("wc,-c"), OutputKind::Other),
+            (is_program("pgrep,pidof"), OutputKind::Measurement),
+            (source.lists_containers(), OutputKind::Containers),
+            (is_program("ps") && !source.has_word("inspect"), OutputKind::Processes),
         ];
-        let form = forms.iter().find(|(applies, _)| *applies).map_or(Form::Other, |it| it.1);
+        let output_kind = forms.iter().find(|(applies, _)| *applies).map_or(OutputKind::Other, |it| it.1);
         let has_ids = !source.prints_data();
-        let ids = notation::ids_in(printed.iter().chain(&source.uncut).filter(|_| has_ids));
+        let ids = notation::ids_in(printed.iter().chain(&source.untruncated).filter(|_| has_ids));
         let (has_info, has_nodes) = (source.sent("info,cluster info"), source.lists_nodes());
-        LineNormalizer { source, printed, form, ids, has_info, has_nodes }
+        LineNormalizer { source, printed, output_kind, ids, has_info, has_nodes }
     }
 
     /// Normalises the article's lines.
@@ -154,9 +154,9 @@ impl<'a> LineNormalizer<'a> {
         let is_unknown = self.source.is_skipped || self.describes_machine();
         let mut is_node_known = true;
         for line in &mut lines {
-            let is_value = self.form == Form::Data && self.printed.contains(&line.text);
+            let is_value = self.output_kind == OutputKind::Data && self.printed.contains(&line.text);
             if !is_value && notation::is_omission(tools::without_log_prefix(&line.text)) {
-                *line = Line { index: line.index, ..Line::gap() };
+                *line = Line { index: line.index, ..Line::omission() };
                 is_node_known = false;
                 continue;
             }
@@ -167,12 +167,12 @@ impl<'a> LineNormalizer<'a> {
             let may_differ = self.source.is_skipped
                 || is_unknown && (self.printed.len() != 1 || line.index == Some(0));
             let is_printed = || ours.iter().any(|it| line.matches(it));
-            if notation::is_remark(&line.text) {
+            if notation::is_comment(&line.text) {
                 line.presence = Presence::Optional;
             } else if line.presence == Presence::Unchecked && is_printed() {
                 // Progress and log lines may be interleaved or repeated. `log_order` checks the order of events.
                 line.presence = Presence::Optional;
-            } else if line.presence == Presence::Unchecked && self.is_claim(line) {
+            } else if line.presence == Presence::Unchecked && self.is_definitely_wrong(line) {
                 line.presence = Presence::Required;
             } else if line.presence == Presence::Required
                 && (may_differ || self.lacks_field(line, shown))
@@ -184,11 +184,11 @@ impl<'a> LineNormalizer<'a> {
         }
         let last = shown.iter().rfind(|it| !it.trim().is_empty());
         if self.source.is_excerpt || is_unknown {
-            lines.insert(0, Line::gap());
+            lines.insert(0, Line::omission());
         }
         if self.source.is_excerpt || is_unknown || last.is_some_and(|it| tools::is_confirmation(it))
         {
-            lines.push(Line::gap());
+            lines.push(Line::omission());
         }
         lines
     }
@@ -217,8 +217,8 @@ impl<'a> LineNormalizer<'a> {
     /// The correction for a wrong line: the printed line, with the prefix, the varying values and the remark of the
     /// article's.
     pub(super) fn corrected(&self, shown: &Line, printed: &Line) -> String {
-        let remarks = notation::before_remarks(&shown.text);
-        let old = remarks.get(notation::before_remarks(&printed.text).len());
+        let remarks = notation::before_comments(&shown.text);
+        let old = remarks.get(notation::before_comments(&printed.text).len());
         let (old, remark) = shown.text.split_at(old.map_or(shown.text.len(), |it| it.len()));
         let (prefix, old) = old.split_at(old.len() - self.without_prefix(old).len());
         let new =
@@ -248,8 +248,8 @@ impl<'a> LineNormalizer<'a> {
     }
 
     /// Whether a line that was not printed is wrong, rather than merely unconfirmed.
-    fn is_claim(&self, line: &Line) -> bool {
-        if self.form == Form::Random {
+    fn is_definitely_wrong(&self, line: &Line) -> bool {
+        if self.output_kind == OutputKind::Random {
             return !self.printed.iter().any(|it| it.ends_with('"'));
         }
         // A server in the background prints no log.
@@ -280,7 +280,7 @@ impl<'a> LineNormalizer<'a> {
         let (mut lines, mut previous, mut node) = (Vec::new(), String::new(), None);
         for (index, text) in texts.iter().enumerate() {
             let line = self.line(text, &previous);
-            if !line.plain.is_empty() && !notation::is_remark(text) {
+            if !line.plain.is_empty() && !notation::is_comment(text) {
                 previous = line.value().to_owned();
             }
             node = line.node.clone().or(node.filter(|_| !text.trim_start().starts_with(ANY_TEXT)));
@@ -291,10 +291,10 @@ impl<'a> LineNormalizer<'a> {
 
     /// Normalises a line, with all its interpretations. `previous` is the value on the line before it.
     fn line(&self, text: &str, previous: &str) -> Line {
-        let mut line = self.reading(text, previous);
-        let shorter = notation::before_remarks(text).into_iter().rev();
+        let mut line = self.interpret(text, previous);
+        let shorter = notation::before_comments(text).into_iter().rev();
         let mut forms = vec![line.key.clone(), line.plain.clone()];
-        for other in shorter.map(|it| self.reading(it, previous)) {
+        for other in shorter.map(|it| self.interpret(it, previous)) {
             forms.extend([other.key.clone(), other.plain]);
             line.other_keys.push(other.key);
             if tools::log_message(&line.plain).is_none() {
@@ -302,7 +302,7 @@ impl<'a> LineNormalizer<'a> {
             }
         }
         // After an omission, any number may be an offset.
-        if matches!(self.form, Form::Role | Form::Shards)
+        if matches!(self.output_kind, OutputKind::Role | OutputKind::Shards)
             && notation::is_omission(previous)
             && is_number(line.value())
         {
@@ -310,7 +310,7 @@ impl<'a> LineNormalizer<'a> {
         }
         for form in forms {
             let is_value =
-                self.form == Form::Data && !form.starts_with("(error)") && !form.starts_with("->");
+                self.output_kind == OutputKind::Data && !form.starts_with("(error)") && !form.starts_with("->");
             // Compose 1 shortens commands with dots, which must not match a state.
             let pattern = if is_value || self.source.is_v1_table {
                 form
@@ -323,7 +323,7 @@ impl<'a> LineNormalizer<'a> {
     }
 
     fn without_prefix<'t>(&self, text: &'t str) -> &'t str {
-        let is_log = self.form == Form::Other && self.source.has_word("logs,up");
+        let is_log = self.output_kind == OutputKind::Other && self.source.has_word("logs,up");
         if is_log { tools::without_log_prefix(text) } else { text }
     }
 
@@ -335,7 +335,7 @@ impl<'a> LineNormalizer<'a> {
             .then_some((first, rest))
     }
 
-    fn reading(&self, text: &str, previous: &str) -> Line {
+    fn interpret(&self, text: &str, previous: &str) -> Line {
         let (node, rest) = self.split_node(text).unzip();
         let item = split_numbering(rest.unwrap_or(self.without_prefix(text))).1.trim();
         // In a quoted value every space counts.
@@ -343,7 +343,7 @@ impl<'a> LineNormalizer<'a> {
             if item.ends_with('"') { vec![item] } else { item.split_whitespace().collect() };
         let mut plain = notation::expand_ids(&words.join(" "), &self.ids);
         // On macOS, `localhost` is the IPv6 address.
-        if self.form != Form::Data || item.starts_with(['-', '(']) {
+        if self.output_kind != OutputKind::Data || item.starts_with(['-', '(']) {
             plain = format!(" {plain}").replace(" ::1:", " 127.0.0.1:").split_off(1);
         }
         let (text, node) = (text.to_owned(), node.map(str::to_owned));
@@ -369,52 +369,52 @@ impl<'a> LineNormalizer<'a> {
 
     fn mask(&self, line: &mut Line, previous: &str) {
         let (plain, number) = (line.plain.clone(), line.value().parse::<u64>().ok());
-        let is_offset = match self.form {
-            Form::Role => is_number(previous) || ["master", "connected"].contains(&previous),
+        let is_offset = match self.output_kind {
+            OutputKind::Role => is_number(previous) || ["master", "connected"].contains(&previous),
             _ => previous == "replication-offset",
         };
-        match self.form {
-            Form::Ttl { per_second }
+        match self.output_kind {
+            OutputKind::Ttl { per_second }
                 if number.is_some() && (plain.starts_with('(') || !self.source.sent("get")) =>
             {
                 (line.key, line.ttl) = (without_numbers(&plain), number.map(|it| it / per_second));
             }
-            Form::Role | Form::Shards if is_offset && number.is_some() => {
+            OutputKind::Role | OutputKind::Shards if is_offset && number.is_some() => {
                 line.key = without_numbers(&plain);
             }
             // An entry's id is its first item, unlike a field's value.
-            Form::Stream if line.text.contains("1) \"") || !line.text.contains(") ") => {
+            OutputKind::Stream if line.text.contains("1) \"") || !line.text.contains(") ") => {
                 if without_numbers(line.value()) == "0-0" {
                     line.key = without_hex(&plain, &[13]);
                 }
             }
-            Form::Random if plain.ends_with('"') => line.presence = Presence::Unchecked,
-            Form::Measurement => line.key = without_numbers(&without_hex(&plain, &[40])),
-            Form::Report => (line.key, line.detail) = (without_numbers(&plain), plain),
-            Form::Containers if self.source.is_v1_table && !tools::is_progress(&plain) => {
+            OutputKind::Random if plain.ends_with('"') => line.presence = Presence::Unchecked,
+            OutputKind::Measurement => line.key = without_numbers(&without_hex(&plain, &[40])),
+            OutputKind::Report => (line.key, line.detail) = (without_numbers(&plain), plain),
+            OutputKind::Containers if self.source.is_v1_table && !tools::is_progress(&plain) => {
                 match tools::compose_row(&plain) {
                     Some(row) => line.key = row,
                     None => line.presence = Presence::Optional,
                 }
             }
-            Form::Containers if !tools::is_progress(&plain) => {
+            OutputKind::Containers if !tools::is_progress(&plain) => {
                 (line.key, line.detail) = tools::container_row(&plain);
             }
-            Form::Processes => match tools::process_row(&plain) {
+            OutputKind::Processes => match tools::process_row(&plain) {
                 Some(row) => line.key = row.to_owned(),
                 None if plain.contains("grep ") => line.presence = Presence::Optional,
                 None => line.presence = Presence::Unchecked,
             },
-            Form::Other | Form::Containers => self.mask_program(line, &plain, previous),
-            Form::Data if self.has_nodes && plain.contains("connected") => {
+            OutputKind::Other | OutputKind::Containers => self.mask_program(line, &plain, previous),
+            OutputKind::Data if self.has_nodes && plain.contains("connected") => {
                 (line.key, line.detail) = tools::node_line(&plain);
             }
-            Form::Data
-            | Form::Ttl { .. }
-            | Form::Stream
-            | Form::Random
-            | Form::Role
-            | Form::Shards => {}
+            OutputKind::Data
+            | OutputKind::Ttl { .. }
+            | OutputKind::Stream
+            | OutputKind::Random
+            | OutputKind::Role
+            | OutputKind::Shards => {}
         }
     }
 

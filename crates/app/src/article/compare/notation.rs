@@ -9,12 +9,12 @@ const BRACKETS: &str = "()[]<>{}（）#/*~- ";
 /// Words that mark an omission, in English, Korean, Chinese and Japanese.
 const OMISSION_WORDS: [&str; 9] =
     ["snip", "omit", "truncated", "skip", "more", "etc", "so on", "\u{b7b5}", "略"];
-const REMARK_MARKS: [&str; 8] = ["#", "//", "/* ", "<-", "<=", "<<", "←", "-- "];
+const COMMENT_MARKS: [&str; 8] = ["#", "//", "/* ", "<-", "<=", "<<", "←", "-- "];
 const ID_LENGTH: usize = 40;
 
 /// Whether a line is an omission mark, such as `...`, which matches any number of lines.
 pub(crate) fn is_omission(line: &str) -> bool {
-    let line = split_numbering(without_remark(line)).1.trim();
+    let line = split_numbering(without_trailing_comment(line)).1.trim();
     let inner = line.trim_matches(|it| BRACKETS.contains(it));
     let words = inner.trim_matches(|it| BRACKETS.contains(it) || DOTS.contains(&it));
     if words.is_empty() {
@@ -33,15 +33,15 @@ pub(crate) fn is_omission(line: &str) -> bool {
 }
 
 /// Whether a whole line is a remark.
-pub(super) fn is_remark(line: &str) -> bool {
-    REMARK_MARKS.iter().any(|mark| line.trim_start().starts_with(mark))
+pub(super) fn is_comment(line: &str) -> bool {
+    COMMENT_MARKS.iter().any(|mark| line.trim_start().starts_with(mark))
 }
 
 /// Whether a line begins with Chinese, Japanese or Korean text.
 pub(crate) fn is_prose(line: &str) -> bool {
     let first = line.split_whitespace().next().unwrap_or_default();
     let mut start = first.chars().take(3).take_while(|it| *it != '"');
-    start.any(|it| ('\u{3000}'..'\u{fff0}').contains(&it)) && !is_omission(line) && !is_remark(line)
+    start.any(|it| ('\u{3000}'..'\u{fff0}').contains(&it)) && !is_omission(line) && !is_comment(line)
 }
 
 /// The reply after a short label, as in `结果: (integer) 1`.
@@ -49,7 +49,7 @@ pub(super) fn labelled_reply(line: &str) -> Option<String> {
     const STARTS: [&str; 7] =
         ["(error)", "(integer)", "(nil)", "[ERR]", "MOVED ", "role:", "cluster_state:"];
     const MAX_LABEL: usize = 7;
-    let line = without_remark(line).trim().replace('（', "(").replace('）', ")");
+    let line = without_trailing_comment(line).trim().replace('（', "(").replace('）', ")");
     let mut rests = line.char_indices().take(MAX_LABEL + 1).map(|(at, _)| &line[at..]);
     rests
         .find(|rest| rest.is_ascii() && STARTS.iter().any(|it| rest.starts_with(it)))
@@ -57,7 +57,7 @@ pub(super) fn labelled_reply(line: &str) -> Option<String> {
 }
 
 /// The line up to each place at which a remark may begin, shortest first.
-pub(super) fn before_remarks(line: &str) -> Vec<&str> {
+pub(super) fn before_comments(line: &str) -> Vec<&str> {
     let (mut found, mut is_quoted, mut is_escaped) = (Vec::new(), false, false);
     for (at, letter) in line.char_indices() {
         let (before, rest) = line.split_at(at);
@@ -74,7 +74,7 @@ pub(super) fn before_remarks(line: &str) -> Vec<&str> {
                 || ["(", "->", "-->", "=>", "; "].iter().any(|it| rest.starts_with(it))
                     && !rest.starts_with("=> \"");
             let is_apart = is_whole || before.ends_with("  ");
-            if !reply.is_empty() && (is_remark(rest) || is_prose && is_apart) {
+            if !reply.is_empty() && (is_comment(rest) || is_prose && is_apart) {
                 found.push(before.trim_end());
             }
         }
@@ -85,8 +85,8 @@ pub(super) fn before_remarks(line: &str) -> Vec<&str> {
     found
 }
 
-pub(crate) fn without_remark(line: &str) -> &str {
-    before_remarks(line).first().copied().unwrap_or(line)
+pub(crate) fn without_trailing_comment(line: &str) -> &str {
+    before_comments(line).first().copied().unwrap_or(line)
 }
 
 /// The indentation and the numbers that redis-cli puts before an item, and the item.
@@ -165,7 +165,7 @@ pub(super) fn without_hex(text: &str, lengths: &[usize]) -> String {
     })
 }
 
-/// Replaces each maximal run of `is_part` characters for which `new` returns a text.
+/// Replaces each maximal run of `is_partial` characters for which `new` returns a text.
 fn replace_runs<'a>(
     mut text: &str,
     is_part: fn(char) -> bool,

@@ -43,13 +43,13 @@ pub(super) fn match_article_order(
         return printed;
     }
     let count = printed.len();
-    let Some((_, is_tail)) = source.without_cut().filter(|_| count < uncut.len()) else {
+    let Some((_, is_tail)) = source.without_truncation().filter(|_| count < uncut.len()) else {
         return sorted(source, shown, printed);
     };
     let mut wanted: Vec<Line> =
         shown.iter().filter(|it| it.presence != Presence::Omission).cloned().collect();
     let has_gaps = wanted.len() < shown.len();
-    wanted.insert(if is_tail { 0 } else { wanted.len() }, Line::gap());
+    wanted.insert(if is_tail { 0 } else { wanted.len() }, Line::omission());
     let start = if is_tail { uncut.len() - count } else { 0 };
     let cut = sorted(source, &wanted, uncut).drain(start..start + count).collect();
     if has_gaps { sorted(source, shown, cut) } else { cut }

@@ -27,7 +27,7 @@ pub(crate) struct CommandInfo {
     /// Whether the article may leave out the start and the end without a mark.
     pub(crate) is_excerpt: bool,
     /// The command line's output without its final `head` or `tail`, if that was tried.
-    pub(crate) uncut: Vec<String>,
+    pub(crate) untruncated: Vec<String>,
     /// Whether the article shows the table of `docker-compose ps` in version 1.
     pub(crate) is_v1_table: bool,
     /// The messages of each server, if the article shows log lines that the command does not print.
@@ -110,7 +110,7 @@ impl CommandInfo {
     }
 
     /// The typed line without its final `head` or `tail`, and whether that is `tail`.
-    pub(crate) fn without_cut(&self) -> Option<(&str, bool)> {
+    pub(crate) fn without_truncation(&self) -> Option<(&str, bool)> {
         let (rest, last) = self.text.rsplit_once('|')?;
         let name = last.split_whitespace().next().filter(|_| !last.contains([';', ')', '&']))?;
         ["head", "tail"].contains(&name).then_some((rest, name == "tail"))

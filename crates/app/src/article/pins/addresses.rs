@@ -21,7 +21,7 @@ pub(super) fn read(steps: &[Step], listings: &[Vec<ListedNode>], lab: &Spec) -> 
     let ips: BTreeMap<_, _> =
         nodes().filter_map(|it| Some((it.id, ip(&it.address.as_ref()?.host)?))).gather();
     for node in nodes() {
-        let names = node.address.iter().chain(&node.asked).filter(|it| ip(&it.host).is_none());
+        let names = node.address.iter().chain(&node.queried_server).filter(|it| ip(&it.host).is_none());
         named.extend(names.filter_map(|it| Some((it.clone(), *ips.get(&node.id)?))));
     }
     let words = steps.iter().flat_map(|it| it.lines.iter().flatten().chain(&it.words));

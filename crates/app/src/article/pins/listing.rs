@@ -19,7 +19,7 @@ pub(super) struct ListedNode {
     /// The address beside the id.
     pub(super) address: Option<ServerName>,
     /// The server that was asked, if this is its own id.
-    pub(super) asked: Option<ServerName>,
+    pub(super) queried_server: Option<ServerName>,
     pub(super) role: Role,
 }
 
@@ -42,11 +42,11 @@ pub(super) fn read(step: &Step, ids: &KnownIds) -> Vec<ListedNode> {
         {
             ports = (first..=last).collect();
         }
-        nodes.iter_mut().zip(ports).for_each(|(node, port)| node.asked = Some(name("", port)));
+        nodes.iter_mut().zip(ports).for_each(|(node, port)| node.queried_server = Some(name("", port)));
     }
     for node in &mut nodes {
         // A node that has met no other does not know its address, and many containers have the default port.
-        node.address.take_if(|it| it.port == Some(0) || it.host.is_empty() && node.asked.is_some());
+        node.address.take_if(|it| it.port == Some(0) || it.host.is_empty() && node.queried_server.is_some());
         if node.address == Some(name("", DEFAULT_PORT)) {
             node.address = Some(name(step.container, DEFAULT_PORT));
         }
@@ -61,7 +61,7 @@ fn line(step: &Step, lines: &[Vec<&str>], ids: &KnownIds) -> Option<ListedNode> 
     let replica_of = |word: Option<&&str>| {
         word.and_then(|it| ids.get(it)).map_or(Role::Unknown, Role::ReplicaOf)
     };
-    let mut node = ListedNode { id, address: None, asked: None, role: Role::Unknown };
+    let mut node = ListedNode { id, address: None, queried_server: None, role: Role::Unknown };
     match (&words[..at], &words[at + 1..]) {
         ([.., "M:"], [own, ..]) | ([.., own], ["->", ..]) => {
             (node.address, node.role) = (address(own), Role::Master);
@@ -73,18 +73,18 @@ fn line(step: &Step, lines: &[Vec<&str>], ids: &KnownIds) -> Option<ListedNode> 
             node.address = address(own);
         }
         ([container, "|", .., "I'm"], _) => {
-            node.asked = Some(ServerName { host: (*container).into(), port: None });
+            node.queried_server = Some(ServerName { host: (*container).into(), port: None });
         }
-        ([.., "I'm"], _) => node.asked.clone_from(&step.server),
+        ([.., "I'm"], _) => node.queried_server.clone_from(&step.server),
         (before, _) if step.has("myid") && before.len() <= 1 => {
             node.address = before.first().and_then(|it| address(it));
-            node.asked.clone_from(&step.server);
+            node.queried_server.clone_from(&step.server);
         }
         (_, [own, rest @ ..]) => {
             let has =
                 |flag: &str| rest.first().is_some_and(|it| it.split(',').any(|it| it == flag));
             node.address = Some(address(own).filter(|_| !has("handshake"))?);
-            node.asked = step.server.clone().filter(|_| has("myself"));
+            node.queried_server = step.server.clone().filter(|_| has("myself"));
             node.role = if has("master") { Role::Master } else { replica_of(rest.get(1)) };
         }
         _ => return None,
@@ -102,7 +102,7 @@ fn slots(values: &[&str], ids: &KnownIds) -> Vec<ListedNode> {
         if before.last().is_some_and(|slot| slot.parse::<u16>().is_ok()) {
             (role, next_role) = (Role::Master, Role::ReplicaOf(id));
         }
-        nodes.push(ListedNode { id, address: Some(name(host, port)), asked: None, role });
+        nodes.push(ListedNode { id, address: Some(name(host, port)), queried_server: None, role });
     }
     nodes
 }
@@ -113,7 +113,7 @@ fn shard(values: &[&str], ids: &KnownIds) -> Vec<ListedNode> {
         let field = |key: &str| fields.iter().copied().skip_while(|it| *it != key).nth(1);
         let address = Some(name(field("ip").unwrap_or(""), field("port")?.parse().ok()?));
         let role = if field("role") == Some("master") { Role::Master } else { Role::Unknown };
-        Some(ListedNode { id: ids.get(fields.first()?)?, address, asked: None, role })
+        Some(ListedNode { id: ids.get(fields.first()?)?, address, queried_server: None, role })
     };
     let mut nodes: Vec<_> = values.split(|it| *it == "id").filter_map(node).collect();
     if let Some(master) = nodes.iter().find(|it| it.role == Role::Master).map(|it| it.id) {

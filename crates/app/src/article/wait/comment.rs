@@ -7,8 +7,8 @@ use slotlab_common::primitives::Millis;
 /// A longer line is data rather than a comment.
 const MAX_COMMENT_BYTES: usize = 1000;
 /// The words of commands that stop a server, and of those that start one.
-pub(super) const STOPS: &str = "stop,kill,pkill,killall,pause,shutdown,crash";
-const STARTS: &str = "start,restart,unpause,up,redis-server,valkey-server";
+pub(super) const STOP_WORDS: &str = "stop,kill,pkill,killall,pause,shutdown,crash";
+const START_WORDS: &str = "start,restart,unpause,up,redis-server,valkey-server";
 
 /// A comment that mentions the passing of time.
 #[derive(Clone, Debug)]
@@ -202,7 +202,7 @@ fn earlier_commands(tokens: &[Token]) -> Option<&'static str> {
     let is_first = !has(before, &[Token::Wait, Token::After, Token::Before])
         && !before.iter().any(|it| matches!(it, Token::Duration(..)))
         && !has(after, &[Token::After, Token::Before, tokens[verb]]);
-    let words = if tokens[verb] == Token::Stop { STOPS } else { STARTS };
+    let words = if tokens[verb] == Token::Stop { STOP_WORDS } else { START_WORDS };
     (is_first && has(after, &[Token::Wait, Token::Give])).then_some(words)
 }
 

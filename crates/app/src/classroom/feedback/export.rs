@@ -5,7 +5,7 @@ use super::{columns_of, feedback_for};
 use crate::classroom::gradebook::scoring::Scoring;
 use crate::classroom::gradebook::{CommonMistake, Grader, ScoreTable, StudentScores};
 use crate::classroom::labels::titles;
-use crate::classroom::owner_prompts::group_obstacle;
+use crate::classroom::owner_prompts::group_export_error;
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_ui_protocol::view::feedback::WrongAnswerRow;
 use slotlab_what_if::table_text::csv_of;
@@ -17,7 +17,7 @@ pub(crate) fn wrong_answer_row(
     common: &CommonMistake<'_>,
 ) -> WrongAnswerRow {
     let CommonMistake {
-        exercise, part, handed_in, example, drawn_for: (name, variant, draw), ..
+        exercise, part, handed_in, example, variant_source: (name, variant, draw), ..
     } = *common;
     let wording = LessonWording::new(
         exercise.for_student(name, &value_seed(variant, draw)).unwrap_or_else(|_| exercise.clone()),
@@ -58,7 +58,7 @@ pub fn wrong_answers_csv(lang: Lang, grader: &Grader, assignment: Option<usize>)
 }
 
 /// The reason why feedback links for these columns would have wrong scores, if any.
-pub(crate) fn link_obstacle(
+pub(crate) fn link_export_error(
     lang: Lang,
     grader: &Grader,
     table: &ScoreTable<'_>,
@@ -69,7 +69,7 @@ pub(crate) fn link_obstacle(
     }
     let is_ungraded =
         grader.is_provisional || columns.iter().any(|it| grader.has_ungraded(table, *it));
-    group_obstacle(lang, grader)
+    group_export_error(lang, grader)
         .or_else(|| missing_assignment(lang, grader, table, columns))
         .or_else(|| is_ungraded.then(|| word(lang, "feedback-ungraded")))
 }
@@ -125,7 +125,7 @@ pub fn feedback_csv(
 ) -> Result<String, String> {
     let table = grader.table_for(assignment);
     let (titles, columns) = (titles(lang, grader, &table), columns_of(grader, &table, assignment));
-    if let Some(reason) = link_obstacle(lang, grader, &table, &columns) {
+    if let Some(reason) = link_export_error(lang, grader, &table, &columns) {
         return Err(reason);
     }
     let head = [

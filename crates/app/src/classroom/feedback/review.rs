@@ -34,7 +34,7 @@ impl WorkReview {
     pub(super) fn new(work: Option<&ReturnedWork>, class: &Lessons) -> WorkReview {
         match work {
             None => WorkReview::Absent,
-            Some(_) if class.loaded_library.is_none() && !class.failed => WorkReview::AwaitsLessons,
+            Some(_) if class.loaded_library.is_none() && !class.has_load_failed => WorkReview::AwaitsLessons,
             Some(work) => WorkReview::start(work, class).unwrap_or(WorkReview::Failed),
         }
     }
@@ -45,11 +45,11 @@ impl WorkReview {
             ExerciseSource::Lesson(id) => class.assigned(id)?.clone(),
             ExerciseSource::File(text) => parse_exercise(text).ok()?,
         }]);
-        let template = catalog.find(&attempt.hand.exercise)?;
+        let template = catalog.find(&attempt.hand_in.exercise)?;
         let wording = LessonWording::new(
-            template.for_student(&attempt.hand.name, &attempt.log.value_seed()).ok()?,
+            template.for_student(&attempt.hand_in.name, &attempt.log.value_seed()).ok()?,
         );
-        let job = GradingJob { number: 0, exercise: template.text.clone(), hand: Ok(attempt) };
+        let job = GradingJob { number: 0, exercise: template.text.clone(), hand_in: Ok(attempt) };
         Some(WorkReview::Running(Box::new((job.begin().ok()?, wording))))
     }
 

@@ -4,7 +4,7 @@ use crate::classroom::gradebook::MistakeKind;
 use crate::lessons::query::LessonState;
 use slotlab_common::i18n::{Lang, text};
 use slotlab_ui_protocol::view::rich::{Rich, RichPiece};
-use crate::formats::{AnswerValue, Lesson, Piece, Task, fill};
+use crate::formats::{AnswerValue, Lesson, ContentBlock, Task, fill};
 use slotlab_what_if::checks::Expression;
 use std::collections::BTreeMap;
 use std::convert::Infallible;
@@ -26,7 +26,7 @@ impl LessonWording {
 
     /// Looks up the values in the open part's sentences, the first time that it is seen.
     pub(super) fn read_values(&mut self, state: LessonState<'_>) {
-        let open = state.class.at.as_ref().map(|at| at.part);
+        let open = state.lessons.active.as_ref().map(|at| at.part);
         let Some(part) = open.filter(|it| !self.values.contains_key(it)) else { return };
         let mut values = BTreeMap::new();
         for sentence in
@@ -34,7 +34,7 @@ impl LessonWording {
         {
             let Ok(_) = fill(&sentence, |source| {
                 let expression = Expression::read_value(source, 0).ok();
-                let value = expression.and_then(|it| state.with_seen(|seen| it.value(seen)));
+                let value = expression.and_then(|it| state.with_check_context(|seen| it.value(seen)));
                 values.extend(value.map(|it| (source.to_owned(), it.to_plain())));
                 Ok::<_, Infallible>(String::new())
             });
@@ -52,7 +52,7 @@ impl LessonWording {
             other => other,
         };
         Rich(
-            Rich::marked(filled.as_deref().unwrap_or(sentence)).0.into_iter().map(unlink).collect(),
+            Rich::from_markup(filled.as_deref().unwrap_or(sentence)).0.into_iter().map(unlink).collect(),
         )
     }
 
@@ -73,9 +73,9 @@ impl LessonWording {
     }
 
     pub(crate) fn paragraphs(&self, part: usize) -> Vec<String> {
-        let pieces = self.lesson.parts.get(part).into_iter().flat_map(|it| &it.before);
+        let pieces = self.lesson.parts.get(part).into_iter().flat_map(|it| &it.above_task);
         pieces
-            .filter_map(|it| if let Piece::Text(text) = it { Some(text.clone()) } else { None })
+            .filter_map(|it| if let ContentBlock::Text(text) = it { Some(text.clone()) } else { None })
             .collect()
     }
 
@@ -95,7 +95,7 @@ impl LessonWording {
                 (&predict.question, &predict.choices.get(*choice)?.0)
             }
             AnswerValue::Why(choice) => {
-                (&own.follow_up()?.question, own.follow_up()?.choices.get(*choice)?)
+                (&own.why_question()?.question, own.why_question()?.choices.get(*choice)?)
             }
             AnswerValue::Typed(index, typed) => {
                 let questions = self.lesson.questions(part);

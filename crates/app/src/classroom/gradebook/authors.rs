@@ -2,8 +2,8 @@
 //! the work, never the order of the inputs.
 
 use super::directory::Directory;
-use super::roster::matching::{StudentIndex, only};
-use super::senders::Sent;
+use super::roster::matching::{StudentIndex, single_student};
+use super::senders::MatchedReceipt;
 use super::{GradebookEntry, student_key};
 use slotlab_common::primitives::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};
@@ -11,7 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 /// An entry that the student in this row of the gradebook submitted.
 pub(super) struct Claim<'a> {
     pub(super) row: usize,
-    pub(super) sent: &'a Sent<'a>,
+    pub(super) sent: &'a MatchedReceipt<'a>,
     pub(super) entry: &'a GradebookEntry,
 }
 
@@ -19,7 +19,7 @@ pub(super) struct Evidence {
     /// The roster's names, and those that the learning system gives.
     names: StudentIndex,
     /// The `student_key` of each name under which a row submitted something.
-    typed: BTreeMap<usize, BTreeSet<String>>,
+    typed_names: BTreeMap<usize, BTreeSet<String>>,
     roster_size: usize,
     /// The rows whose name resembles a typed name.
     similar: BTreeMap<String, Vec<usize>>,
@@ -31,16 +31,16 @@ pub(super) fn rows_of(claims: &[Claim<'_>]) -> Vec<usize> {
 }
 
 impl Evidence {
-    pub(super) fn new(directory: &Directory, all: &[(usize, Sent<'_>)]) -> Evidence {
+    pub(super) fn new(directory: &Directory, all: &[(usize, MatchedReceipt<'_>)]) -> Evidence {
         let mut names = directory.roster.index().clone();
-        let mut typed: BTreeMap<usize, BTreeSet<String>> = BTreeMap::new();
+        let mut typed_names: BTreeMap<usize, BTreeSet<String>> = BTreeMap::new();
         for (row, sent) in all {
             if sent.account().is_some() {
                 names.add_name(*row, &sent.received.receipt.submitter.name);
             }
-            typed.entry(*row).or_default().insert(student_key(sent.received.typed()));
+            typed_names.entry(*row).or_default().insert(student_key(sent.received.typed_name()));
         }
-        Evidence { names, typed, roster_size: directory.students.len(), similar: BTreeMap::new() }
+        Evidence { names, typed_names, roster_size: directory.students.len(), similar: BTreeMap::new() }
     }
 
     /// The rows for which the work in these claims counts; None if the teacher has to decide.
@@ -79,13 +79,13 @@ impl Evidence {
         if alike.is_empty() {
             // A classmate who used another name in their own hand-in did not use this one, unless the two swapped.
             let is_doubtful = |name: &String| *name == key || names.resemblance(name, rows[0]).1;
-            let may_use_it = |row| self.typed.get(row).is_none_or(|it| it.iter().any(is_doubtful));
+            let may_use_it = |row| self.typed_names.get(row).is_none_or(|it| it.iter().any(is_doubtful));
             if similar.iter().any(may_use_it) {
                 return None;
             }
             alike.extend(rows.iter().filter(|row| 0 < names.resemblance(typed, **row).0));
         }
-        only(&alike).or(only(rows)).map(|row| vec![row])
+        single_student(&alike).or(single_student(rows)).map(|row| vec![row])
     }
 }
 

@@ -1,11 +1,11 @@
 //! The catalog of exercises that hand-ins can be graded against, looked up by name or by the digest of any version.
 
-use crate::formats::{Lesson, OWN};
+use crate::formats::{Lesson, CUSTOM_ID};
 use std::collections::BTreeMap;
 
 /// The key of an exercise in saved data: a built-in lesson's name, or the digest of a teacher's own exercise.
 pub(crate) fn exercise_key(exercise: &Lesson) -> &str {
-    if exercise.id == OWN { &exercise.digest } else { exercise.key() }
+    if exercise.id == CUSTOM_ID { &exercise.digest } else { exercise.key() }
 }
 
 #[derive(Clone, Debug, Default)]
@@ -26,7 +26,7 @@ impl Catalog {
     }
     /// Whether no built-in lesson has this name. False until they are loaded.
     pub(crate) fn lacks_lesson(&self, name: &str) -> bool {
-        self.find(name).is_none() && self.exercises.iter().any(|it| it.id != OWN)
+        self.find(name).is_none() && self.exercises.iter().any(|it| it.id != CUSTOM_ID)
     }
     /// Adds an exercise; it takes precedence over one with the same digest.
     pub(crate) fn insert(&mut self, exercise: Lesson) {
@@ -34,7 +34,7 @@ impl Catalog {
         // A teacher's copy of a built-in lesson stays theirs when the lesson is corrected. If a correction was
         // reverted, the two versions name each other, and the later one counts.
         let yields = |successor: &Lesson| {
-            successor.id != OWN || exercise.replaces().any(|it| it == successor.digest)
+            successor.id != CUSTOM_ID || exercise.replaces().any(|it| it == successor.digest)
         };
         if self.find(&exercise.digest).is_some_and(yields) {
             self.by_replaced.remove(&exercise.digest);

@@ -34,7 +34,7 @@ const ROUNDING_ERROR: f64 = 1e-9;
 
 impl Grader {
     /// A grader for another gradebook or catalog. It replays only what neither this grader nor the gradebook knows.
-    pub(crate) fn with(&self, book: Gradebook, catalog: Catalog) -> Grader {
+    pub(crate) fn with_book(&self, book: Gradebook, catalog: Catalog) -> Grader {
         let mut other = Grader { book, catalog, ..Grader::default() };
         let known: BTreeMap<u64, _> = self.book.entries.iter().map(|it| (it.id, it)).gather();
         for index in 0..other.book.entries.len() {

@@ -2,7 +2,7 @@
 
 use super::receipt::{Account, Identity};
 use super::roster::ClassRoster;
-use super::roster::matching::{identifier_key, only};
+use super::roster::matching::{identifier_key, single_student};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -59,7 +59,7 @@ impl Directory {
 
     /// The student with this ID or email address, unless the name is a classmate's.
     pub(super) fn by_identifier(&self, who: &Identity) -> Option<usize> {
-        let find = |text| only(self.roster.index().with_identifier(text));
+        let find = |text| single_student(self.roster.index().with_identifier(text));
         let by_id = find(&who.id)
             .filter(|row| MIN_ID_LENGTH <= who.id.len() && !self.students[*row].id.is_empty());
         by_id.into_iter().chain(find(&who.email)).find(|row| self.may_be_called(*row, who))
@@ -72,7 +72,7 @@ impl Directory {
             let row = *named.get(nth).filter(|_| named.len() == count)?;
             return (self.students[row] == *who).then_some(row);
         }
-        let row = if named.is_empty() { self.roster.find(&who.name)? } else { only(&named)? };
+        let row = if named.is_empty() { self.roster.find(&who.name)? } else { single_student(&named)? };
         let listed = &self.students[row];
         let differ = |a: &str, b: &str| {
             MIN_ID_LENGTH <= a.len().min(b.len())
@@ -106,7 +106,7 @@ impl Directory {
         let tokens = stem.split(['_', ' ']).chain([&*name]);
         let tokens = tokens.chain(name.split(|c: char| !c.is_ascii_alphanumeric()));
         let mut ids = tokens.filter(|it| MIN_ID_LENGTH <= identifier_key(it).len() && is_new(it));
-        let identified = ids.find_map(|it| only(index.with_identifier(it)));
+        let identified = ids.find_map(|it| single_student(index.with_identifier(it)));
 
         let phrases = (1..=MAX_NAME_WORDS).rev().flat_map(|count| words.windows(count));
         let mut phrases = phrases.map(|it| it.join(" ")).map(|it| (index.named(&it), it));

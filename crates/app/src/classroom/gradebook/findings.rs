@@ -20,7 +20,7 @@ pub(crate) struct HandInFindings {
     pub(crate) variant: String,
     /// The SCORM attempt for which they were generated.
     #[serde(skip_serializing_if = "String::is_empty")]
-    pub(crate) draw: String,
+    #[serde(rename = "draw")] pub(crate) scorm_attempt: String,
     /// The parts whose solution was opened.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(crate) solutions: Vec<usize>,
@@ -45,7 +45,7 @@ pub(crate) struct StudentMistake {
     pub(crate) kind: MistakeKind,
     /// The normalized form of a typed answer, so that different spellings compare equal.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub(crate) named: Option<String>,
+    #[serde(rename = "named")] pub(crate) normalized: Option<String>,
 }
 
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
@@ -77,7 +77,7 @@ impl HandInFindings {
             part: it.part,
             at: it.at.min(MAX_PART_US),
             kind: MistakeKind::Answer(it.response.clone()),
-            named: it.named.clone(),
+            normalized: it.normalized.clone(),
         });
         let actions = grade.tasks.iter().filter_map(|task| wrong_action(task, details));
         let goals = grade.tasks.iter().filter_map(|task| unmet_goal(task, exercise));
@@ -85,7 +85,7 @@ impl HandInFindings {
         mistakes.arrange_by(|it| (it.part, it.at));
         HandInFindings {
             variant: details.variant.clone(),
-            draw: details.draw.clone(),
+            scorm_attempt: details.scorm_attempt.clone(),
             solutions: details.solutions.clone(),
             mistakes,
             scores: details.scores.clone(),
@@ -101,26 +101,26 @@ impl HandInFindings {
 
 fn wrong_action(task: &TaskResult, details: &GradeDetails) -> Option<StudentMistake> {
     let &(part, at) = details.mistakes.iter().find(|it| it.0 == task.part)?;
-    let kind = match task.wrong.as_ref()? {
+    let kind = match task.mistake.as_ref()? {
         TaskMistake::Refused(command, error) => {
             MistakeKind::Refused { command: excerpt(command), error: excerpt(error) }
         }
-        TaskMistake::Broke(action, rule) => {
+        TaskMistake::BrokenRule(action, rule) => {
             MistakeKind::BrokenRule { action: excerpt(action), rule: *rule }
         }
     };
-    Some(StudentMistake { part, at, kind, named: None })
+    Some(StudentMistake { part, at, kind, normalized: None })
 }
 
 fn unmet_goal(task: &TaskResult, exercise: &Lesson) -> Option<StudentMistake> {
     let Task::Exercise(own) = &exercise.parts.get(task.part)?.task else { return None };
     let goal = task.goals.iter().take(own.goals.len()).position(|holds| !holds)?;
     let kind = MistakeKind::UnmetGoal(goal);
-    (!task.way.is_empty()).then_some(StudentMistake {
+    (!task.actions.is_empty()).then_some(StudentMistake {
         part: task.part,
-        at: task.took,
+        at: task.duration_us,
         kind,
-        named: None,
+        normalized: None,
     })
 }
 
@@ -139,7 +139,7 @@ impl Grader {
     pub(crate) fn origin_of(&self, link: &str) -> Option<(&GradebookEntry, usize)> {
         self.book.entries.iter().find_map(|entry| {
             let graded = self.grades.get(&job_key(entry.id, self.column(&entry.exercise)))?;
-            let task = graded.came.as_ref().ok()?.tasks.iter().find(|task| task.link == link)?;
+            let task = graded.result.as_ref().ok()?.tasks.iter().find(|task| task.link == link)?;
             Some((entry, task.part))
         })
     }

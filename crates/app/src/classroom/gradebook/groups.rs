@@ -6,13 +6,13 @@
 use super::directory::Directory;
 use super::receipt::Identity;
 use super::roster::matching::shared_words;
-use super::senders::Received;
+use super::senders::ResolvedReceipt;
 use super::submission_path::default_group;
 use slotlab_common::primitives::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The name of the group for each receipt that is a group's, by the receipt's index.
-pub(super) fn find_groups(directory: &Directory, all: &[Received<'_>]) -> BTreeMap<usize, String> {
+pub(super) fn find_groups(directory: &Directory, all: &[ResolvedReceipt<'_>]) -> BTreeMap<usize, String> {
     if directory.students.is_empty() {
         return BTreeMap::new();
     }
@@ -30,14 +30,14 @@ pub(super) fn find_groups(directory: &Directory, all: &[Received<'_>]) -> BTreeM
 }
 
 /// The files with a group's name. Any name counts as one if most files are named after no student.
-fn named_after_groups(directory: &Directory, all: &[Received<'_>]) -> Vec<(usize, String)> {
+fn named_after_groups(directory: &Directory, all: &[ResolvedReceipt<'_>]) -> Vec<(usize, String)> {
     let submitters = all.iter().map(|it| (it, &it.receipt.submitter));
     let named: Vec<_> =
         submitters.filter(|(_, who)| who.account.is_some() && !who.name.is_empty()).collect();
     let mut unlisted = named.clone();
     unlisted.retain(|(it, who)| {
         directory.roster.index().named(&who.name).is_empty()
-            && !shared_words(it.typed(), &who.name).1
+            && !shared_words(it.typed_name(), &who.name).1
     });
     let has_another_s_number = |who: &Identity| {
         let student = directory.by_account(who).map(|row| &directory.students[row].name);
@@ -62,9 +62,9 @@ fn group_prefix(directory: &Directory, who: &Identity) -> Option<String> {
 }
 
 /// Finds group work in a Moodle worksheet, which repeats a group's work for each member.
-fn shared_by_members(directory: &Directory, all: &[Received<'_>]) -> Vec<(usize, String)> {
+fn shared_by_members(directory: &Directory, all: &[ResolvedReceipt<'_>]) -> Vec<(usize, String)> {
     let mut copies: BTreeMap<_, Vec<(usize, usize)>> = BTreeMap::new();
-    for Received { index, receipt, .. } in all.iter().filter(|_| directory.roster.is_worksheet()) {
+    for ResolvedReceipt { index, receipt, .. } in all.iter().filter(|_| directory.roster.is_worksheet()) {
         let Some(row) = directory.by_account(&receipt.submitter) else { continue };
         let group = directory.roster.group_of(row);
         if !group.is_empty() && receipt.path.is_empty() {

@@ -14,7 +14,7 @@ use slotlab_common::primitives::order::Gather;
 use crate::formats::assignment::{ASSIGNMENT, AssignmentError};
 use crate::formats::hand_in::HandInError;
 use crate::formats::scan::{FoundLink, find_links};
-use crate::formats::{EXERCISE, Handout, Homework, Lesson, OWN, Submission, parse_exercise};
+use crate::formats::{EXERCISE, Handout, Assignment, Lesson, CUSTOM_ID, Submission, parse_exercise};
 use slotlab_what_if::checks::LessonError;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -95,10 +95,10 @@ impl Grader {
             }
             if self.report.items.len() == before && !path.is_empty() {
                 let error = text.clone().map_or_else(InputError::File, |_| InputError::NoHandIn);
-                self.note(path, InputOutcome::Unreadable(error));
+                self.record_outcome(path, InputOutcome::Unreadable(error));
             }
         }
-        self.keep_unreadable();
+        self.save_unreadable();
         self.schedule(None);
     }
 
@@ -109,11 +109,11 @@ impl Grader {
         })
     }
 
-    fn note(&mut self, source: &str, outcome: InputOutcome) {
+    fn record_outcome(&mut self, source: &str, outcome: InputOutcome) {
         // Sources are printed in terminals and tables, so remove control characters.
         self.report.items.push((source.replace(char::is_control, " "), outcome));
     }
-    fn keep_unreadable(&mut self) {
+    fn save_unreadable(&mut self) {
         let known: BTreeSet<String> =
             self.book.unreadable.iter().map(|(source, _)| source.clone()).gather();
         for (source, outcome) in &self.report.items {
@@ -154,7 +154,7 @@ impl Grader {
         }
         let is_roster = table.is_some_and(|it| !path.is_empty() || 0 < it.roster.system.rank());
         if is_roster && (is_worksheet || self.report.items.len() == before) {
-            self.note(path, InputOutcome::Roster { upload, is_used: false });
+            self.record_outcome(path, InputOutcome::Roster { upload, is_used: false });
         }
     }
     fn add_links(&mut self, file: &Receipt, mut links: Vec<FoundLink>, ids: &mut BTreeSet<u64>) {
@@ -183,7 +183,7 @@ impl Grader {
         let submission = match submission {
             Ok(submission) => submission,
             Err(why) => {
-                return self.note(source, InputOutcome::Unreadable(InputError::HandIn(why)));
+                return self.record_outcome(source, InputOutcome::Unreadable(InputError::HandIn(why)));
             }
         };
         let entries: Vec<_> = submission.attempts().iter().map(GradebookEntry::new).collect();
@@ -194,7 +194,7 @@ impl Grader {
                 ..from.clone()
             };
             let outcome = self.add_entries(entries, receipt, ids);
-            self.note(source, outcome);
+            self.record_outcome(source, outcome);
         }
     }
     fn add_entries(
@@ -225,12 +225,12 @@ impl Grader {
             _ => path.to_owned(),
         };
         for link in links(ASSIGNMENT) {
-            let outcome = match Homework::read(link) {
+            let outcome = match Assignment::read(link) {
                 Some(Ok(assignment)) => self.add_assignment(assignment),
                 Some(Err(error)) => InputOutcome::BadAssignment(error),
                 None => continue,
             };
-            self.note(&source(link), outcome);
+            self.record_outcome(&source(link), outcome);
         }
         let file = (!text.contains(EXERCISE)).then_some((text, true));
         for (text, is_file) in links(EXERCISE).map(|link| (link, false)).chain(file) {
@@ -242,17 +242,17 @@ impl Grader {
                 }
                 Err(error) => InputOutcome::BadExercise(error),
             };
-            self.note(&source(text), outcome);
+            self.record_outcome(&source(text), outcome);
         }
     }
-    fn add_assignment(&mut self, assignment: Homework) -> InputOutcome {
-        let Homework { title, exercises, id, withholds_solutions, has_points } = assignment;
+    fn add_assignment(&mut self, assignment: Assignment) -> InputOutcome {
+        let Assignment { title, exercises, id, withholds_solutions, has_points } = assignment;
         // Reject an assignment with an unknown exercise, because its average would be too high without it.
         if exercises
             .iter()
-            .any(|it| matches!(it, Handout::Known(name) if self.catalog.lacks_lesson(name)))
+            .any(|it| matches!(it, Handout::BuiltIn(name) if self.catalog.lacks_lesson(name)))
         {
-            return InputOutcome::BadAssignment(AssignmentError::Newer);
+            return InputOutcome::BadAssignment(AssignmentError::NewerVersion);
         }
         let keys = exercises.into_iter().map(|handout| self.add_exercise(handout, false));
         let exercises: Vec<String> = match keys.collect() {
@@ -307,14 +307,14 @@ impl Grader {
     /// wording.
     fn add_exercise(&mut self, handout: Handout, is_file: bool) -> Result<String, LessonError> {
         let exercise = match handout {
-            Handout::Known(name) => return Ok(name),
+            Handout::BuiltIn(name) => return Ok(name),
             Handout::File(text) => parse_exercise(&text)?,
         };
         // The file of an earlier version of a built-in lesson is an exercise of the teacher's own.
-        let is_known = |it: &&Lesson| !is_file || it.id == OWN || it.digest == exercise.digest;
+        let is_known = |it: &&Lesson| !is_file || it.id == CUSTOM_ID || it.digest == exercise.digest;
         let found = self.catalog.find(&exercise.digest).filter(is_known);
         let known = found.map(|it| it.digest == exercise.digest);
-        if known.is_none() && exercise.replaces().all(|old| self.only.iter().all(|it| it != old)) {
+        if known.is_none() && exercise.replaces().all(|old| self.selected_digests.iter().all(|it| it != old)) {
             self.catalog.insert(exercise.clone());
         }
         let key = exercise_key(&exercise).to_owned();
@@ -360,7 +360,7 @@ impl Grader {
     }
     fn status(&self, entry: &GradebookEntry) -> InputStatus {
         match (self.exercise(&entry.exercise), self.score(entry)) {
-            (None, _) if !self.only.is_empty() => InputStatus::OtherExercise,
+            (None, _) if !self.selected_digests.is_empty() => InputStatus::OtherExercise,
             (_, Some(score)) if score.parts.is_ok() => InputStatus::Graded,
             (_, Some(_)) => InputStatus::Refused,
             (Some(_), None) => InputStatus::Pending,

@@ -48,7 +48,7 @@ pub(crate) use unknown_scores::UnknownScore;
 pub(crate) use wrong_answers::CommonMistake;
 
 use super::grading_job::{GradingJob, GradingResult};
-use super::results::{ClassMarks, SameRuns};
+use super::results::{ClassResults, SameRuns};
 use crate::formats::hand_in::HandInError;
 use crate::formats::{ExerciseAttempt, Lesson};
 use queue::{GradingQueue, job_key};
@@ -62,7 +62,7 @@ pub struct Grader {
     /// The outcome of each item in the last input.
     pub(crate) report: InputReport,
     /// The digests of the only exercises that are graded; empty for all.
-    pub(super) only: Vec<String>,
+    pub(super) selected_digests: Vec<String>,
     /// Replayed hand-ins, by [`job_key`].
     grades: BTreeMap<u64, GradingResult>,
     queue: GradingQueue,
@@ -84,8 +84,8 @@ impl Grader {
     }
     /// Adds an exercise to the selection. Once there is a selection, only its exercises are graded, in that order.
     pub(crate) fn restrict_to(&mut self, exercise: Lesson) {
-        if !self.only.contains(&exercise.digest) {
-            self.only.push(exercise.digest.clone());
+        if !self.selected_digests.contains(&exercise.digest) {
+            self.selected_digests.push(exercise.digest.clone());
         }
         self.catalog.insert(exercise);
     }
@@ -114,13 +114,13 @@ impl Grader {
         self.queue.progress()
     }
     /// The replayed hand-ins for one exercise.
-    pub fn marks_of(&self, exercise: &Lesson) -> ClassMarks {
-        let mut marks = ClassMarks::default();
+    pub fn results_of(&self, exercise: &Lesson) -> ClassResults {
+        let mut marks = ClassResults::default();
         self.details(exercise).fill(self, &mut marks);
         marks
     }
 
-    /// The scored parts of each row of [`Grader::marks_of`].
+    /// The scored parts of each row of [`Grader::results_of`].
     pub(crate) fn task_scores(&self, exercise: &Lesson) -> Vec<&[(usize, u64)]> {
         let rows = self.details(exercise).rows.into_iter();
         let graded = rows.map(|(_, key)| self.grades.get(&key.ok()?));
@@ -129,7 +129,7 @@ impl Grader {
 
     /// The exercise with which hand-ins for this digest are graded, if it is known and selected.
     pub(crate) fn exercise(&self, digest: &str) -> Option<&Lesson> {
-        let is_selected = |it: &&Lesson| self.only.is_empty() || self.only.contains(&it.digest);
+        let is_selected = |it: &&Lesson| self.selected_digests.is_empty() || self.selected_digests.contains(&it.digest);
         self.catalog.find(digest).filter(is_selected)
     }
     /// The digest that identifies the gradebook column for hand-ins with this digest.
@@ -197,7 +197,7 @@ impl Grader {
     fn job(&self, key: u64) -> Option<GradingJob> {
         let entry = &self.book.entries[self.queue.index(key)?];
         let exercise = self.exercise(&entry.exercise)?.text.clone();
-        Some(GradingJob { number: key, exercise, hand: ExerciseAttempt::read(&entry.text) })
+        Some(GradingJob { number: key, exercise, hand_in: ExerciseAttempt::read(&entry.text) })
     }
     fn set_score(&mut self, index: usize, grade: &GradingResult) {
         let entry = &mut self.book.entries[index];
@@ -216,7 +216,7 @@ impl Grader {
         let row = |it: &GradebookEntry| (it.name.clone(), Ok(job_key(it.id, &exercise.digest)));
         let mut rows: Vec<_> = self.book.entries.iter().filter(is_for_it).map(row).collect();
         // If there is only one exercise, a damaged hand-in must be for it.
-        if self.only.len() == 1 || (!rows.is_empty() && rows.len() == self.book.entries.len()) {
+        if self.selected_digests.len() == 1 || (!rows.is_empty() && rows.len() == self.book.entries.len()) {
             rows.extend(self.book.unreadable.iter().filter_map(|(source, error)| match error {
                 InputError::HandIn(trouble) => Some((source.clone(), Err(trouble.clone()))),
                 _ => None,
@@ -238,10 +238,10 @@ impl DetailRows {
         self.rows.len()
     }
     /// Appends the rows that were replayed since the last call, up to the first that is not.
-    pub(crate) fn fill(&mut self, grader: &Grader, marks: &mut ClassMarks) {
+    pub(crate) fn fill(&mut self, grader: &Grader, marks: &mut ClassResults) {
         while let Some((name, key)) = self.rows.get(marks.0.len()) {
             let grade = match key {
-                Ok(key) => grader.grades.get(key).map(|it| it.came.clone()),
+                Ok(key) => grader.grades.get(key).map(|it| it.result.clone()),
                 Err(trouble) => Some(Err(trouble.clone())),
             };
             let Some(grade) = grade else { return };

@@ -35,7 +35,7 @@ impl Grader {
     }
 
     /// The percentage that a hand-in has wherever it earns points.
-    pub(crate) fn worth(&self, entry: &GradebookEntry) -> usize {
+    pub(crate) fn percent_value(&self, entry: &GradebookEntry) -> usize {
         self.findings(entry).and_then(|it| it.points).map_or(0, percent)
     }
 
@@ -43,7 +43,7 @@ impl Grader {
     pub(crate) fn outside_work<'a>(&self, table: &ScoreTable<'a>) -> Vec<OutsideWork<'a>> {
         let mut all = self.work_without_assignment(table);
         for (index, assignment) in self.book.assignments.iter().enumerate() {
-            let is_chosen = !self.only.is_empty()
+            let is_chosen = !self.selected_digests.is_empty()
                 || self.book.roster_options.source == Some(ScoreSource::Assignment(index));
             if assignment.has_points && (is_chosen || !self.is_unused(index)) {
                 let students = table.students.iter().enumerate();
@@ -64,10 +64,10 @@ impl Grader {
         let has_own = student.entries.iter().flatten().any(|it| is_own(&it));
         let mut all: Vec<OutsideWork<'a>> = Vec::new();
         for column in &student.entries {
-            let best = column.iter().filter(is_own).map(|it| self.worth(it)).max().unwrap_or(0);
-            for &entry in column.iter().filter(|it| !is_own(it) && self.lists(assignment, it)) {
+            let best = column.iter().filter(is_own).map(|it| self.percent_value(it)).max().unwrap_or(0);
+            for &entry in column.iter().filter(|it| !is_own(it) && self.includes_exercise(assignment, it)) {
                 let (decision, origin) = (self.decision(entry, assignment.id), self.origin(entry));
-                if decision.is_none() && self.worth(entry) <= best {
+                if decision.is_none() && self.percent_value(entry) <= best {
                     continue;
                 }
                 // It was handed in for another assignment, so the teacher does not have to decide.

@@ -7,7 +7,7 @@ use super::authors::{Claim, Evidence, rows_of};
 use super::directory::Directory;
 use super::groups::find_groups;
 use super::receipt::{Decision, Identity, OwnerChoice, Receipt, Sender, Subject};
-use super::senders::{Received, Sent, find_senders};
+use super::senders::{ResolvedReceipt, MatchedReceipt, find_senders};
 use super::{GradebookEntry, Grader, student_key};
 use slotlab_common::primitives::order::{Arrange, Gather};
 use slotlab_ui_protocol::msg::submitters::OwnerAnswer;
@@ -20,7 +20,7 @@ type Decisions<'a> = BTreeMap<&'a Subject, &'a Decision>;
 pub(crate) struct Owners {
     pub(super) directory: Directory,
     /// The names of the rows after the roster's.
-    pub(crate) others: Vec<String>,
+    pub(crate) unlisted_names: Vec<String>,
     /// For each row, its receipts by index, with their senders.
     pub(crate) receipts: Vec<Vec<(usize, Sender)>>,
     pub(crate) questions: Vec<OwnerQuestion>,
@@ -35,7 +35,7 @@ pub(crate) struct OwnerQuestion {
     /// The question's label, which is unique in the gradebook.
     pub(crate) label: String,
     /// The name in the hand-in.
-    pub(crate) typed: String,
+    pub(crate) typed_name: String,
     /// The file of an unmatched hand-in, or empty.
     pub(crate) path: String,
     /// The rows that submitted the work, if the question is who its author is. Empty if the question is who sent it.
@@ -76,7 +76,7 @@ impl Owners {
     pub(crate) fn label(&self, row: usize) -> String {
         let students = &self.directory.roster.students;
         let Some(student) = students.get(row) else {
-            return self.others[row - students.len()].clone();
+            return self.unlisted_names[row - students.len()].clone();
         };
         let Identity { account, namesake, .. } = self.directory.students[row];
         match (namesake, account) {
@@ -87,7 +87,7 @@ impl Owners {
         }
     }
 
-    fn new(directory: Directory, all: &[Received<'_>], choices: &[OwnerChoice]) -> Owners {
+    fn new(directory: Directory, all: &[ResolvedReceipt<'_>], choices: &[OwnerChoice]) -> Owners {
         let decisions: Decisions<'_> =
             choices.iter().filter_map(|it| Some((&it.subject, it.decision.as_ref()?))).gather();
         let groups = find_groups(&directory, all);
@@ -104,7 +104,7 @@ impl Owners {
             sent.push(work);
         }
         sent.arrange_by(|it| it.received.index);
-        let placed = owners.place(sent);
+        let placed = owners.assign_rows(sent);
         owners.find_authors(&placed, &decisions);
         let mut labels = BTreeSet::new();
         for question in &mut owners.questions {
@@ -117,7 +117,7 @@ impl Owners {
         owners
     }
 
-    fn ask_for_senders(&mut self, all: &mut [Sent<'_>], decisions: &Decisions<'_>) {
+    fn ask_for_senders(&mut self, all: &mut [MatchedReceipt<'_>], decisions: &Decisions<'_>) {
         let mut questions: BTreeMap<Sender, OwnerQuestion> = BTreeMap::new();
         for sent in all {
             let subject = Subject::Sender(sent.sender.clone());
@@ -131,7 +131,7 @@ impl Owners {
             sent.row = counts_for.iter().flatten().next().copied();
             let question = questions.entry(sent.sender.clone()).or_insert_with(|| OwnerQuestion {
                 label: sent.label.clone(),
-                typed: sent.received.typed().to_owned(),
+                typed_name: sent.received.typed_name().to_owned(),
                 path: sent.received.receipt.path.clone(),
                 is_answered: counts_for.is_some(),
                 counts_for,
@@ -144,20 +144,20 @@ impl Owners {
     }
 
     /// Gives each sender who is not on the roster a row.
-    fn place<'a>(&mut self, all: Vec<Sent<'a>>) -> Vec<(usize, Sent<'a>)> {
+    fn assign_rows<'a>(&mut self, all: Vec<MatchedReceipt<'a>>) -> Vec<(usize, MatchedReceipt<'a>)> {
         let (mut keys, mut seen) = (BTreeMap::new(), BTreeSet::new());
         for sent in all.iter().filter(|it| it.row.is_none()) {
             let key = keys.entry(sent.sender.clone()).or_insert_with(|| student_key(&sent.label));
             if seen.insert(key.clone()) {
-                self.others.push(sent.label.clone());
+                self.unlisted_names.push(sent.label.clone());
             }
         }
-        self.others.arrange_by(|name| name.to_lowercase());
+        self.unlisted_names.arrange_by(|name| name.to_lowercase());
         let first = self.directory.students.len();
         let rows: BTreeMap<String, usize> =
-            self.others.iter().map(|name| student_key(name)).zip(first..).gather();
+            self.unlisted_names.iter().map(|name| student_key(name)).zip(first..).gather();
         self.receipts = vec![Vec::new(); first + rows.len()];
-        let place = |sent: Sent<'a>| {
+        let place = |sent: MatchedReceipt<'a>| {
             let row = sent.row.unwrap_or_else(|| rows[&keys[&sent.sender]]);
             self.receipts[row].push((sent.received.index, sent.sender.clone()));
             (row, sent)
@@ -165,11 +165,11 @@ impl Owners {
         all.into_iter().map(place).collect()
     }
 
-    fn find_authors(&mut self, placed: &[(usize, Sent<'_>)], decisions: &Decisions<'_>) {
+    fn find_authors(&mut self, placed: &[(usize, MatchedReceipt<'_>)], decisions: &Decisions<'_>) {
         let mut works: BTreeMap<u64, Vec<Claim<'_>>> = BTreeMap::new();
         for (row, sent) in placed {
             for entry in &sent.received.entries {
-                works.entry(entry.work()).or_default().push(Claim { row: *row, sent, entry });
+                works.entry(entry.work_key()).or_default().push(Claim { row: *row, sent, entry });
             }
         }
         let (mut evidence, mut questions) =
@@ -188,7 +188,7 @@ impl Owners {
                 let key = (name, submitters.clone(), counts_for.clone(), is_answered);
                 let question = questions.entry(key).or_insert_with(|| OwnerQuestion {
                     label: name.clone(),
-                    typed: name.clone(),
+                    typed_name: name.clone(),
                     submitters,
                     counts_for,
                     is_answered,
@@ -237,7 +237,7 @@ impl Grader {
     pub(crate) fn owners(&self) -> Arc<Owners> {
         let (book, roster) = (&self.book, self.roster());
         let is_selected =
-            |it: &&GradebookEntry| self.only.is_empty() || self.exercise(&it.exercise).is_some();
+            |it: &&GradebookEntry| self.selected_digests.is_empty() || self.exercise(&it.exercise).is_some();
         let selected = || book.entries.iter().filter(is_selected);
         let entries: Vec<u64> = selected().map(|entry| entry.id).collect();
         let mut last = self.owners_cache.0.lock().unwrap_or_else(PoisonError::into_inner);
@@ -248,9 +248,9 @@ impl Grader {
             let by_id: BTreeMap<u64, &GradebookEntry> = selected().map(|it| (it.id, it)).gather();
             let all = book.receipts.iter().enumerate().map(|(index, receipt)| {
                 let entries = receipt.entries.iter().filter_map(|id| by_id.get(id).copied());
-                Received { index, receipt, entries: entries.collect() }
+                ResolvedReceipt { index, receipt, entries: entries.collect() }
             });
-            let all: Vec<Received<'_>> = all.filter(|it| !it.entries.is_empty()).collect();
+            let all: Vec<ResolvedReceipt<'_>> = all.filter(|it| !it.entries.is_empty()).collect();
             let owners = Arc::new(Owners::new(Directory::new(roster), &all, &book.choices));
             *last = Derived {
                 entries,

@@ -71,11 +71,11 @@ impl GradingQueue {
     /// Replays a piece of this thread's job. Returns its result once it is complete.
     pub(super) fn play(&mut self) -> Option<GradingResult> {
         let (number, grading) = self.playing.as_mut()?;
-        let came = match grading {
+        let result = match grading {
             Ok(grading) => grading.advance(EVENTS_PER_PIECE)?,
             Err(error) => Err(error.clone()),
         };
         let details = grading.as_mut().map(|it| it.take_details()).unwrap_or_default();
-        Some(GradingResult { number: *number, came, details })
+        Some(GradingResult { number: *number, result, details })
     }
 }

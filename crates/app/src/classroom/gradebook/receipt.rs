@@ -64,7 +64,7 @@ pub(crate) enum Sender {
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
 pub(crate) enum Subject {
     Sender(Sender),
-    /// See `GradebookEntry::work`.
+    /// See `GradebookEntry::work_key`.
     Work(u64),
 }
 

@@ -108,7 +108,7 @@ pub(crate) struct SavedScore {
     pub(crate) parts: Result<(usize, usize), HandInError>,
     /// Whether the run was started under another name.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub(crate) is_borrowed: bool,
+    #[serde(rename = "is_borrowed")] pub(crate) has_borrowed_seed: bool,
     /// Whether a part could not be replayed.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) has_refused_part: bool,
@@ -132,7 +132,7 @@ pub(crate) enum InputError {
 
 impl GradebookEntry {
     pub(crate) fn new(attempt: &ExerciseAttempt) -> GradebookEntry {
-        let (hand, text) = (&attempt.hand, attempt.to_text());
+        let (hand, text) = (&attempt.hand_in, attempt.to_text());
         let (name, exercise) = (hand.name.clone(), hand.exercise.clone());
         GradebookEntry {
             id: checksum(&text),
@@ -146,21 +146,21 @@ impl GradebookEntry {
 
     /// A key that is equal for hand-ins with the same work under the same name, even if the link was copied at another
     /// time.
-    pub(super) fn work(&self) -> u64 {
+    pub(super) fn work_key(&self) -> u64 {
         self.run.map_or(self.id, |run| run ^ checksum(&format!("{} {}", self.exercise, self.name)))
     }
 }
 
 impl SavedScore {
     pub(super) fn new(exercise: &Lesson, graded: &GradingResult) -> SavedScore {
-        let grade = &graded.came;
+        let grade = &graded.result;
         let findings = grade.as_ref().map(|it| HandInFindings::new(exercise, it, &graded.details));
         let refusals = || grade.iter().flat_map(|it| &it.tasks).filter_map(|it| it.refusal());
         SavedScore {
             exercise: exercise.digest.clone(),
             findings: Some(findings.unwrap_or_default()),
             parts: grade.as_ref().map(Grade::solved_parts).map_err(HandInError::clone),
-            is_borrowed: grade.as_ref().is_ok_and(|grade| grade.is_borrowed),
+            has_borrowed_seed: grade.as_ref().is_ok_and(|grade| grade.has_borrowed_seed),
             has_refused_part: refusals().any(|it| it != PartError::Omitted),
             has_omitted_part: refusals().any(|it| it == PartError::Omitted),
         }

@@ -114,7 +114,7 @@ impl ClassRoster {
         roster.sheet = sheet;
         roster.read_students();
         roster.index = StudentIndex::new(&roster.students);
-        if !options.points.trim().is_empty() && scale::MaxPoints::typed(&options.points).is_none() {
+        if !options.points.trim().is_empty() && scale::MaxPoints::parse_typed(&options.points).is_none() {
             roster.errors.push(RosterError::InvalidPoints);
         }
         roster

@@ -58,9 +58,9 @@ impl Grader {
         // Outside work is taken to be for an assignment that classmates have handed in, if there is one.
         let is_meant = |entry: &GradebookEntry| {
             self.scoring(entry) == Scoring::Outside
-                && self.lists(assignment, entry)
+                && self.includes_exercise(assignment, entry)
                 && !assignment.earlier_entries.contains(&entry.id)
-                && !used.iter().any(|it| self.lists(&all[*it], entry))
+                && !used.iter().any(|it| self.includes_exercise(&all[*it], entry))
         };
         let mut graded = self.book.entries.iter().filter(|it| self.score(it).is_some());
         !graded.any(|it| self.decision(it, assignment.id) == Some(true) || is_meant(it))
@@ -70,11 +70,11 @@ impl Grader {
     pub(crate) fn is_wrong_assignment(&self, index: usize) -> bool {
         let assignment = &self.book.assignments[index];
         let mut work = self.book.entries.iter().filter(|it| {
-            self.lists(assignment, it) && !assignment.earlier_entries.contains(&it.id)
+            self.includes_exercise(assignment, it) && !assignment.earlier_entries.contains(&it.id)
         });
         !self.has_own_work(index)
             && work.clone().all(|it| self.decision(it, assignment.id).is_none())
-            && work.any(|it| self.missing_assignment(it).is_some() && 0 < self.worth(it))
+            && work.any(|it| self.missing_assignment(it).is_some() && 0 < self.percent_value(it))
     }
 
     /// Whether a score is from before version 3 of the gradebook, and its hand-in can be replayed.
@@ -96,7 +96,7 @@ impl Grader {
         others.any(|it| self.decision(entry, it.id) == Some(true))
     }
 
-    pub(crate) fn lists(&self, assignment: &SavedAssignment, entry: &GradebookEntry) -> bool {
+    pub(crate) fn includes_exercise(&self, assignment: &SavedAssignment, entry: &GradebookEntry) -> bool {
         let digest = self.column(&entry.exercise);
         assignment.exercises.iter().any(|key| self.column(key) == digest)
     }
@@ -128,7 +128,7 @@ impl Grader {
         let (all, origin) = (self.book.assignments.iter(), self.origin(entry));
         let own = all.clone().find(|it| it.has_points && Some(it.id) == origin);
         let accepted = || all.clone().find(|it| self.decision(entry, it.id) == Some(true));
-        let listed = all.clone().filter(|it| self.lists(it, entry));
+        let listed = all.clone().filter(|it| self.includes_exercise(it, entry));
         let applies = |it: &&SavedAssignment| !it.earlier_entries.contains(&entry.id);
         match own
             .or_else(accepted)
@@ -160,7 +160,7 @@ impl Grader {
         CountedEntry { entry, scoring, score }
     }
 
-    /// The result of each readable row of [`Grader::marks_of`].
+    /// The result of each readable row of [`Grader::results_of`].
     pub(crate) fn row_scores(&self, exercise: &Lesson) -> Vec<CountedEntry<'_>> {
         let entries = self.book.entries.iter();
         let own = entries.filter(|it| self.column(&it.exercise) == exercise.digest);

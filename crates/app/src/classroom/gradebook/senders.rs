@@ -6,7 +6,7 @@
 
 use super::directory::Directory;
 use super::receipt::{Account, Identity, Receipt, Sender};
-use super::roster::matching::{is_same_name, only, shared_words};
+use super::roster::matching::{is_same_name, single_student, shared_words};
 use super::{GradebookEntry, student_key};
 use slotlab_common::primitives::order::Gather;
 use slotlab_ui_protocol::storage::checksum;
@@ -16,7 +16,7 @@ use std::collections::{BTreeMap, BTreeSet};
 const MAX_NAMES_PER_ACCOUNT: usize = 2;
 
 /// A receipt with its entries, of which there is at least one.
-pub(super) struct Received<'a> {
+pub(super) struct ResolvedReceipt<'a> {
     /// The index among the gradebook's receipts.
     pub(super) index: usize,
     pub(super) receipt: &'a Receipt,
@@ -32,8 +32,8 @@ enum Basis {
 }
 
 /// A receipt with its sender.
-pub(super) struct Sent<'a> {
-    pub(super) received: &'a Received<'a>,
+pub(super) struct MatchedReceipt<'a> {
+    pub(super) received: &'a ResolvedReceipt<'a>,
     pub(super) sender: Sender,
     /// The sender's row on the roster, if they were matched.
     pub(super) row: Option<usize>,
@@ -42,8 +42,8 @@ pub(super) struct Sent<'a> {
     basis: Basis,
 }
 
-impl Received<'_> {
-    pub(super) fn typed(&self) -> &str {
+impl ResolvedReceipt<'_> {
+    pub(super) fn typed_name(&self) -> &str {
         &self.entries[0].name
     }
 
@@ -53,7 +53,7 @@ impl Received<'_> {
     }
 
     /// Each folder from the outermost, and then the file: its path and its name.
-    fn places(&self) -> impl Iterator<Item = (&str, &str)> {
+    fn path_components(&self) -> impl Iterator<Item = (&str, &str)> {
         let path = &self.receipt.path;
         path.split(['/', '\\']).scan(0, move |end, name| {
             *end += name.len() + 1;
@@ -62,7 +62,7 @@ impl Received<'_> {
     }
 }
 
-impl Sent<'_> {
+impl MatchedReceipt<'_> {
     pub(super) fn account(&self) -> Option<Account> {
         match self.sender {
             Sender::Account(account, _) => Some(account),
@@ -76,13 +76,13 @@ impl Sent<'_> {
     }
 }
 
-pub(super) fn find_senders<'a>(directory: &Directory, all: &'a [Received<'a>]) -> Vec<Sent<'a>> {
+pub(super) fn find_senders<'a>(directory: &Directory, all: &'a [ResolvedReceipt<'a>]) -> Vec<MatchedReceipt<'a>> {
     let mut in_place: BTreeMap<&str, BTreeSet<String>> = BTreeMap::new();
     let mut in_account: BTreeMap<Option<Account>, BTreeSet<String>> = BTreeMap::new();
     let mut numbered = BTreeSet::new();
     for received in all {
-        let (who, typed) = (&received.receipt.submitter, student_key(received.typed()));
-        for (path, _) in received.places() {
+        let (who, typed) = (&received.receipt.submitter, student_key(received.typed_name()));
+        for (path, _) in received.path_components() {
             in_place.entry(path).or_default().insert(typed.clone());
         }
         in_account.entry(who.account).or_default().insert(typed);
@@ -90,7 +90,7 @@ pub(super) fn find_senders<'a>(directory: &Directory, all: &'a [Received<'a>]) -
             numbered.extend(received.scopes());
         }
     }
-    let find = |received: &'a Received<'a>| {
+    let find = |received: &'a ResolvedReceipt<'a>| {
         let who = &received.receipt.submitter;
         let is_real = |account: &Account| {
             matches!(account, Account::Participant(_))
@@ -106,7 +106,7 @@ pub(super) fn find_senders<'a>(directory: &Directory, all: &'a [Received<'a>]) -
             None => without_account(directory, received, &|path| in_place[path].len() == 1),
         }
     };
-    let mut sent: Vec<Sent<'a>> = all.iter().map(find).collect();
+    let mut sent: Vec<MatchedReceipt<'a>> = all.iter().map(find).collect();
     separate_accounts(&mut sent, !directory.students.is_empty());
     without_repeats(sent, !directory.students.is_empty())
 }
@@ -114,11 +114,11 @@ pub(super) fn find_senders<'a>(directory: &Directory, all: &'a [Received<'a>]) -
 /// With `is_numbered`, the roster has the numbers of this assignment, so a submitter with another number is not on it.
 fn from_account<'a>(
     directory: &Directory,
-    received: &'a Received<'a>,
+    received: &'a ResolvedReceipt<'a>,
     account: Account,
     is_numbered: bool,
-) -> Sent<'a> {
-    let (Receipt { submitter: who, listed_as, .. }, typed) = (received.receipt, received.typed());
+) -> MatchedReceipt<'a> {
+    let (Receipt { submitter: who, listed_as, .. }, typed) = (received.receipt, received.typed_name());
     let earlier = listed_as.as_ref().map(|it| directory.locate(it));
     let has_accounts = directory.has_accounts_like(account);
     let (row, basis) = match (directory.by_identifier(who), directory.by_account(who), earlier) {
@@ -139,16 +139,16 @@ fn from_account<'a>(
     // Canvas writes a name without spaces and capitals.
     let is_better = matches!(account, Account::Canvas(_)) && is_same_name(typed, &who.name);
     let label = if is_better || who.name.is_empty() { typed } else { &who.name }.to_owned();
-    Sent { received, sender: Sender::Account(account, student_key(&who.name)), row, label, basis }
+    MatchedReceipt { received, sender: Sender::Account(account, student_key(&who.name)), row, label, basis }
 }
 
 fn without_account<'a>(
     directory: &Directory,
-    received: &'a Received<'a>,
+    received: &'a ResolvedReceipt<'a>,
     is_personal: &dyn Fn(&str) -> bool,
-) -> Sent<'a> {
-    let (receipt, typed) = (received.receipt, received.typed());
-    let places = received.places().filter(|(path, _)| is_personal(path));
+) -> MatchedReceipt<'a> {
+    let (receipt, typed) = (received.receipt, received.typed_name());
+    let places = received.path_components().filter(|(path, _)| is_personal(path));
     let mut in_path = places.map(|(_, name)| directory.in_file_name(name, typed));
     let in_row = directory.locate(&receipt.submitter).map(|row| vec![row]);
     let by_typed = directory.roster.find(typed);
@@ -156,14 +156,14 @@ fn without_account<'a>(
         Some(rows) => {
             let is_namesake = |row: &usize| directory.students[*row].namesake.is_some();
             let among = by_typed.filter(|row| rows.contains(row) && rows.iter().all(is_namesake));
-            (only(&rows).or(among), Basis::Name)
+            (single_student(&rows).or(among), Basis::Name)
         }
         None => (by_typed, Basis::TypedName),
     };
     let is_shared = row.is_none() && 1 < directory.roster.index().named(typed).len();
     if basis == Basis::TypedName && !is_shared {
         let sender = Sender::Name(student_key(typed));
-        return Sent { received, sender, row, label: typed.to_owned(), basis };
+        return MatchedReceipt { received, sender, row, label: typed.to_owned(), basis };
     }
     let Identity { name, id, email, .. } = &receipt.submitter;
     let source = if basis == Basis::Name {
@@ -173,12 +173,12 @@ fn without_account<'a>(
     };
     let sum = receipt.entries.iter().fold(source, |sum, id| sum ^ id);
     let label = format!("{typed} ({:06x})", sum & 0xff_ffff);
-    Sent { received, sender: Sender::Receipt(sum), row, label, basis }
+    MatchedReceipt { received, sender: Sender::Receipt(sum), row, label, basis }
 }
 
 /// Two accounts in one assignment are two students: they share neither a row of the roster nor a label.
-fn separate_accounts(all: &mut [Sent<'_>], has_roster: bool) {
-    let student = |sent: &Sent<'_>| {
+fn separate_accounts(all: &mut [MatchedReceipt<'_>], has_roster: bool) {
+    let student = |sent: &MatchedReceipt<'_>| {
         let is_canvas = matches!(sent.account(), Some(Account::Canvas(_)));
         (is_canvas, sent.row.ok_or_else(|| student_key(&sent.label)))
     };
@@ -204,17 +204,17 @@ fn separate_accounts(all: &mut [Sent<'_>], has_roster: bool) {
 }
 
 /// Drops pasted links with an unknown name whose work also came from a known sender, so that they add no student.
-fn without_repeats(mut all: Vec<Sent<'_>>, has_roster: bool) -> Vec<Sent<'_>> {
-    let is_known = |it: &&Sent<'_>| {
-        !it.is_typed() && (has_roster || 0 < shared_words(it.received.typed(), &it.label).0)
+fn without_repeats(mut all: Vec<MatchedReceipt<'_>>, has_roster: bool) -> Vec<MatchedReceipt<'_>> {
+    let is_known = |it: &&MatchedReceipt<'_>| {
+        !it.is_typed() && (has_roster || 0 < shared_words(it.received.typed_name(), &it.label).0)
     };
     let known: BTreeSet<u64> = all
         .iter()
         .filter(is_known)
         .flat_map(|it| &it.received.entries)
-        .map(|it| it.work())
+        .map(|it| it.work_key())
         .gather();
-    let is_repeat = |it: &Sent<'_>| it.received.entries.iter().all(|it| known.contains(&it.work()));
+    let is_repeat = |it: &MatchedReceipt<'_>| it.received.entries.iter().all(|it| known.contains(&it.work_key()));
     all.retain(|it| !(it.is_typed() && it.row.is_none() && is_repeat(it)));
     all
 }

@@ -138,7 +138,7 @@ impl Grader {
             }
         }
         let owners = self.owners();
-        students.extend(owners.others.iter().map(|name| row(name.clone(), name, "", false)));
+        students.extend(owners.unlisted_names.iter().map(|name| row(name.clone(), name, "", false)));
         for entry in &self.book.entries {
             let digest = self.column(&entry.exercise);
             if let Some(column) = columns.iter().position(|it| *it == digest) {
@@ -177,8 +177,8 @@ impl Grader {
     /// hand-ins. A hand-in belongs to the assignment that generated its values, or else to the first with its exercise,
     /// so that drafting the next assignment lowers no average.
     fn columns(&self) -> Vec<&str> {
-        if !self.only.is_empty() {
-            return self.only.iter().map(String::as_str).collect();
+        if !self.selected_digests.is_empty() {
+            return self.selected_digests.iter().map(String::as_str).collect();
         }
         let handed_in = || self.book.entries.iter().map(|entry| self.column(&entry.exercise));
         let (mut used, mut drawn) = (BTreeSet::new(), BTreeSet::new());

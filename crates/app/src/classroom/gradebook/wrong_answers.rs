@@ -16,7 +16,7 @@ pub(crate) struct CommonMistake<'a> {
     /// Its most common form.
     pub(crate) example: &'a MistakeKind,
     /// The name, the assignment and the SCORM attempt that generated the values of a student who made `example`.
-    pub(crate) drawn_for: (&'a str, &'a str, &'a str),
+    pub(crate) variant_source: (&'a str, &'a str, &'a str),
 }
 
 /// The students who made each mistake.
@@ -44,7 +44,7 @@ impl Grader {
     fn mistakes_in<'a>(&'a self, exercise: &'a Lesson) -> Vec<CommonMistake<'a>> {
         let mut groups: BTreeMap<(usize, MistakeKind), StudentsByMistake<'a>> = BTreeMap::new();
         let (mut handed_in, is_individual) = (BTreeSet::new(), exercise.is_individual());
-        let mut drawn_for = BTreeMap::new();
+        let mut variant_source = BTreeMap::new();
         let owners = self.owners();
         let entries =
             self.book.entries.iter().filter(|it| self.column(&it.exercise) == exercise.digest);
@@ -52,10 +52,10 @@ impl Grader {
             let Some(findings) = self.findings(entry) else { continue };
             handed_in.insert(row);
             for mistake in &findings.mistakes {
-                drawn_for.entry((mistake.part, &mistake.kind)).or_insert((
+                variant_source.entry((mistake.part, &mistake.kind)).or_insert((
                     &*entry.name,
                     &*findings.variant,
-                    &*findings.draw,
+                    &*findings.scorm_attempt,
                 ));
                 let key = (mistake.part, group_key(mistake, is_individual));
                 groups.entry(key).or_default().entry(&mistake.kind).or_default().insert(row);
@@ -66,14 +66,14 @@ impl Grader {
             examples.arrange_by(|it| usize::MAX - group[*it].len());
             let mut students = BTreeSet::new();
             students.extend(group.into_values().flatten());
-            let (example, drawn_for) = (examples[0], drawn_for[&(part, examples[0])]);
+            let (example, variant_source) = (examples[0], variant_source[&(part, examples[0])]);
             CommonMistake {
                 exercise,
                 part,
                 students,
                 handed_in: handed_in.len(),
                 example,
-                drawn_for,
+                variant_source,
             }
         };
         groups.into_iter().map(common).collect()
@@ -84,7 +84,7 @@ impl Grader {
 fn group_key(mistake: &StudentMistake, is_individual: bool) -> MistakeKind {
     match &mistake.kind {
         MistakeKind::Answer(AnswerValue::Typed(question, text)) => {
-            let text = match &mistake.named {
+            let text = match &mistake.normalized {
                 // In an individual exercise each student has a different right answer, so ignore the text.
                 _ if is_individual => String::new(),
                 Some(named) => named.clone(),

@@ -57,7 +57,7 @@ pub(super) fn default_source<'a>(
     sources: &'a [ExportSource],
 ) -> Result<&'a ExportSource, &'a ExportSource> {
     let average = &sources[0];
-    if !grader.only.is_empty() {
+    if !grader.selected_digests.is_empty() {
         // Export everything that was selected on the command line, under its own title if it has one.
         return Ok(sources[1..]
             .iter()

@@ -35,7 +35,7 @@ pub(super) fn target_error(
             text(lang, "roster-unknown-maximum", &[("column", label(it).into())])
         }
         TargetError::AboveMaximum(it) => {
-            text(lang, "roster-above-maximum", &[("maximum", it.share(100.0).into())])
+            text(lang, "roster-above-maximum", &[("maximum", it.points_for(100.0).into())])
         }
         TargetError::Thresholds(levels) => {
             let levels = list(levels.iter().map(|it| clean_cell(it)).collect());

@@ -6,7 +6,7 @@ use slotlab_ui_protocol::view::classes::{ClassPlan, PlanChapter, PlanList, PlanS
 use slotlab_ui_protocol::view::rich::Rich;
 use crate::formats::course::{CourseExercise, Screen};
 use crate::formats::library::LessonLibrary;
-use crate::formats::{Course, Lesson, Part, Piece, Task, fill};
+use crate::formats::{Course, Lesson, Part, ContentBlock, Task, fill};
 use slotlab_what_if::checks::LessonError;
 
 pub(super) fn plan(
@@ -16,8 +16,8 @@ pub(super) fn plan(
     buttons: Vec<Button>,
 ) -> ClassPlan {
     let list = |title: &str, items: &[String]| PlanList {
-        title: Rich::marked(&word(lang, title)),
-        items: items.iter().map(|it| Rich::marked(it)).collect(),
+        title: Rich::from_markup(&word(lang, title)),
+        items: items.iter().map(|it| Rich::from_markup(it)).collect(),
     };
     let mut end = 0;
     let chapters = course.chapters.iter().map(|chapter| {
@@ -40,7 +40,7 @@ pub(super) fn plan(
         PlanChapter {
             time: text(lang, "classes-time", &[("start", start.into()), ("end", end.into())]),
             title: chapter.title.clone(),
-            question: Rich::marked(&chapter.question),
+            question: Rich::from_markup(&chapter.question),
             screens,
             notes: list("classes-notes", &chapter.notes),
             mistakes: list("classes-mistakes", &chapter.mistakes),
@@ -55,11 +55,11 @@ pub(super) fn plan(
     ClassPlan {
         title: course.title.clone(),
         summary: summary(lang, course),
-        intro: Rich::marked(&course.intro),
+        intro: Rich::from_markup(&course.intro),
         goals: list("classes-goals", &course.goals),
         chapters: chapters.collect(),
         homework: list("classes-homework", &homework.collect::<Vec<_>>()),
-        print: word(lang, "classes-print"),
+        print_label: word(lang, "classes-print"),
         buttons,
     }
 }
@@ -121,8 +121,8 @@ fn screen(lang: Lang, course: &Course, screen: &Screen, lessons: &[&Lesson]) -> 
         }
     };
     // Skip paragraphs with values from the run, because they would have gaps.
-    let paragraphs = part.before.iter().filter_map(|piece| match piece {
-        Piece::Text(text) => fill(text, |_| Err(())).ok()?.as_deref().map(Rich::marked),
+    let paragraphs = part.above_task.iter().filter_map(|piece| match piece {
+        ContentBlock::Text(text) => fill(text, |_| Err(())).ok()?.as_deref().map(Rich::from_markup),
         _ => None,
     });
     Some(PlanScreen { title, paragraphs: paragraphs.collect(), questions })
@@ -130,22 +130,22 @@ fn screen(lang: Lang, course: &Course, screen: &Screen, lessons: &[&Lesson]) -> 
 
 /// The questions with choices, in the order in which they are asked.
 fn questions(part: &Part) -> Vec<PlanList> {
-    let follow_up = |piece: &Piece| match piece {
-        Piece::Why(why) => Some(question(&why.question, why.choices.iter())),
+    let follow_up = |piece: &ContentBlock| match piece {
+        ContentBlock::Why(why) => Some(question(&why.question, why.choices.iter())),
         _ => None,
     };
     let prediction = match &part.task {
         Task::Predict(it) => Some(question(&it.question, it.choices.iter().map(|it| &it.0))),
         Task::Read | Task::Exercise(_) => None,
     };
-    let before = part.before.iter().filter_map(follow_up);
-    before.chain(prediction).chain(part.after.iter().filter_map(follow_up)).collect()
+    let before = part.above_task.iter().filter_map(follow_up);
+    before.chain(prediction).chain(part.after_task.iter().filter_map(follow_up)).collect()
 }
 
 fn question<'a>(text: &str, choices: impl Iterator<Item = &'a String>) -> PlanList {
     let without_values = |text: &str| {
         let filled = fill(text, |_| Ok::<_, ()>("…".into())).ok().flatten();
-        Rich::marked(filled.as_deref().unwrap_or(text))
+        Rich::from_markup(filled.as_deref().unwrap_or(text))
     };
     PlanList { title: without_values(text), items: choices.map(|it| without_values(it)).collect() }
 }

@@ -2,7 +2,7 @@
 
 use super::class_plan::{plan, step_title, summary};
 use crate::Session;
-use crate::classroom::ExerciseEditorMsg;
+use crate::classroom::ExerciseEditorMessage;
 use crate::classroom::classes::{ImportOutcome, file, own_exercises};
 use crate::lessons::presentation::saved::Source;
 use slotlab_common::i18n::{Lang, text, word};
@@ -10,7 +10,7 @@ use slotlab_common::primitives::order::Arrange;
 use slotlab_ui_protocol::msg::Message;
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::button::Button;
-use slotlab_ui_protocol::view::classes::{ClassCard, ClassEditor, ClassList, ClassesMsg, ClassesView};
+use slotlab_ui_protocol::view::classes::{ClassCard, ClassEditor, ClassList, ClassesMessage, ClassesView};
 use slotlab_ui_protocol::view::presentation::{PresentationMessage, Subject};
 use slotlab_ui_protocol::view::rich::Rich;
 use slotlab_ui_protocol::view::teacher::TeacherTab;
@@ -20,21 +20,21 @@ use crate::formats::{Course, Lesson};
 use slotlab_what_if::checks::LessonError;
 
 pub(crate) fn draw(session: &Session) -> Option<ClassesView> {
-    let is_open = session.page.dialog == Some(Dialog::Desk)
-        && session.desk.state.tab.is_none_or(|tab| tab == TeacherTab::Teach);
+    let is_open = session.page.dialog == Some(Dialog::Classroom)
+        && session.classroom.state.tab.is_none_or(|tab| tab == TeacherTab::Teach);
     is_open.then(|| tab(session))
 }
 
 #[inline(never)]
 fn tab(session: &Session) -> ClassesView {
-    let (lang, class, classroom) = (session.page.lang, &session.class, &session.desk);
+    let (lang, class, classroom) = (session.page.lang, &session.lessons, &session.classroom);
     if class.library().is_empty() {
-        let status = word(lang, if class.failed { "map-failed" } else { "map-loading" });
+        let status = word(lang, if class.has_load_failed { "map-failed" } else { "map-loading" });
         return ClassesView::List(Box::new(ClassList { status, ..list(session, Vec::new()) }));
     }
     let (state, own) = (&classroom.state.classes, own_exercises(classroom));
     let lessons: Vec<&Lesson> = own.iter().chain(class.library()).collect();
-    if let Some(edited) = state.editor.as_ref().and_then(|(id, _)| classroom.drawer.class(id)) {
+    if let Some(edited) = state.editor.as_ref().and_then(|(id, _)| classroom.teacher_storage.class(id)) {
         return ClassesView::Editor(Box::new(editor(
             lang,
             &edited.id,
@@ -47,7 +47,7 @@ fn tab(session: &Session) -> ClassesView {
         && let Some(Ok(course)) =
             file(class, classroom, id).map(|it| Course::parse_class(it, &lessons))
     {
-        let buttons = vec![present(lang, id), button(lang, "classes-back", ClassesMsg::Plan(None))];
+        let buttons = vec![present(lang, id), button(lang, "classes-back", ClassesMessage::Plan(None))];
         return ClassesView::Plan(Box::new(plan(lang, &course, &lessons, buttons)));
     }
     let read = |id: &str, text: &str, is_own| {
@@ -63,12 +63,12 @@ fn tab(session: &Session) -> ClassesView {
         class.course_files.iter().map(|(id, text)| read(id, text, false)).collect();
     // The classes' titles are numbered.
     built_in.arrange_by(|card| (card.title == class.course.title, card.title.clone()));
-    let own = classroom.drawer.classes.iter().map(|it| read(&it.id, &it.text, true));
+    let own = classroom.teacher_storage.classes.iter().map(|it| read(&it.id, &it.text, true));
     ClassesView::List(Box::new(list(session, own.chain(built_in).collect())))
 }
 
 fn list(session: &Session, cards: Vec<ClassCard>) -> ClassList {
-    let (lang, state) = (session.page.lang, &session.desk.state.classes);
+    let (lang, state) = (session.page.lang, &session.classroom.state.classes);
     let imports = state.imports.iter().map(|(path, outcome)| {
         let id = match outcome {
             ImportOutcome::Added => "classes-added",
@@ -84,8 +84,8 @@ fn list(session: &Session, cards: Vec<ClassCard>) -> ClassList {
     ClassList {
         cards,
         status: imports.chain(deleted).collect::<Vec<_>>().join(" "),
-        restore: state.deleted.as_ref().map(|_| button(lang, "desk-restore", ClassesMsg::Restore)),
-        open: word(lang, "classes-open"),
+        restore: state.deleted.as_ref().map(|_| button(lang, "desk-restore", ClassesMessage::Restore)),
+        open_label: word(lang, "classes-open"),
     }
 }
 
@@ -96,37 +96,37 @@ fn card(
     course: &Result<Course, LessonError>,
     is_own: bool,
 ) -> ClassCard {
-    let edit = |label, msg| button(lang, label, ClassesMsg::Editor(id.into(), msg));
+    let edit = |label, msg| button(lang, label, ClassesMessage::Editor(id.into(), msg));
     let mut buttons = Vec::new();
     if let Ok(course) = course {
         buttons.extend([
             present(lang, id),
-            button(lang, "classes-plan", ClassesMsg::Plan(Some(id.into()))),
+            button(lang, "classes-plan", ClassesMessage::Plan(Some(id.into()))),
         ]);
         if course.homework().next().is_some() {
-            buttons.push(button(lang, "classes-homework", ClassesMsg::Homework(id.into())));
+            buttons.push(button(lang, "classes-homework", ClassesMessage::Homework(id.into())));
         }
     }
     if is_own {
         buttons.extend([
-            edit("editor-open", ExerciseEditorMsg::Open),
-            edit("editor-download", ExerciseEditorMsg::Download),
-            button(lang, "classes-delete", ClassesMsg::Delete(id.into())),
+            edit("editor-open", ExerciseEditorMessage::Open),
+            edit("editor-download", ExerciseEditorMessage::Download),
+            button(lang, "classes-delete", ClassesMessage::Delete(id.into())),
         ]);
     } else {
-        buttons.push(edit("classes-copy", ExerciseEditorMsg::Copy));
+        buttons.push(edit("classes-copy", ExerciseEditorMessage::Copy));
     }
     ClassCard {
         id: id.into(),
         title: title(lang, file),
-        summary: course.as_ref().map(|it| summary(lang, it)).map_err(|error| error.says(lang)),
-        intro: course.as_ref().map(|it| Rich::marked(&it.intro)).unwrap_or_default(),
+        summary: course.as_ref().map(|it| summary(lang, it)).map_err(|error| error.description(lang)),
+        intro: course.as_ref().map(|it| Rich::from_markup(&it.intro)).unwrap_or_default(),
         buttons,
     }
 }
 
 fn editor(lang: Lang, id: &str, file: &str, search: &str, lessons: &[&Lesson]) -> ClassEditor {
-    let edit = |label, msg| button(lang, label, ClassesMsg::Editor(id.into(), msg));
+    let edit = |label, msg| button(lang, label, ClassesMessage::Editor(id.into(), msg));
     let wanted = search.to_lowercase();
     let matches = |(name, description): &(String, String)| {
         let all = format!("{name} {description}").to_lowercase();
@@ -149,16 +149,16 @@ fn editor(lang: Lang, id: &str, file: &str, search: &str, lessons: &[&Lesson]) -
         label: word(lang, "classes-file"),
         text: file.into(),
         error_line: course.as_ref().err().map(|error| error_line(error.line)),
-        summary: course.map(|it| summary(lang, &it)).map_err(|error| error.says(lang)),
+        summary: course.map(|it| summary(lang, &it)).map_err(|error| error.description(lang)),
         help: text(lang, "classes-help", &limits),
         buttons: vec![
-            edit("classes-done", ExerciseEditorMsg::Save),
-            edit("editor-download", ExerciseEditorMsg::Download),
-            edit("classes-discard", ExerciseEditorMsg::Cancel),
+            edit("classes-done", ExerciseEditorMessage::Save),
+            edit("editor-download", ExerciseEditorMessage::Download),
+            edit("classes-discard", ExerciseEditorMessage::Cancel),
         ],
         search_label: word(lang, "classes-search"),
         search: search.into(),
-        found: text(lang, "classes-found", &[("count", names.len().into())]),
+        match_count: text(lang, "classes-found", &[("count", names.len().into())]),
         names,
     }
 }
@@ -186,6 +186,6 @@ fn present(lang: Lang, id: &str) -> Button {
     Button::new(word(lang, "classes-present"), Message::Presentation(start))
 }
 
-fn button(lang: Lang, label: &str, msg: ClassesMsg) -> Button {
+fn button(lang: Lang, label: &str, msg: ClassesMessage) -> Button {
     Button::new(word(lang, label), Message::Classes(msg))
 }

@@ -10,23 +10,23 @@ use crate::simulation::run::Run;
 use slotlab_common::i18n::{Arg, Lang, text, word};
 use slotlab_common::primitives::Slot;
 use slotlab_ui_protocol::page::Dialog;
-use slotlab_what_if::checks::{Predicate, TABLE};
+use slotlab_what_if::checks::{CheckFunction, TABLE};
 
 /// The authoring dialog, while it is open.
 pub fn draw(session: &Session) -> Option<AuthorView> {
     if session.page.dialog != Some(Dialog::Author) {
         return None;
     }
-    let (lang, draft) = (session.page.lang, session.draft.as_ref()?);
+    let (lang, draft) = (session.page.lang, session.exercise_draft.as_ref()?);
     let statuses = session.draft_check_statuses();
     let known =
         |which: fn(&CheckStatus) -> bool| statuses.iter().all(which) && !statuses.is_empty();
-    let goals = draft.checks.iter().zip(&statuses).filter(|(check, _)| !check.stays);
-    let open = goals.clone().any(|(_, status)| matches!(status, CheckStatus::Known(false, _)));
-    let kept = draft.checks.iter().zip(&statuses).filter(|(check, _)| check.stays);
-    let kept = kept.clone().all(|(_, status)| matches!(status, CheckStatus::Known(true, _)));
-    let solved = known(|status| matches!(status, CheckStatus::Known(_, Some(true))));
-    let is_unread = statuses.iter().any(|status| matches!(status, CheckStatus::Wrong(_)));
+    let goals = draft.checks.iter().zip(&statuses).filter(|(check, _)| !check.is_invariant);
+    let open = goals.clone().any(|(_, status)| matches!(status, CheckStatus::Evaluated(false, _)));
+    let kept = draft.checks.iter().zip(&statuses).filter(|(check, _)| check.is_invariant);
+    let kept = kept.clone().all(|(_, status)| matches!(status, CheckStatus::Evaluated(true, _)));
+    let solved = known(|status| matches!(status, CheckStatus::Evaluated(_, Some(true))));
+    let is_unread = statuses.iter().any(|status| matches!(status, CheckStatus::Invalid(_)));
     let begins = match (goals.count(), open, kept) {
         _ if is_unread => "author-unread",
         (0, ..) => "author-no-goal",
@@ -34,21 +34,21 @@ pub fn draw(session: &Session) -> Option<AuthorView> {
         (_, _, false) => "author-broken-already",
         _ => "author-false-good",
     };
-    let ends = match (solved, open && session.only_waited()) {
+    let ends = match (solved, open && session.has_only_waited()) {
         (false, _) => "author-solve-it",
         (true, true) => "author-by-itself",
         (true, false) => "author-own-run",
     };
     let ends_well = open && ends == "author-own-run";
     let says = |check: &DraftCheck, status: &CheckStatus| match status {
-        CheckStatus::Wrong(error) => {
-            let all: Vec<String> = TABLE.iter().map(Predicate::usage).collect();
+        CheckStatus::Invalid(error) => {
+            let all: Vec<String> = TABLE.iter().map(CheckFunction::usage).collect();
             let help = text(lang, "author-help", &[("all", all.join(", ").into())]);
-            let wrong = text(lang, "author-wrong", &[("why", error.why(lang).into())]);
-            if check.ask.trim().is_empty() { help } else { format!("{wrong}\n{help}") }
+            let wrong = text(lang, "author-wrong", &[("why", error.reason(lang).into())]);
+            if check.condition.trim().is_empty() { help } else { format!("{wrong}\n{help}") }
         }
-        CheckStatus::Known(true, _) => word(lang, "author-true-now"),
-        CheckStatus::Known(false, _) => word(lang, "author-false-now"),
+        CheckStatus::Evaluated(true, _) => word(lang, "author-true-now"),
+        CheckStatus::Evaluated(false, _) => word(lang, "author-false-now"),
     };
     Some(AuthorView {
         title: draft.title.clone(),
@@ -59,37 +59,37 @@ pub fn draw(session: &Session) -> Option<AuthorView> {
             .zip(&statuses)
             .map(|(own, status)| (own.clone(), says(own, status)))
             .collect(),
-        begins: begin(lang, session, draft),
-        offers: offers(session, draft),
-        lights: vec![
+        start_text: start_text(lang, session, draft),
+        suggestions: suggested_checks(session, draft),
+        validations: vec![
             (begins == "author-false-good", word(lang, begins)),
             (ends_well, word(lang, ends)),
         ],
-        works: begins == "author-false-good" && draft.error().is_none(),
+        can_hand_out: begins == "author-false-good" && draft.error().is_none(),
     })
 }
 
 /// Why the draft in `view` cannot be handed out.
 #[inline(never)]
 pub(super) fn error(session: &Session, view: &AuthorView) -> Option<String> {
-    let (lang, draft) = (session.page.lang, session.draft.as_ref().filter(|_| !view.works)?);
+    let (lang, draft) = (session.page.lang, session.exercise_draft.as_ref().filter(|_| !view.can_hand_out)?);
     if draft.title.trim().is_empty() {
         return Some(word(lang, "author-no-title"));
     }
-    match view.lights.first()? {
+    match view.validations.first()? {
         (false, start) => Some(start.clone()),
-        (true, _) => Some(text(lang, "author-wrong", &[("why", draft.error()?.why(lang).into())])),
+        (true, _) => Some(text(lang, "author-wrong", &[("why", draft.error()?.reason(lang).into())])),
     }
 }
 
 /// Says at which time the exercise starts, because time may have passed since the failure that the author meant.
-fn begin(lang: Lang, session: &Session, draft: &ExerciseDraft) -> String {
+fn start_text(lang: Lang, session: &Session, draft: &ExerciseDraft) -> String {
     let Some(run) = &session.run else { return String::new() };
     text(lang, "author-begins", &[("at", seconds(run.zero(), draft.begins_at()).into())])
 }
 
 /// Suggests checks for the starting moment: conditions that are false there as goals, and some standard rules.
-fn offers(session: &Session, draft: &ExerciseDraft) -> Vec<DraftCheck> {
+fn suggested_checks(session: &Session, draft: &ExerciseDraft) -> Vec<DraftCheck> {
     let (Some(run), lang) = (&session.run, session.page.lang) else { return Vec::new() };
     let mut all = vec![
         check(lang, "author-all-served", "state == ok", &[]),
@@ -107,15 +107,15 @@ fn offers(session: &Session, draft: &ExerciseDraft) -> Vec<DraftCheck> {
         one("author-no-slots", format!("slots(\"{name}\") == 0"));
         one("author-has-key", format!("keys(\"{name}\") > 0"));
     }
-    let stay = |id, ask: &str| DraftCheck { stays: true, ..check(lang, id, ask, &[]) };
+    let stay = |id, ask: &str| DraftCheck { is_invariant: true, ..check(lang, id, ask, &[]) };
     let rules = [
         stay("author-no-takeover", "not used TAKEOVER"),
         stay("author-no-loss", "lost_writes == 0"),
         stay("author-no-clusterdown", "never CLUSTERDOWN"),
     ];
-    let is_new = |own: &DraftCheck| draft.checks.iter().all(|known| known.ask != own.ask);
+    let is_new = |own: &DraftCheck| draft.checks.iter().all(|known| known.condition != own.condition);
     let is_false = |own: &DraftCheck| {
-        matches!(session.draft_check_status(draft, &own.ask), CheckStatus::Known(false, _))
+        matches!(session.draft_check_status(draft, &own.condition), CheckStatus::Evaluated(false, _))
     };
     // List these first, because most exercises are about repairing a failure.
     let back = names.iter().map(|name| {
@@ -143,7 +143,7 @@ fn key_checks(lang: Lang, run: &Run, draft: &ExerciseDraft) -> Vec<DraftCheck> {
         let (args, master) = ([("key", Arg::from(key))], format!("master_of(\"{key}\")"));
         checks.push(check(lang, "author-key-exists", &format!("has({master}, \"{key}\")"), &args));
         checks.push(check(lang, "author-key-served", &format!("serves(\"{key}\")"), &args));
-        if let Some(owner) = run.world().service().of(Slot::of(key.as_bytes())).owner {
+        if let Some(owner) = run.world().availability().of(Slot::of(key.as_bytes())).owner {
             let who = run.name_of(owner);
             let args = [("key", key.into()), ("who", who.as_str().into())];
             checks.push(check(lang, "author-key-on", &format!("{master} == \"{who}\""), &args));
@@ -196,7 +196,7 @@ fn host_checks(lang: Lang, run: &Run, names: &[String]) -> Vec<DraftCheck> {
 }
 
 fn check(lang: Lang, id: &str, ask: &str, args: &[(&'static str, Arg)]) -> DraftCheck {
-    DraftCheck { says: text(lang, id, args), ask: ask.to_owned(), stays: false }
+    DraftCheck { description: text(lang, id, args), condition: ask.to_owned(), is_invariant: false }
 }
 
 /// The servers to suggest checks for: all if there are few, otherwise the selected one or the first few.
@@ -204,7 +204,7 @@ fn names(run: &Run, session: &Session) -> Vec<String> {
     /// More servers would make the list too long to read.
     const FEW: usize = 6;
     let all = run.shown_servers().iter().copied();
-    let chosen = session.selected.filter(|_| FEW < run.shown_servers().len());
+    let chosen = session.controls.selected.filter(|_| FEW < run.shown_servers().len());
     all.filter(|ix| chosen.is_none_or(|own| own == *ix))
         .take(FEW)
         .map(|ix| run.name_of(ix))

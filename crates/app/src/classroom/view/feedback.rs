@@ -3,7 +3,7 @@
 use super::gradebook::feedback;
 use super::results::part_refused;
 use crate::Session;
-use crate::classroom::feedback::export::link_obstacle;
+use crate::classroom::feedback::export::link_export_error;
 use crate::classroom::feedback::review::{ReviewedWork, WorkReview};
 use crate::classroom::feedback::{FeedbackOrigin, FeedbackState, columns_of};
 use crate::classroom::gradebook::{MistakeKind, StudentMistake};
@@ -12,7 +12,7 @@ use crate::links;
 use crate::links::length_warning;
 use slotlab_common::i18n::{Lang, moment, text, word};
 use slotlab_common::primitives::Time;
-use slotlab_ui_protocol::msg::feedback::FeedbackMsg;
+use slotlab_ui_protocol::msg::feedback::FeedbackMessage;
 use slotlab_ui_protocol::msg::{Message, PageMessage};
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::button::Button;
@@ -21,8 +21,8 @@ use crate::formats::feedback_link::{ExerciseResult, FeedbackError};
 use crate::formats::points::{exact_mean, exercise_score, percent, points_text, rounded};
 
 pub(crate) fn draw(session: &Session) -> FeedbackView {
-    let (grader, state) = (&session.desk.grader, &session.desk.feedback);
-    let shows_class = session.page.dialog == Some(Dialog::Desk) && session.desk.has_hand_ins();
+    let (grader, state) = (&session.classroom.grader, &session.classroom.feedback);
+    let shows_class = session.page.dialog == Some(Dialog::Classroom) && session.classroom.has_hand_ins();
     FeedbackView {
         class: shows_class
             .then(|| feedback::draw(session.page.lang, grader, state.assignment(grader))),
@@ -37,11 +37,11 @@ fn button(lang: Lang, id: &str, msg: impl Into<Message>) -> Button {
 
 #[inline(never)]
 fn report(session: &Session) -> FeedbackReport {
-    let (lang, state) = (session.page.lang, &session.desk.feedback);
+    let (lang, state) = (session.page.lang, &session.classroom.feedback);
     if let Some(error) = state.error {
         let id = match error {
             FeedbackError::Damaged => "feedback-damaged",
-            FeedbackError::Newer => "feedback-newer",
+            FeedbackError::NewerVersion => "feedback-newer",
         };
         return FeedbackReport {
             title: word(lang, "feedback-open"),
@@ -68,7 +68,7 @@ fn report(session: &Session) -> FeedbackReport {
 }
 
 fn editor(session: &Session) -> Option<FeedbackEditor> {
-    let (grader, state) = (&session.desk.grader, &session.desk.feedback);
+    let (grader, state) = (&session.classroom.grader, &session.classroom.feedback);
     let (lang, site, table) = (
         session.page.lang,
         links::prefix(&session.page),
@@ -76,18 +76,18 @@ fn editor(session: &Session) -> Option<FeedbackEditor> {
     );
     let (row, count) = (state.row(&table)?, table.students.len());
     let obstacle =
-        link_obstacle(lang, grader, &table, &columns_of(grader, &table, state.assignment(grader)));
+        link_export_error(lang, grader, &table, &columns_of(grader, &table, state.assignment(grader)));
     let link = obstacle.is_none().then(|| site + &state.report.clone().into_link());
     let notes = [
         obstacle.or_else(|| Some(word(lang, "feedback-link-note"))),
         link.as_ref().and_then(|link| length_warning(lang, link)),
-        links::note(&session.page),
+        links::host_warning(&session.page),
         session.storage.has_unsaved().then(|| word(lang, "gradebook-not-saved")),
     ];
     let buttons = [
-        Some(button(lang, "guest-to-desk", Message::Page(PageMessage::Dialog(Some(Dialog::Desk))))),
-        row.checked_sub(1).map(|row| button(lang, "feedback-previous", FeedbackMsg::Edit(row))),
-        (row + 1 < count).then(|| button(lang, "feedback-next", FeedbackMsg::Edit(row + 1))),
+        Some(button(lang, "guest-to-desk", Message::Page(PageMessage::Dialog(Some(Dialog::Classroom))))),
+        row.checked_sub(1).map(|row| button(lang, "feedback-previous", FeedbackMessage::Edit(row))),
+        (row + 1 < count).then(|| button(lang, "feedback-next", FeedbackMessage::Edit(row + 1))),
     ];
     Some(FeedbackEditor {
         link,
@@ -97,9 +97,9 @@ fn editor(session: &Session) -> Option<FeedbackEditor> {
 }
 
 fn exercise(session: &Session, index: usize) -> ExerciseFeedback {
-    let (lang, state) = (session.page.lang, &session.desk.feedback);
+    let (lang, state) = (session.page.lang, &session.classroom.feedback);
     let (result, invalid) = (&state.report.exercises[index], state.invalid_scores.get(&index));
-    let lesson = result.lesson.as_ref().and_then(|it| session.class.assigned(it));
+    let lesson = result.lesson.as_ref().and_then(|it| session.lessons.assigned(it));
     let mut view = ExerciseFeedback {
         title: lesson.map_or(&result.title, |it| &it.title).clone(),
         score: match result.score() {
@@ -182,10 +182,10 @@ fn task(
     let mistake = findings.first_mistake(part);
     let buttons = [
         mistake.map(|_| {
-            button(lang, "feedback-show-mistake", FeedbackMsg::ShowMistake(exercise, part))
+            button(lang, "feedback-show-mistake", FeedbackMessage::ShowMistake(exercise, part))
         }),
-        (!result.way.is_empty())
-            .then(|| button(lang, "feedback-watch", FeedbackMsg::Watch(exercise, part))),
+        (!result.actions.is_empty())
+            .then(|| button(lang, "feedback-watch", FeedbackMessage::Watch(exercise, part))),
     ];
     let score = findings.scores.iter().find(|it| it.0 == part);
     let notes = [
@@ -223,12 +223,12 @@ fn first_mistake(lang: Lang, work: &ReviewedWork, mistake: &StudentMistake) -> S
 
 #[inline(never)]
 fn watched(session: &Session) -> Option<TaskFeedback> {
-    let (lang, state) = (session.page.lang, &session.desk.feedback);
-    let watched = state.watched.filter(|it| it.lab == Some(session.shelf.open().lab))?;
+    let (lang, state) = (session.page.lang, &session.classroom.feedback);
+    let watched = state.watched.filter(|it| it.lab == Some(session.labs.open().lab))?;
     let (work, result) = state.reviews.get(watched.exercise)?.task(watched.part)?;
     let mut view = task(lang, state, work, watched.exercise, result);
     if state.origin != Some(FeedbackOrigin::Details) {
-        view.buttons.push(button(lang, "feedback-return", FeedbackMsg::Return));
+        view.buttons.push(button(lang, "feedback-return", FeedbackMessage::Return));
     }
     Some(view)
 }

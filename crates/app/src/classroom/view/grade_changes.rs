@@ -1,7 +1,7 @@
 //! View data for the question whether to save a change that lowers grades.
 
 use crate::Session;
-use crate::classroom::ClassroomMsg;
+use crate::classroom::ClassroomMessage;
 use crate::classroom::change_review::GradeQuestion;
 use crate::classroom::gradebook::{GradeKind, LoweredGrade};
 use crate::classroom::labels::assignment_title;
@@ -11,7 +11,7 @@ use slotlab_ui_protocol::view::teacher::{GradeChangeRow, GradeChangesView};
 use crate::formats::points::rounded;
 
 pub(crate) fn draw(session: &Session) -> Option<GradeChangesView> {
-    session.desk.change.question().map(|it| question(session.page.lang, it))
+    session.classroom.change.question().map(|it| question(session.page.lang, it))
 }
 
 #[inline(never)]
@@ -23,7 +23,7 @@ fn question(lang: Lang, GradeQuestion { books, id }: &GradeQuestion) -> GradeCha
     GradeChangesView {
         summary: text(lang, "grade-changes-summary", &[("count", students.count().into())]),
         gradebooks: books.iter().map(table).collect(),
-        confirm: Message::Desk(ClassroomMsg::ConfirmChange(*id)),
+        confirm: Message::Classroom(ClassroomMessage::ConfirmChange(*id)),
     }
 }
 

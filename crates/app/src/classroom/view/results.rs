@@ -7,9 +7,9 @@ pub(crate) use slotlab_ui_protocol::view::grades::{GradeOutcome, GradeRow, Predi
 use crate::classroom::feedback::wording::LessonWording;
 use crate::classroom::gradebook::scoring::CountedEntry;
 use crate::classroom::gradebook::{Grader, percent};
-use crate::classroom::grading::{Grade, Guess, TaskMistake};
+use crate::classroom::grading::{Grade, PredictionResult, TaskMistake};
 use crate::classroom::labels::names;
-use crate::classroom::results::{ClassMarks, GradedHandIn};
+use crate::classroom::results::{ClassResults, GradedHandIn};
 
 use slotlab_common::i18n::{Arg, Lang, text, word};
 use slotlab_what_if::table_text::{aligned, csv_of};
@@ -33,14 +33,14 @@ pub(crate) const COLUMNS: [&str; 8] = [
 pub fn rows(
     lang: Lang,
     exercise: &Lesson,
-    marks: &ClassMarks,
+    marks: &ClassResults,
     scores: &[&[(usize, u64)]],
 ) -> Vec<GradeRow> {
     let related = RelatedRows::new(marks);
     let texts: Vec<_> =
         (0..exercise.parts.len()).map(|part| check_texts(lang, exercise, part)).collect();
     let with_checks = |(nth, marked): (usize, &GradedHandIn)| {
-        let checks = marked.came.iter().flat_map(|grade| &grade.tasks).flat_map(|task| {
+        let checks = marked.result.iter().flat_map(|grade| &grade.tasks).flat_map(|task| {
             let texts = texts.get(task.part).into_iter().flatten().cloned();
             texts.zip(task.goals.iter().chain(&task.rules).copied())
         });
@@ -69,38 +69,38 @@ pub(super) fn score_notes(lang: Lang, exercise: &Lesson, scores: &[(usize, u64)]
 
 /// For each row, the others with the same run or the same name, found in one pass.
 struct RelatedRows<'a> {
-    marks: &'a ClassMarks,
+    results: &'a ClassResults,
     same_run: Vec<Vec<usize>>,
     by_name: BTreeMap<&'a str, Vec<usize>>,
 }
 
 impl RelatedRows<'_> {
-    fn new(marks: &ClassMarks) -> RelatedRows<'_> {
-        let mut same_run: Vec<Vec<usize>> = marks.0.iter().map(|own| own.like.clone()).collect();
+    fn new(results: &ClassResults) -> RelatedRows<'_> {
+        let mut same_run: Vec<Vec<usize>> = results.0.iter().map(|own| own.same_run_as.clone()).collect();
         let mut by_name: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
-        for (nth, own) in marks.0.iter().enumerate() {
-            own.like.iter().for_each(|earlier| same_run[*earlier].push(nth));
-            by_name.entry(&own.from).or_default().push(nth);
+        for (nth, own) in results.0.iter().enumerate() {
+            own.same_run_as.iter().for_each(|earlier| same_run[*earlier].push(nth));
+            by_name.entry(&own.source).or_default().push(nth);
         }
-        RelatedRows { marks, same_run, by_name }
+        RelatedRows { results, same_run, by_name }
     }
 }
 
-fn row(lang: Lang, exercise: &Lesson, related: &RelatedRows<'_>, nth: usize) -> GradeRow {
-    let GradedHandIn { from, came, .. } = &related.marks.0[nth];
-    match came {
-        Ok(grade) => graded(lang, exercise, related, nth, grade),
+fn row(lang: Lang, exercise: &Lesson, related: &RelatedRows<'_>, index: usize) -> GradeRow {
+    let GradedHandIn { source, result, .. } = &related.results.0[index];
+    match result {
+        Ok(grade) => graded(lang, exercise, related, index, grade),
         Err(error) => GradeRow {
-            nth,
-            name: from.clone(),
-            came: GradeOutcome::Refused,
+            index,
+            name: source.clone(),
+            outcome: GradeOutcome::Refused,
             result: word(lang, "grade-refused"),
-            way: self::hand_in_error_text(lang, error),
+            actions: self::hand_in_error_text(lang, error),
             hints: 0,
             seconds: 0,
             time: String::new(),
             predicted: String::new(),
-            wrong: String::new(),
+            first_mistake: String::new(),
             notes: Vec::new(),
             link: None,
             checks: Vec::new(),
@@ -115,30 +115,30 @@ fn graded(
     nth: usize,
     grade: &Grade,
 ) -> GradeRow {
-    let came = if grade.is_solved() { GradeOutcome::Solved } else { GradeOutcome::NotYet };
+    let outcome = if grade.is_solved() { GradeOutcome::Solved } else { GradeOutcome::Unsolved };
     let ways: Vec<&str> =
-        grade.tasks.iter().flat_map(|task| &task.way).map(String::as_str).collect();
-    let right = grade.guesses.iter().filter(|own| own.guess.is_some() && own.guess == own.happened);
-    let args = [("right", Arg::from(right.count())), ("of", grade.guesses.len().into())];
-    let seconds = grade.hand.seconds;
+        grade.tasks.iter().flat_map(|task| &task.actions).map(String::as_str).collect();
+    let right = grade.predictions.iter().filter(|own| own.predicted.is_some() && own.predicted == own.outcome);
+    let args = [("right", Arg::from(right.count())), ("of", grade.predictions.len().into())];
+    let seconds = grade.hand_in.seconds;
     GradeRow {
-        nth,
-        name: grade.hand.name.clone(),
-        came,
+        index: nth,
+        name: grade.hand_in.name.clone(),
+        outcome,
         result: word(
             lang,
-            if came == GradeOutcome::Solved { "grade-solved" } else { "grade-not-yet" },
+            if outcome == GradeOutcome::Solved { "grade-solved" } else { "grade-not-yet" },
         ),
-        way: if ways.is_empty() { word(lang, "grade-nothing") } else { summarize_actions(&ways) },
+        actions: if ways.is_empty() { word(lang, "grade-nothing") } else { summarize_actions(&ways) },
         hints: grade.hints(),
         seconds,
         time: format!("{}:{:02}", seconds / 60, seconds % 60),
-        predicted: if grade.guesses.is_empty() {
+        predicted: if grade.predictions.is_empty() {
             String::new()
         } else {
             text(lang, "grade-right", &args)
         },
-        wrong: grade.wrong().map(|own| wrong(lang, exercise, grade, own)).unwrap_or_default(),
+        first_mistake: grade.first_mistake().map(|own| mistake_text(lang, exercise, grade, own)).unwrap_or_default(),
         notes: notes(lang, related, nth, grade),
         link: grade.tasks.iter().rev().find(|task| !task.link.is_empty()).map(|t| t.link.clone()),
         checks: Vec::new(),
@@ -165,13 +165,13 @@ fn summarize_actions(ways: &[&str]) -> String {
     format!("{}{}", said.join(", "), if more { ", …" } else { "" })
 }
 
-fn wrong(lang: Lang, exercise: &Lesson, grade: &Grade, wrong: &TaskMistake) -> String {
+fn mistake_text(lang: Lang, exercise: &Lesson, grade: &Grade, wrong: &TaskMistake) -> String {
     match wrong {
-        TaskMistake::Refused(did, says) => format!("{did}: {says}"),
-        TaskMistake::Broke(did, nth) => {
-            let rule = grade.tasks.iter().find(|task| task.wrong.as_ref() == Some(wrong));
+        TaskMistake::Refused(did, description) => format!("{did}: {description}"),
+        TaskMistake::BrokenRule(did, nth) => {
+            let rule = grade.tasks.iter().find(|task| task.mistake.as_ref() == Some(wrong));
             let rule = rule.and_then(|task| match &exercise.parts.get(task.part)?.task {
-                Task::Exercise(own) => own.rules.get(*nth).map(|(says, _)| plain(says)),
+                Task::Exercise(own) => own.rules.get(*nth).map(|(description, _)| plain(description)),
                 _ => None,
             });
             let args =
@@ -185,16 +185,16 @@ fn notes(lang: Lang, related: &RelatedRows<'_>, nth: usize, grade: &Grade) -> Ve
     let mut notes = Vec::new();
     let like = &related.same_run[nth];
     if !like.is_empty() {
-        let others = like.iter().map(|&other| related.marks.0[other].from.as_str());
+        let others = like.iter().map(|&other| related.results.0[other].source.as_str());
         let mut others: Vec<&str> = others.collect();
         others.dedup();
         let who = names(others.iter().copied(), others.len());
         notes.push(text(lang, "grade-same", &[("who", who.into())]));
     }
-    if grade.is_borrowed {
+    if grade.has_borrowed_seed {
         notes.push(word(lang, "grade-borrowed"));
     }
-    if let Some(namesakes) = related.by_name.get(&*grade.hand.name).filter(|it| 1 < it.len()) {
+    if let Some(namesakes) = related.by_name.get(&*grade.hand_in.name).filter(|it| 1 < it.len()) {
         let place = namesakes.partition_point(|other| *other <= nth);
         let args = [("nth", place.into()), ("of", namesakes.len().into())];
         notes.push(text(lang, "grade-again", &args));
@@ -202,7 +202,7 @@ fn notes(lang: Lang, related: &RelatedRows<'_>, nth: usize, grade: &Grade) -> Ve
     for task in &grade.tasks {
         notes.extend(task.refusal().map(|why| part_refused(lang, task.part, why)));
     }
-    if grade.tasks.iter().any(|task| task.same == Some(false)) {
+    if grade.tasks.iter().any(|task| task.matches_recording == Some(false)) {
         notes.push(word(lang, "grade-differs"));
     }
     notes
@@ -221,33 +221,33 @@ fn check_texts(lang: Lang, exercise: &Lesson, part: usize) -> Vec<String> {
 }
 
 /// A sentence of a lesson without its markup.
-fn plain(says: &str) -> String {
-    LessonWording::default().plain(0, Some(&says.to_owned()))
+fn plain(description: &str) -> String {
+    LessonWording::default().plain(0, Some(&description.to_owned()))
 }
 
 /// The message that explains why a hand-in cannot be read or graded.
 pub(crate) fn hand_in_error_text(lang: Lang, error: &HandInError) -> String {
     let id = match error {
-        HandInError::None => "grade-none",
+        HandInError::NotFound => "grade-none",
         HandInError::Damaged => "grade-damaged",
-        HandInError::OtherForm => "grade-other-form",
-        HandInError::TooMuch => "grade-too-much",
-        HandInError::Impossible => "grade-impossible",
-        HandInError::OtherExercise => "grade-other-exercise",
+        HandInError::NewerVersion => "grade-other-form",
+        HandInError::TooLarge => "grade-too-much",
+        HandInError::Invalid => "grade-impossible",
+        HandInError::WrongExercise => "grade-other-exercise",
     };
     word(lang, id)
 }
 
 /// For each prediction question, how often each choice was predicted and how often it came true.
-pub(crate) fn bars(exercise: &Lesson, marks: &ClassMarks) -> Vec<PredictionBars> {
-    let guesses: Vec<&Guess> =
-        marks.0.iter().filter_map(|own| own.came.as_ref().ok()).flat_map(|g| &g.guesses).collect();
+pub(crate) fn bars(exercise: &Lesson, marks: &ClassResults) -> Vec<PredictionBars> {
+    let guesses: Vec<&PredictionResult> =
+        marks.0.iter().filter_map(|own| own.result.as_ref().ok()).flat_map(|g| &g.predictions).collect();
     let ask = |(part, own): (usize, &crate::formats::Part)| {
         let Task::Predict(predict) = &own.task else { return None };
         let here = || guesses.iter().filter(|guess| guess.part == part);
-        let choice = |(nth, (says, _)): (usize, &(String, _))| {
-            let guessed = here().filter(|guess| guess.guess == Some(nth)).count();
-            (plain(says), guessed, here().filter(|guess| guess.happened == Some(nth)).count())
+        let choice = |(nth, (description, _)): (usize, &(String, _))| {
+            let guessed = here().filter(|guess| guess.predicted == Some(nth)).count();
+            (plain(description), guessed, here().filter(|guess| guess.outcome == Some(nth)).count())
         };
         let choices = predict.choices.iter().enumerate().map(choice).collect();
         Some(PredictionBars {
@@ -259,7 +259,7 @@ pub(crate) fn bars(exercise: &Lesson, marks: &ClassMarks) -> Vec<PredictionBars>
 }
 
 /// The table's headline, such as `Two masters down at once: 25 of 29 solved`.
-pub(crate) fn headline(lang: Lang, exercise: &Lesson, marks: &ClassMarks) -> String {
+pub(crate) fn headline(lang: Lang, exercise: &Lesson, marks: &ClassResults) -> String {
     let args = [
         ("title", Arg::from(exercise.title.as_str())),
         ("solved", marks.solved().into()),
@@ -272,7 +272,7 @@ pub(crate) fn headline(lang: Lang, exercise: &Lesson, marks: &ClassMarks) -> Str
 pub(crate) fn results_text(
     lang: Lang,
     exercise: &Lesson,
-    marks: &ClassMarks,
+    marks: &ClassResults,
     scores: &[&[(usize, u64)]],
 ) -> String {
     let head = COLUMNS.map(|id| word(lang, id));
@@ -286,7 +286,7 @@ pub(crate) fn results_text(
 pub(crate) fn graded_csv(
     lang: Lang,
     exercise: &Lesson,
-    marks: &ClassMarks,
+    marks: &ClassResults,
     grader: &Grader,
 ) -> String {
     csv(lang, exercise, marks, &grader.task_scores(exercise), &grader.row_scores(exercise))
@@ -296,19 +296,19 @@ pub(crate) fn graded_csv(
 pub fn csv(
     lang: Lang,
     exercise: &Lesson,
-    marks: &ClassMarks,
+    marks: &ClassResults,
     scores: &[&[(usize, u64)]],
     counted: &[CountedEntry<'_>],
 ) -> String {
     let head = COLUMNS.iter().chain(&["grade-exercise", "grade-score"]).map(|id| word(lang, id));
     let line = |mut row: GradeRow| {
-        let grade = marks.0[row.nth].came.as_ref().ok();
+        let grade = marks.0[row.index].result.as_ref().ok();
         if grade.is_some() {
             // A spreadsheet reads 0:30 as thirty minutes.
             let seconds = row.seconds;
             row.time = format!("{}:{:02}:{:02}", seconds / 3600, seconds / 60 % 60, seconds % 60);
         }
-        let counted = counted.get(row.nth).copied();
+        let counted = counted.get(row.index).copied();
         row.notes.extend(counted.and_then(|it| super::outside_work::scoring_note(lang, it)));
         let score = |grade: &Grade| {
             counted.map_or(Some(percent(grade.solved_parts())), CountedEntry::percent)

@@ -3,13 +3,13 @@
 use crate::Session;
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::scorm_package::ScormView;
-use crate::formats::{Handout, Homework, Lesson};
+use crate::formats::{Handout, Assignment, Lesson};
 
 pub(crate) fn draw(session: &Session) -> ScormView {
     let is_single =
-        session.page.dialog == Some(Dialog::Desk) && session.desk.state.assignment.is_none();
+        session.page.dialog == Some(Dialog::Classroom) && session.classroom.state.assignment.is_none();
     ScormView {
-        withheld_link: session.desk.chosen.as_ref().filter(|_| is_single).map(withheld_link),
+        withheld_link: session.classroom.chosen.as_ref().filter(|_| is_single).map(withheld_link),
         is_hosted: session.warnings.is_hosted,
         is_read_only: session.warnings.is_read_only,
     }
@@ -19,6 +19,6 @@ pub(crate) fn draw(session: &Session) -> ScormView {
 /// values and the score are those of the exercise alone.
 #[inline(never)]
 fn withheld_link(exercise: &Lesson) -> String {
-    let alone = Homework::new(&exercise.title, vec![Handout::of(exercise)]);
-    Homework { withholds_solutions: true, ..alone }.to_link()
+    let alone = Assignment::new(&exercise.title, vec![Handout::of(exercise)]);
+    Assignment { withholds_solutions: true, ..alone }.to_link()
 }

@@ -9,7 +9,7 @@ use crate::classroom::gradebook::{SavedAssignment, exercise_key};
 use crate::classroom::labels::assignment_titles;
 use crate::classroom::{Classroom, ExerciseNotice};
 use crate::labs::sharing::view::qr;
-use crate::lessons::ClassMsg;
+use crate::lessons::LessonsMessage;
 use crate::links;
 use crate::links::length_warning;
 use slotlab_common::i18n::{Lang, text, word};
@@ -19,27 +19,27 @@ use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::author::AuthorView;
 use slotlab_ui_protocol::view::classroom::HandOutView;
 use slotlab_ui_protocol::view::teacher::{ExerciseGroup, Prompt, TeacherTab};
-use crate::formats::{Handout, Lesson, OWN, drill, editions, parse_exercise};
+use crate::formats::{Handout, Lesson, CUSTOM_ID, drill, editions, parse_exercise};
 
 /// The teacher's dialog, while it is open.
 pub fn draw(session: &Session) -> Option<ClassroomView> {
-    (session.page.dialog == Some(Dialog::Desk)).then(|| open_dialog(session))
+    (session.page.dialog == Some(Dialog::Classroom)).then(|| open_dialog(session))
 }
 
 #[inline(never)]
 #[expect(clippy::too_many_lines, reason = "one line for each field")]
 fn open_dialog(session: &Session) -> ClassroomView {
-    let (lang, classroom) = (session.page.lang, &session.desk);
+    let (lang, classroom) = (session.page.lang, &session.classroom);
     let chosen = classroom.chosen.as_ref();
     let handout = handout_link(classroom);
     let link = handout.as_ref().map(|handout| links::prefix(&session.page) + handout);
     let address = link.as_deref().filter(|_| !links::is_file(&session.page));
-    let (done, of) = (classroom.marks.0.len(), classroom.count());
-    let (by, turned) = classroom.sorted;
+    let (done, of) = (classroom.results.0.len(), classroom.count());
+    let (by, turned) = classroom.sort_order;
     let columns = COLUMNS.iter().enumerate();
     let columns = columns.map(|(nth, id)| (word(lang, id), (nth == by).then_some(turned)));
     let scores = chosen.map(|own| classroom.grader.task_scores(own)).unwrap_or_default();
-    let mut rows = chosen.map(|own| rows(lang, own, &classroom.marks, &scores)).unwrap_or_default();
+    let mut rows = chosen.map(|own| rows(lang, own, &classroom.results, &scores)).unwrap_or_default();
     sort(&mut rows, by);
     if turned {
         rows.reverse();
@@ -48,7 +48,7 @@ fn open_dialog(session: &Session) -> ClassroomView {
     let tab = classroom.state.tab.unwrap_or(TeacherTab::Teach);
     let assignment =
         classroom.state.assignment.and_then(|it| classroom.grader.book.assignments.get(it));
-    let assigned = assignment.map(|it| assigned(classroom, it)).unwrap_or_default();
+    let assigned = assignment.map(|it| assigned_exercises(classroom, it)).unwrap_or_default();
     ClassroomView {
         tab,
         prompts: if tab == TeacherTab::Grade { prompts(session) } else { Vec::new() },
@@ -58,32 +58,32 @@ fn open_dialog(session: &Session) -> ClassroomView {
         exercises: exercises(classroom, chosen.as_slice(), false),
         title: chosen.map(|own| own.title.clone()).unwrap_or_default(),
         handout: handout.unwrap_or_default(),
-        only_here: links::note(&session.page),
-        present: chosen.map(|own| Message::Class(ClassMsg::Present(own.id.clone()))),
+        link_warning: links::host_warning(&session.page),
+        present: chosen.map(|own| Message::Lessons(LessonsMessage::Present(own.id.clone()))),
         is_own: classroom.chosen_own().is_some(),
-        taken: classroom.drawer.taken.as_ref().map(|own| {
+        removal_notice: classroom.teacher_storage.last_removed.as_ref().map(|own| {
             let args = [("title", own.title.as_str().into()), ("count", own.hand_ins.len().into())];
             text(lang, "desk-taken", &args)
         }),
-        code: address.and_then(qr::of),
+        qr_code: address.and_then(qr::of),
         link_note: address.and_then(|link| link_note(lang, link)),
         link,
-        says: status(session),
+        summary: status(session),
         progress: classroom.grader.progress(),
         columns: columns.collect(),
         rows,
         bars: chosen
             .filter(|_| done != 0)
-            .map(|own| bars(own, &classroom.marks))
+            .map(|own| bars(own, &classroom.results))
             .unwrap_or_default(),
         csv: match chosen.filter(|_| done != 0 && done == of && !classroom.grader.is_provisional) {
-            Some(own) => graded_csv(lang, own, &classroom.marks, &classroom.grader),
+            Some(own) => graded_csv(lang, own, &classroom.results, &classroom.grader),
             None => String::new(),
         },
         assignment: classroom.state.assignment.map(|index| assignment_form(session, index)),
         last_assignment: classroom.grader.book.assignments.len().saturating_sub(1),
         editor: editor
-            .map(|text| (text.clone(), parse_exercise(text).err().map(|why| why.says(lang)))),
+            .map(|text| (text.clone(), parse_exercise(text).err().map(|why| why.description(lang)))),
         exercise_notice: classroom.exercise_notice.map(|notice| match notice {
             ExerciseNotice::Reworded => word(lang, "editor-reworded"),
             ExerciseNotice::Regraded => word(lang, "editor-regraded"),
@@ -94,13 +94,13 @@ fn open_dialog(session: &Session) -> ClassroomView {
 }
 
 fn link_note(lang: Lang, link: &str) -> Option<String> {
-    let notes = [qr::why_missing(lang, link), length_warning(lang, link)];
+    let notes = [qr::missing_reason(lang, link), length_warning(lang, link)];
     notes.into_iter().flatten().reduce(|one, other| format!("{one} {other}"))
 }
 
 /// What the teacher should decide or know, once all hand-ins are graded.
 fn prompts(session: &Session) -> Vec<Prompt> {
-    let (lang, grader) = (session.page.lang, &session.desk.grader);
+    let (lang, grader) = (session.page.lang, &session.classroom.grader);
     if grader.progress().is_some() {
         return Vec::new();
     }
@@ -115,19 +115,19 @@ fn prompts(session: &Session) -> Vec<Prompt> {
 /// The exercises to hand out, grouped by chapter. An exercise that the Learn page does not list appears in the last
 /// group, and only once it has been assigned or handed in.
 fn groups(session: &Session, assigned: &[&Lesson]) -> Vec<ExerciseGroup> {
-    let (lang, course, grader) = (session.page.lang, &session.class.course, &session.desk.grader);
-    let mut all = exercises(&session.desk, assigned, true);
+    let (lang, course, grader) = (session.page.lang, &session.lessons.course, &session.classroom.grader);
+    let mut all = exercises(&session.classroom, assigned, true);
     let mut take = |title: String, keys: Vec<&str>| {
         let exercises = keys
             .into_iter()
             .filter_map(|key| Some(all.remove(all.iter().position(|it| it.0 == key)?)));
         ExerciseGroup { title, exercises: exercises.collect() }
     };
-    let own = grader.catalog.all().filter(|it| it.id == OWN).map(exercise_key);
+    let own = grader.catalog.all().filter(|it| it.id == CUSTOM_ID).map(exercise_key);
     let mut groups = vec![take(word(lang, "hand-out-own"), own.collect())];
     for (number, chapter) in (1..).zip(&course.chapters) {
         let steps = chapter.steps.iter().map(|it| &course.excerpts[it.0]);
-        let listed = chapter.library.iter().filter_map(|id| session.class.named(id));
+        let listed = chapter.library.iter().filter_map(|id| session.lessons.named(id));
         let practice = chapter.practice.iter().map(|it| &drill::templates(lang)[*it as usize]);
         let keys = steps.chain(listed).chain(practice).map(exercise_key);
         let mut group = take(format!("{number}. {}", chapter.title), keys.collect());
@@ -151,8 +151,8 @@ fn groups(session: &Session, assigned: &[&Lesson]) -> Vec<ExerciseGroup> {
 
 /// The hand-out options of the teacher's dialog, or the error of the draft in the authoring dialog.
 pub(crate) fn hand_out(session: &Session, author: Option<&AuthorView>) -> HandOutView {
-    if session.page.dialog == Some(Dialog::Desk) {
-        return options(&session.desk);
+    if session.page.dialog == Some(Dialog::Classroom) {
+        return options(&session.classroom);
     }
     let error = author.and_then(|author| super::draft::error(session, author));
     HandOutView { draft_error: error.unwrap_or_default(), ..HandOutView::default() }
@@ -175,13 +175,13 @@ fn options(classroom: &Classroom) -> HandOutView {
 }
 
 fn status(session: &Session) -> String {
-    let (lang, classroom, class) = (session.page.lang, &session.desk, &session.class);
+    let (lang, classroom, class) = (session.page.lang, &session.classroom, &session.lessons);
     match &classroom.chosen {
         _ if classroom.found_none => word(lang, "grade-none"),
         Some(_) if classroom.count() == 0 => word(lang, "desk-empty"),
-        Some(own) => headline(lang, own, &classroom.marks),
+        Some(own) => headline(lang, own, &classroom.results),
         None if classroom.count() == 0 => word(lang, "desk-choose"),
-        None if class.library().is_empty() && !class.failed => word(lang, "map-loading"),
+        None if class.library().is_empty() && !class.has_load_failed => word(lang, "map-loading"),
         None => word(lang, "desk-unknown"),
     }
 }
@@ -207,7 +207,7 @@ fn exercises(
         }
     };
     let mut all: Vec<&Lesson> = catalog.all().filter(is_listed).collect();
-    all.arrange_by(|exercise| exercise.id != OWN);
+    all.arrange_by(|exercise| exercise.id != CUSTOM_ID);
     let titles = gradebook::numbered(all.iter().map(|exercise| exercise.title.clone()));
     let item = |(exercise, title): (&Lesson, String)| {
         (exercise_key(exercise).to_owned(), title, is_chosen(exercise))
@@ -228,15 +228,15 @@ fn handout_link(classroom: &Classroom) -> Option<String> {
     Some(classroom.grader.homework(index)?.to_link())
 }
 
-fn assigned<'a>(classroom: &'a Classroom, assignment: &SavedAssignment) -> Vec<&'a Lesson> {
+fn assigned_exercises<'a>(classroom: &'a Classroom, assignment: &SavedAssignment) -> Vec<&'a Lesson> {
     assignment.exercises.iter().filter_map(|key| classroom.grader.catalog.find(key)).collect()
 }
 
 fn assignment_form(session: &Session, index: usize) -> AssignmentForm {
-    let (lang, classroom, course) = (session.page.lang, &session.desk, &session.class.course);
+    let (lang, classroom, course) = (session.page.lang, &session.classroom, &session.lessons.course);
     let all = &classroom.grader.book.assignments;
     let open = all.get(index).cloned().unwrap_or_default();
-    let assigned = assigned(classroom, &open);
+    let assigned = assigned_exercises(classroom, &open);
     let mut steps = course.chapters.iter().flat_map(|it| &it.steps);
     let has_course = assigned.iter().any(|it| it.is_excerpt())
         && steps.all(|step| assigned.iter().any(|it| it.id == course.excerpts[step.0].id));
@@ -260,7 +260,7 @@ fn assignment_form(session: &Session, index: usize) -> AssignmentForm {
 
 fn sort(rows: &mut [GradeRow], by: usize) {
     match COLUMNS[by.min(COLUMNS.len() - 1)] {
-        "grade-result" => rows.arrange_by(|row| row.came),
+        "grade-result" => rows.arrange_by(|row| row.outcome),
         "grade-hints" => rows.arrange_by(|row| row.hints),
         "grade-time" => rows.arrange_by(|row| row.seconds),
         _ => rows.arrange_by(|row| row.cells()[by].to_lowercase()),

@@ -17,7 +17,7 @@ pub(crate) struct DiagnosisCard {
     pub(crate) are_trials_requested: bool,
     /// Whether the remedies would be tried now if the engine's program were complete.
     pub(crate) awaits_download: bool,
-    pub(crate) shown: Option<EvidenceId>,
+    pub(crate) shown_evidence: Option<EvidenceId>,
     pub(crate) selected: Option<u32>,
     pub(crate) trials: Option<Box<Trials>>,
     pub(crate) press: Option<Press>,

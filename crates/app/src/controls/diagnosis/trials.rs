@@ -7,7 +7,7 @@ use crate::simulation::run::keys::Position;
 use crate::simulation::run::{Run, action_impact};
 use slotlab_engine::diagnosis::Diagnosis;
 use slotlab_common::primitives::Millis;
-use slotlab_what_if::analysis::remedy::{Recovery, Remedies, Remedy, SLICE, Source};
+use slotlab_what_if::analysis::remedy::{Recovery, Remedies, Remedy, EVENTS_PER_CALL, Source};
 use std::mem::{Discriminant, discriminant};
 use std::sync::Arc;
 
@@ -16,7 +16,7 @@ const REFRESH_AGE: Millis = Millis(1000);
 /// After a longer jump in time, the previous results are hidden.
 const MAX_JUMP: Millis = Millis(5000);
 /// The minimum pause between two searches during playback, in wall microseconds.
-const MIN_REST_US: u64 = 1_500_000;
+const MIN_IDLE_US: u64 = 1_500_000;
 
 /// A comparable summary of a trial: the kind of recovery, whether the remedy works, and the number of lost shards.
 pub(crate) type Verdict = (Discriminant<Recovery>, bool, usize);
@@ -38,7 +38,7 @@ pub(crate) struct Trials {
     /// The finished search that stays listed until the latest is done, and whether its results are still valid.
     previous: Option<(Remedies, bool)>,
     /// When the latest search began and last advanced, in wall microseconds.
-    wall: (u64, u64),
+    wall_times: (u64, u64),
 }
 
 impl Trials {
@@ -49,7 +49,7 @@ impl Trials {
             position: run.position(),
             diagnosis: run.diagnosis(),
             previous: None,
-            wall: (wall, wall),
+            wall_times: (wall, wall),
         }
     }
 
@@ -66,8 +66,8 @@ impl Trials {
         let (then, now) = (self.listed().world().now(), run.world().now());
         let has_jumped = now < then || !is_playing && then + MAX_JUMP < now;
         let has_same_causes = self.diagnosis.causes().eq(run.diagnosis().causes());
-        let (began, ended) = self.wall;
-        let has_rested = ended + MIN_REST_US.max(ended - began) <= wall;
+        let (began, ended) = self.wall_times;
+        let has_rested = ended + MIN_IDLE_US.max(ended - began) <= wall;
         let is_due = !self.is_running() && has_rested && then + REFRESH_AGE <= now;
         if is_playing && has_same_causes && !is_due && self.latest.world().now() <= now {
             return;
@@ -83,15 +83,15 @@ impl Trials {
         let ((branch, .., played), timeline) = (self.position, run.timeline());
         branch != timeline.current_branch()
             || timeline
-                .actions_played()
+                .applied_actions()
                 .get(played..)
                 .is_none_or(|since| since.iter().any(|(_, it)| action_impact::changes(it)))
     }
 
     /// Runs one slice of the search. Returns whether the list has changed.
     pub(crate) fn advance(&mut self, wall: u64) -> bool {
-        let has_changed = self.latest.advance(SLICE);
-        self.wall.1 = wall;
+        let has_changed = self.latest.advance(EVENTS_PER_CALL);
+        self.wall_times.1 = wall;
         self.previous.take_if(|_| self.latest.is_done());
         self.latest.is_done() || has_changed && self.previous.is_none()
     }

@@ -27,7 +27,7 @@ pub(crate) fn all(run: &Run) -> Vec<ActiveFault> {
     faults.extend(frozen.map(ActiveFault::Frozen));
     let offline: Vec<_> = servers.clone().filter(|ix| world.has_lost_network(*ix)).collect();
     faults.extend((!offline.is_empty()).then_some(ActiveFault::NetworkLost(offline)));
-    faults.extend(servers.filter(|ix| world.clock_error(*ix) != 0).map(ActiveFault::WrongClock));
+    faults.extend(servers.filter(|ix| world.clock_offset(*ix) != 0).map(ActiveFault::WrongClock));
     faults
 }
 
@@ -35,17 +35,17 @@ pub(crate) fn all(run: &Run) -> Vec<ActiveFault> {
 fn stopped(run: &Run) -> Vec<ActiveFault> {
     let world = run.world();
     let is_down = |ix: &ContainerIx| match world.state(*ix) {
-        ContainerState::Created => world.spec().container(*ix).is_some_and(|it| it.down),
+        ContainerState::Created => world.spec().container(*ix).is_some_and(|it| it.starts_stopped),
         state => matches!(state, ContainerState::Exited(_)),
     };
     let mut down: Vec<_> = run.shown_servers().iter().copied().filter(is_down).collect();
     let (mut hosts, mut started) = (Vec::new(), Vec::new());
-    for (_, action) in run.timeline().actions_played().iter().rev() {
+    for (_, action) in run.timeline().applied_actions().iter().rev() {
         match action {
             _ if down.is_empty() => break,
             Action::Start(ix) | Action::Restart(ix) => started.push(*ix),
             Action::LosePower(containers) => {
-                let mut host = world.all_on(containers);
+                let mut host = world.with_namespace_peers(containers);
                 host.retain(|ix| run.shown_servers().contains(ix));
                 if !host.is_empty()
                     && host.iter().all(|ix| down.contains(ix) && !started.contains(ix))
@@ -65,7 +65,7 @@ pub(crate) fn restore(run: &Run, faults: &[ActiveFault]) -> Vec<Action> {
     let mut actions = Vec::new();
     for action in faults.iter().flat_map(|fault| restore_one(run, fault)) {
         // A rule that was added twice is lifted twice.
-        if matches!(action, Action::Lift(_)) || !actions.contains(&action) {
+        if matches!(action, Action::RemoveRule(_)) || !actions.contains(&action) {
             actions.push(action);
         }
     }
@@ -83,9 +83,9 @@ fn restore_one(run: &Run, fault: &ActiveFault) -> Vec<Action> {
         ActiveFault::NetworkLost(servers) => after_owners(servers, Action::Restart),
         ActiveFault::Frozen(node) => vec![Action::Resume(*node)],
         ActiveFault::WrongClock(node) => {
-            vec![Action::Clock { node: *node, change: ClockChange::Right }]
+            vec![Action::Clock { node: *node, change: ClockChange::Reset }]
         }
-        ActiveFault::Network(rule) => vec![Action::Lift(rule.clone())],
+        ActiveFault::Network(rule) => vec![Action::RemoveRule(rule.clone())],
     }
 }
 

@@ -25,7 +25,7 @@ pub(super) struct KeyList {
     /// The number of lines skipped as prompts or status lines of `redis-cli`.
     pub(super) not_keys: usize,
     /// The message ID of a warning that the text seems to be in another format.
-    pub(super) format_remark: Option<&'static str>,
+    pub(super) format_warning: Option<&'static str>,
     /// The first [`MAX_WRITTEN`] keys, or why they cannot be written. `None` for an empty list.
     pub(super) to_write: Option<Result<KeySet, KeySetError>>,
 }
@@ -54,7 +54,7 @@ impl KeyList {
                 if seen.insert(key.clone()) { list.push(key) } else { list.duplicates += 1 }
             }
         }
-        list.format_remark = super::list_format::remark(text);
+        list.format_warning = super::list_format::format_warning(text);
         list.fullest = list.fullest_slots();
         let names = list.keys.iter().take(MAX_WRITTEN).map(|(key, _)| &key[..]);
         list.to_write = (0 < list.len()).then(|| KeySet::of_names(names));

@@ -13,7 +13,7 @@ use crate::effects::{BrowserState, Effect};
 use crate::warnings::SkipReason;
 use slotlab_common::model::files::Upload;
 use slotlab_common::primitives::from_json;
-use slotlab_ui_protocol::msg::hashing::HashMsg;
+use slotlab_ui_protocol::msg::hashing::HashMessage;
 use key_list::KeyList;
 
 const MAX_FIELDS: usize = 5;
@@ -57,12 +57,12 @@ impl Default for Hashing {
 impl Hashing {
     /// Creates the state from the keys and the list saved in this browser.
     pub(crate) fn restore(kept: &BrowserState) -> Hashing {
-        let text = kept.always.get(STORAGE_KEY).cloned().unwrap_or_default();
+        let text = kept.local_storage.get(STORAGE_KEY).cloned().unwrap_or_default();
         let fresh = Hashing::default();
-        let saved = kept.always.get(TYPED_KEYS).and_then(|it| from_json::<Vec<String>>(it).ok());
+        let saved = kept.local_storage.get(TYPED_KEYS).and_then(|it| from_json::<Vec<String>>(it).ok());
         let keys = saved
             .filter(|keys| (1..=MAX_FIELDS).contains(&keys.len()))
-            .or_else(|| Some(vec![kept.always.get(TYPED_KEY)?.clone()]))
+            .or_else(|| Some(vec![kept.local_storage.get(TYPED_KEY)?.clone()]))
             .unwrap_or_else(|| fresh.keys.clone());
         Hashing { keys, text: Some(text), ..fresh }
     }
@@ -72,43 +72,43 @@ impl Hashing {
         &self.keys[self.selected]
     }
 
-    pub(crate) fn update(&mut self, msg: HashMsg, cx: &mut Context<'_>) {
+    pub(crate) fn update(&mut self, msg: HashMessage, cx: &mut Context<'_>) {
         match msg {
-            HashMsg::Show(key) | HashMsg::Key(_, key) if MAX_KEY_CHARS < key.chars().count() => {
+            HashMessage::Show(key) | HashMessage::Key(_, key) if MAX_KEY_CHARS < key.chars().count() => {
                 let error = slotlab_common::i18n::text(
                     cx.page.lang,
                     "hash-key-too-long",
                     &[("chars", MAX_KEY_CHARS.into())],
                 );
-                *cx.notice = Some(crate::Notice::Miscued(error));
+                *cx.notice = Some(crate::Notice::InvalidOption(error));
             }
-            HashMsg::Show(key) => {
+            HashMessage::Show(key) => {
                 (self.keys, self.selected) = (vec![key], 0);
-                cx.effects.push(Effect::Top);
+                cx.effects.push(Effect::ResetTextScroll);
             }
-            HashMsg::Key(index, key) if index < self.keys.len() => {
+            HashMessage::Key(index, key) if index < self.keys.len() => {
                 (self.keys[index], self.selected) = (key, index);
                 self.save_keys(cx);
             }
-            HashMsg::Select(index) if index < self.keys.len() => self.selected = index,
-            HashMsg::Add if self.keys.len() < MAX_FIELDS => {
+            HashMessage::Select(index) if index < self.keys.len() => self.selected = index,
+            HashMessage::Add if self.keys.len() < MAX_FIELDS => {
                 self.selected = self.keys.len();
                 self.keys.push(String::new());
                 cx.effects.push(Effect::Focus("hash-key"));
             }
-            HashMsg::Remove(index) if index < self.keys.len() && 1 < self.keys.len() => {
+            HashMessage::Remove(index) if index < self.keys.len() && 1 < self.keys.len() => {
                 self.keys.remove(index);
                 self.selected = index.saturating_sub(1);
                 self.save_keys(cx);
                 cx.effects.push(Effect::Focus("hash-key"));
             }
-            HashMsg::OpenList(is_open) => {
+            HashMessage::OpenList(is_open) => {
                 self.is_list_open = is_open;
                 cx.effects.push(Effect::Focus(if is_open { "key-list" } else { "key-list-open" }));
             }
-            HashMsg::List(text) => self.set_list(text, cx),
-            HashMsg::Sample => self.set_list(key_list::sample(), cx),
-            HashMsg::Write => self.write(cx),
+            HashMessage::List(text) => self.set_list(text, cx),
+            HashMessage::Sample => self.set_list(key_list::sample(), cx),
+            HashMessage::Write => self.write(cx),
             _ => {}
         }
     }
@@ -145,7 +145,7 @@ impl Hashing {
         self.long_text = if MAX_SAVED_LIST < text.len() { text.as_str() } else { "" }.into();
         self.text = Some(text).filter(|text| text.len() <= MAX_SAVED_LIST);
         match self.text.as_deref() {
-            None | Some("") => cx.effects.push(Effect::Forget(STORAGE_KEY.into())),
+            None | Some("") => cx.effects.push(Effect::RemovePreference(STORAGE_KEY.into())),
             Some(text) => cx.effects.persist(STORAGE_KEY, text),
         }
     }

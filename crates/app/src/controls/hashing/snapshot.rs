@@ -2,7 +2,7 @@
 
 use super::Hashing;
 use crate::context::Context;
-use slotlab_ui_protocol::msg::hashing::HashMsg;
+use slotlab_ui_protocol::msg::hashing::HashMessage;
 use std::sync::Arc;
 
 #[derive(Clone, PartialEq, Debug)]
@@ -31,7 +31,7 @@ impl Hashing {
     pub(crate) fn return_to(&mut self, key: &str, cx: &mut Context<'_>) {
         match self.keys.iter().position(|own| own == key) {
             Some(index) => self.selected = index,
-            None => self.update(HashMsg::Key(self.selected, key.into()), cx),
+            None => self.update(HashMessage::Key(self.selected, key.into()), cx),
         }
     }
 }

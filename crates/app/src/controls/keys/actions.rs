@@ -2,7 +2,7 @@
 
 use crate::context::Context;
 use crate::controls::cluster_commands::comment;
-use crate::numbers::{count_args, grouped};
+use crate::numbers::{count_args, with_separators};
 use crate::simulation::client_side;
 use crate::simulation::run::Run;
 use slotlab_client_tools::client::machine::pipeline::FailureCause;
@@ -14,7 +14,7 @@ use slotlab_common::primitives::Argv;
 use slotlab_common::primitives::order::Arrange;
 use slotlab_common::primitives::quote::for_shell;
 use slotlab_engine::sim::client::application::keys;
-use slotlab_engine::sim::service::{Silence, SlotAnswer};
+use slotlab_engine::sim::service::{NoReplyReason, SlotStatus};
 use slotlab_engine::sim::{Action, Place, World};
 use slotlab_what_if::checks::key_pattern::key_set_message;
 use slotlab_what_if::analysis::credentials;
@@ -31,7 +31,7 @@ pub(crate) fn add_keys(context: &mut Context<'_>, keys: KeySet) -> bool {
     let action = add_action(run, keys);
     // A second press would take the keys that the first has written for existing ones.
     let is_under_way = progress(run).is_some_and(AddProgress::is_running)
-        && run.timeline().actions_played().last().is_some_and(|it| it.1 == action);
+        && run.timeline().applied_actions().last().is_some_and(|it| it.1 == action);
     let is_done = is_under_way || context.act(action).is_some();
     context.playback.play_if(is_done);
     is_done
@@ -104,7 +104,7 @@ pub(crate) fn cli(run: &Run, route: Option<(Place, ContainerIx)>) -> Option<Stri
     if let Some(node) = run.world().node(node) {
         access.credentials = credentials(node.config());
     }
-    let options = access.cli_options(run.world().door_from(at, node));
+    let options = access.cli_options(run.world().entry_address(at, node));
     let options: Vec<String> = options.iter().map(|word| for_shell(word)).collect();
     let exec = match at {
         Place::Host => String::new(),
@@ -132,7 +132,7 @@ pub(crate) fn traffic_commands(lang: Lang, run: &Run, traffic: Option<&Traffic>)
 /// Formats a parse error for the field, with its line or column unless it is at the very start.
 pub(crate) fn error_text(lang: Lang, error: &KeySetError) -> String {
     let (id, limit) = key_set_message(error.kind);
-    let cause = text(lang, id, &[("limit", grouped(limit).into())]);
+    let cause = text(lang, id, &[("limit", with_separators(limit).into())]);
     let (id, place) = match (error.line, error.column) {
         (1, 1) => return cause,
         (1, column) => ("key-set-at-column", column),
@@ -163,8 +163,8 @@ pub(crate) fn failure_texts(lang: Lang, progress: &AddProgress) -> Vec<String> {
             id,
             &[
                 ("keys", keys.into()),
-                ("size", grouped(MAX_BULK_BYTES as usize / 1_000_000).into()),
-                ("limit", grouped(MAX_BULK_KEYS as usize).into()),
+                ("size", with_separators(MAX_BULK_BYTES as usize / 1_000_000).into()),
+                ("limit", with_separators(MAX_BULK_KEYS as usize).into()),
             ],
         )
     };
@@ -181,9 +181,9 @@ pub(crate) fn access(run: &Run) -> (Place, Access) {
     let in_cluster = |ix: &ContainerIx| config(*ix).is_some_and(|it| it.cluster_enabled);
     let is_cluster = run.shown_servers().iter().any(in_cluster);
     let rank = |ix: &ContainerIx| {
-        let is_silent = matches!(world.answer_from(at, *ix), SlotAnswer::Silent(_));
+        let is_silent = matches!(world.slot_status_from(at, *ix), SlotStatus::Silent(_));
         let node = world.node(*ix);
-        let is_alone = node.is_none_or(|node| node.cluster().known() <= 1);
+        let is_alone = node.is_none_or(|node| node.cluster().known_count() <= 1);
         let is_replica = node.is_none_or(|node| node.replication().master().is_some());
         (is_silent, is_alone, is_replica, *ix)
     };
@@ -199,7 +199,7 @@ pub(crate) fn access(run: &Run) -> (Place, Access) {
 /// reach.
 fn place(world: &World) -> Place {
     let connected = || world.nodes().filter(|(ix, _)| !world.has_lost_network(*ix));
-    let is_hidden = |ix| world.answer_of(ix) == SlotAnswer::Silent(Silence::NoPort);
+    let is_hidden = |ix| world.slot_status(ix) == SlotStatus::Silent(NoReplyReason::Unroutable);
     if !connected().any(|(ix, _)| is_hidden(ix)) {
         return Place::Host;
     }

@@ -62,7 +62,7 @@ impl KeysPanel {
     }
 
     pub(crate) fn restore(kept: &BrowserState) -> KeysPanel {
-        KeysPanel::with_text(kept.noted.get(STORAGE_KEY).map_or(DEFAULT_PATTERN, String::as_str))
+        KeysPanel::with_text(kept.session_storage.get(STORAGE_KEY).map_or(DEFAULT_PATTERN, String::as_str))
     }
 
     /// The key whose name is being typed.
@@ -80,7 +80,7 @@ impl KeysPanel {
         self.preview = keys_per_slot(&self.parsed);
         let value = (text.len() <= MAX_STORED).then(|| text.clone());
         if !self.is_in_lesson {
-            effects.push(Effect::Note { key: STORAGE_KEY.into(), value });
+            effects.push(Effect::SetTabValue { key: STORAGE_KEY.into(), value });
         }
         (self.text, self.selected, self.sector) = (text, None, None);
     }
@@ -121,7 +121,7 @@ impl KeysPanel {
         }
     }
 
-    pub(crate) fn list(&mut self, first: u16, last: u16) {
+    pub(crate) fn list_sector(&mut self, first: u16, last: u16) {
         self.sector = Slot::new(first).zip(Slot::new(last)).filter(|_| first <= last);
     }
 

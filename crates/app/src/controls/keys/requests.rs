@@ -33,7 +33,7 @@ pub(crate) fn send(
         None => client_side::node_beside(run, front),
     };
     let key = request.commands.iter().flat_map(|it| keys_of(&Argv::new(it.clone()))).next();
-    let owner = key.and_then(|key| run.world().service().of(Slot::of(&key)).owner);
+    let owner = key.and_then(|key| run.world().availability().of(Slot::of(&key)).owner);
     let (outside, access) = actions::access(run);
     let node = request.node.as_deref().map(find).transpose()?.or(beside).or(owner);
     let node =
@@ -76,7 +76,7 @@ pub(crate) fn options(
     node: ContainerIx,
     follows_redirects: bool,
 ) -> Vec<String> {
-    let address = run.world().door_from(at, node);
+    let address = run.world().entry_address(at, node);
     let mut argv = Vec::from_iter(follows_redirects.then(|| "-c".to_owned()));
     argv.extend(["-h".into(), address.ip().to_string(), "-p".into(), address.port().to_string()]);
     argv.extend(login_options(run.world(), node));

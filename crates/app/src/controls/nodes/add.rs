@@ -6,16 +6,16 @@ use crate::controls::cluster_commands::{self, is_running, wait_until};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::node::Node;
 use slotlab_ui_protocol::view::nodes_panel::Role;
-use slotlab_engine::sim::service::SlotAnswer;
+use slotlab_engine::sim::service::SlotStatus;
 use slotlab_engine::sim::{Action, ClientId, Place};
 
 /// Adds a server and joins it to the cluster. Both actions are recorded in one step, so that a reload, a link or Redo
 /// never has the server without its `add-node`.
 pub(crate) fn add(cx: &mut Context<'_>, role: Role) -> Option<ClientId> {
-    let like = cluster::contact(cx.run.as_ref()?.world(), role)?;
+    let like = cluster::contact_node(cx.run.as_ref()?.world(), role)?;
     cx.act(Action::AddServer { like })?;
     let node = *cx.run.as_ref()?.shown_servers().last()?;
-    if !wait_until(cx, |world| !matches!(world.answer_beside(node), SlotAnswer::Silent(_))) {
+    if !wait_until(cx, |world| !matches!(world.local_slot_status(node), SlotStatus::Silent(_))) {
         return None;
     }
     join(cx, node, role)
@@ -23,10 +23,10 @@ pub(crate) fn add(cx: &mut Context<'_>, role: Role) -> Option<ClientId> {
 
 pub(crate) fn join(cx: &mut Context<'_>, node: ContainerIx, role: Role) -> Option<ClientId> {
     let world = cx.run.as_ref()?.world();
-    let contact = world.node_id(cluster::contact(world, role)?)?;
+    let contact = world.node_id(cluster::contact_node(world, role)?)?;
     let is_direct = cluster::unreachable(world).is_some();
     let mut program = None;
-    for command in cluster::join_commands(world, world.door_from(Place::Host, node), role)? {
+    for command in cluster::join_commands(world, world.entry_address(Place::Host, node), role)? {
         let client = *program.insert(cluster_commands::start(cx, command)?);
         // Unlike `add-node`, a single command does not hold up the next one until the nodes have met.
         if is_direct {

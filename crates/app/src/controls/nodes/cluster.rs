@@ -1,7 +1,7 @@
 //! Inspects the cluster as `redis-cli --cluster` would, to decide whether its layout can change now, and builds the
 //! commands for such changes.
 
-use crate::controls::cluster_commands::{cli_at, manager};
+use crate::controls::cluster_commands::{cli_at, cluster_manager};
 use crate::controls::drain::{has_slots, replicas};
 use crate::simulation::run::Run;
 use crate::simulation::run::host_access::{address, is_reachable};
@@ -57,7 +57,7 @@ fn blocker_among(run: &Run, is_moving_range: bool, only_connected: bool) -> Opti
     if is_moving_range || is_migrating && has_manager {
         return Some(Blocker::Moving);
     }
-    if world.nodes().all(|(_, node)| node.cluster().assigned() == 0) {
+    if world.nodes().all(|(_, node)| node.cluster().assigned_count() == 0) {
         return Some(Blocker::NoCluster);
     }
     let members: Vec<_> =
@@ -81,12 +81,12 @@ fn blocker_among(run: &Run, is_moving_range: bool, only_connected: bool) -> Opti
 /// The running nodes that have slots or have met another node.
 fn members(world: &World) -> impl Iterator<Item = (ContainerIx, &Cluster)> {
     let all = world.nodes().map(|(ix, node)| (ix, node.cluster()));
-    all.filter(|(_, cluster)| 1 < cluster.known() || 0 < cluster.assigned())
+    all.filter(|(_, cluster)| 1 < cluster.known_count() || 0 < cluster.assigned_count())
 }
 
 /// The members that both the host and the majority can reach.
 pub(super) fn connected(world: &World) -> impl Iterator<Item = (ContainerIx, &Cluster)> {
-    let cut_off = world.service().cut_off;
+    let cut_off = world.availability().cut_off;
     members(world).filter(move |(ix, _)| is_reachable(world, *ix) && !cut_off.contains(ix))
 }
 
@@ -97,8 +97,8 @@ pub(crate) fn is_connected(world: &World, node: ContainerIx) -> bool {
 /// A running node that the host or the first master cannot reach. redis-cli skips one that is down.
 pub(crate) fn unreachable(world: &World) -> Option<ContainerIx> {
     members(world).map(|(ix, _)| ix).find(|ix| !is_reachable(world, *ix)).or_else(|| {
-        let entry = world.node(entry(world)?)?.cluster();
-        let mut missed = entry.missed().filter_map(|it| world.container_of(entry.peer(it).id()));
+        let entry = world.node(entry_node(world)?)?.cluster();
+        let mut missed = entry.failing_peers().filter_map(|it| world.container_of(entry.peer(it).id()));
         missed.find(|ix| members(world).any(|(member, _)| member == *ix))
     })
 }
@@ -121,7 +121,7 @@ pub(super) fn masters(world: &World) -> impl Iterator<Item = ContainerIx> {
 }
 
 /// The master whose address the commands name.
-pub(super) fn entry(world: &World) -> Option<ContainerIx> {
+pub(super) fn entry_node(world: &World) -> Option<ContainerIx> {
     masters(world).find(|ix| has_slots(world, *ix))
 }
 
@@ -138,14 +138,14 @@ pub(crate) fn needs_rebalance(world: &World) -> bool {
 }
 
 pub(crate) fn rebalance_command(world: &World) -> Option<String> {
-    let entry = entry(world)?;
-    let (manager, entry) = (manager(world, entry), address(world, entry));
+    let entry = entry_node(world)?;
+    let (manager, entry) = (cluster_manager(world, entry), address(world, entry));
     Some(format!("{manager} rebalance {entry} --cluster-use-empty-masters"))
 }
 
 /// The node that a newcomer meets, and whose configuration a new server copies. A replica meets its master,
 /// because it has to know that one before CLUSTER REPLICATE.
-pub(crate) fn contact(world: &World, role: Role) -> Option<ContainerIx> {
+pub(crate) fn contact_node(world: &World, role: Role) -> Option<ContainerIx> {
     let mut masters = connected(world).filter(|(_, it)| !it.is_replica()).map(|(ix, _)| ix);
     match role {
         Role::Master => masters.find(|ix| has_slots(world, *ix)),
@@ -161,10 +161,10 @@ pub(crate) fn join_commands(
     newcomer: SocketAddrV4,
     role: Role,
 ) -> Option<Vec<String>> {
-    let contact = contact(world, role)?;
+    let contact = contact_node(world, role)?;
     let master = world.node_id(contact).filter(|_| role != Role::Master);
     if unreachable(world).is_none() {
-        let (manager, entry) = (manager(world, contact), address(world, contact));
+        let (manager, entry) = (cluster_manager(world, contact), address(world, contact));
         let option = master.map(|id| format!(" --cluster-slave --cluster-master-id {id}"));
         return Some(vec![format!(
             "{manager} add-node {newcomer} {entry}{}",
@@ -184,7 +184,7 @@ pub(crate) fn join_commands(
 /// Where the host will reach a server that is added for this role; None if there is no room for one.
 pub(super) fn next_address(world: &World, role: Role) -> Option<SocketAddrV4> {
     let mut spec = world.spec().clone();
-    let new = spec.add_beside(contact(world, role)?)?;
+    let new = spec.add_server_like(contact_node(world, role)?)?;
     let port = spec.servers().find(|(ix, _)| *ix == new)?.1.config.port;
     let namespace = spec.namespaces.get(usize::from(spec.container(new)?.namespace.0))?;
     let published = namespace.published.iter().find(|it| it.container_port == port);

@@ -20,7 +20,7 @@ use std::collections::VecDeque;
 #[derive(Debug, Default)]
 pub(crate) struct NodesPanel {
     /// The run that the other fields belong to.
-    life: u64,
+    run_instance_id: u64,
     pub(crate) form: Option<form::MoveForm>,
     pub(crate) is_key_by_key: bool,
     /// The replica for which a master is being chosen, and whether a pointer drags it.
@@ -32,7 +32,7 @@ pub(crate) struct NodesPanel {
     /// Whether a fault or a failed change has emptied the queue.
     pub(crate) is_cancelled: bool,
     /// The branch and the time when the last message was handled, to detect a rewind or a branch switch.
-    seen: Option<(BranchId, Time)>,
+    last_position: Option<(BranchId, Time)>,
 }
 
 /// The latest topology change that a control has started.
@@ -85,12 +85,12 @@ impl NodesPanel {
 
     /// Forgets what belongs to another run, another branch or a later moment.
     pub(crate) fn follow(&mut self, run: &Run) {
-        if self.life != run.instance_id() {
-            *self = NodesPanel { life: run.instance_id(), ..NodesPanel::default() };
+        if self.run_instance_id != run.instance_id() {
+            *self = NodesPanel { run_instance_id: run.instance_id(), ..NodesPanel::default() };
         }
         let (branch, now) = (run.timeline().current_branch(), run.world().now());
         self.change.take_if(|change| change.branch != branch || now < change.began);
-        if self.seen.replace((branch, now)).is_some_and(|(was, at)| was != branch || now < at) {
+        if self.last_position.replace((branch, now)).is_some_and(|(was, at)| was != branch || now < at) {
             self.queue.clear();
             self.is_cancelled = false;
         }

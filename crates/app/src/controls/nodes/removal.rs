@@ -9,17 +9,17 @@ use crate::controls::drain;
 use crate::simulation::run::Run;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::sim::terminal::docker::containers;
-use slotlab_engine::sim::{Action, ContainerState, Group, World};
+use slotlab_engine::sim::{Action, ContainerState, PlaceSet, World};
 
 /// Whether the node's slots have to be moved away first. A master that was replaced while cut off only believes that it
 /// has some.
 pub(crate) fn needs_drain(world: &World, node: ContainerIx) -> bool {
-    drain::has_slots(world, node) && world.service().owners().contains(&node)
+    drain::has_slots(world, node) && world.availability().owners().contains(&node)
 }
 
 /// Whether the node cannot be asked to leave, and has no slots that would be left without a master.
 pub(crate) fn can_only_be_forgotten(world: &World, node: ContainerIx) -> bool {
-    !is_connected(world, node) && !world.service().owners().contains(&node)
+    !is_connected(world, node) && !world.availability().owners().contains(&node)
 }
 
 /// The commands after which no connected node knows this one. Returns `None` if it is the last master, or if it never
@@ -38,7 +38,7 @@ pub(super) fn commands(run: &Run, node: ContainerIx) -> Option<Vec<String>> {
     for (other, cluster) in others() {
         // A server that has lost its disk is still listed under its former ID.
         for id in
-            cluster.peers().map(|(_, it)| it.id()).filter(|id| world.had_id(*id) == Some(node))
+            cluster.peers().map(|(_, it)| it.id()).filter(|id| world.container_of_any_id(*id) == Some(node))
         {
             if cluster.my_master() == Some(id) {
                 commands.push(replicate(world, other, master)?);
@@ -77,7 +77,7 @@ pub(crate) fn remove(cx: &mut Context<'_>, node: ContainerIx) -> bool {
         return false;
     }
     let Some(run) = cx.run.as_ref().filter(|run| is_forgotten(run, node)) else { return false };
-    let alone = Group::of([node]);
+    let alone = PlaceSet::of([node]);
     let rules = run.world().rules().filter(|it| it.from == alone || it.to == alone);
     let rules: Vec<_> = rules.cloned().collect();
     if let Some(action) = stop(run, node)
@@ -85,5 +85,5 @@ pub(crate) fn remove(cx: &mut Context<'_>, node: ContainerIx) -> bool {
     {
         return false;
     }
-    rules.into_iter().all(|rule| cx.act(Action::Lift(rule)).is_some())
+    rules.into_iter().all(|rule| cx.act(Action::RemoveRule(rule)).is_some())
 }

@@ -7,7 +7,7 @@ use slotlab_client_tools::key_set::MAX_KEY_BYTES;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::node::keyspace::Value;
 use slotlab_common::primitives::Slot;
-use slotlab_engine::sim::service::SlotAnswer;
+use slotlab_engine::sim::service::SlotStatus;
 
 /// The maximum number of names tried when looking for a new key in the master's slots.
 const MAX_NAMES: u32 = 10_000;
@@ -15,8 +15,8 @@ const MAX_NAMES: u32 = 10_000;
 /// The first master behind the latest partition that still accepts writes.
 pub(crate) fn master(run: &Run) -> Option<ContainerIx> {
     let world = run.world();
-    client_side::partition(run)?.behind.into_iter().find(|&ix| {
-        world.answer_beside(ix) == SlotAnswer::Served
+    client_side::partition(run)?.cut_off.into_iter().find(|&ix| {
+        world.local_slot_status(ix) == SlotStatus::Served
             && world.node(ix).is_some_and(|it| !it.cluster().me().slots().is_empty())
     })
 }

@@ -11,7 +11,7 @@ use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::quote::for_shell;
 use slotlab_common::primitives::{Millis, Slot};
 use slotlab_engine::sim::history::{ClientKind, Outcome};
-use slotlab_engine::sim::service::SlotAnswer;
+use slotlab_engine::sim::service::SlotStatus;
 use slotlab_engine::sim::{Action, ClientId, Place, World};
 use crate::formats::data_line::Words;
 
@@ -22,7 +22,7 @@ const REPLICATION_TIME: Millis = Millis(5);
 const WAIT_TIMEOUT: Millis = Millis(500);
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum Verb {
+pub(crate) enum KeyOperation {
     Write,
     /// Read from this replica, or from the master if it is `None`.
     Read(Option<ContainerIx>),
@@ -56,29 +56,29 @@ impl Request {
         run: &Run,
         origin: Origin,
         key: &[u8],
-        verb: Verb,
+        verb: KeyOperation,
         value: &str,
     ) -> Option<Request> {
         let Origin { beside, prompt } = origin;
         let (outside, access) = actions::access(run);
         let answers = |ix: &ContainerIx| {
-            !matches!(run.world().answer_from(outside, *ix), SlotAnswer::Silent(_))
-                && run.world().node(*ix).is_some_and(|it| 1 < it.cluster().known())
+            !matches!(run.world().slot_status_from(outside, *ix), SlotStatus::Silent(_))
+                && run.world().node(*ix).is_some_and(|it| 1 < it.cluster().known_count())
         };
-        let replica = if let Verb::Read(replica) = verb { replica } else { None };
+        let replica = if let KeyOperation::Read(replica) = verb { replica } else { None };
         let node = replica.or(beside).or(prompt.filter(answers));
         let readonly = replica.filter(|_| access.is_cluster).map(|_| vec!["READONLY".into()]);
         Some(Request {
             node: node.or(access.seeds.first().copied())?,
             commands: readonly.into_iter().chain([command(run, key, verb, value)]).collect(),
             place: beside.map_or(outside, Place::Container),
-            resumes_time: beside.is_some() && verb == Verb::Write,
+            resumes_time: beside.is_some() && verb == KeyOperation::Write,
             timeout: requests::REPLY_TIMEOUT,
         })
     }
 
     /// Appends a `WAIT` for one replica to the request.
-    pub(crate) fn waiting(mut self) -> Request {
+    pub(crate) fn with_wait(mut self) -> Request {
         self.commands.push(vec!["WAIT".into(), "1".into(), WAIT_TIMEOUT.0.to_string().into()]);
         // Allow extra time, since a server only checks for timeouts ten times a second.
         Request { timeout: Millis(2 * WAIT_TIMEOUT.0), ..self }
@@ -134,8 +134,8 @@ impl Request {
         });
         let is_logged_in = login_options(world, self.node).is_empty()
             || own().next().is_some_and(|it| it.outcome == Outcome::Acknowledged);
-        run.branch_data().terminals.get(client).is_some_and(|it| it.follow && it.reads)
-            && world.clients().any(|it| it.id == client && it.place == self.place && !it.cut)
+        run.branch_data().terminals.get(client).is_some_and(|it| it.follows_redirects && it.is_interactive)
+            && world.clients().any(|it| it.id == client && it.place == self.place && !it.is_disconnected)
             && run.is_at_command(client)
             && connected_server(run, client) == Some(self.node)
             && is_logged_in
@@ -151,7 +151,7 @@ pub(crate) fn mapped_master(
 ) -> Option<ContainerIx> {
     let (world, known) = (run.world(), last_master(run, slot).or(seed));
     let is_down = known.and_then(|it| world.node(it)).is_some_and(|it| !it.cluster().state_ok());
-    is_down.then(|| world.service().of(slot).owner).flatten().or(known)
+    is_down.then(|| world.availability().of(slot).owner).flatten().or(known)
 }
 
 /// The master that last answered a command for `slot`. Neither `ASK` nor a read from a replica changes a slot map.
@@ -165,19 +165,19 @@ fn last_master(run: &Run, slot: Slot) -> Option<ContainerIx> {
     last.attempts.iter().find(|it| it.error_code() != Some("MOVED"))?.node
 }
 
-fn command(run: &Run, key: &[u8], verb: Verb, value: &str) -> Words {
+fn command(run: &Run, key: &[u8], verb: KeyOperation, value: &str) -> Words {
     let details = run.find_key(key);
     let expires = details.as_ref().is_some_and(|it| it.expires.is_some());
     let (name, arguments): (&str, &[&str]) = match (verb, details.and_then(|it| it.type_name)) {
-        (Verb::Write, _) if expires => ("SET", &[value, "KEEPTTL"]),
-        (Verb::Write, _) => ("SET", &[value]),
-        (Verb::Delete, _) => ("DEL", &[]),
-        (Verb::Read(_), Some("list")) => ("LRANGE", &["0", "9"]),
-        (Verb::Read(_), Some("set")) => ("SMEMBERS", &[]),
-        (Verb::Read(_), Some("hash")) => ("HGETALL", &[]),
-        (Verb::Read(_), Some("zset")) => ("ZRANGE", &["0", "9"]),
-        (Verb::Read(_), Some("stream")) => ("XRANGE", &["-", "+", "COUNT", "10"]),
-        (Verb::Read(_), _) => ("GET", &[]),
+        (KeyOperation::Write, _) if expires => ("SET", &[value, "KEEPTTL"]),
+        (KeyOperation::Write, _) => ("SET", &[value]),
+        (KeyOperation::Delete, _) => ("DEL", &[]),
+        (KeyOperation::Read(_), Some("list")) => ("LRANGE", &["0", "9"]),
+        (KeyOperation::Read(_), Some("set")) => ("SMEMBERS", &[]),
+        (KeyOperation::Read(_), Some("hash")) => ("HGETALL", &[]),
+        (KeyOperation::Read(_), Some("zset")) => ("ZRANGE", &["0", "9"]),
+        (KeyOperation::Read(_), Some("stream")) => ("XRANGE", &["-", "+", "COUNT", "10"]),
+        (KeyOperation::Read(_), _) => ("GET", &[]),
     };
     [name.into(), key.to_vec()].into_iter().chain(arguments.iter().map(|&it| it.into())).collect()
 }

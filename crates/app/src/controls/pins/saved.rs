@@ -14,7 +14,7 @@ pub(super) type SavedPins = Vec<(LabId, Vec<Vec<u8>>)>;
 
 impl Pins {
     pub(crate) fn restore(kept: &BrowserState) -> Pins {
-        kept.always.get(STORAGE_KEY).map(|it| Pins::read(it)).unwrap_or_default()
+        kept.local_storage.get(STORAGE_KEY).map(|it| Pins::read(it)).unwrap_or_default()
     }
 
     #[inline(never)]

@@ -20,7 +20,7 @@ pub(crate) struct Playground {
     /// Whether the label on the ring has opened the row of the pinned key.
     pub(crate) shows_pin_row: bool,
     stored_tab: Option<ControlTab>,
-    seen: Option<RunCounts>,
+    last_counts: Option<RunCounts>,
 }
 
 /// Counts of what a run contains. An increase switches to the tab that shows it.
@@ -36,14 +36,14 @@ struct RunCounts {
 
 impl Playground {
     pub(crate) fn restore(kept: &BrowserState) -> Playground {
-        let stored_tab = kept.always.get(TAB_KEY).and_then(|name| ControlTab::named(name));
-        let is_first_screen = stored_tab.is_none() && !kept.always.contains_key(ALL_TOOLS_KEY);
+        let stored_tab = kept.local_storage.get(TAB_KEY).and_then(|name| ControlTab::named(name));
+        let is_first_screen = stored_tab.is_none() && !kept.local_storage.contains_key(ALL_TOOLS_KEY);
         Playground {
             is_first_screen,
             shows_timeline: false,
             shows_pin_row: false,
             stored_tab,
-            seen: None,
+            last_counts: None,
         }
     }
 
@@ -62,7 +62,7 @@ impl Playground {
     /// In a copy from a link, a lesson or What if, everything is new at first.
     pub(crate) fn follow_run(&mut self, run: &Run, is_copy: bool) -> Option<ControlTab> {
         let now = RunCounts::of(run);
-        let before = match self.seen.replace(now) {
+        let before = match self.last_counts.replace(now) {
             Some(before) if before.run == now.run => before,
             // Returning to one's own lab keeps the tab.
             _ if self.stored_tab.is_some() && !is_copy => now,

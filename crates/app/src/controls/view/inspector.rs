@@ -21,13 +21,13 @@ use slotlab_ui_protocol::view::rich::Rich;
 
 /// Lists the servers to choose from. Empty unless the panel is open and no server is selected.
 pub fn entries(session: &Session, members: &Members, discs: &[Disc]) -> Vec<ServerChoice> {
-    if !session.page.open.node || session.selected.is_some() {
+    if !session.page.open.node || session.controls.selected.is_some() {
         return Vec::new();
     }
     let entry = |member: &Member| ServerChoice {
         node: member.ix,
         name: member.name.clone(),
-        says: describe_node(session.page.lang, members, member, false),
+        description: describe_node(session.page.lang, members, member, false),
         disc: discs.iter().find(|disc| disc.ix == member.ix).cloned(),
     };
     members.0.iter().map(entry).collect()
@@ -36,15 +36,15 @@ pub fn entries(session: &Session, members: &Members, discs: &[Disc]) -> Vec<Serv
 /// The inspector of a session, without the actions that the node's menu has; None if nothing is selected.
 pub(crate) fn draw(session: &Session, members: &Members, discs: &[Disc]) -> Option<Inspector> {
     let run = session.run.as_ref()?;
-    let member = members.get(session.selected?)?;
+    let member = members.get(session.controls.selected?)?;
     let lang = session.page.lang;
     let disc = discs.iter().find(|disc| disc.ix == member.ix).cloned();
     Some(Inspector {
         name: member.name.clone(),
         title: title(run, member),
-        sub: subtitle(lang, members, member),
+        subtitle: subtitle(lang, members, member),
         disc,
-        whose: viewpoint_caption(lang, run, member),
+        perspective_note: viewpoint_caption(lang, run, member),
         values: values(lang, run, members, member),
         tab: session.page.inspector,
         key_count: key_count(run, member),
@@ -71,8 +71,8 @@ fn subtitle(lang: Lang, members: &Members, member: &Member) -> String {
 
 /// The caption that says whose view is shown. It points out when the server is cut off, since its view may be stale.
 fn viewpoint_caption(lang: Lang, run: &Run, member: &Member) -> String {
-    let id = match run.world().service().cut_off.contains(&member.ix) {
-        _ if !member.answers() => return String::new(),
+    let id = match run.world().availability().cut_off.contains(&member.ix) {
+        _ if !member.is_responsive() => return String::new(),
         true => "inspector-sees-alone",
         false => "inspector-sees",
     };
@@ -83,7 +83,7 @@ fn values(lang: Lang, run: &Run, members: &Members, member: &Member) -> Vec<(Ric
     let dash = || "–".to_owned();
     let name = |id: &str| rich::text(lang, id, &[]);
     let node = run.world().node(member.ix);
-    let role = match (member.candidate, members.line(member)) {
+    let role = match (member.candidate, members.current_entry(member)) {
         (Some(_), _) => word(lang, "candidate"),
         (None, Some(line)) if line.flags.has(Flags::REPLICA) => word(lang, "role-replica"),
         (None, Some(_)) => word(lang, "role-master"),
@@ -103,15 +103,15 @@ fn values(lang: Lang, run: &Run, members: &Members, member: &Member) -> Vec<(Ric
     vec![
         (name("value-role"), role),
         (name("value-state"), state),
-        (name("value-link"), link(lang, run, member).unwrap_or_else(dash)),
+        (name("value-link"), replication_status(lang, run, member).unwrap_or_else(dash)),
         (name("value-current-epoch"), number(node.map(|n| n.cluster().current_epoch().0))),
-        (name("value-config-epoch"), number(members.line(member).map(|l| l.config_epoch.0))),
+        (name("value-config-epoch"), number(members.current_entry(member).map(|l| l.config_epoch.0))),
         (name("value-offset"), number(node.map(|n| n.replication().offset()))),
     ]
 }
 
 /// A replica's link to its master, or how many replicas a master has.
-fn link(lang: Lang, run: &Run, member: &Member) -> Option<String> {
+fn replication_status(lang: Lang, run: &Run, member: &Member) -> Option<String> {
     let replication = run.world().node(member.ix)?.replication();
     Some(match replication.master() {
         Some(_) if replication.link_is_up() => word(lang, "link-up"),
@@ -132,11 +132,11 @@ const MAX_LINES: usize = 200;
 fn body(session: &Session, run: &Run, members: &Members, member: &Member) -> TabView {
     let lang = session.page.lang;
     match session.page.inspector {
-        InspectorTab::Nodes if member.me.is_none() => {
+        InspectorTab::Nodes if member.own_entry.is_none() => {
             TabView::Empty(text(lang, "nodes-none", &[("who", member.name.as_str().into())]))
         }
         InspectorTab::Nodes => {
-            TabView::Nodes { rows: rows(members, member), text: raw(run, member) }
+            TabView::Nodes { rows: rows(members, member), text: cluster_nodes_reply(run, member) }
         }
         InspectorTab::Keys => match keys::draw(session, run, members, member) {
             Some(keys) => TabView::Keys(Box::new(keys)),
@@ -159,7 +159,7 @@ fn log(lang: Lang, run: &Run, member: &Member) -> TabView {
     lines.reverse();
     let logged = until(run.index().logged(member.ix), log.len());
     let last = &logged[logged.len().saturating_sub(MAX_LINES / 2)..];
-    let shown = |&place: &usize| log[place].logged().map(|line| line.shown(log[place].at) + "\n");
+    let shown = |&place: &usize| log[place].logged().map(|line| line.format(log[place].at) + "\n");
     if lines.is_empty() {
         TabView::Empty(word(lang, "log-none"))
     } else {
@@ -168,7 +168,7 @@ fn log(lang: Lang, run: &Run, member: &Member) -> TabView {
 }
 
 /// The server's reply to `CLUSTER NODES`.
-fn raw(run: &Run, member: &Member) -> String {
+fn cluster_nodes_reply(run: &Run, member: &Member) -> String {
     run.world()
         .node(member.ix)
         .map(|node| node.cluster().topology().to_string())
@@ -180,12 +180,12 @@ const MAX_RANGES: usize = 4;
 
 fn rows(members: &Members, member: &Member) -> Vec<BeliefRow> {
     let mut rows: Vec<BeliefRow> = member
-        .lines()
+        .entries()
         .iter()
         .map(|line| BeliefRow {
             name: members.name(line.id),
             flags: line.flags.to_string().split(',').map(str::to_owned).collect(),
-            of: line.master.map_or_else(|| "–".into(), |master| members.name(master)),
+            master: line.master.map_or_else(|| "–".into(), |master| members.name(master)),
             epoch: line.config_epoch.to_string(),
             slots: ranges(&line.slots),
             class: match line.flags {

@@ -12,7 +12,7 @@ use slotlab_ui_protocol::msg::{Message, OperationMessage};
 use slotlab_ui_protocol::view::keys::{KeyRow, KeysListing, ValueView};
 
 /// The maximum number of keys, and of elements of a value, that are listed.
-const MAX: usize = 100;
+const MAX_ITEMS: usize = 100;
 /// The maximum number of characters shown of one element.
 const MAX_CHARS: usize = 600;
 
@@ -26,19 +26,19 @@ pub(crate) fn draw(
     let (lang, node) = (session.page.lang, run.world().node(member.ix)?);
     let now = run.world().now().unix_ms();
     let all = node.keyspace().by_age();
-    let shown = all.iter().rev().take(MAX).map(|(key, entry)| KeyRow {
+    let shown = all.iter().rev().take(MAX_ITEMS).map(|(key, entry)| KeyRow {
         key: String::from_utf8_lossy(key).into_owned(),
         slot: Slot::of(key).to_string(),
         kind: kind(lang, &entry.value, entry.expires, now),
-        open: session.open_key.as_ref().is_some_and(|open| open.as_bytes() == &key[..]),
+        open: session.controls.open_key.as_ref().is_some_and(|open| open.as_bytes() == &key[..]),
     });
-    let left = all.len().saturating_sub(MAX);
+    let left = all.len().saturating_sub(MAX_ITEMS);
     let note = match (all.is_empty(), left) {
         (true, _) => word(lang, "keys-none"),
         (_, 0) => String::new(),
         (_, left) => text(lang, "keys-more", &[("count", left.into())]),
     };
-    let open = session.open_key.as_ref();
+    let open = session.controls.open_key.as_ref();
     Some(KeysListing {
         rows: shown.collect(),
         note,
@@ -66,7 +66,7 @@ fn value(
     now: u64,
 ) -> Option<ValueView> {
     let entry = node.keyspace().get(key.as_bytes())?;
-    let parts = entry.value.parts();
+    let parts = entry.value.element_count();
     let slot = Slot::of(key.as_bytes());
     let args = [
         ("kind", Arg::from(kind(lang, &entry.value, entry.expires, now))),
@@ -74,10 +74,10 @@ fn value(
         ("bytes", entry.value.approximate_bytes().into()),
         ("slot", slot.to_string().into()),
     ];
-    let owns = member.myself().is_some_and(|line| line.slots.contains(slot));
+    let owns = member.own_entry().is_some_and(|line| line.slots.contains(slot));
     let masters = members.0.iter().filter(|other| {
-        let master = other.myself().is_some_and(|line| line.flags.has(Flags::MASTER));
-        owns && master && other.answers() && other.ix != member.ix && other.has_met()
+        let master = other.own_entry().is_some_and(|line| line.flags.has(Flags::MASTER));
+        owns && master && other.is_responsive() && other.ix != member.ix && other.has_met()
     });
     let number = slot.number();
     let moves = masters.map(|other| {
@@ -90,35 +90,35 @@ fn value(
             }),
         )
     });
-    let lines: Vec<(String, String)> = content(&entry.value).take(MAX).collect();
+    let lines: Vec<(String, String)> = content(&entry.value).take(MAX_ITEMS).collect();
     let left = parts.saturating_sub(lines.len());
-    let rest = match left {
+    let omitted_note = match left {
         0 => String::new(),
         left => text(lang, "keys-value-more", &[("count", left.into())]),
     };
-    let facts = text(lang, "keys-facts", &args);
-    Some(ValueView { key: key.to_owned(), facts, lines, rest, moves: moves.collect() })
+    let summary = text(lang, "keys-facts", &args);
+    Some(ValueView { key: key.to_owned(), summary, lines, omitted_note, move_targets: moves.collect() })
 }
 
 /// The elements of a value as pairs of label (index, field, score or ID) and text.
 fn content(value: &Value) -> Box<dyn Iterator<Item = (String, String)> + '_> {
     match value {
-        Value::Text(text) => Box::new(std::iter::once((String::new(), shown(&text.bytes)))),
+        Value::Text(text) => Box::new(std::iter::once((String::new(), truncated_text(&text.bytes)))),
         Value::List(list) => {
-            Box::new((0u32..).zip(list.iter()).map(|(at, item)| (at.to_string(), shown(item))))
+            Box::new((0u32..).zip(list.iter()).map(|(at, item)| (at.to_string(), truncated_text(item))))
         }
-        Value::Set(set) => Box::new(set.iter().map(|member| (String::new(), shown(member)))),
+        Value::Set(set) => Box::new(set.iter().map(|member| (String::new(), truncated_text(member)))),
         Value::Hash(hash) => {
-            Box::new(hash.fields.iter().map(|(field, value)| (shown(field), shown(value))))
+            Box::new(hash.fields.iter().map(|(field, value)| (truncated_text(field), truncated_text(value))))
         }
         Value::Zset(zset) => {
-            Box::new(zset.iter().map(|(score, member)| (score.get().to_string(), shown(member))))
+            Box::new(zset.iter().map(|(score, member)| (score.get().to_string(), truncated_text(member))))
         }
         Value::Stream(stream) => {
             let entries = stream
                 .range(slotlab_engine::node::keyspace::StreamId::MIN, slotlab_engine::node::keyspace::StreamId::MAX);
             let words = |words: &[bytes::Bytes]| {
-                words.iter().map(|word| shown(word)).collect::<Vec<_>>().join(" ")
+                words.iter().map(|word| truncated_text(word)).collect::<Vec<_>>().join(" ")
             };
             Box::new(entries.map(move |entry| (entry.id.to_string(), words(&entry.words))))
         }
@@ -126,7 +126,7 @@ fn content(value: &Value) -> Box<dyn Iterator<Item = (String, String)> + '_> {
 }
 
 /// Converts bytes to text, truncated to `MAX_CHARS` characters.
-fn shown(bytes: &[u8]) -> String {
+fn truncated_text(bytes: &[u8]) -> String {
     let text = String::from_utf8_lossy(bytes);
     match text.char_indices().nth(MAX_CHARS) {
         Some((end, _)) => format!("{}…", &text[..end]),

@@ -24,17 +24,17 @@ pub(crate) fn heading<'a>(
     discs: &[Disc],
 ) -> Option<(&'a Member<'a>, NodeMenu)> {
     let run = session.run.as_ref()?;
-    let ix = session.menu.as_ref()?.node;
+    let ix = session.controls.menu.as_ref()?.node;
     let (member, disc) = (members.get(ix)?, discs.iter().find(|disc| disc.ix == ix));
     // A diagram has no disc for the node, so the menu goes to the right edge.
-    let corner = Point { x: session.page.stage.0 + MARGIN, y: 0.0 };
+    let corner = Point { x: session.page.stage_size.0 + MARGIN, y: 0.0 };
     let (at, radius) = disc.map_or((corner, 0.0), |disc| (disc.at, disc.radius));
-    let is_off = run.world().service().is_off(Some(ix));
+    let is_off = run.world().availability().is_cut_off(Some(ix));
     let menu = NodeMenu {
         node: ix,
         title: member.name.clone(),
         summary: describe_node(session.page.lang, members, member, is_off),
-        at: position(session.page.stage.0, at, radius),
+        at: position(session.page.stage_size.0, at, radius),
         items: Vec::new(),
         shortcuts: Vec::new(),
     };
@@ -55,7 +55,7 @@ fn position(width: f64, at: Point, radius: f64) -> (f64, f64) {
 }
 
 /// Returns the top left corner of a card of height `high` next to a circle, to its right if there is room.
-pub(crate) fn beside((width, height): (f64, f64), at: Point, radius: f64, high: f64) -> (f64, f64) {
+pub(crate) fn position_beside((width, height): (f64, f64), at: Point, radius: f64, high: f64) -> (f64, f64) {
     let right = at.x + radius + 2.0 * MARGIN;
     let x =
         if right + WIDTH + MARGIN <= width { right } else { at.x - radius - 2.0 * MARGIN - WIDTH };
@@ -78,7 +78,7 @@ pub(crate) fn describe_node(
         ProcessState::Loading => "loading",
         ProcessState::Paused => "paused",
     };
-    let line = members.line(member);
+    let line = members.current_entry(member);
     let replica = line.is_some_and(|line| line.flags.has(Flags::REPLICA));
     let slots = line.map(|line| line.slots.to_string()).unwrap_or_default();
     let of = members.master_of(member).map(|place| members.0[place].name.clone());

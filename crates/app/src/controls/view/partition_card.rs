@@ -7,9 +7,9 @@ pub use slotlab_ui_protocol::view::partition::PartitionNote;
 use super::partition_effects::PartitionExplainer;
 use crate::Session;
 use crate::controls::network_commands;
-use crate::controls::partition_draft::{PartitionDraft, PartitionMsg};
+use crate::controls::partition_draft::{PartitionDraft, PartitionMessage};
 use crate::simulation::client_side;
-use crate::simulation::partition::{Cut, CutDirection, PartitionEffect, Scope};
+use crate::simulation::partition::{NetworkPartition, CutDirection, PartitionEffect, Scope};
 use crate::simulation::playback::view::buttons::is_past;
 use crate::simulation::playback::view::time_format::seconds;
 use crate::simulation::run::Run;
@@ -24,8 +24,8 @@ use slotlab_ui_protocol::view::stage::Stage;
 
 /// Builds the card if a partition exists or is being drawn.
 pub fn draw(session: &Session, members: &Members, stage: &Stage) -> Option<PartitionNote> {
-    match &session.drawing {
-        Some(draft) => Some(drawing(session, draft, stage)),
+    match &session.controls.partition_draft {
+        Some(draft) => Some(draft_card(session, draft, stage)),
         None => Some(existing_partition_card(
             session,
             session.run.as_ref()?,
@@ -38,15 +38,15 @@ pub fn draw(session: &Session, members: &Members, stage: &Stage) -> Option<Parti
 /// The shell commands equivalent to the card's first button, which creates or heals the partition.
 pub(crate) fn commands(session: &Session) -> Vec<String> {
     let Some(run) = &session.run else { return Vec::new() };
-    let rule = match &session.drawing {
+    let rule = match &session.controls.partition_draft {
         Some(draft) => (!draft.marked.is_empty()).then(|| draft.cut().rule()),
-        None => run.world().rules().find(|rule| Cut::of(rule).is_some()).cloned(),
+        None => run.world().rules().find(|rule| NetworkPartition::of(rule).is_some()).cloned(),
     };
-    let (lang, is_added) = (session.page.lang, session.drawing.is_some());
+    let (lang, is_added) = (session.page.lang, session.controls.partition_draft.is_some());
     rule.iter().map(|rule| network_commands::of(lang, run, rule, is_added)).collect()
 }
 
-fn step(step: PartitionMsg) -> Option<Message> {
+fn partition_message(step: PartitionMessage) -> Option<Message> {
     Some(Message::Partition(step))
 }
 
@@ -58,33 +58,33 @@ fn choices(
     pair: Option<(String, String)>,
     drawing: bool,
 ) -> Vec<Vec<Button>> {
-    let choice = |label, step: PartitionMsg, on| Button {
+    let choice = |label, step: PartitionMessage, on| Button {
         is_on: on,
         ..Button::new(label, Message::Partition(step))
     };
     let named = |id, step, on| choice(word(lang, id), step, on);
     let harms = [
-        (PartitionEffect::Stop, "harm-stop"),
-        (PartitionEffect::Slow, "harm-slow"),
-        (PartitionEffect::Lose, "harm-lose"),
+        (PartitionEffect::Block, "harm-stop"),
+        (PartitionEffect::Delay, "harm-slow"),
+        (PartitionEffect::PacketLoss, "harm-lose"),
     ];
-    let harms = harms.map(|(own, id)| named(id, PartitionMsg::Harm(own), Some(own) == harm));
+    let harms = harms.map(|(own, id)| named(id, PartitionMessage::Effect(own), Some(own) == harm));
     let ways = match &pair {
         Some((one, other)) if scope == Scope::Pair => {
             let ways = [CutDirection::Both, CutDirection::Out, CutDirection::In];
-            ways.map(|own| choice(own.between(one, other), PartitionMsg::Way(own), own == way))
+            ways.map(|own| choice(own.between(one, other), PartitionMessage::Direction(own), own == way))
         }
         _ => [
             (CutDirection::Both, "way-both"),
             (CutDirection::Out, "way-out"),
             (CutDirection::In, "way-in"),
         ]
-        .map(|(own, id)| named(id, PartitionMsg::Way(own), own == way)),
+        .map(|(own, id)| named(id, PartitionMessage::Direction(own), own == way)),
     };
     let mut all = vec![harms.to_vec(), ways.to_vec()];
     if drawing || pair.is_some() {
         let scopes = [(Scope::Others, "scope-others"), (Scope::Pair, "scope-pair")];
-        let mut scopes = scopes.map(|(own, id)| named(id, PartitionMsg::Scope(own), own == scope));
+        let mut scopes = scopes.map(|(own, id)| named(id, PartitionMessage::Scope(own), own == scope));
         scopes[1].message = scopes[1].message.take().filter(|_| pair.is_some());
         all.push(scopes.to_vec());
     }
@@ -93,14 +93,14 @@ fn choices(
 
 fn direction_description(lang: Lang, way: CutDirection, harm: Option<PartitionEffect>) -> String {
     match (way, harm) {
-        (_, Some(PartitionEffect::Slow)) => word(lang, "harm-slow-says"),
-        (_, Some(PartitionEffect::Lose)) => word(lang, "harm-lose-says"),
+        (_, Some(PartitionEffect::Delay)) => word(lang, "harm-slow-says"),
+        (_, Some(PartitionEffect::PacketLoss)) => word(lang, "harm-lose-says"),
         (CutDirection::Both, _) => word(lang, "way-both-says"),
         (CutDirection::Out | CutDirection::In, _) => word(lang, "way-one-says"),
     }
 }
 
-fn drawing(session: &Session, draft: &PartitionDraft, stage: &Stage) -> PartitionNote {
+fn draft_card(session: &Session, draft: &PartitionDraft, stage: &Stage) -> PartitionNote {
     let lang = session.page.lang;
     // A disc that represents a whole shard is named with the number of its other nodes.
     let name = |disc: &Disc| match disc.count {
@@ -114,10 +114,10 @@ fn drawing(session: &Session, draft: &PartitionDraft, stage: &Stage) -> Partitio
     let names: Vec<String> = marked.map(name).collect();
     let shards = stage.discs.iter().any(|disc| disc.count.is_some());
     let marked: Vec<ContainerIx> = draft.marked.iter().copied().collect();
-    let pair = session.run.as_ref().and_then(|run| pair(run, &marked));
-    let act = |id, done: PartitionMsg, may: bool| Button {
+    let pair = session.run.as_ref().and_then(|run| pair_names(run, &marked));
+    let act = |id, done: PartitionMessage, may: bool| Button {
         label: word(lang, id),
-        message: step(done).filter(|_| may),
+        message: partition_message(done).filter(|_| may),
         ..Button::default()
     };
     PartitionNote {
@@ -125,19 +125,19 @@ fn drawing(session: &Session, draft: &PartitionDraft, stage: &Stage) -> Partitio
         since: word(lang, "line-name"),
         title: word(lang, "line-title"),
         text: word(lang, if shards { "line-how-shards" } else { "line-how" }),
-        keys: word(lang, if shards { "line-keys-shards" } else { "line-keys" }),
-        past: if is_past(session) { word(lang, "line-past") } else { String::new() },
-        who: if names.is_empty() {
+        keyboard_help: word(lang, if shards { "line-keys-shards" } else { "line-keys" }),
+        past_warning: if is_past(session) { word(lang, "line-past") } else { String::new() },
+        marked_nodes: if names.is_empty() {
             word(lang, "line-behind-none")
         } else {
             text(lang, "line-behind", &[("who", names.join(", ").into())])
         },
-        does: word(lang, "line-does"),
-        choices: choices(lang, (Some(draft.harm), draft.way, draft.scope()), pair, true),
-        way_says: direction_description(lang, draft.way, Some(draft.harm)),
-        acts: vec![
-            act("line-cut", PartitionMsg::Cut, !names.is_empty()),
-            act("line-cancel", PartitionMsg::Draw, true),
+        effect_heading: word(lang, "line-does"),
+        choices: choices(lang, (Some(draft.effect), draft.direction, draft.scope()), pair, true),
+        direction_description: direction_description(lang, draft.direction, Some(draft.effect)),
+        actions: vec![
+            act("line-cut", PartitionMessage::Apply, !names.is_empty()),
+            act("line-cancel", PartitionMessage::Draw, true),
         ],
         clients: Vec::new(),
     }
@@ -147,44 +147,44 @@ fn existing_partition_card(
     session: &Session,
     run: &Run,
     members: &Members,
-    cut: &Cut,
+    partition: &NetworkPartition,
 ) -> PartitionNote {
     let lang = session.page.lang;
-    let act = |id, done| Button { label: word(lang, id), message: step(done), ..Button::default() };
-    let pair = pair(run, &cut.behind);
-    let explainer = PartitionExplainer { lang, run, members, cut, cuts: BlockedLinks::of(run) };
+    let act = |id, done| Button { label: word(lang, id), message: partition_message(done), ..Button::default() };
+    let pair = pair_names(run, &partition.cut_off);
+    let explainer = PartitionExplainer { lang, run, members, partition, blocked_links: BlockedLinks::of(run) };
     let (title, text) = explainer.explain();
-    let mut acts = vec![act("line-move", PartitionMsg::Move)];
+    let mut actions = vec![act("line-move", PartitionMessage::Redraw)];
     // The Failures tab has Restore all and Cut network… for these.
     if !session.has_tab(ControlTab::Failures) {
-        acts.insert(0, act("line-heal", PartitionMsg::Heal));
-        acts.push(act("line-another", PartitionMsg::Draw));
+        actions.insert(0, act("line-heal", PartitionMessage::Heal));
+        actions.push(act("line-another", PartitionMessage::Draw));
     }
     PartitionNote {
         drawing: false,
-        since: since(session, cut),
+        since: since_text(session, partition),
         title,
         text,
-        keys: String::new(),
-        past: String::new(),
-        who: String::new(),
-        does: word(lang, "line-does"),
-        choices: choices(lang, (cut.harm, cut.way, cut.scope), pair, false),
-        way_says: direction_description(lang, cut.way, cut.harm),
-        acts,
-        clients: explainer.clients(),
+        keyboard_help: String::new(),
+        past_warning: String::new(),
+        marked_nodes: String::new(),
+        effect_heading: word(lang, "line-does"),
+        choices: choices(lang, (partition.effect, partition.direction, partition.scope), pair, false),
+        direction_description: direction_description(lang, partition.direction, partition.effect),
+        actions,
+        clients: explainer.client_replies(),
     }
 }
 
 /// The names of `nodes`, if there are exactly two.
-fn pair(run: &Run, nodes: &[ContainerIx]) -> Option<(String, String)> {
+fn pair_names(run: &Run, nodes: &[ContainerIx]) -> Option<(String, String)> {
     let &[one, other] = nodes else { return None };
     Some((run.name_of(one), run.name_of(other)))
 }
 
-fn since(session: &Session, cut: &Cut) -> String {
+fn since_text(session: &Session, cut: &NetworkPartition) -> String {
     let Some(run) = &session.run else { return String::new() };
     let at = client_side::cut_since(run, cut).map(|at| seconds(run.zero(), at)).unwrap_or_default();
-    let others = run.world().rules().filter(|rule| Cut::of(rule).is_some()).count() - 1;
+    let others = run.world().rules().filter(|rule| NetworkPartition::of(rule).is_some()).count() - 1;
     text(session.page.lang, "line-since", &[("at", at.into()), ("others", others.into())])
 }

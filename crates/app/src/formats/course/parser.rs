@@ -6,7 +6,7 @@ use crate::formats::assignment::MAX_EXERCISES;
 use crate::formats::drill::{PracticeFile, Topic};
 use slotlab_what_if::checks::suggestion::nearest;
 use crate::formats::whitespace::with_plain_spaces;
-use crate::formats::{Handout, Lesson, OWN};
+use crate::formats::{Handout, Lesson, CUSTOM_ID};
 use slotlab_what_if::checks::LessonError;
 
 const FIELDS: [&str; 11] = [
@@ -197,7 +197,7 @@ impl<'a> Parser<'a> {
     ) -> Result<(), LessonError> {
         // A teacher's own exercises all have the same id.
         let renamed =
-            (lesson.id == OWN).then(|| Lesson { id: lesson.file_stem(), ..lesson.clone() });
+            (lesson.id == CUSTOM_ID).then(|| Lesson { id: lesson.file_stem(), ..lesson.clone() });
         let excerpt = renamed.as_ref().unwrap_or(lesson).excerpt(&parts);
         let is_new = |new: &Lesson| self.course.excerpts.iter().all(|it| it.id != new.id);
         let Some(mut excerpt) = excerpt.filter(is_new) else {
@@ -291,7 +291,7 @@ impl<'a> Parser<'a> {
         let lesson = self.lesson(name)?;
         let key = match lesson.id.as_str() {
             _ if !lesson.is_exercise() => return Err(self.error("wrong-course-task", name)),
-            OWN => lesson.digest.as_str(),
+            CUSTOM_ID => lesson.digest.as_str(),
             _ => lesson.key(),
         };
         Ok(CourseExercise {

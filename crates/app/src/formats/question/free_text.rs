@@ -1,7 +1,7 @@
 //! Finds a key, a value or another free text in a typed answer.
 
 use super::words::{
-    Meaning, Unclear, Word, check_affirmative, has, normalize_characters, single, split,
+    Meaning, UnclearAnswer, Word, check_affirmative, has, normalize_characters, single, split,
 };
 
 /// The maximum number of filler words that are dropped on each side of the answer.
@@ -12,11 +12,11 @@ const QUOTES: [char; 3] = ['"', '\'', '`'];
 
 /// The candidate answers in `typed`, one for each way to remove the filler words and punctuation around it. The
 /// shortest is last.
-pub(super) fn readings(typed: &str, is_one_word: bool) -> Result<Vec<String>, Unclear> {
+pub(super) fn readings(typed: &str, is_one_word: bool) -> Result<Vec<String>, UnclearAnswer> {
     let typed = normalize_characters(typed);
     let words: Vec<&str> = typed.split_whitespace().collect();
     if words.iter().all(|it| it.trim_matches(QUOTES).trim_matches(['?', '.']).is_empty()) {
-        return Err(Unclear::Nothing);
+        return Err(UnclearAnswer::Nothing);
     }
     if is_one_word {
         let word = only_word(&words)?;
@@ -30,18 +30,18 @@ pub(super) fn readings(typed: &str, is_one_word: bool) -> Result<Vec<String>, Un
 }
 
 /// The one word that is quoted, or else the one that is not a filler.
-fn only_word<'a>(words: &[&'a str]) -> Result<&'a str, Unclear> {
+fn only_word<'a>(words: &[&'a str]) -> Result<&'a str, UnclearAnswer> {
     let (data, prose): (Vec<&str>, Vec<&str>) = words.iter().partition(|it| is_data(it));
     let around = split(&prose.join(" "));
     if let ([word], false) = (words, has(&around, Meaning::Unknown)) {
-        return if around.iter().any(is_whole) { Err(Unclear::Indirect) } else { Ok(word) };
+        return if around.iter().any(is_whole) { Err(UnclearAnswer::Indirect) } else { Ok(word) };
     }
     check_affirmative(&around)?;
     if has(&around, Meaning::Or) || has(&around, Meaning::And) {
-        return Err(Unclear::Several);
+        return Err(UnclearAnswer::Several);
     }
     if has(&around, Meaning::Preposition) || has(&around, Meaning::Postposition) {
-        return Err(Unclear::Indirect);
+        return Err(UnclearAnswer::Indirect);
     }
     let is_quoted = data.iter().any(|it| it.starts_with(QUOTES));
     if is_quoted { single(data) } else { single(words.iter().copied().filter(|it| !is_filler(it))) }

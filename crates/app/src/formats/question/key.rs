@@ -6,11 +6,11 @@
 mod legacy;
 
 use super::names::{NameIndex, ServerNames};
-use super::words::{Meaning, Unclear, has, single, split};
+use super::words::{Meaning, UnclearAnswer, has, single, split};
 use super::{ExpectedAnswer, NONE, TypedQuestion, free_text, normalized_answer, quantities};
 use slotlab_common::primitives::order::Arrange;
 use slotlab_what_if::checks::ask::Expression;
-use slotlab_what_if::checks::evaluated::Evaluated;
+use slotlab_what_if::checks::evaluated::CheckValue;
 use slotlab_what_if::checks::topology::NameKind;
 use std::cell::OnceCell;
 
@@ -98,7 +98,7 @@ impl<'a> AnswerKey<'a> {
     }
 
     /// Parses a typed answer into its canonical form, so that equivalent answers compare equal.
-    pub(crate) fn read(&self, text: &str) -> Result<String, Unclear> {
+    pub(crate) fn read(&self, text: &str) -> Result<String, UnclearAnswer> {
         if self.question.choices.iter().any(|it| it == text) {
             return Ok(text.to_owned());
         }
@@ -115,7 +115,7 @@ impl<'a> AnswerKey<'a> {
         }
     }
 
-    fn read_text(&self, text: &str) -> Result<String, Unclear> {
+    fn read_text(&self, text: &str) -> Result<String, UnclearAnswer> {
         let (expected, is_exact) =
             (self.expected.to_string(), matches!(self.expected, ExpectedAnswer::Exact(_)));
         if text == expected {
@@ -130,7 +130,7 @@ impl<'a> AnswerKey<'a> {
         if readings.iter().any(|it| self.accepts(it) || !is_exact && is_synonym(it)) {
             return Ok(expected);
         }
-        let shortest = readings.pop().ok_or(Unclear::Nothing)?;
+        let shortest = readings.pop().ok_or(UnclearAnswer::Nothing)?;
         Ok(if is_exact { shortest } else { normalized_answer(&shortest) })
     }
 
@@ -170,7 +170,7 @@ fn kind_of_text(question: &TypedQuestion, text: &str, servers: &[ServerNames]) -
         Expression::Call(word, _) => {
             word.result_name.filter(|it| text == NONE || is_name(*it, text))
         }
-        Expression::Just(Evaluated::Text(_)) if !items.is_empty() => {
+        Expression::Literal(CheckValue::Text(_)) if !items.is_empty() => {
             [NameKind::Node, NameKind::Host, NameKind::Zone]
                 .into_iter()
                 .find(|kind| is_name(*kind, text) || items.iter().all(|it| is_name(*kind, it)))
@@ -191,13 +191,13 @@ fn kind_of_text(question: &TypedQuestion, text: &str, servers: &[ServerNames]) -
 }
 
 /// Parses a yes-or-no answer. A negation is allowed only after a leading no, as in `No, it does not`.
-fn yes_or_no(text: &str) -> Result<String, Unclear> {
+fn yes_or_no(text: &str) -> Result<String, UnclearAnswer> {
     let words = split(text);
     if has(&words, Meaning::Unknown) {
-        return Err(Unclear::Nothing);
+        return Err(UnclearAnswer::Nothing);
     }
     if has(&words, Meaning::Not) && words[0].meaning != Meaning::No {
-        return Err(Unclear::Indirect);
+        return Err(UnclearAnswer::Indirect);
     }
     single(words.into_iter().map(|it| it.text).filter(|it| it == "yes" || it == "no"))
 }

@@ -5,7 +5,7 @@
 //! question could ask.
 
 use super::NONE;
-use super::words::{Meaning, Unclear, Word, check_affirmative, has, single, split};
+use super::words::{Meaning, UnclearAnswer, Word, check_affirmative, has, single, split};
 use slotlab_what_if::checks::check_context::CheckContext;
 use slotlab_what_if::checks::topology::NameKind;
 use slotlab_what_if::analysis::survival::hosts_of;
@@ -165,13 +165,13 @@ impl<'a> NameIndex<'a> {
     }
 
     /// The single name that a text refers to.
-    pub(super) fn one(&self, text: &str) -> Result<&'a str, Unclear> {
+    pub(super) fn one(&self, text: &str) -> Result<&'a str, UnclearAnswer> {
         if let Some(name) = self.names.iter().find(|it| **it == text) {
             return Ok(name);
         }
         let words = self.words(text)?;
         let mentions = self.mentions(&words)?;
-        let first = mentions.first().ok_or(Unclear::Nothing)?;
+        let first = mentions.first().ok_or(UnclearAnswer::Nothing)?;
         // Detects a second number, as in `7004/5` and `7004 and 7009`.
         let adds_number = |it: &[Word]| {
             matches!(it[1].meaning, Meaning::And | Meaning::To | Meaning::Operator)
@@ -179,14 +179,14 @@ impl<'a> NameIndex<'a> {
                 && self.lookup(&it[..1]).is_some()
         };
         if (has(&words, Meaning::Or) || words.windows(3).any(adds_number)) && mentions.len() < 2 {
-            return Err(Unclear::Several);
+            return Err(UnclearAnswer::Several);
         }
         let fits_all = |name: &&str| mentions.iter().all(|it| it.contains(name));
-        single(first.iter().copied().filter(fits_all)).map_err(|_| Unclear::Several)
+        single(first.iter().copied().filter(fits_all)).map_err(|_| UnclearAnswer::Several)
     }
 
     /// The names that a text lists, in order. Adjacent mentions that match the same name count as one item.
-    pub(super) fn list(&self, text: &str) -> Result<Vec<&'a str>, Unclear> {
+    pub(super) fn list(&self, text: &str) -> Result<Vec<&'a str>, UnclearAnswer> {
         let words = self.words(text)?;
         let mut items = Vec::<Vec<&str>>::new();
         for mention in self.mentions(&words)? {
@@ -196,13 +196,13 @@ impl<'a> NameIndex<'a> {
             }
         }
         if items.is_empty() || has(&words, Meaning::Or) || has(&words, Meaning::To) {
-            return Err(Unclear::Nothing);
+            return Err(UnclearAnswer::Nothing);
         }
         items.into_iter().map(single).collect()
     }
 
     /// Splits a text into words. Addresses are split into their parts, and `second master` becomes `master 2`.
-    fn words(&self, text: &str) -> Result<Vec<Word>, Unclear> {
+    fn words(&self, text: &str) -> Result<Vec<Word>, UnclearAnswer> {
         let words = split(&without_node_details(text));
         check_affirmative(&words)?;
         let pieces = |word: Word| match word.meaning {
@@ -258,7 +258,7 @@ impl<'a> NameIndex<'a> {
     }
 
     /// For each mention in `words`, the names that it matches.
-    fn mentions(&self, words: &[Word]) -> Result<Vec<Vec<&'a str>>, Unclear> {
+    fn mentions(&self, words: &[Word]) -> Result<Vec<Vec<&'a str>>, UnclearAnswer> {
         let (mut mentions, mut start) = (Vec::new(), 0);
         while start < words.len() {
             let mut ends = (start + 1..=words.len().min(start + MAX_NAME_WORDS)).rev();
@@ -271,7 +271,7 @@ impl<'a> NameIndex<'a> {
             let (before, after) = (&words[..start], &words[end..]);
             if start + 1 < end || is_name(before, &words[start], after, rank) {
                 if describes_another(before, after) {
-                    return Err(Unclear::Indirect);
+                    return Err(UnclearAnswer::Indirect);
                 }
                 mentions.push(names);
             }

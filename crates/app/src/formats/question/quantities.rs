@@ -1,27 +1,27 @@
 //! Finds the number, the range or the duration in a typed answer.
 
-use super::words::{Meaning, Unclear, Word, check_affirmative, has, single, split};
-use slotlab_what_if::checks::tokens::span;
+use super::words::{Meaning, UnclearAnswer, Word, check_affirmative, has, single, split};
+use slotlab_what_if::checks::tokens::parse_duration;
 
 /// The single integer in a text. For a calculation such as `2 + 1 = 3`, this is the result.
-pub(super) fn number(text: &str) -> Result<i64, Unclear> {
+pub(super) fn number(text: &str) -> Result<i64, UnclearAnswer> {
     let words = result_words(text)?;
     let is_calculation = |it: &[Word]| {
         it[1].meaning == Meaning::Operator && is_numeric(&it[0].text) && is_numeric(&it[2].text)
     };
     if words.windows(3).any(is_calculation) {
-        return Err(Unclear::Several);
+        return Err(UnclearAnswer::Several);
     }
     let found = words.iter().filter_map(|word| match digits(&word.text) {
         _ if word.meaning == Meaning::Ordinal => None,
         "none" => Some("0"),
         text => is_numeric(text).then(|| text.strip_suffix(".0").unwrap_or(text)),
     });
-    single(found)?.parse().map_err(|_| Unclear::Nothing)
+    single(found)?.parse().map_err(|_| UnclearAnswer::Nothing)
 }
 
 /// Each number and range in a text, such as `0-5460` for `slots 0 to 5,460`.
-pub(super) fn ranges(text: &str) -> Result<Vec<String>, Unclear> {
+pub(super) fn ranges(text: &str) -> Result<Vec<String>, UnclearAnswer> {
     let (mut found, mut is_open) = (Vec::<String>::new(), false);
     for word in result_words(text)? {
         let text = digits(&word.text).replace("..", "-");
@@ -36,11 +36,11 @@ pub(super) fn ranges(text: &str) -> Result<Vec<String>, Unclear> {
         }
         is_open |= word.meaning == Meaning::To;
     }
-    if found.is_empty() { Err(Unclear::Nothing) } else { Ok(found) }
+    if found.is_empty() { Err(UnclearAnswer::Nothing) } else { Ok(found) }
 }
 
 /// The one duration in a text, in microseconds. Every number needs a unit.
-pub(super) fn duration(text: &str) -> Result<u64, Unclear> {
+pub(super) fn duration(text: &str) -> Result<u64, UnclearAnswer> {
     // "second" would be read as an ordinal, so always use the plural.
     let words = result_words(
         &text.to_lowercase().replace("seconds", "second").replace("second", "seconds"),
@@ -51,18 +51,18 @@ pub(super) fn duration(text: &str) -> Result<u64, Unclear> {
             "" => words.get(at + 1).map_or(String::new(), |it| it.text.clone()),
             attached => Word::new(attached).text,
         };
-        is_numeric(number).then(|| span(&format!("{number}{unit}")))
+        is_numeric(number).then(|| parse_duration(&format!("{number}{unit}")))
     });
-    single(found)?.ok_or(Unclear::Nothing)
+    single(found)?.ok_or(UnclearAnswer::Nothing)
 }
 
 /// The words after the last `=` that is followed by a number, or all words if there is none. A spelled-out number
 /// becomes one word.
-fn result_words(text: &str) -> Result<Vec<Word>, Unclear> {
+fn result_words(text: &str) -> Result<Vec<Word>, UnclearAnswer> {
     let mut words = with_numerals(split(text));
     check_affirmative(&words)?;
     if has(&words, Meaning::Or) {
-        return Err(Unclear::Several);
+        return Err(UnclearAnswer::Several);
     }
     let is_result = |it: &[Word]| it[0].text == "=" && is_numeric(&it[1].text);
     if let Some(at) = words.windows(2).rposition(is_result) {

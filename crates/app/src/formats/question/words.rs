@@ -4,7 +4,7 @@ use std::sync::LazyLock;
 
 /// The reason why a typed text cannot be read as an answer.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum Unclear {
+pub(crate) enum UnclearAnswer {
     /// It contains no recognizable answer.
     Nothing,
     /// It contains more than one answer.
@@ -108,21 +108,21 @@ pub(super) fn has(words: &[Word], meaning: Meaning) -> bool {
 }
 
 /// Fails if the words deny something or state no answer.
-pub(super) fn check_affirmative(words: &[Word]) -> Result<(), Unclear> {
+pub(super) fn check_affirmative(words: &[Word]) -> Result<(), UnclearAnswer> {
     if has(words, Meaning::Unknown) {
-        Err(Unclear::Nothing)
+        Err(UnclearAnswer::Nothing)
     } else if has(words, Meaning::Not) || has(words, Meaning::No) {
-        Err(Unclear::Indirect)
+        Err(UnclearAnswer::Indirect)
     } else {
         Ok(())
     }
 }
 
 /// The value that all items share. Fails if there are no items or if they differ.
-pub(super) fn single<T: PartialEq>(all: impl IntoIterator<Item = T>) -> Result<T, Unclear> {
+pub(super) fn single<T: PartialEq>(all: impl IntoIterator<Item = T>) -> Result<T, UnclearAnswer> {
     let mut all = all.into_iter();
-    let first = all.next().ok_or(Unclear::Nothing)?;
-    if all.all(|it| it == first) { Ok(first) } else { Err(Unclear::Several) }
+    let first = all.next().ok_or(UnclearAnswer::Nothing)?;
+    if all.all(|it| it == first) { Ok(first) } else { Err(UnclearAnswer::Several) }
 }
 
 /// Replaces full-width characters, dashes and quotes with their ASCII forms, and removes invisible characters.

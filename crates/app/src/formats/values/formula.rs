@@ -4,7 +4,7 @@
 use super::{DrawnValues, MAX_VALUE_BYTES, ValueStatement, functions};
 use slotlab_common::primitives::Rng;
 use slotlab_what_if::checks::error::LessonError;
-use slotlab_what_if::checks::evaluated::Evaluated::{self, Number, Span, Text, Truth};
+use slotlab_what_if::checks::evaluated::CheckValue::{self, Number, Duration, Text, Bool};
 use slotlab_what_if::checks::tokens::ExpressionToken;
 use std::mem::discriminant;
 
@@ -16,7 +16,7 @@ pub(super) fn evaluate(
     statement: &ValueStatement<'_>,
     values: &DrawnValues<'_>,
     rng: &mut Rng,
-) -> Result<Evaluated, LessonError> {
+) -> Result<CheckValue, LessonError> {
     let mut formula = Formula { rest: &statement.formula, line: statement.line, values, rng };
     let value = formula.binary(0)?;
     if formula.rest.is_empty() { Ok(value) } else { Err(formula.error("wrong-values-line")) }
@@ -37,14 +37,14 @@ impl Formula<'_> {
     fn eat(&mut self, word: &str) -> bool {
         let is_next = match self.rest.first() {
             Some(ExpressionToken::Name(name)) => name == word,
-            Some(ExpressionToken::Sign(sign)) => *sign == word,
+            Some(ExpressionToken::Symbol(sign)) => *sign == word,
             _ => false,
         };
         self.rest = &self.rest[usize::from(is_next)..];
         is_next
     }
 
-    fn binary(&mut self, level: usize) -> Result<Evaluated, LessonError> {
+    fn binary(&mut self, level: usize) -> Result<CheckValue, LessonError> {
         let Some(operators) = OPERATORS.get(level) else { return self.term() };
         let mut left = self.binary(level + 1)?;
         while let Some(operator) = operators.iter().find(|it| self.eat(it)) {
@@ -56,11 +56,11 @@ impl Formula<'_> {
 
     fn apply(
         &self,
-        a: &Evaluated,
+        a: &CheckValue,
         operator: &str,
-        b: &Evaluated,
-    ) -> Result<Evaluated, LessonError> {
-        let shown = |value: &Evaluated| match value {
+        b: &CheckValue,
+    ) -> Result<CheckValue, LessonError> {
+        let shown = |value: &CheckValue| match value {
             Text(text) => format!("\"{text}\""),
             _ => value.to_plain(),
         };
@@ -70,37 +70,37 @@ impl Formula<'_> {
         })
     }
 
-    fn term(&mut self) -> Result<Evaluated, LessonError> {
+    fn term(&mut self) -> Result<CheckValue, LessonError> {
         let (token, rest) = self.rest.split_first().ok_or(self.error("wrong-values-line"))?;
         self.rest = rest;
         match token {
             ExpressionToken::Number(number) => Ok(Number(*number)),
-            ExpressionToken::Span(micros) => Ok(Span(*micros)),
+            ExpressionToken::Duration(micros) => Ok(Duration(*micros)),
             ExpressionToken::Text(template) => {
                 let mut text = String::new();
                 self.values.interpolate(self.line, template, &mut text, MAX_VALUE_BYTES)?;
                 Ok(Text(text))
             }
             ExpressionToken::Name(name)
-                if self.rest.first() == Some(&ExpressionToken::Sign("(")) =>
+                if self.rest.first() == Some(&ExpressionToken::Symbol("(")) =>
             {
                 let args = self.arguments()?;
                 functions::call(self.line, name, &args, self.rng)
             }
             ExpressionToken::Name(name) => self.values.get(self.line, name).cloned(),
-            ExpressionToken::Sign("-") => {
+            ExpressionToken::Symbol("-") => {
                 let value = self.term()?;
                 self.apply(&Number(0), "-", &value)
             }
-            ExpressionToken::Sign("(") => {
+            ExpressionToken::Symbol("(") => {
                 let value = self.binary(0)?;
                 if self.eat(")") { Ok(value) } else { Err(self.error("wrong-open-bracket")) }
             }
-            ExpressionToken::Sign(sign) => Err(self.error("wrong-sign").with("found", *sign)),
+            ExpressionToken::Symbol(sign) => Err(self.error("wrong-sign").with("found", *sign)),
         }
     }
 
-    fn arguments(&mut self) -> Result<Vec<Evaluated>, LessonError> {
+    fn arguments(&mut self) -> Result<Vec<CheckValue>, LessonError> {
         let mut args = Vec::new();
         self.eat("(");
         while !self.eat(")") {
@@ -114,22 +114,22 @@ impl Formula<'_> {
 }
 
 /// None for operands of the wrong type, an overflow or a division by zero.
-fn compute(a: &Evaluated, operator: &str, b: &Evaluated) -> Option<Evaluated> {
+fn compute(a: &CheckValue, operator: &str, b: &CheckValue) -> Option<CheckValue> {
     Some(match (a, operator, b) {
         _ if discriminant(a) != discriminant(b) => return None,
-        (Truth(a), "or", Truth(b)) => Truth(*a || *b),
-        (Truth(a), "and", Truth(b)) => Truth(*a && *b),
+        (Bool(a), "or", Bool(b)) => Bool(*a || *b),
+        (Bool(a), "and", Bool(b)) => Bool(*a && *b),
         (Number(a), "+", Number(b)) => Number(a.checked_add(*b)?),
         (Number(a), "-", Number(b)) => Number(a.checked_sub(*b)?),
         (Number(a), "*", Number(b)) => Number(a.checked_mul(*b)?),
         (Number(a), "/", Number(b)) => Number(a.checked_div(*b)?),
         (Number(a), "%", Number(b)) => Number(a.checked_rem(*b)?),
-        (_, "==", _) => Truth(a == b),
-        (_, "!=", _) => Truth(a != b),
-        (_, "<=", _) => Truth(a <= b),
-        (_, ">=", _) => Truth(a >= b),
-        (_, "<", _) => Truth(a < b),
-        (_, ">", _) => Truth(a > b),
+        (_, "==", _) => Bool(a == b),
+        (_, "!=", _) => Bool(a != b),
+        (_, "<=", _) => Bool(a <= b),
+        (_, ">=", _) => Bool(a >= b),
+        (_, "<", _) => Bool(a < b),
+        (_, ">", _) => Bool(a > b),
         _ => return None,
     })
 }

@@ -4,7 +4,7 @@ use super::{MAX_VALUE_BYTES, too_long};
 use slotlab_client_tools::manager::allocate::slot_ranges;
 use slotlab_common::primitives::{Rng, Slot};
 use slotlab_what_if::checks::error::LessonError;
-use slotlab_what_if::checks::evaluated::Evaluated::{self, Number, Text, Truth};
+use slotlab_what_if::checks::evaluated::CheckValue::{self, Number, Text, Bool};
 
 /// Each function's name and parameters.
 const FUNCTIONS: [(&str, &str); 10] = [
@@ -26,9 +26,9 @@ const MAX_MASTERS: usize = 1_000;
 pub(super) fn call(
     line: usize,
     name: &str,
-    args: &[Evaluated],
+    args: &[CheckValue],
     rng: &mut Rng,
-) -> Result<Evaluated, LessonError> {
+) -> Result<CheckValue, LessonError> {
     let Some((_, parameters)) = FUNCTIONS.iter().find(|it| it.0 == name) else {
         return Err(LessonError::unknown(
             line,
@@ -47,7 +47,7 @@ pub(super) fn call(
 }
 
 /// Evaluates a call. `None` if the arguments have the wrong type or are out of range.
-fn result(name: &str, args: &[Evaluated], rng: &mut Rng) -> Option<Evaluated> {
+fn result(name: &str, args: &[CheckValue], rng: &mut Rng) -> Option<CheckValue> {
     Some(match (name, args) {
         ("random", [Number(lowest), Number(highest)]) if lowest <= highest => {
             let count = highest.abs_diff(*lowest).checked_add(1)?;
@@ -56,7 +56,7 @@ fn result(name: &str, args: &[Evaluated], rng: &mut Rng) -> Option<Evaluated> {
         ("pick", [_, ..]) => pick(args, rng).clone(),
         ("key", []) => Text(format!("{}:{}", pick(&KEY_PREFIXES, rng), 1 + rng.below(9_999))),
         ("nth", [Number(index), list @ ..]) => nth(list, *index)?,
-        ("if", [Truth(holds), a, b]) => if *holds { a } else { b }.clone(),
+        ("if", [Bool(holds), a, b]) => if *holds { a } else { b }.clone(),
         ("slot", [Text(key)]) => Number(Slot::of(key.as_bytes()).number().into()),
         ("first_slot", [Number(index), masters]) => {
             Number(nth(&ranges(masters)?, *index)?.0.into())
@@ -83,7 +83,7 @@ fn nth<T: Clone>(list: &[T], index: i64) -> Option<T> {
     list.get(usize::try_from(index).ok()?.checked_sub(1)?).cloned()
 }
 
-fn ranges(masters: &Evaluated) -> Option<Vec<(u32, u32)>> {
+fn ranges(masters: &CheckValue) -> Option<Vec<(u32, u32)>> {
     let Number(masters) = masters else { return None };
     usize::try_from(*masters).ok().filter(|it| *it <= MAX_MASTERS).map(slot_ranges)
 }

@@ -6,11 +6,11 @@ use slotlab_common::i18n::{Lang, text};
 use slotlab_common::primitives::{Millis, duration};
 use crate::formats::LessonLine;
 
-/// Limits on what a URL can request: script lines here, and virtual microseconds in `LONGEST_US`.
+/// Limits on what a URL can request: script lines here, and virtual microseconds in `MAX_DURATION_US`.
 const MAX_LINES: usize = 100;
-const LONGEST_US: u64 = 600_000_000;
+const MAX_DURATION_US: u64 = 600_000_000;
 /// The time allowed for the reply to a typed line, in virtual microseconds.
-pub(crate) const ANSWER_US: u64 = 20_000;
+pub(crate) const REPLY_TIMEOUT_US: u64 = 20_000;
 
 /// How long before a failure its replay begins, in virtual microseconds.
 pub(crate) const REPLAY_LEAD_IN_US: u64 = 2_000_000;
@@ -24,10 +24,10 @@ pub(crate) fn lines(script: &str, lang: Lang) -> Result<Vec<LessonLine>, String>
         .flat_map(|it| split_unquoted(it, ';'))
         .map(str::trim)
         .filter(|line| !line.is_empty());
-    let lines: Vec<LessonLine> = lines.map(crate::formats::loose_line).collect();
+    let lines: Vec<LessonLine> = lines.map(crate::formats::parse_article_line).collect();
     let waits = lines.iter().map(|line| if let LessonLine::Wait(span) = line { *span } else { 0 });
-    if MAX_LINES < lines.len() || LONGEST_US < waits.fold(0, u64::saturating_add) {
-        let args = [("lines", MAX_LINES.into()), ("seconds", (LONGEST_US / 1_000_000).into())];
+    if MAX_LINES < lines.len() || MAX_DURATION_US < waits.fold(0, u64::saturating_add) {
+        let args = [("lines", MAX_LINES.into()), ("seconds", (MAX_DURATION_US / 1_000_000).into())];
         return Err(text(lang, "cue-too-long", &args));
     }
     Ok(lines)
@@ -69,10 +69,10 @@ fn quoted_length(text: &str) -> Option<usize> {
 }
 
 /// Parses a time, by default in seconds, into microseconds, or returns an error message.
-pub(crate) fn moment(at: &str, lang: Lang) -> Result<u64, String> {
+pub(crate) fn parse_time(at: &str, lang: Lang) -> Result<u64, String> {
     let micros = duration::parse_micros(at, Some(Millis::from_s(1)));
-    let Some(micros) = micros.filter(|it| *it <= LONGEST_US) else {
-        let args = [("at", at.into()), ("seconds", (LONGEST_US / 1_000_000).into())];
+    let Some(micros) = micros.filter(|it| *it <= MAX_DURATION_US) else {
+        let args = [("at", at.into()), ("seconds", (MAX_DURATION_US / 1_000_000).into())];
         return Err(text(lang, "cue-moment", &args));
     };
     Ok(micros)

@@ -18,7 +18,7 @@ pub(crate) struct EmbedDraft {
 
 impl EmbedDraft {
     pub(crate) fn restore(kept: &BrowserState) -> EmbedDraft {
-        EmbedDraft { stored: kept.always.get(STORAGE_KEY).cloned() }
+        EmbedDraft { stored: kept.local_storage.get(STORAGE_KEY).cloned() }
     }
 
     /// Fills in the stored fields, once, if they were entered for this lab.

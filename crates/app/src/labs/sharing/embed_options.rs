@@ -2,7 +2,7 @@
 //!
 //! `app::view::embed_snippets` turns them into code to paste.
 
-pub use slotlab_ui_protocol::msg::embedding::{EmbedMsg, LoadWhen};
+pub use slotlab_ui_protocol::msg::embedding::{EmbedMessage, LoadWhen};
 
 use super::article_script::REPLAY;
 use slotlab_common::i18n::Lang;
@@ -19,7 +19,7 @@ pub struct Embedding {
     /// The options that are passed to the embedded frame.
     pub article: Article,
     /// When the embed loads; `None` until the author chooses.
-    pub launch: Option<LoadWhen>,
+    pub load_when: Option<LoadWhen>,
     /// In pixels; 0 for the height of its content.
     pub height: u32,
     /// The preview sketch of a lesson's or replay's first moment. It is computed on demand, because that needs a
@@ -37,11 +37,11 @@ pub struct Embedding {
 
 impl Embedding {
     /// `steps` enables the introductory steps. They are unwanted if they would lead away from what the author did.
-    pub(crate) fn new(lang: Lang, steps: bool) -> Embedding {
-        let article = Article { lang: Some(lang), steps, ..Article::default() };
+    pub(crate) fn new(lang: Lang, shows_steps: bool) -> Embedding {
+        let article = Article { lang: Some(lang), shows_steps, ..Article::default() };
         Embedding {
             article,
-            launch: None,
+            load_when: None,
             height: AUTO_HEIGHT,
             first_sketch: OnceCell::new(),
             omitted_tabs: Tabs::default(),
@@ -51,43 +51,43 @@ impl Embedding {
         }
     }
 
-    pub(crate) fn pick(&mut self, msg: EmbedMsg) {
-        if matches!(msg, EmbedMsg::Beginning | EmbedMsg::Lesson(_)) {
+    pub(crate) fn update(&mut self, msg: EmbedMessage) {
+        if matches!(msg, EmbedMessage::StartAtBeginning | EmbedMessage::Lesson(_)) {
             self.first_sketch.take();
         }
-        if matches!(msg, EmbedMsg::Moment | EmbedMsg::Beginning | EmbedMsg::Lang(_)) {
+        if matches!(msg, EmbedMessage::StartAtMoment | EmbedMessage::StartAtBeginning | EmbedMessage::Lang(_)) {
             self.content.take();
         }
         // Only the playground has these parts.
         self.is_playground |= matches!(
             msg,
-            EmbedMsg::Control(_) | EmbedMsg::Story | EmbedMsg::Steps | EmbedMsg::Launch(_)
+            EmbedMessage::Control(_) | EmbedMessage::Story | EmbedMessage::Steps | EmbedMessage::SetLoadWhen(_)
         );
         let article = &mut self.article;
         match msg {
-            EmbedMsg::Moment => (article.at, article.lesson) = (String::new(), String::new()),
-            EmbedMsg::Beginning => (article.at, article.lesson) = (REPLAY.into(), String::new()),
-            EmbedMsg::Lesson(name) => {
+            EmbedMessage::StartAtMoment => (article.at, article.lesson) = (String::new(), String::new()),
+            EmbedMessage::StartAtBeginning => (article.at, article.lesson) = (REPLAY.into(), String::new()),
+            EmbedMessage::Lesson(name) => {
                 // A lesson needs more height for its text.
                 if article.lesson.is_empty() && self.height != AUTO_HEIGHT {
                     self.height = 600;
                 }
                 (article.at, article.lesson) = (String::new(), name);
             }
-            EmbedMsg::Launch(launch) => self.launch = Some(launch),
-            EmbedMsg::Control(control) if article.without.contains(&control) => {
-                article.without.retain(|other| *other != control);
+            EmbedMessage::SetLoadWhen(launch) => self.load_when = Some(launch),
+            EmbedMessage::Control(control) if article.hidden_controls.contains(&control) => {
+                article.hidden_controls.retain(|other| *other != control);
             }
-            EmbedMsg::Control(control) => article.without.push(control),
-            EmbedMsg::Story => article.ring_alone ^= true,
-            EmbedMsg::Steps => article.steps ^= true,
-            EmbedMsg::Task(task) => article.task = task,
-            EmbedMsg::Height(height) => self.height = height,
-            EmbedMsg::Lang(lang) => article.lang = lang,
-            EmbedMsg::Theme(theme) => article.theme = theme,
-            EmbedMsg::ToggleTab(tab) => self.omitted_tabs = self.omitted_tabs.toggled(tab),
-            EmbedMsg::Compact(is_on) => self.is_playground = !is_on,
-            EmbedMsg::Buttons(text) => self.buttons = text,
+            EmbedMessage::Control(control) => article.hidden_controls.push(control),
+            EmbedMessage::Story => article.is_ring_only ^= true,
+            EmbedMessage::Steps => article.shows_steps ^= true,
+            EmbedMessage::Task(task) => article.task = task,
+            EmbedMessage::Height(height) => self.height = height,
+            EmbedMessage::Lang(lang) => article.lang = lang,
+            EmbedMessage::Theme(theme) => article.theme = theme,
+            EmbedMessage::ToggleTab(tab) => self.omitted_tabs = self.omitted_tabs.toggled(tab),
+            EmbedMessage::Compact(is_on) => self.is_playground = !is_on,
+            EmbedMessage::Buttons(text) => self.buttons = text,
         }
     }
 }

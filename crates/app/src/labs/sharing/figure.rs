@@ -33,10 +33,10 @@ pub(crate) struct Figure {
     pub(crate) last_press: Option<Press>,
     pub(crate) timing: Timing,
     /// Whether the article's script has changed the run, so that the presses no longer describe it.
-    pub(crate) is_driven: bool,
+    pub(crate) is_script_driven: bool,
     /// The wall time until which playback waits, at a replay's first moment or at a refusal, in microseconds.
-    pub(crate) holds_until: u64,
-    /// Whether the caption shows a refusal only until `holds_until`, because the previous press still plays.
+    pub(crate) paused_until: u64,
+    /// Whether the caption shows a refusal only until `paused_until`, because the previous press still plays.
     pub(crate) is_refusal_brief: bool,
 }
 

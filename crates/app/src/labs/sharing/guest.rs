@@ -6,17 +6,17 @@ use serde::{Deserialize, Serialize};
 
 /// The origin and state of a run that another person shared.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct Guest {
+pub struct SharedRun {
     /// How many actions it has.
-    pub actions: usize,
+    #[serde(rename = "actions")] pub action_count: usize,
     /// The recorded moment.
     pub at: Time,
     /// Whether the replay here matched the recorded fingerprint; `None` if the recording has no fingerprint.
-    pub same: Option<bool>,
+    #[serde(rename = "same")] pub matches_fingerprint: Option<bool>,
     /// The lab that was open before this one.
-    pub before: Option<LabId>,
+    #[serde(rename = "before")] pub previous_lab: Option<LabId>,
     /// Whether to show the notice that this lab was shared. It stays until it is dismissed or the user acts.
-    pub greets: bool,
+    #[serde(rename = "greets")] pub shows_notice: bool,
     /// For a student's submission: the student's name and the actions they took.
     pub student: Option<(String, Vec<String>)>,
 }

@@ -8,7 +8,7 @@ use slotlab_client_tools::compose::{Files, labs};
 use slotlab_ui_protocol::page::Page;
 use slotlab_what_if::redact::{Secrets, redact};
 use slotlab_engine::script::fingerprint;
-use slotlab_engine::timeline::{Recording, Setting};
+use slotlab_engine::timeline::{Recording, RecordingContext};
 
 /// The link to the current moment. It is built once when the dialog opens, because time is paused meanwhile.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -20,41 +20,41 @@ pub struct SharedMoment {
 }
 
 /// The maximum number of actions in a crash report link. The link is rebuilt after each action, so more take too long.
-const MAX_REPORTED: usize = 2_000;
+const MAX_REPORT_ACTIONS: usize = 2_000;
 
 impl Run {
     /// A recording of the whole branch, including what lies after the cursor.
     pub(crate) fn whole_recording(&self) -> Recording {
-        self.with_zero(self.timeline().whole_recording())
+        self.with_clock_zero(self.timeline().whole_recording())
     }
-    fn with_zero(&self, recording: Recording) -> Recording {
-        Recording { zero: self.zero().micros_since(self.start()), ..recording }
+    fn with_clock_zero(&self, recording: Recording) -> Recording {
+        Recording { clock_origin: self.zero().micros_since(self.start()), ..recording }
     }
 }
 
 /// A recording up to the run's cursor, with its fingerprint, files, language and open panels.
 pub(crate) fn of(run: &Run, lab_name: &str, files: &Files, page: &Page) -> Recording {
     let ready = labs::find_unmodified(files);
-    let setting = Setting {
+    let setting = RecordingContext {
         name: lab_name.to_owned(),
-        ready: ready.map(|ready| ready.name.to_owned()).unwrap_or_default(),
+        built_in_lab: ready.map(|ready| ready.name.to_owned()).unwrap_or_default(),
         files: if ready.is_some() { Files::new() } else { files.clone() },
         lang: page.lang.tag().into(),
         panels: page.panels(),
     };
     Recording {
         fingerprint: Some(fingerprint(run.world(), &[])),
-        setting: Some(Box::new(setting)),
-        ..run.with_zero(run.timeline().recording())
+        context: Some(Box::new(setting)),
+        ..run.with_clock_zero(run.timeline().recording())
     }
 }
 
 /// Whether a link to the run can be built after each action.
 pub(crate) fn is_quick_to_link(run: &Run) -> bool {
-    run.timeline().actions_played().len() <= MAX_REPORTED
+    run.timeline().applied_actions().len() <= MAX_REPORT_ACTIONS
 }
 
 /// A link to the current moment for a crash report; `None` if the run has too many actions.
-pub(crate) fn report(run: &Run) -> Option<String> {
-    is_quick_to_link(run).then(|| redact(run.with_zero(run.timeline().recording())).0.to_link())
+pub(crate) fn crash_report_link(run: &Run) -> Option<String> {
+    is_quick_to_link(run).then(|| redact(run.with_clock_zero(run.timeline().recording())).0.to_link())
 }

@@ -65,7 +65,7 @@ impl RecordKind {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) enum ReadError {
     /// A newer Slotlab wrote it, in this format version.
-    Newer(u32),
+    NewerVersion(u32),
     /// It is of a kind that this build does not know.
     UnknownKind,
     /// It does not parse; the parser's message.
@@ -118,7 +118,7 @@ impl StoredValue {
                 (RecordHeader::default(), Some(ReadError::Damaged(error.to_string())))
             }
             (Some(kind), Ok(header)) if kind.version() < header.version => {
-                (RecordHeader::default(), Some(ReadError::Newer(header.version)))
+                (RecordHeader::default(), Some(ReadError::NewerVersion(header.version)))
             }
             (Some(_), Ok(header)) => (header, None),
         };

@@ -1,7 +1,7 @@
 //! The format in which a lab and its runs are saved in the browser. Data from older versions stays readable.
 
 use crate::lessons::LessonVisit;
-use slotlab_client_tools::compose::labs::ReadyLab;
+use slotlab_client_tools::compose::labs::BuiltInLab;
 use slotlab_client_tools::compose::{Files, labs};
 use slotlab_common::i18n::{Lang, word};
 use slotlab_engine::timeline::BranchId;
@@ -15,10 +15,10 @@ pub struct Lab {
     /// The name that the user gave it; empty if there is none.
     pub name: String,
     /// The name of the built-in lab that it was created from; empty if there is none.
-    pub ready: String,
+    #[serde(rename = "ready")] pub built_in_name: String,
     /// The number of earlier labs with the same name.
     #[serde(skip_serializing_if = "is_zero")]
-    pub nth: u32,
+    #[serde(rename = "nth")] pub name_ordinal: u32,
     /// Its files.
     pub files: Files,
     /// Its runs, oldest first.
@@ -27,7 +27,7 @@ pub struct Lab {
     pub date: u64,
     /// Its undo history, in packed text form.
     #[serde(skip_serializing_if = "String::is_empty")]
-    pub past: String,
+    #[serde(rename = "past")] pub undo_history: String,
     /// The lesson that it belongs to. Such a lab is not listed.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub lesson: Option<LessonVisit>,
@@ -39,17 +39,17 @@ pub struct Lab {
 
 impl Lab {
     /// Removes the data that only undo needs.
-    pub(crate) fn forget_past(&mut self) {
-        self.past.clear();
+    pub(crate) fn clear_undo_history(&mut self) {
+        self.undo_history.clear();
         for run in &mut self.runs {
-            run.lanes.clear();
-            (run.aside, run.life) = (BTreeSet::new(), 0);
-            run.numbers.clear();
+            run.branches.clear();
+            (run.undone_branches, run.instance_id) = (BTreeSet::new(), 0);
+            run.branch_numbers.clear();
         }
     }
     /// The built-in lab that it was created from.
-    pub fn project(&self) -> Option<&'static ReadyLab> {
-        labs::find(&self.ready)
+    pub fn project(&self) -> Option<&'static BuiltInLab> {
+        labs::find(&self.built_in_name)
     }
     /// The display name: its own, or that of its built-in lab. A repeated name gets a number.
     pub fn title(&self, lang: Lang) -> String {
@@ -58,7 +58,7 @@ impl Lab {
             ("", None) => word(lang, "lab-mine"),
             (name, _) => name.to_owned(),
         };
-        match self.nth {
+        match self.name_ordinal {
             0 => name,
             before => format!("{name} ({})", before + 1),
         }
@@ -68,7 +68,7 @@ impl Lab {
         self.lesson.is_none()
             && !self.is_hand_in
             && (!self.name.is_empty()
-                || self.runs.iter().any(|run| 0 < run.acts)
+                || self.runs.iter().any(|run| 0 < run.action_count)
                 || labs::find_unmodified(&self.files).is_none())
     }
 }
@@ -81,30 +81,30 @@ fn is_zero(count: &u32) -> bool {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct SavedRun {
     /// The run's number within its lab.
-    pub nth: u32,
+    #[serde(rename = "nth")] pub number: u32,
     /// The recording of the current branch up to its end, encoded as a link.
     pub link: String,
     /// The moment that was shown, in virtual microseconds since the start.
     pub at: u64,
     /// The same moment in microseconds relative to the displayed clock's zero.
-    pub clock: i64,
+    #[serde(rename = "clock")] pub clock_us: i64,
     /// The number of user actions in it.
-    pub acts: usize,
+    #[serde(rename = "acts")] pub action_count: usize,
     /// When it was saved, in milliseconds since 1970.
     pub date: u64,
     /// Whether the page stopped unexpectedly during this run. Such a run is not reopened automatically.
     #[serde(default)]
-    pub stopped: bool,
+    #[serde(rename = "stopped")] pub has_crashed: bool,
     /// Its other branches, in packed text form. Empty in older saves.
     #[serde(default, skip_serializing_if = "String::is_empty")]
-    pub lanes: String,
+    #[serde(rename = "lanes")] pub branches: String,
     /// The branches that were undone.
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
-    pub aside: BTreeSet<BranchId>,
+    #[serde(rename = "aside")] pub undone_branches: BTreeSet<BranchId>,
     /// The displayed number of each branch. Empty in older saves.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub numbers: Vec<usize>,
+    #[serde(rename = "numbers")] pub branch_numbers: Vec<usize>,
     /// The unique ID by which the undo history refers to this run; 0 if it gets a new one.
     #[serde(default)]
-    pub life: u64,
+    #[serde(rename = "life")] pub instance_id: u64,
 }

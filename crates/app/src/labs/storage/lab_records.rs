@@ -13,7 +13,7 @@ use crate::labs::undo::history::UndoHistory;
 use crate::simulation::ids::LabId;
 use slotlab_client_tools::compose::labs;
 use slotlab_ui_protocol::storage::checksum;
-use slotlab_engine::timeline::link::{LINK_VERSION, MARK, split_version};
+use slotlab_engine::timeline::link::{LINK_VERSION, URL_PREFIX, split_version};
 use slotlab_engine::timeline::{Branches, Recording};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -30,33 +30,33 @@ pub(crate) struct SavedLab {
     pub(crate) lab: Lab,
     /// When it was deleted, in milliseconds since 1970.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub(crate) deleted: Option<u64>,
+    #[serde(rename = "deleted")] pub(crate) deleted_at: Option<u64>,
 }
 
 impl SavedRecord for SavedLab {
     const KIND: RecordKind = RecordKind::Lab;
 
     fn read_legacy(key: &str, text: &str) -> serde_json::Result<SavedLab> {
-        let (lab, deleted) = legacy::lab(key, text)?;
-        Ok(SavedLab { lab, deleted })
+        let (lab, deleted_at) = legacy::lab(key, text)?;
+        Ok(SavedLab { lab, deleted_at })
     }
     fn newer_part(&self) -> Option<u32> {
         let newer = |text: &str, newest: u32| {
             split_version(text).map(|(version, _)| version).filter(|version| newest < *version)
         };
         let in_run = |run: &SavedRun| {
-            let link = run.link.strip_prefix(MARK).unwrap_or_default();
-            newer(link, LINK_VERSION).or(newer(&run.lanes, Branches::VERSION))
+            let link = run.link.strip_prefix(URL_PREFIX).unwrap_or_default();
+            newer(link, LINK_VERSION).or(newer(&run.branches, Branches::VERSION))
         };
-        newer(&self.lab.past, UndoHistory::VERSION).or(self.lab.runs.iter().find_map(in_run))
+        newer(&self.lab.undo_history, UndoHistory::VERSION).or(self.lab.runs.iter().find_map(in_run))
     }
     fn is_valuable(&self) -> bool {
         let Lab { name, files, runs, lesson, .. } = &self.lab;
-        let is_long = runs.iter().any(|run| VALUABLE_ACTIONS <= run.acts);
+        let is_long = runs.iter().any(|run| VALUABLE_ACTIONS <= run.action_count);
         lesson.is_none() && (!name.is_empty() || is_long || labs::find_unmodified(files).is_none())
     }
     fn contains(&self, other: &SavedLab) -> bool {
-        (self.deleted.is_none() || other.deleted.is_some()) && has_same_work(&self.lab, &other.lab)
+        (self.deleted_at.is_none() || other.deleted_at.is_some()) && has_same_work(&self.lab, &other.lab)
     }
 }
 
@@ -64,7 +64,7 @@ impl SavedRecord for SavedLab {
 pub(crate) fn has_same_work(one: &Lab, other: &Lab) -> bool {
     let actions = |run: &SavedRun| Recording::read(&run.link).ok().map(|it| (it.seed, it.actions));
     let is_same_run = |(a, b): (&SavedRun, &SavedRun)| {
-        a.lanes == b.lanes
+        a.branches == b.branches
             && (a.link == b.link || actions(a).is_some_and(|own| Some(own) == actions(b)))
     };
     (&one.name, &one.files, one.runs.len()) == (&other.name, &other.files, other.runs.len())
@@ -113,9 +113,9 @@ impl Records<'_> {
         let saved = match (lab_store.get(id), trash.get(id)) {
             (Some(Lab { lesson: Some(visit), .. }), _) if visit.unfinished_part().is_none() => None,
             (Some(lab), _) if lab.lesson.is_none() && !lab.is_used() => return None,
-            (Some(lab), _) => Some(SavedLab { lab: lab.clone(), deleted: None }),
+            (Some(lab), _) => Some(SavedLab { lab: lab.clone(), deleted_at: None }),
             (None, trashed) => {
-                trashed.map(|(date, lab)| SavedLab { lab: lab.clone(), deleted: Some(*date) })
+                trashed.map(|(date, lab)| SavedLab { lab: lab.clone(), deleted_at: Some(*date) })
             }
         };
         let before = self.storage.lab_copies();

@@ -15,31 +15,31 @@ const KEY: &str = "shown";
 
 #[derive(Debug, Serialize, Deserialize)]
 struct ShownMoment {
-    spot: RunRef,
+    #[serde(rename = "spot")] run_ref: RunRef,
     /// The number of user actions in the run.
-    acts: usize,
+    #[serde(rename = "acts")] action_count: usize,
     /// Virtual microseconds since its start.
     at: u64,
 }
 
 /// The effect that stores the run's cursor time.
-pub(crate) fn note(run: &Run, spot: RunRef) -> Effect {
+pub(crate) fn save_effect(run: &Run, run_ref: RunRef) -> Effect {
     let at = run.world().now().micros_since(run.start());
-    let shown = ShownMoment { spot, acts: run.user_actions(), at };
-    Effect::Note { key: KEY.into(), value: serde_json::to_string(&shown).ok() }
+    let shown = ShownMoment { run_ref, action_count: run.user_actions(), at };
+    Effect::SetTabValue { key: KEY.into(), value: serde_json::to_string(&shown).ok() }
 }
 
 /// Makes the saved run open at the noted time, if there is a valid note for it.
 pub(crate) fn restore(lab_store: &mut LabStore, kept: &BrowserState) {
-    let Some(ShownMoment { spot, acts, at }) =
-        kept.noted.get(KEY).and_then(|it| from_json(it).ok())
+    let Some(ShownMoment { run_ref, action_count, at }) =
+        kept.session_storage.get(KEY).and_then(|it| from_json(it).ok())
     else {
         return;
     };
-    let Some(lab) = lab_store.get_mut(spot.lab) else { return };
+    let Some(lab) = lab_store.get_mut(run_ref.lab) else { return };
     let mut runs = lab.runs.iter_mut();
-    let Some(run) = runs.find(|run| (run.nth, run.acts) == (spot.run, acts)) else { return };
-    if let Some(clock) = at.checked_sub(run.at).and_then(|it| run.clock.checked_add_unsigned(it)) {
-        (run.clock, run.at) = (clock, at);
+    let Some(run) = runs.find(|run| (run.number, run.action_count) == (run_ref.run, action_count)) else { return };
+    if let Some(clock) = at.checked_sub(run.at).and_then(|it| run.clock_us.checked_add_unsigned(it)) {
+        (run.clock_us, run.at) = (clock, at);
     }
 }

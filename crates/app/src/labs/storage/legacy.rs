@@ -32,7 +32,7 @@ pub(super) fn stored_value(key: &str, text: String) -> Option<StoredValue> {
         header: RecordHeader { version: 1, ..RecordHeader::default() },
         revision: checksum(content.as_ref().unwrap_or(&text)),
         is_legacy: true,
-        error: (1 < version).then_some(ReadError::Newer(version)),
+        error: (1 < version).then_some(ReadError::NewerVersion(version)),
         text,
     })
 }

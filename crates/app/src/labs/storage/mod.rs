@@ -83,7 +83,7 @@ pub(crate) struct RecordCopy {
 #[derive(Debug, Default)]
 pub(crate) struct Storage {
     /// This tab's ID, which is the suffix of every key that it writes.
-    tab: u64,
+    tab_id: u64,
     entries: BTreeMap<String, StoredValue>,
     /// Keys whose last write the browser refused.
     unsaved: BTreeSet<String>,
@@ -102,10 +102,10 @@ pub(crate) struct Storage {
 }
 
 impl Storage {
-    pub(crate) fn new(stored: &BTreeMap<String, String>, tab: u64) -> Storage {
+    pub(crate) fn new(stored: &BTreeMap<String, String>, tab_id: u64) -> Storage {
         let entry =
             |(key, text): (&String, &String)| Some((key.clone(), stored_value(key, text.clone())?));
-        Storage { tab, entries: stored.iter().filter_map(entry).gather(), ..Storage::default() }
+        Storage { tab_id, entries: stored.iter().filter_map(entry).gather(), ..Storage::default() }
     }
 
     /// Forgets the records that were read. They stay in the browser.
@@ -149,7 +149,7 @@ impl Storage {
             _ => data(&entry.text),
         };
         entry.error = match &read {
-            Ok(record) => record.newer_part().map(ReadError::Newer),
+            Ok(record) => record.newer_part().map(ReadError::NewerVersion),
             Err(error) => Some(ReadError::Damaged(error.to_string())),
         };
         read.ok().filter(|_| entry.error.is_none())
@@ -182,7 +182,7 @@ impl Storage {
         replaced: &[String],
         date: u64,
     ) -> StorageWrite {
-        let key = kind.key(id, self.tab);
+        let key = kind.key(id, self.tab_id);
         let mut replaces = self.with_ancestors(replaced.iter().chain([&key]));
         replaces.remove(&key);
         let text = RecordHeader { version: kind.version(), date, replaces }.wrap(json);
@@ -210,7 +210,7 @@ impl Storage {
     }
     fn add(&mut self, key: String, text: String) -> StorageWrite {
         let entry = StoredValue::new(&key, text).expect("the key is a record's");
-        let write = self.write_of(&key, &entry);
+        let write = self.write_effect(&key, &entry);
         if !self.is_preview {
             self.entries.insert(key, entry);
         }
@@ -219,7 +219,7 @@ impl Storage {
     /// Removes these copies for good, with the older ones that they replace.
     pub(crate) fn delete(&mut self, keys: &[String]) -> StorageWrite {
         let keys = self.with_ancestors(keys.iter());
-        let remove = keys.keys().filter_map(|key| self.removal(key)).collect();
+        let remove = keys.keys().filter_map(|key| self.remove_effect(key)).collect();
         for key in keys.keys().filter(|_| !self.is_preview) {
             self.entries.remove(key);
             self.unsaved.remove(key);
@@ -262,26 +262,26 @@ impl Storage {
     }
     /// The writes that retry the refused records.
     pub(crate) fn retry(&self) -> Vec<StorageWrite> {
-        let write = |key: &String| Some(self.write_of(key, self.entries.get(key)?));
+        let write = |key: &String| Some(self.write_effect(key, self.entries.get(key)?));
         self.unsaved.iter().filter_map(write).collect()
     }
 
-    fn write_of(&self, key: &str, entry: &StoredValue) -> StorageWrite {
+    fn write_effect(&self, key: &str, entry: &StoredValue) -> StorageWrite {
         StorageWrite {
             key: key.to_owned(),
             value: Some(entry.text.clone()),
-            remove: self.ancestors(entry).filter_map(|key| self.removal(key)).collect(),
+            remove: self.ancestors(entry).filter_map(|key| self.remove_effect(key)).collect(),
             confirm: self.unsaved.contains(key),
         }
     }
-    fn removal(&self, key: &str) -> Option<(String, Option<u64>)> {
+    fn remove_effect(&self, key: &str) -> Option<(String, Option<u64>)> {
         let text = &self.entries.get(key)?.text;
         Some((key.to_owned(), (!self.is_own(key)).then(|| checksum(text))))
     }
     /// Whether this tab writes that key.
     pub(crate) fn is_own(&self, key: &str) -> bool {
         let parts = key.strip_prefix(PREFIX).and_then(|rest| rest.rsplit_once('.'));
-        parts.is_some_and(|(_, tab)| u64::from_str_radix(tab, 16) == Ok(self.tab))
+        parts.is_some_and(|(_, tab)| u64::from_str_radix(tab, 16) == Ok(self.tab_id))
     }
     /// The keys that still hold exactly what `entry` replaces.
     fn ancestors<'a>(&'a self, entry: &'a StoredValue) -> impl Iterator<Item = &'a str> {

@@ -1,7 +1,7 @@
 //! Saves a snapshot of a lesson's lab whenever a part is left, so that the browser's Back and Forward can restore it.
 //!
-//! The snapshots are in session storage, which lasts as long as the tab's history. `BrowserState::noted` holds its
-//! entries, and `Effect::Note` writes one, or removes it if the value is `None`.
+//! The snapshots are in session storage, which lasts as long as the tab's history. `BrowserState::session_storage` holds its
+//! entries, and `Effect::SetTabValue` writes one, or removes it if the value is `None`.
 
 use super::lab_format::Lab;
 use crate::effects::{BrowserState, Effect, Effects};
@@ -18,7 +18,7 @@ pub(crate) struct PartSnapshots(BTreeMap<String, String>);
 
 impl PartSnapshots {
     pub(crate) fn restore(kept: &BrowserState) -> PartSnapshots {
-        let mut snapshots = kept.noted.clone();
+        let mut snapshots = kept.session_storage.clone();
         snapshots.retain(|key, _| key.starts_with(KEY_PREFIX));
         PartSnapshots(snapshots)
     }
@@ -46,10 +46,10 @@ impl PartSnapshots {
                 return;
             };
             self.0.remove(&oldest);
-            effects.push(Effect::Note { key: oldest, value: None });
+            effects.push(Effect::SetTabValue { key: oldest, value: None });
         }
         self.0.extend(value.clone().map(|text| (key.clone(), text)));
-        effects.push(Effect::Note { key, value });
+        effects.push(Effect::SetTabValue { key, value });
     }
 }
 
@@ -60,5 +60,5 @@ fn key(lesson: &str, part: usize) -> String {
 /// The lab's lesson and part. Only self-study has history entries.
 fn position(lab: &Lab) -> Option<(&str, usize)> {
     let visit = lab.lesson.as_ref().filter(|visit| visit.is_self_study())?;
-    Some((visit.id.as_str(), visit.bookmark.as_ref()?.at.part))
+    Some((visit.id.as_str(), visit.bookmark.as_ref()?.active.part))
 }

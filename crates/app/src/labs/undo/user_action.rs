@@ -9,9 +9,9 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub enum UserAction {
     /// An action in the run, described by the sentence of its log entry.
-    Acted(#[serde(with = "acted")] Box<Entry>),
+    #[serde(rename = "Acted")] RunAction(#[serde(with = "acted")] Box<Entry>),
     /// Slots were moved to another master.
-    Slots {
+    #[serde(rename = "Slots")] MovedSlots {
         /** The first and the last slot. */
         slots: (u16, u16),
         /** The master that receives the slots. */
@@ -20,37 +20,37 @@ pub enum UserAction {
     /// The lab was started from its files.
     Booted,
     /// Another lab was opened.
-    Opened,
+    #[serde(rename = "Opened")] OpenedLab,
     /// The learner went to this branch of the run.
-    Switched(BranchId),
+    #[serde(rename = "Switched")] SwitchedBranch(BranchId),
     /// This file was edited.
-    Edited(String),
+    #[serde(rename = "Edited")] EditedFile(String),
     /// This file was created.
-    Made(String),
+    #[serde(rename = "Made")] CreatedFile(String),
     /// A file was moved from the first path to the second.
-    Moved(String, String),
+    #[serde(rename = "Moved")] MovedFile(String, String),
     /// A file was deleted.
-    Removed(String),
+    #[serde(rename = "Removed")] DeletedFile(String),
     /// This many files were added to the project.
-    Joined(usize),
+    #[serde(rename = "Joined")] AddedFiles(usize),
     /// The same change was applied to the files of this many servers.
-    Spread(usize),
+    #[serde(rename = "Spread")] SyncedConfigs(usize),
     /// A lab was given this name.
-    Named(String),
+    #[serde(rename = "Named")] RenamedLab(String),
     /// The lab with this name was deleted.
-    Deleted(String),
+    #[serde(rename = "Deleted")] DeletedLab(String),
     /// The lab with this name was copied.
-    Copied(String),
+    #[serde(rename = "Copied")] CopiedLab(String),
     /// The deleted lab with this name was restored.
-    Restored(String),
+    #[serde(rename = "Restored")] RestoredLab(String),
     /// The lab was started again on the server version with this label.
-    Server(String),
+    #[serde(rename = "Server")] ChangedVersion(String),
 }
 
 /// Serializes the log entry of an action, keeping only the fields that its description needs.
 mod acted {
     use slotlab_common::primitives::Time;
-    use slotlab_engine::sim::{Action, Entry, EntryData, EntryId, EntryKind, Who};
+    use slotlab_engine::sim::{Action, Entry, EntryData, EntryId, EntryKind, EntrySource};
     use serde::ser::Error;
     use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
@@ -63,6 +63,6 @@ mod acted {
     pub(crate) fn deserialize<'de, D: Deserializer<'de>>(from: D) -> Result<Box<Entry>, D::Error> {
         let (id, at, action) = <(EntryId, Time, Action)>::deserialize(from)?;
         let kind = EntryKind::Action(action);
-        Ok(Box::new(EntryData { id, at, source: Who::Person, kind, cause: None }.into()))
+        Ok(Box::new(EntryData { id, at, source: EntrySource::User, kind, cause: None }.into()))
     }
 }

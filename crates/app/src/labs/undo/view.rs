@@ -6,11 +6,11 @@ use super::history::{Transition, UndoToast};
 use super::page_steps::{PageStep, Settings};
 use super::user_action::UserAction;
 use crate::Session;
-use crate::controls::slot_migration::Arrival;
+use crate::controls::slot_migration::CompletedMigration;
 use crate::simulation::narration::view::log_sentence;
 use crate::simulation::run::Run;
 use crate::simulation::run::action_impact::changes;
-use crate::simulation::run::log_importance::{Weight, weight};
+use crate::simulation::run::log_importance::{Importance, importance};
 use slotlab_common::i18n::{Arg, Lang, text, word};
 use slotlab_ui_protocol::msg::{Message, PlaybackMessage, UndoMessage};
 use slotlab_engine::sim::{Action, Entry, EntryKind};
@@ -18,13 +18,13 @@ use slotlab_engine::sim::{Action, Entry, EntryKind};
 /// Undo and redo of a session.
 pub(crate) fn draw(session: &Session) -> Undo {
     let said = |action: Option<&UserAction>| action.map(|action| describe_action(session, action));
-    let undo = several_actions(session).or_else(|| said(session.past.last()));
-    let redo = said(session.past.next());
+    let undo = several_actions(session).or_else(|| said(session.undo.history.last()));
+    let redo = said(session.undo.history.next());
     let toast = toast(session, undo.as_deref(), redo.as_deref());
     let replay = || word(session.page.lang, "card-replay");
-    let is_open = session.replays.comparison.is_some();
-    let redo = session.replays.undone.last().map(|_| replay()).or(redo.filter(|_| !is_open));
-    let (steps, depth) = (&session.past.page, session.undo_depth());
+    let is_open = session.simulation.replays.comparison.is_some();
+    let redo = session.simulation.replays.undone.last().map(|_| replay()).or(redo.filter(|_| !is_open));
+    let (steps, depth) = (&session.undo.history.page_steps, session.undo_depth());
     let named = |step| page_step(session.page.lang, step);
     Undo {
         undo: steps.last(depth).map(named).or(is_open.then(replay)).or(undo),
@@ -34,15 +34,15 @@ pub(crate) fn draw(session: &Session) -> Undo {
 }
 
 /// The feedback for the last action besides its effect on the run: a note about a new branch, or else a confirmation.
-pub(crate) fn beside_run(session: &Session, undo: &Undo) -> (Option<String>, String) {
-    let (past, says) = (&session.past, undo.toast.as_ref().map(|it| it.says.clone()));
-    let changes_run = matches!(past.last(), Some(UserAction::Acted(_) | UserAction::Slots { .. }));
+pub(crate) fn action_feedback(session: &Session, undo: &Undo) -> (Option<String>, String) {
+    let (past, description) = (&session.undo.history, undo.toast.as_ref().map(|it| it.text.clone()));
+    let changes_run = matches!(past.last(), Some(UserAction::RunAction(_) | UserAction::MovedSlots { .. }));
     match past.toast() {
-        Some(UndoToast::Parted(_)) => (says, String::new()),
-        Some(UndoToast::Done) if past.parted().or(past.kept()).is_some() => (says, String::new()),
+        Some(UndoToast::Forked(_)) => (description, String::new()),
+        Some(UndoToast::Done) if past.forked_from().or(past.undone_branch()).is_some() => (description, String::new()),
         Some(UndoToast::Done) if changes_run => (None, String::new()),
-        Some(UndoToast::Arrived(_)) => (None, String::new()),
-        _ => (None, says.unwrap_or_default()),
+        Some(UndoToast::SlotsMoved(_)) => (None, String::new()),
+        _ => (None, description.unwrap_or_default()),
     }
 }
 
@@ -66,11 +66,11 @@ fn describe_action(session: &Session, action: &UserAction) -> String {
     let lang = session.page.lang;
     let on = |id: &str, name: &str| text(lang, id, &[("name", name.into())]);
     match action {
-        UserAction::Acted(entry) => {
+        UserAction::RunAction(entry) => {
             let run = session.run.as_ref();
-            run.and_then(|run| acted(lang, run, entry)).unwrap_or_else(|| word(lang, "deed-before"))
+            run.and_then(|run| describe_run_action(lang, run, entry)).unwrap_or_else(|| word(lang, "deed-before"))
         }
-        UserAction::Slots { slots: (first, last), to } => {
+        UserAction::MovedSlots { slots: (first, last), to } => {
             let who = session.run.as_ref().map(|run| run.name_of(*to)).unwrap_or_default();
             let args = [
                 ("first", u64::from(*first).into()),
@@ -81,32 +81,32 @@ fn describe_action(session: &Session, action: &UserAction) -> String {
             text(lang, "deed-slots", &args)
         }
         UserAction::Booted => word(lang, "deed-booted"),
-        UserAction::Server(version) => {
+        UserAction::ChangedVersion(version) => {
             text(lang, "deed-server", &[("version", version.as_str().into())])
         }
-        UserAction::Opened => word(lang, "deed-opened"),
-        UserAction::Switched(branch) => {
+        UserAction::OpenedLab => word(lang, "deed-opened"),
+        UserAction::SwitchedBranch(branch) => {
             let number = session.run.as_ref().map_or(0, |run| run.number_of(*branch));
             text(lang, "deed-switched", &[("number", number.into())])
         }
-        UserAction::Edited(file) => on("deed-edited", file),
-        UserAction::Made(file) => on("deed-made", file),
-        UserAction::Moved(from, to) => {
+        UserAction::EditedFile(file) => on("deed-edited", file),
+        UserAction::CreatedFile(file) => on("deed-made", file),
+        UserAction::MovedFile(from, to) => {
             text(lang, "deed-moved", &[("from", from.as_str().into()), ("to", to.as_str().into())])
         }
-        UserAction::Removed(file) => on("deed-removed", file),
-        UserAction::Joined(count) => text(lang, "deed-joined", &[("count", (*count).into())]),
-        UserAction::Spread(count) => text(lang, "deed-spread", &[("count", (*count).into())]),
-        UserAction::Named(name) => on("deed-named", name),
-        UserAction::Deleted(name) => on("deed-deleted", name),
-        UserAction::Copied(name) => on("deed-copied", name),
-        UserAction::Restored(name) => on("deed-restored", name),
+        UserAction::DeletedFile(file) => on("deed-removed", file),
+        UserAction::AddedFiles(count) => text(lang, "deed-joined", &[("count", (*count).into())]),
+        UserAction::SyncedConfigs(count) => text(lang, "deed-spread", &[("count", (*count).into())]),
+        UserAction::RenamedLab(name) => on("deed-named", name),
+        UserAction::DeletedLab(name) => on("deed-deleted", name),
+        UserAction::CopiedLab(name) => on("deed-copied", name),
+        UserAction::RestoredLab(name) => on("deed-restored", name),
     }
 }
 
 /// Describes an action in the run. Some have no log sentence: the log shows an application's end but not the request to
 /// stop it, and only the output of a `redis-cli`.
-fn acted(lang: Lang, run: &Run, entry: &Entry) -> Option<String> {
+fn describe_run_action(lang: Lang, run: &Run, entry: &Entry) -> Option<String> {
     match &entry.kind {
         EntryKind::Action(Action::CloseClient(_)) => Some(word(lang, "deed-application-stopped")),
         EntryKind::Action(Action::RunJob { stdin: Some(lines), .. }) => {
@@ -124,47 +124,47 @@ fn acted(lang: Lang, run: &Run, entry: &Entry) -> Option<String> {
 
 fn toast(session: &Session, done: Option<&str>, undone: Option<&str>) -> Option<Toast> {
     let lang = session.page.lang;
-    let parted = done.and_then(|done| parted(session, done));
+    let parted = done.and_then(|done| describe_fork(session, done));
     let done = parted.as_deref().or(done);
     // The greeting of a shared run already says that another lab is open, and links back.
-    if session.guest.as_ref().is_some_and(|guest| guest.greets) {
+    if session.sharing.shared_run.as_ref().is_some_and(|guest| guest.shows_notice) {
         return None;
     }
     let still = session.waits_for_play();
-    match session.past.toast()? {
-        UndoToast::Done if still && session.past.needs_time() => {
-            Some(play(lang, text(lang, "toast-still", &[("deed", done?.into())])))
+    match session.undo.history.toast()? {
+        UndoToast::Done if still && session.undo.history.needs_time() => {
+            Some(play_toast(lang, text(lang, "toast-still", &[("deed", done?.into())])))
         }
-        UndoToast::Parted(branch) => {
+        UndoToast::Forked(branch) => {
             let number = session.run.as_ref()?.number_of(branch);
             let on = |id| text(lang, id, &[("number", number.into())]);
-            let (says, button) = (on("toast-parted"), on("toast-to-run"));
+            let (description, button) = (on("toast-parted"), on("toast-to-run"));
             Some(Toast {
-                says,
+                text: description,
                 button,
                 keys: "Alt B",
-                msg: Message::Playback(PlaybackMessage::Lane(branch)),
+                msg: Message::Playback(PlaybackMessage::SwitchBranch(branch)),
             })
         }
-        UndoToast::Asked => {
-            (still && session.is_busy()).then(|| play(lang, word(lang, "toast-asked-still")))
+        UndoToast::SentWhilePaused => {
+            (still && session.is_busy()).then(|| play_toast(lang, word(lang, "toast-asked-still")))
         }
         // Always announce a new branch, however small the action.
-        UndoToast::Done if parted.is_some() || deserves_toast(session.past.last()?) => {
+        UndoToast::Done if parted.is_some() || deserves_toast(session.undo.history.last()?) => {
             Some(undo(lang, done?.to_owned()))
         }
         UndoToast::Done => None,
-        UndoToast::Undone { stays } => {
-            let id = if stays { "toast-undone-stays" } else { "toast-undone" };
-            let says = text(lang, id, &[("deed", undone?.into())]);
+        UndoToast::Undone { is_behind } => {
+            let id = if is_behind { "toast-undone-stays" } else { "toast-undone" };
+            let description = text(lang, id, &[("deed", undone?.into())]);
             Some(Toast {
-                says,
+                text: description,
                 button: word(lang, "redo"),
                 keys: "Ctrl Y",
                 msg: Message::Undo(UndoMessage::Redo),
             })
         }
-        UndoToast::Arrived(arrival) => Some(arrived(session, &arrival)),
+        UndoToast::SlotsMoved(arrival) => Some(slots_moved_toast(session, &arrival)),
         UndoToast::Redone => {
             Some(undo(lang, text(lang, "toast-redone", &[("deed", done?.into())])))
         }
@@ -173,8 +173,8 @@ fn toast(session: &Session, done: Option<&str>, undone: Option<&str>) -> Option<
 
 /// A step keeps only its main action, but one press may have started several nodes or run several commands.
 fn several_actions(session: &Session) -> Option<String> {
-    let (past, run) = (&session.past, session.run.as_ref()?);
-    let (UserAction::Acted(main), Transition::Without(mark)) =
+    let (past, run) = (&session.undo.history, session.run.as_ref()?);
+    let (UserAction::RunAction(main), Transition::RevertSince(mark)) =
         (past.last()?, past.undo_transition()?)
     else {
         return None;
@@ -204,16 +204,16 @@ fn several_actions(session: &Session) -> Option<String> {
 }
 
 /// The action's description, with the branch that keeps what came after it or was undone before it.
-fn parted(session: &Session, done: &str) -> Option<String> {
-    let (past, run) = (&session.past, session.run.as_ref()?);
-    let after = past.parted().map(|branch| ("deed-parted", branch));
-    let (id, branch) = after.or_else(|| Some(("deed-kept", past.kept()?)))?;
+fn describe_fork(session: &Session, done: &str) -> Option<String> {
+    let (past, run) = (&session.undo.history, session.run.as_ref()?);
+    let after = past.forked_from().map(|branch| ("deed-parted", branch));
+    let (id, branch) = after.or_else(|| Some(("deed-kept", past.undone_branch()?)))?;
     let number = run.number_of(branch);
     Some(text(session.page.lang, id, &[("deed", done.into()), ("number", number.into())]))
 }
 
 /// The toast for a finished slot move. It offers Undo unless something else was done since.
-fn arrived(session: &Session, Arrival { slots, from, to, keys }: &Arrival) -> Toast {
+fn slots_moved_toast(session: &Session, CompletedMigration { slots, from, to, keys }: &CompletedMigration) -> Toast {
     let name = |ix| session.run.as_ref().map(|run| run.name_of(ix)).unwrap_or_default();
     let args = [
         ("count", Arg::from(u64::from(slots.1 - slots.0) + 1)),
@@ -225,17 +225,17 @@ fn arrived(session: &Session, Arrival { slots, from, to, keys }: &Arrival) -> To
     ];
     let says = text(session.page.lang, "toast-arrived", &args);
     let is_last =
-        matches!(session.past.last(), Some(UserAction::Slots { slots: own, .. }) if own == slots);
-    if is_last && session.past.can_extend() {
+        matches!(session.undo.history.last(), Some(UserAction::MovedSlots { slots: own, .. }) if own == slots);
+    if is_last && session.undo.history.can_extend() {
         undo(session.page.lang, says)
     } else {
-        Toast { says, button: String::new(), keys: "", msg: Message::Undo(UndoMessage::Undo) }
+        Toast { text: says, button: String::new(), keys: "", msg: Message::Undo(UndoMessage::Undo) }
     }
 }
 
-fn undo(lang: Lang, says: String) -> Toast {
+fn undo(lang: Lang, text: String) -> Toast {
     Toast {
-        says,
+        text,
         button: word(lang, "undo"),
         keys: "Ctrl Z",
         msg: Message::Undo(UndoMessage::Undo),
@@ -243,9 +243,9 @@ fn undo(lang: Lang, says: String) -> Toast {
 }
 
 /// A toast with a Play button, for an action that has no effect until time advances.
-fn play(lang: Lang, says: String) -> Toast {
+fn play_toast(lang: Lang, text: String) -> Toast {
     Toast {
-        says,
+        text,
         button: word(lang, "toast-play"),
         keys: "Space",
         msg: Message::Playback(PlaybackMessage::TogglePlay),
@@ -255,25 +255,25 @@ fn play(lang: Lang, says: String) -> Toast {
 /// Whether the action gets a toast. A command does not, because its reply appears in the console.
 fn deserves_toast(action: &UserAction) -> bool {
     match action {
-        UserAction::Acted(entry) => {
+        UserAction::RunAction(entry) => {
             // Piped commands leave no line in the console.
             let piped = matches!(entry.action(), Some(Action::RunJob { stdin: Some(_), .. }));
-            piped || Weight::Major <= weight(entry)
+            piped || Importance::Major <= importance(entry)
         }
-        UserAction::Edited(_)
-        | UserAction::Made(_)
-        | UserAction::Named(_)
-        | UserAction::Switched(_) => false,
-        UserAction::Slots { .. }
+        UserAction::EditedFile(_)
+        | UserAction::CreatedFile(_)
+        | UserAction::RenamedLab(_)
+        | UserAction::SwitchedBranch(_) => false,
+        UserAction::MovedSlots { .. }
         | UserAction::Booted
-        | UserAction::Server(_)
-        | UserAction::Opened
-        | UserAction::Moved(..)
-        | UserAction::Removed(_)
-        | UserAction::Joined(_)
-        | UserAction::Spread(_)
-        | UserAction::Deleted(_)
-        | UserAction::Copied(_)
-        | UserAction::Restored(_) => true,
+        | UserAction::ChangedVersion(_)
+        | UserAction::OpenedLab
+        | UserAction::MovedFile(..)
+        | UserAction::DeletedFile(_)
+        | UserAction::AddedFiles(_)
+        | UserAction::SyncedConfigs(_)
+        | UserAction::DeletedLab(_)
+        | UserAction::CopiedLab(_)
+        | UserAction::RestoredLab(_) => true,
     }
 }

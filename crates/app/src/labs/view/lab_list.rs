@@ -8,22 +8,22 @@ use crate::labs::storage::lab_format::{Lab, SavedRun};
 use crate::labs::storage::open_lab::MAX_ACTIONS;
 use crate::simulation::ids::{LabId, RunRef};
 use crate::simulation::playback::view::time_format::seconds;
-use slotlab_client_tools::compose::labs::{LABS, ReadyLab};
+use slotlab_client_tools::compose::labs::{LABS, BuiltInLab};
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_common::primitives::Time;
 use slotlab_ui_protocol::msg::lab::EMPTY_LAB;
 
 /// Builds the lab menu. The lists are only included while they are shown.
 pub fn draw(session: &Session) -> LabMenu {
-    let (lang, open) = (session.page.lang, session.shelf.open());
-    let name = session.shelf.get(open.lab).map(|lab| lab.title(lang)).unwrap_or_default();
+    let (lang, open) = (session.page.lang, session.labs.open());
+    let name = session.labs.get(open.lab).map(|lab| lab.title(lang)).unwrap_or_default();
     let unreadable = |(key, error): (&str, &ReadError)| {
         (key.to_owned(), reason(lang, error, ["storage-newer", "storage-damaged"]))
     };
-    let list = session.shelf.listed.then(|| LabListing {
-        ready: LABS.iter().map(|project| ready(lang, project)).chain([empty(lang)]).collect(),
-        mine: session.shelf.used().iter().map(|(id, lab)| mine(session, *id, lab)).collect(),
-        gone: session.bin.labs().iter().map(|(id, lab)| mine(session, *id, lab)).collect(),
+    let list = session.labs.is_list_open.then(|| LabListing {
+        built_in: LABS.iter().map(|project| built_in_row(lang, project)).chain([empty_lab_row(lang)]).collect(),
+        own: session.labs.used_labs().iter().map(|(id, lab)| own_lab_row(session, *id, lab)).collect(),
+        deleted: session.trash.labs().iter().map(|(id, lab)| own_lab_row(session, *id, lab)).collect(),
         storage: storage_status(lang, session),
         unreadable: session.storage.unreadable().into_iter().map(unreadable).collect(),
     });
@@ -53,13 +53,13 @@ fn storage_status(lang: Lang, session: &Session) -> String {
 
 fn reason(lang: Lang, error: &ReadError, [newer, damaged]: [&str; 2]) -> String {
     match error {
-        ReadError::Newer(version) => text(lang, newer, &[("version", version.to_string().into())]),
+        ReadError::NewerVersion(version) => text(lang, newer, &[("version", version.to_string().into())]),
         ReadError::Damaged(cause) => text(lang, damaged, &[("reason", cause.as_str().into())]),
         ReadError::UnknownKind => word(lang, "storage-unknown"),
     }
 }
 
-fn ready(lang: Lang, project: &ReadyLab) -> BuiltInLabRow {
+fn built_in_row(lang: Lang, project: &BuiltInLab) -> BuiltInLabRow {
     let learn = match project.name {
         "tutorial-6" => "learn-tutorial-6",
         "three-hosts" => "learn-three-hosts",
@@ -69,48 +69,48 @@ fn ready(lang: Lang, project: &ReadyLab) -> BuiltInLabRow {
         "three-zones" => "learn-three-zones",
         _ => "learn-other",
     };
-    BuiltInLabRow { name: project.name, title: word(lang, project.title), learn: word(lang, learn) }
+    BuiltInLabRow { name: project.name, title: word(lang, project.title), description: word(lang, learn) }
 }
 
-fn empty(lang: Lang) -> BuiltInLabRow {
+fn empty_lab_row(lang: Lang) -> BuiltInLabRow {
     BuiltInLabRow {
         name: EMPTY_LAB,
         title: word(lang, "lab-empty"),
-        learn: word(lang, "learn-empty"),
+        description: word(lang, "learn-empty"),
     }
 }
 
-fn mine(session: &Session, id: LabId, lab: &Lab) -> OwnLabRow {
+fn own_lab_row(session: &Session, id: LabId, lab: &Lab) -> OwnLabRow {
     let lang = session.page.lang;
-    let describe = |run: &SavedRun| describe_run(lang, run, session.shelf.date());
+    let describe = |run: &SavedRun| describe_run(lang, run, session.labs.date());
     let mut runs = lab.runs.iter().rev();
     let last = runs.next();
-    let says = last.map_or_else(|| ago(lang, lab.date, session.shelf.date()), describe);
-    let spot = |run: &SavedRun| RunRef { lab: id, run: run.nth };
+    let description = last.map_or_else(|| time_ago(lang, lab.date, session.labs.date()), describe);
+    let spot = |run: &SavedRun| RunRef { lab: id, run: run.number };
     OwnLabRow {
         id,
         title: lab.title(lang),
-        says,
-        open: session.shelf.open().lab == id,
-        earlier: runs.map(|run| (spot(run), describe(run))).collect(),
+        description,
+        open: session.labs.open().lab == id,
+        earlier_runs: runs.map(|run| (spot(run), describe(run))).collect(),
     }
 }
 
 fn describe_run(lang: Lang, run: &SavedRun, now: u64) -> String {
     // Format the clock as the page does, with a minus sign before the run's zero.
     let zero = Time(u64::MAX / 2);
-    let clock = seconds(zero, Time(zero.0.saturating_add_signed(run.clock)));
-    let id = if run.stopped { "lab-run-stopped" } else { "lab-run" };
+    let clock = seconds(zero, Time(zero.0.saturating_add_signed(run.clock_us)));
+    let id = if run.has_crashed { "lab-run-stopped" } else { "lab-run" };
     let args = [
-        ("ago", ago(lang, run.date, now).into()),
+        ("ago", time_ago(lang, run.date, now).into()),
         ("at", clock.into()),
-        ("count", run.acts.into()),
+        ("count", run.action_count.into()),
     ];
     text(lang, id, &args)
 }
 
 /// Formats how long ago `date` was.
-fn ago(lang: Lang, date: u64, now: u64) -> String {
+fn time_ago(lang: Lang, date: u64, now: u64) -> String {
     let minutes = now.saturating_sub(date) / 60_000;
     let (id, count) = match minutes {
         0 => ("ago-now", 0),

@@ -1,7 +1,7 @@
 //! Builds the Lab sidebar: the file tabs, the open file with its diagnostics, and the Boot button.
 
 pub use slotlab_ui_protocol::view::files_panel::{
-    DiagnosticView, FileTab, FilesPanelView, SourceLine, SpreadView,
+    DiagnosticView, FileTab, FilesPanelView, SourceLine, ApplyToOthersView,
 };
 
 use crate::Session;
@@ -19,57 +19,57 @@ const MAX_HIGHLIGHTED_BYTES: usize = 200_000;
 
 /// Builds the sidebar.
 pub fn draw(session: &Session) -> FilesPanelView {
-    let bench = &session.bench;
-    let diagnostics = &missing_conf::diagnoses(bench.reading());
+    let editor = &session.editor;
+    let diagnostics = &missing_conf::diagnostics(editor.parsed());
     let mut views: Vec<_> =
         diagnostics.iter().map(|it| diagnostic_view(session.page.lang, it)).collect();
-    if let paths @ [_, _, ..] = &bench.missing_confs()[..] {
-        views[0].says = next_step::missing_sentence(session.page.lang, paths);
-        views[0].more = word(session.page.lang, "next-conf-effect");
+    if let paths @ [_, _, ..] = &editor.missing_confs()[..] {
+        views[0].message = next_step::missing_sentence(session.page.lang, paths);
+        views[0].help = word(session.page.lang, "next-conf-effect");
     }
-    let open = bench.open_file().to_owned();
-    let source = split_encoding(bench.files().get(&open).unwrap_or_default()).1.to_owned();
+    let open = editor.open_file().to_owned();
+    let source = split_encoding(editor.files().get(&open).unwrap_or_default()).1.to_owned();
     let (boot, boot_says) = match (&session.run, session.is_changed()) {
         (None, _) => ("boot", "boot-says"),
         (Some(_), true) => ("boot-changed", "boot-keeps"),
         (Some(_), false) => ("boot-anew", "boot-keeps"),
     };
     FilesPanelView {
-        files: bench.files().iter().map(|(path, _)| file_tab(path, &open, diagnostics)).collect(),
+        files: editor.files().iter().map(|(path, _)| file_tab(path, &open, diagnostics)).collect(),
         lines: lines(&open, &source, diagnostics),
         text: source,
         open,
-        readers: readers(session),
-        gravest: (0..diagnostics.len()).min_by_key(|&nth| diagnostics[nth].severity()),
-        remarks: views,
-        line: bench.line(),
-        spread: spread(session),
-        boot: word(session.page.lang, boot),
-        boot_says: word(session.page.lang, boot_says),
+        readers_note: config_users_text(session),
+        most_severe: (0..diagnostics.len()).min_by_key(|&nth| diagnostics[nth].severity()),
+        diagnostics: views,
+        line: editor.line(),
+        apply_to_others: config_sync_view(session),
+        boot_label: word(session.page.lang, boot),
+        boot_description: word(session.page.lang, boot_says),
     }
 }
 
 /// The maximum number of settings that are listed by name.
 const MAX_SETTINGS: usize = 2;
 
-fn spread(session: &Session) -> Option<SpreadView> {
+fn config_sync_view(session: &Session) -> Option<ApplyToOthersView> {
     let spread = session.config_edit_to_copy()?;
-    let count = spread.all.unwrap_or(spread.files.len());
-    let id = if spread.all.is_some() { "file-spread-all" } else { "file-spread" };
+    let count = spread.total_files.unwrap_or(spread.files.len());
+    let id = if spread.total_files.is_some() { "file-spread-all" } else { "file-spread" };
     let mut settings = spread.settings;
     if MAX_SETTINGS < settings.len() {
         settings.truncate(MAX_SETTINGS);
         settings.push("…".into());
     }
     let label = text(session.page.lang, id, &[("count", count.into())]);
-    Some(SpreadView { label, settings: settings.join(", ") })
+    Some(ApplyToOthersView { label, settings: settings.join(", ") })
 }
 
 /// Says which servers read the open file. Servers often have similar files, and an edit of one affects only its
 /// readers.
-fn readers(session: &Session) -> String {
+fn config_users_text(session: &Session) -> String {
     let lang = session.page.lang;
-    let (mine, others) = session.bench.readers();
+    let (mine, others) = session.editor.config_users();
     let count = mine.len() + others.len();
     let list = |names: &[String]| match names.len() {
         0..=MAX_NAMES => names.join(", "),
@@ -102,7 +102,7 @@ fn file_tab(path: &str, open: &str, diagnostics: &[Diagnostic]) -> FileTab {
     FileTab {
         path: path.to_owned(),
         open: path == open,
-        remarks: mine.iter().min().map(|&gravest| (mine.len(), class(gravest))),
+        diagnostics: mine.iter().min().map(|&gravest| (mine.len(), class(gravest))),
     }
 }
 
@@ -118,12 +118,12 @@ fn lines(path: &str, source: &str, diagnostics: &[Diagnostic]) -> Vec<SourceLine
     source
         .split('\n')
         .zip(1..)
-        .map(|(line, number)| SourceLine { pieces: pieces(line, yaml), remark: at(number) })
+        .map(|(line, number)| SourceLine { spans: highlight_line(line, yaml), severity: at(number) })
         .collect()
 }
 
 /// Splits a line into key, value and comment for simple syntax highlighting.
-fn pieces(line: &str, yaml: bool) -> Vec<(&'static str, String)> {
+fn highlight_line(line: &str, yaml: bool) -> Vec<(&'static str, String)> {
     let comment =
         line.find('#').filter(|&at| line[..at].trim().is_empty() || line[..at].ends_with(' '));
     let (code, comment) = line.split_at(comment.unwrap_or(line.len()));
@@ -149,13 +149,13 @@ fn diagnostic_view(lang: Lang, diagnostic: &Diagnostic) -> DiagnosticView {
     let file = diagnostic.at.file.to_string();
     DiagnosticView {
         severity: class(diagnostic.severity()),
-        says: localized.says,
-        more: localized.more.join(" "),
-        make: missing_path(diagnostic).map(|file| {
+        message: localized.description,
+        help: localized.details.join(" "),
+        missing_file: missing_path(diagnostic).map(|file| {
             let make = text(lang, "file-make", &[("name", file.as_str().into())]);
             (file, make)
         }),
-        place: match diagnostic.at.line {
+        location: match diagnostic.at.line {
             0 => file.clone(),
             line => format!("{file}:{line}"),
         },

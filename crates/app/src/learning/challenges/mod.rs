@@ -24,19 +24,19 @@ pub(crate) struct Challenges {
     pub(crate) was_open: bool,
     pub(crate) received: Option<Box<Received>>,
     /// The state of the open part whose results were saved last.
-    pub(crate) recorded: Option<Revision>,
+    pub(crate) saved_revision: Option<Revision>,
 }
 
 impl Challenges {
     pub(crate) fn restore(kept: &BrowserState) -> Challenges {
-        let saved = kept.noted.get(received::STORAGE_KEY);
+        let saved = kept.session_storage.get(received::STORAGE_KEY);
         let received = saved.and_then(|it| from_json(it).ok().map(Received::new));
         Challenges { received, ..Challenges::default() }
     }
 
     /// Whether this lab plays a shared solution.
     pub(crate) fn is_watched(&self, lab: LabId) -> bool {
-        self.received.as_ref().is_some_and(|it| it.saved.watched == Some(lab))
+        self.received.as_ref().is_some_and(|it| it.saved.solution_lab == Some(lab))
     }
 
     /// Whether a shared solution needs frames to be scored.

@@ -19,7 +19,7 @@ pub(crate) struct SavedLink {
     pub(crate) text: String,
     pub(crate) target: Option<Target>,
     /// The lab in which the solution is watched.
-    pub(crate) watched: Option<LabId>,
+    #[serde(rename = "watched")] pub(crate) solution_lab: Option<LabId>,
 }
 
 /// The score to beat.
@@ -97,6 +97,6 @@ impl Received {
     }
 
     pub(crate) fn save(&self) -> Effect {
-        Effect::Note { key: STORAGE_KEY.into(), value: serde_json::to_string(&self.saved).ok() }
+        Effect::SetTabValue { key: STORAGE_KEY.into(), value: serde_json::to_string(&self.saved).ok() }
     }
 }

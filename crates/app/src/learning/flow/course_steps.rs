@@ -6,63 +6,63 @@ use crate::lessons::course_progress::{ChallengeScreen, Destination};
 use crate::lessons::handler::REPLY_US;
 use crate::{Notice, Session};
 use slotlab_common::i18n::word;
-use slotlab_ui_protocol::msg::course::CourseMsg;
+use slotlab_ui_protocol::msg::course::CourseMessage;
 use slotlab_ui_protocol::page::Dialog;
 use crate::formats::course::{CourseStep, LessonRef, index_of};
 use crate::formats::{Lesson, LessonLine, Task, editions};
 
 #[inline(never)]
-pub(crate) fn on_course(session: &mut Session, msg: CourseMsg) {
-    request(session, Destination::Button(msg));
+pub(crate) fn on_course(session: &mut Session, msg: CourseMessage) {
+    navigate_when_loaded(session, Destination::Button(msg));
 }
 
-pub(crate) fn request(session: &mut Session, target: Destination) {
-    match session.class.loaded_library {
-        Some(_) => go(session, target),
+pub(crate) fn navigate_when_loaded(session: &mut Session, target: Destination) {
+    match session.lessons.loaded_library {
+        Some(_) => navigate(session, target),
         None => wait_for_lessons(session, target),
     }
 }
 
 /// Before Back or Forward: closes a dialog that has its own entry in the history.
-pub(crate) fn close_addressed(session: &mut Session) {
-    let is_outline = std::mem::take(&mut session.class.course_state.is_addressed);
-    let is_sharing = std::mem::take(&mut session.challenges.is_sharing);
-    if session.challenges.screen.take().is_some() || is_outline || is_sharing {
+pub(crate) fn close_history_dialog(session: &mut Session) {
+    let is_outline = std::mem::take(&mut session.lessons.course_state.is_opened_by_address);
+    let is_sharing = std::mem::take(&mut session.learning.challenges.is_sharing);
+    if session.learning.challenges.screen.take().is_some() || is_outline || is_sharing {
         session.show_dialog(None);
     }
 }
 
 /// Gives a Learn page that was just opened its own entry in the browser's history, so that Back closes it.
 pub(super) fn add_history_entry(session: &mut Session) {
-    let state = &mut session.class.course_state;
-    if session.article.is_none() && state.pending.is_none() && session.opening.is_none() {
-        state.is_addressed = true;
-        session.effects.push(Effect::Address(HistoryUpdate::Step, session.shelf.open().lab.0));
+    let state = &mut session.lessons.course_state;
+    if session.embed.article.is_none() && state.pending.is_none() && session.opening.is_none() {
+        state.is_opened_by_address = true;
+        session.effects.push(Effect::UpdateHistory(HistoryUpdate::Push, session.labs.open().lab.0));
     }
 }
 
 fn open_screen(session: &mut Session, screen: ChallengeScreen) {
     session.show_dialog(Some(Dialog::Lessons));
-    session.challenges.screen = Some(screen);
-    session.class.wanted.clear();
-    session.class.course_state.is_addressed = false;
-    session.effects.push(Effect::Address(HistoryUpdate::Step, session.shelf.open().lab.0));
+    session.learning.challenges.screen = Some(screen);
+    session.lessons.search_text.clear();
+    session.lessons.course_state.is_opened_by_address = false;
+    session.effects.push(Effect::UpdateHistory(HistoryUpdate::Push, session.labs.open().lab.0));
 }
 
 /// Opens the outline or the step that an address names. Returns whether it names a step.
-pub(crate) fn follow_address(session: &mut Session, pairs: &[(String, String)]) -> bool {
+pub(crate) fn apply_address(session: &mut Session, pairs: &[(String, String)]) -> bool {
     let value = |name: &str| pairs.iter().find(|it| it.0 == name).map(|it| it.1.as_str());
     let received = ChallengeScreen::Received;
-    let has_link = session.class.course_state.pending == Some(Destination::Screen(received))
-        || session.challenges.screen == Some(received);
+    let has_link = session.lessons.course_state.pending == Some(Destination::Screen(received))
+        || session.learning.challenges.screen == Some(received);
     // An article has its own option for lessons, and an exercise or a challenge in the address comes first.
-    if session.article.is_some() || has_link || session.page.dialog == Some(Dialog::Exercise) {
+    if session.embed.article.is_some() || has_link || session.page.dialog == Some(Dialog::Exercise) {
         return false;
     }
     let target = match (value("course"), value("lesson")) {
         (Some(""), _) => {
             session.show_dialog(Some(Dialog::Lessons));
-            session.class.course_state.is_addressed = true;
+            session.lessons.course_state.is_opened_by_address = true;
             return false;
         }
         (Some("end"), _) => Destination::Screen(ChallengeScreen::Ending),
@@ -82,22 +82,22 @@ pub(crate) fn follow_address(session: &mut Session, pairs: &[(String, String)]) 
 /// Defers navigation until the lessons have loaded. Meanwhile the list of lessons shows the loading state or error, and
 /// closing the list cancels the request.
 pub(crate) fn wait_for_lessons(session: &mut Session, target: Destination) {
-    session.class.course_state.pending = Some(target);
+    session.lessons.course_state.pending = Some(target);
     if session.lesson_visit().is_none() && !session.is_opening() {
         session.show_dialog(Some(Dialog::Lessons));
     }
 }
 
 /// Runs after every message. Navigates to the pending destination once the lessons and the run have loaded.
-pub(crate) fn follow_pending(session: &mut Session) {
+pub(crate) fn sync_pending(session: &mut Session) {
     let is_listed = session.page.dialog == Some(Dialog::Lessons);
     if is_listed {
         migrate_retired_steps(session);
     }
-    let state = &mut session.class.course_state;
-    state.is_addressed &= is_listed;
+    let state = &mut session.lessons.course_state;
+    state.is_opened_by_address &= is_listed;
     state.pending.take_if(|it| matches!(it, Destination::Button(_)) && !is_listed);
-    if state.pending.is_some() && session.class.loaded_library.is_some() && !session.is_opening() {
+    if state.pending.is_some() && session.lessons.loaded_library.is_some() && !session.is_opening() {
         go_to_pending(session);
     }
 }
@@ -105,18 +105,18 @@ pub(crate) fn follow_pending(session: &mut Session) {
 #[inline(never)]
 fn go_to_pending(session: &mut Session) {
     let is_known =
-        session.lesson_visit().is_some_and(|visit| session.class.named(&visit.id).is_some());
+        session.lesson_visit().is_some_and(|visit| session.lessons.named(&visit.id).is_some());
     // After a reload, the lab that is being restored may be at this very step.
-    if is_known && session.class.at.is_none() {
+    if is_known && session.lessons.active.is_none() {
         return;
     }
-    let Some(target) = session.class.course_state.pending.take() else { return };
+    let Some(target) = session.lessons.course_state.pending.take() else { return };
     let earlier = session.effects.0.len();
     let is_address = !matches!(target, Destination::Button(_));
-    go(session, target);
+    navigate(session, target);
     for effect in session.effects.0.iter_mut().skip(earlier).filter(|_| is_address) {
-        if let Effect::Address(visit, _) = effect {
-            *visit = HistoryUpdate::Same;
+        if let Effect::UpdateHistory(visit, _) = effect {
+            *visit = HistoryUpdate::Replace;
         }
     }
 }
@@ -124,43 +124,43 @@ fn go_to_pending(session: &mut Session) {
 /// Moves self-study work on a step that was removed from the course to the library lesson that the step came from.
 #[inline(never)]
 pub(crate) fn migrate_retired_steps(session: &mut Session) {
-    for excerpt in session.class.built_in().filter(|it| it.is_retired && it.is_excerpt()) {
+    for excerpt in session.lessons.built_in().filter(|it| it.is_retired && it.is_excerpt()) {
         for lab in
-            session.shelf.unfinished(&excerpt.id).into_iter().chain([session.shelf.open().lab])
+            session.labs.unfinished(&excerpt.id).into_iter().chain([session.labs.open().lab])
         {
-            let visit = session.shelf.get_mut(lab).and_then(|it| it.lesson.as_mut());
+            let visit = session.labs.get_mut(lab).and_then(|it| it.lesson.as_mut());
             let Some(visit) = visit.filter(|it| it.id == excerpt.id && it.is_self_study()) else {
                 continue;
             };
             visit.id = excerpt.source_id().into();
             if let Some(bookmark) = &mut visit.bookmark {
-                bookmark.at.id.clone_from(&visit.id);
+                bookmark.active.id.clone_from(&visit.id);
                 bookmark.digest = LessonRef::decode(&bookmark.digest).lesson.into();
             }
         }
     }
 }
 
-fn go(session: &mut Session, target: Destination) {
+fn navigate(session: &mut Session, target: Destination) {
     migrate_retired_steps(session);
     let (leaves_screen, earlier) =
-        (session.challenges.screen.take().is_some(), session.effects.0.len());
+        (session.learning.challenges.screen.take().is_some(), session.effects.0.len());
     let is_address = !matches!(target, Destination::Button(_));
     let opened = match target {
         Destination::Screen(screen) => return open_screen(session, screen),
-        Destination::Presentation if session.class.presented().is_some() => return,
+        Destination::Presentation if session.lessons.presented().is_some() => return,
         Destination::Presentation => return presentation::resume_unfinished(session),
         Destination::Button(msg) => match msg {
-            CourseMsg::Continue => open_step(session, session.class.step_to_continue()),
-            CourseMsg::Step(chapter, step) => open_step(session, CourseStep { chapter, step }),
-            CourseMsg::Lesson(id, part) => open_lesson(session, &id, part),
-            CourseMsg::NextLesson => open_next_lesson(session),
-            CourseMsg::Challenges => return open_screen(session, ChallengeScreen::List),
-            CourseMsg::Ending => return open_screen(session, ChallengeScreen::Ending),
+            CourseMessage::Continue => open_step(session, session.lessons.step_to_continue()),
+            CourseMessage::Step(chapter, step) => open_step(session, CourseStep { chapter, step }),
+            CourseMessage::Lesson(id, part) => open_lesson(session, &id, part),
+            CourseMessage::NextLesson => open_next_lesson(session),
+            CourseMessage::Challenges => return open_screen(session, ChallengeScreen::List),
+            CourseMessage::Ending => return open_screen(session, ChallengeScreen::Ending),
         },
         Destination::CourseAddress(step) => open_course_address(session, &step),
         Destination::LessonAddress(id, step) => {
-            let part = step.as_ref().and_then(|it| part_of_address(session.class.named(&id)?, it));
+            let part = step.as_ref().and_then(|it| part_of_address(session.lessons.named(&id)?, it));
             session.navigation.needs_update |= step.is_some() && part.is_none();
             let restored = part.is_some_and(|part| lab::return_to(session, &id, part));
             restored || open_lesson(session, &id, part)
@@ -168,14 +168,14 @@ fn go(session: &mut Session, target: Destination) {
     };
     // The step may have been open behind the list, which keeps its entry in the history.
     if leaves_screen
-        && !session.effects.0.iter().skip(earlier).any(|it| matches!(it, Effect::Address(..)))
+        && !session.effects.0.iter().skip(earlier).any(|it| matches!(it, Effect::UpdateHistory(..)))
     {
         push_history(session);
     }
     if !opened {
         session.navigation.needs_update |= is_address;
         session.show_dialog(Some(Dialog::Lessons));
-        session.notice = Some(Notice::Miscued(word(session.page.lang, "course-no-step")));
+        session.notice = Some(Notice::InvalidOption(word(session.page.lang, "course-no-step")));
     }
 }
 
@@ -187,7 +187,7 @@ fn open_course_address(session: &mut Session, step: &str) -> bool {
         None => Some(step.to_owned()),
     };
     let Some(name) = name else { return false };
-    let course = &session.class.course;
+    let course = &session.lessons.course;
     let find = |name| course.steps().find(|at| course.name_of(*at).as_deref() == Some(name));
     let found = find(&name).or_else(|| find(editions::newest(&name)));
     if let Some(step) = found {
@@ -198,14 +198,14 @@ fn open_course_address(session: &mut Session, step: &str) -> bool {
     }
     // A step that has left the course opens in the library, unlocked as it was in the course.
     let Some((id, part)) = editions::newest(&name).split_once('.') else { return false };
-    let Some(part) = session.class.named(id).and_then(|it| it.part_named(part)) else {
+    let Some(part) = session.lessons.named(id).and_then(|it| it.part_named(part)) else {
         return false;
     };
     if !open_lesson(session, id, None) {
         return false;
     }
-    let Some(at) = &mut session.class.at else { return false };
-    at.passed = at.passed.max(part);
+    let Some(at) = &mut session.lessons.active else { return false };
+    at.parts_passed = at.parts_passed.max(part);
     open_lesson(session, id, Some(part))
 }
 
@@ -216,7 +216,7 @@ fn part_of_address(lesson: &Lesson, step: &str) -> Option<usize> {
 
 fn open_lesson(session: &mut Session, id: &str, part: Option<usize>) -> bool {
     let Some(parts) =
-        session.class.library().iter().find(|lesson| lesson.id == id).map(|it| it.parts.len())
+        session.lessons.library().iter().find(|lesson| lesson.id == id).map(|it| it.parts.len())
     else {
         return false;
     };
@@ -224,46 +224,46 @@ fn open_lesson(session: &mut Session, id: &str, part: Option<usize>) -> bool {
         lab::open(session, id);
     }
     session.show_dialog(None);
-    let is_done = session.class.progress.of(id).is_some_and(|known| known.done);
-    if let (Some(at), Some(part)) = (&mut session.class.at, part)
+    let is_done = session.lessons.progress.of(id).is_some_and(|known| known.done);
+    if let (Some(at), Some(part)) = (&mut session.lessons.active, part)
         && at.part != part
     {
-        at.passed = if is_done { parts } else { at.passed };
+        at.parts_passed = if is_done { parts } else { at.parts_passed };
         session.go_to_part(part);
     }
     true
 }
 
 fn open_next_lesson(session: &mut Session) -> bool {
-    let Some(at) = &session.class.at else { return false };
+    let Some(at) = &session.lessons.active else { return false };
     let passed = at.part + 1;
-    let Some(next) = session.class.lesson_after(&at.id).map(|it| it.id.clone()) else {
+    let Some(next) = session.lessons.lesson_after(&at.id).map(|it| it.id.clone()) else {
         return false;
     };
-    session.lessons().note_progress(passed);
+    session.lesson_handler().note_progress(passed);
     open_lesson(session, &next, None)
 }
 
 fn open_step(session: &mut Session, step: CourseStep) -> bool {
-    let Some((id, part)) = session.class.course.part(step).map(|(it, part)| (it.id.clone(), part))
+    let Some((id, part)) = session.lessons.course.part(step).map(|(it, part)| (it.id.clone(), part))
     else {
         return false;
     };
-    session.class.wanted.clear();
-    if session.class.course_step() == Some(step) {
+    session.lessons.search_text.clear();
+    if session.lessons.course_step() == Some(step) {
         session.show_dialog(None);
     } else if session.lesson_state().is_assigned(&id) {
         if let Some(nth) = session.lesson_state().assigned_index(&id) {
             session.begin_assigned(nth);
         }
-        if session.class.course_step() != Some(step) {
+        if session.lessons.course_step() != Some(step) {
             session.go_to_part(part);
         }
     } else {
-        session.lessons().continue_at(step);
-        let at = session.class.course_step().and(session.class.at.as_ref());
+        session.lesson_handler().continue_at(step);
+        let at = session.lessons.course_step().and(session.lessons.active.as_ref());
         let follows = at.is_some_and(|at| {
-            at.id == id && at.part + 1 == part && at.stage.is_over() && at.result.is_none()
+            at.id == id && at.part + 1 == part && at.phase.is_finished() && at.result.is_none()
         });
         // The next part of the same lesson continues with the learner's own cluster, unless the open part has a saved
         // result.
@@ -280,11 +280,11 @@ fn open_step(session: &mut Session, step: CourseStep) -> bool {
 #[inline(never)]
 pub(crate) fn next(session: &mut Session, step: CourseStep) {
     let is_assigned = session.open_attempt().is_some();
-    session.lessons().note_end_reached();
-    let over = session.class.at.as_ref().filter(|at| at.stage.is_over() && !is_assigned);
+    session.lesson_handler().note_end_reached();
+    let over = session.lessons.active.as_ref().filter(|at| at.phase.is_finished() && !is_assigned);
     if let Some(passed) = over.map(|at| at.part + 1) {
-        session.lessons().note_progress(passed);
-        session.lessons().complete_step(step);
+        session.lesson_handler().note_progress(passed);
+        session.lesson_handler().complete_step(step);
     }
     if let Some(task) = session.lesson_state().closing_task() {
         session.begin_assigned(task);
@@ -294,8 +294,8 @@ pub(crate) fn next(session: &mut Session, step: CourseStep) {
         Some(next) => _ = open_step(session, next),
         None if is_assigned => session.show_hand_in(),
         None => {
-            let skipped = session.class.next_open_step(CourseStep::default());
-            session.lessons().continue_at(skipped.unwrap_or(step));
+            let skipped = session.lessons.next_open_step(CourseStep::default());
+            session.lesson_handler().continue_at(skipped.unwrap_or(step));
             open_screen(session, ChallengeScreen::Ending);
         }
     }
@@ -305,13 +305,13 @@ pub(crate) fn next(session: &mut Session, step: CourseStep) {
 pub(crate) fn solve_earlier(session: &mut Session, lesson: &Lesson, before: usize, part: usize) {
     let Task::Exercise(exercise) = &lesson.parts[before].task else { return };
     let is_reset =
-        lesson.parts[before + 1..=part].iter().any(|it| it.begin.contains(&LessonLine::Again));
-    let is_presented = session.class.presented().is_some();
+        lesson.parts[before + 1..=part].iter().any(|it| it.setup.contains(&LessonLine::Restart));
+    let is_presented = session.lessons.presented().is_some();
     if (lesson.is_excerpt() || is_presented) && !is_reset {
         // The course's design is the learner's own, if they have one.
         let is_editable = lesson.parts[before].design.as_ref().is_some_and(|it| !it.is_fixed);
-        let own = session.class.results().design().filter(|_| is_editable && !is_presented);
-        let own = own.map(|design| [LessonLine::Do(format!("design {design}"))]);
+        let own = session.lessons.results().design().filter(|_| is_editable && !is_presented);
+        let own = own.map(|design| [LessonLine::Directive(format!("design {design}"))]);
         for line in own.as_ref().map_or(&exercise.solution[..], |it| it) {
             session.perform_all(&[line.clone(), LessonLine::Wait(REPLY_US)]);
         }
@@ -321,7 +321,7 @@ pub(crate) fn solve_earlier(session: &mut Session, lesson: &Lesson, before: usiz
 /// Before a line of the revealed solution runs, skips the rest of the wait that precedes it, because a lesson shows no
 /// clock.
 pub(crate) fn finish_wait(session: &mut Session, line: &LessonLine) {
-    let Some((lesson, at)) = session.class.open_lesson() else { return };
+    let Some((lesson, at)) = session.lessons.open_lesson() else { return };
     let Some(Task::Exercise(exercise)) = lesson.parts.get(at.part).map(|it| &it.task) else {
         return;
     };
@@ -331,7 +331,7 @@ pub(crate) fn finish_wait(session: &mut Session, line: &LessonLine) {
         return;
     };
     let (LessonLine::Wait(span), Some(run)) = (&pair[0], &mut session.run) else { return };
-    let Some(end) = run.timeline().actions_played().last().map(|it| it.0.plus_micros(*span)) else {
+    let Some(end) = run.timeline().applied_actions().last().map(|it| it.0.plus_micros(*span)) else {
         return;
     };
     run.seek(end.max(run.world().now()));
@@ -340,6 +340,6 @@ pub(crate) fn finish_wait(session: &mut Session, line: &LessonLine) {
 /// Gives the part that has just opened its own entry in the browser's history.
 pub(crate) fn push_history(session: &mut Session) {
     if session.lesson_visit().is_some_and(|visit| visit.is_self_study()) {
-        session.effects.push(Effect::Address(HistoryUpdate::Step, session.shelf.open().lab.0));
+        session.effects.push(Effect::UpdateHistory(HistoryUpdate::Push, session.labs.open().lab.0));
     }
 }

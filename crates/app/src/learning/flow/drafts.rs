@@ -5,7 +5,7 @@ use crate::labs::store::LabStore;
 use crate::lessons::drafts::CheckedDrafts;
 use crate::lessons::{PartPhase, StudentAttempt};
 use slotlab_ui_protocol::page::Page;
-use crate::formats::{Lesson, OWN};
+use crate::formats::{Lesson, CUSTOM_ID};
 use slotlab_engine::timeline::BranchId;
 
 /// Whether this part of an attempt is on the screen.
@@ -24,19 +24,19 @@ pub(crate) fn check_part(
         return session.lesson_state().check_drafts();
     }
     // The open lesson has the student's values already, and only its template can be started.
-    let open = session.class.at.as_ref().and_then(|at| session.class.named(&at.id));
+    let open = session.lessons.active.as_ref().and_then(|at| session.lessons.named(&at.id));
     let template = open.filter(|it| it.digest == lesson.digest).unwrap_or(lesson);
     let mut hidden = Session::empty(Page::default(), LabStore::default());
-    hidden.class.custom_exercise = Some(template.to_own());
-    hidden.start_lesson(OWN, Some(StudentAttempt { part, ..given.clone() }), None);
-    if let Some(work) = given.hand.works.iter().find(|it| it.part == part) {
+    hidden.lessons.custom_exercise = Some(template.to_own());
+    hidden.start_lesson(CUSTOM_ID, Some(StudentAttempt { part, ..given.clone() }), None);
+    if let Some(work) = given.hand_in.parts.iter().find(|it| it.part == part) {
         hidden.resume_part(work);
     }
     hidden.lesson_state().check_drafts()
 }
 
 /// The attempt with all its drafts checked; `None` if it has none.
-fn checked(session: &Session, lesson: &Lesson, given: &StudentAttempt) -> Option<StudentAttempt> {
+fn checked_attempt(session: &Session, lesson: &Lesson, given: &StudentAttempt) -> Option<StudentAttempt> {
     let parts = given.parts_with_drafts(lesson.steps());
     let mut checked = (!parts.is_empty()).then(|| given.clone())?;
     let results = parts.into_iter().filter_map(|part| check_part(session, (lesson, given), part));
@@ -47,37 +47,37 @@ fn checked(session: &Session, lesson: &Lesson, given: &StudentAttempt) -> Option
 /// Checks what was entered in the open exercise. A selected prediction is recorded too.
 #[inline(never)]
 pub(super) fn check_open_exercise(session: &mut Session) {
-    let Some(at) = &session.class.at else { return };
-    if let (part, PartPhase::Ask { guess: Some(choice) }) = (at.part, at.stage) {
-        session.lessons().record_prediction(part, choice);
+    let Some(at) = &session.lessons.active else { return };
+    if let (part, PartPhase::Predicting { guess: Some(choice) }) = (at.part, at.phase) {
+        session.lesson_handler().record_prediction(part, choice);
     }
     // Another tab may have used tries.
-    session.lessons().save_attempt();
-    let (Some((lesson, _)), Some(given)) = (session.class.open_lesson(), session.open_attempt())
+    session.lesson_handler().save_attempt();
+    let (Some((lesson, _)), Some(given)) = (session.lessons.open_lesson(), session.open_attempt())
     else {
         return;
     };
-    let Some(checked) = checked(session, lesson, given) else { return };
-    let mut lessons = session.lessons();
+    let Some(checked) = checked_attempt(session, lesson, given) else { return };
+    let mut lessons = session.lesson_handler();
     let Some(attempt) = lessons.attempt_mut() else { return };
     *attempt = checked;
-    session.class.screen.submitted = None;
-    let Some(at) = &mut session.class.at else { return };
-    at.looked = (BranchId(0), 0, 0);
+    session.lessons.screen.submitted = None;
+    let Some(at) = &mut session.lessons.active else { return };
+    at.checked_at = (BranchId(0), 0, 0);
 }
 
 /// Checks what was entered in the exercises of the assignment that are not open.
 #[inline(never)]
 pub(super) fn check_other_exercises(session: &mut Session) {
-    let Some(assignment) = &mut session.class.assignment else { return };
+    let Some(assignment) = &mut session.lessons.assignment else { return };
     assignment.has_attempts = false;
     session.refresh_assignment();
     let open = session.open_attempt().map(StudentAttempt::id);
-    let Some(assignment) = &session.class.assignment else { return };
+    let Some(assignment) = &session.lessons.assignment else { return };
     let exercises = assignment.exercises.iter();
     let checked = exercises.filter_map(|assigned| {
         let given = assigned.attempt.as_ref().filter(|it| Some(it.id()) != open)?;
-        checked(session, assigned.lesson(&session.class).ok()?, given)
+        checked_attempt(session, assigned.lesson(&session.lessons).ok()?, given)
     });
     for given in checked.collect::<Vec<_>>() {
         session.records().save_record(&given.id(), &given);

@@ -31,13 +31,13 @@ pub(crate) fn update(session: &mut Session, message: LessonInputMessage) {
 }
 
 /// Runs after every message. Keeps the form's state in step with the open part.
-pub(crate) fn follow(session: &mut Session) {
-    let open = session.class.at.as_ref().and_then(|_| OpenForm::of(&session.class, &session.run));
+pub(crate) fn sync(session: &mut Session) {
+    let open = session.lessons.active.as_ref().and_then(|_| OpenForm::of(&session.lessons, &session.run));
     let open = open.filter(|it| it.is_shown());
     let is_replay = open.is_some_and(|it| it.form.is_replay());
     match open {
-        Some(open) => session.lesson_input.sync(open),
-        None => session.lesson_input = LessonInput::default(),
+        Some(open) => session.learning.input.sync(open),
+        None => session.learning.input = LessonInput::default(),
     }
     if is_replay {
         show_settings_in_force(session);
@@ -49,8 +49,8 @@ pub(crate) fn follow(session: &mut Session) {
 fn show_settings_in_force(session: &mut Session) {
     let Some(run) = &session.run else { return };
     let timeline = run.timeline();
-    let now = Some((timeline.current_branch(), timeline.actions_played().len()));
-    if std::mem::replace(&mut session.lesson_input.checked_at, now) != now {
+    let now = Some((timeline.current_branch(), timeline.applied_actions().len()));
+    if std::mem::replace(&mut session.learning.input.checked_at, now) != now {
         let Ok(form) = open(session) else { return };
         for (field, text) in form.outdated_choices() {
             if set_text(session, field, text).is_err() {
@@ -92,45 +92,45 @@ pub(crate) fn perform(session: &mut Session, line: DataLine) -> Result<(), Strin
 }
 
 fn open(session: &Session) -> Result<OpenForm<'_>, String> {
-    OpenForm::of(&session.class, &session.run)
+    OpenForm::of(&session.lessons, &session.run)
         .ok_or_else(|| word(session.page.lang, "input-no-form"))
 }
 
 fn set_text(session: &mut Session, field: String, text: String) -> Result<(), String> {
     let open = open(session)?;
-    let index = open.form.field(0, &field).map_err(|it| it.why(session.page.lang))?;
+    let index = open.form.field(0, &field).map_err(|it| it.reason(session.page.lang))?;
     let (part, is_key) =
         (open.part_name.to_owned(), open.form.fields[index].kind == FieldKind::Key);
-    if let Some(at) = &mut session.class.at {
+    if let Some(at) = &mut session.lessons.active {
         if is_key {
             at.key_field = Some(field.clone());
         }
         at.inputs.entry(part).or_default().insert(field, text);
     }
-    if let Some(open) = OpenForm::of(&session.class, &session.run) {
-        session.lesson_input.edited(open, index);
+    if let Some(open) = OpenForm::of(&session.lessons, &session.run) {
+        session.learning.input.edited(open, index);
     }
-    session.shelf.schedule_save();
+    session.labs.schedule_save();
     Ok(())
 }
 
 fn submit(session: &mut Session, button: &str) -> Result<(), String> {
     let result = run_button(session, button);
-    session.lesson_input.submitted(result.clone().err());
+    session.learning.input.submitted(result.clone().err());
     result
 }
 
 /// Runs the lines of a form's button. Nothing happens unless every field that the button uses is valid.
 fn run_button(session: &mut Session, name: &str) -> Result<(), String> {
     let (open, lang) = (open(session)?, session.page.lang);
-    let button = open.form.button(name).map_err(|it| it.why(lang))?;
+    let button = open.form.button(name).map_err(|it| it.reason(lang))?;
     let lines = open.form.fill(button, &|index| open.value(&open.form.fields[index]));
-    let lines = lines.map_err(|it| it.why(lang))?;
-    let begin = session.class.at.as_ref().and_then(|at| at.begin()).filter(|_| button.restarts);
+    let lines = lines.map_err(|it| it.reason(lang))?;
+    let begin = session.lessons.active.as_ref().and_then(|at| at.part_start()).filter(|_| button.restarts);
     if let (Some(begin), Some(run)) = (begin, &mut session.run) {
         run.rewind_to_mark(&begin.mark);
         run.seek(begin.at + PART_START_GAP);
-        session.card.leave();
+        session.simulation.narration.on_cursor_moved();
     }
     // A typed line waits for its reply only while playback is paused.
     let was_playing = session.playback.playing;

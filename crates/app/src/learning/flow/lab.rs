@@ -7,7 +7,7 @@ use crate::labs::storage::lab_format::Lab;
 use crate::labs::undo::history::UndoHistory;
 use crate::simulation::ids::{LabId, RunRef};
 use crate::simulation::run::Run;
-use crate::simulation::run::replay::played;
+use crate::simulation::run::replay::replay_at_once;
 use slotlab_client_tools::compose::print;
 use slotlab_common::model::{Config, Spec};
 use slotlab_common::primitives::Seed;
@@ -18,15 +18,15 @@ use slotlab_engine::timeline::Recording;
 
 /// Opens a lesson in its unfinished part, or else at the start of its next part.
 pub(crate) fn open(session: &mut Session, id: &str) {
-    let Some(lesson) = session.class.named(id) else { return };
+    let Some(lesson) = session.lessons.named(id) else { return };
     let title = lesson.title.clone();
     session.update_lab_store();
-    let furthest = |session: &Session| session.shelf.last_run(unfinished(session, id).pop()?);
+    let furthest = |session: &Session| session.labs.last_run(unfinished(session, id).pop()?);
     let Some(spot) = furthest(session) else { return session.start_lesson(id, None, None) };
     let back = leave_for_lesson(session);
     resolve_copies(session, id, &title);
     let spot = furthest(session).unwrap_or(spot);
-    session.lessons().touch_progress(id);
+    session.lesson_handler().touch_progress(id);
     resume(session, spot, back);
 }
 
@@ -34,43 +34,43 @@ pub(crate) fn open(session: &mut Session, id: &str) {
 pub(crate) fn save_snapshot(session: &mut Session) {
     if session.lesson_visit().is_some_and(|visit| visit.is_self_study()) {
         session.update_lab_store();
-        session.shelf.save_snapshot(session.shelf.open().lab, &mut session.effects);
+        session.labs.save_snapshot(session.labs.open().lab, &mut session.effects);
     }
 }
 
 /// Opens a part as it was left in this tab; false if it is open, is saved as unfinished, or has no usable snapshot.
 pub(crate) fn return_to(session: &mut Session, id: &str, part: usize) -> bool {
     session.update_lab_store();
-    let Some(lesson) = session.class.named(id) else { return false };
+    let Some(lesson) = session.lessons.named(id) else { return false };
     let is_library = !lesson.is_excerpt();
-    let open = session.class.at.as_ref().filter(|at| at.id == id && at.presented.is_none());
+    let open = session.lessons.active.as_ref().filter(|at| at.id == id && at.presented.is_none());
     let is_open = open.is_some_and(|at| at.part == part);
     let is_saved =
-        session.shelf.unfinished(id).iter().any(|lab| unfinished_part(session, *lab) == Some(part));
+        session.labs.unfinished(id).iter().any(|lab| unfinished_part(session, *lab) == Some(part));
     // An open lesson of the library does not switch to another tab's lab.
     let prefers_saved = is_saved && (!is_library || open.is_none());
     if is_open || prefers_saved || (!is_library && session.open_attempt().is_some()) {
         return false;
     }
-    let Some(mut lab) = session.shelf.snapshots.get(id, part) else { return false };
-    let Some(run) = lab.runs.last().filter(|run| !run.stopped) else { return false };
-    let nth = run.nth;
+    let Some(mut lab) = session.labs.snapshots.get(id, part) else { return false };
+    let Some(run) = lab.runs.last().filter(|run| !run.has_crashed) else { return false };
+    let nth = run.number;
     let Some(bookmark) = lab.lesson.as_mut().and_then(|it| it.bookmark.as_mut()) else {
         return false;
     };
-    if bookmark.digest != lesson.digest || bookmark.at.life != run.life {
+    if bookmark.digest != lesson.digest || bookmark.active.run_instance_id != run.instance_id {
         return false;
     }
     if is_library {
         // Parts that were reached since stay unlocked.
-        let saved = session.class.progress.of(id).map_or(0, |known| known.part);
-        bookmark.at.passed = bookmark.at.passed.max(saved).max(open.map_or(0, |at| at.passed));
+        let saved = session.lessons.progress.of(id).map_or(0, |known| known.part);
+        bookmark.active.parts_passed = bookmark.active.parts_passed.max(saved).max(open.map_or(0, |at| at.parts_passed));
     }
-    let original = bookmark.at.lab;
+    let original = bookmark.active.lab;
     let back = leave_for_lesson(session);
     if is_library {
         discard_own_unfinished(session, id);
-        session.lessons().touch_progress(id);
+        session.lesson_handler().touch_progress(id);
     }
     let lab = add_snapshot(session, lab, original);
     resume(session, RunRef { lab, run: nth }, back);
@@ -80,8 +80,8 @@ pub(crate) fn return_to(session: &mut Session, id: &str, part: usize) -> bool {
 /// Removes this browser tab's unfinished lab for a library lesson, because a tab has only one. Forward can still
 /// restore the removed work from its snapshot.
 fn discard_own_unfinished(session: &mut Session, id: &str) {
-    for lab in session.shelf.unfinished(id) {
-        if session.shelf.get(lab).is_some_and(|it| session.shelf.snapshots.contains(it)) {
+    for lab in session.labs.unfinished(id) {
+        if session.labs.get(lab).is_some_and(|it| session.labs.snapshots.contains(it)) {
             remove(session, lab);
         }
     }
@@ -89,39 +89,39 @@ fn discard_own_unfinished(session: &mut Session, id: &str) {
 
 /// Makes a lab of a snapshot, unless the original is still there unchanged.
 fn add_snapshot(session: &mut Session, lab: Lab, original: LabId) -> LabId {
-    if session.shelf.get(original) == Some(&lab) {
+    if session.labs.get(original) == Some(&lab) {
         return original;
     }
-    let (id, mut past) = (session.shelf.allocate_id(), UndoHistory::read(&lab.past));
+    let (id, mut past) = (session.labs.allocate_id(), UndoHistory::read(&lab.undo_history));
     past.renumber(original, id);
-    session.shelf.put(id, Some(Lab { past: past.to_text(), ..lab }));
+    session.labs.put(id, Some(Lab { undo_history: past.to_text(), ..lab }));
     id
 }
 
 fn unfinished_part(session: &Session, lab: LabId) -> Option<usize> {
-    session.shelf.get(lab)?.lesson.as_ref()?.unfinished_part()
+    session.labs.get(lab)?.lesson.as_ref()?.unfinished_part()
 }
 
 fn resume(session: &mut Session, spot: RunRef, back: Option<RunRef>) {
     session.navigation.overrides_bookmark = false;
-    if let Some(visit) = session.shelf.get_mut(spot.lab).and_then(|lab| lab.lesson.as_mut()) {
-        visit.set_back(back);
+    if let Some(visit) = session.labs.get_mut(spot.lab).and_then(|lab| lab.lesson.as_mut()) {
+        visit.set_return_to(back);
     }
     session.show_dialog(None);
     session.go_to(spot);
-    session.play_at_once();
-    session.class.trouble = None;
-    session.effects.push(Effect::Address(HistoryUpdate::Step, spot.lab.0));
-    session.effects.push(Effect::Top);
+    session.replay_immediately();
+    session.lessons.script_error = None;
+    session.effects.push(Effect::UpdateHistory(HistoryUpdate::Push, spot.lab.0));
+    session.effects.push(Effect::ResetTextScroll);
     session.effects.push(Effect::Focus("lesson-title"));
     session.sync_open_lesson();
 }
 
 /// The labs in which a lesson can be continued, the furthest last. Each step of the course has its own.
 pub(crate) fn unfinished(session: &Session, id: &str) -> Vec<LabId> {
-    let mut labs = session.shelf.unfinished(id);
-    if let Some(excerpt) = session.class.named(id).filter(|lesson| lesson.is_excerpt()) {
-        let part = session.class.part_to_continue(excerpt);
+    let mut labs = session.labs.unfinished(id);
+    if let Some(excerpt) = session.lessons.named(id).filter(|lesson| lesson.is_excerpt()) {
+        let part = session.lessons.part_to_continue(excerpt);
         labs.retain(|lab| unfinished_part(session, *lab) == Some(part));
     }
     labs
@@ -132,14 +132,14 @@ fn resolve_copies(session: &mut Session, id: &str, title: &str) {
     // Removing a copy can change the id of another, so they are listed again each time.
     while let [behind, .., furthest] = unfinished(session, id)[..] {
         let actions = |lab| {
-            let run = session.shelf.get(lab)?.runs.last()?;
+            let run = session.labs.get(lab)?.runs.last()?;
             Recording::read(&run.link).ok().map(|recording| recording.actions)
         };
         if actions(furthest).zip(actions(behind)).is_some_and(|(all, own)| all.starts_with(&own)) {
             remove(session, behind);
-        } else if let Some(lab) = session.shelf.get_mut(behind) {
+        } else if let Some(lab) = session.labs.get_mut(behind) {
             lab.lesson = None;
-            session.shelf.rename(behind, title.to_owned());
+            session.labs.rename(behind, title.to_owned());
             session.persist_lab(behind);
         }
     }
@@ -147,7 +147,7 @@ fn resolve_copies(session: &mut Session, id: &str, title: &str) {
 
 /// Leaves the open lab, and returns the one to come back to after the lesson.
 pub(crate) fn leave_for_lesson(session: &mut Session) -> Option<RunRef> {
-    if let Some(back) = session.lesson_visit().map(|visit| visit.back) {
+    if let Some(back) = session.lesson_visit().map(|visit| visit.return_to) {
         close(session);
         return back;
     }
@@ -160,22 +160,22 @@ pub(crate) fn leave_for_lesson(session: &mut Session) -> Option<RunRef> {
 
 /// Sets the exercise file that is about to start. An open one ends first, or its work would meet the new one's checks.
 pub(super) fn replace_custom_exercise(session: &mut Session, exercise: Lesson) {
-    if session.class.is_custom_exercise_open() {
-        session.lessons().save_attempt();
-        session.class.at = None;
+    if session.lessons.is_custom_exercise_open() {
+        session.lesson_handler().save_attempt();
+        session.lessons.active = None;
     }
-    session.class.custom_exercise = Some(exercise);
+    session.lessons.custom_exercise = Some(exercise);
 }
 
 /// Closes the open lesson's lab.
 pub(crate) fn close(session: &mut Session) {
-    session.lessons().save_attempt();
+    session.lesson_handler().save_attempt();
     if session.lesson_visit().is_some_and(|visit| visit.is_self_study()) {
         session.leave_run();
     }
-    (session.run, session.class.at) = (None, None);
+    (session.run, session.lessons.active) = (None, None);
     if session.lesson_visit().and_then(|visit| visit.unfinished_part()).is_none() {
-        remove(session, session.shelf.open().lab);
+        remove(session, session.labs.open().lab);
     }
 }
 
@@ -187,37 +187,37 @@ pub(crate) fn discard_unfinished(session: &mut Session, id: &str) {
 }
 
 fn remove(session: &mut Session, lab: LabId) {
-    session.shelf.parked_runs.retain(|parked| parked.spot.lab != lab);
-    session.shelf.put(lab, None);
+    session.labs.parked_runs.retain(|parked| parked.run_ref.lab != lab);
+    session.labs.put(lab, None);
     session.persist_lab(lab);
 }
 
 /// Creates the run with which a lesson begins.
 pub(crate) fn first_run(session: &mut Session, lesson: &Lesson, seed: Seed) -> Option<Run> {
     if let Some(recording) = &lesson.run {
-        let mut run = played((**recording).clone())?;
+        let mut run = replay_at_once((**recording).clone())?;
         run.set_clock_zero(run.world().now());
         return Some(run);
     }
     if lesson.starts_empty() {
-        let lab = &session.bench.reading().lab;
-        let spec = Spec::loopback(lab.starts(), &Config::default(), &[]);
+        let lab = &session.editor.parsed().lab;
+        let spec = Spec::loopback(lab.start_time(), &Config::default(), &[]);
         return Some(Run::new(&Spec { project: lab.project.clone(), ..spec }, seed, Vec::new()));
     }
-    let spec = session.bench.spec()?;
-    let warnings = print::warnings(session.bench.reading(), &spec);
+    let spec = session.editor.spec()?;
+    let warnings = print::warnings(session.editor.parsed(), &spec);
     Some(match lesson.from_boot {
         true => Run::new(&spec, seed, warnings),
-        false if session.class.is_headless => Run::formed_headless(&spec, seed),
-        false => Run::whole(&spec, seed, warnings),
+        false if session.lessons.is_headless => Run::formed_headless(&spec, seed),
+        false => Run::formed(&spec, seed, warnings),
     })
 }
 
 /// Shows the error from generating an individual exercise with this learner's values.
 pub(crate) fn report_error(session: &mut Session, error: LessonError) {
     // As for a damaged link, the dialog shows the error and offers nothing to start.
-    (session.class.offered, session.class.offered_file) =
+    (session.lessons.offered, session.lessons.offered_file) =
         (Some(Handout::File(String::new())), None);
-    session.class.flaw = Some(error);
+    session.lessons.exercise_error = Some(error);
     session.show_dialog(Some(Dialog::Exercise));
 }

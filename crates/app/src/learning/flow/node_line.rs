@@ -65,13 +65,13 @@ pub(crate) fn perform(session: &mut Session, line: NodeLine) -> Result<(), Strin
             }
         }
         NodeLine::MoveNextKey => {
-            let moved = step(session, open_slots::move_next_key);
+            let moved = act_on_open_transfer(session, open_slots::move_next_key);
             return moved.then_some(()).ok_or_else(|| word(session.page.lang, "nodes-no-key-left"));
         }
-        NodeLine::FinishMove => step(session, open_slots::finish),
+        NodeLine::FinishMove => act_on_open_transfer(session, open_slots::finish),
     };
     // A figure has no console to refer to.
-    let id = if session.figure.is_some() { "figure-failed" } else { "nodes-failed" };
+    let id = if session.embed.figure.is_some() { "figure-failed" } else { "nodes-failed" };
     done.then_some(()).ok_or_else(|| word(session.page.lang, id))
 }
 
@@ -96,14 +96,14 @@ fn remove(session: &mut Session, node: ContainerIx) -> bool {
             return moved;
         }
     }
-    if session.figure.is_some() || is_only_forgotten(session, node) {
+    if session.embed.figure.is_some() || is_only_forgotten(session, node) {
         removal::remove(&mut session.context(), node)
     } else {
         program(session, |cx| drain::advance(cx, node))
     }
 }
 
-fn step(session: &mut Session, act: fn(&mut Context<'_>, &Transfer) -> bool) -> bool {
+fn act_on_open_transfer(session: &mut Session, act: fn(&mut Context<'_>, &Transfer) -> bool) -> bool {
     let Some(run) = &session.run else { return false };
     let Some(transfer) = open_transfers(run.world()).into_iter().next() else { return false };
     act(&mut session.context(), &transfer)
@@ -126,7 +126,7 @@ fn program(
 ) -> bool {
     let Some(client) = start(&mut session.context()) else { return false };
     settle(session, Some(client));
-    session.run.iter().any(|run| run.index().ended(client, run.log().len()) == Some(0))
+    session.run.iter().any(|run| run.index().exit_code(client, run.log().len()) == Some(0))
 }
 
 /// Advances the run until the program has ended and the layout can change again.

@@ -3,13 +3,13 @@
 use crate::Session;
 use crate::labs::store::LabStore;
 use crate::lessons::StudentAttempt;
-use crate::lessons::drill::{DrillHandler, DrillMsg};
+use crate::lessons::drill::{DrillHandler, DrillMessage};
 use crate::lessons::output::matching_lines;
 use slotlab_common::i18n::Lang;
 use slotlab_common::primitives::{Rng, Seed};
 use slotlab_ui_protocol::page::{Dialog, Page};
 use crate::formats::drill::{Drill, PracticeFile, Topic, templates};
-use crate::formats::{HandIn, Lesson, OWN, Piece};
+use crate::formats::{HandIn, Lesson, CUSTOM_ID, ContentBlock};
 
 impl Drill {
     /// Generates a question about a topic. A different seed gives a different question.
@@ -26,37 +26,37 @@ pub(crate) fn question(topic: Topic, seed: Seed, lang: Lang) -> Drill {
     let (name, mut rng) = (seed.0.to_string(), Rng::new(seed, 0));
     let part = rng.below(file.questions.len() as u64) as usize;
     let session = open_hidden(exercise, &name, part, lang);
-    let (lesson, _) = session.class.open_lesson().expect("a practice exercise opens");
+    let (lesson, _) = session.lessons.open_lesson().expect("a practice exercise opens");
     let mut choices = lesson.questions(part)[0].choices.clone();
     let shift = rng.below(choices.len() as u64) as usize;
     choices.rotate_left(shift);
-    let answer = &session.class.expected_answers()[0];
+    let answer = &session.lessons.expected_answers()[0];
     let right = choices.iter().position(|choice| answer.accepts(choice) == Some(true));
-    let shown = lesson.parts[part].before.iter().find_map(|piece| match piece {
-        Piece::Output(words) => Some(matching_lines(session.run.as_ref()?, words).join("\n")),
+    let shown = lesson.parts[part].above_task.iter().find_map(|piece| match piece {
+        ContentBlock::Output(words) => Some(matching_lines(session.run.as_ref()?, words).join("\n")),
         _ => None,
     });
     Drill {
         topic,
-        asks: file.questions[part],
+        question_id: file.questions[part],
         args: file
             .value_names()
             .zip(exercise.drawn_values(&name, "").into_iter().map(|it| it.1))
             .collect(),
-        shown: shown.unwrap_or_default(),
+        preamble: shown.unwrap_or_default(),
         choices,
-        right: right.expect("the answer is among the choices"),
+        correct_index: right.expect("the answer is among the choices"),
     }
 }
 
 fn open_hidden(exercise: &Lesson, name: &str, part: usize, lang: Lang) -> Session {
     let mut session = Session::empty(Page::default(), LabStore::default());
-    (session.page.lang, session.class.is_headless) = (lang, true);
-    session.class.custom_exercise = Some(exercise.to_own());
-    let hand = HandIn { name: name.into(), seed: exercise.seed_for(name), ..HandIn::default() };
+    (session.page.lang, session.lessons.is_headless) = (lang, true);
+    session.lessons.custom_exercise = Some(exercise.to_own());
+    let hand_in = HandIn { name: name.into(), seed: exercise.seed_for(name), ..HandIn::default() };
     session.start_lesson(
-        OWN,
-        Some(StudentAttempt { hand, part, ..StudentAttempt::default() }),
+        CUSTOM_ID,
+        Some(StudentAttempt { hand_in, part, ..StudentAttempt::default() }),
         None,
     );
     session
@@ -64,11 +64,11 @@ fn open_hidden(exercise: &Lesson, name: &str, part: usize, lang: Lang) -> Sessio
 
 impl Session {
     /// Handles a message of the practice dialog.
-    pub(crate) fn practise(&mut self, step: DrillMsg) {
-        let begins = matches!(step, DrillMsg::Begin(_));
-        let (practice, question_count) = (&mut self.practice, &mut self.practice_count);
+    pub(crate) fn on_practice(&mut self, step: DrillMessage) {
+        let begins = matches!(step, DrillMessage::Begin(_));
+        let (practice, question_count) = (&mut self.learning.practice, &mut self.learning.practice_count);
         let question = &|topic, seed| question(topic, seed, self.page.lang);
-        DrillHandler { practice, question_count, date: self.shelf.date(), question }.practise(step);
+        DrillHandler { practice, question_count, date: self.labs.date(), question }.update(step);
         if begins {
             self.show_dialog(Some(Dialog::Drill));
         }

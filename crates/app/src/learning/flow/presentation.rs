@@ -8,46 +8,46 @@ use crate::effects::{Effect, HistoryUpdate};
 use crate::lessons::presentation::Presentation;
 use crate::lessons::presentation::deck::{Deck, SlideKind};
 use crate::lessons::presentation::saved::{Cursor, KEY, SavedPresentation, Source};
-use crate::lessons::{ClassMsg, LessonVisit, Lessons, PartPhase};
+use crate::lessons::{LessonsMessage, LessonVisit, Lessons, PartPhase};
 use crate::{Notice, Session};
 use slotlab_common::i18n::word;
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::presentation::{Countdown, PresentationMessage, Subject};
-use crate::formats::{Handout, Lesson, OWN, parse_exercise};
+use crate::formats::{Handout, Lesson, CUSTOM_ID, parse_exercise};
 
 #[inline(never)]
 pub(crate) fn update(session: &mut Session, message: PresentationMessage) {
     match message {
         PresentationMessage::Start(subject) => {
             if !start(session, subject) {
-                report(session, "present-unavailable");
+                show_error(session, "present-unavailable");
             }
         }
         PresentationMessage::Resume => resume_unfinished(session),
         PresentationMessage::GoTo(slide) => _ = open(session, slide, Cursor::START),
         PresentationMessage::Timer { slide, action, now_ms } => {
-            if let Some(presentation) = &mut session.class.presentation {
+            if let Some(presentation) = &mut session.lessons.presentation {
                 presentation.change_timer(slide, action, now_ms);
             }
         }
     }
 }
 
-pub(super) fn report(session: &mut Session, id: &str) {
-    session.notice = Some(Notice::Miscued(word(session.page.lang, id)));
+pub(super) fn show_error(session: &mut Session, id: &str) {
+    session.notice = Some(Notice::InvalidOption(word(session.page.lang, id)));
 }
 
 fn start(session: &mut Session, subject: Subject) -> bool {
     let source = match subject {
         Subject::Class(id) => Source::Class(id),
         Subject::Assignment(index) => {
-            let Some(homework) = session.classroom().hand_out(index) else { return false };
+            let Some(homework) = session.classroom_handler().hand_out(index) else { return false };
             let exercises = homework.exercises.iter().map(Handout::to_link).collect();
             Source::Assignment { link: homework.to_link(), title: homework.title, exercises }
         }
     };
     let Some(deck) = deck(session, &source) else { return false };
-    begin(session, SavedPresentation::new(source, deck.outline()), deck)
+    begin(session, SavedPresentation::new(source, deck.checksum()), deck)
 }
 
 /// Presents one lesson from this part on.
@@ -56,17 +56,17 @@ pub(crate) fn present_lesson(session: &mut Session, lesson: &Lesson, part: usize
     let handout = Handout::of(lesson);
     let source = Source::Exercise(handout.to_link());
     let Some(deck) = deck(session, &source) else { return false };
-    let mut saved = SavedPresentation::new(source, deck.outline());
+    let mut saved = SavedPresentation::new(source, deck.checksum());
     saved.slide = deck.step_of(0, part).unwrap_or(0);
     begin(session, saved, deck)
 }
 
 fn deck(session: &Session, source: &Source) -> Option<Deck> {
-    let class = &session.class;
+    let class = &session.lessons;
     let linked = |link: &String| lesson_of(class, &Handout::read(link)?);
     match source {
         Source::Class(id) => {
-            Deck::of_course(&classes::course(class, &session.desk, id)?, |it| lesson_of(class, it))
+            Deck::of_course(&classes::course(class, &session.classroom, id)?, |it| lesson_of(class, it))
         }
         Source::Assignment { title, exercises, link } => {
             let untitled = word(session.page.lang, "present-assignment");
@@ -82,22 +82,22 @@ fn deck(session: &Session, source: &Source) -> Option<Deck> {
 
 fn lesson_of(class: &Lessons, handout: &Handout) -> Option<Lesson> {
     match handout {
-        Handout::Known(key) => class.assigned(key).cloned(),
+        Handout::BuiltIn(key) => class.assigned(key).cloned(),
         Handout::File(text) => parse_exercise(text).ok(),
     }
 }
 
 fn begin(session: &mut Session, saved: SavedPresentation, deck: Deck) -> bool {
-    let is_current = saved.outline == deck.outline() && saved.slide < deck.slides.len();
+    let is_current = saved.deck_checksum == deck.checksum() && saved.slide < deck.slides.len();
     let saved =
-        if is_current { saved } else { SavedPresentation::new(saved.source, deck.outline()) };
+        if is_current { saved } else { SavedPresentation::new(saved.source, deck.checksum()) };
     let (slide, cursor) = (saved.slide, saved.cursor);
-    session.class.presentation = Some(Box::new(Presentation { deck, saved }));
+    session.lessons.presentation = Some(Box::new(Presentation { deck, saved }));
     if !open(session, slide, cursor) {
         return false;
     }
     if !is_current {
-        report(session, "present-changed");
+        show_error(session, "present-changed");
     }
     true
 }
@@ -109,8 +109,8 @@ fn resume(session: &mut Session, saved: SavedPresentation) -> bool {
 /// Resumes the last presentation. If there is none, it opens the teacher's dialog, which lists the classes.
 #[inline(never)]
 pub(crate) fn resume_unfinished(session: &mut Session) {
-    if !session.class.last_presentation.clone().is_some_and(|it| resume(session, it)) {
-        session.show_dialog(Some(Dialog::Desk));
+    if !session.lessons.last_presentation.clone().is_some_and(|it| resume(session, it)) {
+        session.show_dialog(Some(Dialog::Classroom));
     }
 }
 
@@ -123,48 +123,48 @@ pub(crate) fn restore(session: &mut Session, visit: LessonVisit) {
     };
     if !restored {
         session.leave_lesson();
-        report(session, "present-unavailable");
+        show_error(session, "present-unavailable");
     }
 }
 
 /// Rebuilds the slides after the lessons have loaded in another language.
 #[inline(never)]
 pub(crate) fn translate(session: &mut Session) {
-    let Some(presentation) = &session.class.presentation else { return };
+    let Some(presentation) = &session.lessons.presentation else { return };
     let saved = presentation.saved.clone();
     let Some(deck) = deck(session, &saved.source) else { return };
-    if deck.outline() != saved.outline {
+    if deck.checksum() != saved.deck_checksum {
         begin(session, saved, deck);
         return;
     }
-    let Some(presentation) = &mut session.class.presentation else { return };
+    let Some(presentation) = &mut session.lessons.presentation else { return };
     let old = &mut presentation.deck;
     *old = Deck { homework_link: old.homework_link.take(), ..deck };
-    session.class.reinstantiate();
+    session.lessons.reinstantiate();
 }
 
 /// Shows the slide `index` in a new lab, at the position `cursor` within the slide.
 fn open(session: &mut Session, index: usize, cursor: Cursor) -> bool {
-    let has_history_entry = session.lesson_visit().is_some_and(|it| it.presents.is_some());
-    let Some(presentation) = &mut session.class.presentation else { return false };
+    let has_history_entry = session.lesson_visit().is_some_and(|it| it.presented_part.is_some());
+    let Some(presentation) = &mut session.lessons.presentation else { return false };
     let Some(slide) = presentation.deck.slides.get(index).cloned() else { return false };
     presentation.saved.slide = index;
     let lesson = &presentation.deck.lessons[slide.lesson];
     let (id, earlier) = (lesson.id.clone(), session.effects.0.len());
-    if id == OWN {
+    if id == CUSTOM_ID {
         let exercise = lesson.clone();
         super::lab::replace_custom_exercise(session, exercise);
     }
     session.start_lesson(&id, None, Some(slide.part));
     for effect in session.effects.0.iter_mut().skip(earlier).filter(|_| has_history_entry) {
-        if let Effect::Address(visit, _) = effect {
-            *visit = HistoryUpdate::Same;
+        if let Effect::UpdateHistory(visit, _) = effect {
+            *visit = HistoryUpdate::Replace;
         }
     }
-    if session.class.presented().is_none() {
+    if session.lessons.presented().is_none() {
         return false;
     }
-    let Some(Presentation { deck, saved }) = session.class.presentation.as_deref_mut() else {
+    let Some(Presentation { deck, saved }) = session.lessons.presentation.as_deref_mut() else {
         return false;
     };
     match (slide.kind, saved.source.clone()) {
@@ -173,8 +173,8 @@ fn open(session: &mut Session, index: usize, cursor: Cursor) -> bool {
             _ = saved.timers.entry(index).or_insert(Countdown::of_minutes(minutes))
         }
         (SlideKind::Closing, Source::Class(id)) if !deck.homework.is_empty() => {
-            let link = session.classroom().class_homework(&id).map(|it| it.to_link());
-            let Some(presentation) = &mut session.class.presentation else { return false };
+            let link = session.classroom_handler().class_homework(&id).map(|it| it.to_link());
+            let Some(presentation) = &mut session.lessons.presentation else { return false };
             presentation.deck.homework_link = link;
         }
         (SlideKind::Opening | SlideKind::Question(_) | SlideKind::Closing, _) => {}
@@ -184,7 +184,7 @@ fn open(session: &mut Session, index: usize, cursor: Cursor) -> bool {
 
 #[inline(never)]
 pub(crate) fn next(session: &mut Session) {
-    let Some(presentation) = &session.class.presentation else { return };
+    let Some(presentation) = &session.lessons.presentation else { return };
     if !presentation.is_at_step() || !step::next(session) {
         next_slide(session);
     }
@@ -192,11 +192,11 @@ pub(crate) fn next(session: &mut Session) {
 
 #[inline(never)]
 pub(crate) fn back(session: &mut Session) {
-    let Some(presentation) = &session.class.presentation else { return };
+    let Some(presentation) = &session.lessons.presentation else { return };
     if presentation.is_at_step() && step::back(session) {
         return;
     }
-    let Some(presentation) = &session.class.presentation else { return };
+    let Some(presentation) = &session.lessons.presentation else { return };
     let saved = &presentation.saved;
     let Some(previous) = saved.slide.checked_sub(1) else { return };
     let cursor = saved.left_at.get(&previous).copied().unwrap_or(Cursor::START);
@@ -205,7 +205,7 @@ pub(crate) fn back(session: &mut Session) {
 
 #[inline(never)]
 pub(crate) fn next_slide(session: &mut Session) {
-    let (Some(presentation), Some(at)) = (&mut session.class.presentation, &session.class.at)
+    let (Some(presentation), Some(at)) = (&mut session.lessons.presentation, &session.lessons.active)
     else {
         return;
     };
@@ -214,7 +214,7 @@ pub(crate) fn next_slide(session: &mut Session) {
         session.show_dialog(Some(Dialog::Lessons));
         return;
     }
-    if !matches!(at.stage, PartPhase::Solved | PartPhase::Seen(_))
+    if !matches!(at.phase, PartPhase::Solved | PartPhase::Watched(_))
         || presentation.deck.step_of(presentation.slide().lesson, part) != Some(index)
     {
         open(session, index, Cursor::START);
@@ -222,44 +222,44 @@ pub(crate) fn next_slide(session: &mut Session) {
     }
     // The next part of a lesson continues with the class's own solution.
     presentation.saved.slide = index;
-    let Some(lesson) = session.class.open_lesson().map(|it| it.0.clone()) else { return };
-    session.on_lesson_message(ClassMsg::End);
+    let Some(lesson) = session.lessons.open_lesson().map(|it| it.0.clone()) else { return };
+    session.on_lesson_message(LessonsMessage::SkipToEnd);
     session.enter_part(&lesson, part);
 }
 
 #[inline(never)]
 pub(crate) fn go_to_part(session: &mut Session, part: usize) {
-    let Some(presentation) = &session.class.presentation else { return };
+    let Some(presentation) = &session.lessons.presentation else { return };
     let Some(slide) = presentation.deck.step_of(presentation.slide().lesson, part) else { return };
     open(session, slide, Cursor::START);
 }
 
 /// Runs after every message during a presentation, and saves its position when that has changed.
 #[inline(never)]
-pub(crate) fn follow(session: &mut Session) {
-    if session.class.presented().is_none() {
-        session.class.presentation = None;
+pub(crate) fn sync(session: &mut Session) {
+    if session.lessons.presented().is_none() {
+        session.lessons.presentation = None;
         return;
     }
-    step::follow(session);
-    session.class.derive_hands();
+    step::sync(session);
+    session.lessons.derive_votes();
     let Some(cursor) = session.lesson_state().cursor() else { return };
-    let Some(Presentation { deck, saved }) = session.class.presentation.as_deref_mut() else {
+    let Some(Presentation { deck, saved }) = session.lessons.presentation.as_deref_mut() else {
         return;
     };
     (saved.cursor, saved.is_finished) = (cursor, saved.slide + 1 == deck.slides.len());
     saved.left_at.insert(saved.slide, cursor);
-    let Some(presentation) = &session.class.presentation else { return };
+    let Some(presentation) = &session.lessons.presentation else { return };
     let saved = &presentation.saved;
     let Some(visit) = session.lesson_visit() else { return };
     if visit.presentation.as_deref() != Some(saved) {
         let saved = saved.clone();
-        if saved.is_kept() {
+        if saved.should_save() {
             let Ok(json) = serde_json::to_string(&saved) else { return };
             session.effects.persist(KEY, json);
-            session.class.last_presentation = Some(saved.clone());
+            session.lessons.last_presentation = Some(saved.clone());
         }
-        let Some(visit) = session.lessons().visit else { return };
+        let Some(visit) = session.lesson_handler().visit else { return };
         visit.presentation = Some(Box::new(saved));
         session.save_open_lab();
     }

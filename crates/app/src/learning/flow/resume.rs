@@ -3,15 +3,15 @@
 use crate::Session;
 use crate::classroom::score_replay::regraded;
 use crate::lessons::resume::state;
-use crate::lessons::{ClassMsg, StudentAttempt};
+use crate::lessons::{LessonsMessage, StudentAttempt};
 use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::class::AssignmentMsg;
+use slotlab_ui_protocol::msg::class::AssignmentMessage;
 use crate::formats::Lesson;
 use crate::formats::hand_in::HandInError;
 
 /// The exercises that wait for a student's name, each with its variant.
-pub(crate) fn offered(session: &Session) -> Vec<(&Lesson, String)> {
-    let class = &session.class;
+pub(crate) fn offered_exercises(session: &Session) -> Vec<(&Lesson, String)> {
+    let class = &session.lessons;
     let Some(assignment) = class.assignment.as_ref().filter(|it| it.student.is_none()) else {
         return class.offered_lesson().map(|it| (it, String::new())).into_iter().collect();
     };
@@ -26,7 +26,7 @@ pub(crate) fn read(session: &Session, texts: &[&str]) -> Result<Vec<StudentAttem
         for given in read_attempts(session, text)? {
             match attempts.iter_mut().find(|it| it.id() == given.id()) {
                 // Its answers are for other values.
-                Some(stored) if stored.log.draw != given.log.draw => {}
+                Some(stored) if stored.log.attempt_id != given.log.attempt_id => {}
                 Some(stored) => stored.merge_local(given),
                 None => attempts.push(given),
             }
@@ -39,48 +39,48 @@ pub(crate) fn read(session: &Session, texts: &[&str]) -> Result<Vec<StudentAttem
 /// values were generated from it.
 pub(crate) fn start(session: &mut Session, name: &str, attempts: &[StudentAttempt]) {
     attempts.iter().for_each(|given| session.records().save_copy(&given.id(), given, &[]));
-    let name = attempts.first().map_or(name, |it| &it.hand.name);
-    session.update(Message::Class(ClassMsg::Accept(name.to_owned())));
-    let Some(assignment) = &session.class.assignment else { return };
+    let name = attempts.first().map_or(name, |it| &it.hand_in.name);
+    session.update(Message::Lessons(LessonsMessage::Accept(name.to_owned())));
+    let Some(assignment) = &session.lessons.assignment else { return };
     let unfinished = assignment.exercises.iter().position(|assigned| {
-        assigned.lesson(&session.class).is_ok_and(|lesson| !assigned.is_finished(lesson))
+        assigned.lesson(&session.lessons).is_ok_and(|lesson| !assigned.is_finished(lesson))
     });
     // Closing the list must lead to an exercise, not to the playground.
-    let list = (1 < assignment.exercises.len()).then_some(AssignmentMsg::List);
-    for msg in [AssignmentMsg::Begin(unfinished.unwrap_or(0))].into_iter().chain(list) {
-        session.update(Message::Class(ClassMsg::Assignment(msg)));
+    let list = (1 < assignment.exercises.len()).then_some(AssignmentMessage::List);
+    for msg in [AssignmentMessage::Begin(unfinished.unwrap_or(0))].into_iter().chain(list) {
+        session.update(Message::Lessons(LessonsMessage::Assignment(msg)));
     }
 }
 
 /// Reads the stored attempts at the offered exercises. It skips others, which a teacher may have removed from the
 /// assignment.
 fn read_attempts(session: &Session, text: &str) -> Result<Vec<StudentAttempt>, HandInError> {
-    let (offered, (stored, has_results)) = (offered(session), state::read(text)?);
+    let (offered, (stored, has_results)) = (offered_exercises(session), state::read(text)?);
     let mut attempts = Vec::new();
     for mut given in stored {
         let found = offered.iter().find(|(lesson, variant)| {
-            *variant == given.log.variant && lesson.versions().any(|it| it == given.hand.exercise)
+            *variant == given.log.variant && lesson.versions().any(|it| it == given.hand_in.exercise)
         });
         let Some((lesson, _)) = found else { continue };
         if !has_results {
-            let predicted = given.hand.guesses.iter().map(|it| it.0);
-            let worked = given.hand.works.iter().map(|it| it.part);
+            let predicted = given.hand_in.guesses.iter().map(|it| it.0);
+            let worked = given.hand_in.parts.iter().map(|it| it.part);
             given.part = worked.chain(predicted).max().unwrap_or(0);
         }
-        if !has_results || lesson.digest != given.hand.exercise {
+        if !has_results || lesson.digest != given.hand_in.exercise {
             given = regraded(lesson, given)?;
-            given.hand.exercise.clone_from(&lesson.digest);
+            given.hand_in.exercise.clone_from(&lesson.digest);
         }
-        let has_predicted = given.hand.guesses.iter().any(|it| it.0 == given.part);
+        let has_predicted = given.hand_in.guesses.iter().any(|it| it.0 == given.part);
         given.was_at_end |= has_predicted && given.part == lesson.steps().end - 1;
         given.part = given.part.saturating_add(has_predicted.into()).min(lesson.steps().end - 1);
         attempts.push(given);
     }
-    if attempts.is_empty() { Err(HandInError::OtherExercise) } else { Ok(attempts) }
+    if attempts.is_empty() { Err(HandInError::WrongExercise) } else { Ok(attempts) }
 }
 
 /// Adds the unfinished work in the open part to its attempt.
 pub(crate) fn update_attempt(session: &mut Session) {
-    session.lessons().record_work();
-    session.lessons().record_verdicts();
+    session.lesson_handler().record_work();
+    session.lesson_handler().record_verdicts();
 }

@@ -17,13 +17,13 @@ const START_TIME: Millis = Millis::from_s(1);
 #[inline(never)]
 pub(crate) fn set(session: &mut Session, is_on: bool) {
     let (Some(begin), Some(run)) =
-        (session.class.at.as_ref().and_then(|it| it.begin()), &mut session.run)
+        (session.lessons.active.as_ref().and_then(|it| it.part_start()), &mut session.run)
     else {
         return;
     };
     let Some(mut config) = run.world().applications().last().map(|it| it.config) else { return };
     let mut options = config.preset().options.iter();
-    let Some(option) = options.find(|it| it.meaning == OptionKind::RefreshPeriod) else { return };
+    let Some(option) = options.find(|it| it.kind == OptionKind::RefreshPeriod) else { return };
     if config.set(option.name, if is_on { PERIOD } else { "off" }).is_err() {
         return;
     }
@@ -34,7 +34,7 @@ pub(crate) fn set(session: &mut Session, is_on: bool) {
     let faults: Vec<_> = run.actions_since(&begin.mark).into_iter().filter_map(fault).collect();
     run.rewind_to_mark(&begin.mark);
     run.seek(begin.at + PART_START_GAP);
-    session.card.leave();
+    session.simulation.narration.on_cursor_moved();
     let mut cx = session.context();
     application::restart(&mut cx, &config);
     cx.run.iter_mut().for_each(|run| run.seek(run.world().now() + START_TIME));

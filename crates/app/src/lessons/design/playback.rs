@@ -58,13 +58,13 @@ pub(crate) struct Step {
 #[derive(Debug)]
 pub(crate) struct FailurePlayback {
     /// The index of the test result that is played.
-    pub(crate) result: usize,
+    pub(crate) result_index: usize,
     pub(crate) before: Vec<NodeState>,
     pub(crate) steps: Vec<Step>,
     pub(crate) step: usize,
     /// How long the current step has been shown, in microseconds. `None` while paused.
     shown_us: Option<u64>,
-    copy: World,
+    world: World,
     /// The actions that remain to be applied, in reverse order.
     actions: Vec<(Time, Action)>,
     fault_at: Time,
@@ -82,12 +82,12 @@ impl FailurePlayback {
         let mut copy = world.clone();
         copy.watch_packets(false);
         FailurePlayback {
-            result: index,
+            result_index: index,
             before: states(world, &[]),
             steps: Vec::new(),
             step: 0,
             shown_us: Some(0),
-            copy,
+            world: copy,
             actions: result.actions.iter().rev().cloned().collect(),
             fault_at: result.fault_at,
             end: result.end,
@@ -104,14 +104,14 @@ impl FailurePlayback {
 
     /// Simulates approximately `events` more events.
     pub(crate) fn advance(&mut self, events: u32) {
-        let limit = self.copy.events_handled() + u64::from(events);
-        while !self.is_ready() && self.copy.events_handled() < limit {
+        let limit = self.world.events_handled() + u64::from(events);
+        while !self.is_ready() && self.world.events_handled() < limit {
             let next_action = self.actions.last().map_or(self.end, |it| it.0);
-            let now = (self.copy.now() + SAMPLE).min(next_action).min(self.end);
-            self.copy.run_until(now, &mut ());
+            let now = (self.world.now() + SAMPLE).min(next_action).min(self.end);
+            self.world.run_until(now, &mut ());
             while let Some((_, action)) = self.actions.pop_if(|it| it.0 <= now) {
                 // The result can be ignored: the test already applied the same action to the same world.
-                let _ = self.copy.apply(&action, &mut ());
+                let _ = self.world.apply(&action, &mut ());
             }
             if self.fault_at <= now {
                 self.record(now);
@@ -121,7 +121,7 @@ impl FailurePlayback {
 
     fn record(&mut self, now: Time) {
         let before = self.steps.last().map_or(&self.before, |it| &it.nodes).clone();
-        let (nodes, since_fault) = (states(&self.copy, &before), now.since(self.fault_at));
+        let (nodes, since_fault) = (states(&self.world, &before), now.since(self.fault_at));
         for (index, (old, new)) in before.iter().zip(&nodes).enumerate() {
             let change @ Some(_) = change(old, new) else { continue };
             let same = self.steps.pop_if(|it| it.change == change);
@@ -168,7 +168,7 @@ fn change(old: &NodeState, new: &NodeState) -> Option<Change> {
 /// Returns the state of each server. `before` holds the previous states, or is empty.
 fn states(world: &World, before: &[NodeState]) -> Vec<NodeState> {
     let servers: Vec<ContainerIx> = world.spec().servers().map(|it| it.0).collect();
-    let service = world.service();
+    let service = world.availability();
     let owners = service.owners();
     let observer =
         world.nodes().find(|it| owners.contains(&it.0) && !service.cut_off.contains(&it.0));

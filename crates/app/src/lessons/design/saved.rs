@@ -16,7 +16,7 @@ pub(crate) fn find<'a>(
         text.lines().filter(|line| !line.starts_with('#'))
     }
     let files = design.files(lang);
-    labs.used().into_iter().find(|(_, lab)| {
+    labs.used_labs().into_iter().find(|(_, lab)| {
         files
             .iter()
             .all(|(path, text)| lab.files.get(path).is_some_and(|own| code(own).eq(code(text))))

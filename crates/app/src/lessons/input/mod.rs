@@ -2,7 +2,7 @@
 
 pub(crate) mod view;
 
-use crate::lessons::{ActiveLesson, Begin, Lessons, PartPhase};
+use crate::lessons::{ActiveLesson, PartStart, Lessons, PartPhase};
 use crate::simulation::run::Run;
 use slotlab_client_tools::key_set::keys_per_slot;
 use slotlab_common::primitives::Slot;
@@ -15,7 +15,7 @@ use slotlab_engine::timeline::BranchId;
 #[derive(Debug, Default)]
 pub(crate) struct LessonInput {
     /// The part that the other fields belong to, as its index and the point in the run at which it began.
-    part: Option<(usize, Option<Begin>)>,
+    part: Option<(usize, Option<PartStart>)>,
     /// The text of each field, and its value.
     values: Vec<(String, Result<FieldValue, LessonError>)>,
     /// For each field, how many keys of its pattern each slot would get. Empty until one is edited.
@@ -36,7 +36,7 @@ pub(crate) struct OpenForm<'a> {
     pub(crate) form: &'a InputForm,
     pub(crate) part_name: &'a str,
     /// The learner's place in the open lesson, with the current part, its phase and the typed texts.
-    at: &'a ActiveLesson,
+    active: &'a ActiveLesson,
     view: &'a PartView,
     run: &'a Run,
 }
@@ -44,20 +44,20 @@ pub(crate) struct OpenForm<'a> {
 impl<'a> OpenForm<'a> {
     /// Returns the open part's form, if it has one and there is a run. `class` holds the state of all lessons.
     pub(crate) fn of(class: &'a Lessons, run: &'a Option<Run>) -> Option<OpenForm<'a>> {
-        let (lesson, at) = class.open_lesson()?;
-        let part = lesson.parts.get(at.part)?;
+        let (lesson, active) = class.open_lesson()?;
+        let part = lesson.parts.get(active.part)?;
         let (form, view) = (part.input.as_ref()?, class.part_view()?);
-        Some(OpenForm { form, part_name: &part.name, at, view, run: run.as_ref()? })
+        Some(OpenForm { form, part_name: &part.name, active, view, run: run.as_ref()? })
     }
 
     /// Whether the form is visible. It is hidden during a prediction, whose answer it would give away. A replay's
     /// form waits for something to replay, so that its fields are not taken for the settings of the first try.
     pub(crate) fn is_shown(self) -> bool {
-        let is_untouched = |begin: Begin| {
-            self.run.acts_since(&begin.mark, begin.at).is_some_and(|it| it.is_empty())
+        let is_untouched = |begin: PartStart| {
+            self.run.played_actions_since(&begin.mark, begin.at).is_some_and(|it| it.is_empty())
         };
-        let waits = self.form.is_replay() && self.at.begin().is_some_and(is_untouched);
-        !waits && !matches!(self.at.stage, PartPhase::Ask { .. } | PartPhase::Watch(_))
+        let waits = self.form.is_replay() && self.active.part_start().is_some_and(is_untouched);
+        !waits && !matches!(self.active.phase, PartPhase::Predicting { .. } | PartPhase::Watching(_))
     }
 
     fn shows_slots(self) -> bool {
@@ -70,7 +70,7 @@ impl<'a> OpenForm<'a> {
     }
 
     fn text(self, field: &Field) -> String {
-        match self.at.inputs.get(self.part_name).and_then(|it| it.get(&field.name)) {
+        match self.active.inputs.get(self.part_name).and_then(|it| it.get(&field.name)) {
             Some(typed) => typed.clone(),
             None if field.kind == FieldKind::Node && field.initial.is_empty() => {
                 self.nodes().into_iter().next().unwrap_or_default()
@@ -135,7 +135,7 @@ impl LessonInput {
     /// Reads the fields again if the part or a text has changed.
     #[inline(never)]
     pub(crate) fn sync(&mut self, open: OpenForm<'_>) {
-        let (part, fields) = (Some((open.at.part, open.at.begin())), &open.form.fields);
+        let (part, fields) = (Some((open.active.part, open.active.part_start())), &open.form.fields);
         if self.part != part {
             *self = LessonInput { part, ..LessonInput::default() };
         }
@@ -143,7 +143,7 @@ impl LessonInput {
             self.values = fields.iter().map(|it| (open.text(it), open.value(it))).collect();
         }
         let mut keys = (0..fields.len()).filter(|it| fields[*it].kind == FieldKind::Key);
-        let edited = keys.clone().find(|it| open.at.key_field.as_ref() == Some(&fields[*it].name));
+        let edited = keys.clone().find(|it| open.active.key_field.as_ref() == Some(&fields[*it].name));
         self.key_field = edited.or(keys.next()).filter(|_| open.shows_slots());
     }
 

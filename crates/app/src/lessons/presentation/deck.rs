@@ -140,7 +140,7 @@ impl Deck {
     }
 
     /// A checksum of the deck's structure, which is the same in every language.
-    pub(crate) fn outline(&self) -> u64 {
+    pub(crate) fn checksum(&self) -> u64 {
         let name = |it: &Slide| {
             format!("{} {} {}", self.lessons[it.lesson].id, it.part, it.kind == SlideKind::Step)
         };

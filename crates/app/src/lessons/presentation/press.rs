@@ -5,7 +5,7 @@ use crate::lessons::query::LessonState;
 use crate::lessons::{PartPhase, moments};
 use slotlab_common::primitives::Time;
 use crate::formats::part_view::Pace;
-use crate::formats::{ClientLine, EXPORT_LINE, Exercise, LessonLine, Part, Piece, Task};
+use crate::formats::{ClientLine, EXPORT_LINE, Exercise, LessonLine, Part, ContentBlock, Task};
 use std::ops::Range;
 
 /// What one press of Next does.
@@ -47,8 +47,8 @@ impl<'a> LessonState<'a> {
 
     /// The lines of the solution that were not run yet.
     pub(crate) fn remaining_lines(self) -> &'a [LessonLine] {
-        let both = self.exercise().zip(self.class.presented());
-        both.and_then(|(exercise, presented)| exercise.solution.get(presented.lines..))
+        let both = self.exercise().zip(self.lessons.presented());
+        both.and_then(|(exercise, presented)| exercise.solution.get(presented.lines_run..))
             .unwrap_or_default()
     }
 
@@ -57,29 +57,29 @@ impl<'a> LessonState<'a> {
     }
 
     pub(crate) fn cursor(self) -> Option<Cursor> {
-        let (at, presented) = (self.class.at.as_ref()?, self.class.presented()?);
+        let (at, presented) = (self.lessons.active.as_ref()?, self.lessons.presented()?);
         let answers = self.questions().iter().filter(|it| it.is_right).count();
-        let work = Cursor::Work { hints: at.hints, lines: presented.lines, answers };
-        Some(match at.stage {
-            _ if at.why.is_some() => Cursor::Answered,
-            _ if presented.asked => Cursor::FollowUp(presented.round),
-            PartPhase::Ask { .. } => Cursor::Vote(presented.round),
-            PartPhase::Watch(_) => Cursor::Watching,
-            _ if 0 < presented.shown => Cursor::Result(presented.shown),
-            PartPhase::Work => work,
+        let work = Cursor::Work { hints: at.hints, lines: presented.lines_run, answers };
+        Some(match at.phase {
+            _ if at.follow_up_answer.is_some() => Cursor::Answered,
+            _ if presented.is_follow_up_asked => Cursor::FollowUp(presented.round),
+            PartPhase::Predicting { .. } => Cursor::Vote(presented.round),
+            PartPhase::Watching(_) => Cursor::Watching,
+            _ if 0 < presented.reveals_shown => Cursor::Result(presented.reveals_shown),
+            PartPhase::Working => work,
             // The rest of the solution may improve the score.
             PartPhase::Solved
-                if 0 < presented.lines && !self.remaining_lines().iter().all(is_wait) =>
+                if 0 < presented.lines_run && !self.remaining_lines().iter().all(is_wait) =>
             {
                 work
             }
-            PartPhase::Read | PartPhase::Seen(_) | PartPhase::Solved => Cursor::Result(0),
+            PartPhase::Reading | PartPhase::Watched(_) | PartPhase::Solved => Cursor::Result(0),
         })
     }
 
     /// The action of the next press of Next, or `None` at the end of the step.
     pub(crate) fn next_press(self) -> Option<Press> {
-        let follow_up = self.part()?.follow_up();
+        let follow_up = self.part()?.why_question();
         match self.cursor()? {
             Cursor::Vote(round) => Some(round.next().map_or(Press::Run, Press::Round)),
             Cursor::Watching => Some(Press::SkipToEnd),
@@ -91,7 +91,7 @@ impl<'a> LessonState<'a> {
                 .map(Press::Reveal)
                 .or(follow_up.map(|_| Press::AskFollowUp)),
             Cursor::FollowUp(round) => {
-                Some(round.next().map_or(Press::AnswerFollowUp(follow_up?.right), Press::Round))
+                Some(round.next().map_or(Press::AnswerFollowUp(follow_up?.correct_index), Press::Round))
             }
             Cursor::Answered => None,
         }
@@ -113,10 +113,10 @@ impl<'a> LessonState<'a> {
 
     /// Whether Next goes to the next event of a failure, instead of skipping the wait for it.
     pub(crate) fn steps_through_events(self) -> bool {
-        self.class.pace() == Some(Pace::Step)
+        self.lessons.pace() == Some(Pace::Step)
             && match self.next_press() {
                 Some(Press::Line(LessonLine::Wait(_))) => {
-                    self.class.presented().is_some_and(|it| it.next_line_at.is_some())
+                    self.lessons.presented().is_some_and(|it| it.next_line_at.is_some())
                 }
                 press => press == Some(Press::SkipToEnd),
             }
@@ -142,14 +142,14 @@ impl<'a> LessonState<'a> {
 
     fn previous_of_task(self, exercise: &Exercise) -> Option<Cursor> {
         let (at, lines) =
-            (self.class.at.as_ref()?, self.class.presented()?.lines.min(exercise.solution.len()));
+            (self.lessons.active.as_ref()?, self.lessons.presented()?.lines_run.min(exercise.solution.len()));
         let (hints, answers) = (at.hints, self.questions().iter().filter(|it| it.is_right).count());
         if 0 < answers {
             return Some(Cursor::Work { hints, lines, answers: answers - 1 });
         }
         Some(match exercise.solution[..lines].iter().rposition(|it| !is_wait(it)) {
             Some(lines) => Cursor::Work { hints, lines, answers },
-            None if 0 < lines || at.stage == PartPhase::Solved => {
+            None if 0 < lines || at.phase == PartPhase::Solved => {
                 Cursor::Work { hints, lines: 0, answers }
             }
             None => Cursor::Work { hints: hints.checked_sub(1)?, lines, answers },
@@ -158,12 +158,12 @@ impl<'a> LessonState<'a> {
 
     /// The items to reveal after the task, in order.
     pub(crate) fn reveals(self) -> Vec<Reveal> {
-        let (Some(part), Some(at)) = (self.part(), &self.class.at) else { return Vec::new() };
+        let (Some(part), Some(at)) = (self.part(), &self.lessons.active) else { return Vec::new() };
         let mut all = Vec::new();
-        if let PartPhase::Seen(seeing) = at.stage {
+        if let PartPhase::Watched(seeing) = at.phase {
             all.extend(moments::of(self, &seeing).iter().map(|it| Reveal::Moment(it.0)));
             all.dedup();
-            all.drain(..all.len().saturating_sub(moments::MAX));
+            all.drain(..all.len().saturating_sub(moments::MAX_MOMENTS));
             all.insert(0, Reveal::Outcome);
         }
         // A part without a task begins with its first paragraph shown.
@@ -183,16 +183,16 @@ impl<'a> LessonState<'a> {
 }
 
 fn paragraphs(part: &Part) -> Vec<Reveal> {
-    let mut start = if part.task == Task::Read { 0 } else { part.before.len() };
-    let pieces: Vec<&Piece> = part.before.iter().chain(&part.after).skip(start).collect();
+    let mut start = if part.task == Task::Read { 0 } else { part.above_task.len() };
+    let pieces: Vec<&ContentBlock> = part.above_task.iter().chain(&part.after_task).skip(start).collect();
     let mut all = Vec::new();
-    for paragraph in pieces.chunk_by(|_, next| !matches!(next, Piece::Text(_))) {
-        if !matches!(paragraph, [Piece::Why(_)]) {
+    for paragraph in pieces.chunk_by(|_, next| !matches!(next, ContentBlock::Text(_))) {
+        if !matches!(paragraph, [ContentBlock::Why(_)]) {
             all.push(Reveal::Text(start..start + paragraph.len()));
         }
         start += paragraph.len();
         for piece in paragraph {
-            let Piece::Do(lines) = piece else { continue };
+            let ContentBlock::Do(lines) = piece else { continue };
             all.extend(lines.iter().filter(|it| stays_in_lesson(it)).cloned().map(Reveal::Line));
         }
     }
@@ -201,5 +201,5 @@ fn paragraphs(part: &Part) -> Vec<Reveal> {
 
 fn stays_in_lesson(line: &LessonLine) -> bool {
     !matches!(ClientLine::of(line), Some(ClientLine::Playground(_) | ClientLine::Settings(_)))
-        && !matches!(line, LessonLine::Do(text) if text == EXPORT_LINE)
+        && !matches!(line, LessonLine::Directive(text) if text == EXPORT_LINE)
 }

@@ -16,7 +16,7 @@ pub(crate) struct SavedPresentation {
     version: u32,
     pub(crate) source: Source,
     /// The checksum of the deck. After its slides have changed, the indexes below mean nothing.
-    pub(crate) outline: u64,
+    #[serde(rename = "outline")] pub(crate) deck_checksum: u64,
     pub(crate) slide: usize,
     pub(crate) cursor: Cursor,
     /// Where each slide was left, so that Back reveals nothing that was skipped.
@@ -95,12 +95,12 @@ impl Round {
 }
 
 impl SavedPresentation {
-    pub(crate) fn new(source: Source, outline: u64) -> SavedPresentation {
+    pub(crate) fn new(source: Source, deck_checksum: u64) -> SavedPresentation {
         let (left_at, votes, timers) = Default::default();
         SavedPresentation {
             version: VERSION,
             source,
-            outline,
+            deck_checksum,
             slide: 0,
             cursor: Cursor::START,
             left_at,
@@ -111,7 +111,7 @@ impl SavedPresentation {
     }
 
     pub(crate) fn restore(kept: &BrowserState) -> Option<SavedPresentation> {
-        SavedPresentation::read(kept.always.get(KEY)?)
+        SavedPresentation::read(kept.local_storage.get(KEY)?)
     }
 
     #[inline(never)]
@@ -121,11 +121,11 @@ impl SavedPresentation {
 
     /// Whether to store this as the browser's last presentation. One on its opening slide is not, so that it can still
     /// offer to continue the previous one.
-    pub(crate) fn is_kept(&self) -> bool {
+    pub(crate) fn should_save(&self) -> bool {
         0 < self.slide && !matches!(self.source, Source::Exercise(_))
     }
 
-    pub(crate) fn hands(&self, ballot: Ballot) -> u32 {
+    pub(crate) fn vote_count(&self, ballot: Ballot) -> u32 {
         self.votes.iter().find(|it| it.0 == ballot).map_or(0, |it| it.1)
     }
 }

@@ -10,7 +10,7 @@ use crate::formats::hand_in::{HAND_IN, HandInError, unpack_json};
 use crate::formats::omitted::AnswerVerdict;
 use crate::formats::points::{AttemptPoints, PartPoints};
 use crate::formats::submission::DRAW_VERSION;
-use crate::formats::{AnswerValue, ExerciseAttempt, Submission, Work};
+use crate::formats::{AnswerValue, ExerciseAttempt, Submission, PartWork};
 use slotlab_engine::timeline::link::pack_version;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -33,15 +33,15 @@ pub(crate) fn read(text: &str) -> Result<(Vec<StudentAttempt>, bool), HandInErro
         results: Option<Vec<AttemptResults>>,
     }
     let attempts = Submission::read(text)?.attempts().into_iter();
-    let attempts = attempts.map(|ExerciseAttempt { hand, log }| {
-        let micros = hand.seconds.saturating_mul(1_000_000).min(u64::MAX / 2);
-        StudentAttempt { hand, log, micros, ..StudentAttempt::default() }
+    let attempts = attempts.map(|ExerciseAttempt { hand_in, log }| {
+        let time_spent_us = hand_in.seconds.saturating_mul(1_000_000).min(u64::MAX / 2);
+        StudentAttempt { hand_in, log, time_spent_us, ..StudentAttempt::default() }
     });
     let (_, json) = unpack_json(text, HAND_IN, DRAW_VERSION)?;
-    let State { results } = serde_json::from_slice(&json).map_err(|_| HandInError::Impossible)?;
+    let State { results } = serde_json::from_slice(&json).map_err(|_| HandInError::Invalid)?;
     let Some(results) = results else { return Ok((attempts.collect(), false)) };
     if results.len() != attempts.len() {
-        return Err(HandInError::Impossible);
+        return Err(HandInError::Invalid);
     }
     let complete = attempts.zip(results).map(|(given, results)| {
         let AttemptResults { part, solved, scores, points, long_answers, was_at_end } = results;
@@ -82,14 +82,14 @@ pub(crate) fn to_text(attempts: &[StudentAttempt]) -> String {
 /// possible can be verified.
 pub(crate) fn shorten(attempts: &mut [StudentAttempt], open: Option<usize>, max_length: usize) {
     let fits = |attempts: &[StudentAttempt]| to_text(attempts).len() <= max_length;
-    let mut removed: Vec<(usize, Work)> = Vec::new();
+    let mut removed: Vec<(usize, PartWork)> = Vec::new();
     for (index, given) in attempts.iter_mut().enumerate() {
-        for work in given.hand.works.clone().into_iter().filter(|it| !it.acts.is_empty()) {
+        for work in given.hand_in.parts.clone().into_iter().filter(|it| !it.actions.is_empty()) {
             given.omit_actions(work.part);
             removed.push((index, work));
         }
         // A fingerprint does not compress, and only tells the teacher of a change in the engine.
-        given.hand.works.iter_mut().for_each(|work| work.seen = None);
+        given.hand_in.parts.iter_mut().for_each(|work| work.fingerprint = None);
     }
     for index in 0..attempts.len() {
         if fits(attempts) {
@@ -99,11 +99,11 @@ pub(crate) fn shorten(attempts: &mut [StudentAttempt], open: Option<usize>, max_
     }
     removed.arrange_by(|(index, work)| {
         let is_open = open == Some(*index) && attempts[*index].part == work.part;
-        (!is_open, serde_json::to_string(&work.acts).map_or(0, |it| it.len()))
+        (!is_open, serde_json::to_string(&work.actions).map_or(0, |it| it.len()))
     });
     for (index, work) in removed {
         let part = work.part;
-        *attempts[index].hand.work_mut(part) = Work { seen: None, ..work };
+        *attempts[index].hand_in.work_mut(part) = PartWork { fingerprint: None, ..work };
         attempts[index].log.omitted.set_actions(part, false);
         if !fits(attempts) {
             attempts[index].omit_actions(part);
@@ -113,8 +113,8 @@ pub(crate) fn shorten(attempts: &mut [StudentAttempt], open: Option<usize>, max_
 
 impl StudentAttempt {
     fn omit_actions(&mut self, part: usize) {
-        let work = self.hand.work_mut(part);
-        *work = Work { part, hints: work.hints, ..Work::default() };
+        let work = self.hand_in.work_mut(part);
+        *work = PartWork { part, hints: work.hints, ..PartWork::default() };
         self.log.omitted.set_actions(part, true);
     }
 

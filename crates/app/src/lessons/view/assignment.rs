@@ -3,12 +3,12 @@
 
 use super::attempt_warnings;
 use crate::Session;
-use crate::lessons::ClassMsg;
+use crate::lessons::LessonsMessage;
 use crate::lessons::assignment::{AssignedExercise, OpenAssignment, UnavailableExercise};
 use crate::links;
 use slotlab_common::i18n::{Arg, Lang, text, word};
 use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::class::AssignmentMsg;
+use slotlab_ui_protocol::msg::class::AssignmentMessage;
 use crate::formats::Submission;
 use crate::formats::assignment::{AssignmentError, MAX_EXERCISES, MAX_POINTS_EXERCISES};
 use crate::formats::points::points_text;
@@ -18,10 +18,10 @@ use slotlab_ui_protocol::view::exercise::{ExerciseList, ExerciseOffer, ExerciseR
 
 /// The dialog of an assignment; None if it is about a single exercise.
 pub(crate) fn offer(session: &Session) -> Option<ExerciseOffer> {
-    let (class, lang) = (&session.class, session.page.lang);
-    let message = |title: &str, says| ExerciseOffer {
+    let (class, lang) = (&session.lessons, session.page.lang);
+    let message = |title: &str, description| ExerciseOffer {
         title: word(lang, title),
-        says,
+        description,
         ..ExerciseOffer::default()
     };
     if class.offered.is_some() {
@@ -31,7 +31,7 @@ pub(crate) fn offer(session: &Session) -> Option<ExerciseOffer> {
         return Some(message("assignment-error", link_error(lang, error)));
     }
     let assignment = class.assignment.as_ref()?;
-    if class.assignment_lacks_lessons() && class.failed {
+    if class.assignment_lacks_lessons() && class.has_load_failed {
         let failed = message("assignment-error", word(lang, "map-failed"));
         return Some(ExerciseOffer { can_retry: true, ..failed });
     }
@@ -40,17 +40,17 @@ pub(crate) fn offer(session: &Session) -> Option<ExerciseOffer> {
     }
     let name = assignment.student.as_ref().unwrap_or(&class.student);
     let lessons = || assignment.exercises.iter().filter_map(|it| it.lesson(class).ok());
-    let mut says = text(lang, "assignment-intro", &[("count", assignment.exercises.len().into())]);
+    let mut description = text(lang, "assignment-intro", &[("count", assignment.exercises.len().into())]);
     if assignment.has_points {
-        says = format!("{says} {}", word(lang, "points-intro"));
+        description = format!("{description} {}", word(lang, "points-intro"));
     }
     Some(ExerciseOffer {
         title: title(lang, assignment),
-        says,
+        description,
         name: name.clone(),
         is_own_run: lessons().any(|lesson| lesson.run.is_none() && lesson.seed.is_none()),
-        works: true,
-        continues: lessons().any(|lesson| session.has_attempt(name, lesson)),
+        can_begin: true,
+        has_saved_work: lessons().any(|lesson| session.has_attempt(name, lesson)),
         can_retry: false,
         list: (!assignment.asks_name).then(|| ExerciseList {
             student: text(lang, "assignment-student", &[("name", name.as_str().into())]),
@@ -74,7 +74,7 @@ fn with_score(session: &Session, assignment: &OpenAssignment, sentence: String) 
 fn link_error(lang: Lang, error: AssignmentError) -> String {
     let id = match error {
         AssignmentError::Damaged => "assignment-damaged",
-        AssignmentError::Newer => "assignment-newer",
+        AssignmentError::NewerVersion => "assignment-newer",
         AssignmentError::TooLarge => "assignment-too-large",
     };
     text(lang, id, &[("max", MAX_EXERCISES.into()), ("more", MAX_POINTS_EXERCISES.into())])
@@ -87,8 +87,8 @@ fn title(lang: Lang, assignment: &OpenAssignment) -> String {
     }
 }
 
-fn button(label: String, msg: AssignmentMsg) -> Button {
-    Button::new(label, Message::Class(ClassMsg::Assignment(msg)))
+fn button(label: String, msg: AssignmentMessage) -> Button {
+    Button::new(label, Message::Lessons(LessonsMessage::Assignment(msg)))
 }
 
 fn rows(session: &Session, assignment: &OpenAssignment) -> Vec<ExerciseRow> {
@@ -98,7 +98,7 @@ fn rows(session: &Session, assignment: &OpenAssignment) -> Vec<ExerciseRow> {
 
 fn row(session: &Session, nth: usize, assigned: &AssignedExercise) -> ExerciseRow {
     let lang = session.page.lang;
-    let lesson = match assigned.lesson(&session.class) {
+    let lesson = match assigned.lesson(&session.lessons) {
         Ok(lesson) => lesson,
         Err(reason) => return unavailable(lang, nth, &reason),
     };
@@ -114,7 +114,7 @@ fn row(session: &Session, nth: usize, assigned: &AssignedExercise) -> ExerciseRo
             (text(lang, "assignment-parts-solved", &args), "exercise-continue")
         }
     };
-    let open = Some(button(word(lang, action), AssignmentMsg::Begin(nth)));
+    let open = Some(button(word(lang, action), AssignmentMessage::Begin(nth)));
     ExerciseRow { title: lesson.title.clone(), state, is_solved, open }
 }
 
@@ -124,7 +124,7 @@ fn unavailable(lang: Lang, nth: usize, reason: &UnavailableExercise<'_>) -> Exer
             text(lang, "assignment-unknown-lesson", &[("id", (*id).into())])
         }
         UnavailableExercise::BadFile(error) => {
-            text(lang, "assignment-bad-file", &[("reason", error.says(lang).into())])
+            text(lang, "assignment-bad-file", &[("reason", error.description(lang).into())])
         }
     };
     let title = text(lang, "assignment-exercise", &[("nth", (nth + 1).into())]);
@@ -134,13 +134,13 @@ fn unavailable(lang: Lang, nth: usize, reason: &UnavailableExercise<'_>) -> Exer
 /// Builds the navigation bar for the open exercise, if it belongs to an assignment.
 pub(crate) fn nav(session: &Session) -> Option<AssignmentNav> {
     let (lang, nth) = (session.page.lang, session.assigned_position()?);
-    let of = session.class.assignment.as_ref()?.exercises.len();
+    let of = session.lessons.assignment.as_ref()?.exercises.len();
     let args = [("nth", Arg::from(nth + 1)), ("of", of.into())];
     let next = next(session, false);
     Some(AssignmentNav {
         position: text(lang, "assignment-position", &args),
-        list: button(word(lang, "assignment-list"), AssignmentMsg::List),
-        next: next.unwrap_or_else(|| button(word(lang, "hand-in"), AssignmentMsg::HandIn)),
+        list: button(word(lang, "assignment-list"), AssignmentMessage::List),
+        next: next.unwrap_or_else(|| button(word(lang, "hand-in"), AssignmentMessage::HandIn)),
     })
 }
 
@@ -150,17 +150,17 @@ pub(crate) fn next(session: &Session, titled: bool) -> Option<Button> {
     let (nth, lesson) = session.next_assigned()?;
     let id = if titled { "assignment-next-titled" } else { "assignment-next" };
     let label = text(session.page.lang, id, &[("title", lesson.title.as_str().into())]);
-    Some(button(label, AssignmentMsg::Begin(nth)))
+    Some(button(label, AssignmentMessage::Begin(nth)))
 }
 
 /// The hand-in for the whole assignment; None if the dialog is about a single exercise.
 pub(crate) fn hand_in(session: &Session) -> Option<HandInView> {
     let (lang, code) = (session.page.lang, session.submission()?.to_text());
-    let assignment = session.class.assignment.as_ref()?;
+    let assignment = session.lessons.assignment.as_ref()?;
     let mut exercises = rows(session, assignment);
     let mut warnings: Vec<String> = attempt_warnings::unsaved(session).into_iter().collect();
     for exercise in &assignment.exercises {
-        if let (Some(given), Ok(lesson)) = (&exercise.attempt, exercise.lesson(&session.class)) {
+        if let (Some(given), Ok(lesson)) = (&exercise.attempt, exercise.lesson(&session.lessons)) {
             warnings.extend(attempt_warnings::unreadable(lang, given, lesson));
         }
     }

@@ -15,7 +15,7 @@ pub(crate) fn part_error(lang: Lang, error: PartError) -> String {
         PartError::TooManyEvents => "part-too-many-events",
         PartError::TooLarge => "part-too-large",
         PartError::TooMuchData => "part-too-much-data",
-        PartError::Impossible => "part-impossible",
+        PartError::NotReplayable => "part-impossible",
         PartError::Omitted => "scorm-part-omitted",
     };
     let limits = [
@@ -38,7 +38,7 @@ pub(crate) fn for_exercise(session: &Session) -> Vec<String> {
 
 /// The warning that the open part was resumed without some of its work.
 fn omitted(session: &Session) -> Option<String> {
-    let is_omitted = session.open_attempt()?.log.omitted.affects(session.class.at.as_ref()?.part);
+    let is_omitted = session.open_attempt()?.log.omitted.affects(session.lessons.active.as_ref()?.part);
     is_omitted.then(|| word(session.page.lang, "scorm-part-restored"))
 }
 
@@ -58,11 +58,11 @@ pub(crate) fn unsaved(session: &Session) -> Option<String> {
 
 /// Why the open part cannot be graded, and how to fix that.
 fn ungradable(session: &Session) -> Option<String> {
-    let (lang, error) = (session.page.lang, session.class.at.as_ref()?.error?);
+    let (lang, error) = (session.page.lang, session.lessons.active.as_ref()?.error?);
     let fix = match error {
         PartError::TooLong | PartError::TooManyEvents => "part-fix-rewind",
         PartError::TooLarge | PartError::TooMuchData => "part-fix-undo",
-        PartError::Impossible | PartError::Omitted => "part-fix-restart",
+        PartError::NotReplayable | PartError::Omitted => "part-fix-restart",
     };
     Some(format!("{} {}", part_error(lang, error), word(lang, fix)))
 }

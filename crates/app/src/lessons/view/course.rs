@@ -3,10 +3,10 @@
 
 use super::steps;
 use crate::Session;
-use crate::lessons::{ClassMsg, Lessons};
+use crate::lessons::{LessonsMessage, Lessons};
 use slotlab_common::i18n::{Arg, Lang, text, word};
-use slotlab_ui_protocol::msg::class::AssignmentMsg;
-use slotlab_ui_protocol::msg::course::CourseMsg;
+use slotlab_ui_protocol::msg::class::AssignmentMessage;
+use slotlab_ui_protocol::msg::course::CourseMessage;
 use slotlab_ui_protocol::msg::{Message, PageMessage};
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::button::Button;
@@ -17,7 +17,7 @@ use crate::formats::course::CourseStep;
 const CHAPTER_COUNT: usize = 8;
 
 pub(crate) fn draw(session: &Session) -> CourseView {
-    let (mut view, class) = (CourseView::default(), &session.class);
+    let (mut view, class) = (CourseView::default(), &session.lessons);
     let progress = progress(class);
     if session.lesson_visit().is_none() && session.screen().has_site_links {
         view.offer = Some(offer(session, &progress));
@@ -38,7 +38,7 @@ pub(crate) fn progress(class: &Lessons) -> Vec<(usize, usize)> {
     let share = |nth: usize| {
         let saved = class.progress.chapter(nth);
         let (done, of) =
-            saved.map_or((0, 1), |it| (it.of.saturating_sub(it.unsolved.len()), it.of));
+            saved.map_or((0, 1), |it| (it.part_count.saturating_sub(it.unsolved.len()), it.part_count));
         let of = chapters.get(nth).map_or(of, |chapter| chapter.steps.len());
         (done.min(of), of.max(1))
     };
@@ -55,24 +55,24 @@ pub(crate) fn numbered(lang: Lang, id: &str, index: usize, of: usize) -> String 
 
 /// Builds the card that starts the course, or continues the course or library lesson that the learner worked on last.
 fn offer(session: &Session, progress: &[(usize, usize)]) -> CourseLink {
-    let (lang, saved) = (session.page.lang, &session.class.progress);
+    let (lang, saved) = (session.page.lang, &session.lessons.progress);
     let say = |id: &str| word(lang, id);
     if let Some((id, lesson)) = saved.interrupted_lesson() {
-        let open = button(say("course-continue-lesson"), CourseMsg::Lesson(id.into(), None).into());
-        let step = numbered(lang, "course-step", lesson.part, lesson.of);
+        let open = button(say("course-continue-lesson"), CourseMessage::Lesson(id.into(), None).into());
+        let step = numbered(lang, "course-step", lesson.part, lesson.part_count);
         return CourseLink::new(say("course-welcome-back"), open, step);
     }
     let Some(at) = saved.course_position().filter(|at| at.chapter < progress.len()) else {
-        let start = button(say("course-offer"), CourseMsg::Continue.into());
+        let start = button(say("course-offer"), CourseMessage::Continue.into());
         return CourseLink::new(say("course-offer-for"), start, say("course-offer-detail"));
     };
     if progress.iter().all(|(done, of)| done == of) {
-        let open = button(say("course-explore"), CourseMsg::Ending.into());
+        let open = button(say("course-explore"), CourseMessage::Ending.into());
         return CourseLink::new(say("course-complete"), open, say("course-explore-detail"));
     }
     let label = numbered(lang, "course-continue", at.chapter, progress.len());
     let step = numbered(lang, "course-step", at.step, progress[at.chapter].1);
-    CourseLink::new(say("course-welcome-back"), button(label, CourseMsg::Continue.into()), step)
+    CourseLink::new(say("course-welcome-back"), button(label, CourseMessage::Continue.into()), step)
 }
 
 #[inline(never)]
@@ -84,18 +84,18 @@ fn header(session: &Session, at: CourseStep, progress: &[(usize, usize)]) -> Cou
         ),
         (Some(given), assigned) => {
             let msg =
-                assigned.map_or(ClassMsg::HandIn, |_| ClassMsg::Assignment(AssignmentMsg::List));
-            (Message::Class(msg), super::hand_in::place(session, given))
+                assigned.map_or(LessonsMessage::HandIn, |_| LessonsMessage::Assignment(AssignmentMessage::List));
+            (Message::Lessons(msg), super::hand_in::part_heading(session, given))
         }
     };
-    let id = if session.page.is_tight() { "course-chapter-short" } else { "course-chapter" };
-    let title = session.class.course.chapters[at.chapter].title.clone();
+    let id = if session.page.is_narrow() { "course-chapter-short" } else { "course-chapter" };
+    let title = session.lessons.course.chapters[at.chapter].title.clone();
     let prefix = numbered(session.page.lang, id, at.chapter, progress.len());
     CourseLink::new(prefix, button(title, msg), detail)
 }
 
 pub(crate) fn time_left(session: &Session, progress: &[(usize, usize)]) -> String {
-    let chapters = session.class.course.chapters.iter().zip(progress);
+    let chapters = session.lessons.course.chapters.iter().zip(progress);
     match chapters.map(|(it, (done, of))| (it.minutes * (of - done)).div_ceil(*of)).sum::<usize>() {
         0 => String::new(),
         minutes => text(session.page.lang, "course-time-left", &[("minutes", minutes.into())]),

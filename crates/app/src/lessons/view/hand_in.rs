@@ -1,12 +1,12 @@
 //! Builds the student's dialogs for an exercise that was handed out: the one that asks for their name, and the hand-in.
 
 pub use slotlab_ui_protocol::view::exercise::{
-    ExerciseList, ExerciseOffer, ExerciseRow, HandInView, HandedTask,
+    ExerciseList, ExerciseOffer, ExerciseRow, HandInView, HandInTask,
 };
 
 use super::{assignment, attempt_warnings};
 use crate::Session;
-use crate::lessons::{ClassMsg, StudentAttempt};
+use crate::lessons::{LessonsMessage, StudentAttempt};
 use crate::links;
 use slotlab_common::i18n::{Arg, text, word};
 use slotlab_ui_protocol::msg::{Message, PageMessage};
@@ -24,56 +24,56 @@ pub fn offer(session: &Session) -> Option<ExerciseOffer> {
 
 fn single_offer(session: &Session) -> Option<ExerciseOffer> {
     let lang = session.page.lang;
-    let class = &session.class;
+    let class = &session.lessons;
     let name = class.student.clone();
-    let none = |title: &str, says: String| ExerciseOffer {
+    let none = |title: &str, description: String| ExerciseOffer {
         title: word(lang, title),
-        says,
+        description,
         name: name.clone(),
         ..ExerciseOffer::default()
     };
-    if let Some(error) = &class.flaw {
-        return Some(none("exercise-wrong", error.says(lang)));
+    if let Some(error) = &class.exercise_error {
+        return Some(none("exercise-wrong", error.description(lang)));
     }
     let Some(lesson) = class.offered_lesson() else {
-        let (title, says) = match (class.library().is_empty(), class.failed) {
+        let (title, description) = match (class.library().is_empty(), class.has_load_failed) {
             (true, false) => ("exercise-title", "map-loading"),
             (true, true) => ("exercise-wrong", "map-failed"),
             (false, _) => ("exercise-wrong", "exercise-unknown"),
         };
-        let can_retry = class.library().is_empty() && class.failed;
-        return Some(ExerciseOffer { can_retry, ..none(title, word(lang, says)) });
+        let can_retry = class.library().is_empty() && class.has_load_failed;
+        return Some(ExerciseOffer { can_retry, ..none(title, word(lang, description)) });
     };
     let parts = lesson.parts[lesson.steps()].iter().map(|part| part.title.as_str());
-    let says = parts.filter(|title| *title != lesson.title).collect::<Vec<_>>().join(" → ");
+    let description = parts.filter(|title| *title != lesson.title).collect::<Vec<_>>().join(" → ");
     let is_own_run = lesson.is_individual() || (lesson.run.is_none() && lesson.seed.is_none());
-    let continues = session.has_attempt(&name, lesson);
+    let has_saved_work = session.has_attempt(&name, lesson);
     let title = lesson.title.clone();
     Some(ExerciseOffer {
         title,
-        says,
+        description,
         name,
         is_own_run,
-        works: true,
-        continues,
+        can_begin: true,
+        has_saved_work,
         ..ExerciseOffer::default()
     })
 }
 
 /// Builds the hand-in dialog, while it is shown.
 pub fn hand_in(session: &Session) -> Option<HandInView> {
-    if session.page.dialog != Some(Dialog::HandIn) || session.desk.feedback.is_shown {
+    if session.page.dialog != Some(Dialog::HandIn) || session.classroom.feedback.is_shown {
         return None;
     }
     assignment::hand_in(session).or_else(|| single_hand_in(session))
 }
 
 fn single_hand_in(session: &Session) -> Option<HandInView> {
-    let (given, (lesson, at)) = (session.open_attempt()?, session.class.open_lesson()?);
+    let (given, (lesson, at)) = (session.open_attempt()?, session.lessons.open_lesson()?);
     let code = given.attempt().to_text();
     let fits = Submission::read(&code).is_ok();
     let args =
-        [("name", Arg::from(given.hand.name.as_str())), ("title", lesson.title.as_str().into())];
+        [("name", Arg::from(given.hand_in.name.as_str())), ("title", lesson.title.as_str().into())];
     let tasks = lesson.parts.iter().enumerate().skip(lesson.steps().start);
     let tasks = tasks.filter(|(_, part)| matches!(part.task, Task::Exercise(_)));
     let task = |(nth, part): (usize, &Part)| {
@@ -81,10 +81,10 @@ fn single_hand_in(session: &Session) -> Option<HandInView> {
         let back = if nth == at.part {
             Message::Page(PageMessage::Dialog(None))
         } else {
-            Message::Class(ClassMsg::Part(nth))
+            Message::Lessons(LessonsMessage::GoToPart(nth))
         };
         let is_solved = fits && given.has_solved(nth);
-        HandedTask { title: part.title.clone(), back: (!is_solved).then_some(back) }
+        HandInTask { title: part.title.clone(), return_message: (!is_solved).then_some(back) }
     };
     let mut warnings = attempt_warnings::for_exercise(session);
     warnings.extend(attempt_warnings::unreadable(session.page.lang, given, lesson));
@@ -101,10 +101,10 @@ fn single_hand_in(session: &Session) -> Option<HandInView> {
 }
 
 /// The heading above a part: the student's name, and their points once they have any.
-pub(crate) fn place(session: &Session, given: &StudentAttempt) -> String {
-    let args = [("name", given.hand.name.as_str().into())];
+pub(crate) fn part_heading(session: &Session, given: &StudentAttempt) -> String {
+    let args = [("name", given.hand_in.name.as_str().into())];
     let student = text(session.page.lang, "exercise-of", &args);
-    let open = session.class.open_lesson().filter(|_| given.log.has_points);
+    let open = session.lessons.open_lesson().filter(|_| given.log.has_points);
     match open.map(|it| given.score(it.0)).filter(|it| it.0 != 0) {
         Some(points) => format!("{student} · {}", points_text(session.page.lang, points)),
         None => student,

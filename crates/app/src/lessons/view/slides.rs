@@ -6,19 +6,19 @@ use crate::labs::sharing::view::qr;
 use crate::lessons::presentation::Presentation;
 use crate::lessons::presentation::deck::{Deck, Slide, SlideKind};
 use crate::lessons::presentation::saved::{Ballot, Cursor, Round, Source};
-use crate::lessons::{PartPhase, When};
+use crate::lessons::{PartPhase, ValuesAt};
 use crate::links;
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_ui_protocol::view::presentation::{Countdown, PresentationView, SlideContent, SlideLink, TextSlide, TimerAction, TimerView, VoteChoice, VoteView, letter};
 use slotlab_ui_protocol::view::rich::{Rich, RichPiece};
-use crate::formats::{Handout, Piece, Task};
+use crate::formats::{Handout, ContentBlock, Task};
 
 /// The longest URL that is shown in full. Students would not type a longer one from a projector.
 const MAX_TYPED_ADDRESS: usize = 100;
 const MAX_LISTED_EXERCISES: usize = 8;
 
 pub(crate) fn draw(session: &Session) -> Option<PresentationView> {
-    of_presentation(session, session.class.presentation.as_ref()?)
+    of_presentation(session, session.lessons.presentation.as_ref()?)
 }
 
 #[inline(never)]
@@ -30,9 +30,9 @@ fn of_presentation(session: &Session, presentation: &Presentation) -> Option<Pre
     };
     Some(PresentationView {
         title: deck.title.clone(),
-        section: marked(lang, slide, slide.section.clone()),
+        section: slide_title(lang, slide, slide.section.clone()),
         slide: saved.slide,
-        slides: deck.slides.iter().map(|it| marked(lang, it, title(lang, deck, it))).collect(),
+        slides: deck.slides.iter().map(|it| slide_title(lang, it, title(lang, deck, it))).collect(),
         position: text(
             lang,
             "present-position",
@@ -46,14 +46,14 @@ fn of_presentation(session: &Session, presentation: &Presentation) -> Option<Pre
                 titled(your_turn(session, handout, *saved.timers.get(&saved.slide)?)?)
             }
             SlideKind::Question(it) => {
-                titled(TextSlide { paragraphs: vec![Rich::marked(it)], ..TextSlide::default() })
+                titled(TextSlide { paragraphs: vec![Rich::from_markup(it)], ..TextSlide::default() })
             }
             SlideKind::Closing => titled(closing(session, presentation)),
         },
     })
 }
 
-fn marked(lang: Lang, slide: &Slide, title: String) -> String {
+fn slide_title(lang: Lang, slide: &Slide, title: String) -> String {
     if slide.is_optional {
         text(lang, "present-optional", &[("title", title.into())])
     } else {
@@ -75,22 +75,22 @@ pub(super) fn title(lang: Lang, deck: &Deck, slide: &Slide) -> String {
     }
 }
 
-fn filled(session: &Session, when: When, text: &str) -> Rich {
-    Rich::marked(&session.lesson_state().filled(session.page.lang, when, text))
+fn interpolate(session: &Session, when: ValuesAt, text: &str) -> Rich {
+    Rich::from_markup(&session.lesson_state().interpolate(session.page.lang, when, text))
 }
 
 fn step(session: &Session, presentation: &Presentation) -> Option<SlideContent> {
     let (state, lang) = (session.lesson_state(), session.page.lang);
     let (part, cursor) = (state.part()?, state.cursor()?);
-    let seen = if let PartPhase::Seen(seeing) = session.class.at.as_ref()?.stage {
+    let seen = if let PartPhase::Watched(seeing) = session.lessons.active.as_ref()?.phase {
         Some(seeing)
     } else {
         None
     };
     Some(match (cursor, &part.task) {
         (Cursor::FollowUp(_) | Cursor::Answered, _) => {
-            let (why, rich) = (part.follow_up()?, |it: &String| {
-                filled(session, seen.map_or(When::Now, When::End), it)
+            let (why, rich) = (part.why_question()?, |it: &String| {
+                interpolate(session, seen.map_or(ValuesAt::Now, ValuesAt::End), it)
             });
             let mut view = vote(
                 lang,
@@ -99,8 +99,8 @@ fn step(session: &Session, presentation: &Presentation) -> Option<SlideContent> 
                 why.choices.iter().map(rich).collect(),
             );
             if cursor == Cursor::Answered {
-                view.choices.get_mut(why.right)?.verdict = Some(word(lang, "present-correct"));
-                view.instruction = rich(&why.says);
+                view.choices.get_mut(why.correct_index)?.verdict = Some(word(lang, "present-correct"));
+                view.instruction = rich(&why.explanation);
             }
             SlideContent::Vote(view)
         }
@@ -108,7 +108,7 @@ fn step(session: &Session, presentation: &Presentation) -> Option<SlideContent> 
         _ if state.shown_text().is_some() => SlideContent::Explanation,
         (_, Task::Exercise(_)) => SlideContent::Task,
         (_, Task::Predict(predict)) => {
-            let rich = |it: &str| filled(session, When::Begin, it);
+            let rich = |it: &str| interpolate(session, ValuesAt::PartStart, it);
             let mut view = vote(
                 lang,
                 presentation,
@@ -116,7 +116,7 @@ fn step(session: &Session, presentation: &Presentation) -> Option<SlideContent> 
                 predict.choices.iter().map(|it| rich(&it.0)).collect(),
             );
             if let Some(happened) =
-                seen.and_then(|it| it.happened).filter(|_| Cursor::Result(0) < cursor)
+                seen.and_then(|it| it.outcome).filter(|_| Cursor::Result(0) < cursor)
             {
                 view.choices.get_mut(happened)?.verdict = Some(word(lang, "desk-happened"));
             }
@@ -141,7 +141,7 @@ fn vote(
         None
     };
     let hands =
-        |round, choice| saved.hands(Ballot { slide: saved.slide, is_follow_up, round, choice });
+        |round, choice| saved.vote_count(Ballot { slide: saved.slide, is_follow_up, round, choice });
     let mut rounds = vec![(Round::First, "present-first"), (Round::Second, "present-second")];
     rounds.retain(|it| {
         open == Some(it.0) || (0..choices.len()).any(|choice| 0 < hands(it.0, choice))
@@ -159,7 +159,7 @@ fn vote(
     };
     VoteView {
         question,
-        instruction: instruction.map(|id| Rich::marked(&word(lang, id))).unwrap_or_default(),
+        instruction: instruction.map(|id| Rich::from_markup(&word(lang, id))).unwrap_or_default(),
         columns: rounds.iter().map(|it| word(lang, it.1)).collect(),
         open_column: rounds.iter().position(|it| open == Some(it.0)),
         choices: choices.into_iter().enumerate().map(choice).collect(),
@@ -168,14 +168,14 @@ fn vote(
 
 fn opening(session: &Session, Presentation { deck, saved }: &Presentation) -> TextSlide {
     let lang = session.page.lang;
-    let unfinished = session.class.last_presentation.as_ref().filter(|it| {
-        (&it.source, it.outline) == (&saved.source, saved.outline)
+    let unfinished = session.lessons.last_presentation.as_ref().filter(|it| {
+        (&it.source, it.deck_checksum) == (&saved.source, saved.deck_checksum)
             && it.slide < deck.slides.len() - 1
     });
     TextSlide {
-        paragraphs: vec![Rich::marked(&deck.intro)],
+        paragraphs: vec![Rich::from_markup(&deck.intro)],
         items: match saved.source {
-            Source::Class(_) => deck.goals.iter().map(|it| Rich::marked(it)).collect(),
+            Source::Class(_) => deck.goals.iter().map(|it| Rich::from_markup(it)).collect(),
             Source::Assignment { .. } | Source::Exercise(_) => exercises(lang, deck),
         },
         note: word(lang, "present-keys"),
@@ -193,13 +193,13 @@ fn opening(session: &Session, Presentation { deck, saved }: &Presentation) -> Te
 }
 
 fn your_turn(session: &Session, handout: &Handout, countdown: Countdown) -> Option<TextSlide> {
-    let ((lesson, at), part) = (session.class.open_lesson()?, session.lesson_state().part()?);
+    let ((lesson, at), part) = (session.lessons.open_lesson()?, session.lesson_state().part()?);
     let (say, rich) =
-        (|id| word(session.page.lang, id), |it: &str| filled(session, When::Begin, it));
-    let paragraph = |it: &Piece| if let Piece::Text(text) = it { Some(rich(text)) } else { None };
+        (|id| word(session.page.lang, id), |it: &str| interpolate(session, ValuesAt::PartStart, it));
+    let paragraph = |it: &ContentBlock| if let ContentBlock::Text(text) = it { Some(rich(text)) } else { None };
     // A challenge opens without asking for a name.
     let is_listed =
-        lesson.challenge.is_some() && session.class.library().iter().any(|it| it.id == lesson.id);
+        lesson.challenge.is_some() && session.lessons.library().iter().any(|it| it.id == lesson.id);
     let is_file = links::is_file(&session.page);
     let end =
         if is_listed && !is_file { format!("?lesson={}", lesson.id) } else { handout.to_link() };
@@ -218,7 +218,7 @@ fn your_turn(session: &Session, handout: &Handout, countdown: Countdown) -> Opti
         }
     };
     Some(TextSlide {
-        paragraphs: part.before.iter().filter_map(paragraph).collect(),
+        paragraphs: part.above_task.iter().filter_map(paragraph).collect(),
         items: match &part.task {
             Task::Exercise(it) => it.goals.iter().chain(&it.rules).map(|it| rich(&it.0)).collect(),
             Task::Read | Task::Predict(_) => Vec::new(),
@@ -240,13 +240,13 @@ fn closing(session: &Session, Presentation { deck, .. }: &Presentation) -> TextS
     let lang = session.page.lang;
     if deck.homework.is_empty() {
         return TextSlide {
-            items: deck.goals.iter().map(|it| Rich::marked(it)).collect(),
+            items: deck.goals.iter().map(|it| Rich::from_markup(it)).collect(),
             ..TextSlide::default()
         };
     }
     let link = deck.homework_link.as_ref().map(|it| link(session, it, "present-open-homework"));
     TextSlide {
-        paragraphs: vec![Rich::marked(&word(lang, "present-homework-steps"))],
+        paragraphs: vec![Rich::from_markup(&word(lang, "present-homework-steps"))],
         items: exercises(lang, deck),
         warning: if link.is_some() {
             warning(session)
@@ -276,7 +276,7 @@ fn link(session: &Session, end: &str, label: &str) -> SlideLink {
     let short = address.trim_start_matches("https://").trim_start_matches("http://");
     SlideLink {
         label: if short.len() <= MAX_TYPED_ADDRESS { short.into() } else { word(lang, label) },
-        code: qr::of(&address).ok_or_else(|| qr::why_missing(lang, &address).unwrap_or_default()),
+        code: qr::of(&address).ok_or_else(|| qr::missing_reason(lang, &address).unwrap_or_default()),
         href: address.clone(),
         address,
     }

@@ -2,24 +2,24 @@
 
 use crate::Session;
 use crate::address::query;
-use crate::lessons::ClassMsg;
+use crate::lessons::LessonsMessage;
 use crate::lessons::course_progress::{ChallengeScreen, Destination};
 use slotlab_common::i18n::{text, word};
 use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::course::CourseMsg;
+use slotlab_ui_protocol::msg::course::CourseMessage;
 use slotlab_ui_protocol::view::button::Button;
 use crate::formats::editions;
 
 /// In the course: the step's number in its chapter, from 1, and how many steps that has.
 pub(crate) fn position(session: &Session) -> Option<(usize, usize)> {
-    let at = session.class.course_step()?;
-    Some((at.step + 1, session.class.course.chapters[at.chapter].steps.len()))
+    let at = session.lessons.course_step()?;
+    Some((at.step + 1, session.lessons.course.chapters[at.chapter].steps.len()))
 }
 
 /// The button that leads on from a step of the course, or from the end of a lesson of the library.
 pub(crate) fn next(session: &Session) -> Option<Button> {
-    let Some(at) = session.class.course_step() else { return next_lesson(session) };
-    let (lang, course) = (session.page.lang, &session.class.course);
+    let Some(at) = session.lessons.course_step() else { return next_lesson(session) };
+    let (lang, course) = (session.page.lang, &session.lessons.course);
     let titled = |id: &str, title: &str| text(lang, id, &[("title", title.into())]);
     let label = match session.lesson_state().adjacent_steps().1 {
         Some(next) if next.chapter != at.chapter => {
@@ -35,7 +35,7 @@ pub(crate) fn next(session: &Session) -> Option<Button> {
         None if session.open_attempt().is_some() => word(lang, "hand-in"),
         None => word(lang, "course-finish"),
     };
-    Some(Button::new(label, Message::Class(ClassMsg::Next)))
+    Some(Button::new(label, Message::Lessons(LessonsMessage::Next)))
 }
 
 fn next_lesson(session: &Session) -> Option<Button> {
@@ -43,39 +43,39 @@ fn next_lesson(session: &Session) -> Option<Button> {
         .lesson_visit()
         .filter(|visit| visit.is_self_study() && session.screen().has_site_links)?;
     let (lesson, _) =
-        session.class.open_lesson().filter(|(it, at)| at.part + 1 == it.parts.len())?;
-    let title = session.class.lesson_after(&lesson.id)?.title.as_str();
+        session.lessons.open_lesson().filter(|(it, at)| at.part + 1 == it.parts.len())?;
+    let title = session.lessons.lesson_after(&lesson.id)?.title.as_str();
     let id = if lesson.challenge.is_some() { "challenges-next" } else { "course-next-lesson" };
     let label = text(session.page.lang, id, &[("title", title.into())]);
-    Some(Button::new(label, CourseMsg::NextLesson))
+    Some(Button::new(label, CourseMessage::NextLesson))
 }
 
 /// The message that opens the previous step.
 pub(crate) fn back(session: &Session) -> Option<Message> {
-    if session.class.course_step().is_none() {
-        return Some(Message::Class(ClassMsg::Part(
-            session.class.at.as_ref()?.part.checked_sub(1)?,
+    if session.lessons.course_step().is_none() {
+        return Some(Message::Lessons(LessonsMessage::GoToPart(
+            session.lessons.active.as_ref()?.part.checked_sub(1)?,
         )));
     }
     let previous = session.lesson_state().adjacent_steps().0?;
-    Some(CourseMsg::Step(previous.chapter, previous.step).into())
+    Some(CourseMessage::Step(previous.chapter, previous.step).into())
 }
 
 /// The URL destination of the open step. An assigned step has none, since work opened from a URL would not count.
 ///
 /// A step is identified by its number if that is unchanged since the first edition, and otherwise by its name.
 fn open_step(session: &Session) -> Option<Destination> {
-    if session.lesson_visit()?.presentation.as_ref().is_some_and(|it| it.is_kept()) {
+    if session.lesson_visit()?.presentation.as_ref().is_some_and(|it| it.should_save()) {
         return Some(Destination::Presentation);
     }
     session.lesson_visit().filter(|visit| visit.is_self_study())?;
-    if let Some(at) = session.class.course_step() {
-        let name = session.class.course.name_of(at)?;
+    if let Some(at) = session.lessons.course_step() {
+        let name = session.lessons.course.name_of(at)?;
         let has_moved = editions::first_step_at(at).as_ref() != Some(&name);
         let numbers = format!("{}.{}", at.chapter + 1, at.step + 1);
         return Some(Destination::CourseAddress(if has_moved { name } else { numbers }));
     }
-    let (lesson, at) = session.class.open_lesson()?;
+    let (lesson, at) = session.lessons.open_lesson()?;
     let (id, name) = (lesson.source_id(), &lesson.parts.get(at.part)?.name);
     let has_moved = editions::first_part_at(id, at.part) != Some(name);
     let step = if has_moved { name.clone() } else { (at.part + 1).to_string() };
@@ -87,16 +87,16 @@ fn open_step(session: &Session) -> Option<Destination> {
 
 /// The address of the outline or of the open step, from its `?` on.
 pub(crate) fn address(session: &Session) -> Option<String> {
-    let state = session.screen().has_site_links.then_some(&session.class.course_state)?;
-    if state.is_addressed {
+    let state = session.screen().has_site_links.then_some(&session.lessons.course_state)?;
+    if state.is_opened_by_address {
         return Some("?course".into());
     }
     let pending = state.pending.clone().filter(|it| !matches!(it, Destination::Button(_)));
     // A shared solution gets its entry in the history only once it has opened.
-    let opening = session.challenges.received.iter().any(|it| it.is_opening);
+    let opening = session.learning.challenges.received.iter().any(|it| it.is_opening);
     let screen = opening
         .then_some(ChallengeScreen::Received)
-        .or(session.challenges.screen)
+        .or(session.learning.challenges.screen)
         .map(Destination::Screen);
     let pairs = match pending.or(screen).or_else(|| open_step(session))? {
         Destination::CourseAddress(step) => vec![("course", step)],

@@ -1,14 +1,14 @@
 //! State that the diagram of a lesson part keeps between frames, such as each node's role at the start of the part.
 
 use crate::lessons::handler::PART_START_GAP;
-use crate::lessons::{ActiveLesson, Begin, Lessons, PartPhase};
+use crate::lessons::{ActiveLesson, PartStart, Lessons, PartPhase};
 use crate::simulation::requests::hops::{role_of, shard_of};
 use crate::simulation::run::Run;
 use crate::simulation::run::forecast::FutureRole;
 use crate::tools::builder::steps::CreateSteps;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::sim::history::{ClientKind, Operation};
-use slotlab_engine::sim::{Service, World};
+use slotlab_engine::sim::{SlotAvailability, World};
 use crate::formats::part_view::{LessonPicture, PartView};
 use bytes::Bytes;
 
@@ -18,9 +18,9 @@ const RECENT_OPERATIONS: usize = 256;
 #[derive(Debug, Default)]
 pub(crate) struct PartPicture {
     /// Identifies the open part: the run's number, the part's index, and where the part began.
-    part: Option<(u64, usize, Option<Begin>)>,
+    part: Option<(u64, usize, Option<PartStart>)>,
     /// Whether the part was answered, and the number of service changes, as of the last update.
-    seen: Option<(bool, usize)>,
+    synced_at: Option<(bool, usize)>,
     /// Each node's role when the part began. It decides the node's place for the whole part.
     pub(crate) roles: Vec<FutureRole>,
     /// The masters that had already been replaced when the part began, but still claimed their slots.
@@ -30,7 +30,7 @@ pub(crate) struct PartPicture {
 
 impl ActiveLesson {
     fn is_answered(&self) -> bool {
-        !matches!(self.stage, PartPhase::Ask { .. } | PartPhase::Work)
+        !matches!(self.phase, PartPhase::Predicting { .. } | PartPhase::Working)
     }
 }
 
@@ -49,22 +49,22 @@ impl PartPicture {
     #[inline(never)]
     pub(crate) fn sync<'a>(&mut self, run: &Run, class: &'a Lessons) -> Option<[&'a PartView; 2]> {
         let (lesson, at) = class.open_lesson().filter(|_| !class.is_headless)?;
-        let part = Some((run.instance_id(), at.part, at.begin()));
+        let part = Some((run.instance_id(), at.part, at.part_start()));
         if self.part != part {
             // A restored part is already past its beginning, so look up the world as it was then.
             let start =
-                at.begin().map(|it| it.at + PART_START_GAP).filter(|it| *it < run.world().now());
+                at.part_start().map(|it| it.at + PART_START_GAP).filter(|it| *it < run.world().now());
             let earlier = start.and_then(|it| run.timeline().find_world(it, it, &|_| true));
             let world = earlier.as_ref().unwrap_or(run.world());
-            let service = world.service();
+            let service = world.availability();
             let (roles, owners) = (roles(run, world, &service), service.owners());
             let is_replaced =
                 |ix: &ContainerIx| role_of(world, *ix).1.is_some() && !owners.contains(ix);
             let replaced = run.shown_servers().iter().copied().filter(is_replaced).collect();
             *self = PartPicture { part, roles, replaced, ..PartPicture::default() };
         }
-        let before = self.seen.replace((at.is_answered(), run.timeline().services().len()));
-        let view = (before != self.seen).then(|| class.part_view())??;
+        let before = self.synced_at.replace((at.is_answered(), run.timeline().availability().len()));
+        let view = (before != self.synced_at).then(|| class.part_view())??;
         if view.picture == Some(LessonPicture::Create) {
             self.create = CreateSteps::of_run(run);
         }
@@ -75,7 +75,7 @@ impl PartPicture {
 
 /// Returns each server's role, even in an unfinished cluster. Before any slot is assigned, the predicted roles are
 /// used.
-fn roles(run: &Run, world: &World, service: &Service) -> Vec<FutureRole> {
+fn roles(run: &Run, world: &World, service: &SlotAvailability) -> Vec<FutureRole> {
     let (servers, owners) = (run.shown_servers(), service.owners());
     let role = |(&ix, &forecast): (&ContainerIx, &FutureRole)| {
         let spans = service.spans.iter().rev().filter(|span| span.owner == Some(ix));
@@ -86,16 +86,16 @@ fn roles(run: &Run, world: &World, service: &Service) -> Vec<FutureRole> {
                 FutureRole::Master { first: span.first.number(), last: span.last.number() }
             }
             (None, Some(master)) => FutureRole::ReplicaOf(master),
-            _ if owners.is_empty() || forecast == FutureRole::Alone => forecast,
-            _ => FutureRole::Joined,
+            _ if owners.is_empty() || forecast == FutureRole::Unassigned => forecast,
+            _ => FutureRole::AddedLater,
         }
     };
-    servers.iter().zip(run.shown_seats().parts()).map(role).collect()
+    servers.iter().zip(run.shown_placement().roles()).map(role).collect()
 }
 
 /// The keys of the commands that were typed in the open part, the newest first.
 pub(crate) fn typed_keys(run: &Run, class: &Lessons) -> Vec<Bytes> {
-    let since = class.at.as_ref().and_then(ActiveLesson::begin).map(|begin| begin.at);
+    let since = class.active.as_ref().and_then(ActiveLesson::part_start).map(|begin| begin.at);
     let keys = |operation: &Operation| match &operation.command[..] {
         [name, sub, key]
             if name.eq_ignore_ascii_case(b"cluster") && sub.eq_ignore_ascii_case(b"keyslot") =>

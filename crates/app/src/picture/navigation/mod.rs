@@ -43,7 +43,7 @@ pub(crate) struct Navigation {
     /// An embed's address, whose topic and view also apply to the file in `src`.
     pub(crate) embed_address: Vec<(String, String)>,
     /// The tab that was opened or chosen last.
-    pub(crate) front: SideTab,
+    pub(crate) front_tab: SideTab,
     pub(crate) slot: Option<Slot>,
     pub(crate) event: Option<EntryId>,
     pub(crate) requests: Requests,
@@ -65,7 +65,7 @@ impl Default for Navigation {
             showed_link_error: false,
             requested_server: None,
             embed_address: Vec::new(),
-            front: SideTab::Text,
+            front_tab: SideTab::Text,
             slot: None,
             event: None,
             requests: Requests::default(),
@@ -91,7 +91,7 @@ impl Navigation {
     }
     /// Opens a topic, with its text in front.
     pub(crate) fn open(&mut self, topic: Topic) {
-        (self.topic, self.front) = (topic, SideTab::Text);
+        (self.topic, self.front_tab) = (topic, SideTab::Text);
     }
     /// Shows the panel of one of the bar's tabs.
     pub(crate) fn show_tab(&mut self, tab: ControlTab) {
@@ -119,7 +119,7 @@ impl Navigation {
         self.requests.hides_redirects = current.hides(Detail::Slots);
         self.requests.hides_replication =
             [Detail::Replicas, Detail::Replication].iter().any(|it| current.hides(*it));
-        self.requests.only.clone_from(&current.only);
+        self.requests.shown_nodes.clone_from(&current.visible_nodes);
     }
     /// Brings a lesson's picture and the followed request up to date with the run.
     pub(crate) fn sync(
@@ -131,7 +131,7 @@ impl Navigation {
         has_pins: bool,
         figure: Option<&Figure>,
     ) {
-        if let Some(run) = run.filter(|_| class.at.is_some())
+        if let Some(run) = run.filter(|_| class.active.is_some())
             && let Some(views) = self.picture.sync(run, class)
         {
             self.show_part(views);
@@ -140,18 +140,18 @@ impl Navigation {
             Some(run) => {
                 let draws_hops = matches!(self.view(), StageKind::Ring | StageKind::Requests);
                 let clock = Clock {
-                    wall: playback.wall,
+                    wall: playback.wall_us,
                     is_running: playback.playing,
-                    may_animate: draws_hops && !page.still && !self.is_text,
+                    may_animate: draws_hops && !page.prefers_reduced_motion && !self.is_text,
                     ring_needs_world: (self.view() != StageKind::Requests).then_some(has_pins),
                 };
-                let part = class.at.as_ref();
+                let part = class.active.as_ref();
                 let is_about_pin = has_pins && self.view() == StageKind::Ring;
                 let prepared = figure.filter(|_| is_about_pin).and_then(Figure::end_of_setup);
                 self.requests.index.since =
-                    part.and_then(|it| it.begin()).map(|it| it.at).or(prepared);
+                    part.and_then(|it| it.part_start()).map(|it| it.at).or(prepared);
                 self.requests.is_question_open =
-                    part.is_some_and(|it| matches!(it.stage, PartPhase::Ask { .. }));
+                    part.is_some_and(|it| matches!(it.phase, PartPhase::Predicting { .. }));
                 self.requests.sync(run, clock);
             }
             None => self.requests.close(),
@@ -161,7 +161,7 @@ impl Navigation {
 
 /// The first layout that leaves the stage its width beside these panels. The widths are those of the style sheets.
 pub(crate) fn panel_layout(page: &Page, panels: &[SideTab]) -> PanelLayout {
-    let window = page.window.0;
+    let window = page.window_size.0;
     let width = |panel: &SideTab| match panel {
         SideTab::KeyList if 1200.0 <= window => 400.0,
         SideTab::KeyList => 340.0,
@@ -169,7 +169,7 @@ pub(crate) fn panel_layout(page: &Page, panels: &[SideTab]) -> PanelLayout {
     };
     match panels {
         [] => PanelLayout::Columns,
-        _ if page.is_tight() => PanelLayout::Sheet,
+        _ if page.is_narrow() => PanelLayout::Sheet,
         [SideTab::Node] if window < MIN_NODE_COLUMN => PanelLayout::TextTab,
         [panel] if MIN_SCENE <= window - width(panel) => PanelLayout::Columns,
         _ => PanelLayout::TextTab,

@@ -3,10 +3,10 @@
 use super::skip_to_end;
 use crate::controls::keys::requests;
 use crate::controls::nodes::cluster::needs_rebalance;
-use crate::labs::sharing::article_script::ANSWER_US;
+use crate::labs::sharing::article_script::REPLY_TIMEOUT_US;
 use crate::labs::sharing::figure::{Press, Start, Timing};
 use crate::learning::flow::node_line;
-use crate::session::keys::follow_client_side;
+use crate::session::keys::sync_client_side;
 use crate::simulation::console;
 use crate::simulation::run::Run;
 use crate::simulation::run::branch_switch::RunMark;
@@ -43,12 +43,12 @@ enum ParsedLine {
 }
 
 pub(super) fn press(session: &mut Session, index: usize) {
-    let Some(button) = session.figure.as_ref().and_then(|it| it.buttons.get(index)) else { return };
+    let Some(button) = session.embed.figure.as_ref().and_then(|it| it.buttons.get(index)) else { return };
     let lines = button.lines.clone();
     let interrupted = playing_at(session, index);
     skip_to_end(session);
     start_after_requests(session);
-    let again = lines.iter().rposition(|it| *it == LessonLine::Again);
+    let again = lines.iter().rposition(|it| *it == LessonLine::Restart);
     if again.is_some() {
         rewind(session);
     }
@@ -72,14 +72,14 @@ pub(super) fn press(session: &mut Session, index: usize) {
             if let Some(moment) = interrupted.filter(|_| again.is_none()) {
                 session.playback_handler().seek(moment);
                 session.playback.play();
-                let Some(figure) = &mut session.figure else { return };
-                figure.holds_until = session.playback.wall + BRIEF_REFUSAL_US;
+                let Some(figure) = &mut session.embed.figure else { return };
+                figure.paused_until = session.playback.wall_us + BRIEF_REFUSAL_US;
                 figure.is_refusal_brief = true;
             }
             return;
         }
     };
-    let (Some(figure), Some(run)) = (&mut session.figure, &session.run) else { return };
+    let (Some(figure), Some(run)) = (&mut session.embed.figure, &session.run) else { return };
     let end = run.world().now();
     figure.presses.push(index);
     (figure.timing, figure.last_press) = (Timing::Until(end), Some(Press { before, reply }));
@@ -88,26 +88,26 @@ pub(super) fn press(session: &mut Session, index: usize) {
 
 /// The moment that is shown, if the last press was of this button and has not been played to its end.
 fn playing_at(session: &Session, index: usize) -> Option<Time> {
-    let (figure, now) = (session.figure.as_ref()?, session.run.as_ref()?.world().now());
+    let (figure, now) = (session.embed.figure.as_ref()?, session.run.as_ref()?.world().now());
     (figure.presses.last() == Some(&index) && now < figure.end()?).then_some(now)
 }
 
 /// Returns to the end of the figure's script, and takes back every press.
 pub(super) fn rewind(session: &mut Session) {
     start_after_requests(session);
-    let (Some(figure), Some(run)) = (&mut session.figure, &mut session.run) else { return };
+    let (Some(figure), Some(run)) = (&mut session.embed.figure, &mut session.run) else { return };
     let Some(start) = figure.start else { return };
     if !std::mem::take(&mut figure.presses).is_empty() {
         run.rewind_to_mark(&start.mark);
         run.refresh_derived_state();
     }
-    (figure.timing, figure.last_press, session.asked) = (Timing::Until(start.end), None, None);
+    (figure.timing, figure.last_press, session.console.node) = (Timing::Until(start.end), None, None);
     skip_to_end(session);
 }
 
 /// Makes the result of the article's requests, such as its code blocks, the state to which Again returns.
 fn start_after_requests(session: &mut Session) {
-    let Some(figure) = session.figure.as_mut().filter(|it| it.is_driven && it.end().is_none())
+    let Some(figure) = session.embed.figure.as_mut().filter(|it| it.is_script_driven && it.end().is_none())
     else {
         return;
     };
@@ -122,8 +122,8 @@ fn start_after_requests(session: &mut Session) {
 /// Plays what a press has done between these moments.
 fn show(session: &mut Session, at: Time, end: Time) {
     let Some(run) = &session.run else { return };
-    let has_beats = run.beats().last().is_some_and(|it| at < it.at);
-    let is_played = (has_beats || at + MIN_PLAYED < end) && !session.page.still;
+    let has_beats = run.narration_steps().last().is_some_and(|it| at < it.at);
+    let is_played = (has_beats || at + MIN_PLAYED < end) && !session.page.prefers_reduced_motion;
     // The hops of a write hide the election that loses it, so the press begins at the loss.
     let drawn = session.navigation.requests.drawn(run).filter(|it| it.started_at < at);
     let first = drawn.and_then(|it| it.lost_at()).unwrap_or(at).max(at);
@@ -133,9 +133,9 @@ fn show(session: &mut Session, at: Time, end: Time) {
 
 /// Returns the last command with its reply, or the reason why a line was refused.
 fn run_lines(session: &mut Session, lines: &[LessonLine]) -> Result<Option<[String; 2]>, Notice> {
-    if session.figure.iter().any(|it| MAX_PRESSES <= it.presses.len()) {
+    if session.embed.figure.iter().any(|it| MAX_PRESSES <= it.presses.len()) {
         let limit = [("limit", MAX_PRESSES.into())];
-        return Err(Notice::Miscued(text(session.page.lang, "figure-too-many-presses", &limit)));
+        return Err(Notice::InvalidOption(text(session.page.lang, "figure-too-many-presses", &limit)));
     }
     let mut reply = None;
     for line in lines {
@@ -146,8 +146,8 @@ fn run_lines(session: &mut Session, lines: &[LessonLine]) -> Result<Option<[Stri
                 request.commands.last().map(|it| [requests::line(it), printed_since(run, logged)]);
         }
         if let LessonLine::Type(typed) = line {
-            session.perform(&LessonLine::Wait(ANSWER_US));
-            reply = Some([typed.clone(), console::view::so_far(session).join(" ")]);
+            session.perform(&LessonLine::Wait(REPLY_TIMEOUT_US));
+            reply = Some([typed.clone(), console::view::partial_output(session).join(" ")]);
         }
     }
     Ok(reply)
@@ -163,11 +163,11 @@ fn printed_since(run: &Run, logged: usize) -> String {
 }
 
 fn parse(run: &Run, line: &LessonLine) -> ParsedLine {
-    let LessonLine::Do(text) = line else { return ParsedLine::Other };
+    let LessonLine::Directive(text) = line else { return ParsedLine::Other };
     if let Ok(Some(line)) = NodeLine::parse(0, text) {
         return ParsedLine::Nodes(line);
     }
-    let Ok(ScriptRequest::Act(actions)) = run.directive(text) else { return ParsedLine::Other };
+    let Ok(ScriptRequest::Apply(actions)) = run.directive(text) else { return ParsedLine::Other };
     let remaining = for_remaining_nodes(run, &actions, injects(line, FaultKind::Kill));
     if (1..actions.len()).contains(&remaining.len()) {
         ParsedLine::Remaining(remaining)
@@ -189,8 +189,8 @@ fn for_remaining_nodes(run: &Run, actions: &[Action], is_kill: bool) -> Vec<Acti
 
 fn run_line(session: &mut Session, line: &LessonLine) -> Result<(), Notice> {
     let parsed = session.run.as_ref().map_or(ParsedLine::Other, |run| parse(run, line));
-    if let Some(id) = session.run.as_ref().and_then(|run| needless(run, &parsed)) {
-        return Err(Notice::Miscued(word(session.page.lang, id)));
+    if let Some(id) = session.run.as_ref().and_then(|run| no_op_reason(run, &parsed)) {
+        return Err(Notice::InvalidOption(word(session.page.lang, id)));
     }
     // A typed line waits for its reply only while playback is paused.
     session.playback.pause();
@@ -207,7 +207,7 @@ fn run_line(session: &mut Session, line: &LessonLine) -> Result<(), Notice> {
         ParsedLine::Actions(_) | ParsedLine::Other => session.perform(line),
     };
     session.navigation.open(Topic::Failover);
-    if let Some(why) = session.notice.take().or(error.map(Notice::Miscued)) {
+    if let Some(why) = session.notice.take().or(error.map(Notice::InvalidOption)) {
         return Err(why);
     }
     place_client(session, line, mark.as_ref());
@@ -219,7 +219,7 @@ pub(crate) fn place_client(session: &mut Session, line: &LessonLine, before: Opt
     if cuts_off(line) {
         session.route(OperationMessage::ClientBehind(true).into());
     }
-    follow_client_side(session, before, cuts_off(line));
+    sync_client_side(session, before, cuts_off(line));
 }
 
 pub(super) fn cuts_off(line: &LessonLine) -> bool {
@@ -227,12 +227,12 @@ pub(super) fn cuts_off(line: &LessonLine) -> bool {
 }
 
 fn injects(line: &LessonLine, fault: FaultKind) -> bool {
-    let LessonLine::Do(text) = line else { return false };
+    let LessonLine::Directive(text) = line else { return false };
     Directive::of(text).is_some_and(|it| it.name == fault.names().name)
 }
 
 /// The id of the reason, if the simulation would accept this line although it changes nothing.
-fn needless(run: &Run, parsed: &ParsedLine) -> Option<&'static str> {
+fn no_op_reason(run: &Run, parsed: &ParsedLine) -> Option<&'static str> {
     let world = run.world();
     if let ParsedLine::Nodes(line) = parsed {
         return match line {

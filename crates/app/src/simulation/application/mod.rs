@@ -39,12 +39,12 @@ pub(crate) struct ApplicationPanel {
 
 impl ApplicationPanel {
     pub(crate) fn restore(kept: &BrowserState) -> ApplicationPanel {
-        let saved = kept.always.get(REPLAY_CLIENT_KEY);
+        let saved = kept.local_storage.get(REPLAY_CLIENT_KEY);
         let saved_replay = saved.and_then(|text| ClientConfig::parse(text).ok());
         ApplicationPanel { saved_replay, ..ApplicationPanel::default() }
     }
 
-    pub(crate) fn follow_address(&mut self, pairs: &[(String, String)]) {
+    pub(crate) fn apply_address(&mut self, pairs: &[(String, String)]) {
         let values = |name: &'static str| {
             let given = pairs.iter().filter(move |it| it.0 == name && !it.1.trim().is_empty());
             given.map(|(_, value)| value.clone())

@@ -108,7 +108,7 @@ pub(crate) fn failures(run: &Run, since: usize) -> Vec<(&str, Failure<'_>)> {
 fn failure<'a>(run: &'a Run, typed: &Entry, next: Option<EntryId>) -> Option<Failure<'a>> {
     // A program starts in the entry after its line.
     let client = run.branch_data().terminals.client_in(typed.id..=EntryId(typed.id.0 + 1));
-    let status = client.and_then(|client| run.index().ended(client, run.log().len()));
+    let status = client.and_then(|client| run.index().exit_code(client, run.log().len()));
     let is_shell = matches!(typed.kind, EntryKind::Action(Action::Shell { .. }));
     if is_refused(run, typed) || is_shell && status.is_some_and(|status| status != 0) {
         return Some(Failure::ExitStatus);
@@ -131,17 +131,17 @@ fn failure<'a>(run: &'a Run, typed: &Entry, next: Option<EntryId>) -> Option<Fai
 /// Whether the console or redis-cli answered a line with an error, without running it.
 pub(crate) fn is_refused(run: &Run, typed: &Entry) -> bool {
     if let EntryKind::Action(Action::Type { line, client }) = &typed.kind {
-        let is_redis_cli = run.branch_data().terminals.get(*client).is_some_and(|it| it.reads);
+        let is_redis_cli = run.branch_data().terminals.get(*client).is_some_and(|it| it.is_interactive);
         return is_redis_cli && quote::split(line.as_bytes()).is_none();
     }
     let EntryKind::Action(Action::Shell { line, at, .. }) = &typed.kind else { return false };
     match run.reply(typed) {
         Some(ShellReply::Unknown(_) | ShellReply::NoDocker) => true,
-        Some(ShellReply::Plan(plan)) => !plan.refused.is_empty(),
+        Some(ShellReply::Plan(plan)) => !plan.errors.is_empty(),
         // Such a call runs as a script unless Docker refuses it (`shell::direct`).
         Some(ShellReply::Text(_)) if docker_call(line).is_some() => matches!(
-            command::read(line, run.world().spec(), *at).map(|it| it.command),
-            Some(ConsoleCommand::Says(_) | ConsoleCommand::Cli { .. })
+            command::parse(line, run.world().spec(), *at).map(|it| it.command),
+            Some(ConsoleCommand::Output(_) | ConsoleCommand::Cli { .. })
         ),
         _ => false,
     }

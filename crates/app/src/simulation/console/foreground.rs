@@ -6,11 +6,11 @@
 
 use super::shell;
 use super::shell::{LineEffect, ShellReply, address};
-use super::terminal::{Foreground, Terminal, announces_container_name, command, fresh_prompt};
+use super::terminal::{Foreground, Terminal, announces_container_name, command, initial_prompt};
 use crate::simulation::run::Run;
 use slotlab_common::model::action::ScriptMode;
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_engine::sim::{Action, ClientId, Done, Entry, EntryId, EntryKind, Place};
+use slotlab_engine::sim::{Action, ClientId, ActionResult, Entry, EntryId, EntryKind, Place};
 
 /// The effect of an action on the console's foreground program.
 pub(crate) enum ForegroundChange {
@@ -33,7 +33,7 @@ impl Run {
     pub fn foreground(&self) -> Option<Foreground> {
         let log = self.log();
         let index = self.index();
-        let left = |client| index.ended(client, log.len()) == Some(0);
+        let left = |client| index.exit_code(client, log.len()) == Some(0);
         self.branch_data().terminals.foreground(self.world(), log.last()?.id, left)
     }
     /// Whether the user has started this client in the console.
@@ -79,7 +79,7 @@ impl Run {
             )
         };
         let stays = announces_container_name(spec, node)
-            && self.timeline().actions_played().iter().any(is_inside);
+            && self.timeline().applied_actions().iter().any(is_inside);
         let Some(port) = address::port(spec, node).filter(|_| stays) else { return (at, argv) };
         argv.pop();
         argv.push(port.to_string());
@@ -89,7 +89,7 @@ impl Run {
     /// logged in.
     pub(crate) fn given_password(&self, node: ContainerIx) -> Option<&str> {
         let password = self.world().node(node)?.config().requirepass.as_ref()?;
-        let says = |(_, action): &(_, Action)| match action {
+        let description = |(_, action): &(_, Action)| match action {
             Action::OpenClient { argv, .. } => argv
                 .windows(2)
                 .any(|two| ["-a", "--pass"].contains(&&*two[0]) && two[1] == *password),
@@ -98,7 +98,7 @@ impl Run {
             }
             _ => false,
         };
-        self.timeline().actions_played().iter().any(says).then_some(password)
+        self.timeline().applied_actions().iter().any(description).then_some(password)
     }
 
     /// Computes an action's effect on the foreground program. Call it before the action is applied.
@@ -109,9 +109,9 @@ impl Run {
             }
             Action::Shell { at, line } => {
                 // If a script action follows, it replaces this reply.
-                let mut answer = shell::direct_answer(self, line, *at);
-                if matches!(answer.then, LineEffect::Enter(_) | LineEffect::Leave) {
-                    answer.then = shell::answer(self, line, *at).then;
+                let mut answer = shell::evaluate_direct(self, line, *at);
+                if matches!(answer.effect, LineEffect::Enter(_) | LineEffect::Leave) {
+                    answer.effect = shell::evaluate(self, line, *at).effect;
                 }
                 ForegroundChange::Shell(shell::current_prompt(self.world(), *at), Box::new(answer))
             }
@@ -134,11 +134,11 @@ impl Run {
         let last = self.log().last().map(|entry| &entry.kind);
         matches!(last, Some(EntryKind::Action(Action::Shell { .. })))
     }
-    pub(crate) fn record_foreground_change(&mut self, change: ForegroundChange, done: Done) {
+    pub(crate) fn record_foreground_change(&mut self, change: ForegroundChange, done: ActionResult) {
         let data = self.branch_data_mut();
         match change {
             ForegroundChange::Script(is_background) => {
-                data.replied(EntryId(done.entry.0 - 1), ShellReply::Program(Vec::new()));
+                data.record_reply(EntryId(done.entry.0 - 1), ShellReply::Program(Vec::new()));
                 if let Some(client) = done.client {
                     data.terminals.open_script(done.entry, client, is_background);
                 }
@@ -146,19 +146,19 @@ impl Run {
             ForegroundChange::None | ForegroundChange::Opened(None, _) => {}
             ForegroundChange::Typed(client, prompt) => {
                 data.terminals.typed(done.entry, client);
-                data.typed_at(done.entry, Some(client), prompt);
+                data.record_prompt(done.entry, Some(client), prompt);
             }
             ForegroundChange::Shell(prompt, answer) => {
-                match answer.then {
+                match answer.effect {
                     LineEffect::Enter(ix) => data.terminals.enter(done.entry, ix),
                     LineEffect::Leave => data.terminals.leave(done.entry),
                     LineEffect::Nothing | LineEffect::Act(_) => {}
                 }
-                data.typed_at(done.entry, None, prompt);
-                data.replied(done.entry, answer.reply);
+                data.record_prompt(done.entry, None, prompt);
+                data.record_reply(done.entry, answer.reply);
             }
-            ForegroundChange::Opened(Some((node, follow)), reads) => {
-                let open = |client| Terminal { client, node, follow, reads };
+            ForegroundChange::Opened(Some((node, follows_redirects)), is_interactive) => {
+                let open = |client| Terminal { client, node, follows_redirects, is_interactive };
                 if let Some(terminal) = done.client.map(open) {
                     data.terminals.open(done.entry, terminal);
                 }
@@ -173,7 +173,7 @@ impl Run {
             shown.and_then(|view| view.prompt).or_else(|| self.branch_data().last_prompt(client));
         let fresh = || {
             let own = self.branch_data().terminals.get(client)?;
-            Some(fresh_prompt(&self.cli_invocation(own.node, own.follow).1))
+            Some(initial_prompt(&self.cli_invocation(own.node, own.follows_redirects).1))
         };
         shown.map(str::to_owned).or_else(fresh).unwrap_or_default()
     }

@@ -6,7 +6,7 @@
 pub use slotlab_ui_protocol::msg::console::{HEIGHT, PromptKey};
 
 use super::shell;
-use super::shell::command::{is_for_a_shell, starts_redis_cli};
+use super::shell::command::{is_shell_command, starts_redis_cli};
 use super::shell::suggest::Suggestion;
 use super::shell::{LineEffect, ShellReply, complete, suggest};
 use super::terminal::Foreground;
@@ -18,7 +18,7 @@ use crate::simulation::console::fallback_node::FallbackNode;
 use crate::simulation::console::line_editor::LineEditor;
 use crate::simulation::console::prompt::Prompt;
 use crate::simulation::console::queue::CommandQueue;
-use crate::simulation::console::remarks::Remarks;
+use crate::simulation::console::remarks::Tips;
 use crate::simulation::run::Run;
 use crate::simulation::run::log_index::until;
 use slotlab_client_tools::compose::Files;
@@ -38,13 +38,13 @@ const MIN_WINDOW_FOR_PANEL: (f64, f64) = (900.0, 700.0);
 pub enum PanelAutoOpen {
     /// No reply is awaited. A button's command does not open the panel, because the user is watching the stage.
     #[default]
-    Rests,
+    Idle,
     /// The reply to the line that was just typed opens the panel if it is long.
-    May,
+    Armed,
     /// A long reply has opened the panel.
-    Did,
+    Opened,
     /// The learner closed the panel after it opened, so it does not open automatically again.
-    Never,
+    Disabled,
 }
 
 /// The most simulated time that a command may take while playback is paused.
@@ -52,16 +52,16 @@ const WAIT_TIMEOUT: Millis = Millis(100);
 
 /// Handles what is typed and pressed in the console.
 pub(crate) struct ConsoleHandler<'a> {
-    pub(crate) asked: &'a mut Option<ContainerIx>,
-    pub(crate) follow: bool,
+    pub(crate) console_node: &'a mut Option<ContainerIx>,
+    pub(crate) follows_redirects: bool,
     pub(crate) fallback_node: &'a mut FallbackNode,
-    pub(crate) typing: &'a mut LineEditor,
+    pub(crate) line_editor: &'a mut LineEditor,
     pub(crate) queue: &'a mut CommandQueue,
     /// The project as the editor has it.
     pub(crate) files: &'a Files,
     pub(crate) panel_auto_open: &'a mut PanelAutoOpen,
-    pub(crate) wiped: &'a mut Option<EntryId>,
-    pub(crate) remarks: &'a mut Remarks,
+    pub(crate) cleared_until: &'a mut Option<EntryId>,
+    pub(crate) tips: &'a mut Tips,
     pub(crate) in_lesson: bool,
     pub(crate) cx: Context<'a>,
 }
@@ -71,26 +71,26 @@ impl ConsoleHandler<'_> {
         Prompt {
             run: self.cx.run,
             page: self.cx.page,
-            chosen: *self.asked,
-            follow: self.follow,
+            console_node: *self.console_node,
+            follows_redirects: self.follows_redirects,
             fallback_node: *self.fallback_node,
-            typing: self.typing,
+            line_editor: self.line_editor,
             in_lesson: self.in_lesson,
         }
     }
 
     pub(crate) fn press(&mut self, press: PromptKey) {
         match press {
-            PromptKey::Offer => self.accept_suggestion(),
-            PromptKey::Older => self.typing.older(),
-            PromptKey::Newer => self.typing.newer(),
+            PromptKey::AcceptSuggestion => self.accept_suggestion(),
+            PromptKey::Older => self.line_editor.older(),
+            PromptKey::Newer => self.line_editor.newer(),
             PromptKey::Complete => self.complete(),
             PromptKey::Interrupt => self.interrupt(),
             PromptKey::EndOfInput => self.end_of_input(),
             PromptKey::Clear => self.clear_screen(),
-            PromptKey::Search => self.typing.search(),
-            PromptKey::Take => self.typing.end_search(true),
-            PromptKey::Forget => self.typing.end_search(false),
+            PromptKey::Search => self.line_editor.search(),
+            PromptKey::AcceptMatch => self.line_editor.end_search(true),
+            PromptKey::CancelSearch => self.line_editor.end_search(false),
         }
     }
 
@@ -100,53 +100,53 @@ impl ConsoleHandler<'_> {
     ///
     /// A line runs at the moment that is on the screen, even after a rewind.
     pub(crate) fn submit(&mut self) {
-        let blank = self.typing.line.trim().is_empty() && !self.typing.is_searching();
-        let (line, was_pasted) = (self.typing.take(), std::mem::take(&mut self.queue.was_pasted));
+        let blank = self.line_editor.line.trim().is_empty() && !self.line_editor.is_searching();
+        let (line, was_pasted) = (self.line_editor.take(), std::mem::take(&mut self.queue.was_pasted));
         let is_typed_cli =
             self.queue.len() == 0 && self.queue.unfinished.is_none() && starts_redis_cli(&line);
         if let Some(client) =
             self.prompt().started_cli().filter(|_| is_typed_cli && !line.contains('\n'))
         {
             self.type_to(client, line);
-            self.await_answer(PanelAutoOpen::May);
+            self.await_reply(PanelAutoOpen::Armed);
         } else if !blank || self.queue.unfinished.is_some() {
             self.enqueue(&line);
         } else if let Some(Suggestion::Line(line)) =
-            self.prompt().offer().filter(|_| !was_pasted && self.prompt().is_at_command())
+            self.prompt().suggestion().filter(|_| !was_pasted && self.prompt().is_at_command())
         {
             if self.cx.run.as_ref().is_some_and(suggest::was_connection_closed) {
                 // The user typed this line and it was lost with the connection, so run it at once.
                 self.run_line(&line);
             } else {
-                self.typing.set(line);
+                self.line_editor.set(line);
             }
         }
     }
 
     /// Accepts the suggestion: fills in a suggested line without running it, or switches to the fallback node.
     fn accept_suggestion(&mut self) {
-        match self.prompt().offer() {
-            Some(Suggestion::Line(line)) => self.typing.set(line),
-            Some(Suggestion::GoOn { to, line, .. }) => self.switch_to_fallback(to, line),
+        match self.prompt().suggestion() {
+            Some(Suggestion::Line(line)) => self.line_editor.set(line),
+            Some(Suggestion::Fallback { to, line, .. }) => self.switch_to_fallback(to, line),
             None => {}
         }
     }
 
     /// Types and submits a line on behalf of a button. If the prompt's node is down, a node that answers gets it.
     pub(crate) fn run_line(&mut self, line: &str) {
-        if let Some(Suggestion::GoOn { to, .. }) = self.prompt().offer() {
+        if let Some(Suggestion::Fallback { to, .. }) = self.prompt().suggestion() {
             self.stop_waiting();
-            *self.asked = Some(to);
+            *self.console_node = Some(to);
         } else if self.prompt().is_busy() {
             // Leave the busy program running, and use another redis-cli.
-            *self.asked = self.cx.run.as_ref().and_then(suggest::default_server);
+            *self.console_node = self.cx.run.as_ref().and_then(suggest::default_server);
         } else if let Some(healthy) = self.prompt().healthy_alternative() {
-            *self.asked = Some(healthy);
+            *self.console_node = Some(healthy);
         }
-        self.typing.set(String::new());
-        self.typing.remember(line);
+        self.line_editor.set(String::new());
+        self.line_editor.remember(line);
         self.send_to_foreground(line.to_owned());
-        self.await_answer(PanelAutoOpen::Rests);
+        self.await_reply(PanelAutoOpen::Idle);
     }
 
     /// Sends a line to the foreground program, or to the shell if it is a shell command.
@@ -154,10 +154,10 @@ impl ConsoleHandler<'_> {
         let Some(front) = self.prompt().foreground() else { return };
         let client = match front {
             Foreground::Cli(client) if self.takes_any_line(client, &line) => Some(client),
-            _ if is_for_a_shell(&line) => return self.send_to_shell(front, line),
+            _ if is_shell_command(&line) => return self.send_to_shell(front, line),
             Foreground::Shell(_) => return self.send_to_shell(front, line),
             Foreground::Cli(client) => Some(client),
-            Foreground::Fresh(node) => self.connect(node),
+            Foreground::NewCli(node) => self.connect(node),
         };
         if let Some(client) = client {
             self.type_to(client, line);
@@ -165,17 +165,17 @@ impl ConsoleHandler<'_> {
     }
 
     pub(super) fn type_to(&mut self, client: ClientId, line: String) {
-        *self.asked = None;
-        self.find_remark();
+        *self.console_node = None;
+        self.find_tip();
         self.cx.act(Action::Type { client, line });
         self.wait_for_prompt(client);
     }
 
     /// Runs after every message, and before each line of a pasted text.
-    pub(crate) fn find_remark(&mut self) {
+    pub(crate) fn find_tip(&mut self) {
         let has_ended = !self.prompt().is_busy();
         if let Some(run) = &self.cx.run {
-            self.remarks.follow(run, has_ended);
+            self.tips.sync(run, has_ended);
         }
     }
 
@@ -197,13 +197,13 @@ impl ConsoleHandler<'_> {
 
     /// Runs a shell line: records it in the run, then applies the actions that it results in.
     pub(super) fn send_to_shell(&mut self, front: Foreground, line: String) {
-        self.find_remark();
+        self.find_tip();
         self.copy_changed_configs(&line);
         self.copy_image_tags(&line);
         let Some(run) = &self.cx.run else { return };
         let at = shell::place(run, front, &line);
-        let LineEffect::Act(actions) = shell::answer(run, &line, at).then else {
-            *self.asked = None;
+        let LineEffect::Act(actions) = shell::evaluate(run, &line, at).effect else {
+            *self.console_node = None;
             self.cx.act(Action::Shell { at, line });
             return;
         };
@@ -211,7 +211,7 @@ impl ConsoleHandler<'_> {
         let mut all =
             if is_script { run.world().file_updates(self.files, &line, at) } else { Vec::new() };
         all.push(Action::Shell { at, line });
-        *self.asked = None;
+        *self.console_node = None;
         for action in all.into_iter().chain(actions) {
             if let Some(client) = self.cx.act(action).and_then(|done| done.client) {
                 self.wait_for_prompt(client);
@@ -230,40 +230,40 @@ impl ConsoleHandler<'_> {
         if self.cx.playback.playing {
             return;
         }
-        let wall = self.cx.playback.wall;
+        let wall = self.cx.playback.wall_us;
         let Some(run) = &mut self.cx.run else { return };
         let end = run.world().now() + WAIT_TIMEOUT;
         while run.world().now() < end && !run.is_at_prompt(client) {
             run.advance(run.world().now().plus_micros(100), wall);
         }
         // Even this short wait can include a whole election, so bring the narration up to date.
-        self.cx.playback.follow_reply(run, self.cx.page.lang);
+        self.cx.playback.sync_after_reply(run, self.cx.page.lang);
     }
 
     /// Opens the panel if the last reply does not fit above the prompt.
     pub(crate) fn open_panel_for_long_reply(&mut self) {
-        let window = self.cx.page.window;
+        let window = self.cx.page.window_size;
         let fits = MIN_WINDOW_FOR_PANEL.0 <= window.0 && MIN_WINDOW_FOR_PANEL.1 <= window.1;
         let Some(run) = self.cx.run.as_ref().filter(|_| fits && !self.cx.page.open.console) else {
             return;
         };
         // In a lesson the panel would cover the text and the questions.
-        if *self.panel_auto_open == PanelAutoOpen::May && !self.in_lesson && has_long_answer(run) {
-            *self.panel_auto_open = PanelAutoOpen::Did;
+        if *self.panel_auto_open == PanelAutoOpen::Armed && !self.in_lesson && has_long_reply(run) {
+            *self.panel_auto_open = PanelAutoOpen::Opened;
             self.cx.page.show_console(ConsoleTab::Cli);
         }
     }
 
-    pub(super) fn await_answer(&mut self, auto_open: PanelAutoOpen) {
-        if *self.panel_auto_open != PanelAutoOpen::Never {
+    pub(super) fn await_reply(&mut self, auto_open: PanelAutoOpen) {
+        if *self.panel_auto_open != PanelAutoOpen::Disabled {
             *self.panel_auto_open = auto_open;
         }
     }
 
     /// Opens or closes the panel at the learner's request.
     pub(crate) fn toggle_panel(&mut self) {
-        if self.cx.page.open.console && *self.panel_auto_open == PanelAutoOpen::Did {
-            *self.panel_auto_open = PanelAutoOpen::Never;
+        if self.cx.page.open.console && *self.panel_auto_open == PanelAutoOpen::Opened {
+            *self.panel_auto_open = PanelAutoOpen::Disabled;
         }
         self.cx.page.toggle(Panel::Console);
     }
@@ -271,7 +271,7 @@ impl ConsoleHandler<'_> {
     /// Starts `redis-cli` for a node. If it would run in a container that is down, Docker's error is shown instead.
     fn connect(&mut self, node: ContainerIx) -> Option<ClientId> {
         let run = self.cx.run.as_ref()?;
-        let (at, mut argv) = run.cli_invocation(node, self.follow);
+        let (at, mut argv) = run.cli_invocation(node, self.follows_redirects);
         let bound = run.world().node(node).map_or(&[][..], |it| &it.config().bind[..]);
         if at != Place::Host
             && let [ip] = bound
@@ -294,22 +294,22 @@ impl ConsoleHandler<'_> {
 
     pub(crate) fn open(&mut self, node: ContainerIx) {
         if let Some(client) = self.connect(node) {
-            *self.asked = None;
+            *self.console_node = None;
             self.wait_for_prompt(client);
         }
     }
 
     /// Handles Ctrl-C: clears the input line, or if that is empty, interrupts the running program.
     fn interrupt(&mut self) {
-        if !self.typing.line.is_empty() || self.typing.is_searching() {
-            return self.typing.end_search(false);
+        if !self.line_editor.line.is_empty() || self.line_editor.is_searching() {
+            return self.line_editor.end_search(false);
         }
         if std::mem::take(self.queue).unfinished.is_some() {
             return;
         }
         let question = match self.prompt().foreground() {
             Some(Foreground::Cli(client)) => Some(client),
-            Some(Foreground::Fresh(_) | Foreground::Shell(_)) | None => None,
+            Some(Foreground::NewCli(_) | Foreground::Shell(_)) | None => None,
         };
         let Some(run) = &self.cx.run else { return };
         let question = question.filter(|&client| !run.is_at_command(client));
@@ -329,7 +329,7 @@ impl ConsoleHandler<'_> {
         // redis-cli has exited, so start the next one at the node where the prompt was. It may have followed a
         // redirection since it started, and an earlier redis-cli may be connected to another node.
         if !matches!(self.prompt().foreground(), Some(Foreground::Shell(_))) {
-            *self.asked = before;
+            *self.console_node = before;
         }
     }
 
@@ -339,12 +339,12 @@ impl ConsoleHandler<'_> {
 
     /// Handles Ctrl-D on an empty line: the foreground program exits, and the previous one gets the input.
     fn end_of_input(&mut self) {
-        match self.prompt().foreground().filter(|_| self.typing.line.is_empty()) {
+        match self.prompt().foreground().filter(|_| self.line_editor.line.is_empty()) {
             Some(Foreground::Cli(_) | Foreground::Shell(Place::Container(_))) => {
                 self.send_to_foreground("exit".into())
             }
             // No redis-cli is running yet, so start one and exit it to reach the shell.
-            Some(Foreground::Fresh(node)) => {
+            Some(Foreground::NewCli(node)) => {
                 self.open(node);
                 self.send_to_foreground("exit".into());
             }
@@ -355,18 +355,18 @@ impl ConsoleHandler<'_> {
     /// Handles Tab: fills in the suggestion on an empty line, and otherwise completes the line.
     fn complete(&mut self) {
         if let (true, Some(Suggestion::Line(line))) =
-            (self.typing.line.is_empty(), self.prompt().offer())
+            (self.line_editor.line.is_empty(), self.prompt().suggestion())
         {
-            return self.typing.set(line);
+            return self.line_editor.set(line);
         }
         let redis = self.prompt().types_to_redis();
         let Some(run) = &self.cx.run else { return };
-        self.typing.complete(|line| complete::lines(run, line, redis));
+        self.line_editor.complete(|line| complete::lines(run, line, redis));
     }
 
     /// Handles Ctrl-L: clears the screen.
     fn clear_screen(&mut self) {
-        *self.wiped = self.cx.run.as_ref().and_then(|run| run.log().last()).map(|entry| entry.id);
+        *self.cleared_until = self.cx.run.as_ref().and_then(|run| run.log().last()).map(|entry| entry.id);
     }
 
     /// Rewinds to the start of the run and plays it, showing the output of Docker Compose.
@@ -382,15 +382,15 @@ impl ConsoleHandler<'_> {
     /// keyboard would cover the panel.
     pub(crate) fn show_tab(&mut self, tab: ConsoleTab) {
         self.cx.page.show_console(tab);
-        if tab == ConsoleTab::Cli && MIN_WINDOW_FOR_PANEL.0 <= self.cx.page.window.0 {
+        if tab == ConsoleTab::Cli && MIN_WINDOW_FOR_PANEL.0 <= self.cx.page.window_size.0 {
             self.cx.effects.push(Effect::Focus("cli"));
         }
     }
 
     /// Points the console at a node and focuses the prompt.
-    pub(crate) fn talk_to(&mut self, node: ContainerIx) {
+    pub(crate) fn select_node(&mut self, node: ContainerIx) {
         let front = self.prompt().foreground();
-        *self.asked = Some(node);
+        *self.console_node = Some(node);
         // Leaving a partition's far side is part of the run.
         if self.cx.run.iter().any(|run| client_side::node_beside(run, front).is_some()) {
             self.open(node);
@@ -410,8 +410,8 @@ impl ConsoleHandler<'_> {
         if at < self.fallback_node.at {
             *self.fallback_node = FallbackNode::default();
         }
-        let nodes = match self.prompt().offer() {
-            Some(Suggestion::GoOn { silent, to, .. }) => Some((silent, to)),
+        let nodes = match self.prompt().suggestion() {
+            Some(Suggestion::Fallback { silent, to, .. }) => Some((silent, to)),
             Some(Suggestion::Line(_)) | None => None,
         };
         *self.fallback_node = FallbackNode { nodes, log_len, at };
@@ -420,8 +420,8 @@ impl ConsoleHandler<'_> {
     /// Switches the prompt to the fallback node `to`, with the unanswered line filled in.
     fn switch_to_fallback(&mut self, to: ContainerIx, line: Option<String>) {
         self.stop_waiting();
-        *self.asked = Some(to);
-        self.typing.set(line.unwrap_or_default());
+        *self.console_node = Some(to);
+        self.line_editor.set(line.unwrap_or_default());
         // Select the line, so that a user who retypes it without looking replaces it.
         self.cx.effects.push(Effect::Select("cli"));
     }
@@ -441,17 +441,17 @@ impl ConsoleHandler<'_> {
         let moved = sought || self.cx.playback.playing;
         if moved && self.cx.run.as_ref().is_some_and(Run::is_full) {
             self.cx.playback.pause();
-            *self.cx.notice = Some(Notice::Full);
+            *self.cx.notice = Some(Notice::RunFull);
         }
         for client in self.cx.run.as_ref().map(Run::flooding_terminals).unwrap_or_default() {
             self.end_with_ctrl_c(client);
-            *self.cx.notice = Some(Notice::Flood);
+            *self.cx.notice = Some(Notice::OutputFlood);
         }
     }
 }
 
 /// Whether the output of the last typed line does not fit above the prompt.
-fn has_long_answer(run: &Run) -> bool {
+fn has_long_reply(run: &Run) -> bool {
     let log = run.log();
     let Some(&typed) = until(run.index().typed(), log.len()).last() else { return false };
     let said = run.reply(&log[typed]).map_or(0, |reply| match reply {

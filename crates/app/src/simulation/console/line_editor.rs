@@ -12,10 +12,10 @@ pub struct LineEditor {
     pub line: String,
     history: Vec<String>,
     /// The number of steps back in the history; 0 is the current line.
-    back: usize,
+    history_offset: usize,
     draft: String,
     /// The text before Tab was first pressed, and the index of the completion that is shown.
-    tab: Option<(String, usize)>,
+    completion: Option<(String, usize)>,
     /// During a history search, the index of the match that is shown, counted from the newest.
     search: Option<usize>,
 }
@@ -26,12 +26,12 @@ const MAX_LINES: usize = 1000;
 impl LineEditor {
     pub(crate) fn set(&mut self, line: String) {
         self.line = line;
-        self.back = 0;
-        self.tab = None;
+        self.history_offset = 0;
+        self.completion = None;
         self.search = self.search.map(|_| 0);
     }
     pub(crate) fn take(&mut self) -> String {
-        let line = self.found().map(str::to_owned).unwrap_or_else(|| self.line.clone());
+        let line = self.search_match().map(str::to_owned).unwrap_or_else(|| self.line.clone());
         self.remember(&line);
         self.set(String::new());
         self.search = None;
@@ -46,26 +46,26 @@ impl LineEditor {
         }
     }
     pub(crate) fn older(&mut self) {
-        if self.back == 0 {
+        if self.history_offset == 0 {
             self.draft = self.line.clone();
         }
-        if self.back < self.history.len() {
-            self.back += 1;
-            self.line = self.history[self.history.len() - self.back].clone();
+        if self.history_offset < self.history.len() {
+            self.history_offset += 1;
+            self.line = self.history[self.history.len() - self.history_offset].clone();
         }
-        self.tab = None;
+        self.completion = None;
     }
     pub(crate) fn newer(&mut self) {
-        self.back = self.back.saturating_sub(1);
-        self.line = match self.back {
+        self.history_offset = self.history_offset.saturating_sub(1);
+        self.line = match self.history_offset {
             0 => self.draft.clone(),
             back => self.history[self.history.len() - back].clone(),
         };
-        self.tab = None;
+        self.completion = None;
     }
     /// Completes the line. Repeated calls cycle through the completions, which `ways` returns for a given line.
     pub(crate) fn complete(&mut self, ways: impl Fn(&str) -> Vec<String>) {
-        let (stem, nth) = match self.tab.take() {
+        let (stem, nth) = match self.completion.take() {
             Some((stem, nth)) => (stem, nth + 1),
             None => (self.line.clone(), 0),
         };
@@ -73,7 +73,7 @@ impl LineEditor {
         if let Some(way) = ways.get(nth % ways.len().max(1)) {
             self.line = way.clone();
             // With a single completion there is nothing to cycle through, so the next Tab continues from it.
-            self.tab = (1 < ways.len()).then_some((stem, nth));
+            self.completion = (1 < ways.len()).then_some((stem, nth));
         }
     }
 
@@ -81,13 +81,13 @@ impl LineEditor {
     pub(crate) fn search(&mut self) {
         self.search = Some(match self.search {
             None => 0,
-            Some(nth) if nth + 1 < self.fitting().count() => nth + 1,
+            Some(nth) if nth + 1 < self.matching_lines().count() => nth + 1,
             Some(nth) => nth,
         });
     }
     /// Ends the search. With `take`, the match becomes the input line.
     pub(crate) fn end_search(&mut self, take: bool) {
-        let found = self.found().filter(|_| take).map(str::to_owned);
+        let found = self.search_match().filter(|_| take).map(str::to_owned);
         self.set(found.unwrap_or_default());
         self.search = None;
     }
@@ -96,10 +96,10 @@ impl LineEditor {
         self.search.is_some()
     }
     /// The line that the search has found.
-    pub fn found(&self) -> Option<&str> {
-        self.fitting().nth(self.search?)
+    pub fn search_match(&self) -> Option<&str> {
+        self.matching_lines().nth(self.search?)
     }
-    fn fitting(&self) -> impl Iterator<Item = &str> {
+    fn matching_lines(&self) -> impl Iterator<Item = &str> {
         let fits = |line: &&String| !self.line.is_empty() && line.contains(&self.line);
         self.history.iter().rev().filter(fits).map(String::as_str)
     }
@@ -128,9 +128,9 @@ mod tests {
         }
         typing.search();
         typing.set("set".into());
-        assert_eq!(typing.found(), Some("set c 3"));
+        assert_eq!(typing.search_match(), Some("set c 3"));
         typing.search();
-        assert_eq!(typing.found(), Some("set a 1"));
+        assert_eq!(typing.search_match(), Some("set a 1"));
         typing.end_search(true);
         assert_eq!(typing.line, "set a 1");
     }

@@ -2,13 +2,13 @@
 //!
 //! Text with prompts is a transcript. Its other lines are output, and are counted but not run.
 
-use super::shell::command::is_for_a_shell;
+use super::shell::command::is_shell_command;
 use slotlab_client_tools::shell::is_incomplete;
-use slotlab_client_tools::shell::prompt::{Prompt, without_second_prompt};
+use slotlab_client_tools::shell::prompt::{Prompt, without_continuation_prompt};
 
 /// The program that a command is meant for, according to its prompt.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(crate) enum Reader {
+pub(crate) enum Recipient {
     /// The foreground program.
     Any,
     Shell,
@@ -20,7 +20,7 @@ pub(crate) enum Reader {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct Command {
     pub(crate) text: String,
-    pub(crate) reader: Reader,
+    pub(crate) recipient: Recipient,
 }
 
 /// The result of splitting a text into commands.
@@ -34,15 +34,15 @@ pub(crate) struct Commands {
 }
 
 /// The prompt that a line begins with, and the rest. `hash`: whether `# ` is one, rather than a comment.
-fn split_prompt(line: &str, hash: bool) -> Option<(Reader, &str)> {
+fn split_prompt(line: &str, hash: bool) -> Option<(Recipient, &str)> {
     let (prompt, command) = slotlab_client_tools::shell::prompt::split_prompt(line.trim_start(), hash)?;
     let reader = match prompt {
-        Prompt::Redis(address) => Reader::Redis(address.to_owned()),
+        Prompt::Redis(address) => Recipient::Redis(address.to_owned()),
         // Typed lines come here too: `$cli ping` has a variable, and `ls> file` a redirection.
-        Prompt::Unspaced if !is_for_a_shell(command) => return None,
-        Prompt::Plain if is_for_a_shell(&line.replacen('>', " >", 1)) => return None,
-        Prompt::Shell | Prompt::Unspaced => Reader::Shell,
-        Prompt::Plain => Reader::Any,
+        Prompt::Unspaced if !is_shell_command(command) => return None,
+        Prompt::Plain if is_shell_command(&line.replacen('>', " >", 1)) => return None,
+        Prompt::Shell | Prompt::Unspaced => Recipient::Shell,
+        Prompt::Plain => Recipient::Any,
     };
     Some((reader, command.trim_start()))
 }
@@ -62,7 +62,7 @@ pub(crate) fn split(text: &str, begun: Option<Command>, for_shell: bool) -> Comm
         split_prompt(line, false).is_none()
             && split_prompt(line, true).is_some_and(|(_, it)| is_tool(it))
     };
-    let hash = lines.iter().any(is_root_line) && !lines.iter().any(|line| is_for_a_shell(line));
+    let hash = lines.iter().any(is_root_line) && !lines.iter().any(|line| is_shell_command(line));
     let is_comment = |line: &str| {
         slotlab_client_tools::shell::prompt::is_comment(line) && split_prompt(line, hash).is_none()
             || line.trim_start().starts_with("```")
@@ -75,25 +75,25 @@ pub(crate) fn split(text: &str, begun: Option<Command>, for_shell: bool) -> Comm
     for line in lines {
         let mut command = match (found.unfinished.take(), split_prompt(line, hash)) {
             (Some(begun), _) => {
-                let line = if is_transcript { without_second_prompt(line) } else { line };
+                let line = if is_transcript { without_continuation_prompt(line) } else { line };
                 Command { text: joined(&begun.text, line), ..begun }
             }
             (None, _) if is_comment(line) => continue,
             (None, Some((_, ""))) => continue,
-            (None, Some((reader, rest))) => {
-                is_transcript |= matches!(reader, Reader::Redis(_));
-                Command { text: rest.to_owned(), reader }
+            (None, Some((recipient, rest))) => {
+                is_transcript |= matches!(recipient, Recipient::Redis(_));
+                Command { text: rest.to_owned(), recipient }
             }
             (None, None) if is_transcript => {
                 found.skipped += 1;
                 continue;
             }
-            (None, None) => Command { text: line.to_owned(), reader: Reader::Any },
+            (None, None) => Command { text: line.to_owned(), recipient: Recipient::Any },
         };
-        let is_shell = match command.reader {
-            Reader::Any => for_shell || is_for_a_shell(&command.text),
-            Reader::Shell => true,
-            Reader::Redis(_) => false,
+        let is_shell = match command.recipient {
+            Recipient::Any => for_shell || is_shell_command(&command.text),
+            Recipient::Shell => true,
+            Recipient::Redis(_) => false,
         };
         // Web pages leave spaces after a backslash; PowerShell and cmd use other continuation characters.
         if let Some(start) = [" \\", " `", " ^"]

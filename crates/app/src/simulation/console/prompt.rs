@@ -3,7 +3,7 @@
 use crate::simulation::console::fallback_node::FallbackNode;
 use crate::simulation::console::line_editor::LineEditor;
 use crate::simulation::console::shell::availability::connected_server;
-use crate::simulation::console::shell::command::{is_for_a_shell, starts_redis_cli};
+use crate::simulation::console::shell::command::{is_shell_command, starts_redis_cli};
 use crate::simulation::console::shell::suggest::Suggestion;
 use crate::simulation::console::shell::{availability, suggest};
 use crate::simulation::console::terminal::Foreground;
@@ -20,10 +20,10 @@ pub(crate) struct Prompt<'a> {
     pub(crate) run: &'a Option<Run>,
     pub(crate) page: &'a Page,
     /// The server that the user chose last. A redirect may have moved the prompt on.
-    pub(crate) chosen: Option<ContainerIx>,
-    pub(crate) follow: bool,
+    pub(crate) console_node: Option<ContainerIx>,
+    pub(crate) follows_redirects: bool,
     pub(crate) fallback_node: FallbackNode,
-    pub(crate) typing: &'a LineEditor,
+    pub(crate) line_editor: &'a LineEditor,
     pub(crate) in_lesson: bool,
 }
 
@@ -39,29 +39,29 @@ impl Prompt<'_> {
     /// The foreground program: that of the server chosen last, or else the one last used in the run.
     pub(crate) fn foreground(self) -> Option<Foreground> {
         let run = self.run.as_ref()?;
-        if let Some(node) = self.chosen.filter(|ix| run.shown_servers().contains(ix)) {
+        if let Some(node) = self.console_node.filter(|ix| run.shown_servers().contains(ix)) {
             // Do not reuse a terminal that was redirected to another node, or that is waiting for a reply.
             let asks = |&client: &_| {
                 connected_server(run, client) == Some(node) && run.is_at_prompt(client)
             };
-            let own = run.terminal(node, self.follow).filter(asks);
-            return Some(own.map_or(Foreground::Fresh(node), Foreground::Cli));
+            let own = run.terminal(node, self.follows_redirects).filter(asks);
+            return Some(own.map_or(Foreground::NewCli(node), Foreground::Cli));
         }
         // A lab that began empty is used from the shell.
-        let home = || suggest::default_server(run).filter(|_| !run.built().containers.is_empty());
+        let home = || suggest::default_server(run).filter(|_| !run.initial_spec().containers.is_empty());
         let front = run
             .foreground()
             .filter(|front| !is_removed(run, *front))
-            .or_else(|| home().map(Foreground::Fresh))
+            .or_else(|| home().map(Foreground::NewCli))
             .unwrap_or(Foreground::Shell(Place::Host));
-        Some(self.promoted_successor(run, front).map_or(front, Foreground::Fresh))
+        Some(self.promoted_successor(run, front).map_or(front, Foreground::NewCli))
     }
 
     /// The node that the prompt sends commands to.
     pub(crate) fn target(self) -> Option<ContainerIx> {
         let run = self.run.as_ref()?;
         match self.foreground()? {
-            Foreground::Fresh(node) => Some(node),
+            Foreground::NewCli(node) => Some(node),
             Foreground::Cli(client) => connected_server(run, client),
             Foreground::Shell(Place::Container(ix)) => Some(ix),
             Foreground::Shell(Place::Host) => None,
@@ -69,14 +69,14 @@ impl Prompt<'_> {
     }
 
     /// The suggestion that the prompt shows while its input is empty.
-    pub(crate) fn offer(self) -> Option<Suggestion> {
+    pub(crate) fn suggestion(self) -> Option<Suggestion> {
         let run = self.run.as_ref()?;
-        match suggest::offer(run, self.foreground()?, self.follow) {
-            Some(Suggestion::GoOn { silent, why, since, to, line }) => {
+        match suggest::suggestion(run, self.foreground()?, self.follows_redirects) {
+            Some(Suggestion::Fallback { silent, reason: why, since, to, line }) => {
                 let known = suggest::last_key_owner(run)
                     .or_else(|| self.fallback_node.fallback_for(run, silent));
                 let to = known.unwrap_or(to);
-                Some(Suggestion::GoOn { silent, why, since, to, line })
+                Some(Suggestion::Fallback { silent, why, since, to, line })
             }
             // In a lesson, a suggested command would be unrelated to the task, or give away its answer.
             _ if self.in_lesson && self.is_at_command() && !suggest::was_connection_closed(run) => {
@@ -112,7 +112,7 @@ impl Prompt<'_> {
     /// Whether typed input goes to a Redis node rather than a shell.
     pub(crate) fn types_to_redis(self) -> bool {
         let shell = matches!(self.foreground(), Some(Foreground::Shell(_)));
-        !shell && !is_for_a_shell(&self.typing.line)
+        !shell && !is_shell_command(&self.line_editor.line)
     }
 
     /// Whether a new line would be a command, not an answer to a program's question.
@@ -128,7 +128,7 @@ impl Prompt<'_> {
         let run = self.run.as_ref()?;
         let target = match self.foreground()? {
             Foreground::Cli(client) => connected_server(run, client)?,
-            Foreground::Fresh(node) => node,
+            Foreground::NewCli(node) => node,
             Foreground::Shell(_) => return None,
         };
         let is_sound = |ix: &ContainerIx| {
@@ -151,13 +151,13 @@ impl Prompt<'_> {
             // The user deliberately put this terminal behind a partition.
             Foreground::Cli(client) if is_cut_off(run, client) => return None,
             Foreground::Cli(client) if run.is_at_prompt(client) => connected_server(run, client)?,
-            Foreground::Fresh(node) => node,
+            Foreground::NewCli(node) => node,
             Foreground::Cli(_) | Foreground::Shell(_) => return None,
         };
         if self.page.open.console || self.in_lesson {
             return None;
         }
-        let story = run.stories().all().rev().find(|story| story.of == silent)?;
+        let story = run.stories().all().rev().find(|story| story.node == silent)?;
         let StoryOutcome::TookOver { by, at } = story.outcome else { return None };
         let log = run.log();
         let typed = until(run.index().typed(), log.len()).last().map(|&place| log[place].at);
@@ -173,12 +173,12 @@ fn is_removed(run: &Run, front: Foreground) -> bool {
             run.is_at_prompt(client)
                 && connected_server(run, client).is_some_and(|ix| run.is_removed(ix))
         }
-        Foreground::Fresh(ix) | Foreground::Shell(Place::Container(ix)) => run.is_removed(ix),
+        Foreground::NewCli(ix) | Foreground::Shell(Place::Container(ix)) => run.is_removed(ix),
         Foreground::Shell(Place::Host) => false,
     }
 }
 
 fn is_cut_off(run: &Run, client: ClientId) -> bool {
     let place = run.places.get(&client);
-    matches!(place, Some(Place::Container(ix)) if run.world().service().cut_off.contains(ix))
+    matches!(place, Some(Place::Container(ix)) if run.world().availability().cut_off.contains(ix))
 }

@@ -1,16 +1,16 @@
 //! Queues console commands until the previous one has finished. They are not part of a run until they are typed into
 //! it.
 
-use super::pasted_lines::{self, Command, Reader};
+use super::pasted_lines::{self, Command, Recipient};
 use super::shell::availability;
-use super::shell::command::is_for_a_shell;
+use super::shell::command::is_shell_command;
 use super::shell::reply::ShellReply;
 use super::terminal::Foreground;
 use crate::simulation::run::Run;
 use crate::simulation::run::log_index::until;
 use slotlab_common::primitives::{Millis, Time};
 use slotlab_engine::sim::terminal::docker::lifecycle::{LifecycleStep, StepCompletion};
-use slotlab_engine::sim::{Action, EntryKind, Life};
+use slotlab_engine::sim::{Action, EntryKind, ContainerEvent};
 use std::collections::VecDeque;
 
 /// The maximum number of queued commands.
@@ -33,7 +33,7 @@ pub(crate) struct CommandQueue {
     /// Whether several commands were added at once. Each then waits for the previous reply, however long that takes.
     is_batch: bool,
     /// Whether the simulation has already been advanced to unblock the first command.
-    pub(crate) has_hurried: bool,
+    pub(crate) has_fast_forwarded: bool,
     /// Whether the last text was pasted and ran at once. An Enter after it must not accept the suggestion.
     pub(crate) was_pasted: bool,
 }
@@ -86,7 +86,7 @@ impl CommandQueue {
         if self.blocker(run).is_some() {
             return None;
         }
-        self.has_hurried = false;
+        self.has_fast_forwarded = false;
         self.commands.pop_front()
     }
 }
@@ -104,16 +104,16 @@ pub(crate) fn unfinished_work(run: &Run, is_batch: bool) -> Option<Blocker> {
     }
     // Do not wait for a program that never ends by itself; treat it as running in another terminal.
     let repeats = last_line(run).is_some_and(|line| line.contains(" -r -1"));
-    let reads = run.branch_data().terminals.get(client).is_some_and(|terminal| terminal.reads);
-    let is_endless = view.listens
+    let reads = run.branch_data().terminals.get(client).is_some_and(|terminal| terminal.is_interactive);
+    let is_endless = view.is_listening
         || repeats
-        || availability::awaited(run, client).is_some()
+        || availability::awaited_server(run, client).is_some()
         || reads && !is_batch;
     (!is_endless).then_some(Blocker::Program)
 }
 
 fn is_answer(command: &Command) -> bool {
-    command.reader == Reader::Any && !is_for_a_shell(&command.text) || command.text.trim() == "yes"
+    command.recipient == Recipient::Any && !is_shell_command(&command.text) || command.text.trim() == "yes"
 }
 
 /// Whether the foreground program is waiting for the answer to a question rather than for a command.
@@ -147,7 +147,7 @@ fn docker_is_busy(run: &Run) -> bool {
 /// The time at which a step of the Docker command at log index `place` completed, if it has.
 pub(crate) fn done_at(run: &Run, place: usize, step: &LifecycleStep) -> Option<Time> {
     let log = run.log();
-    if step.when == StepCompletion::Now {
+    if step.completion == StepCompletion::Now {
         return Some(log[place].at);
     }
     let places = run.index().of(step.ix);
@@ -155,10 +155,10 @@ pub(crate) fn done_at(run: &Run, place: usize, step: &LifecycleStep) -> Option<T
     let mut after = after.iter().take_while(|&&at| at < log.len()).map(|&at| &log[at]);
     let ends = |kind: &EntryKind| {
         matches!(
-            (step.when, kind),
-            (StepCompletion::Ended, EntryKind::Life(Life::Exited(_) | Life::PowerLost))
-                | (StepCompletion::Started, EntryKind::Life(Life::Started))
-                | (StepCompletion::Removed, EntryKind::Life(Life::Removed))
+            (step.completion, kind),
+            (StepCompletion::Ended, EntryKind::Container(ContainerEvent::Exited(_) | ContainerEvent::PowerLost))
+                | (StepCompletion::Started, EntryKind::Container(ContainerEvent::Started))
+                | (StepCompletion::Removed, EntryKind::Container(ContainerEvent::Removed))
         )
     };
     after.find(|entry| ends(&entry.kind)).map(|entry| entry.at)

@@ -12,22 +12,22 @@ use slotlab_common::primitives::Time;
 use slotlab_engine::sim::{Entry, EntryId, EntryKind};
 
 /// The number of typed lines whose remarks are kept.
-const MAX_KEPT: usize = 500;
+const MAX_TIPS: usize = 500;
 /// How many of a line's last pieces of output are searched for an error.
 const MAX_SEARCHED: usize = 40;
 
 #[derive(Clone, Debug)]
-pub(crate) struct Remark {
+pub(crate) struct Tip {
     pub(crate) line: String,
     /// When the reply ended.
     pub(crate) at: Time,
     pub(crate) surprise: Surprise,
 }
 
-impl Remark {
+impl Tip {
     /// `None` unless the reply to the last typed line is surprising.
     #[inline(never)]
-    fn of_last_line(run: &Run, (typed, line): (&Entry, &str), has_ended: bool) -> Option<Remark> {
+    fn of_last_line(run: &Run, (typed, line): (&Entry, &str), has_ended: bool) -> Option<Tip> {
         let log = run.log();
         let entries = until(run.index().terminals(), log.len()).iter().rev().map(|it| &log[*it]);
         let (mut at, mut printed) = (typed.at, printed_by_shell(run, typed));
@@ -39,7 +39,7 @@ impl Remark {
         }
         let errors: Vec<_> = printed.iter().filter_map(|it| PrintedError::parse(it)).collect();
         let surprise = Surprise::of(run, (typed, line), &errors, has_ended)?;
-        Some(Remark { line: line.into(), at, surprise })
+        Some(Tip { line: line.into(), at, surprise })
     }
 }
 
@@ -51,8 +51,8 @@ fn printed_by_shell(run: &Run, typed: &Entry) -> Vec<String> {
         }
         Some(ShellReply::Logs(logs, filters)) if filters.is_empty() => {
             let all = run.index().printed().iter().rev();
-            let own = all.filter(|it| it.place < run.log().len() && logs.of.contains(&it.of));
-            let lines = own.filter_map(|it| match &it.says {
+            let own = all.filter(|it| it.position < run.log().len() && logs.containers.contains(&it.container));
+            let lines = own.filter_map(|it| match &it.output {
                 DockerOutput::Line(text) => Some(text.clone()),
                 DockerOutput::Exited(_) | DockerOutput::Refused(_) => None,
             });
@@ -64,38 +64,38 @@ fn printed_by_shell(run: &Run, typed: &Entry) -> Vec<String> {
 
 /// A typed line whose reply has been judged.
 #[derive(Debug)]
-struct Judged {
+struct CheckedLine {
     /// Its log entry and its text. Another branch may use the same id for another line.
     typed: (EntryId, Time, String),
-    remark: Option<Remark>,
+    tip: Option<Tip>,
 }
 
 #[derive(Debug, Default)]
-pub(crate) struct Remarks(Vec<Judged>);
+pub(crate) struct Tips(Vec<CheckedLine>);
 
-impl Remarks {
+impl Tips {
     /// Judges the last typed line, unless that is done. One without a remark is judged again until `has_ended`.
-    pub(super) fn follow(&mut self, run: &Run, has_ended: bool) {
+    pub(super) fn sync(&mut self, run: &Run, has_ended: bool) {
         let last = command_before(run, run.world().now());
         let Some((entry, line)) = last.filter(|it| self.find(it.0).is_none()) else { return };
-        let remark = Remark::of_last_line(run, (entry, line), has_ended);
-        if has_ended || remark.is_some() {
-            self.0.push(Judged { typed: (entry.id, entry.at, line.into()), remark });
-            self.0.drain(..self.0.len().saturating_sub(MAX_KEPT));
+        let tip = Tip::of_last_line(run, (entry, line), has_ended);
+        if has_ended || tip.is_some() {
+            self.0.push(CheckedLine { typed: (entry.id, entry.at, line.into()), tip });
+            self.0.drain(..self.0.len().saturating_sub(MAX_TIPS));
         }
     }
 
-    fn find(&self, entry: &Entry) -> Option<&Judged> {
+    fn find(&self, entry: &Entry) -> Option<&CheckedLine> {
         let wanted = (entry.id, entry.at, typed_line(entry)?);
-        self.0.iter().rfind(|Judged { typed: (id, at, line), .. }| (*id, *at, &line[..]) == wanted)
+        self.0.iter().rfind(|CheckedLine { typed: (id, at, line), .. }| (*id, *at, &line[..]) == wanted)
     }
 
     /// The remark on the line that was typed in this entry.
-    pub(crate) fn on(&self, entry: &Entry) -> Option<&Remark> {
-        self.find(entry)?.remark.as_ref()
+    pub(crate) fn for_entry(&self, entry: &Entry) -> Option<&Tip> {
+        self.find(entry)?.tip.as_ref()
     }
 
-    pub(crate) fn all(&self) -> impl Iterator<Item = &Remark> {
-        self.0.iter().filter_map(|it| it.remark.as_ref())
+    pub(crate) fn all(&self) -> impl Iterator<Item = &Tip> {
+        self.0.iter().filter_map(|it| it.tip.as_ref())
     }
 }

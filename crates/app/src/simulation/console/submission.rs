@@ -1,7 +1,7 @@
 //! Adds typed and pasted text to the console's queue, and runs each command once the previous one has finished.
 
 use super::input::{ConsoleHandler, PanelAutoOpen};
-use super::pasted_lines::{Command, Reader};
+use super::pasted_lines::{Command, Recipient};
 use super::queue::{Blocker, is_question};
 use super::shell::command::{is_docker, starts_redis_cli};
 use super::shell::direct::docker_call;
@@ -26,12 +26,12 @@ impl ConsoleHandler<'_> {
         let run = self.cx.run.as_mut()?;
         let playback = &mut *self.cx.playback;
         let blocker = self.queue.blocker(run).filter(|blocker| *blocker != Blocker::Question);
-        if blocker.is_some() && !std::mem::replace(&mut self.queue.has_hurried, true) {
+        if blocker.is_some() && !std::mem::replace(&mut self.queue.has_fast_forwarded, true) {
             let end = run.world().now() + CATCH_UP;
             while run.world().now() < end && self.queue.blocker(run) == blocker {
-                run.advance(run.world().now() + Millis(1), playback.wall);
+                run.advance(run.world().now() + Millis(1), playback.wall_us);
             }
-            playback.director.follow(0, run.beats());
+            playback.auto_speed.mark_all_shown(0, run.narration_steps());
             if self.queue.blocker(run) == blocker && !self.in_lesson {
                 playback.play();
             }
@@ -40,19 +40,19 @@ impl ConsoleHandler<'_> {
     }
 
     /// Sends a command to the program that its prompt names.
-    pub(crate) fn run_command(&mut self, Command { text, reader }: Command) {
+    pub(crate) fn run_command(&mut self, Command { text, recipient: reader }: Command) {
         let Some(front) = self.prompt().foreground() else { return };
         let is_in_script = matches!((front, &*self.cx.run), (Foreground::Cli(client), Some(run))
             if run.world().is_script(client) && run.is_at_prompt(client));
         match (reader, front) {
             // Docker only exists on the host, so the pasted text must have left its container without an `exit`.
-            (Reader::Shell, _) if is_docker(&text) => {
+            (Recipient::Shell, _) if is_docker(&text) => {
                 self.send_to_shell(Foreground::Shell(Place::Host), text)
             }
-            (Reader::Shell, _) if !is_in_script && text != "exit" => {
+            (Recipient::Shell, _) if !is_in_script && text != "exit" => {
                 self.send_to_shell(front, text)
             }
-            (Reader::Redis(address), Foreground::Shell(_)) => {
+            (Recipient::Redis(address), Foreground::Shell(_)) => {
                 let (host, port) = address.rsplit_once(':').unwrap_or(("127.0.0.1", &address));
                 self.send_to_shell(
                     front,
@@ -61,14 +61,14 @@ impl ConsoleHandler<'_> {
                         slotlab_common::primitives::quote::for_shell(host)
                     ),
                 );
-                self.queue.push_front(Command { text, reader: Reader::Any });
+                self.queue.push_front(Command { text, recipient: Recipient::Any });
             }
-            (Reader::Redis(_), Foreground::Cli(client)) if starts_redis_cli(&text) => {
+            (Recipient::Redis(_), Foreground::Cli(client)) if starts_redis_cli(&text) => {
                 self.type_to(client, text)
             }
             _ => self.send_to_foreground(text),
         }
-        self.await_answer(PanelAutoOpen::May);
+        self.await_reply(PanelAutoOpen::Armed);
     }
 
     /// Gives the host the project's files, if `line` lists containers and their tags are not known without them.

@@ -20,9 +20,9 @@ pub(crate) struct Terminal {
     /// The node that it was started for.
     pub node: ContainerIx,
     /// Whether it follows redirections.
-    pub follow: bool,
+    pub follows_redirects: bool,
     /// Whether it is interactive, rather than running a single command.
-    pub reads: bool,
+    pub is_interactive: bool,
 }
 
 /// The program that receives the console's input.
@@ -31,7 +31,7 @@ pub enum Foreground {
     /// A running program, usually `redis-cli`.
     Cli(ClientId),
     /// A `redis-cli` for this server that is not running yet. The next line starts it.
-    Fresh(ContainerIx),
+    NewCli(ContainerIx),
     /// A shell, on the host or in a container.
     Shell(Place),
 }
@@ -57,11 +57,11 @@ impl Terminals {
     /// The latest interactive terminal for `node` that exists at the cursor. One whose connection was lost is skipped,
     /// because it would answer the next line with a connection error.
     pub(crate) fn find(&self, world: &World, node: ContainerIx, follow: bool) -> Option<&Terminal> {
-        let is_sound = |client| world.clients().any(|view| view.id == client && !view.cut);
+        let is_sound = |client| world.clients().any(|view| view.id == client && !view.is_disconnected);
         self.opened().rev().find(|own| {
             own.node == node
-                && own.follow == follow
-                && own.reads
+                && own.follows_redirects == follow
+                && own.is_interactive
                 && is_sound(own.client)
                 && !is_stale(world, own)
         })
@@ -83,7 +83,7 @@ impl Terminals {
         for event in self.0.range(..=last).map(|(_, event)| event) {
             match *event {
                 TerminalEvent::Opened(terminal) => {
-                    reader = Some(terminal).filter(|own| own.reads).or(reader);
+                    reader = Some(terminal).filter(|own| own.is_interactive).or(reader);
                     stack.push(Foreground::Cli(terminal.client));
                 }
                 TerminalEvent::Typed(client) => {
@@ -106,13 +106,13 @@ impl Terminals {
                     && !self.get(*client).is_some_and(|own| is_stale(world, own))
             }
             Foreground::Shell(Place::Container(ix)) => is_up(world, *ix),
-            Foreground::Shell(Place::Host) | Foreground::Fresh(_) => true,
+            Foreground::Shell(Place::Host) | Foreground::NewCli(_) => true,
         });
         let below = reader.map(|own| {
             if left(own.client) {
                 Foreground::Shell(Place::Host)
             } else {
-                Foreground::Fresh(own.node)
+                Foreground::NewCli(own.node)
             }
         });
         stack.pop().or(below)
@@ -120,7 +120,7 @@ impl Terminals {
 
     /// The entry that opened this client, if it is an interactive `redis-cli`.
     pub(crate) fn opened_at(&self, client: ClientId) -> Option<EntryId> {
-        let is_own = |it: &TerminalEvent| matches!(it, TerminalEvent::Opened(it) if it.client == client && it.reads);
+        let is_own = |it: &TerminalEvent| matches!(it, TerminalEvent::Opened(it) if it.client == client && it.is_interactive);
         self.0.iter().rev().find(|(_, event)| is_own(event)).map(|(at, _)| *at)
     }
 
@@ -154,7 +154,7 @@ impl Terminals {
     }
     pub(crate) fn open_script(&mut self, at: EntryId, client: ClientId, is_background: bool) {
         // A script reads no Redis commands, so its node is never used.
-        let terminal = Terminal { client, node: ContainerIx(0), follow: false, reads: false };
+        let terminal = Terminal { client, node: ContainerIx(0), follows_redirects: false, is_interactive: false };
         self.0.insert(
             at,
             if is_background {
@@ -203,7 +203,7 @@ pub(crate) fn command(spec: &Spec, node: ContainerIx, follow: bool) -> (Place, V
         Some(Program::Server(server)) => server.config.port,
         Some(Program::Cli { .. } | Program::Shell(_) | Program::Other { .. }) | None => 6379,
     };
-    let (place, port) = match address::published(spec, node) {
+    let (place, port) = match address::published_port(spec, node) {
         Some(port) => (Place::Host, port),
         None => (Place::Container(node), port),
     };
@@ -232,7 +232,7 @@ pub(crate) fn is_manager(argv: &[String]) -> bool {
 }
 
 /// The prompt that a `redis-cli` with these arguments will show once it is started.
-pub(crate) fn fresh_prompt(argv: &[String]) -> String {
+pub(crate) fn initial_prompt(argv: &[String]) -> String {
     let port = argv.last().map(String::as_str).unwrap_or("6379");
     format!("127.0.0.1:{port}> ")
 }

@@ -3,7 +3,7 @@
 use slotlab_client_tools::client::CachedRange;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Slot;
-use slotlab_engine::sim::Service;
+use slotlab_engine::sim::SlotAvailability;
 
 /// Slots that have a single cached owner and a single actual owner.
 #[derive(Clone, Copy, Debug)]
@@ -21,7 +21,7 @@ impl ComparedRange<'_> {
 }
 
 /// All slots, in ascending order.
-pub(crate) fn compare<'a>(map: &'a [CachedRange], service: &Service) -> Vec<ComparedRange<'a>> {
+pub(crate) fn compare<'a>(map: &'a [CachedRange], service: &SlotAvailability) -> Vec<ComparedRange<'a>> {
     let (mut ranges, mut next) = (Vec::new(), Slot::new(0));
     while let Some(first) = next {
         let span = service.of(first);

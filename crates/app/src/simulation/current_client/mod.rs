@@ -14,8 +14,8 @@ use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::node::Node;
 use slotlab_engine::sim::client::application::traffic::traffic_client;
 use slotlab_engine::sim::key_census::Viewpoint;
-use slotlab_engine::sim::service::{Silence, SlotAnswer, SlotSpan};
-use slotlab_engine::sim::{Place, Service, World};
+use slotlab_engine::sim::service::{NoReplyReason, SlotStatus, SlotSpan};
+use slotlab_engine::sim::{Place, SlotAvailability, World};
 use cached_map::ComparedRange;
 use streams::Stream;
 
@@ -43,7 +43,7 @@ pub(crate) struct CurrentClient {
     /// Its cached slot map. redis-cli has none.
     pub(crate) map: Vec<CachedRange>,
     pub(crate) streams: Vec<Stream>,
-    /// What it gets, if that differs from `World::service`.
+    /// What it gets, if that differs from `World::availability`.
     pub(crate) own_view: Option<(Obstacle, Viewpoint)>,
 }
 
@@ -101,7 +101,7 @@ impl CurrentClient {
     fn find_own_view(&self, run: &Run) -> Option<(Obstacle, Viewpoint)> {
         let world = run.world();
         let is_cut =
-            |place, node| world.answer_from(place, node) == SlotAnswer::Silent(Silence::Cut);
+            |place, node| world.slot_status_from(place, node) == SlotStatus::Silent(NoReplyReason::Partitioned);
         let differs = |node| is_cut(self.place, node) != is_cut(Place::Host, node);
         let is_behind = matches!(self.place, Place::Container(ix)
             if client_side::is_cut_off(run, ix) || world.nodes().any(|it| differs(it.0)));
@@ -109,37 +109,37 @@ impl CurrentClient {
         if !is_behind && !self.streams.iter().any(Stream::is_failing) || !has_cluster(run) {
             return None;
         }
-        let (service, mut is_stale) = (world.service(), false);
+        let (service, mut is_stale) = (world.availability(), false);
         let span = |range: ComparedRange<'_>| {
             let cached = range.cached.and_then(|it| it.node).filter(|_| range.is_stale());
             let dead_end =
-                cached.filter(|it| is_failing(*it) && !replies(world.answer_from(self.place, *it)));
+                cached.filter(|it| is_failing(*it) && !replies(world.slot_status_from(self.place, *it)));
             is_stale |= dead_end.is_some();
             let known = *service.of(range.first);
             let owner = dead_end.or_else(|| {
                 reached_owner(world, self.place, SlotSpan { first: range.first, ..known })
             });
-            let answer = owner.map_or(known.answer, |it| world.answer_from(self.place, it));
-            SlotSpan { first: range.first, last: range.last, owner, answer }
+            let status = owner.map_or(known.status, |it| world.slot_status_from(self.place, it));
+            SlotSpan { first: range.first, last: range.last, owner, status }
         };
         let spans = cached_map::compare(&self.map, &service).into_iter().map(span).collect();
         let obstacle =
             is_behind.then_some(Obstacle::Partition).or(is_stale.then_some(Obstacle::StaleMap))?;
         Some((
             obstacle,
-            Viewpoint { place: self.place, service: Service::new(spans, service.cut_off) },
+            Viewpoint { place: self.place, service: SlotAvailability::new(spans, service.cut_off) },
         ))
     }
 }
 
 /// Whether the node sends any reply, now or after a pause of its writes.
-pub(crate) fn replies(answer: SlotAnswer) -> bool {
-    !matches!(answer, SlotAnswer::Silent(_)) || answer == SlotAnswer::HELD
+pub(crate) fn replies(answer: SlotStatus) -> bool {
+    !matches!(answer, SlotStatus::Silent(_)) || answer == SlotStatus::HELD
 }
 
 /// The owner of these slots for a client at `place`. On its side of a partition, a replaced master may still claim them.
 fn reached_owner(world: &World, place: Place, span: SlotSpan) -> Option<ContainerIx> {
-    let is_reached = |ix: &ContainerIx| replies(world.answer_from(place, *ix));
+    let is_reached = |ix: &ContainerIx| replies(world.slot_status_from(place, *ix));
     let claims =
         |(_, node): &(ContainerIx, &Node)| node.cluster().me().slots().contains(span.first);
     let former = || world.nodes().filter(claims).map(|(ix, _)| ix).find(is_reached);

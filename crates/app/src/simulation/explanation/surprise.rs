@@ -15,11 +15,11 @@ use std::borrow::Cow;
 use std::net::{IpAddr, SocketAddr};
 
 /// How many operations before an `EXEC` are searched.
-const NEARBY: u64 = 64;
+const MAX_OPERATIONS_BEFORE: u64 = 64;
 /// How many operations after a line are searched. A longer line gets no remark on its commands.
-const MAX_SENT: u64 = 4096;
+const MAX_OPERATIONS_AFTER: u64 = 4096;
 /// The beginnings of the settings whose values must differ between nodes.
-const OWN_SETTINGS: [&str; 8] = [
+const PER_NODE_SETTINGS: [&str; 8] = [
     "port",
     "bind",
     "dir",
@@ -166,7 +166,7 @@ fn unused_port(run: &Run, port: u16) -> Option<Surprise> {
     let spec = run.world().spec();
     let has_port = |ix| {
         let bus = run.world().node(ix).map(|it| it.config().bus_port());
-        [address::port(spec, ix), address::published(spec, ix), bus].contains(&Some(port))
+        [address::port(spec, ix), address::published_port(spec, ix), bus].contains(&Some(port))
     };
     (!spec.servers().any(|it| has_port(it.0))).then_some(Surprise::NoServer)
 }
@@ -176,7 +176,7 @@ fn overlaps_job(run: &Run, typed: &Entry) -> bool {
     let place = run.log().partition_point(|it| it.id < typed.id);
     // A program starts in the entry after its line.
     let mut jobs = run.branch_data().terminals.background_jobs(EntryId(typed.id.0 + 1));
-    jobs.any(|it| run.index().ended(it, place).is_none())
+    jobs.any(|it| run.index().exit_code(it, place).is_none())
 }
 
 /// The commands that a line has sent, including each `SCAN` of `--scan`. `None` if they are not all known, as those of
@@ -185,7 +185,7 @@ fn operations_of<'a>(run: &'a Run, typed: &Entry) -> Option<Vec<&'a Operation>> 
     let history = run.world().history();
     let first = first_operation_after(history, typed.id);
     let later = || (first..history.end()).filter_map(|it| history.numbered(it));
-    if first + MAX_SENT < history.end()
+    if first + MAX_OPERATIONS_AFTER < history.end()
         || overlaps_job(run, typed)
         || later().any(|it| it.kind == ClientKind::ClusterManager)
     {
@@ -205,7 +205,7 @@ fn scope(operation: &Operation) -> Option<Scope> {
     Some(match (word(operation, 0).as_str(), word(operation, 1).as_str()) {
         ("keys" | "scan" | "dbsize" | "randomkey", _) | ("info", "keyspace") => Scope::Keys,
         ("flushall" | "flushdb", _) => Scope::Flush,
-        ("config", "set") if OWN_SETTINGS.iter().any(|it| word(operation, 2).starts_with(it)) => {
+        ("config", "set") if PER_NODE_SETTINGS.iter().any(|it| word(operation, 2).starts_with(it)) => {
             return None;
         }
         ("config", "set")
@@ -271,7 +271,7 @@ fn transaction(history: &History, exec: &Operation) -> Option<Surprise> {
     if word(exec, 0) != "exec" || exec.outcome != Outcome::Rejected {
         return None;
     }
-    let earlier = (exec.id.number().saturating_sub(NEARBY)..exec.id.number()).rev();
+    let earlier = (exec.id.number().saturating_sub(MAX_OPERATIONS_BEFORE)..exec.id.number()).rev();
     let own = earlier.filter_map(|it| history.numbered(it)).filter(|it| it.client == exec.client);
     let is_end = |it: &Operation| ["exec", "discard", "reset"].contains(&word(it, 0).as_str());
     let own: Vec<&Operation> = own.take_while(|it| !is_end(it)).collect();
@@ -284,10 +284,10 @@ fn transaction(history: &History, exec: &Operation) -> Option<Surprise> {
 
 fn bound_to_loopback(run: &Run, operation: &Operation) -> Option<Surprise> {
     let has_no_reply = operation.reply().is_none() && operation.outcome != Outcome::Waiting;
-    let node = operation.node().filter(|_| has_no_reply && !run.world().spec().is_plain())?;
+    let node = operation.node().filter(|_| has_no_reply && !run.world().spec().is_host_only())?;
     let bind = &run.world().node(node)?.config().bind;
     let is_outside = run.places.get(&operation.client) != Some(&Place::Container(node))
-        || run.world().door_from(Place::Host, node) != run.world().front_door(node);
+        || run.world().entry_address(Place::Host, node) != run.world().local_address(node);
     (is_outside && !bind.is_empty() && bind.iter().all(IpAddr::is_loopback))
         .then_some(Surprise::Bind(node))
 }
@@ -301,7 +301,7 @@ fn container_address(run: &Run, typed: &Entry, operation: &Operation) -> Option<
         }
         _ => run.places.get(&operation.client) == Some(&Place::Host),
     };
-    let node = operation.node().filter(|_| is_followed && is_on_host && !spec.is_plain())?;
+    let node = operation.node().filter(|_| is_followed && is_on_host && !spec.is_host_only())?;
     let namespace = spec.namespaces.get(usize::from(spec.container(node)?.namespace.0))?;
     let Reply::Error(error) = operation.attempts.iter().rev().nth(1)?.reply()? else { return None };
     let target: SocketAddr = str::from_utf8(error).ok()?.rsplit(' ').next()?.parse().ok()?;

@@ -1,23 +1,23 @@
 //! Maps the chapters of a failure to the phases shown in the chapter row, each with a symbol and a word. All chapters
 //! of an election form one phase.
 
-pub use slotlab_ui_protocol::view::part::StoryPart;
+pub use slotlab_ui_protocol::view::part::StoryPhase;
 
 use slotlab_engine::story::{ChapterKind, Fault};
 
 /// The part that a chapter belongs to.
-pub fn of(kind: ChapterKind, fault: Fault) -> StoryPart {
+pub fn of(kind: ChapterKind, fault: Fault) -> StoryPhase {
     match kind {
-        ChapterKind::Silence if fault == Fault::CutOff => StoryPart::CutOff,
-        ChapterKind::Silence => StoryPart::Silence,
-        ChapterKind::Handover => StoryPart::Handover,
-        ChapterKind::Suspected => StoryPart::Suspected,
-        ChapterKind::Agreed => StoryPart::Agreed,
-        ChapterKind::Asks | ChapterKind::Vote | ChapterKind::Refusal(_) => StoryPart::Votes,
-        ChapterKind::Promoted => StoryPart::Promoted,
-        ChapterKind::ServedAgain => StoryPart::Served,
-        ChapterKind::Returned if fault == Fault::Handover => StoryPart::SteppedDown,
-        ChapterKind::Returned => StoryPart::Returned,
-        ChapterKind::Migrated(_) => StoryPart::Migrated,
+        ChapterKind::Unresponsive if fault == Fault::CutOff => StoryPhase::CutOff,
+        ChapterKind::Unresponsive => StoryPhase::Silence,
+        ChapterKind::ManualFailover => StoryPhase::Handover,
+        ChapterKind::Suspected => StoryPhase::Suspected,
+        ChapterKind::MarkedFail => StoryPhase::Agreed,
+        ChapterKind::VoteRequest | ChapterKind::Vote | ChapterKind::VoteDenied(_) => StoryPhase::Votes,
+        ChapterKind::Promoted => StoryPhase::Promoted,
+        ChapterKind::ServedAgain => StoryPhase::Served,
+        ChapterKind::Returned if fault == Fault::ManualFailover => StoryPhase::SteppedDown,
+        ChapterKind::Returned => StoryPhase::Returned,
+        ChapterKind::Migrated(_) => StoryPhase::Migrated,
     }
 }

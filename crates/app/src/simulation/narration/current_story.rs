@@ -17,15 +17,15 @@ type StoryId = (ContainerIx, Time);
 /// Tracks the story that was narrated last, and the state of its summary card.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct NarrationState {
-    told: Option<StoryId>,
+    last_story: Option<StoryId>,
     /// Whether the story's card is still open.
-    open: bool,
+    is_card_open: bool,
     /// Whether the user has gone to a chapter in order to read it.
     is_reading_chapter: bool,
     /// Whether the user has moved the cursor since closing the card.
-    returned: bool,
+    has_moved_cursor: bool,
     /// Whether the current moment was reached by seeking instead of by playback.
-    sought: bool,
+    was_seek: bool,
     /// The story and chapter that were shown when the user chose this card. That chapter does not replace the card.
     suppressed_chapter: Option<(usize, usize)>,
 }
@@ -45,44 +45,44 @@ impl NarrationState {
         self.suppressed_chapter.is_some()
     }
     /// Records that the user went to a chapter.
-    pub(crate) fn read(&mut self) {
+    pub(crate) fn on_chapter_opened(&mut self) {
         self.is_reading_chapter = true;
     }
     /// Records that the user moved the cursor to some other moment.
-    pub(crate) fn leave(&mut self) {
-        (self.is_reading_chapter, self.returned, self.sought) = (false, true, true);
+    pub(crate) fn on_cursor_moved(&mut self) {
+        (self.is_reading_chapter, self.has_moved_cursor, self.was_seek) = (false, true, true);
     }
     /// Resets the state, so that a story is narrated again from its beginning.
-    pub(crate) fn again(&mut self) {
+    pub(crate) fn restart(&mut self) {
         *self = NarrationState::default();
     }
     fn finish_story(&mut self, name: StoryId) {
-        *self = NarrationState { told: Some(name), open: true, ..NarrationState::default() };
+        *self = NarrationState { last_story: Some(name), is_card_open: true, ..NarrationState::default() };
     }
 }
 
 fn name(story: &Story) -> StoryId {
-    (story.of, story.began)
+    (story.node, story.began)
 }
 
 /// The identifier of an operation, if it has ended at the cursor.
 fn ended_operation(run: &Run, story: usize) -> Option<StoryId> {
     let operation = run.operations().get(story)?;
-    (operation.end()?.0 <= run.world().now()).then(|| (operation.node, operation.began()))
+    (operation.end()?.0 <= run.world().now()).then(|| (operation.node, operation.started_at()))
 }
 
 /// Whether a story continues after `now`. It ends when service is restored, so later chapters about the old master's
 /// return or a replica's migration do not count.
-pub fn goes_on(story: &Story, now: Time) -> bool {
-    story.chapters.iter().any(|chapter| now < chapter.at && !chapter.kind.is_afterword())
+pub fn continues_after(story: &Story, now: Time) -> bool {
+    story.chapters.iter().any(|chapter| now < chapter.at && !chapter.kind.is_after_recovery())
 }
 
 impl NarrationState {
     /// The chapter or card to show beside the stage, if any.
-    pub(crate) fn beside(&self, run: &Run, playback: &Playback) -> Option<NarrationItem> {
+    pub(crate) fn side_item(&self, run: &Run, playback: &Playback) -> Option<NarrationItem> {
         self.latest(run, playback).filter(
             |&(NarrationItem::Chapter(story, _) | NarrationItem::Card(story))| {
-                let failed = run.stories().all().nth(story).map(|it| it.of);
+                let failed = run.stories().all().nth(story).map(|it| it.node);
                 let node = failed.or_else(|| Some(run.operations().get(story)?.node));
                 node.is_none_or(|ix| !run.is_removed(ix))
             },
@@ -93,28 +93,28 @@ impl NarrationState {
         let stories = run.stories();
         let now = run.world().now();
         // If the cursor is before the story was known, the earlier narration is shown instead.
-        let is_told = |story: &Story| Some(name(story)) == self.told && story.until(now).is_some();
+        let is_told = |story: &Story| Some(name(story)) == self.last_story && story.until(now).is_some();
         let told = stories.all().position(is_told).or_else(|| {
             let mut all = run.operations().all().map(|(story, _)| story);
-            all.find(|story| self.told.is_some() && ended_operation(run, *story) == self.told)
+            all.find(|story| self.last_story.is_some() && ended_operation(run, *story) == self.last_story)
         });
-        let card = told.filter(|_| self.open).map(NarrationItem::Card);
-        let beat = playback.director.beat().filter(|beat| beat.at <= now);
-        let chapter = beat.map(|beat| NarrationItem::Chapter(beat.of.0, beat.of.1));
+        let card = told.filter(|_| self.is_card_open).map(NarrationItem::Card);
+        let step = playback.auto_speed.step().filter(|step| step.at <= now);
+        let chapter = step.map(|step| NarrationItem::Chapter(step.chapter_index.0, step.chapter_index.1));
         if self.is_reading_chapter {
             return chapter.or(card);
         }
         let is_news = |place: usize, nth| {
-            let is_new = Some(place) != told && !gives_way(run, playback, place, nth, told);
+            let is_new = Some(place) != told && !yields_to_card(run, playback, place, nth, told);
             let is_new = is_new || is_return(run, playback, place, nth);
             is_new && self.suppressed_chapter != Some((place, nth))
         };
-        match beat.is_some_and(|beat| is_news(beat.of.0, beat.of.1)) {
-            true if playback.playing || !self.sought || card.is_none() => chapter,
+        match step.is_some_and(|step| is_news(step.chapter_index.0, step.chapter_index.1)) {
+            true if playback.playing || !self.was_seek || card.is_none() => chapter,
             // Seeking back into a story whose card was closed shows its chapters again.
-            _ if card.is_none() && self.returned => {
-                let story = beat.and_then(|beat| stories.all().nth(beat.of.0));
-                chapter.filter(|_| story.is_some_and(|story| goes_on(story, now)))
+            _ if card.is_none() && self.has_moved_cursor => {
+                let story = step.and_then(|step| stories.all().nth(step.chapter_index.0));
+                chapter.filter(|_| story.is_some_and(|story| continues_after(story, now)))
             }
             _ => card,
         }
@@ -123,26 +123,26 @@ impl NarrationState {
     /// Keeps the current chapter from being shown as news if it only reports the old master's return. Used after an
     /// undo.
     pub(crate) fn suppress_return_chapter(&mut self, run: &Run, playback: &Playback) {
-        let Some(beat) = playback.director.beat() else { return };
-        let story = run.stories().all().nth(beat.of.0);
+        let Some(step) = playback.auto_speed.step() else { return };
+        let story = run.stories().all().nth(step.chapter_index.0);
         let returned = story.is_some_and(|story| {
-            let chapter = story.chapters.get(beat.of.1);
-            story.is_told() && chapter.is_some_and(|chapter| chapter.kind.is_afterword())
+            let chapter = story.chapters.get(step.chapter_index.1);
+            story.is_resolved() && chapter.is_some_and(|chapter| chapter.kind.is_after_recovery())
         });
         if returned {
-            self.suppressed_chapter = Some(beat.of);
+            self.suppressed_chapter = Some(step.chapter_index);
         }
     }
 
     /// Restores the narration when a run is reopened at the moment at which it was left.
     pub(crate) fn restore(&mut self, run: &Run, playback: &mut Playback) {
-        playback.director.follow(0, run.beats());
-        let beat = playback.director.beat();
-        let story = beat.and_then(|beat| run.stories().all().nth(beat.of.0));
-        if let Some(story) = story.filter(|story| story.is_told()) {
+        playback.auto_speed.mark_all_shown(0, run.narration_steps());
+        let step = playback.auto_speed.step();
+        let story = step.and_then(|step| run.stories().all().nth(step.chapter_index.0));
+        if let Some(story) = story.filter(|story| story.is_resolved()) {
             self.finish_story(name(story));
             self.suppress_return_chapter(run, playback);
-        } else if let Some(name) = beat.and_then(|beat| ended_operation(run, beat.of.0)) {
+        } else if let Some(name) = step.and_then(|step| ended_operation(run, step.chapter_index.0)) {
             self.finish_story(name);
         }
     }
@@ -152,40 +152,40 @@ impl NarrationState {
         let story = run.stories().all().nth(story);
         if let Some(name) = story.map(name) {
             self.finish_story(name);
-            self.suppressed_chapter = playback.director.beat().map(|beat| beat.of);
+            self.suppressed_chapter = playback.auto_speed.step().map(|step| step.chapter_index);
         }
     }
 
     /// Opens the card once the narration of the current story has finished.
     pub(crate) fn update(&mut self, run: &Run, playback: &Playback) {
-        self.sought &= !playback.playing;
-        let Some(beat) = playback.director.beat() else { return };
-        if let Some(operation) = run.operations().get(beat.of.0) {
-            let is_last = operation.chapters.len() == beat.of.1 + 1;
+        self.was_seek &= !playback.playing;
+        let Some(step) = playback.auto_speed.step() else { return };
+        if let Some(operation) = run.operations().get(step.chapter_index.0) {
+            let is_last = operation.chapters.len() == step.chapter_index.1 + 1;
             let is_new =
-                |name: &StoryId| is_last && (self.is_reading_chapter || self.told != Some(*name));
-            if let Some(name) = ended_operation(run, beat.of.0).filter(is_new) {
+                |name: &StoryId| is_last && (self.is_reading_chapter || self.last_story != Some(*name));
+            if let Some(name) = ended_operation(run, step.chapter_index.0).filter(is_new) {
                 self.finish_story(name);
             }
             return;
         }
-        let Some(story) = run.stories().all().nth(beat.of.0) else { return };
-        let Some(last) = story.chapters.get(beat.of.1) else { return };
-        let director = &playback.director;
-        let ends = match playback.tempo {
+        let Some(story) = run.stories().all().nth(step.chapter_index.0) else { return };
+        let Some(last) = story.chapters.get(step.chapter_index.1) else { return };
+        let auto_speed = &playback.auto_speed;
+        let ends = match playback.speed {
             _ if last.kind == ChapterKind::ServedAgain => true,
-            PlaybackSpeed::Auto => director.is_done(),
-            PlaybackSpeed::Fixed(_) => story.chapters.len() == beat.of.1 + 1,
+            PlaybackSpeed::Auto => auto_speed.is_done(),
+            PlaybackSpeed::Fixed(_) => story.chapters.len() == step.chapter_index.1 + 1,
         };
-        let known = self.told == Some(name(story)) && !self.is_reading_chapter
-            || self.suppressed_chapter == Some(beat.of);
+        let known = self.last_story == Some(name(story)) && !self.is_reading_chapter
+            || self.suppressed_chapter == Some(step.chapter_index);
         // The old master's return opens no card while a later failure is being narrated.
         let now = run.world().now();
-        let mut later = run.stories().all().skip(beat.of.0 + 1);
-        if last.kind.is_afterword() && later.any(|other| other.began <= now) {
+        let mut later = run.stories().all().skip(step.chapter_index.0 + 1);
+        if last.kind.is_after_recovery() && later.any(|other| other.began <= now) {
             return;
         }
-        if ends && director.has_stood() && story.is_told() && !known {
+        if ends && auto_speed.has_min_time_passed() && story.is_resolved() && !known {
             self.finish_story(name(story));
         }
     }
@@ -193,7 +193,7 @@ impl NarrationState {
 
 /// Whether this chapter should yield to the card of the story `told`. It does if it only reports an old master's return
 /// and has been shown long enough, while the failover in `told` is stuck, which matters more.
-fn gives_way(
+fn yields_to_card(
     run: &Run,
     playback: &Playback,
     place: usize,
@@ -204,9 +204,9 @@ fn gives_way(
     let (story, told) = (run.stories().all().nth(place), run.stories().all().nth(told));
     let returned = story.and_then(|story| story.chapters.get(nth));
     let is_stuck = told.and_then(|told| told.until(run.world().now()));
-    returned.is_some_and(|chapter| chapter.kind.is_afterword())
+    returned.is_some_and(|chapter| chapter.kind.is_after_recovery())
         && is_stuck.is_some_and(|told| matches!(told.outcome, StoryOutcome::Stuck { .. }))
-        && playback.director.has_stood()
+        && playback.auto_speed.has_min_time_passed()
 }
 
 /// Whether this chapter reports the old master's return and has not been shown long enough. It is shown even though its
@@ -214,5 +214,5 @@ fn gives_way(
 fn is_return(run: &Run, playback: &Playback, place: usize, nth: usize) -> bool {
     let story = run.stories().all().nth(place);
     let chapter = story.and_then(|story| story.chapters.get(nth));
-    chapter.is_some_and(|chapter| chapter.kind.is_afterword()) && !playback.director.has_stood()
+    chapter.is_some_and(|chapter| chapter.kind.is_after_recovery()) && !playback.auto_speed.has_min_time_passed()
 }

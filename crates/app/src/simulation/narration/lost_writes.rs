@@ -1,7 +1,7 @@
 //! Finds the acknowledged writes that were lost recently, for the narration to report.
 
 use crate::simulation::run::Run;
-use crate::simulation::run::log_importance::Weight;
+use crate::simulation::run::log_importance::Importance;
 use crate::simulation::run::log_index::until;
 use slotlab_common::primitives::order::Arrange;
 use slotlab_engine::sim::history::{ClientKind, Loss, Operation};
@@ -16,7 +16,7 @@ pub(crate) struct LostWrites<'a> {
     /// Whether all were lost because one node took over from another.
     pub(crate) is_takeover: bool,
     /// Whether the node that acknowledged the first write still has it.
-    pub(crate) is_held: bool,
+    pub(crate) is_still_stored: bool,
     /// Whether another incident has begun since the last loss.
     pub(crate) is_earlier: bool,
 }
@@ -25,7 +25,7 @@ impl LostWrites<'_> {
     pub(crate) fn recent(run: &Run) -> Option<LostWrites<'_>> {
         let world = run.world();
         let last = world.history().lost_writes().next_back()?.loss()?;
-        let major = until(run.index().at_least(Weight::Major), run.log().len()).iter().rev();
+        let major = until(run.index().at_least(Importance::Major), run.log().len()).iter().rev();
         let actions = major
             .map(|index| &run.log()[*index])
             .filter(|entry| matches!(entry.kind, EntryKind::Action(_)));
@@ -46,7 +46,7 @@ impl LostWrites<'_> {
         let (is_takeover, is_held) =
             (has_one_cause && last.node != last.owner, is_held(writes.first()?));
         let is_earlier = last_fault.is_some_and(|it| last.at < it.at);
-        Some(LostWrites { writes, last, is_takeover, is_held, is_earlier })
+        Some(LostWrites { writes, last, is_takeover, is_still_stored: is_held, is_earlier })
     }
 }
 
@@ -54,7 +54,7 @@ impl LostWrites<'_> {
 pub(crate) fn is_fault(kind: &EntryKind) -> bool {
     match kind {
         EntryKind::Action(
-            Action::Heal | Action::Lift(_) | Action::Start(_) | Action::Resume(_),
+            Action::Heal | Action::RemoveRule(_) | Action::Start(_) | Action::Resume(_),
         ) => false,
         kind => matches!(kind, EntryKind::Action(_)),
     }

@@ -1,6 +1,6 @@
 //! The text of the chapters of a node join or a slot migration. Playback uses it too, to estimate the reading time.
 
-use crate::numbers::grouped;
+use crate::numbers::with_separators;
 use crate::simulation::run::Run;
 use crate::simulation::run::operations::sample::slot_count;
 use crate::simulation::run::operations::{Kind, Operation, Phase};
@@ -34,7 +34,7 @@ pub(crate) fn chapter(lang: Lang, run: &Run, operation: &Operation, phase: Phase
         ("who", run.name_of(operation.node).into()),
         ("other", run.name_of(other).into()),
         ("count", count.into()),
-        ("slots", grouped(count).into()),
+        ("slots", with_separators(count).into()),
     ];
     ids.map(|id| text(lang, id, &args))
 }

@@ -4,7 +4,7 @@
 use crate::effects::{BrowserState, Effects};
 use crate::simulation::run::Run;
 use crate::simulation::run::operations::Phase;
-use crate::simulation::run::story_steps::Beat;
+use crate::simulation::run::story_steps::NarrationStep;
 use slotlab_engine::story::{ChapterKind, Fault};
 use std::collections::BTreeSet;
 
@@ -21,14 +21,14 @@ pub(crate) struct SeenChapters {
 
 impl SeenChapters {
     pub(crate) fn restore(kept: &BrowserState) -> SeenChapters {
-        let stored = kept.always.get(STORAGE_KEY).map_or("", String::as_str);
+        let stored = kept.local_storage.get(STORAGE_KEY).map_or("", String::as_str);
         let names = stored.split_whitespace().map(str::to_owned).collect();
         SeenChapters { names, ..SeenChapters::default() }
     }
 
     /// Notes that a beat is on the screen. True if a chapter of its kind was narrated before.
-    pub(crate) fn note_repeat(&mut self, run: &Run, beat: Beat) -> bool {
-        let Some(name) = name(run, beat).filter(|_| self.is_enabled) else { return false };
+    pub(crate) fn note_repeat(&mut self, run: &Run, step: NarrationStep) -> bool {
+        let Some(name) = name(run, step).filter(|_| self.is_enabled) else { return false };
         let is_new = self.names.insert(name.to_owned());
         self.is_unsaved |= is_new;
         !is_new
@@ -42,7 +42,7 @@ impl SeenChapters {
 }
 
 /// The stored name of a beat's kind of chapter. None for the end of an operation, which its summary replaces at once.
-fn name(run: &Run, Beat { of: (story, nth), .. }: Beat) -> Option<&'static str> {
+fn name(run: &Run, NarrationStep { chapter_index: (story, nth), .. }: NarrationStep) -> Option<&'static str> {
     if let Some(operation) = run.operations().get(story) {
         return match operation.chapters.get(nth)?.1 {
             Phase::Handshake => Some("handshake"),
@@ -59,21 +59,21 @@ fn name(run: &Run, Beat { of: (story, nth), .. }: Beat) -> Option<&'static str> 
     }
     let story = run.stories().all().nth(story)?;
     Some(match story.chapters.get(nth)?.kind {
-        ChapterKind::Silence if story.slots.is_empty() => "replica-down",
-        ChapterKind::Silence => match story.fault {
-            Fault::Died | Fault::Stopped | Fault::Handover => "master-down",
+        ChapterKind::Unresponsive if story.slots.is_empty() => "replica-down",
+        ChapterKind::Unresponsive => match story.fault {
+            Fault::Died | Fault::Stopped | Fault::ManualFailover => "master-down",
             Fault::Paused => "frozen",
-            Fault::CutOff | Fault::Unreached | Fault::Unheard => "unreachable",
+            Fault::CutOff | Fault::Unreachable | Fault::Unresponsive => "unreachable",
         },
-        ChapterKind::Handover if story.forced => "forced-failover",
-        ChapterKind::Handover => "manual-failover",
+        ChapterKind::ManualFailover if story.is_forced => "forced-failover",
+        ChapterKind::ManualFailover => "manual-failover",
         ChapterKind::Suspected if story.slots.is_empty() => "replica-pfail",
         ChapterKind::Suspected => "pfail",
-        ChapterKind::Agreed if story.slots.is_empty() => "replica-fail",
-        ChapterKind::Agreed => "fail",
-        ChapterKind::Asks => "election",
+        ChapterKind::MarkedFail if story.slots.is_empty() => "replica-fail",
+        ChapterKind::MarkedFail => "fail",
+        ChapterKind::VoteRequest => "election",
         ChapterKind::Vote => "vote",
-        ChapterKind::Refusal(_) => "vote-denied",
+        ChapterKind::VoteDenied(_) => "vote-denied",
         ChapterKind::Promoted if story.elections.is_empty() => "takeover",
         ChapterKind::Promoted => "promotion",
         ChapterKind::ServedAgain => "served",

@@ -10,18 +10,18 @@
 //!
 //! Beats are defined in `run::story_steps`, and `lookahead` finds the next one.
 
-use crate::simulation::run::story_steps::{Beat, Pace};
+use crate::simulation::run::story_steps::{NarrationStep, Pace};
 use slotlab_common::primitives::Time;
 
 /// The known timing of the next beat.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Next {
+pub enum NextStep {
     /// The next beat is at this time.
     At(Time),
     /// No further beat is expected within the lookahead.
-    Far,
+    BeyondLookahead,
     /// A beat is expected, but its time is unknown because the world is too large to copy for a lookahead.
-    Hidden,
+    Unknown,
 }
 
 /// The virtual microseconds after a packet beat that are shown in slow motion. A packet takes 30 to 90.
@@ -33,29 +33,29 @@ const SLOW_MOTION_FACTOR: u64 = 20_000;
 /// The maximum wall time for passing the idle time between two beats, in microseconds.
 const MAX_IDLE_WALL_US: u64 = 3_000_000;
 /// The maximum wall time of a segment once the user has asked for the next beat, in microseconds.
-const HURRIED_US: u64 = 200_000;
+const SKIP_SEGMENT_US: u64 = 200_000;
 /// The maximum wall time of a segment during a brisk beat, in microseconds, unless the beat itself stays longer.
-const BRISK_SEGMENT_US: u64 = 400_000;
+const FAST_SEGMENT_US: u64 = 400_000;
 /// The wall time for accelerating or decelerating, in microseconds.
 const RAMP_US: u64 = 240_000;
 /// The multiple of real time used between two beats when the time of the next one is unknown.
 const SPEED_WITHOUT_LOOKAHEAD: u64 = 4;
 /// How long the reply to a typed command takes priority over the narration, in wall microseconds.
-const ANSWER_US: u64 = 600_000;
+const REPLY_PRIORITY_US: u64 = 600_000;
 /// While a reply has priority, the most wall microseconds that one virtual microsecond may last.
-const ANSWER_LASTS_US: u64 = 1_000;
+const REPLY_DURATION_US: u64 = 1_000;
 
 /// A segment of playback from one virtual time to another, and the wall time that it takes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 struct Segment {
     from: Time,
     to: Time,
-    began: u64,
-    lasts: u64,
+    started_at: u64,
+    duration: u64,
     /// Whether the segment eases in and out. Packets in flight move at a constant speed.
     is_eased: bool,
     /// The timing of the next beat as it was known when the segment was planned.
-    next: Next,
+    next: NextStep,
 }
 
 impl Segment {
@@ -63,20 +63,20 @@ impl Segment {
     /// the end.
     fn at(&self, clock: u64, still: bool) -> Time {
         let distance = self.to.micros_since(self.from);
-        let done = clock.saturating_sub(self.began);
-        let gone = match (self.lasts <= done, still, self.is_eased) {
+        let done = clock.saturating_sub(self.started_at);
+        let gone = match (self.duration <= done, still, self.is_eased) {
             (true, ..) => distance,
             (false, true, true) => distance / 2,
             (false, true, false) => (distance / 2).min(IN_FLIGHT_AFTER_US),
-            (false, false, true) => eased(distance, self.lasts, done),
-            (false, false, false) => share(distance, done, self.lasts),
+            (false, false, true) => eased(distance, self.duration, done),
+            (false, false, false) => mul_div(distance, done, self.duration),
         };
         self.from.plus_micros(gone)
     }
 }
 
 /// `distance * part / whole`, without overflow.
-fn share(distance: u64, part: u64, whole: u64) -> u64 {
+fn mul_div(distance: u64, part: u64, whole: u64) -> u64 {
     (u128::from(distance) * u128::from(part) / u128::from(whole.max(1))) as u64
 }
 
@@ -86,11 +86,11 @@ fn eased(distance: u64, lasts: u64, done: u64) -> u64 {
     let ramp_time = RAMP_US.min(lasts / 2).max(1);
     let even = lasts - ramp_time;
     // At full speed the distance would take `even`. A ramp covers half of what it would at full speed.
-    let ramp = |time: u64| share(share(distance, time, even), time, 2 * ramp_time);
+    let ramp = |time: u64| mul_div(mul_div(distance, time, even), time, 2 * ramp_time);
     match done {
         _ if done < ramp_time => ramp(done),
         _ if lasts - ramp_time < done => distance - ramp(lasts - done),
-        _ => share(distance, 2 * done - ramp_time, 2 * even),
+        _ => mul_div(distance, 2 * done - ramp_time, 2 * even),
     }
 }
 
@@ -101,135 +101,135 @@ fn idle_wall_time(distance: u64) -> u64 {
 
 /// Controls the progress of virtual time at the Auto speed, and tracks which beat is on the screen.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Director {
+pub struct AutoSpeed {
     /// The wall time spent playing, in microseconds.
     clock: u64,
     /// The number of this run's beats that have been shown.
-    told: usize,
+    steps_shown: usize,
     /// The beat on the screen.
-    beat: Option<Beat>,
+    step: Option<NarrationStep>,
     /// The value of `clock` when that beat appeared.
-    since: u64,
+    step_since: u64,
     segment: Option<Segment>,
     /// The value of `clock` until which the reply to a command has priority.
-    answer: u64,
+    reply_priority_until: u64,
     /// Whether the user has just acted, so that the beat which the action starts need not wait for earlier ones.
-    begun: bool,
+    has_user_acted: bool,
     /// Overrides the minimum time of the beat on the screen, in wall microseconds.
     duration: Option<u64>,
     /// Whether the user asked for the next beat while time ran.
-    is_hurried: bool,
+    is_skipping: bool,
     /// Whether the beat on the screen passes without slow motion.
-    is_brisk: bool,
+    is_fast: bool,
 }
 
-impl Director {
+impl AutoSpeed {
     /// The number of beats that have been shown.
-    pub fn told(&self) -> usize {
-        self.told
+    pub fn steps_shown(&self) -> usize {
+        self.steps_shown
     }
     /// The beat on the screen.
-    pub fn beat(&self) -> Option<&Beat> {
-        self.beat.as_ref()
+    pub fn step(&self) -> Option<&NarrationStep> {
+        self.step.as_ref()
     }
     /// Whether the beat on the screen has been shown for its minimum time.
-    pub(crate) fn has_stood(&self) -> bool {
-        self.since + self.min_duration() <= self.clock
+    pub(crate) fn has_min_time_passed(&self) -> bool {
+        self.step_since + self.min_duration() <= self.clock
     }
     /// Whether the beat on the screen has had its minimum time, and no other is known to follow.
     pub fn is_done(&self) -> bool {
-        self.segment.is_none() && self.has_stood()
+        self.segment.is_none() && self.has_min_time_passed()
     }
     /// Whether the minimum time of the beat on the screen ended at least `long` wall microseconds ago, and no other is
     /// known to follow.
-    pub(crate) fn rests_since(&self, long: u64) -> bool {
-        self.segment.is_none() && self.since + self.min_duration() + long <= self.clock
+    pub(crate) fn is_idle_for(&self, long: u64) -> bool {
+        self.segment.is_none() && self.step_since + self.min_duration() + long <= self.clock
     }
     /// The elapsed and the total time of the beat on the screen, in wall microseconds. `None` if it stays until
     /// something happens.
-    pub fn bar(&self) -> Option<(u64, u64)> {
-        self.beat?;
+    pub fn step_progress(&self) -> Option<(u64, u64)> {
+        self.step?;
         let segment = self.segment?;
-        let Next::At(next) = segment.next else { return None };
+        let NextStep::At(next) = segment.next else { return None };
         let rest =
             if segment.to < next { idle_wall_time(next.micros_since(segment.to)) } else { 0 };
-        let whole = (segment.began + segment.lasts + rest)
-            .saturating_sub(self.since)
+        let whole = (segment.started_at + segment.duration + rest)
+            .saturating_sub(self.step_since)
             .max(self.min_duration());
-        Some(((self.clock - self.since).min(whole), whole))
+        Some(((self.clock - self.step_since).min(whole), whole))
     }
     /// The wall microseconds per virtual microsecond, while packets are shown in slow motion.
-    pub fn magnified(&self) -> Option<u64> {
+    pub fn slowdown(&self) -> Option<u64> {
         let segment = self
             .segment
-            .filter(|segment| !segment.is_eased && self.clock < segment.began + segment.lasts)?;
-        Some(segment.lasts / segment.to.micros_since(segment.from).max(1))
+            .filter(|segment| !segment.is_eased && self.clock < segment.started_at + segment.duration)?;
+        Some(segment.duration / segment.to.micros_since(segment.from).max(1))
     }
 
     /// Marks the first `told` of `beats` as shown and puts the last of them on the screen, after the cursor has jumped.
-    pub(crate) fn jump_to_beat(&mut self, beats: &[Beat], told: usize) {
-        self.told = told.min(beats.len());
-        self.beat = self.told.checked_sub(1).map(|place| beats[place]);
+    pub(crate) fn jump_to_step(&mut self, steps: &[NarrationStep], told: usize) {
+        self.steps_shown = told.min(steps.len());
+        self.step = self.steps_shown.checked_sub(1).map(|place| steps[place]);
         self.restart();
     }
     /// Resets the timing for a new beat on the screen.
     fn restart(&mut self) {
-        (self.since, self.segment, self.duration, self.is_hurried) =
+        (self.step_since, self.segment, self.duration, self.is_skipping) =
             (self.clock, None, None, false);
-        self.is_brisk = false;
+        self.is_fast = false;
     }
     /// The minimum time of the beat on the screen, in wall microseconds.
     fn min_duration(&self) -> u64 {
-        self.beat.map_or(0, |beat| self.duration.unwrap_or(beat.stands))
+        self.step.map_or(0, |step| self.duration.unwrap_or(step.min_duration_us))
     }
     /// Keeps the beat on the screen for at least `duration` wall microseconds.
     pub(crate) fn hold_for(&mut self, duration: u64) {
         (self.duration, self.segment) = (Some(duration.max(self.min_duration())), None);
     }
     /// Shortens the beat on the screen to `duration` wall microseconds.
-    pub(crate) fn play_briskly(&mut self, duration: u64) {
-        (self.duration, self.segment, self.is_brisk) = (Some(duration), None, true);
+    pub(crate) fn play_fast(&mut self, duration: u64) {
+        (self.duration, self.segment, self.is_fast) = (Some(duration), None, true);
     }
-    pub(crate) fn is_brisk(&self) -> bool {
-        self.is_brisk
+    pub(crate) fn is_fast(&self) -> bool {
+        self.is_fast
     }
-    /// Ends the minimum time of the beat on the screen. With `is_hurried`, the time to the next one is shortened too.
+    /// Ends the minimum time of the beat on the screen. With `is_skipping`, the time to the next one is shortened too.
     pub(crate) fn release(&mut self, is_hurried: bool) {
-        (self.duration, self.segment, self.is_hurried) = (Some(0), None, is_hurried);
+        (self.duration, self.segment, self.is_skipping) = (Some(0), None, is_hurried);
     }
     /// Resynchronises with `beats` after an undo or a change of run, when the beat on the screen may not exist in them.
-    pub(crate) fn check(&mut self, beats: &[Beat]) {
-        let here = self.told.checked_sub(1).and_then(|place| beats.get(place));
-        if here != self.beat.as_ref() {
-            let known = beats.iter().position(|beat| Some(beat) == self.beat.as_ref());
+    pub(crate) fn resync(&mut self, steps: &[NarrationStep]) {
+        let here = self.steps_shown.checked_sub(1).and_then(|place| steps.get(place));
+        if here != self.step.as_ref() {
+            let known = steps.iter().position(|step| Some(step) == self.step.as_ref());
             match known {
-                Some(place) => self.told = place + 1,
-                None => self.jump_to_beat(beats, beats.len()),
+                Some(place) => self.steps_shown = place + 1,
+                None => self.jump_to_step(steps, steps.len()),
             }
         }
     }
     /// Marks all of `beats` as shown. Used when time advances at a fixed speed or jumps.
-    pub(crate) fn follow(&mut self, elapsed: u64, beats: &[Beat]) {
+    pub(crate) fn mark_all_shown(&mut self, elapsed: u64, steps: &[NarrationStep]) {
         self.clock += elapsed;
-        if self.told != beats.len() || self.beat != beats.last().copied() {
-            self.jump_to_beat(beats, beats.len());
+        if self.steps_shown != steps.len() || self.step != steps.last().copied() {
+            self.jump_to_step(steps, steps.len());
         }
     }
     /// Gives priority to the reply to a line that the user has just typed.
-    pub(crate) fn answer_first(&mut self) {
-        self.answer = self.clock + ANSWER_US;
+    pub(crate) fn prioritize_reply(&mut self) {
+        self.reply_priority_until = self.clock + REPLY_PRIORITY_US;
     }
     /// Withdraws that priority, because the typed line has started a story that must be narrated first.
-    pub(crate) fn answer_in_turn(&mut self) {
-        self.answer = 0;
+    pub(crate) fn clear_reply_priority(&mut self) {
+        self.reply_priority_until = 0;
     }
     /// Records that the user has acted on the cluster.
-    pub(crate) fn begin(&mut self) {
-        self.begun = true;
+    pub(crate) fn on_user_action(&mut self) {
+        self.has_user_acted = true;
     }
     /// Whether a reply has priority, in which case time does not stop for a beat.
-    fn is_answering(&self) -> bool {
-        self.clock < self.answer
+    fn has_reply_priority(&self) -> bool {
+        self.clock < self.reply_priority_until
     }
 
     /// Returns the virtual time to reach after a frame that took `elapsed`. `beats` are those up to `now`.
@@ -237,15 +237,15 @@ impl Director {
         &mut self,
         elapsed: u64,
         now: Time,
-        beats: &[Beat],
-        next: Next,
+        steps: &[NarrationStep],
+        next: NextStep,
         still: bool,
     ) -> Time {
         self.clock += elapsed;
-        self.show_next_beat(beats);
-        let there = self.target_time(elapsed, now, beats, next, still);
-        let answered = now.plus_micros(elapsed / ANSWER_LASTS_US);
-        if self.is_answering() && there < answered {
+        self.show_next_step(steps);
+        let there = self.target_time(elapsed, now, steps, next, still);
+        let answered = now.plus_micros(elapsed / REPLY_DURATION_US);
+        if self.has_reply_priority() && there < answered {
             self.segment = None;
             return answered;
         }
@@ -256,11 +256,11 @@ impl Director {
         &mut self,
         elapsed: u64,
         now: Time,
-        beats: &[Beat],
-        next: Next,
+        steps: &[NarrationStep],
+        next: NextStep,
         still: bool,
     ) -> Time {
-        if self.told < beats.len() {
+        if self.steps_shown < steps.len() {
             return now;
         }
         if self.segment.is_none_or(|segment| segment.next != next || segment.to <= now) {
@@ -268,65 +268,65 @@ impl Director {
         }
         match (self.segment, next) {
             (Some(segment), _) => segment.at(self.clock, still).max(now),
-            (None, Next::Hidden) => now.plus_micros(elapsed * SPEED_WITHOUT_LOOKAHEAD),
+            (None, NextStep::Unknown) => now.plus_micros(elapsed * SPEED_WITHOUT_LOOKAHEAD),
             (None, _) => now.plus_micros(elapsed),
         }
     }
 
     /// Puts the next beat on the screen once the current one has had its minimum time. A beat that the user started
     /// appears at once.
-    fn show_next_beat(&mut self, beats: &[Beat]) {
-        self.told = self.told.min(beats.len());
-        let last = self.told.checked_sub(1).map(|last| beats[last].of);
-        if let Some(beat) = self.beat.filter(|beat| Some(beat.of) != last) {
+    fn show_next_step(&mut self, steps: &[NarrationStep]) {
+        self.steps_shown = self.steps_shown.min(steps.len());
+        let last = self.steps_shown.checked_sub(1).map(|last| steps[last].chapter_index);
+        if let Some(step) = self.step.filter(|step| Some(step.chapter_index) != last) {
             // A later action at the same moment has inserted a beat before the current one, or replaced it.
-            let known = beats.iter().position(|other| other.of == beat.of);
-            self.told = match known {
+            let known = steps.iter().position(|other| other.chapter_index == step.chapter_index);
+            self.steps_shown = match known {
                 Some(place) => place + 1,
-                None => beats.partition_point(|other| other.at < beat.at),
+                None => steps.partition_point(|other| other.at < step.at),
             };
         }
-        let waiting = &beats[self.told..];
-        let begun = std::mem::take(&mut self.begun);
-        let begun = waiting.iter().rposition(|beat| beat.begins).filter(|_| begun);
-        let over = self.has_stood();
+        let waiting = &steps[self.steps_shown..];
+        let begun = std::mem::take(&mut self.has_user_acted);
+        let begun = waiting.iter().rposition(|step| step.is_first).filter(|_| begun);
+        let over = self.has_min_time_passed();
         let place = match begun {
             Some(place) => place,
             None if over && !waiting.is_empty() => 0,
             None => return,
         };
-        self.beat = Some(waiting[place]);
-        self.told += place + 1;
+        self.step = Some(waiting[place]);
+        self.steps_shown += place + 1;
         self.restart();
     }
 
     /// Plans the next segment from `now`: first the slow motion while packets are in flight, then the idle time.
-    fn plan(&self, now: Time, next: Next) -> Option<Segment> {
-        let landed = self.beat.map_or(now, |beat| beat.at.plus_micros(SLOW_MOTION_SPAN_US));
-        let longest = match (self.is_hurried, self.is_brisk) {
-            (true, _) => HURRIED_US,
-            (false, true) => BRISK_SEGMENT_US.max(self.min_duration()),
+    fn plan(&self, now: Time, next: NextStep) -> Option<Segment> {
+        let landed = self.step.map_or(now, |step| step.at.plus_micros(SLOW_MOTION_SPAN_US));
+        let longest = match (self.is_skipping, self.is_fast) {
+            (true, _) => SKIP_SEGMENT_US,
+            (false, true) => FAST_SEGMENT_US.max(self.min_duration()),
             (false, false) => u64::MAX,
         };
         let segment = |to, lasts: u64, is_eased| Segment {
             from: now,
             to,
-            began: self.clock,
-            lasts: lasts.min(longest),
+            started_at: self.clock,
+            duration: lasts.min(longest),
             is_eased,
             next,
         };
-        let left = self.min_duration().saturating_sub(self.clock - self.since);
-        let flies = self.beat.is_some_and(|beat| beat.pace == Pace::Packets) && now < landed;
+        let left = self.min_duration().saturating_sub(self.clock - self.step_since);
+        let flies = self.step.is_some_and(|step| step.pace == Pace::Packets) && now < landed;
         match next {
-            Next::At(at) if flies && at <= landed => {
+            NextStep::At(at) if flies && at <= landed => {
                 Some(segment(at, left.max(at.micros_since(now) * SLOW_MOTION_FACTOR), false))
             }
             _ if flies => {
                 Some(segment(landed, landed.micros_since(now) * SLOW_MOTION_FACTOR, false))
             }
-            Next::At(at) => Some(segment(at, left.max(idle_wall_time(at.micros_since(now))), true)),
-            Next::Far | Next::Hidden => None,
+            NextStep::At(at) => Some(segment(at, left.max(idle_wall_time(at.micros_since(now))), true)),
+            NextStep::BeyondLookahead | NextStep::Unknown => None,
         }
     }
 }

@@ -1,7 +1,7 @@
 //! Playing a change of the layout at the speed Auto: evenly, without stopping for its chapters.
 
 use super::handler::PlaybackHandler;
-use crate::simulation::run::IMPORTANT_GHOST_US;
+use crate::simulation::run::IMPORTANT_FADE_OUT_US;
 use crate::simulation::run::operations::sample::running_manager;
 
 /// How often operations are sampled, in virtual microseconds.
@@ -13,20 +13,20 @@ impl PlaybackHandler<'_> {
         let playback = &mut *self.cx.playback;
         let elapsed = playback.record_frame(elapsed);
         let Some(run) = &mut self.cx.run else { return };
-        run.expire_arrived_packets(playback.wall);
+        run.expire_arrived_packets(playback.wall_us);
         let now = run.world().now();
         let target = playback.limited(now, now.plus_micros(elapsed * speed_percent / 100));
-        let limit = run.world().events_handled() + playback.budget;
+        let limit = run.world().events_handled() + playback.event_budget;
         while run.world().now() < target && run.world().events_handled() < limit {
-            run.advance(run.world().now().plus_micros(SLICE_US).min(target), playback.wall);
+            run.advance(run.world().now().plus_micros(SLICE_US).min(target), playback.wall_us);
         }
         if running_manager(run.world()).is_some() {
             // Remove the packet trails: those of `redis-cli --cluster`'s thousands of commands would cover the keys.
-            run.expire_arrived_packets(playback.wall + IMPORTANT_GHOST_US);
+            run.expire_arrived_packets(playback.wall_us + IMPORTANT_FADE_OUT_US);
         }
-        playback.done = run.timeline().actions_played().len();
-        playback.director.follow(elapsed, run.beats());
+        playback.action_count = run.timeline().applied_actions().len();
+        playback.auto_speed.mark_all_shown(elapsed, run.narration_steps());
         self.zoom.follow(run.world().now());
-        self.card.update(run, playback);
+        self.narration.update(run, playback);
     }
 }

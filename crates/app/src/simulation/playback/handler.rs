@@ -5,14 +5,14 @@
 use crate::Notice;
 use crate::context::Context;
 use crate::simulation::narration::current_story::NarrationState;
-use crate::simulation::playback::auto_speed::Next;
+use crate::simulation::playback::auto_speed::NextStep;
 use crate::simulation::playback::lookahead::Lookahead;
 use crate::simulation::playback::state::Playback;
 use crate::simulation::playback::zoom::{TimelineZoom, Zoom};
 use crate::simulation::run::Run;
 use crate::simulation::run::incident::{Downtime, Incident, RECOVERY_LIMIT};
-use crate::simulation::run::log_importance::Weight;
-use crate::simulation::run::story_steps::{Beat, view_of};
+use crate::simulation::run::log_importance::Importance;
+use crate::simulation::run::story_steps::{NarrationStep, cursor_for_step};
 use slotlab_client_tools::client::Library;
 use slotlab_common::model::action::ActionCategory;
 use slotlab_common::primitives::{Millis, Time};
@@ -22,7 +22,7 @@ use slotlab_engine::sim::Action;
 use slotlab_engine::sim::client::application::keys::is_adding_keys;
 
 /// The furthest that a seek may go beyond the time simulated so far.
-const HORIZON: Millis = Millis::from_s(120);
+const MAX_SEEK_AHEAD: Millis = Millis::from_s(120);
 
 /// The maximum lag that is caught up at 1×, in microseconds. Nodes that started together ping in waves, and the engine
 /// has spare time between two of them. A frame longer than this means that the page was hidden.
@@ -37,14 +37,14 @@ const ADDING_BUDGET: u64 = 6_000;
 /// Handles the playback messages: frames, seeking, speed and zoom.
 pub struct PlaybackHandler<'a> {
     pub(crate) zoom: &'a mut TimelineZoom,
-    pub(crate) card: &'a mut NarrationState,
+    pub(crate) narration: &'a mut NarrationState,
     pub(crate) cx: Context<'a>,
 }
 
 impl PlaybackHandler<'_> {
     /// Opens the summary of the failure with this index.
     pub fn open_card(&mut self, story: usize) {
-        self.cx.run.iter().for_each(|run| self.card.open_card(run, self.cx.playback, story));
+        self.cx.run.iter().for_each(|run| self.narration.open_card(run, self.cx.playback, story));
     }
 
     /// Advances virtual time for a frame that took `wall_us` microseconds of real time, within a budget that keeps the page
@@ -52,19 +52,19 @@ impl PlaybackHandler<'_> {
     pub(crate) fn frame(&mut self, wall_us: u64, can_wait: bool) {
         let playback = &mut *self.cx.playback;
         let (elapsed, behind) =
-            (playback.record_frame(wall_us), std::mem::take(&mut playback.behind));
-        playback.seen.is_enabled = can_wait;
+            (playback.record_frame(wall_us), std::mem::take(&mut playback.lag_us));
+        playback.seen_chapters.is_enabled = can_wait;
         let Some(run) = &mut self.cx.run else { return };
-        run.expire_arrived_packets(playback.wall);
+        run.expire_arrived_packets(playback.wall_us);
         if !playback.playing {
             return;
         }
-        match playback.tempo {
+        match playback.speed {
             PlaybackSpeed::Auto => {
-                let before = playback.director.beat().copied();
-                advance_at_auto_speed(run, playback, elapsed, self.cx.page.still);
-                if playback.director.beat().map(|it| it.of) != before.map(|it| it.of) {
-                    playback.pace_beat(run, self.cx.page.lang, before, can_wait);
+                let before = playback.auto_speed.step().copied();
+                advance_at_auto_speed(run, playback, elapsed, self.cx.page.prefers_reduced_motion);
+                if playback.auto_speed.step().map(|it| it.chapter_index) != before.map(|it| it.chapter_index) {
+                    playback.pace_step(run, self.cx.page.lang, before, can_wait);
                 }
             }
             PlaybackSpeed::Fixed(index) => {
@@ -73,17 +73,17 @@ impl PlaybackHandler<'_> {
                 let from = run.world().now();
                 // Catch up at no more than twice the normal speed.
                 let target = from.plus_micros(step + behind.min(step));
-                advance_within(run, target, playback.wall, playback.budget);
+                advance_within(run, target, playback.wall_us, playback.event_budget);
                 if step == elapsed && wall_us < MAX_BEHIND_US {
                     let done = run.world().now().micros_since(from);
-                    playback.behind = (behind + wall_us).saturating_sub(done).min(MAX_BEHIND_US);
+                    playback.lag_us = (behind + wall_us).saturating_sub(done).min(MAX_BEHIND_US);
                 }
-                playback.director.follow(elapsed, run.beats());
+                playback.auto_speed.mark_all_shown(elapsed, run.narration_steps());
             }
         }
         self.zoom.follow(run.world().now());
-        self.card.update(run, playback);
-        playback.seen.store(self.cx.effects);
+        self.narration.update(run, playback);
+        playback.seen_chapters.store(self.cx.effects);
     }
 
     /// Records whether playback is paused at the end of the timeline, so that returning there restores that state.
@@ -96,7 +96,7 @@ impl PlaybackHandler<'_> {
     pub(crate) fn set_pace(&mut self, pace: NarrationPace) {
         self.cx.playback.set_pace(pace, self.cx.effects);
         match pace {
-            NarrationPace::Quick => self.cx.playback.go_on(),
+            NarrationPace::Quick => self.cx.playback.continue_narration(),
             _ => self.cx.playback.play(),
         }
     }
@@ -112,9 +112,9 @@ impl PlaybackHandler<'_> {
     }
 
     /// Sets the speed and saves it for the next visit.
-    pub(crate) fn set_tempo(&mut self, tempo: PlaybackSpeed) {
-        (self.cx.playback.tempo, self.cx.playback.carry, self.cx.playback.behind) = (tempo, 0, 0);
-        self.cx.effects.persist("speed", tempo.to_stored());
+    pub(crate) fn set_speed(&mut self, speed: PlaybackSpeed) {
+        (self.cx.playback.speed, self.cx.playback.carry, self.cx.playback.lag_us) = (speed, 0, 0);
+        self.cx.effects.persist("speed", speed.to_stored());
     }
 
     /// Goes to the next chapter, or one second forward if none is found.
@@ -122,7 +122,7 @@ impl PlaybackHandler<'_> {
         const STEP_US: i64 = 1_000_000;
         self.note_pause();
         if !self.next_chapter() {
-            self.nudge(STEP_US);
+            self.seek_by(STEP_US);
         }
     }
 
@@ -133,7 +133,7 @@ impl PlaybackHandler<'_> {
         match &self.cx.run {
             // Not every recovery has a chapter.
             Some(run) if run.may_recover() => self.cx.playback.play(),
-            Some(_) => *self.cx.notice = Some(Notice::NothingAhead),
+            Some(_) => *self.cx.notice = Some(Notice::NoNextChapter),
             None => {}
         }
     }
@@ -141,10 +141,10 @@ impl PlaybackHandler<'_> {
     /// Pauses at the next chapter. Returns false, and leaves time where it is, if none is in sight.
     fn next_chapter(&mut self) -> bool {
         self.cx.playback.pause();
-        let wall = self.cx.playback.wall;
+        let wall = self.cx.playback.wall_us;
         let Some(run) = &mut self.cx.run else { return false };
-        let place = self.cx.playback.director.told().min(run.beats().len());
-        if run.all_beats().len() <= place {
+        let place = self.cx.playback.auto_speed.steps_shown().min(run.narration_steps().len());
+        if run.all_narration_steps().len() <= place {
             // No beat remains in the simulated time. Go to its end first, and only from there simulate further.
             let horizon = run.timeline().horizon();
             if run.world().now() < horizon {
@@ -154,7 +154,7 @@ impl PlaybackHandler<'_> {
             let Some(at) = Lookahead::search(run) else { return false };
             run.advance(at, wall);
         }
-        self.go_to_beat(place);
+        self.go_to_step(place);
         true
     }
 
@@ -172,15 +172,15 @@ impl PlaybackHandler<'_> {
     pub(crate) fn previous_chapter(&mut self) {
         self.cx.playback.pause();
         let Some(run) = &mut self.cx.run else { return };
-        let (beats, now) = (run.all_beats(), run.world().now());
-        let told = self.cx.playback.director.told().min(run.beats().len());
+        let (steps, now) = (run.all_narration_steps(), run.world().now());
+        let told = self.cx.playback.auto_speed.steps_shown().min(run.narration_steps().len());
         let place = match told.checked_sub(1) {
-            Some(current) if view_of(beats, current) < now => Some(current),
+            Some(current) if cursor_for_step(steps, current) < now => Some(current),
             Some(current) => current.checked_sub(1),
             None => None,
         };
         match place {
-            Some(place) => self.go_to_beat(place),
+            Some(place) => self.go_to_step(place),
             None => self.seek(self.cx.run.as_ref().map(Run::zero).unwrap_or_default()),
         }
     }
@@ -188,48 +188,48 @@ impl PlaybackHandler<'_> {
     /// Goes to a chapter of a story, if it has been simulated.
     pub(crate) fn go_to_chapter(&mut self, story: usize, chapter: usize) {
         let Some(run) = &self.cx.run else { return };
-        let place = run.all_beats().iter().rposition(|b| b.of.0 == story && b.of.1 <= chapter);
+        let place = run.all_narration_steps().iter().rposition(|b| b.chapter_index.0 == story && b.chapter_index.1 <= chapter);
         if let Some(place) = place {
-            self.go_to_beat(place);
+            self.go_to_step(place);
         }
     }
 
-    fn go_to_beat(&mut self, place: usize) {
-        let wall = self.cx.playback.wall;
+    fn go_to_step(&mut self, place: usize) {
+        let wall = self.cx.playback.wall_us;
         let Some(run) = &mut self.cx.run else { return };
-        if run.all_beats().len() <= place {
+        if run.all_narration_steps().len() <= place {
             return;
         }
         self.cx.playback.pause();
-        let to = view_of(run.all_beats(), place);
+        let to = cursor_for_step(run.all_narration_steps(), place);
         if run.world().now() <= to {
             run.advance(to, wall)
         } else {
             run.seek(to)
         }
-        self.cx.playback.director.jump_to_beat(run.all_beats(), place + 1);
+        self.cx.playback.auto_speed.jump_to_step(run.all_narration_steps(), place + 1);
         self.zoom.follow(run.world().now());
-        self.card.read();
+        self.narration.on_chapter_opened();
     }
 
     /// Plays the whole of a story again, at Auto.
     pub(crate) fn watch(&mut self, story: usize) {
         self.go_to_chapter(story, 0);
-        self.card.again();
-        self.cx.playback.tempo = PlaybackSpeed::Auto;
+        self.narration.restart();
+        self.cx.playback.speed = PlaybackSpeed::Auto;
         self.cx.playback.play();
         if let Some(run) = &self.cx.run {
-            self.cx.playback.pace_beat(run, self.cx.page.lang, None, false);
+            self.cx.playback.pace_step(run, self.cx.page.lang, None, false);
         }
     }
 
     /// Goes to the next log entry.
     pub(crate) fn next_event(&mut self) {
         self.cx.playback.pause();
-        let wall = self.cx.playback.wall;
+        let wall = self.cx.playback.wall_us;
         if let Some(run) = &mut self.cx.run {
-            run.next_event(wall, Weight::Plain);
-            self.cx.playback.director.follow(0, run.beats());
+            run.next_event(wall, Importance::Minor);
+            self.cx.playback.auto_speed.mark_all_shown(0, run.narration_steps());
         }
     }
 
@@ -237,8 +237,8 @@ impl PlaybackHandler<'_> {
     pub(crate) fn previous_event(&mut self) {
         self.cx.playback.pause();
         if let Some(run) = &mut self.cx.run {
-            run.previous_event(Weight::Plain);
-            self.cx.playback.director.follow(0, run.beats());
+            run.previous_event(Importance::Minor);
+            self.cx.playback.auto_speed.mark_all_shown(0, run.narration_steps());
         }
     }
 
@@ -247,35 +247,35 @@ impl PlaybackHandler<'_> {
         self.cx.playback.pause();
         if let Some(run) = &mut self.cx.run {
             let latest = run.world().now().max(run.timeline().horizon());
-            run.seek_before_flood(to.min(latest + HORIZON));
-            self.cx.playback.director.follow(0, run.beats());
-            self.card.leave();
+            run.seek_before_flood(to.min(latest + MAX_SEEK_AHEAD));
+            self.cx.playback.auto_speed.mark_all_shown(0, run.narration_steps());
+            self.narration.on_cursor_moved();
         }
     }
 
-    pub(crate) fn nudge(&mut self, micros: i64) {
+    pub(crate) fn seek_by(&mut self, micros: i64) {
         self.cx.playback.pause();
-        let wall = self.cx.playback.wall;
+        let wall = self.cx.playback.wall_us;
         let Some(run) = &mut self.cx.run else { return };
         let now = run.world().now();
         match u64::try_from(micros) {
             Ok(forward) => run.advance(now.plus_micros(forward), wall),
             Err(_) => run.seek(Time(now.0.saturating_sub(micros.unsigned_abs()))),
         }
-        self.cx.playback.director.follow(0, run.beats());
+        self.cx.playback.auto_speed.mark_all_shown(0, run.narration_steps());
     }
 
     /// Brings the narration and the timeline's zoom to the cursor, after a jump.
     pub(crate) fn follow_cursor(&mut self) {
         if let Some(run) = &self.cx.run {
-            self.cx.playback.director.follow(0, run.beats());
+            self.cx.playback.auto_speed.mark_all_shown(0, run.narration_steps());
             self.zoom.follow(run.world().now());
         }
     }
 
     /// Restores the narration when a run is reopened at the moment at which it was left.
-    pub(crate) fn recall(&mut self) {
-        self.cx.run.iter().for_each(|run| self.card.restore(run, self.cx.playback));
+    pub(crate) fn restore_narration(&mut self) {
+        self.cx.run.iter().for_each(|run| self.narration.restore(run, self.cx.playback));
     }
 }
 
@@ -283,41 +283,41 @@ impl PlaybackHandler<'_> {
 fn advance_at_auto_speed(run: &mut Run, playback: &mut Playback, elapsed: u64, still: bool) {
     // Keys arrive in real time, also during a chapter. Looking ahead would write them all a second time.
     let is_adding = is_adding_keys(run.world());
-    let next = if is_adding { Next::Far } else { Lookahead::ask(&mut playback.lookahead, run) };
+    let next = if is_adding { NextStep::BeyondLookahead } else { Lookahead::next_step(&mut playback.lookahead, run) };
     // The idle time before the limit passes as quickly as that before a beat.
     let next = match (next, playback.limit.filter(|it| run.world().now() < *it)) {
-        (Next::At(at), Some(limit)) => Next::At(at.min(limit)),
-        (_, Some(limit)) => Next::At(limit),
+        (NextStep::At(at), Some(limit)) => NextStep::At(at.min(limit)),
+        (_, Some(limit)) => NextStep::At(limit),
         (next, None) => next,
     };
-    let director = &mut playback.director;
-    let done = run.timeline().actions_played();
-    match done.last().filter(|_| playback.done < done.len()) {
-        Some((_, action)) if is_asked(action) => director.answer_first(),
-        Some(_) => director.begin(),
+    let auto_speed = &mut playback.auto_speed;
+    let done = run.timeline().applied_actions();
+    match done.last().filter(|_| playback.action_count < done.len()) {
+        Some((_, action)) if awaits_reply(action) => auto_speed.prioritize_reply(),
+        Some(_) => auto_speed.on_user_action(),
         None => {}
     }
-    playback.done = done.len();
+    playback.action_count = done.len();
     // `CLUSTER FAILOVER` finishes within the time given to a reply, so the stage would run ahead of the narration.
-    let since = |beat: &&Beat| done.last().is_some_and(|(at, _)| *at < beat.at);
-    if run.beats().iter().rev().take_while(since).any(|beat| beat.begins) {
-        director.answer_in_turn();
+    let since = |step: &&NarrationStep| done.last().is_some_and(|(at, _)| *at < step.at);
+    if run.narration_steps().iter().rev().take_while(since).any(|step| step.is_first) {
+        auto_speed.clear_reply_priority();
     }
     let now = run.world().now();
-    let mut target = director.frame(elapsed, now, run.beats(), next, still);
-    if next == Next::Far
+    let mut target = auto_speed.frame(elapsed, now, run.narration_steps(), next, still);
+    if next == NextStep::BeyondLookahead
         && now < target
-        && director.is_done()
+        && auto_speed.is_done()
         && let Some(limit) = client_wait_limit(run)
     {
         target = target.max(now.plus_micros(elapsed * CLIENT_WAIT_SPEED).min(limit));
     }
-    let mut budget = playback.budget;
+    let mut budget = playback.event_budget;
     if is_adding {
         target = target.max(now.plus_micros(elapsed));
         budget = budget.max(ADDING_BUDGET);
     }
-    run.advance_to_beat(playback.limited(now, target), playback.wall, budget)
+    run.advance_to_step(playback.limited(now, target), playback.wall_us, budget)
 }
 
 /// The time until which to wait for a client library that is still down after the cluster has recovered.
@@ -325,12 +325,12 @@ fn client_wait_limit(run: &Run) -> Option<Time> {
     let incident = Incident::latest(run)?;
     let limit = Some(incident.at + RECOVERY_LIMIT).filter(|limit| run.world().now() < *limit)?;
     incident.application(run).filter(|it| it.config.preset().library != Library::Slotlab)?;
-    incident.story(run)?.settled()?;
+    incident.story(run)?.settled_at()?;
     matches!(incident.impact(run)?.downtime, Downtime::Ongoing(_)).then_some(limit)
 }
 
 /// Whether the action is a command whose reply the user waits for.
-fn is_asked(action: &Action) -> bool {
+fn awaits_reply(action: &Action) -> bool {
     action.category() == ActionCategory::Command
 }
 

@@ -5,25 +5,25 @@
 //! displayed, and it restarts when the user acts. A very large world gets no lookahead, because copying it would take
 //! too long.
 
-use super::auto_speed::Next;
+use super::auto_speed::NextStep;
 use crate::simulation::run::Run;
 use crate::simulation::run::operations::Operations;
-use crate::simulation::run::story_steps::{Beat, beats};
+use crate::simulation::run::story_steps::{NarrationStep, narration_steps};
 use slotlab_common::primitives::{Millis, Time};
 use slotlab_engine::sim::{Entry, World};
 use slotlab_engine::story::{Stories, Story, StoryOutcome};
 use slotlab_engine::timeline::BranchId;
 
-/// The largest world that is copied, in units of [`World::weight`]: about 40 servers.
+/// The largest world that is copied, in units of [`World::snapshot_cost`]: about 40 servers.
 const MAX_WORLD_WEIGHT: u64 = 2_400;
 /// The number of events that the lookahead handles per frame.
 const EVENTS_PER_FRAME: u64 = 1_500;
 /// The multiple of `EVENTS_PER_FRAME` that is handled when the user asks for the next beat.
-const SEARCHES: u64 = 200;
+const SEARCH_BUDGET_FACTOR: u64 = 200;
 /// The base distance of the lookahead.
-const REACH: Millis = Millis::from_s(10);
+const BASE_DISTANCE: Millis = Millis::from_s(10);
 /// The number of node timeouts that are added to `REACH`.
-const TIMEOUTS: u64 = 4;
+const EXTRA_NODE_TIMEOUTS: u64 = 4;
 
 /// A copy of the world and its stories that is simulated ahead of the run.
 #[derive(Debug)]
@@ -34,79 +34,79 @@ pub(crate) struct Lookahead {
     has_operations: bool,
     /// The time of the last log entry. Operations begin shortly after one.
     last_entry: Time,
-    /// The value of `World::stirs` when the stories were last given the state of service.
-    looked: u64,
+    /// The value of `World::availability_revision` when the stories were last given the state of service.
+    sampled_revision: u64,
     /// The time of the next beat, once found.
     next: Option<Time>,
     /// The state that the copy is valid for: the branch, and the number of actions and operation chapters in it.
-    of: (BranchId, usize),
+    valid_for: (BranchId, usize),
 }
 
 impl Lookahead {
     /// Returns what is known of the run's next beat. `lookahead` holds the lookahead from the previous frame.
-    pub(crate) fn ask(lookahead: &mut Option<Lookahead>, run: &Run) -> Next {
+    pub(crate) fn next_step(lookahead: &mut Option<Lookahead>, run: &Run) -> NextStep {
         let now = run.world().now();
-        if let Some(at) = after(run.all_beats(), now) {
-            return Next::At(at);
+        if let Some(at) = first_step_after(run.all_narration_steps(), now) {
+            return NextStep::At(at);
         }
         if now < run.timeline().horizon() {
             // Within the time already simulated, the next recorded action is a target too.
             let mut done = run.timeline().actions().iter().map(|(at, _)| *at);
-            return done.find(|at| now < *at).map_or(Next::Far, Next::At);
+            return done.find(|at| now < *at).map_or(NextStep::BeyondLookahead, NextStep::At);
         }
-        if MAX_WORLD_WEIGHT < run.world().weight() {
+        if MAX_WORLD_WEIGHT < run.world().snapshot_cost() {
             let open = |story: &Story| story.outcome == StoryOutcome::Open;
-            return if run.stories().all().any(open) { Next::Hidden } else { Next::Far };
+            return if run.stories().all().any(open) { NextStep::Unknown } else { NextStep::BeyondLookahead };
         }
         // The run samples operations at other moments, so it may find a chapter earlier.
         let chapters: usize = run.operations().all().map(|(_, it)| it.chapters.len()).sum();
         let of = (run.timeline().current_branch(), run.timeline().actions().len() + chapters);
         if lookahead
             .as_ref()
-            .is_none_or(|lookahead| lookahead.of != of || lookahead.world.now() < now)
+            .is_none_or(|lookahead| lookahead.valid_for != of || lookahead.world.now() < now)
         {
             *lookahead = Some(Lookahead::new(run, of));
         }
-        match lookahead.as_mut().and_then(|lookahead| lookahead.look(now)) {
-            Some(at) => Next::At(at),
-            None => Next::Far,
+        match lookahead.as_mut().and_then(|lookahead| lookahead.advance(now)) {
+            Some(at) => NextStep::At(at),
+            None => NextStep::BeyondLookahead,
         }
     }
 
     /// Searches for the next beat at once, with a much larger event budget. Returns `None` if none is found.
     pub(crate) fn search(run: &Run) -> Option<Time> {
         let now = run.world().now();
-        if let Some(at) = after(run.all_beats(), now) {
+        if let Some(at) = first_step_after(run.all_narration_steps(), now) {
             return Some(at);
         }
         let mut lookahead = Lookahead::new(run, (run.timeline().current_branch(), 0));
-        for _ in 0..SEARCHES {
-            if let Some(at) = lookahead.look(now) {
+        for _ in 0..SEARCH_BUDGET_FACTOR {
+            if let Some(at) = lookahead.advance(now) {
                 return Some(at);
             }
         }
         None
     }
 
-    fn new(run: &Run, of: (BranchId, usize)) -> Lookahead {
+    fn new(run: &Run, valid_for: (BranchId, usize)) -> Lookahead {
         let mut world = run.world().clone();
         world.watch_packets(false);
         Lookahead {
-            looked: world.stirs(),
+            sampled_revision: world.availability_revision(),
             world,
             stories: run.stories().clone(),
             operations: run.operations().clone(),
             has_operations: run.has_operations,
             last_entry: run.world().now(),
             next: None,
-            of,
+            valid_for,
         }
     }
 
     /// Simulates up to `EVENTS_PER_FRAME` more events unless the next beat is known, and returns its time if found.
-    fn look(&mut self, now: Time) -> Option<Time> {
+    fn advance(&mut self, now: Time) -> Option<Time> {
         self.next = self.next.filter(|&at| now < at);
-        let reach = now + self.reach();
+        let reach = now + self.distance();
         let mut fresh: Vec<Entry> = Vec::new();
         for _ in 0..EVENTS_PER_FRAME {
             if self.next.is_some() || !self.world.step_event(reach, &mut fresh) {
@@ -120,10 +120,10 @@ impl Lookahead {
                 self.operations.observe(&self.world, &fresh);
             }
             for entry in fresh.drain(..) {
-                self.stories.hear(&self.world, &entry);
+                self.stories.add_entry(&self.world, &entry);
             }
             if self.sample_service() || heard || is_sampled {
-                self.next = after(&beats(&self.stories, &self.operations), now);
+                self.next = first_step_after(&narration_steps(&self.stories, &self.operations), now);
             }
         }
         self.next
@@ -134,22 +134,22 @@ impl Lookahead {
     fn sample_service(&mut self) -> bool {
         let world = &self.world;
         let amid = world.next_event_time().is_some_and(|at| at <= world.now());
-        if amid || world.stirs() == self.looked {
+        if amid || world.availability_revision() == self.sampled_revision {
             return false;
         }
-        self.looked = world.stirs();
-        self.stories.see(world, &(world.now(), world.service()));
+        self.sampled_revision = world.availability_revision();
+        self.stories.add_sample(world, &(world.now(), world.availability()));
         true
     }
 
-    fn reach(&self) -> Millis {
+    fn distance(&self) -> Millis {
         let timeouts = self.world.nodes().map(|(_, node)| node.config().cluster_node_timeout);
         let longest = timeouts.max().unwrap_or_default();
-        Millis(longest.0.saturating_mul(TIMEOUTS).saturating_add(REACH.0))
+        Millis(longest.0.saturating_mul(EXTRA_NODE_TIMEOUTS).saturating_add(BASE_DISTANCE.0))
     }
 }
 
 /// The first beat after `now`.
-fn after(beats: &[Beat], now: Time) -> Option<Time> {
-    beats.get(beats.partition_point(|beat| beat.at <= now)).map(|beat| beat.at)
+fn first_step_after(steps: &[NarrationStep], now: Time) -> Option<Time> {
+    steps.get(steps.partition_point(|step| step.at <= now)).map(|step| step.at)
 }

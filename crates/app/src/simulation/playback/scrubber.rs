@@ -1,6 +1,6 @@
 //! The scale of a replay's scrubber. Its phases are evenly spaced, because an election is too short to hit otherwise.
 
-use crate::simulation::narration::chapter_symbols::{self, StoryPart};
+use crate::simulation::narration::chapter_symbols::{self, StoryPhase};
 use crate::simulation::run::Run;
 use slotlab_common::primitives::Time;
 use slotlab_common::primitives::order::Arrange;
@@ -16,20 +16,20 @@ const MAX_PHASES: usize = 5;
 pub(crate) struct Scrubber {
     /// The first moment, the beginning of each phase, and the last moment.
     stops: Vec<Time>,
-    pub(crate) phases: Vec<StoryPart>,
+    pub(crate) phases: Vec<StoryPhase>,
 }
 
 impl Scrubber {
     pub(crate) fn new(run: &Run, span: Range<Time>) -> Scrubber {
-        let mut all: Vec<(Time, StoryPart)> = Vec::new();
+        let mut all: Vec<(Time, StoryPhase)> = Vec::new();
         // A master that others cannot reach repeats the phases of the failure that cut them off.
-        for story in run.stories().all().filter(|it| it.fault != Fault::Unreached) {
+        for story in run.stories().all().filter(|it| it.fault != Fault::Unreachable) {
             let first = all.len();
             for chapter in &story.chapters {
                 let part = chapter_symbols::of(chapter.kind, story.fault);
                 // The end of the scrubber stands for service that is restored.
                 let is_new =
-                    part != StoryPart::Served && all[first..].iter().all(|it| it.1 != part);
+                    part != StoryPhase::Served && all[first..].iter().all(|it| it.1 != part);
                 if is_new && span.start < chapter.at && chapter.at <= span.end {
                     all.push((chapter.at, part));
                 }

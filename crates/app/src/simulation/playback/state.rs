@@ -1,6 +1,6 @@
 //! Whether and how fast simulated time runs. Only [`Playback`] starts and stops it.
 
-use super::auto_speed::Director;
+use super::auto_speed::AutoSpeed;
 use super::lookahead::Lookahead;
 use crate::simulation::narration::seen::SeenChapters;
 use slotlab_common::primitives::Time;
@@ -9,7 +9,7 @@ use slotlab_ui_protocol::page::NarrationPace;
 use crate::formats::part_view::Pace;
 
 /// The most wall time counted for one frame, in microseconds. Longer frames occur in a hidden tab.
-const LONGEST_FRAME_US: u64 = 100_000;
+const MAX_FRAME_US: u64 = 100_000;
 /// A frame that takes at least this many wall microseconds halves the event budget.
 const SLOW_FRAME_US: u64 = 40_000;
 /// The bounds on the number of events per frame. The lower one is high because frames can be slow for reasons that
@@ -22,20 +22,20 @@ pub struct Playback {
     /// Whether simulated time is running.
     pub playing: bool,
     /// The playback speed.
-    pub tempo: PlaybackSpeed,
+    pub speed: PlaybackSpeed,
     /// Wall time since the page was opened, in microseconds.
-    pub wall: u64,
+    pub wall_us: u64,
     /// Controls time while the speed is Auto.
-    pub director: Director,
+    pub auto_speed: AutoSpeed,
     /// How long a chapter stays at the speed Auto.
     pub(crate) pace: NarrationPace,
     /// The pace of the open lesson's part, which comes before the user's.
     pub(crate) lesson_pace: Option<Pace>,
-    pub(crate) seen: SeenChapters,
+    pub(crate) seen_chapters: SeenChapters,
     /// Whether the last beat that was paced repeated a chapter that was seen before.
     pub(super) is_repeat: bool,
     /// Whether something that is being read holds time, such as a glossary card or the speed menu.
-    pub(crate) held: bool,
+    pub(crate) is_suspended: bool,
     /// Whether a panel covers the chapters' text, which then needs no reading time.
     pub(crate) hides_chapters: bool,
     /// The moment beyond which playback at the speed Auto does not go.
@@ -44,13 +44,13 @@ pub struct Playback {
     pub(super) was_paused_at_end: bool,
     pub(super) lookahead: Option<Lookahead>,
     /// How many actions had been done when the last frame was drawn.
-    pub(super) done: usize,
+    pub(super) action_count: usize,
     pub(super) carry: u64,
     /// How far the simulation lags behind real time at 1×, in microseconds.
-    pub(super) behind: u64,
-    pub(super) budget: u64,
+    pub(super) lag_us: u64,
+    pub(super) event_budget: u64,
     /// For each [`Interaction`], whether time ran when it began.
-    resumes: [bool; 3],
+    was_playing: [bool; 3],
 }
 
 /// Something that stops time while it lasts.
@@ -62,36 +62,36 @@ pub(crate) enum Interaction {
 }
 
 impl Playback {
-    pub(crate) fn new(tempo: PlaybackSpeed) -> Playback {
+    pub(crate) fn new(speed: PlaybackSpeed) -> Playback {
         Playback {
             playing: true,
-            tempo,
-            wall: 0,
-            director: Director::default(),
+            speed,
+            wall_us: 0,
+            auto_speed: AutoSpeed::default(),
             pace: NarrationPace::default(),
             lesson_pace: None,
-            seen: SeenChapters::default(),
+            seen_chapters: SeenChapters::default(),
             is_repeat: false,
-            held: false,
+            is_suspended: false,
             hides_chapters: false,
             limit: None,
             was_paused_at_end: false,
             lookahead: None,
-            done: 0,
+            action_count: 0,
             carry: 0,
-            behind: 0,
-            budget: *BUDGET.end(),
-            resumes: [false; 3],
+            lag_us: 0,
+            event_budget: *BUDGET.end(),
+            was_playing: [false; 3],
         }
     }
     /// Resets the state for another run, paused. The wall clock and the user's preferences are kept.
-    pub(crate) fn renew(&mut self) {
+    pub(crate) fn reset(&mut self) {
         *self = Playback {
             playing: false,
-            wall: self.wall,
+            wall_us: self.wall_us,
             pace: self.pace,
-            seen: std::mem::take(&mut self.seen),
-            ..Playback::new(self.tempo)
+            seen_chapters: std::mem::take(&mut self.seen_chapters),
+            ..Playback::new(self.speed)
         };
     }
     /// `target`, or the limit if that comes first. Time never goes back before `now`.
@@ -113,22 +113,22 @@ impl Playback {
     }
     /// Pauses until [`Playback::resume`] is called for the same interaction.
     pub(crate) fn suspend(&mut self, interaction: Interaction) {
-        self.resumes[interaction as usize] = std::mem::take(&mut self.playing);
+        self.was_playing[interaction as usize] = std::mem::take(&mut self.playing);
     }
     /// Plays again if time ran when the interaction began.
     pub(crate) fn resume(&mut self, interaction: Interaction) {
-        self.playing |= std::mem::take(&mut self.resumes[interaction as usize]);
+        self.playing |= std::mem::take(&mut self.was_playing[interaction as usize]);
     }
     /// Adds a frame's duration to the wall clock and adapts the event budget to it. Returns the duration, capped at
-    /// `LONGEST_FRAME_US`.
+    /// `MAX_FRAME_US`.
     pub(super) fn record_frame(&mut self, elapsed: u64) -> u64 {
-        let elapsed = elapsed.min(LONGEST_FRAME_US);
-        self.wall += elapsed;
-        self.budget = match elapsed {
+        let elapsed = elapsed.min(MAX_FRAME_US);
+        self.wall_us += elapsed;
+        self.event_budget = match elapsed {
             // While paused, long gaps between frames do not mean that they are slow.
-            _ if !self.playing => self.budget,
-            SLOW_FRAME_US.. => self.budget / 2,
-            _ => self.budget + self.budget / 8,
+            _ if !self.playing => self.event_budget,
+            SLOW_FRAME_US.. => self.event_budget / 2,
+            _ => self.event_budget + self.event_budget / 8,
         }
         .clamp(*BUDGET.start(), *BUDGET.end());
         elapsed

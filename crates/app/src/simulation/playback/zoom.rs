@@ -13,18 +13,18 @@ use slotlab_common::primitives::Time;
 pub struct TimelineZoom(Option<(Time, u64)>);
 
 /// The minimum length of the track when it shows the whole run, in virtual microseconds.
-const SHORTEST_RUN: u64 = 20_000_000;
+const MIN_RUN_US: u64 = 20_000_000;
 /// The minimum length of the zoom window, in virtual microseconds. It is short enough to tell packets apart.
-const SHORTEST: u64 = 200;
+const MIN_WINDOW_US: u64 = 200;
 
 impl TimelineZoom {
     /// Whether the timeline is zoomed in.
-    pub fn is_near(self) -> bool {
+    pub fn is_zoomed_in(self) -> bool {
         self.0.is_some()
     }
     /// The start and the length of the visible window, in virtual microseconds.
     pub fn window(self, run: &Run) -> (Time, u64) {
-        self.0.unwrap_or_else(|| whole(run))
+        self.0.unwrap_or_else(|| full_window(run))
     }
     /// Moves the window by a page when the playhead has left it.
     pub(crate) fn follow(&mut self, now: Time) {
@@ -37,11 +37,11 @@ impl TimelineZoom {
 }
 
 /// The window that shows the whole run. It grows in steps, so that the axis rarely changes.
-fn whole(run: &Run) -> (Time, u64) {
+fn full_window(run: &Run) -> (Time, u64) {
     let from = run.zero().min(run.world().now());
     let last =
         run.branch_views().map(|branch| branch.horizon).fold(run.timeline().horizon(), Time::max);
-    let mut span = SHORTEST_RUN;
+    let mut span = MIN_RUN_US;
     while span * 19 / 20 < last.micros_since(from) {
         span = span * 3 / 2;
     }
@@ -50,17 +50,17 @@ fn whole(run: &Run) -> (Time, u64) {
 
 impl TimelineZoom {
     pub(super) fn zoom(&mut self, run: &Run, zoom: Zoom) {
-        let (first, all) = whole(run);
+        let (first, all) = full_window(run);
         let (from, span) = self.window(run);
         let (from, span) = match zoom {
             Zoom::By(factor, around) => {
-                let near = (span as f64 * factor).clamp(SHORTEST as f64, all as f64) as u64;
+                let near = (span as f64 * factor).clamp(MIN_WINDOW_US as f64, all as f64) as u64;
                 let before = around.micros_since(from) as f64 / span as f64 * near as f64;
                 (Time(around.0.saturating_sub(before as u64)), near)
             }
             Zoom::Pan(micros) => (Time(from.0.saturating_add_signed(micros)), span),
-            Zoom::Toggle if self.is_near() => (first, all),
-            Zoom::Toggle => failure(run),
+            Zoom::Toggle if self.is_zoomed_in() => (first, all),
+            Zoom::Toggle => failure_window(run),
         };
         let from = from.clamp(first, first.plus_micros(all - span.min(all)));
         *self = TimelineZoom((span < all).then_some((from, span)));
@@ -68,7 +68,7 @@ impl TimelineZoom {
 }
 
 /// The window around the last failure, or around the last few seconds if there is none.
-fn failure(run: &Run) -> (Time, u64) {
+fn failure_window(run: &Run) -> (Time, u64) {
     let now = run.world().now();
     let ends = run.stories().all().rev().find(|story| story.began <= now);
     let ends = ends.and_then(|story| Some((story.began, story.chapters.last()?.at)));

@@ -6,7 +6,7 @@ use slotlab_common::i18n::{Lang, text};
 use slotlab_common::model::{Config, Profile, Spec};
 use slotlab_common::primitives::{Millis, duration};
 use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::application::ReplayMsg;
+use slotlab_ui_protocol::msg::application::ReplayMessage;
 use slotlab_what_if::analysis::{NODE_TIMEOUT, configure};
 use std::fmt;
 use std::ops::RangeInclusive;
@@ -57,7 +57,7 @@ impl Change {
     }
 
     pub(crate) fn msg(&self) -> Message {
-        ReplayMsg::Change(self.to_string()).into()
+        ReplayMessage::Change(self.to_string()).into()
     }
 
     pub(crate) fn client(&self) -> Option<&ClientConfig> {

@@ -7,7 +7,7 @@ use super::change::Change;
 use super::script::{Script, piece_end};
 use crate::simulation::run::Run;
 use crate::simulation::run::bootstrap::BeginningSearch;
-use crate::simulation::run::incident::{ApplicationImpact, Downtime, Incident, RECOVERY_LIMIT, STABLE};
+use crate::simulation::run::incident::{ApplicationImpact, Downtime, Incident, RECOVERY_LIMIT, STABLE_TIME};
 use crate::simulation::run::replay::Replay;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Time;
@@ -35,8 +35,8 @@ impl RunResult {
     }
 
     fn is_final(&self) -> bool {
-        let is_stable = |since: Option<Time>| since.is_some_and(|at| at + STABLE <= self.end);
-        is_stable(self.story.as_ref().map_or(Some(self.fault_at), Story::settled))
+        let is_stable = |since: Option<Time>| since.is_some_and(|at| at + STABLE_TIME <= self.end);
+        is_stable(self.story.as_ref().map_or(Some(self.fault_at), Story::settled_at))
             && self.application.iter().all(|it| {
                 it.downtime == Downtime::Unknown || it.outages.iter().all(|(_, to)| is_stable(*to))
             })
@@ -83,7 +83,7 @@ fn revision(run: &Run) -> (u64, BranchId, usize) {
 
 impl Comparison {
     pub(crate) fn new(original: &Run, incident: Incident, change: Change) -> Comparison {
-        let spec = change.apply_to(original.built().clone());
+        let spec = change.apply_to(original.initial_spec().clone());
         let start = Replay::new(Recording::new(spec, original.world().seed()));
         Comparison {
             script: Script::new(original, incident, &change),
@@ -141,7 +141,7 @@ impl Comparison {
                 if let Some(replay) = &mut other {
                     replay.set_clock_zero(original.zero());
                     let is_aligned =
-                        original.zero() == original.start() || replay.built() == original.built();
+                        original.zero() == original.start() || replay.initial_spec() == original.initial_spec();
                     self.phase = if is_aligned {
                         Phase::Simulating
                     } else {

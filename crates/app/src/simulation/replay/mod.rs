@@ -14,7 +14,7 @@ use crate::simulation::run::Run;
 use crate::simulation::run::incident::Incident;
 use slotlab_common::model::Config;
 use slotlab_common::primitives::Time;
-use slotlab_ui_protocol::msg::application::ReplayMsg;
+use slotlab_ui_protocol::msg::application::ReplayMessage;
 use slotlab_engine::sim::Action;
 use slotlab_engine::story::Fault;
 use slotlab_engine::timeline::BranchId;
@@ -31,7 +31,7 @@ pub(crate) struct Replays {
     /// The changes that were undone, for redo.
     pub(crate) undone: Vec<Change>,
     /// What to do once the comparison is computed.
-    pub(crate) deferred: Option<ReplayMsg>,
+    pub(crate) deferred: Option<ReplayMessage>,
     /// The branch that is being simulated.
     pub(crate) branch: Option<ClientBranch>,
     /// The actions that the last such branch could not repeat.
@@ -69,7 +69,7 @@ pub(crate) fn compare_options(
         Fault::Died | Fault::Stopped => what_if::Fault::Lose,
         Fault::Paused => what_if::Fault::Freeze,
         Fault::CutOff => what_if::Fault::Isolate,
-        Fault::Unreached | Fault::Unheard | Fault::Handover => return None,
+        Fault::Unreachable | Fault::Unresponsive | Fault::ManualFailover => return None,
     };
     let server = server_config(original)?;
     let own = incident.application(original).map(|start| start.config);

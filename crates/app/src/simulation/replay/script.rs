@@ -83,7 +83,7 @@ impl Script {
         let spec = (**spec).clone();
         let behind = cut_off(run, incident);
         let outside = run.shown_servers().iter().find(|ix| !behind.contains(ix));
-        *action = match outside.filter(|_| is_behind(run, incident)) {
+        *action = match outside.filter(|_| is_behind_partition(run, incident)) {
             Some(node) => with_first_seed(spec, *node).start(Place::Host),
             None => with_first_seed(spec, incident.node).start(Place::Container(incident.node)),
         };
@@ -137,7 +137,7 @@ impl Script {
             | Action::Interrupt(client)
             | Action::CloseClient(client)
             | Action::Bytes { client, .. }
-            | Action::Took { client, .. } => {
+            | Action::BytesAccepted { client, .. } => {
                 // A client that a script started keeps its offset from that script's ID.
                 if let Some((old, new)) = self.clients.range(..=*client).next_back() {
                     client.0 = (*new)?.0 + (client.0 - old.0);
@@ -157,7 +157,7 @@ pub(super) fn piece_end(run: &Run) -> Time {
 /// The start time for an added application: shortly before the fault, but not before the cluster first served all
 /// slots.
 fn warm_up_start(run: &Run, incident: Incident) -> Time {
-    let mut services = run.timeline().services_of(run.timeline().current_branch()).iter();
+    let mut services = run.timeline().availability_of(run.timeline().current_branch()).iter();
     let served = services.find(|(_, service)| service.served() == u32::from(Slot::COUNT));
     let earliest = served.map(|(at, _)| *at).filter(|at| *at <= incident.at);
     Time(incident.at.0.saturating_sub(WARM_UP.micros())).max(earliest.unwrap_or(run.start()))
@@ -165,11 +165,11 @@ fn warm_up_start(run: &Run, incident: Incident) -> Time {
 
 fn cut_off(run: &Run, incident: Incident) -> Vec<ContainerIx> {
     let stories = run.stories().all().filter(|story| story.began == incident.at);
-    stories.flat_map(|story| story.with.iter().copied().chain([story.of])).collect()
+    stories.flat_map(|story| story.also_failed.iter().copied().chain([story.node])).collect()
 }
 
 /// Whether the incident's application runs beside the nodes that were cut off.
-pub(super) fn is_behind(run: &Run, incident: Incident) -> bool {
+pub(super) fn is_behind_partition(run: &Run, incident: Incident) -> bool {
     let place = incident.application(run).map(|start| start.place);
     matches!(place, Some(Place::Container(ix)) if cut_off(run, incident).contains(&ix))
 }

@@ -8,7 +8,7 @@ use slotlab_engine::node::Node;
 use slotlab_common::primitives::order::Arrange;
 use slotlab_common::primitives::{Millis, Slot, Time};
 use slotlab_engine::sim::history::{Attempt, Operation, Outcome, Response};
-use slotlab_engine::sim::{Service, World};
+use slotlab_engine::sim::{SlotAvailability, World};
 
 /// The most hops that the Requests view draws.
 pub(super) const MAX_HOPS: usize = 6;
@@ -331,21 +331,21 @@ fn replicas_of(world: &World, master: ContainerIx, operation: &Operation) -> Vec
 
 pub(crate) fn master_of(world: &World, replica: &Node) -> Option<ContainerIx> {
     let cluster = replica.cluster();
-    world.had_id(cluster.peer(cluster.me().master()?).id())
+    world.container_of_any_id(cluster.peer(cluster.me().master()?).id())
 }
 
 /// A node's master and the first slot that it claims, from its files if it is down.
 pub(crate) fn role_of(world: &World, node: ContainerIx) -> (Option<ContainerIx>, Option<Slot>) {
     match world.node(node) {
         Some(it) => (master_of(world, it), it.cluster().me().slots().iter().next()),
-        None => world.last_belief(node).map_or((None, None), |line| {
-            (line.master.and_then(|id| world.had_id(id)), line.slots.iter().next())
+        None => world.last_myself_line(node).map_or((None, None), |line| {
+            (line.master.and_then(|id| world.container_of_any_id(id)), line.slots.iter().next())
         }),
     }
 }
 
 /// The master of a node's shard. A replaced master belongs to the shard of its successor.
-pub(crate) fn shard_of(world: &World, service: &Service, node: ContainerIx) -> ContainerIx {
+pub(crate) fn shard_of(world: &World, service: &SlotAvailability, node: ContainerIx) -> ContainerIx {
     // A replica may still follow a replaced master, which may itself be a replica by now.
     let parent = |node: &ContainerIx| {
         let owns_slots = service.spans.iter().any(|span| span.owner == Some(*node));

@@ -13,7 +13,7 @@ use std::collections::BTreeMap;
 /// How many of the latest calls are searched for a waiting or failed one.
 const RECENT: usize = 256;
 /// While time runs, a call counts as waiting only after this long.
-const NOTICEABLE: Millis = Millis(50);
+const MIN_NOTICEABLE_WAIT: Millis = Millis(50);
 
 /// The numbers of operations up to the playhead, in ascending order.
 #[derive(Debug, Default)]
@@ -100,7 +100,7 @@ impl RequestIndex {
     /// indexed once it has ended or has waited for `NOTICEABLE`.
     fn read_writes(&mut self, history: &History, now: Time) {
         let is_settled =
-            |it: &&Operation| it.ended_at.is_some() || it.started_at + NOTICEABLE <= now;
+            |it: &&Operation| it.ended_at.is_some() || it.started_at + MIN_NOTICEABLE_WAIT <= now;
         self.writes_end = self.writes_end.max(history.dropped());
         while let Some(operation) = history.numbered(self.writes_end).filter(is_settled) {
             if let Some(node) = operation.node().filter(|_| 0 < operation.times_applied()) {
@@ -144,14 +144,14 @@ impl RequestIndex {
         let Some(latest) = self.calls(history).next() else {
             let last_write = || newest(&self.typed, history).find(|it| 0 < it.times_applied());
             // A master that only gave the slot away drops the key, however it was written.
-            let is_replaced = |node| !run.world().service().owners().contains(&node);
+            let is_replaced = |node| !run.world().availability().owners().contains(&node);
             let is_lost = |write: &&Operation| {
                 write.loss().is_some_and(|it| it.node == it.owner || is_replaced(it.node))
             };
             return typed.or_else(|| last_write().filter(is_lost));
         };
         let is_current = |typed: &&Operation| {
-            let acted = run.timeline().actions_played().last().map(|(at, _)| *at);
+            let acted = run.timeline().applied_actions().last().map(|(at, _)| *at);
             let is_active = typed.id < latest.id || latest.outcome == Outcome::Waiting;
             // A lesson with an application is about its slot map, not about the tool that moves its key.
             let is_migration = self.since.is_some()
@@ -161,7 +161,7 @@ impl RequestIndex {
                 && !(is_active && Some(typed.started_at) < acted)
         };
         let is_visible = |it: &&Operation| {
-            steady.is_none() || it.ended_at.is_some() || it.started_at + NOTICEABLE <= now
+            steady.is_none() || it.ended_at.is_some() || it.started_at + MIN_NOTICEABLE_WAIT <= now
         };
         let calls = || self.calls(history).filter(is_visible);
         let steady_call = || {

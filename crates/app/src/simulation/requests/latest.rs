@@ -24,7 +24,7 @@ fn recent(world: &World) -> impl Iterator<Item = &Operation> {
     world.history().operations().rev().take(RECENT).filter(|it| !it.is_auxiliary)
 }
 
-fn is(operation: &Operation, name: &str) -> bool {
+fn is_command(operation: &Operation, name: &str) -> bool {
     operation.command.first().is_some_and(|it| it.eq_ignore_ascii_case(name.as_bytes()))
 }
 
@@ -36,9 +36,9 @@ pub(super) fn find(run: &Run, since: Time) -> Option<&Operation> {
 fn typed(run: &Run, since: Time) -> Option<&Operation> {
     let world = run.world();
     let last = recent(world).find(|it| is_typed(it))?;
-    let &(acted, ref action) = run.timeline().actions_played().last()?;
+    let &(acted, ref action) = run.timeline().applied_actions().last()?;
     let has_left = matches!(action, Action::OpenClient { argv, .. } if reads_commands(argv));
-    let has_streams = traffic(world).is_some() || world.clients().any(|it| it.writes);
+    let has_streams = traffic(world).is_some() || world.clients().any(|it| it.is_writing);
     let is_over = |ended: Time| {
         last.started_at < acted && ended <= acted
             || has_streams && ended + SHOWN_OVER_STREAMS <= world.now()
@@ -47,9 +47,9 @@ fn typed(run: &Run, since: Time) -> Option<&Operation> {
     if last.kind != ClientKind::RedisCli || has_left || last.ended_at.is_some_and(is_over) {
         return None;
     }
-    let previous = || recent(world).find(|it| it.client == last.client && !is(it, "wait"));
-    let request = if is(last, "wait") { previous().filter(|it| it.is_write())? } else { last };
-    Some(request).filter(|it| since <= it.started_at && it.slot().is_some() && !is(it, "migrate"))
+    let previous = || recent(world).find(|it| it.client == last.client && !is_command(it, "wait"));
+    let request = if is_command(last, "wait") { previous().filter(|it| it.is_write())? } else { last };
+    Some(request).filter(|it| since <= it.started_at && it.slot().is_some() && !is_command(it, "migrate"))
 }
 
 fn has_promotion_since(run: &Run, since: Time) -> bool {
@@ -71,7 +71,7 @@ fn single_call(world: &World) -> Option<&Operation> {
 /// The last `WAIT` that the client sent after a write.
 pub(crate) fn wait_after<'a>(world: &'a World, write: &Operation) -> Option<&'a Operation> {
     let later = world.history().operations().rev().take_while(|it| write.id < it.id);
-    later.take(RECENT).find(|it| it.client == write.client && is(it, "wait"))
+    later.take(RECENT).find(|it| it.client == write.client && is_command(it, "wait"))
 }
 
 /// Whether a replica answered this read without the last acknowledged write to one of its keys. A write that left the

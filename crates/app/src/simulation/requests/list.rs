@@ -50,7 +50,7 @@ impl List {
         };
         let rows = match &subject {
             Subject::Requests(filter) => {
-                let all = world.history().operations().rev().filter(|it| passes(it, *filter));
+                let all = world.history().operations().rev().filter(|it| matches_filter(it, *filter));
                 let found = all.filter(|it| matches(&|| searched_text(run, it)));
                 found.map(|it| Row::Request(it.id.number())).collect()
             }
@@ -87,7 +87,7 @@ pub(crate) fn has_problem(operation: &Operation) -> bool {
         || earlier.any(|attempt| !matches!(attempt.error_code(), Some("MOVED" | "ASK")))
 }
 
-fn passes(operation: &Operation, filter: RequestFilter) -> bool {
+fn matches_filter(operation: &Operation, filter: RequestFilter) -> bool {
     !operation.is_auxiliary
         && match filter {
             RequestFilter::Typed => is_typed(operation),

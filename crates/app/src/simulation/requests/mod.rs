@@ -14,7 +14,7 @@ pub(crate) mod wording;
 
 use crate::simulation::run::Run;
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_ui_protocol::msg::requests::RequestsMsg;
+use slotlab_ui_protocol::msg::requests::RequestsMessage;
 use slotlab_engine::sim::World;
 use slotlab_engine::sim::history::Operation;
 use slotlab_engine::timeline::HistoryMark;
@@ -62,7 +62,7 @@ pub(crate) struct Requests {
     pub(crate) hides_redirects: bool,
     pub(crate) hides_replication: bool,
     /// The names of the nodes that a lesson draws; empty for all.
-    pub(crate) only: Vec<String>,
+    pub(crate) shown_nodes: Vec<String>,
     /// The number of the followed operation.
     followed: Option<u64>,
     /// Whether the user chose the followed operation, so that a newer one does not replace it.
@@ -71,7 +71,7 @@ pub(crate) struct Requests {
     copies: Vec<ContainerIx>,
     selection: Option<Box<Selection>>,
     /// The playhead at the last update; None while the view is closed.
-    seen: Option<HistoryMark>,
+    synced_at: Option<HistoryMark>,
     /// The wall time of the last typed command.
     typed_at: Option<u64>,
     pace: on_ring::Pace,
@@ -86,7 +86,7 @@ impl Requests {
 
     /// Clears the selection and the list when another view is shown.
     pub(crate) fn close(&mut self) {
-        (self.seen, self.list, self.selection, self.is_pinned) = (None, None, None, false);
+        (self.synced_at, self.list, self.selection, self.is_pinned) = (None, None, None, false);
     }
 
     /// The followed request, as far as it has come at the playhead.
@@ -109,7 +109,7 @@ impl Requests {
         hops.retain(|hop| hop.kind != HopKind::Lost || !self.is_question_open);
         let is_shown = |node: &ContainerIx| {
             !self.hides_replication
-                && (self.only.is_empty() || self.only.contains(&run.name_of(*node)))
+                && (self.shown_nodes.is_empty() || self.shown_nodes.contains(&run.name_of(*node)))
         };
         hops.retain(|hop| hop.replicas.is_empty() || hop.replicas.iter().any(is_shown));
         if self.hides_redirects {
@@ -133,12 +133,12 @@ impl Requests {
 
     /// The message for a keyboard shortcut in this view. Space starts and stops simulated time unless the user has
     /// selected a hop.
-    pub(crate) fn shortcut(&self, key: &str) -> Option<RequestsMsg> {
+    pub(crate) fn shortcut(&self, key: &str) -> Option<RequestsMessage> {
         match key {
-            "Escape" if self.list.is_some() => Some(RequestsMsg::CloseList),
-            "Escape" if self.is_pinned => Some(RequestsMsg::Present),
-            " " if self.is_pinned => Some(RequestsMsg::TogglePlay),
-            "," | "." if self.followed.is_some() => Some(RequestsMsg::Step(key == ".")),
+            "Escape" if self.list.is_some() => Some(RequestsMessage::CloseList),
+            "Escape" if self.is_pinned => Some(RequestsMessage::ShowLatest),
+            " " if self.is_pinned => Some(RequestsMessage::TogglePlay),
+            "," | "." if self.followed.is_some() => Some(RequestsMessage::Step(key == ".")),
             _ => None,
         }
     }
@@ -149,11 +149,11 @@ impl Requests {
             self.close();
         }
         let (mark, earlier) = (run.timeline().mark(), std::mem::replace(&mut self.clock, clock));
-        let before = self.seen.replace(mark);
+        let before = self.synced_at.replace(mark);
         // After an action or a seek, drop the selection so that the user sees the result.
         let has_moved = before.is_some_and(|before| {
             let has_sought = before.at < mark.at && !clock.is_running && !earlier.is_running;
-            before.played != mark.played || mark.at < before.at || has_sought
+            before.applied != mark.applied || mark.at < before.at || has_sought
         });
         if self.is_on_ring() {
             self.sync_ring(run, before.is_none(), has_moved);
@@ -191,46 +191,46 @@ impl Requests {
     }
 
     #[inline(never)]
-    pub(crate) fn update(&mut self, msg: RequestsMsg, run: Option<&Run>) {
+    pub(crate) fn update(&mut self, msg: RequestsMessage, run: Option<&Run>) {
         let Some(run) = run else { return };
         let last = self.hops(run).len().saturating_sub(1);
         match msg {
-            RequestsMsg::Follow(number) => {
+            RequestsMessage::Follow(number) => {
                 self.list = None;
                 self.follow(Some(number));
                 let plays = self.clock.may_animate;
                 self.pin(run, if plays { 0 } else { usize::MAX }, plays);
             }
-            RequestsMsg::Present => (self.selection, self.is_pinned) = (None, false),
-            RequestsMsg::FollowApplication => self.index.dismiss_typed(),
-            RequestsMsg::Hop(hop) => self.pin(run, hop, false),
-            RequestsMsg::Step(true) => {
+            RequestsMessage::ShowLatest => (self.selection, self.is_pinned) = (None, false),
+            RequestsMessage::FollowApplication => self.index.dismiss_typed(),
+            RequestsMessage::Hop(hop) => self.pin(run, hop, false),
+            RequestsMessage::Step(true) => {
                 self.pin(run, self.position().map_or(0, |(hop, _)| hop + 1), false);
             }
-            RequestsMsg::Step(false) => {
+            RequestsMessage::Step(false) => {
                 self.pin(
                     run,
                     self.position().map_or(last, |(hop, _)| hop).saturating_sub(1),
                     false,
                 );
             }
-            RequestsMsg::TogglePlay => match self.position() {
+            RequestsMessage::TogglePlay => match self.position() {
                 Some((hop, true)) => self.pin(run, hop, false),
                 Some((hop, false)) if hop < last => self.select(run, hop + 1, true),
                 _ => self.select(run, 0, true),
             },
-            RequestsMsg::ListRequests(filter) => {
+            RequestsMessage::ListRequests(filter) => {
                 let query = self.list.take().map(|list| list.query).unwrap_or_default();
                 self.list = Some(List::new(run, run.world(), Subject::Requests(filter), query));
             }
-            RequestsMsg::ListKeys(node) => self.open(run, Subject::Keys(node)),
-            RequestsMsg::ShowValue(node, key) => self.open(run, Subject::Value(node, key.into())),
-            RequestsMsg::Search(query) => {
+            RequestsMessage::ListKeys(node) => self.open(run, Subject::Keys(node)),
+            RequestsMessage::ShowValue(node, key) => self.open(run, Subject::Value(node, key.into())),
+            RequestsMessage::Search(query) => {
                 self.list =
                     self.list.take().map(|it| List::new(run, &it.world, it.subject.clone(), query));
             }
-            RequestsMsg::Page(page) => self.list.iter_mut().for_each(|list| list.turn_to(page)),
-            RequestsMsg::CloseList => self.list = None,
+            RequestsMessage::Page(page) => self.list.iter_mut().for_each(|list| list.turn_to(page)),
+            RequestsMessage::CloseList => self.list = None,
         }
     }
 

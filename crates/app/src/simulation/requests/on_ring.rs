@@ -11,7 +11,7 @@ use slotlab_engine::sim::history::Operation;
 /// How long a hop takes, in wall microseconds. A copy takes twice as long.
 const HOP_US: u64 = 500_000;
 /// How many times faster a repeated route and a replay are drawn.
-const FAST: u64 = 3;
+const FAST_FACTOR: u64 = 3;
 /// A request that is older when it is first seen is drawn finished.
 const MAX_AGE: Millis = Millis(1500);
 
@@ -28,7 +28,7 @@ pub(super) struct Pace {
 impl Pace {
     pub(super) fn duration_us(&self, hop: &Hop) -> u64 {
         let plain = if hop.replicas.is_empty() { HOP_US } else { 2 * HOP_US };
-        if self.is_fast { plain / FAST } else { plain }
+        if self.is_fast { plain / FAST_FACTOR } else { plain }
     }
 }
 
@@ -86,7 +86,7 @@ impl Requests {
     #[inline(never)]
     fn play(&mut self, run: &Run) {
         let route: Vec<_> = self.hops(run).iter().map(|it| (it.kind, it.node)).collect();
-        let is_replay = run.timeline().actions_played().len() < run.timeline().actions().len();
+        let is_replay = run.timeline().applied_actions().len() < run.timeline().actions().len();
         self.pace.is_fast = is_replay || 1 < route.len() && route == self.pace.route;
         self.pace.route = route;
         self.select(run, 0, true);

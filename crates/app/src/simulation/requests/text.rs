@@ -79,7 +79,7 @@ pub(crate) fn reply(of: &Reply) -> String {
         Reply::Array(items) | Reply::Set(items) | Reply::Push(items) => list(&mut items.iter()),
         Reply::Map(pairs) => list(&mut pairs.iter().flat_map(|(key, value)| [key, value])),
         Reply::ByProtocol(forms) => reply(&forms[0]),
-        Reply::Said(_, inner) => reply(inner),
+        Reply::WithProtocol(_, inner) => reply(inner),
     }
 }
 

@@ -3,7 +3,7 @@
 //! Only such actions become undo steps. Reading, listing and opening a terminal change nothing. Anything that is not
 //! known to be harmless counts as a change, whether or not the command succeeded.
 
-use super::log_importance::{Weight, weight};
+use super::log_importance::{Importance, importance};
 use slotlab_client_tools::cli::args;
 use slotlab_common::model::action::ActionCategory;
 use slotlab_engine::node::commands::find;
@@ -11,7 +11,7 @@ use slotlab_engine::node::commands::table::CommandFlags;
 use slotlab_engine::sim::{Action, Entry};
 
 /// Commands that neither read nor write keys, and change nothing that another client sees.
-const HARMLESS: [&str; 38] = [
+const HARMLESS_COMMANDS: [&str; 38] = [
     "acl",
     "asking",
     "auth",
@@ -52,7 +52,7 @@ const HARMLESS: [&str; 38] = [
     "watch",
 ];
 /// The subcommands of `HARMLESS` commands that do change something.
-const HARMFUL: [&str; 22] = [
+const MUTATING_SUBCOMMANDS: [&str; 22] = [
     "acl deluser",
     "acl setuser",
     "client kill",
@@ -175,7 +175,7 @@ fn writes(words: &[String]) -> bool {
         return false;
     }
     let sub = words.get(1).map(|word| word.to_lowercase()).unwrap_or_default();
-    !HARMLESS.contains(&name.as_str()) || HARMFUL.contains(&format!("{name} {sub}").as_str())
+    !HARMLESS_COMMANDS.contains(&name.as_str()) || MUTATING_SUBCOMMANDS.contains(&format!("{name} {sub}").as_str())
 }
 
 /// Picks the action that best describes a group of actions.
@@ -184,11 +184,11 @@ pub(crate) fn most_significant_action<'a>(acts: &[&'a Entry]) -> Option<&'a Entr
         let mut acts = acts.iter();
         acts.find(|entry| entry.action().is_some_and(wanted)).copied()
     };
-    let loud = acts.iter().filter(|entry| weight(entry) == Weight::Major).count();
+    let loud = acts.iter().filter(|entry| importance(entry) == Importance::Major).count();
     // A kill, disk loss and restart is described by the disk loss; a shell line that stops two servers, by the line.
     is(|action| matches!(action, Action::LoseDisk(_)))
         .or_else(|| is(|action| matches!(action, Action::Shell { .. })).filter(|_| loud != 1))
-        .or_else(|| acts.iter().max_by_key(|entry| weight(entry)).copied())
+        .or_else(|| acts.iter().max_by_key(|entry| importance(entry)).copied())
 }
 
 #[cfg(test)]

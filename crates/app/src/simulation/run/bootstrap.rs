@@ -15,31 +15,31 @@ use slotlab_engine::sim::{Action, Refusal, World};
 /// How long to wait for the cluster to form.
 const WAIT_TIMEOUT: Millis = Millis::from_s(20);
 /// Time allowed for restarted masters, which serve nothing for their first two seconds.
-const SETTLED: Millis = Millis(3000);
+const SETTLE_TIME: Millis = Millis(3000);
 /// The interval between checks of whether the cluster has formed.
 const CHECK_INTERVAL: Millis = Millis(100);
 
 impl Run {
     /// Creates a run of `spec` and advances it until its cluster has formed. If it never forms, the run starts when its
     /// servers are up and their slots are assigned.
-    pub fn whole(spec: &Spec, seed: Seed, warnings: Vec<String>) -> Run {
+    pub fn formed(spec: &Spec, seed: Seed, warnings: Vec<String>) -> Run {
         let mut run = Run::new(spec, seed, warnings);
         run.go_to_beginning();
         run
     }
     /// Like `whole`, but applies `pins` first and then replays the actions of `old` up to its cursor.
-    pub(crate) fn pinned(spec: &Spec, pins: &Pins, old: &Run) -> Result<Run, Refusal> {
+    pub(crate) fn formed_with_pins(spec: &Spec, pins: &Pins, old: &Run) -> Result<Run, Refusal> {
         let origin = World::new(spec, old.world().seed());
         let mut ahead = origin.clone();
         ahead.apply(&Action::Pin(pins.clone().into()), &mut ())?;
         let servers: Vec<ContainerIx> = spec.servers().map(|(ix, _)| ix).collect();
         let mut run =
-            Run::with_roles(origin, forecast::parts(&ahead, &servers), old.warnings.clone());
+            Run::with_roles(origin, forecast::future_roles(&ahead, &servers), old.warnings.clone());
         run.replay_action(&Action::Pin(pins.clone().into()))?;
         run.go_to_beginning();
         let zero = run.zero();
         let shifted = |at: Time| zero.plus_micros(at.0.saturating_sub(old.zero().0));
-        for (at, action) in old.timeline.actions_played() {
+        for (at, action) in old.timeline.applied_actions() {
             run.seek(shifted(*at));
             run.replay_action(action)?;
         }
@@ -55,21 +55,21 @@ impl Run {
             }
         };
         self.seek(Time(zero.0.saturating_sub(1)));
-        self.timeline.anchor(zero);
+        self.timeline.seek_and_snapshot(zero);
         self.seek(zero);
         self.set_clock_zero(zero);
     }
     /// Like `whole`, for a run that is not displayed. It skips the role forecast, which only the layout needs.
     pub(crate) fn formed_headless(spec: &Spec, seed: Seed) -> Run {
         let origin = World::new(spec, seed);
-        let parts = vec![FutureRole::Alone; spec.servers().count()];
+        let parts = vec![FutureRole::Unassigned; spec.servers().count()];
         let mut run = Run::headless(origin, parts, Vec::new());
         let servers = run.shown_servers().to_vec();
         let mut find = FormationSearch::new(run.world());
         while let Some(next) = find.next(run.world(), &servers) {
             // The last step is not known in advance. Anchoring every tenth one leaves an anchor close enough to it.
             match next.micros_since(find.start) % (10 * CHECK_INTERVAL.micros()) {
-                0 => run.timeline.anchor(next),
+                0 => run.timeline.seek_and_snapshot(next),
                 _ => run.timeline.seek(next),
             }
         }
@@ -84,7 +84,7 @@ impl Run {
 pub(crate) struct BeginningSearch {
     world: World,
     servers: Vec<ContainerIx>,
-    find: FormationSearch,
+    search: FormationSearch,
 }
 
 impl BeginningSearch {
@@ -92,15 +92,15 @@ impl BeginningSearch {
         let mut world = run.world().clone();
         world.watch_packets(false);
         BeginningSearch {
-            find: FormationSearch::new(&world),
+            search: FormationSearch::new(&world),
             servers: run.shown_servers().to_vec(),
             world,
         }
     }
     /// Simulates one step. Returns the starting time once it is known.
     pub(crate) fn advance(&mut self) -> Option<Time> {
-        let Some(next) = self.find.next(&self.world, &self.servers) else {
-            return Some(self.find.formed_at);
+        let Some(next) = self.search.next(&self.world, &self.servers) else {
+            return Some(self.search.formed_at);
         };
         self.world.run_until(next, &mut ());
         None
@@ -124,7 +124,7 @@ struct FormationSearch {
 impl FormationSearch {
     fn new(origin: &World) -> FormationSearch {
         let start = origin.now();
-        let end = start + World::made_within(origin.spec()) + WAIT_TIMEOUT;
+        let end = start + World::creation_deadline(origin.spec()) + WAIT_TIMEOUT;
         FormationSearch { formed_at: start, max_progress: (0, 0), start, serving_from: None, end }
     }
     /// Checks the world and returns the time of the next check, or `None` when the search is over.
@@ -132,20 +132,20 @@ impl FormationSearch {
         let now = world.now();
         if self.start < now {
             // If some servers start out down, start early so that the user sees the consequences.
-            let is_down = |ix| world.spec().container(ix).is_some_and(|container| container.down);
+            let is_down = |ix| world.spec().container(ix).is_some_and(|container| container.starts_stopped);
             let is_there = |&ix: &ContainerIx| is_down(ix) || world.node(ix).is_some();
             if servers.iter().any(|&ix| is_down(ix)) && servers.iter().all(is_there) {
-                let serves = *self.serving_from.get_or_insert(now + SETTLED);
+                let serves = *self.serving_from.get_or_insert(now + SETTLE_TIME);
                 self.formed_at = now.max(serves);
-                return (now < self.end && world.is_copying()).then_some(now + CHECK_INTERVAL);
+                return (now < self.end && world.is_syncing()).then_some(now + CHECK_INTERVAL);
             }
             // A cluster that is never joined gets no further than having its slots assigned.
             let running = servers.iter().filter(|&&ix| world.node(ix).is_some()).count();
-            let all = (running, world.service().owners().len());
+            let all = (running, world.availability().owners().len());
             if self.max_progress < all {
                 (self.formed_at, self.max_progress) = (now, all);
             }
-            if world.is_whole(servers) && !awaits_first_ping(world) {
+            if world.is_fully_synced(servers) && !awaits_first_ping(world) {
                 self.formed_at = now;
                 return None;
             }

@@ -7,7 +7,7 @@ use super::changes::Baseline;
 use super::log_index::{Index, KnownClients};
 use super::operations::Operations;
 use super::placement::ServerPlacement;
-use super::story_steps::{Beat, beats};
+use super::story_steps::{NarrationStep, narration_steps};
 use crate::simulation::console::shell::reply::ShellReply;
 use crate::simulation::console::terminal::Terminals;
 use slotlab_common::model::Spec;
@@ -24,9 +24,9 @@ pub(crate) struct BranchData {
     /// The server failures in this branch and their consequences.
     pub(crate) stories: Stories,
     /// The narrated steps of `stories` and `operations`.
-    pub(crate) beats: Vec<Beat>,
+    pub(crate) narration_steps: Vec<NarrationStep>,
     pub(crate) operations: Operations,
-    pub(crate) seats: ServerPlacement,
+    pub(crate) placement: ServerPlacement,
     /// The client that each action started, by the index of the action.
     pub(crate) started_clients: Vec<Option<ClientId>>,
     /// The moment before each action that may change something, with the index of the action.
@@ -42,14 +42,14 @@ pub(crate) type ClientPlaces = BTreeMap<ClientId, Place>;
 
 impl BranchData {
     /// `spec` is the spec that the run was built from, because Compose does not manage servers that are added later.
-    pub(crate) fn new(spec: &Spec, seats: ServerPlacement) -> BranchData {
+    pub(crate) fn new(spec: &Spec, placement: ServerPlacement) -> BranchData {
         BranchData {
             terminals: Terminals::default(),
             index: Index::new(spec),
-            seats,
+            placement,
             stories: Stories::default(),
             operations: Operations::default(),
-            beats: Vec::new(),
+            narration_steps: Vec::new(),
             started_clients: Vec::new(),
             baselines: Vec::new(),
             prompts: BTreeMap::new(),
@@ -73,11 +73,11 @@ impl BranchData {
         data
     }
     /// Indexes the new log entries, and updates the stories and beats.
-    pub(crate) fn read(&mut self, timeline: &Timeline, places: &ClientPlaces) {
-        let known = Known { terminals: &self.terminals, places };
+    pub(crate) fn index_new_entries(&mut self, timeline: &Timeline, places: &ClientPlaces) {
+        let known = BranchClients { terminals: &self.terminals, places };
         self.index.read(timeline.whole_log(), timeline.world().spec(), &known);
         self.stories.read_branch(timeline);
-        self.beats = beats(&self.stories, &self.operations);
+        self.narration_steps = narration_steps(&self.stories, &self.operations);
     }
     /// Notes the action with this index in place of any later ones. Actions of one moment share the first baseline.
     pub(super) fn record_action(
@@ -92,10 +92,10 @@ impl BranchData {
         let last = self.baselines.last().map(|it| it.1.at);
         self.baselines.extend(baseline.filter(|it| last != Some(it.at)).map(|it| (index, it)));
     }
-    pub(crate) fn typed_at(&mut self, line: EntryId, client: Option<ClientId>, prompt: String) {
+    pub(crate) fn record_prompt(&mut self, line: EntryId, client: Option<ClientId>, prompt: String) {
         self.prompts.insert(line, (client, prompt));
     }
-    pub(crate) fn replied(&mut self, line: EntryId, reply: ShellReply) {
+    pub(crate) fn record_reply(&mut self, line: EntryId, reply: ShellReply) {
         self.replies.insert(line, reply);
     }
     /// The prompt at which a line was typed.
@@ -113,12 +113,12 @@ impl BranchData {
     }
 }
 
-struct Known<'a> {
+struct BranchClients<'a> {
     terminals: &'a Terminals,
     places: &'a ClientPlaces,
 }
 
-impl KnownClients for Known<'_> {
+impl KnownClients for BranchClients<'_> {
     fn is_terminal(&self, client: ClientId) -> bool {
         self.terminals.get(client).is_some()
     }

@@ -9,31 +9,31 @@
 
 use super::{Run, action_impact};
 use slotlab_common::primitives::Time;
-use slotlab_engine::sim::{Action, Entry, EntryId, EntryKind, Who};
+use slotlab_engine::sim::{Action, Entry, EntryId, EntryKind, EntrySource};
 use slotlab_engine::timeline::{self, BranchId};
 use serde::{Deserialize, Serialize};
 
 /// A position in a run, recorded before an action so that the action can be undone.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub(crate) struct RunMark {
-    place: timeline::HistoryMark,
+    #[serde(rename = "place")] history_mark: timeline::HistoryMark,
     /// The last log entry before the mark.
-    last: EntryId,
+    #[serde(rename = "last")] last_entry: EntryId,
     /// The number of user actions before the mark.
-    done: usize,
+    #[serde(rename = "done")] action_count: usize,
     /// The unique ID of the run.
-    life: u64,
+    #[serde(rename = "life")] run_instance_id: u64,
 }
 
 impl RunMark {
-    pub(crate) fn life(&self) -> u64 {
-        self.life
+    pub(crate) fn run_instance_id(&self) -> u64 {
+        self.run_instance_id
     }
     pub(crate) fn user_actions(&self) -> usize {
-        self.done
+        self.action_count
     }
     pub(crate) fn branch_id(&self) -> BranchId {
-        self.place.lane
+        self.history_mark.branch
     }
 }
 
@@ -43,27 +43,27 @@ const MAX_EVENTS: u64 = 150_000;
 impl Run {
     pub(crate) fn mark(&self) -> RunMark {
         RunMark {
-            place: self.timeline.mark(),
-            last: self.log().last().map_or(EntryId(0), |entry| entry.id),
-            done: self.user_action_count,
-            life: self.instance_id(),
+            history_mark: self.timeline.mark(),
+            last_entry: self.log().last().map_or(EntryId(0), |entry| entry.id),
+            action_count: self.user_action_count,
+            run_instance_id: self.instance_id(),
         }
     }
     /// A mark before all the actions at time `at`.
     pub(crate) fn mark_before(&self, at: Time) -> RunMark {
-        let played = self.timeline.actions().partition_point(|(time, _)| *time < at);
+        let applied = self.timeline.actions().partition_point(|(time, _)| *time < at);
         let last = self.timeline.whole_log().iter().rfind(|entry| entry.at < at);
         RunMark {
-            place: timeline::HistoryMark { lane: self.timeline.current_branch(), at, played },
-            last: last.map_or(EntryId(0), |entry| entry.id),
+            history_mark: timeline::HistoryMark { branch: self.timeline.current_branch(), at, applied },
+            last_entry: last.map_or(EntryId(0), |entry| entry.id),
             ..self.mark()
         }
     }
     /// The actions played after `mark`, whose time is `at`. `None` if the current branch does not descend from that
     /// point.
-    pub(crate) fn acts_since(&self, mark: &RunMark, at: Time) -> Option<&[(Time, Action)]> {
-        let parted = self.timeline.parting(mark.branch_id(), self.timeline.current_branch());
-        let acts = self.timeline.actions_played().get(mark.place.played..)?;
+    pub(crate) fn played_actions_since(&self, mark: &RunMark, at: Time) -> Option<&[(Time, Action)]> {
+        let parted = self.timeline.fork_time(mark.branch_id(), self.timeline.current_branch());
+        let acts = self.timeline.applied_actions().get(mark.history_mark.applied..)?;
         parted.is_none_or(|parted| at <= parted).then_some(acts)
     }
     /// The main action that changed something since `mark`, if any, and the mark's branch if the run has left it.
@@ -72,7 +72,7 @@ impl Run {
         &self,
         mark: &RunMark,
     ) -> Option<(Option<&Entry>, Option<BranchId>)> {
-        if self.user_action_count == mark.done || self.instance_id() != mark.life {
+        if self.user_action_count == mark.action_count || self.instance_id() != mark.run_instance_id {
             return None;
         }
         let acts = self.actions_since(mark);
@@ -83,22 +83,22 @@ impl Run {
             None
         };
         let here = self.timeline.current_branch();
-        let parted = (here != mark.place.lane).then_some(mark.place.lane);
+        let parted = (here != mark.history_mark.branch).then_some(mark.history_mark.branch);
         Some((action, parted))
     }
     /// The user's own actions since `mark`.
     pub(crate) fn actions_since(&self, mark: &RunMark) -> Vec<&Entry> {
         let log = self.timeline.whole_log();
         // A lesson's form may have gone back before `mark`, to act in a new branch.
-        let parted = self.timeline.parting(mark.branch_id(), self.timeline.current_branch());
-        let since = &log[match parted.filter(|at| *at < mark.place.at) {
+        let parted = self.timeline.fork_time(mark.branch_id(), self.timeline.current_branch());
+        let since = &log[match parted.filter(|at| *at < mark.history_mark.at) {
             Some(at) => log.partition_point(|entry| entry.at <= at),
-            None => log.partition_point(|entry| entry.id <= mark.last),
+            None => log.partition_point(|entry| entry.id <= mark.last_entry),
         }..];
         since
             .iter()
             .filter(|entry| {
-                entry.source == Who::Person && matches!(entry.kind, EntryKind::Action(_))
+                entry.source == EntrySource::User && matches!(entry.kind, EntryKind::Action(_))
             })
             // Skip actions caused by a script: they may fail, and the script's output reports that.
             .filter(|entry| entry.cause.is_none())
@@ -114,26 +114,26 @@ impl Run {
     /// Returns to `mark` in a new branch without the later actions, and hides the branch that has them.
     pub(crate) fn rewind_to_mark(&mut self, mark: &RunMark) {
         let end = (self.timeline.horizon(), self.timeline.actions().len());
-        if mark.place == self.timeline.mark() && (mark.place.at, mark.place.played) == end {
+        if mark.history_mark == self.timeline.mark() && (mark.history_mark.at, mark.history_mark.applied) == end {
             return;
         }
         let from = self.timeline.current_branch();
-        self.timeline.go_without(mark.place);
-        let first = EntryId(mark.last.0 + 1);
-        let seats = self.all_branch_data[mark.place.lane.0].seats.clone();
-        let data = self.all_branch_data[mark.place.lane.0].fork(self.built(), seats, first);
+        self.timeline.undo_from(mark.history_mark);
+        let first = EntryId(mark.last_entry.0 + 1);
+        let seats = self.all_branch_data[mark.history_mark.branch.0].placement.clone();
+        let data = self.all_branch_data[mark.history_mark.branch.0].fork(self.initial_spec(), seats, first);
         self.all_branch_data.push(data);
-        self.numbers.push(self.number_of(from));
+        self.branch_numbers.push(self.number_of(from));
         self.undone_branches.insert(from);
     }
     /// The next unused branch number.
     pub(crate) fn next_number(&self) -> usize {
-        self.numbers.iter().max().map_or(1, |last| last + 1)
+        self.branch_numbers.iter().max().map_or(1, |last| last + 1)
     }
     /// Lets `branch` keep its number: another visible branch with the same number gets a new one.
     fn claim_branch_number(&mut self, branch: BranchId) {
         if let Some(other) = self.branch_with_same_number(branch) {
-            self.numbers[other.0] = self.next_number();
+            self.branch_numbers[other.0] = self.next_number();
         }
     }
     /// Another visible branch with the same number.
@@ -159,7 +159,7 @@ impl Run {
     pub(crate) fn unhide_branch(&mut self, branch: BranchId) -> bool {
         let was_aside = self.undone_branches.remove(&branch);
         if was_aside && self.branch_with_same_number(branch).is_some() {
-            self.numbers[branch.0] = self.next_number();
+            self.branch_numbers[branch.0] = self.next_number();
         }
         was_aside
     }
@@ -168,7 +168,7 @@ impl Run {
         let horizon = self.timeline.horizon();
         self.seek(now.min(horizon));
         let mut events = MAX_EVENTS;
-        let arrived = now <= horizon || self.approach(now, &mut events);
+        let arrived = now <= horizon || self.advance_towards(now, &mut events);
         self.seek(if arrived { now } else { horizon });
         arrived
     }

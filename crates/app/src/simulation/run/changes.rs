@@ -55,7 +55,7 @@ impl Baseline {
     }
 }
 
-fn is(operation: &Operation, word: usize, names: &[&str]) -> bool {
+fn has_word(operation: &Operation, word: usize, names: &[&str]) -> bool {
     let word = operation.command.get(word);
     names.iter().any(|name| word.is_some_and(|it| it.eq_ignore_ascii_case(name.as_bytes())))
 }
@@ -63,7 +63,7 @@ fn is(operation: &Operation, word: usize, names: &[&str]) -> bool {
 impl Run {
     /// The moment before the last action that may have changed something.
     pub(crate) fn last_baseline(&self) -> Option<&Baseline> {
-        let (all, played) = (&self.branch_data().baselines, self.timeline.actions_played().len());
+        let (all, played) = (&self.branch_data().baselines, self.timeline.applied_actions().len());
         all[..all.partition_point(|it| it.0 < played)].last().map(|it| &it.1)
     }
 
@@ -83,7 +83,7 @@ impl Run {
             let own_expired = now.expired.saturating_sub(then.expired);
             expired += own_expired;
             let deletes = |it: &&Operation| {
-                it.node() == Some(now.node) && is(it, 0, &["del", "unlink", "flushall", "flushdb"])
+                it.node() == Some(now.node) && has_word(it, 0, &["del", "unlink", "flushall", "flushdb"])
             };
             if done.iter().any(deletes) {
                 missing += then.keys.saturating_sub(now.keys + keys + own_expired);
@@ -102,7 +102,7 @@ impl Run {
 }
 
 fn add_settings(operation: &Operation, changes: &mut Vec<Change>) {
-    let is_setting = is(operation, 0, &["config"]) && is(operation, 1, &["set"]);
+    let is_setting = has_word(operation, 0, &["config"]) && has_word(operation, 1, &["set"]);
     let Some(node) = operation.node().filter(|_| is_setting) else { return };
     for [name, value] in operation.command[2..].as_chunks().0 {
         let earlier = changes.iter_mut().find_map(|change| match change {

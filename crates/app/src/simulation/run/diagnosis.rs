@@ -3,7 +3,7 @@
 use super::Run;
 use super::action_impact::changes_cluster;
 use super::keys::Position;
-use slotlab_engine::diagnosis::{Diagnosis, Waiting};
+use slotlab_engine::diagnosis::{Diagnosis, SelfRecovery};
 use slotlab_engine::sim::Action;
 use slotlab_what_if::analysis::is_pasted;
 use slotlab_what_if::analysis::outage::next_step::{NextStep, is_listed_down};
@@ -31,10 +31,10 @@ impl Run {
         if !self.is_pasted() {
             return None;
         }
-        let (spec, world) = (self.built(), self.world());
+        let (spec, world) = (self.initial_spec(), self.world());
         let step = NextStep::of(spec, &self.diagnosis())?;
         let is_still_down = |ix| is_listed_down(spec, ix) && !world.is_up(ix);
-        (self.is_as_pasted() || world.service().owners().into_iter().any(is_still_down))
+        (self.is_as_pasted() || world.availability().owners().into_iter().any(is_still_down))
             .then_some(step)
     }
 
@@ -42,7 +42,7 @@ impl Run {
     /// each remedy.
     pub(crate) fn has_command_in_flight(&self) -> bool {
         let now = self.world().now();
-        let mut latest = self.timeline.actions_played().iter().rev().take_while(|it| it.0 == now);
+        let mut latest = self.timeline.applied_actions().iter().rev().take_while(|it| it.0 == now);
         latest.any(|(_, action)| {
             matches!(action, Action::Command { .. } | Action::RunJob { .. })
                 && changes_cluster(action)
@@ -52,11 +52,11 @@ impl Run {
     /// Whether the cluster is down, and waiting may end that.
     pub(crate) fn may_recover(&self) -> bool {
         let diagnosis = self.diagnosis();
-        diagnosis.is_down && diagnosis.waiting != Waiting::No
+        diagnosis.is_down && diagnosis.self_recovery != SelfRecovery::No
     }
 
     pub(crate) fn is_pasted(&self) -> bool {
-        is_pasted(self.built())
+        is_pasted(self.initial_spec())
     }
 
     /// A listing says nothing about keys, so its nodes have no count until the user adds some.
@@ -67,6 +67,6 @@ impl Run {
     /// Whether the cluster is still as the pasted listing describes it. Writing keys does not count as a change.
     pub(crate) fn is_as_pasted(&self) -> bool {
         self.is_pasted()
-            && !self.timeline.actions_played().iter().any(|(_, action)| changes_cluster(action))
+            && !self.timeline.applied_actions().iter().any(|(_, action)| changes_cluster(action))
     }
 }

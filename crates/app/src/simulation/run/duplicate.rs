@@ -7,7 +7,7 @@ impl Run {
     pub(crate) fn duplicate(&self) -> Run {
         Run {
             timeline: self.timeline.clone(),
-            built: self.built.clone(),
+            initial_spec: self.initial_spec.clone(),
             warnings: self.warnings.clone(),
             servers: self.servers.clone(),
             names: self.names.clone(),
@@ -16,10 +16,10 @@ impl Run {
             places: self.places.clone(),
             dialed: self.dialed.clone(),
             all_branch_data: self.all_branch_data.clone(),
-            arrived: self.arrived.clone(),
+            arrived_packets: self.arrived_packets.clone(),
             undone_branches: self.undone_branches.clone(),
             last_cursors: self.last_cursors.clone(),
-            numbers: self.numbers.clone(),
+            branch_numbers: self.branch_numbers.clone(),
             declared_hosts: self.declared_hosts.clone(),
             pending_branches: Default::default(),
             survival: Default::default(),

@@ -20,9 +20,9 @@ pub enum FutureRole {
     /// A replica of the server at this index in the server list.
     ReplicaOf(usize),
     /// Neither: it has no slots, or is in no cluster.
-    Alone,
+    Unassigned,
     /// A server that was added after the others had been placed.
-    Joined,
+    AddedLater,
 }
 
 impl FutureRole {
@@ -33,15 +33,15 @@ impl FutureRole {
             Some((first, last)) => {
                 FutureRole::Master { first: first.number(), last: last.number() }
             }
-            None => FutureRole::Alone,
+            None => FutureRole::Unassigned,
         }
     }
     /// The index of the server that represents this one when a shard is drawn as one disc: its master, or else its own
     /// index `place`.
-    pub const fn host(self, place: usize) -> usize {
+    pub const fn representative(self, place: usize) -> usize {
         match self {
             FutureRole::ReplicaOf(master) => master,
-            FutureRole::Master { .. } | FutureRole::Alone | FutureRole::Joined => place,
+            FutureRole::Master { .. } | FutureRole::Unassigned | FutureRole::AddedLater => place,
         }
     }
 }
@@ -52,10 +52,10 @@ const WAIT_TIMEOUT: Millis = Millis::from_s(20);
 const CHECK_INTERVAL: Millis = Millis(250);
 
 /// The future role of each server, in the order of `servers`.
-pub fn parts(origin: &World, servers: &[ContainerIx]) -> Vec<FutureRole> {
+pub fn future_roles(origin: &World, servers: &[ContainerIx]) -> Vec<FutureRole> {
     let mut enough = u64::MAX;
-    let parts = Forecast::new(origin, servers, &[]).look(&mut enough);
-    parts.unwrap_or_else(|| vec![FutureRole::Alone; servers.len()])
+    let parts = Forecast::new(origin, servers, &[]).advance(&mut enough);
+    parts.unwrap_or_else(|| vec![FutureRole::Unassigned; servers.len()])
 }
 
 /// A role prediction that can be computed incrementally.
@@ -64,7 +64,7 @@ pub struct Forecast {
     world: World,
     servers: Vec<ContainerIx>,
     end: Time,
-    next_look: Time,
+    next_check: Time,
     /// The actions still to apply, in reverse order.
     actions: Vec<(Time, Action)>,
 }
@@ -72,16 +72,16 @@ pub struct Forecast {
 impl Forecast {
     /// Starts a prediction at `origin`, during which `actions` are applied at their times.
     pub fn new(origin: &World, servers: &[ContainerIx], actions: &[(Time, Action)]) -> Forecast {
-        let end = origin.now() + World::made_within(origin.spec()) + WAIT_TIMEOUT;
+        let end = origin.now() + World::creation_deadline(origin.spec()) + WAIT_TIMEOUT;
         let soon = actions.iter().take_while(|(at, _)| *at < end);
         let mut actions: Vec<(Time, Action)> = soon.cloned().collect();
         actions.reverse();
-        let next_look = origin.now();
-        Forecast { world: origin.clone(), servers: servers.to_vec(), end, next_look, actions }
+        let next_check = origin.now();
+        Forecast { world: origin.clone(), servers: servers.to_vec(), end, next_check, actions }
     }
     /// The roles that the spec's existing node table states, if it has one. They need no simulation.
     fn roles_from_spec(&self) -> Option<Vec<FutureRole>> {
-        let known = self.world.spec().known.as_deref()?;
+        let known = self.world.spec().shared_nodes_conf.as_deref()?;
         let lines = known.lines().filter(|line| !line.starts_with("vars "));
         let nodes: Vec<NodeLine> = lines.map(str::parse).collect::<Result<_, _>>().ok()?;
         let place = |id: NodeId| {
@@ -91,7 +91,7 @@ impl Forecast {
             self.servers.iter().position(is_it)
         };
         let part = |ix: &ContainerIx| {
-            let is_down = self.world.spec().container(*ix).is_none_or(|container| container.down);
+            let is_down = self.world.spec().container(*ix).is_none_or(|container| container.starts_stopped);
             let id = self.world.server(*ix).and_then(|server| server.node_id);
             let line = nodes
                 .iter()
@@ -99,22 +99,22 @@ impl Forecast {
                 .filter(|line| !is_down || !line.slots.is_empty());
             match line.map(|line| (line.master, &line.slots)) {
                 Some((Some(master), _)) => {
-                    place(master).map_or(FutureRole::Alone, FutureRole::ReplicaOf)
+                    place(master).map_or(FutureRole::Unassigned, FutureRole::ReplicaOf)
                 }
                 Some((None, slots)) => FutureRole::of_slots(slots),
-                None => FutureRole::Alone,
+                None => FutureRole::Unassigned,
             }
         };
         Some(self.servers.iter().map(part).collect())
     }
     /// Continues the simulation within the budget `events`. Returns the role of each server once the roles are known.
-    pub fn look(&mut self, events: &mut u64) -> Option<Vec<FutureRole>> {
+    pub fn advance(&mut self, events: &mut u64) -> Option<Vec<FutureRole>> {
         if let Some(parts) = self.roles_from_spec() {
             return Some(parts);
         }
         loop {
             let stop =
-                self.actions.last().map_or(self.next_look, |(at, _)| self.next_look.min(*at));
+                self.actions.last().map_or(self.next_check, |(at, _)| self.next_check.min(*at));
             while self.world.step_event(stop, &mut ()) {
                 *events = events.checked_sub(1)?;
             }
@@ -127,7 +127,7 @@ impl Forecast {
             if self.end <= stop || self.world.has_formed(&self.servers) {
                 return Some(observed_roles(&self.world, &self.servers));
             }
-            self.next_look = stop + CHECK_INTERVAL;
+            self.next_check = stop + CHECK_INTERVAL;
         }
     }
 }
@@ -140,9 +140,9 @@ pub(crate) fn observed_roles(world: &World, servers: &[ContainerIx]) -> Vec<Futu
 fn observed_role(world: &World, servers: &[ContainerIx], ix: ContainerIx) -> FutureRole {
     let Some(node) = world.node(ix) else {
         // A master that was already down in a pasted listing still has its slots.
-        let was_down = world.spec().container(ix).filter(|container| container.down);
-        let line = was_down.and_then(|_| world.last_belief(ix));
-        return line.map_or(FutureRole::Alone, |line| FutureRole::of_slots(&line.slots));
+        let was_down = world.spec().container(ix).filter(|container| container.starts_stopped);
+        let line = was_down.and_then(|_| world.last_myself_line(ix));
+        return line.map_or(FutureRole::Unassigned, |line| FutureRole::of_slots(&line.slots));
     };
     let me = node.cluster().me();
     if let Some(master) = me.master() {
@@ -150,9 +150,9 @@ fn observed_role(world: &World, servers: &[ContainerIx], ix: ContainerIx) -> Fut
         let is_it = |ix: &ContainerIx| {
             world.node_id(*ix) == Some(master)
                 && (world.node(*ix).is_some()
-                    || observed_role(world, servers, *ix) != FutureRole::Alone)
+                    || observed_role(world, servers, *ix) != FutureRole::Unassigned)
         };
-        return servers.iter().position(is_it).map_or(FutureRole::Alone, FutureRole::ReplicaOf);
+        return servers.iter().position(is_it).map_or(FutureRole::Unassigned, FutureRole::ReplicaOf);
     }
     FutureRole::of_slots(me.slots())
 }

@@ -2,25 +2,25 @@
 
 use super::Run;
 use slotlab_common::model::spec::{Container, ContainerIx, Program};
-use slotlab_engine::sim::service::{Service, SlotAnswer};
+use slotlab_engine::sim::service::{SlotAvailability, SlotStatus};
 
 /// Whether a new cluster's slots have owners that still wait for each other.
-pub(super) fn is_forming(run: &Run, service: &Service) -> bool {
+pub(super) fn is_forming(run: &Run, service: &SlotAvailability) -> bool {
     run.world().spec().is_fresh()
         && !service.owners().is_empty()
-        && run.timeline().services().iter().all(|(_, service)| service.served() == 0)
+        && run.timeline().availability().iter().all(|(_, service)| service.served() == 0)
 }
 
 /// Whether there is a cluster: it has formed, and a slot has an owner.
 pub(crate) fn has_cluster(run: &Run) -> bool {
-    let service = run.world().service();
-    0 < service.count(|answer| answer != SlotAnswer::Unowned) && !is_forming(run, &service)
+    let service = run.world().availability();
+    0 < service.count(|answer| answer != SlotStatus::Unowned) && !is_forming(run, &service)
 }
 
 impl Run {
     /// The Compose service that runs `redis-cli --cluster create`.
     pub(crate) fn create_service(&self) -> Option<ContainerIx> {
         let creates = |it: &Container| matches!(&it.program, Program::Cli { argv, .. } if argv.windows(2).any(|it| it == ["--cluster", "create"]));
-        self.world().container_ixs().find(|ix| self.built().container(*ix).is_some_and(creates))
+        self.world().container_ixs().find(|ix| self.initial_spec().container(*ix).is_some_and(creates))
     }
 }

@@ -1,19 +1,19 @@
 //! The addresses and `redis-cli` options with which a user on the host machine reaches a server.
 
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_engine::sim::service::{Silence, SlotAnswer};
+use slotlab_engine::sim::service::{NoReplyReason, SlotStatus};
 use slotlab_engine::sim::{Place, World};
 use slotlab_what_if::analysis::credentials;
 use std::net::SocketAddrV4;
 
 /// A server's address as seen from the host, in the `ip:port` form that `redis-cli --cluster` takes.
 pub fn address(world: &World, node: ContainerIx) -> String {
-    world.door_from(Place::Host, node).to_string()
+    world.entry_address(Place::Host, node).to_string()
 }
 
 /// The `redis-cli` command line that connects from the host to a server.
-pub(crate) fn shell_to(world: &World, node: ContainerIx) -> String {
-    let at: SocketAddrV4 = world.door_from(Place::Host, node);
+pub(crate) fn cli_line(world: &World, node: ContainerIx) -> String {
+    let at: SocketAddrV4 = world.entry_address(Place::Host, node);
     match (at.ip(), at.port()) {
         (ip, port) if ip.is_loopback() => format!("redis-cli -p {port}"),
         (ip, 6379) => format!("redis-cli -h {ip}"),
@@ -34,5 +34,5 @@ pub(crate) fn login_options(world: &World, node: ContainerIx) -> Vec<String> {
 
 /// Whether a command from the host gets a reply.
 pub(crate) fn is_reachable(world: &World, node: ContainerIx) -> bool {
-    !matches!(world.answer_from(Place::Host, node), SlotAnswer::Silent(why) if why != Silence::Held)
+    !matches!(world.slot_status_from(Place::Host, node), SlotStatus::Silent(why) if why != NoReplyReason::Held)
 }

@@ -9,7 +9,7 @@ use slotlab_what_if::hosts::{Host, Placement, free_name, group, is_placed_by_net
 use slotlab_common::model::Spec;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_client_tools::paste::Listing;
-use slotlab_ui_protocol::msg::builder::HostMsg;
+use slotlab_ui_protocol::msg::builder::HostMessage;
 use slotlab_engine::script::{ScriptError, ScriptRequest, live};
 use slotlab_engine::sim::Action;
 
@@ -48,7 +48,7 @@ impl Run {
     }
 
     /// All servers on the same host as `ix`, including `ix`.
-    pub(crate) fn servers_beside(&self, ix: ContainerIx) -> Vec<ContainerIx> {
+    pub(crate) fn servers_on_same_host(&self, ix: ContainerIx) -> Vec<ContainerIx> {
         let spec = self.world().spec();
         if !self.has_declared_hosts() && is_placed_by_network(spec, ix) {
             return spec.machine_of(ix);
@@ -75,7 +75,7 @@ impl Run {
     }
 
     fn hosts_with_removed(&self) -> Vec<Host> {
-        group(self.world().spec(), self.declared_hosts.as_deref(), &|ix| self.model_of(ix))
+        group(self.world().spec(), self.declared_hosts.as_deref(), &|ix| self.template_of(ix))
     }
 
     /// Parses a script directive, resolving hosts against those of this run.
@@ -86,19 +86,19 @@ impl Run {
 
     /// The `hosts` for `lab.json` after a server or a host has moved. An added server stays with the one it was
     /// modelled on.
-    pub(crate) fn regrouped(&self, change: HostMsg) -> Option<Vec<DeclaredHost>> {
+    pub(crate) fn regrouped(&self, change: HostMessage) -> Option<Vec<DeclaredHost>> {
         let all = self.hosts_with_removed();
         let unused_name = free_name(&all);
         let (emptied, mut hosts): (Vec<_>, _) = all.into_iter().partition(|it| self.is_emptied(it));
         let edited = match change {
-            HostMsg::Move(server, to) => {
+            HostMessage::Move(server, to) => {
                 let ix = *self.shown_servers().get(server)?;
                 hosts.push(Host::new(unused_name, Vec::new()));
                 hosts.iter_mut().for_each(|host| host.servers.retain(|other| *other != ix));
                 hosts.get_mut(to)?.servers.push(ix);
                 to
             }
-            HostMsg::Zone(host, zone) => {
+            HostMessage::Zone(host, zone) => {
                 hosts.get_mut(host)?.zone = zone;
                 host
             }
@@ -106,13 +106,13 @@ impl Run {
         };
         hosts[edited].placement = Placement::Known;
         hosts.extend(emptied);
-        Some(declarations(self.built(), &hosts))
+        Some(declarations(self.initial_spec(), &hosts))
     }
 
     /// The `hosts` for `lab.json` according to a table of pods; `None` if the table has no pod of this pasted cluster.
     #[inline(never)]
     pub(crate) fn regrouped_by_pods(&self, table: &Listing) -> Option<Vec<DeclaredHost>> {
-        let (spec, mut hosts, mut is_placed) = (self.built(), self.hosts_with_removed(), false);
+        let (spec, mut hosts, mut is_placed) = (self.initial_spec(), self.hosts_with_removed(), false);
         for (ix, server) in spec.servers() {
             let Some((host, _)) = spec.container(ix)?.listed_address() else { continue };
             let by_hostname = || table.worker_at(&server.config.get("cluster-announce-hostname")?);
@@ -125,10 +125,10 @@ impl Run {
     }
 
     /// The server that an added one was modelled on.
-    fn model_of(&self, ix: ContainerIx) -> Option<ContainerIx> {
+    fn template_of(&self, ix: ContainerIx) -> Option<ContainerIx> {
         let mut models =
-            self.timeline().actions_played().iter().filter_map(|(_, action)| match action {
-                Action::AddServer { like } => Some(*like),
+            self.timeline().applied_actions().iter().filter_map(|(_, action)| match action {
+                Action::AddServer { template } => Some(*template),
                 _ => None,
             });
         models.nth(usize::from(ix.0).checked_sub(self.initial_container_count)?)

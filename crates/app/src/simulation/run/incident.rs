@@ -15,7 +15,7 @@ pub(crate) const RECOVERY_LIMIT: Millis = Millis::from_s(120);
 /// A call counts as waiting after this time.
 pub(crate) const LONG_WAIT: Millis = Millis::from_s(1);
 /// A recovery counts once it has lasted for a round of the application's writes.
-pub(crate) const STABLE: Millis = Millis::from_s(4);
+pub(crate) const STABLE_TIME: Millis = Millis::from_s(4);
 /// In a replay, a shutdown or a command may take effect this much earlier.
 const TOLERANCE: Millis = Millis(250);
 
@@ -62,13 +62,13 @@ pub(crate) struct ApplicationImpact {
 
 impl Incident {
     pub(crate) fn of(run: &Run, story: &Story) -> Incident {
-        // A `Fault::Unheard` story begins at the first suspicion, whose time depends on the node timeout. Use the time
+        // A `Fault::Unresponsive` story begins at the first suspicion, whose time depends on the node timeout. Use the time
         // of the network change that caused it.
-        let actions = run.timeline().actions().iter().filter(|_| story.fault == Fault::Unheard);
+        let actions = run.timeline().actions().iter().filter(|_| story.fault == Fault::Unresponsive);
         let cause = actions.rev().find(|(at, action)| {
             *at <= story.began && matches!(action, Action::Rule(_) | Action::Latency(_))
         });
-        Incident { node: story.of, fault: story.fault, at: cause.map_or(story.began, |it| it.0) }
+        Incident { node: story.node, fault: story.fault, at: cause.map_or(story.began, |it| it.0) }
     }
 
     /// The last failure of a master up to the cursor, or else that of a replica.
@@ -79,7 +79,7 @@ impl Incident {
 
     /// Its story as it is known at the cursor.
     pub(crate) fn story(self, run: &Run) -> Option<Story> {
-        let own = run.stories().all().filter(|story| story.of == self.node);
+        let own = run.stories().all().filter(|story| story.node == self.node);
         let later = own.filter(|story| self.at <= story.began + TOLERANCE);
         later.min_by_key(|story| story.began.0.abs_diff(self.at.0))?.until(run.world().now())
     }
@@ -105,18 +105,18 @@ impl Incident {
         let Some(first) = faults.filter(|at| *at < self.at).min() else { return self.at };
         let outages = run.world().application_outages(self.client(run), first, Some(self.at));
         let open = outages.into_iter().find(|it| it.to.is_none_or(|to| self.at < to));
-        open.map(|it| it.from).filter(|from| *from + STABLE < self.at).unwrap_or(self.at)
+        open.map(|it| it.from).filter(|from| *from + STABLE_TIME < self.at).unwrap_or(self.at)
     }
 
     /// The time after which failed calls have another cause: the next fault, or an outage after a lasting recovery.
     fn end(self, run: &Run) -> Option<Time> {
         let next_fault = self.next_fault(run);
         let settled = self.story(run).and_then(|story| {
-            Some(story.chapters.iter().map(|it| it.at).fold(story.settled()?, Time::max))
+            Some(story.chapters.iter().map(|it| it.at).fold(story.settled_at()?, Time::max))
         });
         let Some(mut recovered) = settled else { return next_fault };
         for outage in run.world().application_outages(self.client(run), self.at, next_fault) {
-            if recovered + STABLE < outage.from {
+            if recovered + STABLE_TIME < outage.from {
                 return Some(outage.from);
             }
             let Some(to) = outage.to else { break };
@@ -208,7 +208,7 @@ impl Run {
     /// Whether a failure has not been settled at the cursor.
     pub(crate) fn has_open_failure(&self) -> bool {
         let mut stories = self.stories().all().filter_map(|story| story.until(self.world().now()));
-        stories.any(|story| story.settled().is_none())
+        stories.any(|story| story.settled_at().is_none())
     }
 
     /// The last application that was started up to this time, running or not.

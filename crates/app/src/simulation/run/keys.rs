@@ -18,7 +18,7 @@ pub(super) struct CensusCache([Mutex<CachedCensus>; 2]);
 
 #[derive(Debug, Default)]
 struct CachedCensus {
-    of: Option<(Position, Option<Viewpoint>)>,
+    key: Option<(Position, Option<Viewpoint>)>,
     census: Arc<KeyCensus>,
 }
 
@@ -68,7 +68,7 @@ impl MovedKeys {
 impl Run {
     pub(crate) fn position(&self) -> Position {
         let (timeline, world) = (&self.timeline, self.world());
-        let actions = timeline.actions_played().len();
+        let actions = timeline.applied_actions().len();
         (timeline.current_branch(), world.now(), world.events_handled(), actions)
     }
 
@@ -82,8 +82,8 @@ impl Run {
         let cache = &self.census.0[usize::from(viewpoint.is_some())];
         let mut cache = cache.lock().unwrap_or_else(PoisonError::into_inner);
         let wanted = Some((self.position(), viewpoint.cloned()));
-        if cache.of != wanted {
-            cache.of = wanted;
+        if cache.key != wanted {
+            cache.key = wanted;
             let census = Arc::make_mut(&mut cache.census);
             census.set_viewpoint(viewpoint.cloned());
             census.update(self.world());
@@ -106,7 +106,7 @@ impl Run {
         // The start of a migration is sampled late, so its keys are those that moved after the previous one's end.
         let (mut previous_end, mut end, mut is_active) = (None, None, false);
         for (_, operation) in self.operations().all() {
-            if matches!(operation.kind, Kind::Migration(_)) && operation.began() <= now {
+            if matches!(operation.kind, Kind::Migration(_)) && operation.started_at() <= now {
                 (previous_end, end) = (end, operation.end().map(|(at, _)| at));
                 is_active = end.is_none_or(|end| now < end);
             }

@@ -1,129 +1,129 @@
 //! Rates the importance of each log entry. The rating decides where stepping stops and what the timeline marks.
 
-use slotlab_common::model::Fact;
+use slotlab_common::model::ServerEvent;
 use slotlab_common::model::action::{ActionCategory, ScriptMode};
-use slotlab_engine::sim::{Action, Entry, EntryKind, Life, WriteOutcome};
+use slotlab_engine::sim::{Action, Entry, EntryKind, ContainerEvent, WriteOutcome};
 
 /// The importance of a log entry.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub enum Weight {
+pub enum Importance {
     /// Routine activity. Stepping skips it and the timeline does not mark it.
-    Quiet,
+    Routine,
     /// An intermediate step, such as a vote or a resynchronization.
-    Plain,
+    Minor,
     /// A key event, such as a fault, a PFAIL or FAIL flag, a won election or a change of the cluster state.
     Major,
 }
 
 /// The weight of an entry.
-pub fn weight(entry: &Entry) -> Weight {
+pub fn importance(entry: &Entry) -> Importance {
     match &entry.kind {
-        EntryKind::Fact(fact) => of_fact(fact),
+        EntryKind::Server(fact) => of_server_event(fact),
         EntryKind::Action(action) => of_action(action),
-        EntryKind::Life(life) => of_life(*life),
+        EntryKind::Container(life) => of_container_event(*life),
         EntryKind::Logged(_)
         | EntryKind::Output(_)
         | EntryKind::Reply(_)
         | EntryKind::NoReply(_)
-        | EntryKind::Ended(_) => Weight::Quiet,
-        EntryKind::Load(_) | EntryKind::KeysAdded { .. } => Weight::Plain,
-        EntryKind::Write(write) => match write.came {
-            WriteOutcome::Lost => Weight::Major,
-            WriteOutcome::Fine
+        | EntryKind::Ended(_) => Importance::Routine,
+        EntryKind::Load(_) | EntryKind::KeysAdded { .. } => Importance::Minor,
+        EntryKind::Write(write) => match write.outcome {
+            WriteOutcome::Lost => Importance::Major,
+            WriteOutcome::Acknowledged
             | WriteOutcome::Redirected { .. }
             | WriteOutcome::Refused(_)
-            | WriteOutcome::NoAnswer => Weight::Quiet,
+            | WriteOutcome::NoAnswer => Importance::Routine,
         },
     }
 }
 
-fn of_fact(fact: &Fact) -> Weight {
+fn of_server_event(fact: &ServerEvent) -> Importance {
     match fact {
-        Fact::Refused { .. }
-        | Fact::DataFileUnreadable { .. }
-        | Fact::Pfail { .. }
-        | Fact::Fail { .. }
-        | Fact::FailCleared { .. }
-        | Fact::StateOk
-        | Fact::StateFail { .. }
-        | Fact::ElectionStarted { .. }
-        | Fact::ElectionWon { .. }
-        | Fact::Promoted { .. }
-        | Fact::BecameReplica { .. }
-        | Fact::Migrating { .. }
-        | Fact::WriteLost { .. }
-        | Fact::ManualRequested { .. }
-        | Fact::ManualTimedOut => Weight::Major,
-        Fact::Started { .. }
-        | Fact::PfailCleared { .. }
-        | Fact::FailureReported { .. }
-        | Fact::FailHeard { .. }
-        | Fact::EpochBumped { .. }
-        | Fact::EpochCollision { .. }
-        | Fact::StaleClaim { .. }
-        | Fact::DirtyKeysDeleted { .. }
-        | Fact::ElectionScheduled { .. }
-        | Fact::RankUpdated { .. }
-        | Fact::Voted { .. }
-        | Fact::VoteDenied { .. }
-        | Fact::VoteReceived { .. }
-        | Fact::CannotFailOver { .. }
-        | Fact::ManualPaused { .. }
-        | Fact::ManualOffset { .. }
-        | Fact::ManualCaughtUp
-        | Fact::SyncDone { .. }
-        | Fact::FullResync { .. }
-        | Fact::PartialResync { .. }
-        | Fact::MasterLinkDown { .. }
-        | Fact::LinkOverLimit { .. }
-        | Fact::ClientOverLimit { .. }
-        | Fact::Loaded { .. }
-        | Fact::StartedEmpty => Weight::Plain,
-        Fact::OwnAddress { .. }
-        | Fact::HandshakeStarted { .. }
-        | Fact::NodeJoined { .. }
-        | Fact::HandshakeExpired { .. }
-        | Fact::AddressChanged { .. }
-        | Fact::AddressLost { .. }
-        | Fact::SlotAdopted { .. }
-        | Fact::SlotHeldForOther { .. }
-        | Fact::Forgotten { .. }
-        | Fact::SlotsMoved { .. }
-        | Fact::RoleSeen { .. }
-        | Fact::SyncStarted { .. }
-        | Fact::SyncDelayed { .. }
-        | Fact::ReplicaLost { .. } => Weight::Quiet,
+        ServerEvent::Refused { .. }
+        | ServerEvent::DataFileUnreadable { .. }
+        | ServerEvent::Pfail { .. }
+        | ServerEvent::Fail { .. }
+        | ServerEvent::FailCleared { .. }
+        | ServerEvent::StateOk
+        | ServerEvent::StateFail { .. }
+        | ServerEvent::ElectionStarted { .. }
+        | ServerEvent::ElectionWon { .. }
+        | ServerEvent::Promoted { .. }
+        | ServerEvent::BecameReplica { .. }
+        | ServerEvent::Migrating { .. }
+        | ServerEvent::WriteLost { .. }
+        | ServerEvent::ManualRequested { .. }
+        | ServerEvent::ManualTimedOut => Importance::Major,
+        ServerEvent::Started { .. }
+        | ServerEvent::PfailCleared { .. }
+        | ServerEvent::FailureReported { .. }
+        | ServerEvent::FailReceived { .. }
+        | ServerEvent::EpochBumped { .. }
+        | ServerEvent::EpochCollision { .. }
+        | ServerEvent::StaleClaim { .. }
+        | ServerEvent::DirtyKeysDeleted { .. }
+        | ServerEvent::ElectionScheduled { .. }
+        | ServerEvent::RankUpdated { .. }
+        | ServerEvent::Voted { .. }
+        | ServerEvent::VoteDenied { .. }
+        | ServerEvent::VoteReceived { .. }
+        | ServerEvent::CannotFailOver { .. }
+        | ServerEvent::ManualPaused { .. }
+        | ServerEvent::ManualOffset { .. }
+        | ServerEvent::ManualCaughtUp
+        | ServerEvent::SyncDone { .. }
+        | ServerEvent::FullResync { .. }
+        | ServerEvent::PartialResync { .. }
+        | ServerEvent::MasterLinkDown { .. }
+        | ServerEvent::LinkOverLimit { .. }
+        | ServerEvent::ClientOverLimit { .. }
+        | ServerEvent::Loaded { .. }
+        | ServerEvent::StartedEmpty => Importance::Minor,
+        ServerEvent::OwnAddress { .. }
+        | ServerEvent::HandshakeStarted { .. }
+        | ServerEvent::NodeJoined { .. }
+        | ServerEvent::HandshakeExpired { .. }
+        | ServerEvent::AddressChanged { .. }
+        | ServerEvent::AddressLost { .. }
+        | ServerEvent::SlotAdopted { .. }
+        | ServerEvent::SlotHeldForOther { .. }
+        | ServerEvent::Forgotten { .. }
+        | ServerEvent::SlotsMoved { .. }
+        | ServerEvent::RoleSeen { .. }
+        | ServerEvent::SyncStarted { .. }
+        | ServerEvent::SyncDelayed { .. }
+        | ServerEvent::ReplicaLost { .. } => Importance::Routine,
     }
 }
 
-fn of_action(action: &Action) -> Weight {
+fn of_action(action: &Action) -> Importance {
     // The typed line that starts these has its own entry.
     if let Action::OpenClient { .. } | Action::Script { mode: ScriptMode::Terminal, .. } = action {
-        return Weight::Quiet;
+        return Importance::Routine;
     }
     match action.category() {
         ActionCategory::Container | ActionCategory::NetworkRule | ActionCategory::Delivery => {
-            Weight::Major
+            Importance::Major
         }
-        ActionCategory::Command | ActionCategory::Workload => Weight::Plain,
-        ActionCategory::Connection | ActionCategory::Terminal => Weight::Quiet,
+        ActionCategory::Command | ActionCategory::Workload => Importance::Minor,
+        ActionCategory::Connection | ActionCategory::Terminal => Importance::Routine,
     }
 }
 
-fn of_life(life: Life) -> Weight {
+fn of_container_event(life: ContainerEvent) -> Importance {
     match life {
-        Life::Exited(0) | Life::NewAddressAssigned { .. } => Weight::Plain,
-        Life::Exited(_)
-        | Life::PowerLost
-        | Life::NoNetworkToJoin
-        | Life::AddressInUse
-        | Life::PortAllocated { .. }
-        | Life::LostItsNetwork => Weight::Major,
-        Life::Ready | Life::Paused | Life::Resumed | Life::Removed | Life::DiskLost => {
-            Weight::Plain
+        ContainerEvent::Exited(0) | ContainerEvent::NewAddressAssigned { .. } => Importance::Minor,
+        ContainerEvent::Exited(_)
+        | ContainerEvent::PowerLost
+        | ContainerEvent::NoNetworkToJoin
+        | ContainerEvent::AddressInUse
+        | ContainerEvent::PortAllocated { .. }
+        | ContainerEvent::NetworkLost => Importance::Major,
+        ContainerEvent::Ready | ContainerEvent::Paused | ContainerEvent::Resumed | ContainerEvent::Removed | ContainerEvent::DiskLost => {
+            Importance::Minor
         }
-        Life::Created | Life::Starting | Life::Started | Life::RestartPlanned { .. } => {
-            Weight::Quiet
+        ContainerEvent::Created | ContainerEvent::Starting | ContainerEvent::Started | ContainerEvent::RestartPlanned { .. } => {
+            Importance::Routine
         }
     }
 }

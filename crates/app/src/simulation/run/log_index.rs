@@ -4,26 +4,26 @@
 //! covers the whole log of one branch; callers cut a list at the cursor with [`until`]. A new branch builds a new
 //! index.
 
-use super::log_importance::{Weight, weight};
+use super::log_importance::{Importance, importance};
 use crate::simulation::console::terminal::is_manager;
 use slotlab_common::model::action::ScriptMode;
-use slotlab_common::model::fact::ReplicaWhy;
+use slotlab_common::model::fact::ReplicaReason;
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_common::model::{Fact, Spec};
-use slotlab_engine::sim::docker::{ComposeUp, refusal};
+use slotlab_common::model::{ServerEvent, Spec};
+use slotlab_engine::sim::docker::{ComposeUp, start_error};
 use slotlab_engine::sim::entry::Cause;
-use slotlab_engine::sim::{Action, ClientId, Entry, EntryKind, Life, Place, Who};
+use slotlab_engine::sim::{Action, ClientId, Entry, EntryKind, ContainerEvent, Place, EntrySource};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A line that Docker shows after `docker compose up -d`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct DockerLine {
     /// The log position of the entry that completed the line.
-    pub place: usize,
+    pub position: usize,
     /// The container that the line belongs to.
-    pub of: ContainerIx,
+    pub container: ContainerIx,
     /// The content of the line.
-    pub says: DockerOutput,
+    pub output: DockerOutput,
 }
 
 /// The content of a line of Docker's output.
@@ -49,17 +49,17 @@ pub(crate) trait KnownClients {
 #[derive(Clone, PartialEq, Debug)]
 pub struct Index {
     /// How many entries were read.
-    read: usize,
-    by_weight: [Vec<usize>; 2],
+    entries_read: usize,
+    by_importance: [Vec<usize>; 2],
     by_container: Vec<Vec<usize>>,
     logged: Vec<Vec<usize>>,
     terminals: Vec<usize>,
     typed: Vec<usize>,
-    up: ComposeUp,
+    compose_up: ComposeUp,
     up_steps: Vec<usize>,
     printed: Vec<DockerLine>,
     /// The log position and exit code of each of the learner's programs that has ended.
-    ended: BTreeMap<ClientId, (usize, i32)>,
+    exits: BTreeMap<ClientId, (usize, i32)>,
     /// The unterminated last line of each job's output.
     partial_lines: BTreeMap<ClientId, String>,
     writes: Vec<usize>,
@@ -78,16 +78,16 @@ pub fn until(places: &[usize], end: usize) -> &[usize] {
 impl Index {
     pub(crate) fn new(spec: &Spec) -> Index {
         Index {
-            read: 0,
-            by_weight: [Vec::new(), Vec::new()],
+            entries_read: 0,
+            by_importance: [Vec::new(), Vec::new()],
             by_container: vec![Vec::new(); spec.containers.len()],
             logged: vec![Vec::new(); spec.containers.len()],
             terminals: Vec::new(),
             typed: Vec::new(),
-            up: ComposeUp::new(spec),
+            compose_up: ComposeUp::new(spec),
             up_steps: Vec::new(),
             printed: Vec::new(),
-            ended: BTreeMap::new(),
+            exits: BTreeMap::new(),
             partial_lines: BTreeMap::new(),
             writes: Vec::new(),
             key_workloads: Vec::new(),
@@ -97,10 +97,10 @@ impl Index {
         }
     }
     /// The entries of at least this weight. `Quiet` entries are never included.
-    pub fn at_least(&self, weight: Weight) -> &[usize] {
+    pub fn at_least(&self, weight: Importance) -> &[usize] {
         match weight {
-            Weight::Quiet | Weight::Plain => &self.by_weight[0],
-            Weight::Major => &self.by_weight[1],
+            Importance::Routine | Importance::Minor => &self.by_importance[0],
+            Importance::Major => &self.by_importance[1],
         }
     }
     /// Lines that a container's server wrote into its own log.
@@ -144,16 +144,16 @@ impl Index {
         &self.membership
     }
     /// The exit code of one of the learner's programs, if it ended within the first `end` log entries.
-    pub fn ended(&self, client: ClientId, end: usize) -> Option<i32> {
-        self.ended.get(&client).filter(|(place, _)| *place < end).map(|(_, code)| *code)
+    pub fn exit_code(&self, client: ClientId, end: usize) -> Option<i32> {
+        self.exits.get(&client).filter(|(place, _)| *place < end).map(|(_, code)| *code)
     }
 
     /// Indexes the log entries that were added since the last call.
     pub(crate) fn read(&mut self, log: &[Entry], spec: &Spec, clients: &impl KnownClients) {
-        for (place, entry) in log.iter().enumerate().skip(self.read) {
+        for (place, entry) in log.iter().enumerate().skip(self.entries_read) {
             self.index_entry(place, entry, log, spec, clients);
         }
-        self.read = log.len();
+        self.entries_read = log.len();
     }
 
     fn index_entry(
@@ -164,12 +164,12 @@ impl Index {
         spec: &Spec,
         clients: &impl KnownClients,
     ) {
-        let weight = weight(entry);
-        if Weight::Plain <= weight {
-            self.by_weight[0].push(place);
+        let weight = importance(entry);
+        if Importance::Minor <= weight {
+            self.by_importance[0].push(place);
         }
-        if Weight::Major <= weight {
-            self.by_weight[1].push(place);
+        if Importance::Major <= weight {
+            self.by_importance[1].push(place);
         }
         if matches!(entry.kind, EntryKind::Write(_)) {
             self.writes.push(place);
@@ -179,28 +179,28 @@ impl Index {
         {
             self.key_workloads.push(place);
         }
-        match entry.fact() {
-            Some(Fact::NodeJoined { .. }) if self.membership.is_empty() => {}
-            Some(Fact::NodeJoined { .. } | Fact::Forgotten { .. }) => self.membership.push(place),
+        match entry.server_event() {
+            Some(ServerEvent::NodeJoined { .. }) if self.membership.is_empty() => {}
+            Some(ServerEvent::NodeJoined { .. } | ServerEvent::Forgotten { .. }) => self.membership.push(place),
             _ => {}
         }
-        match (entry.source, entry.fact()) {
-            (Who::Container(ix), Some(Fact::SyncStarted { .. })) => _ = self.replicas.insert(ix),
+        match (entry.source, entry.server_event()) {
+            (EntrySource::Container(ix), Some(ServerEvent::SyncStarted { .. })) => _ = self.replicas.insert(ix),
             (
-                Who::Container(ix),
-                Some(Fact::BecameReplica { why: ReplicaWhy::Told | ReplicaWhy::Migrated, .. }),
+                EntrySource::Container(ix),
+                Some(ServerEvent::BecameReplica { why: ReplicaReason::Command | ReplicaReason::Migrated, .. }),
             ) if self.replicas.contains(&ix) => {
                 self.replica_moves.push(place);
             }
             _ => {}
         }
-        if self.up.handle_entry(spec, entry) {
+        if self.compose_up.handle_entry(spec, entry) {
             self.up_steps.push(place);
         }
         match entry.source {
-            Who::Person => self.index_user_entry(place, entry, log),
-            Who::Client(client) => self.index_client_entry(place, entry, client, clients),
-            Who::Container(ix) => self.index_container_entry(place, entry, ix, log),
+            EntrySource::User => self.index_user_entry(place, entry, log),
+            EntrySource::Client(client) => self.index_client_entry(place, entry, client, clients),
+            EntrySource::Container(ix) => self.index_container_entry(place, entry, ix, log),
         }
     }
 
@@ -229,36 +229,36 @@ impl Index {
 
     fn index_client_entry(
         &mut self,
-        place: usize,
+        position: usize,
         entry: &Entry,
         client: ClientId,
         clients: &impl KnownClients,
     ) {
         let terminal = clients.is_terminal(client);
         match (&entry.kind, clients.place(client)) {
-            (EntryKind::Output(_), _) if terminal => self.terminals.push(place),
+            (EntryKind::Output(_), _) if terminal => self.terminals.push(position),
             (EntryKind::Ended(code), _) if terminal => {
-                self.ended.insert(client, (place, *code));
+                self.exits.insert(client, (position, *code));
             }
-            (EntryKind::Output(output), Some(Place::Container(of))) => {
+            (EntryKind::Output(output), Some(Place::Container(container))) => {
                 let mut text = self.partial_lines.remove(&client).unwrap_or_default();
                 text.push_str(&String::from_utf8_lossy(&output.bytes));
                 let (lines, rest) =
                     text.rsplit_once('\n').map_or((None, &*text), |(l, r)| (Some(l), r));
                 for line in lines.iter().flat_map(|lines| lines.split('\n')) {
                     self.printed.push(DockerLine {
-                        place,
-                        of,
-                        says: DockerOutput::Line(line.to_owned()),
+                        position,
+                        container,
+                        output: DockerOutput::Line(line.to_owned()),
                     });
                 }
                 if !rest.is_empty() {
                     self.partial_lines.insert(client, rest.to_owned());
                 }
             }
-            (EntryKind::Ended(_), Some(Place::Container(of))) => {
+            (EntryKind::Ended(_), Some(Place::Container(container))) => {
                 if let Some(line) = self.partial_lines.remove(&client) {
-                    self.printed.push(DockerLine { place, of, says: DockerOutput::Line(line) });
+                    self.printed.push(DockerLine { position, container, output: DockerOutput::Line(line) });
                 }
             }
             _ => {}
@@ -267,39 +267,39 @@ impl Index {
 
     fn index_container_entry(
         &mut self,
-        place: usize,
+        position: usize,
         entry: &Entry,
-        of: ContainerIx,
+        container: ContainerIx,
         log: &[Entry],
     ) {
         let lists =
             if entry.logged().is_some() { &mut self.logged } else { &mut self.by_container };
         // The container may have been added to the running lab.
-        let nth = usize::from(of.0);
+        let nth = usize::from(container.0);
         lists.resize(lists.len().max(nth + 1), Vec::new());
-        lists[nth].push(place);
-        let says = match &entry.kind {
+        lists[nth].push(position);
+        let output = match &entry.kind {
             EntryKind::Logged(line) => {
-                for line in line.shown(entry.at).trim_end().split('\n') {
+                for line in line.format(entry.at).trim_end().split('\n') {
                     self.printed.push(DockerLine {
-                        place,
-                        of,
-                        says: DockerOutput::Line(line.to_owned()),
+                        position,
+                        container,
+                        output: DockerOutput::Line(line.to_owned()),
                     });
                 }
                 return;
             }
             // Docker watches only a container's first process, which is still running.
-            EntryKind::Life(Life::Exited(_)) if killed_inside(entry, log) => return,
+            EntryKind::Container(ContainerEvent::Exited(_)) if killed_inside(entry, log) => return,
             _ if let Some(code) = entry.exit_code() => DockerOutput::Exited(code),
-            EntryKind::Life(life) => match refusal(*life) {
+            EntryKind::Container(life) => match start_error(*life) {
                 Some(why) => DockerOutput::Refused(why),
                 None => return,
             },
             _ => return,
         };
-        if self.up.over().is_some_and(|over| over < entry.at) {
-            self.printed.push(DockerLine { place, of, says });
+        if self.compose_up.ended_at().is_some_and(|over| over < entry.at) {
+            self.printed.push(DockerLine { position, container, output });
         }
     }
 }

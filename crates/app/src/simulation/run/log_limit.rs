@@ -6,10 +6,10 @@
 
 use super::Run;
 use slotlab_common::primitives::Time;
-use slotlab_engine::sim::{ClientId, Entry, EntryKind, Who};
+use slotlab_engine::sim::{ClientId, Entry, EntryKind, EntrySource};
 
 /// The number of entries that may follow one action while terminals repeat commands.
-const LONGEST_FLOOD: usize = 20_000;
+const MAX_FLOOD_ENTRIES: usize = 20_000;
 /// It is a flood if at least one in this many entries is a new reply in a terminal. A long reply counts once, because
 /// it is printed at one moment.
 const MAX_ENTRIES_PER_FLOOD_REPLY: usize = 4;
@@ -29,9 +29,9 @@ impl Run {
     /// The terminals that flood the log with repeated commands. Empty unless the cursor is at the end of the branch.
     pub(crate) fn flooding_terminals(&self) -> Vec<ClientId> {
         let log = self.timeline.whole_log();
-        let lately = &log[log.len().saturating_sub(LONGEST_FLOOD)..];
+        let lately = &log[log.len().saturating_sub(MAX_FLOOD_ENTRIES)..];
         let acted = self.timeline.actions().last().map_or(self.start(), |(at, _)| *at);
-        let is_long = lately.len() == LONGEST_FLOOD && acted < lately[0].at;
+        let is_long = lately.len() == MAX_FLOOD_ENTRIES && acted < lately[0].at;
         if !is_long || self.world().now() < self.timeline.horizon() {
             return Vec::new();
         }
@@ -40,11 +40,11 @@ impl Run {
             self.world().clients().filter(|own| own.prompt.is_none() && own.address.is_some());
         let answers = |client| {
             let is_answer =
-                |two: &&[Entry]| two[0].at < two[1].at && printer(&two[1]) == Some(client);
+                |two: &&[Entry]| two[0].at < two[1].at && printing_client(&two[1]) == Some(client);
             (client, lately.windows(2).filter(is_answer).count())
         };
         let busy: Vec<(ClientId, usize)> = busy.map(|own| answers(own.id)).collect();
-        let is_flood = LONGEST_FLOOD
+        let is_flood = MAX_FLOOD_ENTRIES
             <= MAX_ENTRIES_PER_FLOOD_REPLY * busy.iter().map(|own| own.1).sum::<usize>();
         busy.into_iter().filter(|own| is_flood && 0 < own.1).map(|own| own.0).collect()
     }
@@ -61,9 +61,9 @@ impl Run {
     }
 }
 
-fn printer(entry: &Entry) -> Option<ClientId> {
+fn printing_client(entry: &Entry) -> Option<ClientId> {
     match (entry.source, &entry.kind) {
-        (Who::Client(client), EntryKind::Output(_)) => Some(client),
+        (EntrySource::Client(client), EntryKind::Output(_)) => Some(client),
         _ => None,
     }
 }

@@ -29,7 +29,7 @@ pub(crate) mod seed;
 pub mod story_steps;
 pub mod view;
 
-pub use slotlab_ui_protocol::view::packets::{GHOST_US, IMPORTANT_GHOST_US};
+pub use slotlab_ui_protocol::view::packets::{FADE_OUT_US, IMPORTANT_FADE_OUT_US};
 
 use slotlab_client_tools::compose::hosts::DeclaredHost;
 use slotlab_common::model::Spec;
@@ -37,19 +37,19 @@ use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::order::Gather;
 use slotlab_common::primitives::{Millis, NodeId, Seed, Time};
 use slotlab_what_if::server_names;
-use slotlab_engine::sim::{Action, ClientId, Done, Entry, PacketNote, Place, Refusal, World};
+use slotlab_engine::sim::{Action, ClientId, ActionResult, Entry, PacketInfo, Place, Refusal, World};
 use slotlab_engine::story::Stories;
 use slotlab_engine::timeline::{BranchId, BranchView, Timeline};
 use slotlab_what_if::analysis::survival::SurvivalCache;
 use branch_state::{BranchData, ClientPlaces};
 use forecast::FutureRole;
-use log_importance::{Weight, weight};
+use log_importance::{Importance, importance};
 use log_index::Index;
 use pending_branches::PendingBranches;
 use placement::ServerPlacement;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::net::SocketAddrV4;
-use story_steps::Beat;
+use story_steps::NarrationStep;
 
 /// A simulation of a lab: its timeline, the names of its servers, and the derived state of each branch.
 #[derive(Debug)]
@@ -61,7 +61,7 @@ pub struct Run {
     pub(crate) timeline: Timeline,
     start: Time,
     /// The spec that the run was built from. Servers can be added later.
-    built: Spec,
+    initial_spec: Spec,
     /// The time at which the displayed clock shows 0.
     zero: Time,
     warnings: Vec<String>,
@@ -83,7 +83,7 @@ pub struct Run {
     /// The derived state of each branch, indexed by branch ID.
     pub(crate) all_branch_data: Vec<BranchData>,
     /// Recently arrived packets, each with the wall-clock time of its arrival in microseconds.
-    arrived: VecDeque<(u64, PacketNote)>,
+    arrived_packets: VecDeque<(u64, PacketInfo)>,
     /// The simulated time up to which packets have been copied into `arrived`.
     seen_until: Time,
     /// Undone branches. They are kept for redo but not listed.
@@ -91,7 +91,7 @@ pub struct Run {
     /// For each branch, where the cursor was when the user switched away from it.
     last_cursors: BTreeMap<BranchId, Time>,
     /// The number shown for each branch, from 1, indexed by branch ID.
-    pub(crate) numbers: Vec<usize>,
+    pub(crate) branch_numbers: Vec<usize>,
     /// The number of user actions in this run.
     pub(crate) user_action_count: usize,
     /// The unique ID of this run; 0 until the run is shown on the page.
@@ -115,7 +115,7 @@ impl Run {
     pub fn new(spec: &Spec, seed: Seed, warnings: Vec<String>) -> Run {
         let origin = World::new(spec, seed);
         let servers: Vec<ContainerIx> = spec.servers().map(|(ix, _)| ix).collect();
-        let parts = forecast::parts(&origin, &servers);
+        let parts = forecast::future_roles(&origin, &servers);
         Run::with_roles(origin, parts, warnings)
     }
     /// Creates a run that starts at `origin`. `parts` gives the role of each server once the cluster has formed.
@@ -146,7 +146,7 @@ impl Run {
             initial_container_count: spec.containers.len(),
             servers_cache_key: (BranchId(0), spec.containers.len(), 0),
             timeline: Timeline::new(origin),
-            built: spec.clone(),
+            initial_spec: spec.clone(),
             warnings,
             servers,
             hides_removed: false,
@@ -155,11 +155,11 @@ impl Run {
             places: ClientPlaces::new(),
             dialed: BTreeMap::new(),
             all_branch_data: vec![BranchData::new(&spec, ServerPlacement::new(parts))],
-            arrived: VecDeque::new(),
+            arrived_packets: VecDeque::new(),
             seen_until: Time::default(),
             undone_branches: BTreeSet::new(),
             last_cursors: BTreeMap::new(),
-            numbers: vec![1],
+            branch_numbers: vec![1],
             user_action_count: 0,
             instance_id: 0,
             pending_branches: PendingBranches::default(),
@@ -183,7 +183,7 @@ impl Run {
     }
     /// The number of a branch, from 1.
     pub(crate) fn number_of(&self, branch: BranchId) -> usize {
-        self.numbers.get(branch.0).copied().unwrap_or_default()
+        self.branch_numbers.get(branch.0).copied().unwrap_or_default()
     }
     /// The log entries up to the cursor.
     pub fn log(&self) -> &[Entry] {
@@ -216,8 +216,8 @@ impl Run {
         }
     }
     /// The spec that the run was built from.
-    pub fn built(&self) -> &Spec {
-        &self.built
+    pub fn initial_spec(&self) -> &Spec {
+        &self.initial_spec
     }
     /// The warnings that Compose printed before the run began.
     pub fn warnings(&self) -> &[String] {
@@ -232,8 +232,8 @@ impl Run {
         self.initial_container_count <= usize::from(ix.0)
     }
     /// The layout position and shard of each server.
-    pub fn seats(&self) -> &ServerPlacement {
-        &self.branch_data().seats
+    pub fn placement(&self) -> &ServerPlacement {
+        &self.branch_data().placement
     }
     /// The name of the server at index `place` of `servers`.
     pub fn name(&self, place: usize) -> &str {
@@ -256,13 +256,13 @@ impl Run {
         self.all_branch_data.get(branch.0).map(|data| &data.stories)
     }
     /// The beats (narrated steps of stories and operations) of this branch, up to its horizon.
-    pub fn all_beats(&self) -> &[Beat] {
-        &self.branch_data().beats
+    pub fn all_narration_steps(&self) -> &[NarrationStep] {
+        &self.branch_data().narration_steps
     }
     /// The beats up to the cursor.
-    pub fn beats(&self) -> &[Beat] {
-        let beats = self.all_beats();
-        &beats[..beats.partition_point(|beat| beat.at <= self.world().now())]
+    pub fn narration_steps(&self) -> &[NarrationStep] {
+        let steps = self.all_narration_steps();
+        &steps[..steps.partition_point(|step| step.at <= self.world().now())]
     }
     /// The address that an external client connected to.
     pub fn dialed(&self, client: ClientId) -> Option<SocketAddrV4> {
@@ -290,8 +290,8 @@ impl Run {
         })
     }
     /// Recently arrived packets, each with the wall-clock time of its arrival in microseconds.
-    pub fn arrived(&self) -> impl DoubleEndedIterator<Item = &(u64, PacketNote)> {
-        self.arrived.iter()
+    pub fn arrived_packets(&self) -> impl DoubleEndedIterator<Item = &(u64, PacketInfo)> {
+        self.arrived_packets.iter()
     }
 
     pub(crate) fn branch_data(&self) -> &BranchData {
@@ -302,26 +302,26 @@ impl Run {
     }
 
     /// Applies an action at the cursor and updates the derived state.
-    pub(crate) fn act(&mut self, action: Action) -> Result<Done, Refusal> {
+    pub(crate) fn act(&mut self, action: Action) -> Result<ActionResult, Refusal> {
         let done = self.apply_and_record(action)?;
         self.refresh_derived_state();
         Ok(done)
     }
     /// Simulates towards `to`, deducting handled events from the budget `events`. Returns true on reaching `to`.
-    pub(crate) fn approach(&mut self, to: Time, events: &mut u64) -> bool {
+    pub(crate) fn advance_towards(&mut self, to: Time, events: &mut u64) -> bool {
         while self.timeline.horizon() + self.sample_interval < to {
             let next = self.timeline.horizon() + self.sample_interval;
-            if !self.timeline.approach(next, events) {
+            if !self.timeline.advance_towards(next, events) {
                 return false;
             }
             self.refresh_derived_state();
         }
-        self.timeline.approach(to, events)
+        self.timeline.advance_towards(to, events)
     }
     /// Replays a recorded action at the cursor.
     pub(crate) fn replay_action(&mut self, action: &Action) -> Result<(), Refusal> {
         // A server that this action removes keeps the colour of its last shard.
-        let seats = &mut self.all_branch_data[self.timeline.current_branch().0].seats;
+        let seats = &mut self.all_branch_data[self.timeline.current_branch().0].placement;
         if seats.are_settled() {
             seats.update(self.timeline.world(), &self.servers);
         }
@@ -339,23 +339,23 @@ impl Run {
     /// Finishes a replay: discards its packets and updates the derived state.
     pub(crate) fn finish_replay(&mut self) {
         self.seen_until = self.world().now();
-        self.arrived.clear();
+        self.arrived_packets.clear();
         self.refresh_derived_state();
     }
     /// Applies an action and records its effect on the terminals. If it starts a branch, creates its `BranchData`.
-    fn apply_and_record(&mut self, action: Action) -> Result<Done, Refusal> {
+    fn apply_and_record(&mut self, action: Action) -> Result<ActionResult, Refusal> {
         let from = self.timeline.current_branch();
         let change = self.foreground_change(&action);
         let baseline = action_impact::changes(&action).then(|| changes::Baseline::of(self.world()));
         let done = self.timeline.act(action)?;
         self.user_action_count += 1;
         if self.timeline.current_branch() != from {
-            let seats = self.all_branch_data[from.0].seats.fork(self.world().now());
-            let data = self.all_branch_data[from.0].fork(&self.built, seats, done.entry);
+            let seats = self.all_branch_data[from.0].placement.fork(self.world().now());
+            let data = self.all_branch_data[from.0].fork(&self.initial_spec, seats, done.entry);
             self.all_branch_data.push(data);
-            self.numbers.push(self.next_number());
+            self.branch_numbers.push(self.next_number());
         }
-        let index = self.timeline.actions_played().len() - 1;
+        let index = self.timeline.applied_actions().len() - 1;
         self.branch_data_mut().record_action(index, done.client, baseline);
         self.record_foreground_change(change, done);
         Ok(done)
@@ -376,7 +376,7 @@ impl Run {
     pub(crate) fn seek(&mut self, to: Time) {
         while self.step_beyond_horizon(to) {}
         self.timeline.seek(to.max(self.start));
-        self.arrived.clear();
+        self.arrived_packets.clear();
         self.seen_until = self.world().now();
         self.refresh_derived_state();
     }
@@ -395,8 +395,8 @@ impl Run {
         self.remember_arrived(wall);
     }
     /// Advances to `to`, but stops at the next beat or after `events` events.
-    pub(crate) fn advance_to_beat(&mut self, to: Time, wall: u64, events: u64) {
-        let told = self.beats().len();
+    pub(crate) fn advance_to_step(&mut self, to: Time, wall: u64, events: u64) {
+        let told = self.narration_steps().len();
         let stop = self.world().events_handled() + events;
         while self.world().now() < to && self.world().events_handled() < stop {
             let next = self.world().next_event_time().map_or(to, |at| at.min(to));
@@ -405,42 +405,42 @@ impl Run {
             if known != self.history_lengths() {
                 self.refresh_derived_state();
             }
-            if told < self.beats().len() {
+            if told < self.narration_steps().len() {
                 break;
             }
         }
         self.remember_arrived(wall);
     }
     /// Advances to the next log entry whose weight is at least `least`.
-    pub(crate) fn next_event(&mut self, wall: u64, least: Weight) {
-        self.timeline.next_event(|entry| least <= weight(entry));
+    pub(crate) fn next_event(&mut self, wall: u64, least: Importance) {
+        self.timeline.next_event(|entry| least <= importance(entry));
         self.remember_arrived(wall);
     }
     /// Goes back to the previous log entry whose weight is at least `least`, or to the start if there is none.
-    pub(crate) fn previous_event(&mut self, least: Weight) {
-        if !self.timeline.previous_event(|entry| least <= weight(entry)) {
+    pub(crate) fn previous_event(&mut self, least: Importance) {
+        if !self.timeline.previous_event(|entry| least <= importance(entry)) {
             self.timeline.seek(self.start);
         }
-        self.arrived.clear();
+        self.arrived_packets.clear();
         self.seen_until = self.world().now();
         self.refresh_derived_state();
     }
     fn remember_arrived(&mut self, wall: u64) {
-        let fresh: Vec<PacketNote> = {
+        let fresh: Vec<PacketInfo> = {
             let world = self.timeline.world();
             let since = self.seen_until;
-            world.arrived().rev().take_while(|note| since < note.ended_at()).cloned().collect()
+            world.recent_packets().rev().take_while(|note| since < note.ended_at()).cloned().collect()
         };
-        self.arrived.extend(fresh.into_iter().rev().map(|note| (wall, note)));
-        while self.arrived.len() > MAX_ARRIVED_PACKETS {
-            self.arrived.pop_front();
+        self.arrived_packets.extend(fresh.into_iter().rev().map(|note| (wall, note)));
+        while self.arrived_packets.len() > MAX_ARRIVED_PACKETS {
+            self.arrived_packets.pop_front();
         }
         self.seen_until = self.world().now();
         self.refresh_derived_state();
     }
     /// Forgets packets that arrived too long ago to be shown.
     pub(crate) fn expire_arrived_packets(&mut self, wall: u64) {
-        self.arrived.retain(|(at, _)| wall < at + IMPORTANT_GHOST_US);
+        self.arrived_packets.retain(|(at, _)| wall < at + IMPORTANT_FADE_OUT_US);
     }
     /// Refreshes `servers` and `names` if the branch, the container count or the spec revision has changed.
     fn look_up_servers(&mut self) {
@@ -454,12 +454,12 @@ impl Run {
             return;
         }
         self.servers = spec.servers().map(|(ix, _)| ix).collect();
-        self.names = server_names::current(self.built(), spec, &self.servers);
+        self.names = server_names::current(self.initial_spec(), spec, &self.servers);
         self.servers_cache_key = here;
     }
     /// The lengths of this branch's log and service history, used to detect new entries.
     fn history_lengths(&self) -> (usize, usize) {
-        let services = self.timeline.services_of(self.timeline.current_branch());
+        let services = self.timeline.availability_of(self.timeline.current_branch());
         (self.timeline.whole_log().len(), services.len())
     }
     /// Samples the world at the cursor and updates the derived state of its branch.
@@ -479,9 +479,9 @@ impl Run {
             }
         }
         let branch = self.timeline.current_branch().0;
-        self.all_branch_data[branch].seats.update(self.timeline.world(), &self.servers);
+        self.all_branch_data[branch].placement.update(self.timeline.world(), &self.servers);
         self.read_operations();
-        self.all_branch_data[branch].read(&self.timeline, &self.places);
+        self.all_branch_data[branch].index_new_entries(&self.timeline, &self.places);
         self.find_removed();
     }
 }

@@ -30,7 +30,7 @@ impl Run {
         /// The cost of one action in the event budget.
         const ACTION: u64 = 10;
         while let Some((at, action)) = actions.get(*played) {
-            if *events == 0 || !self.approach(*at, events) {
+            if *events == 0 || !self.advance_towards(*at, events) {
                 return Ok(false);
             }
             *played += 1;
@@ -42,7 +42,7 @@ impl Run {
 
     /// The branch numbers for a restored run. Older saves do not have one per branch; the visible branches are then
     /// numbered in order.
-    pub(crate) fn recall_numbers(&self, saved: &[usize]) -> Vec<usize> {
+    pub(crate) fn restore_branch_numbers(&self, saved: &[usize]) -> Vec<usize> {
         if saved.len() == self.all_branch_data.len() {
             return saved.to_vec();
         }
@@ -57,8 +57,8 @@ impl Run {
     /// Registers the saved branches, and marks all but the current one as pending.
     pub(crate) fn set_pending_branches(&mut self, branches: &Branches) {
         let here = self.all_branch_data.swap_remove(0);
-        self.timeline.lay_out(branches);
-        let blank = |_| BranchData::new(self.built(), ServerPlacement::new(Vec::new()));
+        self.timeline.add_stored_branches(branches);
+        let blank = |_| BranchData::new(self.initial_spec(), ServerPlacement::new(Vec::new()));
         self.all_branch_data = self.timeline.branch_views().map(blank).collect();
         *self.branch_data_mut() = here;
         self.pending_branches.branches = branches.others().to_vec();
@@ -73,8 +73,8 @@ impl Run {
         let is_pending = |branch: &BranchId| {
             self.pending_branches.branches.iter().any(|it| it.branch_id() == *branch)
         };
-        self.pending_branches.wanted = branch.filter(is_pending);
-        self.pending_branches.wanted.is_some()
+        self.pending_branches.requested = branch.filter(is_pending);
+        self.pending_branches.requested.is_some()
     }
 
     /// Replays up to `events` events of a pending branch.
@@ -84,16 +84,16 @@ impl Run {
             return;
         };
         let mut events =
-            if self.pending_branches.wanted.is_some() { URGENT_EVENTS_PER_FRAME } else { events };
+            if self.pending_branches.requested.is_some() { URGENT_EVENTS_PER_FRAME } else { events };
         let done = self.user_action_count;
-        self.exchange(&mut playing);
+        self.swap_branch_state(&mut playing);
         let PendingReplay { actions, played, end, .. } = &mut *playing;
         let there = self.replay_actions(actions, played, &mut events);
-        let there = there.map(|there| there && self.approach(*end, &mut events));
+        let there = there.map(|there| there && self.advance_towards(*end, &mut events));
         if there == Ok(true) {
             self.refresh_derived_state();
         }
-        self.exchange(&mut playing);
+        self.swap_branch_state(&mut playing);
         self.user_action_count = done;
         self.refresh_derived_state();
         match there {
@@ -104,8 +104,8 @@ impl Run {
         }
     }
     fn install_restored_branch(&mut self, playing: PendingReplay) {
-        let branch_id = playing.apart.branch_id();
-        self.timeline.take_in(playing.apart);
+        let branch_id = playing.replay.branch_id();
+        self.timeline.finish_branch_replay(playing.replay);
         self.all_branch_data[branch_id.0] = playing.data;
         for (client, place) in playing.places {
             self.places.entry(client).or_insert(place);
@@ -117,22 +117,22 @@ impl Run {
         let find = |branch_id| {
             self.pending_branches.branches.iter().find(|branch| branch.branch_id() == branch_id)
         };
-        let wanted = self.pending_branches.wanted.and_then(find);
+        let wanted = self.pending_branches.requested.and_then(find);
         let mut next = wanted.or(self.pending_branches.branches.first())?;
-        while let Some(before) = find(next.like()) {
+        while let Some(before) = find(next.base()) {
             next = before;
         }
-        let (apart, first) = self.timeline.part_again(next);
-        let (actions, end) = self.timeline.rest(next);
-        let like = &self.all_branch_data[next.like().0];
-        let data = like.fork(self.timeline.world().spec(), like.seats.fork(apart.now()), first);
+        let (replay, first) = self.timeline.start_branch_replay(next);
+        let (actions, end) = self.timeline.remaining_actions(next);
+        let like = &self.all_branch_data[next.base().0];
+        let data = like.fork(self.timeline.world().spec(), like.placement.fork(replay.now()), first);
         let (places, ids) = (self.places.clone(), self.ids.clone());
-        Some(Box::new(PendingReplay { apart, data, places, ids, actions, played: 0, end }))
+        Some(Box::new(PendingReplay { replay, data, places, ids, actions, played: 0, end }))
     }
     /// Swaps the state of the branch being replayed with the current one. A second call swaps it back.
-    fn exchange(&mut self, playing: &mut PendingReplay) {
-        self.timeline.exchange(&mut playing.apart);
-        std::mem::swap(&mut self.all_branch_data[playing.apart.branch_id().0], &mut playing.data);
+    fn swap_branch_state(&mut self, playing: &mut PendingReplay) {
+        self.timeline.swap_cursor(&mut playing.replay);
+        std::mem::swap(&mut self.all_branch_data[playing.replay.branch_id().0], &mut playing.data);
         std::mem::swap(&mut self.places, &mut playing.places);
         std::mem::swap(&mut self.ids, &mut playing.ids);
     }
@@ -144,13 +144,13 @@ pub(crate) struct PendingBranches {
     branches: Vec<Branch>,
     playing: Option<Box<PendingReplay>>,
     /// The branch that the user is waiting for.
-    wanted: Option<BranchId>,
+    requested: Option<BranchId>,
 }
 
 /// A branch that is being replayed, with its own derived state.
 #[derive(Debug)]
 struct PendingReplay {
-    apart: BranchReplay,
+    replay: BranchReplay,
     data: BranchData,
     places: ClientPlaces,
     ids: BTreeMap<ContainerIx, NodeId>,

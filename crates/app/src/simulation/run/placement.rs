@@ -21,7 +21,7 @@ const WAIT_TIMEOUT: Millis = Millis::from_s(5);
 #[derive(Clone, PartialEq, Debug)]
 pub struct ServerPlacement {
     /// The role of each server.
-    parts: Vec<FutureRole>,
+    roles: Vec<FutureRole>,
     /// For each server, the shards that it has belonged to, each with the time at which it joined.
     shards: Vec<Vec<(Time, usize)>>,
     settled: Settled,
@@ -50,16 +50,16 @@ enum Role {
 
 impl ServerPlacement {
     /// Creates the placement for servers with the predicted roles `parts`.
-    pub(crate) fn new(parts: Vec<FutureRole>) -> ServerPlacement {
-        let known = parts.iter().any(|part| matches!(part, FutureRole::Master { .. }));
+    pub(crate) fn new(roles: Vec<FutureRole>) -> ServerPlacement {
+        let known = roles.iter().any(|part| matches!(part, FutureRole::Master { .. }));
         let settled = if known { Settled::Always } else { Settled::No { served_since: None } };
-        let mut seats = ServerPlacement { shards: vec![Vec::new(); parts.len()], parts, settled };
+        let mut seats = ServerPlacement { shards: vec![Vec::new(); roles.len()], roles, settled };
         seats.number_shards();
         seats
     }
     /// The role that each server has, or will have once the cluster has formed.
-    pub fn parts(&self) -> &[FutureRole] {
-        &self.parts
+    pub fn roles(&self) -> &[FutureRole] {
+        &self.roles
     }
     /// The shard number of the server at index `place` at a given time; `None` if it is in no shard.
     pub fn shard(&self, place: usize, now: Time) -> Option<usize> {
@@ -74,7 +74,7 @@ impl ServerPlacement {
         }
         let since = |(other, shards): (usize, &Vec<(Time, usize)>)| {
             let (at, _) = shards.iter().find(|(_, own)| *own == shard)?;
-            Some((*at, !matches!(self.parts[other], FutureRole::Master { .. }), other))
+            Some((*at, !matches!(self.roles[other], FutureRole::Master { .. }), other))
         };
         let (.., first) = self.shards.iter().enumerate().filter_map(since).min()?;
         (first != place).then_some(first)
@@ -86,20 +86,20 @@ impl ServerPlacement {
 
     /// The placement of only the servers at these indexes. A replica that stayed in its shard inherits a missing
     /// master's role.
-    pub(super) fn only(&self, places: &[usize], now: Time) -> ServerPlacement {
+    pub(super) fn subset(&self, places: &[usize], now: Time) -> ServerPlacement {
         let role = |(index, &place): (usize, &usize)| {
-            let FutureRole::ReplicaOf(master) = self.parts[place] else { return self.parts[place] };
+            let FutureRole::ReplicaOf(master) = self.roles[place] else { return self.roles[place] };
             let is_heir = |other: &usize| {
-                self.parts[*other] == self.parts[place] && self.moved_to(*other, now).is_none()
+                self.roles[*other] == self.roles[place] && self.moved_to(*other, now).is_none()
             };
             match places.binary_search(&master).ok().or_else(|| places.iter().position(is_heir)) {
-                Some(heir) if heir == index => self.parts[master],
+                Some(heir) if heir == index => self.roles[master],
                 Some(master) => FutureRole::ReplicaOf(master),
-                None => FutureRole::Joined,
+                None => FutureRole::AddedLater,
             }
         };
         ServerPlacement {
-            parts: places.iter().enumerate().map(role).collect(),
+            roles: places.iter().enumerate().map(role).collect(),
             shards: places.iter().map(|place| self.shards[*place].clone()).collect(),
             settled: self.settled,
         }
@@ -110,7 +110,7 @@ impl ServerPlacement {
         if let Settled::At(at) = self.settled
             && now < at
         {
-            return ServerPlacement::new(vec![FutureRole::Alone; self.parts.len()]);
+            return ServerPlacement::new(vec![FutureRole::Unassigned; self.roles.len()]);
         }
         let mut seats = self.clone();
         for since in &mut seats.shards {
@@ -121,13 +121,13 @@ impl ServerPlacement {
     /// Updates the placement from the world: new servers, a newly formed cluster, and failovers.
     pub(crate) fn update(&mut self, world: &World, servers: &[ContainerIx]) {
         // Before a server was added the list is shorter, but the server's position stays reserved.
-        let count = self.parts.len().max(servers.len());
-        self.parts.resize(count, FutureRole::Joined);
+        let count = self.roles.len().max(servers.len());
+        self.roles.resize(count, FutureRole::AddedLater);
         self.shards.resize(count, Vec::new());
         if !self.are_settled() && self.has_formed(world, servers) {
-            let late = self.parts.split_off(servers.len());
-            self.parts = forecast::observed_roles(world, servers);
-            self.parts.extend(late);
+            let late = self.roles.split_off(servers.len());
+            self.roles = forecast::observed_roles(world, servers);
+            self.roles.extend(late);
             self.settled = Settled::At(world.now());
             self.number_shards();
         }
@@ -158,17 +158,17 @@ impl ServerPlacement {
     fn number_shards(&mut self) {
         let first = |(place, part): (usize, &FutureRole)| match part {
             FutureRole::Master { first, .. } => Some((*first, place)),
-            FutureRole::ReplicaOf(_) | FutureRole::Alone | FutureRole::Joined => None,
+            FutureRole::ReplicaOf(_) | FutureRole::Unassigned | FutureRole::AddedLater => None,
         };
         let mut masters: Vec<(u16, usize)> =
-            self.parts.iter().enumerate().filter_map(first).collect();
+            self.roles.iter().enumerate().filter_map(first).collect();
         masters.arrange(Ord::cmp);
         let number = |place| masters.iter().position(|&(_, master)| master == place);
-        for (place, part) in self.parts.iter().enumerate() {
+        for (place, part) in self.roles.iter().enumerate() {
             let shard = match *part {
                 FutureRole::Master { .. } => number(place),
                 FutureRole::ReplicaOf(master) => number(master),
-                FutureRole::Alone | FutureRole::Joined => None,
+                FutureRole::Unassigned | FutureRole::AddedLater => None,
             };
             self.shards[place] = shard.map(|shard| (Time::default(), shard)).into_iter().collect();
         }
@@ -216,7 +216,7 @@ impl ServerPlacement {
         let since = |place: usize| {
             let list = &self.shards[place];
             let at = list[..list.partition_point(|(at, _)| *at <= now)].last().map(|(at, _)| *at);
-            (at, !matches!(self.parts[place], FutureRole::Master { .. }), place)
+            (at, !matches!(self.roles[place], FutureRole::Master { .. }), place)
         };
         roles.iter().enumerate().any(|(other, role)| match role {
             Role::Master(theirs) => {

@@ -7,10 +7,10 @@ use super::Run;
 use super::host_access::is_reachable;
 use super::log_index::until;
 use super::placement::ServerPlacement;
-use slotlab_common::model::Fact;
+use slotlab_common::model::ServerEvent;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::{Millis, NodeId, Time};
-use slotlab_engine::sim::{Who, World};
+use slotlab_engine::sim::{EntrySource, World};
 use slotlab_engine::timeline::BranchId;
 use std::collections::BTreeMap;
 
@@ -34,8 +34,8 @@ impl Run {
     }
 
     /// The placement of the servers that are not removed.
-    pub(crate) fn shown_seats(&self) -> &ServerPlacement {
-        self.removed.remaining.as_ref().map_or(&self.branch_data().seats, |(_, seats)| seats)
+    pub(crate) fn shown_placement(&self) -> &ServerPlacement {
+        self.removed.remaining.as_ref().map_or(&self.branch_data().placement, |(_, seats)| seats)
     }
 
     /// The name of the server at index `place` of `shown_servers`.
@@ -85,7 +85,7 @@ impl Run {
         self.removed.remaining = (!self.removed.servers.is_empty()).then(|| {
             let all = self.servers.iter().copied().enumerate();
             let (places, servers): (Vec<_>, _) = all.filter(|it| !self.is_removed(it.1)).unzip();
-            (servers, self.branch_data().seats.only(&places, self.world().now()))
+            (servers, self.branch_data().placement.subset(&places, self.world().now()))
         });
     }
 
@@ -97,10 +97,10 @@ impl Run {
         let (world, log) = (self.world(), self.log());
         let mut pairs = BTreeMap::new();
         for entry in until(self.index().membership(), log.len()).iter().map(|it| &log[*it]) {
-            let (Who::Container(by), Some(fact)) = (entry.source, entry.fact()) else { continue };
-            let (Fact::Forgotten { peer } | Fact::NodeJoined { peer }) = fact else { continue };
-            if let Some(ix) = world.had_id(*peer).filter(|it| selects(*it)) {
-                pairs.insert((ix, by), matches!(fact, Fact::Forgotten { .. }).then_some(entry.at));
+            let (EntrySource::Container(by), Some(fact)) = (entry.source, entry.server_event()) else { continue };
+            let (ServerEvent::Forgotten { peer } | ServerEvent::NodeJoined { peer }) = fact else { continue };
+            if let Some(ix) = world.container_of_any_id(*peer).filter(|it| selects(*it)) {
+                pairs.insert((ix, by), matches!(fact, ServerEvent::Forgotten { .. }).then_some(entry.at));
             }
         }
         let mut servers = BTreeMap::new();
@@ -118,7 +118,7 @@ impl Run {
 fn is_member(world: &World, ix: ContainerIx) -> bool {
     match world.node(ix) {
         Some(node) => node.cluster().is_replica() || !node.cluster().me().slots().is_empty(),
-        None => world.last_belief(ix).is_some_and(|it| it.master.is_some() || !it.slots.is_empty()),
+        None => world.last_myself_line(ix).is_some_and(|it| it.master.is_some() || !it.slots.is_empty()),
     }
 }
 

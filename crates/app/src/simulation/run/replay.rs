@@ -32,7 +32,7 @@ pub struct Replay {
 impl Replay {
     /// Prepares the replay of a recording that has already been validated.
     pub fn new(recording: Recording) -> Replay {
-        let Recording { spec, seed, actions, at, fingerprint, zero, setting: _ } = recording;
+        let Recording { spec, seed, actions, at, fingerprint, clock_origin: zero, context: _ } = recording;
         let origin = World::new(&spec, seed);
         let start = origin.now();
         let timed = |(since, action): (u64, Action)| (start.plus_micros(since), action);
@@ -57,13 +57,13 @@ impl Replay {
     pub fn play(&mut self) -> Result<Option<Box<Run>>, RecordingError> {
         let mut events = EVENTS_PER_BATCH;
         let Some(run) = &mut self.run else {
-            let parts = self.forecast.look(&mut events);
+            let parts = self.forecast.advance(&mut events);
             let run = parts.map(|parts| Run::with_roles(self.origin.clone(), parts, Vec::new()));
             self.run = run.map(Box::new);
             return Ok(None);
         };
         if MAX_ENTRIES < run.timeline().whole_log().len() {
-            return Err(RecordingError::TooMuch);
+            return Err(RecordingError::MemoryLimit);
         }
         let all = run.replay_actions(&self.actions, &mut self.played, &mut events);
         let all = all.map_err(|refusal| {
@@ -71,7 +71,7 @@ impl Replay {
             let who = who.map(|ix| run.name_of(ix)).unwrap_or_default();
             RecordingError::Refused { nth: self.played, who, refusal }
         })?;
-        if !all || !run.approach(self.end, &mut events) {
+        if !all || !run.advance_towards(self.end, &mut events) {
             return Ok(None);
         }
         run.finish_replay();
@@ -84,7 +84,7 @@ impl Replay {
 const MAX_BATCHES: usize = 4_000;
 
 /// Replays a recording at once, as the starting point of an exercise. `None` if it fails or is too long.
-pub(crate) fn played(recording: Recording) -> Option<Run> {
+pub(crate) fn replay_at_once(recording: Recording) -> Option<Run> {
     let mut replay = Replay::new(recording);
     Some(*(0..MAX_BATCHES).find_map(|_| replay.play().transpose())?.ok()?)
 }

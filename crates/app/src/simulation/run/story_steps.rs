@@ -19,86 +19,86 @@ pub enum Pace {
 
 /// One narrated step of a failure or an operation.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Beat {
+pub struct NarrationStep {
     /// The simulated time of the step.
     pub at: Time,
     /// How playback proceeds after it.
     pub pace: Pace,
     /// The minimum time on screen, in wall-clock microseconds.
-    pub stands: u64,
+    pub min_duration_us: u64,
     /// Whether it is the first beat of its story.
-    pub begins: bool,
+    pub is_first: bool,
     /// The index of the story, and that of the chapter within it.
-    pub of: (usize, usize),
+    pub chapter_index: (usize, usize),
 }
 
 /// The number of votes or refusals in an election that get a beat. The remaining ones share the last.
-const MAX_VOTE_BEATS: usize = 3;
+const MAX_VOTE_STEPS: usize = 3;
 
 /// The minimum time on screen for a chapter of an operation, in wall-clock microseconds.
 const OPERATION_US: u64 = 1_500_000;
 
 /// The beats of all failures and operations.
-pub(crate) fn beats(stories: &Stories, operations: &Operations) -> Vec<Beat> {
-    let mut beats: Vec<Beat> = Vec::new();
-    let mut told: Vec<(usize, &Story)> = stories.told().collect();
+pub(crate) fn narration_steps(stories: &Stories, operations: &Operations) -> Vec<NarrationStep> {
+    let mut steps: Vec<NarrationStep> = Vec::new();
+    let mut told: Vec<(usize, &Story)> = stories.visible().collect();
     // Among stories that begin at the same time, the fault that the user caused comes last. That other nodes are
     // unreachable is only its consequence.
-    told.arrange_by(|(_, story)| (story.began, story.fault != Fault::Unreached));
+    told.arrange_by(|(_, story)| (story.began, story.fault != Fault::Unreachable));
     for (story, told) in told {
         let mut answers = 0;
         for (place, chapter) in told.chapters.iter().enumerate() {
             match chapter.kind {
-                ChapterKind::Vote | ChapterKind::Refusal(_) => answers += 1,
+                ChapterKind::Vote | ChapterKind::VoteDenied(_) => answers += 1,
                 _ => answers = 0,
             }
-            if answers <= MAX_VOTE_BEATS {
-                beats.push(beat(chapter, (story, place)));
+            if answers <= MAX_VOTE_STEPS {
+                steps.push(narration_step(chapter, (story, place)));
             }
         }
     }
     for (story, operation) in operations.all() {
-        beats.extend(operation.chapters.iter().enumerate().map(|(nth, (at, _))| Beat {
+        steps.extend(operation.chapters.iter().enumerate().map(|(nth, (at, _))| NarrationStep {
             at: *at,
             pace: Pace::Waiting,
-            stands: OPERATION_US,
-            begins: nth == 0,
-            of: (story, nth),
+            min_duration_us: OPERATION_US,
+            is_first: nth == 0,
+            chapter_index: (story, nth),
         }));
     }
-    beats.arrange_by(|beat| beat.at);
-    beats
+    steps.arrange_by(|step| step.at);
+    steps
 }
 
 /// The delay after a beat at which its packets are shown in flight, in virtual microseconds.
 const IN_FLIGHT_DELAY_US: u64 = 20;
 
 /// The cursor time for showing the beat at index `place`: slightly after it, if its packets should be in flight.
-pub(crate) fn view_of(beats: &[Beat], place: usize) -> Time {
-    let beat = beats[place];
-    let next = beats.get(place + 1).map_or(u64::MAX, |next| next.at.micros_since(beat.at));
-    match beat.pace {
-        Pace::Packets => beat.at.plus_micros(IN_FLIGHT_DELAY_US.min(next / 2)),
-        Pace::Waiting => beat.at,
+pub(crate) fn cursor_for_step(steps: &[NarrationStep], place: usize) -> Time {
+    let step = steps[place];
+    let next = steps.get(place + 1).map_or(u64::MAX, |next| next.at.micros_since(step.at));
+    match step.pace {
+        Pace::Packets => step.at.plus_micros(IN_FLIGHT_DELAY_US.min(next / 2)),
+        Pace::Waiting => step.at,
     }
 }
 
 /// The cursor time for showing what happened at `at`: that of the beat at this time, if there is one.
-pub(crate) fn view_at(beats: &[Beat], at: Time) -> Time {
-    beats.iter().rposition(|beat| beat.at == at).map_or(at, |place| view_of(beats, place))
+pub(crate) fn cursor_for_time(steps: &[NarrationStep], at: Time) -> Time {
+    steps.iter().rposition(|step| step.at == at).map_or(at, |place| cursor_for_step(steps, place))
 }
 
-fn beat(chapter: &Chapter, of: (usize, usize)) -> Beat {
+fn narration_step(chapter: &Chapter, chapter_index: (usize, usize)) -> NarrationStep {
     let (pace, millis) = match chapter.kind {
-        ChapterKind::Silence | ChapterKind::Handover => (Pace::Waiting, 1_800),
+        ChapterKind::Unresponsive | ChapterKind::ManualFailover => (Pace::Waiting, 1_800),
         ChapterKind::Suspected | ChapterKind::ServedAgain => (Pace::Waiting, 1_500),
         // This is often the last chapter, and has the most text to read.
         ChapterKind::Returned => (Pace::Waiting, 3_000),
         ChapterKind::Migrated(_) => (Pace::Waiting, 4_500),
-        ChapterKind::Agreed | ChapterKind::Promoted => (Pace::Packets, 1_500),
-        ChapterKind::Asks => (Pace::Packets, 1_600),
-        ChapterKind::Vote | ChapterKind::Refusal(_) => (Pace::Packets, 1_200),
+        ChapterKind::MarkedFail | ChapterKind::Promoted => (Pace::Packets, 1_500),
+        ChapterKind::VoteRequest => (Pace::Packets, 1_600),
+        ChapterKind::Vote | ChapterKind::VoteDenied(_) => (Pace::Packets, 1_200),
     };
-    let begins = of.1 == 0;
-    Beat { at: chapter.at, pace, stands: millis * 1000, begins, of }
+    let is_first = chapter_index.1 == 0;
+    NarrationStep { at: chapter.at, pace, min_duration_us: millis * 1000, is_first, chapter_index }
 }

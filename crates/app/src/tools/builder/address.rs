@@ -122,7 +122,7 @@ impl Builder {
                 )
             }
         };
-        let steps = if reruns == 0 { steps } else { steps.and_then(|it| it.again(reruns)) };
+        let steps = if reruns == 0 { steps } else { steps.and_then(|it| it.run_again(reruns)) };
         let Some(mut steps) = steps else {
             self.error = Some(BuildError::NoCreate);
             return Ok(());

@@ -4,7 +4,7 @@ use slotlab_what_if::design::{Design, Role};
 use slotlab_ui_protocol::view::design::{Item, Target};
 
 /// Returns the design after `item` is dropped on `target`, or `None` if it cannot go there.
-pub(crate) fn dropped(design: &Design, item: Item, target: Target) -> Option<Design> {
+pub(crate) fn after_drop(design: &Design, item: Item, target: Target) -> Option<Design> {
     let host = match target {
         Target::Host(host) => Some((host < design.hosts).then_some(host)?),
         Target::Master(port) => Some(design.masters().find(|it| it.port == port)?.host),

@@ -21,7 +21,7 @@ use slotlab_client_tools::compose::{self, Files};
 use slotlab_what_if::design::Design;
 use slotlab_common::i18n::Lang;
 use slotlab_common::primitives::Seed;
-use slotlab_ui_protocol::msg::builder::{BuildMsg, CreateStepsMsg, LayoutField};
+use slotlab_ui_protocol::msg::builder::{BuildMessage, CreateStepsMessage, LayoutField};
 use slotlab_ui_protocol::view::design::{Item, Target};
 use layout::{ClusterLayout, LayoutError};
 use plan::Plan;
@@ -67,7 +67,7 @@ pub(crate) enum BuildError {
 impl Builder {
     /// Creates a builder with the layout that this browser has saved.
     pub(crate) fn restore(kept: &BrowserState) -> Builder {
-        let Some(stored) = kept.always.get(STORAGE_KEY) else { return Builder::default() };
+        let Some(stored) = kept.local_storage.get(STORAGE_KEY) else { return Builder::default() };
         let pairs = stored.split('&').filter_map(|pair| pair.split_once('='));
         let pairs: Vec<_> =
             pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).collect();
@@ -132,40 +132,40 @@ impl Builder {
         self.layout.with(*field, text).err()
     }
 
-    pub(crate) fn update(&mut self, msg: BuildMsg, cx: &mut Context<'_>) {
+    pub(crate) fn update(&mut self, msg: BuildMessage, cx: &mut Context<'_>) {
         let uses_layout = matches!(
             msg,
-            BuildMsg::Create | BuildMsg::Download | BuildMsg::Steps(CreateStepsMsg::OfLayout)
+            BuildMessage::Create | BuildMessage::Download | BuildMessage::Steps(CreateStepsMessage::OpenForLayout)
         );
         if let Some(error) = self.field_error().filter(|_| uses_layout) {
             self.error = Some(BuildError::Layout(error));
             return cx.effects.push(Effect::Focus("build-error"));
         }
         match msg {
-            BuildMsg::Set(field, text) => {
+            BuildMessage::Set(field, text) => {
                 match self.layout.with(field, &text) {
                     Ok(layout) => self.set_layout(layout, cx),
                     Err(error) => self.error = Some(BuildError::Layout(error)),
                 }
                 self.typed = Some((field, text));
             }
-            BuildMsg::Select(node) => {
+            BuildMessage::Select(node) => {
                 let nodes = self
                     .steps()
                     .map_or(self.layout.nodes(), |steps| steps.transcript.plan.nodes.len());
                 self.selected = Some(node).filter(|node| *node < nodes);
             }
-            BuildMsg::ResetMoves => self.set_layout(self.layout.unedited(), cx),
-            BuildMsg::Create => {
+            BuildMessage::ResetMoves => self.set_layout(self.layout.unedited(), cx),
+            BuildMessage::Create => {
                 (self.screen, self.typed, self.selected) = (Screen::Form, None, None);
                 self.set_layout(self.layout.clone(), cx);
             }
-            BuildMsg::Download => {
+            BuildMessage::Download => {
                 let files = self.project(cx.page.lang);
                 let files = files.iter().map(|(path, text)| (path.to_owned(), text.to_owned()));
-                cx.effects.push(Effect::Pack { name: ARCHIVE.into(), files: files.collect() });
+                cx.effects.push(Effect::DownloadArchive { name: ARCHIVE.into(), files: files.collect() });
             }
-            BuildMsg::Steps(msg) => self.on_steps(msg, cx),
+            BuildMessage::Steps(msg) => self.on_steps(msg, cx),
         }
     }
 
@@ -177,7 +177,7 @@ impl Builder {
     }
 
     pub(crate) fn drop_item(&mut self, item: Item, target: Target, cx: &mut Context<'_>) {
-        let Some(design) = design_edit::dropped(&self.design(), item, target) else { return };
+        let Some(design) = design_edit::after_drop(&self.design(), item, target) else { return };
         match edits::layout(&self.layout, self.create_plan(), design) {
             Ok(layout) => self.set_layout(layout, cx),
             Err(error) => self.error = Some(BuildError::Layout(error)),
@@ -203,15 +203,15 @@ impl Builder {
         (self.layout, self.error) = (layout, None);
     }
 
-    fn on_steps(&mut self, msg: CreateStepsMsg, cx: &mut Context<'_>) {
+    fn on_steps(&mut self, msg: CreateStepsMessage, cx: &mut Context<'_>) {
         let lang = cx.page.lang;
         match (msg, &mut self.screen) {
-            (CreateStepsMsg::OfLayout, _) => self.open(self.simulate(lang, Source::Layout), cx),
-            (CreateStepsMsg::OfLab(line), _) => {
+            (CreateStepsMessage::OpenForLayout, _) => self.open(self.simulate(lang, Source::Layout), cx),
+            (CreateStepsMessage::OpenForLab(line), _) => {
                 self.open(cx.run.as_ref().and_then(CreateSteps::of_run), cx);
                 self.go_to_text(&line);
             }
-            (CreateStepsMsg::Paste(text), _) => match CreateSteps::pasted(&text) {
+            (CreateStepsMessage::Paste(text), _) => match CreateSteps::pasted(&text) {
                 Ok(steps) => self.open(Some(steps), cx),
                 Err(error) => {
                     self.selected = None;
@@ -219,16 +219,16 @@ impl Builder {
                     cx.effects.push(Effect::Focus("create-output"));
                 }
             },
-            (CreateStepsMsg::Close, _) => {
+            (CreateStepsMessage::Close, _) => {
                 (self.screen, self.selected) = (Screen::Form, None);
                 cx.effects.push(Effect::Focus("build-title"));
             }
-            (CreateStepsMsg::Again, Screen::Steps(steps)) => {
-                if let Some(again) = steps.again(1) {
+            (CreateStepsMessage::Rerun, Screen::Steps(steps)) => {
+                if let Some(again) = steps.run_again(1) {
                     **steps = again;
                 }
             }
-            (CreateStepsMsg::OnThreeHosts, Screen::Steps(steps)) => {
+            (CreateStepsMessage::OnThreeHosts, Screen::Steps(steps)) => {
                 let numbers = [
                     ("masters", steps.transcript.plan.masters().len()),
                     ("replicas", steps.replicas()),
@@ -244,16 +244,16 @@ impl Builder {
                     cx,
                 );
             }
-            (CreateStepsMsg::Go(step), Screen::Steps(steps)) => {
-                steps.go(step);
-                cx.effects.push(Effect::Top);
+            (CreateStepsMessage::GoToStep(step), Screen::Steps(steps)) => {
+                steps.go_to_step(step);
+                cx.effects.push(Effect::ResetTextScroll);
             }
-            (CreateStepsMsg::Line(line), Screen::Steps(steps)) => {
+            (CreateStepsMessage::GoToLine(line), Screen::Steps(steps)) => {
                 self.selected = steps.go_to_line(line)
             }
-            (CreateStepsMsg::Swap, Screen::Steps(steps)) => steps.next_swap(),
-            (CreateStepsMsg::AllLines(all), Screen::Steps(steps)) => steps.has_all_lines = all,
-            (CreateStepsMsg::Play(plays), Screen::Steps(steps)) => {
+            (CreateStepsMessage::Swap, Screen::Steps(steps)) => steps.next_swap(),
+            (CreateStepsMessage::AllLines(all), Screen::Steps(steps)) => steps.has_all_lines = all,
+            (CreateStepsMessage::Play(plays), Screen::Steps(steps)) => {
                 steps.playing = plays.then_some(0)
             }
             _ => {}
@@ -275,7 +275,7 @@ impl Builder {
     fn open(&mut self, steps: Option<CreateSteps>, cx: &mut Context<'_>) {
         (self.selected, self.error) = (None, steps.is_none().then_some(BuildError::NoCreate));
         self.screen = steps.map_or(Screen::Form, |steps| Screen::Steps(Box::new(steps)));
-        cx.effects.push(Effect::Top);
+        cx.effects.push(Effect::ResetTextScroll);
         cx.effects.push(Effect::Focus("build-title"));
     }
 

@@ -88,7 +88,7 @@ impl Plan {
         let mut swaps = Swaps::default();
         optimise_observed(&mut placement, second, &mut |swap| {
             swaps.tried += 1;
-            swaps.kept += usize::from(swap.after <= swap.before);
+            swaps.kept += usize::from(swap.score_after <= swap.score_before);
             if swaps.first.len() < MAX_SHOWN_SWAPS {
                 swaps.first.push(swap);
             }
@@ -136,7 +136,7 @@ impl Plan {
         let all = &self.swaps.as_ref()?.first;
         let swap = *all.get(index)?;
         let mut before = self.draft();
-        for earlier in all[..index].iter().filter(|it| it.after <= it.before) {
+        for earlier in all[..index].iter().filter(|it| it.score_after <= it.score_before) {
             before.swap(earlier.replicas[0], earlier.replicas[1]);
         }
         let mut after = before.clone();

@@ -5,7 +5,7 @@ use crate::simulation::run::seed::SEED;
 use slotlab_common::model::Spec;
 use slotlab_common::model::spec::Program;
 use slotlab_common::primitives::{Millis, Seed, Time};
-use slotlab_engine::sim::{Action, Entry, EntryKind, Log, Place, Who, World};
+use slotlab_engine::sim::{Action, Entry, EntryKind, Log, Place, EntrySource, World};
 
 /// The first line that a create prints once it has accepted its nodes.
 const FIRST_LINE: &str = ">>> Performing hash slots allocation";
@@ -22,7 +22,7 @@ const STEP: Millis = Millis(100);
 pub(super) struct CreateOutput {
     pub(super) text: String,
     /// The time at which it made its plan, and the program that printed it.
-    began: Option<(Time, Who)>,
+    began: Option<(Time, EntrySource)>,
 }
 
 impl CreateOutput {
@@ -74,7 +74,7 @@ impl Log for CreateOutput {
 /// Simulates `spec` until its own create job has made a plan, or until the timeout.
 fn until_plan(spec: &Spec, seed: Seed) -> (CreateOutput, World) {
     let (mut output, mut world) = (CreateOutput::default(), World::new(spec, seed));
-    let timeout = Millis(World::made_within(spec).0 + START_TIMEOUT.0);
+    let timeout = Millis(World::creation_deadline(spec).0 + START_TIMEOUT.0);
     output.follow(&mut world, timeout, |output| output.began.is_some());
     (output, world)
 }
@@ -92,9 +92,9 @@ pub(super) fn run_create(spec: &Spec, seed: Seed, replicas: usize) -> Option<Cre
 }
 
 fn create_anew(spec: &Spec, seed: Seed, replicas: usize) -> Option<CreateOutput> {
-    let mut spec = Spec { known: None, ..spec.clone() };
+    let mut spec = Spec { shared_nodes_conf: None, ..spec.clone() };
     for container in &mut spec.containers {
-        (container.down, container.depends_on) = (false, Vec::new());
+        (container.starts_stopped, container.depends_on) = (false, Vec::new());
         match &mut container.program {
             Program::Server(server) => server.nodes_conf = None,
             program => *program = Program::Other { image: String::new() },
@@ -105,9 +105,9 @@ fn create_anew(spec: &Spec, seed: Seed, replicas: usize) -> Option<CreateOutput>
     let options = ["--cluster-replicas", &replicas.to_string(), "--cluster-yes"].map(str::to_owned);
     let command = ["--cluster", "create"].map(str::to_owned).into_iter();
     let argv =
-        password.chain(command).chain(address::for_a_cluster(&spec)).chain(options).collect();
+        password.chain(command).chain(address::cluster_addresses(&spec)).chain(options).collect();
     let (mut output, mut world) = (CreateOutput::default(), World::new(&spec, seed));
-    world.run_until(spec.start + World::made_within(&spec) + Millis::from_s(3), &mut ());
+    world.run_until(spec.start + World::creation_deadline(&spec) + Millis::from_s(3), &mut ());
     world
         .apply(&Action::RunJob { at: Place::Container(first), argv, stdin: None }, &mut output)
         .ok()?;

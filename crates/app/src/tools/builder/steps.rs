@@ -155,12 +155,12 @@ impl CreateSteps {
     /// The last create of a run; if it has none, the one that its servers would get.
     pub(crate) fn of_run(run: &Run) -> Option<CreateSteps> {
         if let Some(output) = CreateOutput::find(run.timeline().whole_log()) {
-            return CreateSteps::of_output(&output, Source::Lab, run.built(), run.world().seed());
+            return CreateSteps::of_output(&output, Source::Lab, run.initial_spec(), run.world().seed());
         }
         let (servers, masters) =
-            (run.built().servers().count(), run.world().service().owners().len());
+            (run.initial_spec().servers().count(), run.world().availability().owners().len());
         let replicas = (servers / masters.max(3)).saturating_sub(1);
-        CreateSteps::simulated(run.built(), run.world().seed(), replicas, Source::Hypothetical)
+        CreateSteps::simulated(run.initial_spec(), run.world().seed(), replicas, Source::Hypothetical)
     }
 
     pub(crate) fn replicas(&self) -> usize {
@@ -178,7 +178,7 @@ impl CreateSteps {
     }
 
     /// Runs the same create again in a temporary world, one second later for each rerun.
-    pub(super) fn again(&self, reruns: u16) -> Option<CreateSteps> {
+    pub(super) fn run_again(&self, reruns: u16) -> Option<CreateSteps> {
         let (spec, seed) = self.spec.as_ref()?;
         let mut later = Spec { start: spec.start + Millis::from_s(reruns.into()), ..spec.clone() };
         unpin_pairs(&mut later);
@@ -187,7 +187,7 @@ impl CreateSteps {
         Some(CreateSteps { step: self.step, origin, reruns, ..again })
     }
 
-    pub(super) fn go(&mut self, step: usize) {
+    pub(super) fn go_to_step(&mut self, step: usize) {
         if let Some(step) = Step::ALL.get(step) {
             (self.step, self.swap, self.playing) = (*step, None, self.playing.map(|_| 0));
         }
@@ -197,7 +197,7 @@ impl CreateSteps {
     pub(super) fn go_to_line(&mut self, index: usize) -> Option<usize> {
         let line = self.transcript.lines.get(index)?;
         let (step, node) = (line.step?, line.nodes.first().copied());
-        self.go(step);
+        self.go_to_step(step);
         node
     }
 
@@ -210,7 +210,7 @@ impl CreateSteps {
     pub(super) fn advance(&mut self, elapsed: u64) {
         self.playing = self.playing.map(|shown| shown + elapsed);
         if self.playing.is_some_and(|shown| STEP_US <= shown) {
-            self.go(self.step as usize + 1);
+            self.go_to_step(self.step as usize + 1);
             self.playing = self.playing.filter(|_| self.step != Step::Check);
         }
     }

@@ -32,7 +32,7 @@ impl TaskError {
     pub(super) fn message(&self, lang: Lang) -> String {
         match self {
             TaskError::Analysis(
-                Error::Differs(texts)
+                Error::InputMismatch(texts)
                 | Error::NoWrites(texts)
                 | Error::Script(texts)
                 | Error::Project(texts),

@@ -24,7 +24,7 @@ use slotlab_client_tools::client::config::changed_options;
 use slotlab_client_tools::compose::Files;
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_common::primitives::{Millis, from_json};
-use slotlab_ui_protocol::msg::what_if::WhatIfMsg;
+use slotlab_ui_protocol::msg::what_if::WhatIfMessage;
 use slotlab_what_if::redact::Secrets;
 use slotlab_engine::sim::{Action, World};
 use slotlab_engine::timeline::Recording;
@@ -48,7 +48,7 @@ pub(crate) struct Watching {
     pub(crate) title: String,
     pub(crate) copy: LabId,
     /// The run that was analysed.
-    pub(crate) back: RunRef,
+    pub(crate) return_to: RunRef,
 }
 
 #[derive(Debug)]
@@ -70,7 +70,7 @@ pub(crate) struct WhatIf {
     pub(crate) watching: Option<Watching>,
     applied: Option<AppliedFix>,
     /// The run that the topic is open on.
-    open_on: Option<u64>,
+    open_run: Option<u64>,
     /// Whether results that are out of date are replaced without being asked for.
     should_refresh: bool,
     /// The lab's client when the topic was last opened.
@@ -100,9 +100,9 @@ impl Driver for Run {
 impl WhatIf {
     /// With the options and the scripts that this browser has saved.
     pub(crate) fn restore(kept: &BrowserState) -> WhatIf {
-        let stored = kept.always.get(STORAGE_KEY);
+        let stored = kept.local_storage.get(STORAGE_KEY);
         let mut state = stored.map_or_else(WhatIf::default, |stored| WhatIf::of_stored(stored));
-        kept.always.iter().for_each(|(key, text)| state.scripts.load(key, Some(text)));
+        kept.local_storage.iter().for_each(|(key, text)| state.scripts.load(key, Some(text)));
         state
     }
 
@@ -116,7 +116,7 @@ impl WhatIf {
 
     /// Applies the options of a URL. They replace the saved ones, so that the page shows what the sender saw.
     #[inline(never)]
-    pub(crate) fn follow_address(&mut self, pairs: &[(String, String)]) {
+    pub(crate) fn apply_address(&mut self, pairs: &[(String, String)]) {
         let options = Options::of_pairs(pairs);
         // After a reload it is this page's own address, which lacks passwords and long texts.
         if options != link::shareable(&self.options, &Secrets::default()).0 {
@@ -191,9 +191,9 @@ impl WhatIf {
     }
 
     /// Updates the analysis after every message. `run` is `None` while another topic is open.
-    pub(crate) fn follow(&mut self, run: Option<&Run>, files: &Files) {
+    pub(crate) fn sync(&mut self, run: Option<&Run>, files: &Files) {
         let open_on = run.map(Run::instance_id);
-        if std::mem::replace(&mut self.open_on, open_on) != open_on {
+        if std::mem::replace(&mut self.open_run, open_on) != open_on {
             self.refresh();
             run.into_iter().for_each(|run| self.adopt_client(run));
         }
@@ -253,40 +253,40 @@ impl WhatIf {
     #[inline(never)]
     pub(crate) fn update(
         &mut self,
-        msg: WhatIfMsg,
+        msg: WhatIfMessage,
         files: &Files,
         cx: &mut Context<'_>,
     ) -> Option<(Recording, String)> {
         let lang = cx.page.lang;
         match msg {
-            WhatIfMsg::Type(name, text) if name == SCRIPT => {
+            WhatIfMessage::Type(name, text) if name == SCRIPT => {
                 self.scripts.save(ScriptChoice::of(&self.options), Some(&text), cx.effects)
             }
-            WhatIfMsg::RestoreExample => {
+            WhatIfMessage::RestoreExample => {
                 if let example @ ScriptChoice::Example(_) = ScriptChoice::of(&self.options) {
                     self.scripts.save(example, None, cx.effects);
                     cx.effects.push(Effect::Focus("what-if-field-script"));
                 }
             }
-            WhatIfMsg::Type(name, value) => self.set(&name, &value, cx),
-            WhatIfMsg::Choose(name, value) => self.choose(&name, &value, cx),
-            WhatIfMsg::Run => {
+            WhatIfMessage::Type(name, value) => self.set(&name, &value, cx),
+            WhatIfMessage::Choose(name, value) => self.choose(&name, &value, cx),
+            WhatIfMessage::Run => {
                 let task = Task::new(cx.run.as_ref(), &self.options, self.script(files), files);
                 self.replace_task(Some(task));
             }
-            WhatIfMsg::Cancel => self.task_mut().iter_mut().for_each(Task::cancel),
-            WhatIfMsg::Select(case) => self.selected = Some(case),
-            WhatIfMsg::ApplyFix => self.apply_fix(cx),
-            WhatIfMsg::SaveFix(text) => {
-                cx.effects.push(Effect::Save { name: "slotlab-fix.sh".into(), text })
+            WhatIfMessage::Cancel => self.task_mut().iter_mut().for_each(Task::cancel),
+            WhatIfMessage::Select(case) => self.selected = Some(case),
+            WhatIfMessage::ApplyFix => self.apply_fix(cx),
+            WhatIfMessage::SaveFix(text) => {
+                cx.effects.push(Effect::DownloadText { name: "slotlab-fix.sh".into(), text })
             }
-            WhatIfMsg::SaveCsv | WhatIfMsg::SaveSvg => {
-                cx.effects.push(self.download(lang, msg == WhatIfMsg::SaveSvg)?)
+            WhatIfMessage::SaveCsv | WhatIfMessage::SaveSvg => {
+                cx.effects.push(self.download(lang, msg == WhatIfMessage::SaveSvg)?)
             }
             watch => {
                 let recording = self.recording(lang, &watch);
                 if recording.is_none() {
-                    *cx.notice = Some(Notice::Miscued(word(lang, "what-if-cannot-watch")));
+                    *cx.notice = Some(Notice::InvalidOption(word(lang, "what-if-cannot-watch")));
                 }
                 return recording;
             }
@@ -320,7 +320,7 @@ impl WhatIf {
 
     fn save_options(&self, cx: &mut Context<'_>) {
         if self.options.is_empty() {
-            cx.effects.push(Effect::Forget(STORAGE_KEY.into()));
+            cx.effects.push(Effect::RemovePreference(STORAGE_KEY.into()));
         } else {
             cx.effects.persist(
                 STORAGE_KEY,
@@ -339,18 +339,18 @@ impl WhatIf {
             ToolAnalysis::Rehearse(rehearsal) => ("slotlab-rehearsal.csv", rehearsal.to_csv()),
             ToolAnalysis::Search(_) => return None,
         };
-        Some(Effect::Save { name: name.into(), text })
+        Some(Effect::DownloadText { name: name.into(), text })
     }
 
-    fn recording(&mut self, lang: Lang, watch: &WhatIfMsg) -> Option<(Recording, String)> {
-        if let WhatIfMsg::WatchCase(case) = watch {
+    fn recording(&mut self, lang: Lang, watch: &WhatIfMessage) -> Option<(Recording, String)> {
+        if let WhatIfMessage::WatchCase(case) = watch {
             self.selected = Some(*case);
         }
         match (self.analysis()?, watch) {
-            (ToolAnalysis::Report(report), &WhatIfMsg::WatchCase(case)) => {
+            (ToolAnalysis::Report(report), &WhatIfMessage::WatchCase(case)) => {
                 Some((report.recording(case)?, case_title(lang, &report.cases[case])))
             }
-            (ToolAnalysis::Report(report), WhatIfMsg::WatchFix) => {
+            (ToolAnalysis::Report(report), WhatIfMessage::WatchFix) => {
                 let (case, fixed) = (&report.cases[self.shown_case()?], report.fixed()?);
                 let index = fixed.cases.iter().position(|other| other.id() == case.id())?;
                 Some((
@@ -358,7 +358,7 @@ impl WhatIf {
                     text(lang, "what-if-with-fix", &[("case", case_title(lang, case).into())]),
                 ))
             }
-            (ToolAnalysis::Compare(comparison), &WhatIfMsg::WatchDot { row, seed, is_pause }) => {
+            (ToolAnalysis::Compare(comparison), &WhatIfMessage::WatchDot { row, seed, is_pause }) => {
                 let value = output::compare::value(lang, comparison, comparison.rows.get(row)?);
                 let title = format!(
                     "{} ({} {value})",
@@ -367,11 +367,11 @@ impl WhatIf {
                 );
                 Some((comparison.recording(row, seed, is_pause)?, title))
             }
-            (ToolAnalysis::Rehearse(rehearsal), &WhatIfMsg::WatchCase(index)) => Some((
+            (ToolAnalysis::Rehearse(rehearsal), &WhatIfMessage::WatchCase(index)) => Some((
                 rehearsal.recording(index)?,
                 output::rehearsal::run_title(lang, rehearsal, index),
             )),
-            (ToolAnalysis::Search(search), WhatIfMsg::WatchHit) => {
+            (ToolAnalysis::Search(search), WhatIfMessage::WatchHit) => {
                 Some((search.recording()?, output::search::goal_label(lang, search.goal.name())))
             }
             _ => None,
@@ -398,7 +398,7 @@ impl WhatIf {
                         .collect(),
                 })
             }
-            Err(error) => *cx.notice = Some(Notice::Miscued(error.message(cx.page.lang))),
+            Err(error) => *cx.notice = Some(Notice::InvalidOption(error.message(cx.page.lang))),
         }
         cx.effects.push(Effect::Focus("what-if-title"));
         self.refresh();
@@ -406,7 +406,7 @@ impl WhatIf {
 
     /// Whether the open tool has a job that is waiting or running.
     pub(crate) fn is_running(&self) -> bool {
-        self.open_on.is_some() && self.task().is_some_and(Task::is_running)
+        self.open_run.is_some() && self.task().is_some_and(Task::is_running)
     }
 
     /// Whether jobs have to be run on this thread, one per frame.
@@ -417,9 +417,9 @@ impl WhatIf {
     /// Runs one job on this thread.
     #[inline(never)]
     pub(crate) fn run_job(&mut self) {
-        if let Some((id, job)) = self.lend() {
+        if let Some((id, job)) = self.dispatch_job() {
             let output = self.runner.run(&job);
-            self.accept(id, output);
+            self.accept_output(id, output);
         }
         if !self.is_running() {
             // Free the runner's snapshot, which is as large as the cluster.
@@ -430,21 +430,21 @@ impl WhatIf {
     /// Sets whether a worker pool runs the jobs. If the pool goes away, its unfinished jobs are run on this thread.
     pub(crate) fn set_pool(&mut self, has_pool: bool) {
         if std::mem::replace(&mut self.has_pool, has_pool) && !has_pool {
-            self.tasks.iter_mut().flatten().for_each(Task::reclaim);
+            self.tasks.iter_mut().flatten().for_each(Task::requeue_jobs);
         }
     }
 
     /// Hands out the next job with its ID.
-    pub(crate) fn lend(&mut self) -> Option<(u64, Job)> {
+    pub(crate) fn dispatch_job(&mut self) -> Option<(u64, Job)> {
         self.last_job += 1;
-        let id = self.open_on.and(Some(self.last_job))?;
-        Some((id, self.task_mut().as_mut()?.lend(id)?.clone()))
+        let id = self.open_run.and(Some(self.last_job))?;
+        Some((id, self.task_mut().as_mut()?.dispatch_job(id)?.clone()))
     }
 
     /// Takes a job's output. It is dropped if the analysis was cancelled or replaced.
-    pub(crate) fn accept(&mut self, id: u64, output: Output) {
-        if let Some(task) = self.tasks.iter_mut().flatten().find(|task| task.has_lent(id)) {
-            task.accept(id, output);
+    pub(crate) fn accept_output(&mut self, id: u64, output: Output) {
+        if let Some(task) = self.tasks.iter_mut().flatten().find(|task| task.has_dispatched(id)) {
+            task.accept_output(id, output);
             self.revision += 1;
         }
     }

@@ -101,7 +101,7 @@ impl Scripts {
     /// Replaces all scripts with `other`, and stores those that differ.
     pub(super) fn replace(&mut self, other: &Scripts, effects: &mut Effects) {
         for key in self.0.keys().filter(|key| !other.0.contains_key(*key)) {
-            effects.push(Effect::Forget(key.clone()));
+            effects.push(Effect::RemovePreference(key.clone()));
         }
         for (key, text) in other.0.iter().filter(|(key, text)| self.0.get(*key) != Some(text)) {
             effects.persist(key, text);
@@ -133,7 +133,7 @@ impl Scripts {
         self.load(&key, text);
         match text {
             Some(text) => effects.persist(&key, text),
-            None => effects.push(Effect::Forget(key)),
+            None => effects.push(Effect::RemovePreference(key)),
         }
     }
 }

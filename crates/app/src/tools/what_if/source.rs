@@ -35,11 +35,11 @@ pub(crate) fn finish_creation(run: &mut Run) {
 }
 
 /// Whether this error may resolve itself as time passes.
-pub(super) fn may_pass(run: &Run, error: &Error) -> bool {
+pub(super) fn is_transient(run: &Run, error: &Error) -> bool {
     match error {
         Error::NoCluster => has_job(run.world()) || run.world().now() < run.zero(),
-        Error::Down(_) | Error::Differs(_) => {
-            !run.is_as_pasted() || slotlab_client_tools::paste::gaps(run.built()).is_empty()
+        Error::Down(_) | Error::InputMismatch(_) => {
+            !run.is_as_pasted() || slotlab_client_tools::paste::gaps(run.initial_spec()).is_empty()
         }
         _ => false,
     }

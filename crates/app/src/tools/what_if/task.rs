@@ -74,7 +74,7 @@ impl Task {
         self.source.0.is_err()
             || matches!(
                 error,
-                Some(Error::Differs(_) | Error::NoWrites(_) | Error::DownWithSettings(_))
+                Some(Error::InputMismatch(_) | Error::NoWrites(_) | Error::DownWithSettings(_))
             )
     }
 
@@ -94,17 +94,17 @@ impl Task {
     }
 
     /// The next job, which is remembered under `id` until its output is there.
-    pub(super) fn lend(&mut self, id: u64) -> Option<&Job> {
+    pub(super) fn dispatch_job(&mut self, id: u64) -> Option<&Job> {
         let analysis = self.analysis.as_mut().ok().filter(|_| self.state == TaskState::Started)?;
         let job = self.retry_jobs.pop().or_else(|| analysis.get_mut().next_job())?;
         Some(self.running_jobs.entry(id).or_insert(job))
     }
 
-    pub(super) fn has_lent(&self, id: u64) -> bool {
+    pub(super) fn has_dispatched(&self, id: u64) -> bool {
         self.running_jobs.contains_key(&id)
     }
 
-    pub(super) fn accept(&mut self, id: u64, output: Output) {
+    pub(super) fn accept_output(&mut self, id: u64, output: Output) {
         let (Some(_), Ok(analysis)) = (self.running_jobs.remove(&id), &mut self.analysis) else {
             return;
         };
@@ -115,7 +115,7 @@ impl Task {
     }
 
     /// Queues the jobs of failed workers to be handed out again.
-    pub(super) fn reclaim(&mut self) {
+    pub(super) fn requeue_jobs(&mut self) {
         self.retry_jobs.extend(std::mem::take(&mut self.running_jobs).into_values());
     }
 

@@ -5,15 +5,15 @@ use crate::Session;
 use crate::controls::keys::actions;
 use crate::simulation::client_side;
 use crate::simulation::narration::lost_writes::{LostWrites, is_fault};
-use crate::simulation::partition::Cut;
-use crate::simulation::playback::auto_speed::Director;
+use crate::simulation::partition::NetworkPartition;
+use crate::simulation::playback::auto_speed::AutoSpeed;
 use crate::simulation::requests::index::is_typed;
 use crate::simulation::run::Run;
 use crate::simulation::run::changes::{Baseline, Change};
-use crate::simulation::run::log_importance::Weight;
+use crate::simulation::run::log_importance::Importance;
 use crate::simulation::run::log_index::until;
 use crate::simulation::run::removed::REMOVAL_DURATION;
-use crate::simulation::run::story_steps::Beat;
+use crate::simulation::run::story_steps::NarrationStep;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Time;
 use slotlab_common::primitives::order::Arrange;
@@ -79,12 +79,12 @@ pub(crate) fn ranked(session: &Session, run: &Run) -> Vec<Candidate> {
     // Of two with the same time, the one that is listed first wins.
     let ended = |subject, at| Candidate { subject, status: Status::Ended, at };
     let request = session.navigation.requests.drawn(run).filter(|it| is_typed(it));
-    let remedy = session.card_state.applied_remedy.as_ref().filter(|it| it.0 <= run.world().now());
+    let remedy = session.controls.card.applied_remedy.as_ref().filter(|it| it.0 <= run.world().now());
     let moved = until(run.index().replica_moves(), run.log().len())
         .last()
         .filter(|it| run.zero() < run.log()[**it].at);
     let mut all = Vec::from_iter(request.map(|it| ended(Subject::Request, it.started_at)));
-    let stories = stories(run, &session.playback.director);
+    let stories = stories(run, &session.playback.auto_speed);
     // A remedy outranks the migrations that it consists of.
     let operations = stories.iter().filter(|it| matches!(it.subject, Subject::Operation { .. }));
     all.extend(
@@ -97,7 +97,7 @@ pub(crate) fn ranked(session: &Session, run: &Run) -> Vec<Candidate> {
     all.extend(partition(run));
     all.extend(last_action(run));
     // A figure compares with the moment before its last press instead.
-    let baseline = run.last_baseline().filter(|it| session.figure.is_none() && run.zero() <= it.at);
+    let baseline = run.last_baseline().filter(|it| session.embed.figure.is_none() && run.zero() <= it.at);
     let has_changes =
         |it: &&Baseline| run.changes_since(it).iter().any(|it| !matches!(it, Change::Moved { .. }));
     all.extend(baseline.filter(has_changes).map(|it| ended(Subject::Changes, it.at)));
@@ -127,7 +127,7 @@ pub(crate) fn newest(session: &Session, run: &Run) -> Vec<Candidate> {
 
 /// The replica and the time of the promotion that a figure's caption tells.
 pub(crate) fn promotion_in_caption(session: &Session) -> Option<(ContainerIx, Time)> {
-    let run = session.run.as_ref().filter(|_| session.figure.is_some())?;
+    let run = session.run.as_ref().filter(|_| session.embed.figure.is_some())?;
     let story = match newest(session, run)[0].subject {
         Subject::Outcome { story } => known_story(run, story)?,
         Subject::Chapter { story, chapter } => known_story(run, story)
@@ -139,29 +139,29 @@ pub(crate) fn promotion_in_caption(session: &Session) -> Option<(ContainerIx, Ti
 }
 
 /// The beats (narrated events) shown so far. At the speed Auto, beats of the same instant are shown one by one.
-fn shown_beats<'a>(run: &'a Run, director: &Director) -> &'a [Beat] {
-    let beats = run.beats();
-    let begins_failure = |it: &Beat| it.begins && run.operations().get(it.of.0).is_none();
+fn shown_steps<'a>(run: &'a Run, auto_speed: &AutoSpeed) -> &'a [NarrationStep] {
+    let steps = run.narration_steps();
+    let begins_failure = |it: &NarrationStep| it.is_first && run.operations().get(it.chapter_index.0).is_none();
     // Include a new fault at once, because the next frame never comes while playback is paused.
-    let latest_fault = beats.iter().rposition(begins_failure).map_or(0, |it| it + 1);
-    &beats[..director.told().max(latest_fault).min(beats.len())]
+    let latest_fault = steps.iter().rposition(begins_failure).map_or(0, |it| it + 1);
+    &steps[..auto_speed.steps_shown().max(latest_fault).min(steps.len())]
 }
 
 /// The latest chapter of each story, newest first.
-fn stories(run: &Run, director: &Director) -> Vec<Candidate> {
-    let mut latest: Vec<Beat> = Vec::new();
-    for beat in shown_beats(run, director).iter().rev() {
-        if latest.len() < MAX_STORIES && latest.iter().all(|it| it.of.0 != beat.of.0) {
-            latest.push(*beat);
+fn stories(run: &Run, auto_speed: &AutoSpeed) -> Vec<Candidate> {
+    let mut latest: Vec<NarrationStep> = Vec::new();
+    for step in shown_steps(run, auto_speed).iter().rev() {
+        if latest.len() < MAX_STORIES && latest.iter().all(|it| it.chapter_index.0 != step.chapter_index.0) {
+            latest.push(*step);
         }
     }
     latest
         .into_iter()
-        .filter_map(|beat| operation(run, beat).or_else(|| failure(run, beat)))
+        .filter_map(|step| operation(run, step).or_else(|| failure(run, step)))
         .collect()
 }
 
-fn operation(run: &Run, Beat { at, of: (story, chapter), .. }: Beat) -> Option<Candidate> {
+fn operation(run: &Run, NarrationStep { at, chapter_index: (story, chapter), .. }: NarrationStep) -> Option<Candidate> {
     let operation = run.operations().get(story).filter(|it| !run.is_removed(it.node))?;
     let has_ended = operation.chapters.get(chapter)?.1.is_last();
     let status = if has_ended { Status::Ended } else { Status::Running };
@@ -173,32 +173,32 @@ fn operation(run: &Run, Beat { at, of: (story, chapter), .. }: Beat) -> Option<C
     })
 }
 
-fn failure(run: &Run, Beat { at, of: (story, chapter), .. }: Beat) -> Option<Candidate> {
-    let known = known_story(run, story).filter(|it| !run.is_removed(it.of))?;
+fn failure(run: &Run, NarrationStep { at, chapter_index: (story, chapter), .. }: NarrationStep) -> Option<Candidate> {
+    let known = known_story(run, story).filter(|it| !run.is_removed(it.node))?;
     let (shown, later) = known.chapters.get(chapter..)?.split_first()?;
     let (as_chapter, as_outcome) =
         (Subject::Chapter { story, chapter }, Subject::Outcome { story });
     let (subject, status) = match known.outcome {
-        StoryOutcome::Stuck { .. } if known.fault == Fault::Handover => (as_outcome, Status::Ended),
+        StoryOutcome::Stuck { .. } if known.fault == Fault::ManualFailover => (as_outcome, Status::Ended),
         StoryOutcome::Stuck { .. } => (as_outcome, Status::Lasting),
-        StoryOutcome::Spare
-            if matches!(shown.kind, ChapterKind::Silence | ChapterKind::Suspected) =>
+        StoryOutcome::NoSlots
+            if matches!(shown.kind, ChapterKind::Unresponsive | ChapterKind::Suspected) =>
         {
             (as_chapter, Status::Lasting)
         }
-        StoryOutcome::Spare => (as_chapter, Status::Ended),
-        StoryOutcome::Open if known.fault == Fault::Unreached => (as_chapter, Status::Lasting),
-        _ if !known.is_told() || later.iter().any(|it| !it.kind.is_afterword()) => {
+        StoryOutcome::NoSlots => (as_chapter, Status::Ended),
+        StoryOutcome::Open if known.fault == Fault::Unreachable => (as_chapter, Status::Lasting),
+        _ if !known.is_resolved() || later.iter().any(|it| !it.kind.is_after_recovery()) => {
             (as_chapter, Status::Running)
         }
         // The other masters reject commands until they learn of the promotion.
         _ if shown.kind == ChapterKind::Promoted
-            && known.down.is_some_and(|it| it.to.is_none()) =>
+            && known.cluster_outage.is_some_and(|it| it.to.is_none()) =>
         {
             (as_chapter, Status::Running)
         }
         // In a manual failover the old master steps down as part of it. After a fault, its return is a new event.
-        _ if shown.kind.is_afterword() && known.fault != Fault::Handover => {
+        _ if shown.kind.is_after_recovery() && known.fault != Fault::ManualFailover => {
             (as_chapter, Status::Ended)
         }
         _ => (as_outcome, Status::Ended),
@@ -256,14 +256,14 @@ fn workloads(run: &Run) -> Vec<Candidate> {
 }
 
 fn partition(run: &Run) -> Option<Candidate> {
-    let at = client_side::cut_since(run, &Cut::latest(run.world().rules())?).unwrap_or(run.start());
+    let at = client_side::cut_since(run, &NetworkPartition::latest(run.world().rules())?).unwrap_or(run.start());
     Some(Candidate { subject: Subject::Partition, status: Status::Lasting, at })
 }
 
 /// The last change to a server or to the network.
 fn last_action(run: &Run) -> Option<Candidate> {
     let log = run.log();
-    let major = until(run.index().at_least(Weight::Major), log.len()).iter().rev();
+    let major = until(run.index().at_least(Importance::Major), log.len()).iter().rev();
     let mut since_setup = major.take_while(|it| run.zero() <= log[**it].at);
     let index = *since_setup.find(|it| log[**it].action().is_some())?;
     (0 < run.user_actions()).then_some(Candidate {

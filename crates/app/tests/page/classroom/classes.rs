@@ -5,17 +5,17 @@ use crate::tab::{Tab, assert_has};
 use slotlab_app::lessons::PartPhase;
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::files::Upload;
-use slotlab_ui_protocol::msg::class::ClassMsg;
-use slotlab_ui_protocol::msg::classroom::{ClassroomMsg, ExerciseEditorMsg};
-use slotlab_ui_protocol::msg::course::CourseMsg;
-use slotlab_ui_protocol::msg::storage::StorageMsg;
+use slotlab_ui_protocol::msg::class::LessonsMessage;
+use slotlab_ui_protocol::msg::classroom::{ClassroomMessage, ExerciseEditorMessage};
+use slotlab_ui_protocol::msg::course::CourseMessage;
+use slotlab_ui_protocol::msg::storage::StorageMessage;
 use slotlab_ui_protocol::msg::{Message, PageMessage, ProjectMessage};
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::button::Button;
-use slotlab_ui_protocol::view::classes::{ClassEditor, ClassList, ClassPlan, ClassesMsg, ClassesView};
+use slotlab_ui_protocol::view::classes::{ClassEditor, ClassList, ClassPlan, ClassesMessage, ClassesView};
 use slotlab_ui_protocol::view::presentation::{PresentationMessage, SlideContent};
 use slotlab_ui_protocol::view::teacher::TeacherTab;
-use slotlab_app::formats::{Handout, Homework, Piece, parse_exercise};
+use slotlab_app::formats::{Handout, Assignment, ContentBlock, parse_exercise};
 
 const CLASSES: [&str; 2] = ["class-slots", "class-failover"];
 const SHORT: &str = "# Week 3\n## One\nminutes: 5\nsteps: hashing.braces\n";
@@ -36,7 +36,7 @@ struct Teacher(Tab);
 impl Teacher {
     fn of(browser: Browser) -> Teacher {
         let mut tab = Tab::of(browser);
-        tab.send(PageMessage::Dialog(Some(Dialog::Desk)));
+        tab.send(PageMessage::Dialog(Some(Dialog::Classroom)));
         tab.send(Message::TeacherTab(TeacherTab::Teach));
         Teacher(tab)
     }
@@ -63,7 +63,7 @@ impl Teacher {
         *editor
     }
     fn plan(&mut self, id: &str) -> ClassPlan {
-        self.0.send(Message::Classes(ClassesMsg::Plan(Some(id.into()))));
+        self.0.send(Message::Classes(ClassesMessage::Plan(Some(id.into()))));
         let Some(ClassesView::Plan(plan)) = self.0.view().classes else {
             panic!("{:?}", self.list())
         };
@@ -87,26 +87,26 @@ impl Teacher {
         );
     }
     fn write(&mut self, text: &str) {
-        let msg = ClassesMsg::Editor(self.editor().id, ExerciseEditorMsg::Text(text.into()));
+        let msg = ClassesMessage::Editor(self.editor().id, ExerciseEditorMessage::Text(text.into()));
         self.0.send(Message::Classes(msg));
     }
     /// Opens every slide of the first card's class, and reads the link on the last.
-    fn presented_homework(&mut self) -> Homework {
+    fn presented_homework(&mut self) -> Assignment {
         self.press("Present");
         let shown = |tab: &Tab| tab.view().presentation.expect("a presentation");
         for slide in 1..shown(&self.0).slides.len() {
             self.0.send(Message::Presentation(PresentationMessage::GoTo(slide)));
         }
         let SlideContent::Text(last) = shown(&self.0).content else { panic!("a step") };
-        Homework::read(&last.link.expect("a link").address).expect("a link").expect("an assignment")
+        Assignment::read(&last.link.expect("a link").address).expect("a link").expect("an assignment")
     }
     /// The first card's homework.
-    fn homework(&mut self) -> Homework {
+    fn homework(&mut self) -> Assignment {
         self.press("Homework");
         let link = self.0.view().desk.expect("the dialog").handout;
         assert!(link.starts_with("#assignment=3."), "{link}");
         self.0.send(Message::TeacherTab(TeacherTab::Teach));
-        Homework::read(&link).expect("a link").expect("an assignment")
+        Assignment::read(&link).expect("a link").expect("an assignment")
     }
 }
 
@@ -154,20 +154,20 @@ fn the_notes_name_the_choices_that_come_true() {
             .collect();
         let mut tab = crate::learning::course::Tab::at("");
         let book = format!("=== course\n## All\nsteps: {}\n{}", steps.join(", "), lessons("en"));
-        tab.class(ClassMsg::Book(Lang::En, Some(book)));
+        tab.class(LessonsMessage::Fetched(Lang::En, Some(book)));
         let mut right = Vec::new();
         for step in 0..steps.len() {
-            tab.send(CourseMsg::Step(0, step));
-            if matches!(tab.phase(), PartPhase::Ask { .. }) {
+            tab.send(CourseMessage::Step(0, step));
+            if matches!(tab.phase(), PartPhase::Predicting { .. }) {
                 tab.answer();
             }
-            if let PartPhase::Seen(seen) = tab.phase() {
-                right.extend(seen.happened);
+            if let PartPhase::Watched(seen) = tab.phase() {
+                right.extend(seen.outcome);
             }
-            let (lesson, at) = tab.session.class.open_lesson().expect("a step");
-            for piece in &lesson.parts[at.part].after {
-                if let Piece::Why(why) = piece {
-                    right.push(why.right);
+            let (lesson, at) = tab.session.lessons.open_lesson().expect("a step");
+            for piece in &lesson.parts[at.part].after_task {
+                if let ContentBlock::Why(why) = piece {
+                    right.push(why.correct_index);
                 }
             }
         }
@@ -261,7 +261,7 @@ fn a_backup_restores_a_class_beside_a_later_version() {
     let stored = r##"{"version":1,"date":1,"data":{"text":"# Old"}}"##;
     browser.always.insert("saved.class.a.1".into(), stored.into());
     let mut teacher = Teacher::of(browser);
-    teacher.0.send(Message::Storage(StorageMsg::Export));
+    teacher.0.send(Message::Storage(StorageMessage::Export));
     let backup = teacher.0.browser.files["slotlab-backup.json"].clone();
     teacher.press("Edit");
     teacher.write(SHORT);
@@ -279,11 +279,11 @@ fn a_class_uses_an_own_exercise_also_after_a_correction() {
     let mut teacher = Teacher::with(&[&class, EXERCISE]);
     let id = teacher.homework().id;
     teacher.press("Edit");
-    teacher.0.send(Message::Classes(ClassesMsg::FindSteps("MINE exercise".into())));
+    teacher.0.send(Message::Classes(ClassesMessage::FindSteps("MINE exercise".into())));
     let names: Vec<_> = teacher.editor().names.into_iter().map(|it| it.0).collect();
     assert_eq!(names, [format!("{name}.1"), name]);
     teacher.press("Done");
-    teacher.0.send(Message::Desk(ClassroomMsg::Take(EXERCISE.replace("== 2", "== 4"))));
+    teacher.0.send(Message::Classroom(ClassroomMessage::ImportText(EXERCISE.replace("== 2", "== 4"))));
     let corrected = Teacher::of(teacher.0.browser.window()).presented_homework();
     assert!(matches!(&corrected.exercises[..], [Handout::File(text)] if text.contains("== 4")));
     assert_eq!(corrected.id, id);

@@ -7,7 +7,7 @@ use crate::lessons::skipped::THREE_KEYS;
 use crate::view;
 use slotlab_app::Session;
 use slotlab_app::classroom::grading::{Grade, TaskResult};
-use slotlab_app::lessons::{ClassMsg, PartPhase};
+use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::msg::{Message, PlaybackMessage, ProjectMessage, UndoMessage};
 use slotlab_engine::sim::{Action, Place};
@@ -65,12 +65,12 @@ fn warning(session: &Session) -> String {
 
 /// Opens the hand-in, and returns which tasks it shows as solved and its grade.
 fn hand_in(browser: &mut Browser, session: &mut Session, file: &str) -> (Vec<bool>, Grade) {
-    browser.send(session, Message::Class(ClassMsg::HandIn));
+    browser.send(session, Message::Lessons(LessonsMessage::HandIn));
     let shown = view::of(session).hand_in.expect("it is shown");
     let hand = HandIn::read(&shown.code).expect("it can be read");
     let grade =
         grade_for(&parse_exercise(file).expect("it is one"), hand).expect("it can be played");
-    (shown.tasks.iter().map(|task| task.back.is_none()).collect(), grade)
+    (shown.tasks.iter().map(|task| task.return_message.is_none()).collect(), grade)
 }
 
 fn solved(grade: &Grade) -> Vec<bool> {
@@ -82,8 +82,8 @@ fn the_released_hand_in_with_a_long_part_is_solved() {
     let text = include_str!("../../../../../tests/stored/741d0831/handin-crossslot-long.txt");
     let hand = HandIn::read(text).expect("it can be read");
     let grade = grade_for(&built_in("crossslot"), hand).expect("it can be played");
-    assert_eq!(grade.hand.name, "<b>Kim</b>");
-    assert!(grade.is_solved() && grade.tasks[0].same == Some(true), "{:?}", grade.tasks);
+    assert_eq!(grade.hand_in.name, "<b>Kim</b>");
+    assert!(grade.is_solved() && grade.tasks[0].matches_recording == Some(true), "{:?}", grade.tasks);
 }
 
 #[test]
@@ -91,32 +91,32 @@ fn a_refused_part_names_its_reason_and_the_others_are_graded() {
     let (mut browser, mut session) = student(THREE_KEYS, "Ada", Lang::En);
     for line in ["$ set a 1", "$ set b 1", "$ set c 1"] {
         does(&mut browser, &mut session, &["$ SETBIT k 1000000 1", line]);
-        browser.send(&mut session, Message::Class(ClassMsg::Next));
+        browser.send(&mut session, Message::Lessons(LessonsMessage::Next));
     }
     let (_, honest) = hand_in(&mut browser, &mut session, THREE_KEYS);
     assert_eq!(solved(&honest), [true; 3]);
 
     let shell = |line: &str| (0, Action::Shell { at: Place::Host, line: line.into() });
     let running = session.run.as_ref().expect("it runs").servers()[0];
-    let end = honest.hand.works[1].at;
+    let end = honest.hand_in.parts[1].at;
     let cases = [
         (vec![], 7 * 3_600_000_000, PartError::TooLong),
         (vec![shell("true"); 2_001], end, PartError::TooLarge),
         (vec![(0, crate::simulation::traffic::add("user:1..200000"))], end, PartError::TooMuchData),
         (vec![shell("redis-cli debug populate 900000000")], end, PartError::TooMuchData),
-        (vec![(end + 1, Action::Heal)], end, PartError::Impossible),
-        (vec![(0, Action::Resume(running))], end, PartError::Impossible),
+        (vec![(end + 1, Action::Heal)], end, PartError::NotReplayable),
+        (vec![(0, Action::Resume(running))], end, PartError::NotReplayable),
     ];
     for (acts, at, error) in cases {
-        let mut hand = honest.hand.clone();
-        (hand.works[1].acts, hand.works[1].at) = (acts, at);
+        let mut hand = honest.hand_in.clone();
+        (hand.parts[1].actions, hand.parts[1].at) = (acts, at);
         let hand = HandIn::read(&hand.to_text()).expect("it can be read");
         let grade =
             grade_for(&parse_exercise(THREE_KEYS).expect("it is one"), hand).expect("graded");
         let refusals: Vec<_> = grade.tasks.iter().map(TaskResult::refusal).collect();
         assert_eq!(refusals, [None, Some(error), None]);
         assert_eq!(solved(&grade), [true, false, true], "{error:?}");
-        assert_eq!(grade.tasks[2].same, Some(true), "{error:?}");
+        assert_eq!(grade.tasks[2].matches_recording, Some(true), "{error:?}");
     }
 }
 
@@ -127,7 +127,7 @@ fn a_heavy_command_is_warned_of_at_once_and_undo_makes_the_part_gradable() {
     let said = warning(&session);
     assert!(said.contains("64 MB") && said.contains("Undo"), "{said}");
     does(&mut browser, &mut session, &["$ set a 1"]);
-    assert_eq!(stage(&session), PartPhase::Work);
+    assert_eq!(stage(&session), PartPhase::Working);
     (0..2).for_each(|_| browser.send(&mut session, UndoMessage::Undo));
     assert_eq!(warning(&session), "");
     does(&mut browser, &mut session, &["$ set a 1"]);
@@ -141,19 +141,19 @@ fn going_back_to_before_the_part_or_booting_again_solves_nothing() {
         let (mut browser, mut session) = student(RESTORE, "Ada", Lang::En);
         if boots {
             browser.send(&mut session, ProjectMessage::Boot);
-            browser.send(&mut session, PlaybackMessage::Nudge(30_000_000));
+            browser.send(&mut session, PlaybackMessage::SeekBy(30_000_000));
             does(&mut browser, &mut session, &["$ set a 1"]);
         } else {
-            browser.send(&mut session, PlaybackMessage::Nudge(-2_000_000));
+            browser.send(&mut session, PlaybackMessage::SeekBy(-2_000_000));
         }
         assert_eq!(session.checks(), Some((vec![true], vec![])), "boots: {boots}");
-        assert_eq!(stage(&session), PartPhase::Work);
+        assert_eq!(stage(&session), PartPhase::Working);
         assert!(warning(&session).contains("does not follow from the start"));
-        browser.send(&mut session, Message::Class(ClassMsg::Part(0)));
+        browser.send(&mut session, Message::Lessons(LessonsMessage::GoToPart(0)));
         assert_eq!(warning(&session), "");
         does(&mut browser, &mut session, &["$ set a 1"]);
         let (_, grade) = hand_in(&mut browser, &mut session, RESTORE);
-        assert!(grade.tasks[0].is_solved() && grade.tasks[0].same == Some(true), "{grade:?}");
+        assert!(grade.tasks[0].is_solved() && grade.tasks[0].matches_recording == Some(true), "{grade:?}");
     }
 }
 
@@ -164,27 +164,27 @@ fn whatever_a_student_does_the_hand_in_shows_what_the_grader_finds() {
         let mut random = Random(seed);
         let (mut browser, mut session) = student(RESTORE, "Ada", Lang::En);
         for _ in 0..12 {
-            let part = session.class.at.as_ref().expect("it is open").part;
-            let line = |line: &str| Message::Class(ClassMsg::Do(LessonLine::Type(line.into())));
+            let part = session.lessons.active.as_ref().expect("it is open").part;
+            let line = |line: &str| Message::Lessons(LessonsMessage::RunLine(LessonLine::Type(line.into())));
             let msg = match random.below(14) {
                 0..=3 => line(["set a 1", "set b 1"][part]),
                 4 => line(&HEAVY[2..]),
                 5 => line("setbit k 1000000 1"),
-                6 => Message::Playback(PlaybackMessage::Nudge(-1_500_000)),
-                7 => Message::Playback(PlaybackMessage::Nudge(20_000_000)),
+                6 => Message::Playback(PlaybackMessage::SeekBy(-1_500_000)),
+                7 => Message::Playback(PlaybackMessage::SeekBy(20_000_000)),
                 8 => Message::Undo(UndoMessage::Undo),
                 9 => Message::Undo(UndoMessage::Redo),
                 10 => Message::Project(ProjectMessage::Boot),
-                11 => Message::Class(ClassMsg::Part(part)),
-                _ => Message::Class(ClassMsg::Part(1 - part)),
+                11 => Message::Lessons(LessonsMessage::GoToPart(part)),
+                _ => Message::Lessons(LessonsMessage::GoToPart(1 - part)),
             };
             browser.send(&mut session, msg);
             browser.settle(&mut session);
-            browser.send(&mut session, PlaybackMessage::Nudge(50_000));
+            browser.send(&mut session, PlaybackMessage::SeekBy(50_000));
             warned += usize::from(!warning(&session).is_empty());
         }
         let (shown, grade) = hand_in(&mut browser, &mut session, RESTORE);
-        assert_eq!(shown, solved(&grade), "seed {seed}: {:?}", grade.hand);
+        assert_eq!(shown, solved(&grade), "seed {seed}: {:?}", grade.hand_in);
         assert!(grade.tasks.iter().all(|task| task.refusal().is_none()), "seed {seed}");
         solved_parts += shown.iter().filter(|solved| **solved).count();
     }
@@ -194,13 +194,13 @@ fn whatever_a_student_does_the_hand_in_shows_what_the_grader_finds() {
 #[test]
 fn a_part_that_runs_too_long_is_warned_of_and_can_be_rewound() {
     let (mut browser, mut session) = student(RESTORE, "Ada", Lang::En);
-    browser.send(&mut session, PlaybackMessage::Nudge(MAX_PART_US as i64 - 1_000_000));
+    browser.send(&mut session, PlaybackMessage::SeekBy(MAX_PART_US as i64 - 1_000_000));
     assert_eq!(warning(&session), "");
-    browser.send(&mut session, PlaybackMessage::Nudge(2_000_000));
+    browser.send(&mut session, PlaybackMessage::SeekBy(2_000_000));
     assert!(warning(&session).contains("more than 6 hours"), "{}", warning(&session));
     does(&mut browser, &mut session, &["$ set a 1"]);
-    assert_eq!(stage(&session), PartPhase::Work);
-    browser.send(&mut session, PlaybackMessage::Nudge(-60_000_000));
+    assert_eq!(stage(&session), PartPhase::Working);
+    browser.send(&mut session, PlaybackMessage::SeekBy(-60_000_000));
     does(&mut browser, &mut session, &["$ set a 1"]);
     let (shown, grade) = hand_in(&mut browser, &mut session, RESTORE);
     assert_eq!((shown, solved(&grade)), (vec![true, false], vec![true, false]));
@@ -209,12 +209,12 @@ fn a_part_that_runs_too_long_is_warned_of_and_can_be_rewound() {
 #[test]
 fn the_event_budget_ends_one_part_and_the_next_is_graded() {
     let (mut browser, mut session) = student(RESTORE, "Ada", Lang::En);
-    browser.send(&mut session, Message::Class(ClassMsg::Next));
+    browser.send(&mut session, Message::Lessons(LessonsMessage::Next));
     does(&mut browser, &mut session, &["$ set b 1"]);
     let like = session.run.as_ref().expect("it runs").servers()[0];
-    let mut hand = hand_in(&mut browser, &mut session, RESTORE).1.hand;
+    let mut hand = hand_in(&mut browser, &mut session, RESTORE).1.hand_in;
     let work = hand.work_mut(0);
-    (work.acts, work.at) = (vec![(0, Action::AddServer { like }); 40], MAX_PART_US);
+    (work.actions, work.at) = (vec![(0, Action::AddServer { like }); 40], MAX_PART_US);
     let grade = grade_for(&parse_exercise(RESTORE).expect("it is one"), hand).expect("graded");
     assert_eq!(grade.tasks[0].refusal(), Some(PartError::TooManyEvents));
     assert_eq!(solved(&grade), [false, true]);

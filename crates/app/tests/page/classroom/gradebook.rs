@@ -13,17 +13,17 @@ use crate::browser::Browser;
 use crate::view;
 use slotlab_app::Session;
 use slotlab_app::classroom::view::teacher_dialog::ClassroomView;
-use slotlab_app::classroom::{ClassroomMsg, ExerciseEditorMsg, GradebookMsg, HandOutMsg};
-use slotlab_app::lessons::ClassMsg;
+use slotlab_app::classroom::{ClassroomMessage, ExerciseEditorMessage, GradebookMessage, HandOutMessage};
+use slotlab_app::lessons::LessonsMessage;
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::files::{Upload, UploadError};
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_ui_protocol::msg::storage::StorageMsg;
+use slotlab_ui_protocol::msg::storage::StorageMessage;
 use slotlab_ui_protocol::msg::submitters::SubmittersMessage;
 use slotlab_ui_protocol::msg::{BrowserMessage, Message, PageMessage};
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_engine::sim::Action;
-use slotlab_app::formats::{AnswerLog, ExerciseAttempt, HandIn, Handout, Homework, Submission, Work, parse_exercise, seed_of};
+use slotlab_app::formats::{AnswerLog, ExerciseAttempt, HandIn, Handout, Assignment, Submission, PartWork, parse_exercise, seed_of};
 
 /// An exercise in which server 700`n` is down and has to be started.
 fn file(n: u16) -> String {
@@ -41,9 +41,9 @@ fn hand(name: &str, n: u16, solves: bool) -> HandIn {
     let exercise = digest(&file(n));
     let seed = seed_of(name, &exercise);
     let start = (10_000 + seed % 100_000, Action::Start(ContainerIx(n - 1)));
-    let acts = solves.then_some(start).into_iter().collect();
-    let works = vec![Work { acts, at: 1_000_000, ..Work::default() }];
-    HandIn { name: name.into(), exercise, seed, works, ..HandIn::default() }
+    let actions = solves.then_some(start).into_iter().collect();
+    let parts = vec![PartWork { actions, at: 1_000_000, ..PartWork::default() }];
+    HandIn { name: name.into(), exercise, seed, parts, ..HandIn::default() }
 }
 
 /// A hand-in for the exercises 1, 2, and so on.
@@ -55,7 +55,7 @@ fn set(name: &str, solves: &[bool]) -> String {
 /// A hand-in that was made in the assignment with this link.
 fn assigned(link: &str, hand: HandIn) -> String {
     let mut log = AnswerLog::default();
-    log.variant = Homework::read(link).and_then(Result::ok).expect("an assignment").id.to_string();
+    log.variant = Assignment::read(link).and_then(Result::ok).expect("an assignment").id.to_string();
     ExerciseAttempt::new(hand, log).to_text()
 }
 
@@ -65,8 +65,8 @@ impl Teacher {
     fn of(mut browser: Browser) -> Teacher {
         let session = browser.load();
         let mut teacher = Teacher(browser, session);
-        teacher.send(Message::Storage(StorageMsg::Persistent(true)));
-        teacher.send(PageMessage::Dialog(Some(Dialog::Desk)));
+        teacher.send(Message::Storage(StorageMessage::Persistent(true)));
+        teacher.send(PageMessage::Dialog(Some(Dialog::Classroom)));
         teacher
     }
     /// A teacher who has added their own exercises 1 to 3.
@@ -78,12 +78,12 @@ impl Teacher {
     fn send(&mut self, msg: impl Into<Message>) {
         self.0.send(&mut self.1, msg);
     }
-    fn classroom(&mut self, msg: ClassroomMsg) {
-        self.send(Message::Desk(msg));
+    fn classroom(&mut self, msg: ClassroomMessage) {
+        self.send(Message::Classroom(msg));
         self.settle();
     }
     fn finish_replays(&mut self) {
-        while self.1.desk.is_busy() {
+        while self.1.classroom.is_busy() {
             self.send(Message::Frame { elapsed: 0 });
         }
     }
@@ -91,13 +91,13 @@ impl Teacher {
         super::confirm_grades(&mut self.0, &mut self.1);
     }
     fn paste(&mut self, text: &str) {
-        self.classroom(ClassroomMsg::Take(text.into()));
+        self.classroom(ClassroomMessage::ImportText(text.into()));
     }
     fn edit(&mut self, from: &str, to: &str) {
-        self.classroom(ClassroomMsg::Editor(ExerciseEditorMsg::Open));
+        self.classroom(ClassroomMessage::Editor(ExerciseEditorMessage::Open));
         let (text, _) = self.view().editor.expect("it is open");
-        self.classroom(ClassroomMsg::Editor(ExerciseEditorMsg::Text(text.replace(from, to))));
-        self.classroom(ClassroomMsg::Editor(ExerciseEditorMsg::Save));
+        self.classroom(ClassroomMessage::Editor(ExerciseEditorMessage::Text(text.replace(from, to))));
+        self.classroom(ClassroomMessage::Editor(ExerciseEditorMessage::Save));
     }
     fn view(&self) -> ClassroomView {
         view::of(&self.1).desk.expect("it is open")
@@ -133,21 +133,21 @@ impl Teacher {
 #[test]
 fn an_assignment_is_one_link_and_is_there_in_the_next_tab() {
     let mut teacher = Teacher::new();
-    teacher.classroom(ClassroomMsg::HandOut(HandOutMsg::Assignment(0)));
+    teacher.classroom(ClassroomMessage::HandOut(HandOutMessage::Assignment(0)));
     assert_eq!(teacher.view().link, None);
-    teacher.classroom(ClassroomMsg::HandOut(HandOutMsg::Title("Week 1".into())));
+    teacher.classroom(ClassroomMessage::HandOut(HandOutMessage::Title("Week 1".into())));
     for key in ["moved", &digest(&file(2)), "spare", "crossslot", "spare"] {
-        teacher.classroom(ClassroomMsg::HandOut(HandOutMsg::Toggle(key.into())));
+        teacher.classroom(ClassroomMessage::HandOut(HandOutMessage::Toggle(key.into())));
     }
     let link = teacher.view().link.expect("it has exercises");
-    let known = |name: &str| Handout::Known(name.into());
+    let known = |name: &str| Handout::BuiltIn(name.into());
     let exercises = vec![known("moved"), Handout::File(file(2)), known("crossslot")];
-    let read = Homework::read(&link).and_then(Result::ok).expect("an assignment");
+    let read = Assignment::read(&link).and_then(Result::ok).expect("an assignment");
     assert_eq!((&*read.title, read.exercises, read.has_points), ("Week 1", exercises, true));
-    assert!(teacher.view().code.is_some());
+    assert!(teacher.view().qr_code.is_some());
 
     let mut later = Teacher::of(teacher.0.window());
-    later.classroom(ClassroomMsg::HandOut(HandOutMsg::Assignment(later.view().last_assignment)));
+    later.classroom(ClassroomMessage::HandOut(HandOutMessage::Assignment(later.view().last_assignment)));
     assert_eq!(later.view().link.as_ref(), Some(&link));
     let mut elsewhere = Teacher::of(Browser::new());
     elsewhere.paste(&format!("Homework: {link}\nAda: {}", assigned(&link, hand("Ada", 2, true))));
@@ -157,15 +157,15 @@ fn an_assignment_is_one_link_and_is_there_in_the_next_tab() {
 #[test]
 fn chat_mail_and_files_come_together_and_every_input_is_accounted_for() {
     let mut teacher = Teacher::new();
-    teacher.classroom(ClassroomMsg::Gradebook(GradebookMsg::Roster(
+    teacher.classroom(ClassroomMessage::Gradebook(GradebookMessage::Roster(
         "Ada\t2026001\nBob Lee\n김하늘\nDee".into(),
     )));
     let ada = set("Ada", &[true, true, true]);
     teacher.paste(&format!("[Ada] {ada}\n[Eve] {}", &ada[..60]));
-    assert_eq!(teacher.view().gradebook.account, "2 links: 1 graded, 1 unreadable");
+    assert_eq!(teacher.view().gradebook.input_summary, "2 links: 1 graded, 1 unreadable");
     teacher.paste(&set("lee bob", &[true, false]).replace('=', "%3D"));
     let upload = |path: &str, text| Upload { path: path.into(), text, modified: None };
-    teacher.classroom(ClassroomMsg::Files(vec![
+    teacher.classroom(ClassroomMessage::Files(vec![
         upload("a.txt", Ok(set("김 하늘", &[false, false, true]))),
         upload("a.txt", Ok(set("=1+1", &[true]))),
         upload("b.txt", Ok(ada)),
@@ -173,7 +173,7 @@ fn chat_mail_and_files_come_together_and_every_input_is_accounted_for() {
         upload("d.txt", Ok("I was ill.".into())),
     ]));
     let book = teacher.view().gradebook;
-    assert_eq!(book.account, "5 files: 2 graded, 1 duplicate, 2 unreadable");
+    assert_eq!(book.input_summary, "5 files: 2 graded, 1 duplicate, 2 unreadable");
     let sources: Vec<_> =
         book.problems.iter().filter_map(|line| line.split([':', ' ']).next()).collect();
     assert_eq!(sources, ["b.txt", "c.png", "d.txt", "[Eve]"]);
@@ -210,13 +210,13 @@ fn the_best_hand_in_counts_and_a_copied_run_is_pointed_out() {
 fn each_exercise_keeps_its_table_and_scores_survive_the_tab_without_a_replay() {
     let mut teacher = Teacher::new();
     teacher.paste(&set("Ada", &[true, false]));
-    for (key, says) in [
+    for (key, description) in [
         ("moved".into(), "No hand-ins yet."),
         (digest(&file(2)), "Start 2: 0 of 1 solved"),
         (digest(&file(1)), "Start 1: 1 of 1 solved"),
     ] {
-        teacher.classroom(ClassroomMsg::Choose(key));
-        assert_eq!(teacher.view().says, says);
+        teacher.classroom(ClassroomMessage::Choose(key));
+        assert_eq!(teacher.view().summary, description);
     }
     assert_eq!(Teacher::of(teacher.0.window()).rows(), ["Ada,100,0,50,"]);
 }
@@ -227,8 +227,8 @@ fn two_tabs_that_collect_without_hearing_each_other_lose_nothing() {
     let mut second = Teacher::of(first.0.window());
     first.paste(&set("Ada", &[true]));
     second.paste(&set("Bob", &[false]));
-    second.classroom(ClassroomMsg::Gradebook(GradebookMsg::Roster("Bob".into())));
-    first.classroom(ClassroomMsg::Gradebook(GradebookMsg::Roster("Ada".into())));
+    second.classroom(ClassroomMessage::Gradebook(GradebookMessage::Roster("Bob".into())));
+    first.classroom(ClassroomMessage::Gradebook(GradebookMessage::Roster("Ada".into())));
     first.0.always.extend(second.0.always);
     let mut rows = Teacher::of(first.0.window()).rows();
     rows.sort();
@@ -241,19 +241,19 @@ fn gradebooks_are_separate_and_what_is_removed_can_be_restored() {
     teacher.paste(&[set("Ada", &[true, true]), set("Test", &[true])].join("\n"));
     teacher.deliver(Message::Submitters(SubmittersMessage::RemoveRow(0)));
     assert_eq!(teacher.rows(), ["Test,100,100,"]);
-    teacher.classroom(ClassroomMsg::Restore);
+    teacher.classroom(ClassroomMessage::Restore);
     let both = teacher.rows();
     assert_eq!(both, ["Ada,100,100,100,", "Test,100,,50,"]);
 
-    teacher.classroom(ClassroomMsg::Gradebook(GradebookMsg::New));
+    teacher.classroom(ClassroomMessage::Gradebook(GradebookMessage::New));
     teacher.paste(&set("Bob", &[true]));
     assert_eq!(teacher.rows(), ["Bob,100,100,"]);
-    teacher.classroom(ClassroomMsg::Gradebook(GradebookMsg::Delete));
+    teacher.classroom(ClassroomMessage::Gradebook(GradebookMessage::Delete));
     assert_eq!(teacher.rows(), both);
     assert!(teacher.0.always.values().all(|value| !value.contains("Bob")));
-    teacher.classroom(ClassroomMsg::Gradebook(GradebookMsg::Restore));
+    teacher.classroom(ClassroomMessage::Gradebook(GradebookMessage::Restore));
     assert_eq!(Teacher::of(teacher.0.window()).view().gradebook.books.len(), 2);
-    teacher.classroom(ClassroomMsg::Gradebook(GradebookMsg::Open(
+    teacher.classroom(ClassroomMessage::Gradebook(GradebookMessage::Open(
         teacher.view().gradebook.books[0].0,
     )));
     assert_eq!(teacher.rows(), both);
@@ -263,11 +263,11 @@ fn gradebooks_are_separate_and_what_is_removed_can_be_restored() {
 fn export_and_import_move_a_gradebook_with_its_exercises() {
     let mut teacher = Teacher::new();
     teacher.paste(&set("Ada", &[true, false]));
-    let backup = teacher.download(Message::Storage(StorageMsg::Export));
+    let backup = teacher.download(Message::Storage(StorageMessage::Export));
     let mut other = Teacher::of(Browser::new());
     for _ in 0..2 {
         other.paste(&backup);
-        other.send(PageMessage::Dialog(Some(Dialog::Desk)));
+        other.send(PageMessage::Dialog(Some(Dialog::Classroom)));
         assert_eq!((other.rows(), other.view().gradebook.books.len()), (teacher.rows(), 1));
     }
 }
@@ -281,15 +281,15 @@ fn a_corrected_check_regrades_earlier_hand_ins_here_and_wherever_the_file_goes()
     teacher.edit("!= gone", "== gone");
     let corrected = ["Ada,0,0,", "Bob,100,100,"];
     assert_eq!(teacher.rows(), corrected);
-    assert_eq!(teacher.1.desk.drawer.exercises.len(), 3, "it replaces the earlier version");
+    assert_eq!(teacher.1.classroom.teacher_storage.exercises.len(), 3, "it replaces the earlier version");
     teacher.paste(&old_link);
     assert_eq!(teacher.rows(), corrected, "an old link in a chat undoes nothing");
 
     let download =
-        teacher.download(Message::Desk(ClassroomMsg::Editor(ExerciseEditorMsg::Download)));
+        teacher.download(Message::Classroom(ClassroomMessage::Editor(ExerciseEditorMessage::Download)));
     let mut other = Teacher::of(Browser::new());
     other.paste(&hand_ins);
-    assert!(other.view().gradebook.account.ends_with("2 with an unknown exercise"));
+    assert!(other.view().gradebook.input_summary.ends_with("2 with an unknown exercise"));
     other.paste(&download);
     assert_eq!(other.rows(), corrected);
 
@@ -306,13 +306,13 @@ fn another_start_is_a_new_exercise_and_a_wrong_file_is_not_saved() {
     teacher.edit("kill 7001", "kill 7005");
     assert!(teacher.view().exercise_notice.is_some_and(|it| it.contains("new exercise")));
     assert_eq!(
-        (teacher.1.desk.drawer.exercises.len(), teacher.rows()),
+        (teacher.1.classroom.teacher_storage.exercises.len(), teacher.rows()),
         (4, vec!["Ada,100,100,".into()])
     );
     teacher.edit("role(", "rolle(");
     let session = teacher.0.reload(teacher.1);
     let mut teacher = Teacher(teacher.0, session);
-    teacher.send(PageMessage::Dialog(Some(Dialog::Desk)));
+    teacher.send(PageMessage::Dialog(Some(Dialog::Classroom)));
     let (text, error) = teacher.view().editor.expect("the text is still there");
     assert!(text.contains("rolle(") && error.is_some_and(|it| it.starts_with("line 9")));
 }
@@ -321,15 +321,15 @@ fn another_start_is_a_new_exercise_and_a_wrong_file_is_not_saved() {
 fn watching_a_run_leaves_no_lab_and_no_name() {
     let mut teacher = Teacher::new();
     teacher.paste(&set("Ada", &[true]));
-    teacher.classroom(ClassroomMsg::Watch(teacher.view().rows[0].link.clone().expect("a run")));
+    teacher.classroom(ClassroomMessage::Watch(teacher.view().rows[0].link.clone().expect("a run")));
     teacher.0.settle(&mut teacher.1);
     teacher.0.wait(&mut teacher.1, 2);
     assert_eq!(view::of(&teacher.1).shelf.name, "Ada: Start 1");
-    teacher.send(PageMessage::Dialog(Some(Dialog::Desk)));
-    teacher.classroom(ClassroomMsg::Gradebook(GradebookMsg::Delete));
+    teacher.send(PageMessage::Dialog(Some(Dialog::Classroom)));
+    teacher.classroom(ClassroomMessage::Gradebook(GradebookMessage::Delete));
     teacher.send(BrowserMessage::Leave);
     assert!(teacher.0.always.values().all(|value| !value.contains("Ada")));
-    assert!(teacher.0.window().load().shelf.used().is_empty());
+    assert!(teacher.0.window().load().labs.used_labs().is_empty());
 }
 
 #[test]
@@ -338,7 +338,7 @@ fn hand_ins_that_the_released_page_kept_for_its_tab_move_into_the_gradebook() {
     let noted = serde_json::json!([[["ada.txt", hand("Ada", 1, true).to_text()]], null]);
     browser.noted.insert("hand-ins".into(), noted.to_string());
     let mut teacher = Teacher::of(browser);
-    teacher.classroom(ClassroomMsg::Sort(0));
+    teacher.classroom(ClassroomMessage::Sort(0));
     assert_eq!(teacher.rows(), ["Ada,100,100,"]);
 }
 
@@ -363,7 +363,7 @@ fn an_exercise_made_on_an_english_page_leaves_a_korean_page_korean() {
         browser.load_at(Some(include_str!("../../../../../tests/stored/741d0831/own-exercise.txt").into()));
     // The language comes from the browser; the student has not chosen one.
     session.page.lang = Lang::Ko;
-    browser.send(&mut session, Message::Class(ClassMsg::Accept("Mina".into())));
+    browser.send(&mut session, Message::Lessons(LessonsMessage::Accept("Mina".into())));
     assert!(session.open_attempt().is_some());
     assert_eq!(session.page.lang, Lang::Ko);
 }
@@ -373,10 +373,10 @@ fn student_numbers_get_a_column_and_the_file_is_named_after_the_class() {
     let mut teacher = Teacher::new();
     teacher.paste(&set("Ada", &[true]));
     let roster = "sep=,\nDatabases, autumn\nNo,Name,Student ID\n1,Ada,2026001\n2,Bob,\n";
-    teacher.classroom(ClassroomMsg::Gradebook(GradebookMsg::Roster(roster.into())));
+    teacher.classroom(ClassroomMessage::Gradebook(GradebookMessage::Roster(roster.into())));
     assert_eq!(teacher.rows(), ["Ada,2026001,100,100,", "Bob,,,0,Nothing handed in."]);
-    teacher.classroom(ClassroomMsg::Gradebook(GradebookMsg::Rename("DB 1/A".into())));
-    teacher.send(Message::Desk(ClassroomMsg::Gradebook(GradebookMsg::Download(String::new()))));
+    teacher.classroom(ClassroomMessage::Gradebook(GradebookMessage::Rename("DB 1/A".into())));
+    teacher.send(Message::Classroom(ClassroomMessage::Gradebook(GradebookMessage::Download(String::new()))));
     assert!(teacher.0.files.contains_key("slotlab-gradebook-DB-1-A.csv"));
 }
 
@@ -385,9 +385,9 @@ fn a_later_assignment_lowers_no_average_before_it_is_handed_in() {
     let mut teacher = Teacher::new();
     let mut links = Vec::new();
     for (index, exercises) in [[1, 2], [1, 3]].into_iter().enumerate() {
-        teacher.classroom(ClassroomMsg::HandOut(HandOutMsg::Assignment(index)));
+        teacher.classroom(ClassroomMessage::HandOut(HandOutMessage::Assignment(index)));
         for n in exercises {
-            teacher.classroom(ClassroomMsg::HandOut(HandOutMsg::Toggle(digest(&file(n)))));
+            teacher.classroom(ClassroomMessage::HandOut(HandOutMessage::Toggle(digest(&file(n)))));
         }
         links.push(teacher.view().handout);
     }
@@ -400,7 +400,7 @@ fn a_later_assignment_lowers_no_average_before_it_is_handed_in() {
 #[test]
 fn a_dropped_exercise_shows_no_link_of_another_assignment() {
     let mut teacher = Teacher::new();
-    teacher.classroom(ClassroomMsg::HandOut(HandOutMsg::Toggle(digest(&file(1)))));
+    teacher.classroom(ClassroomMessage::HandOut(HandOutMessage::Toggle(digest(&file(1)))));
     let link = teacher.view().link.expect("an assignment");
     teacher.paste(&file(4));
     assert_eq!(teacher.view().link, None);

@@ -12,15 +12,15 @@ use slotlab_app::api::ArticleConnection;
 use slotlab_app::Session;
 use slotlab_app::classroom::grading::{Grade, GradeDetails, Grading};
 use slotlab_app::effects::BrowserState;
-use slotlab_app::lessons::{ClassMsg, PartPhase};
+use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_common::i18n::Lang;
 use slotlab_common::primitives::Slot;
 use slotlab_ui_protocol::article::Article;
-use slotlab_ui_protocol::msg::class::AssignmentMsg;
+use slotlab_ui_protocol::msg::class::AssignmentMessage;
 use slotlab_ui_protocol::msg::{BrowserMessage, Message};
 use slotlab_ui_protocol::page::Page;
 use slotlab_app::formats::AnswerValue::{Prediction, Typed, Why};
-use slotlab_app::formats::{ExerciseAttempt, Handout, Homework, RecordedAnswer, parse_exercise};
+use slotlab_app::formats::{ExerciseAttempt, Handout, Assignment, RecordedAnswer, parse_exercise};
 
 const FILE: &str = include_str!("../samples/individual.md");
 
@@ -39,7 +39,7 @@ impl Student {
         self.browser.noted.clear();
         let old = std::mem::replace(&mut self.session, self.browser.load_at(Some(link.into())));
         self.browser.wait(&mut self.session, 1);
-        self.press([ClassMsg::Accept("Ada".into())]);
+        self.press([LessonsMessage::Accept("Ada".into())]);
         old
     }
     fn reload(&mut self) {
@@ -51,8 +51,8 @@ impl Student {
     fn send(&mut self, msg: impl Into<Message>) {
         self.browser.send(&mut self.session, msg);
     }
-    fn press(&mut self, steps: impl IntoIterator<Item = ClassMsg>) {
-        steps.into_iter().for_each(|step| self.send(Message::Class(step)));
+    fn press(&mut self, steps: impl IntoIterator<Item = LessonsMessage>) {
+        steps.into_iter().for_each(|step| self.send(Message::Lessons(step)));
     }
     fn answer(&mut self, question: usize, text: &str) -> String {
         self.send(Message::Answer(question, text.into()));
@@ -63,7 +63,7 @@ impl Student {
     }
     /// The drawn key and its value.
     fn values(&self) -> (String, String) {
-        let text = &self.session.class.open_lesson().expect("it is open").0.text;
+        let text = &self.session.lessons.open_lesson().expect("it is open").0.text;
         let words = text.lines().find_map(|line| line.strip_prefix("$ set ")?.split_once(' '));
         words.map(|(key, value)| (key.into(), value.into())).expect("it has a setup")
     }
@@ -76,7 +76,7 @@ impl Student {
         self.answer(1, &(7001 + u16::from(5460 < slot) + u16::from(10922 < slot)).to_string());
     }
     fn hand_in(&mut self) -> ExerciseAttempt {
-        self.press([ClassMsg::HandIn]);
+        self.press([LessonsMessage::HandIn]);
         let code = view::of(&self.session).hand_in.expect("it is shown").code;
         ExerciseAttempt::read(&code).expect("it can be read")
     }
@@ -87,12 +87,12 @@ fn link() -> String {
 }
 
 fn assignment(id: u32, withholds_solutions: bool) -> String {
-    let mut homework = Homework::new("Week", vec![Handout::File(FILE.into())]);
+    let mut homework = Assignment::new("Week", vec![Handout::File(FILE.into())]);
     (homework.id, homework.withholds_solutions) = (id, withholds_solutions);
     homework.to_link()
 }
 
-const BEGIN: ClassMsg = ClassMsg::Assignment(AssignmentMsg::Begin(0));
+const BEGIN: LessonsMessage = LessonsMessage::Assignment(AssignmentMessage::Begin(0));
 
 fn status(session: &Session, question: usize) -> String {
     view::of(session).lesson.answer_fields[question].status.clone()
@@ -112,18 +112,18 @@ fn every_answer_is_graded_and_a_renamed_copy_fails() {
         assert_eq!(ada.answer(0, "16384"), "Not correct: 16384. 1 try left.");
     }
     ada.answer_both();
-    ada.press([ClassMsg::Why(0), ClassMsg::Next, ClassMsg::Hint]);
+    ada.press([LessonsMessage::AnswerFollowUp(0), LessonsMessage::Next, LessonsMessage::Hint]);
     ada.run(&format!("set {key} 0"));
     ada.run(&format!("lpush {key} wrong-type"));
     ada.reload();
-    assert_eq!(stage(&ada.session), PartPhase::Work, "the question is open");
+    assert_eq!(stage(&ada.session), PartPhase::Working, "the question is open");
     assert_eq!(ada.answer(0, &value), "Correct.");
     assert_eq!(stage(&ada.session), PartPhase::Solved);
 
     let mut attempt = ada.hand_in();
     let (grade, details) = graded(attempt.clone());
-    assert!(grade.is_solved() && !grade.is_borrowed);
-    assert!(grade.tasks.iter().all(|task| task.same == Some(true)));
+    assert!(grade.is_solved() && !grade.has_borrowed_seed);
+    assert!(grade.tasks.iter().all(|task| task.matches_recording == Some(true)));
     let wrong = details.answers.iter().filter(|it| !it.is_right);
     assert_eq!(
         wrong.map(|it| (it.response.clone(), it.expected.clone())).collect::<Vec<_>>(),
@@ -133,11 +133,11 @@ fn every_answer_is_graded_and_a_renamed_copy_fails() {
         ]
     );
     assert_eq!((details.answers.len(), details.solutions), (5, vec![1]));
-    assert_eq!(details.mistakes, [(1, attempt.hand.works[1].acts.last().expect("a command").0)]);
+    assert_eq!(details.mistakes, [(1, attempt.hand_in.parts[1].actions.last().expect("a command").0)]);
 
-    attempt.hand.name = "Grace".into();
+    attempt.hand_in.name = "Grace".into();
     let (copy, _) = graded(attempt);
-    assert!(copy.is_borrowed && copy.tasks.iter().all(|task| !task.is_solved()));
+    assert!(copy.has_borrowed_seed && copy.tasks.iter().all(|task| !task.is_solved()));
 }
 
 #[test]
@@ -146,7 +146,7 @@ fn no_restart_reload_or_second_tab_gives_tries_back() {
     let first_tab = ada.open_tab(&link());
     let stored = ada.browser.always.clone();
     ada.answer(0, "-1");
-    ada.press([ClassMsg::Part(0)]);
+    ada.press([LessonsMessage::GoToPart(0)]);
     ada.reload();
     assert_eq!(ada.answer(0, "-2"), "Not correct: -2. No tries left.");
     ada.session = first_tab;
@@ -154,7 +154,7 @@ fn no_restart_reload_or_second_tab_gives_tries_back() {
         .into_iter()
         .for_each(|it| ada.send(it));
     ada.answer_both();
-    assert_eq!(stage(&ada.session), PartPhase::Work);
+    assert_eq!(stage(&ada.session), PartPhase::Working);
 
     let mut attempt = ada.hand_in();
     let extra = [Typed(0, ada.slot().to_string()), Typed(9, "1".into()), Why(9), Prediction(0)];
@@ -171,7 +171,7 @@ fn each_assignment_has_its_own_values_and_saved_work() {
     ada.answer_both();
     ada.open_tab(&assignment(2, false));
     ada.press([BEGIN]);
-    assert!(ada.values() != first && stage(&ada.session) == PartPhase::Work);
+    assert!(ada.values() != first && stage(&ada.session) == PartPhase::Working);
     ada.open_tab(&assignment(1, false));
     ada.press([BEGIN]);
     assert_eq!((ada.values(), stage(&ada.session)), (first, PartPhase::Solved));
@@ -185,7 +185,7 @@ fn the_solution_has_the_answers_unless_it_is_withheld() {
         let mut ada = Student::new(&assignment(1, is_withheld), "Ada");
         ada.press([BEGIN]);
         ada.reload();
-        ada.press([ClassMsg::Hint, ClassMsg::Hint]);
+        ada.press([LessonsMessage::Hint, LessonsMessage::Hint]);
         let task = format!("{:?}", view::of(&ada.session).class.expect("it is open").body);
         assert!(task.contains(&ada.values().0), "the hint names the key: {task}");
         assert_eq!(task.contains(&format!("\"{}\"", ada.slot())), !is_withheld);
@@ -198,50 +198,50 @@ fn the_solution_has_the_answers_unless_it_is_withheld() {
 fn a_second_prediction_is_recorded_and_the_first_one_counts() {
     let mut ada = Student::new(BACK, "Ada");
     for choice in [1, 0, 1] {
-        ada.press([ClassMsg::Guess(choice), ClassMsg::Lock, ClassMsg::End, ClassMsg::Part(0)]);
+        ada.press([LessonsMessage::SelectPrediction(choice), LessonsMessage::ConfirmPrediction, LessonsMessage::SkipToEnd, LessonsMessage::GoToPart(0)]);
     }
-    let lesson = ada.session.class.open_lesson().expect("it is open").0.clone();
+    let lesson = ada.session.lessons.open_lesson().expect("it is open").0.clone();
     let grading = Grading::of(&lesson, ada.hand_in());
     let (grade, details) = grading.finish(5_000).expect("it can be played");
     let answers: Vec<_> = details.answers.into_iter().map(|it| it.response).collect();
-    assert_eq!((grade.guesses[0].guess, answers), (Some(1), vec![Prediction(1), Prediction(0)]));
+    assert_eq!((grade.predictions[0].predicted, answers), (Some(1), vec![Prediction(1), Prediction(0)]));
 }
 
 /// A learner whose library has only this lesson.
-fn learner(open: fn(String) -> ClassMsg) -> Student {
+fn learner(open: fn(String) -> LessonsMessage) -> Student {
     let mut browser = Browser::new();
     let mut learner = Student { session: browser.load_at(None), browser };
-    learner.press([ClassMsg::Book(Lang::En, Some(format!("=== key\n{FILE}"))), open("key".into())]);
+    learner.press([LessonsMessage::Fetched(Lang::En, Some(format!("=== key\n{FILE}"))), open("key".into())]);
     learner
 }
 
 #[test]
 fn self_study_has_unlimited_tries_and_new_values_the_next_time() {
-    let mut ada = learner(ClassMsg::Enter);
+    let mut ada = learner(LessonsMessage::Enter);
     let first = ada.values();
     for wrong in ["-1", "-2", "-3", "-1"] {
         assert_eq!(ada.answer(0, wrong), format!("Not correct: {wrong}."));
     }
     let reworded = format!("=== key\n{}", FILE.replace("Find it", "Locate it"));
-    ada.press([ClassMsg::Book(Lang::En, Some(reworded)), ClassMsg::Leave]);
-    ada.press([ClassMsg::Enter("key".into())]);
+    ada.press([LessonsMessage::Fetched(Lang::En, Some(reworded)), LessonsMessage::Leave]);
+    ada.press([LessonsMessage::Enter("key".into())]);
     assert_eq!(view::of(&ada.session).class.expect("it is open").title, "Locate it");
     assert_eq!(ada.values(), first, "an unfinished part keeps its values");
     ada.answer_both();
     assert_eq!(stage(&ada.session), PartPhase::Solved);
-    ada.press([ClassMsg::Leave, ClassMsg::Enter("key".into())]);
+    ada.press([LessonsMessage::Leave, LessonsMessage::Enter("key".into())]);
     assert_ne!(ada.values(), first);
 }
 
 #[test]
 fn the_main_button_takes_a_presentation_through_the_answers() {
-    let mut teacher = learner(ClassMsg::Present);
+    let mut teacher = learner(LessonsMessage::Present);
     for _hint_solution_and_two_answers in 0..4 {
-        assert_eq!(stage(&teacher.session), PartPhase::Work);
+        assert_eq!(stage(&teacher.session), PartPhase::Working);
         teacher.send(
             view::of(&teacher.session)
                 .class
-                .and_then(|it| it.main)
+                .and_then(|it| it.main_button)
                 .expect("a button")
                 .message
                 .expect("it is enabled"),
@@ -260,19 +260,19 @@ fn a_learning_system_saves_each_answer_and_resumes_with_it() {
             article: Some(article.clone()),
             ..BrowserState::default()
         };
-        let (mut session, mut door) = (
+        let (mut session, mut entry_node) = (
             Session::start(&kept, article.apply_to_page(Page::default())),
             ArticleConnection::default(),
         );
         let request = json!({ "id": 1, "do": "resume", "name": "Ada", "handIn": saved });
-        door.receive(&request.to_string(), &mut session);
+        entry_node.receive(&request.to_string(), &mut session);
         session
-            .update(Message::Class(ClassMsg::Book(Lang::En, Some(crate::browser::lessons("en")))));
-        door.take_outgoing(&mut session);
+            .update(Message::Lessons(LessonsMessage::Fetched(Lang::En, Some(crate::browser::lessons("en")))));
+        entry_node.take_outgoing(&mut session);
         session.update(Message::Answer(0, answer.into()));
         assert_eq!(status(&session, 0), format!("Not correct: {answer}. {left}"));
         let mut events =
-            door.take_outgoing(&mut session).into_iter().flat_map(|it| it.parse::<Value>());
+            entry_node.take_outgoing(&mut session).into_iter().flat_map(|it| it.parse::<Value>());
         let save = events.find(|it| it["event"] == "save").expect("it is saved");
         saved = save["handIn"].as_str().expect("a text").to_owned();
     }
@@ -285,11 +285,11 @@ fn a_student_whose_values_break_the_file_is_told_so() {
     let breaks =
         |file: &String| parse_exercise(file).is_ok_and(|it| it.for_student("Ada", "").is_err());
     let file = Handout::File(files.find(breaks).expect("one in four does"));
-    for link in [file.to_link(), Homework::new("Week", vec![file]).to_link()] {
+    for link in [file.to_link(), Assignment::new("Week", vec![file]).to_link()] {
         let mut ada = Student::new(&link, "Ada");
         ada.press([BEGIN]);
-        let says = view::of(&ada.session).offer.expect("the dialog is open").says;
-        assert!(says.starts_with("line 7: cannot compute"), "{says}");
+        let description = view::of(&ada.session).offer.expect("the dialog is open").description;
+        assert!(description.starts_with("line 7: cannot compute"), "{description}");
     }
 }
 
@@ -302,7 +302,7 @@ fn the_stored_samples_keep_their_values_and_answers() {
     };
     let (grade, details) =
         graded(ExerciseAttempt::read(&sample("handin-3.txt")).expect("it is one"));
-    assert!(grade.is_solved() && !grade.is_borrowed);
+    assert!(grade.is_solved() && !grade.has_borrowed_seed);
     assert_eq!((details.answers.len(), details.solutions), (5, vec![1]));
 
     let always = serde_json::from_str(&sample("attempt-2.json")).expect("it is JSON");
@@ -318,7 +318,7 @@ fn a_part_of_a_key_is_answered_exactly() {
     for (answer, is_right) in [(" \"node-u1\"", true), ("node-U1", false), ("u1", false)] {
         let mut ada = Student::new(&Handout::File(file.into()).to_link(), "Ada");
         ada.answer(0, answer);
-        let phase = ada.session.class.at.as_ref().map(|at| at.stage);
+        let phase = ada.session.lessons.active.as_ref().map(|at| at.phase);
         assert_eq!(phase == Some(PartPhase::Solved), is_right, "{answer}");
     }
 }

@@ -15,10 +15,10 @@ use slotlab_ui_protocol::msg::Message;
 
 /// Waits for the replays, and confirms any lower grades.
 pub(crate) fn confirm_grades(browser: &mut Browser, session: &mut Session) {
-    while session.desk.is_busy() {
+    while session.classroom.is_busy() {
         browser.send(session, Message::Frame { elapsed: 0 });
     }
-    if session.desk.has_unsaved_change()
+    if session.classroom.has_unsaved_change()
         && let Some(question) = crate::view::of(session).grade_changes
     {
         browser.send(session, question.confirm);

@@ -2,7 +2,7 @@
 
 use crate::learning::course::Tab;
 use slotlab_app::classroom::view::teacher_dialog::ClassroomView;
-use slotlab_app::classroom::{ClassroomMsg, ExerciseEditorMsg, HandOutMsg};
+use slotlab_app::classroom::{ClassroomMessage, ExerciseEditorMessage, HandOutMessage};
 use slotlab_ui_protocol::msg::{BrowserMessage, Message, PageMessage, ProjectMessage};
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::teacher::TeacherTab;
@@ -35,16 +35,16 @@ fn a_reload_keeps_the_dialog_its_tab_and_unsaved_text() {
     let mut window = Tab::at("teachers");
     assert_eq!(open_tab(&window), Some(TeacherTab::Teach));
     select(&mut window, TeacherTab::HandOut);
-    window.send(Message::Desk(ClassroomMsg::Choose("crossslot".into())));
-    for msg in [ExerciseEditorMsg::Copy, ExerciseEditorMsg::Text("unsaved".into())] {
-        window.send(Message::Desk(ClassroomMsg::Editor(msg)));
+    window.send(Message::Classroom(ClassroomMessage::Choose("crossslot".into())));
+    for msg in [ExerciseEditorMessage::Copy, ExerciseEditorMessage::Text("unsaved".into())] {
+        window.send(Message::Classroom(ClassroomMessage::Editor(msg)));
     }
     let mut window = reloaded(window);
     assert_eq!(open_tab(&window), Some(TeacherTab::HandOut));
     window.send(PageMessage::Dialog(None));
     let mut window = reloaded(window);
     assert_eq!(open_tab(&window), None);
-    window.send(PageMessage::Dialog(Some(Dialog::Desk)));
+    window.send(PageMessage::Dialog(Some(Dialog::Classroom)));
     assert_eq!(view(&window).editor.expect("it is open").0, "unsaved");
 }
 
@@ -79,12 +79,12 @@ fn a_later_visit_finds_the_gradebook_and_the_assignment() {
 fn the_assigned_course_is_one_entry() {
     let mut window = Tab::at("teachers");
     let exercises = view(&window).exercises;
-    window.send(Message::Desk(ClassroomMsg::HandOut(HandOutMsg::Course)));
+    window.send(Message::Classroom(ClassroomMessage::HandOut(HandOutMessage::Course)));
     assert_eq!(open_tab(&window), Some(TeacherTab::HandOut));
     let course = view(&window);
-    assert!(course.code.is_some());
+    assert!(course.qr_code.is_some());
     assert_eq!(course.exercises, exercises);
     assert!(course.assignment.expect("it is open").summary.starts_with("The course"));
-    window.send(Message::Desk(ClassroomMsg::HandOut(HandOutMsg::Assignment(1))));
+    window.send(Message::Classroom(ClassroomMessage::HandOut(HandOutMessage::Assignment(1))));
     assert_eq!(view(&window).assignment.expect("a new one").exercises, exercises);
 }

@@ -1,7 +1,7 @@
 //! The bar Nodes | Keys | Failures, and the first screen.
 
 use crate::tab::Tab;
-use slotlab_ui_protocol::msg::partition::PartitionMsg;
+use slotlab_ui_protocol::msg::partition::PartitionMessage;
 use slotlab_ui_protocol::msg::{BrowserMessage, ConsoleMessage, Message, OperationMessage, PageMessage, PlaybackMessage, ProjectMessage, UndoMessage};
 use slotlab_ui_protocol::page::Panel;
 use slotlab_ui_protocol::view::bar::ControlTab::{Failures, Keys, Nodes};
@@ -47,7 +47,7 @@ fn a_new_server_opens_nodes_and_a_partition_failures() {
     tab.send(OperationMessage::AddServer);
     tab.play(1);
     assert_eq!(selected(&tab), Some(Nodes));
-    tab.send(Message::Partition(PartitionMsg::Draw));
+    tab.send(Message::Partition(PartitionMessage::Draw));
     assert_eq!(selected(&tab), Some(Failures));
     open(&mut tab, Keys);
     assert_eq!((selected(&tab), tab.view().partition), (Some(Keys), None));
@@ -72,7 +72,7 @@ fn the_bar_closes_node_details_that_cover_its_panel() {
         stage: (880.0, 516.0),
         track: 400.0,
     });
-    tab.send(PageMessage::Panel(Panel::Node));
+    tab.send(PageMessage::TogglePanel(Panel::Node));
     open(&mut tab, Keys);
     assert!(!tab.view().outline.open.node);
 }
@@ -81,8 +81,8 @@ fn the_bar_closes_node_details_that_cover_its_panel() {
 fn the_first_screen_lasts_until_something_is_done() {
     for msg in [
         Message::Playback(PlaybackMessage::TogglePlay),
-        Message::Console(ConsoleMessage::Say("set a 1".into())),
-        Message::Page(PageMessage::Panel(Panel::Files)),
+        Message::Console(ConsoleMessage::RunLine("set a 1".into())),
+        Message::Page(PageMessage::TogglePanel(Panel::Files)),
     ] {
         let mut tab = Tab::new();
         tab.send(Message::Frame { elapsed: 50_000 });

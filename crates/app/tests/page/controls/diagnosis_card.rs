@@ -1,13 +1,13 @@
 //! The card "Why is it down?": its causes, and remedies that do what it says.
 
 use crate::tab::{Tab, assert_has};
-use slotlab_app::labs::pasted_cluster::PasteMsg;
-use slotlab_app::backend::{Backend, Gauges};
+use slotlab_app::labs::pasted_cluster::PasteMessage;
+use slotlab_app::backend::{Backend, HostMetrics};
 use slotlab_app::inspect;
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::FrameCadence;
-use slotlab_ui_protocol::msg::class::{AssignmentMsg, ClassMsg};
-use slotlab_ui_protocol::msg::lesson::LessonMsg;
+use slotlab_ui_protocol::msg::class::{AssignmentMessage, LessonsMessage};
+use slotlab_ui_protocol::msg::lesson::LessonScreenMessage;
 use slotlab_ui_protocol::msg::speed::PlaybackSpeed;
 use slotlab_ui_protocol::msg::{Message, PageMessage, PlaybackMessage, ProjectMessage, Request, ShareMessage, UndoMessage};
 use slotlab_ui_protocol::page::Dialog;
@@ -15,7 +15,7 @@ use slotlab_ui_protocol::view::bar::{BarMessage, ControlTab};
 use slotlab_ui_protocol::view::diagnosis::{CardView, DiagnosisMessage, RemediesView, RemedyResult, RemedyRow};
 use slotlab_ui_protocol::view::keys_panel::KeysMessage;
 use slotlab_engine::sim::Action;
-use slotlab_app::formats::{Handout, Homework};
+use slotlab_app::formats::{Handout, Assignment};
 use std::sync::atomic::{AtomicU64, Ordering};
 
 /// The default lab with 300 keys, so many seconds after two masters without persistence were killed.
@@ -103,7 +103,7 @@ fn next_does_not_deny_a_recovery_that_is_under_way() {
     send(&mut tab, DiagnosisMessage::Apply(id));
     for _ in 0..100 {
         tab.send(PlaybackMessage::Next);
-        if tab.world().service().served() == 16384 {
+        if tab.world().availability().served() == 16384 {
             return;
         }
         assert_eq!(tab.view().notice, None);
@@ -167,7 +167,7 @@ fn results_follow_time_and_changes_and_keep_the_selection() {
 fn a_press_while_time_runs_takes_effect_once_this_moment_was_tried() {
     let mut tab = without_majority(10);
     let best = tried(&mut tab)[0].id;
-    tab.send(PlaybackMessage::Tempo(PlaybackSpeed::Auto.step(true)));
+    tab.send(PlaybackMessage::SetSpeed(PlaybackSpeed::Auto.step(true)));
     tab.play(1);
     send(&mut tab, DiagnosisMessage::Apply(best));
     assert_has(&remedies(&tab).notice, "Trying");
@@ -200,15 +200,15 @@ fn a_watched_copy_leaves_the_run_as_it_was_even_after_a_reload() {
 #[test]
 fn the_backend_tries_remedies_in_slices_while_time_is_paused() {
     static WALL: AtomicU64 = AtomicU64::new(0);
-    let gauges = Gauges { wall: || WALL.fetch_add(20_000, Ordering::Relaxed), memory: || 0 };
+    let gauges = HostMetrics { wall_clock_us: || WALL.fetch_add(20_000, Ordering::Relaxed), memory_bytes: || 0 };
     let (mut backend, mut update) = Backend::new(without_majority(10).session, gauges);
     let mut frames = 0;
-    while update.cadence == FrameCadence::Works && frames < 10_000 {
+    while update.cadence == FrameCadence::Immediate && frames < 10_000 {
         update = backend.handle(Request::Message(Message::Frame { elapsed: 1000 }));
         frames += 1;
     }
-    assert!(1 < frames && update.cadence == FrameCadence::Rests);
-    let sent = update.changes.diagnosis.open().flatten().and_then(|it| it.card?.remedies);
+    assert!(1 < frames && update.cadence == FrameCadence::Idle);
+    let sent = update.changes.diagnosis.unpack().flatten().and_then(|it| it.card?.remedies);
     assert_eq!(sent.expect("the last frame is drawn").rows[0].result, RemedyResult::Works);
 }
 
@@ -216,24 +216,24 @@ fn the_backend_tries_remedies_in_slices_while_time_is_paused() {
 fn remedies_wait_for_the_rest_of_the_program_and_start_without_a_press() {
     let mut session = without_majority(10).session;
     session.is_program_partial = true;
-    let (mut backend, mut update) = Backend::new(session, Gauges { wall: || 0, memory: || 0 });
-    let card = update.changes.diagnosis.open().flatten().and_then(|it| it.card).expect("a card");
+    let (mut backend, mut update) = Backend::new(session, HostMetrics { wall_clock_us: || 0, memory_bytes: || 0 });
+    let card = update.changes.diagnosis.unpack().flatten().and_then(|it| it.card).expect("a card");
     assert!(card.remedies.is_none() && backend.set_partial(true));
     assert_has(&card.notes.concat(), "once the rest of the simulator has loaded");
     assert!(!backend.set_partial(false));
     for _ in 0..10 {
-        if update.cadence != FrameCadence::Rests {
+        if update.cadence != FrameCadence::Idle {
             update = backend.handle(Request::Message(Message::Frame { elapsed: 1000 }));
         }
     }
-    let sent = update.changes.diagnosis.open().flatten().and_then(|it| it.card?.remedies);
+    let sent = update.changes.diagnosis.unpack().flatten().and_then(|it| it.card?.remedies);
     assert_eq!(sent.expect("they were tried").rows[0].result, RemedyResult::Works);
 }
 
 fn pasted(listing: &str) -> Tab {
     let mut tab = Tab::new();
-    tab.send(ProjectMessage::Cluster(PasteMsg::Text(listing.into())));
-    tab.send(ProjectMessage::Cluster(PasteMsg::Open));
+    tab.send(ProjectMessage::PasteDialog(PasteMessage::Text(listing.into())));
+    tab.send(ProjectMessage::PasteDialog(PasteMessage::Open));
     tab
 }
 
@@ -290,42 +290,42 @@ fn a_broken_listing_opens_with_the_card_in_its_own_addresses() {
     send(&mut tab, DiagnosisMessage::Open);
     assert!(card(&tab).remedies.is_none(), "with the command in flight, even waiting would work");
     tab.skip(30_000);
-    assert_eq!(tab.world().service().served(), 16384);
+    assert_eq!(tab.world().availability().served(), 16384);
 }
 
 #[test]
 fn an_exercise_has_the_cause_and_no_remedies() {
     let mut tab = Tab::new();
     tab.send(PageMessage::Dialog(Some(Dialog::Lessons)));
-    tab.send(Message::Class(ClassMsg::Enter("exercise-planned-failover".into())));
-    for master in tab.world().service().owners().into_iter().take(2) {
+    tab.send(Message::Lessons(LessonsMessage::Enter("exercise-planned-failover".into())));
+    for master in tab.world().availability().owners().into_iter().take(2) {
         tab.send(Message::Act(Action::KillProcess(master)));
     }
     tab.skip(10_000);
-    assert!(tab.session.class.at.is_some());
+    assert!(tab.session.lessons.active.is_some());
     assert!(tab.view().diagnosis.expect("it is down").has_button);
     send(&mut tab, DiagnosisMessage::Open);
     assert_has(&card(&tab).findings[0].cause, "2 of 3 masters");
     assert_eq!(card(&tab).remedies, None);
-    tab.send(LessonMsg::OpenInPlayground);
+    tab.send(LessonScreenMessage::OpenInPlayground);
     send(&mut tab, DiagnosisMessage::Open);
-    assert!(tab.session.class.at.is_none() && card(&tab).remedies.is_none());
+    assert!(tab.session.lessons.active.is_none() && card(&tab).remedies.is_none());
 }
 
 #[test]
 fn a_withheld_solution_is_no_remedy_in_a_reloaded_copy() {
-    let mut homework = Homework::new("Week", vec![Handout::Known("challenge-no-majority".into())]);
+    let mut homework = Assignment::new("Week", vec![Handout::BuiltIn("challenge-no-majority".into())]);
     homework.withholds_solutions = true;
     let (browser, session) =
         crate::classroom::hand_ins::student(&homework.to_link(), "Ada", Lang::En);
     let mut tab = Tab { browser, session };
-    tab.send(Message::Class(ClassMsg::Assignment(AssignmentMsg::Begin(0))));
-    tab.send(LessonMsg::OpenInPlayground);
+    tab.send(Message::Lessons(LessonsMessage::Assignment(AssignmentMessage::Begin(0))));
+    tab.send(LessonScreenMessage::OpenInPlayground);
     let mut tab = tab.reopened();
     send(&mut tab, DiagnosisMessage::Open);
     assert_eq!(card(&tab).remedies, None);
     assert_has(&card(&tab).notes.concat(), "withholds solutions");
-    tab.send(Message::Class(ClassMsg::Assignment(AssignmentMsg::Leave)));
+    tab.send(Message::Lessons(LessonsMessage::Assignment(AssignmentMessage::Leave)));
     assert!(card(&tab).remedies.is_some());
 }
 
@@ -342,7 +342,7 @@ fn reassigning_a_dead_shard_is_no_migration() {
     assert_has(&forget.details[0], "count as lost");
     send(&mut tab, DiagnosisMessage::Apply(forget.id));
     tab.skip(10_000);
-    assert_eq!(tab.world().service().served(), 16384);
+    assert_eq!(tab.world().availability().served(), 16384);
     assert!(tab.view().nodes_panel.is_none(), "the tab Nodes would count its keys as moved");
 }
 
@@ -352,5 +352,5 @@ fn a_listing_without_a_majority_is_neither_empty_nor_half_healthy() {
     assert_has(&card(&tab).notes.concat(), "stop serving too");
     assert_has(&format!("{:?}", tab.view().data), "A listing shows no keys");
     tab.skip(30_000);
-    assert_eq!(tab.world().service().served(), 0);
+    assert_eq!(tab.world().availability().served(), 0);
 }

@@ -3,7 +3,7 @@
 use crate::tab::{Tab, assert_has};
 use crate::view;
 use slotlab_common::primitives::Slot;
-use slotlab_ui_protocol::msg::partition::{PartitionEffect, PartitionMsg};
+use slotlab_ui_protocol::msg::partition::{PartitionEffect, PartitionMessage};
 use slotlab_ui_protocol::msg::speed::PlaybackSpeed;
 use slotlab_ui_protocol::msg::{ConsoleMessage, Message, OperationMessage, PlaybackMessage, ProjectMessage, SelectionMessage, UndoMessage};
 use slotlab_ui_protocol::view::bar::{BarMessage, ControlTab};
@@ -47,7 +47,7 @@ fn faults(tab: &Tab) -> Vec<String> {
 }
 
 fn menu(tab: &mut Tab, node: &str) -> Vec<MenuItem> {
-    tab.send(SelectionMessage::Menu(tab.node(node)));
+    tab.send(SelectionMessage::OpenMenu(tab.node(node)));
     let items = tab.view().node_menu.expect("it is open").items;
     tab.send(SelectionMessage::CloseMenu);
     items
@@ -55,7 +55,7 @@ fn menu(tab: &mut Tab, node: &str) -> Vec<MenuItem> {
 
 /// The buttons on all pages of a node's menu.
 pub(crate) fn buttons(tab: &mut Tab, node: &str) -> Vec<Button> {
-    tab.send(SelectionMessage::Menu(tab.node(node)));
+    tab.send(SelectionMessage::OpenMenu(tab.node(node)));
     let buttons = view::menu_buttons(&tab.session);
     tab.send(SelectionMessage::CloseMenu);
     buttons
@@ -84,7 +84,7 @@ fn is_master(tab: &Tab, node: &str) -> bool {
 }
 
 fn is_served(tab: &Tab) -> bool {
-    tab.world().service().served() == u32::from(Slot::COUNT)
+    tab.world().availability().served() == u32::from(Slot::COUNT)
 }
 
 #[test]
@@ -93,7 +93,7 @@ fn restore_all_ends_all_faults_in_one_undo_step() {
     assert_eq!(panel(&tab).restore_all.reason, "No fault is active.");
     ["7001", "7002"].into_iter().for_each(|node| tab.kill(node));
     tab.skip(20_000);
-    assert_eq!(tab.world().service().served(), 0);
+    assert_eq!(tab.world().availability().served(), 0);
     press(&mut tab, &["Restore all"]);
     tab.skip(20_000);
     assert!(is_served(&tab) && faults(&tab).is_empty());
@@ -104,7 +104,7 @@ fn restore_all_ends_all_faults_in_one_undo_step() {
 #[test]
 fn a_write_is_lost_in_a_partition_in_five_presses() {
     let mut tab = lab();
-    tab.send(PlaybackMessage::Tempo(PlaybackSpeed::Auto));
+    tab.send(PlaybackMessage::SetSpeed(PlaybackSpeed::Auto));
     press(&mut tab, &["Cut network…", "7001"]);
     assert!(tab.session.is_paused(), "the node timeout waits for the write");
     tab.send(Message::Pins(PinsMessage::Write));
@@ -145,7 +145,7 @@ fn every_lasting_fault_ends_with_one_press() {
 fn an_older_partition_is_healed_alone() {
     let mut tab = lab();
     tab.mark(&["7004", "7005"]);
-    tab.send(Message::Partition(PartitionMsg::Cut));
+    tab.send(Message::Partition(PartitionMessage::Apply));
     tab.send(OperationMessage::Isolate(tab.node("7006")));
     assert_has(&faults(&tab)[1], "Blocked: 7004, 7005");
     press(&mut tab, &["Heal"]);
@@ -266,7 +266,7 @@ fn every_control_previews_commands_or_a_comment() {
         tab.skip(2_000);
         let mut all = controls(&mut tab);
         for fault in ["partition", "one-way", "reject", "reset", "slow 5ms", "lossy 10"] {
-            tab.send(ConsoleMessage::Say(format!("SLOTLAB {fault} {node} | rest")));
+            tab.send(ConsoleMessage::RunLine(format!("SLOTLAB {fault} {node} | rest")));
         }
         tab.kill(node);
         all.extend(controls(&mut tab));
@@ -293,10 +293,10 @@ fn a_partition_previews_the_addresses_of_its_other_side() {
         "host-1b-1) -n iptables -I INPUT -s 10.10.2.11,10.10.2.12,10.10.3.11,10.10.3.12,",
     );
     assert_eq!(cut.lines().count(), 4);
-    tab.send(Message::Partition(PartitionMsg::Cut));
+    tab.send(Message::Partition(PartitionMessage::Apply));
     assert_eq!(commands(&tab), cut.replace(" -I ", " -D "));
     tab.mark(&["host-2a"]);
-    tab.send(Message::Partition(PartitionMsg::Harm(PartitionEffect::Slow)));
+    tab.send(Message::Partition(PartitionMessage::Effect(PartitionEffect::Delay)));
     assert_eq!(commands(&tab).matches("netem delay 300000us").count(), 6);
     let mut tab = lab();
     tab.mark(&["7001"]);
@@ -308,5 +308,5 @@ fn the_toast_names_all_that_one_press_restored() {
     let mut tab = lab();
     ["7001", "7002", "7003", "7004"].into_iter().for_each(|node| tab.kill(node));
     press(&mut tab, &["Start 7004", "Restore all"]);
-    assert_has(&tab.view().undo.toast.expect("a toast").says, "You started 7001, 7002, 7003");
+    assert_has(&tab.view().undo.toast.expect("a toast").text, "You started 7001, 7002, 7003");
 }

@@ -3,12 +3,12 @@
 use crate::browser::Browser;
 use crate::view;
 use slotlab_app::Session;
-use slotlab_app::lessons::ClassMsg;
+use slotlab_app::lessons::LessonsMessage;
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::files::{Upload, UploadError};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Slot;
-use slotlab_ui_protocol::msg::hashing::HashMsg;
+use slotlab_ui_protocol::msg::hashing::HashMessage;
 use slotlab_ui_protocol::msg::{Message, PageMessage, PlaybackMessage, ProjectMessage};
 use slotlab_ui_protocol::page::{Dialog, Topic};
 use slotlab_ui_protocol::view::hashing::{HashView, KeyListView};
@@ -27,15 +27,15 @@ impl Tab {
     fn send(&mut self, msg: impl Into<Message>) {
         self.0.send(&mut self.1, msg);
     }
-    fn hash(&mut self, msg: HashMsg) -> HashView {
+    fn hash(&mut self, msg: HashMessage) -> HashView {
         self.send(Message::Hash(msg));
         view::of(&self.1).hashing.expect("the topic is open")
     }
     fn show(&mut self, key: &str) -> HashView {
-        self.hash(HashMsg::Show(key.into()))
+        self.hash(HashMessage::Show(key.into()))
     }
-    fn list(&mut self, msg: HashMsg) -> KeyListView {
-        self.hash(HashMsg::OpenList(true));
+    fn list(&mut self, msg: HashMessage) -> KeyListView {
+        self.hash(HashMessage::OpenList(true));
         self.hash(msg);
         view::of(&self.1).key_list.expect("the list is open")
     }
@@ -43,7 +43,7 @@ impl Tab {
     fn stored(&self) -> Vec<usize> {
         let world = self.1.run.as_ref().expect("it runs").world();
         let count = |ix| world.node(ix).expect("it runs").keyspace().by_age().len();
-        world.service().owners().into_iter().map(count).collect()
+        world.availability().owners().into_iter().map(count).collect()
     }
 }
 
@@ -59,7 +59,7 @@ fn each_step_from_the_key_to_its_master_is_shown() {
     assert_eq!(steps.parts, ["{", "user42", "}:cart"]);
     assert_eq!(steps.bytes.iter().map(|it| it.value).collect::<Vec<_>>(), b"user42");
     assert_eq!((steps.checksum, steps.bytes[5].checksum, steps.slot), (0x7976, 0x7976, 14710));
-    assert_eq!(steps.spoken, "slot 14710: 7003 serves slots 10923–16383");
+    assert_eq!(steps.aria_label, "slot 14710: 7003 serves slots 10923–16383");
     assert_eq!(view::of(&tab.1).stage.keys[0].slot, 14710);
     assert_eq!(tab.stored(), [0, 0, 0], "nothing is written");
 }
@@ -67,8 +67,8 @@ fn each_step_from_the_key_to_its_master_is_shown() {
 #[test]
 fn the_typed_key_is_there_after_the_tab_was_closed() {
     let mut tab = Tab::new();
-    tab.hash(HashMsg::Key(0, "order:7".into()));
-    assert_eq!(Tab::of(tab.0).hash(HashMsg::Select(0)).keys[0].0, "order:7");
+    tab.hash(HashMessage::Key(0, "order:7".into()));
+    assert_eq!(Tab::of(tab.0).hash(HashMessage::Select(0)).keys[0].0, "order:7");
 }
 
 #[test]
@@ -96,15 +96,15 @@ fn odd_braces_the_empty_key_and_hangul_are_explained() {
 #[test]
 fn keys_may_be_used_together_only_in_one_slot() {
     let mut tab = Tab::new();
-    assert_eq!(tab.show("{foo}:a").together, None);
-    tab.hash(HashMsg::Add);
+    assert_eq!(tab.show("{foo}:a").multi_key_note, None);
+    tab.hash(HashMessage::Add);
     for (other, is_allowed, why) in
         [("foo", true, "slot 12182"), ("bar", false, "different slots"), ("a", false, "one master")]
     {
-        let together = tab.hash(HashMsg::Key(1, other.into())).together.expect("two keys");
+        let together = tab.hash(HashMessage::Key(1, other.into())).multi_key_note.expect("two keys");
         assert!(together.0 == is_allowed && together.1.contains(why), "{together:?}");
     }
-    assert_eq!(tab.hash(HashMsg::Remove(0)).keys, [("a".to_owned(), 15495)]);
+    assert_eq!(tab.hash(HashMessage::Remove(0)).keys, [("a".to_owned(), 15495)]);
 }
 
 #[test]
@@ -115,10 +115,10 @@ fn the_master_follows_a_failover_and_the_slot_stays() {
     assert!(tab.show("bar").master_note.contains("not serving"));
     let later = tab.1.run.as_ref().expect("it runs").world().now().plus_micros(30_000_000);
     tab.send(PlaybackMessage::Seek(later));
-    assert_eq!(tab.show("bar").spoken, "slot 5061: 7004 serves slots 0–5460");
+    assert_eq!(tab.show("bar").aria_label, "slot 5061: 7004 serves slots 0–5460");
     tab.send(ProjectMessage::OpenLab("by-hand".into()));
     assert_eq!(tab.show("bar").master_note, "No master serves this slot.");
-    let list = tab.list(HashMsg::Sample);
+    let list = tab.list(HashMessage::Sample);
     assert_eq!(
         (counts(&list), list.growth, list.write),
         (vec!["unassigned 1,000".into()], None, None)
@@ -128,7 +128,7 @@ fn the_master_follows_a_failover_and_the_slot_stays() {
 #[test]
 fn a_list_shows_its_distribution_and_is_written_as_shown() {
     let mut tab = Tab::new();
-    let list = tab.list(HashMsg::Sample);
+    let list = tab.list(HashMessage::Sample);
     assert_eq!(counts(&list), ["7001 313", "7002 268", "7003 419"]);
     let fullest = list.fullest.iter().map(|it| format!("{} {} {}", it.slot, it.label, it.keys));
     assert_eq!(
@@ -139,7 +139,7 @@ fn a_list_shows_its_distribution_and_is_written_as_shown() {
     assert_eq!(growth.schemes.map(|it| it.moved), ["192 keys move", "633 keys move"]);
     assert!(growth.slots_note.contains("4,096"));
 
-    tab.hash(HashMsg::Write);
+    tab.hash(HashMessage::Write);
     tab.0.wait(&mut tab.1, 5);
     assert_eq!(tab.stored(), [313, 268, 419]);
 }
@@ -147,12 +147,12 @@ fn a_list_shows_its_distribution_and_is_written_as_shown() {
 #[test]
 fn a_key_never_becomes_a_command() {
     let mut tab = Tab::new();
-    tab.list(HashMsg::List("a\" \nflushall\n1) \"b\\r\\nflushall\\xff\"\n키 1".into()));
-    tab.hash(HashMsg::Write);
+    tab.list(HashMessage::List("a\" \nflushall\n1) \"b\\r\\nflushall\\xff\"\n키 1".into()));
+    tab.hash(HashMessage::Write);
     tab.0.wait(&mut tab.1, 2);
     let world = tab.1.run.as_ref().expect("it runs").world();
     for key in [&b"a\""[..], b"flushall", b"b\r\nflushall\xff", "키 1".as_bytes()] {
-        let owner = world.service().of(Slot::of(key)).owner.and_then(|ix| world.node(ix));
+        let owner = world.availability().of(Slot::of(key)).owner.and_then(|ix| world.node(ix));
         assert!(owner.expect("it runs").keyspace().get(key).is_some(), "{key:?}");
     }
 }
@@ -174,7 +174,7 @@ fn a_list_in_another_format_says_that_each_line_is_one_key() {
         ("a\t1\nb\t2", "CSV"),
         ("Key\na\nb", "CSV"),
     ] {
-        let notes = tab.list(HashMsg::List(text.into())).notes.concat();
+        let notes = tab.list(HashMessage::List(text.into())).notes.concat();
         assert!(notes.contains(format) && notes.contains("taken as one key"), "{text}: {notes}");
     }
     for text in [
@@ -185,7 +185,7 @@ fn a_list_in_another_format_says_that_each_line_is_one_key() {
         "{a,b}:1",
         "user:7001:\n10.0.0.1:7001",
     ] {
-        assert_eq!(tab.list(HashMsg::List(text.into())).notes, [""; 0], "{text}");
+        assert_eq!(tab.list(HashMessage::List(text.into())).notes, [""; 0], "{text}");
     }
 }
 
@@ -193,12 +193,12 @@ fn a_list_in_another_format_says_that_each_line_is_one_key() {
 fn a_list_beyond_the_limits_says_what_was_skipped() {
     let mut tab = Tab::new();
     let keys: String = (0..100_002).map(|n| format!("key:{n}\n")).collect();
-    let list = tab.list(HashMsg::List(format!("127.0.0.1:7001> keys *\nkey:0\n{keys}")));
+    let list = tab.list(HashMessage::List(format!("127.0.0.1:7001> keys *\nkey:0\n{keys}")));
     assert_eq!((list.count.as_str(), list.text), ("100,000 keys", None));
     let expected = ["The last 2 lines", "1 duplicate", "1 prompt", "too large"];
     assert!(expected.iter().all(|part| list.notes.concat().contains(part)), "{:?}", list.notes);
     assert_eq!(list.write.as_deref(), Some("Write the first 5,000 keys to the cluster"));
-    tab.hash(HashMsg::Write);
+    tab.hash(HashMessage::Write);
     tab.0.wait(&mut tab.1, 10);
     assert_eq!((tab.stored().iter().sum::<usize>(), &tab.1.notice), (5_000, &None));
 }
@@ -208,14 +208,14 @@ fn a_dropped_list_survives_the_tab_and_stays_out_of_links() {
     let mut tab = Tab::new();
     let link = |tab: &Tab| tab.1.recording().expect("it runs").to_link();
     let before = link(&tab);
-    tab.hash(HashMsg::OpenList(true));
+    tab.hash(HashMessage::OpenList(true));
     let file = |path: &str, text| Upload { path: path.into(), text, modified: None };
     let files =
         vec![file("keys.txt", Ok("foo\nbar".into())), file("a.png", Err(UploadError::NotText))];
     tab.send(ProjectMessage::Uploads(files));
     assert!(view::of(&tab.1).notice.is_some_and(|notice| notice.contains("a.png")));
     assert_eq!(link(&tab), before);
-    let list = Tab::of(tab.0.window()).list(HashMsg::OpenList(true));
+    let list = Tab::of(tab.0.window()).list(HashMessage::OpenList(true));
     assert_eq!(counts(&list), ["7001 1", "7002 0", "7003 1"]);
 }
 
@@ -224,7 +224,7 @@ fn a_lesson_opens_in_its_own_topic() {
     let mut tab = Tab::new();
     tab.send(Message::Topic(Topic::Hash));
     tab.send(PageMessage::Dialog(Some(Dialog::Lessons)));
-    tab.send(Message::Class(ClassMsg::Enter("crossslot".into())));
+    tab.send(Message::Lessons(LessonsMessage::Enter("crossslot".into())));
     let view = view::of(&tab.1);
     assert!(view.class.is_some() && view.hashing.is_none());
 }
@@ -232,12 +232,12 @@ fn a_lesson_opens_in_its_own_topic() {
 #[test]
 fn compared_keys_are_there_after_the_tab_was_closed() {
     let mut tab = Tab::new();
-    tab.hash(HashMsg::Key(0, "order:7".into()));
+    tab.hash(HashMessage::Key(0, "order:7".into()));
     for (index, key) in [(1, "removed"), (2, "[\"주문\"]")] {
-        tab.hash(HashMsg::Add);
-        tab.hash(HashMsg::Key(index, key.into()));
+        tab.hash(HashMessage::Add);
+        tab.hash(HashMessage::Key(index, key.into()));
     }
-    tab.hash(HashMsg::Remove(1));
-    let keys = Tab::of(tab.0).hash(HashMsg::Select(0)).keys;
+    tab.hash(HashMessage::Remove(1));
+    let keys = Tab::of(tab.0).hash(HashMessage::Select(0)).keys;
     assert_eq!(keys.iter().map(|key| &key.0).collect::<Vec<_>>(), ["order:7", "[\"주문\"]"]);
 }

@@ -265,7 +265,7 @@ fn the_controls_log_in_only_where_the_servers_ask_for_it() {
         let files =
             [("compose.yaml", compose), ("r.conf", format!("cluster-enabled yes\n{conf}\n"))];
         let files = files.iter().fold(Files::new(), |all, (name, text)| all.with(name, text));
-        tab.send(ProjectMessage::Files(FileChange::Take(files)));
+        tab.send(ProjectMessage::Files(FileChange::Import(files)));
         tab.skip(5_000);
         tab.say(&format!(
             "docker compose exec n1 redis-cli {login} --cluster create n1:6379 n2:6379 n3:6379 --cluster-yes"

@@ -21,7 +21,7 @@ fn each_menu_item_does_what_its_command_does_and_survives_a_reload() {
         let item = items.into_iter().find(|it| it.label == label).expect(label);
         clicked.send(item.message.expect("it is enabled"));
         assert_ne!(clicked.world().spec(), typed.world().spec());
-        typed.send(ConsoleMessage::Say(item.commands.concat()));
+        typed.send(ConsoleMessage::RunLine(item.commands.concat()));
         assert_eq!(clicked.world().spec(), typed.world().spec());
         for tab in [&clicked, &typed] {
             let shown = format!("{:?}", tab.view());

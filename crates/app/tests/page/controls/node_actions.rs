@@ -4,12 +4,12 @@ use crate::view::{self, View};
 use slotlab_app::Session;
 use slotlab_app::controls::view::inspector::TabView;
 use slotlab_app::controls::view::node_actions;
-use slotlab_app::labs::editor::Workbench;
-use slotlab_app::lessons::first_steps::StepsProgress;
+use slotlab_app::labs::editor::Editor;
+use slotlab_app::lessons::first_steps::TourProgress;
 use slotlab_client_tools::compose::labs;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_ui_protocol::article::{Article, Control};
-use slotlab_ui_protocol::msg::keys::KeysMsg;
+use slotlab_ui_protocol::msg::keys::NodeKeysMessage;
 use slotlab_ui_protocol::msg::{ConsoleMessage, Message, OperationMessage, PageMessage, SelectionMessage, UndoMessage};
 use slotlab_ui_protocol::page::{InspectorTab, Page};
 use slotlab_ui_protocol::view::button::Button;
@@ -26,7 +26,7 @@ fn pass(session: &mut Session, seconds: u64) {
 /// A built-in lab after ten seconds.
 fn lab(name: &str) -> Session {
     let files = labs::find(name).expect("there is such a lab").files();
-    let mut session = Session::new(Workbench::new(files), Page::default());
+    let mut session = Session::new(Editor::new(files), Page::default());
     pass(&mut session, 10);
     session
 }
@@ -38,14 +38,14 @@ fn server(session: &Session, nth: usize) -> ContainerIx {
 /// An embed without panels, where the node menu has the steps of joining, after a node has been added.
 fn with_added_node() -> Session {
     let mut session = lab("tutorial-6");
-    session.article = Some(Article { without: vec![Control::Tools], ..Article::default() });
+    session.embed.article = Some(Article { hidden_controls: vec![Control::Tools], ..Article::default() });
     session.update(OperationMessage::AddServer);
     session
 }
 
 /// A button in the menu of the added node.
 fn named(session: &mut Session, label: &str) -> Option<Button> {
-    session.update(SelectionMessage::Menu(server(session, 6)));
+    session.update(SelectionMessage::OpenMenu(server(session, 6)));
     let button = view::menu_buttons(session).into_iter().find(|it| it.label == label);
     session.update(SelectionMessage::CloseMenu);
     button
@@ -61,7 +61,7 @@ fn a_click_selects_exactly_what_was_clicked_also_the_second_time() {
     let first = server(&session, 0);
     for _ in 0..2 {
         session.update(SelectionMessage::Pick(first));
-        assert_eq!(session.selected, Some(first));
+        assert_eq!(session.controls.selected, Some(first));
         assert_eq!(view::of(&session).node_menu.expect("its menu opens").title, "7001");
     }
 }
@@ -82,7 +82,7 @@ fn a_key_acts_on_the_node_with_the_focus_and_on_no_other() {
 /// A button of a node's menu.
 fn menu_item(lab_name: &str, nth: usize, label: &str) -> Button {
     let mut session = lab(lab_name);
-    session.update(SelectionMessage::Menu(server(&session, nth)));
+    session.update(SelectionMessage::OpenMenu(server(&session, nth)));
     view::menu_buttons(&session).into_iter().find(|it| it.label == label).expect(label)
 }
 
@@ -108,8 +108,8 @@ fn a_node_is_added_joins_gets_its_part_and_is_undone() {
     let count = |session: &Session| session.run.as_ref().expect("it runs").servers().len();
     assert_eq!(count(&session), 7);
     let added = server(&session, 6);
-    assert_eq!(session.selected, Some(added));
-    assert_ne!(session.asked(), Some(added), "the prompt stays with who can answer");
+    assert_eq!(session.controls.selected, Some(added));
+    assert_ne!(session.console_target(), Some(added), "the prompt stays with who can answer");
     pass(&mut session, 2);
     assert!(view::of(&session).stage.discs.iter().any(|disc| disc.name == "7007"));
     let master = named(&mut session, "Add to the cluster as a master").expect("a button");
@@ -152,7 +152,7 @@ fn a_slot_that_was_left_open_is_finished_before_more_are_given() {
         format!("redis-cli -p 7001 cluster setslot 100 migrating {}", id(6)),
     ];
     for line in half {
-        session.update(ConsoleMessage::Say(line));
+        session.update(ConsoleMessage::RunLine(line));
         pass(&mut session, 1);
     }
     press(&mut session, "Fix the open slot");
@@ -164,7 +164,7 @@ fn a_slot_that_was_left_open_is_finished_before_more_are_given() {
 
 #[test]
 fn a_replica_that_is_killed_right_after_boot_is_still_a_replica() {
-    let mut session = Session::new(Workbench::tutorial(), Page::default());
+    let mut session = Session::new(Editor::tutorial(), Page::default());
     let is_replica = |session: &Session| {
         let world = session.run.as_ref().expect("it runs").world();
         world.node(server(session, 3)).is_some_and(|node| node.cluster().is_replica())
@@ -174,7 +174,7 @@ fn a_replica_that_is_killed_right_after_boot_is_still_a_replica() {
     }
     let ix = server(&session, 3);
     session.update(Message::Act(Action::KillProcess(ix)));
-    session.update(SelectionMessage::Menu(ix));
+    session.update(SelectionMessage::OpenMenu(ix));
     let menu = view::of(&session).node_menu.expect("it is open");
     assert_eq!(menu.summary, "replica of 7001 · down");
 }
@@ -204,14 +204,14 @@ fn an_open_key_shows_its_value_and_where_it_can_move() {
     let mut session = lab("tutorial-6");
     session.update(SelectionMessage::Select(server(&session, 0)));
     session.update(PageMessage::Inspector(InspectorTab::Keys));
-    session.update(ConsoleMessage::Say("set score 42".into()));
+    session.update(ConsoleMessage::RunLine("set score 42".into()));
     pass(&mut session, 1);
-    session.update(OperationMessage::Keys(KeysMsg::Open(Some("score".into()))));
+    session.update(OperationMessage::Keys(NodeKeysMessage::Open(Some("score".into()))));
     let open = keys(view::of(&session)).open.expect("it is there");
     assert_eq!(open.lines, [(String::new(), "42".to_owned())]);
-    assert!(open.facts.starts_with("string"), "{}", open.facts);
+    assert!(open.summary.starts_with("string"), "{}", open.summary);
     assert_eq!(
-        open.moves.iter().map(|(name, _)| name.as_str()).collect::<Vec<_>>(),
+        open.move_targets.iter().map(|(name, _)| name.as_str()).collect::<Vec<_>>(),
         ["7002", "7003"]
     );
 }
@@ -219,7 +219,7 @@ fn an_open_key_shows_its_value_and_where_it_can_move() {
 #[test]
 fn a_keys_slot_moves_step_by_step_and_asks_on_the_way() {
     let mut session = lab("tutorial-6");
-    session.update(ConsoleMessage::Say("set score 42".into()));
+    session.update(ConsoleMessage::RunLine("set score 42".into()));
     pass(&mut session, 1);
     let [from, to] = [0, 1].map(|nth| server(&session, nth));
     let slot = Slot::of(b"score").number();
@@ -240,10 +240,10 @@ fn a_keys_slot_moves_step_by_step_and_asks_on_the_way() {
     // With the key, then without it (ASK), then without the slot (MOVED).
     assert_eq!(seen, [(true, true), (true, false), (false, false)]);
     assert_eq!(has(&session, to), (true, true));
-    let next = session.steps.progress(session.run.as_ref().expect("it runs"));
+    let next = session.learning.tour.progress(session.run.as_ref().expect("it runs"));
     assert_eq!(
         next,
-        Some(StepsProgress::Kill { key: "score".into(), master: to }),
+        Some(TourProgress::Kill { key: "score".into(), master: to }),
         "nobody died yet"
     );
 }
@@ -256,7 +256,7 @@ fn an_application_writes_until_it_is_stopped() {
     pass(&mut session, 4);
     let fine = |session: &Session| {
         let log = session.run.as_ref().expect("it runs").log();
-        let fine = |entry: &&slotlab_engine::sim::Entry| matches!(&entry.kind, EntryKind::Write(write) if write.came == WriteOutcome::Fine);
+        let fine = |entry: &&slotlab_engine::sim::Entry| matches!(&entry.kind, EntryKind::Write(write) if write.outcome == WriteOutcome::Acknowledged);
         log.iter().filter(fine).count()
     };
     let written = fine(&session);

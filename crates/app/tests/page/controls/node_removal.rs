@@ -25,7 +25,7 @@ fn assert_gone(tab: &mut Tab, name: &str) {
     assert!(!tab.view().top.detail.contains("node"), "{}", tab.view().top.detail);
     let count = run(tab).shown_servers().len();
     assert_eq!(tab.world().nodes().count(), count);
-    assert!(tab.world().nodes().all(|(_, it)| it.cluster().known() == count));
+    assert!(tab.world().nodes().all(|(_, it)| it.cluster().known_count() == count));
     for view in [StageKind::Hosts, StageKind::Slots, StageKind::Beliefs] {
         tab.show(view);
         let tables = format!("{:?}", tab.tables());
@@ -44,7 +44,7 @@ fn a_removed_master_is_gone_without_a_failure_and_the_prompt_moves() {
     settle(&mut tab);
     assert_eq!(tab.view().undo.undo.as_deref(), Some("You removed 7001"));
     tab.say("get user:1");
-    assert_has(&tab.view().console.entry.answer.last().expect("an answer").text(), "\"1\"");
+    assert_has(&tab.view().console.prompt.last_output.last().expect("an answer").text(), "\"1\"");
     tab.skip(90_000);
     assert_eq!(run(&tab).stories().all().count(), 0);
     assert_whole(&tab, 300);
@@ -98,7 +98,7 @@ fn rewind_undo_reload_and_a_link_agree_on_a_removal() {
     choose(&mut tab, "7005", "Remove");
     tab.skip(500);
     for (msg, is_back) in [
-        (Message::Playback(PlaybackMessage::Nudge(-1_500_000)), true),
+        (Message::Playback(PlaybackMessage::SeekBy(-1_500_000)), true),
         (Message::Playback(PlaybackMessage::Now), false),
         (Message::Undo(UndoMessage::Undo), true),
         (Message::Undo(UndoMessage::Redo), false),
@@ -145,7 +145,7 @@ fn in_a_lesson_remove_stops_and_hides_nothing() {
     let mut tab = enter(Tab::new(), "controls: remove-node fail-node", UNSOLVED);
     choose(&mut tab, "7005", "Remove");
     tab.play(2);
-    assert_eq!(tab.world().node(tab.node("7005")).expect("it runs").cluster().known(), 1);
+    assert_eq!(tab.world().node(tab.node("7005")).expect("it runs").cluster().known_count(), 1);
     tab.kill("7005");
     assert!(is_drawn(&tab, "7005"));
 }

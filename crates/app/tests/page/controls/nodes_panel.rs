@@ -24,7 +24,7 @@ pub(crate) fn lab(keys: impl Iterator<Item = String>) -> Tab {
     let argv = ["-c", "-p", "7001"].map(str::to_owned).into();
     tab.send(Message::Act(Action::RunJob { at: Place::Host, argv, stdin }));
     tab.skip(2_000);
-    tab.send(PlaybackMessage::Tempo(PlaybackSpeed::Auto));
+    tab.send(PlaybackMessage::SetSpeed(PlaybackSpeed::Auto));
     tab.send(PlaybackMessage::Pace(NarrationPace::Step));
     tab
 }
@@ -109,9 +109,9 @@ fn a_master_joins_in_one_press_and_one_undo_takes_it_back() {
     assert_eq!(panel(&mut tab).add_master.commands[1], command);
     press(&mut tab, |it| it.add_master);
     assert!(settle(&mut tab) < 3_000);
-    assert!(tab.world().nodes().all(|(_, node)| node.cluster().known() == 7));
+    assert!(tab.world().nodes().all(|(_, node)| node.cluster().known_count() == 7));
     tab.send(UndoMessage::Undo);
-    assert_eq!((tab.world().nodes().count(), node(&tab, "7001").cluster().known()), (6, 6));
+    assert_eq!((tab.world().nodes().count(), node(&tab, "7001").cluster().known_count()), (6, 6));
     assert_whole(&tab, 300);
 }
 
@@ -149,7 +149,7 @@ fn stopping_at_any_moment_leaves_no_open_slot() {
         let before = slots(&tab, "7007");
         press(&mut tab, |it| it.rebalance);
         until(&mut tab, |tab| before < slots(tab, "7007"));
-        tab.send(PlaybackMessage::Nudge(round * 170));
+        tab.send(PlaybackMessage::SeekBy(round * 170));
         crate::session::card::press(&mut tab, "Stop moving");
         assert_whole(&tab, 300);
         settle(&mut tab);
@@ -239,7 +239,7 @@ fn a_replica_and_masters_with_replicas_are_removed() {
         tab.send(OperationMessage::Drain(tab.node(name)));
         settle(&mut tab);
         assert_eq!(
-            tab.world().nodes().filter(|(_, it)| it.cluster().known() == left).count(),
+            tab.world().nodes().filter(|(_, it)| it.cluster().known_count() == left).count(),
             left
         );
     }
@@ -257,9 +257,9 @@ fn a_drain_that_is_reloaded_midway_offers_the_removal() {
     settle(&mut tab);
     crate::session::card::press(&mut tab, "Remove 7003");
     settle(&mut tab);
-    assert_eq!(node(&tab, "7001").cluster().known(), 5);
+    assert_eq!(node(&tab, "7001").cluster().known_count(), 5);
     assert_eq!(card(&tab).title, "You removed 7003");
-    assert!(tab.view().console.entry.answer.is_empty());
+    assert!(tab.view().console.prompt.last_output.is_empty());
     tab.send(OperationMessage::Isolate(tab.node("7001")));
     assert_eq!(card(&tab).title, "Network partition");
 }
@@ -270,9 +270,9 @@ fn a_typed_drain_only_offers_the_removal() {
     let id = node(&tab, "7003").cluster().myself();
     tab.say(&format!("redis-cli --cluster rebalance 127.0.0.1:7001 --cluster-weight {id}=0"));
     settle(&mut tab);
-    assert_eq!(node(&tab, "7001").cluster().known(), 6);
+    assert_eq!(node(&tab, "7001").cluster().known_count(), 6);
     crate::session::card::press(&mut tab, "Remove 7003");
-    until(&mut tab, |tab| node(tab, "7001").cluster().known() == 5);
+    until(&mut tab, |tab| node(tab, "7001").cluster().known_count() == 5);
 }
 
 #[test]
@@ -373,8 +373,8 @@ fn a_prompt_without_a_connection_names_none() {
     press(&mut tab, |it| it.rebalance);
     until(&mut tab, |tab| 100 < slots(tab, "7007"));
     let tab = reloaded(tab);
-    assert_eq!(tab.session.asked(), None);
-    assert_eq!(tab.view().stage.client.says, "redis-cli: your commands come from here.");
+    assert_eq!(tab.session.console_target(), None);
+    assert_eq!(tab.view().stage.client.tooltip, "redis-cli: your commands come from here.");
 }
 
 #[test]
@@ -384,7 +384,7 @@ fn quick_presses_run_in_turn_and_each_is_an_undo_step() {
     press(&mut tab, |it| it.rebalance);
     assert_has(&panel(&mut tab).note, "5 more changes are queued");
     settle(&mut tab);
-    assert_eq!((tab.world().service().owners().len(), slots(&tab, "7011")), (8, 2048));
+    assert_eq!((tab.world().availability().owners().len(), slots(&tab, "7011")), (8, 2048));
     assert_whole(&tab, 300);
     tab.send(UndoMessage::Undo);
     assert_eq!(slots(&tab, "7011"), 0);
@@ -397,7 +397,7 @@ fn undo_a_rewind_and_an_outage_cancel_queued_presses() {
     let kill = Message::Act(Action::KillProcess(Tab::new().node("7002")));
     for (msg, servers, is_told) in [
         (Message::Undo(UndoMessage::Undo), 6, false),
-        (Message::Playback(PlaybackMessage::Nudge(-1_000_000)), 7, false),
+        (Message::Playback(PlaybackMessage::SeekBy(-1_000_000)), 7, false),
         (kill, 7, true),
     ] {
         let mut tab = lab(names());
@@ -420,6 +420,6 @@ fn nodes_join_once_a_cut_off_master_is_replaced() {
     press(&mut tab, |it| it.add_master);
     settle(&mut tab);
     assert!(follows(&tab, "7007", "7004"));
-    assert_eq!(node(&tab, "7002").cluster().known(), 8);
+    assert_eq!(node(&tab, "7002").cluster().known_count(), 8);
     assert_has(&panel(&mut tab).rebalance.reason, "7001 cannot be reached");
 }

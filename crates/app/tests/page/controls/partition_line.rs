@@ -2,11 +2,11 @@
 
 use crate::view;
 use slotlab_app::Session;
-use slotlab_app::controls::partition_draft::PartitionMsg;
+use slotlab_app::controls::partition_draft::PartitionMessage;
 use slotlab_app::controls::slot_selection;
 use slotlab_app::controls::view::partition_card::PartitionNote;
 use slotlab_app::effects::Effect;
-use slotlab_app::labs::editor::Workbench;
+use slotlab_app::labs::editor::Editor;
 use slotlab_app::picture::stage::view::packet_routes::PacketRouter;
 use slotlab_app::simulation::partition::{PartitionEffect, Scope};
 use slotlab_client_tools::compose::Files;
@@ -17,7 +17,7 @@ use slotlab_engine::sim::{Action, Place};
 
 /// The tutorial's cluster, formed and synchronized, and its servers 7001 to 7006.
 fn tutorial() -> (Session, Vec<ContainerIx>) {
-    let mut session = Session::new(Workbench::tutorial(), Page::default());
+    let mut session = Session::new(Editor::tutorial(), Page::default());
     let run = session.run.as_ref().expect("it runs");
     let (later, servers) = (run.start().plus_micros(15_000_000), run.servers().to_vec());
     session.update(PlaybackMessage::Seek(later));
@@ -30,47 +30,47 @@ fn note(session: &Session) -> PartitionNote {
 }
 
 fn behind(session: &Session) -> Vec<ContainerIx> {
-    session.drawing.iter().flat_map(|draft| draft.marked.iter().copied()).collect()
+    session.controls.partition_draft.iter().flat_map(|draft| draft.marked.iter().copied()).collect()
 }
 
 #[test]
 fn the_partition_shortcut_focuses_a_node() {
     let (mut session, _) = tutorial();
-    session.update(Message::Partition(PartitionMsg::Key));
-    assert!(session.drawing.is_some());
-    assert!(session.take_effects().contains(&Effect::Nodes), "no node gets the focus");
+    session.update(Message::Partition(PartitionMessage::DrawWithKeyboard));
+    assert!(session.controls.partition_draft.is_some());
+    assert!(session.take_effects().contains(&Effect::FocusNode), "no node gets the focus");
     // With a pointer, the focus stays where it is.
     let (mut session, _) = tutorial();
-    session.update(Message::Partition(PartitionMsg::Draw));
-    assert!(!session.take_effects().contains(&Effect::Nodes));
+    session.update(Message::Partition(PartitionMessage::Draw));
+    assert!(!session.take_effects().contains(&Effect::FocusNode));
 }
 
 #[test]
 fn slots_cannot_be_selected_while_a_partition_is_drawn() {
     let (mut session, servers) = tutorial();
-    session.update(Message::Partition(PartitionMsg::Key));
+    session.update(Message::Partition(PartitionMessage::DrawWithKeyboard));
     let press =
-        Message::Slots(slot_selection::SlotsMsg::Take { at: 100, key: None, carried: false });
+        Message::Slots(slot_selection::SlotsMessage::Select { at: 100, key: None, carried: false });
     session.update(press.clone());
-    assert!(session.hand.is_none(), "the card of the slots opened");
+    assert!(session.controls.slot_selection.is_none(), "the card of the slots opened");
     assert_eq!(behind(&session), [servers[0]], "7001 has slot 100");
     session.update(press.clone());
     assert_eq!(behind(&session), []);
-    session.update(Message::Partition(PartitionMsg::Key));
+    session.update(Message::Partition(PartitionMessage::DrawWithKeyboard));
     session.update(press);
-    assert!(session.hand.is_some(), "without a line it opens the card");
+    assert!(session.controls.slot_selection.is_some(), "without a line it opens the card");
 }
 
 #[test]
 fn marking_a_node_names_it_and_enables_cut() {
     let (mut session, servers) = tutorial();
-    session.update(Message::Partition(PartitionMsg::Key));
+    session.update(Message::Partition(PartitionMessage::DrawWithKeyboard));
     let empty = note(&session);
-    assert_eq!((empty.who.as_str(), &empty.acts[0].message), ("Selected: none yet", &None));
+    assert_eq!((empty.marked_nodes.as_str(), &empty.actions[0].message), ("Selected: none yet", &None));
     session.update(SelectionMessage::Pick(servers[1]));
     let one = note(&session);
-    assert_eq!(one.who, "Selected: 7002");
-    assert_eq!(one.acts[0].message, Some(Message::Partition(PartitionMsg::Cut)));
+    assert_eq!(one.marked_nodes, "Selected: 7002");
+    assert_eq!(one.actions[0].message, Some(Message::Partition(PartitionMessage::Apply)));
     assert_eq!((one.title, one.text), (empty.title, empty.text), "what stands above stays");
     let stage = view::of(&session).stage;
     let pressed = stage.discs.iter().filter(|disc| disc.pressed).map(|disc| disc.name.as_str());
@@ -83,7 +83,7 @@ fn shards() -> Session {
         |n| format!("  node-{n}: {{image: redis, command: redis-server --cluster-enabled yes}}\n");
     let servers: String = (1..=9).map(service).collect();
     let files = Files::new().with("compose.yaml", format!("services:\n{servers}"));
-    let mut session = Session::new(Workbench::new(files), Page::default());
+    let mut session = Session::new(Editor::new(files), Page::default());
     let run = session.run.as_ref().expect("it runs");
     let (start, at) = (run.start(), Place::Container(run.servers()[0]));
     session.update(PlaybackMessage::Seek(start.plus_micros(2_000_000)));
@@ -103,7 +103,7 @@ fn shards() -> Session {
 #[test]
 fn enter_on_a_folded_shard_marks_its_nodes_and_then_cuts() {
     let mut session = shards();
-    session.update(Message::Partition(PartitionMsg::Key));
+    session.update(Message::Partition(PartitionMessage::DrawWithKeyboard));
     let discs = view::of(&session).stage.discs;
     assert_eq!(discs.len(), 3, "each shard is one disc");
     assert!(note(&session).text.starts_with("Each disc is a shard"));
@@ -111,10 +111,10 @@ fn enter_on_a_folded_shard_marks_its_nodes_and_then_cuts() {
     session.update(SelectionMessage::EnterShard(first));
     let shard = behind(&session);
     assert_eq!(shard.len(), 3);
-    assert!(note(&session).who.ends_with("with its 2 replicas"), "{}", note(&session).who);
+    assert!(note(&session).marked_nodes.ends_with("with its 2 replicas"), "{}", note(&session).marked_nodes);
     session.update(SelectionMessage::EnterShard(first));
-    assert!(session.drawing.is_none());
-    assert_eq!(session.active_partition().expect("the network is cut").behind, shard);
+    assert!(session.controls.partition_draft.is_none());
+    assert_eq!(session.active_partition().expect("the network is cut").cut_off, shard);
 }
 
 #[test]
@@ -124,29 +124,29 @@ fn nodes_that_are_cut_off_together_share_one_outline() {
         session.update(BrowserMessage::Resized { window: (1440.0, 900.0), stage, track: 640.0 });
         let mut several = Vec::new();
         for (a, b) in (0..6).flat_map(|a| (0..a).map(move |b| (a, b))) {
-            session.update(Message::Partition(PartitionMsg::Draw));
-            session.update(Message::Partition(PartitionMsg::Around(vec![servers[a], servers[b]])));
-            session.update(Message::Partition(PartitionMsg::Cut));
-            let fences = view::of(&session).stage.walls;
+            session.update(Message::Partition(PartitionMessage::Draw));
+            session.update(Message::Partition(PartitionMessage::MarkEnclosed(vec![servers[a], servers[b]])));
+            session.update(Message::Partition(PartitionMessage::Apply));
+            let fences = view::of(&session).stage.partition_lines;
             assert_eq!(fences.len(), 1);
             // Each subpath of the SVG path begins with `M`.
             if fences[0].path.matches('M').count() != 1 {
                 several.push((7001 + b, 7001 + a));
             }
-            session.update(Message::Partition(PartitionMsg::Heal));
+            session.update(Message::Partition(PartitionMessage::Heal));
         }
         assert_eq!(several, [], "they have several fences at {stage:?}");
     }
 }
 
 /// Draws a partition line around these servers, and runs for `seconds`.
-fn cut(session: &mut Session, around: &[ContainerIx], steps: &[PartitionMsg], seconds: u64) {
-    session.update(Message::Partition(PartitionMsg::Draw));
-    session.update(Message::Partition(PartitionMsg::Around(around.to_vec())));
+fn cut(session: &mut Session, around: &[ContainerIx], steps: &[PartitionMessage], seconds: u64) {
+    session.update(Message::Partition(PartitionMessage::Draw));
+    session.update(Message::Partition(PartitionMessage::MarkEnclosed(around.to_vec())));
     for step in steps {
         session.update(Message::Partition(step.clone()));
     }
-    session.update(Message::Partition(PartitionMsg::Cut));
+    session.update(Message::Partition(PartitionMessage::Apply));
     let now = session.run.as_ref().expect("it runs").world().now();
     session.update(PlaybackMessage::Seek(now.plus_micros(seconds * 1_000_000)));
 }
@@ -158,16 +158,16 @@ fn two_servers_can_be_parted_from_each_other_alone() {
     cut(
         &mut session,
         &pair,
-        &[PartitionMsg::Scope(Scope::Pair), PartitionMsg::Harm(PartitionEffect::Slow)],
+        &[PartitionMessage::Scope(Scope::Pair), PartitionMessage::Effect(PartitionEffect::Delay)],
         1,
     );
     assert_eq!(note(&session).title, "High latency between 7001 and 7004");
-    let walls = view::of(&session).stage.walls;
+    let walls = view::of(&session).stage.partition_lines;
     assert_eq!(
-        (walls.len(), walls[0].says.as_str()),
+        (walls.len(), walls[0].tooltip.as_str()),
         (1, "Traffic between 7001 and 7004 is delayed by 300 ms.")
     );
-    session.update(Message::Partition(PartitionMsg::Harm(PartitionEffect::Stop)));
+    session.update(Message::Partition(PartitionMessage::Effect(PartitionEffect::Block)));
     let now = session.run.as_ref().expect("it runs").world().now();
     session.update(PlaybackMessage::Seek(now.plus_micros(30_000_000)));
     let view = view::of(&session);
@@ -179,14 +179,14 @@ fn two_servers_can_be_parted_from_each_other_alone() {
         note.text
     );
     assert_eq!(view.top.state, "Cluster ok", "there is no failover");
-    session.update(Message::Partition(PartitionMsg::Heal));
+    session.update(Message::Partition(PartitionMessage::Heal));
     assert!(session.active_partition().is_none());
 }
 
 #[test]
 fn only_two_can_be_parted_from_each_other_alone() {
     let (mut session, servers) = tutorial();
-    cut(&mut session, &servers[..3], &[PartitionMsg::Scope(Scope::Pair)], 0);
+    cut(&mut session, &servers[..3], &[PartitionMessage::Scope(Scope::Pair)], 0);
     assert_eq!(session.active_partition().map(|cut| cut.scope), Some(Scope::Others));
 }
 
@@ -217,7 +217,7 @@ fn acting_in_the_past_keeps_the_old_branch_and_says_so() {
     session.update(PlaybackMessage::Seek(now));
     session.update(Message::Act(Action::KillProcess(servers[1])));
     let toast = view::of(&session).undo.toast.expect("a word about it");
-    assert!(toast.says.contains("The later events are saved as run 1"), "{}", toast.says);
+    assert!(toast.text.contains("The later events are saved as run 1"), "{}", toast.text);
 }
 
 #[test]
@@ -227,7 +227,7 @@ fn what_is_done_again_parts_no_run() {
     session.update(UndoMessage::Undo);
     session.update(UndoMessage::Redo);
     let toast = view::of(&session).undo.toast.expect("a word about it");
-    assert!(!toast.says.contains("saved as run"), "{}", toast.says);
+    assert!(!toast.text.contains("saved as run"), "{}", toast.text);
 }
 
 /// A packet drawn across the partition suggests that something gets through there.
@@ -235,25 +235,25 @@ fn what_is_done_again_parts_no_run() {
 fn packets_cross_the_wall_once_or_not_at_all() {
     for size in [(900.0, 620.0), (390.0, 420.0), (720.0, 250.0)] {
         let (mut session, servers) = tutorial();
-        session.page.stage = size;
+        session.page.stage_size = size;
         for behind in (1_u32..1 << 6).filter(|behind| behind.count_ones() <= 3) {
             let is_behind = |nth: usize| behind & (1 << nth) != 0;
-            session.update(Message::Partition(PartitionMsg::Key));
+            session.update(Message::Partition(PartitionMessage::DrawWithKeyboard));
             for nth in (0..6).filter(|&nth| is_behind(nth)) {
                 session.update(SelectionMessage::Pick(servers[nth]));
             }
-            session.update(Message::Partition(PartitionMsg::Cut));
+            session.update(Message::Partition(PartitionMessage::Apply));
             let view::View { stage, taken, .. } = view::of(&session);
-            let (center, walls) = (stage.ring.center, &stage.walls);
-            let router = PacketRouter { center, walls, desk: &taken };
+            let (center, walls) = (stage.ring.center, &stage.partition_lines);
+            let router = PacketRouter { center, walls, labels: &taken };
             let pairs = (0..6).flat_map(|one| (0..6).map(move |other| (one, other)));
             for (one, other) in pairs.filter(|(one, other)| one != other) {
-                let way = router.way(stage.seats[one].1, stage.seats[other].1);
+                let way = router.route(stage.positions[one].1, stage.positions[other].1);
                 let parted = is_behind(one) != is_behind(other);
                 let crossed = router.crossings(&way);
                 assert_eq!(crossed, usize::from(parted), "{size:?} {behind:06b} {one} to {other}");
             }
-            session.update(Message::Partition(PartitionMsg::Heal));
+            session.update(Message::Partition(PartitionMessage::Heal));
         }
     }
 }
@@ -261,11 +261,11 @@ fn packets_cross_the_wall_once_or_not_at_all() {
 #[test]
 fn the_rings_name_does_not_tell_a_client_behind_a_partition_that_all_is_served() {
     let (mut session, servers) = tutorial();
-    assert_eq!(view::of(&session).stage.spoken, "Ring: all slots are served");
-    session.update(Message::Partition(PartitionMsg::Draw));
+    assert_eq!(view::of(&session).stage.aria_label, "Ring: all slots are served");
+    session.update(Message::Partition(PartitionMessage::Draw));
     session.update(SelectionMessage::Pick(servers[0]));
     session.update(OperationMessage::ClientBehind(true));
-    session.update(Message::Partition(PartitionMsg::Cut));
-    let name = view::of(&session).stage.spoken;
+    session.update(Message::Partition(PartitionMessage::Apply));
+    let name = view::of(&session).stage.aria_label;
     assert_eq!(name, "Ring: all slots have a working master, but some connections are blocked");
 }

@@ -7,7 +7,7 @@ use slotlab_ui_protocol::page::{Dialog, NarrationPace};
 use slotlab_ui_protocol::view::failures_panel::FailuresMessage;
 use slotlab_ui_protocol::view::keys_panel::KeysMessage;
 use slotlab_ui_protocol::view::pins::{CopyRow, PinsMessage, PinsView};
-use slotlab_engine::sim::{Action, Group};
+use slotlab_engine::sim::{Action, PlaceSet};
 
 pub(crate) fn strip(tab: &Tab) -> PinsView {
     tab.view().pins.expect("a key is pinned")
@@ -84,7 +84,7 @@ fn a_write_on_a_cut_off_master_is_marked_as_lost_until_the_key_is_written_again(
 fn a_lagging_replica_returns_its_old_value_and_a_stopped_master_has_an_unknown_one() {
     let mut tab = unpaid();
     let [master, replica] = ["7001", "7004"].map(|it| tab.node(it));
-    tab.send(Message::Act(Action::partition(Group::of([master]), Group::of([replica]), true)));
+    tab.send(Message::Act(Action::partition(PlaceSet::of([master]), PlaceSet::of([replica]), true)));
     write(&mut tab, "paid");
     send(&mut tab, PinsMessage::Select("order:pen".into(), Some(replica)));
     tab.send(strip(&tab).read.and_then(|it| it.message).expect("Read"));
@@ -150,7 +150,7 @@ fn other_types_and_long_or_binary_values_are_summarized() {
 #[test]
 fn a_fourth_pin_replaces_the_oldest_and_pinning_does_nothing_to_the_run() {
     let mut tab = unpaid();
-    let before = tab.session.report();
+    let before = tab.session.bug_report_link();
     for key in ["a", "b", "a", "c"] {
         pin(&mut tab, key);
     }
@@ -158,7 +158,7 @@ fn a_fourth_pin_replaces_the_oldest_and_pinning_does_nothing_to_the_run() {
     for key in ["a", "b", "c"] {
         tab.send(Message::Pins(PinsMessage::Unpin(key.into())));
     }
-    assert_eq!((tab.view().pins, tab.session.report()), (None, before));
+    assert_eq!((tab.view().pins, tab.session.bug_report_link()), (None, before));
 }
 
 #[test]
@@ -189,7 +189,7 @@ fn a_tag_on_a_small_ring_never_stands_alone() {
     let mut tab = Tab::at("keys=user:1..300 {shop}:1..40");
     tab.skip(2_000);
     for height in [230.0, 260.0, 290.0, 320.0] {
-        tab.session.page.stage = (390.0, height);
+        tab.session.page.stage_size = (390.0, height);
         let labels = tab.view().stage.labels;
         assert!(labels.iter().all(|it| it.lines.last().is_none_or(|it| it.text != "{shop}")));
     }

@@ -10,8 +10,8 @@ const CONF: &str =
     "port 7001\ncluster-enabled yes\ncluster-config-file n-7001.conf\ncluster-node-timeout 7001\n";
 
 #[track_caller]
-fn follow(tab: &mut Tab, says: &str) {
-    assert_has(&view::full_text(&tab.session), says);
+fn follow(tab: &mut Tab, description: &str) {
+    assert_has(&view::full_text(&tab.session), description);
     tab.send(view::card_buttons(&tab.session).remove(0).message.expect("enabled"));
 }
 
@@ -29,8 +29,8 @@ fn with_one_conf(compose: &str) -> Tab {
 #[test]
 fn five_missing_files_are_one_error_that_copies_fix() {
     let mut tab = with_one_conf(COMPOSE);
-    let diagnostics = slotlab_app::labs::view::sidebar::draw(&tab.session).remarks;
-    assert_has(&diagnostics[0].says, "5 configuration files");
+    let diagnostics = slotlab_app::labs::view::sidebar::draw(&tab.session).diagnostics;
+    assert_has(&diagnostics[0].message, "5 configuration files");
     assert_eq!(
         diagnostics.iter().filter(|it| it.severity == "error").count(),
         1,
@@ -38,11 +38,11 @@ fn five_missing_files_are_one_error_that_copies_fix() {
     );
     tab.say("docker-compose up -d");
     follow(&mut tab, "5 configuration files");
-    let copy = tab.session.bench.files().get("redis-replica-3.conf");
+    let copy = tab.session.editor.files().get("redis-replica-3.conf");
     assert_eq!(copy, Some(CONF.replacen("7001", "7006", 2).as_str()));
     follow(&mut tab, "Boot again");
     tab.play(8);
-    assert_eq!(tab.world().service().served(), 16384);
+    assert_eq!(tab.world().availability().served(), 16384);
     assert!(!view::card(&tab.session).title.contains("Set up"));
 }
 
@@ -54,5 +54,5 @@ fn nodes_that_nobody_connects_get_the_create_command() {
     tab.play(5);
     follow(&mut tab, "6 nodes are running, but they are not a cluster");
     tab.play(8);
-    assert_eq!(tab.world().service().served(), 16384);
+    assert_eq!(tab.world().availability().served(), 16384);
 }

@@ -4,7 +4,7 @@ use crate::browser::Browser;
 use crate::view;
 use slotlab_app::Session;
 use slotlab_app::labs::editor::FileChange;
-use slotlab_app::labs::store::LabStoreMsg;
+use slotlab_app::labs::store::LabStoreMessage;
 use slotlab_app::labs::view::lab_list::LabListing;
 use slotlab_client_tools::compose::Files;
 use slotlab_common::i18n::Lang;
@@ -22,7 +22,7 @@ const OWN: &str = include_str!("../../../../../tests/stored/741d0831/own-exercis
 const SMALL: &str = "---\ntitle: One\nseed: 4\n---\n\n## Part\n\nDo it.\n\n```check\n- Two are left => masters == 2\n```\n";
 
 fn list(session: &mut Session) -> LabListing {
-    session.shelf.listed = true;
+    session.labs.is_list_open = true;
     view::of(session).shelf.list.expect("it is open")
 }
 
@@ -30,7 +30,7 @@ fn list(session: &mut Session) -> LabListing {
 fn exercise_error(text: &str) -> String {
     let Some(Handout::File(file)) = Handout::read(text) else { panic!("no file: {text}") };
     let error = parse_exercise(&file).expect_err("it is refused");
-    assert!(error.says(Lang::Ko).contains(' '), "it has a Korean text");
+    assert!(error.description(Lang::Ko).contains(' '), "it has a Korean text");
     error.to_string()
 }
 
@@ -39,7 +39,7 @@ fn a_newer_recording_is_refused_whether_or_not_it_parses() {
     let has_sample =
         |version: &u32| Path::new(&format!("../../tests/samples/recording-{version}.json")).exists();
     let next = (2..).find(|it| !has_sample(it)).expect("a version");
-    let newer = Err(RecordingError::OtherForm { form: next.to_string() });
+    let newer = Err(RecordingError::NewerVersion { form: next.to_string() });
     let with = |fields: &str| RECORDING.replacen('{', &format!("{{{fields},"), 1);
     let json = with(&format!(r#""version":{next},"profile":"valkey""#));
     assert_eq!(Recording::read(&json), newer);
@@ -105,7 +105,7 @@ fn files_that_opened_before_keep_their_digests() {
 
 #[test]
 fn a_full_stop_after_a_link_is_no_part_of_it() {
-    let known = Some(Handout::Known("two-masters".into()));
+    let known = Some(Handout::BuiltIn("two-masters".into()));
     assert_eq!(Handout::read("Do https://x.org/#exercise=two-masters. Thanks."), known);
     let file = Handout::File(SMALL.into());
     assert_eq!(Handout::read(&format!("Do {}.", file.to_link())), Some(file));
@@ -127,10 +127,10 @@ fn a_newer_or_damaged_progress_file_says_so_and_changes_nothing() {
         let mut browser = Browser::new();
         let mut session = browser.load();
         let files = Files::new().with("p.json", format!(r#"{{"slotlab":"progress",{rest}}}"#));
-        browser.send(&mut session, ProjectMessage::Files(FileChange::Take(files)));
+        browser.send(&mut session, ProjectMessage::Files(FileChange::Import(files)));
         let learn = crate::view::of(&session).learn.map(|it| it.status);
         assert!(learn.unwrap_or_else(|| list(&mut session).storage).contains(reason), "{rest}");
-        assert_eq!(session.class.progress.of("moved"), None);
+        assert_eq!(session.lessons.progress.of("moved"), None);
     }
 }
 
@@ -139,7 +139,7 @@ fn a_lab_with_a_newer_part_is_listed_and_never_overwritten() {
     let mut first = Browser::new();
     let mut session = first.load();
     for msg in [
-        Message::Console(ConsoleMessage::Say("set a 1".into())),
+        Message::Console(ConsoleMessage::RunLine("set a 1".into())),
         Message::Undo(UndoMessage::Undo),
         Message::Browser(BrowserMessage::Leave),
     ] {
@@ -154,7 +154,7 @@ fn a_lab_with_a_newer_part_is_listed_and_never_overwritten() {
         browser.always.insert(key.clone(), newer.clone());
         let mut session = browser.load();
         browser.settle(&mut session);
-        browser.send(&mut session, ConsoleMessage::Say("set a 2".into()));
+        browser.send(&mut session, ConsoleMessage::RunLine("set a 2".into()));
         browser.send(&mut session, BrowserMessage::Leave);
         assert_eq!(browser.always.get(key), Some(&newer), "{part}");
         let unreadable = list(&mut session).unreadable;
@@ -169,11 +169,11 @@ fn a_run_too_long_to_save_says_so_until_its_lab_is_deleted() {
     let mut browser = Browser::new();
     let mut session = browser.load_at(Some(long.to_link()));
     browser.settle(&mut session);
-    let lab = session.shelf.open().lab;
+    let lab = session.labs.open().lab;
     assert!(view::of(&session).shelf.unsaved);
     browser.send(&mut session, ProjectMessage::OpenLab("three-masters".into()));
     assert!(list(&mut session).storage.contains("actions is not saved"));
-    browser.send(&mut session, Message::Shelf(LabStoreMsg::Delete(lab)));
+    browser.send(&mut session, Message::LabStore(LabStoreMessage::Delete(lab)));
     assert!(!view::of(&session).shelf.unsaved);
 }
 
@@ -183,8 +183,8 @@ fn a_link_too_long_for_some_chats_is_given_with_a_warning() {
     let mut session = browser.load();
     let mut rng = Rng::new(Seed(1), 1);
     let noise: String = (0..1000).map(|_| format!("{:04x}", rng.below(65_536))).collect();
-    browser.send(&mut session, ConsoleMessage::Say(format!("set a {noise}")));
+    browser.send(&mut session, ConsoleMessage::RunLine(format!("set a {noise}")));
     browser.send(&mut session, PageMessage::Dialog(Some(Dialog::Share)));
     let share = view::of(&session).share.expect("it is open");
-    assert!(share.link.is_some() && share.says.contains("only 2000"), "{}", share.says);
+    assert!(share.link.is_some() && share.note.contains("only 2000"), "{}", share.note);
 }

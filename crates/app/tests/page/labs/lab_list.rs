@@ -2,7 +2,7 @@
 
 use crate::browser::Browser;
 use crate::view;
-use slotlab_app::labs::store::LabStoreMsg;
+use slotlab_app::labs::store::LabStoreMessage;
 use slotlab_app::simulation::ids::{LabId, RunRef};
 use slotlab_app::{Notice, Session};
 use slotlab_client_tools::compose::Files;
@@ -31,7 +31,7 @@ fn kill(session: &Session, place: usize) -> Message {
 
 /// The titles in the list.
 fn titles(session: &Session) -> Vec<String> {
-    session.shelf.used().iter().map(|(_, lab)| lab.title(session.page.lang)).collect()
+    session.labs.used_labs().iter().map(|(_, lab)| lab.title(session.page.lang)).collect()
 }
 
 fn own() -> Files {
@@ -44,7 +44,7 @@ fn a_first_visit_begins_when_the_cluster_is_whole_and_waits() {
     let mut browser = Browser::new();
     let mut session = browser.load();
     assert_eq!(clock(&session), 0);
-    assert_eq!(session.selected, None, "nothing is selected");
+    assert_eq!(session.controls.selected, None, "nothing is selected");
     let run = session.run.as_ref().expect("it runs");
     let follows = |ix| run.world().node(ix).is_some_and(|node| node.replication().link_is_up());
     assert_eq!(run.servers().iter().filter(|&&ix| follows(ix)).count(), 3, "copies are made");
@@ -123,16 +123,16 @@ fn a_reload_keeps_the_moment_of_a_run_in_which_nothing_was_done() {
 fn another_lab_takes_nothing_away() {
     let mut browser = Browser::new();
     let mut session = browser.load();
-    let file = session.bench.open_file().to_owned();
+    let file = session.editor.open_file().to_owned();
     let text = own().get("docker-compose.yml").expect("it has one").to_owned();
     browser.send(&mut session, ProjectMessage::Edit { file, text: text.clone() });
-    let mine = session.shelf.open().lab;
+    let mine = session.labs.open().lab;
     browser.send(&mut session, ProjectMessage::OpenLab("three-hosts".into()));
-    assert_ne!(session.bench.files().get("docker-compose.yml"), Some(text.as_str()));
+    assert_ne!(session.editor.files().get("docker-compose.yml"), Some(text.as_str()));
     let mut session = browser.reload(session);
-    browser.send(&mut session, Message::Shelf(LabStoreMsg::Go(mine)));
+    browser.send(&mut session, Message::LabStore(LabStoreMessage::Open(mine)));
     browser.settle(&mut session);
-    assert_eq!(session.bench.files().get("docker-compose.yml"), Some(text.as_str()));
+    assert_eq!(session.editor.files().get("docker-compose.yml"), Some(text.as_str()));
 }
 
 #[test]
@@ -141,10 +141,10 @@ fn back_opens_the_previous_lab() {
     let mut session = browser.load();
     browser.send(&mut session, ProjectMessage::OpenLab("three-hosts".into()));
     assert_eq!(browser.steps.len(), 2);
-    browser.send(&mut session, Message::Shelf(LabStoreMsg::Return(LabId(browser.steps[0]))));
-    assert_eq!(session.bench.files().iter().count(), 8, "the tutorial");
-    browser.send(&mut session, Message::Shelf(LabStoreMsg::Return(LabId(browser.steps[1]))));
-    assert_eq!(session.bench.files().iter().count(), 3, "three hosts");
+    browser.send(&mut session, Message::LabStore(LabStoreMessage::Return(LabId(browser.steps[0]))));
+    assert_eq!(session.editor.files().iter().count(), 8, "the tutorial");
+    browser.send(&mut session, Message::LabStore(LabStoreMessage::Return(LabId(browser.steps[1]))));
+    assert_eq!(session.editor.files().iter().count(), 3, "three hosts");
 }
 
 #[test]
@@ -174,11 +174,11 @@ fn the_run_before_a_boot_survives_a_reload() {
     browser.send(&mut session, ProjectMessage::Boot);
     browser.wait(&mut session, 4);
     let mut session = browser.reload(session);
-    let lab = session.shelf.open().lab;
-    let runs = &session.shelf.get(lab).expect("it is on the shelf").runs;
-    assert_eq!(runs.iter().map(|run| run.acts).collect::<Vec<_>>(), [1, 0]);
-    let first = RunRef { lab, run: runs[0].nth };
-    browser.send(&mut session, Message::Shelf(LabStoreMsg::Run(first)));
+    let lab = session.labs.open().lab;
+    let runs = &session.labs.get(lab).expect("it is on the shelf").runs;
+    assert_eq!(runs.iter().map(|run| run.action_count).collect::<Vec<_>>(), [1, 0]);
+    let first = RunRef { lab, run: runs[0].number };
+    browser.send(&mut session, Message::LabStore(LabStoreMessage::OpenRun(first)));
     browser.settle(&mut session);
     assert!(!is_up(&session, 0));
 }
@@ -187,18 +187,18 @@ fn the_run_before_a_boot_survives_a_reload() {
 fn labs_are_named_copied_and_deleted_and_all_of_it_is_undone() {
     let mut browser = Browser::new();
     let mut session = browser.load();
-    let lab = session.shelf.open().lab;
-    browser.send(&mut session, Message::Shelf(LabStoreMsg::Name(lab, "Friday".into())));
+    let lab = session.labs.open().lab;
+    browser.send(&mut session, Message::LabStore(LabStoreMessage::Rename(lab, "Friday".into())));
     assert_eq!(titles(&session), ["Friday"]);
-    browser.send(&mut session, Message::Shelf(LabStoreMsg::Copy(lab)));
+    browser.send(&mut session, Message::LabStore(LabStoreMessage::Copy(lab)));
     let mut both = titles(&session);
     both.sort();
     assert_eq!(both, ["Copy of Friday", "Friday"]);
-    browser.send(&mut session, Message::Shelf(LabStoreMsg::Delete(lab)));
+    browser.send(&mut session, Message::LabStore(LabStoreMessage::Delete(lab)));
     assert_eq!(titles(&session), ["Copy of Friday"]);
-    assert_ne!(session.shelf.open().lab, lab, "another one is open");
+    assert_ne!(session.labs.open().lab, lab, "another one is open");
     browser.send(&mut session, UndoMessage::Undo);
-    assert_eq!(session.shelf.open().lab, lab, "it is back, and open");
+    assert_eq!(session.labs.open().lab, lab, "it is back, and open");
     browser.send(&mut session, UndoMessage::Undo);
     browser.send(&mut session, UndoMessage::Undo);
     assert_eq!(titles(&session), Vec::<String>::new());
@@ -227,19 +227,19 @@ fn two_labs_of_one_name_can_be_told_apart() {
 fn a_deleted_lab_can_be_brought_back_after_the_page_was_closed() {
     let mut browser = Browser::new();
     let mut session = browser.load();
-    let lab = session.shelf.open().lab;
-    browser.send(&mut session, Message::Shelf(LabStoreMsg::Name(lab, "Friday".into())));
-    browser.send(&mut session, Message::Shelf(LabStoreMsg::Delete(lab)));
+    let lab = session.labs.open().lab;
+    browser.send(&mut session, Message::LabStore(LabStoreMessage::Rename(lab, "Friday".into())));
+    browser.send(&mut session, Message::LabStore(LabStoreMessage::Delete(lab)));
     let mut session = browser.window().load();
     assert_eq!(titles(&session), Vec::<String>::new());
-    session.update(Message::Shelf(LabStoreMsg::List(true)));
-    let gone = view::of(&session).shelf.list.expect("it is open").gone;
+    session.update(Message::LabStore(LabStoreMessage::List(true)));
+    let gone = view::of(&session).shelf.list.expect("it is open").deleted;
     assert_eq!(gone.iter().map(|lab| lab.title.as_str()).collect::<Vec<_>>(), ["Friday"]);
-    browser.send(&mut session, Message::Shelf(LabStoreMsg::Restore(lab)));
+    browser.send(&mut session, Message::LabStore(LabStoreMessage::Restore(lab)));
     assert_eq!(titles(&session), ["Friday"]);
-    assert_eq!(session.bin.labs().len(), 0);
+    assert_eq!(session.trash.labs().len(), 0);
     browser.send(&mut session, UndoMessage::Undo);
-    assert_eq!((titles(&session).len(), session.bin.labs().len()), (0, 1));
+    assert_eq!((titles(&session).len(), session.trash.labs().len()), (0, 1));
 }
 
 #[test]
@@ -250,15 +250,15 @@ fn unavailable_storage_is_reported_once_and_the_page_works() {
     let kill_one = kill(&session, 0);
     browser.send(&mut session, kill_one);
     browser.wait(&mut session, 2);
-    assert_eq!(session.notice, Some(Notice::NotKept { full: false }));
+    assert_eq!(session.notice, Some(Notice::SaveFailed { full: false }));
     browser.send(&mut session, PageMessage::Dismiss);
     let kill_two = kill(&session, 4);
     browser.send(&mut session, kill_two);
     browser.wait(&mut session, 2);
     assert_eq!(session.notice, None);
-    let lab = session.shelf.open().lab;
+    let lab = session.labs.open().lab;
     browser.send(&mut session, ProjectMessage::OpenLab("three-hosts".into()));
-    browser.send(&mut session, Message::Shelf(LabStoreMsg::Go(lab)));
+    browser.send(&mut session, Message::LabStore(LabStoreMessage::Open(lab)));
     assert!(!is_up(&session, 0));
 }
 
@@ -266,12 +266,12 @@ fn unavailable_storage_is_reported_once_and_the_page_works() {
 fn two_windows_do_not_write_over_each_other() {
     let mut one = Browser::new();
     let mut session = one.load();
-    let lab = session.shelf.open().lab;
-    one.send(&mut session, Message::Shelf(LabStoreMsg::Name(lab, "Shared".into())));
+    let lab = session.labs.open().lab;
+    one.send(&mut session, Message::LabStore(LabStoreMessage::Rename(lab, "Shared".into())));
     one.wait(&mut session, 2);
     let mut two = one.window();
     let mut other = two.load();
-    assert_eq!(other.shelf.open().lab, lab, "both have it open");
+    assert_eq!(other.labs.open().lab, lab, "both have it open");
     let write = |text: &str| {
         Message::Project(ProjectMessage::Edit { file: "notes.txt".into(), text: text.into() })
     };
@@ -279,15 +279,15 @@ fn two_windows_do_not_write_over_each_other() {
     one.wait(&mut session, 2);
     two.always.clone_from(&one.always);
     for (key, value) in one.always.clone() {
-        two.send(&mut other, BrowserMessage::Elsewhere { key, value: Some(value) });
+        two.send(&mut other, BrowserMessage::StorageChanged { key, value: Some(value) });
     }
     two.send(&mut other, write("two"));
     two.wait(&mut other, 2);
     let mut notes: Vec<String> = two
         .window()
         .load()
-        .shelf
-        .used()
+        .labs
+        .used_labs()
         .iter()
         .filter_map(|(_, lab)| lab.files.get("notes.txt").map(str::to_owned))
         .collect();
@@ -302,15 +302,15 @@ fn a_run_in_which_the_page_stopped_is_not_opened_again_by_itself() {
     let kill = kill(&session, 0);
     browser.send(&mut session, kill);
     browser.wait(&mut session, 2);
-    let lab = session.shelf.open().lab;
+    let lab = session.labs.open().lab;
     // As www/boot.js does it.
     browser.noted.insert("trial".into(), String::new());
     let session = browser.load();
-    assert_eq!(session.notice, Some(Notice::Stopped));
-    assert!(is_up(&session, 0) && session.shelf.open().lab != lab);
-    assert_eq!(session.shelf.used().len(), 1, "it is in the list");
+    assert_eq!(session.notice, Some(Notice::Crashed));
+    assert!(is_up(&session, 0) && session.labs.open().lab != lab);
+    assert_eq!(session.labs.used_labs().len(), 1, "it is in the list");
     let session = browser.window().load();
-    assert_ne!(session.shelf.open().lab, lab, "nor is it in another window");
+    assert_ne!(session.labs.open().lab, lab, "nor is it in another window");
 }
 
 #[test]
@@ -318,9 +318,9 @@ fn the_files_of_an_older_slotlab_are_a_lab() {
     let mut browser = Browser::new();
     browser.always.insert("files".into(), serde_json::to_string(&own()).expect("JSON"));
     let session = browser.load();
-    assert_eq!(*session.bench.files(), own());
+    assert_eq!(*session.editor.files(), own());
     assert_eq!(titles(&session), ["My lab"]);
     let session = browser.reload(session);
-    assert_eq!(*session.bench.files(), own());
+    assert_eq!(*session.editor.files(), own());
     assert_eq!(titles(&session), ["My lab"], "and only one");
 }

@@ -1,9 +1,9 @@
 //! Tests sharing a run as a link: it reproduces the same state, and any link is either read or refused cleanly.
 
 use slotlab_app::Session;
-use slotlab_app::labs::editor::Workbench;
+use slotlab_app::labs::editor::Editor;
 use slotlab_app::labs::opening::Opening;
-use slotlab_app::labs::store::LabStoreMsg;
+use slotlab_app::labs::store::LabStoreMessage;
 use slotlab_client_tools::compose::Files;
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::spec::{ContainerIx, Latency};
@@ -12,11 +12,11 @@ use slotlab_common::primitives::{Millis, Rng, Seed, Time};
 use slotlab_ui_protocol::msg::{Message, ProjectMessage, ShareMessage};
 use slotlab_ui_protocol::page::Page;
 use slotlab_engine::script::{self, fingerprint};
-use slotlab_engine::sim::{Action, ClientId, Group, PacketId, Place, Refusal, Rule, Verdict, World};
+use slotlab_engine::sim::{Action, ClientId, PlaceSet, PacketId, Place, Refusal, Rule, RuleEffect, World};
 use slotlab_engine::timeline::check::{MAX_ACTIONS, MAX_DAYS, MAX_SERVERS};
-use slotlab_engine::timeline::link::{MARK, MAX_JSON};
+use slotlab_engine::timeline::link::{URL_PREFIX, MAX_JSON_BYTES};
 use slotlab_engine::timeline::setting::{MAX_BYTES, MAX_FILES};
-use slotlab_engine::timeline::{Recording, RecordingError, Setting, Timeline};
+use slotlab_engine::timeline::{Recording, RecordingError, RecordingContext, Timeline};
 use std::net::Ipv4Addr;
 
 const START: Time = Time::from_unix_s(1_726_896_960);
@@ -53,7 +53,7 @@ fn eventful() -> Recording {
 
 /// Opens a text in a page without a browser and plays it to its end.
 fn open(text: String) -> Session {
-    let mut session = Session::new(Workbench::tutorial(), Page::default());
+    let mut session = Session::new(Editor::tutorial(), Page::default());
     session.update(ShareMessage::Open(text));
     for _ in 0..1_000_000 {
         if !session.is_opening() {
@@ -67,7 +67,7 @@ fn open(text: String) -> Session {
 fn error(session: &Session) -> Option<&RecordingError> {
     match session.opening.as_ref()? {
         Opening::Failed(error) => Some(error),
-        Opening::Playing(_) => None,
+        Opening::Replaying(_) => None,
     }
 }
 
@@ -90,7 +90,7 @@ fn a_link_reproduces_its_moment() {
         let run = session.run.as_ref().expect("it runs");
         assert_eq!(run.timeline().recording(), Recording { fingerprint: None, ..told.clone() });
         assert_eq!(Some(fingerprint(run.world(), &[])), told.fingerprint);
-        assert_eq!(session.guest.as_ref().and_then(|guest| guest.same), Some(true));
+        assert_eq!(session.sharing.shared_run.as_ref().and_then(|guest| guest.matches_fingerprint), Some(true));
         assert!(!session.playback.playing, "it stands at the recorded moment");
     }
 }
@@ -99,17 +99,17 @@ fn a_link_reproduces_its_moment() {
 fn a_replay_that_differs_is_reported() {
     let told = Recording { fingerprint: Some(1), ..eventful() };
     let session = open(told.to_link());
-    assert_eq!(session.guest.as_ref().and_then(|guest| guest.same), Some(false));
+    assert_eq!(session.sharing.shared_run.as_ref().and_then(|guest| guest.matches_fingerprint), Some(false));
 }
 
 #[test]
 fn the_learners_files_and_run_outlive_what_cannot_be_opened() {
-    let before = Session::new(Workbench::tutorial(), Page::default());
+    let before = Session::new(Editor::tutorial(), Page::default());
     let session = open(recording(vec![(0, Action::Kill(ContainerIx(9)))]).to_link());
     let who = String::new();
     let refusal = Refusal::NoSuchContainer(ContainerIx(9));
     assert_eq!(error(&session), Some(&RecordingError::Refused { nth: 1, who, refusal }));
-    assert_eq!(session.bench.files(), before.bench.files());
+    assert_eq!(session.editor.files(), before.editor.files());
     assert_eq!(session.run.as_ref().map(|run| run.servers().len()), Some(6));
 }
 
@@ -118,10 +118,10 @@ fn check(text: &str, expected: &RecordingError) {
     let found = Recording::read(text).expect_err("it must not be read");
     assert_eq!(&found, expected, "{}", text.get(..80).unwrap_or(text));
     for lang in Lang::ALL {
-        let (says, fix) = script::recording_error(lang, &found);
+        let (description, fix) = script::recording_error(lang, &found);
         let words =
             |text: &str| text.contains(' ') && !text.contains('{') && !text.starts_with("flaw-");
-        assert!(words(&says) && words(&fix), "{}: {says} / {fix}", lang.tag());
+        assert!(words(&description) && words(&fix), "{}: {description} / {fix}", lang.tag());
     }
 }
 
@@ -135,7 +135,7 @@ fn text_that_is_no_link_is_reported() {
 #[test]
 fn a_link_that_lacks_any_character_is_reported_as_damaged() {
     let link = eventful().to_link();
-    for cut in (MARK.len()..link.len()).step_by(17) {
+    for cut in (URL_PREFIX.len()..link.len()).step_by(17) {
         check(&link[..cut], &RecordingError::Damaged);
         let mut changed = link.clone().into_bytes();
         changed[cut] = if changed[cut] == b'A' { b'B' } else { b'A' };
@@ -151,7 +151,7 @@ fn a_link_that_lacks_any_character_is_reported_as_damaged() {
 
 #[test]
 fn a_link_of_another_version_is_reported() {
-    check("#run=4.abc", &RecordingError::OtherForm { form: "4".into() });
+    check("#run=4.abc", &RecordingError::NewerVersion { form: "4".into() });
 }
 
 #[test]
@@ -169,15 +169,15 @@ fn json_that_is_no_recording_is_reported() {
 fn link_of(bytes: &[u8]) -> String {
     use base64::Engine;
     let packed = miniz_oxide::deflate::compress_to_vec_zlib(bytes, 6);
-    format!("{MARK}1.{}", base64::prelude::BASE64_URL_SAFE_NO_PAD.encode(packed))
+    format!("{URL_PREFIX}1.{}", base64::prelude::BASE64_URL_SAFE_NO_PAD.encode(packed))
 }
 
 #[test]
 fn a_bomb_is_not_unpacked() {
-    let bomb = link_of(&vec![b' '; MAX_JSON + 1]);
+    let bomb = link_of(&vec![b' '; MAX_JSON_BYTES + 1]);
     assert!(bomb.len() < 100_000, "it is small: {}", bomb.len());
-    check(&bomb, &RecordingError::TooLarge { most: MAX_JSON });
-    check(&"x".repeat(MAX_JSON + 1), &RecordingError::TooLarge { most: MAX_JSON });
+    check(&bomb, &RecordingError::TooLarge { most: MAX_JSON_BYTES });
+    check(&"x".repeat(MAX_JSON_BYTES + 1), &RecordingError::TooLarge { most: MAX_JSON_BYTES });
 }
 
 #[test]
@@ -204,7 +204,7 @@ fn each_limit_is_kept() {
     check(&none.to_link(), &RecordingError::NoServers);
     let mut odd = recording(vec![]);
     odd.spec.start = Time(u64::MAX);
-    check(&odd.to_link(), &RecordingError::Impossible("start".into()));
+    check(&odd.to_link(), &RecordingError::InvalidValue("start".into()));
 }
 
 #[test]
@@ -218,10 +218,10 @@ fn actions_come_in_order_and_before_the_end() {
 #[test]
 fn a_duration_that_reaches_beyond_all_time_is_refused() {
     let rule = Rule {
-        from: Group::Everyone,
-        to: Group::Everyone,
+        from: PlaceSet::Everyone,
+        to: PlaceSet::Everyone,
         port: None,
-        verdict: Verdict::Slow(u64::MAX),
+        verdict: RuleEffect::Slow(u64::MAX),
         both_ways: true,
     };
     let latency = Latency { base_us: 1, jitter_us: u64::MAX };
@@ -231,7 +231,7 @@ fn a_duration_that_reaches_beyond_all_time_is_refused() {
         Action::DelayPacket(PacketId(1), Millis(u64::MAX)),
     ] {
         let told = recording(vec![(0, Action::Heal), (0, action)]);
-        check(&told.to_link(), &RecordingError::Impossible("actions[1]".into()));
+        check(&told.to_link(), &RecordingError::InvalidValue("actions[1]".into()));
     }
 }
 
@@ -258,7 +258,7 @@ fn a_replay_slice_ends_even_if_simulated_time_does_not_advance() {
             stdin: None,
         },
     )];
-    let mut session = Session::new(Workbench::tutorial(), Page::default());
+    let mut session = Session::new(Editor::tutorial(), Page::default());
     session.update(ShareMessage::Open(told.to_link()));
     for _ in 0..300 {
         session.update(Message::Frame { elapsed: 0 });
@@ -280,7 +280,7 @@ fn no_bytes_whatsoever_panic() {
         let noise: Vec<u8> = (0..rng.below(200)).map(|_| rng.next_u64() as u8).collect();
         let text = String::from_utf8_lossy(&noise).into_owned();
         assert!(Recording::read(&text).is_err());
-        assert!(Recording::read(&format!("{MARK}1.{text}")).is_err());
+        assert!(Recording::read(&format!("{URL_PREFIX}1.{text}")).is_err());
         assert!(Recording::read(&link_of(&noise)).is_err());
         let at = rng.below(link.len() as u64) as usize;
         assert!(Recording::read(&format!("{}{text}", &link[..at])).is_err());
@@ -324,43 +324,43 @@ fn own_files() -> Files {
 
 #[test]
 fn the_files_travel_with_the_link_and_boot_boots_them() {
-    let sender = Session::new(Workbench::new(own_files()), Page::default());
+    let sender = Session::new(Editor::new(own_files()), Page::default());
     let link = sender.recording().expect("it runs").to_link();
-    let mut session = Session::new(Workbench::tutorial(), Page::default());
-    let mine = session.shelf.open().lab;
+    let mut session = Session::new(Editor::tutorial(), Page::default());
+    let mine = session.labs.open().lab;
     session.update(ShareMessage::Open(link));
     while session.is_opening() {
         session.update(Message::Frame { elapsed: 0 });
     }
-    assert_eq!(*session.bench.files(), own_files());
+    assert_eq!(*session.editor.files(), own_files());
     session.update(ProjectMessage::Boot);
     assert_eq!(session.run.as_ref().map(|run| run.servers().len()), Some(1));
-    session.update(Message::Shelf(LabStoreMsg::Go(mine)));
+    session.update(Message::LabStore(LabStoreMessage::Open(mine)));
     assert_eq!(session.run.as_ref().map(|run| run.servers().len()), Some(6), "one's own is there");
-    assert_eq!(session.bench.files(), Workbench::tutorial().files());
+    assert_eq!(session.editor.files(), Editor::tutorial().files());
 }
 
 #[test]
 fn a_ready_lab_travels_by_its_name() {
-    let sender = Session::new(Workbench::tutorial(), Page::default());
+    let sender = Session::new(Editor::tutorial(), Page::default());
     let told = sender.recording().expect("it runs");
-    let setting = told.setting.as_ref().expect("it tells its files");
-    assert_eq!((setting.ready.as_str(), setting.files.is_empty()), ("tutorial-6", true));
+    let setting = told.context.as_ref().expect("it tells its files");
+    assert_eq!((setting.built_in_lab.as_str(), setting.files.is_empty()), ("tutorial-6", true));
     assert!(told.to_link().len() < 2_400, "{}", told.to_link().len());
 }
 
 #[test]
 fn files_in_a_link_are_bounded_and_stay_in_their_project() {
     let with = |files: Files| {
-        let setting = Some(Box::new(Setting { files, ..Setting::default() }));
-        Recording { setting, ..recording(vec![]) }
+        let context = Some(Box::new(RecordingContext { files, ..RecordingContext::default() }));
+        Recording { context, ..recording(vec![]) }
     };
     let many = (0..=MAX_FILES).fold(Files::new(), |files, n| files.with(&format!("{n}"), ""));
-    check(&with(many).to_link(), &RecordingError::Impossible("setting".into()));
+    check(&with(many).to_link(), &RecordingError::InvalidValue("setting".into()));
     let large = Files::new().with("a", "x".repeat(MAX_BYTES));
     check(&with(large).to_link(), &RecordingError::TooLarge { most: MAX_BYTES });
     let text = with(own_files()).to_json().replace("lab.json", "../../lab.json");
     let read = Recording::read(&text).expect("it can be read");
-    let files = read.setting.expect("it has files").files;
+    let files = read.context.expect("it has files").files;
     assert_eq!(files.iter().map(|(path, _)| path).collect::<Vec<_>>(), ["docker-compose.yml"]);
 }

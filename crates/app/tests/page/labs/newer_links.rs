@@ -3,12 +3,12 @@
 use crate::browser::lessons;
 use slotlab_app::Session;
 use slotlab_app::effects::BrowserState;
-use slotlab_app::lessons::ClassMsg;
-use slotlab_app::backend::{Backend, Gauges};
+use slotlab_app::lessons::LessonsMessage;
+use slotlab_app::backend::{Backend, HostMetrics};
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::msg::{Message, Navigation, Request, ShareMessage};
 use slotlab_ui_protocol::page::{NarrationPace, Page};
-use slotlab_app::formats::{Handout, Homework};
+use slotlab_app::formats::{Handout, Assignment};
 use slotlab_engine::timeline::Recording;
 
 const RUN: &str = include_str!("../../../../../tests/samples/run-2.txt");
@@ -20,8 +20,8 @@ fn requests(address: &str, then: Option<Message>) -> usize {
     let pairs = pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).collect();
     let session =
         Session::start(&BrowserState { link, ..BrowserState::default() }, Page::default());
-    let (mut backend, first) = Backend::new(session, Gauges { wall: || 0, memory: || 0 });
-    let book = Message::Class(ClassMsg::Book(Lang::En, Some(lessons("en"))));
+    let (mut backend, first) = Backend::new(session, HostMetrics { wall_clock_us: || 0, memory_bytes: || 0 });
+    let book = Message::Lessons(LessonsMessage::Fetched(Lang::En, Some(lessons("en"))));
     let later = [book, Message::Frame { elapsed: 0 }, Message::Frame { elapsed: 0 }];
     let updates = [Message::Navigate(Navigation::Start(pairs, NarrationPace::Quick))]
         .into_iter()
@@ -31,7 +31,7 @@ fn requests(address: &str, then: Option<Message>) -> usize {
 }
 
 fn assignment(lesson: &str) -> String {
-    Homework::new("", vec![Handout::Known(lesson.into())]).to_link()
+    Assignment::new("", vec![Handout::BuiltIn(lesson.into())]).to_link()
 }
 
 #[test]

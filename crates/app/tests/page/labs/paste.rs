@@ -4,11 +4,11 @@ use crate::view;
 use slotlab_app::Session;
 use slotlab_app::effects::BrowserState;
 use slotlab_app::labs::editor::FileChange;
-use slotlab_app::labs::pasted_cluster::PasteMsg;
+use slotlab_app::labs::pasted_cluster::PasteMessage;
 use slotlab_client_tools::compose::Files;
 use slotlab_client_tools::compose::hosts::{self, Placement};
 use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::msg::builder::HostMsg;
+use slotlab_ui_protocol::msg::builder::HostMessage;
 use slotlab_ui_protocol::msg::{Message, PageMessage, PlaybackMessage, ProjectMessage, UndoMessage};
 use slotlab_ui_protocol::page::{Dialog, Page};
 use slotlab_engine::sim::Action;
@@ -26,19 +26,19 @@ fn visit(lang: Lang) -> Session {
 #[test]
 fn what_is_pasted_is_recognised_while_it_is_typed_and_opens_as_a_lab_of_ones_own() {
     let mut session = visit(Lang::En);
-    let before = session.shelf.open().lab;
+    let before = session.labs.open().lab;
     session.update(PageMessage::Dialog(Some(Dialog::Paste)));
-    let says = |session: &Session| view::of(session).pasted.expect("it is open").says;
+    let says = |session: &Session| view::of(session).pasted.expect("it is open").summary;
     assert!(says(&session).starts_with("No cluster recognized yet."), "{}", says(&session));
-    assert!(!view::of(&session).pasted.expect("it is open").opens);
-    session.update(ProjectMessage::Cluster(PasteMsg::Text(recorded("nodes-failed.txt"))));
+    assert!(!view::of(&session).pasted.expect("it is open").can_open);
+    session.update(ProjectMessage::PasteDialog(PasteMessage::Text(recorded("nodes-failed.txt"))));
     assert_eq!(
         says(&session),
         "CLUSTER NODES: 6 nodes, 3 masters. \
          Failed: 7113, 7116. 5461 slots are unavailable because their master failed. \
          Master 7112 is up but has no replica to fail over to. Slot 5460 is being migrated."
     );
-    session.update(ProjectMessage::Cluster(PasteMsg::Open));
+    session.update(ProjectMessage::PasteDialog(PasteMessage::Open));
     let view = view::of(&session);
     assert_eq!(
         (view.pasted, view.notice, view.shelf.name.as_str()),
@@ -47,7 +47,7 @@ fn what_is_pasted_is_recognised_while_it_is_typed_and_opens_as_a_lab_of_ones_own
     assert_eq!(view.stage.discs.len(), 6, "who is down is shown as well");
     let run = session.run.as_ref().expect("it runs");
     assert_eq!(run.world().nodes().count(), 4);
-    assert!(session.waits, "time waits for the learner");
+    assert!(session.simulation.awaits_first_action, "time waits for the learner");
     assert!(!format!("{:?}", view.top).contains("Creating the cluster"), "{:?}", view.top);
     assert!(
         format!("{:?}", view.caption).contains("4 of 6 servers are running"),
@@ -55,7 +55,7 @@ fn what_is_pasted_is_recognised_while_it_is_typed_and_opens_as_a_lab_of_ones_own
         view.caption
     );
     session.update(UndoMessage::Undo);
-    assert_eq!(session.shelf.open().lab, before, "undo goes back to the lab before");
+    assert_eq!(session.labs.open().lab, before, "undo goes back to the lab before");
 }
 
 #[test]
@@ -63,16 +63,16 @@ fn a_cluster_is_offered_wherever_it_is_pasted_or_dropped() {
     let open = |msg: Message| {
         let mut session = visit(Lang::Ko);
         session.update(msg);
-        session.pasted.map(|draft| draft.summary.expect("it is recognised").message(Lang::Ko))
+        session.import.pasted.map(|draft| draft.summary.expect("it is recognised").message(Lang::Ko))
     };
-    let says = Some("CLUSTER NODES: 노드 6개, 마스터 3개. 이동 중인 슬롯 1개(5460).".to_owned());
-    assert_eq!(open(Message::Project(ProjectMessage::Paste(recorded("nodes.txt")))), says);
+    let description = Some("CLUSTER NODES: 노드 6개, 마스터 3개. 이동 중인 슬롯 1개(5460).".to_owned());
+    assert_eq!(open(Message::Project(ProjectMessage::Paste(recorded("nodes.txt")))), description);
     let in_prompt = |text: &str| {
         Message::Project(ProjectMessage::PasteInPrompt { text: text.into(), before: String::new() })
     };
-    assert_eq!(open(in_prompt(&recorded("nodes.txt"))), says);
+    assert_eq!(open(in_prompt(&recorded("nodes.txt"))), description);
     let file = Files::new().with("nodes.conf", recorded("nodes.conf"));
-    assert_eq!(open(Message::Project(ProjectMessage::Files(FileChange::Take(file)))), says);
+    assert_eq!(open(Message::Project(ProjectMessage::Files(FileChange::Import(file)))), description);
     for text in [
         "set key value",
         "zadd scores 0 10 alice 7001 11 20 bob 7002 21 30 carol 7003 31 40 dave 7004",
@@ -106,8 +106,8 @@ fn production(masters: usize) -> String {
 fn a_master_that_is_killed_at_once_is_replaced_as_it_would_be_in_production() {
     for (masters, victim) in [(3, 0), (3, 1), (3, 2), (51, 50)] {
         let mut session = visit(Lang::En);
-        session.update(ProjectMessage::Cluster(PasteMsg::Text(production(masters))));
-        session.update(ProjectMessage::Cluster(PasteMsg::Open));
+        session.update(ProjectMessage::PasteDialog(PasteMessage::Text(production(masters))));
+        session.update(ProjectMessage::PasteDialog(PasteMessage::Open));
         while session.is_opening() {
             session.update(Message::Frame { elapsed: 0 });
         }
@@ -121,8 +121,8 @@ fn a_master_that_is_killed_at_once_is_replaced_as_it_would_be_in_production() {
             failed.map(|disc| disc.name.clone()),
             Some(format!("10.1.0.{}", 2 * masters + 5))
         );
-        session.update(Message::Act(Action::KillProcess(world.service().owners()[victim])));
-        session.update(PlaybackMessage::Nudge(30_000_000));
+        session.update(Message::Act(Action::KillProcess(world.availability().owners()[victim])));
+        session.update(PlaybackMessage::SeekBy(30_000_000));
         let story = session
             .run
             .as_ref()
@@ -139,14 +139,14 @@ fn a_master_that_is_killed_at_once_is_replaced_as_it_would_be_in_production() {
 #[test]
 fn a_broken_cluster_is_shown_as_it_is_with_its_causes() {
     let mut session = visit(Lang::En);
-    session.update(ProjectMessage::Cluster(PasteMsg::Text(recorded("nodes-failed.txt"))));
-    session.update(ProjectMessage::Cluster(PasteMsg::Open));
-    let owners = session.run.as_ref().expect("it runs").world().service().owners();
+    session.update(ProjectMessage::PasteDialog(PasteMessage::Text(recorded("nodes-failed.txt"))));
+    session.update(ProjectMessage::PasteDialog(PasteMessage::Open));
+    let owners = session.run.as_ref().expect("it runs").world().availability().owners();
     assert_eq!(owners.len(), 3, "the slots of a failed master are not nobody's");
     let shown = format!("{:?}", view::of(&session).diagnosis.and_then(|it| it.card));
     assert!(shown.contains("7113") && shown.contains("Slot 5460 is open"), "{shown}");
     let view = view::of(&session);
-    assert!(!view.outline.warns, "nobody is warned of files that the page wrote");
+    assert!(!view.outline.has_file_warnings, "nobody is warned of files that the page wrote");
 }
 
 #[test]
@@ -156,23 +156,23 @@ fn guessed_hosts_become_known_by_an_edit_or_a_table_of_pods() {
     let open = |msg: Message| {
         let mut session = visit(Lang::En);
         session.update(msg);
-        session.update(ProjectMessage::Cluster(PasteMsg::Open));
+        session.update(ProjectMessage::PasteDialog(PasteMessage::Open));
         session
     };
     let known = |session: &Session| -> Vec<String> {
-        let all = hosts::read(session.bench.files()).expect("hosts").into_iter();
+        let all = hosts::read(session.editor.files()).expect("hosts").into_iter();
         all.filter(|host| host.placement == Placement::Known).map(|host| host.name).collect()
     };
     let workers = ["worker-0", "worker-1", "worker-2"];
     let mut session = open(Message::Project(ProjectMessage::Paste(listing.into())));
     assert_eq!(known(&session), [""; 0]);
-    session.update(Message::Host(HostMsg::Move(1, 0)));
+    session.update(Message::Host(HostMessage::Move(1, 0)));
     assert_eq!(known(&session), ["10.8.0.9"]);
     session.update(ProjectMessage::Paste(table.into()));
     assert_eq!(known(&session), workers);
     let files = Files::new().with("nodes.txt", listing).with("pods.txt", table);
     assert_eq!(
-        known(&open(Message::Project(ProjectMessage::Files(FileChange::Take(files))))),
+        known(&open(Message::Project(ProjectMessage::Files(FileChange::Import(files))))),
         workers
     );
 }

@@ -6,11 +6,11 @@
 //! Each was verified with real servers and a real shell.
 
 use slotlab_app::simulation::console::shell::command::{ConsoleCommand, of_words};
-use slotlab_client_tools::compose::{self, Caller, Files, Reading};
+use slotlab_client_tools::compose::{self, Caller, Files, LoadedProject};
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::message::Flags;
 use slotlab_common::primitives::{Millis, Seed};
-use slotlab_engine::sim::{Action, ClientId, Entry, EntryKind, Log, Place, Who, World};
+use slotlab_engine::sim::{Action, ClientId, Entry, EntryKind, Log, Place, EntrySource, World};
 use std::fs;
 use std::path::Path;
 
@@ -26,7 +26,7 @@ struct Printed {
 
 impl Log for Printed {
     fn entry(&mut self, entry: Entry) {
-        let Who::Client(client) = entry.source else { return };
+        let EntrySource::Client(client) = entry.source else { return };
         match &entry.kind {
             EntryKind::Output(output) => self.all.push((client, output.bytes.to_vec())),
             EntryKind::Ended(_) => self.ended.push(client),
@@ -49,8 +49,8 @@ impl Play {
     fn answer(&mut self, line: &str) -> String {
         let words: Vec<String> = line.split_whitespace().map(str::to_owned).collect();
         let (at, argv) = match of_words(&words, self.world.spec(), Place::Host) {
-            ConsoleCommand::Cli { at, argv, .. } => (at, argv),
-            ConsoleCommand::Says(text) => return text,
+            ConsoleCommand::Cli { place: at, argv, .. } => (at, argv),
+            ConsoleCommand::Output(text) => return text,
             other => panic!("{line}: {other:?}"),
         };
         let mut printed = Printed::default();
@@ -111,7 +111,7 @@ fn said(script: &str, word: &str) -> Vec<String> {
 }
 
 /// Reads a project's `play.txt` and parses its files.
-fn open(folder: &Path) -> (String, Reading) {
+fn open(folder: &Path) -> (String, LoadedProject) {
     let script = fs::read_to_string(folder.join("play.txt")).expect("it has a play.txt");
     let mut files = Files::new();
     read(folder, "", &mut files);
@@ -135,7 +135,7 @@ fn play(folder: &Path) -> Result<(), String> {
         .diagnostics
         .iter()
         .map(|diagnostic| diagnostic.localize(Lang::En))
-        .map(|told| format!("{} {}", told.says, told.more.join(" ")))
+        .map(|told| format!("{} {}", told.description, told.details.join(" ")))
         .collect();
     for wanted in said("says") {
         if !diagnostics.iter().any(|diagnostic| diagnostic.contains(&wanted)) {

@@ -111,7 +111,7 @@ fn a_server_has_no_password_and_accepts_the_same_logins() {
     let container = &mut own.spec.containers[0];
     container.variables.insert("PLAIN".into(), "hunter4".into());
     let Program::Server(server) = &mut container.program else { panic!("a server") };
-    server.fatal = Some(">>> 'requirepas hunter7'\nError in user declaration '>hunter8': x".into());
+    server.config_error = Some(">>> 'requirepas hunter7'\nError in user declaration '>hunter8': x".into());
 
     let shared = redact(own).0;
     let json = shared.to_json();

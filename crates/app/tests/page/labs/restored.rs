@@ -6,8 +6,8 @@ use crate::view;
 use serde_json::Value;
 use slotlab_app::Session;
 use slotlab_app::labs::editor::FileChange;
-use slotlab_app::labs::store::LabStoreMsg;
-use slotlab_app::lessons::ClassMsg;
+use slotlab_app::labs::store::LabStoreMessage;
+use slotlab_app::lessons::LessonsMessage;
 use slotlab_app::simulation::ids::LabId;
 use slotlab_app::simulation::playback::view::timeline::TimelineView;
 use slotlab_client_tools::compose::Files;
@@ -62,7 +62,7 @@ fn three_runs(browser: &mut Browser) -> Session {
         kill(browser, &mut session, place, 0);
         seek(browser, &mut session, seen);
     }
-    browser.send(&mut session, PlaybackMessage::Lane(BranchId(0)));
+    browser.send(&mut session, PlaybackMessage::SwitchBranch(BranchId(0)));
     session
 }
 
@@ -71,15 +71,15 @@ fn a_reload_keeps_every_run_of_the_timeline() {
     let mut browser = Browser::new();
     let session = three_runs(&mut browser);
     let (moment, before) = (now(&session), timeline(&session));
-    assert_eq!((before.label.text.as_str(), before.lanes.len()), ("Run 1", 2));
+    assert_eq!((before.label.text.as_str(), before.branches.len()), ("Run 1", 2));
     let mut session = browser.reload(session);
     settle(&mut browser, &mut session);
     assert_eq!(now(&session), moment);
     assert_eq!(timeline(&session).label, before.label);
-    assert_eq!(timeline(&session).lanes, before.lanes, "their marks and names, too");
+    assert_eq!(timeline(&session).branches, before.branches, "their marks and names, too");
     assert!(!is_up(&session, 0) && is_up(&session, 1) && is_up(&session, 2));
     for branch in [1, 2] {
-        browser.send(&mut session, PlaybackMessage::Lane(BranchId(branch)));
+        browser.send(&mut session, PlaybackMessage::SwitchBranch(BranchId(branch)));
         seek(&mut browser, &mut session, 8);
         assert!(is_up(&session, 0) && !is_up(&session, branch), "run {}", branch + 1);
     }
@@ -114,38 +114,38 @@ fn undo_and_redo_work_after_a_reload() {
     assert!(is_up(&session, 0) && is_up(&session, 4));
     assert_eq!(now(&session), moment, "the time since is not taken back");
     browser.send(&mut session, UndoMessage::Undo);
-    assert_eq!(session.bench.files().get("notes.txt"), None);
+    assert_eq!(session.editor.files().get("notes.txt"), None);
     let mut session = browser.reload(session);
     settle(&mut browser, &mut session);
     for _ in 0..3 {
         browser.send(&mut session, UndoMessage::Redo);
     }
     assert!(!is_up(&session, 0) && !is_up(&session, 4));
-    assert_eq!(session.bench.files().get("notes.txt"), Some("mine"));
+    assert_eq!(session.editor.files().get("notes.txt"), Some("mine"));
 }
 
 #[test]
 fn a_lab_of_another_window_comes_with_its_runs_and_its_undo() {
     let mut browser = Browser::new();
     let session = three_runs(&mut browser);
-    let (lab, moment) = (session.shelf.open().lab, now(&session));
+    let (lab, moment) = (session.labs.open().lab, now(&session));
     let mut session = browser.reload(session);
     browser.send(&mut session, ProjectMessage::OpenLab("three-hosts".into()));
     kill(&mut browser, &mut session, 1, 2);
-    let other = session.shelf.open().lab;
+    let other = session.labs.open().lab;
     browser.send(&mut session, BrowserMessage::Leave);
     let mut window = browser.window();
     let mut session = window.load();
     settle(&mut window, &mut session);
-    window.send(&mut session, Message::Shelf(LabStoreMsg::Go(lab)));
+    window.send(&mut session, Message::LabStore(LabStoreMessage::Open(lab)));
     settle(&mut window, &mut session);
     assert_eq!(now(&session), moment);
     assert_eq!(timeline(&session).label.text, "Run 1");
-    window.send(&mut session, Message::Shelf(LabStoreMsg::Go(other)));
+    window.send(&mut session, Message::LabStore(LabStoreMessage::Open(other)));
     settle(&mut window, &mut session);
     window.send(&mut session, UndoMessage::Undo);
     settle(&mut window, &mut session);
-    assert_eq!(session.shelf.open().lab, other);
+    assert_eq!(session.labs.open().lab, other);
     assert!(is_up(&session, 1), "what was done here is undone here");
 }
 
@@ -154,12 +154,12 @@ fn the_browsers_back_leads_to_a_lab_with_its_undo() {
     let mut browser = Browser::new();
     let mut session = browser.load();
     kill(&mut browser, &mut session, 0, 2);
-    let first = session.shelf.open().lab;
+    let first = session.labs.open().lab;
     browser.send(&mut session, ProjectMessage::OpenLab("three-hosts".into()));
     kill(&mut browser, &mut session, 1, 2);
-    browser.send(&mut session, Message::Shelf(LabStoreMsg::Return(first)));
+    browser.send(&mut session, Message::LabStore(LabStoreMessage::Return(first)));
     browser.send(&mut session, UndoMessage::Undo);
-    assert!(session.shelf.open().lab == first && is_up(&session, 0));
+    assert!(session.labs.open().lab == first && is_up(&session, 0));
 }
 
 #[test]
@@ -187,12 +187,12 @@ const RELEASED_LAB: &str = "lab.14c44c4c77c8eb";
 /// Opens that lab. Each field is compared, because one that was renamed would read as its default.
 fn open_released_lab(browser: &mut Browser) -> Session {
     let mut session = browser.load();
-    let lab = session.shelf.get(LabId(0x14_c44c_4c77_c8eb)).expect("it is readable");
-    assert_eq!((lab.name.as_str(), lab.ready.as_str()), ("수업 준비", "tutorial-6"));
+    let lab = session.labs.get(LabId(0x14_c44c_4c77_c8eb)).expect("it is readable");
+    assert_eq!((lab.name.as_str(), lab.built_in_name.as_str()), ("수업 준비", "tutorial-6"));
     assert_eq!(lab.date, 1_798_374_446_009);
     assert!(lab.files.get("redis-master-1.conf").is_some_and(|it| it.starts_with("port 7001\n")));
     let [run] = &lab.runs[..] else { panic!("{} runs", lab.runs.len()) };
-    assert_eq!((run.at, run.clock, run.acts), (8_955_800, 1_755_800, 2));
+    assert_eq!((run.at, run.clock_us, run.action_count), (8_955_800, 1_755_800, 2));
     settle(browser, &mut session);
     assert_eq!(now(&session), 8_955_800);
     session
@@ -237,20 +237,20 @@ fn many_runs_take_little_room() {
 
 #[test]
 fn progress_can_be_imported_in_another_browser() {
-    let lesson = || Message::Class(ClassMsg::Enter("moved".into()));
+    let lesson = || Message::Lessons(LessonsMessage::Enter("moved".into()));
     let mut browser = Browser::new();
     let mut session = browser.load();
     browser.send(&mut session, PageMessage::Dialog(Some(Dialog::Lessons)));
     browser.send(&mut session, lesson());
-    browser.send(&mut session, Message::Class(ClassMsg::Next));
-    browser.send(&mut session, Message::Class(ClassMsg::SaveProgress));
+    browser.send(&mut session, Message::Lessons(LessonsMessage::Next));
+    browser.send(&mut session, Message::Lessons(LessonsMessage::SaveProgress));
     let file = browser.files["slotlab-progress.json"].clone();
 
     let mut other = Browser::new();
     let mut session = other.load();
     let take = || {
         let files = Files::new().with("slotlab-progress.json", &file);
-        Message::Project(ProjectMessage::Files(FileChange::Take(files)))
+        Message::Project(ProjectMessage::Files(FileChange::Import(files)))
     };
     other.send(&mut session, take());
     assert_eq!(view::learn(&session).status, "Imported progress for 1 lesson");
@@ -259,7 +259,7 @@ fn progress_can_be_imported_in_another_browser() {
     assert_eq!(view::learn(&session).status, "Nothing new in that file");
     // The imported progress is saved in the other browser too.
     let session = other.reload(session);
-    assert_eq!(session.class.progress.of("moved").map(|done| done.part), Some(1));
+    assert_eq!(session.lessons.progress.of("moved").map(|done| done.part), Some(1));
 }
 
 #[test]
@@ -269,12 +269,12 @@ fn actions_after_the_last_prediction_stay_when_the_lesson_ends() {
     let mut session = browser.load();
     browser.send(&mut session, PageMessage::Dialog(Some(Dialog::Lessons)));
     for step in
-        [ClassMsg::Enter("clusterdown".into()), ClassMsg::Guess(0), ClassMsg::Lock, ClassMsg::End]
+        [LessonsMessage::Enter("clusterdown".into()), LessonsMessage::SelectPrediction(0), LessonsMessage::ConfirmPrediction, LessonsMessage::SkipToEnd]
     {
-        browser.send(&mut session, Message::Class(step));
+        browser.send(&mut session, Message::Lessons(step));
     }
     kill(&mut browser, &mut session, 0, 1);
-    browser.send(&mut session, Message::Class(ClassMsg::Next));
+    browser.send(&mut session, Message::Lessons(LessonsMessage::Next));
     assert!(view::of(&session).learn.is_some() && !is_up(&session, 0));
 }
 
@@ -284,6 +284,6 @@ fn a_lab_in_which_nothing_was_done_still_waits_for_the_first_act_after_a_reload(
     let session = browser.load();
     let mut session = browser.reload(session);
     browser.settle(&mut session);
-    browser.send(&mut session, ConsoleMessage::Say("set a 1".into()));
+    browser.send(&mut session, ConsoleMessage::RunLine("set a 1".into()));
     assert!(session.playback.playing);
 }

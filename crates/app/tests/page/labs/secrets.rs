@@ -8,8 +8,8 @@ use slotlab_app::labs::sharing::view::share_dialog;
 use slotlab_app::view;
 use slotlab_client_tools::compose::{self, Files, labs};
 use slotlab_common::model::files::Upload;
-use slotlab_ui_protocol::msg::author::AuthorMsg;
-use slotlab_ui_protocol::msg::embedding::EmbedMsg;
+use slotlab_ui_protocol::msg::author::AuthorMessage;
+use slotlab_ui_protocol::msg::embedding::EmbedMessage;
 use slotlab_ui_protocol::msg::{Message, PageMessage, ProjectMessage, ShareMessage};
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::article::SnippetPreparation;
@@ -73,12 +73,12 @@ fn outputs(tab: &mut Tab) -> Vec<(String, String)> {
     tab.send(ShareMessage::Save);
     all.push(("file".into(), tab.browser.files["slotlab-run.json"].clone()));
     tab.send(PageMessage::Dialog(Some(Dialog::Embed)));
-    for way in view::of(&tab.session).embed.expect("the dialog").ways {
-        let pen = if let SnippetPreparation::Pen(pen) = way.first { pen } else { String::new() };
-        all.push((way.place.into(), way.code + &pen));
+    for way in view::of(&tab.session).embed.expect("the dialog").snippets {
+        let pen = if let SnippetPreparation::CodePen(pen) = way.preparation { pen } else { String::new() };
+        all.push((way.platform.into(), way.code + &pen));
     }
-    tab.send(Message::Author(AuthorMsg::Open));
-    all.push(("exercise".into(), tab.session.draft.as_ref().expect("a draft").text()));
+    tab.send(Message::Author(AuthorMessage::Open));
+    all.push(("exercise".into(), tab.session.exercise_draft.as_ref().expect("a draft").text()));
     all
 }
 
@@ -91,7 +91,7 @@ fn cluster(world: &World) -> Vec<String> {
 #[track_caller]
 fn assert_same_run(sender: &Tab, receiver: &Tab, name: &str) {
     assert_eq!(cluster(receiver.world()), cluster(sender.world()), "{name}");
-    assert_ne!(receiver.session.guest.as_ref().expect("it opened").same, Some(false), "{name}");
+    assert_ne!(receiver.session.sharing.shared_run.as_ref().expect("it opened").matches_fingerprint, Some(false), "{name}");
 }
 
 #[test]
@@ -121,11 +121,11 @@ fn no_planted_value_leaves_and_the_receiver_sees_the_same_failover() {
         }
         let other = receiver(&outputs[0].1);
         assert_same_run(&tab, &other, "the planted project");
-        assert!(!other.session.is_changed() && !other.session.bench.files().is_empty());
-        assert_eq!(other.session.bench.files().get("deploy.sh"), None);
+        assert!(!other.session.is_changed() && !other.session.editor.files().is_empty());
+        assert_eq!(other.session.editor.files().get("deploy.sh"), None);
 
         let own = tab.reopened();
-        assert!(files.iter().all(|(path, text)| own.session.bench.files().get(path) == Some(text)));
+        assert!(files.iter().all(|(path, text)| own.session.editor.files().get(path) == Some(text)));
         let server = own.world().server(master).expect("a server");
         assert_eq!(server.config.requirepass, Some(planted.fill("@PW@")));
     }
@@ -138,9 +138,9 @@ fn a_password_typed_into_a_built_in_lab_is_replaced_in_a_figure_and_an_exercise(
         tab.say(&planted.fill(line));
     }
     tab.send(PageMessage::Dialog(Some(Dialog::Embed)));
-    tab.send(ShareMessage::Embed(EmbedMsg::Buttons(planted.fill("In: auth @PW@"))));
-    tab.send(Message::Author(AuthorMsg::Open));
-    tab.send(Message::Author(AuthorMsg::Task(planted.fill("Log in with @PW@."))));
+    tab.send(ShareMessage::Embed(EmbedMessage::Buttons(planted.fill("In: auth @PW@"))));
+    tab.send(Message::Author(AuthorMessage::Open));
+    tab.send(Message::Author(AuthorMessage::Task(planted.fill("Log in with @PW@."))));
     let outputs = outputs(&mut tab);
     for (name, text) in &outputs {
         assert_eq!(planted.found_in(&decoded(text)), [""; 0], "{name}");
@@ -166,7 +166,7 @@ fn a_built_in_lab_keeps_its_comments_after_an_edit() {
         let mut tab = with_project(&files);
         let other = receiver(&link(&mut tab));
         for (path, text) in lab.files().iter().filter(|it| it.0 != "lab.json") {
-            assert_eq!(other.session.bench.files().get(path), Some(text), "{}", lab.name);
+            assert_eq!(other.session.editor.files().get(path), Some(text), "{}", lab.name);
         }
     }
 }
@@ -201,11 +201,11 @@ fn every_sample_project_runs_the_same_for_its_receiver() {
             let mut other = receiver(&link(&mut tab));
             assert_same_run(&tab, &other, &name);
             assert!(
-                !other.session.bench.files().is_empty() && !other.session.is_changed(),
+                !other.session.editor.files().is_empty() && !other.session.is_changed(),
                 "{name}"
             );
             let again = receiver(&link(&mut other));
-            assert_eq!(again.session.bench.files(), other.session.bench.files(), "{name}");
+            assert_eq!(again.session.editor.files(), other.session.editor.files(), "{name}");
             tab.send(PageMessage::Dialog(None));
         }
         count += 1;

@@ -3,7 +3,7 @@
 use crate::browser::Browser;
 use crate::view;
 use slotlab_app::Session;
-use slotlab_app::classroom::draft::{AuthorMsg, DraftCheck};
+use slotlab_app::classroom::draft::{AuthorMessage, DraftCheck};
 use slotlab_app::labs::sharing::view::qr;
 use slotlab_client_tools::compose;
 use slotlab_client_tools::compose::labs::LABS;
@@ -15,9 +15,9 @@ use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::storage::checksum;
 use slotlab_engine::script::recording_error;
 use slotlab_engine::sim::Action;
-use slotlab_app::formats::{Handout, Homework, parse_exercise};
-use slotlab_engine::timeline::link::{MARK, pack_version};
-use slotlab_engine::timeline::{Recording, RecordingError, Setting};
+use slotlab_app::formats::{Handout, Assignment, parse_exercise};
+use slotlab_engine::timeline::link::{URL_PREFIX, pack_version};
+use slotlab_engine::timeline::{Recording, RecordingError, RecordingContext};
 use std::fs;
 
 const FOLDER: &str = "../../crates/client-tools/src/recording/revisions";
@@ -37,7 +37,7 @@ const PUBLISHED: &[(&str, u32, u64)] = &[
 
 fn link_to(name: &str, revision: u32) -> String {
     let json = format!(r#"{{"lab":["{name}",{revision}],"seed":1,"actions":[],"at":0}}"#);
-    format!("{MARK}{}", pack_version(2, &json))
+    format!("{URL_PREFIX}{}", pack_version(2, &json))
 }
 
 #[test]
@@ -74,7 +74,7 @@ fn every_built_in_lab_has_a_published_revision() {
 fn an_unknown_lab_or_revision_was_made_by_a_newer_slotlab() {
     for (name, revision) in [("tutorial-6", 999), ("valkey-6", 1)] {
         let error = Recording::read(&link_to(name, revision)).expect_err("it is unknown");
-        assert_eq!(error, RecordingError::OtherForm { form: format!("{name}@{revision}") });
+        assert_eq!(error, RecordingError::NewerVersion { form: format!("{name}@{revision}") });
         assert!(recording_error(Lang::En, &error).0.contains("made by a newer Slotlab"));
     }
 }
@@ -84,7 +84,7 @@ fn short_run(browser: &mut Browser, lab: &str) -> Session {
     let mut session = browser.load();
     session.page.address = PAGE.into();
     browser.send(&mut session, ProjectMessage::OpenLab(lab.into()));
-    browser.send(&mut session, ConsoleMessage::Say("set hello world".into()));
+    browser.send(&mut session, ConsoleMessage::RunLine("set hello world".into()));
     browser.wait(&mut session, 1);
     let first = session.run.as_ref().expect("it runs").servers()[0];
     browser.send(&mut session, Message::Act(Action::KillProcess(first)));
@@ -116,21 +116,21 @@ fn a_changed_lab_travels_whole_in_version_1() {
 fn a_small_own_exercise_has_a_short_link_and_a_qr_code() {
     let mut browser = Browser::new();
     let mut session = short_run(&mut browser, "tutorial-6");
-    let (says, ask) = ("7001 runs again".into(), r#"role("7001") != gone"#.into());
+    let (description, condition) = ("7001 runs again".into(), r#"role("7001") != gone"#.into());
     for step in [
-        AuthorMsg::Open,
-        AuthorMsg::Title("Bring 7001 back".into()),
-        AuthorMsg::Task("7001 is down. Start it again.".into()),
-        AuthorMsg::Add(DraftCheck { says, ask, stays: false }),
+        AuthorMessage::Open,
+        AuthorMessage::Title("Bring 7001 back".into()),
+        AuthorMessage::Task("7001 is down. Start it again.".into()),
+        AuthorMessage::Add(DraftCheck { description, condition, is_invariant: false }),
     ] {
         browser.send(&mut session, Message::Author(step));
     }
-    let text = session.draft.as_ref().expect("a draft").text();
+    let text = session.exercise_draft.as_ref().expect("a draft").text();
     let digest = parse_exercise(&text).expect("it is right").digest;
     let handout = Handout::File(text);
     let alone = format!("{PAGE}{}", handout.to_link());
-    let in_set = format!("{PAGE}{}", Homework::new("Week 1", vec![handout]).to_link());
-    let set = Homework::read(&in_set).expect("a link").expect("it is right");
+    let in_set = format!("{PAGE}{}", Assignment::new("Week 1", vec![handout]).to_link());
+    let set = Assignment::read(&in_set).expect("a link").expect("it is right");
     for (link, read) in [(&alone, Handout::read(&alone)), (&in_set, set.exercises.first().cloned())]
     {
         assert!(link.len() - PAGE.len() < MAX_LENGTH && qr::of(link).is_some(), "{}", link.len());
@@ -146,7 +146,7 @@ fn a_built_in_lab_on_any_server_version_has_a_short_link_with_its_files() {
             let files = compose::server_choice::switch(&lab.files_in(lang), *profile);
             let spec = compose::read(&files).spec.expect("it boots");
             let with = |files| Recording {
-                setting: Some(Box::new(Setting { files, ..Setting::default() })),
+                context: Some(Box::new(RecordingContext { files, ..RecordingContext::default() })),
                 ..Recording::new(spec.clone(), Seed(1))
             };
             let link = with(files.clone()).to_short_link();
@@ -163,6 +163,6 @@ fn a_patch_that_gives_no_valid_spec_is_refused() {
     for patch in ["7", r#"{"containers":{"0":{"namespace":99},"x":1}}"#] {
         let lab = format!(r#"{{"lab":["tutorial-6",1],"lang":"en","patch":{patch}}}"#);
         let json = format!(r#"{{"switched":{lab},"seed":1,"actions":[],"at":0}}"#);
-        assert!(Recording::read(&format!("{MARK}{}", pack_version(3, &json))).is_err(), "{patch}");
+        assert!(Recording::read(&format!("{URL_PREFIX}{}", pack_version(3, &json))).is_err(), "{patch}");
     }
 }

@@ -4,10 +4,10 @@ use crate::browser::Browser;
 use crate::view;
 use slotlab_app::Session;
 use slotlab_app::labs::editor::FileChange;
-use slotlab_app::labs::store::LabStoreMsg;
+use slotlab_app::labs::store::LabStoreMessage;
 use slotlab_app::labs::view::lab_list::LabListing;
 use slotlab_client_tools::compose::Files;
-use slotlab_ui_protocol::msg::storage::StorageMsg;
+use slotlab_ui_protocol::msg::storage::StorageMessage;
 use slotlab_ui_protocol::msg::{BrowserMessage, ConsoleMessage, Message, ProjectMessage};
 use std::collections::BTreeMap;
 
@@ -24,30 +24,30 @@ pub(crate) fn released() -> Browser {
 }
 
 fn list(session: &mut Session) -> LabListing {
-    session.shelf.listed = true;
+    session.labs.is_list_open = true;
     view::of(session).shelf.list.expect("it is open")
 }
 
 fn assert_released_data(session: &mut Session) {
     let list = list(session);
-    let mut titles: Vec<&str> = list.mine.iter().map(|lab| lab.title.as_str()).collect();
+    let mut titles: Vec<&str> = list.own.iter().map(|lab| lab.title.as_str()).collect();
     titles.sort_unstable();
     assert_eq!(titles, ["Shop cluster", "수업 준비"]);
-    assert_eq!(list.gone.iter().map(|lab| &lab.title).collect::<Vec<_>>(), ["Thrown away"]);
+    assert_eq!(list.deleted.iter().map(|lab| &lab.title).collect::<Vec<_>>(), ["Thrown away"]);
     assert_eq!(list.unreadable, []);
-    assert!(session.class.progress.of("crossslot").is_some_and(|lesson| lesson.done));
-    assert_eq!(session.desk.drawer.exercises[0].title, "Bring 7001 back");
+    assert!(session.lessons.progress.of("crossslot").is_some_and(|lesson| lesson.done));
+    assert_eq!(session.classroom.teacher_storage.exercises[0].title, "Bring 7001 back");
 }
 
 fn export(browser: &mut Browser, session: &mut Session) -> String {
-    browser.send(session, Message::Storage(StorageMsg::Export));
+    browser.send(session, Message::Storage(StorageMessage::Export));
     browser.files["slotlab-backup.json"].clone()
 }
 
 fn import(browser: &mut Browser, session: &mut Session, text: &str) -> String {
     browser.send(
         session,
-        ProjectMessage::Files(FileChange::Take(Files::new().with("backup.json", text))),
+        ProjectMessage::Files(FileChange::Import(Files::new().with("backup.json", text))),
     );
     list(session).storage
 }
@@ -55,13 +55,13 @@ fn import(browser: &mut Browser, session: &mut Session, text: &str) -> String {
 /// Adds a line to a file of the open lab, and saves.
 fn append(browser: &mut Browser, session: &mut Session, line: &str) {
     browser.settle(session);
-    let text = format!("{}{line}\n", session.bench.files().get("notes.txt").unwrap_or_default());
+    let text = format!("{}{line}\n", session.editor.files().get("notes.txt").unwrap_or_default());
     browser.send(session, ProjectMessage::Edit { file: "notes.txt".into(), text });
     browser.send(session, BrowserMessage::Leave);
 }
 
 fn notes(session: &Session) -> String {
-    session.shelf.used().iter().filter_map(|(_, lab)| lab.files.get("notes.txt")).collect()
+    session.labs.used_labs().iter().filter_map(|(_, lab)| lab.files.get("notes.txt")).collect()
 }
 
 #[test]
@@ -101,7 +101,7 @@ fn newer_and_damaged_data_is_listed_downloadable_and_left_alone() {
     for (key, value, reason) in values {
         assert!(listed[key].contains(reason), "{key}: {}", listed[key]);
         assert_eq!(browser.always[key], value);
-        browser.send(&mut session, Message::Storage(StorageMsg::Download(key.into())));
+        browser.send(&mut session, Message::Storage(StorageMessage::Download(key.into())));
         assert_eq!(browser.files[&format!("slotlab.{key}.json")], value);
     }
     let mut other = Browser { loads: 50, ..Browser::new() };
@@ -132,8 +132,8 @@ fn an_export_moves_everything_and_a_second_import_adds_nothing() {
 fn a_full_browser_keeps_saved_runs_and_says_what_is_not_saved() {
     let mut browser = Browser::new();
     let mut session = browser.load();
-    let first = session.shelf.open().lab;
-    browser.send(&mut session, ConsoleMessage::Say("set a 1".into()));
+    let first = session.labs.open().lab;
+    browser.send(&mut session, ConsoleMessage::RunLine("set a 1".into()));
     browser.send(&mut session, ProjectMessage::OpenLab("tutorial-6".into()));
     let saved = browser.always.clone();
     browser.quota = Some(saved.values().map(String::len).sum::<usize>() + 2_000);
@@ -141,7 +141,7 @@ fn a_full_browser_keeps_saved_runs_and_says_what_is_not_saved() {
     assert!(view::of(&session).shelf.unsaved);
     assert_eq!(browser.always, saved);
     assert!(export(&mut browser, &mut session).contains("too much"));
-    browser.send(&mut session, Message::Shelf(LabStoreMsg::Delete(first)));
+    browser.send(&mut session, Message::LabStore(LabStoreMessage::Delete(first)));
     assert!(!view::of(&session).shelf.unsaved, "a deleted lab makes space");
     assert_eq!(notes(&browser.window().load()), "too much\n");
 }
@@ -150,17 +150,17 @@ fn a_full_browser_keeps_saved_runs_and_says_what_is_not_saved() {
 fn a_full_trash_drops_the_lab_that_was_deleted_first() {
     let mut browser = Browser::new();
     let mut session = browser.load();
-    let old = session.shelf.open().lab;
-    browser.send(&mut session, Message::Shelf(LabStoreMsg::Name(old, "Old".into())));
+    let old = session.labs.open().lab;
+    browser.send(&mut session, Message::LabStore(LabStoreMessage::Rename(old, "Old".into())));
     for nth in 0..10 {
         browser.send(&mut session, ProjectMessage::OpenLab("three-masters".into()));
         browser.wait(&mut session, 1);
-        let lab = session.shelf.open().lab;
-        browser.send(&mut session, Message::Shelf(LabStoreMsg::Name(lab, format!("Lab {nth}"))));
-        browser.send(&mut session, Message::Shelf(LabStoreMsg::Delete(lab)));
+        let lab = session.labs.open().lab;
+        browser.send(&mut session, Message::LabStore(LabStoreMessage::Rename(lab, format!("Lab {nth}"))));
+        browser.send(&mut session, Message::LabStore(LabStoreMessage::Delete(lab)));
     }
-    browser.send(&mut session, Message::Shelf(LabStoreMsg::Delete(old)));
-    let gone = list(&mut browser.window().load()).gone;
+    browser.send(&mut session, Message::LabStore(LabStoreMessage::Delete(old)));
+    let gone = list(&mut browser.window().load()).deleted;
     assert_eq!((gone.len(), &*gone[0].title, &*gone[9].title), (10, "Old", "Lab 1"));
 }
 
@@ -179,7 +179,7 @@ pub(crate) fn events(
     let written = after.keys().filter(|key| before.get(*key) != after.get(*key));
     let removed = before.keys().filter(|key| !after.contains_key(*key));
     let event = |key: &String| {
-        Message::Browser(BrowserMessage::Elsewhere {
+        Message::Browser(BrowserMessage::StorageChanged {
             key: key.clone(),
             value: after.get(key).cloned(),
         })
@@ -229,8 +229,8 @@ fn two_tabs_reloads_closes_and_a_full_quota_lose_nothing_that_was_shown_as_saved
                 9 => browser.send(session, ProjectMessage::OpenLab("three-masters".into())),
                 10 => {
                     let lab =
-                        session.shelf.used().get(random(3)).map(|(id, _)| LabStoreMsg::Go(*id));
-                    lab.into_iter().for_each(|go| browser.send(session, Message::Shelf(go)));
+                        session.labs.used_labs().get(random(3)).map(|(id, _)| LabStoreMessage::Open(*id));
+                    lab.into_iter().for_each(|go| browser.send(session, Message::LabStore(go)));
                 }
                 _ => {
                     let used: usize = stored.values().map(String::len).sum();

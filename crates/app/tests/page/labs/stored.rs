@@ -4,16 +4,16 @@
 use crate::browser::Browser;
 use crate::classroom::hand_ins::{does, stage};
 use crate::tab::{Tab, assert_has};
-use slotlab_app::classroom::{ClassroomMsg, GradebookMsg};
+use slotlab_app::classroom::{ClassroomMessage, GradebookMessage};
 use slotlab_app::labs::editor::FileChange;
-use slotlab_app::labs::store::LabStoreMsg;
-use slotlab_app::lessons::{ClassMsg, PartPhase};
+use slotlab_app::labs::store::LabStoreMessage;
+use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_client_tools::compose::Files;
 use slotlab_common::primitives::{Reply, Slot};
-use slotlab_ui_protocol::msg::class::AssignmentMsg;
+use slotlab_ui_protocol::msg::class::AssignmentMessage;
 use slotlab_ui_protocol::msg::{Message, Navigation, PageMessage, ProjectMessage};
 use slotlab_ui_protocol::page::{Dialog, NarrationPace};
-use slotlab_app::formats::{Handout, Homework, parse_exercise};
+use slotlab_app::formats::{Handout, Assignment, parse_exercise};
 use std::collections::BTreeMap;
 
 pub(crate) const FOLDER: &str = "../../tests/stored/b53bc98d";
@@ -42,14 +42,14 @@ fn open(mut browser: Browser, name: &str) -> Tab {
 
 fn open_run(name: &str) -> Tab {
     let tab = open(Browser::new(), name);
-    assert_eq!(tab.session.guest.as_ref().expect(name).same, Some(true), "{name}");
+    assert_eq!(tab.session.sharing.shared_run.as_ref().expect(name).matches_fingerprint, Some(true), "{name}");
     tab
 }
 
 #[track_caller]
 pub(crate) fn assert_value(tab: &Tab, key: &str, value: &'static str) {
     let mut world = tab.world().clone();
-    let client = world.open(world.service().of(Slot::of(key.as_bytes())).owner.expect("an owner"));
+    let client = world.open(world.availability().of(Slot::of(key.as_bytes())).owner.expect("an owner"));
     assert_eq!(world.call(client, &*format!("GET {key}")), Some(Reply::bulk(value)));
 }
 
@@ -64,7 +64,7 @@ fn runs_have_their_keys_and_slot_owners() {
     ] {
         let tab = open_run(name);
         assert_value(&tab, key, value);
-        let service = tab.world().service();
+        let service = tab.world().availability();
         let span = service.spans.iter().find(|it| it.owner == Some(tab.node(master))).expect(name);
         assert_eq!([span.first.number(), span.last.number()], slots, "{name}");
     }
@@ -85,11 +85,11 @@ fn runs_have_their_failed_nodes() {
 #[test]
 fn a_dropped_recording_that_contains_a_nodes_conf_opens_as_a_run() {
     let mut tab = Tab::new();
-    tab.send(ProjectMessage::Files(FileChange::Take(
+    tab.send(ProjectMessage::Files(FileChange::Import(
         Files::new().with("run.json", read("recording-what-if.json")),
     )));
     tab.browser.settle(&mut tab.session);
-    assert_eq!(tab.session.guest.as_ref().and_then(|guest| guest.same), Some(true));
+    assert_eq!(tab.session.sharing.shared_run.as_ref().and_then(|guest| guest.matches_fingerprint), Some(true));
 }
 
 #[test]
@@ -106,9 +106,9 @@ fn the_what_if_link_gives_the_same_report() {
 
 #[test]
 fn the_assignment_has_its_three_exercises() {
-    let set = Homework::read(&read("assignment.txt")).expect("a link").expect("it opens");
+    let set = Assignment::read(&read("assignment.txt")).expect("a link").expect("it opens");
     let name = |handout: &Handout| match handout {
-        Handout::Known(name) => name.clone(),
+        Handout::BuiltIn(name) => name.clone(),
         Handout::File(text) => parse_exercise(text).expect("it opens").digest,
     };
     let names: Vec<String> = set.exercises.iter().map(name).collect();
@@ -125,8 +125,8 @@ pub(crate) fn scores(csv: &str) -> Vec<(&str, bool)> {
 }
 
 fn assert_gradebook(tab: &mut Tab) {
-    tab.send(PageMessage::Dialog(Some(Dialog::Desk)));
-    while tab.session.desk.is_busy() {
+    tab.send(PageMessage::Dialog(Some(Dialog::Classroom)));
+    while tab.session.classroom.is_busy() {
         tab.send(Message::Frame { elapsed: 0 });
     }
     let csv = tab.view().desk.expect("it is open").gradebook.csv;
@@ -136,10 +136,10 @@ fn assert_gradebook(tab: &mut Tab) {
 #[test]
 fn the_hand_ins_give_the_same_gradebook() {
     let mut tab = Tab::new();
-    tab.send(PageMessage::Dialog(Some(Dialog::Desk)));
-    tab.send(Message::Desk(ClassroomMsg::Gradebook(GradebookMsg::Roster(read("roster.csv")))));
+    tab.send(PageMessage::Dialog(Some(Dialog::Classroom)));
+    tab.send(Message::Classroom(ClassroomMessage::Gradebook(GradebookMessage::Roster(read("roster.csv")))));
     for name in ["assignment.txt", "handins.txt"] {
-        tab.send(Message::Desk(ClassroomMsg::Take(read(name))));
+        tab.send(Message::Classroom(ClassroomMessage::ImportText(read(name))));
     }
     assert_gradebook(&mut tab);
 }
@@ -147,24 +147,24 @@ fn the_hand_ins_give_the_same_gradebook() {
 fn assert_saved_data(browser: &Browser) {
     let mut tab = Tab::of(browser.window());
     tab.browser.settle(&mut tab.session);
-    tab.session.shelf.listed = true;
+    tab.session.labs.is_list_open = true;
     assert_eq!(tab.view().shelf.list.expect("it is open").unreadable, []);
     for (name, key, value) in
         [("10 nodes on 3 hosts", "order:1", "paid"), ("three-hosts", "city", "busan")]
     {
-        let labs = tab.session.shelf.used();
-        let id = labs.iter().find(|(_, lab)| lab.name == name || lab.ready == name).expect(name).0;
-        tab.send(Message::Shelf(LabStoreMsg::Go(id)));
+        let labs = tab.session.labs.used_labs();
+        let id = labs.iter().find(|(_, lab)| lab.name == name || lab.built_in_name == name).expect(name).0;
+        tab.send(Message::LabStore(LabStoreMessage::Open(id)));
         tab.browser.settle(&mut tab.session);
         assert_value(&tab, key, value);
     }
     assert_gradebook(&mut tab);
-    assert_eq!(tab.session.desk.drawer.exercises[0].title, "Survive the loss of a host");
+    assert_eq!(tab.session.classroom.teacher_storage.exercises[0].title, "Survive the loss of a host");
 
     let mut tab = open(browser.window(), "assignment.txt");
     tab.browser.wait(&mut tab.session, 1);
-    tab.send(Message::Class(ClassMsg::Accept("Beta Two".into())));
-    tab.send(Message::Class(ClassMsg::Assignment(AssignmentMsg::Begin(0))));
+    tab.send(Message::Lessons(LessonsMessage::Accept("Beta Two".into())));
+    tab.send(Message::Lessons(LessonsMessage::Assignment(AssignmentMessage::Begin(0))));
     assert_ne!(stage(&tab.session), PartPhase::Solved);
     does(&mut tab.browser, &mut tab.session, &["$ set {foo}:c 1"]);
     assert_eq!(stage(&tab.session), PartPhase::Solved, "the first two keys were saved");
@@ -178,10 +178,10 @@ fn the_browser_storage_has_the_labs_the_gradebook_and_the_unfinished_work() {
 #[test]
 fn the_backup_imports_the_same_data() {
     let mut tab = Tab::new();
-    tab.send(ProjectMessage::Files(FileChange::Take(
+    tab.send(ProjectMessage::Files(FileChange::Import(
         Files::new().with("backup.json", read("backup.json")),
     )));
-    tab.session.shelf.listed = true;
+    tab.session.labs.is_list_open = true;
     assert_has(&tab.view().shelf.list.expect("it is open").storage, "Imported 5 items");
     assert_saved_data(&tab.browser);
 }

@@ -6,9 +6,9 @@ use crate::labs::stored;
 use crate::tab::Tab;
 use crate::view;
 use serde_json::Value;
-use slotlab_app::classroom::ClassroomMsg;
+use slotlab_app::classroom::ClassroomMessage;
 use slotlab_app::labs::editor::FileChange;
-use slotlab_app::labs::store::LabStoreMsg;
+use slotlab_app::labs::store::LabStoreMessage;
 use slotlab_client_tools::compose::Files;
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::ContainerIx;
@@ -18,7 +18,7 @@ use slotlab_common::primitives::Millis;
 use slotlab_ui_protocol::msg::{Message, PageMessage, ProjectMessage};
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_engine::sim::{Action, Place};
-use slotlab_app::formats::{HandIn, Handout, Homework, parse_exercise};
+use slotlab_app::formats::{HandIn, Handout, Assignment, parse_exercise};
 use slotlab_engine::timeline::Recording;
 use slotlab_engine::timeline::link::unpack;
 use std::fs;
@@ -50,14 +50,14 @@ fn check_run(name: &str, text: &str) {
     let mut session = browser.load_at(Some(text.into()));
     browser.settle(&mut session);
     let is_same = name != WITH_A_WRONG_RESULT;
-    assert_eq!(session.guest.expect(name).same, has_fingerprint.then_some(is_same), "{name}");
+    assert_eq!(session.sharing.shared_run.expect(name).matches_fingerprint, has_fingerprint.then_some(is_same), "{name}");
 }
 
 /// Checks that a hand-in parses, whether or not it is within the grading limits.
 fn check_hand_in(name: &str, text: &str) {
     let (_, packed) = text.split_once("handin=").expect(name);
     let hand: HandIn = serde_json::from_slice(&unpack(packed).expect(name)).expect(name);
-    assert!(!hand.name.is_empty() && !hand.works.is_empty(), "{name}");
+    assert!(!hand.name.is_empty() && !hand.parts.is_empty(), "{name}");
 }
 
 fn check_progress(text: &str) {
@@ -65,23 +65,23 @@ fn check_progress(text: &str) {
     let mut session = browser.load();
     browser.send(
         &mut session,
-        ProjectMessage::Files(FileChange::Take(Files::new().with("p.json", text))),
+        ProjectMessage::Files(FileChange::Import(Files::new().with("p.json", text))),
     );
-    let progress = browser.reload(session).class.progress;
+    let progress = browser.reload(session).lessons.progress;
     assert!(progress.of("crossslot").is_some_and(|lesson| lesson.done));
-    assert_eq!(progress.of("moved").map(|lesson| (lesson.part, lesson.of)), Some((1, 3)));
+    assert_eq!(progress.of("moved").map(|lesson| (lesson.part, lesson.part_count)), Some((1, 3)));
 }
 
 /// Every saved run plays, and its undo history and branches are read.
 fn check_storage() {
     let mut browser = crate::labs::storage::released();
     let mut session = browser.load();
-    let labs: Vec<_> = session.shelf.used().iter().map(|(id, _)| *id).collect();
+    let labs: Vec<_> = session.labs.used_labs().iter().map(|(id, _)| *id).collect();
     assert_eq!(labs.len(), 2);
     for lab in labs {
-        browser.send(&mut session, Message::Shelf(LabStoreMsg::Go(lab)));
+        browser.send(&mut session, Message::LabStore(LabStoreMessage::Open(lab)));
         browser.settle(&mut session);
-        assert!(session.opening.is_none() && session.shelf.open().lab == lab);
+        assert!(session.opening.is_none() && session.labs.open().lab == lab);
         assert!(view::of(&session).undo.undo.is_some(), "it has its undo history");
     }
 }
@@ -120,7 +120,7 @@ fn every_sample_opens() {
                 assert_eq!(digest(Handout::read(text)), "a65ba01f", "{name}")
             }
             (Some("assignment"), _) => {
-                let mut set = Homework::read(text).expect(name).expect(name);
+                let mut set = Assignment::read(text).expect(name).expect(name);
                 assert_eq!(digest(set.exercises.pop()), "a65ba01f");
             }
             (Some("progress"), _) => check_progress(text),
@@ -160,7 +160,7 @@ fn every_recording_opens_as_a_file_and_says_whether_it_is_the_same() {
     let is_run = |name: &str| name.starts_with("run-") || name.starts_with("recording-");
     for (name, text) in samples(|name| is_run(name) && name.ends_with(".json")) {
         let mut tab = Tab::new();
-        tab.send(ProjectMessage::Files(FileChange::Take(Files::new().with(&name, text))));
+        tab.send(ProjectMessage::Files(FileChange::Import(Files::new().with(&name, text))));
         tab.browser.settle(&mut tab.session);
         tab.session.page.show_panels(&["files".into()]);
         let verdict = if name == WITH_A_WRONG_RESULT {
@@ -199,10 +199,10 @@ fn every_hand_in_is_listed_with_its_student() {
             _ => panic!("{name} has no student in this test"),
         };
         let mut tab = Tab::new();
-        tab.send(PageMessage::Dialog(Some(Dialog::Desk)));
-        tab.send(Message::Desk(ClassroomMsg::Take(exercise.clone())));
-        tab.send(Message::Desk(ClassroomMsg::Take(text)));
-        while tab.session.desk.is_busy() {
+        tab.send(PageMessage::Dialog(Some(Dialog::Classroom)));
+        tab.send(Message::Classroom(ClassroomMessage::ImportText(exercise.clone())));
+        tab.send(Message::Classroom(ClassroomMessage::ImportText(text)));
+        while tab.session.classroom.is_busy() {
             tab.send(Message::Frame { elapsed: 0 });
         }
         assert!(tab.view().desk.expect("it is open").gradebook.csv.contains(student), "{name}");

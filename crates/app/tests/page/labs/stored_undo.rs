@@ -5,9 +5,9 @@ use super::stored::{assert_value, scores, with_storage};
 use crate::browser::Browser;
 use crate::tab::{Tab, assert_has};
 use slotlab_client_tools::compose::Files;
-use slotlab_ui_protocol::msg::classroom::ClassroomMsg;
+use slotlab_ui_protocol::msg::classroom::ClassroomMessage;
 use slotlab_ui_protocol::msg::lab::FileChange;
-use slotlab_ui_protocol::msg::lab_store::LabStoreMsg;
+use slotlab_ui_protocol::msg::lab_store::LabStoreMessage;
 use slotlab_ui_protocol::msg::{Message, PageMessage, ProjectMessage, UndoMessage};
 use slotlab_ui_protocol::page::Dialog;
 
@@ -18,7 +18,7 @@ fn read(name: &str) -> String {
 /// The saved data from the browser's storage, and from the backup.
 fn browsers() -> [Browser; 2] {
     let mut tab = Tab::new();
-    tab.send(ProjectMessage::Files(FileChange::Take(
+    tab.send(ProjectMessage::Files(FileChange::Import(
         Files::new().with("backup.json", read("backup.json")),
     )));
     [with_storage(&read("local-storage.json")), tab.browser]
@@ -32,8 +32,8 @@ fn send(tab: &mut Tab, msg: Message) {
 fn open(browser: &Browser, name: &str) -> Tab {
     let mut tab = Tab::of(browser.window());
     tab.browser.settle(&mut tab.session);
-    let id = tab.session.shelf.used().iter().find(|it| it.1.name == name).expect(name).0;
-    send(&mut tab, Message::Shelf(LabStoreMsg::Go(id)));
+    let id = tab.session.labs.used_labs().iter().find(|it| it.1.name == name).expect(name).0;
+    send(&mut tab, Message::LabStore(LabStoreMessage::Open(id)));
     tab
 }
 
@@ -64,7 +64,7 @@ fn the_saved_labs_have_their_keys_and_are_undone_to_their_start() {
         let mut tab = open(&browser, "Orchard");
         assert_value(&tab, "violin", "spruce");
         send(&mut tab, Message::Undo(UndoMessage::Undo));
-        assert!(tab.session.shelf.used().iter().any(|it| it.1.name == "Old orchard"));
+        assert!(tab.session.labs.used_labs().iter().any(|it| it.1.name == "Old orchard"));
         assert_eq!(1 + undo_all(&mut tab), 16 + 20, "its first step leads back to Harbour");
     }
 }
@@ -86,16 +86,16 @@ fn the_gradebook_has_its_score_and_knows_its_hand_in_again() {
     let saved = browsers().map(|it| (it, &["handin.txt"][..]));
     for (browser, names) in saved.into_iter().chain([new]) {
         let mut tab = Tab::of(browser.window());
-        send(&mut tab, Message::Page(PageMessage::Dialog(Some(Dialog::Desk))));
+        send(&mut tab, Message::Page(PageMessage::Dialog(Some(Dialog::Classroom))));
         for name in names {
-            tab.send(Message::Desk(ClassroomMsg::Take(read(name))));
+            tab.send(Message::Classroom(ClassroomMessage::ImportText(read(name))));
         }
-        while tab.session.desk.is_busy() {
+        while tab.session.classroom.is_busy() {
             tab.send(Message::Frame { elapsed: 0 });
         }
         let csv = tab.view().desk.expect("it is open").gradebook.csv;
         assert_eq!(scores(&csv), scores(&read("gradebook.csv")));
-        assert_eq!(tab.session.desk.count(), 1);
+        assert_eq!(tab.session.classroom.count(), 1);
     }
 }
 

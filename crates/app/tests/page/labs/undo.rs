@@ -2,7 +2,7 @@
 
 use crate::view;
 use slotlab_app::Session;
-use slotlab_app::labs::editor::Workbench;
+use slotlab_app::labs::editor::Editor;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Time;
 use slotlab_ui_protocol::msg::speed::{PlaybackSpeed, REAL_TIME};
@@ -18,8 +18,8 @@ fn pass(session: &mut Session, seconds: u64) {
 
 /// The tutorial's lab after ten seconds, and its first master.
 fn lab() -> (Session, ContainerIx) {
-    let mut session = Session::new(Workbench::tutorial(), Page::default());
-    session.update(PlaybackMessage::Tempo(PlaybackSpeed::Fixed(REAL_TIME)));
+    let mut session = Session::new(Editor::tutorial(), Page::default());
+    session.update(PlaybackMessage::SetSpeed(PlaybackSpeed::Fixed(REAL_TIME)));
     pass(&mut session, 10);
     let first = session.run.as_ref().expect("it runs").servers()[0];
     (session, first)
@@ -60,7 +60,7 @@ fn the_run_without_the_kill_is_the_run_in_which_it_never_was() {
     session.update(UndoMessage::Undo);
     let told = session.recording().expect("it runs");
     assert!(!told.actions.iter().any(|(_, action)| matches!(action, Action::KillProcess(_))));
-    session.update(ConsoleMessage::Console(ConsoleTab::Cli));
+    session.update(ConsoleMessage::ShowTab(ConsoleTab::Cli));
     let console = view::of(&session).console;
     let mut lines =
         console.lines.iter().map(slotlab_app::simulation::console::view::ConsoleLine::text);
@@ -74,9 +74,9 @@ fn an_undone_action_is_no_branch() {
     pass(&mut session, 1);
     for _ in 0..3 {
         session.update(UndoMessage::Undo);
-        assert!(view::of(&session).timeline.lanes.is_empty());
+        assert!(view::of(&session).timeline.branches.is_empty());
         session.update(UndoMessage::Redo);
-        assert!(view::of(&session).timeline.lanes.is_empty());
+        assert!(view::of(&session).timeline.branches.is_empty());
     }
 }
 
@@ -86,13 +86,13 @@ fn undoing_an_action_in_the_past_returns_to_the_previous_branch() {
     let early = session.run.as_ref().expect("it runs").start().plus_micros(8_000_000);
     session.update(PlaybackMessage::Seek(early));
     session.update(Message::Act(Action::KillProcess(first)));
-    assert_eq!(view::of(&session).timeline.lanes.len(), 1, "the old run stays beside the new one");
+    assert_eq!(view::of(&session).timeline.branches.len(), 1, "the old run stays beside the new one");
     session.update(UndoMessage::Undo);
     assert!(is_up(&session, first));
-    assert!(view::of(&session).timeline.lanes.is_empty(), "the new one is gone from sight");
+    assert!(view::of(&session).timeline.branches.is_empty(), "the new one is gone from sight");
     session.update(UndoMessage::Redo);
     assert!(!is_up(&session, first));
-    assert_eq!(view::of(&session).timeline.lanes.len(), 1, "the old run was wanted");
+    assert_eq!(view::of(&session).timeline.branches.len(), 1, "the old run was wanted");
 }
 
 #[test]
@@ -101,17 +101,17 @@ fn an_undone_action_becomes_a_branch_after_a_new_action() {
     session.update(Message::Act(Action::KillProcess(first)));
     pass(&mut session, 2);
     session.update(UndoMessage::Undo);
-    session.update(ConsoleMessage::Say("set pet cat".into()));
+    session.update(ConsoleMessage::RunLine("set pet cat".into()));
     pass(&mut session, 1);
     let shown = view::of(&session);
     assert_eq!(shown.undo.redo, None, "redo leads there no more");
     let toast = shown.undo.toast.expect("it is told");
-    assert!(toast.says.contains("What you undid is saved as run 2"), "{}", toast.says);
+    assert!(toast.text.contains("What you undid is saved as run 2"), "{}", toast.text);
     let branches: Vec<_> =
         session.run.as_ref().expect("it runs").branch_views().map(|branch| branch.id).collect();
-    assert_eq!((shown.timeline.lanes.len(), branches.len()), (1, 2));
+    assert_eq!((shown.timeline.branches.len(), branches.len()), (1, 2));
     assert_eq!(shown.timeline.label.text, "Run 1", "whoever goes on is in the same run");
-    session.update(PlaybackMessage::Lane(branches[0]));
+    session.update(PlaybackMessage::SwitchBranch(branches[0]));
     assert!(!is_up(&session, first), "the run in which 7001 died is there");
     let shown = view::of(&session);
     let names: Vec<_> = shown.timeline.label.all.iter().map(|run| run.name.as_str()).collect();
@@ -156,7 +156,7 @@ fn a_waiting_action_is_noted_until_playback_resumes() {
     let (mut session, first) = lab();
     session.update(PlaybackMessage::TogglePlay);
     session.update(OperationMessage::Isolate(first));
-    let says = |session: &Session| view::of(session).undo.toast.map(|toast| toast.says);
+    let says = |session: &Session| view::of(session).undo.toast.map(|toast| toast.text);
     pass(&mut session, 30);
     assert!(says(&session).is_some_and(|says| says.ends_with("Time is paused.")));
     session.update(PlaybackMessage::TogglePlay);
@@ -170,7 +170,7 @@ fn looking_creates_no_undo_step() {
     session.update(Message::Act(Action::KillProcess(first)));
     let action = view::of(&session).undo.undo;
     for line in ["get user:7", "docker ps", "redis-cli -p 7002 cluster nodes"] {
-        session.update(ConsoleMessage::Say(line.into()));
+        session.update(ConsoleMessage::RunLine(line.into()));
         pass(&mut session, 1);
         assert_eq!(view::of(&session).undo.undo, action, "{line}");
     }
@@ -185,7 +185,7 @@ fn an_action_while_paused_offers_play() {
     session.update(PlaybackMessage::TogglePlay);
     session.update(OperationMessage::Isolate(first));
     let toast = view::of(&session).undo.toast.expect("it is told");
-    assert_eq!(toast.says, "You cut off 7001 from the network. Time is paused.");
+    assert_eq!(toast.text, "You cut off 7001 from the network. Time is paused.");
     session.update(toast.msg);
     assert!(session.playback.playing);
 }
@@ -201,15 +201,15 @@ fn a_branch_keeps_its_number() {
     pass(&mut session, 3);
     let now = session.run.as_ref().expect("it runs").world().now();
     session.update(PlaybackMessage::Seek(Time(now.0 - 2_000_000)));
-    session.update(ConsoleMessage::Say("get score".into()));
+    session.update(ConsoleMessage::RunLine("get score".into()));
     let toast = view::of(&session).undo.toast.expect("it is told");
-    assert!(toast.says.contains("The later events are saved as run 1"), "{}", toast.says);
+    assert!(toast.text.contains("The later events are saved as run 1"), "{}", toast.text);
     let branches = |session: &Session| view::of(session).timeline.label.all;
     let kept = branches(&session)
         .iter()
         .position(|run| run.name.starts_with("Run 1"))
         .expect("it is there");
-    session.update(ConsoleMessage::Say("set pet cat".into()));
+    session.update(ConsoleMessage::RunLine("set pet cat".into()));
     assert!(branches(&session)[kept].name.starts_with("Run 1"), "{:?}", branches(&session));
 }
 

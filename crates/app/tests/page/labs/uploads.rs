@@ -2,7 +2,7 @@
 
 use crate::view;
 use slotlab_app::Session;
-use slotlab_app::labs::editor::Workbench;
+use slotlab_app::labs::editor::Editor;
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::files::{Upload, UploadBatch, UploadError, decode_text, zip};
 use slotlab_ui_protocol::msg::{Message, PageMessage, ProjectMessage};
@@ -56,7 +56,7 @@ fn listed(path: &str, bytes: &[u8]) -> Vec<String> {
 }
 
 fn opened(files: &[(&str, &[u8])]) -> Session {
-    let mut session = Session::new(Workbench::tutorial(), Page::default());
+    let mut session = Session::new(Editor::tutorial(), Page::default());
     let uploads = files.iter().flat_map(|(path, bytes)| Upload::read(path, bytes));
     session.update(ProjectMessage::Uploads(uploads.collect()));
     session
@@ -230,7 +230,7 @@ fn a_zipped_project_in_utf16_opens_and_skipped_files_are_named() {
     let compose = utf16(&format!("\u{feff}{COMPOSE}"), u16::to_le_bytes);
     let project = zipped(&[("compose.yaml", &compose), ("dump.rdb", b"\0"), ("../up.conf", b"")]);
     let mut session = opened(&[("lab.zip", &project), ("a.conf", b"1"), ("a.conf", b"2")]);
-    let files: Vec<_> = session.bench.files().iter().collect();
+    let files: Vec<_> = session.editor.files().iter().collect();
     assert_eq!(files, [("a.conf", "1"), ("compose.yaml", COMPOSE)]);
     assert_eq!(
         view::of(&session).notice.expect("a warning"),
@@ -249,7 +249,7 @@ fn a_folder_over_the_project_limit_keeps_its_top_and_says_so() {
     let mut files: Vec<(&str, &[u8])> = names.iter().map(|name| (&**name, &b"x"[..])).collect();
     files.push(("lab/compose.yaml", COMPOSE.as_bytes()));
     let session = opened(&files);
-    assert_eq!(session.bench.files().get("compose.yaml"), Some(COMPOSE));
+    assert_eq!(session.editor.files().get("compose.yaml"), Some(COMPOSE));
     let notice = view::of(&session).notice.expect("a warning");
     assert!(notice.starts_with("11 files were skipped: lab/src/199,"), "{notice}");
     assert!(notice.contains("and 6 more (over the limit of 200 files"), "{notice}");
@@ -262,7 +262,7 @@ fn the_warning_outlasts_the_opening_of_a_run() {
     while session.is_opening() {
         session.update(Message::Frame { elapsed: 0 });
     }
-    assert!(session.guest.is_some(), "the run is open");
+    assert!(session.sharing.shared_run.is_some(), "the run is open");
     assert!(view::of(&session).notice.is_some_and(|notice| notice.contains("a.png")));
 }
 
@@ -271,8 +271,8 @@ fn nothing_readable_leaves_the_lab_alone_and_the_classroom_gets_its_own_files() 
     let mut session = opened(&[]);
     assert!(view::of(&session).notice.is_some_and(|notice| notice.contains("no files")));
     session.update(PageMessage::Dismiss);
-    session.update(PageMessage::Dialog(Some(Dialog::Desk)));
+    session.update(PageMessage::Dialog(Some(Dialog::Classroom)));
     session.update(ProjectMessage::Uploads(Upload::read("compose.yaml", COMPOSE.as_bytes())));
-    assert_eq!(session.page.dialog, Some(Dialog::Desk));
-    assert_eq!(session.bench.files(), Workbench::tutorial().files());
+    assert_eq!(session.page.dialog, Some(Dialog::Classroom));
+    assert_eq!(session.editor.files(), Editor::tutorial().files());
 }

@@ -7,16 +7,16 @@ use serde_json::Value;
 use slotlab_app::api::ArticleConnection;
 use slotlab_app::Session;
 use slotlab_app::classroom::grading::Grading;
-use slotlab_app::classroom::{ClassroomMsg, ExerciseEditorMsg};
+use slotlab_app::classroom::{ClassroomMessage, ExerciseEditorMessage};
 use slotlab_app::effects::BrowserState;
-use slotlab_app::lessons::{ClassMsg, PartPhase};
+use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::article::Article;
-use slotlab_ui_protocol::msg::class::AssignmentMsg;
+use slotlab_ui_protocol::msg::class::AssignmentMessage;
 use slotlab_ui_protocol::msg::{BrowserMessage, Message, PageMessage, UndoMessage};
 use slotlab_ui_protocol::page::{Dialog, Page};
 use slotlab_ui_protocol::view::lesson_controls::LessonControlsMessage;
-use slotlab_app::formats::{HandIn, LessonLine, loose_line, parse_exercise};
+use slotlab_app::formats::{HandIn, LessonLine, parse_article_line, parse_exercise};
 use slotlab_app::verify::verify_exercise;
 
 const FILE: &str = r#"---
@@ -72,8 +72,8 @@ test
 
 /// Begins an assignment's first exercise, unless one is open.
 pub(crate) fn begin(browser: &mut Browser, session: &mut Session) {
-    if session.class.at.is_none() {
-        browser.send(session, Message::Class(ClassMsg::Assignment(AssignmentMsg::Begin(0))));
+    if session.lessons.active.is_none() {
+        browser.send(session, Message::Lessons(LessonsMessage::Assignment(AssignmentMessage::Begin(0))));
     }
 }
 
@@ -91,9 +91,9 @@ impl Tab {
     }
     fn run(&mut self, lines: &[&str]) -> PartPhase {
         for line in lines {
-            self.send(Message::Class(ClassMsg::Do(loose_line(line))));
-            assert_eq!(self.1.class.trouble, None);
-            self.send(Message::Class(ClassMsg::Do(LessonLine::Wait(200_000))));
+            self.send(Message::Lessons(LessonsMessage::RunLine(parse_article_line(line))));
+            assert_eq!(self.1.lessons.script_error, None);
+            self.send(Message::Lessons(LessonsMessage::RunLine(LessonLine::Wait(200_000))));
         }
         stage(&self.1)
     }
@@ -104,13 +104,13 @@ impl Tab {
         self
     }
     fn retry(&mut self, lines: &[&str]) -> PartPhase {
-        self.send(Message::Class(ClassMsg::Part(0)));
+        self.send(Message::Lessons(LessonsMessage::GoToPart(0)));
         self.run(lines)
     }
     fn hand_in(&mut self) -> HandIn {
-        self.send(Message::Class(ClassMsg::HandIn));
+        self.send(Message::Lessons(LessonsMessage::HandIn));
         self.send(PageMessage::Dialog(None));
-        self.1.open_attempt().expect("it is assigned").hand.clone()
+        self.1.open_attempt().expect("it is assigned").hand_in.clone()
     }
 }
 
@@ -118,7 +118,7 @@ impl Tab {
 fn graded(file: &str, hand: HandIn) -> Option<u64> {
     let grading = Grading::of(&parse_exercise(file).expect("it parses"), hand);
     let (grade, details) = grading.finish(1_500).expect("it replays");
-    assert_eq!(grade.tasks[0].same, Some(true));
+    assert_eq!(grade.tasks[0].matches_recording, Some(true));
     assert_eq!(grade.is_solved(), !details.scores.is_empty());
     details.scores.first().map(|it| it.1)
 }
@@ -148,7 +148,7 @@ fn an_error_in_the_file_has_its_line_and_cause() {
     ] {
         let error = parse_exercise(&FILE.replacen(old, new, 1)).expect_err(new);
         assert!(error.to_string().starts_with(&format!("line {expected}")), "{new}: {error}");
-        assert!(!error.why(Lang::Ko).is_ascii());
+        assert!(!error.reason(Lang::Ko).is_ascii());
     }
 }
 
@@ -191,7 +191,7 @@ fn the_verifier_checks_par_budget_mistakes_and_rules() {
 #[test]
 fn a_task_over_its_budget_is_not_solved() {
     let mut ada = Tab::student(FILE);
-    assert_eq!(ada.run(&["mset {a}1 1 {a}2 2 {a}3 3"]), PartPhase::Work);
+    assert_eq!(ada.run(&["mset {a}1 1 {a}2 2 {a}3 3"]), PartPhase::Working);
     assert_eq!(graded(FILE, ada.hand_in()), None);
     assert_eq!(ada.run(&["del {a}1"]), PartPhase::Solved);
     assert_eq!(graded(FILE, ada.hand_in()), Some(2));
@@ -201,7 +201,7 @@ fn a_task_over_its_budget_is_not_solved() {
 fn the_best_try_is_handed_in() {
     let mut ada = Tab::student(FILE);
     assert_eq!(ada.run(&["set b 1", "set a 1"]), PartPhase::Solved);
-    assert_eq!(ada.send(UndoMessage::Undo), PartPhase::Work);
+    assert_eq!(ada.send(UndoMessage::Undo), PartPhase::Working);
     assert_eq!(graded(FILE, ada.hand_in()), Some(2));
     assert_eq!(ada.run(&["set a 1", "del b"]), PartPhase::Solved);
     ada = ada.reload();
@@ -216,11 +216,11 @@ fn a_better_score_from_another_tab_is_kept() {
     let mut browser = first.0.window();
     let session = browser.load_at(Some(FILE.into()));
     let mut second = Tab(browser, session);
-    second.send(Message::Class(ClassMsg::Accept("Ada".into())));
+    second.send(Message::Lessons(LessonsMessage::Accept("Ada".into())));
     second.retry(&["set a 1"]);
     second.hand_in();
     for (key, value) in second.0.always {
-        first.send(BrowserMessage::Elsewhere { key, value: Some(value) });
+        first.send(BrowserMessage::StorageChanged { key, value: Some(value) });
     }
     assert_eq!(graded(FILE, first.hand_in()), Some(1));
 }
@@ -228,7 +228,7 @@ fn a_better_score_from_another_tab_is_kept() {
 #[test]
 fn a_read_that_broke_a_rule_is_undone_and_earlier_work_stays() {
     let mut ada = Tab::student(FILE);
-    assert_eq!(ada.run(&["set b 1", "mget a b", "set a 1"]), PartPhase::Work);
+    assert_eq!(ada.run(&["set b 1", "mget a b", "set a 1"]), PartPhase::Working);
     assert_eq!(graded(FILE, ada.hand_in()), None);
     let undo = Message::LessonControls(LessonControlsMessage::UndoMistake);
     ada.1.update(undo.clone());
@@ -248,10 +248,10 @@ fn a_design_is_solved_by_its_test_and_grading_agrees() {
     let good = DESIGN.lines().find(|it| it.starts_with("design ")).expect("a solution");
     let bad = "design 7001 | 7002 | 7003 cluster-node-timeout=2000";
     let mut ada = Tab::student(DESIGN);
-    assert_eq!(ada.run(&[bad]), PartPhase::Work);
+    assert_eq!(ada.run(&[bad]), PartPhase::Working);
     assert_eq!(graded(DESIGN, ada.hand_in()), None);
-    assert_eq!(ada.run(&["test"]), PartPhase::Work);
-    assert_eq!(ada.retry(&[good]), PartPhase::Work);
+    assert_eq!(ada.run(&["test"]), PartPhase::Working);
+    assert_eq!(ada.retry(&[good]), PartPhase::Working);
     assert_eq!(ada.run(&["test"]), PartPhase::Solved);
     let hand = ada.hand_in();
     assert_eq!(graded(DESIGN, hand.clone()), Some(6));
@@ -267,29 +267,29 @@ fn a_design_is_solved_by_its_test_and_grading_agrees() {
 fn a_teacher_copies_edits_assigns_and_grades_a_challenge() {
     let mut browser = Browser::new();
     let mut session = browser.load();
-    browser.send(&mut session, PageMessage::Dialog(Some(Dialog::Desk)));
+    browser.send(&mut session, PageMessage::Dialog(Some(Dialog::Classroom)));
     let mut send = |msg| {
-        browser.send(&mut session, Message::Desk(msg));
-        while session.desk.is_busy() {
+        browser.send(&mut session, Message::Classroom(msg));
+        while session.classroom.is_busy() {
             browser.send(&mut session, Message::Frame { elapsed: 0 });
         }
-        let file = session.desk.chosen.as_ref().expect("one is chosen").text.clone();
+        let file = session.classroom.chosen.as_ref().expect("one is chosen").text.clone();
         (view::of(&session).desk.expect("it is open"), file)
     };
-    send(ClassroomMsg::Take(FILE.into()));
-    let (_, copy) = send(ClassroomMsg::Editor(ExerciseEditorMsg::Copy));
+    send(ClassroomMessage::ImportText(FILE.into()));
+    let (_, copy) = send(ClassroomMessage::Editor(ExerciseEditorMessage::Copy));
     assert!(copy.contains(FILE.split_once("Few keys\n").expect("a title").1.trim_end()), "{copy}");
-    send(ClassroomMsg::Editor(ExerciseEditorMsg::Text(copy.replace("budget: 2", "budget: 3"))));
-    let (desk, _) = send(ClassroomMsg::Editor(ExerciseEditorMsg::Save));
-    let (key, ..) = desk.exercises.into_iter().find(|it| it.2).expect("the copy is chosen");
-    let (desk, _) = send(ClassroomMsg::HandOut(slotlab_app::classroom::HandOutMsg::Toggle(key)));
+    send(ClassroomMessage::Editor(ExerciseEditorMessage::Text(copy.replace("budget: 2", "budget: 3"))));
+    let (classroom, _) = send(ClassroomMessage::Editor(ExerciseEditorMessage::Save));
+    let (key, ..) = classroom.exercises.into_iter().find(|it| it.2).expect("the copy is chosen");
+    let (classroom, _) = send(ClassroomMessage::HandOut(slotlab_app::classroom::HandOutMessage::Toggle(key)));
 
-    let mut ada = Tab::student(&desk.handout);
+    let mut ada = Tab::student(&classroom.handout);
     assert_eq!(ada.run(&["mset {a}1 1 {a}2 2 {a}3 3"]), PartPhase::Solved);
-    let (desk, _) = send(ClassroomMsg::Take(ada.hand_in().to_text()));
-    assert!(desk.csv.contains("Keys: 3 (par 1)."), "{}", desk.csv);
-    assert!(!desk.gradebook.csv.contains("par 1"), "a score needs no decision");
-    assert_eq!(desk.rows[0].checks[1], ("Keys: at most 3".into(), true));
+    let (classroom, _) = send(ClassroomMessage::ImportText(ada.hand_in().to_text()));
+    assert!(classroom.csv.contains("Keys: 3 (par 1)."), "{}", classroom.csv);
+    assert!(!classroom.gradebook.csv.contains("par 1"), "a score needs no decision");
+    assert_eq!(classroom.rows[0].checks[1], ("Keys: at most 3".into(), true));
 }
 
 #[test]
@@ -302,13 +302,13 @@ fn an_embedded_challenge_reports_each_better_hand_in() {
     };
     let mut ada =
         Tab(Browser::new(), Session::start(&kept, article.apply_to_page(Page::default())));
-    let mut door = ArticleConnection::default();
-    door.receive(r#"{"id":1,"do":"begin","name":"Ada"}"#, &mut ada.1);
-    ada.1.update(Message::Class(ClassMsg::Book(Lang::En, Some(lessons("en")))));
-    door.take_outgoing(&mut ada.1);
+    let mut entry_node = ArticleConnection::default();
+    entry_node.receive(r#"{"id":1,"do":"begin","name":"Ada"}"#, &mut ada.1);
+    ada.1.update(Message::Lessons(LessonsMessage::Fetched(Lang::En, Some(lessons("en")))));
+    entry_node.take_outgoing(&mut ada.1);
     for (line, score) in [("mset {a}1 1 {a}2 2", 2), ("del {a}1", 1)] {
         ada.run(&[line]);
-        let events = door.take_outgoing(&mut ada.1).into_iter();
+        let events = entry_node.take_outgoing(&mut ada.1).into_iter();
         let mut events = events.map(|it| serde_json::from_str::<Value>(&it).expect("JSON"));
         let work = events.rfind(|it| it["event"] == "save").expect("it is reported");
         let hand = HandIn::read(work["handIn"].as_str().expect("a text")).expect("a hand-in");

@@ -4,9 +4,9 @@ use crate::learning::course::Tab;
 use crate::tab::assert_has;
 use crate::view;
 use serde_json::{Value, json};
-use slotlab_app::lessons::{ClassMsg, PartPhase};
-use slotlab_ui_protocol::msg::course::CourseMsg;
-use slotlab_ui_protocol::msg::storage::StorageMsg;
+use slotlab_app::lessons::{LessonsMessage, PartPhase};
+use slotlab_ui_protocol::msg::course::CourseMessage;
+use slotlab_ui_protocol::msg::storage::StorageMessage;
 use slotlab_ui_protocol::msg::{BrowserMessage, Message, PageMessage, ShareMessage};
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::challenges::{ChallengesDialog, ChallengesMessage, ChallengesView, ReceivedChallenge};
@@ -32,9 +32,9 @@ impl Tab {
         Tab::open(self.browser.window(), "challenges").learn().chapters[1].challenges.remove(index)
     }
     fn rename(&mut self, pattern: &str) {
-        self.class(ClassMsg::Part(0));
+        self.class(LessonsMessage::GoToPart(0));
         for line in ["delete-keys".into(), format!("add-keys {pattern}")] {
-            self.class(ClassMsg::Do(LessonLine::Do(line)));
+            self.class(LessonsMessage::RunLine(LessonLine::Directive(line)));
         }
     }
     fn link(&mut self, includes_solution: bool) -> String {
@@ -93,7 +93,7 @@ fn the_twelve_challenges_are_listed_once_by_chapter() {
     let library =
         format!("{:?}", Vec::from_iter(tab.learn().chapters.into_iter().flat_map(|it| it.lessons)));
     assert!(library.contains("exercise-hash-tags") && !library.contains("challenge-"));
-    tab.send(PageMessage::Dialog(Some(Dialog::Desk)));
+    tab.send(PageMessage::Dialog(Some(Dialog::Classroom)));
     assert_has(&format!("{:?}", view::of(&tab.session).desk), "challenge-pile-up");
 }
 
@@ -101,7 +101,7 @@ fn the_twelve_challenges_are_listed_once_by_chapter() {
 fn the_list_and_a_challenge_survive_a_reload_and_back_and_forward() {
     let mut tab = Tab::at("");
     let mut entries = vec![tab.entry()];
-    tab.send(CourseMsg::Challenges);
+    tab.send(CourseMessage::Challenges);
     entries.push(tab.entry());
     tab.dispatch(tab.card(0).open);
     entries.push(tab.entry());
@@ -122,9 +122,9 @@ fn the_list_and_a_challenge_survive_a_reload_and_back_and_forward() {
 fn a_card_says_continue_once_something_was_done_in_its_challenge() {
     let mut tab = Tab::at(PILE_UP).reloaded();
     for state in [LinkState::New, LinkState::Current] {
-        tab.send(CourseMsg::Challenges);
+        tab.send(CourseMessage::Challenges);
         assert_eq!(tab.learn().chapters[1].challenges[0].state, state);
-        tab.class(ClassMsg::Leave);
+        tab.class(LessonsMessage::Leave);
         assert_eq!([tab.card(0).state, tab.card(1).state], [state, LinkState::New]);
         tab.dispatch(tab.card(0).open);
         tab.rename("longer-user:1..300");
@@ -137,7 +137,7 @@ fn sharing_from_a_local_page_names_the_ways_that_work() {
     tab.session.page.address = "http://localhost:8080/".into();
     tab.press(ChallengesMessage::Share);
     let Some(ChallengesDialog::Share(view)) = tab.challenges().dialog else { panic!("no link") };
-    let warning = view.share.only_here.expect("a warning");
+    let warning = view.share.link_warning.expect("a warning");
     assert!(warning.ends_with("on a web server first, or work in slotlab.html."), "{warning}");
 }
 
@@ -148,11 +148,11 @@ fn the_best_score_of_all_tries_and_tabs_is_kept_and_exported() {
     assert_eq!(score(&one.card(0)), "3 characters, par 2");
     other.rename("{user}:1..300");
     for (key, value) in other.browser.always {
-        one.send(BrowserMessage::Elsewhere { key, value: Some(value) });
+        one.send(BrowserMessage::StorageChanged { key, value: Some(value) });
     }
     one.rename("{xy}user:1..300");
-    one.send(Message::Storage(StorageMsg::Export));
-    one.class(ClassMsg::SaveProgress);
+    one.send(Message::Storage(StorageMessage::Export));
+    one.class(LessonsMessage::SaveProgress);
     let sample = std::fs::read_to_string("../../tests/samples/progress-3.json").expect("a sample");
     for text in one.browser.files.values().chain([&sample]) {
         let mut tab = Tab::at("");
@@ -165,7 +165,7 @@ fn the_best_score_of_all_tries_and_tabs_is_kept_and_exported() {
 #[test]
 fn a_solution_can_be_shared_after_leaving_it_and_closing_the_tab() {
     let mut tab = solved("{x}user:1..300");
-    tab.class(ClassMsg::Leave);
+    tab.class(LessonsMessage::Leave);
     let mut tab = Tab::open(tab.browser.window(), PILE_UP);
     assert_eq!(tab.phase(), PartPhase::Solved);
     assert_has(&Tab::at("").receive(&tab.link(true)).evidence, "Checked by replaying");
@@ -178,8 +178,8 @@ fn only_a_score_after_the_solution_is_marked() {
         ("{user}:1..300", "2 characters, at par"),
     ] {
         let mut tab = solved(first);
-        tab.class(ClassMsg::Part(0));
-        (0..3).for_each(|_| tab.class(ClassMsg::Hint));
+        tab.class(LessonsMessage::GoToPart(0));
+        (0..3).for_each(|_| tab.class(LessonsMessage::Hint));
         let mut tab = Tab::open(tab.browser.window(), PILE_UP);
         tab.rename("{user}:1..300");
         assert_eq!(score(&tab.card(0)), expected);
@@ -223,7 +223,7 @@ fn a_watched_solution_changes_neither_the_recipients_score_nor_their_work() {
     assert_has(&tab.received().evidence, "Checked by replaying");
     tab.press(ChallengesMessage::Accept);
     assert_eq!((work(&tab), tab.card(0).state), (before, LinkState::Current));
-    assert!(tab.session.shelf.used().is_empty());
+    assert!(tab.session.labs.used_labs().is_empty());
     tab.rename("{user}:1..300");
     assert_has(&tab.card(0).note, "solution seen");
 }
@@ -256,7 +256,7 @@ fn a_teachers_own_challenge_travels_in_the_link() {
     let sample = std::fs::read_to_string("../../tests/samples/challenge-1.txt").expect("a sample");
     assert_eq!(student.receive(&sample).score, "Score to beat: 2 (claimed)");
     student.press(ChallengesMessage::Accept);
-    student.class(ClassMsg::Accept("Ada".into()));
+    student.class(LessonsMessage::Accept("Ada".into()));
     student.answer();
     assert_has(&student.challenges().scores[0], "You beat");
     let view = friend.receive(&student.link(true));
@@ -269,8 +269,8 @@ fn exploring_after_a_solution_keeps_its_explanation() {
     tab.answer();
     let explanation = |tab: &Tab| view::of(&tab.session).class.expect("it is open").after;
     let before = explanation(&tab);
-    tab.class(ClassMsg::Do(LessonLine::Do("finish-move".into())));
-    assert_eq!(tab.phase(), PartPhase::Work);
+    tab.class(LessonsMessage::RunLine(LessonLine::Directive("finish-move".into())));
+    assert_eq!(tab.phase(), PartPhase::Working);
     assert_eq!(explanation(&tab), before);
     assert_eq!(
         slotlab_app::view::of(&tab.session).lesson_controls.expect("it is open").mistake,

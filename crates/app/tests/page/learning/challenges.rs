@@ -9,7 +9,7 @@ use crate::lessons::answers::{answers, exercises};
 use crate::lessons::{built_in, is_challenge};
 use crate::parallel;
 use slotlab_common::i18n::Lang;
-use slotlab_app::formats::{Exercise, Lesson, LessonLine, loose_line};
+use slotlab_app::formats::{Exercise, Lesson, LessonLine, parse_article_line};
 use slotlab_app::verify::ExerciseRun;
 
 const DEFAULT_SEEDS: u64 = 1;
@@ -36,7 +36,7 @@ fn play_part(run: &mut ExerciseRun, lesson: &Lesson, part: usize, task: &Exercis
     });
     // A failure that is tried on a copy explains itself.
     let is_tested = lesson.text.contains("```failures");
-    expect("tempting mistake", &task.wrong, &|it| {
+    expect("tempting mistake", &task.wrong_solution, &|it| {
         !it.is_solved() && (is_tested || !it.mistakes().is_empty())
     });
     for answer in answers(lesson).iter().filter(|it| it.part == part) {
@@ -91,6 +91,6 @@ fn a_reconnected_replica_is_not_blamed_for_a_later_outage() {
         "partition 7001 7002 | rest",
         "wait 12 s",
     ];
-    assert_eq!(run.play(&lines.map(loose_line)), Ok(false));
+    assert_eq!(run.play(&lines.map(parse_article_line)), Ok(false));
     assert_eq!(run.mistakes(), [""; 0]);
 }

@@ -13,18 +13,18 @@ mod stored_progress;
 use crate::browser::{Browser, lessons};
 use crate::view;
 use slotlab_app::Session;
-use slotlab_app::lessons::{ClassMsg, PartPhase};
+use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_client_tools::compose::Files;
 use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::msg::course::CourseMsg;
+use slotlab_ui_protocol::msg::course::CourseMessage;
 use slotlab_ui_protocol::msg::lab::FileChange;
-use slotlab_ui_protocol::msg::lesson::LessonMsg;
-use slotlab_ui_protocol::msg::storage::StorageMsg;
+use slotlab_ui_protocol::msg::lesson::LessonScreenMessage;
+use slotlab_ui_protocol::msg::storage::StorageMessage;
 use slotlab_ui_protocol::msg::{BrowserMessage, Message, Navigation, PageMessage, ProjectMessage};
 use slotlab_ui_protocol::page::{Dialog, NarrationPace};
 use slotlab_ui_protocol::view::course::CourseView;
 use slotlab_ui_protocol::view::learn::LearnView;
-use slotlab_app::formats::{Course, Lesson, LessonLine, Piece, Task, bundle};
+use slotlab_app::formats::{Course, Lesson, LessonLine, ContentBlock, Task, bundle};
 
 /// Starts in the middle of a lesson, and leaves out the end of another.
 const SHORT: &str = "# Short\n## One\nminutes: 2\nsteps: two-masters 2, moved 1\n## Two\nminutes: 2\nsteps: ask 1, ask 2\n";
@@ -63,7 +63,7 @@ impl Tab {
     }
     fn with_course(file: &str) -> Tab {
         let mut tab = Tab::at("");
-        tab.class(ClassMsg::Book(Lang::En, Some(format!("=== course\n{file}\n{}", lessons("en")))));
+        tab.class(LessonsMessage::Fetched(Lang::En, Some(format!("=== course\n{file}\n{}", lessons("en")))));
         tab
     }
     /// Closes the tab and opens another.
@@ -76,13 +76,13 @@ impl Tab {
         self.browser.settle(&mut self.session);
         // A restored run's other branches are replayed in the following frames.
         for _ in 0..100 {
-            if self.session.class.at.is_none() {
+            if self.session.lessons.active.is_none() {
                 self.browser.send(&mut self.session, Message::Frame { elapsed: 0 });
             }
         }
     }
-    pub(crate) fn class(&mut self, msg: ClassMsg) {
-        self.send(Message::Class(msg));
+    pub(crate) fn class(&mut self, msg: LessonsMessage) {
+        self.send(Message::Lessons(msg));
     }
     fn course(&self) -> CourseView {
         view::of(&self.session).course
@@ -94,7 +94,7 @@ impl Tab {
         view::of(&self.session).navigation.query
     }
     pub(crate) fn phase(&self) -> PartPhase {
-        self.session.class.at.as_ref().expect("a step is open").stage
+        self.session.lessons.active.as_ref().expect("a step is open").phase
     }
     fn press_offer(&mut self, label: &str) {
         let button = self.course().offer.expect("the card").button;
@@ -104,41 +104,41 @@ impl Tab {
     /// Runs frames until a design's test has finished. That takes no simulated time.
     fn finish_test(&mut self) {
         for _ in 0..2000 {
-            if self.phase() == PartPhase::Work {
+            if self.phase() == PartPhase::Working {
                 self.send(Message::Frame { elapsed: 0 });
             }
         }
     }
     /// Does all that the open step asks for.
     pub(crate) fn answer(&mut self) {
-        let (lesson, at) = self.session.class.open_lesson().expect("a step is open");
+        let (lesson, at) = self.session.lessons.open_lesson().expect("a step is open");
         let part = lesson.parts[at.part].clone();
         match &part.task {
             Task::Read => {}
             Task::Predict(_) => {
-                for msg in [ClassMsg::Guess(0), ClassMsg::Lock, ClassMsg::End] {
+                for msg in [LessonsMessage::SelectPrediction(0), LessonsMessage::ConfirmPrediction, LessonsMessage::SkipToEnd] {
                     self.class(msg);
                 }
                 assert!(
-                    matches!(self.phase(), PartPhase::Seen(it) if it.happened.is_some()),
+                    matches!(self.phase(), PartPhase::Watched(it) if it.outcome.is_some()),
                     "{}",
                     part.title
                 );
             }
             Task::Exercise(exercise) => {
-                assert_eq!(self.phase(), PartPhase::Work, "{}", part.title);
+                assert_eq!(self.phase(), PartPhase::Working, "{}", part.title);
                 for line in &exercise.solution {
-                    self.class(ClassMsg::Do(line.clone()));
-                    self.class(ClassMsg::Do(LessonLine::Wait(400_000)));
+                    self.class(LessonsMessage::RunLine(line.clone()));
+                    self.class(LessonsMessage::RunLine(LessonLine::Wait(400_000)));
                 }
                 self.finish_test();
                 assert_eq!(self.phase(), PartPhase::Solved, "{}", part.title);
             }
         }
-        if part.before.iter().chain(&part.after).any(|it| matches!(it, Piece::Why(_))) {
-            self.class(ClassMsg::Why(0));
+        if part.above_task.iter().chain(&part.after_task).any(|it| matches!(it, ContentBlock::Why(_))) {
+            self.class(LessonsMessage::AnswerFollowUp(0));
         }
-        assert_eq!(self.session.class.trouble, None, "{}", part.title);
+        assert_eq!(self.session.lessons.script_error, None, "{}", part.title);
     }
 }
 
@@ -156,7 +156,7 @@ fn both_languages_and_the_card_have_the_same_steps() {
         |lang| course(lang).excerpts.iter().map(|it| it.digest.clone()).collect::<Vec<_>>();
     assert_eq!(digests(Lang::En), digests(Lang::Ko));
     let first_visit = Tab::at("");
-    assert!(first_visit.session.class.library().is_empty(), "the card fetches nothing");
+    assert!(first_visit.session.lessons.library().is_empty(), "the card fetches nothing");
     let outline = Tab::at("course").learn();
     assert_eq!(first_visit.course().progress.len(), outline.chapters.len());
     assert!(outline.chapters.iter().all(|chapter| !chapter.lessons.is_empty()));
@@ -186,7 +186,7 @@ fn the_whole_course_is_played_and_the_last_answer_completes_it() {
     tab.press_offer("Learn it in an hour");
     for (nth, step) in steps().iter().enumerate() {
         if nth != 0 {
-            tab.class(ClassMsg::Next);
+            tab.class(LessonsMessage::Next);
         }
         assert_eq!(tab.address(), format!("?{step}"));
         assert_eq!(tab.browser.steps.len(), nth + 2, "each step has one history entry");
@@ -194,9 +194,9 @@ fn the_whole_course_is_played_and_the_last_answer_completes_it() {
         assert_eq!(tab.course().progress.iter().map(|it| it.0).sum::<usize>(), nth + 1);
     }
     Tab::open(tab.browser.window(), "").press_offer("Your design and challenges");
-    tab.class(ClassMsg::Next);
+    tab.class(LessonsMessage::Next);
     assert!(tab.learn().ending.is_some() && tab.learn().summary.contains("23 of 23 rules"));
-    let is_done = |id| tab.session.class.progress.of(id).map(|it| it.done);
+    let is_done = |id| tab.session.lessons.progress.of(id).map(|it| it.done);
     assert_eq!(
         (is_done("shop-slots"), is_done("ask")),
         (Some(true), None),
@@ -212,7 +212,7 @@ fn every_step_works_from_its_address_and_completes_only_itself() {
         tab.answer();
         assert_eq!(tab.course().progress.iter().map(|it| it.0).sum::<usize>(), 1, "{step}");
         let completed =
-            tab.session.class.progress.last().and_then(|id| tab.session.class.named(id));
+            tab.session.lessons.progress.last().and_then(|id| tab.session.lessons.named(id));
         assert!(completed.is_none_or(|it| it.parts.len() == 1 && step.contains(&it.id)), "{step}");
     }
 }
@@ -235,15 +235,15 @@ fn continue_returns_to_the_step_and_its_unfinished_work() {
     tab.answer();
     let mut tab = tab.reopen();
     tab.press_offer("Continue chapter 3");
-    assert_eq!((tab.address(), tab.phase()), (format!("?{GROW}"), PartPhase::Work));
-    tab.class(ClassMsg::Do(LessonLine::Type("set mine 1".into())));
+    assert_eq!((tab.address(), tab.phase()), (format!("?{GROW}"), PartPhase::Working));
+    tab.class(LessonsMessage::RunLine(LessonLine::Type("set mine 1".into())));
     let work = |tab: &Tab| tab.session.run.as_ref().map(|run| run.timeline().actions().to_vec());
     let before = work(&tab);
     let mut tab = tab.reopen();
     tab.press_offer("Continue chapter 3");
     assert_eq!(work(&tab), before);
-    tab.send(CourseMsg::Step(2, 0));
-    tab.class(ClassMsg::Next);
+    tab.send(CourseMessage::Step(2, 0));
+    tab.class(LessonsMessage::Next);
     assert_eq!(work(&tab), before, "a look at the previous step loses nothing");
     tab.send(BrowserMessage::Leave);
     assert_eq!(work(&Tab::open(tab.browser, GROW)), before, "nor does a reload");
@@ -253,9 +253,9 @@ fn continue_returns_to_the_step_and_its_unfinished_work() {
 fn back_opens_the_previous_step_without_a_new_history_entry() {
     for query in [SLOT_MAP, GROW, "lesson=ask&step=1"] {
         let mut tab = Tab::at(query);
-        let lab = tab.session.shelf.open().lab;
+        let lab = tab.session.labs.open().lab;
         tab.answer();
-        tab.class(ClassMsg::Next);
+        tab.class(LessonsMessage::Next);
         tab.browser.steps.pop();
         tab.send(Message::Navigate(Navigation::Return(lab, pairs(query))));
         assert_eq!((tab.address(), tab.browser.steps.len()), (format!("?{query}"), 1));
@@ -265,11 +265,11 @@ fn back_opens_the_previous_step_without_a_new_history_entry() {
 #[test]
 fn skipped_steps_stay_open_at_the_end() {
     let mut tab = Tab::with_course(SHORT);
-    tab.send(CourseMsg::Continue);
+    tab.send(CourseMessage::Continue);
     tab.answer();
-    (0..4).for_each(|_| tab.class(ClassMsg::Next));
+    (0..4).for_each(|_| tab.class(LessonsMessage::Next));
     assert!(tab.learn().ending.is_some() && tab.learn().summary.contains("1 of 4 rules"));
-    tab.send(CourseMsg::Continue);
+    tab.send(CourseMessage::Continue);
     assert_eq!(tab.address(), "?course=moved.wrong-node");
 }
 
@@ -280,14 +280,14 @@ fn steps_from_two_tabs_add_up_and_survive_an_export() {
     one.answer();
     other.answer();
     for (key, value) in other.browser.always {
-        one.send(BrowserMessage::Elsewhere { key, value: Some(value) });
+        one.send(BrowserMessage::StorageChanged { key, value: Some(value) });
     }
     assert_eq!(one.course().progress[3].0, 2);
-    one.send(Message::Storage(StorageMsg::Export));
-    one.class(ClassMsg::SaveProgress);
+    one.send(Message::Storage(StorageMessage::Export));
+    one.class(LessonsMessage::SaveProgress);
     for name in ["slotlab-backup.json", "slotlab-progress.json"] {
         let mut elsewhere = Tab::at("");
-        elsewhere.send(ProjectMessage::Files(FileChange::Take(
+        elsewhere.send(ProjectMessage::Files(FileChange::Import(
             Files::new().with(name, &one.browser.files[name]),
         )));
         assert_eq!(elsewhere.reopen().course().progress[3].0, 2, "{name}");
@@ -297,20 +297,20 @@ fn steps_from_two_tabs_add_up_and_survive_an_export() {
 #[test]
 fn a_library_lesson_continues_counts_with_its_last_answer_and_leads_on() {
     let mut tab = Tab::at("lesson=moved");
-    let parts = tab.session.class.named("moved").expect("the lesson").parts.len();
+    let parts = tab.session.lessons.named("moved").expect("the lesson").parts.len();
     tab.answer();
-    tab.class(ClassMsg::Next);
+    tab.class(LessonsMessage::Next);
     let mut tab = tab.reopen();
     tab.press_offer("Continue your lesson");
     assert_eq!(tab.address(), "?lesson=moved&step=2");
     tab.answer();
     for _ in 2..parts {
-        tab.class(ClassMsg::Next);
+        tab.class(LessonsMessage::Next);
         tab.answer();
     }
-    let saved = Tab::open(tab.browser.window(), "").session.class.progress;
+    let saved = Tab::open(tab.browser.window(), "").session.lessons.progress;
     assert!(saved.of("moved").is_some_and(|it| it.done && it.unsolved.is_empty()));
-    tab.send(CourseMsg::NextLesson);
+    tab.send(CourseMessage::NextLesson);
     assert_eq!(tab.address(), "?lesson=pubsub&step=1", "the next that Learn lists");
 }
 
@@ -320,8 +320,8 @@ fn a_search_for_an_introduction_finds_the_course() {
     tab.send(PageMessage::Dialog(Some(Dialog::Lessons)));
     let mut finds = |lang, words: &str| {
         tab.send(PageMessage::Lang(lang));
-        tab.class(ClassMsg::Search(words.into()));
-        tab.learn().found.iter().flatten().any(|it| it.open == Message::Course(CourseMsg::Continue))
+        tab.class(LessonsMessage::Search(words.into()));
+        tab.learn().search_results.iter().flatten().any(|it| it.open == Message::Course(CourseMessage::Continue))
     };
     for words in ["beginner", "What is Redis Cluster?", "getting started", "basics"] {
         assert!(finds(Lang::En, words), "{words}");
@@ -337,23 +337,23 @@ fn a_search_for_an_introduction_finds_the_course() {
 #[test]
 fn back_to_an_unfinished_step_needs_no_further_message() {
     let mut tab = Tab::at(GROW);
-    let lab = tab.session.shelf.open().lab;
-    tab.class(ClassMsg::Next);
+    let lab = tab.session.labs.open().lab;
+    tab.class(LessonsMessage::Next);
     tab.session.update(Message::Navigate(Navigation::Return(lab, pairs(GROW))));
-    assert_eq!((tab.address(), tab.phase()), (format!("?{GROW}"), PartPhase::Work));
+    assert_eq!((tab.address(), tab.phase()), (format!("?{GROW}"), PartPhase::Working));
 }
 
 #[test]
 fn a_solution_works_when_its_buttons_are_pressed_without_a_pause() {
     for step in steps() {
         let mut tab = Tab::at(&step);
-        let (lesson, at) = tab.session.class.open_lesson().expect("a step is open");
+        let (lesson, at) = tab.session.lessons.open_lesson().expect("a step is open");
         let Task::Exercise(exercise) = lesson.parts[at.part].task.clone() else { continue };
-        (0..3).for_each(|_| tab.class(ClassMsg::Hint));
+        (0..3).for_each(|_| tab.class(LessonsMessage::Hint));
         let buttons = exercise.solution.into_iter().filter(|it| !matches!(it, LessonLine::Wait(_)));
         buttons
             .chain([LessonLine::Wait(20_000_000)])
-            .for_each(|line| tab.class(ClassMsg::Do(line)));
+            .for_each(|line| tab.class(LessonsMessage::RunLine(line)));
         tab.finish_test();
         assert_eq!(tab.phase(), PartPhase::Solved, "{step}");
     }
@@ -367,9 +367,9 @@ fn a_copy_in_the_playground_is_named_after_its_step_and_explains_the_spare_serve
         ("minority.isolated", "A master is cut off", None),
     ] {
         let mut tab = Tab::with_course(&format!("# One step\n## One\nsteps: {step}"));
-        tab.send(CourseMsg::Continue);
-        tab.send(LessonMsg::OpenInPlayground);
-        let store = &tab.session.shelf;
+        tab.send(CourseMessage::Continue);
+        tab.send(LessonScreenMessage::OpenInPlayground);
+        let store = &tab.session.labs;
         assert_eq!(store.get(store.open().lab).expect("the copy").name, name);
         let expected = spare.map(|names| {
             format!("This lab also has servers that have not joined the cluster: {names}. The lesson hid them.")

@@ -5,8 +5,8 @@
 use super::{all, is_challenge};
 use crate::parallel;
 use slotlab_common::i18n::Lang;
-use slotlab_what_if::checks::{Evaluated, Expression};
-use slotlab_app::formats::{Exercise, Lesson, LessonLine, Task, loose_line};
+use slotlab_what_if::checks::{CheckValue, Expression};
+use slotlab_app::formats::{Exercise, Lesson, LessonLine, Task, parse_article_line};
 use slotlab_app::verify::ExerciseRun;
 
 pub(crate) struct Answer {
@@ -40,7 +40,7 @@ pub(crate) fn answers(lesson: &Lesson) -> Vec<Answer> {
             _ => panic!("{path}: {heading}"),
         };
         let part = part.unwrap_or_else(|| panic!("{path}: no part for {heading}"));
-        let lines = lines.lines().map(loose_line).collect();
+        let lines = lines.lines().map(parse_article_line).collect();
         answers.push(Answer { part, title: title.into(), refused_by, score, lines });
     }
     answers
@@ -78,7 +78,7 @@ fn every_exercise_has_a_second_solution_and_a_near_miss() {
         lines.iter().filter(|line| !matches!(line, LessonLine::Wait(_))).cloned().collect()
     };
     check_each(|lesson, part, exercise| {
-        let known = [Vec::new(), actions(&exercise.solution), actions(&exercise.wrong)];
+        let known = [Vec::new(), actions(&exercise.solution), actions(&exercise.wrong_solution)];
         let mut answers = answers(lesson);
         answers.retain(|it| it.part == part && !known.contains(&actions(&it.lines)));
         let lacks = |is_right| answers.iter().all(|it| it.refused_by.is_none() != is_right);
@@ -114,9 +114,9 @@ const OUTPUT: &str = "MOVED 10778 192.168.0.10:7002 smessage [OK] New node added
 /// Every text and reply that the goals name.
 fn expected_texts(exercise: &Exercise) -> Vec<&str> {
     let mut texts = vec![OUTPUT];
-    for term in exercise.goals.iter().flat_map(|(_, check)| check.terms()) {
+    for term in exercise.goals.iter().flat_map(|(_, check)| check.subexpressions()) {
         match term {
-            Expression::Answered(text) | Expression::Just(Evaluated::Text(text)) => {
+            Expression::Answered(text) | Expression::Literal(CheckValue::Text(text)) => {
                 texts.push(text)
             }
             _ => {}
@@ -165,6 +165,6 @@ fn no_exercise_checks_printed_text() {
         |it: &&Expression| matches!(it, Expression::Call(word, _) if word.name == "printed");
     check_each(|_, _, exercise| {
         let checks = exercise.goals.iter().chain(&exercise.rules);
-        checks.filter(|(_, it)| it.terms().iter().any(is_printed)).map(|it| it.0.clone()).collect()
+        checks.filter(|(_, it)| it.subexpressions().iter().any(is_printed)).map(|it| it.0.clone()).collect()
     });
 }

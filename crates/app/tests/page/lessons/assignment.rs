@@ -9,13 +9,13 @@ use slotlab_app::Session;
 use slotlab_app::effects::BrowserState;
 use slotlab_app::labs::editor::FileChange;
 use slotlab_app::lessons::view::hand_in::ExerciseOffer;
-use slotlab_app::lessons::{ClassMsg, PartPhase};
+use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_client_tools::compose::Files;
 use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::msg::class::AssignmentMsg;
+use slotlab_ui_protocol::msg::class::AssignmentMessage;
 use slotlab_ui_protocol::msg::{BrowserMessage, Message, PageMessage, ProjectMessage};
 use slotlab_ui_protocol::page::Page;
-use slotlab_app::formats::{Handout, Homework, Submission, parse_exercise};
+use slotlab_app::formats::{Handout, Assignment, Submission, parse_exercise};
 
 const ONE_KEY: &str = "---
 title: One key
@@ -29,10 +29,10 @@ lab: tutorial-6
 ```
 ";
 
-fn week_one() -> Homework {
+fn week_one() -> Assignment {
     let file = |text: &str| Handout::File(text.into());
-    let exercises = vec![file(THREE_KEYS), Handout::Known("crossslot".into()), file(ONE_KEY)];
-    Homework::new("Week 1", exercises)
+    let exercises = vec![file(THREE_KEYS), Handout::BuiltIn("crossslot".into()), file(ONE_KEY)];
+    Assignment::new("Week 1", exercises)
 }
 
 /// A student's simulated browser tab and its session.
@@ -66,18 +66,18 @@ impl Student {
     fn send(&mut self, msg: impl Into<Message>) {
         self.browser.send(&mut self.session, msg);
     }
-    fn class(&mut self, msg: ClassMsg) {
-        self.send(Message::Class(msg));
+    fn class(&mut self, msg: LessonsMessage) {
+        self.send(Message::Lessons(msg));
     }
-    fn press(&mut self, msg: AssignmentMsg) {
-        self.class(ClassMsg::Assignment(msg));
+    fn press(&mut self, msg: AssignmentMessage) {
+        self.class(LessonsMessage::Assignment(msg));
     }
     fn say(&mut self, line: &str) {
         does(&mut self.browser, &mut self.session, &[&format!("$ {line}")]);
     }
     fn solve_crossslot(&mut self) {
-        self.press(AssignmentMsg::Begin(1));
-        for step in [ClassMsg::Guess(1), ClassMsg::Lock, ClassMsg::End, ClassMsg::Next] {
+        self.press(AssignmentMessage::Begin(1));
+        for step in [LessonsMessage::SelectPrediction(1), LessonsMessage::ConfirmPrediction, LessonsMessage::SkipToEnd, LessonsMessage::Next] {
             self.class(step);
         }
         self.say("mset {k}a 1 {k}b 2 {k}c 3");
@@ -88,18 +88,18 @@ impl Student {
     }
     /// Opens the list, and returns each exercise's state and button.
     fn states(&mut self) -> Vec<String> {
-        self.press(AssignmentMsg::List);
+        self.press(AssignmentMessage::List);
         let rows = self.offer().list.expect("the name is known").exercises.into_iter();
         rows.map(|row| {
             format!("{} [{}]", row.state, row.open.map(|it| it.label).unwrap_or_default())
         })
         .collect()
     }
-    fn panel(&self) -> slotlab_app::lessons::view::lesson_panel::ClassView {
+    fn panel(&self) -> slotlab_app::lessons::view::lesson_panel::LessonPartView {
         view::of(&self.session).class.expect("an exercise is open")
     }
     fn hand_in(&mut self) -> slotlab_app::lessons::view::hand_in::HandInView {
-        self.press(AssignmentMsg::HandIn);
+        self.press(AssignmentMessage::HandIn);
         view::of(&self.session).hand_in.expect("it is shown")
     }
 }
@@ -112,7 +112,7 @@ fn graded(code: &str) -> Vec<(String, Vec<bool>)> {
     let grades = hand_ins.map(|hand| {
         let lesson = lessons.iter().find(|it| it.digest == hand.exercise).expect("it was assigned");
         let grade = grade_for(lesson, hand).expect("it can be played");
-        assert!(!grade.is_borrowed && grade.tasks.iter().all(|task| task.same != Some(false)));
+        assert!(!grade.has_borrowed_seed && grade.tasks.iter().all(|task| task.matches_recording != Some(false)));
         (lesson.title.clone(), grade.tasks.iter().map(|task| task.is_solved()).collect())
     });
     grades.collect()
@@ -126,17 +126,17 @@ fn solved(code: &str) -> Vec<Vec<bool>> {
 fn a_link_asks_the_name_once_and_lists_the_exercises() {
     let mut ada = Student::open(Browser::new(), Some(week_one().to_link()));
     let offer = ada.offer();
-    assert_eq!((&*offer.title, offer.works, offer.continues), ("Week 1", true, false));
-    ada.class(ClassMsg::Accept("  ".into()));
+    assert_eq!((&*offer.title, offer.can_begin, offer.has_saved_work), ("Week 1", true, false));
+    ada.class(LessonsMessage::Accept("  ".into()));
     assert_eq!(ada.offer().list, None, "a name is needed");
-    ada.class(ClassMsg::Accept("Ada".into()));
+    ada.class(LessonsMessage::Accept("Ada".into()));
     let list = ada.offer().list.expect("it is shown");
     let titles: Vec<&str> = list.exercises.iter().map(|row| row.title.as_str()).collect();
     assert_eq!(titles, ["Three keys", "CROSSSLOT: several keys at once", "One key"]);
     assert!(!list.can_hand_in);
     assert_eq!(ada.states(), ["not started [Begin]"; 3]);
-    ada.press(AssignmentMsg::Begin(2));
-    assert_eq!((ada.session.page.dialog, stage(&ada.session)), (None, PartPhase::Work));
+    ada.press(AssignmentMessage::Begin(2));
+    assert_eq!((ada.session.page.dialog, stage(&ada.session)), (None, PartPhase::Working));
 }
 
 #[test]
@@ -145,7 +145,7 @@ fn a_pasted_link_and_a_dropped_file_open_it_too() {
     let file = Files::new().with("homework.txt", &text);
     for msg in [
         Message::Project(ProjectMessage::Paste(text)),
-        Message::Project(ProjectMessage::Files(FileChange::Take(file))),
+        Message::Project(ProjectMessage::Files(FileChange::Import(file))),
     ] {
         let mut ada = Student::open(Browser::new(), None);
         ada.send(msg);
@@ -156,10 +156,10 @@ fn a_pasted_link_and_a_dropped_file_open_it_too() {
 #[test]
 fn exercises_are_done_in_any_order_and_handed_in_together() {
     let mut ada = Student::new("Ada");
-    ada.press(AssignmentMsg::Begin(2));
+    ada.press(AssignmentMessage::Begin(2));
     ada.say("set z 1");
     assert_eq!(ada.panel().assignment.expect("it is assigned").position, "Exercise 3 of 3");
-    let next = ada.panel().main.expect("it is solved");
+    let next = ada.panel().main_button.expect("it is solved");
     assert_eq!(next.label, "Next exercise: Three keys");
     ada.send(next.message.expect("it is enabled"));
     ada.say("set a 1");
@@ -172,36 +172,36 @@ fn exercises_are_done_in_any_order_and_handed_in_together() {
     ada.solve_crossslot();
     ada.send(ada.panel().assignment.expect("it is assigned").next.message.expect("it is enabled"));
     for line in ["set b 1", "set c 1"] {
-        ada.class(ClassMsg::Next);
+        ada.class(LessonsMessage::Next);
         ada.say(line);
     }
-    let last = ada.panel().main.expect("it is solved");
+    let last = ada.panel().main_button.expect("it is solved");
     assert_eq!(last.label, "Hand in");
     ada.send(last.message.expect("it is enabled"));
     let hand = view::of(&ada.session).hand_in.expect("it is shown");
     assert_eq!((&*hand.title, &*hand.summary), ("Ada: Week 1", "All exercises are solved."));
     assert_eq!(solved(&hand.link), [vec![true; 3], vec![true], vec![true]]);
-    ada.class(ClassMsg::SaveHandIn);
+    ada.class(LessonsMessage::SaveHandIn);
     assert_eq!(ada.browser.files["Ada.handin.txt"].trim(), hand.code);
 }
 
 #[test]
 fn continue_leads_to_a_skipped_task_with_what_was_done_there() {
     let mut ada = Student::new("Ada");
-    ada.press(AssignmentMsg::Begin(0));
+    ada.press(AssignmentMessage::Begin(0));
     ada.say("set other 1");
     for line in ["set b 1", "set c 1"] {
-        ada.class(ClassMsg::Next);
+        ada.class(LessonsMessage::Next);
         ada.say(line);
     }
-    ada.press(AssignmentMsg::Begin(2));
-    ada.press(AssignmentMsg::Begin(0));
+    ada.press(AssignmentMessage::Begin(2));
+    ada.press(AssignmentMessage::Begin(0));
     assert_eq!(ada.panel().title, "One");
     ada.say("set a 1");
     let hand = Submission::read(&ada.hand_in().code).expect("it can be read").hand_ins.remove(0);
     let grade = grade_for(&parse_exercise(THREE_KEYS).expect("it is one"), hand).expect("graded");
     assert!(grade.is_solved());
-    assert_eq!(grade.tasks[0].way, ["set other 1", "set a 1"]);
+    assert_eq!(grade.tasks[0].actions, ["set other 1", "set a 1"]);
 }
 
 #[test]
@@ -209,7 +209,7 @@ fn a_reload_a_closed_tab_and_the_bare_page_lose_nothing() {
     let mut ada = Student::new("Ada").reload();
     assert_eq!(ada.states(), ["not started [Begin]"; 3], "the name is not asked again");
     ada.solve_crossslot();
-    ada.press(AssignmentMsg::Begin(0));
+    ada.press(AssignmentMessage::Begin(0));
     ada.say("set a 1");
     let states = ["1 of 3 tasks solved [Continue]", "solved [Review]", "not started [Begin]"];
 
@@ -217,37 +217,37 @@ fn a_reload_a_closed_tab_and_the_bare_page_lose_nothing() {
     let next = ada.panel().assignment.expect("it is still assigned").next;
     assert_eq!(
         next.message.expect("it is enabled"),
-        Message::Class(ClassMsg::Assignment(AssignmentMsg::Begin(2)))
+        Message::Lessons(LessonsMessage::Assignment(AssignmentMessage::Begin(2)))
     );
     assert_eq!(ada.states(), states);
     for (link, name) in [(Some(week_one().to_link()), "Ada"), (None, "ada")] {
         ada = ada.reopen(link);
         assert!(view::of(&ada.session).outline.has_assignment);
-        ada.press(AssignmentMsg::List);
+        ada.press(AssignmentMessage::List);
         let offer = ada.offer();
-        assert_eq!((&*offer.name, offer.continues, offer.list), (name, true, None));
-        ada.class(ClassMsg::Accept("ada".into()));
+        assert_eq!((&*offer.name, offer.has_saved_work, offer.list), (name, true, None));
+        ada.class(LessonsMessage::Accept("ada".into()));
         assert_eq!(ada.states(), states);
     }
     assert_eq!(solved(&ada.hand_in().code), [vec![true, false, false], vec![true]]);
 
-    ada.press(AssignmentMsg::Begin(0));
-    ada.press(AssignmentMsg::Leave);
+    ada.press(AssignmentMessage::Begin(0));
+    ada.press(AssignmentMessage::Leave);
     assert!(view::of(&ada.session).class.is_none());
     let ada = ada.reopen(None);
     assert!(!view::of(&ada.session).outline.has_assignment);
-    assert!(ada.reopen(Some(week_one().to_link())).offer().continues, "the work stays");
+    assert!(ada.reopen(Some(week_one().to_link())).offer().has_saved_work, "the work stays");
 }
 
 #[test]
 fn work_from_a_second_tab_is_listed_and_handed_in() {
     let mut one = Student::new("Ada");
-    one.press(AssignmentMsg::Begin(0));
+    one.press(AssignmentMessage::Begin(0));
     one.say("set a 1");
     one.states();
     let mut two = Student::open(one.browser.window(), Some(week_one().to_link()));
-    two.class(ClassMsg::Accept("Ada".into()));
-    two.press(AssignmentMsg::Begin(2));
+    two.class(LessonsMessage::Accept("Ada".into()));
+    two.press(AssignmentMessage::Begin(2));
     two.say("set z 1");
     for event in crate::labs::storage::events(&one.browser.always, &two.browser.always) {
         one.send(event);
@@ -259,17 +259,17 @@ fn work_from_a_second_tab_is_listed_and_handed_in() {
 #[test]
 fn a_second_student_in_the_same_tab_has_their_own_work() {
     let mut tab = Student::new("Ada");
-    tab.press(AssignmentMsg::Begin(2));
+    tab.press(AssignmentMessage::Begin(2));
     tab.say("set z 1");
     tab.send(ProjectMessage::Paste(week_one().to_link()));
     assert_eq!(tab.offer().list, None, "the link asks again");
-    tab.class(ClassMsg::Accept("Grace".into()));
+    tab.class(LessonsMessage::Accept("Grace".into()));
     assert!(tab.session.open_attempt().is_none(), "Ada's exercise is closed");
     assert_eq!(tab.states(), ["not started [Begin]"; 3]);
-    tab.press(AssignmentMsg::Begin(2));
+    tab.press(AssignmentMessage::Begin(2));
     assert_eq!(solved(&tab.hand_in().code), [[false]]);
-    tab.press(AssignmentMsg::ChangeName);
-    tab.class(ClassMsg::Accept("Ada".into()));
+    tab.press(AssignmentMessage::ChangeName);
+    tab.class(LessonsMessage::Accept("Ada".into()));
     assert_eq!(solved(&tab.hand_in().code), [[true]]);
 }
 
@@ -290,7 +290,7 @@ fn the_language_can_change_in_the_middle() {
 #[test]
 fn a_bad_link_says_why_and_leaves_the_open_assignment_alone() {
     let link = week_one().to_link();
-    let too_many = Homework::new("", vec![Handout::Known("moved".into()); 21]).to_link();
+    let too_many = Assignment::new("", vec![Handout::BuiltIn("moved".into()); 21]).to_link();
     let mut ada = Student::new("Ada");
     for (text, reason) in [
         (&link[..link.len() - 9], "incomplete"),
@@ -299,7 +299,7 @@ fn a_bad_link_says_why_and_leaves_the_open_assignment_alone() {
     ] {
         ada.send(ProjectMessage::Paste(text.into()));
         let offer = ada.offer();
-        assert!(!offer.works && offer.says.contains(reason), "{offer:?}");
+        assert!(!offer.can_begin && offer.description.contains(reason), "{offer:?}");
         assert_eq!(ada.states().len(), 3);
     }
 }
@@ -307,21 +307,21 @@ fn a_bad_link_says_why_and_leaves_the_open_assignment_alone() {
 #[test]
 fn an_exercise_that_cannot_begin_says_why_and_the_others_work() {
     let exercises = [
-        Handout::Known("no-such".into()),
+        Handout::BuiltIn("no-such".into()),
         Handout::File("---\ntitle: Empty\n---\n## Read\nOnly this.\n".into()),
         Handout::File(ONE_KEY.into()),
         Handout::File(ONE_KEY.into()),
     ];
     let mut ada =
-        Student::open(Browser::new(), Some(Homework::new("", exercises.into()).to_link()));
+        Student::open(Browser::new(), Some(Assignment::new("", exercises.into()).to_link()));
     assert_eq!(ada.offer().title, "Assignment");
-    ada.class(ClassMsg::Accept("Ada".into()));
+    ada.class(LessonsMessage::Accept("Ada".into()));
     let states = ada.states();
     assert!(states[0].contains("no lesson named “no-such”") && states[0].ends_with("[]"));
     assert!(states[1].contains("there is no task"), "{states:?}");
-    ada.press(AssignmentMsg::Begin(3));
+    ada.press(AssignmentMessage::Begin(3));
     ada.say("set z 1");
-    assert_eq!(ada.panel().main.expect("it is solved").label, "Hand in");
+    assert_eq!(ada.panel().main_button.expect("it is solved").label, "Hand in");
     assert_eq!(solved(&ada.hand_in().code), [[true]], "an exercise is handed in once");
 }
 
@@ -330,34 +330,34 @@ fn built_in_lessons_are_waited_for_and_a_failed_fetch_can_be_repeated() {
     let kept = BrowserState { link: Some(week_one().to_link()), ..BrowserState::default() };
     let session = Session::start(&kept, Page::default());
     let mut ada = Student { browser: Browser::new(), session };
-    assert!(!ada.offer().works && ada.offer().says.starts_with("Loading"));
-    ada.class(ClassMsg::Book(Lang::En, None));
-    assert!(ada.offer().can_retry && ada.offer().says.contains("could not be loaded"));
-    ada.class(ClassMsg::Fetch);
-    assert!(ada.offer().works);
+    assert!(!ada.offer().can_begin && ada.offer().description.starts_with("Loading"));
+    ada.class(LessonsMessage::Fetched(Lang::En, None));
+    assert!(ada.offer().can_retry && ada.offer().description.contains("could not be loaded"));
+    ada.class(LessonsMessage::Fetch);
+    assert!(ada.offer().can_begin);
 }
 
 #[test]
 fn a_single_exercise_beside_the_assignment_has_its_own_hand_in() {
     let mut ada = Student::new("Ada");
-    ada.press(AssignmentMsg::Begin(2));
+    ada.press(AssignmentMessage::Begin(2));
     ada.hand_in();
     ada.send(ProjectMessage::Paste("#exercise=moved".into()));
-    ada.class(ClassMsg::Accept("Ada".into()));
+    ada.class(LessonsMessage::Accept("Ada".into()));
     assert_eq!(ada.panel().assignment, None);
-    ada.class(ClassMsg::HandIn);
+    ada.class(LessonsMessage::HandIn);
     assert!(view::of(&ada.session).hand_in.expect("it is shown").code.starts_with("handin=1."));
 }
 
 #[test]
 fn a_link_that_is_opened_and_not_begun_does_not_replace_the_open_exercise() {
     let mut ada = Student::new("Ada");
-    ada.press(AssignmentMsg::Begin(0));
+    ada.press(AssignmentMessage::Begin(0));
     ada.send(ProjectMessage::Paste(Handout::File(ONE_KEY.into()).to_link()));
     assert_eq!(ada.offer().title, "One key");
     ada.send(PageMessage::Dialog(None));
     ada.say("set z 1");
-    assert_eq!((&*ada.panel().lesson, stage(&ada.session)), ("Three keys", PartPhase::Work));
+    assert_eq!((&*ada.panel().lesson, stage(&ada.session)), ("Three keys", PartPhase::Working));
 }
 
 #[test]
@@ -365,7 +365,7 @@ fn a_hand_in_that_is_too_large_to_be_read_shows_nothing_as_solved() {
     let mut random = crate::classroom::gradable::Random(1);
     let mut ada = Student::new("Ada");
     for (nth, line) in [(0, "set a 1"), (2, "set z 1")] {
-        ada.press(AssignmentMsg::Begin(nth));
+        ada.press(AssignmentMessage::Begin(nth));
         let noise: String =
             (0..135_000).map(|_| char::from(b'a' + random.below(26) as u8)).collect();
         ada.say(&format!("set noise {noise}"));
@@ -382,7 +382,7 @@ fn the_samples_of_both_formats_keep_opening() {
     let link = include_str!("../samples/assignment-1.txt");
     let mut ada = Student::open(Browser::new(), Some(link.trim().into()));
     assert_eq!(ada.offer().title, "Week 1");
-    ada.class(ClassMsg::Accept("Ada".into()));
+    ada.class(LessonsMessage::Accept("Ada".into()));
     assert_eq!(ada.states(), ["not started [Begin]"; 3]);
 
     let code = include_str!("../samples/handin-2.txt");
@@ -405,28 +405,28 @@ fn work_follows_a_corrected_exercise_and_is_checked_again() {
     };
     for (value, is_solved) in [("1", true), ("2", false)] {
         let mut ada = Student::new("Ada");
-        ada.press(AssignmentMsg::Begin(2));
+        ada.press(AssignmentMessage::Begin(2));
         ada.say("set z 1");
         let file = correct(value);
-        let link = Homework::new("Week 1", vec![Handout::File(file.clone())]).to_link();
+        let link = Assignment::new("Week 1", vec![Handout::File(file.clone())]).to_link();
         let mut ada = ada.reopen(Some(link));
-        assert!(ada.offer().continues);
-        ada.class(ClassMsg::Accept("Ada".into()));
+        assert!(ada.offer().has_saved_work);
+        ada.class(LessonsMessage::Accept("Ada".into()));
         let view = ada.hand_in();
         assert_eq!(view.exercises[0].is_solved, is_solved);
         let hand = Submission::read(&view.code).expect("it can be read").hand_ins.remove(0);
-        assert!(!hand.works[0].acts.is_empty());
+        assert!(!hand.parts[0].actions.is_empty());
         let grade = grade_for(&parse_exercise(&file).expect("it is one"), hand).expect("it plays");
-        assert_eq!((grade.is_solved(), grade.is_borrowed), (is_solved, false));
+        assert_eq!((grade.is_solved(), grade.has_borrowed_seed), (is_solved, false));
     }
 }
 
 #[test]
 fn skipping_the_last_exercise_leads_to_the_hand_in() {
     let mut ada = Student::new("Ada");
-    ada.press(AssignmentMsg::Begin(2));
+    ada.press(AssignmentMessage::Begin(2));
     ada.say("set other 1");
-    let leave = ada.panel().main.expect("it has no hints");
+    let leave = ada.panel().main_button.expect("it has no hints");
     assert_eq!(leave.label, "Hand in");
     ada.send(leave.message.expect("it is enabled"));
     assert_eq!(view::of(&ada.session).hand_in.expect("it is shown").title, "Ada: Week 1");
@@ -436,8 +436,8 @@ fn skipping_the_last_exercise_leads_to_the_hand_in() {
 fn a_read_that_breaks_a_rule_is_the_mistake_and_not_a_write_next_to_it() {
     for lines in [["mget a b", "set c 1"], ["set c 1", "mget a b"]] {
         let mut ada = Student::new("Ada");
-        ada.press(AssignmentMsg::Begin(1));
-        for step in [ClassMsg::Guess(1), ClassMsg::Lock, ClassMsg::End, ClassMsg::Next] {
+        ada.press(AssignmentMessage::Begin(1));
+        for step in [LessonsMessage::SelectPrediction(1), LessonsMessage::ConfirmPrediction, LessonsMessage::SkipToEnd, LessonsMessage::Next] {
             ada.class(step);
         }
         for line in lines {
@@ -445,6 +445,6 @@ fn a_read_that_breaks_a_rule_is_the_mistake_and_not_a_write_next_to_it() {
         }
         let hand = Submission::read(&ada.hand_in().code).expect("it is valid").hand_ins.remove(0);
         let grade = grade_for(&built_in("crossslot"), hand).expect("graded");
-        assert_eq!(format!("{:?}", grade.tasks[0].wrong), r#"Some(Broke("mget a b", 0))"#);
+        assert_eq!(format!("{:?}", grade.tasks[0].mistake), r#"Some(Broke("mget a b", 0))"#);
     }
 }

@@ -7,7 +7,7 @@ use crate::labs::storage::{Tab, events};
 use crate::lessons::skipped::THREE_KEYS;
 use crate::view;
 use slotlab_app::Session;
-use slotlab_app::lessons::{ClassMsg, PartPhase};
+use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::msg::{BrowserMessage, Message};
 use std::collections::BTreeSet;
@@ -16,13 +16,13 @@ fn begin(browser: &mut Browser, exercise: &str, name: &str) -> Session {
     browser.noted.clear();
     let mut session = browser.load_at(Some(exercise.into()));
     browser.wait(&mut session, 1);
-    browser.send(&mut session, Message::Class(ClassMsg::Accept(name.into())));
+    browser.send(&mut session, Message::Lessons(LessonsMessage::Accept(name.into())));
     session
 }
 
 fn predict(browser: &mut Browser, session: &mut Session, choice: usize) {
-    for step in [ClassMsg::Guess(choice), ClassMsg::Lock, ClassMsg::End, ClassMsg::Next] {
-        browser.send(session, Message::Class(step));
+    for step in [LessonsMessage::SelectPrediction(choice), LessonsMessage::ConfirmPrediction, LessonsMessage::SkipToEnd, LessonsMessage::Next] {
+        browser.send(session, Message::Lessons(step));
     }
 }
 
@@ -41,15 +41,15 @@ fn another_exercise_or_student_does_not_erase_solved_work() {
     for (exercise, name) in [(BACK, "Grace"), ("#exercise=moved", "Ada")] {
         let mut other = begin(&mut browser, exercise, name);
         assert!(
-            other.open_attempt().expect("begun").hand.works.iter().all(|work| work.acts.is_empty())
+            other.open_attempt().expect("begun").hand_in.parts.iter().all(|work| work.actions.is_empty())
         );
         browser.send(&mut other, BrowserMessage::Leave);
     }
     let offer = view::of(&browser.window().load_at(Some(BACK.into()))).offer;
-    assert!(offer.expect("it is offered").continues);
+    assert!(offer.expect("it is offered").has_saved_work);
     let session = begin(&mut browser, BACK, "ada");
     assert_eq!(stage(&session), PartPhase::Solved);
-    assert_eq!(session.open_attempt().expect("begun").hand.guesses, [(0, 1)]);
+    assert_eq!(session.open_attempt().expect("begun").hand_in.guesses, [(0, 1)]);
 }
 
 #[test]
@@ -62,9 +62,9 @@ fn a_closed_tab_resumes_within_the_part_and_the_result_can_be_graded() {
     does(&mut browser, &mut session, &["$ cluster failover force"]);
     solve(&mut browser, &mut session);
     let grade =
-        grade(session.open_attempt().expect("begun").hand.clone()).expect("it can be played");
-    assert!(grade.is_solved() && grade.tasks[0].same == Some(true), "{:?}", grade.tasks);
-    assert_eq!(grade.tasks[0].way, ["cluster failover", "cluster failover force", "start 7001"]);
+        grade(session.open_attempt().expect("begun").hand_in.clone()).expect("it can be played");
+    assert!(grade.is_solved() && grade.tasks[0].matches_recording == Some(true), "{:?}", grade.tasks);
+    assert_eq!(grade.tasks[0].actions, ["cluster failover", "cluster failover force", "start 7001"]);
 }
 
 #[test]
@@ -80,7 +80,7 @@ fn an_older_tab_does_not_overwrite_a_solved_part() {
     let session = begin(&mut browser, BACK, "Ada");
     assert_eq!(stage(&session), PartPhase::Solved);
     assert_eq!(
-        session.open_attempt().expect("begun").hand.guesses,
+        session.open_attempt().expect("begun").hand_in.guesses,
         [(0, 1)],
         "the first one counts"
     );
@@ -89,9 +89,9 @@ fn an_older_tab_does_not_overwrite_a_solved_part() {
 #[test]
 fn the_attempt_that_the_released_page_saved_goes_on() {
     let session = begin(&mut crate::labs::storage::released(), "#exercise=crossslot", "Student D");
-    assert_eq!(session.class.at.as_ref().map(|at| at.part), Some(1));
+    assert_eq!(session.lessons.active.as_ref().map(|at| at.part), Some(1));
     let run = session.run.as_ref().expect("it runs");
-    let saved = &session.open_attempt().expect("begun").hand.works[0].acts;
+    let saved = &session.open_attempt().expect("begun").hand_in.parts[0].actions;
     let replayed = run.timeline().actions().iter().rev().map(|(_, action)| action);
     assert!(
         !saved.is_empty() && saved.iter().rev().map(|(_, it)| it).eq(replayed.take(saved.len()))
@@ -104,7 +104,7 @@ fn the_attempt_that_the_released_page_saved_is_offered_to_continue() {
         let mut browser = crate::labs::storage::released();
         let mut session = browser.load_at(Some(link.into()));
         browser.wait(&mut session, 1);
-        view::of(&session).offer.expect("it is offered").continues
+        view::of(&session).offer.expect("it is offered").has_saved_work
     };
     assert!(continues("#exercise=crossslot"));
     assert!(!continues("#exercise=moved"));
@@ -117,7 +117,7 @@ fn the_panel_and_the_hand_in_say_when_work_is_not_saved() {
         assert!(view::of(&session).class.expect("open").warnings.is_empty());
         browser.quota = room;
         does(&mut browser, &mut session, &["$ set a 1"]);
-        browser.send(&mut session, Message::Class(ClassMsg::HandIn));
+        browser.send(&mut session, Message::Lessons(LessonsMessage::HandIn));
         let view = view::of(&session);
         for warnings in [view.class.expect("open").warnings, view.hand_in.expect("shown").warnings]
         {
@@ -160,16 +160,16 @@ fn two_tabs_reloads_closes_and_a_full_quota_lose_no_solved_part_that_was_shown_a
             let nth = random.below(2);
             let Tab { browser, session, events: pending } = &mut tabs[nth];
             (browser.always, browser.quota) = (stored.clone(), quota);
-            let part = session.class.at.as_ref().expect("it is open").part;
+            let part = session.lessons.active.as_ref().expect("it is open").part;
             match random.below(11) {
-                0..=2 if stage(session) == PartPhase::Work => {
+                0..=2 if stage(session) == PartPhase::Working => {
                     does(browser, session, &[["$ set a 1", "$ set b 1", "$ set c 1"][part]]);
                     assert_eq!(stage(session), PartPhase::Solved, "seed {seed}");
                     let is_saved = view::of(session).class.expect("open").warnings.is_empty();
                     *(if is_saved { &mut confirmed } else { &mut refused }) += 1;
                     saved.extend(is_saved.then_some(part));
                 }
-                0..=4 => browser.send(session, Message::Class(ClassMsg::Part((part + 1) % 3))),
+                0..=4 => browser.send(session, Message::Lessons(LessonsMessage::GoToPart((part + 1) % 3))),
                 5 => pending.drain(..).for_each(|event| browser.send(session, event)),
                 // A page in the back-forward cache gets no events.
                 6 => pending.clear(),
@@ -187,7 +187,7 @@ fn two_tabs_reloads_closes_and_a_full_quota_lose_no_solved_part_that_was_shown_a
         }
         let mut browser = Browser { always: stored, loads: 900, ..Browser::new() };
         let given = begin(&mut browser, THREE_KEYS, "Ada").open_attempt().expect("begun").clone();
-        let grade = grade_for(&exercise, given.hand.clone()).expect("it can be played");
+        let grade = grade_for(&exercise, given.hand_in.clone()).expect("it can be played");
         for part in saved {
             assert!(given.has_solved(part) && grade.tasks[part].is_solved(), "seed {seed}: {part}");
         }

@@ -7,8 +7,8 @@ use crate::parallel;
 use crate::view;
 use slotlab_app::Session;
 use slotlab_app::classroom::grading::Grading;
-use slotlab_app::lessons::view::lesson_panel::PieceView;
-use slotlab_app::lessons::{ClassMsg, PartPhase};
+use slotlab_app::lessons::view::lesson_panel::BlockView;
+use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::msg::{Message, PageMessage, ShareMessage};
 use slotlab_ui_protocol::page::Dialog;
@@ -29,12 +29,12 @@ fn seeds(default: u64) -> std::ops::Range<u64> {
 fn outcomes(lesson: &Lesson, seed: u64) -> Vec<Option<usize>> {
     let hand = HandIn { exercise: lesson.digest.clone(), seed, ..HandIn::default() };
     let grade = Grading::of(lesson, hand).finish(50_000).expect("a grade").0;
-    grade.guesses.iter().map(|guess| guess.happened).collect()
+    grade.predictions.iter().map(|guess| guess.outcome).collect()
 }
 
-fn buttons(pieces: &[PieceView]) -> Vec<(String, Message)> {
+fn buttons(pieces: &[BlockView]) -> Vec<(String, Message)> {
     let lines = pieces.iter().flat_map(|piece| match piece {
-        PieceView::Do(lines) => lines.clone(),
+        BlockView::Commands(lines) => lines.clone(),
         _ => Vec::new(),
     });
     lines.filter_map(|(label, msg)| Some((label, msg?))).collect()
@@ -90,21 +90,21 @@ fn every_students_solution_is_graded_as_solved_and_summarized() {
         let Task::Exercise(exercise) = &lesson.parts[part].task else { panic!("{id}") };
         for name in seeds(4).map(|seed| format!("Student {seed}")) {
             let (mut browser, mut session) = student(&format!("#exercise={id}"), &name, Lang::En);
-            (0..part).for_each(|_| browser.send(&mut session, Message::Class(ClassMsg::Next)));
+            (0..part).for_each(|_| browser.send(&mut session, Message::Lessons(LessonsMessage::Next)));
             does(&mut browser, &mut session, &exercise.solution, id);
             assert_eq!(stage(&session), PartPhase::Solved, "{id}, {name}");
-            let text = session.open_attempt().expect("it was handed out").hand.to_text();
+            let text = session.open_attempt().expect("it was handed out").hand_in.to_text();
             let hand = HandIn::read(&text).expect("a hand-in");
             let grade = Grading::of(&lesson, hand).finish(5_000).expect("a grade").0;
             let task = &grade.tasks[0];
-            assert!(grade.is_solved() && task.same == Some(true), "{id}, {name}: {task:?}");
-            assert_eq!(task.wrong, None, "{id}");
-            assert_eq!(task.way.len(), 2, "{:?}", task.way);
+            assert!(grade.is_solved() && task.matches_recording == Some(true), "{id}, {name}: {task:?}");
+            assert_eq!(task.mistake, None, "{id}");
+            assert_eq!(task.actions.len(), 2, "{:?}", task.actions);
             let solution = format!("{:?}", exercise.solution);
             assert!(
-                task.way.iter().all(|it| solution.contains(&format!("{it:?}"))),
+                task.actions.iter().all(|it| solution.contains(&format!("{it:?}"))),
                 "{:?}",
-                task.way
+                task.actions
             );
         }
     });
@@ -116,15 +116,15 @@ fn six_steps_lead_from_the_first_screen_to_the_cause_and_the_fix() {
     let mut session = browser.load();
     let question = "my application still gets errors after the failover finished";
     browser.send(&mut session, PageMessage::Dialog(Some(Dialog::Lessons)));
-    browser.send(&mut session, Message::Class(ClassMsg::Search(question.into())));
+    browser.send(&mut session, Message::Lessons(LessonsMessage::Search(question.into())));
     let id = view::found(&session).remove(0);
-    browser.send(&mut session, Message::Class(ClassMsg::Enter(id)));
-    browser.send(&mut session, Message::Class(ClassMsg::Lock));
+    browser.send(&mut session, Message::Lessons(LessonsMessage::Enter(id)));
+    browser.send(&mut session, Message::Lessons(LessonsMessage::ConfirmPrediction));
     watch(&mut browser, &mut session, "the failure");
     assert!(format!("{:?}", screen(&session).after).contains("never reloads the map"));
-    let next = screen(&session).main.expect("a main button").message.expect("it is enabled");
+    let next = screen(&session).main_button.expect("a main button").message.expect("it is enabled");
     browser.send(&mut session, next);
-    browser.send(&mut session, Message::Class(ClassMsg::Lock));
+    browser.send(&mut session, Message::Lessons(LessonsMessage::ConfirmPrediction));
     watch(&mut browser, &mut session, "the fix");
     assert_eq!(clients(&session), ["lettuce:6.8 RedisURI.timeout=1s enablePeriodicRefresh=5s"]);
     let buttons = buttons(&screen(&session).after);
@@ -142,7 +142,7 @@ fn the_last_part_starts_a_library_in_the_learners_own_lab() {
     for (id, is_reloaded) in LESSONS.into_iter().zip([false, true, false]) {
         let (mut browser, mut session) = begin(Lang::En, id);
         for _ in 1..lesson(id).parts.len() {
-            browser.send(&mut session, Message::Class(ClassMsg::Next));
+            browser.send(&mut session, Message::Lessons(LessonsMessage::Next));
         }
         if is_reloaded {
             session = browser.reload(session);
@@ -155,7 +155,7 @@ fn the_last_part_starts_a_library_in_the_learners_own_lab() {
         browser.settle(&mut session);
         browser.wait(&mut session, 1);
         assert!(view::of(&session).class.is_none(), "{id}");
-        assert!(session.class.progress.of(id).is_some_and(|it| it.done), "{id}");
+        assert!(session.lessons.progress.of(id).is_some_and(|it| it.done), "{id}");
         assert_eq!(clients(&session), ["jedis:7.5"], "{id}");
     }
 }

@@ -5,7 +5,7 @@ use crate::session::card::{card, press};
 use crate::tab::{Tab, assert_has};
 use crate::view;
 use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::msg::class::ClassMsg;
+use slotlab_ui_protocol::msg::class::LessonsMessage;
 use slotlab_ui_protocol::msg::{Message, SelectionMessage, UndoMessage};
 use slotlab_ui_protocol::view::bar::{BarMessage, ControlTab, Section};
 use slotlab_ui_protocol::view::failures_panel::FailuresMessage;
@@ -18,8 +18,8 @@ pub(crate) const UNSOLVED: &str = "```check\n- Done => value(\"done\") == \"1\"\
 
 pub(crate) fn enter(mut tab: Tab, view: &str, task: &str) -> Tab {
     let file = format!("=== t\n---\ntitle: T\n---\n## T\n\n```view\n{view}\n```\n\n{task}\n");
-    tab.send(Message::Class(ClassMsg::Book(Lang::En, Some(file))));
-    tab.send(Message::Class(ClassMsg::Enter("t".into())));
+    tab.send(Message::Lessons(LessonsMessage::Fetched(Lang::En, Some(file))));
+    tab.send(Message::Lessons(LessonsMessage::Enter("t".into())));
     tab
 }
 
@@ -39,7 +39,7 @@ fn a_part_has_only_the_panels_and_verbs_that_it_names() {
     assert!(tab.view().keys_panel.is_some());
     tab.send(Message::Bar(BarMessage::Open(ControlTab::Failures)));
     assert!(tab.view().failures_panel.is_none());
-    tab.send(SelectionMessage::Menu(tab.node("7001")));
+    tab.send(SelectionMessage::OpenMenu(tab.node("7001")));
     let items = tab.view().node_menu.expect("it is open").items;
     assert!(matches!(&items[..], [MenuItem::Action(it)] if it.label == "Move slots…"), "{items:?}");
 }
@@ -50,7 +50,7 @@ fn the_playground_gets_its_tab_and_fields_back() {
     tab.send(Message::Keys(KeysMessage::Type("mine:1..5".into())));
     tab = enter(tab, "controls: failures-panel keys-panel", UNSOLVED);
     tab.send(Message::Keys(KeysMessage::Type("other".into())));
-    tab.send(Message::Class(ClassMsg::Leave));
+    tab.send(Message::Lessons(LessonsMessage::Leave));
     assert_eq!(tab.view().keys_panel.expect("it is open again").add.text, "mine:1..5");
 }
 
@@ -70,8 +70,8 @@ fn a_dragged_replica_shows_its_real_command_until_it_is_undone() {
 fn a_kill_while_the_spare_joins_is_explained_and_can_be_undone() {
     let mut tab = Tab::new();
     let file = concat!("=== t\n", include_str!("../../../../../www/lessons/en/course-spare.md"));
-    tab.send(Message::Class(ClassMsg::Book(Lang::En, Some(file.into()))));
-    tab.send(Message::Class(ClassMsg::Enter("t".into())));
+    tab.send(Message::Lessons(LessonsMessage::Fetched(Lang::En, Some(file.into()))));
+    tab.send(Message::Lessons(LessonsMessage::Enter("t".into())));
     tab.send(Message::Nodes(NodesMessage::Add(Role::Replica(Some(tab.node("7001"))))));
     tab.skip(600);
     tab.kill("7005");
@@ -114,7 +114,7 @@ fn a_failover_in_a_task_is_over_in_seconds_unless_the_part_asks_for_slow_motion(
         let mut tab = enter(Tab::new(), &format!("controls: fail-node{pace}"), UNSOLVED);
         tab.kill("7001");
         tab.play(10);
-        assert_eq!(tab.world().service().served() == 16_384, is_fast);
+        assert_eq!(tab.world().availability().served() == 16_384, is_fast);
         assert_eq!(card(&tab).text.0.is_empty(), is_fast);
     }
 }
@@ -124,7 +124,7 @@ fn with_the_pace_step_each_chapter_waits_for_next() {
     let mut tab = enter(Tab::new(), "controls: fail-node\npace: step", UNSOLVED);
     tab.kill("7001");
     let mut titles = Vec::new();
-    while tab.world().service().served() < 16_384 {
+    while tab.world().availability().served() < 16_384 {
         tab.browser.wait(&mut tab.session, 6);
         assert!(!tab.view().transport.playing && titles.len() < 20, "{titles:?}");
         titles.push(card(&tab).title);

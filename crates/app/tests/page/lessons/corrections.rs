@@ -8,10 +8,10 @@ use crate::view;
 use serde_json::json;
 use slotlab_app::api::ArticleConnection;
 use slotlab_app::Session;
-use slotlab_app::classroom::ClassroomMsg;
+use slotlab_app::classroom::ClassroomMessage;
 use slotlab_app::classroom::grading::Grading;
 use slotlab_app::effects::BrowserState;
-use slotlab_app::lessons::{ClassMsg, PartPhase};
+use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::article::Article;
 use slotlab_ui_protocol::msg::{BrowserMessage, Message, PageMessage};
@@ -41,22 +41,22 @@ fn earlier_lessons() -> String {
 }
 
 /// A page with the earlier lessons, on which `start` opened `hashing` and these lines were typed in its exercise.
-fn earlier_page(start: ClassMsg, lines: &[&str]) -> (Browser, Session) {
+fn earlier_page(start: LessonsMessage, lines: &[&str]) -> (Browser, Session) {
     let mut browser = Browser::new();
     let mut session = browser.load_at(Some(LINK.into()));
     browser.wait(&mut session, 1);
-    let book = ClassMsg::Book(Lang::En, Some(earlier_lessons()));
-    for msg in [book, start, ClassMsg::Next, ClassMsg::Next] {
-        browser.send(&mut session, Message::Class(msg));
+    let book = LessonsMessage::Fetched(Lang::En, Some(earlier_lessons()));
+    for msg in [book, start, LessonsMessage::Next, LessonsMessage::Next] {
+        browser.send(&mut session, Message::Lessons(msg));
     }
-    assert_eq!(session.class.open_lesson().expect("it is open").0.digest, "27e1a07a");
+    assert_eq!(session.lessons.open_lesson().expect("it is open").0.digest, "27e1a07a");
     does(&mut browser, &mut session, lines);
     browser.send(&mut session, BrowserMessage::Leave);
     (browser, session)
 }
 
-fn as_ada() -> ClassMsg {
-    ClassMsg::Accept("Ada".into())
+fn as_ada() -> LessonsMessage {
+    LessonsMessage::Accept("Ada".into())
 }
 
 fn reload(browser: &mut Browser) -> Session {
@@ -67,13 +67,13 @@ fn reload(browser: &mut Browser) -> Session {
 }
 
 fn finish(browser: &mut Browser, session: &mut Session) {
-    assert_eq!(stage(session), PartPhase::Work);
+    assert_eq!(stage(session), PartPhase::Working);
     does(browser, session, THIRD_KEY);
     assert_eq!(stage(session), PartPhase::Solved);
     if let Some(given) = session.open_attempt() {
-        assert_eq!(given.hand.exercise, hashing().digest);
-        let grade = Grading::of(&hashing(), given.hand.clone()).finish(5_000).expect("a grade").0;
-        assert!(grade.is_solved() && !grade.is_borrowed, "{grade:?}");
+        assert_eq!(given.hand_in.exercise, hashing().digest);
+        let grade = Grading::of(&hashing(), given.hand_in.clone()).finish(5_000).expect("a grade").0;
+        assert!(grade.is_solved() && !grade.has_borrowed_seed, "{grade:?}");
     }
 }
 
@@ -109,7 +109,7 @@ fn correct_hand_ins_for_earlier_versions_stay_solved() {
         digests.push(&lesson.digest);
         let fails = |hand: &&HandIn| {
             let grade = Grading::of(lesson, (*hand).clone()).finish(5_000).map(|(grade, _)| grade);
-            !grade.is_ok_and(|grade| grade.is_solved() && !grade.is_borrowed)
+            !grade.is_ok_and(|grade| grade.is_solved() && !grade.has_borrowed_seed)
         };
         let own = hands.iter().filter(|hand| digests.contains(&hand.exercise.as_str()));
         own.filter(fails).map(|hand| hand.name.clone()).collect::<Vec<_>>()
@@ -119,7 +119,7 @@ fn correct_hand_ins_for_earlier_versions_stay_solved() {
 
 #[test]
 fn an_open_tab_keeps_its_work_when_a_reload_brings_the_correction() {
-    for start in [as_ada(), ClassMsg::Enter("hashing".into())] {
+    for start in [as_ada(), LessonsMessage::Enter("hashing".into())] {
         let (mut browser, _) = earlier_page(start, TWO_KEYS);
         let mut session = reload(&mut browser);
         finish(&mut browser, &mut session);
@@ -138,14 +138,14 @@ fn a_saved_attempt_continues_from_the_link() {
     let mut browser = earlier_page(as_ada(), TWO_KEYS).0.window();
     let mut session = browser.load_at(Some(LINK.into()));
     browser.wait(&mut session, 1);
-    browser.send(&mut session, Message::Class(as_ada()));
+    browser.send(&mut session, Message::Lessons(as_ada()));
     finish(&mut browser, &mut session);
 }
 
 #[test]
 fn an_embedded_exercise_resumes_from_an_earlier_hand_in() {
     let (_, earlier) = earlier_page(as_ada(), TWO_KEYS);
-    let hand_in = earlier.open_attempt().expect("it is open").hand.to_text();
+    let hand_in = earlier.open_attempt().expect("it is open").hand_in.to_text();
     let article = Article::read(&[("embed".to_owned(), String::new())]).expect("a frame");
     let kept = BrowserState {
         link: Some(LINK.into()),
@@ -153,26 +153,26 @@ fn an_embedded_exercise_resumes_from_an_earlier_hand_in() {
         ..BrowserState::default()
     };
     let mut session = Session::start(&kept, article.apply_to_page(Page::default()));
-    let mut door = ArticleConnection::default();
+    let mut entry_node = ArticleConnection::default();
     let request = json!({ "id": 1, "do": "resume", "name": "Ada", "handIn": hand_in });
-    door.receive(&request.to_string(), &mut session);
-    session.update(Message::Class(ClassMsg::Book(Lang::En, Some(lessons("en")))));
-    door.take_outgoing(&mut session);
+    entry_node.receive(&request.to_string(), &mut session);
+    session.update(Message::Lessons(LessonsMessage::Fetched(Lang::En, Some(lessons("en")))));
+    entry_node.take_outgoing(&mut session);
     finish(&mut Browser::new(), &mut session);
 }
 
 #[test]
 fn the_gradebook_uses_the_correction_unless_the_teacher_has_a_copy_of_the_earlier_file() {
     let (_, earlier) = earlier_page(as_ada(), SCATTERED_KEYS);
-    let hand_in = earlier.open_attempt().expect("it is open").hand.to_text();
+    let hand_in = earlier.open_attempt().expect("it is open").hand_in.to_text();
     let book = earlier_lessons();
     let (_, file) = bundle(&book).find(|(id, _)| *id == "hashing").expect("it is built in");
     let mut browser = Browser::new();
     let mut session = browser.load();
-    browser.send(&mut session, PageMessage::Dialog(Some(Dialog::Desk)));
+    browser.send(&mut session, PageMessage::Dialog(Some(Dialog::Classroom)));
     for (text, score) in [(hand_in.as_str(), 0), (file, 100)] {
-        browser.send(&mut session, Message::Desk(ClassroomMsg::Take(text.into())));
-        while session.desk.is_busy() {
+        browser.send(&mut session, Message::Classroom(ClassroomMessage::ImportText(text.into())));
+        while session.classroom.is_busy() {
             browser.send(&mut session, Message::Frame { elapsed: 0 });
         }
         let csv = view::of(&session).desk.expect("it is open").gradebook.csv;
@@ -187,25 +187,25 @@ fn an_earlier_solution_counts_only_for_its_own_version() {
     let printed = ["$ echo '(error) ada'", "$ set foo ada"];
     for (lines, was_honest) in [(from_master, true), (printed, false)] {
         let (mut browser, mut session) = student("#exercise=replica-reads", "Ada", Lang::En);
-        browser.send(&mut session, Message::Class(ClassMsg::Next));
+        browser.send(&mut session, Message::Lessons(LessonsMessage::Next));
         does(&mut browser, &mut session, &lines);
-        browser.send(&mut session, Message::Class(ClassMsg::Next));
-        let hand = session.open_attempt().expect("it is open").hand.clone();
+        browser.send(&mut session, Message::Lessons(LessonsMessage::Next));
+        let hand = session.open_attempt().expect("it is open").hand_in.clone();
         let grade = |hand| Grading::of(&lesson, hand).finish(5_000).expect("a grade").0;
         assert!(!grade(hand.clone()).is_solved());
         let earlier = grade(HandIn { exercise: "ecef1af4".into(), ..hand });
         assert_eq!(earlier.is_solved(), was_honest, "{lines:?}");
-        assert_eq!(earlier.tasks[0].wrong, None, "no command was refused");
+        assert_eq!(earlier.tasks[0].mistake, None, "no command was refused");
     }
 }
 
 /// The checks that hold in each exercise, and whether each guess was right.
 fn summary(lesson: &Lesson, hand: HandIn) -> String {
     let grade = Grading::of(lesson, hand).finish(5_000).expect("a grade").0;
-    assert!(!grade.is_borrowed);
+    assert!(!grade.has_borrowed_seed);
     let checks: Vec<_> = grade.tasks.iter().map(|it| (it.part, &it.goals, &it.rules)).collect();
-    let guessed = grade.guesses.iter().filter(|it| it.guess.is_some());
-    let guesses: Vec<_> = guessed.map(|it| it.guess == it.happened).collect();
+    let guessed = grade.predictions.iter().filter(|it| it.predicted.is_some());
+    let guesses: Vec<_> = guessed.map(|it| it.predicted == it.outcome).collect();
     format!("{checks:?} {guesses:?}")
 }
 
@@ -233,9 +233,9 @@ fn an_open_exercise_with_another_setup_stays_solved_or_begins_anew() {
         let mut browser = Browser::new();
         let mut session = browser.load_at(Some("#exercise=ask".into()));
         browser.wait(&mut session, 1);
-        let book = ClassMsg::Book(Lang::En, Some(archived_bundle("ask")));
-        for msg in [book, as_ada(), ClassMsg::Next] {
-            browser.send(&mut session, Message::Class(msg));
+        let book = LessonsMessage::Fetched(Lang::En, Some(archived_bundle("ask")));
+        for msg in [book, as_ada(), LessonsMessage::Next] {
+            browser.send(&mut session, Message::Lessons(msg));
         }
         does(&mut browser, &mut session, if was_solved { FIX } else { &["$ ping"] });
         browser.wait(&mut session, 20);
@@ -245,9 +245,9 @@ fn an_open_exercise_with_another_setup_stays_solved_or_begins_anew() {
         does(&mut browser, &mut session, FIX);
         browser.wait(&mut session, 20);
         assert_eq!(stage(&session), PartPhase::Solved);
-        let hand = session.open_attempt().expect("it is open").hand.clone();
-        let lesson = session.class.named("ask").expect("it is built in");
+        let hand = session.open_attempt().expect("it is open").hand_in.clone();
+        let lesson = session.lessons.named("ask").expect("it is built in");
         let grade = Grading::of(lesson, hand).finish(5_000).expect("a grade").0;
-        assert!(grade.is_solved() && grade.tasks[0].same == Some(true), "{grade:?}");
+        assert!(grade.is_solved() && grade.tasks[0].matches_recording == Some(true), "{grade:?}");
     }
 }

@@ -4,12 +4,12 @@ use super::{all, begin, does, screen, stage};
 use crate::parallel;
 use slotlab_app::classroom::grading::Grading;
 use slotlab_app::effects::Effect;
-use slotlab_app::lessons::view::lesson_panel::PieceView;
-use slotlab_app::lessons::{ClassMsg, PartPhase};
+use slotlab_app::lessons::view::lesson_panel::BlockView;
+use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::msg::Message;
 use slotlab_ui_protocol::view::terms::{TERMS, Term};
-use slotlab_app::formats::{HandIn, Lesson, Part, Piece, Task, fill};
+use slotlab_app::formats::{HandIn, Lesson, Part, ContentBlock, Task, fill};
 
 fn lesson(id: &str) -> Lesson {
     all(Lang::En).into_iter().find(|lesson| lesson.id == id).expect("it is built in")
@@ -30,11 +30,11 @@ fn chapters(lang: Lang) -> Vec<Vec<Part>> {
     steps.map(|list| list.split(", ").map(part).collect()).collect()
 }
 
-fn prose(pieces: &[Piece]) -> Vec<String> {
-    let text = |piece: &Piece| match piece {
-        Piece::Text(text) => Some(text.clone()),
-        Piece::Why(why) => Some(format!("{} {} {}", why.question, why.choices.join(" "), why.says)),
-        Piece::Do(_) | Piece::Output(_) => None,
+fn prose(pieces: &[ContentBlock]) -> Vec<String> {
+    let text = |piece: &ContentBlock| match piece {
+        ContentBlock::Text(text) => Some(text.clone()),
+        ContentBlock::Why(why) => Some(format!("{} {} {}", why.question, why.choices.join(" "), why.explanation)),
+        ContentBlock::Do(_) | ContentBlock::Output(_) => None,
     };
     pieces.iter().filter_map(text).collect()
 }
@@ -42,7 +42,7 @@ fn prose(pieces: &[Piece]) -> Vec<String> {
 /// The texts of a part in reading order. A title counts as read with the introduction, and a choice that is a server's
 /// reply as read with the result that explains it.
 fn texts(part: &Part) -> Vec<String> {
-    let (mut texts, mut replies) = (prose(&part.before), Vec::new());
+    let (mut texts, mut replies) = (prose(&part.above_task), Vec::new());
     texts.push(part.title.clone());
     match &part.task {
         Task::Read => {}
@@ -58,7 +58,7 @@ fn texts(part: &Part) -> Vec<String> {
             texts.extend(exercise.hints.iter().cloned());
         }
     }
-    [texts, prose(&part.after), replies].concat()
+    [texts, prose(&part.after_task), replies].concat()
 }
 
 /// Whether a word of the text begins with the term. Names such as FAIL count only in capitals.
@@ -123,7 +123,7 @@ fn every_seed_has_the_outcome_that_the_text_explains() {
         for seed in 0..12 {
             let hand = HandIn { exercise: lesson.digest.clone(), seed, ..HandIn::default() };
             let grade = Grading::of(&lesson, hand).finish(50_000).expect("a grade").0;
-            let found: Vec<usize> = grade.guesses.iter().filter_map(|it| it.happened).collect();
+            let found: Vec<usize> = grade.predictions.iter().filter_map(|it| it.outcome).collect();
             assert_eq!(found, *expected, "{id}, seed {seed}");
         }
     });
@@ -132,15 +132,15 @@ fn every_seed_has_the_outcome_that_the_text_explains() {
 #[test]
 fn the_solved_design_is_exported_with_its_role_changes() {
     let (mut browser, mut session) = begin(Lang::En, "zones");
-    (0..2).for_each(|_| browser.send(&mut session, Message::Class(ClassMsg::Next)));
+    (0..2).for_each(|_| browser.send(&mut session, Message::Lessons(LessonsMessage::Next)));
     let Task::Exercise(exercise) = &lesson("zones").parts[2].task else { panic!("an exercise") };
     does(&mut browser, &mut session, &exercise.solution, "zones");
     assert_eq!(stage(&session), PartPhase::Solved);
-    let Some(PieceView::Do(mut buttons)) = screen(&session).after.pop() else { panic!("a button") };
+    let Some(BlockView::Commands(mut buttons)) = screen(&session).after.pop() else { panic!("a button") };
     let (label, msg) = buttons.remove(0);
     assert_eq!(label, "Download Compose files");
     session.update(msg.expect("it can be pressed"));
-    let pack = session.take_effects().into_iter().find(|it| matches!(it, Effect::Pack { .. }));
+    let pack = session.take_effects().into_iter().find(|it| matches!(it, Effect::DownloadArchive { .. }));
     let files = format!("{pack:?}");
     for text in ["docker-compose.yml", "lab.sh", "cluster failover", "cluster replicate"] {
         assert!(files.contains(text), "{text}: {files}");

@@ -2,8 +2,8 @@
 
 use crate::tab::{Tab, assert_has};
 use slotlab_app::lessons::PartPhase;
-use slotlab_ui_protocol::msg::builder::BuildMsg;
-use slotlab_ui_protocol::msg::class::ClassMsg;
+use slotlab_ui_protocol::msg::builder::BuildMessage;
+use slotlab_ui_protocol::msg::class::LessonsMessage;
 use slotlab_ui_protocol::msg::{Message, PageMessage, UndoMessage};
 use slotlab_ui_protocol::view::builder::BuildView;
 use slotlab_ui_protocol::view::design::{Board, DesignMessage, DesignView, Item, Target, TestView};
@@ -51,7 +51,7 @@ fn finish(tab: &mut Tab, message: DesignMessage) -> TestView {
 }
 
 fn is_solved(tab: &Tab) -> bool {
-    tab.session.class.at.as_ref().is_some_and(|at| at.stage == PartPhase::Solved)
+    tab.session.lessons.active.as_ref().is_some_and(|at| at.phase == PartPhase::Solved)
 }
 
 #[test]
@@ -101,7 +101,7 @@ fn a_repair_changes_only_pairs_and_an_edit_discards_the_results() {
     assert_eq!(board(&tab).nodes[3].master, Some(7001));
     assert!(!is_solved(&tab));
     assert!(view(&tab).test.expect("rows").rows.iter().all(|it| it.verdict == "not tested"));
-    tab.send(Message::Class(ClassMsg::Part(0)));
+    tab.send(Message::Lessons(LessonsMessage::GoToPart(0)));
     assert_eq!(board(&tab), start);
 }
 
@@ -114,7 +114,7 @@ fn an_incomplete_design_is_refused_with_a_reason_and_survives_a_closed_tab() {
     let before = board(&tab);
     let mut tab = tab.reopened();
     tab.send(PageMessage::Dialog(Some(slotlab_ui_protocol::page::Dialog::Lessons)));
-    tab.send(Message::Class(ClassMsg::Enter("challenge-bad-day".into())));
+    tab.send(Message::Lessons(LessonsMessage::Enter("challenge-bad-day".into())));
     wait(&mut tab, 1);
     assert_eq!(board(&tab), before);
 }
@@ -148,10 +148,10 @@ fn the_courses_design_is_saved_as_a_lab() {
     let mut tab = Tab::at("course=shop-design.bad-day");
     place(&mut tab, &AT_PAR);
     assert_eq!(finish(&mut tab, DesignMessage::Test).title, "3 of 3 survived");
-    tab.send(Message::Class(ClassMsg::Next));
+    tab.send(Message::Lessons(LessonsMessage::Next));
     let mut tab = tab.reopened();
     send(&mut tab, DesignMessage::OpenSaved);
-    let labs = &tab.session.shelf;
+    let labs = &tab.session.labs;
     assert_eq!(labs.get(labs.open().lab).expect("a lab").name, "My design");
     assert_has(&tab.rows()[6], "7007 | host-3");
     tab.skip(2_000);
@@ -176,7 +176,7 @@ fn the_builder_adds_removes_and_pairs_nodes_and_its_address_creates_them() {
     assert_eq!(board(&tab).node(Item::Node(7005)).and_then(|it| it.master), Some(7001));
     let mut tab = Tab::at(&query[1..]);
     assert_eq!(board(&tab), edited);
-    tab.send(Message::Build(BuildMsg::Create));
+    tab.send(Message::Build(BuildMessage::Create));
     tab.skip(10_000);
     let created = slotlab_what_if::design::Design::of(tab.world()).expect("a cluster");
     assert_eq!(created.to_string(), "7001 7004>7003 | 7005>7003 | 7003 7006>7007 7007");
@@ -229,7 +229,7 @@ fn an_assigned_design_without_failures_is_solved_by_its_checks_and_replays() {
     }
     let given = tab.session.open_attempt().expect("an attempt");
     let lesson = slotlab_app::formats::parse_exercise(&file("lab: empty\n", task)).expect("an exercise");
-    let grading = slotlab_app::classroom::grading::Grading::of(&lesson, given.hand.clone());
+    let grading = slotlab_app::classroom::grading::Grading::of(&lesson, given.hand_in.clone());
     let (grade, _) = grading.finish(1_500).expect("it replays");
     assert!(grade.is_solved());
 }

@@ -5,7 +5,7 @@ use slotlab_what_if::design::{Design, DesignError, DesignSpec, Role, Setting};
 use slotlab_engine::diagnosis::{Cause, Diagnosis};
 use slotlab_common::i18n::Lang;
 use slotlab_client_tools::key_set::KeySet;
-use slotlab_common::model::action::Group;
+use slotlab_common::model::action::PlaceSet;
 use slotlab_common::model::{Config, Spec};
 use slotlab_common::primitives::{Millis, Seed, Time};
 use slotlab_engine::sim::history::Outcome;
@@ -104,8 +104,8 @@ fn a_world_that_the_editor_could_not_have_made_is_refused() {
     }
     for (name, value, error) in [
         ("cluster-node-timeout", "100", DesignError::NotOffered(Setting::NodeTimeout)),
-        ("cluster-require-full-coverage", "no", DesignError::OtherCluster),
-        ("repl-diskless-sync-delay", "0", DesignError::OtherCluster),
+        ("cluster-require-full-coverage", "no", DesignError::UnsupportedCluster),
+        ("repl-diskless-sync-delay", "0", DesignError::UnsupportedCluster),
     ] {
         let (mut world, node) = (world.clone(), world.nodes().next().expect("a node").0);
         let argv = ["CONFIG", "SET", name, value].map(String::from).into();
@@ -229,7 +229,7 @@ fn a_wrong_block_is_reported_with_its_line_and_cause() {
 fn a_failover_to_a_replica_that_lacks_a_key_is_a_cross() {
     let mut world = built(SIX, 1);
     let [node, replica] = ["redis-7001", "redis-7004"].map(|it| world.find(it).expect("a node"));
-    let cut = Action::partition(Group::of([node]), Group::of([replica]), true);
+    let cut = Action::partition(PlaceSet::of([node]), PlaceSet::of([replica]), true);
     for action in [cut, Action::Command { node, argv: ["SET", "b", "1"].map(String::from).into() }]
     {
         world.apply(&action, &mut ()).expect("it runs");

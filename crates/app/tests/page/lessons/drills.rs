@@ -3,8 +3,8 @@
 
 use crate::view;
 use slotlab_app::Session;
-use slotlab_app::labs::editor::Workbench;
-use slotlab_app::lessons::drill::DrillMsg;
+use slotlab_app::labs::editor::Editor;
+use slotlab_app::lessons::drill::DrillMessage;
 use slotlab_common::i18n::Lang;
 use slotlab_common::primitives::{Seed, Slot};
 use slotlab_ui_protocol::msg::Message;
@@ -28,9 +28,9 @@ fn every_question_has_one_right_answer_among_others() {
             let different: BTreeSet<&String> = drill.choices.iter().collect();
             assert!(2 < drill.choices.len(), "{drill:?}");
             assert_eq!(different.len(), drill.choices.len(), "{drill:?}");
-            assert!(!drill.choices[drill.right].is_empty(), "{drill:?}");
-            places.insert(drill.right);
-            asked.insert(drill.asks);
+            assert!(!drill.choices[drill.correct_index].is_empty(), "{drill:?}");
+            places.insert(drill.correct_index);
+            asked.insert(drill.question_id);
         }
         assert!(2 < places.len(), "{topic:?}: the place tells the answer");
     }
@@ -48,13 +48,13 @@ fn expected_replies_match_the_servers() {
         } else {
             format!("(error) MOVED {slot} 127.0.0.1:{owner}")
         };
-        assert_eq!(drill.choices[drill.right], said, "{drill:?}");
+        assert_eq!(drill.choices[drill.correct_index], said, "{drill:?}");
         let drill = Drill::new(Topic::Tags, Seed(seed));
         let slot_of = |key: &str| Slot::of(key.as_bytes());
         let same = |choice: &&String| slot_of(choice) == slot_of(&arg(&drill, "key"));
         assert_eq!(
             drill.choices.iter().filter(same).collect::<Vec<_>>(),
-            [&drill.choices[drill.right]]
+            [&drill.choices[drill.correct_index]]
         );
     }
 }
@@ -62,28 +62,28 @@ fn expected_replies_match_the_servers() {
 #[test]
 fn the_page_asks_counts_and_explains_in_both_languages() {
     for lang in Lang::ALL {
-        let mut session = Session::new(Workbench::tutorial(), Page::default());
+        let mut session = Session::new(Editor::tutorial(), Page::default());
         session.page.lang = lang;
         for topic in Topic::ALL {
-            session.update(Message::Drill(DrillMsg::Begin(Some(topic))));
+            session.update(Message::Drill(DrillMessage::Begin(Some(topic))));
             for _ in 0..4 {
                 let shown = |session: &Session| view::of(session).drill.expect("a question");
                 let before = shown(&session);
-                assert!(before.why.to_text().is_empty() && before.verdict.is_empty());
-                let right = session.practice.as_ref().expect("it is asked").drill.right;
-                session.update(Message::Drill(DrillMsg::Answer(right)));
+                assert!(before.explanation.to_text().is_empty() && before.verdict.is_empty());
+                let right = session.learning.practice.as_ref().expect("it is asked").drill.correct_index;
+                session.update(Message::Drill(DrillMessage::Answer(right)));
                 let after = shown(&session);
-                let told = format!("{} {}", after.question.to_text(), after.why.to_text());
+                let told = format!("{} {}", after.question.to_text(), after.explanation.to_text());
                 assert!(!told.contains("drill-") && 20 < told.len(), "{told}");
                 assert_eq!(after.choices[right].is_right, Some(true));
                 // A second press changes nothing.
-                session.update(Message::Drill(DrillMsg::Answer((right + 1) % after.choices.len())));
+                session.update(Message::Drill(DrillMessage::Answer((right + 1) % after.choices.len())));
                 assert_eq!(shown(&session), after);
-                session.update(Message::Drill(DrillMsg::Next));
+                session.update(Message::Drill(DrillMessage::Next));
             }
         }
-        let practice = session.practice.as_ref().expect("it goes on");
-        assert_eq!((practice.answered, practice.right), (20, 20));
+        let practice = session.learning.practice.as_ref().expect("it goes on");
+        assert_eq!((practice.answered_count, practice.right_count), (20, 20));
     }
 }
 
@@ -91,7 +91,7 @@ fn the_page_asks_counts_and_explains_in_both_languages() {
 fn the_slots_are_divided_as_create_divides_them() {
     let drills =
         Topic::ALL.iter().flat_map(|topic| (0..10).map(|seed| Drill::new(*topic, Seed(seed))));
-    let shown: String = drills.map(|drill| drill.shown).collect();
+    let shown: String = drills.map(|drill| drill.preamble).collect();
     assert!(shown.contains("5461-10922") && !shown.contains("10921"), "{shown}");
 }
 
@@ -99,20 +99,20 @@ fn the_slots_are_divided_as_create_divides_them() {
 fn several_keys_and_a_migrating_slot_are_asked_in_every_case() {
     let mut cases = BTreeSet::new();
     for seed in 0..40 {
-        let drill = Drill::new(Topic::Together, Seed(seed));
+        let drill = Drill::new(Topic::MultiKey, Seed(seed));
         let shares_slot = arg(&drill, "first") == arg(&drill, "second");
         let reply = if shares_slot { r#"1) "1" 2) "2""# } else { "(error) CROSSSLOT" };
-        assert!(drill.choices[drill.right].starts_with(reply), "{drill:?}");
+        assert!(drill.choices[drill.correct_index].starts_with(reply), "{drill:?}");
         cases.insert((reply, true));
 
-        let drill = Drill::new(Topic::Moving, Seed(seed));
+        let drill = Drill::new(Topic::Migration, Seed(seed));
         let has_moved = arg(&drill, "key") == arg(&drill, "moved");
         let reply = match (arg(&drill, "node") == arg(&drill, "from"), has_moved) {
             (true, false) => "\"42\"",
             (true, true) => "(error) ASK",
             (false, _) => "(error) MOVED",
         };
-        assert!(drill.choices[drill.right].starts_with(reply), "{drill:?}");
+        assert!(drill.choices[drill.correct_index].starts_with(reply), "{drill:?}");
         cases.insert((reply, has_moved));
     }
     assert_eq!(cases.len(), 6, "{cases:?}");
@@ -123,10 +123,10 @@ fn the_node_table_that_is_shown_has_the_answer() {
     for seed in 0..20 {
         let drill = Drill::new(Topic::Nodes, Seed(seed));
         let line = |node: &str| {
-            drill.shown.lines().find(|it| it.contains(&format!(":{node}@"))).expect(node)
+            drill.preamble.lines().find(|it| it.contains(&format!(":{node}@"))).expect(node)
         };
-        let answer = line(&drill.choices[drill.right]);
-        let holds = match drill.asks {
+        let answer = line(&drill.choices[drill.correct_index]);
+        let holds = match drill.question_id {
             "drill-ask-nodes-fail" => answer.contains(",fail "),
             "drill-ask-nodes-replica" => answer[40..].contains(&line(&arg(&drill, "master"))[..40]),
             _ => {
@@ -136,9 +136,9 @@ fn the_node_table_that_is_shown_has_the_answer() {
                 (number(range.0)..=number(range.1)).contains(&number(&arg(&drill, "slot")))
             }
         };
-        assert!(holds && drill.shown.lines().count() == 6, "{drill:?}");
+        assert!(holds && drill.preamble.lines().count() == 6, "{drill:?}");
     }
-    let ranges = Drill::new(Topic::Route, Seed(0)).shown;
+    let ranges = Drill::new(Topic::Route, Seed(0)).preamble;
     assert_eq!(ranges.lines().nth(1), Some("127.0.0.1:7002@17002 5461-10922"));
 }
 

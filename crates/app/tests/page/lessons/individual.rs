@@ -4,7 +4,7 @@ use super::built_in;
 use super::verifier::{messages, students, wanted};
 use crate::parallel;
 use slotlab_common::i18n::Lang;
-use slotlab_app::formats::{Lesson, LessonLine, Task, loose_line};
+use slotlab_app::formats::{Lesson, LessonLine, Task, parse_article_line};
 use slotlab_app::verify::{ExerciseRun, verify_exercise};
 
 fn exercises() -> Vec<Lesson> {
@@ -34,7 +34,7 @@ fn accepts(id: &str, part: usize, change: impl Fn(&str) -> String) -> bool {
     run.go_to(part);
     let Task::Exercise(exercise) = run.lesson.parts[part].task.clone() else { panic!("{id}") };
     let changed = |line: &LessonLine| match line {
-        LessonLine::Type(text) => change(text).lines().map(loose_line).collect(),
+        LessonLine::Type(text) => change(text).lines().map(parse_article_line).collect(),
         other => vec![other.clone()],
     };
     let lines: Vec<_> = exercise.solution.iter().flat_map(changed).collect();

@@ -2,12 +2,12 @@
 
 use crate::browser::lessons;
 use crate::tab::{Tab, assert_has};
-use slotlab_app::lessons::{ClassMsg, PartPhase};
+use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::msg::{Message, OperationMessage, UndoMessage};
 use slotlab_ui_protocol::view::lesson_input::{FieldView, LessonInputMessage, LessonInputView};
 use slotlab_what_if::checks::Expression;
-use slotlab_app::formats::{Lesson, loose_line};
+use slotlab_app::formats::{Lesson, parse_article_line};
 
 const FORM: &str = "key name: Key = user:1
 text value: Value = new
@@ -35,8 +35,8 @@ fn file(form: &str) -> String {
 
 fn open(bundle: String, id: &str) -> Tab {
     let mut tab = Tab::new();
-    tab.send(Message::Class(ClassMsg::Book(Lang::En, Some(bundle))));
-    tab.send(Message::Class(ClassMsg::Enter(id.into())));
+    tab.send(Message::Lessons(LessonsMessage::Fetched(Lang::En, Some(bundle))));
+    tab.send(Message::Lessons(LessonsMessage::Enter(id.into())));
     tab
 }
 
@@ -69,14 +69,14 @@ fn press(tab: &mut Tab, button: &str) -> String {
 
 /// Returns why the line was refused, or an empty text.
 fn run(tab: &mut Tab, line: &str) -> String {
-    tab.send(Message::Class(ClassMsg::Do(loose_line(line))));
-    tab.session.class.trouble.take().unwrap_or_default()
+    tab.send(Message::Lessons(LessonsMessage::RunLine(parse_article_line(line))));
+    tab.session.lessons.script_error.take().unwrap_or_default()
 }
 
 #[track_caller]
 fn assert_holds(tab: &Tab, check: &str) {
     let parsed = Expression::read(check, 1).expect("a check");
-    assert_eq!(tab.session.with_seen(|seen| parsed.holds(seen)), Some(true), "{check}");
+    assert_eq!(tab.session.with_check_context(|seen| parsed.holds(seen)), Some(true), "{check}");
 }
 
 #[test]
@@ -202,7 +202,7 @@ fn each_rename_starts_over_and_undo_returns_to_the_previous_one() {
     fill(&mut tab, "orders", "order:{1..100}");
     assert_has(&press(&mut tab, "rename"), "[\"value-1\", \"value-101\"]");
     assert_holds(&tab, "total_keys == 200 and max_keys == 72 and never CROSSSLOT");
-    assert_eq!(tab.session.class.at.as_ref().map(|it| it.stage), Some(PartPhase::Solved));
+    assert_eq!(tab.session.lessons.active.as_ref().map(|it| it.phase), Some(PartPhase::Solved));
     tab.send(UndoMessage::Undo);
     assert_holds(&tab, "max_keys == 200");
     tab.send(UndoMessage::Redo);

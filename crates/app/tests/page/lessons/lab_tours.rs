@@ -11,7 +11,7 @@ use slotlab_common::i18n::Lang;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_ui_protocol::msg::{ConsoleMessage, Message, PageMessage, PlaybackMessage, ProjectMessage};
 use slotlab_ui_protocol::view::card::CardAction;
-use slotlab_engine::sim::{Action, Group};
+use slotlab_engine::sim::{Action, PlaceSet};
 
 fn open(lab: &str) -> Session {
     let mut session = Browser::new().load();
@@ -26,11 +26,11 @@ fn steps(session: &Session) -> StepsView {
 }
 
 fn says(session: &Session) -> String {
-    steps(session).says.to_text()
+    steps(session).description.to_text()
 }
 
 fn done(session: &Session) -> usize {
-    steps(session).steps.iter().filter(|step| step.stands == StepStatus::Done).count()
+    steps(session).steps.iter().filter(|step| step.status == StepStatus::Done).count()
 }
 
 fn wait(session: &mut Session, seconds: u64) {
@@ -65,10 +65,10 @@ fn every_lab_says_in_a_sentence_what_is_on_the_screen_and_has_a_few_steps() {
             let steps = steps(&session);
             let at = format!("{} {}", lang.tag(), lab.name);
             assert!((2..=4).contains(&steps.steps.len()), "{at}: {}", steps.steps.len());
-            let says = steps.says.to_text();
-            assert!(!says.contains("opening-") && !says.contains('$'), "{at}: {says}");
+            let description = steps.description.to_text();
+            assert!(!description.contains("opening-") && !description.contains('$'), "{at}: {description}");
             for step in steps.steps {
-                let words = format!("{} {}", step.title, step.says);
+                let words = format!("{} {}", step.title, step.description);
                 assert!(!words.contains("goal-") && !words.contains('$'), "{at}: {words}");
             }
         }
@@ -119,8 +119,8 @@ fn a_machine_may_be_cut_off_as_well_and_one_server_is_no_machine() {
     assert_eq!(done(&session), 0, "host-1b still runs");
     let mut session = open("three-hosts");
     session.update(Message::Act(Action::partition(
-        Group::of([a, b]),
-        Group::all_but([a, b]),
+        PlaceSet::of([a, b]),
+        PlaceSet::all_but([a, b]),
         true,
     )));
     wait(&mut session, 20);
@@ -137,7 +137,7 @@ fn the_forgotten_port_is_found_published_and_the_cluster_forms() {
     assert_eq!(done(&session), 1);
     assert_eq!(press(&mut session), pressed("Publish the missing port", "Publish 17001 to 17006"));
     assert_eq!(done(&session), 2);
-    let file = session.bench.files().get("docker-compose.yml").expect("it is there").to_owned();
+    let file = session.editor.files().get("docker-compose.yml").expect("it is there").to_owned();
     assert!(file.contains("      - \"7006:7006\"\n      - \"17006:17006\"\n"), "{file}");
     assert_eq!(press(&mut session), pressed("Watch the six form a cluster", "Apply and boot"));
     assert_eq!(done(&session), 2, "they have not met yet");
@@ -193,7 +193,7 @@ fn every_key_that_a_command_wrote_is_on_the_ring() {
     for line in
         ["mset {a}1 1 {a}2 2", "setex \"my key\" 99 v", "exists nothing", "msetnx {a}1 1 {a}3 3"]
     {
-        session.update(ConsoleMessage::Say(line.into()));
+        session.update(ConsoleMessage::RunLine(line.into()));
         wait(&mut session, 1);
     }
     let dots = view::of(&session).data.ring.expect("a ring").dots;

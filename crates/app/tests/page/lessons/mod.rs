@@ -33,11 +33,11 @@ use crate::browser::{Browser, lessons};
 use crate::parallel;
 use crate::view;
 use slotlab_app::Session;
-use slotlab_app::lessons::view::lesson_panel::{ClassView, PieceView, TaskView};
-use slotlab_app::lessons::{ClassMsg, PartPhase};
+use slotlab_app::lessons::view::lesson_panel::{LessonPartView, BlockView, TaskView};
+use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::msg::{ConsoleMessage, Message, PageMessage};
-use slotlab_app::formats::{Exercise, Lesson, LessonLine, Piece, Task, bundle};
+use slotlab_app::formats::{Exercise, Lesson, LessonLine, ContentBlock, Task, bundle};
 
 /// The lessons that are the same for everybody. `individual` tests the others.
 fn all(lang: Lang) -> Vec<Lesson> {
@@ -79,31 +79,31 @@ pub(crate) fn begin(lang: Lang, id: &str) -> (Browser, Session) {
     let mut session = browser.load();
     browser.send(&mut session, PageMessage::Lang(lang));
     browser.send(&mut session, PageMessage::Dialog(Some(slotlab_ui_protocol::page::Dialog::Lessons)));
-    browser.send(&mut session, Message::Class(ClassMsg::Enter(id.into())));
+    browser.send(&mut session, Message::Lessons(LessonsMessage::Enter(id.into())));
     (browser, session)
 }
 
 fn stage(session: &Session) -> PartPhase {
-    session.class.at.as_ref().expect("a lesson is open").stage
+    session.lessons.active.as_ref().expect("a lesson is open").phase
 }
 
-fn screen(session: &Session) -> ClassView {
+fn screen(session: &Session) -> LessonPartView {
     view::of(session).class.expect("a lesson is on the screen")
 }
 
 /// Runs a lesson's lines as if their buttons were pressed, including their waits.
 fn does(browser: &mut Browser, session: &mut Session, lines: &[LessonLine], at: &str) {
     for line in lines {
-        browser.send(session, Message::Class(ClassMsg::Do(line.clone())));
-        assert_eq!(session.class.trouble, None, "{at}: {line:?}");
+        browser.send(session, Message::Lessons(LessonsMessage::RunLine(line.clone())));
+        assert_eq!(session.lessons.script_error, None, "{at}: {line:?}");
         // Leave time for the reply, as a learner who reads it would.
-        browser.send(session, Message::Class(ClassMsg::Do(LessonLine::Wait(400_000))));
+        browser.send(session, Message::Lessons(LessonsMessage::RunLine(LessonLine::Wait(400_000))));
     }
 }
 
 fn work(browser: &mut Browser, session: &mut Session, exercise: &Exercise, at: &str) {
-    assert_eq!(stage(session), PartPhase::Work, "{at}: it is solved before it begins");
-    assert!(!exercise.wrong.is_empty(), "{at}: no cheap way that fails");
+    assert_eq!(stage(session), PartPhase::Working, "{at}: it is solved before it begins");
+    assert!(!exercise.wrong_solution.is_empty(), "{at}: no cheap way that fails");
     does(browser, session, &exercise.solution, at);
     assert_eq!(
         stage(session),
@@ -118,7 +118,7 @@ fn work(browser: &mut Browser, session: &mut Session, exercise: &Exercise, at: &
 fn watch(browser: &mut Browser, session: &mut Session, at: &str) {
     const WAIT_TIMEOUT: u64 = 45;
     for _ in 0..WAIT_TIMEOUT {
-        if let PartPhase::Seen(_) = stage(session) {
+        if let PartPhase::Watched(_) = stage(session) {
             return;
         }
         browser.wait(session, 1);
@@ -128,24 +128,24 @@ fn watch(browser: &mut Browser, session: &mut Session, at: &str) {
 }
 
 fn predict(browser: &mut Browser, session: &mut Session, at: &str) {
-    browser.send(session, Message::Class(ClassMsg::Guess(0)));
-    browser.send(session, Message::Class(ClassMsg::Lock));
-    assert_eq!(session.class.trouble, None, "{at}");
-    let PartPhase::Watch(seeing) = stage(session) else { panic!("{at}: one watches") };
-    assert!(seeing.happened.is_some(), "{at}: none of the choices is what happened");
+    browser.send(session, Message::Lessons(LessonsMessage::SelectPrediction(0)));
+    browser.send(session, Message::Lessons(LessonsMessage::ConfirmPrediction));
+    assert_eq!(session.lessons.script_error, None, "{at}");
+    let PartPhase::Watching(seeing) = stage(session) else { panic!("{at}: one watches") };
+    assert!(seeing.outcome.is_some(), "{at}: none of the choices is what happened");
     watch(browser, session, at);
-    browser.send(session, Message::Class(ClassMsg::End));
-    let PartPhase::Seen(_) = stage(session) else { panic!("{at}: one has seen it") };
+    browser.send(session, Message::Lessons(LessonsMessage::SkipToEnd));
+    let PartPhase::Watched(_) = stage(session) else { panic!("{at}: one has seen it") };
 }
 
 /// Presses every button in `pieces`, and checks that each works.
-fn press(browser: &mut Browser, session: &mut Session, pieces: &[Piece], at: &str) {
+fn press(browser: &mut Browser, session: &mut Session, pieces: &[ContentBlock], at: &str) {
     for piece in pieces {
-        if let Piece::Do(lines) = piece {
+        if let ContentBlock::Do(lines) = piece {
             // These show code or leave the lesson: see `clients`.
             let mut lines = lines.clone();
             lines.retain(|line| {
-                !matches!(line, LessonLine::Do(it) if it.starts_with("settings ") || it.starts_with("playground "))
+                !matches!(line, LessonLine::Directive(it) if it.starts_with("settings ") || it.starts_with("playground "))
             });
             does(browser, session, &lines, at);
         }
@@ -157,26 +157,26 @@ fn go_through(lang: Lang, lesson: &Lesson) {
     for (nth, part) in lesson.parts.iter().enumerate() {
         let at = format!("{} {}, {}", lang.tag(), lesson.id, part.title);
         assert_eq!(screen(&session).title, part.title, "{at}");
-        assert_eq!(session.class.trouble, None, "{at}");
+        assert_eq!(session.lessons.script_error, None, "{at}");
         match &part.task {
             Task::Read => {}
             Task::Predict(_) => predict(&mut browser, &mut session, &at),
             Task::Exercise(own) => {
-                press(&mut browser, &mut session, &part.before, &at);
-                browser.send(&mut session, Message::Class(ClassMsg::Part(nth)));
+                press(&mut browser, &mut session, &part.above_task, &at);
+                browser.send(&mut session, Message::Lessons(LessonsMessage::GoToPart(nth)));
                 work(&mut browser, &mut session, own, &at);
             }
         }
         show(&session, lang);
         if lang == Lang::En {
             if !matches!(part.task, Task::Exercise(_)) {
-                press(&mut browser, &mut session, &part.before, &at);
+                press(&mut browser, &mut session, &part.above_task, &at);
             }
-            press(&mut browser, &mut session, &part.after, &at);
+            press(&mut browser, &mut session, &part.after_task, &at);
         }
-        browser.send(&mut session, Message::Class(ClassMsg::Next));
+        browser.send(&mut session, Message::Lessons(LessonsMessage::Next));
     }
-    let done = session.class.progress.of(&lesson.id).expect("it was begun");
+    let done = session.lessons.progress.of(&lesson.id).expect("it was begun");
     assert!(done.done && done.unsolved.is_empty(), "{}: {done:?}", lesson.id);
 }
 
@@ -203,10 +203,10 @@ fn untranslated(lesson: &Lesson) -> Vec<&str> {
 fn both_languages_teach_the_same() {
     let bones = |lesson: &Lesson| {
         let part = |part: &slotlab_app::formats::Part| {
-            let pieces = |all: &[Piece]| {
-                let piece = |piece: &Piece| match piece {
-                    Piece::Text(_) => "text".into(),
-                    Piece::Why(why) => format!("why {} {}", why.choices.len(), why.right),
+            let pieces = |all: &[ContentBlock]| {
+                let piece = |piece: &ContentBlock| match piece {
+                    ContentBlock::Text(_) => "text".into(),
+                    ContentBlock::Why(why) => format!("why {} {}", why.choices.len(), why.correct_index),
                     other => format!("{other:?}"),
                 };
                 all.iter().map(piece).collect::<Vec<String>>()
@@ -218,11 +218,11 @@ fn both_languages_teach_the_same() {
                 Task::Read => Vec::new(),
                 Task::Predict(own) => [asks(&own.choices), vec![format!("{:?}", own.run)]].concat(),
                 Task::Exercise(own) => {
-                    let ways = format!("{} {:?} {:?}", own.hints.len(), own.solution, own.wrong);
+                    let ways = format!("{} {:?} {:?}", own.hints.len(), own.solution, own.wrong_solution);
                     [asks(&own.goals), vec!["!".into()], asks(&own.rules), vec![ways]].concat()
                 }
             };
-            (format!("{:?}", part.begin), pieces(&part.before), task, pieces(&part.after))
+            (format!("{:?}", part.setup), pieces(&part.above_task), task, pieces(&part.after_task))
         };
         let head = (lesson.chapter, lesson.order, lesson.minutes, lesson.lab.clone(), lesson.seed);
         (lesson.id.clone(), head, lesson.parts.iter().map(part).collect::<Vec<_>>())
@@ -259,8 +259,8 @@ fn numbers_come_from_the_engine() {
             let stated: Vec<_> =
                 blocks.flat_map(|it| it.split(|c: char| !c.is_ascii_digit())).collect();
             for part in &lesson.parts {
-                for piece in part.before.iter().chain(&part.after) {
-                    let Piece::Text(text) = piece else { continue };
+                for piece in part.above_task.iter().chain(&part.after_task) {
+                    let ContentBlock::Text(text) = piece else { continue };
                     let number = typed_number(text, &format!("{lesson:?}"), &stated);
                     assert_eq!(number, None, "{} {}: {text}", lang.tag(), lesson.id);
                 }
@@ -293,28 +293,28 @@ fn typed_number(text: &str, lesson: &str, stated: &[&str]) -> Option<String> {
 fn ones_own_lab_stays_as_it_was() {
     let mut browser = Browser::new();
     let mut session = browser.load();
-    browser.send(&mut session, ConsoleMessage::Say("set mine 1".into()));
+    browser.send(&mut session, ConsoleMessage::RunLine("set mine 1".into()));
     browser.wait(&mut session, 3);
     let before =
         (view::of(&session).shelf.name, session.run.as_ref().expect("it runs").world().now());
     browser.send(&mut session, PageMessage::Dialog(Some(slotlab_ui_protocol::page::Dialog::Lessons)));
     let id = all(Lang::En)[0].id.clone();
-    browser.send(&mut session, Message::Class(ClassMsg::Enter(id.clone())));
+    browser.send(&mut session, Message::Lessons(LessonsMessage::Enter(id.clone())));
     assert!(view::of(&session).class.is_some());
-    browser.send(&mut session, ConsoleMessage::Say("set other 1".into()));
+    browser.send(&mut session, ConsoleMessage::RunLine("set other 1".into()));
     browser.wait(&mut session, 2);
     // After a reload the lesson is still open, and the way back to the user's own lab still works.
     let mut session = browser.reload(session);
     browser.settle(&mut session);
     browser.wait(&mut session, 1);
     assert!(view::of(&session).class.is_some(), "the lesson goes on");
-    browser.send(&mut session, Message::Class(ClassMsg::Leave));
+    browser.send(&mut session, Message::Lessons(LessonsMessage::Leave));
     browser.settle(&mut session);
     assert!(view::of(&session).class.is_none());
     let after =
         (view::of(&session).shelf.name, session.run.as_ref().expect("it runs").world().now());
     assert_eq!(before, after);
-    assert_eq!(session.shelf.used().len(), 1, "a lesson's lab is in no list");
+    assert_eq!(session.labs.used_labs().len(), 1, "a lesson's lab is in no list");
 }
 
 #[test]
@@ -324,15 +324,15 @@ fn searching_for_an_error_finds_its_lesson() {
     browser.send(&mut session, PageMessage::Dialog(Some(slotlab_ui_protocol::page::Dialog::Lessons)));
     for lesson in library() {
         let symptom = lesson.symptoms[0].clone();
-        browser.send(&mut session, Message::Class(ClassMsg::Search(format!("(error) {symptom}"))));
+        browser.send(&mut session, Message::Lessons(LessonsMessage::Search(format!("(error) {symptom}"))));
         let found = view::found(&session);
         assert!(found.contains(&lesson.id), "{symptom}: {found:?}");
     }
-    browser.send(&mut session, Message::Class(ClassMsg::Search("old master".into())));
+    browser.send(&mut session, Message::Lessons(LessonsMessage::Search("old master".into())));
     assert_eq!(view::found(&session)[0], "no-failback");
     browser.send(&mut session, PageMessage::Lang(Lang::Ko));
     for word in ["슬롯", "장애"] {
-        browser.send(&mut session, Message::Class(ClassMsg::Search(word.into())));
+        browser.send(&mut session, Message::Lessons(LessonsMessage::Search(word.into())));
         assert!(!view::found(&session).is_empty(), "{word}");
     }
 }
@@ -344,13 +344,13 @@ fn show(session: &Session, lang: Lang) {
     }
     let view = screen(session);
     println!("\n## {} / {}", view.lesson, view.title);
-    let pieces = |pieces: &[PieceView]| {
+    let pieces = |pieces: &[BlockView]| {
         for piece in pieces {
             match piece {
-                PieceView::Text(text) => println!("{}", text.to_text()),
-                PieceView::Output(lines) => println!("    {}", lines.join("\n    ")),
-                PieceView::Do(lines) => println!("  do {lines:?}"),
-                PieceView::Why { question, choices, .. } => {
+                BlockView::Text(text) => println!("{}", text.to_text()),
+                BlockView::Output(lines) => println!("    {}", lines.join("\n    ")),
+                BlockView::Commands(lines) => println!("  do {lines:?}"),
+                BlockView::FollowUp { question, choices, .. } => {
                     println!("  why {} {:?}", question.to_text(), choices.len());
                 }
             }
@@ -358,16 +358,16 @@ fn show(session: &Session, lang: Lang) {
     };
     pieces(&view.before);
     match &view.body {
-        TaskView::Seen { happened, moments, cause, .. } => {
-            println!("  => {}", happened.to_text());
+        TaskView::Outcome { outcome, moments, cause, .. } => {
+            println!("  => {}", outcome.to_text());
             moments.iter().for_each(|one| println!("  {} {}", one.time, one.text));
             println!("  {cause}");
         }
-        TaskView::Work { goals, rules, .. } => {
+        TaskView::Exercise { goals, rules, .. } => {
             goals
                 .iter()
                 .chain(rules)
-                .for_each(|one| println!("  [{}] {}", one.says, one.text.to_text()));
+                .for_each(|one| println!("  [{}] {}", one.status, one.text.to_text()));
         }
         _ => {}
     }
@@ -377,8 +377,8 @@ fn show(session: &Session, lang: Lang) {
 #[test]
 fn a_replica_that_moves_is_one_of_the_moments() {
     let (mut browser, mut session) = begin(Lang::En, "spare");
-    for step in [ClassMsg::Lock, ClassMsg::End] {
-        browser.send(&mut session, Message::Class(step));
+    for step in [LessonsMessage::ConfirmPrediction, LessonsMessage::SkipToEnd] {
+        browser.send(&mut session, Message::Lessons(step));
     }
     let seen = format!("{:?}", view::of(&session).class.map(|class| class.body));
     assert!(seen.contains("7004 migrates to 7002"), "{seen}");

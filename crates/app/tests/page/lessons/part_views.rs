@@ -7,7 +7,7 @@ use super::begin;
 use crate::classroom::hand_ins::student;
 use crate::view;
 use slotlab_app::Session;
-use slotlab_app::lessons::ClassMsg;
+use slotlab_app::lessons::LessonsMessage;
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::msg::{BrowserMessage, Message, PlaybackMessage};
 use slotlab_ui_protocol::page::StageKind;
@@ -32,11 +32,11 @@ fn a_part_can_choose_any_view_and_the_next_one_has_the_lessons_view_again() {
         let text = exercise(&format!("view: {}", kind.name()));
         let (mut browser, mut session) = student(&text, "Ada", Lang::En);
         for (msg, expected) in [
-            (ClassMsg::Next, *kind),
-            (ClassMsg::Next, StageKind::Slots),
-            (ClassMsg::Part(1), *kind),
+            (LessonsMessage::Next, *kind),
+            (LessonsMessage::Next, StageKind::Slots),
+            (LessonsMessage::GoToPart(1), *kind),
         ] {
-            browser.send(&mut session, Message::Class(msg));
+            browser.send(&mut session, Message::Lessons(msg));
             assert_eq!(view::of(&session).navigation.view, expected);
         }
     }
@@ -46,7 +46,7 @@ fn a_part_can_choose_any_view_and_the_next_one_has_the_lessons_view_again() {
 fn the_followed_key_is_drawn_after_a_reload_too() {
     let text = exercise("view: requests\nfollow: cart:7").replace('\n', " \r\n");
     let (mut browser, mut session) = student(&text, "Ada", Lang::En);
-    browser.send(&mut session, Message::Class(ClassMsg::Next));
+    browser.send(&mut session, Message::Lessons(LessonsMessage::Next));
     assert!(picture(&session).contains("cart:7"));
     let mut session = browser.reload(session);
     browser.settle(&mut session);
@@ -89,8 +89,8 @@ fn the_picture_shows_the_answer_only_after_the_prediction() {
         let (mut browser, mut session) = begin(Lang::En, id);
         assert_eq!(view::of(&session).navigation.view, StageKind::Requests, "{id}");
         assert!(!picture(&session).contains(answer), "{id}: {}", picture(&session));
-        for msg in [ClassMsg::Lock, ClassMsg::End] {
-            browser.send(&mut session, Message::Class(msg));
+        for msg in [LessonsMessage::ConfirmPrediction, LessonsMessage::SkipToEnd] {
+            browser.send(&mut session, Message::Lessons(msg));
         }
         assert!(picture(&session).contains(answer), "{id}: {}", picture(&session));
     }
@@ -102,7 +102,7 @@ fn both_values_are_drawn_before_an_acknowledged_write_is_lost() {
     let values = |it: &Session| [r#"\"old\""#, r#"\"new\""#].map(|text| picture(it).contains(text));
     assert_eq!(values(&session), [true, false]);
     let after_write = session.run.as_ref().expect("it runs").world().now().plus_micros(2_000_000);
-    browser.send(&mut session, Message::Class(ClassMsg::Lock));
+    browser.send(&mut session, Message::Lessons(LessonsMessage::ConfirmPrediction));
     browser.send(&mut session, PlaybackMessage::Seek(after_write));
     assert_eq!(values(&session), [true, true]);
 }

@@ -7,16 +7,16 @@ use crate::view;
 use slotlab_app::classroom::gradebook::Grader;
 use slotlab_app::classroom::view::command_line::results::accept_outside;
 use slotlab_app::classroom::view::outside_work::outside_report;
-use slotlab_app::classroom::{ClassroomMsg, GradebookMsg, HandOutMsg};
-use slotlab_app::lessons::ClassMsg;
+use slotlab_app::classroom::{ClassroomMessage, GradebookMessage, HandOutMessage};
+use slotlab_app::lessons::LessonsMessage;
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::files::Upload;
-use slotlab_ui_protocol::msg::class::AssignmentMsg;
-use slotlab_ui_protocol::msg::feedback::FeedbackMsg;
+use slotlab_ui_protocol::msg::class::AssignmentMessage;
+use slotlab_ui_protocol::msg::feedback::FeedbackMessage;
 use slotlab_ui_protocol::msg::{Message, PageMessage, ShareMessage};
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::teacher::Prompt;
-use slotlab_app::formats::{Handout, Homework, Lesson, LessonLine, Task, bundle, loose_line, parse_exercise};
+use slotlab_app::formats::{Handout, Assignment, Lesson, LessonLine, Task, bundle, parse_article_line, parse_exercise};
 
 /// Five points. The third goal holds at the start, and the fourth after waiting.
 const FILE: &str = "---\ntitle: Keys\n---\n```begin\nkill 7003\n```\n## Keys\n\
@@ -25,7 +25,7 @@ const FILE: &str = "---\ntitle: Keys\n---\n```begin\nkill 7003\n```\n## Keys\n\
     - Replaced => promotions >= 1\n! No J => value(\"j\") != \"1\"\n```\n";
 
 fn link(handout: Handout, id: u32, has_points: bool) -> String {
-    let mut homework = Homework::new(format!("Week {id}"), vec![handout]);
+    let mut homework = Assignment::new(format!("Week {id}"), vec![handout]);
     (homework.id, homework.has_points) = (id, has_points);
     homework.to_link()
 }
@@ -37,8 +37,8 @@ fn week(id: u32) -> String {
 impl Tab {
     fn begin(&mut self, link: &str) {
         self.send(ShareMessage::Open(link.into()));
-        self.class(ClassMsg::Accept("Ada".into()));
-        self.class(ClassMsg::Assignment(AssignmentMsg::Begin(0)));
+        self.class(LessonsMessage::Accept("Ada".into()));
+        self.class(LessonsMessage::Assignment(AssignmentMessage::Begin(0)));
     }
     fn student_of(link: &str, lines: &[&str]) -> Tab {
         let mut tab = Tab::at("");
@@ -51,35 +51,35 @@ impl Tab {
         for line in lines {
             match line.strip_prefix('=') {
                 Some(answer) => self.send(Message::Answer(0, answer.into())),
-                None => self.play_line(loose_line(line)),
+                None => self.play_line(parse_article_line(line)),
             }
         }
     }
     fn play_line(&mut self, line: LessonLine) {
-        self.class(ClassMsg::Do(line));
-        self.class(ClassMsg::Do(LessonLine::Wait(400_000)));
+        self.class(LessonsMessage::RunLine(line));
+        self.class(LessonsMessage::RunLine(LessonLine::Wait(400_000)));
     }
     /// The hand-in, and the score that the student sees.
     pub(crate) fn scored_hand_in(&mut self) -> (String, Option<usize>) {
-        self.class(ClassMsg::HandIn);
+        self.class(LessonsMessage::HandIn);
         let view = view::of(&self.session).hand_in.expect("the hand-in");
         self.send(PageMessage::Dialog(None));
         let score = view.summary.strip_prefix("Your score is ");
         (view.code, score.and_then(|it| it.split(' ').next()?.parse().ok()))
     }
-    fn as_teacher(&mut self, msg: ClassroomMsg) {
-        self.send(PageMessage::Dialog(Some(Dialog::Desk)));
-        self.send(Message::Desk(msg));
+    fn as_teacher(&mut self, msg: ClassroomMessage) {
+        self.send(PageMessage::Dialog(Some(Dialog::Classroom)));
+        self.send(Message::Classroom(msg));
         self.await_replays();
     }
     fn await_replays(&mut self) {
-        while self.session.desk.is_busy() {
+        while self.session.classroom.is_busy() {
             self.browser.send(&mut self.session, Message::Frame { elapsed: 0 });
         }
     }
     /// Grades more text, and returns the first student's average.
     pub(crate) fn average_with(&mut self, text: &str) -> Option<usize> {
-        self.as_teacher(ClassroomMsg::Take(text.into()));
+        self.as_teacher(ClassroomMessage::ImportText(text.into()));
         view::of(&self.session).desk.expect("the dialog").gradebook.rows[0].total
     }
     fn teacher_prompts(&self) -> Vec<Prompt> {
@@ -137,7 +137,7 @@ fn the_last_command_takes_effect_before_the_task_is_left() {
     let file = "---\ntitle: Fail\n---\n## Fail\n```answer\n- How many? => 1\n```\n\
         ```check\n- Replaced => promotions >= 1\n```\n## End\nDone.\n";
     let week = link(Handout::File(file.into()), 1, true);
-    for leave in [ClassMsg::HandIn, ClassMsg::Next, ClassMsg::Assignment(AssignmentMsg::List)] {
+    for leave in [LessonsMessage::HandIn, LessonsMessage::Next, LessonsMessage::Assignment(AssignmentMessage::List)] {
         for (lines, expected) in [(&["kill 7001"][..], 50), (&["=1", "kill 7001"], 100)] {
             let mut ada = Tab::student_of(&week, lines);
             ada.class(leave.clone());
@@ -163,10 +163,10 @@ fn a_hand_in_right_after_closing_the_gap_has_the_settled_score() {
     let file = include_str!("../../../../../www/lessons/en/exercise-missing-slots.md");
     let week = link(Handout::File(file.into()), 1, true);
     let mut ada = Tab::student_of(&week, &[]);
-    let task = ada.session.class.open_lesson().expect("a lesson").0.parts[0].task.clone();
+    let task = ada.session.lessons.open_lesson().expect("a lesson").0.parts[0].task.clone();
     let Task::Exercise(task) = task else { panic!("it is an exercise") };
-    ada.class(ClassMsg::Do(task.solution[0].clone()));
-    assert_eq!(view::of(&ada.session).class.expect("a task").place, "Student: Ada");
+    ada.class(LessonsMessage::RunLine(task.solution[0].clone()));
+    assert_eq!(view::of(&ada.session).class.expect("a task").position, "Student: Ada");
     let (code, shown) = ada.scored_hand_in();
     assert_eq!([shown, score(&graded(Vec::new(), &[&week, &code]), 0)], [Some(50); 2]);
 }
@@ -175,16 +175,16 @@ fn a_hand_in_right_after_closing_the_gap_has_the_settled_score() {
 fn a_wrong_answer_costs_one_point_and_a_restart_costs_none() {
     let lines = ["=1", "$ set b 1", "$ set f 1", "wait 30 s"];
     let mut ada = Tab::student_of(&week(1), &lines);
-    assert_eq!(view::of(&ada.session).class.expect("a task").place, "Student: Ada · 4 of 5 points");
-    ada.class(ClassMsg::Part(0));
+    assert_eq!(view::of(&ada.session).class.expect("a task").position, "Student: Ada · 4 of 5 points");
+    ada.class(LessonsMessage::GoToPart(0));
     let (code, shown) = ada.scored_hand_in();
     let mut teacher = Tab::at("");
     assert_eq!([shown, teacher.average_with(&format!("{} {code}", week(1)))], [Some(80); 2]);
-    let desk = view::of(&teacher.session).desk.expect("the dialog");
-    for csv in [desk.csv, desk.gradebook.csv] {
+    let classroom = view::of(&teacher.session).desk.expect("the dialog");
+    for csv in [classroom.csv, classroom.gradebook.csv] {
         assert!(csv.contains("4 of 5 points") && csv.contains("\"80\""), "{csv}");
     }
-    teacher.send(FeedbackMsg::Edit(0));
+    teacher.send(FeedbackMessage::Edit(0));
     teacher.await_replays();
     let report = view::of(&teacher.session).feedback.report.expect("a report");
     assert_eq!(report.exercises[0].notes, ["4 of 5 points"]);
@@ -233,7 +233,7 @@ fn an_exercise_in_two_assignments_has_a_score_in_each() {
 fn a_missing_assignment_is_found_in_this_browser_or_asked_for() {
     let code = Tab::student_of(&week(1), &["=16384"]).scored_hand_in().0;
     let mut teacher = Tab::at("");
-    teacher.as_teacher(ClassroomMsg::Take(FILE.into()));
+    teacher.as_teacher(ClassroomMessage::ImportText(FILE.into()));
     assert_eq!(teacher.average_with(&code), None);
     assert!(teacher.teacher_prompts()[0].text.contains("Add the link that you handed out"));
     for expected in [Some(20), None] {
@@ -241,7 +241,7 @@ fn a_missing_assignment_is_found_in_this_browser_or_asked_for() {
         assert_eq!(teacher.average_with(&code), expected);
     }
     assert_eq!(teacher.average_with(&week(1)), Some(20));
-    teacher.as_teacher(ClassroomMsg::Gradebook(GradebookMsg::New));
+    teacher.as_teacher(ClassroomMessage::Gradebook(GradebookMessage::New));
     assert_eq!(teacher.average_with(&code), Some(20));
     assert_eq!(teacher.teacher_prompts(), []);
 }
@@ -254,15 +254,15 @@ fn a_new_assignment_lowers_no_earlier_score() {
     let mut teacher = Tab::at("");
     assert_eq!(teacher.average_with(&format!("{alone} {code}")), Some(100));
     for key in [parse_exercise(FILE).expect("it parses").digest, "moved".into()] {
-        teacher.as_teacher(ClassroomMsg::HandOut(HandOutMsg::Toggle(key)));
+        teacher.as_teacher(ClassroomMessage::HandOut(HandOutMessage::Toggle(key)));
     }
     assert_eq!((teacher.average_with(&code), teacher.teacher_prompts()), (Some(100), Vec::new()));
 }
 
 #[test]
 fn outside_work_does_not_add_the_columns_of_next_week() {
-    let exercises = vec![Handout::File(FILE.into()), Handout::Known("moved".into())];
-    let mut next = Homework::new("Next week", exercises);
+    let exercises = vec![Handout::File(FILE.into()), Handout::BuiltIn("moved".into())];
+    let mut next = Assignment::new("Next week", exercises);
     (next.id, next.has_points) = (2, true);
     let [own, outside] =
         [1, 3].map(|id| Tab::student_of(&week(id), &["=16384"]).scored_hand_in().0);
@@ -292,7 +292,7 @@ fn only_the_sample_of_version_3_has_points() {
         include_str!("../../../../../tests/samples/assignment-2.txt"),
         include_str!("../../../../../tests/samples/assignment-3.txt"),
     ];
-    let read = samples.map(|it| Homework::read(it).expect("a link").map(|it| it.has_points));
+    let read = samples.map(|it| Assignment::read(it).expect("a link").map(|it| it.has_points));
     assert_eq!(read, [Ok(false), Ok(true)]);
 }
 
@@ -306,7 +306,7 @@ fn the_stored_hand_in_of_version_4_keeps_its_score() {
 #[test]
 fn the_score_says_how_exercises_are_weighted() {
     let mut ada = Tab::student_of(&week(1), &["=16384"]);
-    ada.class(ClassMsg::HandIn);
+    ada.class(LessonsMessage::HandIn);
     let summary = view::of(&ada.session).hand_in.expect("the hand-in").summary;
     assert!(summary.contains("All exercises count equally."), "{summary}");
 }
@@ -322,8 +322,8 @@ fn the_teacher_is_told_of_zeros_kept_grades_and_local_links() {
         &code[..code.len() / 2]
     );
     let mut teacher = Tab::at("");
-    teacher.as_teacher(ClassroomMsg::Take(week(1)));
-    teacher.as_teacher(ClassroomMsg::Files(vec![Upload {
+    teacher.as_teacher(ClassroomMessage::ImportText(week(1)));
+    teacher.as_teacher(ClassroomMessage::Files(vec![Upload {
         path: "a.csv".into(),
         text: Ok(sheet),
         modified: None,
@@ -341,17 +341,17 @@ fn the_teacher_is_told_of_zeros_kept_grades_and_local_links() {
 
 /// Plays these lines in every task, and returns the score on which the page and the gradebook agree.
 fn played(lesson: &Lesson, lines: impl Fn(&[LessonLine]) -> Vec<LessonLine>) -> Option<usize> {
-    let link = link(Handout::Known(lesson.id.clone()), 1, true);
+    let link = link(Handout::BuiltIn(lesson.id.clone()), 1, true);
     let mut ada = Tab::student_of(&link, &[]);
-    for part in ada.session.class.open_lesson().expect(&lesson.id).0.parts.clone() {
+    for part in ada.session.lessons.open_lesson().expect(&lesson.id).0.parts.clone() {
         if let Task::Exercise(task) = part.task {
             lines(&task.solution).into_iter().for_each(|line| ada.play_line(line));
             // The grader tests every design, but the page knows the verdict only once the student has.
-            if task.solution.contains(&loose_line("test")) {
+            if task.solution.contains(&parse_article_line("test")) {
                 ada.play_lines(&["test"]);
             }
         }
-        ada.class(ClassMsg::Next);
+        ada.class(LessonsMessage::Next);
     }
     let (code, shown) = ada.scored_hand_in();
     assert_eq!(ada.average_with(&format!("{link} {code}")), shown, "{}", lesson.id);
@@ -363,7 +363,7 @@ fn played(lesson: &Lesson, lines: impl Fn(&[LessonLine]) -> Vec<LessonLine>) -> 
 fn irrelevant_work_earns_nothing_in_built_in_exercises() {
     let is_sampled =
         |id: &str| crate::seeds::are_extended() || ["ring", "new-address"].contains(&id);
-    let irrelevant = ["$ redis-cli -p 7001 ping", "$ ping", "wait 90 s"].map(loose_line);
+    let irrelevant = ["$ redis-cli -p 7001 ping", "$ ping", "wait 90 s"].map(parse_article_line);
     let mut wrong = Vec::new();
     for (id, text) in bundle(&lessons("en")).filter(|it| is_sampled(it.0)) {
         let lesson = Lesson::parse(id, text).expect(id);

@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 use slotlab_app::api::ArticleConnection;
 use slotlab_app::Session;
 use slotlab_app::effects::{BrowserState, Effect};
-use slotlab_app::lessons::{ClassMsg, PartPhase};
+use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::article::Article;
 use slotlab_ui_protocol::msg::{ConsoleMessage, Message, PageMessage, PlaybackMessage, ShareMessage};
@@ -35,7 +35,7 @@ impl Frame {
         let session = Session::start(&kept, article.apply_to_page(Page::default()));
         let mut frame = Frame { session, door: ArticleConnection::default(), told: Vec::new() };
         frame.door.receive(&request.to_string(), &mut frame.session);
-        frame.class([ClassMsg::Book(Lang::En, Some(lessons("en")))]);
+        frame.class([LessonsMessage::Fetched(Lang::En, Some(lessons("en")))]);
         frame
     }
     fn resume(exercise: &str, hand_in: &str) -> Frame {
@@ -46,8 +46,8 @@ impl Frame {
         let told = self.door.take_outgoing(&mut self.session);
         self.told.extend(told.iter().map(|text| text.parse::<Value>().expect("JSON")));
     }
-    fn class(&mut self, steps: impl IntoIterator<Item = ClassMsg>) {
-        steps.into_iter().for_each(|step| self.send(Message::Class(step)));
+    fn class(&mut self, steps: impl IntoIterator<Item = LessonsMessage>) {
+        steps.into_iter().for_each(|step| self.send(Message::Lessons(step)));
     }
     fn events(&self, name: &str) -> Vec<&Value> {
         self.told.iter().filter(|told| told["event"] == name).collect()
@@ -56,18 +56,18 @@ impl Frame {
         self.events("save").last().expect("a save")["handIn"].as_str().expect("a text").to_owned()
     }
     fn place(&self) -> (usize, PartPhase, usize) {
-        let at = self.session.class.at.as_ref().expect("it has begun");
-        (at.part, at.stage, at.hints)
+        let at = self.session.lessons.active.as_ref().expect("it has begun");
+        (at.part, at.phase, at.hints)
     }
     /// Does the open part by the lesson's own solution.
     fn finish_part(&mut self) {
-        let (lesson, at) = self.session.class.open_lesson().expect("it has begun");
+        let (lesson, at) = self.session.lessons.open_lesson().expect("it has begun");
         match lesson.parts[at.part].task.clone() {
             Task::Read => {}
-            Task::Predict(_) => self.class([ClassMsg::Guess(1), ClassMsg::Lock, ClassMsg::End]),
+            Task::Predict(_) => self.class([LessonsMessage::SelectPrediction(1), LessonsMessage::ConfirmPrediction, LessonsMessage::SkipToEnd]),
             Task::Exercise(task) => {
-                self.class(task.solution.into_iter().map(ClassMsg::Do));
-                self.send(PlaybackMessage::Nudge(30_000_000));
+                self.class(task.solution.into_iter().map(LessonsMessage::RunLine));
+                self.send(PlaybackMessage::SeekBy(30_000_000));
                 assert_eq!(self.place().1, PartPhase::Solved);
             }
         }
@@ -77,22 +77,22 @@ impl Frame {
 #[test]
 fn a_prediction_a_hint_and_an_action_are_each_saved_and_resumed() {
     let mut frame = Frame::resume("two-masters", "");
-    frame.class([ClassMsg::Guess(1), ClassMsg::Lock]);
+    frame.class([LessonsMessage::SelectPrediction(1), LessonsMessage::ConfirmPrediction]);
     let next = Frame::resume("two-masters", &frame.saved());
-    assert_eq!(next.place(), (1, PartPhase::Work, 0));
+    assert_eq!(next.place(), (1, PartPhase::Working, 0));
 
-    frame.class([ClassMsg::End, ClassMsg::Next, ClassMsg::Hint]);
-    assert_eq!(Frame::resume("two-masters", &frame.saved()).place(), (1, PartPhase::Work, 1));
+    frame.class([LessonsMessage::SkipToEnd, LessonsMessage::Next, LessonsMessage::Hint]);
+    assert_eq!(Frame::resume("two-masters", &frame.saved()).place(), (1, PartPhase::Working, 1));
 
-    frame.send(ConsoleMessage::Say("cluster info".into()));
+    frame.send(ConsoleMessage::RunLine("cluster info".into()));
     let before = HandIn::read(&frame.saved()).expect("a hand-in");
     let next = Frame::resume("two-masters", &frame.saved());
     let after = HandIn::read(&next.saved()).expect("a hand-in");
-    assert!(!before.works[0].acts.is_empty());
-    assert_eq!((&after.guesses, &after.works[0].acts), (&vec![(0, 1)], &before.works[0].acts));
+    assert!(!before.parts[0].actions.is_empty());
+    assert_eq!((&after.guesses, &after.parts[0].actions), (&vec![(0, 1)], &before.parts[0].actions));
 
     let saves = frame.events("save").len();
-    frame.send(PlaybackMessage::Nudge(1_000_000));
+    frame.send(PlaybackMessage::SeekBy(1_000_000));
     assert_eq!(frame.events("save").len(), saves, "time alone is no step");
     assert_eq!(frame.events("work").len(), 1, "`work` still tells of solved parts only");
 }
@@ -101,10 +101,10 @@ fn a_prediction_a_hint_and_an_action_are_each_saved_and_resumed() {
 fn an_exercise_can_be_finished_in_a_new_browser_for_each_part() {
     for exercise in ["two-masters", "crossslot", "moved"] {
         let mut frame = Frame::resume(exercise, "");
-        let parts = frame.session.class.open_lesson().expect("it has begun").0.parts.len();
+        let parts = frame.session.lessons.open_lesson().expect("it has begun").0.parts.len();
         for part in 0..parts {
             while frame.place().0 < part {
-                frame.class([ClassMsg::Next]);
+                frame.class([LessonsMessage::Next]);
             }
             frame.finish_part();
             let solved = frame.events("save").last().expect("a save")["solved"].clone();
@@ -128,7 +128,7 @@ fn a_hand_in_that_cannot_be_resumed_is_refused_and_nothing_is_saved_over_it() {
         let frame = Frame::resume("two-masters", text);
         let answer = frame.told.iter().find(|told| told["id"] == 1).expect("an answer");
         assert!(answer["error"].as_str().is_some_and(|it| it.contains(cause)), "{answer}");
-        assert!(frame.events("save").is_empty() && frame.session.class.offered_lesson().is_some());
+        assert!(frame.events("save").is_empty() && frame.session.lessons.offered_lesson().is_some());
     }
 }
 
@@ -140,7 +140,7 @@ fn released_suspend_data_resumes_with_its_first_part_solved() {
     );
     let attempt = frame.session.open_attempt().expect("it has begun");
     assert_eq!(
-        (&*attempt.hand.name, attempt.has_solved(0), attempt.has_solved(1)),
+        (&*attempt.hand_in.name, attempt.has_solved(0), attempt.has_solved(1)),
         ("One, Alpha", true, false)
     );
 }
@@ -150,13 +150,13 @@ fn hosted_work_has_no_way_out() {
     let mut frame = Frame::resume("two-masters", "");
     let place = frame.place();
     frame.session.take_effects();
-    frame.send(ShareMessage::Window);
-    frame.class([ClassMsg::Leave]);
+    frame.send(ShareMessage::OpenInWindow);
+    frame.class([LessonsMessage::Leave]);
     assert_eq!(frame.place(), place);
-    for dialog in [Dialog::Share, Dialog::Desk, Dialog::Author, Dialog::Lessons] {
+    for dialog in [Dialog::Share, Dialog::Classroom, Dialog::Author, Dialog::Lessons] {
         frame.send(PageMessage::Dialog(Some(dialog)));
         assert_eq!(frame.session.page.dialog, None);
     }
     let effects = frame.session.take_effects();
-    assert!(effects.iter().all(|it| !matches!(it, Effect::Window(_))), "{effects:?}");
+    assert!(effects.iter().all(|it| !matches!(it, Effect::OpenWindow(_))), "{effects:?}");
 }

@@ -6,11 +6,11 @@ use crate::classroom::hand_ins::{does, student};
 use crate::view;
 use slotlab_app::Session;
 use slotlab_app::lessons::view::lesson_panel::TaskView;
-use slotlab_app::lessons::{ClassMsg, PartPhase};
+use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::msg::lesson::LessonMsg;
+use slotlab_ui_protocol::msg::lesson::LessonScreenMessage;
 use slotlab_ui_protocol::msg::{ConsoleMessage, Message, PageMessage, PlaybackMessage};
-use slotlab_what_if::checks::{ExpressionType, Predicate, TABLE};
+use slotlab_what_if::checks::{ExpressionType, CheckFunction, TABLE};
 
 pub(super) fn exercise(lang: Lang, checks: &str) -> (Browser, Session) {
     let file = format!(
@@ -23,18 +23,18 @@ pub(super) fn exercise(lang: Lang, checks: &str) -> (Browser, Session) {
 }
 
 pub(super) fn progress(session: &Session) -> Vec<String> {
-    let TaskView::Work { goals, rules, .. } = screen(session).body else { panic!("no exercise") };
-    goals.into_iter().chain(rules).map(|check| check.miss).collect()
+    let TaskView::Exercise { goals, rules, .. } = screen(session).body else { panic!("no exercise") };
+    goals.into_iter().chain(rules).map(|check| check.current_value).collect()
 }
 
 /// Presses the main button, and returns its label.
 fn press_main(browser: &mut Browser, session: &mut Session) -> String {
-    let main = screen(session).main.expect("there is always a main button");
+    let main = screen(session).main_button.expect("there is always a main button");
     browser.send(session, main.message.expect("it is enabled"));
     main.label
 }
 
-fn call(predicate: &Predicate) -> String {
+fn call(predicate: &CheckFunction) -> String {
     match predicate.args.len() {
         0 => predicate.name.to_owned(),
         count => format!("{}({})", predicate.name, vec!["\"7001\""; count].join(", ")),
@@ -43,8 +43,8 @@ fn call(predicate: &Predicate) -> String {
 
 #[test]
 fn every_check_reports_its_progress_in_words() {
-    let unmet = |it: &Predicate| match it.gives {
-        ExpressionType::Truth => format!("{0} and not {0}", call(it)),
+    let unmet = |it: &CheckFunction| match it.result_type {
+        ExpressionType::Bool => format!("{0} and not {0}", call(it)),
         _ if !it.values.is_empty() => format!("{0} == {1} and {0} != {1}", call(it), it.values[0]),
         _ => format!("{0} != {0}", call(it)),
     };
@@ -84,17 +84,17 @@ fn the_main_button_restarts_an_exercise_that_can_no_longer_be_solved() {
 #[test]
 fn the_prompt_starts_empty_suggests_nothing_and_shows_a_whole_reply() {
     let (mut browser, mut session) = exercise(Lang::En, "- A => masters == 4");
-    let entry = view::of(&session).console.entry;
-    assert_eq!((entry.answer.len(), entry.ghost.as_str()), (0, ""));
+    let entry = view::of(&session).console.prompt;
+    assert_eq!((entry.last_output.len(), entry.suggested_command.as_str()), (0, ""));
     does(&mut browser, &mut session, &["$ cluster nodes"]);
-    assert!(6 < view::of(&session).console.entry.answer.len());
+    assert!(6 < view::of(&session).console.prompt.last_output.len());
 }
 
 #[test]
 fn a_command_is_not_slowed_down_by_the_narration() {
     let (mut browser, mut session) = exercise(Lang::En, "- A => masters == 4");
-    browser.send(&mut session, ConsoleMessage::Say("SLOTLAB KILL 7005".into()));
-    browser.send(&mut session, ConsoleMessage::Say("blpop nothing 9".into()));
+    browser.send(&mut session, ConsoleMessage::RunLine("SLOTLAB KILL 7005".into()));
+    browser.send(&mut session, ConsoleMessage::RunLine("blpop nothing 9".into()));
     assert!(session.is_busy());
     browser.wait(&mut session, 10);
     assert!(!session.is_busy());
@@ -103,11 +103,11 @@ fn a_command_is_not_slowed_down_by_the_narration() {
 #[test]
 fn a_failure_in_the_setup_is_not_narrated() {
     let (mut browser, mut session) = begin(Lang::En, "two-masters");
-    for step in [ClassMsg::Lock, ClassMsg::End] {
-        browser.send(&mut session, Message::Class(step));
+    for step in [LessonsMessage::ConfirmPrediction, LessonsMessage::SkipToEnd] {
+        browser.send(&mut session, Message::Lessons(step));
     }
     assert!(view::of(&session).timeline.marks.iter().any(|it| it.text.contains("Suspected")));
-    browser.send(&mut session, Message::Class(ClassMsg::Next));
+    browser.send(&mut session, Message::Lessons(LessonsMessage::Next));
     assert_eq!(view::chapter(&session), None);
 }
 
@@ -128,7 +128,7 @@ fn a_follow_up_answer_is_submitted_only_by_the_main_button() {
     }
     let select = view::of(&session).keymap.get("2").expect("digits select");
     browser.send(&mut session, select);
-    let answer = |session: &Session| session.class.at.as_ref().and_then(|at| at.why);
+    let answer = |session: &Session| session.lessons.active.as_ref().and_then(|at| at.follow_up_answer);
     assert_eq!(answer(&session), None);
     assert_eq!(press_main(&mut browser, &mut session), "Check my answer");
     assert_eq!(answer(&session), Some(1));
@@ -137,27 +137,27 @@ fn a_follow_up_answer_is_submitted_only_by_the_main_button() {
 #[test]
 fn the_playground_gets_a_copy_and_the_lesson_stays_as_it_was() {
     let (mut browser, mut session) = begin(Lang::En, "two-masters");
-    let own_lab = session.class.at.as_ref().and_then(|at| at.back);
-    for step in [ClassMsg::Guess(1), ClassMsg::Lock, ClassMsg::End] {
-        browser.send(&mut session, Message::Class(step));
+    let own_lab = session.lessons.active.as_ref().and_then(|at| at.return_to);
+    for step in [LessonsMessage::SelectPrediction(1), LessonsMessage::ConfirmPrediction, LessonsMessage::SkipToEnd] {
+        browser.send(&mut session, Message::Lessons(step));
     }
     let moment = |session: &Session| {
         let run = session.run.as_ref().expect("a run");
-        (run.world().now(), run.timeline().actions_played().to_vec())
+        (run.world().now(), run.timeline().applied_actions().to_vec())
     };
     let (before, phase) = (moment(&session), stage(&session));
-    assert!(matches!(phase, PartPhase::Seen(_)));
+    assert!(matches!(phase, PartPhase::Watched(_)));
 
-    browser.send(&mut session, LessonMsg::OpenInPlayground);
-    let copy = session.shelf.open().lab;
-    assert!(session.class.at.is_none());
+    browser.send(&mut session, LessonScreenMessage::OpenInPlayground);
+    let copy = session.labs.open().lab;
+    assert!(session.lessons.active.is_none());
     assert_eq!(moment(&session), before);
-    browser.send(&mut session, ConsoleMessage::Say("SLOTLAB KILL 7003".into()));
+    browser.send(&mut session, ConsoleMessage::RunLine("SLOTLAB KILL 7003".into()));
     assert_ne!(moment(&session), before);
 
-    browser.send(&mut session, LessonMsg::Return);
+    browser.send(&mut session, LessonScreenMessage::Return);
     assert_eq!((moment(&session), stage(&session)), (before, phase));
-    assert!(session.shelf.get(copy).is_some_and(|lab| lab.is_used()));
-    browser.send(&mut session, Message::Class(ClassMsg::Leave));
-    assert_eq!(Some(session.shelf.open()), own_lab);
+    assert!(session.labs.get(copy).is_some_and(|lab| lab.is_used()));
+    browser.send(&mut session, Message::Lessons(LessonsMessage::Leave));
+    assert_eq!(Some(session.labs.open()), own_lab);
 }

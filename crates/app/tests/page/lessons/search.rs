@@ -2,7 +2,7 @@
 
 use crate::browser::Browser;
 use crate::view;
-use slotlab_app::lessons::ClassMsg;
+use slotlab_app::lessons::LessonsMessage;
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::msg::{Message, PageMessage};
 use slotlab_ui_protocol::page::Dialog;
@@ -14,7 +14,7 @@ fn search(lang: Lang) -> impl FnMut(&str) -> Vec<String> {
     browser.send(&mut session, PageMessage::Lang(lang));
     browser.send(&mut session, PageMessage::Dialog(Some(Dialog::Lessons)));
     move |query| {
-        browser.send(&mut session, Message::Class(ClassMsg::Search(query.into())));
+        browser.send(&mut session, Message::Lessons(LessonsMessage::Search(query.into())));
         view::found(&session)
     }
 }

@@ -19,7 +19,7 @@ fn only_what_the_remaining_operations_prove_holds() {
     }
     let name = &|_| String::new();
     let seen =
-        CheckContext { world: &world, log: &[], services: &[], since, now: world.now(), name };
+        CheckContext { world: &world, log: &[], service_history: &[], since, now: world.now(), name };
     for (check, expected) in [
         ("never CROSSSLOT", false),
         ("lost_writes == 0", false),

@@ -6,10 +6,10 @@ use super::geometry::faults;
 use crate::controls::pins::{self, pin, rows};
 use crate::tab::{Tab, assert_has};
 use crate::view;
-use slotlab_app::lessons::ClassMsg;
+use slotlab_app::lessons::LessonsMessage;
 use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::msg::application::ApplicationMsg;
-use slotlab_ui_protocol::msg::builder::BuildMsg;
+use slotlab_ui_protocol::msg::application::ApplicationMessage;
+use slotlab_ui_protocol::msg::builder::BuildMessage;
 use slotlab_ui_protocol::msg::{ConsoleMessage, Message, Navigation, OperationMessage, PageMessage, PlaybackMessage, ShareMessage};
 use slotlab_ui_protocol::page::{ConsoleTab, StageKind};
 use slotlab_ui_protocol::view::card::{Block, CardKind};
@@ -26,7 +26,7 @@ const REDIRECTED: &str = "7001 SET order:hat, 7001 MOVED → 7002, 7002 SET, 700
 fn shop() -> Tab {
     let mut tab = Tab::at("lab=tutorial-6&keys=user:1..300");
     tab.send(PageMessage::Steps(false));
-    tab.session.page.stage = (880.0, 520.0);
+    tab.session.page.stage_size = (880.0, 520.0);
     tab.skip(2_000);
     tab
 }
@@ -84,7 +84,7 @@ fn a_write_travels_hop_by_hop_and_the_pin_follows() {
     let mut seen = Vec::new();
     for _ in 0..6 {
         let drawn = drawing(&tab);
-        seen.push((drawn.hops.len(), drawn.travel.is_some(), rows(&tab).join(", ")));
+        seen.push((drawn.hops.len(), drawn.hop_animation.is_some(), rows(&tab).join(", ")));
         assert_eq!(view::card(&tab.session).announcement, announced);
         frames(&mut tab, if drawn.hops.len() == 5 { 1000 } else { 500 });
     }
@@ -108,7 +108,7 @@ fn a_write_travels_hop_by_hop_and_the_pin_follows() {
     // The client has followed the redirection, so the next two writes take one route.
     for is_repeated in [false, true] {
         tab.send(Message::Pins(PinsMessage::Write));
-        assert_eq!(drawing(&tab).travel.map(|it| it.is_fast), Some(is_repeated));
+        assert_eq!(drawing(&tab).hop_animation.map(|it| it.is_fast), Some(is_repeated));
     }
     tab.kill("7006");
     assert_eq!(view::hops(&tab.session), "", "the next press ends it");
@@ -117,9 +117,9 @@ fn a_write_travels_hop_by_hop_and_the_pin_follows() {
 #[test]
 fn reduced_motion_a_rewind_a_reload_and_a_link_show_the_same_finished_hops() {
     let mut tab = shop();
-    tab.session.page.still = true;
+    tab.session.page.prefers_reduced_motion = true;
     tab.say("set order:hat paid");
-    assert_eq!((view::hops(&tab.session).as_str(), drawing(&tab).travel), (REDIRECTED, None));
+    assert_eq!((view::hops(&tab.session).as_str(), drawing(&tab).hop_animation), (REDIRECTED, None));
     let then = tab.world().now();
     tab.skip(1_000);
     tab.kill("7006");
@@ -157,7 +157,7 @@ fn the_cards_list_selects_a_moment() {
 #[test]
 fn errors_silence_and_wait_are_drawn_and_a_command_without_a_key_is_not() {
     let mut tab = shop();
-    tab.session.page.still = true;
+    tab.session.page.prefers_reduced_motion = true;
     let hops = |tab: &mut Tab, line: &str| {
         tab.say(line);
         view::hops(&tab.session)
@@ -181,9 +181,9 @@ fn behind_a_partition_the_header_and_the_dots_show_what_this_client_gets() {
     pins::write(&mut tab, "paid");
     assert_eq!(header(&tab), "Network split: 205 keys unavailable to this client");
     assert_eq!(tab.view().data.totals.served, 96);
-    let window = std::mem::replace(&mut tab.session.page.window, (390.0, 664.0));
+    let window = std::mem::replace(&mut tab.session.page.window_size, (390.0, 664.0));
     assert_eq!(header(&tab), "Network split: 205 unavailable");
-    tab.session.page.window = window;
+    tab.session.page.window_size = window;
     assert!(tab.labels().contains(&"out of reach".to_owned()), "{:?}", tab.labels());
     tab.skip(15_000);
     assert_eq!(header(&tab), "Network split: 301 keys unavailable to this client");
@@ -242,8 +242,8 @@ fn the_traffic_goes_behind_a_partition_with_the_client_and_comes_back() {
 
 fn with_stale_map() -> Tab {
     let mut tab = shop();
-    tab.send(ApplicationMsg::Start("lettuce:6.8".into()));
-    tab.send(ApplicationMsg::Show(false));
+    tab.send(ApplicationMessage::Start("lettuce:6.8".into()));
+    tab.send(ApplicationMessage::Show(false));
     tab.navigate(Navigation::View(StageKind::Ring));
     tab.skip(4_000);
     assert!(!drawing(&tab).map.is_empty() && !map_has(&tab, "map-dead"));
@@ -265,13 +265,13 @@ fn a_map_that_still_names_a_dead_master_is_marked_and_the_header_says_so() {
 #[test]
 fn thirty_shards_have_six_streams_at_most_and_discs_for_the_nodes_of_a_request() {
     let mut tab = Tab::at("topic=build&masters=30&replicas=1&hosts=3");
-    tab.send(Message::Build(BuildMsg::Create));
+    tab.send(Message::Build(BuildMessage::Create));
     tab.browser.settle(&mut tab.session);
     tab.navigate(Navigation::View(StageKind::Ring));
     tab.send(Message::Keys(KeysMessage::AddPattern("user:1..300".into())));
-    tab.session.page.stage = (880.0, 520.0);
-    tab.session.page.still = true;
-    assert_eq!(tab.world().service().owners().len(), 30);
+    tab.session.page.stage_size = (880.0, 520.0);
+    tab.session.page.prefers_reduced_motion = true;
+    assert_eq!(tab.world().availability().owners().len(), 30);
     tab.skip(2_000);
     tab.say("set order:hat paid");
     let stage = tab.view().stage;
@@ -283,7 +283,7 @@ fn thirty_shards_have_six_streams_at_most_and_discs_for_the_nodes_of_a_request()
     }
     traffic(&mut tab, TrafficMode::Even);
     assert_eq!(streams(&tab).len(), 3);
-    let master = tab.world().service().owners()[1];
+    let master = tab.world().availability().owners()[1];
     tab.send(Message::Act(Action::KillProcess(master)));
     tab.skip(1_500);
     assert!(
@@ -331,7 +331,7 @@ fn hops_and_streams_have_labels_that_cover_nothing_at_the_six_sizes() {
     let mut found = Vec::new();
     for (name, tab) in &mut scenes {
         for (stage, lang) in STAGES.into_iter().flat_map(|it| Lang::ALL.map(|lang| (it, lang))) {
-            (tab.session.page.stage, tab.session.page.lang) = (stage, lang);
+            (tab.session.page.stage_size, tab.session.page.lang) = (stage, lang);
             let mut view = tab.view();
             for hop in view.data.ring.expect("a ring").client.hops {
                 let Some(area) = hop.label_area else {
@@ -356,7 +356,7 @@ fn hops_and_streams_have_labels_that_cover_nothing_at_the_six_sizes() {
 fn an_empty_ring_says_that_every_key_hashes_to_one_of_its_slots() {
     for stage in STAGES {
         let mut tab = Tab::new();
-        tab.session.page.stage = stage;
+        tab.session.page.stage_size = stage;
         let texts = format!("{:?}", tab.view().data.ring.expect("a ring").foreground);
         assert!(
             texts.contains("16,384 slots") && texts.contains("every key hashes to one"),
@@ -366,26 +366,26 @@ fn an_empty_ring_says_that_every_key_hashes_to_one_of_its_slots() {
 }
 
 fn run(tab: &mut Tab, line: &str) {
-    tab.send(Message::Class(ClassMsg::Do(LessonLine::Do(line.into()))));
-    assert_eq!(tab.session.class.trouble, None);
+    tab.send(Message::Lessons(LessonsMessage::RunLine(LessonLine::Directive(line.into()))));
+    assert_eq!(tab.session.lessons.script_error, None);
 }
 
 #[test]
 fn a_new_master_stands_on_its_slots_during_a_rebalance_and_an_empty_one_is_off_the_ring() {
     let mut tab = shop();
     (0..5).for_each(|_| run(&mut tab, "add-master"));
-    tab.send(ConsoleMessage::Say(
+    tab.send(ConsoleMessage::RunLine(
         "redis-cli --cluster rebalance 127.0.0.1:7001 --cluster-use-empty-masters".into(),
     ));
     let mut counts = Vec::new();
     for _ in 0..12 {
         tab.skip(1_000);
-        let (stage, owners) = (tab.view().stage, tab.world().service().owners());
+        let (stage, owners) = (tab.view().stage, tab.world().availability().owners());
         for disc in &stage.discs {
             let gap = disc.at.distance(stage.ring.center)
                 - disc.radius
                 - stage.ring.radius
-                - stage.ring.band / 2.0;
+                - stage.ring.band_width / 2.0;
             assert_eq!(
                 gap < 0.0,
                 owners.contains(&disc.ix),
@@ -402,7 +402,7 @@ fn a_new_master_stands_on_its_slots_during_a_rebalance_and_an_empty_one_is_off_t
 #[test]
 fn a_request_gets_its_own_card() {
     let mut tab = shop();
-    tab.session.page.still = true;
+    tab.session.page.prefers_reduced_motion = true;
     tab.say("get user:1");
     let card = view::card(&tab.session);
     assert_eq!((card.kind, card.title.as_str()), (CardKind::Request, r#"7002 replied "value-1""#));
@@ -411,7 +411,7 @@ fn a_request_gets_its_own_card() {
 /// The slot of `user:1` is on its way from 7002 to 7001.
 fn with_open_slot() -> Tab {
     let mut tab = shop();
-    tab.session.page.still = true;
+    tab.session.page.prefers_reduced_motion = true;
     for (port, state, other) in [(7001, "importing", 7002), (7002, "migrating", 7001)] {
         let id = format!("$(redis-cli -p {other} cluster myid)");
         tab.say(&format!("redis-cli -p {port} cluster setslot 10778 {state} {id}"));
@@ -432,7 +432,7 @@ fn a_write_with_two_redirections_keeps_all_its_hops() {
 #[test]
 fn a_read_is_stale_only_if_the_replica_has_another_value_for_one_of_its_keys() {
     let mut tab = shop();
-    tab.session.page.still = true;
+    tab.session.page.prefers_reduced_motion = true;
     tab.say("set {user:1}same a");
     tab.say("slotlab cut-replication 7005");
     for line in ["set {user:1}same a", "set user:1 new", "quit", "redis-cli -p 7005", "readonly"] {
@@ -449,7 +449,7 @@ fn a_read_is_stale_only_if_the_replica_has_another_value_for_one_of_its_keys() {
 #[test]
 fn a_client_in_a_container_is_counted_from_there_when_only_one_link_is_cut() {
     let mut tab = shop();
-    tab.session.page.still = true;
+    tab.session.page.prefers_reduced_motion = true;
     run(&mut tab, "partition 7001 | 7002");
     for line in ["quit", "docker exec -it redis-master-1 redis-cli -c -p 7001", "get order:hat"] {
         tab.say(line);

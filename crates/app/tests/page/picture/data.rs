@@ -5,7 +5,7 @@ use crate::picture::geometry::{faults, labels::nearest};
 use crate::tab::{Tab, assert_has};
 use crate::view;
 use slotlab_app::Session;
-use slotlab_app::labs::editor::Workbench;
+use slotlab_app::labs::editor::Editor;
 use slotlab_common::i18n::Lang;
 use slotlab_common::primitives::Slot;
 use slotlab_ui_protocol::article::Article;
@@ -22,7 +22,7 @@ const COUNTS: [&str; 3] = ["95", "101", "104"];
 const PHONES: [(f64, f64); 2] = [(390.0, 290.0), (390.0, 264.0)];
 
 fn add(tab: &mut Tab, pattern: &str) {
-    tab.session.page.stage = LAPTOP;
+    tab.session.page.stage_size = LAPTOP;
     tab.send(Message::Keys(KeysMessage::AddPattern(pattern.into())));
     tab.skip(5_000);
 }
@@ -61,7 +61,7 @@ fn headline(tab: &Tab) -> String {
 fn assert_figures(tab: &mut Tab, figures: [&str; 3]) {
     for size in PHONES.into_iter().chain([(440.0, 330.0), (360.0, 230.0), LAPTOP]) {
         for lang in [Lang::Ko, Lang::En] {
-            (tab.session.page.stage, tab.session.page.lang) = (size, lang);
+            (tab.session.page.stage_size, tab.session.page.lang) = (size, lang);
             let stage = tab.view().stage;
             assert_eq!(faults(&stage), Vec::<String>::new());
             let figured = stage
@@ -107,12 +107,12 @@ fn a_master_that_took_the_slots_of_a_removed_one_is_not_new() {
 fn the_lowest_master_has_room_for_a_long_name_and_its_count_on_a_phone() {
     let files = slotlab_client_tools::compose::labs::find("three-hosts").expect("a lab").files();
     let mut tab =
-        Tab { session: Session::new(Workbench::new(files), Page::default()), ..Tab::new() };
+        Tab { session: Session::new(Editor::new(files), Page::default()), ..Tab::new() };
     tab.skip(10_000);
     add(&mut tab, "user:1..300");
     // A phone gives the stage at least 312 px.
     for height in (312..360).step_by(4) {
-        tab.session.page.stage = (390.0, f64::from(height));
+        tab.session.page.stage_size = (390.0, f64::from(height));
         assert_has(&texts(&tab), "host-2a\n101 keys");
     }
 }
@@ -120,7 +120,7 @@ fn the_lowest_master_has_room_for_a_long_name_and_its_count_on_a_phone() {
 #[test]
 fn the_dots_stay_while_a_key_is_hashed() {
     let mut tab = with_keys("user:1..300");
-    tab.send(Message::Hash(slotlab_ui_protocol::msg::hashing::HashMsg::Show("score".into())));
+    tab.send(Message::Hash(slotlab_ui_protocol::msg::hashing::HashMessage::Show("score".into())));
     assert_eq!(drawn(&tab, KeyMark::Served), 300);
     assert_has(&texts(&tab), "score\nslot 5176");
 }
@@ -129,7 +129,7 @@ fn the_dots_stay_while_a_key_is_hashed() {
 fn an_empty_ring_offers_keys_once_the_tour_does_not() {
     let mut tab = Tab::new();
     assert_eq!(ring(&tab).add_button, None);
-    tab.session.steps.shown = false;
+    tab.session.learning.tour.is_shown = false;
     let button = ring(&tab).add_button.expect("a button");
     assert_eq!(button.label, "Add 300 keys");
     add(&mut tab, &button.pattern);
@@ -245,7 +245,7 @@ fn moved_keys_are_diamonds_that_travel_to_their_new_owner() {
 fn a_hot_key_has_a_callout_and_each_node_its_share() {
     let mut tab = with_keys("user:1..300");
     let geometry = tab.view().stage.ring;
-    assert!(400.0 <= 2.0 * geometry.radius + geometry.band);
+    assert!(400.0 <= 2.0 * geometry.radius + geometry.band_width);
     tab.send(Message::Keys(KeysMessage::Select("user:46".into())));
     assert_has(&texts(&tab), "user:46");
     assert_eq!(tab.view().stage.keys[0].slot, 16012);
@@ -315,7 +315,7 @@ fn pasted(nodes: &str) -> Tab {
     let listing = slotlab_client_tools::paste::read(&Layout::parse(nodes).listing());
     let files = slotlab_client_tools::paste::lab::project(&listing, Lang::En).files.expect("a project");
     let mut tab =
-        Tab { session: Session::new(Workbench::new(files), Page::default()), ..Tab::new() };
+        Tab { session: Session::new(Editor::new(files), Page::default()), ..Tab::new() };
     tab.skip(10_000);
     add(&mut tab, "user:1..300");
     tab
@@ -344,7 +344,7 @@ fn a_large_cluster_has_a_tick_for_each_shard_and_at_most_eight_labels() {
 #[test]
 fn a_ring_without_room_for_the_client_draws_no_packets_to_it() {
     let mut tab = Tab::new();
-    tab.session.page.stage = (200.0, 140.0);
+    tab.session.page.stage_size = (200.0, 140.0);
     let argv = ["--cluster", "rebalance", "127.0.0.1:7001"].map(String::from).into();
     tab.send(Message::Act(Action::RunJob { at: Place::Host, argv, stdin: None }));
     if tab.view().transport.playing {
@@ -359,7 +359,7 @@ fn a_ring_without_room_for_the_client_draws_no_packets_to_it() {
     assert!(is_from_host(&tab));
     let flights = |tab: &Tab| view::moment(&tab.session, &tab.view()).packets.flights.len();
     let on_phone = flights(&tab);
-    tab.session.page.stage = LAPTOP;
+    tab.session.page.stage_size = LAPTOP;
     assert!(on_phone < flights(&tab));
 }
 
@@ -368,7 +368,7 @@ fn routine_gossip_is_not_drawn() {
     let mut tab = Tab::new();
     tab.play(3);
     let packets = view::moment(&tab.session, &tab.view()).packets;
-    assert!(packets.flights.is_empty() && packets.ghosts.is_empty(), "{packets:?}");
+    assert!(packets.flights.is_empty() && packets.arrived.is_empty(), "{packets:?}");
 }
 
 #[test]

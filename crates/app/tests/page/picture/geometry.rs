@@ -7,7 +7,7 @@ pub(crate) mod labels;
 
 use crate::view;
 use slotlab_app::Session;
-use slotlab_app::labs::editor::Workbench;
+use slotlab_app::labs::editor::Editor;
 use slotlab_app::picture::stage::view::client_sign;
 use slotlab_app::picture::stage::view::drawing::Stage;
 use slotlab_app::picture::stage::view::geometry::Point;
@@ -16,7 +16,7 @@ use slotlab_app::picture::stage::view::layout::Layout;
 use slotlab_app::picture::stage::view::scene::Scene;
 use slotlab_app::simulation::run::forecast::FutureRole;
 use slotlab_app::simulation::run::view::blocked_links::BlockedLinks;
-use slotlab_app::simulation::run::view::server_state::{Belief, Candidate, Member, Members, PeerBelief, ProcessState};
+use slotlab_app::simulation::run::view::server_state::{NodeTable, Candidate, Member, Members, NodeTableEntry, ProcessState};
 use slotlab_app::text_width::{Typeface, width};
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::Epoch;
@@ -25,8 +25,8 @@ use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::{NodeId, Slot, SlotSet};
 use slotlab_ui_protocol::msg::{Message, PlaybackMessage};
 use slotlab_ui_protocol::page::Page;
-use slotlab_engine::sim::service::{Service, Silence, SlotAnswer, SlotSpan};
-use slotlab_engine::sim::{Action, Group, Rule, Verdict};
+use slotlab_engine::sim::service::{SlotAvailability, NoReplyReason, SlotStatus, SlotSpan};
+use slotlab_engine::sim::{Action, PlaceSet, Rule, RuleEffect};
 use std::sync::Arc;
 
 /// The window sizes, from the smallest embedded frame to a wall display.
@@ -111,10 +111,10 @@ impl Cluster {
         everything || self.trouble == trouble && place == 0
     }
     fn members(&self) -> Members<'_> {
-        let belief: Vec<PeerBelief> = (0..self.count()).map(|place| self.line(place)).collect();
+        let belief: Vec<NodeTableEntry> = (0..self.count()).map(|place| self.line(place)).collect();
         Members::new((0..self.count()).map(|place| self.member(place, &belief)).collect())
     }
-    fn line(&self, place: usize) -> PeerBelief {
+    fn line(&self, place: usize) -> NodeTableEntry {
         let master = place < self.masters;
         let mut flags = if master { Flags::MASTER } else { Flags::REPLICA };
         if self.has(Trouble::Fail, place) {
@@ -128,7 +128,7 @@ impl Cluster {
             let (first, last) = self.range(place);
             (first..=last).filter_map(Slot::new).for_each(|slot| _ = slots.insert(slot));
         }
-        PeerBelief {
+        NodeTableEntry {
             id: id(place),
             flags,
             reports: 1,
@@ -137,7 +137,7 @@ impl Cluster {
             slots: Arc::new(slots),
         }
     }
-    fn member(&self, place: usize, belief: &[PeerBelief]) -> Member<'_> {
+    fn member(&self, place: usize, belief: &[NodeTableEntry]) -> Member<'_> {
         let has = |trouble| self.has(trouble, place);
         let state = match () {
             () if has(Trouble::Off) || has(Trouble::Fail) => ProcessState::Off,
@@ -156,7 +156,7 @@ impl Cluster {
             has(Trouble::Candidate) || self.trouble == Trouble::Fail && place == self.masters;
         let is_up = state == ProcessState::Up;
         let missed =
-            |line: &PeerBelief| line.flags.has(Flags::PFAIL) || line.flags.has(Flags::FAIL);
+            |line: &NodeTableEntry| line.flags.has(Flags::PFAIL) || line.flags.has(Flags::FAIL);
         Member {
             ix: ContainerIx(place as u16),
             container: name.clone(),
@@ -165,50 +165,50 @@ impl Cluster {
             cluster_ok: Some(true),
             id: Some(id(place)),
             state,
-            isolated: false,
-            me: is_up.then(|| belief[place].clone()),
-            doubts: belief.iter().filter(|line| is_up && missed(line)).cloned().collect(),
-            belief: if is_up { Belief::Told(belief) } else { Belief::None },
-            theirs: None,
-            last: Default::default(),
-            linked: !has(Trouble::Copying) && self.trouble != Trouble::Copying,
+            is_isolated: false,
+            own_entry: is_up.then(|| belief[place].clone()),
+            failing_peers: belief.iter().filter(|line| is_up && missed(line)).cloned().collect(),
+            node_table: if is_up { NodeTable::Entries(belief) } else { NodeTable::None },
+            entry_from_peers: None,
+            saved_entry: Default::default(),
+            is_link_up: !has(Trouble::Copying) && self.trouble != Trouble::Copying,
             candidate: asks.then_some(Candidate { epoch: 7, votes: 1, needed: 2 }),
         }
     }
     fn cuts(&self) -> BlockedLinks {
         let first = [ContainerIx(0)];
         let rule = |verdict, both_ways| Rule {
-            from: Group::of(first),
-            to: Group::all_but(first),
+            from: PlaceSet::of(first),
+            to: PlaceSet::all_but(first),
             port: None,
             verdict,
             both_ways,
         };
         let rules = match self.trouble {
-            Trouble::Cut | Trouble::Everything => vec![rule(Verdict::Drop, true)],
-            Trouble::CutOut => vec![rule(Verdict::Drop, false)],
-            Trouble::Slow => vec![rule(Verdict::Slow(200_000), true)],
+            Trouble::Cut | Trouble::Everything => vec![rule(RuleEffect::Drop, true)],
+            Trouble::CutOut => vec![rule(RuleEffect::Drop, false)],
+            Trouble::Slow => vec![rule(RuleEffect::Slow(200_000), true)],
             _ => return BlockedLinks::default(),
         };
         BlockedLinks::new(rules, (0..self.count()).map(|place| ContainerIx(place as u16)).collect())
     }
-    fn service(&self) -> Service {
+    fn service(&self) -> SlotAvailability {
         let span = |place: usize| {
             let (first, last) = self.range(place);
             let slot = |slot| Slot::new(slot).expect("a slot");
-            let answer = match self.trouble {
+            let status = match self.trouble {
                 Trouble::Off | Trouble::Fail | Trouble::Everything if place == 0 => {
-                    SlotAnswer::Silent(Silence::Gone)
+                    SlotStatus::Silent(NoReplyReason::NotRunning)
                 }
-                Trouble::Fail => SlotAnswer::Refused("CLUSTERDOWN The cluster is down"),
-                _ => SlotAnswer::Served,
+                Trouble::Fail => SlotStatus::Refused("CLUSTERDOWN The cluster is down"),
+                _ => SlotStatus::Served,
             };
             let owner = Some(ContainerIx(place as u16));
-            SlotSpan { first: slot(first), last: slot(last), owner, answer }
+            SlotSpan { first: slot(first), last: slot(last), owner, status }
         };
         let cut = matches!(self.trouble, Trouble::Cut | Trouble::CutOut | Trouble::Everything);
         let cut_off = cut.then_some(ContainerIx(0)).into_iter().collect();
-        Service::new((0..self.masters).map(span).collect(), cut_off)
+        SlotAvailability::new((0..self.masters).map(span).collect(), cut_off)
     }
 }
 
@@ -230,23 +230,23 @@ fn draw_with(
 ) -> Stage {
     let (parts, members) = (cluster.parts(), cluster.members());
     let layout = Layout::new(size.0, size.1, &parts, &[]);
-    let layout = unfolded.map_or(layout.clone(), |place| layout.unfolded(place));
+    let layout = unfolded.map_or(layout.clone(), |place| layout.expanded(place));
     let shards: Vec<Option<usize>> =
         (0..cluster.count()).map(|place| Some(place % cluster.masters)).collect();
     slotlab_app::inspect::ring_of(&Scene {
         members: &members,
-        parts: &parts,
+        roles: &parts,
         layout: &layout,
         shards: &shards,
-        cuts: &cluster.cuts(),
+        blocked_links: &cluster.cuts(),
         service: &cluster.service(),
         size,
         selected: None,
         keys,
-        drawing: None,
-        hand: None,
-        trips: &[],
-        writing: false,
+        partition_draft: None,
+        slot_selection: None,
+        migrating: &[],
+        is_writing: false,
         client: &client_sign::draw(size, &layout, "redis-cli"),
         lang,
     })
@@ -284,7 +284,7 @@ pub(crate) fn faults(stage: &Stage) -> Vec<String> {
                 faults.push(format!("`{text}` covers {}", disc.name));
             }
             for (other, areas) in &texts[..nth] {
-                if areas.iter().any(|other| other.meets(area)) {
+                if areas.iter().any(|other| other.intersects(area)) {
                     faults.push(format!("`{text}` covers `{other}`"));
                 }
             }
@@ -300,7 +300,7 @@ pub(crate) fn faults(stage: &Stage) -> Vec<String> {
                 faults.push(format!("{} stands on {}", disc.name, other.name));
             }
         }
-        if disc.face.is_some_and(|face| 2.0 * disc.radius < width(&disc.name, face)) {
+        if disc.typeface.is_some_and(|face| 2.0 * disc.radius < width(&disc.name, face)) {
             faults.push(format!("{} has no room in its disc", disc.name));
         }
     }
@@ -350,7 +350,7 @@ fn six_nodes_are_named_and_the_failed_one_says_so_on_every_window_that_is_not_ti
             stage.labels.iter().flat_map(|label| &label.lines).any(|line| line.text == text)
         };
         for disc in &stage.discs {
-            assert!(disc.face.is_some() || says(&disc.name), "{} at {size:?}", disc.name);
+            assert!(disc.typeface.is_some() || says(&disc.name), "{} at {size:?}", disc.name);
         }
         assert!(says("FAIL"), "nobody says FAIL at {size:?}");
         assert!(says("candidate"), "nobody says who asks for votes at {size:?}");
@@ -391,7 +391,7 @@ fn nodes_keep_their_positions() {
 
 #[test]
 fn packet_labels_cover_nothing_in_any_chapter_of_a_failover() {
-    let mut session = Session::new(Workbench::tutorial(), Page::default());
+    let mut session = Session::new(Editor::tutorial(), Page::default());
     let run = session.run.as_ref().expect("it runs");
     let (start, first) = (run.start(), run.servers()[0]);
     session.update(PlaybackMessage::Seek(start.plus_micros(15_000_000)));
@@ -403,16 +403,16 @@ fn packet_labels_cover_nothing_in_any_chapter_of_a_failover() {
     for chapter in &story.chapters {
         session.update(PlaybackMessage::Seek(chapter.at.plus_micros(20)));
         for size in SIZES {
-            session.page.stage = size;
+            session.page.stage_size = size;
             let view = view::of(&session);
             let packets = view::moment(&session, &view).packets;
             let mut stage = view.stage;
             let mut keys = Vec::new();
-            for said in packets.said {
+            for said in packets.captions {
                 assert!(!keys.contains(&said.key), "{:?} says it twice", said.key);
                 keys.push(said.key);
                 let ring = stage.ring;
-                let (area, half) = (said.label.area, ring.band / 2.0);
+                let (area, half) = (said.label.area, ring.band_width / 2.0);
                 let corners = [(0.0, 0.0), (1.0, 0.0), (0.0, 1.0), (1.0, 1.0)].map(|(x, y)| {
                     Point { x: area.x + x * area.width, y: area.y + y * area.height }
                 });
@@ -436,7 +436,7 @@ fn six_nodes_have_their_ports_in_their_discs_in_the_smallest_frame() {
         let cluster = Cluster { masters: 3, replicas: 1, long_names: false, trouble };
         let stage = draw(&cluster, (320.0, 140.0), Lang::En, &[]);
         for disc in &stage.discs {
-            assert!(disc.face.is_some(), "{} stands beside its disc: {}", disc.name, disc.radius);
+            assert!(disc.typeface.is_some(), "{} stands beside its disc: {}", disc.name, disc.radius);
         }
     }
 }

@@ -2,9 +2,9 @@
 
 use crate::view;
 use slotlab_app::Session;
-use slotlab_app::controls::partition_draft::PartitionMsg;
-use slotlab_app::labs::editor::Workbench;
-use slotlab_app::lessons::ClassMsg;
+use slotlab_app::controls::partition_draft::PartitionMessage;
+use slotlab_app::labs::editor::Editor;
+use slotlab_app::lessons::LessonsMessage;
 use slotlab_app::picture::stage::view::drawing::Stage;
 use slotlab_app::picture::stage::view::geometry::Point;
 use slotlab_app::picture::stage::view::node::Disc;
@@ -22,7 +22,7 @@ fn seek(session: &mut Session, seconds: u64) {
 
 /// The tutorial's cluster, formed and synchronized.
 fn tutorial() -> Session {
-    let mut session = Session::new(Workbench::tutorial(), Page::default());
+    let mut session = Session::new(Editor::tutorial(), Page::default());
     seek(&mut session, 15);
     session
 }
@@ -35,7 +35,7 @@ fn six_servers() -> Session {
         })
         .collect();
     let files = Files::new().with("compose.yaml", format!("services:\n{servers}"));
-    let mut session = Session::new(Workbench::new(files), Page::default());
+    let mut session = Session::new(Editor::new(files), Page::default());
     seek(&mut session, 2);
     session
 }
@@ -69,7 +69,7 @@ fn hue(stage: &Stage, name: &str) -> String {
 }
 
 fn places(stage: &Stage) -> Vec<(ContainerIx, Point)> {
-    stage.seats.iter().map(|&(ix, at, _)| (ix, at)).collect()
+    stage.positions.iter().map(|&(ix, at, _)| (ix, at)).collect()
 }
 
 fn is_on_ring(stage: &Stage, name: &str) -> bool {
@@ -99,7 +99,7 @@ fn masters_sit_on_their_slots_in_a_cluster_that_was_made_in_the_console() {
         let off = disc(&stage, name).at.distance(stage.ring.center) - stage.ring.radius;
         assert!(20.0 < off, "the replica {name} stands on the ring");
     }
-    assert!(stage.stems.is_empty(), "everybody sits on their slots: {:?}", stage.stems);
+    assert!(stage.slot_connectors.is_empty(), "everybody sits on their slots: {:?}", stage.slot_connectors);
 }
 
 #[test]
@@ -110,10 +110,10 @@ fn a_server_that_joins_gets_a_place_of_its_own_and_keeps_all_hues_when_it_gets_s
     session.update(Message::Act(Action::AddServer { like }));
     seek(&mut session, 17);
     let after = stage(&session);
-    assert_eq!(after.seats.len(), 7);
+    assert_eq!(after.positions.len(), 7);
     assert_eq!(places(&before)[..], places(&after)[..6], "who was there has moved");
-    for (ix, at, radius) in &after.seats[..6] {
-        let (_, new, own) = after.seats[6];
+    for (ix, at, radius) in &after.positions[..6] {
+        let (_, new, own) = after.positions[6];
         assert!(radius + own < at.distance(new), "it stands on {ix:?}");
     }
     redis_cli(&mut session, "--cluster add-node 127.0.0.1:7007 127.0.0.1:7001");
@@ -133,7 +133,7 @@ fn a_server_that_joins_gets_a_place_of_its_own_and_keeps_all_hues_when_it_gets_s
 fn a_promoted_replica_inherits_the_colour_and_the_slots() {
     let mut session = tutorial();
     let (before, first) = (stage(&session), server(&session, 0));
-    session.update(ConsoleMessage::Say("set score 42".into()));
+    session.update(ConsoleMessage::RunLine("set score 42".into()));
     seek(&mut session, 17);
     session.update(Message::Act(Action::KillProcess(first)));
     seek(&mut session, 35);
@@ -152,21 +152,21 @@ fn a_promoted_replica_inherits_the_colour_and_the_slots() {
 #[test]
 fn a_partition_cuts_off_the_enclosed_nodes_until_it_is_healed() {
     let mut session = tutorial();
-    session.update(Message::Partition(PartitionMsg::Draw));
+    session.update(Message::Partition(PartitionMessage::Draw));
     assert!(!session.playback.playing, "time runs while a line is drawn");
     let calm = stage(&session);
     let at = disc(&calm, "7001").at;
     let corner = |x: f64, y: f64| Point { x: at.x + x, y: at.y + y };
     let around =
         [corner(-40.0, -40.0), corner(40.0, -40.0), corner(40.0, 40.0), corner(-40.0, 40.0)];
-    let behind = slotlab_ui_protocol::view::stroke::behind(&calm, &around);
+    let behind = slotlab_ui_protocol::view::stroke::nodes_behind(&calm, &around);
     assert_eq!(behind, [server(&session, 0)]);
-    session.update(Message::Partition(PartitionMsg::Around(behind)));
-    session.update(Message::Partition(PartitionMsg::Way(CutDirection::Out)));
-    session.update(Message::Partition(PartitionMsg::Cut));
+    session.update(Message::Partition(PartitionMessage::MarkEnclosed(behind)));
+    session.update(Message::Partition(PartitionMessage::Direction(CutDirection::Out)));
+    session.update(Message::Partition(PartitionMessage::Apply));
     seek(&mut session, 40);
     let view = view::of(&session);
-    assert_eq!(view.stage.walls.len(), 1);
+    assert_eq!(view.stage.partition_lines.len(), 1);
     assert!(
         says(&view.stage, "outbound blocked") && says(&view.stage, "cut off"),
         "{:?}",
@@ -179,9 +179,9 @@ fn a_partition_cuts_off_the_enclosed_nodes_until_it_is_healed() {
         "7001 reaches 1 of 3 masters: itself. So it rejects all reads and writes. The other side promoted 7004 \
          in its place."
     );
-    session.update(Message::Partition(PartitionMsg::Heal));
+    session.update(Message::Partition(PartitionMessage::Heal));
     let healed = view::of(&session);
-    assert!(healed.stage.walls.is_empty() && healed.partition.is_none());
+    assert!(healed.stage.partition_lines.is_empty() && healed.partition.is_none());
 }
 
 #[test]
@@ -191,7 +191,7 @@ fn a_partition_line_cuts_off_the_smaller_side() {
     let (first, last) = (disc(&calm, "7001").at, disc(&calm, "7005").at);
     // From above the ring down to its right, past 7001, 7004 and 7005.
     let x = calm.ring.center.x + 30.0;
-    let behind = slotlab_ui_protocol::view::stroke::behind(
+    let behind = slotlab_ui_protocol::view::stroke::nodes_behind(
         &calm,
         &[
             Point { x, y: 10.0 },
@@ -209,10 +209,10 @@ fn a_partition_line_cuts_off_the_smaller_side() {
 fn a_slow_link_is_no_partition() {
     let mut session = tutorial();
     let third = server(&session, 2);
-    session.update(Message::Partition(PartitionMsg::Draw));
-    session.update(Message::Partition(PartitionMsg::Mark(third)));
-    session.update(Message::Partition(PartitionMsg::Harm(PartitionEffect::Slow)));
-    session.update(Message::Partition(PartitionMsg::Cut));
+    session.update(Message::Partition(PartitionMessage::Draw));
+    session.update(Message::Partition(PartitionMessage::Mark(third)));
+    session.update(Message::Partition(PartitionMessage::Effect(PartitionEffect::Delay)));
+    session.update(Message::Partition(PartitionMessage::Apply));
     seek(&mut session, 30);
     let stage = stage(&session);
     assert!(says(&stage, "+300 ms latency"), "{:?}", stage.labels);
@@ -223,9 +223,9 @@ fn a_slow_link_is_no_partition() {
 fn nodes_on_one_side_of_a_partition_reach_each_other() {
     let mut session = tutorial();
     let both = vec![server(&session, 0), server(&session, 3)];
-    session.update(Message::Partition(PartitionMsg::Draw));
-    session.update(Message::Partition(PartitionMsg::Around(both)));
-    session.update(Message::Partition(PartitionMsg::Cut));
+    session.update(Message::Partition(PartitionMessage::Draw));
+    session.update(Message::Partition(PartitionMessage::MarkEnclosed(both)));
+    session.update(Message::Partition(PartitionMessage::Apply));
     seek(&mut session, 16);
     let view = view::of(&session);
     let note = view.partition.expect("a note beside the ring");
@@ -239,7 +239,7 @@ fn nodes_on_one_side_of_a_partition_reach_each_other() {
 fn a_key_stays_on_the_ring_when_all_its_copies_are_down() {
     let mut session = tutorial();
     // The key's slot is on 7002, so the command is redirected.
-    session.update(ConsoleMessage::Say("set user:1 old".into()));
+    session.update(ConsoleMessage::RunLine("set user:1 old".into()));
     seek(&mut session, 17);
     for (node, until) in [(1, 35), (4, 40)] {
         let ix = server(&session, node);
@@ -260,7 +260,7 @@ fn the_tour_is_shown_only_while_it_applies() {
     // Then the master: the cluster is down, and refuses the write.
     session.update(Message::Act(Action::KillProcess(server(&session, 0))));
     seek(&mut session, 30);
-    session.update(ConsoleMessage::Say("set score 42".into()));
+    session.update(ConsoleMessage::RunLine("set score 42".into()));
     seek(&mut session, 32);
     let view = view::of(&session);
     assert!(view::tour(&session).is_none());
@@ -273,13 +273,13 @@ fn a_press_marks_a_node_for_a_partition_and_enter_cuts() {
     let mut session = tutorial();
     let node = server(&session, 5);
     for msg in
-        [Message::Partition(PartitionMsg::Draw), Message::Selection(SelectionMessage::Pick(node))]
+        [Message::Partition(PartitionMessage::Draw), Message::Selection(SelectionMessage::Pick(node))]
     {
         session.update(msg);
     }
     assert_eq!(view::of(&session).node_menu, None, "no card opens over the line");
     session.update(SelectionMessage::Enter(node));
-    assert!(session.drawing.is_none());
+    assert!(session.controls.partition_draft.is_none());
     assert!(view::of(&session).partition.is_some(), "the network is split");
     session.update(SelectionMessage::Enter(node));
     assert!(view::of(&session).node_menu.is_some(), "without a line Enter opens the card");
@@ -294,7 +294,7 @@ fn every_slot_is_drawn_as_its_owners_while_some_move() {
         "add-node 127.0.0.1:7007 127.0.0.1:7001",
         "rebalance 127.0.0.1:7001 --cluster-use-empty-masters",
     ] {
-        session.update(ConsoleMessage::Say(format!("redis-cli --cluster {command}")));
+        session.update(ConsoleMessage::RunLine(format!("redis-cli --cluster {command}")));
         for _ in 0..120 {
             let now = session.run.as_ref().expect("it runs").world().now();
             session.update(PlaybackMessage::Seek(now.plus_micros(50_000)));
@@ -317,23 +317,23 @@ fn a_replica_that_joins_or_migrates_stands_beside_its_master() {
     let mut browser = crate::browser::Browser::new();
     let mut session = browser.load();
     browser.send(&mut session, PageMessage::Dialog(Some(slotlab_ui_protocol::page::Dialog::Lessons)));
-    browser.send(&mut session, Message::Class(ClassMsg::Enter("spare".into())));
+    browser.send(&mut session, Message::Lessons(LessonsMessage::Enter("spare".into())));
     let spares = |session: &Session| ["7004", "7007"].map(|name| nearest_master(session, name));
     assert_eq!(spares(&session), [Some("7001"); 2]);
-    browser.send(&mut session, Message::Class(ClassMsg::Lock));
+    browser.send(&mut session, Message::Lessons(LessonsMessage::ConfirmPrediction));
     let is_told = (0..1000).any(|_| {
         browser.send(&mut session, Message::Frame { elapsed: 50_000 });
         view::chapter(&session).is_some_and(|told| told.title == "7004 migrates to 7002")
     });
     assert!(is_told, "while it is watched");
-    browser.send(&mut session, Message::Class(ClassMsg::End));
+    browser.send(&mut session, Message::Lessons(LessonsMessage::SkipToEnd));
     assert_eq!(spares(&session), [Some("7001"); 2], "no node moves within a part");
-    session.class.at = None;
+    session.lessons.active = None;
     assert_eq!(spares(&session), [Some("7002"), Some("7001")]);
     let marks = view::of(&session).timeline.marks;
     assert!(
-        marks.iter().any(|mark| mark.part
-            == slotlab_app::simulation::narration::chapter_symbols::StoryPart::Migrated),
+        marks.iter().any(|mark| mark.phase
+            == slotlab_app::simulation::narration::chapter_symbols::StoryPhase::Migrated),
         "{marks:?}"
     );
 }

@@ -4,8 +4,8 @@ mod drawings;
 mod requests;
 
 use crate::tab::{Tab, assert_has};
-use slotlab_app::lessons::ClassMsg;
-use slotlab_ui_protocol::msg::builder::{BuildMsg, HostMsg};
+use slotlab_app::lessons::LessonsMessage;
+use slotlab_ui_protocol::msg::builder::{BuildMessage, HostMessage};
 use slotlab_ui_protocol::msg::{BrowserMessage, Message, Navigation, OperationMessage, PageMessage, ProjectMessage, SelectionMessage};
 use slotlab_ui_protocol::page::{Dialog, Panel, StageKind, Topic};
 use slotlab_ui_protocol::view::diagram::Shape;
@@ -22,12 +22,12 @@ fn switching_keeps_time_and_selection_and_every_view_has_a_table() {
     tab.kill("7001");
     tab.play(12);
     tab.send(SelectionMessage::Select(tab.node("7004")));
-    let before = (tab.world().now(), tab.session.selected);
+    let before = (tab.world().now(), tab.session.controls.selected);
     for &view in StageKind::ALL {
         tab.navigate(Navigation::View(view));
         assert_eq!(tab.view().diagram.is_some(), view != StageKind::Ring);
         assert!(!tab.rows().is_empty(), "{view:?}");
-        assert_eq!((tab.world().now(), tab.session.selected), before);
+        assert_eq!((tab.world().now(), tab.session.controls.selected), before);
     }
 }
 
@@ -47,7 +47,7 @@ fn a_lesson_opens_in_its_view() {
     let mut tab = Tab::new();
     tab.send(PageMessage::Dialog(Some(Dialog::Lessons)));
     for (lesson, view) in [("machines", StageKind::Hosts), ("moved", StageKind::Requests)] {
-        tab.send(Message::Class(ClassMsg::Enter(lesson.into())));
+        tab.send(Message::Lessons(LessonsMessage::Enter(lesson.into())));
         assert_eq!(tab.view().navigation.view, view, "{lesson}");
     }
 }
@@ -106,7 +106,7 @@ fn the_sequence_folds_pings_and_highlights_what_led_to_a_promotion() {
 #[test]
 fn more_than_thirty_nodes_are_aggregated() {
     let mut tab = Tab::at("topic=build&masters=16&replicas=1&hosts=4");
-    tab.send(Message::Build(BuildMsg::Create));
+    tab.send(Message::Build(BuildMessage::Create));
     assert_eq!(tab.diagram().targets.len(), 4, "a tile for each host");
     assert_eq!(tab.rows().len(), 32);
     tab.kill("7001");
@@ -121,7 +121,7 @@ fn a_host_loses_power_with_all_its_nodes() {
     tab.send(ProjectMessage::OpenLab("three-hosts".into()));
     assert_eq!(hosts(&mut tab), ["host-1", "host-1", "host-2", "host-2", "host-3", "host-3"]);
     for (is_on, running) in [(false, 4), (true, 6)] {
-        tab.send(Message::Host(HostMsg::Power(1, is_on)));
+        tab.send(Message::Host(HostMessage::Power(1, is_on)));
         tab.play(3);
         assert_eq!(tab.world().nodes().count(), running);
     }
@@ -153,10 +153,10 @@ fn in_a_pasted_cluster_one_address_is_one_host_until_the_user_corrects_it() {
     tab.send(ProjectMessage::Paste(
         line(1, "0-5460") + &line(2, "5461-10922") + &line(3, "10923-16383"),
     ));
-    tab.send(ProjectMessage::Cluster(slotlab_ui_protocol::msg::paste::PasteMsg::Open));
+    tab.send(ProjectMessage::PasteDialog(slotlab_ui_protocol::msg::paste::PasteMessage::Open));
     assert_eq!(hosts(&mut tab), ["10.0.1.1", "10.0.1.2", "10.0.1.3"]);
-    tab.send(Message::Host(HostMsg::Move(1, 0)));
-    tab.send(Message::Host(HostMsg::Zone(0, "zone-a".into())));
+    tab.send(Message::Host(HostMessage::Move(1, 0)));
+    tab.send(Message::Host(HostMessage::Zone(0, "zone-a".into())));
     let corrected = ["10.0.1.1 zone-a", "10.0.1.1 zone-a", "10.0.1.3"];
     assert_eq!(hosts(&mut tab), corrected);
     assert_eq!(hosts(&mut tab.reopened()), corrected);
@@ -172,8 +172,8 @@ fn node_details_take_the_column_in_a_narrow_window_and_files_never_do() {
     ] {
         let mut tab = Tab::new();
         tab.send(BrowserMessage::Resized { window, stage: (480.0, 320.0), track: 300.0 });
-        tab.send(PageMessage::Panel(Panel::Files));
-        tab.send(PageMessage::Panel(Panel::Node));
+        tab.send(PageMessage::TogglePanel(Panel::Files));
+        tab.send(PageMessage::TogglePanel(Panel::Node));
         let navigation = tab.view().navigation;
         assert_eq!((navigation.panel_layout, &navigation.tabs[..]), (layout, tabs), "{window:?}");
         assert!(navigation.shows(SideTab::Node), "the last one is in front");

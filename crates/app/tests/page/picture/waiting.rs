@@ -2,9 +2,9 @@
 
 use crate::tab::{Tab, assert_has};
 use crate::view;
-use slotlab_common::model::Fact;
+use slotlab_common::model::ServerEvent;
 use slotlab_ui_protocol::view::diagram::Shape;
-use slotlab_engine::sim::{Action, ClockChange, Who};
+use slotlab_engine::sim::{Action, ClockChange, EntrySource};
 
 /// The label that is nearest to a node and has this text.
 fn line_of(tab: &Tab, node: &str, start: &str) -> Option<String> {
@@ -26,12 +26,12 @@ fn count(tab: &Tab, class: &str) -> usize {
 }
 
 /// The milliseconds until a node logs such a fact.
-fn time_until(tab: &mut Tab, node: &str, is: fn(&Fact) -> bool) -> f64 {
-    let (who, start) = (Who::Container(tab.node(node)), tab.world().now());
+fn time_until(tab: &mut Tab, node: &str, is: fn(&ServerEvent) -> bool) -> f64 {
+    let (who, start) = (EntrySource::Container(tab.node(node)), tab.world().now());
     tab.skip(10_000);
     let run = tab.session.run.as_ref().expect("it runs");
     let entry =
-        run.log().iter().find(|it| start <= it.at && it.source == who && it.fact().is_some_and(is));
+        run.log().iter().find(|it| start <= it.at && it.source == who && it.server_event().is_some_and(is));
     entry.expect("it is logged").at.since(start).0 as f64
 }
 
@@ -39,7 +39,7 @@ fn time_until(tab: &mut Tab, node: &str, is: fn(&Fact) -> bool) -> f64 {
 fn a_masters_timer_is_full_when_it_suspects_the_node() {
     for clock_error in [0, 60_000] {
         let mut tab = Tab::new();
-        tab.session.page.stage = (880.0, 560.0);
+        tab.session.page.stage_size = (880.0, 560.0);
         let change = ClockChange::Jump(clock_error);
         tab.send(slotlab_ui_protocol::msg::Message::Act(Action::Clock {
             node: tab.node("7001"),
@@ -54,7 +54,7 @@ fn a_masters_timer_is_full_when_it_suspects_the_node() {
         let (elapsed, total) = label["waited ".len()..].split_once(" of ").expect("two numbers");
         assert_eq!(total, "5 s");
         let left = 5_000.0 - 1e3 * elapsed.parse::<f64>().expect("seconds");
-        let actual = time_until(&mut tab, "7001", |it| matches!(it, Fact::Pfail { .. }));
+        let actual = time_until(&mut tab, "7001", |it| matches!(it, ServerEvent::Pfail { .. }));
         // The label is rounded down to a tenth, and the node checks ten times a second.
         assert!((actual - left).abs() <= 110.0, "{label}, but it took {actual} ms");
         assert_eq!(count(&tab, "timer-track"), 0);
@@ -64,7 +64,7 @@ fn a_masters_timer_is_full_when_it_suspects_the_node() {
 #[test]
 fn a_candidate_shows_its_rank_and_delay_until_it_asks_for_votes() {
     let mut tab = Tab::new();
-    tab.session.page.stage = (880.0, 560.0);
+    tab.session.page.stage_size = (880.0, 560.0);
     tab.kill("7002");
     let label = (0..200).find_map(|_| {
         tab.skip(50);
@@ -74,7 +74,7 @@ fn a_candidate_shows_its_rank_and_delay_until_it_asks_for_votes() {
     assert_eq!(count(&tab, "timer election"), 1);
     let delay =
         label.strip_prefix("rank 0: ").and_then(|it| it.strip_suffix(" s delay")).expect(&label);
-    let actual = time_until(&mut tab, "7005", |it| matches!(it, Fact::ElectionStarted { .. }));
+    let actual = time_until(&mut tab, "7005", |it| matches!(it, ServerEvent::ElectionStarted { .. }));
     assert!(
         (actual - 1e3 * delay.parse::<f64>().expect("seconds")).abs() <= 200.0,
         "{label}, but it took {actual} ms"
@@ -88,7 +88,7 @@ fn the_card_says_why_healthy_masters_stop_serving() {
         tab.say(&format!("redis-cli --cluster call 127.0.0.1:7001 config set cluster-require-full-coverage {setting}"));
         tab.play(2);
         tab.kill("7002");
-        crate::simulation::timeline::play_to(&mut tab.session, slotlab_engine::story::ChapterKind::Agreed);
+        crate::simulation::timeline::play_to(&mut tab.session, slotlab_engine::story::ChapterKind::MarkedFail);
         let card = view::chapter(&tab.session).expect("a chapter");
         assert_has(&card.title, "7002 failed");
         assert_eq!(card.text.to_text().contains("full coverage"), setting == "yes");

@@ -16,8 +16,8 @@ use serde_json::{Value, json};
 use slotlab_app::api::ArticleConnection;
 use slotlab_app::Session;
 use slotlab_app::effects::{BrowserState, Effect};
-use slotlab_app::labs::sharing::embed_options::EmbedMsg;
-use slotlab_app::lessons::ClassMsg;
+use slotlab_app::labs::sharing::embed_options::EmbedMessage;
+use slotlab_app::lessons::LessonsMessage;
 use slotlab_app::view::embed_snippets::{Snippet, SnippetPreparation};
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::application::ApplicationSpec;
@@ -27,7 +27,7 @@ use slotlab_ui_protocol::article::{Article, Control};
 use slotlab_ui_protocol::msg::{BrowserMessage, ConsoleMessage, Message, PageMessage, PlaybackMessage, ShareMessage};
 use slotlab_ui_protocol::page::{Dialog, Page, Panel};
 use slotlab_engine::script::{DIRECTIVES, Directive};
-use slotlab_engine::sim::{Action, Application, Group, Place};
+use slotlab_engine::sim::{Action, Application, PlaceSet, Place};
 use slotlab_app::formats::HandIn;
 use std::collections::BTreeMap;
 
@@ -40,7 +40,7 @@ fn article(pairs: &[(&str, &str)], always: &[(&str, &str)]) -> Session {
     let article = Article::read(&asked).expect("it is embedded");
     let page = Page { address: "https://here/".into(), ..Page::default() };
     let kept = BrowserState {
-        always: owned(always).into_iter().collect::<BTreeMap<_, _>>(),
+        local_storage: owned(always).into_iter().collect::<BTreeMap<_, _>>(),
         article: Some(article.clone()),
         ..BrowserState::default()
     };
@@ -50,7 +50,7 @@ fn article(pairs: &[(&str, &str)], always: &[(&str, &str)]) -> Session {
 /// Opens the embed dialog, and makes it write the whole playground instead of a figure.
 fn choose_playground(session: &mut Session) {
     session.update(PageMessage::Dialog(Some(Dialog::Embed)));
-    session.update(ShareMessage::Embed(EmbedMsg::Compact(false)));
+    session.update(ShareMessage::Embed(EmbedMessage::Compact(false)));
 }
 
 fn pass(session: &mut Session, millis: u64) {
@@ -60,10 +60,10 @@ fn pass(session: &mut Session, millis: u64) {
 }
 
 /// Sends a request through the embed API and waits for its response.
-fn ask(door: &mut ArticleConnection, session: &mut Session, request: &Value) -> Value {
-    door.receive(&request.to_string(), session);
+fn ask(entry_node: &mut ArticleConnection, session: &mut Session, request: &Value) -> Value {
+    entry_node.receive(&request.to_string(), session);
     for _ in 0..400 {
-        let told: Vec<Value> = door
+        let told: Vec<Value> = entry_node
             .take_outgoing(session)
             .iter()
             .map(|text| serde_json::from_str(text).expect("JSON"))
@@ -83,19 +83,19 @@ fn an_article_shows_its_own_lab_and_saves_no_record() {
         [("lab", "three-hosts"), ("panels", "node"), ("task", "Kill <b>one</b>."), ("steps", "no")];
     let mut session = article(&wanted, &[("lab.1", own), ("lang", "ko")]);
     let shown = view::of(&session);
-    assert_eq!(session.shelf.used().len(), 0, "the reader's own labs are not the article's");
+    assert_eq!(session.labs.used_labs().len(), 0, "the reader's own labs are not the article's");
     assert!(session.page.open.has(Panel::Node) && view::tour(&session).is_none());
     assert!(shown.stage.discs.iter().any(|disc| disc.name.contains("host")), "the author's lab");
-    session.update(ConsoleMessage::Say("set score 42".into()));
+    session.update(ConsoleMessage::RunLine("set score 42".into()));
     pass(&mut session, 3000);
     session.update(BrowserMessage::Leave);
     let keeps = |effect: &Effect| {
         matches!(
             effect,
-            Effect::Keep { .. }
-                | Effect::Forget(_)
-                | Effect::Note { .. }
-                | Effect::Address(..)
+            Effect::SetPreference { .. }
+                | Effect::RemovePreference(_)
+                | Effect::SetTabValue { .. }
+                | Effect::UpdateHistory(..)
                 | Effect::Store(_)
         )
     };
@@ -113,11 +113,11 @@ fn an_unknown_lab_in_an_embed_lists_the_known_ones() {
 #[test]
 fn a_script_types_kills_watches_and_shares() {
     let mut session = article(&[], &[]);
-    let mut door = ArticleConnection::default();
-    let first: Value = serde_json::from_str(&door.take_outgoing(&mut session)[0]).expect("JSON");
+    let mut entry_node = ArticleConnection::default();
+    let first: Value = serde_json::from_str(&entry_node.take_outgoing(&mut session)[0]).expect("JSON");
     assert_eq!((&first["event"], &first["version"]), (&json!("ready"), &json!(1)));
     assert_eq!(first["state"]["cluster"], "ok");
-    let mut talk = |request: Value| ask(&mut door, &mut session, &request);
+    let mut talk = |request: Value| ask(&mut entry_node, &mut session, &request);
     let printed = talk(json!({ "id": 1, "do": "run", "line": "set score 42" }));
     assert_eq!(printed, json!({ "id": 1, "lines": ["OK"], "open": false }));
     assert_eq!(talk(json!({ "id": 2, "do": "act", "what": "kill 7001" })), json!({ "id": 2 }));
@@ -141,12 +141,12 @@ fn a_script_types_kills_watches_and_shares() {
 #[test]
 fn a_script_hears_of_every_step_once() {
     let mut session = article(&[], &[]);
-    let mut door = ArticleConnection::default();
-    door.receive(r#"{"id":1,"do":"run","line":"set score 42"}"#, &mut session);
+    let mut entry_node = ArticleConnection::default();
+    entry_node.receive(r#"{"id":1,"do":"run","line":"set score 42"}"#, &mut session);
     let mut steps = Vec::new();
     for _ in 0..60 {
         pass(&mut session, 50);
-        let told = door.take_outgoing(&mut session);
+        let told = entry_node.take_outgoing(&mut session);
         let told = told.iter().map(|text| serde_json::from_str::<Value>(text).expect("JSON"));
         steps.extend(told.filter(|told| told["event"] == "step").map(|told| told["nth"].clone()));
     }
@@ -156,10 +156,10 @@ fn a_script_hears_of_every_step_once() {
 #[test]
 fn an_invalid_request_is_answered_with_its_cause() {
     let mut session = article(&[], &[]);
-    let mut door = ArticleConnection::default();
+    let mut entry_node = ArticleConnection::default();
     let mut error = |text: &str| {
-        door.receive(text, &mut session);
-        let told = door.take_outgoing(&mut session);
+        entry_node.receive(text, &mut session);
+        let told = entry_node.take_outgoing(&mut session);
         let told = told.iter().map(|text| serde_json::from_str::<Value>(text).expect("JSON"));
         let answer = told.into_iter().find(|told| told.get("id").is_some()).expect("an answer");
         (answer["id"].clone(), answer["error"].as_str().unwrap_or_default().to_owned())
@@ -182,10 +182,10 @@ fn every_place_where_people_write_gets_what_it_lets_in() {
     choose_playground(&mut session);
     let mut ways = || -> BTreeMap<&str, Snippet> {
         session.update(PageMessage::Dialog(Some(Dialog::Embed)));
-        let ways = view::of(&session).embed.expect("it is open").ways;
+        let ways = view::of(&session).embed.expect("it is open").snippets;
         session.update(PageMessage::Dialog(None));
-        session.update(ConsoleMessage::Say("set score 42".into()));
-        ways.into_iter().map(|way| (way.place, way)).collect()
+        session.update(ConsoleMessage::RunLine("set score 42".into()));
+        ways.into_iter().map(|way| (way.platform, way)).collect()
     };
     let untouched = ways();
     let html = &untouched["HTML"].code;
@@ -206,7 +206,7 @@ fn every_place_where_people_write_gets_what_it_lets_in() {
         frame.contains("/?embed&amp;lang=en&amp;sketch=arc+") && frame.contains("click#run=2."),
         "{frame}"
     );
-    let SnippetPreparation::Pen(pen) = &touched["Velog"].first else {
+    let SnippetPreparation::CodePen(pen) = &touched["Velog"].preparation else {
         panic!("Velog takes frames of CodePen")
     };
     let pen: Value = serde_json::from_str(pen).expect("JSON");
@@ -224,7 +224,7 @@ fn a_link_to_localhost_has_a_warning() {
         let page = Page { address: address.into(), ..Page::default() };
         let mut session = Session::start(&BrowserState::default(), page);
         session.update(PageMessage::Dialog(Some(Dialog::Share)));
-        view::of(&session).share.expect("it is open").only_here.is_some()
+        view::of(&session).share.expect("it is open").link_warning.is_some()
     };
     assert!(only_here("file:///home/me/slotlab.html") && only_here("http://127.0.0.1:8080/"));
     assert!(!only_here("https://localhost.example/v0.2/"), "a name that begins like it");
@@ -241,15 +241,15 @@ fn a_learning_system_hears_how_much_of_an_exercise_is_solved() {
         ..BrowserState::default()
     };
     let mut session = Session::start(&kept, article.apply_to_page(Page::default()));
-    let mut door = ArticleConnection::default();
-    let told = |door: &mut ArticleConnection, session: &mut Session| -> Vec<Value> {
-        let told = door.take_outgoing(session);
+    let mut entry_node = ArticleConnection::default();
+    let told = |entry_node: &mut ArticleConnection, session: &mut Session| -> Vec<Value> {
+        let told = entry_node.take_outgoing(session);
         told.iter().map(|text| serde_json::from_str(text).expect("JSON")).collect()
     };
-    door.receive(r#"{"id":1,"do":"begin","name":"Kim, Ada"}"#, &mut session);
-    assert!(told(&mut door, &mut session).iter().all(|told| told["id"] != 1), "no lessons yet");
-    session.update(Message::Class(ClassMsg::Book(Lang::En, Some(lessons("en")))));
-    let first = told(&mut door, &mut session);
+    entry_node.receive(r#"{"id":1,"do":"begin","name":"Kim, Ada"}"#, &mut session);
+    assert!(told(&mut entry_node, &mut session).iter().all(|told| told["id"] != 1), "no lessons yet");
+    session.update(Message::Lessons(LessonsMessage::Fetched(Lang::En, Some(lessons("en")))));
+    let first = told(&mut entry_node, &mut session);
     assert!(first.contains(&json!({ "id": 1 })), "{first:?}");
     let work = first.iter().find(|told| told["event"] == "work").expect("it has begun");
     assert_eq!(work["solved"], 0);
@@ -259,14 +259,14 @@ fn a_learning_system_hears_how_much_of_an_exercise_is_solved() {
 
 #[test]
 fn the_faults_of_a_code_block_are_no_commands_of_redis() {
-    let (mut door, mut session) = (ArticleConnection::default(), article(&[], &[]));
+    let (mut entry_node, mut session) = (ArticleConnection::default(), article(&[], &[]));
     let faults = "kill kill-container crash stop start restart pause resume lose-disk new-address \
                   partition one-way heal slow lossy term lose-power clock add reject lift";
     for name in faults.split(' ') {
         let text = format!("{name} nowhere");
         let line = json!({ "text": text, "target": "", "output": [] });
-        let run = ask(&mut door, &mut session, &json!({ "id": 1, "do": "run", "line": line }));
-        let act = ask(&mut door, &mut session, &json!({ "id": 2, "do": "act", "what": text }));
+        let run = ask(&mut entry_node, &mut session, &json!({ "id": 1, "do": "run", "line": line }));
+        let act = ask(&mut entry_node, &mut session, &json!({ "id": 2, "do": "act", "what": text }));
         assert_eq!((&run["error"], &run["lines"][0]), (&act["error"], &Value::Null), "{name}");
         let known = DIRECTIVES.iter().find(|directive| directive.name == name);
         assert!(known.is_some_and(Directive::is_live), "{name} is nothing that can be done");
@@ -275,8 +275,8 @@ fn the_faults_of_a_code_block_are_no_commands_of_redis() {
 }
 
 /// The pending embed API events with this name.
-fn events(door: &mut ArticleConnection, session: &mut Session, name: &str) -> Vec<Value> {
-    let told = door.take_outgoing(session).into_iter();
+fn events(entry_node: &mut ArticleConnection, session: &mut Session, name: &str) -> Vec<Value> {
+    let told = entry_node.take_outgoing(session).into_iter();
     let told = told.map(|text| serde_json::from_str::<Value>(&text).expect("JSON"));
     told.filter(|told| told["event"] == name).collect()
 }
@@ -298,38 +298,38 @@ fn an_embed_opens_at_the_requested_moment_of_its_script() {
 
 #[test]
 fn an_invalid_option_is_reported_once_with_its_place_and_cause() {
-    for (option, says) in [
+    for (option, description) in [
         (("script", "set a 1; kill 9999"), "Line 2"),
         (("script", "wait 400 s; wait 400 s"), "600 s"),
         (("at", "NaN"), "not a valid time"),
         (("lesson", "two-master"), "two-masters"),
     ] {
-        let (mut session, mut door) = (article(&[option], &[]), ArticleConnection::default());
-        session.update(Message::Class(ClassMsg::Book(Lang::En, Some(lessons("en")))));
-        let told = events(&mut door, &mut session, "error");
-        assert!(told.len() == 1 && told[0].to_string().contains(says), "{option:?}: {told:?}");
-        assert!(events(&mut door, &mut session, "error").is_empty());
+        let (mut session, mut entry_node) = (article(&[option], &[]), ArticleConnection::default());
+        session.update(Message::Lessons(LessonsMessage::Fetched(Lang::En, Some(lessons("en")))));
+        let told = events(&mut entry_node, &mut session, "error");
+        assert!(told.len() == 1 && told[0].to_string().contains(description), "{option:?}: {told:?}");
+        assert!(events(&mut entry_node, &mut session, "error").is_empty());
     }
 }
 
 #[test]
 fn an_article_hears_what_its_reader_predicted_and_solved() {
-    let (mut session, mut door) =
+    let (mut session, mut entry_node) =
         (article(&[("lesson", "two-masters")], &[]), ArticleConnection::default());
-    assert!(session.take_effects().contains(&Effect::Lessons(Lang::En)));
-    for step in [ClassMsg::Book(Lang::En, Some(lessons("en"))), ClassMsg::Guess(0), ClassMsg::Lock]
+    assert!(session.take_effects().contains(&Effect::FetchLessons(Lang::En)));
+    for step in [LessonsMessage::Fetched(Lang::En, Some(lessons("en"))), LessonsMessage::SelectPrediction(0), LessonsMessage::ConfirmPrediction]
     {
-        session.update(Message::Class(step));
+        session.update(Message::Lessons(step));
     }
-    assert!(events(&mut door, &mut session, "predicted").is_empty(), "not before it was seen");
-    session.update(Message::Class(ClassMsg::End));
+    assert!(events(&mut entry_node, &mut session, "predicted").is_empty(), "not before it was seen");
+    session.update(Message::Lessons(LessonsMessage::SkipToEnd));
     let predicted = json!({ "event": "predicted", "lesson": "two-masters", "part": 1, "guess": 1, "happened": 3 });
-    assert_eq!(events(&mut door, &mut session, "predicted"), [predicted]);
-    session.update(Message::Class(ClassMsg::Next));
-    door.receive(r#"{"id":1,"do":"act","what":"start 7001"}"#, &mut session);
+    assert_eq!(events(&mut entry_node, &mut session, "predicted"), [predicted]);
+    session.update(Message::Lessons(LessonsMessage::Next));
+    entry_node.receive(r#"{"id":1,"do":"act","what":"start 7001"}"#, &mut session);
     pass(&mut session, 60_000);
     let passed = json!({ "event": "passed", "lesson": "two-masters", "part": 2, "hints": 0 });
-    assert_eq!(events(&mut door, &mut session, "passed"), [passed]);
+    assert_eq!(events(&mut entry_node, &mut session, "passed"), [passed]);
 }
 
 #[test]
@@ -337,19 +337,19 @@ fn embed_options_are_escaped_in_every_snippet() {
     let mut session = article(&[], &[]);
     session.update(PageMessage::Dialog(Some(Dialog::Embed)));
     for pick in [
-        EmbedMsg::Control(Control::Bar),
-        EmbedMsg::Story,
-        EmbedMsg::Task("\"><b>&#".into()),
-        EmbedMsg::Lang(None),
+        EmbedMessage::Control(Control::Bar),
+        EmbedMessage::Story,
+        EmbedMessage::Task("\"><b>&#".into()),
+        EmbedMessage::Lang(None),
     ] {
         session.update(ShareMessage::Embed(pick));
     }
     let embed = view::of(&session).embed.expect("it is open");
     let asked = "lab=tutorial-6&view=ring&controls=tools,time,prompt&task=%22%3E%3Cb%3E%26%23";
     assert_eq!(embed.preview, Some(format!("https://here/?embed&{asked}&height=auto&start=now")));
-    let html = &embed.ways[0].code;
+    let html = &embed.snippets[0].code;
     assert!(html.contains(r#"controls="tools,time,prompt" task="&quot;>&lt;b>&amp;#">"#), "{html}");
-    assert!(!embed.moves, "nothing has failed");
+    assert!(!embed.can_animate, "nothing has failed");
 }
 
 #[test]
@@ -373,40 +373,40 @@ fn a_replay_plays_by_itself_and_does_not_give_its_end_away() {
 #[test]
 fn a_part_of_a_lesson_never_begins_in_the_past() {
     let mut session = article(&[("lesson", "moved")], &[]);
-    for step in [ClassMsg::Book(Lang::En, Some(lessons("en"))), ClassMsg::Lock, ClassMsg::End] {
-        session.update(Message::Class(step));
+    for step in [LessonsMessage::Fetched(Lang::En, Some(lessons("en"))), LessonsMessage::ConfirmPrediction, LessonsMessage::SkipToEnd] {
+        session.update(Message::Lessons(step));
     }
-    session.update(PlaybackMessage::Nudge(50_000));
-    session.update(Message::Class(ClassMsg::Next));
-    session.update(ConsoleMessage::Say("set a 1".into()));
-    assert!(view::of(&session).timeline.lanes.is_empty(), "there is one run");
+    session.update(PlaybackMessage::SeekBy(50_000));
+    session.update(Message::Lessons(LessonsMessage::Next));
+    session.update(ConsoleMessage::RunLine("set a 1".into()));
+    assert!(view::of(&session).timeline.branches.is_empty(), "there is one run");
 }
 
 #[test]
 fn a_replay_and_a_lesson_show_their_own_beginning_until_they_are_wanted() {
     let mut session = article(&[("script", "wait 9 s; kill 7001; wait 20 s")], &[]);
     choose_playground(&mut session);
-    session.update(Message::Class(ClassMsg::Book(Lang::En, Some(lessons("en")))));
+    session.update(Message::Lessons(LessonsMessage::Fetched(Lang::En, Some(lessons("en")))));
     let mut sketch = |pick| {
         session.update(ShareMessage::Embed(pick));
-        let html = view::of(&session).embed.expect("it is open").ways[0].code.clone();
+        let html = view::of(&session).embed.expect("it is open").snippets[0].code.clone();
         html.split("sketch=\"")
             .nth(1)
             .and_then(|rest| rest.split('"').next())
             .expect(&html)
             .to_owned()
     };
-    assert!(sketch(EmbedMsg::Moment).contains("fail"));
-    let replay = sketch(EmbedMsg::Beginning);
+    assert!(sketch(EmbedMessage::StartAtMoment).contains("fail"));
+    let replay = sketch(EmbedMessage::StartAtBeginning);
     assert!(replay.contains("7001") && !replay.contains("fail"), "{replay}");
-    assert_ne!(sketch(EmbedMsg::Lesson("docker-ports".into())), replay);
+    assert_ne!(sketch(EmbedMessage::Lesson("docker-ports".into())), replay);
 }
 
 #[test]
 fn the_article_hears_of_a_lost_write_and_of_rewinding_before_it() {
-    let (mut door, mut session) = (ArticleConnection::default(), article(&[], &[]));
+    let (mut entry_node, mut session) = (ArticleConnection::default(), article(&[], &[]));
     let mut counts = |session: &mut Session| -> Vec<Value> {
-        let events = door.take_outgoing(session).into_iter();
+        let events = entry_node.take_outgoing(session).into_iter();
         let events = events.map(|text| serde_json::from_str::<Value>(&text).expect("JSON"));
         events.filter(|it| it["event"] == "lost").map(|it| it["count"].clone()).collect()
     };
@@ -414,8 +414,8 @@ fn the_article_hears_of_a_lost_write_and_of_rewinding_before_it() {
     let (node, start) = (run.servers()[0], run.world().now() + Millis::from_s(10));
     session.update(PlaybackMessage::Seek(start));
     session.update(Message::Act(Action::partition(
-        Group::of([node]),
-        Group::all_but([node]),
+        PlaceSet::of([node]),
+        PlaceSet::all_but([node]),
         true,
     )));
     let argv = ["set", "score", "1"].map(String::from).into();

@@ -111,7 +111,7 @@ fn a_host_is_powered_off_from_failures_and_named_as_the_cause() {
     tab.send(PageMessage::Steps(false));
     let run = tab.session.run.as_ref().expect("it runs");
     let first = run.servers()[0];
-    let beside = tab.world().servers_beside(first);
+    let beside = tab.world().servers_on_host(first);
     let replica = *beside.iter().find(|it| **it != first).expect("two nodes on a host");
     let id = tab.world().node_id(first).expect("an id").to_string();
     let argv = ["cluster", "replicate", &id].map(str::to_owned).into();
@@ -146,9 +146,9 @@ fn a_host_is_powered_off_from_failures_and_named_as_the_cause() {
 fn a_link_to_an_earlier_moment_says_what_it_leaves_out() {
     let mut tab = with_keys();
     tab.kill("7002");
-    tab.send(PlaybackMessage::Nudge(-200_000));
+    tab.send(PlaybackMessage::SeekBy(-200_000));
     tab.send(PageMessage::Dialog(Some(Dialog::Share)));
-    assert_has(&tab.view().share.expect("the dialog").says, "later actions are left out");
+    assert_has(&tab.view().share.expect("the dialog").note, "later actions are left out");
 }
 
 #[test]

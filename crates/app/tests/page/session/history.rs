@@ -1,9 +1,9 @@
 //! Undo and the browser's Back reverse changes of topic, view and a topic's settings.
 
 use crate::tab::{Tab, assert_has};
-use slotlab_ui_protocol::msg::builder::{BuildMsg, CreateStepsMsg, LayoutField};
-use slotlab_ui_protocol::msg::hashing::HashMsg;
-use slotlab_ui_protocol::msg::what_if::WhatIfMsg;
+use slotlab_ui_protocol::msg::builder::{BuildMessage, CreateStepsMessage, LayoutField};
+use slotlab_ui_protocol::msg::hashing::HashMessage;
+use slotlab_ui_protocol::msg::what_if::WhatIfMessage;
 use slotlab_ui_protocol::msg::{Message, Navigation, ProjectMessage, UndoMessage};
 use slotlab_ui_protocol::page::{NarrationPace, StageKind, Topic};
 
@@ -23,14 +23,14 @@ fn wander(tab: &mut Tab) -> Vec<(String, bool)> {
     for msg in [
         Message::Navigate(Navigation::View(StageKind::Slots)),
         Message::Topic(Topic::Build),
-        Message::Project(ProjectMessage::Server("valkey:9.1".into())),
-        Message::Build(BuildMsg::Set(LayoutField::Masters, "4".into())),
-        Message::Build(BuildMsg::Steps(CreateStepsMsg::OfLayout)),
+        Message::Project(ProjectMessage::SetServerVersion("valkey:9.1".into())),
+        Message::Build(BuildMessage::Set(LayoutField::Masters, "4".into())),
+        Message::Build(BuildMessage::Steps(CreateStepsMessage::OpenForLayout)),
         Message::Topic(Topic::Hash),
-        Message::Hash(HashMsg::Key(0, "a".into())),
+        Message::Hash(HashMessage::Key(0, "a".into())),
         Message::Topic(Topic::WhatIf),
-        Message::WhatIf(WhatIfMsg::Choose("tool".into(), "search".into())),
-        Message::WhatIf(WhatIfMsg::Type("runs".into(), "7".into())),
+        Message::WhatIf(WhatIfMessage::Choose("tool".into(), "search".into())),
+        Message::WhatIf(WhatIfMessage::Type("runs".into(), "7".into())),
     ] {
         tab.send(msg.clone());
         assert_ne!(seen.last(), Some(&shown(tab)), "{msg:?}");
@@ -62,7 +62,7 @@ fn each_change_is_one_history_entry_and_returning_adds_none() {
     tab.kill("7002");
     let seen = wander(&mut tab);
     for expected in seen.iter().rev().chain(&seen) {
-        tab.navigate(Navigation::Return(tab.session.shelf.open().lab, pairs(&expected.0)));
+        tab.navigate(Navigation::Return(tab.session.labs.open().lab, pairs(&expected.0)));
         assert_eq!(shown(&tab), *expected);
         assert_eq!(tab.browser.steps.len(), seen.len());
     }
@@ -72,7 +72,7 @@ fn each_change_is_one_history_entry_and_returning_adds_none() {
 fn typing_in_one_field_is_one_step() {
     let mut tab = Tab::at("topic=hash&key=old");
     for key in ["n", "ne", "new"] {
-        tab.send(Message::Hash(HashMsg::Key(0, key.into())));
+        tab.send(Message::Hash(HashMessage::Key(0, key.into())));
     }
     assert_eq!(tab.browser.steps.len(), 2);
     assert_has(&tab.view().undo.undo.expect("a step"), "Hashing steps");

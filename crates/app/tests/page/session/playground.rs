@@ -4,7 +4,7 @@ use crate::browser::Browser;
 use crate::session::card::card;
 use crate::tab::{Tab, assert_has};
 use crate::view;
-use slotlab_app::lessons::first_steps::StepsProgress;
+use slotlab_app::lessons::first_steps::TourProgress;
 use slotlab_app::simulation::narration::current_story::NarrationItem;
 use slotlab_ui_protocol::msg::{Message, Navigation, PageMessage, PlaybackMessage, ProjectMessage};
 use slotlab_ui_protocol::page::NarrationPace;
@@ -65,8 +65,8 @@ fn the_first_tour_shows_the_vote_without_microseconds() {
     for _ in 0..600 {
         tab.send(Message::Frame { elapsed: 100_000 });
         let moment = view::moment(&tab.session, &tab.view());
-        assert!(moment.loupe.is_none() && !moment.pace.contains('×'), "{}", moment.pace);
-        paces.push(moment.pace);
+        assert!(moment.loupe.is_none() && !moment.speed_text.contains('×'), "{}", moment.speed_text);
+        paces.push(moment.speed_text);
     }
     assert!(paces.iter().any(|it| it == "slow motion"));
 }
@@ -107,10 +107,10 @@ fn a_typed_key_and_another_master_count_also_after_a_reload() {
     assert_eq!((card(&tab).label, card(&tab).title), ("Step 3 of 3".into(), "7003 died".into()));
     tab.skip(30_000);
     assert_has(&status(&tab), "Its slots are served again with 1 key,");
-    let progress = tab.session.steps.progress(tab.session.run.as_ref().expect("it runs"));
+    let progress = tab.session.learning.tour.progress(tab.session.run.as_ref().expect("it runs"));
     assert_eq!(
         progress,
-        Some(StepsProgress::Read { key: "foo".into(), successor: tab.node("7006") })
+        Some(TourProgress::Read { key: "foo".into(), successor: tab.node("7006") })
     );
     tab.kill("7002");
     assert!(!card(&tab).is_tour, "a second failure is no part of it");

@@ -4,7 +4,7 @@ use slotlab_app::effects::{BrowserState, Effect};
 use slotlab_app::view;
 use slotlab_app::{Notice, Session};
 use slotlab_app::backend::Backend;
-use slotlab_app::backend::Gauges;
+use slotlab_app::backend::HostMetrics;
 use slotlab_ui_protocol::msg::{BrowserMessage, ConsoleMessage, Message, PageMessage, PlaybackMessage, ProjectMessage, Request, SelectionMessage, ShareMessage, UndoMessage};
 use slotlab_ui_protocol::page::{Dialog, Panel};
 use slotlab_ui_protocol::update::Update;
@@ -13,10 +13,10 @@ use std::sync::atomic::{AtomicU64, Ordering};
 
 const FRAME: Message = Message::Frame { elapsed: 50_000 };
 
-fn start(kept: BrowserState) -> (Backend, Update) {
-    let Hello { kept, page } = unpack(&pack(&Hello { kept, ..Hello::default() }));
-    let session = Session::start(&kept, page);
-    Backend::new(session, Gauges { wall: || 0, memory: || 0 })
+fn start(browser_state: BrowserState) -> (Backend, Update) {
+    let Hello { browser_state, page } = unpack(&pack(&Hello { browser_state, ..Hello::default() }));
+    let session = Session::start(&browser_state, page);
+    Backend::new(session, HostMetrics { wall_clock_us: || 0, memory_bytes: || 0 })
 }
 
 fn tell(engine: &mut Backend, request: &Request) -> Update {
@@ -32,9 +32,9 @@ fn kill(node: &str) -> Request {
 }
 
 fn whole(update: Update) -> Option<UnloadEffects> {
-    match update.parting? {
-        UnloadUpdate::Whole(on_unload) => Some(on_unload),
-        UnloadUpdate::Postscript(_) => None,
+    match update.on_unload? {
+        UnloadUpdate::ReplaceAll(on_unload) => Some(on_unload),
+        UnloadUpdate::ReplaceOne(_) => None,
     }
 }
 
@@ -43,7 +43,7 @@ fn the_page_has_the_view_of_the_session_after_every_act() {
     macro_rules! follow {
         ($($name:ident: $part:ty),*; $($paced:tt)*) => {
             |seen: &mut view::View, update: Update| {
-                $(if let Some(part) = update.changes.$name.open() { seen.$name = part; })*
+                $(if let Some(part) = update.changes.$name.unpack() { seen.$name = part; })*
             }
         };
     }
@@ -52,10 +52,10 @@ fn the_page_has_the_view_of_the_session_after_every_act() {
     let mut seen = view::of(engine.session());
     let first = seen.stage.discs[0].ix;
     let acts = [
-        Message::Console(ConsoleMessage::Say("set é 1".into())),
+        Message::Console(ConsoleMessage::RunLine("set é 1".into())),
         Message::Playback(PlaybackMessage::Next),
-        Message::Selection(SelectionMessage::Menu(first)),
-        Message::Page(PageMessage::Show(Panel::Node)),
+        Message::Selection(SelectionMessage::OpenMenu(first)),
+        Message::Page(PageMessage::ShowPanel(Panel::Node)),
         Message::Undo(UndoMessage::Undo),
     ]
     .into_iter()
@@ -78,11 +78,11 @@ fn only_what_differs_crosses() {
     let (mut engine, _) = start(BrowserState::default());
     let still = tell(&mut engine, &message(FRAME));
     // An unchanged part of the view takes one byte.
-    assert!(pack(&still).len() < 100 && still.cadence == FrameCadence::Rests, "{still:?}");
+    assert!(pack(&still).len() < 100 && still.cadence == FrameCadence::Idle, "{still:?}");
     let typed =
         tell(&mut engine, &message(Message::Console(ConsoleMessage::Input("s".into())))).changes;
-    assert!(typed.console.open().is_some() && typed.stage.open().is_none());
-    assert_eq!(tell(&mut engine, &kill("7001")).cadence, FrameCadence::Plays);
+    assert!(typed.console.unpack().is_some() && typed.stage.unpack().is_none());
+    assert_eq!(tell(&mut engine, &kill("7001")).cadence, FrameCadence::EveryFrame);
 }
 
 #[test]
@@ -91,13 +91,13 @@ fn idle_gossip_wants_few_frames_and_an_election_all() {
     tell(&mut engine, &message(Message::Playback(PlaybackMessage::TogglePlay)));
     let idle: Vec<FrameCadence> =
         (0..80).map(|_| tell(&mut engine, &message(FRAME)).cadence).collect();
-    assert_eq!(idle[40..], [FrameCadence::Drifts; 40]);
+    assert_eq!(idle[40..], [FrameCadence::Throttled; 40]);
     tell(&mut engine, &kill("7001"));
     let votes = |update: &Update| {
         update
             .changes
             .traffic
-            .open()
+            .unpack()
             .is_some_and(|all| all.flights.iter().any(|one| one.glyph.is_important()))
     };
     let seen: Vec<FrameCadence> = (0..400)
@@ -105,7 +105,7 @@ fn idle_gossip_wants_few_frames_and_an_election_all() {
         .filter(votes)
         .map(|update| update.cadence)
         .collect();
-    let smooth = seen.iter().filter(|cadence| **cadence == FrameCadence::Plays).count();
+    let smooth = seen.iter().filter(|cadence| **cadence == FrameCadence::EveryFrame).count();
     assert!(20 < smooth && seen.len() < smooth + 4, "{seen:?}");
 }
 
@@ -115,10 +115,10 @@ fn the_last_action_is_saved_without_an_unload_event() {
     let mut on_unload = whole(tell(&mut engine, &kill("7002"))).expect("each act has one");
     let mut kept = BrowserState::default();
     on_unload.clone().take().iter().for_each(|effect| kept.apply_effect(effect));
-    let stage = start(kept.clone()).1.changes.stage.open().expect("the first answer has all");
+    let stage = start(kept.clone()).1.changes.stage.unpack().expect("the first answer has all");
     assert!(stage.discs.iter().any(|disc| disc.name == "7002" && disc.class.contains("off")));
 
-    let lab = kept.always.keys().next().expect("a lab is kept");
+    let lab = kept.local_storage.keys().next().expect("a lab is kept");
     on_unload.remove_key(lab);
     assert!(
         on_unload.take().iter().all(|effect| effect.key() != Some(lab)),
@@ -149,12 +149,12 @@ fn whenever_the_page_is_left_a_reload_shows_the_same_clock() {
             kept.apply_effect(effect);
             effect.key().into_iter().for_each(|key| on_unload.remove_key(key));
         }
-        update.parting.into_iter().for_each(|update| on_unload.apply_update(update));
-        clock = update.changes.moment.open().map_or(clock, |moment| moment.clock);
+        update.on_unload.into_iter().for_each(|update| on_unload.apply_update(update));
+        clock = update.changes.moment.unpack().map_or(clock, |moment| moment.clock);
 
         let mut left = kept.clone();
         on_unload.0.iter().for_each(|effect| left.apply_effect(effect));
-        let found = start(left).1.changes.moment.open().expect("the first answer has all");
+        let found = start(left).1.changes.moment.unpack().expect("the first answer has all");
         assert_eq!(found.clock, clock, "after {request:?}");
     }
 }
@@ -170,7 +170,7 @@ fn a_browser_without_room_is_not_asked_for_ever() {
             effects.extend(
                 tell(
                     &mut engine,
-                    &message(Message::Browser(BrowserMessage::NotKept {
+                    &message(Message::Browser(BrowserMessage::SaveFailed {
                         wish: effect,
                         full: true,
                     })),
@@ -181,7 +181,7 @@ fn a_browser_without_room_is_not_asked_for_ever() {
         }
         assert!(refusals < 20, "each refusal brings a new wish");
     }
-    assert_eq!(engine.session().notice, Some(Notice::NotKept { full: true }));
+    assert_eq!(engine.session().notice, Some(Notice::SaveFailed { full: true }));
     tell(&mut engine, &message(Message::Undo(UndoMessage::Undo)));
     assert_eq!(view::of(engine.session()).top.state, "Cluster ok", "undo works for the visit");
 }
@@ -189,7 +189,7 @@ fn a_browser_without_room_is_not_asked_for_ever() {
 #[test]
 fn a_large_farewell_is_written_after_each_act_and_seldom_for_the_clock() {
     static WALL: AtomicU64 = AtomicU64::new(0);
-    let gauges = Gauges { wall: || WALL.load(Ordering::Relaxed), memory: || 0 };
+    let gauges = HostMetrics { wall_clock_us: || WALL.load(Ordering::Relaxed), memory_bytes: || 0 };
     let (mut engine, _) =
         Backend::new(Session::start(&BrowserState::default(), Default::default()), gauges);
     let in_five_seconds = |engine: &mut Backend| {
@@ -216,12 +216,12 @@ fn marks_that_are_made_within_one_frame_are_shown() {
     let mut session = browser.load();
     browser.send(
         &mut session,
-        Message::Desk(slotlab_app::classroom::ClassroomMsg::Take(BACK.into())),
+        Message::Classroom(slotlab_app::classroom::ClassroomMessage::ImportText(BACK.into())),
     );
     let link = Some(hand_in("Ada", slotlab_common::i18n::Lang::En, &[], 1).to_text());
     let (mut engine, _) =
-        start(BrowserState { always: browser.always.clone(), link, ..BrowserState::default() });
-    let classroom = tell(&mut engine, &message(FRAME)).changes.desk.open().flatten();
+        start(BrowserState { local_storage: browser.always.clone(), link, ..BrowserState::default() });
+    let classroom = tell(&mut engine, &message(FRAME)).changes.desk.unpack().flatten();
     assert_eq!(classroom.map(|classroom| classroom.rows.len()), Some(1));
 }
 
@@ -232,12 +232,12 @@ fn the_copied_transcript_has_no_password_and_no_unread_file() {
     let files = slotlab_client_tools::compose::Files::new()
         .with("compose.yaml", compose)
         .with(".env", "PASSWORD=Zq7vK2mXw9\nAPI_KEY=bR4pLx81Qd\n");
-    let bench = slotlab_app::labs::editor::Workbench::new(files);
-    let session = Session::new(bench, Default::default());
-    let (mut engine, _) = Backend::new(session, Gauges { wall: || 0, memory: || 0 });
+    let editor = slotlab_app::labs::editor::Editor::new(files);
+    let session = Session::new(editor, Default::default());
+    let (mut engine, _) = Backend::new(session, HostMetrics { wall_clock_us: || 0, memory_bytes: || 0 });
     for line in ["auth Zq7vK2mXw9", "config get requirepass", "cat .env"] {
         (0..40).for_each(|_| _ = tell(&mut engine, &message(FRAME)));
-        tell(&mut engine, &message(Message::Console(ConsoleMessage::Say(line.into()))));
+        tell(&mut engine, &message(Message::Console(ConsoleMessage::RunLine(line.into()))));
     }
     let text = format!(
         "{:?}",

@@ -5,7 +5,7 @@ use crate::controls::failures_panel::{choose, press};
 use crate::controls::pins::{pin, write};
 use crate::tab::{Tab, assert_has};
 use crate::view;
-use slotlab_app::lessons::ClassMsg;
+use slotlab_app::lessons::LessonsMessage;
 use slotlab_app::inspect;
 use slotlab_ui_protocol::msg::{Message, PageMessage, PlaybackMessage};
 use slotlab_ui_protocol::view::bar::{BarMessage, ControlTab};
@@ -28,8 +28,8 @@ fn says(tab: &Tab) -> String {
 }
 
 fn run(tab: &mut Tab, line: &str) {
-    tab.send(Message::Class(ClassMsg::Do(LessonLine::Do(line.into()))));
-    assert_eq!(tab.session.class.trouble, None);
+    tab.send(Message::Lessons(LessonsMessage::RunLine(LessonLine::Directive(line.into()))));
+    assert_eq!(tab.session.lessons.script_error, None);
 }
 
 #[test]

@@ -5,8 +5,8 @@ use crate::lessons::controls::{UNSOLVED, enter};
 use crate::session::card::{card, press};
 use crate::tab::{Tab, assert_has};
 use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::msg::class::ClassMsg;
-use slotlab_ui_protocol::msg::partition::PartitionMsg;
+use slotlab_ui_protocol::msg::class::LessonsMessage;
+use slotlab_ui_protocol::msg::partition::PartitionMessage;
 use slotlab_ui_protocol::msg::{BrowserMessage, Message, PageMessage, PlaybackMessage, SelectionMessage};
 use slotlab_ui_protocol::page::Panel;
 use slotlab_ui_protocol::view::bar::{BarMessage, ControlTab, Section};
@@ -44,10 +44,10 @@ fn an_exercise_that_names_no_controls_has_its_buttons_in_the_three_tabs_and_gain
     open(&mut tab, ControlTab::Keys);
     let traffic = tab.view().keys_panel.expect("it is open").traffic;
     assert!(traffic.keep_writing.is_some() && traffic.modes.is_empty());
-    tab.send(SelectionMessage::Menu(tab.node("7007")));
+    tab.send(SelectionMessage::OpenMenu(tab.node("7007")));
     let menu = format!("{:?}", tab.view().node_menu.expect("it is open").items);
     assert_has(&menu, "add-node");
-    tab.send(SelectionMessage::Menu(tab.node("7001")));
+    tab.send(SelectionMessage::OpenMenu(tab.node("7001")));
     assert!(!format!("{:?}", tab.view().node_menu).contains("Add a replica"));
 }
 
@@ -72,7 +72,7 @@ fn a_step_that_offers_only_partitions_heals_them_but_does_not_undo_its_setup() {
     assert_eq!(heal(&tab).message, None);
     tab.send(Message::Failures(FailuresMessage::TogglePartition));
     assert_eq!(card(&tab).block, Some(Block::PartitionEditor));
-    tab.send(Message::Partition(PartitionMsg::Around(vec![tab.node("7001")])));
+    tab.send(Message::Partition(PartitionMessage::MarkEnclosed(vec![tab.node("7001")])));
     let apply = card(&tab).actions[0].button.label.clone();
     press(&mut tab, &apply);
     assert!(tab.world().rules().next().is_some());
@@ -120,7 +120,7 @@ fn an_open_prediction_has_neither_the_status_nor_a_card() {
     let predict = "```predict\nIs it up?\n> kill 7001\n> wait 20 s\n- Yes => promotions == 1\n- No => promotions == 0\n```";
     let mut tab = enter(Tab::new(), "view: ring", predict);
     assert!(!tab.view().screen.has_status && tab.view().main_card.is_none());
-    tab.send(Message::Class(ClassMsg::Guess(0)));
+    tab.send(Message::Lessons(LessonsMessage::SelectPrediction(0)));
     assert!(!tab.view().screen.has_status && tab.view().main_card.is_none());
 }
 
@@ -152,7 +152,7 @@ fn a_refusal_takes_the_card_until_the_next_press() {
 #[test]
 fn a_refusal_is_a_notice_if_the_card_may_be_covered() {
     let mut tab = Tab::new();
-    tab.send(PageMessage::Panel(Panel::Files));
+    tab.send(PageMessage::TogglePanel(Panel::Files));
     tab.send(PlaybackMessage::Next);
     assert!(card(&tab).kind != CardKind::Refusal && tab.view().notice.is_some());
 }
@@ -165,8 +165,8 @@ fn on_a_phone_the_files_take_the_place_of_the_console() {
         stage: (390.0, 220.0),
         track: 300.0,
     });
-    tab.send(PageMessage::Show(Panel::Console));
-    tab.send(PageMessage::Show(Panel::Files));
+    tab.send(PageMessage::ShowPanel(Panel::Console));
+    tab.send(PageMessage::ShowPanel(Panel::Files));
     let open = tab.view().outline.open;
     assert!(open.files && !open.console);
 }
@@ -176,11 +176,11 @@ fn an_exercise_that_asks_for_a_master_does_not_draw_the_roles() {
     let (browser, session) = begin(Lang::En, "exercise-lost-majority");
     let mut tab = Tab { browser, session };
     let picture = tab.diagram();
-    let spoken: Vec<_> = picture.targets.iter().map(|it| it.label.clone()).collect();
-    for text in [spoken.join(" "), tab.rows().join(" "), format!("{:?}", picture.shapes)] {
+    let aria_label: Vec<_> = picture.targets.iter().map(|it| it.label.clone()).collect();
+    for text in [aria_label.join(" "), tab.rows().join(" "), format!("{:?}", picture.shapes)] {
         assert!(["master", "replica", "refus"].iter().all(|it| !text.contains(it)), "{text}");
     }
-    assert_has(&spoken.join(" "), "7001");
+    assert_has(&aria_label.join(" "), "7001");
 }
 
 #[test]

@@ -3,9 +3,9 @@
 use crate::browser::Browser;
 use crate::tab::{Tab, assert_has};
 use crate::view;
-use slotlab_app::controls::partition_draft::PartitionMsg;
+use slotlab_app::controls::partition_draft::PartitionMessage;
 use slotlab_client_tools::client::Preset;
-use slotlab_ui_protocol::msg::application::ApplicationMsg;
+use slotlab_ui_protocol::msg::application::ApplicationMessage;
 use slotlab_ui_protocol::msg::speed::PlaybackSpeed;
 use slotlab_ui_protocol::msg::{ConsoleMessage, Message, OperationMessage, PlaybackMessage, ShareMessage, UndoMessage};
 use slotlab_ui_protocol::page::{ConsoleTab, Topic};
@@ -74,7 +74,7 @@ fn the_client_survives_a_restart_a_partition_a_link_and_a_reload() {
     assert!(tab.running_clients().is_empty());
     tab.send(OperationMessage::Application(true));
     tab.mark(&["7001"]);
-    tab.send(Message::Partition(PartitionMsg::Cut));
+    tab.send(Message::Partition(PartitionMessage::Apply));
     tab.send(OperationMessage::ClientBehind(true));
     let places: Vec<_> = tab.world().applications().map(|it| it.place).collect();
     assert_eq!(places, [Place::Container(tab.node("7001"))]);
@@ -118,7 +118,7 @@ fn a_bad_address_gets_the_known_names() {
 fn playback_hurries_to_the_timeout_whichever_master_fails() {
     for node in ["7001", "7002", "7003"] {
         let mut tab = Tab::writing("lettuce:6.8");
-        tab.send(PlaybackMessage::Tempo(PlaybackSpeed::Auto));
+        tab.send(PlaybackMessage::SetSpeed(PlaybackSpeed::Auto));
         let ix = tab.node(node);
         let is_frozen = node == "7003";
         tab.send(Message::Act(if is_frozen { Action::Pause(ix) } else { Action::KillProcess(ix) }));
@@ -150,7 +150,7 @@ fn a_summary_leads_to_the_same_failure_with_a_library() {
     let details =
         slotlab_app::inspect::card_with_details(&tab.session).and_then(|it| it.details);
     assert_has(&format!("{details:?}"), "Try your client library");
-    tab.send(ApplicationMsg::Show(true));
+    tab.send(ApplicationMessage::Show(true));
     tab.choose_entry(&tab.panel().libraries, "Lettuce 6.8");
     assert_eq!((tab.panel().title, tab.panel().notes), (STUCK.into(), vec![]));
     assert_has(&tab.rows().concat(), "to send RPUSH");
@@ -178,7 +178,7 @@ fn the_panel_and_the_summary_agree_with_the_keys_for_every_library() {
             .any(|it| it.node() == Some(tab.node("7004")) && 0 < it.times_applied());
         assert_eq!(tab.panel().title != STUCK, is_back, "{preset:?}");
         assert!(tab.panel().snippet.is_some());
-        tab.send(ApplicationMsg::Show(false));
+        tab.send(ApplicationMessage::Show(false));
         let (card, caption) =
             (view::summary(&tab.session).expect("a summary"), tab.view().caption.text);
         let row = card.rows.iter().find(|it| it.label == "Application downtime").expect("a row");
@@ -188,7 +188,7 @@ fn the_panel_and_the_summary_agree_with_the_keys_for_every_library() {
         } else {
             "has not recovered".into()
         };
-        assert_has(&card.plain, &sentence);
+        assert_has(&card.plain_text, &sentence);
         assert_has(&caption, &sentence);
     }
 }
@@ -208,10 +208,10 @@ fn flagged_writes_are_on_the_timeline_in_the_log_and_in_the_summary() {
         tab.send(Message::Act(Action::Resume(tab.node("7002"))));
         tab.skip(4000);
         assert_has(&legend(&tab), &format!("1 {flag}"));
-        tab.send(ApplicationMsg::Show(false));
+        tab.send(ApplicationMessage::Show(false));
         let rows = view::figures(&tab.session).rows;
         assert!(rows.iter().any(|it| it.label.ends_with(flag) && it.value == "1"), "{rows:?}");
-        tab.send(ConsoleMessage::Console(ConsoleTab::Log));
+        tab.send(ConsoleMessage::ShowTab(ConsoleTab::Log));
         let log = format!("{:?}", tab.view().console);
         assert_has(&log, logged);
         assert_has(&log, "has been waiting");
@@ -253,9 +253,9 @@ fn errors_with_another_cause_are_not_the_downtime_of_a_failure() {
     const FAILING: &str = "Some of your application’s writes do not succeed.";
     let downtime = |tab: &mut Tab| {
         tab.session.playback_handler().open_card(0);
-        tab.send(ApplicationMsg::Show(false));
+        tab.send(ApplicationMessage::Show(false));
         let rows = view::summary(&tab.session).expect("a summary").rows;
-        tab.send(ApplicationMsg::Show(true));
+        tab.send(ApplicationMessage::Show(true));
         rows.into_iter().find(|it| it.label == "Application downtime").expect("a row").value
     };
     let mut tab = Tab::writing("jedis");
@@ -297,7 +297,7 @@ fn a_second_failure_continues_the_outage_of_the_first() {
     }
     assert_has(&tab.panel().explanation.to_text(), "still points to 7001");
     tab.session.playback_handler().open_card(1);
-    tab.send(ApplicationMsg::Show(false));
+    tab.send(ApplicationMessage::Show(false));
     let rows = view::summary(&tab.session).expect("a summary").rows;
     let row = rows.iter().find(|it| it.label == "Application downtime").expect("a row");
     assert_has(&row.value, "over 40");

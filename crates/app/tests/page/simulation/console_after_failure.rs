@@ -3,8 +3,8 @@
 use crate::view;
 use slotlab_app::Session;
 use slotlab_app::effects::BrowserState;
-use slotlab_app::labs::editor::{FileChange, Workbench};
-use slotlab_app::labs::pasted_cluster::PasteMsg;
+use slotlab_app::labs::editor::{FileChange, Editor};
+use slotlab_app::labs::pasted_cluster::PasteMessage;
 use slotlab_app::labs::view::sidebar;
 use slotlab_app::simulation::console::input::PromptKey;
 use slotlab_client_tools::compose::Files;
@@ -33,7 +33,7 @@ fn server(session: &Session, port: &str) -> ContainerIx {
 }
 
 fn diagnostics(session: &Session) -> Vec<String> {
-    sidebar::draw(session).remarks.into_iter().map(|diagnostic| diagnostic.says).collect()
+    sidebar::draw(session).diagnostics.into_iter().map(|diagnostic| diagnostic.message).collect()
 }
 
 fn pass(session: &mut Session, seconds: u64) {
@@ -47,8 +47,8 @@ fn say(session: &mut Session, line: &str) -> (String, String) {
     session.update(ConsoleMessage::Input(line.into()));
     session.update(ConsoleMessage::Submit);
     pass(session, 2);
-    let entry = view::of(session).console.entry;
-    (entry.answer.last().expect("it is answered").text(), entry.prompt)
+    let entry = view::of(session).console.prompt;
+    (entry.last_output.last().expect("it is answered").text(), entry.prompt)
 }
 
 /// A session in which a key was written, its master was killed, and a replica took over.
@@ -63,14 +63,14 @@ fn after_a_takeover() -> Session {
 #[test]
 fn the_prompt_follows_the_promoted_replica() {
     let mut session = after_a_takeover();
-    let entry = view::of(&session).console.entry;
-    assert_eq!((entry.prompt.as_str(), entry.choice), ("127.0.0.1:7004> ", None));
+    let entry = view::of(&session).console.prompt;
+    assert_eq!((entry.prompt.as_str(), entry.suggestion), ("127.0.0.1:7004> ", None));
     let answer = ("\"42\"".to_owned(), "127.0.0.1:7004> ".to_owned());
     assert_eq!(say(&mut session, "get score"), answer);
     // Before the takeover, the prompt was still on the old master.
     session.update(UndoMessage::Undo);
     session.update(UndoMessage::Undo);
-    assert_eq!(view::of(&session).console.entry.prompt, "127.0.0.1:7001> ");
+    assert_eq!(view::of(&session).console.prompt.prompt, "127.0.0.1:7001> ");
     session.update(UndoMessage::Redo);
     session.update(UndoMessage::Redo);
     session.update(PlaybackMessage::Now);
@@ -78,12 +78,12 @@ fn the_prompt_follows_the_promoted_replica() {
     // The user can still open a terminal on the dead node.
     session.update(ConsoleMessage::OpenTerminal(server(&session, "7001")));
     pass(&mut session, 1);
-    assert_eq!(view::of(&session).console.entry.prompt, "127.0.0.1:7001> ");
+    assert_eq!(view::of(&session).console.prompt.prompt, "127.0.0.1:7001> ");
 }
 
 #[test]
 fn reading_a_dead_masters_key_while_paused_causes_no_redirect_loop() {
-    let button = |session: &Session| view::of(session).console.entry.choice.map(|way| way.label);
+    let button = |session: &Session| view::of(session).console.prompt.suggestion.map(|way| way.label);
     let mut session = visit();
     say(&mut session, "set score 42");
     session.update(Message::Act(Action::KillProcess(server(&session, "7001"))));
@@ -105,13 +105,13 @@ fn reading_a_dead_masters_key_while_paused_causes_no_redirect_loop() {
 #[test]
 fn in_an_open_panel_the_connection_dies_as_it_does_in_a_terminal() {
     let mut session = visit();
-    session.update(PageMessage::Panel(Panel::Console));
+    session.update(PageMessage::TogglePanel(Panel::Console));
     assert_eq!(say(&mut session, "set score 42").0, "OK");
     session.update(Message::Act(Action::KillProcess(server(&session, "7001"))));
     pass(&mut session, 30);
-    let entry = view::of(&session).console.entry;
+    let entry = view::of(&session).console.prompt;
     assert_eq!(entry.prompt, "127.0.0.1:7001> ");
-    assert_eq!(entry.choice.expect("there is a way on").label, "Connect to 7004");
+    assert_eq!(entry.suggestion.expect("there is a way on").label, "Connect to 7004");
 }
 
 /// Seeks to the time at which the master was flagged `PFAIL`, through its row on the card.
@@ -131,7 +131,7 @@ fn a_command_runs_at_the_displayed_moment() {
     look_back(&mut session);
     assert_eq!(say(&mut session, "get score").0, "Error: Server closed the connection");
     assert!(say(&mut session, "get score").0.ends_with("7001: Connection refused"));
-    let way = view::of(&session).console.entry.choice.expect("others can be asked");
+    let way = view::of(&session).console.prompt.suggestion.expect("others can be asked");
     assert_eq!(way.label, "Connect to 7002");
     assert_eq!(run_names(&session), ["Run 1: You killed 7001", "Run 2: You typed get score"]);
     pass(&mut session, 30);
@@ -146,7 +146,7 @@ fn a_command_runs_at_the_displayed_moment() {
 fn the_last_reply_explains_a_redirect_to_a_dead_node() {
     let mut session = after_a_takeover();
     look_back(&mut session);
-    session.update(ConsoleMessage::Press(PromptKey::Offer));
+    session.update(ConsoleMessage::Press(PromptKey::AcceptSuggestion));
     let last = say(&mut session, "get score").0;
     assert_eq!(last, "Redirected to 7001, which refused the connection.");
 }
@@ -171,30 +171,30 @@ fn no_key_is_said_to_type_a_suggestion_that_is_not_shown() {
     let mut session = visit();
     say(&mut session, "set score 42");
     pass(&mut session, 30);
-    assert_eq!(view::of(&session).console.entry.inside[0].0, "→");
-    session.update(PlaybackMessage::Nudge(-5_000_000));
-    let entry = view::of(&session).console.entry;
-    assert_eq!((entry.empty.as_str(), entry.inside[0].0), ("New run from this moment", "Esc"));
+    assert_eq!(view::of(&session).console.prompt.focused_hints[0].0, "→");
+    session.update(PlaybackMessage::SeekBy(-5_000_000));
+    let entry = view::of(&session).console.prompt;
+    assert_eq!((entry.placeholder.as_str(), entry.focused_hints[0].0), ("New run from this moment", "Esc"));
 }
 
 #[test]
 fn a_pasted_cluster_with_holes_is_checked_and_repaired() {
     let mut session = visit();
-    session.update(ProjectMessage::Cluster(PasteMsg::Text(PRODUCTION.into())));
-    let says = view::of(&session).pasted.expect("it is open").says;
+    session.update(ProjectMessage::PasteDialog(PasteMessage::Text(PRODUCTION.into())));
+    let description = view::of(&session).pasted.expect("it is open").summary;
     assert_eq!(
-        says,
+        description,
         "CLUSTER NODES: 5 nodes, 3 masters. Failed: 10.12.4.23. \
          5461 slots are unavailable because their master failed. 1 slot has no master."
     );
-    session.update(ProjectMessage::Cluster(PasteMsg::Open));
+    session.update(ProjectMessage::PasteDialog(PasteMessage::Open));
     assert_eq!(
         diagnostics(&session),
         Vec::<String>::new(),
         "who knows the others needs nobody to join them"
     );
     pass(&mut session, 3);
-    let ghost = |session: &Session| view::of(session).console.entry.ghost;
+    let ghost = |session: &Session| view::of(session).console.prompt.suggested_command;
     assert_eq!(ghost(&session), "redis-cli --cluster check 10.12.4.21:6379");
     let check = ghost(&session);
     say(&mut session, &check);
@@ -207,7 +207,7 @@ fn a_pasted_cluster_with_holes_is_checked_and_repaired() {
     assert_eq!(ghost(&session), "yes");
     say(&mut session, "yes");
     pass(&mut session, 60);
-    let served = session.run.as_ref().expect("it runs").world().service().served();
+    let served = session.run.as_ref().expect("it runs").world().availability().served();
     assert_eq!(served, 16384);
 }
 
@@ -226,15 +226,15 @@ fn a_project_whose_cluster_never_forms_has_had_no_failure() {
         command: sh -c \"sleep 1; redis-cli --cluster create cache-1:6379 cache-2:6379 \
         cache-3:6379 --cluster-yes\"\n";
     let files = Files::new().with("docker-compose.yml", format!("services:\n{servers}{create}"));
-    let mut session = Session::new(Workbench::new(files), Page::default());
+    let mut session = Session::new(Editor::new(files), Page::default());
     session.playback.playing = true;
     pass(&mut session, 20);
     let view = view::of(&session);
     assert_eq!(view::summary(&session), None);
     assert!(format!("{:?}", view.top).contains("Creating the cluster"), "{:?}", view.top);
-    let says = diagnostics(&session);
-    let about_it = says.iter().filter(|says| says.contains("127.0.0.1")).count();
-    assert_eq!(about_it, 1, "one cause, one remark: {says:#?}");
+    let description = diagnostics(&session);
+    let about_it = description.iter().filter(|description| description.contains("127.0.0.1")).count();
+    assert_eq!(about_it, 1, "one cause, one remark: {description:#?}");
 }
 
 #[test]
@@ -245,11 +245,11 @@ fn a_projects_folder_gives_the_lab_its_name_and_a_newer_file_takes_the_place_of_
         .with("work/shop/docker-compose.yml", compose)
         .with("work/shop/config/redis.conf", "port 1\n");
     let mut session = visit();
-    session.update(ProjectMessage::Files(FileChange::Take(files)));
+    session.update(ProjectMessage::Files(FileChange::Import(files)));
     assert_eq!(view::of(&session).shelf.name, "shop");
     let newer = Files::new().with("redis.conf", "port 2\n");
-    session.update(ProjectMessage::Files(FileChange::Take(newer)));
-    let files: Vec<(&str, &str)> = session.bench.files().iter().collect();
+    session.update(ProjectMessage::Files(FileChange::Import(newer)));
+    let files: Vec<(&str, &str)> = session.editor.files().iter().collect();
     assert_eq!(files[..2], [("config/redis.conf", "port 2\n"), ("docker-compose.yml", compose)]);
-    assert_eq!(session.bench.reading().lab.project, "shop");
+    assert_eq!(session.editor.parsed().lab.project, "shop");
 }

@@ -2,7 +2,7 @@
 
 use crate::view;
 use slotlab_app::Session;
-use slotlab_app::labs::editor::Workbench;
+use slotlab_app::labs::editor::Editor;
 use slotlab_client_tools::compose::Files;
 use slotlab_ui_protocol::msg::{BrowserMessage, ConsoleMessage, Message, PageMessage, PlaybackMessage};
 use slotlab_ui_protocol::page::{ConsoleTab, Page};
@@ -14,10 +14,10 @@ const WARNING: &str = "time=\"2024-09-21T14:36:06+09:00\" level=warning \
 const LOGS: &str = "$ docker compose logs -f";
 
 /// A session whose console is a terminal of 119 columns, with time standing still.
-fn boot(bench: Workbench) -> Session {
-    let mut session = Session::new(bench, Page::default());
+fn boot(editor: Editor) -> Session {
+    let mut session = Session::new(editor, Page::default());
     session.update(PlaybackMessage::TogglePlay);
-    session.update(ConsoleMessage::Console(ConsoleTab::Compose));
+    session.update(ConsoleMessage::ShowTab(ConsoleTab::Compose));
     session.update(BrowserMessage::Resized {
         window: (1440.0, 900.0),
         stage: (1000.0, 500.0),
@@ -50,9 +50,9 @@ fn without_servers(session: &Session) -> Vec<String> {
 fn only(session: &mut Session, service: &str) -> Vec<String> {
     let services = view::of(session).console.services;
     let (ix, ..) = services.iter().find(|(_, name, _)| name == service).expect("there is one");
-    session.update(PageMessage::LogsOf(Some(*ix)));
+    session.update(PageMessage::FilterLogs(Some(*ix)));
     let lines = shown(session);
-    session.update(PageMessage::LogsOf(None));
+    session.update(PageMessage::FilterLogs(None));
     let logs = lines.iter().position(|line| line.starts_with(LOGS)).expect("all is up");
     lines[logs..].to_vec()
 }
@@ -78,7 +78,7 @@ fn started() -> Vec<String> {
 
 #[test]
 fn the_table_grows_while_containers_are_made_and_started() {
-    let mut session = boot(Workbench::tutorial());
+    let mut session = boot(Editor::tutorial());
     seek(&mut session, 30);
     let mut expected = vec![UP.to_owned(), WARNING.to_owned(), "[+] Running 1/2".to_owned()];
     expected.push(row("✔ Network config_default    Created", "0.0s"));
@@ -102,7 +102,7 @@ fn the_table_grows_while_containers_are_made_and_started() {
 
 #[test]
 fn logs_follow_once_all_is_started_and_names_are_padded() {
-    let mut session = boot(Workbench::tutorial());
+    let mut session = boot(Editor::tutorial());
     seek(&mut session, 1700);
     let shown = without_servers(&session);
     let mut expected = vec![UP.to_owned(), WARNING.to_owned()];
@@ -143,7 +143,7 @@ fn logs_follow_once_all_is_started_and_names_are_padded() {
 
 #[test]
 fn an_end_is_said_as_docker_says_it_and_a_kill_inside_is_not_its_business() {
-    let mut session = boot(Workbench::tutorial());
+    let mut session = boot(Editor::tutorial());
     seek(&mut session, 9000);
     let at_9 = without_servers(&session);
     assert_eq!(
@@ -175,7 +175,7 @@ fn an_end_is_said_as_docker_says_it_and_a_kill_inside_is_not_its_business() {
 #[test]
 fn a_variable_that_is_not_set_is_warned_of_first() {
     let text = "version: '3'\nservices:\n  a:\n    image: redis:${TAG}\n";
-    let session = boot(Workbench::new(Files::new().with("compose.yaml", text)));
+    let session = boot(Editor::new(Files::new().with("compose.yaml", text)));
     let shown = shown(&session);
     let said = "level=warning msg=\"The \\\"TAG\\\" variable is not set. \
         Defaulting to a blank string.\"";
@@ -189,7 +189,7 @@ fn a_dependency_that_must_be_healthy_is_waited_for() {
         command: redis-server --port 7001\n    healthcheck: {test: redis-cli -p 7001 ping, interval: 2s}\n  \
         b:\n    image: redis:7.0.15\n    container_name: b\n    \
         command: redis-server --port 7002\n    depends_on: {a: {condition: service_healthy}}\n";
-    let mut session = boot(Workbench::new(Files::new().with("compose.yaml", text)));
+    let mut session = boot(Editor::new(Files::new().with("compose.yaml", text)));
     let status = |session: &Session, name: &str| {
         let shown = shown(session);
         let row = shown.iter().find(|line| line.contains(&format!("Container {name} ")));

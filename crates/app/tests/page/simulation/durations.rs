@@ -3,7 +3,7 @@
 use slotlab_client_tools::client::{ClientConfig, OptionKind};
 use slotlab_common::primitives::Millis;
 use slotlab_engine::script::parse_application;
-use slotlab_app::formats::{LessonLine, loose_line};
+use slotlab_app::formats::{LessonLine, parse_article_line};
 use slotlab_what_if::analysis::Thresholds;
 
 fn read_everywhere(text: &str) -> [Option<Millis>; 4] {
@@ -13,7 +13,7 @@ fn read_everywhere(text: &str) -> [Option<Millis>; 4] {
         option.and_then(|it| it.duration()),
         Thresholds::parse(text, "").ok().and_then(|it| it.max_downtime),
         parse_application(&format!("every '{text}'")).ok().map(|it| it.interval),
-        match loose_line(&format!("wait {text}")) {
+        match parse_article_line(&format!("wait {text}")) {
             LessonLine::Wait(micros) => Some(Millis(micros / 1000)),
             _ => None,
         },

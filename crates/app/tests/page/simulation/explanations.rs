@@ -3,7 +3,7 @@
 use crate::browser::Browser;
 use crate::tab::{Tab, assert_has};
 use crate::view;
-use slotlab_app::controls::partition_draft::PartitionMsg;
+use slotlab_app::controls::partition_draft::PartitionMessage;
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::msg::why::{ERRORS, Question, has_explanation};
 use slotlab_ui_protocol::msg::{ConsoleMessage, Message, Navigation, OperationMessage, PageMessage, PlaybackMessage, SelectionMessage};
@@ -12,7 +12,7 @@ use slotlab_ui_protocol::view::explanation::Explanation;
 
 /// Asks about the last printed line that has this text.
 fn why(tab: &mut Tab, part: &str) -> Explanation {
-    tab.send(ConsoleMessage::Console(ConsoleTab::Cli));
+    tab.send(ConsoleMessage::ShowTab(ConsoleTab::Cli));
     let lines = tab.view().console.lines;
     let line = lines
         .iter()
@@ -60,7 +60,7 @@ fn every_error_has_a_text_and_a_lesson_in_both_languages() {
             let text = explanation.title.clone() + &prose(&explanation);
             assert!(!text.contains("explain-"), "{text}");
             let lesson = explanation.links.last().and_then(|link| link.message.clone());
-            assert!(matches!(lesson, Some(Message::Class(_))), "{error}: {lesson:?}");
+            assert!(matches!(lesson, Some(Message::Lessons(_))), "{error}: {lesson:?}");
         }
     }
 }
@@ -85,10 +85,10 @@ fn a_write_on_the_minority_side_is_named_as_lost_before_the_partition_heals() {
     tab.play(8);
     tab.mark(&["7001"]);
     tab.send(OperationMessage::ClientBehind(true));
-    tab.send(Message::Partition(PartitionMsg::Cut));
+    tab.send(Message::Partition(PartitionMessage::Apply));
     let stage = tab.view().stage;
-    let surrounded: Vec<_> = stage.walls[0]
-        .rounds
+    let surrounded: Vec<_> = stage.partition_lines[0]
+        .encircled
         .iter()
         .filter_map(|it| stage.disc_at(it.0))
         .map(|it| &*it.name)
@@ -101,7 +101,7 @@ fn a_write_on_the_minority_side_is_named_as_lost_before_the_partition_heals() {
     tab.play(12);
     let lost = tab.view().hints.lost_writes.expect("7004 has taken over").to_text();
     assert_has(&lost, "This write is lost: set score 99. 7001 reported success, but 7004");
-    tab.send(Message::Partition(PartitionMsg::Heal));
+    tab.send(Message::Partition(PartitionMessage::Heal));
     tab.play(12);
     assert_has(
         &tab.view().hints.lost_writes.expect("it stays").to_text(),
@@ -116,12 +116,12 @@ fn the_applications_count_of_lost_writes_does_not_wait_for_the_partition_to_heal
     tab.play(8);
     tab.mark(&["7001"]);
     tab.send(OperationMessage::ClientBehind(true));
-    tab.send(Message::Partition(PartitionMsg::Cut));
+    tab.send(Message::Partition(PartitionMessage::Apply));
     let lost = |tab: &Tab| format!("{:?}", tab.view().timeline.writes.legend.last());
     tab.play(14);
     let certain = lost(&tab);
     assert!(certain.contains("lost") && !certain.contains("\"0 lost"), "{certain}");
-    tab.send(Message::Partition(PartitionMsg::Heal));
+    tab.send(Message::Partition(PartitionMessage::Heal));
     tab.play(20);
     assert_eq!(lost(&tab), certain);
 }
@@ -153,7 +153,7 @@ fn drain_moves_the_slots_and_keys_away_and_removes_the_node() {
     assert!(masters.eq([8192; 2]));
     assert_has(&tab.view().hints.notes[0].to_text(), "has left the cluster");
     tab.say("redis-cli -c -p 7001 get foo");
-    assert_has(&tab.view().console.entry.answer.last().expect("an answer").text(), "bar");
+    assert_has(&tab.view().console.prompt.last_output.last().expect("an answer").text(), "bar");
 }
 
 /// A first visit, at the speed Auto, on which 7001 is killed.
@@ -213,15 +213,15 @@ fn an_application_starts_on_the_side_of_the_prompt_and_the_summary_survives_a_re
     tab.play(8);
     tab.mark(&["7001"]);
     tab.send(OperationMessage::ClientBehind(true));
-    tab.send(Message::Partition(PartitionMsg::Cut));
+    tab.send(Message::Partition(PartitionMessage::Apply));
     tab.send(OperationMessage::Application(true));
     tab.say("set score \"4 2\"");
     tab.play(14);
     assert_has(&tab.view().hints.lost_writes.expect("a note").to_text(), "score \"4 2\", RPUSH");
-    tab.send(Message::Partition(PartitionMsg::Heal));
+    tab.send(Message::Partition(PartitionMessage::Heal));
     tab.play(20);
-    let summary = view::summary(&tab.session).expect("a summary").plain;
-    assert_eq!(view::summary(&tab.reopened().session).map(|card| card.plain), Some(summary));
+    let summary = view::summary(&tab.session).expect("a summary").plain_text;
+    assert_eq!(view::summary(&tab.reopened().session).map(|card| card.plain_text), Some(summary));
 }
 
 #[test]

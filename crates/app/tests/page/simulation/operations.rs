@@ -30,7 +30,7 @@ fn until(tab: &mut Tab, holds: impl Fn(&Tab) -> bool) {
 fn summary(tab: &mut Tab, title: &str) -> String {
     tab.play(0);
     until(tab, |tab| view::summary(&tab.session).is_some_and(|card| card.title.contains(title)));
-    view::summary(&tab.session).expect("it is open").plain
+    view::summary(&tab.session).expect("it is open").plain_text
 }
 
 /// The summary of an operation whose card gives way to a newer one. An exported picture still shows it.
@@ -39,7 +39,7 @@ fn outranked_summary(tab: &mut Tab, title: &str) -> String {
     let summary = |tab: &Tab| slotlab_app::view::summary_card::draw(&tab.session);
     tab.play(0);
     until(tab, |tab| summary(tab).is_some_and(|it| it.title.contains(title)));
-    summary(tab).expect("it was found").plain
+    summary(tab).expect("it was found").plain_text
 }
 
 /// The names on the timeline's marks.
@@ -57,7 +57,7 @@ fn reshard(tab: &mut Tab, to: &str, count: u16) {
 
 fn reshard_with(tab: &mut Tab, to: &str, count: u16, suffix: &str) {
     let [from, to] = ["7001", to].map(|it| tab.world().node_id(tab.node(it)).expect("an id"));
-    tab.send(ConsoleMessage::Say(format!(
+    tab.send(ConsoleMessage::RunLine(format!(
         "redis-cli --cluster reshard 127.0.0.1:7001 --cluster-from {from} --cluster-to {to} \
          --cluster-slots {count} --cluster-yes{suffix}"
     )));
@@ -85,7 +85,7 @@ fn a_new_master_is_warned_about_until_it_has_slots_and_a_replica() {
     assert_eq!(summary(&mut tab, "30 slots moved"), text);
     crate::session::card::press(&mut tab, "Add a replica to 7007");
     summary(&mut tab, "7008 joined as a replica of 7007");
-    assert_eq!(view::summary(&tab.session).expect("it is open").stuck, "");
+    assert_eq!(view::summary(&tab.session).expect("it is open").stuck_reason, "");
 }
 
 #[test]
@@ -102,7 +102,7 @@ fn dragged_slots_are_one_migration_with_their_keys() {
 #[test]
 fn each_chapter_waits_for_next_and_undo_removes_them() {
     let mut tab = Tab::new();
-    tab.send(PlaybackMessage::Tempo(PlaybackSpeed::Auto));
+    tab.send(PlaybackMessage::SetSpeed(PlaybackSpeed::Auto));
     tab.send(PlaybackMessage::Pace(NarrationPace::Step));
     reshard(&mut tab, "7002", 20);
     for step in ["MIGRATING", "owner"] {
@@ -152,7 +152,7 @@ fn a_cancelled_manual_migration_moves_nothing() {
 fn an_atomic_migration_has_its_own_explanation() {
     let mut tab = Tab::at("server=valkey:9.1");
     let id = tab.world().node_id(tab.node("7002")).expect("an id");
-    tab.send(ConsoleMessage::Say(format!(
+    tab.send(ConsoleMessage::RunLine(format!(
         "redis-cli -p 7001 cluster migrateslots slotsrange 0 9 node {id}"
     )));
     until(&mut tab, |tab| view::card(&tab.session).kind == CardKind::Move);
@@ -167,8 +167,8 @@ fn creating_a_cluster_and_failing_over_are_no_operations() {
     tab.play(8);
     tab.kill("7002");
     tab.skip(15_000);
-    let beats = tab.session.run.as_ref().expect("it runs").all_beats();
-    assert!(!beats.is_empty() && beats.iter().all(|beat| beat.of.0 == 0), "{beats:?}");
+    let steps = tab.session.run.as_ref().expect("it runs").all_narration_steps();
+    assert!(!steps.is_empty() && steps.iter().all(|step| step.chapter_index.0 == 0), "{steps:?}");
 }
 
 #[test]

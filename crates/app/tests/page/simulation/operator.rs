@@ -2,18 +2,18 @@
 
 use crate::view;
 use slotlab_app::Session;
-use slotlab_app::labs::editor::Workbench;
+use slotlab_app::labs::editor::Editor;
 use slotlab_app::simulation::console::view::TextStyle;
 use slotlab_ui_protocol::msg::{ConsoleMessage, PlaybackMessage};
 use slotlab_ui_protocol::page::{ConsoleTab, Page};
 
 /// The tutorial's cluster, a while after it was made.
 fn session() -> Session {
-    let mut session = Session::new(Workbench::tutorial(), Page::default());
+    let mut session = Session::new(Editor::tutorial(), Page::default());
     let start = session.run.as_ref().expect("it runs").start();
     session.update(PlaybackMessage::TogglePlay);
     session.update(PlaybackMessage::Seek(start.plus_micros(30_000_000)));
-    session.update(ConsoleMessage::Console(ConsoleTab::Cli));
+    session.update(ConsoleMessage::ShowTab(ConsoleTab::Cli));
     session
 }
 
@@ -75,11 +75,11 @@ fn the_command_line_stands_above_what_it_prints() {
 fn its_lines_have_the_colours_of_a_terminal() {
     let mut session = session();
     type_line(&mut session, "redis-cli --cluster check 127.0.0.1:7001");
-    session.update(PlaybackMessage::Nudge(1_000_000));
+    session.update(PlaybackMessage::SeekBy(1_000_000));
     let lines = view::of(&session).console.lines;
     let styles_of = |start: &str| -> Vec<TextStyle> {
         let line = lines.iter().find(|line| line.text().starts_with(start)).expect(start);
-        line.spans.iter().map(|span| span.ink).collect()
+        line.spans.iter().map(|span| span.style).collect()
     };
     assert_eq!(styles_of(">>> Performing Cluster Check"), [TextStyle::Bold]);
     assert_eq!(styles_of("M: "), [TextStyle::Plain]);
@@ -89,8 +89,8 @@ fn its_lines_have_the_colours_of_a_terminal() {
 #[test]
 fn container_output_has_no_colours() {
     let mut session = session();
-    session.update(ConsoleMessage::Console(ConsoleTab::Compose));
+    session.update(ConsoleMessage::ShowTab(ConsoleTab::Compose));
     let lines = view::of(&session).console.lines;
-    let styles = lines.iter().flat_map(|line| &line.spans).map(|span| span.ink);
+    let styles = lines.iter().flat_map(|line| &line.spans).map(|span| span.style);
     assert!(styles.into_iter().all(|style| style == TextStyle::Plain));
 }

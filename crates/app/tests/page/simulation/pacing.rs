@@ -3,7 +3,7 @@
 
 use crate::view;
 use slotlab_app::Session;
-use slotlab_app::labs::editor::Workbench;
+use slotlab_app::labs::editor::Editor;
 use slotlab_app::simulation::narration::current_story::NarrationItem;
 use slotlab_client_tools::compose::Files;
 use slotlab_common::model::spec::ContainerIx;
@@ -11,7 +11,7 @@ use slotlab_common::primitives::Millis;
 use slotlab_ui_protocol::msg::speed::{PlaybackSpeed, REAL_TIME};
 use slotlab_ui_protocol::msg::{ConsoleMessage, Message, PlaybackMessage};
 use slotlab_ui_protocol::page::Page;
-use slotlab_engine::sim::{Action, Group};
+use slotlab_engine::sim::{Action, PlaceSet};
 use slotlab_engine::story::{ChapterKind, StoryOutcome};
 
 /// A narration chapter that was shown, and for how many wall clock milliseconds.
@@ -40,7 +40,7 @@ fn cluster(masters: usize, node_timeout: u64) -> Session {
         names.join(", ")
     );
     let files = Files::new().with("compose.yaml", &services);
-    let mut session = Session::new(Workbench::new(files), Page::default());
+    let mut session = Session::new(Editor::new(files), Page::default());
     let start = session.run.as_ref().expect("it runs").start();
     session.update(PlaybackMessage::Seek(start + Millis::from_s(25)));
     session.update(PlaybackMessage::TogglePlay);
@@ -61,11 +61,11 @@ fn watch(session: &mut Session, frame: u64, seconds: u64) -> Vec<Scene> {
     for _ in 0..seconds * 1_000_000 / frame {
         session.update(Message::Frame { elapsed: frame });
         let run = session.run.as_ref().expect("it runs");
-        let Some(beat) = session.playback.director.beat() else { continue };
-        if last != Some(beat.of) {
-            last = Some(beat.of);
-            let story = run.stories().all().nth(beat.of.0).expect("a beat is of a story");
-            scenes.push((story.chapters[beat.of.1].kind, 0));
+        let Some(step) = session.playback.auto_speed.step() else { continue };
+        if last != Some(step.chapter_index) {
+            last = Some(step.chapter_index);
+            let story = run.stories().all().nth(step.chapter_index.0).expect("a beat is of a story");
+            scenes.push((story.chapters[step.chapter_index.1].kind, 0));
         }
         if let Some((_, stood)) = scenes.last_mut() {
             *stood += frame / 1000;
@@ -101,10 +101,10 @@ fn an_election_is_seen_in_ten_to_twenty_seconds_at_any_node_timeout() {
             check(&scenes, &what);
             let kinds: Vec<ChapterKind> = scenes.iter().map(|(kind, _)| *kind).collect();
             let told = [
-                ChapterKind::Silence,
+                ChapterKind::Unresponsive,
                 ChapterKind::Suspected,
-                ChapterKind::Agreed,
-                ChapterKind::Asks,
+                ChapterKind::MarkedFail,
+                ChapterKind::VoteRequest,
                 ChapterKind::Vote,
                 ChapterKind::Vote,
                 ChapterKind::Promoted,
@@ -144,7 +144,7 @@ fn a_frozen_master_a_partition_and_the_return_of_the_old_master_are_seen_as_well
 
     let mut session = cluster(3, 5_000);
     let first = server(&session, 0);
-    let cut = Action::partition(Group::of([first]), Group::all_but([first]), true);
+    let cut = Action::partition(PlaceSet::of([first]), PlaceSet::all_but([first]), true);
     session.update(Message::Act(cut));
     check(&watch(&mut session, 16_000, 25), "a partition");
 }
@@ -209,7 +209,7 @@ fn what_is_typed_in_the_middle_of_an_election_is_answered_within_a_second() {
     session.update(Message::Act(Action::KillProcess(first)));
     let asks = |session: &Session| {
         let run = session.run.as_ref().expect("it runs");
-        run.stories().all().any(|story| story.first(|kind| kind == ChapterKind::Asks).is_some())
+        run.stories().all().any(|story| story.first_chapter(|kind| kind == ChapterKind::VoteRequest).is_some())
     };
     for _ in 0..1_000 {
         if !asks(&session) {
@@ -221,7 +221,7 @@ fn what_is_typed_in_the_middle_of_an_election_is_answered_within_a_second() {
     session.update(ConsoleMessage::Submit);
     let answered = |session: &Session| {
         let run = session.run.as_ref().expect("it runs");
-        run.terminal(second, session.follow).is_some_and(|client| run.is_at_prompt(client))
+        run.terminal(second, session.console.follows_redirects).is_some_and(|client| run.is_at_prompt(client))
     };
     let frames = (0..100).take_while(|_| {
         session.update(Message::Frame { elapsed: 16_000 });
@@ -234,7 +234,7 @@ fn what_is_typed_in_the_middle_of_an_election_is_answered_within_a_second() {
 #[test]
 fn a_fixed_speed_ends_auto_until_it_is_chosen_again() {
     let mut session = cluster(3, 5_000);
-    session.update(PlaybackMessage::Tempo(PlaybackSpeed::Fixed(REAL_TIME)));
+    session.update(PlaybackMessage::SetSpeed(PlaybackSpeed::Fixed(REAL_TIME)));
     let first = server(&session, 0);
     session.update(Message::Act(Action::KillProcess(first)));
     let before = session.run.as_ref().expect("it runs").world().now();
@@ -242,7 +242,7 @@ fn a_fixed_speed_ends_auto_until_it_is_chosen_again() {
     let passed = session.run.as_ref().expect("it runs").world().now().since(before);
     assert_eq!(passed, Millis(8_000));
     assert_eq!(
-        PlaybackSpeed::from_stored(&session.playback.tempo.to_stored()),
+        PlaybackSpeed::from_stored(&session.playback.speed.to_stored()),
         PlaybackSpeed::Fixed(REAL_TIME)
     );
 }
@@ -254,9 +254,9 @@ fn steps_stop_once_a_chapter_in_both_directions() {
     session.update(Message::Act(Action::KillProcess(first)));
     session.update(PlaybackMessage::TogglePlay);
     let here = |session: &Session| {
-        let beat = session.playback.director.beat().expect("a chapter is on the screen");
+        let step = session.playback.auto_speed.step().expect("a chapter is on the screen");
         let run = session.run.as_ref().expect("it runs");
-        run.stories().all().nth(beat.of.0).expect("a story").chapters[beat.of.1].kind
+        run.stories().all().nth(step.chapter_index.0).expect("a story").chapters[step.chapter_index.1].kind
     };
     let mut forth = Vec::new();
     for _ in 0..8 {
@@ -277,7 +277,7 @@ fn steps_stop_once_a_chapter_in_both_directions() {
 #[test]
 fn a_lost_host_is_narrated_as_its_masters_failure() {
     let files = slotlab_client_tools::compose::labs::find("three-hosts").expect("there is such a lab").files();
-    let mut session = Session::new(Workbench::new(files), Page::default());
+    let mut session = Session::new(Editor::new(files), Page::default());
     let start = session.run.as_ref().expect("it runs").start();
     session.update(PlaybackMessage::Seek(start + Millis::from_s(30)));
     session.update(PlaybackMessage::TogglePlay);
@@ -285,20 +285,20 @@ fn a_lost_host_is_narrated_as_its_masters_failure() {
     session.update(Message::Act(Action::LosePower(machine)));
     let scenes = watch(&mut session, 50_000, 30);
     assert_eq!(
-        scenes.iter().filter(|(kind, _)| *kind == ChapterKind::Silence).count(),
+        scenes.iter().filter(|(kind, _)| *kind == ChapterKind::Unresponsive).count(),
         1,
         "{scenes:?}"
     );
     let run = session.run.as_ref().expect("it runs");
     assert_eq!(run.stories().all().len(), 2, "a master and a replica");
-    let told = run.stories().told().map(|(_, story)| story.of).collect::<Vec<_>>();
+    let told = run.stories().visible().map(|(_, story)| story.node).collect::<Vec<_>>();
     assert_eq!(told, [server(&session, 0)]);
 }
 
 #[test]
 fn the_stage_is_not_ahead_of_the_story_of_a_typed_failover() {
     let mut session = Session::start(&Default::default(), Default::default());
-    session.update(ConsoleMessage::Say("redis-cli -p 7004 cluster failover".into()));
+    session.update(ConsoleMessage::RunLine("redis-cli -p 7004 cluster failover".into()));
     let mut titles: Vec<String> = Vec::new();
     for _ in 0..700 {
         session.update(Message::Frame { elapsed: 20_000 });

@@ -3,14 +3,14 @@
 use crate::simulation::shell::{at_30_s, pass, say, shown};
 use crate::view;
 use slotlab_app::Session;
-use slotlab_app::labs::editor::Workbench;
+use slotlab_app::labs::editor::Editor;
 use slotlab_client_tools::compose::Files;
 use slotlab_ui_protocol::msg::{ConsoleMessage, PageMessage};
 
 const FILE: &str = include_str!("../../../../../tests/testdata/compose/inner-names/docker-compose.yml");
 
 fn project(file: &str) -> Session {
-    at_30_s(Workbench::new(Files::new().with("docker-compose.yml", file)))
+    at_30_s(Editor::new(Files::new().with("docker-compose.yml", file)))
 }
 
 /// Types a line and returns the last line of its output.
@@ -36,7 +36,7 @@ fn suggested_commands_work_from_the_host() {
         ask(&mut session, &format!("redis-cli -c -p 7001 {words}"));
         let answer = ask(&mut session, "set foo 1");
         assert!(answer.contains(hindrance), "{answer}");
-        let suggested = view::of(&session).console.entry.ghost;
+        let suggested = view::of(&session).console.prompt.suggested_command;
         ask(&mut session, &suggested);
         assert_eq!(ask(&mut session, "set foo 1"), "OK", "after {suggested}");
     }
@@ -63,7 +63,7 @@ fn the_login_is_kept_when_the_prompt_changes_its_node() {
 
 #[test]
 fn the_first_step_leads_past_a_password() {
-    let mut session = at_30_s(Workbench::tutorial());
+    let mut session = at_30_s(Editor::tutorial());
     ask(&mut session, "redis-cli --cluster call 127.0.0.1:7001 config set requirepass s3cret");
     ask(&mut session, "redis-cli -c -p 7001");
     session.update(PageMessage::Steps(true));

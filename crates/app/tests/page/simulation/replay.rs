@@ -1,9 +1,9 @@
 //! Tests replaying a run with one thing changed, such as a client option or the node timeout.
 
 use crate::tab::{Tab, assert_has};
-use slotlab_app::controls::partition_draft::PartitionMsg;
+use slotlab_app::controls::partition_draft::PartitionMessage;
 use slotlab_common::model::Profile;
-use slotlab_ui_protocol::msg::application::{ApplicationMsg, ReplayMsg};
+use slotlab_ui_protocol::msg::application::{ApplicationMessage, ReplayMessage};
 use slotlab_ui_protocol::msg::{Message, Navigation, PlaybackMessage, ProjectMessage, UndoMessage};
 use slotlab_ui_protocol::page::NarrationPace;
 use slotlab_ui_protocol::view::replay::ReplayView;
@@ -18,7 +18,7 @@ fn shown(tab: &Tab) -> ReplayView {
 }
 
 fn replay(tab: &mut Tab, change: &str) -> ReplayView {
-    tab.send(ReplayMsg::Change(change.into()));
+    tab.send(ReplayMessage::Change(change.into()));
     tab.send(Message::Frame { elapsed: 0 });
     assert!(shown(tab).is_computing, "one frame does only a piece");
     tab.finish_replay();
@@ -50,7 +50,7 @@ fn two_options_fix_lettuce_and_undo_takes_them_back_one_by_one() {
     assert_has(&tab.panel().snippet.expect("a snippet").code, "5");
     assert_eq!(tab.running_clients(), ["lettuce:6.8"]);
     let (fixed, now) = (shown(&tab).runs, tab.world().now());
-    tab.send(ReplayMsg::Stage(true));
+    tab.send(ReplayMessage::ShowOnStage(true));
     assert_eq!(
         (tab.panel().title, tab.world().now()),
         ("Your application is writing again.".into(), now)
@@ -73,7 +73,7 @@ fn a_replay_without_a_difference_is_the_same_run() {
     let mut tab = failed_over(tab);
     replay(&mut tab, "client:jedis");
     let original = fingerprint(tab.world(), &[]);
-    tab.send(ReplayMsg::Stage(true));
+    tab.send(ReplayMessage::ShowOnStage(true));
     assert_eq!(fingerprint(tab.world(), &[]), original);
 }
 
@@ -95,13 +95,13 @@ fn the_node_timeout_changes_the_downtime_even_if_a_command_had_set_it() {
 fn switching_the_version_offers_the_failure_on_that_version() {
     for (name, label) in [("valkey:9.1", "Valkey 9.1"), ("redis:8.8", "Redis 8.8")] {
         let mut tab = failed_over(Tab::new());
-        tab.send(ProjectMessage::Server(name.into()));
+        tab.send(ProjectMessage::SetServerVersion(name.into()));
         let offer = tab.view().offers.on_new_version;
         tab.choose_entry(offer.as_slice(), &format!("Replay the last failure on {label}"));
         let runs = shown(&tab).runs;
         assert_eq!([&runs[0].setting, &runs[1].setting], ["Redis 7.0", label]);
         assert_has(&runs[1].rows[CLUSTER].outcome, "takes over");
-        tab.send(ReplayMsg::Keep);
+        tab.send(ReplayMessage::ContinueInReplay);
         assert!(!tab.session.is_changed());
         assert_eq!(
             tab.reopened().world().spec().profiles(),
@@ -114,7 +114,7 @@ fn switching_the_version_offers_the_failure_on_that_version() {
 fn writes_are_lost_only_on_the_side_of_the_isolated_master() {
     let mut tab = Tab::writing("default");
     tab.mark(&["7001"]);
-    tab.send(Message::Partition(PartitionMsg::Cut));
+    tab.send(Message::Partition(PartitionMessage::Apply));
     let runs = replay(&mut tab, "other-side").runs;
     assert_eq!([0, 1].map(|run| runs[run].rows[CLUSTER].outcome.contains("lost")), [false, true]);
 }
@@ -135,7 +135,7 @@ fn an_action_that_cannot_be_repeated_is_named() {
 fn the_original_is_saved_and_the_address_brings_the_replay_back() {
     let mut tab = failed_over(Tab::new());
     let runs = replay(&mut tab, "client:jedis").runs;
-    tab.send(ReplayMsg::Watch);
+    tab.send(ReplayMessage::Watch);
     assert_eq!(tab.running_clients(), ["jedis:7.5"]);
     assert_has(&tab.view().navigation.query, "replay=client:jedis:7.5");
     let mut tab = tab.reopened();
@@ -150,7 +150,7 @@ fn the_original_is_saved_and_the_address_brings_the_replay_back() {
 fn acting_in_the_replay_continues_it_and_undo_returns_to_the_original() {
     let mut tab = failed_over(Tab::new());
     replay(&mut tab, "client:jedis");
-    tab.send(ReplayMsg::Stage(true));
+    tab.send(ReplayMessage::ShowOnStage(true));
     tab.kill("7003");
     assert_eq!((tab.view().replay, tab.running_clients().len()), (None, 1));
     tab.send(UndoMessage::Undo);
@@ -164,7 +164,7 @@ fn what_if_compares_the_same_values() {
     for change in ["node-timeout:2000", "client:lettuce:6.8,RedisURI.timeout=1s"] {
         let mut tab = failed_over(Tab::writing("lettuce:6.8"));
         replay(&mut tab, change);
-        tab.send(ReplayMsg::Compare);
+        tab.send(ReplayMessage::Compare);
         assert_has(&tab.view().navigation.query, "case=lose:node:7002");
         assert!(tab.world().node(tab.node("7002")).is_some(), "it copies the healthy cluster");
     }
@@ -176,7 +176,7 @@ fn a_replay_does_not_rewind_the_original() {
     tab.skip(150_000);
     let now = tab.world().now();
     replay(&mut tab, "node-timeout:2000");
-    tab.send(ReplayMsg::Close);
+    tab.send(ReplayMessage::Close);
     assert_eq!(tab.world().now(), now);
 }
 
@@ -186,7 +186,7 @@ fn the_options_of_a_replay_survive_a_closed_tab() {
     tab.set_client_option("RedisURI.timeout", "1 s");
     let (code, runs) = (tab.panel().snippet.expect("a snippet").code, shown(&tab).runs);
     let mut tab = tab.reopened();
-    tab.send(ApplicationMsg::Show(true));
+    tab.send(ApplicationMessage::Show(true));
     assert_eq!(tab.panel().snippet.expect("a snippet").code, code);
     tab.choose_entry(&tab.panel().actions, "Replay with one change");
     assert_eq!(shown(&tab).runs, runs);
@@ -207,8 +207,8 @@ fn a_replay_without_full_coverage_keeps_the_other_masters_serving() {
     assert!(
         shown.notes.is_empty() && format!("{shown:?}").contains("cluster-require-full-coverage no")
     );
-    tab.send(ReplayMsg::Keep);
-    let services = tab.session.run.as_ref().expect("it runs").timeline().services();
+    tab.send(ReplayMessage::ContinueInReplay);
+    let services = tab.session.run.as_ref().expect("it runs").timeline().availability();
     let least =
         services.iter().skip_while(|it| it.1.served() < 16_384).map(|it| it.1.served()).min();
     assert_eq!(least, Some(16_384 - 5_462));

@@ -28,7 +28,7 @@ fn errors(files: &Files, lang: Lang) -> Vec<String> {
     let diagnostics = compose::read(files).diagnostics.into_iter();
     diagnostics
         .filter(|it| it.severity() == Severity::Error)
-        .map(|it| it.localize(lang).says)
+        .map(|it| it.localize(lang).description)
         .collect()
 }
 

@@ -2,24 +2,24 @@
 
 use crate::view;
 use slotlab_app::Session;
-use slotlab_app::labs::editor::Workbench;
+use slotlab_app::labs::editor::Editor;
 use slotlab_app::simulation::console::input::PromptKey;
 use slotlab_client_tools::compose::Files;
 use slotlab_ui_protocol::msg::{ConsoleMessage, Message, OperationMessage, PlaybackMessage, ShareMessage, UndoMessage};
 use slotlab_ui_protocol::page::{ConsoleTab, Page};
-use slotlab_engine::sim::{Action, Group};
+use slotlab_engine::sim::{Action, PlaceSet};
 
 /// The tutorial's cluster some time after its creation, paused.
 fn tutorial() -> Session {
-    at_30_s(Workbench::tutorial())
+    at_30_s(Editor::tutorial())
 }
 
-pub(crate) fn at_30_s(bench: Workbench) -> Session {
-    let mut session = Session::new(bench, Page::default());
+pub(crate) fn at_30_s(editor: Editor) -> Session {
+    let mut session = Session::new(editor, Page::default());
     let start = session.run.as_ref().expect("it runs").start();
     session.playback.playing = false;
     session.update(PlaybackMessage::Seek(start.plus_micros(30_000_000)));
-    session.update(ConsoleMessage::Console(ConsoleTab::Cli));
+    session.update(ConsoleMessage::ShowTab(ConsoleTab::Cli));
     session
 }
 
@@ -31,13 +31,13 @@ fn three_alone() -> Session {
         })
         .collect();
     let files = Files::new().with("docker-compose.yml", format!("services:\n{servers}"));
-    at_30_s(Workbench::new(files))
+    at_30_s(Editor::new(files))
 }
 
 pub(crate) fn shown(session: &Session) -> Vec<String> {
     let lines = view::of(session).console.lines;
     let printed =
-        lines.iter().filter(|it| it.class != slotlab_ui_protocol::view::remark::REMARK_CLASS);
+        lines.iter().filter(|it| it.class != slotlab_ui_protocol::view::remark::TIP_CLASS);
     printed.map(|line| format!("{}{}", line.prompt, line.text())).collect()
 }
 
@@ -51,32 +51,32 @@ pub(crate) fn say(session: &mut Session, line: &str) -> Vec<String> {
 }
 
 fn prompt(session: &Session) -> String {
-    view::of(session).console.entry.prompt
+    view::of(session).console.prompt.prompt
 }
 
 pub(crate) fn pass(session: &mut Session, ms: i64) {
-    session.update(PlaybackMessage::Nudge(ms * 1000));
+    session.update(PlaybackMessage::SeekBy(ms * 1000));
 }
 
 #[test]
 fn a_button_runs_a_command_and_its_reply_is_shown_above_the_prompt() {
     let mut session = tutorial();
-    assert_eq!(view::of(&session).console.entry.ghost, "set score 42");
-    session.update(ConsoleMessage::Say("set score 42".into()));
-    let entry = view::of(&session).console.entry;
+    assert_eq!(view::of(&session).console.prompt.suggested_command, "set score 42");
+    session.update(ConsoleMessage::RunLine("set score 42".into()));
+    let entry = view::of(&session).console.prompt;
     let answer: Vec<String> =
-        entry.answer.iter().map(|line| format!("{}{}", line.prompt, line.text())).collect();
+        entry.last_output.iter().map(|line| format!("{}{}", line.prompt, line.text())).collect();
     assert_eq!(answer, ["127.0.0.1:7001> set score 42", "OK"]);
-    assert_eq!((entry.ghost.as_str(), entry.line.as_str()), ("get score", ""));
+    assert_eq!((entry.suggested_command.as_str(), entry.line.as_str()), ("get score", ""));
     session.update(ConsoleMessage::Press(PromptKey::Older));
-    assert_eq!(view::of(&session).console.entry.line, "set score 42", "it is in the history");
+    assert_eq!(view::of(&session).console.prompt.line, "set score 42", "it is in the history");
 }
 
 #[test]
 fn enter_does_not_run_a_suggestion() {
     let mut session = tutorial();
-    let entry = view::of(&session).console.entry;
-    assert_eq!((entry.ghost.as_str(), entry.inside[0].0), ("set score 42", "→"));
+    let entry = view::of(&session).console.prompt;
+    assert_eq!((entry.suggested_command.as_str(), entry.focused_hints[0].0), ("set score 42", "→"));
     for suggest in [
         Message::Console(ConsoleMessage::Submit),
         Message::Console(ConsoleMessage::Press(PromptKey::Complete)),
@@ -84,7 +84,7 @@ fn enter_does_not_run_a_suggestion() {
         session.update(ConsoleMessage::Input("  ".into()));
         session.update(ConsoleMessage::Input(String::new()));
         session.update(suggest);
-        assert_eq!(view::of(&session).console.entry.line, "set score 42", "it is typed, not run");
+        assert_eq!(view::of(&session).console.prompt.line, "set score 42", "it is typed, not run");
         assert_eq!(shown(&session), Vec::<String>::new());
     }
     session.update(ConsoleMessage::Submit);
@@ -94,14 +94,14 @@ fn enter_does_not_run_a_suggestion() {
 #[test]
 fn enter_says_yes_to_no_question() {
     let mut session = three_alone();
-    let create = view::of(&session).console.entry.ghost;
+    let create = view::of(&session).console.prompt.suggested_command;
     say(&mut session, &create);
     pass(&mut session, 2000);
-    let entry = view::of(&session).console.entry;
+    let entry = view::of(&session).console.prompt;
     assert!(entry.prompt.contains("(type 'yes' to accept)"), "{entry:?}");
-    assert_eq!(entry.ghost, "yes");
+    assert_eq!(entry.suggested_command, "yes");
     session.update(ConsoleMessage::Submit);
-    assert_eq!(view::of(&session).console.entry.line, "");
+    assert_eq!(view::of(&session).console.prompt.line, "");
 }
 
 #[test]
@@ -125,13 +125,13 @@ fn a_node_that_is_down_is_followed_by_a_way_on() {
     assert_eq!(said[1..], ["Error: Server closed the connection"], "{said:?}");
     let said = say(&mut session, "get score");
     assert_eq!(said[1..], ["Could not connect to Redis at 127.0.0.1:7001: Connection refused"]);
-    let choice = view::of(&session).console.entry.choice.expect("others answer");
-    assert!(choice.why.starts_with("7001 has been down since "), "{}", choice.why);
+    let choice = view::of(&session).console.prompt.suggestion.expect("others answer");
+    assert!(choice.reason.starts_with("7001 has been down since "), "{}", choice.reason);
     assert_eq!(choice.label, "Connect to 7004", "it has the key now");
     let before = shown(&session);
-    session.update(ConsoleMessage::Press(PromptKey::Offer));
+    session.update(ConsoleMessage::Press(PromptKey::AcceptSuggestion));
     assert_eq!(shown(&session), before, "nothing is asked again by itself");
-    let entry = view::of(&session).console.entry;
+    let entry = view::of(&session).console.prompt;
     assert_eq!((entry.prompt.as_str(), entry.line.as_str()), ("127.0.0.1:7004> ", "get score"));
     session.update(ConsoleMessage::Submit);
     let lines = shown(&session);
@@ -144,7 +144,7 @@ fn the_way_on_leads_to_the_same_node_for_as_long_as_that_one_answers() {
     let mut session = tutorial();
     let servers = session.run.as_ref().expect("it runs").servers().to_vec();
     let offered = |session: &Session| {
-        view::of(session).console.entry.choice.map(|choice| choice.label).unwrap_or_default()
+        view::of(session).console.prompt.suggestion.map(|choice| choice.label).unwrap_or_default()
     };
     // Its replica is the master now, and 7001 is down.
     session.update(Message::Act(Action::KillProcess(servers[0])));
@@ -166,16 +166,16 @@ fn the_way_on_leads_to_the_same_node_for_as_long_as_that_one_answers() {
 fn into_a_node_that_is_cut_off_leads_docker_exec() {
     let mut session = tutorial();
     let first = session.run.as_ref().expect("it runs").servers()[0];
-    assert_eq!(view::of(&session).console.ways_in, Vec::<String>::new());
+    assert_eq!(view::of(&session).console.access_commands, Vec::<String>::new());
     session.update(OperationMessage::Isolate(first));
     let inside = "docker exec -it redis-master-1 redis-cli -c -p 7001";
-    assert_eq!(view::of(&session).console.ways_in, [inside]);
+    assert_eq!(view::of(&session).console.access_commands, [inside]);
     session.update(ConsoleMessage::OpenTerminal(first));
-    let choice = view::of(&session).console.entry.choice.expect("7002 answers");
-    assert_eq!(choice.inside, Some(("Connect from its side".to_owned(), inside.to_owned())));
-    session.update(ConsoleMessage::Say(inside.into()));
+    let choice = view::of(&session).console.prompt.suggestion.expect("7002 answers");
+    assert_eq!(choice.container_access, Some(("Connect from its side".to_owned(), inside.to_owned())));
+    session.update(ConsoleMessage::RunLine(inside.into()));
     assert_eq!(say(&mut session, "ping").last().map(String::as_str), Some("PONG"));
-    assert_eq!(view::of(&session).console.entry.choice, None, "from there it answers");
+    assert_eq!(view::of(&session).console.prompt.suggestion, None, "from there it answers");
 }
 
 #[test]
@@ -183,16 +183,16 @@ fn a_blocked_client_names_its_node_and_can_switch_to_another() {
     let mut session = tutorial();
     say(&mut session, "set score 42");
     let first = session.run.as_ref().expect("it runs").servers()[0];
-    let cut = Action::partition(Group::of([first]), Group::all_but([first]), true);
+    let cut = Action::partition(PlaceSet::of([first]), PlaceSet::all_but([first]), true);
     session.update(Message::Act(cut));
     say(&mut session, "get score");
-    let entry = view::of(&session).console.entry;
-    assert_eq!((entry.busy, entry.empty.as_str()), (true, "Waiting for 7001. Ctrl-C cancels."));
-    let choice = entry.choice.expect("7002 answers");
-    assert!(choice.why.starts_with("7001 has been unreachable since "), "{}", choice.why);
+    let entry = view::of(&session).console.prompt;
+    assert_eq!((entry.busy, entry.placeholder.as_str()), (true, "Waiting for 7001. Ctrl-C cancels."));
+    let choice = entry.suggestion.expect("7002 answers");
+    assert!(choice.reason.starts_with("7001 has been unreachable since "), "{}", choice.reason);
     assert_eq!(choice.label, "Connect to 7002");
     // Until a replica takes over, the same command would only be redirected to 7001 again.
-    session.update(ConsoleMessage::Press(PromptKey::Offer));
+    session.update(ConsoleMessage::Press(PromptKey::AcceptSuggestion));
     assert_eq!(prompt(&session), "127.0.0.1:7002> ");
     session.update(UndoMessage::Undo);
     let said = say(&mut session, "get score");
@@ -206,14 +206,14 @@ fn a_waiting_command_is_sent_again_after_the_failover() {
     let first = session.run.as_ref().expect("it runs").servers()[0];
     session.update(Message::Act(Action::Pause(first)));
     say(&mut session, "get score");
-    let choice = view::of(&session).console.entry.choice.expect("7002 answers");
-    assert!(choice.why.starts_with("7001 has been frozen since "), "{}", choice.why);
+    let choice = view::of(&session).console.prompt.suggestion.expect("7002 answers");
+    assert!(choice.reason.starts_with("7001 has been frozen since "), "{}", choice.reason);
     pass(&mut session, 20_000);
-    session.update(ConsoleMessage::Press(PromptKey::Offer));
+    session.update(ConsoleMessage::Press(PromptKey::AcceptSuggestion));
     session.update(ConsoleMessage::Submit);
     let lines = shown(&session);
     assert_eq!(lines.last().map(String::as_str), Some("\"42\""), "{lines:?}");
-    assert!(!view::of(&session).console.entry.busy);
+    assert!(!view::of(&session).console.prompt.busy);
 }
 
 #[test]
@@ -230,7 +230,7 @@ fn exit_leads_to_a_shell_and_redis_cli_back() {
             "That is a Redis command. Try: redis-cli -c -p 7001 get score"
         ]
     );
-    assert_eq!(view::of(&session).console.entry.ghost, "redis-cli -c -p 7001");
+    assert_eq!(view::of(&session).console.prompt.suggested_command, "redis-cli -c -p 7001");
     say(&mut session, "redis-cli -c -p 7003");
     assert_eq!(prompt(&session), "127.0.0.1:7003> ");
     session.update(ConsoleMessage::Press(PromptKey::EndOfInput));
@@ -250,18 +250,18 @@ fn an_unknown_command_lists_the_available_ones() {
 #[test]
 fn addresses_are_shown_before_there_is_a_cluster_and_it_can_be_made_with_one_key() {
     let mut session = three_alone();
-    let entry = view::of(&session).console.entry;
+    let entry = view::of(&session).console.prompt;
     let addresses = "172.18.0.2:6379 172.18.0.3:6379 172.18.0.4:6379";
-    assert_eq!(entry.answer[0].text(), format!("Servers: {}", addresses.replace(' ', "  ")));
+    assert_eq!(entry.last_output[0].text(), format!("Servers: {}", addresses.replace(' ', "  ")));
     let create = format!("redis-cli --cluster create {addresses} --cluster-replicas 0");
-    assert_eq!(entry.ghost, create);
-    session.update(ConsoleMessage::Say(create));
+    assert_eq!(entry.suggested_command, create);
+    session.update(ConsoleMessage::RunLine(create));
     assert!(
         prompt(&session).starts_with("Can I set the above configuration?"),
         "{}",
         prompt(&session)
     );
-    assert_eq!(view::of(&session).console.entry.ghost, "yes");
+    assert_eq!(view::of(&session).console.prompt.suggested_command, "yes");
     say(&mut session, "");
     assert!(prompt(&session).starts_with("Can I set"), "nobody has said anything");
     say(&mut session, "yes");
@@ -382,7 +382,7 @@ fn down_removes_all_and_up_makes_it_anew() {
 fn a_named_volume_outlives_down_unless_it_is_told_otherwise() {
     let service = "{image: redis, volumes: [data:/data]}";
     let text = format!("services:\n  one: {service}\nvolumes:\n  data:\n");
-    let mut session = at_30_s(Workbench::new(Files::new().with("docker-compose.yml", text)));
+    let mut session = at_30_s(Editor::new(Files::new().with("docker-compose.yml", text)));
     session.update(ConsoleMessage::Press(PromptKey::EndOfInput));
     let mut run = |line: &str| {
         let said = say(&mut session, line);
@@ -404,7 +404,7 @@ fn a_named_volume_outlives_down_unless_it_is_told_otherwise() {
 fn ctrl_c_ends_what_listens_and_the_node_answers_again() {
     let mut session = tutorial();
     say(&mut session, "monitor");
-    assert!(view::of(&session).console.entry.busy);
+    assert!(view::of(&session).console.prompt.busy);
     session.update(ConsoleMessage::Press(PromptKey::Interrupt));
     pass(&mut session, 10);
     assert_eq!(say(&mut session, "ping")[1..], ["PONG"]);
@@ -430,7 +430,7 @@ fn ctrl_c_is_seen_and_leaves_the_prompt_where_it_was() {
 fn a_button_is_obeyed_while_something_else_has_the_keyboard() {
     let mut session = tutorial();
     say(&mut session, "monitor");
-    session.update(ConsoleMessage::Say("set score 42".into()));
+    session.update(ConsoleMessage::RunLine("set score 42".into()));
     let lines = shown(&session);
     assert!(lines.iter().any(|line| line == "127.0.0.1:7001> set score 42"), "{lines:?}");
     assert!(lines.iter().any(|line| line == "OK"), "{lines:?}");
@@ -453,12 +453,12 @@ fn a_shared_moment_shows_what_the_shell_said_without_carrying_it() {
     say(&mut session, "redis-cli -p 7003 dbsize");
     let (before, at) = (shown(&session), prompt(&session));
     let link = session.recording().expect("it runs").to_link();
-    let mut other = Session::new(Workbench::tutorial(), Page::default());
+    let mut other = Session::new(Editor::tutorial(), Page::default());
     other.update(ShareMessage::Open(link));
     while other.is_opening() {
         other.update(Message::Frame { elapsed: 0 });
     }
-    other.update(ConsoleMessage::Console(ConsoleTab::Cli));
+    other.update(ConsoleMessage::ShowTab(ConsoleTab::Cli));
     assert_eq!(shown(&other), before);
     assert_eq!(prompt(&other), at);
 }
@@ -469,7 +469,7 @@ fn tab_knows_commands_options_and_the_names_of_this_lab() {
     let mut tab = |line: &str| {
         session.update(ConsoleMessage::Input(line.to_owned()));
         session.update(ConsoleMessage::Press(PromptKey::Complete));
-        let line = session.typing.line.clone();
+        let line = session.console.line_editor.line.clone();
         session.update(ConsoleMessage::Input(String::new()));
         line
     };

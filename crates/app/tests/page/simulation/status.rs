@@ -3,21 +3,21 @@
 
 use crate::view;
 use slotlab_app::Session;
-use slotlab_app::controls::partition_draft::PartitionMsg;
-use slotlab_app::labs::editor::Workbench;
+use slotlab_app::controls::partition_draft::PartitionMessage;
+use slotlab_app::labs::editor::Editor;
 use slotlab_client_tools::compose::Files;
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::ContainerIx;
 use slotlab_common::primitives::{Rng, Seed};
 use slotlab_ui_protocol::msg::{ConsoleMessage, Message, PageMessage, PlaybackMessage};
 use slotlab_ui_protocol::page::Page;
-use slotlab_engine::sim::{Action, Group, Rule, Verdict};
-use slotlab_engine::story::tell::Teller;
+use slotlab_engine::sim::{Action, PlaceSet, Rule, RuleEffect};
+use slotlab_engine::story::tell::Narrator;
 use std::collections::BTreeSet;
 
 /// The tutorial's six servers, `seconds` after `docker compose up`.
 fn tutorial(seconds: u64) -> Session {
-    let mut session = Session::new(Workbench::tutorial(), Page::default());
+    let mut session = Session::new(Editor::tutorial(), Page::default());
     session.update(PlaybackMessage::TogglePlay);
     seek(&mut session, seconds);
     session
@@ -40,8 +40,8 @@ fn state(session: &Session) -> String {
 
 fn isolate(session: &mut Session, ports: &[&str]) {
     let these: Vec<ContainerIx> = ports.iter().map(|port| server(session, port)).collect();
-    let (from, to) = (Group::of(these.clone()), Group::all_but(these));
-    let rule = Rule { from, to, port: None, verdict: Verdict::Drop, both_ways: true };
+    let (from, to) = (PlaceSet::of(these.clone()), PlaceSet::all_but(these));
+    let rule = Rule { from, to, port: None, verdict: RuleEffect::Drop, both_ways: true };
     session.update(Message::Act(Action::Rule(rule)));
 }
 
@@ -52,7 +52,7 @@ fn a_lab_without_a_cluster_says_so() {
         "docker-compose.yml",
         "services:\n  one:\n    image: redis:7.0.15\n    command: redis-server --cluster-enabled yes\n",
     );
-    let mut session = Session::new(Workbench::new(files), Page::default());
+    let mut session = Session::new(Editor::new(files), Page::default());
     session.update(PlaybackMessage::TogglePlay);
     seek(&mut session, 5);
     assert_eq!(state(&session), "No cluster yet, 1 server");
@@ -102,15 +102,15 @@ fn screens(session: &Session) -> Vec<String> {
     let beside = view::full_text(session);
     let labels = view.stage.labels.iter().flat_map(|label| &label.lines);
     let labels: Vec<&str> = labels.map(|line| line.text.as_str()).collect();
-    let ring = &view.stage.spoken;
+    let ring = &view.stage.aria_label;
     let mut screens =
         vec![format!("{state}\n{beside}\n{}\n{ring}\n{}", view.caption.text, labels.join("\n"))];
     let run = session.run.as_ref().expect("it runs");
     let (zero, now) = (run.zero(), run.world().now());
     let name = |ix| run.name_of(ix);
-    let teller = Teller { lang: Lang::En, zero, now, name: &name };
-    let stories = run.stories().all().filter(|story| !story.over);
-    screens.extend(stories.map(|story| format!("{state}\n{}", teller.plain(story))));
+    let narrator = Narrator { lang: Lang::En, zero, now, name: &name };
+    let stories = run.stories().all().filter(|story| !story.is_complete);
+    screens.extend(stories.map(|story| format!("{state}\n{}", narrator.plain_summary(story))));
     screens
 }
 
@@ -123,7 +123,7 @@ fn the_card_the_header_and_the_ring_never_contradict_each_other() {
         let servers = session.run.as_ref().expect("it runs").servers().to_vec();
         for step in 0..36 {
             let ix = servers[rng.below(6) as usize];
-            let (own, others) = (Group::of([ix]), Group::all_but([ix]));
+            let (own, others) = (PlaceSet::of([ix]), PlaceSet::all_but([ix]));
             let rule = |verdict, both_ways| {
                 let (from, to) = (own.clone(), others.clone());
                 Action::Rule(Rule { from, to, port: None, verdict, both_ways })
@@ -133,9 +133,9 @@ fn the_card_the_header_and_the_ring_never_contradict_each_other() {
                 Action::Start(ix),
                 Action::Pause(ix),
                 Action::Resume(ix),
-                rule(Verdict::Drop, true),
-                rule(Verdict::Drop, false),
-                rule(Verdict::Lossy(600), true),
+                rule(RuleEffect::Drop, true),
+                rule(RuleEffect::Drop, false),
+                rule(RuleEffect::Lossy(600), true),
                 Action::Heal,
             ];
             // An action that is impossible now is ignored.
@@ -185,10 +185,10 @@ fn a_reconnected_node_adds_no_pfail_badge() {
     let mut session = tutorial(15);
     isolate(&mut session, &["7001"]);
     seek(&mut session, 40);
-    session.update(Message::Partition(PartitionMsg::Heal));
+    session.update(Message::Partition(PartitionMessage::Heal));
     let suspected = |session: &Session| {
         let stage = view::of(session).stage;
-        let discs = stage.discs.iter().filter(|disc| disc.spoken.contains("PFAIL"));
+        let discs = stage.discs.iter().filter(|disc| disc.aria_label.contains("PFAIL"));
         discs.map(|disc| disc.name.clone()).collect::<Vec<_>>()
     };
     assert_eq!(suspected(&session), Vec::<String>::new(), "at the moment of the healing");
@@ -235,7 +235,7 @@ fn the_status_names_the_container_that_may_still_create_the_cluster() {
     let compose = "services:\n  a: {image: redis, command: redis-server --cluster-enabled yes}\n  \
         init: {image: redis, container_name: init, command: sh -c 'sleep 9; redis-cli -h a ping'}";
     let files = Files::new().with("docker-compose.yml", compose);
-    let mut session = Session::new(Workbench::new(files), Page::default());
+    let mut session = Session::new(Editor::new(files), Page::default());
     seek(&mut session, 5);
     assert_eq!(state(&session), "No cluster yet, init has not finished");
     seek(&mut session, 15);
@@ -244,24 +244,24 @@ fn the_status_names_the_container_that_may_still_create_the_cluster() {
 
 #[test]
 fn only_a_planned_failover_is_said_to_lose_nothing() {
-    for (words, says) in [("", "nothing is lost"), ("FORCE", "are lost"), ("TAKEOVER", "are lost")]
+    for (words, description) in [("", "nothing is lost"), ("FORCE", "are lost"), ("TAKEOVER", "are lost")]
     {
         let mut session = tutorial(20);
-        session.update(ConsoleMessage::Say(format!("redis-cli -p 7004 CLUSTER FAILOVER {words}")));
+        session.update(ConsoleMessage::RunLine(format!("redis-cli -p 7004 CLUSTER FAILOVER {words}")));
         seek(&mut session, 22);
         session.update(PlaybackMessage::Watch(0));
         let told = (0..200).find_map(|_| {
             session.update(Message::Frame { elapsed: 20_000 });
             view::chapter(&session).map(|_| view::full_text(&session))
         });
-        assert!(format!("{told:?}").contains(says), "{words}: {told:?}");
+        assert!(format!("{told:?}").contains(description), "{words}: {told:?}");
     }
 }
 
 #[test]
 fn writes_that_wait_are_no_outage() {
     let mut session = tutorial(20);
-    session.update(ConsoleMessage::Say("redis-cli -p 7001 client pause 4000 write".into()));
+    session.update(ConsoleMessage::RunLine("redis-cli -p 7001 client pause 4000 write".into()));
     seek(&mut session, 22);
     assert_eq!(state(&session), "Writes paused, on master 7001");
     session.update(Message::Act(Action::KillProcess(server(&session, "7002"))));
@@ -272,7 +272,7 @@ fn writes_that_wait_are_no_outage() {
 #[test]
 fn nothing_is_down_in_any_chapter_of_a_manual_failover() {
     let mut session = tutorial(20);
-    session.update(ConsoleMessage::Say("redis-cli -p 7004 cluster failover".into()));
+    session.update(ConsoleMessage::RunLine("redis-cli -p 7004 cluster failover".into()));
     seek(&mut session, 22);
     session.update(PlaybackMessage::Watch(0));
     let mut states: Vec<String> = Vec::new();
@@ -291,7 +291,7 @@ fn nothing_is_down_in_any_chapter_of_a_manual_failover() {
 fn a_master_with_too_few_replicas_refuses_only_writes() {
     let mut session = tutorial(20);
     session
-        .update(ConsoleMessage::Say("redis-cli -p 7002 config set min-replicas-to-write 2".into()));
+        .update(ConsoleMessage::RunLine("redis-cli -p 7002 config set min-replicas-to-write 2".into()));
     seek(&mut session, 22);
     assert_eq!(state(&session), "5462 slots reject writes, on master 7002");
 }

@@ -6,17 +6,17 @@ mod outage;
 
 use crate::view;
 use slotlab_app::Session;
-use slotlab_app::labs::editor::Workbench;
+use slotlab_app::labs::editor::Editor;
 use slotlab_app::view::summary_card::StoryCard;
 use slotlab_app::inspect;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_ui_protocol::msg::{ConsoleMessage, Message, PlaybackMessage, UndoMessage};
 use slotlab_ui_protocol::page::Page;
-use slotlab_engine::sim::{Action, Group};
+use slotlab_engine::sim::{Action, PlaceSet};
 
 /// The tutorial's cluster, formed and synchronized.
 fn tutorial() -> Session {
-    let mut session = Session::new(Workbench::tutorial(), Page::default());
+    let mut session = Session::new(Editor::tutorial(), Page::default());
     let start = session.run.as_ref().expect("it runs").start();
     session.update(PlaybackMessage::Seek(start.plus_micros(15_000_000)));
     session.update(PlaybackMessage::TogglePlay);
@@ -42,7 +42,7 @@ fn card(session: &Session) -> StoryCard {
 #[test]
 fn a_key_that_came_after_a_failure_did_not_outlive_it() {
     let mut session = tutorial();
-    session.update(ConsoleMessage::Say("set score 42".into()));
+    session.update(ConsoleMessage::RunLine("set score 42".into()));
     pass(&mut session, 1);
     session.update(Message::Act(Action::KillProcess(server(&session, "7001"))));
     pass(&mut session, 30);
@@ -54,10 +54,10 @@ fn a_key_that_came_after_a_failure_did_not_outlive_it() {
     };
     assert_eq!(kept(&session), ["1 of 1"]);
     // Slot 3300 was 7001's as well.
-    session.update(ConsoleMessage::Say("set b late".into()));
+    session.update(ConsoleMessage::RunLine("set b late".into()));
     pass(&mut session, 1);
     assert_eq!(kept(&session), ["1 of 1"]);
-    session.update(ConsoleMessage::Say("set score 43".into()));
+    session.update(ConsoleMessage::RunLine("set score 43".into()));
     pass(&mut session, 1);
     assert!(kept(&session).is_empty(), "what was written again says nothing of the failure");
 }
@@ -68,13 +68,13 @@ fn the_card_says_what_became_of_the_old_master() {
     let first = server(&session, "7001");
     session.update(Message::Act(Action::KillProcess(first)));
     pass(&mut session, 30);
-    assert!(card(&session).returned.is_empty() && card(&session).help.is_none());
+    assert!(card(&session).returned.is_empty() && card(&session).restore_button.is_none());
     session.update(Message::Act(Action::Start(first)));
     pass(&mut session, 30);
     let card = card(&session);
     let returned: String = card.returned.iter().map(|piece| piece.text.as_str()).collect();
     assert!(returned.starts_with("7001 has been a replica of 7004 since"), "{returned}");
-    assert!(card.help.is_none());
+    assert!(card.restore_button.is_none());
 }
 
 #[test]
@@ -95,7 +95,7 @@ fn a_node_that_has_returned_answers_the_prompt_at_once() {
     let [first, second] = ["7001", "7002"].map(|port| server(&session, port));
     for (node, line) in [(first, "ping"), (second, "ping")] {
         session.update(ConsoleMessage::OpenTerminal(node));
-        session.update(ConsoleMessage::Say(line.into()));
+        session.update(ConsoleMessage::RunLine(line.into()));
         pass(&mut session, 1);
     }
     session.update(Message::Act(Action::KillProcess(first)));
@@ -103,9 +103,9 @@ fn a_node_that_has_returned_answers_the_prompt_at_once() {
     session.update(Message::Act(Action::Start(first)));
     pass(&mut session, 5);
     session.update(ConsoleMessage::OpenTerminal(first));
-    session.update(ConsoleMessage::Say("ping".into()));
+    session.update(ConsoleMessage::RunLine("ping".into()));
     pass(&mut session, 1);
-    let answer = view::of(&session).console.entry.answer;
+    let answer = view::of(&session).console.prompt.last_output;
     assert_eq!(answer.last().map(|line| line.text()).as_deref(), Some("PONG"));
 }
 
@@ -114,7 +114,7 @@ fn a_cut_at_the_moment_of_healing_starts_a_new_story() {
     let mut session = tutorial();
     let cut = [server(&session, "7003")];
     let part = |session: &mut Session| {
-        let (from, to) = (Group::of(cut), Group::all_but(cut));
+        let (from, to) = (PlaceSet::of(cut), PlaceSet::all_but(cut));
         session.update(Message::Act(Action::partition(from, to, true)));
     };
     part(&mut session);
@@ -152,11 +152,11 @@ fn a_number_leads_to_its_moment_and_says_why_it_is_so_large() {
     let mut session = tutorial();
     session.update(Message::Act(Action::KillProcess(server(&session, "7001"))));
     pass(&mut session, 30);
-    assert!(card(&session).rows.iter().all(|row| row.why.is_empty()), "nobody asked yet");
+    assert!(card(&session).rows.iter().all(|row| row.explanation.is_empty()), "nobody asked yet");
     let noticed = card(&session).rows[0].clone();
     assert!(noticed.label.contains("node timeout: 5 s"), "{}", noticed.label);
     session.update(PlaybackMessage::Seek(noticed.at.expect("it leads somewhere")));
-    let why = card(&session).rows[0].why.clone();
+    let why = card(&session).rows[0].explanation.clone();
     assert!(why.contains("no reply for 5 s"), "{why}");
 }
 
@@ -171,9 +171,9 @@ fn an_old_master_that_is_back_without_data_does_not_hide_that_nobody_can_take_ov
     session.update(Message::Act(Action::Start(first)));
     pass(&mut session, 30);
     let card = card(&session);
-    assert!(card.stuck.contains("7001 cannot replace 7004"), "{}", card.stuck);
+    assert!(card.stuck_reason.contains("7001 cannot replace 7004"), "{}", card.stuck_reason);
     inspect::try_remedies(&mut session);
-    assert_eq!(self::card(&session).help.map(|help| help.label).as_deref(), Some("Start 7004"));
+    assert_eq!(self::card(&session).restore_button.map(|help| help.label).as_deref(), Some("Start 7004"));
 }
 
 #[test]
@@ -181,10 +181,10 @@ fn a_partition_without_a_majority_predicts_no_serving_side() {
     let text = |marked: &[&str]| {
         let mut session = tutorial();
         let marked: Vec<_> = marked.iter().map(|port| server(&session, port)).collect();
-        let cut = Action::partition(Group::of(marked.clone()), Group::all_but(marked), true);
+        let cut = Action::partition(PlaceSet::of(marked.clone()), PlaceSet::all_but(marked), true);
         session.update(Message::Act(cut));
         pass(&mut session, 20);
-        card(&session).plain
+        card(&session).plain_text
     };
     let side = "Only a side with 2 of the 3 masters can fail over and keep serving.";
     assert!(text(&["7002"]).contains(side), "its replica takes over there");

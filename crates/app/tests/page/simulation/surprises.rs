@@ -1,18 +1,18 @@
 //! The remark below a reply that a single server would not give, and its "Why?".
 
 use crate::tab::{Tab, assert_has};
-use slotlab_app::lessons::ClassMsg;
+use slotlab_app::lessons::LessonsMessage;
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::msg::why::Question;
 use slotlab_ui_protocol::msg::{ConsoleMessage, Message, PageMessage};
 use slotlab_ui_protocol::page::ConsoleTab;
-use slotlab_ui_protocol::view::remark::REMARK_CLASS;
+use slotlab_ui_protocol::view::remark::TIP_CLASS;
 use slotlab_app::formats::LessonLine;
 
 /// Types the lines as a user does.
 fn typed(lab: &str, lines: &[&str]) -> Tab {
     let mut tab = Tab::at(&format!("lab={lab}"));
-    tab.send(ConsoleMessage::Console(ConsoleTab::Cli));
+    tab.send(ConsoleMessage::ShowTab(ConsoleTab::Cli));
     for line in lines {
         tab.send(ConsoleMessage::Input((*line).into()));
         tab.send(ConsoleMessage::Submit);
@@ -27,10 +27,10 @@ fn screen(tab: &Tab) -> String {
 
 /// The remark and its explanation. It is empty without a remark.
 fn why(tab: &mut Tab) -> String {
-    let Some(line) = tab.view().console.lines.pop().filter(|it| it.class == REMARK_CLASS) else {
+    let Some(line) = tab.view().console.lines.pop().filter(|it| it.class == TIP_CLASS) else {
         return String::new();
     };
-    tab.send(Message::Why(Some(Question::Remark(line.text(), line.at))));
+    tab.send(Message::Why(Some(Question::Tip(line.text(), line.at))));
     let explanation = tab.view().explanation.expect("an explanation");
     let paragraphs = explanation.paragraphs.iter().map(|it| it.to_text());
     [line.text(), explanation.title].into_iter().chain(paragraphs).collect::<Vec<_>>().join("\n")
@@ -227,7 +227,7 @@ fn a_replica_that_redirects_a_read_is_said_to_have_a_copy() {
 fn a_remark_stays_below_its_reply_with_the_numbers_of_that_moment() {
     let mut tab = typed("tutorial-6", &["set a 1", "set b 2", "keys *\nset c 3", "dbsize", "ping"]);
     let lines = tab.view().console.lines;
-    let places: Vec<_> = (0..lines.len()).filter(|it| lines[*it].class == REMARK_CLASS).collect();
+    let places: Vec<_> = (0..lines.len()).filter(|it| lines[*it].class == TIP_CLASS).collect();
     let pairs: Vec<_> = places.iter().map(|it| [lines[*it].text(), lines[it + 1].text()]).collect();
     assert_eq!(
         pairs,
@@ -237,16 +237,16 @@ fn a_remark_stays_below_its_reply_with_the_numbers_of_that_moment() {
         ]
     );
     let first = &lines[places[0]];
-    tab.send(Message::Why(Some(Question::Remark(first.text(), first.at))));
+    tab.send(Message::Why(Some(Question::Tip(first.text(), first.at))));
     assert_eq!(tab.view().explanation.expect("an explanation").line, "keys *");
     tab.say("clear");
-    assert!(tab.view().console.lines.iter().all(|it| it.class != REMARK_CLASS));
+    assert!(tab.view().console.lines.iter().all(|it| it.class != TIP_CLASS));
 }
 
 #[test]
 fn the_counts_are_those_of_the_reply_after_more_keys_are_added() {
     let mut tab = typed("tutorial-6", &["set a 1", "set b 1", "dbsize"]);
-    tab.send(Message::Class(ClassMsg::Do(LessonLine::Do("add-keys user:1..300".into()))));
+    tab.send(Message::Lessons(LessonsMessage::RunLine(LessonLine::Directive("add-keys user:1..300".into()))));
     tab.skip(3_000);
     assert!(tab.world().nodes().all(|(_, node)| 90 < node.keyspace().len()));
     assert_has(&why(&mut tab), "It has 1 of the cluster’s 2 keys.");

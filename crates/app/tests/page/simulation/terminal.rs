@@ -48,7 +48,7 @@ fn finish(tab: &mut Tab) {
     for _ in 0..TIMEOUT {
         let before = screen(tab);
         tab.play(1);
-        if !tab.view().console.entry.busy && before == screen(tab) {
+        if !tab.view().console.prompt.busy && before == screen(tab) {
             return;
         }
     }
@@ -62,7 +62,7 @@ fn type_line(tab: &mut Tab, line: &str) {
 /// Takes a step, and returns what it shows.
 fn take(mut tab: Tab, step: &str, text: &str) -> (Tab, Vec<String>) {
     let (name, argument) = step.split_once(' ').unwrap_or((step, ""));
-    tab.send(ConsoleMessage::Console(ConsoleTab::Cli));
+    tab.send(ConsoleMessage::ShowTab(ConsoleTab::Cli));
     if ["@type", "@paste"].contains(&name) {
         tab.send(ConsoleMessage::Press(PromptKey::Clear));
     }
@@ -79,7 +79,7 @@ fn take(mut tab: Tab, step: &str, text: &str) -> (Tab, Vec<String>) {
         "@file" => {
             tab.send(ProjectMessage::Files(FileChange::New(argument.into())));
             tab.send(ProjectMessage::Edit {
-                file: tab.session.bench.open_file().into(),
+                file: tab.session.editor.open_file().into(),
                 text: text.into(),
             });
         }
@@ -98,11 +98,11 @@ fn take(mut tab: Tab, step: &str, text: &str) -> (Tab, Vec<String>) {
         let notice = tab.view().notice;
         return (tab, notice.into_iter().collect());
     }
-    tab.send(ConsoleMessage::Console(ConsoleTab::Cli));
+    tab.send(ConsoleMessage::ShowTab(ConsoleTab::Cli));
     finish(&mut tab);
     let (view, mut shown) = (tab.view(), screen(&tab));
     shown.drain(..before.min(shown.len()));
-    shown.extend(view.console.entry.choice.map(|choice| format!("({})", choice.why)));
+    shown.extend(view.console.prompt.suggestion.map(|choice| format!("({})", choice.reason)));
     (tab, shown)
 }
 
@@ -156,7 +156,7 @@ fn transcripts_are_as_recorded() {
 fn the_editor_shows_what_the_shell_wrote_into_a_file() {
     let mut tab = Tab::new();
     let text = |tab: &Tab| {
-        tab.session.bench.files().get("redis-master-1.conf").expect("it is there").to_owned()
+        tab.session.editor.files().get("redis-master-1.conf").expect("it is there").to_owned()
     };
     for line in ["maxmemory 1mb", "maxclients 5"] {
         type_line(&mut tab, &format!("echo {line} >> redis-master-1.conf"));
@@ -172,9 +172,9 @@ fn the_editor_shows_what_the_shell_wrote_into_a_file() {
 #[test]
 fn enter_after_pasted_lines_types_nothing() {
     let (mut tab, _) = take(Tab::new(), "@paste", "exit\ndocker ps\n");
-    assert_ne!(tab.view().console.entry.ghost, "");
+    assert_ne!(tab.view().console.prompt.suggested_command, "");
     tab.send(ConsoleMessage::Submit);
-    assert_eq!(tab.view().console.entry.line, "");
+    assert_eq!(tab.view().console.prompt.line, "");
 }
 
 #[test]
@@ -184,7 +184,7 @@ fn a_container_that_cannot_start_is_not_said_to_have_started() {
     let undo = format!("{:?}", tab.view().undo);
     assert!(undo.contains("docker run") && !undo.contains("Started"), "{undo}");
     finish(&mut tab);
-    tab.send(ConsoleMessage::Console(ConsoleTab::Cli));
+    tab.send(ConsoleMessage::ShowTab(ConsoleTab::Cli));
     assert!(
         screen(&tab).last().is_some_and(|line| line.contains("Empty lab")),
         "{:?}",
@@ -195,12 +195,12 @@ fn a_container_that_cannot_start_is_not_said_to_have_started() {
 #[test]
 fn an_empty_lab_misses_no_file_and_what_is_typed_becomes_its_compose_file() {
     let (mut tab, _) = take(Tab::new(), "@lab empty", "");
-    assert_eq!(tab.session.bench.reading().diagnostics, []);
+    assert_eq!(tab.session.editor.parsed().diagnostics, []);
     tab.send(ProjectMessage::Edit {
-        file: tab.session.bench.open_file().into(),
+        file: tab.session.editor.open_file().into(),
         text: "services:".into(),
     });
-    assert!(tab.session.bench.files().compose_file().is_some());
+    assert!(tab.session.editor.files().compose_file().is_some());
 }
 
 #[test]
@@ -213,7 +213,7 @@ fn removing_a_data_file_says_that_it_is_not_simulated() {
         ("touch own.rdb; rm -f own.rdb other.txt", false),
     ] {
         let mut tab = Tab::new();
-        tab.send(ConsoleMessage::Console(ConsoleTab::Cli));
+        tab.send(ConsoleMessage::ShowTab(ConsoleTab::Cli));
         tab.say(line);
         finish(&mut tab);
         let is_shown = |tab: &Tab| format!("{:?}", tab.view().hints).contains("RDB and AOF files");
@@ -226,7 +226,7 @@ fn removing_a_data_file_says_that_it_is_not_simulated() {
 #[test]
 fn create_cluster_names_commands_that_work() {
     let mut tab = Tab::at("lab=empty");
-    tab.send(ConsoleMessage::Console(ConsoleTab::Cli));
+    tab.send(ConsoleMessage::ShowTab(ConsoleTab::Cli));
     tab.say("./create-cluster start");
     let lines: Vec<String> = tab.view().console.lines.iter().map(|it| it.text()).collect();
     let advice: Vec<&str> = lines
@@ -239,13 +239,13 @@ fn create_cluster_names_commands_that_work() {
         tab.say(line);
         tab.skip(5_000);
     }
-    assert_eq!(tab.world().service().served(), 16384);
+    assert_eq!(tab.world().availability().served(), 16384);
 }
 
 /// The lines that a typed line shows below itself, and how many log entries of output it makes.
 fn output_of(line: &str) -> (Vec<String>, usize) {
     let mut tab = Tab::at("lab=empty");
-    tab.send(ConsoleMessage::Console(ConsoleTab::Cli));
+    tab.send(ConsoleMessage::ShowTab(ConsoleTab::Cli));
     tab.say(line);
     finish(&mut tab);
     let lines = screen(&tab).into_iter().skip_while(|it| !it.ends_with(line)).skip(1);

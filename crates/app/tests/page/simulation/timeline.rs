@@ -3,7 +3,7 @@
 use crate::view;
 use slotlab_app::Session;
 use slotlab_app::effects::Effect;
-use slotlab_app::labs::editor::Workbench;
+use slotlab_app::labs::editor::Editor;
 use slotlab_app::simulation::playback::view::timeline::marks::DisruptionKind;
 use slotlab_app::simulation::playback::zoom::Zoom;
 use slotlab_ui_protocol::msg::speed::PlaybackSpeed;
@@ -17,7 +17,7 @@ use slotlab_common::primitives::{Millis, Time};
 
 /// The tutorial's cluster at 20 s; 7001 is killed then.
 pub(crate) fn failure() -> Session {
-    let mut session = Session::new(Workbench::tutorial(), Page::default());
+    let mut session = Session::new(Editor::tutorial(), Page::default());
     let run = session.run.as_ref().expect("it runs");
     let (start, first) = (run.start(), run.servers()[0]);
     session.update(PlaybackMessage::Seek(start + Millis::from_s(20)));
@@ -35,9 +35,9 @@ pub(crate) fn play_to(session: &mut Session, kind: ChapterKind) {
     for _ in 0..600 {
         session.update(Message::Frame { elapsed: 50_000 });
         let run = session.run.as_ref().expect("it runs");
-        let beat = session.playback.director.beat();
-        let story = beat.and_then(|beat| Some((beat, run.stories().all().nth(beat.of.0)?)));
-        if story.is_some_and(|(beat, story)| story.chapters[beat.of.1].kind == kind) {
+        let step = session.playback.auto_speed.step();
+        let story = step.and_then(|step| Some((step, run.stories().all().nth(step.chapter_index.0)?)));
+        if story.is_some_and(|(step, story)| story.chapters[step.chapter_index.1].kind == kind) {
             return;
         }
     }
@@ -53,7 +53,7 @@ fn pass(session: &mut Session, seconds: u64) {
 #[test]
 fn during_an_election_the_text_says_who_asks_and_who_has_voted() {
     let mut session = failure();
-    play_to(&mut session, ChapterKind::Asks);
+    play_to(&mut session, ChapterKind::VoteRequest);
     let view = view::of(&session);
     let card = view::chapter(&session).expect("a chapter");
     assert_eq!(card.title, "7004 asks for votes");
@@ -79,7 +79,7 @@ fn the_figures_of_a_failure_link_to_their_moments() {
         ]
     );
     assert_eq!(card.reason, "7004 was the only replica of 7001.");
-    assert!(card.plain.contains("7004 was elected by 7002 and 7003"), "{}", card.plain);
+    assert!(card.plain_text.contains("7004 was elected by 7002 and 7003"), "{}", card.plain_text);
     let agreed = card.rows[1].at.expect("it leads to its moment");
     session.update(PlaybackMessage::Seek(agreed));
     assert_eq!(now(&session), agreed);
@@ -89,7 +89,7 @@ fn the_figures_of_a_failure_link_to_their_moments() {
         there.title, "A majority of masters agree: 7001 failed",
         "what is told is what is shown"
     );
-    assert!(there.rows[1].is_here && !there.rows[2].is_here);
+    assert!(there.rows[1].is_current && !there.rows[2].is_current);
     assert_eq!(view::card(&session).title, there.title);
     session.update(PlaybackMessage::Watch(card.story));
     assert!(session.playback.playing);
@@ -108,14 +108,14 @@ fn a_click_on_the_votes_leads_to_where_they_are_seen_on_their_way() {
     assert!(title.ends_with(" votes for 7004"), "{title}");
     assert!(view.caption.text.ends_with(" votes for 7004"), "{}", view.caption.text);
     let moment = view::moment(&session, &view);
-    let says = moment.packets.flights.iter().map(|flight| flight.title.as_str());
-    let votes = says.filter(|title| title.starts_with("AUTH_ACK")).count();
+    let description = moment.packets.flights.iter().map(|flight| flight.title.as_str());
+    let votes = description.filter(|title| title.starts_with("AUTH_ACK")).count();
     assert!(0 < votes, "no vote is in the air");
 }
 
 #[test]
 fn an_outage_has_the_same_duration_in_every_text() {
-    let mut session = Session::new(Workbench::tutorial(), Page::default());
+    let mut session = Session::new(Editor::tutorial(), Page::default());
     let run = session.run.as_ref().expect("it runs");
     let (start, servers) = (run.start(), run.servers().to_vec());
     session.update(PlaybackMessage::Seek(start + Millis::from_s(20)));
@@ -133,7 +133,7 @@ fn an_outage_has_the_same_duration_in_every_text() {
         let row = card.rows.iter().find(|row| row.label.starts_with("Unavailable"));
         let length = &row.expect("slots are unavailable").value;
         assert!(view.caption.text.contains(length.as_str()), "{length}: {}", view.caption.text);
-        assert!(card.plain.contains(length.as_str()), "{length}: {}", card.plain);
+        assert!(card.plain_text.contains(length.as_str()), "{length}: {}", card.plain_text);
     }
 }
 
@@ -144,10 +144,10 @@ fn slots_without_service_are_hatched_from_the_first_moment_and_densely_while_all
     play_to(&mut session, ChapterKind::ServedAgain);
     pass(&mut session, 2);
     let track = view::of(&session).timeline;
-    let kinds: Vec<DisruptionKind> = track.windows.iter().map(|window| window.lack).collect();
-    assert!(kinds.starts_with(&[DisruptionKind::Some, DisruptionKind::All]), "{kinds:?}");
-    assert!((track.windows[0].from - track.x(killed)).abs() < 0.5);
-    assert!(track.windows.iter().all(|window| window.to < track.x(now(&session))), "it is over");
+    let kinds: Vec<DisruptionKind> = track.disruptions.iter().map(|window| window.kind).collect();
+    assert!(kinds.starts_with(&[DisruptionKind::PartialOutage, DisruptionKind::FullOutage]), "{kinds:?}");
+    assert!((track.disruptions[0].from - track.x(killed)).abs() < 0.5);
+    assert!(track.disruptions.iter().all(|window| window.to < track.x(now(&session))), "it is over");
 }
 
 #[test]
@@ -158,7 +158,7 @@ fn no_mark_lies_on_another_and_zooming_brings_out_what_had_no_room() {
     let promoted = {
         let run = session.run.as_ref().expect("it runs");
         let story = run.stories().all().next_back().expect("it is told");
-        story.first(|kind| kind == ChapterKind::Promoted).expect("somebody took over").at
+        story.first_chapter(|kind| kind == ChapterKind::Promoted).expect("somebody took over").at
     };
     let mut most = 0;
     for _ in 0..18 {
@@ -170,28 +170,28 @@ fn no_mark_lies_on_another_and_zooming_brings_out_what_had_no_room() {
         most = most.max(track.marks.iter().filter(|mark| mark.at <= promoted).count());
         session.update(PlaybackMessage::Zoom(Zoom::By(0.5, promoted)));
     }
-    assert!(session.lens.is_near());
-    let parts: Vec<_> = view::of(&session).timeline.marks.iter().map(|mark| mark.part).collect();
+    assert!(session.simulation.zoom.is_zoomed_in());
+    let parts: Vec<_> = view::of(&session).timeline.marks.iter().map(|mark| mark.phase).collect();
     assert_eq!(
         parts.len(),
         2,
         "the votes and the promotion, a tenth of a millisecond apart: {parts:?}"
     );
     session.update(PlaybackMessage::Zoom(Zoom::Toggle));
-    assert!(!session.lens.is_near() && 3 <= most);
+    assert!(!session.simulation.zoom.is_zoomed_in() && 3 <= most);
 }
 
 #[test]
 fn a_chosen_speed_is_kept_for_the_next_visit() {
-    let mut session = Session::new(Workbench::tutorial(), Page::default());
+    let mut session = Session::new(Editor::tutorial(), Page::default());
     session.take_effects();
-    session.update(PlaybackMessage::Tempo(PlaybackSpeed::Fixed(0)));
-    let kept = Effect::Keep { key: "speed".into(), value: "1/10000".into() };
+    session.update(PlaybackMessage::SetSpeed(PlaybackSpeed::Fixed(0)));
+    let kept = Effect::SetPreference { key: "speed".into(), value: "1/10000".into() };
     assert!(session.take_effects().contains(&kept));
     assert_eq!(
-        slotlab_app::simulation::playback::view::buttons::speed(
+        slotlab_app::simulation::playback::view::buttons::speed_text(
             session.page.lang,
-            session.playback.tempo
+            session.playback.speed
         ),
         "0.0001×"
     );
@@ -211,7 +211,7 @@ fn playback_pauses_while_a_text_is_open() {
 
 #[test]
 fn without_a_failure_the_next_chapter_is_not_a_minute_away() {
-    let mut session = Session::new(Workbench::tutorial(), Page::default());
+    let mut session = Session::new(Editor::tutorial(), Page::default());
     let start = session.run.as_ref().expect("it runs").start();
     session.update(PlaybackMessage::Seek(start + Millis::from_s(20)));
     let before = now(&session);
@@ -238,7 +238,7 @@ fn the_card_names_both_masters_of_overlapping_failures() {
 fn a_paused_run_is_still_paused_after_a_reload() {
     for (stops, plays) in [(true, false), (false, true)] {
         let mut session = failure();
-        play_to(&mut session, ChapterKind::Asks);
+        play_to(&mut session, ChapterKind::VoteRequest);
         if stops {
             session.update(PlaybackMessage::TogglePlay);
         }
@@ -264,7 +264,7 @@ fn before_an_action_nothing_is_said_of_it() {
 fn at_real_time_what_a_long_frame_has_lost_is_made_up_for_but_not_an_absence() {
     let mut session = failure();
     let real = PlaybackSpeed::from_stored("1/1");
-    session.update(PlaybackMessage::Tempo(real));
+    session.update(PlaybackMessage::SetSpeed(real));
     for (frame, owed) in [(600_000, 600_000), (60_000_000, 100_000)] {
         let before = now(&session);
         session.update(Message::Frame { elapsed: frame });

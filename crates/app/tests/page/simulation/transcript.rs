@@ -1,7 +1,7 @@
 //! Tests exporting a run as a readable text transcript, such as one pasted into a bug report.
 
 use slotlab_app::Session;
-use slotlab_app::labs::editor::Workbench;
+use slotlab_app::labs::editor::Editor;
 use slotlab_app::simulation::console::view::transcript;
 use slotlab_app::simulation::run::replay::Replay;
 use slotlab_client_tools::compose::Files;
@@ -15,14 +15,14 @@ const EXPECTED_FILE: &str = "tests/page/simulation/transcript.md";
 
 #[test]
 fn a_transcript_has_commands_replies_and_events() {
-    let mut session = Session::new(Workbench::tutorial(), Page::default());
+    let mut session = Session::new(Editor::tutorial(), Page::default());
     let start = session.run.as_ref().expect("it runs").start();
     session.playback.playing = false;
     session.update(PlaybackMessage::Seek(start.plus_micros(30_000_000)));
-    let pass = |session: &mut Session, ms: i64| session.update(PlaybackMessage::Nudge(ms * 1000));
-    session.update(ConsoleMessage::Say("set score 42".into()));
-    session.update(ConsoleMessage::Say("docker ps -q | wc -l".into()));
-    session.update(ConsoleMessage::Say("clear".into()));
+    let pass = |session: &mut Session, ms: i64| session.update(PlaybackMessage::SeekBy(ms * 1000));
+    session.update(ConsoleMessage::RunLine("set score 42".into()));
+    session.update(ConsoleMessage::RunLine("docker ps -q | wc -l".into()));
+    session.update(ConsoleMessage::RunLine("clear".into()));
     pass(&mut session, 1000);
     let ix =
         session.run.as_ref().and_then(|run| run.world().find("redis-master-2")).expect("a master");
@@ -54,7 +54,7 @@ fn a_transcript_has_commands_replies_and_events() {
 fn an_empty_run_is_reported_as_empty() {
     let servers = "services:\n  one: {image: redis, command: redis-server --cluster-enabled yes}\n";
     let files = Files::new().with("compose.yaml", servers);
-    let mut session = Session::new(Workbench::new(files), Page::default());
+    let mut session = Session::new(Editor::new(files), Page::default());
     let start = session.run.as_ref().expect("it runs").start();
     session.update(PlaybackMessage::Seek(start));
     let told = transcript(Lang::En, session.run.as_ref().expect("it runs"));

@@ -5,11 +5,11 @@ use crate::view;
 use slotlab_app::Session;
 use slotlab_app::effects::BrowserState;
 use slotlab_app::labs::editor::FileChange;
-use slotlab_app::lessons::ClassMsg;
+use slotlab_app::lessons::LessonsMessage;
 use slotlab_client_tools::compose::Files;
 use slotlab_common::model::Profile::{self, Redis70, Redis74, Redis88, Valkey91};
 use slotlab_ui_protocol::article::Article;
-use slotlab_ui_protocol::msg::builder::{BuildMsg, CreateStepsMsg};
+use slotlab_ui_protocol::msg::builder::{BuildMessage, CreateStepsMessage};
 use slotlab_ui_protocol::msg::{ConsoleMessage, Message, Navigation, PageMessage, ProjectMessage, ShareMessage, UndoMessage};
 use slotlab_ui_protocol::page::{NarrationPace, Page, StageKind};
 use slotlab_engine::script::fingerprint;
@@ -24,7 +24,7 @@ fn shown(tab: &Tab) -> String {
 
 fn on(profile: Profile) -> Tab {
     let mut tab = Tab::new();
-    tab.send(ProjectMessage::Server(profile.name().into()));
+    tab.send(ProjectMessage::SetServerVersion(profile.name().into()));
     tab
 }
 
@@ -50,7 +50,7 @@ fn every_built_in_lab_starts_on_7_0_and_switches_with_one_control() {
         assert_eq!((running(&tab), shown(&tab)), (vec![Redis70], "Redis 7.0".into()));
         let state = tab.view().top.state;
         for &profile in Profile::ALL.iter().rev() {
-            tab.send(ProjectMessage::Server(profile.name().into()));
+            tab.send(ProjectMessage::SetServerVersion(profile.name().into()));
             assert_eq!(
                 (running(&tab), tab.view().top.state),
                 (vec![profile], state.clone()),
@@ -58,7 +58,7 @@ fn every_built_in_lab_starts_on_7_0_and_switches_with_one_control() {
                 lab.name
             );
             assert_has(
-                tab.session.bench.files().compose_file().expect("a file").1,
+                tab.session.editor.files().compose_file().expect("a file").1,
                 profile.image(),
             );
         }
@@ -69,10 +69,10 @@ fn every_built_in_lab_starts_on_7_0_and_switches_with_one_control() {
 fn a_switch_is_undone_in_one_step_and_survives_closing_the_tab() {
     let mut tab = Tab::new();
     tab.say("set a 1");
-    let files = tab.session.bench.files().clone();
-    tab.send(ProjectMessage::Server("valkey:9.1".into()));
+    let files = tab.session.editor.files().clone();
+    tab.send(ProjectMessage::SetServerVersion("valkey:9.1".into()));
     tab.send(UndoMessage::Undo);
-    assert_eq!((running(&tab), tab.session.bench.files()), (vec![Redis70], &files));
+    assert_eq!((running(&tab), tab.session.editor.files()), (vec![Redis70], &files));
     tab.send(UndoMessage::Redo);
     let tab = tab.reopened();
     assert_eq!((running(&tab), shown(&tab)), (vec![Valkey91], "Valkey 9.1".into()));
@@ -100,7 +100,7 @@ fn a_new_project_follows_its_image_tags() {
         (["redis:7.0", "valkey/valkey:9"], vec![Redis70, Valkey91], "Several versions"),
     ] {
         for msg in [
-            Message::Project(ProjectMessage::Files(FileChange::Take(project(images)))),
+            Message::Project(ProjectMessage::Files(FileChange::Import(project(images)))),
             Message::Project(ProjectMessage::Paste(
                 project(images).compose_file().expect("a file").1.into(),
             )),
@@ -120,9 +120,9 @@ fn a_switch_keeps_the_image_that_has_the_programs_of_a_project() {
     let mut tab = Tab::new();
     tab.send(ProjectMessage::Paste(text.clone()));
     for profile in [Redis88, Valkey91] {
-        tab.send(ProjectMessage::Server(profile.name().into()));
+        tab.send(ProjectMessage::SetServerVersion(profile.name().into()));
         assert_eq!(running(&tab), [profile]);
-        assert_eq!(tab.session.bench.files().compose_file().expect("a file").1, text);
+        assert_eq!(tab.session.editor.files().compose_file().expect("a file").1, text);
     }
 }
 
@@ -131,7 +131,7 @@ fn a_lab_without_a_choice_follows_its_tags_once_an_image_is_edited() {
     let mut tab = Tab::new();
     let (file, text) = tab
         .session
-        .bench
+        .editor
         .files()
         .compose_file()
         .map(|(file, text)| (file.to_owned(), text.to_owned()))
@@ -158,9 +158,9 @@ fn docker_run_follows_its_tag_in_the_empty_lab() {
 fn the_builder_creates_the_version_of_its_address() {
     let mut tab = Tab::at("topic=build&server=valkey:9.1");
     assert_has(&tab.view().navigation.query, "server=valkey:9.1");
-    tab.send(ProjectMessage::Server("redis:8.8".into()));
+    tab.send(ProjectMessage::SetServerVersion("redis:8.8".into()));
     assert_eq!(running(&tab), [Redis70], "the open lab is not touched");
-    tab.send(Message::Build(BuildMsg::Create));
+    tab.send(Message::Build(BuildMessage::Create));
     assert_eq!((running(&tab), tab.view().top.state), (vec![Redis88], "Cluster ok".into()));
 }
 
@@ -189,8 +189,8 @@ fn an_embed_plays_its_script_on_the_version_that_it_names() {
 fn a_lesson_shows_its_version_and_keeps_it() {
     let mut tab = Tab::new();
     tab.send(PageMessage::Dialog(Some(slotlab_ui_protocol::page::Dialog::Lessons)));
-    tab.send(Message::Class(ClassMsg::Enter("atomic-migration".into())));
-    tab.send(ProjectMessage::Server("redis:7.0".into()));
+    tab.send(Message::Lessons(LessonsMessage::Enter("atomic-migration".into())));
+    tab.send(ProjectMessage::SetServerVersion("redis:7.0".into()));
     assert_eq!((running(&tab), tab.view().navigation.servers.len()), (vec![Redis88], 1));
 }
 
@@ -220,10 +220,10 @@ fn an_atomic_migration_is_drawn_while_it_runs_and_listed_in_the_sequence() {
             tab.say(line);
         }
         assert_has(&notes(&tab), "7001 is copying slot 10778 from 7002");
-        assert_eq!(tab.view().stage.on_the_way.len(), 1);
+        assert_eq!(tab.view().stage.migrations.len(), 1);
         tab.play(10);
         assert_has(&notes(&tab), "7001 took over slot 10778 from 7002 atomically");
-        assert!(tab.view().stage.on_the_way.is_empty());
+        assert!(tab.view().stage.migrations.is_empty());
         assert!(!tab.show(StageKind::Sequence).targets.is_empty());
         let rows = tab.rows().join("\n");
         assert!(rows.find(first).expect(&rows) < rows.find(last).expect(&rows), "{rows}");
@@ -234,10 +234,10 @@ fn an_atomic_migration_is_drawn_while_it_runs_and_listed_in_the_sequence() {
 fn the_prompt_works_after_its_containers_were_replaced() {
     let mut tab = Tab::new();
     tab.send(PageMessage::Dialog(Some(slotlab_ui_protocol::page::Dialog::Lessons)));
-    tab.send(Message::Class(ClassMsg::Enter("redis-and-valkey".into())));
+    tab.send(Message::Lessons(LessonsMessage::Enter("redis-and-valkey".into())));
     for _ in 0..2 {
-        for msg in [ClassMsg::Guess(0), ClassMsg::Lock, ClassMsg::End, ClassMsg::Next] {
-            tab.send(Message::Class(msg));
+        for msg in [LessonsMessage::SelectPrediction(0), LessonsMessage::ConfirmPrediction, LessonsMessage::SkipToEnd, LessonsMessage::Next] {
+            tab.send(Message::Lessons(msg));
         }
     }
     assert_eq!(running(&tab), [Valkey91]);
@@ -263,7 +263,7 @@ fn a_command_of_another_version_and_an_inexact_tag_get_a_note() {
     let mut tab = on(Redis88);
     tab.say("cluster migration status all");
     assert_eq!(notes(&tab), "[]");
-    tab.send(ProjectMessage::Files(FileChange::Take(project(["valkey/valkey:8"; 2]))));
+    tab.send(ProjectMessage::Files(FileChange::Import(project(["valkey/valkey:8"; 2]))));
     assert_has(&notes(&tab), "runs as Valkey 9.1.0");
 }
 
@@ -271,21 +271,21 @@ fn a_command_of_another_version_and_an_inexact_tag_get_a_note() {
 fn a_syntax_error_in_lab_json_is_not_blamed_on_yaml() {
     let files = project(["redis:8.8"; 2]).with("lab.json", "{\n\"server\": \"valkey\",\n}");
     let diagnostics = slotlab_client_tools::compose::read(&files).diagnostics;
-    let says: Vec<String> =
-        diagnostics.iter().map(|it| it.localize(slotlab_common::i18n::Lang::En).says).collect();
-    assert_has(&says.join("\n"), "Syntax error: trailing comma at line 3");
+    let description: Vec<String> =
+        diagnostics.iter().map(|it| it.localize(slotlab_common::i18n::Lang::En).description).collect();
+    assert_has(&description.join("\n"), "Syntax error: trailing comma at line 3");
 }
 
 #[test]
 fn docker_ps_shows_the_tags_of_the_project() {
     let mut tab = Tab::new();
-    tab.send(ProjectMessage::Files(FileChange::Take(project([
+    tab.send(ProjectMessage::Files(FileChange::Import(project([
         "redis:6.2.14",
         "redis:7.0-alpine",
     ]))));
     tab.play(3);
     tab.say("docker ps");
-    tab.send(ConsoleMessage::Console(slotlab_ui_protocol::page::ConsoleTab::Cli));
+    tab.send(ConsoleMessage::ShowTab(slotlab_ui_protocol::page::ConsoleTab::Cli));
     let shown: String = tab.view().console.lines.iter().map(|line| line.text()).collect();
     assert_has(&shown, "redis:6.2.14");
     assert_has(&shown, "redis:7.0-alpine");
@@ -294,9 +294,9 @@ fn docker_ps_shows_the_tags_of_the_project() {
 #[test]
 fn the_create_steps_of_a_lab_show_its_version() {
     let mut tab = on(Redis74);
-    tab.send(Message::Build(BuildMsg::Steps(CreateStepsMsg::OfLab(String::new()))));
+    tab.send(Message::Build(BuildMessage::Steps(CreateStepsMessage::OpenForLab(String::new()))));
     assert_eq!((shown(&tab), tab.view().navigation.servers.len()), ("Redis 7.4".into(), 1));
-    tab.send(Message::Build(BuildMsg::Steps(CreateStepsMsg::Close)));
+    tab.send(Message::Build(BuildMessage::Steps(CreateStepsMessage::Close)));
     tab.send(Message::Topic(slotlab_ui_protocol::page::Topic::Build));
     assert_eq!(shown(&tab), "Redis 7.0", "the form has its own version");
 }

@@ -4,7 +4,7 @@ use crate::tab::{Tab, assert_has};
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::files::Upload;
 use slotlab_common::primitives::{Rng, Seed};
-use slotlab_ui_protocol::msg::builder::{BuildMsg, CreateStepsMsg, HostMsg, LayoutField};
+use slotlab_ui_protocol::msg::builder::{BuildMessage, CreateStepsMessage, HostMessage, LayoutField};
 use slotlab_ui_protocol::msg::{Message, PageMessage, ProjectMessage, UndoMessage};
 use slotlab_ui_protocol::page::{StageKind, Topic};
 use slotlab_ui_protocol::view::builder::{BuildView, CreateStepView, LayoutForm};
@@ -19,12 +19,12 @@ fn form(tab: &Tab) -> LayoutForm {
 }
 
 fn set(tab: &mut Tab, field: LayoutField, text: &str) -> LayoutForm {
-    tab.send(Message::Build(BuildMsg::Set(field, text.into())));
+    tab.send(Message::Build(BuildMessage::Set(field, text.into())));
     form(tab)
 }
 
-fn step(tab: &mut Tab, msg: CreateStepsMsg) -> CreateStepView {
-    tab.send(Message::Build(BuildMsg::Steps(msg)));
+fn step(tab: &mut Tab, msg: CreateStepsMessage) -> CreateStepView {
+    tab.send(Message::Build(BuildMessage::Steps(msg)));
     match tab.view().builder {
         Some(BuildView::Steps(step)) => step,
         other => panic!("no step: {other:?}"),
@@ -71,16 +71,16 @@ fn the_preview_and_the_steps_agree_with_what_create_then_does() {
         let mut tab = Tab::at(&query);
         let preview = drawn_roles(&mut tab);
         assert_eq!(preview.len() as u64, masters * (1 + replicas), "{query}");
-        step(&mut tab, CreateStepsMsg::OfLayout);
-        step(&mut tab, CreateStepsMsg::Go(REPLICATE));
+        step(&mut tab, CreateStepsMessage::OpenForLayout);
+        step(&mut tab, CreateStepsMessage::GoToStep(REPLICATE));
         assert_eq!(drawn_roles(&mut tab), preview, "{query}: the steps");
-        let planned = step(&mut tab, CreateStepsMsg::AllLines(true)).lines;
-        tab.send(Message::Build(BuildMsg::Create));
+        let planned = step(&mut tab, CreateStepsMessage::AllLines(true)).lines;
+        tab.send(Message::Build(BuildMessage::Create));
         assert_eq!(real_roles(&tab).0, preview, "{query}: the cluster");
-        step(&mut tab, CreateStepsMsg::OfLab(String::new()));
-        step(&mut tab, CreateStepsMsg::Go(REPLICATE));
+        step(&mut tab, CreateStepsMessage::OpenForLab(String::new()));
+        step(&mut tab, CreateStepsMessage::GoToStep(REPLICATE));
         assert_eq!(
-            step(&mut tab, CreateStepsMsg::AllLines(true)).lines,
+            step(&mut tab, CreateStepsMessage::AllLines(true)).lines,
             planned,
             "{query}: the output"
         );
@@ -93,7 +93,7 @@ fn a_moved_node_keeps_its_role_and_is_created_on_its_new_host() {
     let before = drawn_roles(&mut tab);
     assert!(form(&tab).checks.iter().all(|(passes, ..)| *passes));
     assert_eq!(before[4], "7005: replica of 7001");
-    tab.send(Message::Host(HostMsg::Move(4, 0)));
+    tab.send(Message::Host(HostMessage::Move(4, 0)));
     let moved = form(&tab);
     assert_eq!(moved.checks[0].2, "7005 and its master 7001 both run on host-1.");
     assert_eq!(
@@ -101,7 +101,7 @@ fn a_moved_node_keeps_its_role_and_is_created_on_its_new_host() {
         ("Losing host-1 stops the cluster", None)
     );
     assert_has(&tab.view().navigation.query, "moved=7005:1");
-    tab.send(Message::Build(BuildMsg::Create));
+    tab.send(Message::Build(BuildMessage::Create));
     tab.play(10);
     let (roles, addresses) = real_roles(&tab);
     assert_eq!(roles, before);
@@ -112,19 +112,19 @@ fn a_moved_node_keeps_its_role_and_is_created_on_its_new_host() {
 #[test]
 fn a_swapped_replica_is_told_the_reason_that_applies_to_it() {
     let mut tab = Tab::at("topic=build&masters=5&replicas=2&hosts=3");
-    tab.send(Message::Build(BuildMsg::Select(5)));
+    tab.send(Message::Build(BuildMessage::Select(5)));
     assert_has(&tab.diagram().status, "The draft gave it and 7015, on the same host, to 7005.");
-    step(&mut tab, CreateStepsMsg::OfLayout);
-    tab.send(Message::Build(BuildMsg::Select(5)));
-    let title = step(&mut tab, CreateStepsMsg::Go(AFFINITY)).title;
+    step(&mut tab, CreateStepsMessage::OpenForLayout);
+    tab.send(Message::Build(BuildMessage::Select(5)));
+    let title = step(&mut tab, CreateStepsMessage::GoToStep(AFFINITY)).title;
     assert_eq!(title, "7006 replicates 7004, although the output first said 7005");
 }
 
 #[test]
 fn a_generated_project_has_no_warnings() {
     let mut tab = Tab::at("topic=build&masters=3&replicas=1&hosts=3");
-    tab.send(Message::Build(BuildMsg::Create));
-    assert!(!tab.view().outline.warns);
+    tab.send(Message::Build(BuildMessage::Create));
+    assert!(!tab.view().outline.has_file_warnings);
 }
 
 #[test]
@@ -162,7 +162,7 @@ fn only_create_replaces_the_running_cluster_and_undo_brings_it_back() {
     set(&mut tab, LayoutField::Masters, "5");
     assert_eq!(tab.world().nodes().count(), 6);
     assert_eq!(tab.show(StageKind::Beliefs).status, "Create the cluster first.");
-    tab.send(Message::Build(BuildMsg::Create));
+    tab.send(Message::Build(BuildMessage::Create));
     assert_eq!(tab.world().nodes().count(), 10);
     tab.send(UndoMessage::Undo);
     assert_eq!(tab.world().nodes().count(), 6);
@@ -173,18 +173,18 @@ fn the_tutorials_steps_explain_why_7004_replicates_7001() {
     let mut tab = Tab::new();
     let draft = step(
         &mut tab,
-        CreateStepsMsg::OfLab("Adding replica 127.0.0.1:7005 to 127.0.0.1:7001".into()),
+        CreateStepsMessage::OpenForLab("Adding replica 127.0.0.1:7005 to 127.0.0.1:7001".into()),
     );
     assert_eq!(draft.names[draft.step], "Draft pairs");
-    let swaps = step(&mut tab, CreateStepsMsg::Go(AFFINITY));
+    let swaps = step(&mut tab, CreateStepsMessage::GoToStep(AFFINITY));
     assert_eq!(swaps.title, "7004 replicates 7001, although the output first said 7005");
     assert_has(&prose(&swaps), "the score is always 30,000. All 3,000 swaps were kept");
     assert_has(
-        &prose(&step(&mut tab, CreateStepsMsg::Swap)),
+        &prose(&step(&mut tab, CreateStepsMessage::Swap)),
         "The swap is no better, but it is kept.",
     );
-    assert_has(&prose(&step(&mut tab, CreateStepsMsg::Go(1))), "one extra slot to 7002.");
-    assert_has(&prose(&step(&mut tab, CreateStepsMsg::OnThreeHosts)), "The draft scores 0");
+    assert_has(&prose(&step(&mut tab, CreateStepsMessage::GoToStep(1))), "one extra slot to 7002.");
+    assert_has(&prose(&step(&mut tab, CreateStepsMessage::OnThreeHosts)), "The draft scores 0");
 }
 
 #[test]
@@ -194,9 +194,9 @@ fn every_step_of_every_built_in_lab_has_a_text_in_both_languages() {
             let mut tab = Tab::new();
             tab.send(PageMessage::Lang(lang));
             tab.send(ProjectMessage::OpenLab(lab.into()));
-            step(&mut tab, CreateStepsMsg::OfLab(String::new()));
+            step(&mut tab, CreateStepsMessage::OpenForLab(String::new()));
             for nth in 0..8 {
-                let shown = step(&mut tab, CreateStepsMsg::Go(nth));
+                let shown = step(&mut tab, CreateStepsMessage::GoToStep(nth));
                 let text = shown.title.clone() + &prose(&shown);
                 assert!(!text.contains("create-") && !text.contains('{'), "{lab} {nth}: {text}");
             }
@@ -211,9 +211,9 @@ fn a_pasted_transcript_shows_draft_and_result_and_says_that_the_swaps_are_unknow
         [TUTORIAL.to_owned(), prefixed, format!("\u{feff}{}", TUTORIAL.replace('\n', " \n\n"))]
     {
         let mut tab = Tab::new();
-        step(&mut tab, CreateStepsMsg::Paste(text));
+        step(&mut tab, CreateStepsMessage::Paste(text));
         assert_has(
-            &prose(&step(&mut tab, CreateStepsMsg::Go(AFFINITY))),
+            &prose(&step(&mut tab, CreateStepsMessage::GoToStep(AFFINITY))),
             "The swaps in between are unknown",
         );
         assert_eq!(tab.rows()[1], "127.0.0.1:7005 | 127.0.0.1:7001 | 127.0.0.1:7002");
@@ -223,20 +223,20 @@ fn a_pasted_transcript_shows_draft_and_result_and_says_that_the_swaps_are_unknow
 #[test]
 fn a_dropped_transcript_is_decoded_and_other_text_is_refused() {
     let mut tab = Tab::new();
-    tab.send(Message::Build(BuildMsg::Steps(CreateStepsMsg::Paste("hello".into()))));
+    tab.send(Message::Build(BuildMessage::Steps(CreateStepsMessage::Paste("hello".into()))));
     let Some(BuildView::Paste(error)) = tab.view().builder else { panic!("no field") };
     assert_has(&error, "This is not the output of create.");
     let bytes: Vec<u8> =
         format!("\u{feff}{TUTORIAL}").encode_utf16().flat_map(u16::to_le_bytes).collect();
     tab.send(ProjectMessage::Uploads(Upload::read("create.txt", &bytes)));
-    assert_eq!(step(&mut tab, CreateStepsMsg::Go(0)).title, "3 of 6 nodes become masters");
+    assert_eq!(step(&mut tab, CreateStepsMessage::GoToStep(0)).title, "3 of 6 nodes become masters");
 }
 
 #[test]
 fn a_failed_create_highlights_its_error() {
     let error = "[ERR] Node 127.0.0.1:7001 is not empty. Either the node already knows other nodes (check with CLUSTER \
                  NODES) or contains some key in database 0.";
-    let failed = step(&mut Tab::new(), CreateStepsMsg::Paste(error.into()));
+    let failed = step(&mut Tab::new(), CreateStepsMessage::Paste(error.into()));
     assert_eq!(failed.title, "Create failed at this step");
     assert_has(&failed.lines[0].class, "bad");
     assert_has(&prose(&failed), "nodes.conf");
@@ -266,10 +266,10 @@ fn one_card_leads_to_the_compose_file_the_create_log_and_its_steps_and_back() {
         picture.matches("planned-arc").count() == 3 && picture.contains("5461–10922"),
         "{picture}"
     );
-    tab.send(Message::Build(BuildMsg::Steps(CreateStepsMsg::Close)));
+    tab.send(Message::Build(BuildMessage::Steps(CreateStepsMessage::Close)));
     assert!(tab.view().console.open && card(&tab).title == setup.title);
     press(&mut tab, 2);
-    tab.send(Message::Build(BuildMsg::Steps(CreateStepsMsg::Close)));
+    tab.send(Message::Build(BuildMessage::Steps(CreateStepsMessage::Close)));
     tab.send(card(&tab).actions.remove(0).button.message.expect("Back"));
     assert!(card(&tab).is_tour);
 }

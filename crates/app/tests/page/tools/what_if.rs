@@ -10,11 +10,11 @@ use crate::browser::Browser;
 use crate::layout::Layout;
 use crate::tab::{Tab, assert_has};
 use crate::view;
-use slotlab_app::labs::pasted_cluster::PasteMsg;
+use slotlab_app::labs::pasted_cluster::PasteMessage;
 use slotlab_app::labs::sharing::view::share_dialog;
-use slotlab_app::lessons::{ClassMsg, PartPhase};
+use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::msg::what_if::WhatIfMsg;
+use slotlab_ui_protocol::msg::what_if::WhatIfMessage;
 use slotlab_ui_protocol::msg::{Message, Navigation, PageMessage, ProjectMessage, SelectionMessage, ShareMessage};
 use slotlab_ui_protocol::page::{Dialog, NarrationPace, Topic};
 use slotlab_ui_protocol::view::button::Button;
@@ -37,7 +37,7 @@ fn finish(tab: &mut Tab) -> WhatIfView {
     column(tab)
 }
 
-fn send(tab: &mut Tab, msg: WhatIfMsg) {
+fn send(tab: &mut Tab, msg: WhatIfMessage) {
     tab.send(Message::WhatIf(msg));
     tab.browser.settle(&mut tab.session);
 }
@@ -59,11 +59,11 @@ fn row<'a>(view: &'a WhatIfView, table: &str, target: &str) -> &'a CaseRow {
 }
 
 fn type_in(tab: &mut Tab, name: &str, text: &str) {
-    send(tab, WhatIfMsg::Type(name.into(), text.into()));
+    send(tab, WhatIfMessage::Type(name.into(), text.into()));
 }
 
 fn run(tab: &mut Tab) -> WhatIfView {
-    send(tab, WhatIfMsg::Run);
+    send(tab, WhatIfMessage::Run);
     finish(tab)
 }
 
@@ -101,8 +101,8 @@ fn choose(tab: &mut Tab, label: &str) {
 
 fn pasted(listing: &str) -> Tab {
     let mut tab = Tab::new();
-    tab.send(ProjectMessage::Cluster(PasteMsg::Text(listing.into())));
-    tab.send(ProjectMessage::Cluster(PasteMsg::Open));
+    tab.send(ProjectMessage::PasteDialog(PasteMessage::Text(listing.into())));
+    tab.send(ProjectMessage::PasteDialog(PasteMessage::Open));
     tab.browser.settle(&mut tab.session);
     tab
 }
@@ -165,7 +165,7 @@ fn a_fix_is_applied_verified_again_and_undone() {
     let WhatIfView { fix, fix_script, fix_warnings, .. } = finish(&mut tab);
     let fix = fix.expect("a fix");
     assert!(fix_script.starts_with("#!") && !fix_warnings.is_empty(), "{fix:?}");
-    send(&mut tab, WhatIfMsg::SaveFix(fix_script.clone()));
+    send(&mut tab, WhatIfMessage::SaveFix(fix_script.clone()));
     assert_eq!(tab.browser.files["slotlab-fix.sh"], fix_script);
     assert_has(&fix.result[0], "Verified on a copy");
     press(&mut tab, &fix.buttons, "Apply fix");
@@ -189,7 +189,7 @@ fn a_fix_is_applied_verified_again_and_undone() {
 fn an_applied_fix_is_there_after_the_tab_was_closed() {
     let mut tab = open("");
     finish(&mut tab);
-    send(&mut tab, WhatIfMsg::ApplyFix);
+    send(&mut tab, WhatIfMessage::ApplyFix);
     let mut tab = tab.reopened();
     tab.send(Message::Topic(Topic::WhatIf));
     assert_has(&finish(&mut tab).title, "The cluster recovers in the");
@@ -199,22 +199,22 @@ fn an_applied_fix_is_there_after_the_tab_was_closed() {
 fn a_case_is_watched_on_a_copy_and_the_report_is_still_there() {
     let mut tab = open("");
     let view = finish(&mut tab);
-    let (before, labs) = (fingerprint(tab.world(), &[]), tab.session.shelf.used().len());
-    send(&mut tab, WhatIfMsg::WatchCase(row(&view, FAILS, "zone-a").index));
+    let (before, labs) = (fingerprint(tab.world(), &[]), tab.session.labs.used_labs().len());
+    send(&mut tab, WhatIfMessage::WatchCase(row(&view, FAILS, "zone-a").index));
     let (title, back) = tab.view().hints.watching.expect("a way back");
     assert_eq!(title, "You are watching a copy: If zone-a fails");
     tab.play(3);
     assert!(!tab.world().is_up(tab.node("7001")));
     press(&mut tab, &[back], "Back to What if");
     assert_eq!((column(&tab).title, column(&tab).progress), (view.title, None));
-    assert_eq!((fingerprint(tab.world(), &[]), tab.session.shelf.used().len()), (before, labs));
+    assert_eq!((fingerprint(tab.world(), &[]), tab.session.labs.used_labs().len()), (before, labs));
 }
 
 #[test]
 fn cancel_keeps_the_results_so_far_and_says_that_they_are_incomplete() {
     let mut tab = open("");
     frame(&mut tab);
-    send(&mut tab, WhatIfMsg::Cancel);
+    send(&mut tab, WhatIfMessage::Cancel);
     let cancelled = column(&tab);
     assert_has(&cancelled.status, "The results are incomplete");
     assert_eq!((&*cancelled.title, &cancelled.progress), ("Will this cluster survive?", &None));
@@ -226,13 +226,13 @@ fn cancel_keeps_the_results_so_far_and_says_that_they_are_incomplete() {
 fn results_are_marked_when_an_assumption_changes_and_a_bad_one_is_named() {
     let mut tab = open("");
     finish(&mut tab);
-    send(&mut tab, WhatIfMsg::Type("node-timeout".into(), "soon".into()));
+    send(&mut tab, WhatIfMessage::Type("node-timeout".into(), "soon".into()));
     let outdated = column(&tab);
     assert!(outdated.status.starts_with("Out of date") && outdated.fix.is_none());
-    send(&mut tab, WhatIfMsg::Run);
+    send(&mut tab, WhatIfMessage::Run);
     assert_has(&column(&tab).status, "“soon” is not a number");
-    send(&mut tab, WhatIfMsg::Type("node-timeout".into(), "1 s".into()));
-    send(&mut tab, WhatIfMsg::Run);
+    send(&mut tab, WhatIfMessage::Type("node-timeout".into(), "1 s".into()));
+    send(&mut tab, WhatIfMessage::Run);
     assert_has(&finish(&mut tab).settings, "Node timeout 1 s");
 
     let mut tab = tab.reopened();
@@ -279,13 +279,13 @@ fn a_search_waits_for_its_button_and_ends_in_a_story_with_a_link() {
         let mut tab = open("&tool=search&faults=partition");
         tab.send(PageMessage::Lang(lang));
         assert!(column(&tab).progress.is_none());
-        send(&mut tab, WhatIfMsg::Run);
+        send(&mut tab, WhatIfMessage::Run);
         let view = finish(&mut tab);
         assert_eq!(view.story.len(), 3, "a client, a partition and the loss: {:?}", view.story);
         assert!(
             matches!(&view.buttons[1].message, Some(Message::Share(ShareMessage::Copy(link))) if link.contains("#run="))
         );
-        send(&mut tab, WhatIfMsg::WatchHit);
+        send(&mut tab, WhatIfMessage::WatchHit);
         assert!(tab.view().hints.watching.is_some());
     }
 }
@@ -312,11 +312,11 @@ fn a_link_carries_the_cluster_and_the_options() {
 fn a_reload_while_watching_returns_to_the_cluster_that_was_analysed() {
     let mut tab = open("");
     finish(&mut tab);
-    let own = tab.session.shelf.open().lab;
-    send(&mut tab, WhatIfMsg::WatchCase(0));
+    let own = tab.session.labs.open().lab;
+    send(&mut tab, WhatIfMessage::WatchCase(0));
     tab.play(3);
     let tab = tab.reopened();
-    assert_eq!((tab.session.shelf.open().lab, &tab.session.guest), (own, &None));
+    assert_eq!((tab.session.labs.open().lab, &tab.session.sharing.shared_run), (own, &None));
 }
 
 #[test]
@@ -333,33 +333,33 @@ fn the_hosts_of_a_pasted_cluster_keep_their_addresses_and_the_worst_cases_come_f
 fn the_zone_lesson_hides_the_fix_and_is_solved_from_the_menus_of_nodes() {
     let mut tab = Tab::new();
     tab.send(PageMessage::Dialog(Some(Dialog::Lessons)));
-    tab.send(Message::Class(ClassMsg::Enter("zones".into())));
-    tab.send(Message::Class(ClassMsg::Next));
+    tab.send(Message::Lessons(LessonsMessage::Enter("zones".into())));
+    tab.send(Message::Lessons(LessonsMessage::Next));
     tab.send(Message::Topic(Topic::WhatIf));
-    tab.send(Message::WhatIf(WhatIfMsg::Choose("seeds".into(), "1".into())));
+    tab.send(Message::WhatIf(WhatIfMessage::Choose("seeds".into(), "1".into())));
     let view = finish(&mut tab);
     assert!(view.title.contains("stays down") && view.fix.is_none());
 
-    tab.send(Message::Class(ClassMsg::Next));
+    tab.send(Message::Lessons(LessonsMessage::Next));
     for (node, label) in
         [("7005", "Planned"), ("7004", "Replicate 7003"), ("7006", "Replicate 7001")]
     {
         tab.send(SelectionMessage::Pick(tab.node(node)));
         let entry = view::menu_buttons(&tab.session).into_iter().find(|it| it.label == label);
         tab.send(entry.and_then(|it| it.message).expect(label));
-        tab.send(Message::Class(ClassMsg::Do(LessonLine::Wait(10_000_000))));
+        tab.send(Message::Lessons(LessonsMessage::RunLine(LessonLine::Wait(10_000_000))));
     }
-    assert_eq!(tab.session.class.at.expect("a lesson").stage, PartPhase::Solved);
+    assert_eq!(tab.session.lessons.active.expect("a lesson").phase, PartPhase::Solved);
 }
 
 #[test]
 fn the_search_of_the_lesson_finds_what_its_hints_describe() {
     let mut tab = Tab::new();
     tab.send(PageMessage::Dialog(Some(Dialog::Lessons)));
-    tab.send(Message::Class(ClassMsg::Enter("find-a-failure".into())));
-    tab.send(Message::Class(ClassMsg::Next));
-    send(&mut tab, WhatIfMsg::Choose("tool".into(), "search".into()));
-    send(&mut tab, WhatIfMsg::Run);
+    tab.send(Message::Lessons(LessonsMessage::Enter("find-a-failure".into())));
+    tab.send(Message::Lessons(LessonsMessage::Next));
+    send(&mut tab, WhatIfMessage::Choose("tool".into(), "search".into()));
+    send(&mut tab, WhatIfMessage::Run);
     let story = finish(&mut tab).story;
     assert!(story.len() == 3 && story[1].1.starts_with("A partition cuts off"), "{story:?}");
 }

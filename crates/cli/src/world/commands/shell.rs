@@ -6,7 +6,7 @@
 
 use crate::world::Simulation;
 use crate::world::commands::{CommandReply, error};
-use slotlab_app::simulation::console::shell::command::{ConsoleCommand, DockerTool, is_for_a_shell, of_words};
+use slotlab_app::simulation::console::shell::command::{ConsoleCommand, DockerTool, is_shell_command, of_words};
 use slotlab_app::simulation::console::shell::direct::docker_call;
 use slotlab_common::primitives::Reply;
 use slotlab_common::primitives::quote::for_shell;
@@ -27,7 +27,7 @@ pub(super) fn line_of(words: &[String]) -> Option<String> {
             Some(line.clone())
         }
         [line] => {
-            is_for_a_shell(line).then(|| if line.contains(' ') { line.clone() } else { first })
+            is_shell_command(line).then(|| if line.contains(' ') { line.clone() } else { first })
         }
         // The client has split and unquoted these already, so they are taken literally.
         [_, rest @ ..] if ["docker", "docker-compose", "redis-cli"].contains(&first.as_str()) => {
@@ -57,14 +57,14 @@ pub(super) fn line_of(words: &[String]) -> Option<String> {
 fn is_command(words: &[String]) -> bool {
     words
         .first()
-        .is_some_and(|first| is_for_a_shell(first) || ["echo", "sort"].contains(&first.as_str()))
+        .is_some_and(|first| is_shell_command(first) || ["echo", "sort"].contains(&first.as_str()))
 }
 
 /// Runs a line on the host.
 pub(super) fn run(simulation: &mut Simulation, line: &str, from: ClientId) -> CommandReply {
-    if let Some(program) = simulation.collector.programs.asking.take() {
+    if let Some(program) = simulation.collector.programs.prompting_program.take() {
         // It may have ended with its container.
-        _ = simulation.act(&Action::Interrupt(program));
+        _ = simulation.apply_action(&Action::Interrupt(program));
     }
     let call = docker_call(line);
     if call.is_some() && !simulation.world.has_docker() {
@@ -75,44 +75,44 @@ pub(super) fn run(simulation: &mut Simulation, line: &str, from: ClientId) -> Co
         .is_some_and(|call| call.lifecycle_command(simulation.world.spec(), &[]).is_some());
     if changes_containers
         && simulation.clock.speed() == 0.0
-        && let Some(reply) = act_at_once(simulation, line)
+        && let Some(reply) = apply_immediately(simulation, line)
     {
         return Some(reply);
     }
     for action in simulation.host.updates(&simulation.world, line) {
-        if let Err(refusal) = simulation.act(&action) {
+        if let Err(refusal) = simulation.apply_action(&action) {
             return Some(error(&refusal.to_string()));
         }
     }
     // Drop the final newline after the names that commands such as `docker kill` print, so that a client can compare
     // them.
     let trims = changes_containers && call.is_some_and(|call| call.tool == DockerTool::Docker);
-    simulation.run_for(from, &Action::script_job(Place::Host, line), trims)
+    simulation.run_for_client(from, &Action::script_job(Place::Host, line), trims)
 }
 
 /// Applies a Docker command without waiting, since time is paused. The reply names the affected containers.
-fn act_at_once(simulation: &mut Simulation, line: &str) -> Option<Reply> {
+fn apply_immediately(simulation: &mut Simulation, line: &str) -> Option<Reply> {
     let words = slotlab_client_tools::shell::literal_command(line)?;
-    let ConsoleCommand::Errand(errand) = of_words(&words, simulation.world.spec(), Place::Host)
+    let ConsoleCommand::Lifecycle(errand) = of_words(&words, simulation.world.spec(), Place::Host)
     else {
         return None;
     };
     let (plan, actions) = plan(&simulation.world, &errand);
-    if let Some(refusal) = actions.iter().find_map(|action| simulation.act(action).err()) {
+    if let Some(refusal) = actions.iter().find_map(|action| simulation.apply_action(action).err()) {
         return Some(error(&refusal.to_string()));
     }
     let names = plan
         .steps
         .iter()
         .filter_map(|step| Some(simulation.world.spec().container(step.ix)?.name.as_str()));
-    Some(Reply::bulk(plan.refused.clone() + &names.collect::<Vec<_>>().join("\n")))
+    Some(Reply::bulk(plan.errors.clone() + &names.collect::<Vec<_>>().join("\n")))
 }
 
 /// Types a line to the program that has asked a question.
 pub(super) fn answer(simulation: &mut Simulation, line: &str, from: ClientId) -> CommandReply {
-    match simulation.collector.programs.asking.take() {
+    match simulation.collector.programs.prompting_program.take() {
         Some(client) => {
-            simulation.run_for(from, &Action::Type { client, line: line.to_owned() }, false)
+            simulation.run_for_client(from, &Action::Type { client, line: line.to_owned() }, false)
         }
         None => Some(error("no command is waiting for an answer")),
     }
@@ -128,21 +128,21 @@ pub(super) fn interrupt(simulation: &mut Simulation) -> Reply {
         .collect();
     // A script ends the ones that it has started, and these are then refused.
     let ended =
-        scripts.into_iter().filter(|client| simulation.act(&Action::Interrupt(*client)).is_ok());
+        scripts.into_iter().filter(|client| simulation.apply_action(&Action::Interrupt(*client)).is_ok());
     Reply::Int(ended.count() as i64)
 }
 
 impl Simulation {
     /// Starts a program or types to one; `from` is answered when it has ended or asks a question.
-    fn run_for(&mut self, from: ClientId, action: &Action, trims: bool) -> CommandReply {
-        self.collector.programs.begin();
-        let done = self.act(action);
+    fn run_for_client(&mut self, from: ClientId, action: &Action, trims: bool) -> CommandReply {
+        self.collector.programs.before_start();
+        let done = self.apply_action(action);
         let program = match (action, &done) {
             (_, Err(_)) => None,
             (Action::Type { client, .. }, Ok(_)) => Some(*client),
             (_, Ok(done)) => done.client,
         };
-        self.collector.programs.began(from, program, trims);
+        self.collector.programs.after_start(from, program, trims);
         done.err().map(|refusal| error(&refusal.to_string()))
     }
 }

@@ -2,27 +2,27 @@
 //! copies.
 
 use crate::world::Simulation;
-use slotlab_engine::diagnosis::{Diagnosis, Waiting};
+use slotlab_engine::diagnosis::{Diagnosis, SelfRecovery};
 use slotlab_common::i18n::Lang;
-use slotlab_engine::script::told;
+use slotlab_engine::script::summaries;
 use slotlab_engine::sim::key_census::KeyCensus;
 use slotlab_engine::sim::terminal::docker::containers;
 use slotlab_engine::sim::{Place, World};
 use slotlab_engine::story::present::has_failure;
-use slotlab_what_if::analysis::remedy::{Remedies, SLICE, Shell, Source};
+use slotlab_what_if::analysis::remedy::{Remedies, EVENTS_PER_CALL, Shell, Source};
 
 /// The maximum number of events for all copies together. It is limited because clients wait while the copies run.
 const MAX_EVENTS: u32 = 5_000_000;
 
 pub(super) fn text(simulation: &mut Simulation, chapters: bool) -> String {
     // Time passes without samples before the first client connects.
-    simulation.services.look(&simulation.world);
+    simulation.service_history.sample(&simulation.world);
     let stories = simulation.stories().clone();
     let world = &simulation.world;
-    let (text, diagnosis) = (told(world, &stories, Lang::En, chapters), Diagnosis::of(world));
+    let (text, diagnosis) = (summaries(world, &stories, Lang::En, chapters), Diagnosis::of(world));
     if text.is_empty() {
         "Nothing has failed yet.".to_owned()
-    } else if diagnosis.waiting != Waiting::Yes && has_failure(&stories, &diagnosis, world.now()) {
+    } else if diagnosis.self_recovery != SelfRecovery::Yes && has_failure(&stories, &diagnosis, world.now()) {
         text + &remedies(world)
     } else {
         text
@@ -31,14 +31,14 @@ pub(super) fn text(simulation: &mut Simulation, chapters: bool) -> String {
 
 fn remedies(world: &World) -> String {
     let mut remedies = Remedies::new(world, Source::of(world, &KeyCensus::of(world)));
-    for _ in 0..MAX_EVENTS / SLICE {
-        remedies.advance(SLICE);
+    for _ in 0..MAX_EVENTS / EVENTS_PER_CALL {
+        remedies.advance(EVENTS_PER_CALL);
     }
     if !remedies.is_done() {
         return "No remedy is offered: trying them on a cluster of this size would hold up its clients.".to_owned();
     }
     let address = |ix| {
-        let address = world.door_from(Place::Host, ix);
+        let address = world.entry_address(Place::Host, ix);
         (address.ip().to_string(), address.port())
     };
     let containers = containers(world.spec());

@@ -12,7 +12,7 @@ const UNSIMULATED_WITH_VALUE: &str = "-s --sni --cacert --cacertdir --cert --key
     --tls-ciphersuites --show-pushes --lru-test --rdb --functions-rdb --memkeys-samples \
     --intrinsic-latency --eval";
 /// Options that only a later redis-cli or valkey-cli has.
-const NEWER: &str = "-t -4 -6 --count --cursor --top --keystats --keystats-samples --name --rdma \
+const NEWER_OPTIONS: &str = "-t -4 -6 --count --cursor --top --keystats --keystats-samples --name --rdma \
     --mptcp --test-hint --test-hint-file --vset-recall --vset-recall-ele --vset-recall-count \
     --vset-recall-ef --cluster-use-atomic-slot-migration";
 
@@ -53,7 +53,7 @@ impl Modes {
             _ if among(UNSIMULATED_FLAGS) || value.is_some() && among(UNSIMULATED_WITH_VALUE) => {
                 return Err(EarlyExit::not_simulated(name));
             }
-            _ if among(NEWER) => {
+            _ if among(NEWER_OPTIONS) => {
                 return Err(EarlyExit::not_simulated(&format!(
                     "{name} (newer than redis-cli 7.0.15)"
                 )));

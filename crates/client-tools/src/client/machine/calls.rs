@@ -2,7 +2,7 @@
 
 use super::io::{CallId, CallResult, ClientEffect, SendPurpose};
 use super::pipeline::{CallMode, FailureCause};
-use super::{Call, CallCounters, ClusterClient, Next, Stage, Timer, Waiter};
+use super::{Call, CallCounters, ClusterClient, NextAttempt, Stage, Timer, Waiter};
 use crate::cli::io::LinkId;
 use crate::client::address::NodeAddress;
 use crate::client::failure::Failure;
@@ -24,7 +24,7 @@ impl ClusterClient {
         now: Time,
         command: Argv,
         slot: Slot,
-        wait: u32,
+        wait_replicas: u32,
         mode: CallMode,
     ) -> CallId {
         let id = CallId(self.next_call);
@@ -32,7 +32,7 @@ impl ClusterClient {
         let call = Call {
             command,
             slot,
-            wait,
+            wait_replicas,
             started_at: now,
             stage: Stage::Sent,
             node: None,
@@ -48,22 +48,22 @@ impl ClusterClient {
             self.start_call_timer(timeout);
         }
         if self.policy.has_slot_map() && !self.map.is_loaded || self.is_reload_due() {
-            self.wait_for_refresh(id, Next::Mapped, None);
+            self.wait_for_refresh(id, NextAttempt::Mapped, None);
         } else {
-            self.proceed(id, Next::Mapped);
+            self.proceed(id, NextAttempt::Mapped);
         }
         id
     }
 
     /// Makes the next try of a call, or fails it.
-    pub(super) fn proceed(&mut self, id: CallId, next: Next) {
+    pub(super) fn proceed(&mut self, id: CallId, next: NextAttempt) {
         let Some(&Call { slot, mode, .. }) = self.calls.get(&id) else { return };
-        let is_asking = matches!(next, Next::Asking(_));
+        let is_asking = matches!(next, NextAttempt::Asking(_));
         let named = match next {
-            Next::Fail(error) => return self.fail(id, error),
-            Next::Node(node) | Next::Asking(node) => Some(node),
-            Next::RandomMaster => None,
-            Next::Mapped => match self.look_up(slot) {
+            NextAttempt::Fail(error) => return self.fail(id, error),
+            NextAttempt::Node(node) | NextAttempt::Asking(node) => Some(node),
+            NextAttempt::RandomMaster => None,
+            NextAttempt::Mapped => match self.look_up(slot) {
                 None if self.policy.on_uncovered.is_some() => {
                     return self.on_failure(id, &Failure::Uncovered(slot));
                 }
@@ -101,7 +101,7 @@ impl ClusterClient {
 
     fn is_avoided(&self, node: &NodeAddress) -> bool {
         matches!(self.policy.connections.when_disconnected, Disconnected::Avoid)
-            && self.failures.contains_key(node)
+            && self.node_failures.contains_key(node)
     }
 
     #[inline(never)]
@@ -146,18 +146,18 @@ impl ClusterClient {
         if let Reply::Error(error) = &reply {
             return self.on_failure(id, &Failure::Reply(String::from_utf8_lossy(error).into()));
         }
-        if call.wait == 0 || self.current != Some(id) {
+        if call.wait_replicas == 0 || self.current != Some(id) {
             return self.succeed(id, reply);
         }
         call.may_be_applied = true;
-        let wait = Argv::from(format!("WAIT {} {WAIT_TIMEOUT}", call.wait).as_str());
+        let wait = Argv::from(format!("WAIT {} {WAIT_TIMEOUT}", call.wait_replicas).as_str());
         self.send(link, wait, SendPurpose::Auxiliary, Waiter::Wait(id, reply));
     }
 
     pub(super) fn on_wait_reply(&mut self, id: CallId, written: Reply, reply: &Reply) {
         let Some(call) = self.calls.get(&id) else { return };
         match (reply, reply.as_error()) {
-            (Reply::Int(count), _) if i64::from(call.wait) <= *count => self.succeed(id, written),
+            (Reply::Int(count), _) if i64::from(call.wait_replicas) <= *count => self.succeed(id, written),
             (_, Some(error)) => self.fail(id, self.describe(id, &Failure::Reply(error.into()))),
             (_, None) => {
                 self.calls.remove(&id);
@@ -169,16 +169,16 @@ impl ClusterClient {
     fn succeed(&mut self, id: CallId, reply: Reply) {
         let Some(call) = self.calls.remove(&id) else { return };
         if let Some(node) = call.node.filter(|_| call.mode != CallMode::Blocking) {
-            return self.ended.push((id, Ok((node, reply))));
+            return self.ended_calls.push((id, Ok((node, reply))));
         }
-        let CallCounters { moved, asked, .. } = call.counts;
+        let CallCounters { moved_redirects: moved, ask_redirects: asked, .. } = call.counts;
         self.report(id, CallResult::Ok { reply, moved, asked });
     }
 
     pub(super) fn fail(&mut self, id: CallId, error: String) {
         match self.calls.remove(&id) {
             Some(call) if call.mode != CallMode::Blocking => {
-                self.ended.push((id, Err(call.cause.unwrap_or(FailureCause::NoConnection))));
+                self.ended_calls.push((id, Err(call.cause.unwrap_or(FailureCause::NoConnection))));
             }
             Some(call) if call.may_be_applied => self.report(id, CallResult::Unknown(Some(error))),
             Some(_) => self.report(id, CallResult::Rejected(error)),

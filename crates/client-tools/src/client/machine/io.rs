@@ -67,8 +67,8 @@ pub enum SendPurpose {
 pub(crate) enum CallResult {
     Ok {
         reply: Reply,
-        moved: u32,
-        asked: u32,
+        moved_redirects: u32,
+        ask_redirects: u32,
     },
     /// The command was not applied.
     Rejected(String),
@@ -80,11 +80,11 @@ pub(crate) enum CallResult {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct RetryStats {
     /// The number of `MOVED` replies.
-    pub moved: u32,
+    pub moved_redirects: u32,
     /// The number of `ASK` replies.
-    pub asked: u32,
+    pub ask_redirects: u32,
     /// The number of temporary errors, such as `TRYAGAIN`, `CLUSTERDOWN` and `LOADING`.
-    pub waited: u32,
+    pub temporary_errors: u32,
     /// The number of connections that were refused or closed.
-    pub cut: u32,
+    pub connection_errors: u32,
 }

@@ -6,7 +6,7 @@ use super::{ClusterClient, Link, Phase, Stage, Timer, Waiter};
 use crate::cli::io::LinkId;
 use crate::client::address::NodeAddress;
 use crate::client::failure::{Failure, Messages};
-use crate::client::policy::{Disconnected, Offline, Reconnect, Routing, shorter};
+use crate::client::policy::{Disconnected, Offline, Reconnect, Routing, min_timeout};
 use slotlab_common::primitives::{Argv, Millis, Reply, Time};
 use std::collections::VecDeque;
 use std::mem::{replace, take};
@@ -37,7 +37,7 @@ impl ClusterClient {
             was_ready: false,
             is_readonly: false,
             dialed_at: self.now,
-            failures: 0,
+            failures_since_ready: 0,
             failing_since: self.now,
             timer: None,
             replied_at: Time::default(),
@@ -54,7 +54,7 @@ impl ClusterClient {
         (link.phase, link.dialed_at) = (Phase::Connecting, self.now);
         self.effects.push(ClientEffect::Connect(id, link.address.clone()));
         let own = self.policy.discovery.timeout.filter(|_| link.is_dedicated);
-        let timeout = shorter(own, self.policy.timeouts.connect.or(self.policy.timeouts.read));
+        let timeout = min_timeout(own, self.policy.timeouts.connect.or(self.policy.timeouts.read));
         self.set_link_timer(id, timeout.map(|it| (it, Timer::Abort(id, Failure::ConnectTimeout))));
     }
 
@@ -63,7 +63,7 @@ impl ClusterClient {
         self.dial(id);
         let Some(link) = self.links.get_mut(&id) else { return };
         let triggers = self.policy.triggers;
-        if triggers.reconnect_count.is_some_and(|count| count <= link.failures)
+        if triggers.reconnect_count.is_some_and(|count| count <= link.failures_since_ready)
             || triggers.reconnect_time.is_some_and(|time| link.failing_since + time <= self.now)
         {
             link.failing_since = self.now;
@@ -73,13 +73,13 @@ impl ClusterClient {
     }
 
     pub(super) fn is_reconnecting(&self, id: LinkId) -> bool {
-        self.policy.reconnect().is_some() && self.links.get(&id).is_some_and(|it| 0 < it.failures)
+        self.policy.reconnect().is_some() && self.links.get(&id).is_some_and(|it| 0 < it.failures_since_ready)
     }
 
     pub(super) fn on_connected(&mut self, id: LinkId) {
         let Some(link) = self.links.get_mut(&id) else { return };
         link.phase = Phase::Handshake;
-        self.failures.remove(&link.address);
+        self.node_failures.remove(&link.address);
         // One round trip stands for a library's HELLO, CLIENT SETINFO or readiness check.
         let ping = || self.policy.connections.has_handshake.then(|| Argv::from("PING"));
         match self.auth.clone().or_else(ping) {
@@ -91,7 +91,7 @@ impl ClusterClient {
     fn on_ready(&mut self, id: LinkId) {
         self.set_link_timer(id, None);
         let Some(link) = self.links.get_mut(&id) else { return };
-        (link.phase, link.was_ready, link.failures) = (Phase::Ready, true, 0);
+        (link.phase, link.was_ready, link.failures_since_ready) = (Phase::Ready, true, 0);
         for waiter in take(&mut link.queue) {
             self.enqueue(id, waiter);
         }
@@ -124,7 +124,7 @@ impl ClusterClient {
     fn restart_read_timer(&mut self, id: LinkId) {
         let policy = &self.policy;
         let timeout = self.links.get(&id).and_then(|link| match link.pending.front()? {
-            _ if link.is_dedicated => shorter(policy.discovery.timeout, policy.reply_timeout()),
+            _ if link.is_dedicated => min_timeout(policy.discovery.timeout, policy.reply_timeout()),
             Waiter::Handshake => policy.reply_timeout(),
             _ => policy.timeouts.read,
         });
@@ -199,18 +199,18 @@ impl ClusterClient {
     #[inline(never)]
     pub(super) fn fail_link(&mut self, id: LinkId, failure: &Failure) {
         let Some(link) = self.links.get_mut(&id) else { return };
-        self.detours.cut = self.detours.cut.saturating_add(1);
-        link.failures += 1;
+        self.retry_stats.connection_errors = self.retry_stats.connection_errors.saturating_add(1);
+        link.failures_since_ready += 1;
         link.report_unsent(failure, &mut self.effects);
         let is_pooled = self.pool.get(&link.address) == Some(&id);
-        let failures = self.failures.get(&link.address).copied().unwrap_or(0);
+        let failures = self.node_failures.get(&link.address).copied().unwrap_or(0);
         match self.policy.connections.when_disconnected {
             Disconnected::Reconnect(it) if is_pooled && (link.was_ready || it.is_eager) => {
                 return self.reconnect(id, it, failure);
             }
             Disconnected::Redial { dials, pause, max_failures }
                 if link.phase == Phase::Connecting
-                    && link.failures < dials
+                    && link.failures_since_ready < dials
                     && failures < max_failures =>
             {
                 link.phase = Phase::Paused;
@@ -220,7 +220,7 @@ impl ClusterClient {
         }
         let Some(link) = self.remove_link(id) else { return };
         if is_pooled {
-            self.failures.insert(link.address.clone(), failures.saturating_add(1));
+            self.node_failures.insert(link.address.clone(), failures.saturating_add(1));
         }
         if self.policy.routing == Routing::EachSeed {
             self.seed_index = (self.seed_index + 1) % self.seeds.len();
@@ -234,7 +234,7 @@ impl ClusterClient {
     #[inline(never)]
     fn reconnect(&mut self, id: LinkId, policy: Reconnect, failure: &Failure) {
         let Some(link) = self.links.get_mut(&id) else { return };
-        if link.failures == 1 {
+        if link.failures_since_ready == 1 {
             link.failing_since = self.now;
         }
         link.phase = Phase::Paused;
@@ -257,7 +257,7 @@ impl ClusterClient {
                 failed.push(waiter);
             }
         }
-        let pause = policy.delay.draw(link.failures, Millis(0), &mut self.rng);
+        let pause = policy.delay.sample(link.failures_since_ready, Millis(0), &mut self.rng);
         self.set_link_timer(id, Some((pause, Timer::Redial(id))));
         for waiter in &failed {
             self.fail_waiter(waiter, failure);

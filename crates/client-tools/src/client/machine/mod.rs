@@ -44,7 +44,7 @@ pub(crate) struct ClusterClient {
     /// The connection that carries the commands for each node.
     pool: BTreeMap<NodeAddress, LinkId>,
     /// How many connections to a node have failed in a row.
-    failures: BTreeMap<NodeAddress, u32>,
+    node_failures: BTreeMap<NodeAddress, u32>,
     /// The current call, and those that go on after their timeout.
     calls: BTreeMap<CallId, Call>,
     /// The call that the caller waits for.
@@ -55,13 +55,13 @@ pub(crate) struct ClusterClient {
     next_link: u32,
     next_call: u32,
     last_timer: u32,
-    pub(crate) detours: RetryStats,
+    pub(crate) retry_stats: RetryStats,
     pub(crate) effects: Vec<ClientEffect>,
     pub(crate) result: Option<CallResult>,
     /// The pipelined calls that have ended.
-    pub(crate) ended: Vec<(CallId, CallEnd)>,
+    pub(crate) ended_calls: Vec<(CallId, CallEnd)>,
     /// The round-robin position for replica reads in each master's shard.
-    read_turns: BTreeMap<NodeAddress, usize>,
+    read_cursors: BTreeMap<NodeAddress, usize>,
 }
 
 #[derive(Clone, Debug)]
@@ -69,7 +69,7 @@ struct Call {
     command: Argv,
     slot: Slot,
     /// The number of replicas that `WAIT` must confirm.
-    wait: u32,
+    wait_replicas: u32,
     started_at: Time,
     stage: Stage,
     /// The node of the current or last try.
@@ -91,14 +91,14 @@ struct CallCounters {
     redirects: u32,
     /// Consecutive connection errors since the last reload.
     errors: u32,
-    moved: u32,
-    asked: u32,
+    moved_redirects: u32,
+    ask_redirects: u32,
 }
 
 #[derive(Clone, Debug)]
 enum Stage {
-    Backoff(Reload, Next),
-    Refresh(Next),
+    Backoff(Reload, NextAttempt),
+    Refresh(NextAttempt),
     Queued(LinkId),
     /// The command was discarded, but its caller still waits for a reply.
     Dropped,
@@ -107,7 +107,7 @@ enum Stage {
 
 /// The next step of a call once its wait is over.
 #[derive(Clone, Debug)]
-enum Next {
+enum NextAttempt {
     Mapped,
     RandomMaster,
     Node(NodeAddress),
@@ -127,7 +127,7 @@ struct Link {
     is_readonly: bool,
     dialed_at: Time,
     /// The number of failures since it was last ready.
-    failures: u32,
+    failures_since_ready: u32,
     /// The time of the first of those failures, or of the last reload that they caused.
     failing_since: Time,
     timer: Option<u32>,
@@ -170,7 +170,7 @@ enum Timer {
     Redial(LinkId),
     Backoff(CallId),
     CallTimeout,
-    Period,
+    PeriodicReload,
 }
 
 impl ClusterClient {
@@ -197,7 +197,7 @@ impl ClusterClient {
             refresh: refresh::RefreshState::default(),
             links: BTreeMap::new(),
             pool: BTreeMap::new(),
-            failures: BTreeMap::new(),
+            node_failures: BTreeMap::new(),
             calls: BTreeMap::new(),
             current: None,
             timers: BTreeMap::new(),
@@ -205,11 +205,11 @@ impl ClusterClient {
             next_link: 0,
             next_call: 0,
             last_timer: 0,
-            detours: RetryStats::default(),
+            retry_stats: RetryStats::default(),
             effects: Vec::new(),
             result: None,
-            ended: Vec::new(),
-            read_turns: BTreeMap::new(),
+            ended_calls: Vec::new(),
+            read_cursors: BTreeMap::new(),
         }
     }
 
@@ -228,7 +228,7 @@ impl ClusterClient {
                 Some(Timer::Redial(link)) => self.redial(link),
                 Some(Timer::Backoff(call)) => self.after_backoff(call),
                 Some(Timer::CallTimeout) => self.on_call_timer(),
-                Some(Timer::Period) => self.on_period(),
+                Some(Timer::PeriodicReload) => self.on_periodic_reload(),
                 None => {}
             },
         }

@@ -81,7 +81,7 @@ impl ClusterClient {
     /// The node of this master's shard that gets the next read.
     pub(super) fn next_reader(&mut self, master: NodeAddress) -> NodeAddress {
         let Some(replicas) = self.map.replicas.get(&master) else { return master };
-        let turn = self.read_turns.entry(master.clone()).or_default();
+        let turn = self.read_cursors.entry(master.clone()).or_default();
         *turn = (*turn + 1) % (replicas.len() + 1);
         replicas.get(*turn).cloned().unwrap_or(master)
     }

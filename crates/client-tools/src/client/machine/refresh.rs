@@ -1,7 +1,7 @@
 //! Loading the slot map. At most one load runs at a time.
 
 use super::io::{CallId, SendPurpose};
-use super::{ClusterClient, Next, Stage, Timer, Waiter};
+use super::{ClusterClient, NextAttempt, Stage, Timer, Waiter};
 use crate::cli::io::LinkId;
 use crate::client::address::NodeAddress;
 use crate::client::failure::Failure;
@@ -24,7 +24,7 @@ pub(super) struct RefreshState {
     rotation: usize,
     loaded_at: Option<Time>,
     loads: u32,
-    next_period: Option<Time>,
+    next_periodic_reload: Option<Time>,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -46,7 +46,7 @@ impl ClusterClient {
     }
 
     pub(crate) fn next_reload(&self) -> Option<Time> {
-        self.refresh.next_period.or(self.expiry())
+        self.refresh.next_periodic_reload.or(self.expiry())
     }
 
     fn expiry(&self) -> Option<Time> {
@@ -60,7 +60,7 @@ impl ClusterClient {
     }
 
     pub(super) fn reload_in_background(&mut self) {
-        if self.policy.triggers.is_adaptive && self.is_gap_over() {
+        if self.policy.triggers.is_adaptive && self.has_min_interval_passed() {
             self.refresh.triggered_at = Some(self.now);
             self.start_load(None);
         }
@@ -71,11 +71,11 @@ impl ClusterClient {
     }
 
     pub(super) fn is_reload_due(&self) -> bool {
-        self.refresh.is_deferred && self.is_gap_over()
+        self.refresh.is_deferred && self.has_min_interval_passed()
     }
 
-    fn is_gap_over(&self) -> bool {
-        self.refresh.triggered_at.is_none_or(|at| at + self.policy.triggers.gap <= self.now)
+    fn has_min_interval_passed(&self) -> bool {
+        self.refresh.triggered_at.is_none_or(|at| at + self.policy.triggers.min_interval <= self.now)
     }
 
     pub(super) fn note_failed_node(&mut self, node: Option<NodeAddress>, reload: Reload) {
@@ -87,20 +87,20 @@ impl ClusterClient {
     }
 
     #[inline(never)]
-    pub(super) fn on_period(&mut self) {
-        self.schedule_period();
+    pub(super) fn on_periodic_reload(&mut self) {
+        self.schedule_periodic_reload();
         self.start_load(None);
     }
 
-    fn schedule_period(&mut self) {
+    fn schedule_periodic_reload(&mut self) {
         if let Some(period) = self.policy.triggers.period {
-            self.refresh.next_period = Some(self.now + period);
-            self.start_timer(period, Timer::Period);
+            self.refresh.next_periodic_reload = Some(self.now + period);
+            self.start_timer(period, Timer::PeriodicReload);
         }
     }
 
     /// Suspends a call until the map is loaded, preferably from `first`.
-    pub(super) fn wait_for_refresh(&mut self, id: CallId, next: Next, first: Option<NodeAddress>) {
+    pub(super) fn wait_for_refresh(&mut self, id: CallId, next: NextAttempt, first: Option<NodeAddress>) {
         self.set_stage(id, Stage::Refresh(next));
         self.refresh.waiting.push(id);
         if take(&mut self.refresh.is_deferred) {
@@ -200,7 +200,7 @@ impl ClusterClient {
         };
         let Some(load) = &mut self.refresh.running else { return };
         load.sources.retain(|source| *source != id);
-        let rank = |map: &SlotMap| (map.is_loaded, map.healthy);
+        let rank = |map: &SlotMap| (map.is_loaded, map.healthy_nodes);
         if load.best.as_ref().is_none_or(|best| rank(best) < rank(&map)) {
             load.best = Some(map);
         }
@@ -233,7 +233,7 @@ impl ClusterClient {
         }
         for id in waiting {
             if let Some(Stage::Refresh(next)) = self.calls.get(&id).map(|it| it.stage.clone()) {
-                self.proceed(id, error.clone().map_or(next, Next::Fail));
+                self.proceed(id, error.clone().map_or(next, NextAttempt::Fail));
             }
         }
     }
@@ -246,10 +246,10 @@ impl ClusterClient {
         self.refresh.loaded_at = Some(self.now);
         self.refresh.loads += 1;
         if self.refresh.loads == 1 {
-            self.schedule_period();
+            self.schedule_periodic_reload();
         }
         match self.policy.connections.when_disconnected {
-            Disconnected::Avoid => self.failures.clear(),
+            Disconnected::Avoid => self.node_failures.clear(),
             Disconnected::Reconnect(reconnect) if reconnect.is_eager => {
                 let masters: Vec<_> = self.map.masters().cloned().collect();
                 masters.iter().for_each(|master| _ = self.link_to(master));

@@ -2,7 +2,7 @@
 
 use super::io::CallId;
 use super::pipeline::FailureCause;
-use super::{Call, ClusterClient, Next, Stage, Timer};
+use super::{Call, ClusterClient, NextAttempt, Stage, Timer};
 use crate::client::address::NodeAddress;
 use crate::client::failure::Failure;
 use crate::client::policy::{Delay, Limit, Reaction, Reload, RetryLimits, Target};
@@ -12,10 +12,10 @@ impl ClusterClient {
     #[inline(never)]
     pub(super) fn on_failure(&mut self, id: CallId, failure: &Failure) {
         let Some((mut reaction, redirection)) = self.classify(id, failure) else { return };
-        let (budget, messages) = (self.policy.budget, self.policy.messages);
+        let (budget, messages) = (self.policy.retry_limits, self.policy.messages);
         let Some(call) = self.calls.get_mut(&id) else { return };
         call.cause = Some(FailureCause::of(failure, &call.stage));
-        let nth = reaction.limit.and_then(|limit| call.spend(limit, &budget));
+        let nth = reaction.limit.and_then(|limit| call.count_attempt(limit, &budget));
         let error = match (reaction.limit, nth) {
             (None, _) => Some("{last}"),
             _ if call.time_left(&budget, self.now) == Some(Millis(0)) => Some(messages.deadline),
@@ -26,7 +26,7 @@ impl ClusterClient {
         let last = || messages.describe(failure, call.node.as_ref());
         let error = error.map(|template| template.replace("{last}", &last()));
         if let Some(error) = &error {
-            if reaction.limit.is_some() && !budget.learns_from_last {
+            if reaction.limit.is_some() && !budget.last_try_updates_map {
                 return self.fail(id, error.clone());
             }
             // No retry follows, so skip a backoff. A fixed pause is kept because it belongs to the reload.
@@ -34,22 +34,22 @@ impl ClusterClient {
                 reaction.delay = Delay::Fixed(0);
             }
         }
-        let share = call.share_of_time(&budget, self.now);
-        let pause = reaction.delay.draw(nth.unwrap_or(1), share, &mut self.rng);
+        let share = call.max_backoff(&budget, self.now);
+        let pause = reaction.delay.sample(nth.unwrap_or(1), share, &mut self.rng);
         let (slot, node) = (call.slot, call.node.clone().filter(|_| !call.is_guess));
         match &redirection {
-            Some(next @ (Next::Node(target) | Next::Asking(target))) => {
-                if self.policy.patches_on_moved && matches!(next, Next::Node(_)) {
+            Some(next @ (NextAttempt::Node(target) | NextAttempt::Asking(target))) => {
+                if self.policy.patches_on_moved && matches!(next, NextAttempt::Node(_)) {
                     self.map.patch(slot, target);
                 }
                 self.learn_node(target, error.is_none());
             }
             _ => self.note_failed_node(node.clone(), reaction.reload),
         }
-        let next = error.map(Next::Fail).or(redirection).unwrap_or(match (reaction.target, node) {
-            (Target::SameOnce, Some(node)) if nth == Some(1) => Next::Node(node),
-            (Target::SameOnce | Target::Mapped, _) => Next::Mapped,
-            (Target::RandomMaster, _) => Next::RandomMaster,
+        let next = error.map(NextAttempt::Fail).or(redirection).unwrap_or(match (reaction.target, node) {
+            (Target::SameOnce, Some(node)) if nth == Some(1) => NextAttempt::Node(node),
+            (Target::SameOnce | Target::Mapped, _) => NextAttempt::Mapped,
+            (Target::RandomMaster, _) => NextAttempt::RandomMaster,
         });
         self.set_stage(id, Stage::Backoff(reaction.reload, next));
         if pause == Millis(0) {
@@ -60,7 +60,7 @@ impl ClusterClient {
     }
 
     /// Counts a failure. Returns the policy's reaction to it, and where a redirection leads.
-    fn classify(&mut self, id: CallId, failure: &Failure) -> Option<(Reaction, Option<Next>)> {
+    fn classify(&mut self, id: CallId, failure: &Failure) -> Option<(Reaction, Option<NextAttempt>)> {
         let (policy, call) = (&self.policy, self.calls.get_mut(&id)?);
         let reaction = match failure {
             Failure::Reply(error) => return self.classify_reply(id, error),
@@ -77,34 +77,34 @@ impl ClusterClient {
             Failure::Offline | Failure::CallTimeout(_) | Failure::QueueTimeout(_) => Reaction::FAIL,
         };
         call.counts.errors += 1;
-        if call.counts.errors < policy.triggers.error_count.min(policy.budget.retries + 1) {
-            return Some((reaction.after(Delay::Fixed(0)).reloading(Reload::No), None));
+        if call.counts.errors < policy.triggers.error_count.min(policy.retry_limits.retries + 1) {
+            return Some((reaction.with_delay(Delay::Fixed(0)).with_reload(Reload::No), None));
         }
         call.counts.errors = 0;
         Some((reaction, None))
     }
 
-    fn classify_reply(&mut self, id: CallId, error: &str) -> Option<(Reaction, Option<Next>)> {
+    fn classify_reply(&mut self, id: CallId, error: &str) -> Option<(Reaction, Option<NextAttempt>)> {
         let (policy, call) = (&self.policy, self.calls.get_mut(&id)?);
         call.counts.errors = 0;
         let code = error.split(' ').next().unwrap_or_default();
         let target = call.node.as_ref().and_then(|from| policy.endpoints.redirection(error, from));
         Some(match (code, target) {
             ("MOVED", Some(target)) => {
-                call.counts.moved += 1;
-                self.detours.moved += 1;
-                let reloads = self.detours.moved.is_multiple_of(policy.triggers.moved_count);
+                call.counts.moved_redirects += 1;
+                self.retry_stats.moved_redirects += 1;
+                let reloads = self.retry_stats.moved_redirects.is_multiple_of(policy.triggers.moved_count);
                 let reload = if reloads { policy.on_moved.reload } else { Reload::No };
-                (policy.on_moved.reloading(reload), Some(Next::Node(target)))
+                (policy.on_moved.with_reload(reload), Some(NextAttempt::Node(target)))
             }
             ("ASK", Some(target)) => {
-                call.counts.asked += 1;
-                self.detours.asked += 1;
-                (policy.on_ask, Some(Next::Asking(target)))
+                call.counts.ask_redirects += 1;
+                self.retry_stats.ask_redirects += 1;
+                (policy.on_ask, Some(NextAttempt::Asking(target)))
             }
             _ => {
                 let temporary = policy.on_error.iter().find(|(codes, _)| codes.contains(&code));
-                self.detours.waited += u32::from(temporary.is_some());
+                self.retry_stats.temporary_errors += u32::from(temporary.is_some());
                 (temporary.map_or(Reaction::FAIL, |(_, reaction)| *reaction), None)
             }
         })
@@ -113,7 +113,7 @@ impl ClusterClient {
     /// Records a node that a redirection named.
     fn learn_node(&mut self, node: &NodeAddress, is_followed: bool) {
         self.map.nodes.insert(node.clone());
-        self.failures.remove(node);
+        self.node_failures.remove(node);
         if is_followed && !self.policy.has_slot_map() {
             self.pool.clear();
         }
@@ -127,11 +127,11 @@ impl ClusterClient {
             Reload::Background => self.reload_in_background(),
             Reload::Deferred => self.defer_reload(),
             Reload::Blocking => {
-                let redirector = call.node.clone().filter(|_| matches!(next, Next::Node(_)));
+                let redirector = call.node.clone().filter(|_| matches!(next, NextAttempt::Node(_)));
                 return self.wait_for_refresh(id, next, redirector);
             }
         }
-        if matches!(next, Next::Mapped) && self.is_reload_due() {
+        if matches!(next, NextAttempt::Mapped) && self.is_reload_due() {
             self.wait_for_refresh(id, next, None);
         } else {
             self.proceed(id, next);
@@ -141,7 +141,7 @@ impl ClusterClient {
 
 impl Call {
     /// Counts another try against a limit, and returns its number. `None` if none is left.
-    fn spend(&mut self, limit: Limit, budget: &RetryLimits) -> Option<u32> {
+    fn count_attempt(&mut self, limit: Limit, budget: &RetryLimits) -> Option<u32> {
         let (used, allowed) = match limit {
             Limit::Redirects => (&mut self.counts.redirects, budget.redirects),
             Limit::Retries => {
@@ -157,7 +157,7 @@ impl Call {
         Some((self.started_at + budget.deadline?).since(now))
     }
 
-    fn share_of_time(&self, budget: &RetryLimits, now: Time) -> Millis {
+    fn max_backoff(&self, budget: &RetryLimits, now: Time) -> Millis {
         let tries_left = u64::from(budget.retries.saturating_sub(self.counts.retries)) + 1;
         Millis(self.time_left(budget, now).unwrap_or_default().0 / tries_left.pow(2))
     }

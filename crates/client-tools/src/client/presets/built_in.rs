@@ -41,8 +41,8 @@ const TIMEOUT: ClientOption = ClientOption::new(
 
 const TEMPORARY_ERRORS: &[&str] =
     &["TRYAGAIN", "CLUSTERDOWN", "LOADING", "MASTERDOWN", "NOREPLICAS", "READONLY"];
-const FAIL_AND_RELOAD: Reaction = Reaction::FAIL.reloading(Reload::Deferred);
-const RETRY_SOON: Reaction = Reaction::RETRY.after(Delay::Fixed(50));
+const FAIL_AND_RELOAD: Reaction = Reaction::FAIL.with_reload(Reload::Deferred);
+const RETRY_SOON: Reaction = Reaction::RETRY.with_delay(Delay::Fixed(50));
 
 /// Never resends, and reloads the map before the call that follows a failure.
 const APPLICATION: Policy = Policy {
@@ -54,7 +54,7 @@ const APPLICATION: Policy = Policy {
         pipelines_asking: false,
         ..BASE.connections
     },
-    budget: RetryLimits { redirects: 5, ..BASE.budget },
+    retry_limits: RetryLimits { redirects: 5, ..BASE.retry_limits },
     patches_on_moved: true,
     on_refused: FAIL_AND_RELOAD,
     on_closed: FAIL_AND_RELOAD,
@@ -64,10 +64,10 @@ const APPLICATION: Policy = Policy {
 
 /// Has no timeout, and retries for half a minute whatever was certainly not applied.
 pub(crate) const LOAD: Policy = Policy {
-    budget: RetryLimits { retries: 599, ..BASE.budget },
+    retry_limits: RetryLimits { retries: 599, ..BASE.retry_limits },
     on_moved: Reaction::RETRY,
     on_ask: Reaction::RETRY,
-    on_refused: RETRY_SOON.reloading(Reload::Blocking),
+    on_refused: RETRY_SOON.with_reload(Reload::Blocking),
     on_closed: Reaction::FAIL,
     on_error: &[(TEMPORARY_ERRORS, RETRY_SOON)],
     ..APPLICATION
@@ -77,12 +77,12 @@ pub(crate) const LOAD: Policy = Policy {
 pub(crate) const PIPELINE: Policy = Policy {
     routing: Routing::SlotMap,
     discovery: Discovery { avoids_failed: true, ..BASE.discovery },
-    triggers: ReloadTriggers { gap: Millis(250), period: Some(Millis(1000)), ..BASE.triggers },
+    triggers: ReloadTriggers { min_interval: Millis(250), period: Some(Millis(1000)), ..BASE.triggers },
     patches_on_moved: true,
-    on_moved: Reaction::REDIRECT.reloading(Reload::Background),
-    on_refused: Reaction::FAIL.reloading(Reload::Background),
-    on_closed: Reaction::FAIL.reloading(Reload::Background),
-    budget: APPLICATION.budget,
+    on_moved: Reaction::REDIRECT.with_reload(Reload::Background),
+    on_refused: Reaction::FAIL.with_reload(Reload::Background),
+    on_closed: Reaction::FAIL.with_reload(Reload::Background),
+    retry_limits: APPLICATION.retry_limits,
     ..STANDALONE_PIPELINE
 };
 
@@ -101,7 +101,7 @@ pub(crate) const WRITER: Policy = Policy {
     endpoints: Endpoints::Named,
     timeouts: Timeouts { read: Some(WRITER_TIMEOUT), ..BASE.timeouts },
     connections: APPLICATION.connections,
-    budget: RetryLimits { redirects: 3, ..BASE.budget },
+    retry_limits: RetryLimits { redirects: 3, ..BASE.retry_limits },
     on_ask: Reaction::FAIL,
     ..BASE
 };

@@ -34,7 +34,7 @@ pub(super) const V9_22: Preset = Preset {
         on_closed: RETRY_22,
         on_error: &[
             (TEMPORARY_ERRORS, RETRY_22),
-            (&["READONLY"], RETRY_22.reloading(Reload::Background)),
+            (&["READONLY"], RETRY_22.with_reload(Reload::Background)),
         ],
         ..POLICY
     },
@@ -77,23 +77,23 @@ const DIAL_TIMEOUT: ClientOption = ClientOption::new(
 
 const TEMPORARY_ERRORS: &[&str] = &["TRYAGAIN", "CLUSTERDOWN", "LOADING", "MASTERDOWN"];
 const RETRY_21: Reaction =
-    Reaction::RETRY.after(Delay::Jittered { min: 8, base: 8, cap: 512 }).to(Target::SameOnce);
-const RETRY_22: Reaction = RETRY_21.after(Delay::Jittered { min: 10, base: 10, cap: 1000 });
+    Reaction::RETRY.with_delay(Delay::Jittered { min: 8, base: 8, cap: 512 }).with_target(Target::SameOnce);
+const RETRY_22: Reaction = RETRY_21.with_delay(Delay::Jittered { min: 10, base: 10, cap: 1000 });
 
 const POLICY: Policy = Policy {
-    triggers: ReloadTriggers { gap: Millis(200), ..BASE.triggers },
+    triggers: ReloadTriggers { min_interval: Millis(200), ..BASE.triggers },
     connections: Connections {
         // A pool fails fast after as many errors as it has connections: ten on two cores.
         when_disconnected: Disconnected::Redial { dials: 5, pause: Millis(100), max_failures: 10 },
         ..BASE.connections
     },
-    on_moved: Reaction::RETRY.reloading(Reload::Background),
-    on_ask: Reaction::RETRY.reloading(Reload::Background),
+    on_moved: Reaction::RETRY.with_reload(Reload::Background),
+    on_ask: Reaction::RETRY.with_reload(Reload::Background),
     on_refused: RETRY_21,
     on_closed: RETRY_21,
     on_error: &[
         (TEMPORARY_ERRORS, RETRY_21),
-        (&["READONLY"], RETRY_21.reloading(Reload::Background)),
+        (&["READONLY"], RETRY_21.with_reload(Reload::Background)),
     ],
     messages: &Messages {
         connect: "dial tcp {host}:{port}: connect: {lowercase}",

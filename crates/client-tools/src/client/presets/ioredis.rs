@@ -66,8 +66,8 @@ const RETRY_DELAY: ClientOption = ClientOption::new(
     &[Off, millis(100), millis(500), seconds(1)],
 );
 
-const RETRY_ELSEWHERE: Reaction = Reaction::RETRY.after(Delay::Fixed(100)).to(Target::RandomMaster);
-const RELOAD_AND_RETRY: Reaction = RETRY_ELSEWHERE.reloading(Reload::Blocking);
+const RETRY_ELSEWHERE: Reaction = Reaction::RETRY.with_delay(Delay::Fixed(100)).with_target(Target::RandomMaster);
+const RELOAD_AND_RETRY: Reaction = RETRY_ELSEWHERE.with_reload(Reload::Blocking);
 const CLOSED: &str = "Error: Connection is closed.";
 const TIMED_OUT: &str = "Error: Command timed out";
 
@@ -84,9 +84,9 @@ const POLICY: Policy = Policy {
         close_removed_after: Some(Millis::from_s(2)),
         ..BASE.connections
     },
-    budget: RetryLimits { learns_from_last: false, ..BASE.budget },
+    retry_limits: RetryLimits { last_try_updates_map: false, ..BASE.retry_limits },
     patches_on_moved: true,
-    on_moved: Reaction::RETRY.reloading(Reload::Background),
+    on_moved: Reaction::RETRY.with_reload(Reload::Background),
     on_ask: Reaction::RETRY,
     on_refused: RELOAD_AND_RETRY,
     on_closed: RELOAD_AND_RETRY,

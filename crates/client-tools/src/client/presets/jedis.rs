@@ -54,13 +54,13 @@ const CONNECT_TIMEOUT: ClientOption = ClientOption::new(
 );
 
 const ON_CONNECTION_ERROR: Reaction =
-    Reaction::RETRY.after(Delay::UntilDeadline).reloading(Reload::Blocking);
+    Reaction::RETRY.with_delay(Delay::UntilDeadline).with_reload(Reload::Blocking);
 
 const POLICY: Policy = Policy {
     discovery: Discovery { order: DiscoveryOrder::SeedsFirst, ..BASE.discovery },
     triggers: ReloadTriggers { error_count: 2, ..BASE.triggers },
     connections: Connections { notices_close: false, pipelines_asking: false, ..BASE.connections },
-    on_moved: Reaction::RETRY.reloading(Reload::Blocking),
+    on_moved: Reaction::RETRY.with_reload(Reload::Blocking),
     on_ask: Reaction::RETRY,
     on_refused: ON_CONNECTION_ERROR,
     on_closed: ON_CONNECTION_ERROR,

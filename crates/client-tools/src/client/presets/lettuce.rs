@@ -26,7 +26,7 @@ pub(super) const V7: Preset = Preset {
     measured_version: Some("7.7.0"),
     options: &[TIMEOUT, PERIOD, ADAPTIVE.with_default(On), REDIRECTS, REPLAY_FILTER, REJECT],
     policy: &Policy {
-        triggers: ReloadTriggers { gap: Millis::from_s(5), ..POLICY.triggers },
+        triggers: ReloadTriggers { min_interval: Millis::from_s(5), ..POLICY.triggers },
         ..POLICY
     },
 };
@@ -90,7 +90,7 @@ const UNABLE_TO_CONNECT: &str = "Unable to connect to {host}/<unresolved>:{port}
 
 const POLICY: Policy = Policy {
     discovery: Discovery { order: DiscoveryOrder::All, ..BASE.discovery },
-    triggers: ReloadTriggers { gap: Millis::from_s(30), reconnect_count: Some(5), ..BASE.triggers },
+    triggers: ReloadTriggers { min_interval: Millis::from_s(30), reconnect_count: Some(5), ..BASE.triggers },
     timeouts: Timeouts { connect: Some(Millis::from_s(10)), ..BASE.timeouts },
     connections: Connections {
         when_disconnected: Disconnected::Reconnect(Reconnect {
@@ -103,11 +103,11 @@ const POLICY: Policy = Policy {
         close_removed_after: Some(Millis(0)),
         ..BASE.connections
     },
-    budget: RetryLimits { learns_from_last: false, ..BASE.budget },
-    on_moved: Reaction::REDIRECT.reloading(Reload::Background),
-    on_ask: Reaction::REDIRECT.reloading(Reload::Background),
+    retry_limits: RetryLimits { last_try_updates_map: false, ..BASE.retry_limits },
+    on_moved: Reaction::REDIRECT.with_reload(Reload::Background),
+    on_ask: Reaction::REDIRECT.with_reload(Reload::Background),
     on_removed: Reaction::REDIRECT,
-    on_uncovered: Some(Reaction::FAIL.reloading(Reload::Background)),
+    on_uncovered: Some(Reaction::FAIL.with_reload(Reload::Background)),
     messages: &Messages {
         connect: UNABLE_TO_CONNECT,
         connect_timeout: UNABLE_TO_CONNECT,

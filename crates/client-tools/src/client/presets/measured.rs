@@ -98,7 +98,7 @@ impl Measurement {
 
     pub(in crate::client) fn is_missing_for_options(self, config: &ClientConfig) -> bool {
         let changed: Vec<_> =
-            config.changed().iter().map(|(it, value)| (it.meaning, *value)).collect();
+            config.changed().iter().map(|(it, value)| (it.kind, *value)).collect();
         config.preset().measured_version.is_some()
             && !changed.is_empty()
             && !self

@@ -99,8 +99,8 @@ const fn policy(delay: Delay, messages: &'static Messages) -> Policy {
             close_removed_after: Some(Millis(0)),
             ..BASE.connections
         },
-        budget: RetryLimits { learns_from_last: false, ..BASE.budget },
-        on_moved: Reaction::REDIRECT.reloading(Reload::Blocking),
+        retry_limits: RetryLimits { last_try_updates_map: false, ..BASE.retry_limits },
+        on_moved: Reaction::REDIRECT.with_reload(Reload::Blocking),
         messages,
         ..BASE
     }

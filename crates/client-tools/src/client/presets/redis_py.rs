@@ -55,12 +55,12 @@ const RETRY: ClientOption = ClientOption::new(
 );
 
 /// There is no backoff. The pause is the time that Python takes to rebuild the map, as measured.
-const RETRY_5: Reaction = Reaction::RETRY.after(Delay::Fixed(12)).reloading(Reload::Blocking);
+const RETRY_5: Reaction = Reaction::RETRY.with_delay(Delay::Fixed(12)).with_reload(Reload::Blocking);
 const RETRY_8: Reaction = Reaction::RETRY
-    .after(Delay::Jittered { min: 0, base: 10, cap: 1000 })
-    .reloading(Reload::Deferred);
+    .with_delay(Delay::Jittered { min: 0, base: 10, cap: 1000 })
+    .with_reload(Reload::Deferred);
 const ON_CLUSTER_DOWN: Reaction =
-    Reaction::RETRY.after(Delay::Fixed(250)).reloading(Reload::Blocking);
+    Reaction::RETRY.with_delay(Delay::Fixed(250)).with_reload(Reload::Blocking);
 
 const POLICY_5: Policy = Policy {
     discovery: Discovery {
@@ -71,13 +71,13 @@ const POLICY_5: Policy = Policy {
     },
     triggers: ReloadTriggers { moved_count: 5, ..BASE.triggers },
     connections: Connections { pipelines_asking: false, ..BASE.connections },
-    budget: RetryLimits { redirects: 15, ..BASE.budget },
+    retry_limits: RetryLimits { redirects: 15, ..BASE.retry_limits },
     patches_on_moved: true,
-    on_moved: Reaction::REDIRECT.reloading(Reload::Blocking),
+    on_moved: Reaction::REDIRECT.with_reload(Reload::Blocking),
     on_refused: RETRY_5,
     on_closed: RETRY_5,
     on_error: &[
-        (&["TRYAGAIN"], Reaction::REDIRECT.after(Delay::Late { free: 8, pause: 50 })),
+        (&["TRYAGAIN"], Reaction::REDIRECT.with_delay(Delay::AfterImmediate { free: 8, pause: 50 })),
         (&["CLUSTERDOWN"], ON_CLUSTER_DOWN),
     ],
     messages: &MESSAGES,
@@ -86,8 +86,8 @@ const POLICY_5: Policy = Policy {
 
 const POLICY_8: Policy = Policy {
     discovery: Discovery { order: DiscoveryOrder::Shuffled, ..POLICY_5.discovery },
-    triggers: ReloadTriggers { gap: Millis::from_s(1), ..POLICY_5.triggers },
-    on_moved: Reaction::REDIRECT.reloading(Reload::Deferred),
+    triggers: ReloadTriggers { min_interval: Millis::from_s(1), ..POLICY_5.triggers },
+    on_moved: Reaction::REDIRECT.with_reload(Reload::Deferred),
     on_refused: RETRY_8,
     on_closed: RETRY_8,
     messages: &Messages {

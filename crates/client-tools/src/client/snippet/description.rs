@@ -9,7 +9,7 @@ use slotlab_common::i18n::{Lang, text, word};
 /// A short label that says what an option controls.
 #[inline(never)]
 pub fn option_help(lang: Lang, option: &ClientOption) -> String {
-    let id = match option.meaning {
+    let id = match option.kind {
         OptionKind::CommandTimeout => "client-help-command-timeout",
         OptionKind::QueueTimeout => "client-help-queue-timeout",
         OptionKind::RejectInFlight => "client-help-reject-in-flight",
@@ -34,7 +34,7 @@ pub fn option_help(lang: Lang, option: &ClientOption) -> String {
 /// How a library version reacts to a failed master by default, and which options change that.
 #[inline(never)]
 pub fn describe(lang: Lang, preset: &Preset) -> String {
-    let default = |kind| preset.options.iter().find(|it| it.meaning == kind).map(|it| it.default);
+    let default = |kind| preset.options.iter().find(|it| it.kind == kind).map(|it| it.default);
     let is_on = |kind| default(kind).is_some_and(|value| value != OptionValue::Off);
     let id = match preset.library {
         Library::Slotlab => "client-about-default",

@@ -11,7 +11,7 @@ pub(super) fn lettuce(config: &ClientConfig, seeds: &[SeedAddress<'_>]) -> Strin
     let (mut refresh, mut client) = (Vec::new(), Vec::new());
     for (option, value) in config.changed() {
         let name = option.name;
-        match option.meaning {
+        match option.kind {
             OptionKind::CommandTimeout => {
                 statements
                     .push(format!("seeds.forEach(uri -> uri.setTimeout({}))", duration(value)));
@@ -51,16 +51,16 @@ pub(super) fn jedis(config: &ClientConfig, seeds: &[SeedAddress<'_>]) -> String 
         (Vec::new(), vec!["nodes(new HashSet<>(seeds))".to_owned()]);
     // Jedis would derive another deadline from these two.
     let needs_deadline = config.changed().iter().any(|(option, _)| {
-        matches!(option.meaning, OptionKind::SocketTimeout | OptionKind::MaxAttempts)
+        matches!(option.kind, OptionKind::SocketTimeout | OptionKind::MaxAttempts)
     });
     for option in config.preset().options {
         let (name, value) = (option.name, config.value(option));
-        let is_needed = needs_deadline && option.meaning == OptionKind::RetryDeadline;
+        let is_needed = needs_deadline && option.kind == OptionKind::RetryDeadline;
         if value == option.default && !is_needed {
             continue;
         }
         let call = format!("{name}({})", plain(value, "0"));
-        match option.meaning {
+        match option.kind {
             OptionKind::SocketTimeout | OptionKind::ConnectTimeout => connection.push(call),
             OptionKind::MaxAttempts => cluster.push(call),
             _ => cluster.push(format!("{name}({})", duration(value))),

@@ -12,7 +12,7 @@ pub(super) fn ioredis(config: &ClientConfig, seeds: &[SeedAddress<'_>]) -> Strin
     let (mut cluster, mut connection) = (Vec::new(), Vec::new());
     for (option, value) in config.changed() {
         let field = format!("{}: {}", option.name, plain(value, "0"));
-        match option.meaning {
+        match option.kind {
             OptionKind::CommandTimeout | OptionKind::SocketTimeout => connection.push(field),
             _ => cluster.push(field),
         }
@@ -37,7 +37,7 @@ pub(super) fn node_redis(config: &ClientConfig, seeds: &[SeedAddress<'_>]) -> St
     let (mut cluster, mut command, mut connection) = (Vec::new(), Vec::new(), Vec::new());
     for (option, value) in config.changed() {
         let field = format!("{}: {}", option.name, plain(value, "false"));
-        match (option.meaning, value) {
+        match (option.kind, value) {
             (OptionKind::QueueTimeout, _) => {
                 command.push(format!("timeout: {}", plain(value, "undefined")))
             }

@@ -50,7 +50,7 @@ fn option_note(
 ) -> Option<String> {
     let name = ("name", option.name.into());
     Some(match (library, value) {
-        _ if option.meaning == OptionKind::DisableReplay => word(lang, "client-note-replay-filter"),
+        _ if option.kind == OptionKind::DisableReplay => word(lang, "client-note-replay-filter"),
         (Library::GoRedis, OptionValue::Ignored(_)) => text(
             lang,
             "client-note-go-ignored",

@@ -20,7 +20,7 @@ impl Settings {
         let mut settings = Settings::default();
         for (option, value) in config.changed() {
             let entry = |key| format!("{key}{separator}{value}");
-            match option.meaning {
+            match option.kind {
                 OptionKind::CommandTimeout => settings.root.push(entry("timeout")),
                 OptionKind::MaxRedirects => settings.root.push(entry("cluster.max-redirects")),
                 OptionKind::RefreshPeriod => settings.refresh.push(entry("period")),

@@ -21,7 +21,7 @@ const HIGH_TIMEOUT: Millis = Millis(60_000);
 /// A container that runs a server.
 struct ServerContainer<'a> {
     ix: usize,
-    it: &'a PlannedContainer<'a>,
+    container: &'a PlannedContainer<'a>,
     built: &'a BuiltServer,
 }
 
@@ -34,7 +34,7 @@ pub(super) fn check(
     let servers: Vec<ServerContainer> = planned
         .iter()
         .enumerate()
-        .filter_map(|(ix, it)| Some(ServerContainer { ix, it, built: it.server.as_ref()? }))
+        .filter_map(|(ix, container)| Some(ServerContainer { ix, container, built: container.server.as_ref()? }))
         .collect();
     shared_namespaces(planned, spaces, &servers, diagnostics);
     check_port_conflicts(spaces, &servers, diagnostics);
@@ -57,7 +57,7 @@ fn shared_namespaces(
 ) {
     for (number, namespace) in spaces.list.iter().enumerate() {
         let Some(owner) = namespace.owner.map(|ix| &planned[usize::from(ix.0)]) else { continue };
-        let inside = servers.iter().filter(|s| usize::from(spaces.of[s.ix].0) == number).count();
+        let inside = servers.iter().filter(|s| usize::from(spaces.by_container[s.ix].0) == number).count();
         // One of several containers that only hold an address is a deliberate stand-in for a host.
         let is_server =
             servers.iter().any(|s| namespace.owner.is_some_and(|ix| usize::from(ix.0) == s.ix));
@@ -75,12 +75,12 @@ fn check_port_conflicts(
     diagnostics: &mut Diagnostics,
 ) {
     let mut taken: BTreeMap<(u16, u16, Vec<IpAddr>), &str> = BTreeMap::new();
-    for ServerContainer { ix, it, built } in servers {
+    for ServerContainer { ix, container, built } in servers {
         let config = &built.server.config;
         let bus = config.cluster_enabled.then(|| config.bus_port());
         for port in std::iter::once(config.port).chain(bus).filter(|_| config.port != 0) {
-            let key = (spaces.of[*ix].0, port, config.bind.clone());
-            if let Some(first) = taken.insert(key, &it.name) {
+            let key = (spaces.by_container[*ix].0, port, config.bind.clone());
+            if let Some(first) = taken.insert(key, &container.name) {
                 let args = [("port", port.to_string()), ("first", first.to_owned())];
                 diagnostics.add(built.place("port"), DiagnosticCode::PortTwice, args);
             }
@@ -118,11 +118,11 @@ fn ports_unused(
     servers: &[ServerContainer],
     diagnostics: &mut Diagnostics,
 ) {
-    for (ix, it) in planned.iter().enumerate().filter(|(_, it)| it.inside.is_none()) {
-        let here = |server: &&ServerContainer| spaces.of[server.ix] == spaces.of[ix];
+    for (ix, it) in planned.iter().enumerate().filter(|(_, it)| it.parent_container.is_none()) {
+        let here = |server: &&ServerContainer| spaces.by_container[server.ix] == spaces.by_container[ix];
         let known = servers.iter().any(|server| server.ix == ix && !server.built.lacks_config_file)
-            && !it.unclear;
-        for port in it.service.ports.iter().filter(|_| known && spaces.is_own[ix]) {
+            && !it.has_unknown_program;
+        for port in it.service.ports.iter().filter(|_| known && spaces.has_own_network[ix]) {
             let number = port.publish.container_port;
             let listens = |server: &ServerContainer| {
                 let config = &server.built.server.config;
@@ -143,15 +143,15 @@ fn check_config(
     spaces: &Namespaces,
     diagnostics: &mut Diagnostics,
 ) {
-    let ServerContainer { ix, it, built } = server;
+    let ServerContainer { ix, container, built } = server;
     let config = &built.server.config;
     let timeout = config.cluster_node_timeout;
     let ms = || [("ms", timeout.0.to_string())];
-    if !config.cluster_enabled && (built.server.fatal.is_some() || built.lacks_config_file) {
+    if !config.cluster_enabled && (built.server.config_error.is_some() || built.lacks_config_file) {
         return;
     }
     if !config.cluster_enabled {
-        let service = [("service", it.service.name.clone())];
+        let service = [("service", container.service.name.clone())];
         return diagnostics.add(&built.at, DiagnosticCode::ClusterDisabled, service);
     }
     if timeout < LOW_TIMEOUT {
@@ -160,20 +160,20 @@ fn check_config(
     if HIGH_TIMEOUT < timeout {
         diagnostics.add(built.place("cluster-node-timeout"), DiagnosticCode::NodeTimeoutHigh, ms());
     }
-    if config.get("replica-priority").is_some_and(|it| it != "100") {
+    if config.get("replica-priority").is_some_and(|container| container != "100") {
         diagnostics.report(
             built.place("replica-priority"),
             DiagnosticCode::ReplicaPriority,
             Vec::new(),
         );
     }
-    if !config.appendonly && !matches!(it.service.restart, Restart::No) {
-        diagnostics.add(&it.service.restart_at, DiagnosticCode::EmptyMasterReturns, []);
+    if !config.appendonly && !matches!(container.service.restart, Restart::No) {
+        diagnostics.add(&container.service.restart_at, DiagnosticCode::EmptyMasterReturns, []);
     }
     if config.requirepass.is_some() && config.masterauth.is_none() {
         diagnostics.add(built.place("requirepass"), DiagnosticCode::MasterauthMissing, []);
     }
-    let others = servers.iter().any(|other| spaces.of[other.ix] != spaces.of[*ix]);
+    let others = servers.iter().any(|other| spaces.by_container[other.ix] != spaces.by_container[*ix]);
     if others && !config.bind.is_empty() && config.bind.iter().all(IpAddr::is_loopback) {
         let address = [("address", config.bind[0].to_string())];
         diagnostics.add(built.place("bind"), DiagnosticCode::BindLoopback, address);
@@ -200,7 +200,7 @@ fn check_bind(server: &ServerContainer, spaces: &Namespaces, diagnostics: &mut D
     let namespace = spaces.of(server.ix);
     // On another machine, Docker may assign another address of the same range.
     let may_be = |own: Ipv4Addr, ip: Ipv4Addr| {
-        own == ip || !namespace.drawn.is_empty() && own.octets()[0] == ip.octets()[0]
+        own == ip || !namespace.dynamic_networks.is_empty() && own.octets()[0] == ip.octets()[0]
     };
     let is_foreign = |ip: &Ipv4Addr| {
         !ip.is_loopback()
@@ -233,7 +233,7 @@ fn check_published_ports(
     if !config.cluster_enabled || port_of(config.port).is_none() {
         return;
     }
-    let at = &port_place(server, spaces).unwrap_or_else(|| server.it.service.at.clone());
+    let at = &port_location(server, spaces).unwrap_or_else(|| server.container.service.at.clone());
     // Skip the warning if the check of the create job has already reported this as an error.
     if port_of(config.bus_port()).is_none() && !diagnostics.has(DiagnosticCode::BusPortClosed) {
         let args = [("port", config.port.to_string()), ("bus", config.bus_port().to_string())];
@@ -247,9 +247,9 @@ fn check_published_ports(
         }
         return;
     }
-    let shared = servers.iter().filter(|other| spaces.of[other.ix] == spaces.of[server.ix]).count();
+    let shared = servers.iter().filter(|other| spaces.by_container[other.ix] == spaces.by_container[server.ix]).count();
     let known = config.announce_ip.is_some() || 1 < shared;
-    if let Some(address) = inner_address(namespace).filter(|_| !known) {
+    if let Some(address) = bridge_address(namespace).filter(|_| !known) {
         diagnostics.add_once(
             at,
             DiagnosticCode::AnnounceMissing,
@@ -260,14 +260,14 @@ fn check_published_ports(
 
 /// The address that a server on a bridge network learns of itself. (Servers that share a namespace
 /// meet on its loopback instead, which a published port of the same number leads to.)
-fn inner_address(namespace: &Namespace) -> Option<Ipv4Addr> {
+fn bridge_address(namespace: &Namespace) -> Option<Ipv4Addr> {
     namespace.addresses.first().map(|&(_, ip)| ip)
 }
 
 /// The position of the `ports:` entry for the server's client port. `None` unless its container owns the namespace.
-fn port_place(server: &ServerContainer, spaces: &Namespaces) -> Option<FilePlace> {
+fn port_location(server: &ServerContainer, spaces: &Namespaces) -> Option<FilePlace> {
     let port = server.built.server.config.port;
-    let own = server.it.service.ports.iter().find(|p| p.publish.container_port == port);
+    let own = server.container.service.ports.iter().find(|p| p.publish.container_port == port);
     let shared = spaces.of(server.ix).owner.map(|owner| usize::from(owner.0)) != Some(server.ix);
     own.filter(|_| !shared).map(|port| port.at.clone())
 }
@@ -278,9 +278,9 @@ fn check_shared_resources(servers: &[ServerContainer], diagnostics: &mut Diagnos
     let mut folders: BTreeMap<&str, (&str, &str)> = BTreeMap::new();
     let mut announced: BTreeMap<(&str, u16), &str> = BTreeMap::new();
     let mut reported = std::collections::BTreeSet::new();
-    for ServerContainer { it, built, .. } in servers {
+    for ServerContainer { container, built, .. } in servers {
         let config = &built.server.config;
-        let name = it.name.as_str();
+        let name = container.name.as_str();
         // Duplicate container names are reported elsewhere, and only one such container is created.
         let first =
             config.cluster_enabled.then(|| files.insert(&built.server.disk, name)).flatten();
@@ -297,7 +297,7 @@ fn check_shared_resources(servers: &[ServerContainer], diagnostics: &mut Diagnos
             && reported.insert(&built.folder)
         {
             let args = [("folder", built.folder.clone()), ("first", first.into())];
-            diagnostics.add(&it.service.at, DiagnosticCode::DataFolderShared, args);
+            diagnostics.add(&container.service.at, DiagnosticCode::DataFolderShared, args);
         }
         let port = if config.announce_port == 0 { config.port } else { config.announce_port };
         let Some(ip) = &config.announce_ip else { continue };

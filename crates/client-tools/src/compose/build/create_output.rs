@@ -9,13 +9,13 @@ use crate::cli::pins::{is_reachable_by_swaps, pin_pairs};
 use crate::compose::diagnostic_code::DiagnosticCode;
 use crate::compose::diagnostics::Diagnostics;
 use crate::compose::env::shorten;
-use crate::compose::model::fields::PlacedText;
+use crate::compose::model::fields::LocatedText;
 use crate::compose::model::{CREATE_OUTPUT, Project};
 use crate::manager::affinity::Placement;
 use crate::manager::allocate::{group_by_host, interleave};
 use crate::manager::assign::assign;
 use slotlab_common::model::Spec;
-use slotlab_common::model::files::{Files, clean};
+use slotlab_common::model::files::{Files, normalize_path};
 use slotlab_common::model::spec::Program;
 use slotlab_common::primitives::NodeId;
 
@@ -60,13 +60,13 @@ pub(super) fn apply(mut spec: Spec, nodes: &[PinnedNode]) -> Spec {
 
 #[inline(never)]
 fn read_file(
-    path: &PlacedText,
+    path: &LocatedText,
     files: &Files,
     routes: &Routes,
     diagnostics: &mut Diagnostics,
 ) -> Vec<PinnedNode> {
     let key = ("key", CREATE_OUTPUT.to_owned());
-    let file = clean(&path.value).unwrap_or_else(|| shorten(&path.value));
+    let file = normalize_path(&path.value).unwrap_or_else(|| shorten(&path.value));
     let found = match files.get(&file) {
         Some(text) => entries(text)
             .ok_or(DiagnosticCode::CreateOutputIncomplete)

@@ -6,7 +6,7 @@
 
 use crate::cli::Output;
 use crate::cli::args::parse;
-use slotlab_common::model::start::Start;
+use slotlab_common::model::start::StartCommand;
 use slotlab_common::primitives::{Millis, Time};
 use crate::shell::{Pause, ScriptRun, Syscall, SyscallResult};
 use std::collections::BTreeMap;
@@ -32,9 +32,9 @@ pub(super) struct CliCall {
     pub(super) argv: Vec<String>,
     pub(super) input: Option<String>,
     /// How long the script slept before.
-    pub(super) sleep: Millis,
+    pub(super) slept: Millis,
     /// Whether the script has checked by then that a server responds.
-    pub(super) waited: bool,
+    pub(super) waited_for_server: bool,
 }
 
 /// The result of a dry run.
@@ -43,10 +43,10 @@ pub(super) struct DryRun {
     /// Servers in the background.
     pub(super) servers: Vec<StartedServer>,
     /// The foreground server, which replaces the shell or which the shell waits for.
-    pub(super) last: Option<StartedServer>,
+    pub(super) foreground: Option<StartedServer>,
     pub(super) calls: Vec<CliCall>,
     /// Programs that are not known.
-    pub(super) unknown: Vec<String>,
+    pub(super) unknown_programs: Vec<String>,
     /// Whether the script does more than sleep and run one `redis-cli`.
     pub(super) needs_shell: bool,
     /// Its exit code, if it ends by itself.
@@ -81,7 +81,7 @@ pub(super) struct SecondStart {
 }
 
 /// Words that make a command delete files, as in `find -exec rm`.
-const DELETING: [&str; 6] = ["rm", "mv", "unlink", "shred", "truncate", "-delete"];
+const DELETE_WORDS: [&str; 6] = ["rm", "mv", "unlink", "shred", "truncate", "-delete"];
 /// The limit on a script's system calls, not counting calls of `redis-cli`.
 const MAX_SYSCALLS: usize = 2000;
 /// Enough to call `redis-cli` for each slot.
@@ -90,26 +90,26 @@ const MAX_CLI_CALLS: usize = 20_000;
 const MAX_SLEEP: Millis = Millis(86_400_000);
 
 /// Dry-runs a container's start command. `resolve` returns the addresses of a hostname.
-pub(super) fn dry_run(start: Start, resolve: &dyn Fn(&str) -> Option<String>) -> DryRun {
-    let mut run = ScriptRun::new(start).guessing();
-    let found = answer_all(&mut run, resolve);
+pub(super) fn dry_run(start: StartCommand, resolve: &dyn Fn(&str) -> Option<String>) -> DryRun {
+    let mut run = ScriptRun::new(start).into_dry_run();
+    let found = answer_syscalls(&mut run, resolve);
     DryRun { crlf_scripts: run.crlf_scripts().to_vec(), ..found }
 }
 
 /// Runs a script on the files that its first start has left.
-pub(super) fn dry_run_restart(mut start: Start) -> SecondStart {
+pub(super) fn dry_run_restart(mut start: StartCommand) -> SecondStart {
     let resolve = |_: &str| Some("127.0.0.1".to_owned());
-    let mut run = ScriptRun::new(start.clone()).guessing();
-    let found = answer_all(&mut run, &resolve);
+    let mut run = ScriptRun::new(start.clone()).into_dry_run();
+    let found = answer_syscalls(&mut run, &resolve);
     // `Start` cannot hold empty directories, so each one that the script made gets a placeholder file.
     start
         .files
         .extend(run.session().folders().iter().map(|it| (format!("{it}/.keep"), String::new())));
-    let again = answer_all(&mut ScriptRun::new(start).guessing(), &resolve);
+    let again = answer_syscalls(&mut ScriptRun::new(start).into_dry_run(), &resolve);
     let mut is_repeated = found.servers.windows(2).any(|two| two[0] == two[1]);
-    if found.last.is_some() {
+    if found.foreground.is_some() {
         run.answer(SyscallResult::Ended { code: 137, out: String::new(), err: Vec::new() });
-        is_repeated |= answer_all(&mut run, &resolve).last.is_some();
+        is_repeated |= answer_syscalls(&mut run, &resolve).foreground.is_some();
     }
     let reset = found.calls.iter().find_map(|call| {
         let command = parse(&call.argv).ok()?.command.join(" ").to_ascii_uppercase();
@@ -118,15 +118,15 @@ pub(super) fn dry_run_restart(mut start: Start) -> SecondStart {
     SecondStart {
         files: run.files().clone(),
         deletion: found.deletion.or(reset.map(str::to_owned)),
-        fails: again.ends() && again.servers.is_empty() && again.last.is_none(),
+        fails: again.ends() && again.servers.is_empty() && again.foreground.is_none(),
         is_supervised: is_repeated || run.has_supervisor(),
     }
 }
 
 #[expect(clippy::too_many_lines, reason = "a table: what each question is answered")]
-fn answer_all(run: &mut ScriptRun, resolve: &dyn Fn(&str) -> Option<String>) -> DryRun {
+fn answer_syscalls(run: &mut ScriptRun, resolve: &dyn Fn(&str) -> Option<String>) -> DryRun {
     let mut found = DryRun::default();
-    let (mut slept, mut waited) = (Millis(0), false);
+    let (mut slept, mut waited_for_server) = (Millis(0), false);
     for asked in 0.. {
         if MAX_SYSCALLS + found.calls.len() <= asked || MAX_CLI_CALLS < found.calls.len() {
             break;
@@ -136,28 +136,28 @@ fn answer_all(run: &mut ScriptRun, resolve: &dyn Fn(&str) -> Option<String>) -> 
         found.needs_shell |= !printed.is_empty();
         found.printed = printed.iter().map(Output::text).collect();
         let ask = match pause {
-            Pause::Ask(ask) => ask,
+            Pause::Syscall(ask) => ask,
             Pause::Ended(code) => {
                 found.exit_code = Some(code);
                 return found;
             }
-            Pause::Spent => break,
+            Pause::LimitExceeded => break,
         };
         let answer = match ask {
-            Syscall::Cli { argv, input, shown, .. } => {
-                let said = guess(&argv);
-                let looks = said != CHANGES;
-                waited |= looks;
+            Syscall::Cli { argv, input, to_terminal, .. } => {
+                let said = guess_output(&argv);
+                let looks = said != MAY_CHANGE_STATE;
+                waited_for_server |= looks;
                 // A single call becomes a job and needs its whole input. Later inputs are truncated: only create's
                 // confirmation is read from them, and a loop may pass a large file to each call.
                 let kept =
                     if found.calls.is_empty() { input } else { input.chars().take(1024).collect() };
                 let input = Some(kept).filter(|input| !input.is_empty());
-                let call = CliCall { argv, input, sleep: slept, waited };
+                let call = CliCall { argv, input, slept, waited_for_server };
                 found.needs_shell |= looks;
                 found.calls.push(call);
                 // The script does not read output that goes to the terminal.
-                SyscallResult::success(match (shown[0], looks) {
+                SyscallResult::success(match (to_terminal[0], looks) {
                     (true, _) => "",
                     (false, true) => said,
                     (false, false) => "OK\n",
@@ -167,7 +167,7 @@ fn answer_all(run: &mut ScriptRun, resolve: &dyn Fn(&str) -> Option<String>) -> 
                 found.needs_shell = true;
                 let server = StartedServer { argv, folder, files: run.files().clone() };
                 if !background {
-                    found.last = Some(server);
+                    found.foreground = Some(server);
                     return found;
                 }
                 found.servers.push(server);
@@ -180,11 +180,11 @@ fn answer_all(run: &mut ScriptRun, resolve: &dyn Fn(&str) -> Option<String>) -> 
             }
             Syscall::Resolve(name) => {
                 found.needs_shell = true;
-                SyscallResult::Found(resolve(&name))
+                SyscallResult::Resolved(resolve(&name))
             }
-            Syscall::Now => SyscallResult::At(Time(slept.micros())),
-            Syscall::Reach(_) | Syscall::Knock { .. } => {
-                (found.needs_shell, waited) = (true, true);
+            Syscall::Now => SyscallResult::Time(Time(slept.micros())),
+            Syscall::Ping(_) | Syscall::ProbePort { .. } => {
+                (found.needs_shell, waited_for_server) = (true, true);
                 SyscallResult::Done(true)
             }
             Syscall::Unknown(name) => {
@@ -193,16 +193,16 @@ fn answer_all(run: &mut ScriptRun, resolve: &dyn Fn(&str) -> Option<String>) -> 
                     .call()
                     .argv
                     .iter()
-                    .any(|word| DELETING.contains(&crate::shell::program(word)))
+                    .any(|word| DELETE_WORDS.contains(&crate::shell::program(word)))
                 {
                     found.deletion = Some(name.clone());
                 }
-                if !found.unknown.contains(&name) {
-                    found.unknown.push(name);
+                if !found.unknown_programs.contains(&name) {
+                    found.unknown_programs.push(name);
                 }
                 SyscallResult::success("")
             }
-            Syscall::Forever => return found,
+            Syscall::BlockForever => return found,
         };
         run.answer(answer);
     }
@@ -211,13 +211,13 @@ fn answer_all(run: &mut ScriptRun, resolve: &dyn Fn(&str) -> Option<String>) -> 
 }
 
 /// The value that `guess` returns for a `redis-cli` call that may change something.
-const CHANGES: &str = "";
+const MAY_CHANGE_STATE: &str = "";
 
 /// The output of a read-only `redis-cli` call on a fresh server, or `CHANGES` for any other call.
-fn guess(argv: &[String]) -> &'static str {
+fn guess_output(argv: &[String]) -> &'static str {
     let Ok(options) = parse(argv) else { return "\n" };
     if let Some(cluster) = &options.cluster {
-        return if matches!(cluster.name.as_str(), "check" | "info") { "\n" } else { CHANGES };
+        return if matches!(cluster.name.as_str(), "check" | "info") { "\n" } else { MAY_CHANGE_STATE };
     }
     let words: Vec<String> = options.command.iter().map(|word| word.to_lowercase()).collect();
     let words: Vec<&str> = words.iter().map(String::as_str).collect();
@@ -230,11 +230,11 @@ fn guess(argv: &[String]) -> &'static str {
         | ["info" | "get" | "exists" | "keys", ..] => "\n",
         ["dbsize"] => "0\n",
         ["role"] => "master\n0\n\n",
-        _ => CHANGES,
+        _ => MAY_CHANGE_STATE,
     }
 }
 
 /// Whether a call may change something, so that it must also run in the simulation.
 pub(super) fn may_change_state(call: &CliCall) -> bool {
-    guess(&call.argv) == CHANGES
+    guess_output(&call.argv) == MAY_CHANGE_STATE
 }

@@ -56,8 +56,8 @@ pub(super) fn record(
                 .then(|| gap_at(GapKind::SharedFiles, &it.service.at, &built.folder)),
             key.map(|key| gap_at(GapKind::Lifecycle, &key.at, &key.value)),
         ];
-        if it.recipe.direct().is_none() {
-            let outer = it.inside.unwrap_or(ix);
+        if it.start_template.direct_program().is_none() {
+            let outer = it.parent_container.unwrap_or(ix);
             let restart = restarts
                 .entry(outer)
                 .or_insert_with(|| second_start(planned, outer, project, around));
@@ -75,7 +75,7 @@ pub(super) fn record(
 /// A cluster node's image and simulated version.
 fn release<'a>(it: &'a PlannedContainer<'_>) -> Option<(&'a str, Profile)> {
     let config = &it.server()?.config;
-    config.cluster_enabled.then(|| (it.recipe.image.name.as_str(), config.profile()))
+    config.cluster_enabled.then(|| (it.start_template.image.name.as_str(), config.profile()))
 }
 
 fn mixed_versions(it: &PlannedContainer, releases: &[(&str, Profile)]) -> Option<ServerGap> {
@@ -110,8 +110,8 @@ fn unread_config(it: &PlannedContainer, built: &BuiltServer) -> Option<ServerGap
 
 /// A server whose image or configuration file is unknown may not start, or may have any settings.
 fn unseen_setup(it: &PlannedContainer, built: &BuiltServer) -> Option<ServerGap> {
-    let (service, image) = (it.service, &it.recipe.image);
-    if built.lacks_config_file && it.unclear {
+    let (service, image) = (it.service, &it.start_template.image);
+    if built.lacks_config_file && it.has_unknown_program {
         return Some(gap_at(GapKind::Setting, command_place(service), "redis.conf"));
     }
     // A Dockerfile may install Redis in one of Docker's official base images.
@@ -132,7 +132,7 @@ fn is_inside(path: &str, folder: &str) -> bool {
 
 fn tmpfs(it: &PlannedContainer, built: &BuiltServer, project: &Project) -> Option<ServerGap> {
     data_files(built).iter().find_map(|path| {
-        let Some((mount, _)) = paths::covering(it.service, path) else {
+        let Some((mount, _)) = paths::covering_mount(it.service, path) else {
             return is_inside(path, "/dev/shm").then(|| gap_at(GapKind::Tmpfs, built.place("dir"), "/dev/shm"));
         };
         let is_tmpfs = mount.source == MountSource::Tmpfs
@@ -142,7 +142,7 @@ fn tmpfs(it: &PlannedContainer, built: &BuiltServer, project: &Project) -> Optio
 }
 
 fn read_only_mount(it: &PlannedContainer, built: &BuiltServer) -> Option<ServerGap> {
-    let mut mounts = built.paths.iter().filter_map(|path| paths::covering(it.service, path));
+    let mut mounts = built.paths.iter().filter_map(|path| paths::covering_mount(it.service, path));
     let (mount, _) = mounts.find(|(mount, _)| mount.is_read_only)?;
     Some(gap_at(GapKind::Setting, &mount.at, &format!("{}:ro", mount.target)))
 }
@@ -152,7 +152,7 @@ fn storage(it: &PlannedContainer, built: &BuiltServer) -> Option<ServerGap> {
         // Bitnami's Valkey images are simulated with the folder of its Redis images.
         let in_valkey = path.replace("/bitnami/redis/", "/bitnami/valkey/");
         let mount =
-            paths::covering(it.service, path).or_else(|| paths::covering(it.service, &in_valkey));
+            paths::covering_mount(it.service, path).or_else(|| paths::covering_mount(it.service, &in_valkey));
         let image_volume = is_inside(path, paths::WORKING_DIR).then_some(paths::WORKING_DIR);
         mount.map(|(mount, _)| mount.target.as_str()).or(image_volume)
     });
@@ -202,10 +202,10 @@ fn second_start(
     around: &BuildInputs,
 ) -> SecondStart {
     let it = &planned[outer];
-    let mut start = it.recipe.start(paths::mounted(around.files, &project.configs, it.service));
+    let mut start = it.start_template.start(paths::mounted(around.files, &project.configs, it.service));
     start.hostname = it.service.hostname.clone().unwrap_or_else(|| it.name.clone());
     start.addresses = vec!["127.0.0.1".into()];
-    let programs = || planned.iter().filter(|other| other.inside == Some(outer)).chain([it]);
+    let programs = || planned.iter().filter(|other| other.parent_container == Some(outer)).chain([it]);
     for program in programs() {
         if let Launch::Server { files, .. } = &program.launch {
             start.files.extend(files.iter().map(|(path, text)| (path.clone(), text.to_string())));

@@ -34,7 +34,7 @@ pub(super) fn check(
             && let Some(ix) = planned.iter().position(|it| it.service.name == *name)
             && let Some(argv) = deciding_command(&test.words)
             && let Some(reason) = failure(&planned[ix], &argv, || {
-                spaces.of.iter().filter(|it| **it == spaces.of[ix]).count() == 1
+                spaces.by_container.iter().filter(|it| **it == spaces.by_container[ix]).count() == 1
             })
         {
             args.push(("reason", reason));
@@ -67,7 +67,7 @@ fn failure(
     is_alone: impl Fn() -> bool,
 ) -> Option<String> {
     let (first, args) = argv.split_first()?;
-    if programs::is_missing(container, first) && container.recipe.runs_server_directly() {
+    if programs::is_missing(container, first) && container.start_template.runs_server_directly() {
         return Some(format!("{first}: not found"));
     }
     let config = &container.server.as_ref().filter(|it| it.is_fully_read())?.server.config;
@@ -86,7 +86,7 @@ fn failure(
         && args.iter().all(is_plain)
         && start_errors::starts_on_official_files(container)
         && container.service.network_mode.is_none()
-        && !["CLI_HOST", "CLI_PORT"].iter().any(|it| container.recipe.has_variable(it))
+        && !["CLI_HOST", "CLI_PORT"].iter().any(|it| container.start_template.has_variable(it))
         && is_alone();
     is_refused.then(|| format!("{}:{}: Connection refused", options.host, options.port))
 }

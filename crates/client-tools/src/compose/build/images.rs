@@ -18,7 +18,7 @@ const MAX_IMAGE_DEPTH: u32 = 3;
 pub(super) struct ImageStore<'a> {
     pub(super) project: &'a Project,
     pub(super) prefix: &'a str,
-    pub(super) around: &'a BuildInputs<'a>,
+    pub(super) inputs: &'a BuildInputs<'a>,
 }
 
 impl ImageStore<'_> {
@@ -44,7 +44,7 @@ impl ImageStore<'_> {
             };
         };
         self.built_as(&image.value, service, MAX_IMAGE_DEPTH, diagnostics).unwrap_or_else(|| {
-            crate::compose::image::check_tag(image, self.around.server, diagnostics);
+            crate::compose::image::check_tag(image, self.inputs.server, diagnostics);
             image_contents::of(&image.value)
         })
     }
@@ -62,8 +62,8 @@ impl ImageStore<'_> {
         };
         Some(dockerfile::build(
             service.build.as_ref()?,
-            self.around.files,
-            self.around.env,
+            self.inputs.files,
+            self.inputs.env,
             &base,
             diagnostics,
         ))

@@ -9,7 +9,7 @@ use crate::compose::diagnostic_code::DiagnosticCode;
 use crate::compose::diagnostics::Diagnostics;
 use crate::compose::env::shorten;
 use crate::compose::model::Project;
-use slotlab_common::model::spec::{Restart, Until};
+use slotlab_common::model::spec::{Restart, DependencyCondition};
 use slotlab_common::primitives::Millis;
 use std::net::IpAddr;
 
@@ -32,9 +32,9 @@ pub(super) struct CreateJob<'a> {
     confirmed: bool,
     sleep: Millis,
     /// Whether its script first checks that the nodes respond.
-    waited: bool,
+    waited_for_nodes: bool,
     /// Whether its container exits when it finishes.
-    ends: bool,
+    exits: bool,
 }
 
 /// Checks every job that creates a cluster.
@@ -46,7 +46,7 @@ pub(super) fn check(project: &Project, routes: &Routes, diagnostics: &mut Diagno
         .iter()
         .filter(|it| it.server().is_some_and(|server| server.config.cluster_enabled))
         .count();
-    let unclear = planned.iter().any(|it| it.unclear);
+    let unclear = planned.iter().any(|it| it.has_unknown_program);
     // A server that starts with a `nodes.conf` already knows the other nodes.
     let known =
         |it: &PlannedContainer| it.server().is_some_and(|server| server.nodes_conf.is_some());
@@ -56,7 +56,7 @@ pub(super) fn check(project: &Project, routes: &Routes, diagnostics: &mut Diagno
     }
     // If a script is broken, the arguments that it passes to redis-cli are not reported as well.
     let is_broken = diagnostics.has(DiagnosticCode::ScriptLineEnds);
-    let joined = joined_later(routes);
+    let joined = joined_by_job(routes);
     for job in jobs.iter().filter(|_| !is_broken) {
         if let Some(word) = job.invalid_address() {
             let (at, args) =
@@ -64,14 +64,14 @@ pub(super) fn check(project: &Project, routes: &Routes, diagnostics: &mut Diagno
             diagnostics.report(at, DiagnosticCode::CreateInvalidAddress, args);
             continue;
         }
-        job.arguments(planned, diagnostics);
-        job.timing(planned, diagnostics);
-        job.nodes(routes, &joined, diagnostics);
+        job.check_arguments(planned, diagnostics);
+        job.check_timing(planned, diagnostics);
+        job.check_nodes(routes, &joined, diagnostics);
     }
 }
 
 /// For each container, whether a job joins it with `--cluster add-node` or `CLUSTER MEET`.
-fn joined_later(routes: &Routes) -> Vec<bool> {
+fn joined_by_job(routes: &Routes) -> Vec<bool> {
     let mut joined = vec![false; routes.planned.len()];
     let client = |it: &PlannedContainer| it.server().map(|server| server.config.port);
     for (from, it) in routes.planned.iter().enumerate() {
@@ -119,7 +119,7 @@ impl<'a> CreateJob<'a> {
             Launch::Shell { calls, ends, .. } => {
                 let job = |call: &'a CliCall| {
                     let job = CreateJob::of(ix, it, &call.argv, call.input.as_deref())?;
-                    Some(CreateJob { sleep: call.sleep, waited: call.waited, ends: *ends, ..job })
+                    Some(CreateJob { sleep: call.slept, waited_for_nodes: call.waited_for_server, exits: *ends, ..job })
                 };
                 calls.iter().filter_map(job).collect()
             }
@@ -159,8 +159,8 @@ impl<'a> CreateJob<'a> {
             replicas,
             confirmed,
             sleep,
-            waited: false,
-            ends: true,
+            waited_for_nodes: false,
+            exits: true,
         })
     }
 
@@ -170,7 +170,7 @@ impl<'a> CreateJob<'a> {
         command.args.into_iter().find(|word| !word.contains(':'))
     }
 
-    fn arguments(&self, planned: &[PlannedContainer], diagnostics: &mut Diagnostics) {
+    fn check_arguments(&self, planned: &[PlannedContainer], diagnostics: &mut Diagnostics) {
         let at = command_place(self.container.service);
         let masters = self.nodes.len() / self.replicas.saturating_add(1);
         if masters < MIN_MASTERS {
@@ -191,7 +191,7 @@ impl<'a> CreateJob<'a> {
         if let Some((name, _)) = by_name.filter(|(name, _)| !named && !name.is_empty()) {
             diagnostics.add(at, DiagnosticCode::CreateHostname, [("name", (*name).into())]);
         }
-        if self.container.service.restart == Restart::Always && self.ends {
+        if self.container.service.restart == Restart::Always && self.exits {
             let restart = [("restart", "always".into())];
             diagnostics.add(
                 &self.container.service.restart_at,
@@ -202,19 +202,19 @@ impl<'a> CreateJob<'a> {
     }
 
     /// Reports a job that may start too early: `depends_on` waits until a container runs, not until its server answers.
-    fn timing(&self, planned: &[PlannedContainer], diagnostics: &mut Diagnostics) {
+    fn check_timing(&self, planned: &[PlannedContainer], diagnostics: &mut Diagnostics) {
         let healthy = |name: &str| {
             let target = planned.iter().find(|other| other.belongs_to_service(name));
             target.is_some_and(|other| {
                 matches!(
                     start_condition(self.container.service, planned, other.service_index),
-                    Until::Healthy { .. }
+                    DependencyCondition::Healthy { .. }
                 )
             })
         };
         let waits = &self.container.service.depends_on;
         let checked = !waits.is_empty() && waits.iter().all(|wait| healthy(&wait.service.value));
-        if self.sleep == Millis(0) && !checked && !self.waited {
+        if self.sleep == Millis(0) && !checked && !self.waited_for_nodes {
             let at = waits.first().map_or(&self.container.service.at, |wait| &wait.service.at);
             let args = [
                 ("service", self.container.service.name.clone()),
@@ -225,7 +225,7 @@ impl<'a> CreateJob<'a> {
     }
 
     /// Reports listed nodes that do not exist and, if there are none, cluster nodes that are not listed.
-    fn nodes(&self, routes: &Routes, joined: &[bool], diagnostics: &mut Diagnostics) {
+    fn check_nodes(&self, routes: &Routes, joined: &[bool], diagnostics: &mut Diagnostics) {
         let at = command_place(self.container.service);
         let client = |it: &PlannedContainer| it.server().map(|server| server.config.port);
         let mut named = joined.to_vec();
@@ -234,9 +234,9 @@ impl<'a> CreateJob<'a> {
             let end = routes.destination(self.ix, host, port);
             let found = end.map(|end| routes.servers(end, client)).unwrap_or_default();
             match found.first() {
-                None if end.is_some_and(|end| routes.is_unclear(end)) => {}
+                None if end.is_some_and(|end| routes.has_unknown_program(end)) => {}
                 None => unknown.push(format!("{host}:{port}")),
-                Some(&first) => self.bus(host, port, first, routes, diagnostics),
+                Some(&first) => self.check_bus(host, port, first, routes, diagnostics),
             }
             for ix in found {
                 named[ix] = true;
@@ -255,7 +255,7 @@ impl<'a> CreateJob<'a> {
     }
 
     /// Checks that the bus is reachable. `CLUSTER MEET` uses the same host, with a port 10000 higher.
-    fn bus(
+    fn check_bus(
         &self,
         host: &str,
         port: u16,
@@ -269,7 +269,7 @@ impl<'a> CreateJob<'a> {
         let end = routes.destination(self.ix, host, bus);
         let open = end.is_some_and(|end| routes.servers(end, nodes).contains(&node));
         let clustered = it.server().is_some_and(|server| server.config.cluster_enabled);
-        if clustered && !open && !it.unclear {
+        if clustered && !open && !it.has_unknown_program {
             let inner = nodes(it).unwrap_or_default();
             let at = it.service.ports.first().map_or(&it.service.at, |port| &port.at);
             let args =

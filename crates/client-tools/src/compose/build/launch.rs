@@ -10,7 +10,7 @@ use crate::compose::diagnostics::Diagnostics;
 use crate::compose::env::shorten;
 use crate::compose::image_contents::ImageContents;
 use crate::compose::model::ComposeService;
-use slotlab_common::model::start::Start;
+use slotlab_common::model::start::StartCommand;
 use slotlab_common::model::variables::Variables;
 use slotlab_common::primitives::Millis;
 use slotlab_common::primitives::order::Gather;
@@ -32,24 +32,24 @@ pub(super) enum Launch {
     /// `redis-cli` with these arguments.
     Cli { argv: Vec<String>, stdin: Option<String>, sleep: Millis },
     /// A shell script, with the `redis-cli` calls that it makes.
-    Shell { start: Arc<Start>, calls: Vec<CliCall>, ends: bool },
+    Shell { start: Arc<StartCommand>, calls: Vec<CliCall>, ends: bool },
     /// A program that is not simulated.
     Other,
 }
 
 /// The programs of a container.
 #[derive(Clone, Debug)]
-pub(super) struct Launched {
-    pub(super) first: Launch,
+pub(super) struct LaunchPlan {
+    pub(super) main: Launch,
     pub(super) additional: Vec<Launch>,
     /// Whether it runs an unknown program. Diagnostics that would depend on that are suppressed.
-    pub(super) unclear: bool,
-    pub(super) sentinel: bool,
+    pub(super) has_unknown_program: bool,
+    pub(super) is_sentinel: bool,
 }
 
-impl Launched {
-    fn only(first: Launch) -> Launched {
-        Launched { first, additional: Vec::new(), unclear: false, sentinel: false }
+impl LaunchPlan {
+    fn only(main: Launch) -> LaunchPlan {
+        LaunchPlan { main, additional: Vec::new(), has_unknown_program: false, is_sentinel: false }
     }
 }
 
@@ -97,7 +97,7 @@ pub(super) struct ContainerContext<'a> {
 }
 
 /// Combines a service's entrypoint, command and variables with those of its image.
-pub(super) fn recipe(
+pub(super) fn start_template(
     service: &ComposeService,
     image: ImageContents,
     mut variables: BTreeMap<String, String>,
@@ -167,12 +167,12 @@ impl StartTemplate {
     }
 
     /// The start settings of its containers, with the mounted files added.
-    pub(super) fn start(&self, mounted: BTreeMap<String, String>) -> Start {
+    pub(super) fn start(&self, mounted: BTreeMap<String, String>) -> StartCommand {
         let mut files = self.image.files.clone();
         files.extend(mounted);
         let (argv, variables, folder) =
             (self.argv.clone(), self.variables.clone(), self.folder.clone());
-        Start { argv, variables, folder, files, ..Start::default() }
+        StartCommand { argv, variables, folder, files, ..StartCommand::default() }
     }
 
     /// Whether its image is unknown and has a name like one of Redis.
@@ -182,7 +182,7 @@ impl StartTemplate {
     }
 
     /// The program, if it can be determined without running a shell.
-    pub(super) fn direct(&self) -> Option<Launch> {
+    pub(super) fn direct_program(&self) -> Option<Launch> {
         let mut argv = self.argv.as_slice();
         let mut official = false;
         while let Some(first) = argv.first() {
@@ -234,8 +234,8 @@ impl StartTemplate {
         service: &ComposeService,
         context: ContainerContext<'_>,
         diagnostics: &mut Diagnostics,
-    ) -> Launched {
-        let mut start = Start {
+    ) -> LaunchPlan {
+        let mut start = StartCommand {
             hostname: context.hostname,
             addresses: context.addresses,
             ..self.start(context.mounted)
@@ -266,83 +266,83 @@ impl StartTemplate {
         let mut discarded = Diagnostics::default();
         let diagnostics = if is_broken { &mut discarded } else { diagnostics };
         let mut launched = self.classify_programs(start, found, service, diagnostics);
-        launched.unclear |= self.image.has_unknown_changes || is_broken;
+        launched.has_unknown_program |= self.image.has_unknown_changes || is_broken;
         launched
     }
 
     /// Uses the dry run to pick the container's main program and its additional programs.
     fn classify_programs(
         &self,
-        start: Start,
+        start: StartCommand,
         found: DryRun,
         service: &ComposeService,
         diagnostics: &mut Diagnostics,
-    ) -> Launched {
+    ) -> LaunchPlan {
         let at = command_place(service);
         self.report_script_problems(&found, service, diagnostics);
         if let Some(code) = self.failure_before_server(&start, &found, diagnostics) {
             diagnostics.add_exit(at, &service.name, code, &found.printed);
         }
-        let unclear = !found.unknown.is_empty() || found.exceeded_limit;
+        let has_unknown_program = !found.unknown_programs.is_empty() || found.exceeded_limit;
         let is_sentinel = |server: &StartedServer| {
             server.argv[0] == "redis-sentinel"
                 || server.argv.iter().any(|word| word == "--sentinel")
         };
-        let all = || found.servers.iter().chain(&found.last);
+        let all = || found.servers.iter().chain(&found.foreground);
         let sentinel = all().any(is_sentinel);
         let server = |served: &StartedServer| self.server(served, &start);
         let real = |served: &&StartedServer| !is_sentinel(served);
         let matter = found.calls.iter().any(may_change_state);
         if all().next().is_none() {
             return match found.calls.as_slice() {
-                [] => Launched { unclear, ..Launched::only(Launch::Other) },
-                [CliCall { argv, input, sleep, .. }]
+                [] => LaunchPlan { has_unknown_program, ..LaunchPlan::only(Launch::Other) },
+                [CliCall { argv, input, slept: sleep, .. }]
                     if !found.needs_shell
                         && found.ends()
                         && !self.variables.contains_key("REDISCLI_AUTH") =>
                 {
                     let (argv, stdin) = (argv.clone(), input.clone());
-                    Launched::only(Launch::Cli { argv, stdin, sleep: *sleep })
+                    LaunchPlan::only(Launch::Cli { argv, stdin, sleep: *sleep })
                 }
                 _ => {
                     let ends = found.ends();
                     let shell = Launch::Shell { start: Arc::new(start), calls: found.calls, ends };
-                    Launched { unclear, ..Launched::only(shell) }
+                    LaunchPlan { has_unknown_program, ..LaunchPlan::only(shell) }
                 }
             };
         }
-        if found.ends() && found.last.is_none() {
+        if found.ends() && found.foreground.is_none() {
             diagnostics.add(at, DiagnosticCode::ShellEnds, [("service", service.name.clone())]);
         }
         let mut additional: Vec<Launch> = found.servers.iter().filter(real).map(server).collect();
         let ends = found.ends();
         let shell =
             || Launch::Shell { start: Arc::new(start.clone()), calls: found.calls.clone(), ends };
-        let first = match &found.last {
+        let main = match &found.foreground {
             Some(last) if is_sentinel(last) => Launch::Other,
             Some(last) => {
-                let first = server(last);
+                let main = server(last);
                 if matter {
                     additional.push(shell());
                 }
-                first
+                main
             }
             None => shell(),
         };
-        Launched { first, additional, unclear, sentinel }
+        LaunchPlan { main, additional, has_unknown_program, is_sentinel: sentinel }
     }
 
     /// The exit code of a script that fails before it starts its server, if no guess of the dry run has led to that.
     fn failure_before_server(
         &self,
-        start: &Start,
+        start: &StartCommand,
         found: &DryRun,
         diagnostics: &Diagnostics,
     ) -> Option<i32> {
         const NOT_FOUND: i32 = 127;
         let is_certain = self.image.has_redis
             && !self.image.has_unknown_changes
-            && found.unknown.is_empty()
+            && found.unknown_programs.is_empty()
             && found.calls.is_empty()
             && found.servers.is_empty();
         let code = found.exit_code.filter(|code| *code != 0 && is_certain)?;
@@ -367,23 +367,23 @@ impl StartTemplate {
     ) {
         let at = command_place(service);
         let does_redis =
-            found.last.is_some() || !found.servers.is_empty() || !found.calls.is_empty();
+            found.foreground.is_some() || !found.servers.is_empty() || !found.calls.is_empty();
         if found.exceeded_limit {
             diagnostics.add(at, DiagnosticCode::ScriptSpent, [("service", service.name.clone())]);
         }
-        let command = ("command", shorten(&found.unknown.join(", ")));
+        let command = ("command", shorten(&found.unknown_programs.join(", ")));
         let is_argument = |word: &&String| {
             word.starts_with("--")
                 || word.rsplit_once(':').is_some_and(|it| it.1.parse::<u16>().is_ok())
         };
-        if let Some(word) = found.unknown.iter().find(is_argument).filter(|_| does_redis)
+        if let Some(word) = found.unknown_programs.iter().find(is_argument).filter(|_| does_redis)
             && !diagnostics.has(DiagnosticCode::ScriptLineEnds)
         {
             let args = vec![command, ("word", shorten(word))];
             return diagnostics.report(at, DiagnosticCode::CommandSplit, args);
         }
         // A script that fails in an unknown image may need that image's files.
-        if found.unknown.is_empty() && (does_redis || !self.may_be_redis()) {
+        if found.unknown_programs.is_empty() && (does_redis || !self.may_be_redis()) {
             return;
         }
         if does_redis || self.image.has_redis {
@@ -406,7 +406,7 @@ impl StartTemplate {
         diagnostics.add(at, DiagnosticCode::UnknownImage, [("image", shorten(&self.image.name))]);
     }
 
-    fn server(&self, served: &StartedServer, start: &Start) -> Launch {
+    fn server(&self, served: &StartedServer, start: &StartCommand) -> Launch {
         // Leave out unchanged mounted files. They are read from the project, so that diagnostics have their position.
         let is_new = |path: &String, text: &Arc<str>| {
             start.files.get(path).is_none_or(|old| **old != **text) || self.files.contains_key(path)

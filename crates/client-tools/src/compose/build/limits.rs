@@ -5,7 +5,7 @@ use crate::compose::diagnostic::Diagnostic;
 use crate::compose::diagnostic_code::DiagnosticCode;
 use crate::compose::diagnostics::Diagnostics;
 use crate::compose::host_paths::is_absolute;
-use slotlab_common::model::files::clean;
+use slotlab_common::model::files::normalize_path;
 use slotlab_common::model::spec::Server;
 
 fn has_tls(server: &Server) -> bool {
@@ -22,7 +22,7 @@ pub(super) fn report(planned: &mut [PlannedContainer], diagnostics: &mut Diagnos
     let mut outside = Vec::new();
     diagnostics.refine(|diagnostic| {
         let path =
-            diagnostic.missing_file().filter(|path| is_absolute(path) || clean(path).is_none());
+            diagnostic.missing_file().filter(|path| is_absolute(path) || normalize_path(path).is_none());
         let Some(path) = path.map(str::to_owned) else { return Some(diagnostic) };
         outside.push(diagnostic.at.clone());
         // Report only the first, because a project's paths share their root.
@@ -37,6 +37,6 @@ pub(super) fn report(planned: &mut [PlannedContainer], diagnostics: &mut Diagnos
         if has_tls(&built.server) {
             diagnostics.add_once(built.place("tls-port"), DiagnosticCode::Tls, []);
         }
-        it.unclear |= has_tls(&built.server) || built.lacks_config_file && !outside.is_empty();
+        it.has_unknown_program |= has_tls(&built.server) || built.lacks_config_file && !outside.is_empty();
     }
 }

@@ -29,12 +29,12 @@ use super::diagnostics::Diagnostics;
 use super::env::{Env, shorten};
 use super::image_contents::ImageContents;
 use super::lab::LabFile;
-use super::model::fields::PlacedText;
+use super::model::fields::LocatedText;
 use super::model::{ComposeService, Project};
 use slotlab_common::model::Spec;
 use slotlab_common::model::files::Files;
-use slotlab_common::model::spec::{Container, ContainerIx, Dependency, Latency, Program, Restart, Server, Until, Wait};
-use slotlab_common::model::start::Start;
+use slotlab_common::model::spec::{Container, ContainerIx, Dependency, Latency, Program, Restart, Server, DependencyCondition, RandomDelay};
+use slotlab_common::model::start::StartCommand;
 use slotlab_common::primitives::order::Gather;
 use images::{ImageStore, MAX_ENV_BYTES, environment};
 use launch::{ContainerContext, Launch, StartTemplate, command_place};
@@ -69,12 +69,12 @@ struct PlannedContainer<'a> {
     /// Which of its service's containers it is, from 0.
     number: u16,
     name: String,
-    recipe: Arc<StartTemplate>,
+    start_template: Arc<StartTemplate>,
     launch: Launch,
     /// For an additional program, the index of the container that it runs in.
-    inside: Option<usize>,
+    parent_container: Option<usize>,
     /// Whether it runs something that is not simulated. Diagnostics that would depend on that are suppressed.
-    unclear: bool,
+    has_unknown_program: bool,
     /// Whether it is created but not started.
     is_down: bool,
     /// Its server, if it runs one.
@@ -84,15 +84,15 @@ struct PlannedContainer<'a> {
 /// Builds the spec of `project`, and lists each server's configuration file. Returns `None` if nothing can run.
 pub(super) fn build(
     project: &Project,
-    around: &BuildInputs,
+    inputs: &BuildInputs,
     diagnostics: &mut Diagnostics,
 ) -> Option<(Spec, Configs)> {
-    let BuildInputs { files, lab, env, running, .. } = *around;
+    let BuildInputs { files, lab, env, running, .. } = *inputs;
     let prefix = project_name(project, lab, env, diagnostics);
-    let services = active(project, &profiles(lab, env), diagnostics);
+    let services = active_services(project, &profiles(lab, env), diagnostics);
     let order = order::order(project, &services, diagnostics);
     let mut planned =
-        plan(&services, &ImageStore { project, prefix: &prefix, around }, diagnostics)?;
+        plan(&services, &ImageStore { project, prefix: &prefix, inputs }, diagnostics)?;
     planned.iter_mut().for_each(|it| it.is_down = lab.stopped.contains(&it.service.name));
     let mut networks = Networks::new(project, &prefix, &services, running, diagnostics);
     let mut spaces = Namespaces::new(&services, &order, &planned, &mut networks, diagnostics);
@@ -102,21 +102,21 @@ pub(super) fn build(
         planned.build_server(
             files,
             &project.configs,
-            (lab, around.server),
+            (lab, inputs.server),
             &mut config_cache,
             diagnostics,
         );
     }
     name_programs(&mut planned);
-    start_errors::check(&planned, around, diagnostics);
-    start_errors::check_definitions(project, &services, around, diagnostics);
-    programs::check(&planned, around, project, diagnostics);
+    start_errors::check(&planned, inputs, diagnostics);
+    start_errors::check_definitions(project, &services, inputs, diagnostics);
+    programs::check(&planned, inputs, project, diagnostics);
     limits::report(&mut planned, diagnostics);
     let mut host = host_addresses(&planned, &networks, diagnostics);
-    let earlier = running.iter().flat_map(|spec| &spec.host);
+    let earlier = running.iter().flat_map(|spec| &spec.host_addresses);
     host.extend(earlier.filter(|ip| !host.contains(ip)).collect::<Vec<_>>());
     let routes =
-        Routes { planned: &planned, spaces: &spaces, networks: &networks.list, host: &host };
+        Routes { planned: &planned, namespaces: &spaces, networks: &networks.list, host: &host };
     job::check(project, &routes, diagnostics);
     let pinned = create_output::read(project, files, &routes, diagnostics);
     checks::check(&planned, &spaces, diagnostics);
@@ -127,7 +127,7 @@ pub(super) fn build(
     }
     let mut containers: Vec<Container> =
         (0..planned.len()).map(|ix| container(ix, &planned, &spaces, &order)).collect();
-    gaps::record(&planned, project, around, &mut containers);
+    gaps::record(&planned, project, inputs, &mut containers);
     let config = |(ix, planned): (usize, &PlannedContainer<'_>)| {
         let file = planned.server.as_ref()?.file.as_ref()?;
         Some((ContainerIx(ix as u16), file.to_string()))
@@ -135,37 +135,37 @@ pub(super) fn build(
     let configs = planned.iter().enumerate().filter_map(config).gather();
     let spec = Spec {
         project: prefix,
-        start: lab.starts(),
+        start: lab.start_time(),
         networks: networks.list,
         namespaces: spaces.list,
         containers,
-        host,
-        known: files.get(&lab.known).map(Arc::from),
+        host_addresses: host,
+        shared_nodes_conf: files.get(&lab.shared_nodes_conf).map(Arc::from),
         latency: Latency::default(),
-        disk_sync: Wait::none(),
-        wake_up: Wait::none(),
+        disk_sync: RandomDelay::none(),
+        wake_up_delay: RandomDelay::none(),
     };
     Some((create_output::apply(spec, &pinned), configs))
 }
 
 /// The command, variables and files that the containers of a service start with.
-pub(super) fn service_start(project: &Project, around: &BuildInputs, name: &str) -> Option<Start> {
+pub(super) fn service_start(project: &Project, inputs: &BuildInputs, name: &str) -> Option<StartCommand> {
     let diagnostics = &mut Diagnostics::default();
     let service = project.services.iter().find(|service| service.name == name)?;
-    let prefix = project_name(project, around.lab, around.env, diagnostics);
-    let image = ImageStore { project, prefix: &prefix, around }.of(service, diagnostics);
-    let variables = environment(service, around, &mut { MAX_ENV_BYTES }, diagnostics).all();
-    let mounted = paths::mounted(around.files, &project.configs, service);
-    Some(launch::recipe(service, image, variables).start(mounted))
+    let prefix = project_name(project, inputs.lab, inputs.env, diagnostics);
+    let image = ImageStore { project, prefix: &prefix, inputs }.of(service, diagnostics);
+    let variables = environment(service, inputs, &mut { MAX_ENV_BYTES }, diagnostics).all();
+    let mounted = paths::mounted(inputs.files, &project.configs, service);
+    Some(launch::start_template(service, image, variables).start(mounted))
 }
 
 pub(super) fn service_images(
     project: &Project,
-    around: &BuildInputs,
+    inputs: &BuildInputs,
 ) -> Vec<(String, ImageContents)> {
     let diagnostics = &mut Diagnostics::default();
-    let prefix = project_name(project, around.lab, around.env, diagnostics);
-    let store = ImageStore { project, prefix: &prefix, around };
+    let prefix = project_name(project, inputs.lab, inputs.env, diagnostics);
+    let store = ImageStore { project, prefix: &prefix, inputs };
     project.services.iter().map(|it| (it.name.clone(), store.of(it, diagnostics))).collect()
 }
 
@@ -201,7 +201,7 @@ fn profiles(lab: &LabFile, env: &Env) -> Vec<String> {
 }
 
 /// The services that `docker compose up` starts.
-fn active<'a>(
+fn active_services<'a>(
     project: &'a Project,
     profiles: &[String],
     diagnostics: &mut Diagnostics,
@@ -238,9 +238,9 @@ fn plan<'a>(
     let mut planned = Vec::new();
     let mut budget = MAX_ENV_BYTES;
     for (of, &service) in services.iter().enumerate() {
-        let inside = environment(service, images.around, &mut budget, diagnostics);
+        let inside = environment(service, images.inputs, &mut budget, diagnostics);
         let image = images.of(service, diagnostics);
-        let recipe = Arc::new(launch::recipe(service, image, inside.all()));
+        let start_template = Arc::new(launch::start_template(service, image, inside.all()));
         for number in 0..service.replicas as u16 {
             let name = container_name(service, number, images.prefix, diagnostics);
             planned.push(PlannedContainer {
@@ -248,10 +248,10 @@ fn plan<'a>(
                 service_index: of,
                 number,
                 name,
-                recipe: recipe.clone(),
+                start_template: start_template.clone(),
                 launch: Launch::Other,
-                inside: None,
-                unclear: false,
+                parent_container: None,
+                has_unknown_program: false,
                 is_down: false,
                 server: None,
             });
@@ -275,11 +275,11 @@ fn launch_all<'a>(
     let mut scripts = 0;
     for ix in 0..planned.len() {
         let it = &planned[ix];
-        let (service, recipe) = (it.service, it.recipe.clone());
-        recipe.check_variables(service, diagnostics);
-        if let Some(launch) = recipe.direct() {
+        let (service, start_template) = (it.service, it.start_template.clone());
+        start_template.check_variables(service, diagnostics);
+        if let Some(launch) = start_template.direct_program() {
             if launch == Launch::Other {
-                recipe.report_unknown_image(service, diagnostics);
+                start_template.report_unknown_image(service, diagnostics);
             }
             planned[ix].launch = launch;
             continue;
@@ -288,7 +288,7 @@ fn launch_all<'a>(
         if MAX_SCRIPTS < scripts {
             let service = [("service", service.name.clone())];
             diagnostics.add_once(command_place(it.service), DiagnosticCode::ScriptSpent, service);
-            planned[ix].unclear = true;
+            planned[ix].has_unknown_program = true;
             continue;
         }
         let addresses = spaces.of(ix).addresses.iter().map(|(_, ip)| ip.to_string()).collect();
@@ -306,37 +306,37 @@ fn launch_all<'a>(
                 files.iter().find(|(_, other)| *other == text).map(|(path, _)| path.to_owned())
             },
         };
-        let launched = recipe.launch(service, home, diagnostics);
-        if launched.sentinel {
+        let launched = start_template.launch(service, home, diagnostics);
+        if launched.is_sentinel {
             let name = [("service", service.name.clone())];
             diagnostics.add_once(command_place(service), DiagnosticCode::Sentinel, name);
         }
         let (of, number, name) = (it.service_index, it.number, it.name.clone());
-        planned[ix].launch = launched.first;
-        planned[ix].unclear = launched.unclear;
+        planned[ix].launch = launched.main;
+        planned[ix].has_unknown_program = launched.has_unknown_program;
         for launch in launched.additional {
-            let (recipe, name, unclear) = (recipe.clone(), name.clone(), launched.unclear);
-            let inside = Some(ix);
+            let (start_template, name, has_unknown_program) = (start_template.clone(), name.clone(), launched.has_unknown_program);
+            let parent_container = Some(ix);
             planned.push(PlannedContainer {
                 service,
                 service_index: of,
                 number,
                 name,
-                recipe,
+                start_template,
                 launch,
-                inside,
-                unclear,
+                parent_container,
+                has_unknown_program,
                 is_down: false,
                 server: None,
             });
-            spaces.of.push(spaces.of[ix]);
+            spaces.by_container.push(spaces.by_container[ix]);
         }
     }
 }
 
 /// Names each additional program `container:port`, or `container:sh` for a shell.
 fn name_programs(planned: &mut [PlannedContainer]) {
-    for it in planned.iter_mut().filter(|it| it.inside.is_some()) {
+    for it in planned.iter_mut().filter(|it| it.parent_container.is_some()) {
         let port = it.server().map(|server| server.config.port.to_string());
         it.name = format!("{}:{}", it.name, port.as_deref().unwrap_or("sh"));
     }
@@ -378,7 +378,7 @@ fn report_no_servers(
     if planned.is_empty() && !profiles.is_empty() {
         let profiles = profiles.into_iter().collect::<Vec<_>>().join(",");
         diagnostics.add(&project.at, DiagnosticCode::ProfilesInactive, [("profiles", profiles)]);
-    } else if !planned.iter().any(|it| it.unclear || it.recipe.may_be_redis()) {
+    } else if !planned.iter().any(|it| it.has_unknown_program || it.start_template.may_be_redis()) {
         diagnostics.add(&project.at, DiagnosticCode::NoRedis, []);
     }
 }
@@ -391,7 +391,7 @@ fn container_name(
 ) -> String {
     match &service.container_name {
         Some(name) if service.replicas == 1 => name.value.clone(),
-        Some(PlacedText { value, at }) => {
+        Some(LocatedText { value, at }) => {
             diagnostics.add(at, DiagnosticCode::ContainerNameScaled, [("name", value.clone())]);
             format!("{prefix}-{}-{}", service.name, number + 1)
         }
@@ -422,12 +422,12 @@ fn container(
 ) -> Container {
     let it = &planned[ix];
     let mut depends_on = Vec::new();
-    let waits = if it.inside.is_some() { &[] } else { order.waits[it.service_index].as_slice() };
+    let waits = if it.parent_container.is_some() { &[] } else { order.dependencies[it.service_index].as_slice() };
     for &before in waits {
-        let until = start_condition(it.service, planned, before);
+        let condition = start_condition(it.service, planned, before);
         for (on, other) in planned.iter().enumerate() {
-            if other.service_index == before && other.inside.is_none() {
-                depends_on.push(Dependency { on: ContainerIx(on as u16), until });
+            if other.service_index == before && other.parent_container.is_none() {
+                depends_on.push(Dependency { container: ContainerIx(on as u16), condition });
             }
         }
     }
@@ -436,14 +436,14 @@ fn container(
         (Launch::Cli { argv, stdin, sleep }, None) => {
             Program::Cli { argv: argv.clone(), stdin: stdin.clone(), sleep: *sleep }
         }
-        (Launch::Shell { start, .. }, None) => Program::Shell(Box::new(Start::clone(start))),
+        (Launch::Shell { start, .. }, None) => Program::Shell(Box::new(StartCommand::clone(start))),
         (Launch::Server { .. } | Launch::Other, None) => {
             let image = it.service.image.as_ref().map_or("", |text| text.value.as_str());
             Program::Other { image: image.into() }
         }
     };
     Container {
-        service: match it.inside {
+        service: match it.parent_container {
             Some(_) => it
                 .name
                 .rsplit_once(':')
@@ -451,27 +451,27 @@ fn container(
             None => it.service.name.clone(),
         },
         name: it.name.clone(),
-        namespace: spaces.of[ix],
+        namespace: spaces.by_container[ix],
         depends_on,
-        restart: if it.inside.is_some() { Restart::No } else { it.service.restart },
+        restart: if it.parent_container.is_some() { Restart::No } else { it.service.restart },
         program,
-        inside: it.inside.map(|ix| ContainerIx(ix as u16)),
-        down: it.is_down,
-        variables: it.recipe.for_exec(),
+        parent: it.parent_container.map(|ix| ContainerIx(ix as u16)),
+        starts_stopped: it.is_down,
+        variables: it.start_template.for_exec(),
     }
 }
 
 /// The state that the service with index `before` must reach before `service` starts.
-fn start_condition(service: &ComposeService, planned: &[PlannedContainer], before: usize) -> Until {
+fn start_condition(service: &ComposeService, planned: &[PlannedContainer], before: usize) -> DependencyCondition {
     use super::model::Condition;
     let Some(other) = planned.iter().find(|planned| planned.service_index == before) else {
-        return Until::Started;
+        return DependencyCondition::Started;
     };
     let wait = service.depends_on.iter().find(|wait| wait.service.value == other.service.name);
     match (wait.map(|wait| wait.condition), other.service.health) {
-        (Some(Condition::Healthy), Some(interval)) => Until::Healthy { interval },
-        (Some(Condition::Completed), _) => Until::Completed,
-        (Some(Condition::Started | Condition::Healthy) | None, _) => Until::Started,
+        (Some(Condition::Healthy), Some(interval)) => DependencyCondition::Healthy { interval },
+        (Some(Condition::Completed), _) => DependencyCondition::Completed,
+        (Some(Condition::Started | Condition::Healthy) | None, _) => DependencyCondition::Started,
     }
 }
 

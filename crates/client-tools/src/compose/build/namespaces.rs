@@ -14,9 +14,9 @@ use std::net::Ipv4Addr;
 pub(super) struct Namespaces {
     pub(super) list: Vec<Namespace>,
     /// The namespace of each container.
-    pub(super) of: Vec<NamespaceIx>,
+    pub(super) by_container: Vec<NamespaceIx>,
     /// For each container, whether it has a network of its own. Only then does `ports` have an effect.
-    pub(super) is_own: Vec<bool>,
+    pub(super) has_own_network: Vec<bool>,
 }
 
 /// Where a container's network comes from.
@@ -25,7 +25,7 @@ enum Origin {
     Host,
     None,
     /// The namespace of the container with this index.
-    Of(usize),
+    Container(usize),
 }
 
 impl Namespaces {
@@ -42,24 +42,24 @@ impl Namespaces {
         }
         let origins: Vec<Origin> =
             (0..planned.len()).map(|ix| origin(ix, planned, diagnostics)).collect();
-        let is_own = origins.iter().map(|it| matches!(it, Origin::Own)).collect();
+        let has_own_network = origins.iter().map(|it| matches!(it, Origin::Own)).collect();
         let mut spaces =
-            Namespaces { list: Vec::new(), of: vec![NamespaceIx(0); planned.len()], is_own };
+            Namespaces { list: Vec::new(), by_container: vec![NamespaceIx(0); planned.len()], has_own_network };
         let mut host = None;
         for &service in &order.sequence {
             for (ix, it) in planned.iter().enumerate().filter(|(_, it)| it.service_index == service)
             {
                 check_ineffective_ports(it, &origins[ix], diagnostics);
-                spaces.of[ix] = match origins[ix] {
+                spaces.by_container[ix] = match origins[ix] {
                     Origin::Own => {
                         let addresses = networks.addresses(it.service, &it.name, diagnostics);
                         let published = networks.published(it.service, &it.name, it.number);
                         let drawn = dynamic_networks(it.service, &addresses);
-                        spaces.add(Namespace { addresses, drawn, published, ..own(ix, it) })
+                        spaces.add(Namespace { addresses, dynamic_networks: drawn, published, ..new_namespace(ix, it) })
                     }
-                    Origin::None => spaces.add(own(ix, it)),
+                    Origin::None => spaces.add(new_namespace(ix, it)),
                     Origin::Host => *host.get_or_insert_with(|| spaces.add(Namespace::host())),
-                    Origin::Of(_) => continue,
+                    Origin::Container(_) => continue,
                 };
             }
         }
@@ -77,15 +77,15 @@ impl Namespaces {
         diagnostics: &mut Diagnostics,
     ) {
         for (ix, it) in planned.iter().enumerate() {
-            if !matches!(origins[ix], Origin::Of(_)) {
+            if !matches!(origins[ix], Origin::Container(_)) {
                 continue;
             }
-            self.of[ix] = match end_of_chain(ix, origins) {
-                Some(end) => self.of[end],
+            self.by_container[ix] = match end_of_chain(ix, origins) {
+                Some(end) => self.by_container[end],
                 None => {
                     let service = [("service", it.service.name.clone())];
                     diagnostics.add(&it.service.at, DiagnosticCode::DependencyCycle, service);
-                    self.add(own(ix, it))
+                    self.add(new_namespace(ix, it))
                 }
             };
         }
@@ -98,7 +98,7 @@ impl Namespaces {
                 planned
                     .iter()
                     .position(|it| it.service.name == name)
-                    .map(|ix| usize::from(self.of[ix].0))
+                    .map(|ix| usize::from(self.by_container[ix].0))
             };
             let holder = |ip: &str| {
                 self.list
@@ -145,14 +145,14 @@ impl Namespaces {
 
     /// The namespace of a container.
     pub(super) fn of(&self, container: usize) -> &Namespace {
-        &self.list[usize::from(self.of[container].0)]
+        &self.list[usize::from(self.by_container[container].0)]
     }
 }
 
 /// The container whose namespace `ix` ends up using, or `None` if the chain is a cycle.
 fn end_of_chain(ix: usize, origins: &[Origin]) -> Option<usize> {
     let step = |&at: &usize| match origins[at] {
-        Origin::Of(other) => Some(other),
+        Origin::Container(other) => Some(other),
         Origin::Own | Origin::Host | Origin::None => None,
     };
     let end = std::iter::successors(Some(ix), step).take(origins.len()).last()?;
@@ -173,7 +173,7 @@ fn dynamic_networks(
 }
 
 /// A new namespace for a container, with only a loopback interface.
-fn own(ix: usize, it: &PlannedContainer) -> Namespace {
+fn new_namespace(ix: usize, it: &PlannedContainer) -> Namespace {
     let mut names = vec![it.service.name.clone(), it.name.clone()];
     names.extend(it.service.hostname.clone());
     names.extend(it.service.networks.iter().flat_map(|attachment| attachment.aliases.clone()));
@@ -199,7 +199,7 @@ fn origin(ix: usize, planned: &[PlannedContainer], diagnostics: &mut Diagnostics
         },
     };
     match other.filter(|&other| other != ix) {
-        Some(other) => Origin::Of(other),
+        Some(other) => Origin::Container(other),
         None => {
             let name = mode.value.rsplit(':').next().unwrap_or_default();
             diagnostics.add(&mode.at, DiagnosticCode::ServiceMissing, [("name", name.into())]);
@@ -214,7 +214,7 @@ fn check_ineffective_ports(it: &PlannedContainer, origin: &Origin, diagnostics: 
     match origin {
         Origin::Own => {}
         Origin::Host => diagnostics.add(&port.at, DiagnosticCode::PortsOnHost, []),
-        Origin::None | Origin::Of(_) => {
+        Origin::None | Origin::Container(_) => {
             let service = [("service", it.service.name.clone())];
             diagnostics.add(&port.at, DiagnosticCode::PortsWithoutNetwork, service);
         }

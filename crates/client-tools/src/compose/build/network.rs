@@ -6,11 +6,11 @@
 use crate::compose::diagnostic::FilePlace;
 use crate::compose::diagnostic_code::DiagnosticCode;
 use crate::compose::diagnostics::Diagnostics;
-use crate::compose::model::fields::PlacedText;
+use crate::compose::model::fields::LocatedText;
 use crate::compose::model::ports::PublishedPort;
 use crate::compose::model::{ComposeService, NetworkDef, Project};
 use slotlab_common::model::Spec;
-use slotlab_common::model::files::clean;
+use slotlab_common::model::files::normalize_path;
 use slotlab_common::model::spec::{Namespace, Network, NetworkIx, Publish};
 use slotlab_common::primitives::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};
@@ -40,7 +40,7 @@ pub(super) const DEFAULT: &str = "default";
 const BRIDGE: &str = "bridge";
 
 /// The longest prefix that has room for a gateway and a container.
-const LONGEST_PREFIX: u8 = 30;
+const MAX_PREFIX_LEN: u8 = 30;
 
 impl<'a> Networks<'a> {
     /// The networks that `services` use, in the order of the file; the default one first.
@@ -348,11 +348,11 @@ fn configured(
 }
 
 /// Parses a subnet such as `172.20.0.0/16`.
-fn subnet(text: &PlacedText, diagnostics: &mut Diagnostics) -> Option<(Ipv4Addr, u8)> {
+fn subnet(text: &LocatedText, diagnostics: &mut Diagnostics) -> Option<(Ipv4Addr, u8)> {
     let parsed = text.value.split_once('/').and_then(|(ip, bits)| {
         let (ip, bits): (Ipv4Addr, u8) = (ip.parse().ok()?, bits.parse().ok()?);
         let masked = Ipv4Addr::from_bits(ip.to_bits() & mask(bits));
-        (8..=LONGEST_PREFIX).contains(&bits).then_some((masked, bits))
+        (8..=MAX_PREFIX_LEN).contains(&bits).then_some((masked, bits))
     });
     if parsed.is_none() {
         diagnostics.add(&text.at, DiagnosticCode::SubnetInvalid, [("text", text.value.clone())]);
@@ -389,7 +389,7 @@ fn next(ip: Ipv4Addr) -> Ipv4Addr {
 
 /// Normalizes `name` to a project name, as Compose does.
 pub(in crate::compose) fn normalized_name(name: &str) -> String {
-    let lower = clean(name).unwrap_or_default().to_lowercase();
+    let lower = normalize_path(name).unwrap_or_default().to_lowercase();
     let kept = lower.chars().filter(|c| c.is_ascii_alphanumeric() || matches!(c, '-' | '_'));
     let name: String = kept.skip_while(|c| !c.is_ascii_alphanumeric()).take(64).collect();
     if name.is_empty() { "slotlab".into() } else { name }

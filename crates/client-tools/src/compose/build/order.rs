@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 
 /// The dependencies of each service, as indices in file order. They contain no cycles.
 pub(super) struct StartOrder {
-    pub(super) waits: Vec<Vec<usize>>,
+    pub(super) dependencies: Vec<Vec<usize>>,
     /// All services, each after its dependencies and otherwise in file order.
     pub(super) sequence: Vec<usize>,
 }
@@ -25,7 +25,7 @@ pub(super) fn order(
     diagnostics: &mut Diagnostics,
 ) -> StartOrder {
     let index = index(services);
-    let mut waits: Vec<Vec<usize>> = Vec::new();
+    let mut dependencies: Vec<Vec<usize>> = Vec::new();
     for service in services {
         let mut before = Vec::new();
         for wait in &service.depends_on {
@@ -40,10 +40,10 @@ pub(super) fn order(
         }
         let shared = shares_network_of(service).and_then(|name| index.get(name)).copied();
         before.extend(shared.filter(|ix| !before.contains(ix)));
-        waits.push(before);
+        dependencies.push(before);
     }
-    let sequence = sequence(services, &mut waits, diagnostics);
-    StartOrder { waits, sequence }
+    let sequence = sequence(services, &mut dependencies, diagnostics);
+    StartOrder { dependencies, sequence }
 }
 
 /// Whether the file has that service, active or not.

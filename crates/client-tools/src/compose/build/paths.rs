@@ -3,7 +3,7 @@
 use crate::compose::diagnostic::FilePlace;
 use crate::compose::model::mounts::{Mount, MountSource};
 use crate::compose::model::{ComposeService, Condition, ConfigDef};
-use slotlab_common::model::files::{Files, clean};
+use slotlab_common::model::files::{Files, normalize_path};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -25,11 +25,11 @@ pub(super) fn absolute(service: &ComposeService, dir: Option<&str>, path: &str) 
     let base = dir.or(service.working_dir.as_deref()).unwrap_or(WORKING_DIR);
     let joined = if path.starts_with('/') { path.into() } else { format!("{base}/{path}") };
     let inside = joined.trim_start_matches('/');
-    format!("/{}", clean(inside).unwrap_or_else(|| inside.into()))
+    format!("/{}", normalize_path(inside).unwrap_or_else(|| inside.into()))
 }
 
 /// The most specific mount that covers `path`, and the rest of the path below its target.
-pub(super) fn covering<'a, 'p>(
+pub(super) fn covering_mount<'a, 'p>(
     service: &'a ComposeService,
     path: &'p str,
 ) -> Option<(&'a Mount, &'p str)> {
@@ -47,7 +47,7 @@ pub(super) fn may_be_provided(service: &ComposeService, path: &str) -> bool {
     let is_shared =
         |mount: &Mount| matches!(mount.source, MountSource::Host(_) | MountSource::Volume(_));
     service.lifecycle_key.iter().any(|it| ["volumes_from", "pre_start"].contains(&&*it.value))
-        || waits_for_job && covering(service, path).is_some_and(|it| is_shared(it.0))
+        || waits_for_job && covering_mount(service, path).is_some_and(|it| is_shared(it.0))
 }
 
 /// Looks up `path` in the mounts of `service`.
@@ -57,11 +57,11 @@ pub(super) fn look_up<'a>(
     service: &'a ComposeService,
     path: &str,
 ) -> PathContents<'a> {
-    match covering(service, path) {
+    match covering_mount(service, path) {
         Some((mount, rest)) => match &mount.source {
             MountSource::Host(source) => match files.get_key_value(&format!("{source}{rest}")) {
                 Some((name, text)) => PathContents::File { text, at: FilePlace::file(name) },
-                None if rest.is_empty() || clean(source).is_none() => {
+                None if rest.is_empty() || normalize_path(source).is_none() => {
                     PathContents::EmptyFolder { source, at: &mount.at }
                 }
                 None => PathContents::Nothing,
@@ -99,7 +99,7 @@ pub(super) fn mounted(
                     add(target.to_owned(), text);
                     continue;
                 }
-                let Some(folder) = clean(source) else { continue };
+                let Some(folder) = normalize_path(source) else { continue };
                 let inside = if folder.is_empty() { folder } else { format!("{folder}/") };
                 for (path, text) in files.iter() {
                     if let Some(rest) = path.strip_prefix(&inside) {
@@ -134,14 +134,14 @@ fn config<'a>(files: &'a Files, configs: &'a [ConfigDef], name: &str) -> PathCon
 /// they share that storage.
 pub(super) fn disk(service: &ComposeService, container: &str, path: &str) -> Arc<str> {
     let own = || format!("{container}:{path}");
-    let place = match covering(service, path) {
+    let place = match covering_mount(service, path) {
         None => own(),
         Some((mount, rest)) => match &mount.source {
             MountSource::Anonymous | MountSource::Tmpfs | MountSource::Config(_) => own(),
             MountSource::Volume(name) => format!("volume {name}:{rest}"),
             MountSource::Host(source) => {
                 let whole = format!("{source}{rest}");
-                clean(&whole).map_or(whole, |path| format!("./{path}"))
+                normalize_path(&whole).map_or(whole, |path| format!("./{path}"))
             }
         },
     };

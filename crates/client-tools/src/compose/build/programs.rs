@@ -22,7 +22,7 @@ pub(super) fn check(
     diagnostics: &mut Diagnostics,
 ) {
     for container in planned {
-        let (service, recipe) = (container.service, &container.recipe);
+        let (service, recipe) = (container.service, &container.start_template);
         let Some(first) = recipe.first_program() else { continue };
         let path = paths::absolute(service, None, first);
         let program = match paths::look_up(around.files, &project.configs, service, &path) {
@@ -54,7 +54,7 @@ fn interpreter(script: &str) -> Option<&str> {
 /// Whether the container certainly lacks `program`, which is a name or a path.
 pub(super) fn is_missing(container: &PlannedContainer, program: &str) -> bool {
     let (folder, name) = program.rsplit_once('/').unwrap_or(("/bin", program));
-    let (image, tag) = split(&container.recipe.image.name);
+    let (image, tag) = split(&container.start_template.image.name);
     let is_absent = match name {
         "curl" | "python" | "python3" | "ruby" => true,
         "bash" => tag.contains("alpine"),
@@ -71,6 +71,6 @@ pub(super) fn is_missing(container: &PlannedContainer, program: &str) -> bool {
     is_absent
         && FOLDERS.contains(&folder)
         && start_errors::is_unchanged_official_image(container)
-        && !container.recipe.has_variable("PATH")
+        && !container.start_template.has_variable("PATH")
         && !container.service.mounts.iter().any(|it| may_provide(&it.target))
 }

@@ -13,7 +13,7 @@ use std::net::Ipv4Addr;
 /// The network topology of a project, for resolving routes between its containers.
 pub(super) struct Routes<'a> {
     pub(super) planned: &'a [PlannedContainer<'a>],
-    pub(super) spaces: &'a Namespaces,
+    pub(super) namespaces: &'a Namespaces,
     pub(super) networks: &'a [Network],
     /// The host's addresses outside the project's networks.
     pub(super) host: &'a [Ipv4Addr],
@@ -34,29 +34,29 @@ impl Routes<'_> {
         port_of: fn(&PlannedContainer) -> Option<u16>,
     ) -> Vec<usize> {
         let there = |ix: &usize| {
-            self.spaces.of[*ix] == end.namespace && port_of(&self.planned[*ix]) == Some(end.port)
+            self.namespaces.by_container[*ix] == end.namespace && port_of(&self.planned[*ix]) == Some(end.port)
         };
         (0..self.planned.len()).filter(there).collect()
     }
 
     /// Whether the namespace has an unknown program, which might be a server.
-    pub(super) fn is_unclear(&self, end: NamespacePort) -> bool {
+    pub(super) fn has_unknown_program(&self, end: NamespacePort) -> bool {
         let there = |(ix, it): (usize, &PlannedContainer)| {
-            self.spaces.of[ix] == end.namespace && (it.unclear || it.launch == Launch::Other)
+            self.namespaces.by_container[ix] == end.namespace && (it.has_unknown_program || it.launch == Launch::Other)
         };
         self.planned.iter().enumerate().any(there)
     }
 
     /// The destination of a connection from the container `from` to `host:port`; `None` if it is unreachable.
     pub(super) fn destination(&self, from: usize, host: &str, port: u16) -> Option<NamespacePort> {
-        let here = self.spaces.of[from];
-        let mine = self.spaces.of(from);
+        let here = self.namespaces.by_container[from];
+        let mine = self.namespaces.of(from);
         let address = match host.parse::<Ipv4Addr>() {
             Ok(Ipv4Addr::UNSPECIFIED) => Ipv4Addr::LOCALHOST,
             Ok(address) => address,
             Err(_) if host == "localhost" => Ipv4Addr::LOCALHOST,
             Err(_) if host == "host.docker.internal" => self.gateways(mine).next()?,
-            Err(_) => return self.named(mine, host, port),
+            Err(_) => return self.resolve_name(mine, host, port),
         };
         let own = mine.addresses.iter().any(|&(_, ip)| ip == address);
         if mine.owner.is_some() && (address.is_loopback() || own) {
@@ -65,12 +65,12 @@ impl Routes<'_> {
         let is_gateway = self.networks.iter().any(|network| network.gateway == address)
             || self.host.contains(&address);
         if address.is_loopback() || is_gateway {
-            return self.on_the_host(address, port);
+            return self.resolve_host_port(address, port);
         }
         let shared = |namespace: &Namespace| {
             namespace.addresses.iter().any(|&(net, ip)| ip == address && self.can_reach(mine, net))
         };
-        let namespace = self.spaces.list.iter().position(shared)?;
+        let namespace = self.namespaces.list.iter().position(shared)?;
         Some(NamespacePort { namespace: NamespaceIx(namespace as u16), port })
     }
 
@@ -83,18 +83,18 @@ impl Routes<'_> {
         mine.owner.is_none() || mine.addresses.iter().any(|&(own, _)| own == net)
     }
 
-    fn named(&self, mine: &Namespace, name: &str, port: u16) -> Option<NamespacePort> {
+    fn resolve_name(&self, mine: &Namespace, name: &str, port: u16) -> Option<NamespacePort> {
         let has = |namespace: &Namespace| {
             namespace.names.iter().any(|known| known == name)
                 && namespace.addresses.iter().any(|&(net, _)| self.can_reach(mine, net))
         };
-        let namespace = self.spaces.list.iter().position(has)?;
+        let namespace = self.namespaces.list.iter().position(has)?;
         Some(NamespacePort { namespace: NamespaceIx(namespace as u16), port })
     }
 
     /// Resolves a host port: a server on the host network comes first, then a container that publishes the port.
-    fn on_the_host(&self, address: Ipv4Addr, port: u16) -> Option<NamespacePort> {
-        let spaces = || self.spaces.list.iter().enumerate();
+    fn resolve_host_port(&self, address: Ipv4Addr, port: u16) -> Option<NamespacePort> {
+        let spaces = || self.namespaces.list.iter().enumerate();
         let end = |ix: usize, port| NamespacePort { namespace: NamespaceIx(ix as u16), port };
         let host = spaces().find(|(_, namespace)| namespace.owner.is_none());
         let listens = |end: &NamespacePort| {

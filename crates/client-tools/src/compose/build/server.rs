@@ -68,11 +68,11 @@ impl PlannedContainer<'_> {
         let command = command_place(self.service);
         let mut discarded = Diagnostics::default();
         // Problems that may be caused by an unknown program are not reported.
-        let diagnostics = if self.unclear { &mut discarded } else { diagnostics };
-        let (service, unclear) = (self.service, self.unclear);
-        let server_files = ServerFiles { files, configs, service, folder, written, unclear };
+        let diagnostics = if self.has_unknown_program { &mut discarded } else { diagnostics };
+        let (service, has_unknown_program) = (self.service, self.has_unknown_program);
+        let server_files = ServerFiles { files, configs, service, folder, written, has_unknown_program };
         let find: &IncludeResolver = &|name| server_files.find(name);
-        let image = self.recipe.image.name.as_str();
+        let image = self.start_template.image.name.as_str();
         let profile = ServerChoice::profile(choice, image);
         let is_fixed = matches!(choice, Some(ServerChoice::Fixed(_)));
         let version = (ServerVersion::of(if is_fixed { profile.image() } else { image }), profile);
@@ -93,7 +93,7 @@ impl PlannedContainer<'_> {
                     }
                     None => {
                         loaded.read_generated(text, command, find, diagnostics);
-                        loaded.config.file = ConfigFile::NotOurs;
+                        loaded.config.file = ConfigFile::ReadOnly;
                     }
                 },
                 None => match paths::look_up(files, configs, self.service, &path) {
@@ -110,10 +110,10 @@ impl PlannedContainer<'_> {
                         lacks_config_file = true;
                     }
                     // An unknown program may have written the file.
-                    PathContents::Nothing if self.unclear && !self.is_sealed(&path) => return,
+                    PathContents::Nothing if self.has_unknown_program && !self.is_sealed(&path) => return,
                     PathContents::Nothing if self.may_have_unseen_file(&path) => {
                         diagnostics.add(command, DiagnosticCode::PathOutside, [("path", path)]);
-                        (lacks_config_file, self.unclear) = (true, true);
+                        (lacks_config_file, self.has_unknown_program) = (true, true);
                     }
                     PathContents::Nothing => {
                         diagnostics.add(
@@ -144,8 +144,8 @@ impl PlannedContainer<'_> {
             nodes_conf,
             disk: paths::disk(self.service, &self.name, &file).to_string(),
             node_id,
-            fatal: fatal.or_else(|| loaded.fatal.clone()),
-            aborts: loaded.aborts.clone(),
+            config_error: fatal.or_else(|| loaded.fatal_error.clone()),
+            startup_error: loaded.abort_message.clone(),
             config,
         };
         let paths = [folder.clone(), file];
@@ -156,18 +156,18 @@ impl PlannedContainer<'_> {
 
     /// Whether `path` is in a folder of the host that the container cannot write to.
     fn is_sealed(&self, path: &str) -> bool {
-        let mount = paths::covering(self.service, path).map(|it| it.0);
+        let mount = paths::covering_mount(self.service, path).map(|it| it.0);
         mount.is_some_and(|it| it.is_read_only && matches!(it.source, MountSource::Host(_)))
     }
 
     /// Whether a custom image or another container may provide a file that the project lacks.
     fn may_have_unseen_file(&self, path: &str) -> bool {
-        let image = &self.recipe.image;
+        let image = &self.start_template.image;
         let is_custom = !image.name.is_empty()
             && !image.name.contains("bitnami")
             && !start_errors::is_official_image(self);
         paths::may_be_provided(self.service, path)
-            || is_custom && paths::covering(self.service, path).is_none()
+            || is_custom && paths::covering_mount(self.service, path).is_none()
     }
 }
 
@@ -192,7 +192,7 @@ fn load_config(
     } else {
         cache.files.entry((file.clone(), version)).or_insert_with(read).clone()
     };
-    loaded.config.file = ConfigFile::NotOurs;
+    loaded.config.file = ConfigFile::ReadOnly;
     loaded
 }
 
@@ -204,7 +204,7 @@ fn origin<'a>(files: &'a Files, text: &str) -> Option<(&'a str, &'a str)> {
 impl BuiltServer {
     /// Whether all of its configuration is known. An `include` may match files outside the project.
     pub(super) fn is_fully_read(&self) -> bool {
-        self.server.fatal.is_none()
+        self.server.config_error.is_none()
             && !self.lacks_config_file
             && self.loaded.place("include").is_none()
     }

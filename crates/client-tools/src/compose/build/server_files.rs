@@ -21,7 +21,7 @@ pub(super) struct ServerFiles<'a> {
     /// The files that the container's scripts wrote, by path.
     pub(super) written: &'a BTreeMap<String, Arc<str>>,
     /// Whether an unknown program may have written further files.
-    pub(super) unclear: bool,
+    pub(super) has_unknown_program: bool,
 }
 
 impl ServerFiles<'_> {
@@ -30,7 +30,7 @@ impl ServerFiles<'_> {
         let path = paths::absolute(self.service, self.folder, name);
         if !name.contains(['*', '?', '[']) {
             let found = self.at(&path).map(|found| vec![found]);
-            return found.or_else(|| self.unclear.then(Vec::new));
+            return found.or_else(|| self.has_unknown_program.then(Vec::new));
         }
         let mounted = paths::mounted(self.files, self.configs, self.service);
         let depth = |path: &str| path.matches('/').count();

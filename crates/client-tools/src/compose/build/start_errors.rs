@@ -11,15 +11,15 @@ use crate::compose::host_paths::{HOME, ROOT_VARIABLE, is_absolute};
 use crate::compose::image_contents::split;
 use crate::compose::model::mounts::MountSource;
 use crate::compose::model::{ComposeService, Project};
-use slotlab_common::model::config::Complaint;
-use slotlab_common::model::files::clean;
+use slotlab_common::model::config::ConfigError;
+use slotlab_common::model::files::normalize_path;
 use std::path::Path;
 
 /// The folders of the official images that a configuration may name. Anything below `/usr`, `/proc` and `/dev` is
 /// assumed to exist.
 const FOLDERS: &str = "/ /data /etc /home /media /mnt /opt /root /run /srv /tmp /var /var/cache /var/lib \
     /var/local /var/lock /var/log /var/opt /var/run /var/spool /var/tmp";
-const UNLISTED: [&str; 3] = ["/usr", "/proc", "/dev"];
+const UNLISTED_FOLDERS: [&str; 3] = ["/usr", "/proc", "/dev"];
 
 /// The files that a server opens if TLS is on.
 const TLS_FILES: &str = "tls-cert-file tls-key-file tls-ca-cert-file tls-client-cert-file tls-client-key-file \
@@ -30,9 +30,9 @@ pub(super) fn check(
     around: &BuildInputs,
     diagnostics: &mut Diagnostics,
 ) {
-    for container in planned.iter().filter(|it| !it.unclear) {
+    for container in planned.iter().filter(|it| !it.has_unknown_program) {
         let Some(built) = &container.server else { continue };
-        if built.server.fatal.is_some() || built.lacks_config_file {
+        if built.server.config_error.is_some() || built.lacks_config_file {
             continue;
         }
         let setting = first_error(container, built)
@@ -105,7 +105,7 @@ fn is_on_disk(around: &BuildInputs) -> bool {
 /// Whether the project certainly has no file or folder at this path of the host.
 fn is_missing(around: &BuildInputs, path: &str) -> bool {
     let exists = |path: String| around.files.iter().any(|it| Path::new(it.0).starts_with(&path));
-    is_on_disk(around) && !is_absolute(path) && clean(path).is_some_and(|it| !exists(it))
+    is_on_disk(around) && !is_absolute(path) && normalize_path(path).is_some_and(|it| !exists(it))
 }
 
 /// The directive at which the server exits, and what it prints.
@@ -153,7 +153,7 @@ fn out_of_range(built: &BuiltServer) -> Option<(&'static str, String)> {
     let (name, min, max) = ranges.into_iter().find(|&(name, min, max)| {
         built.loaded.place(name).is_some() && is_outside(name, min as f64, max as f64)
     })?;
-    Some((name, Complaint::OutOfRange { min, max }.to_string()))
+    Some((name, ConfigError::OutOfRange { min, max }.to_string()))
 }
 
 /// A certificate or key that TLS needs, and that is not configured or cannot exist.
@@ -215,7 +215,7 @@ fn missing_file(
 pub(super) fn lacks_file(service: &ComposeService, around: &BuildInputs, path: &str) -> bool {
     const IN_IMAGE: &str = "/usr/local/lib /usr/lib/ssl /usr/share /etc/ssl/certs \
         /etc/ssl/cert.pem /proc /dev /var/run";
-    if let Some((mount, rest)) = paths::covering(service, path) {
+    if let Some((mount, rest)) = paths::covering_mount(service, path) {
         let MountSource::Host(source) = &mount.source else { return false };
         let file = format!("{source}{rest}");
         // A folder without known files may be generated before the start, or be one that is not read, like `target`.
@@ -230,7 +230,7 @@ pub(super) fn lacks_file(service: &ComposeService, around: &BuildInputs, path: &
 
 /// Whether the container has the server of an official image, with its commands and directives.
 pub(super) fn is_official_image(container: &PlannedContainer) -> bool {
-    let image = &container.recipe.image;
+    let image = &container.start_template.image;
     let name = split(&image.name).0.trim_start_matches("docker.io/").trim_start_matches("library/");
     ["redis", "valkey/valkey"].contains(&name) && !image.has_unknown_changes
 }
@@ -239,7 +239,7 @@ pub(super) fn is_official_image(container: &PlannedContainer) -> bool {
 pub(super) fn is_unchanged_official_image(container: &PlannedContainer) -> bool {
     let service = container.service;
     is_official_image(container)
-        && service.image.as_ref().is_some_and(|it| it.value == container.recipe.image.name)
+        && service.image.as_ref().is_some_and(|it| it.value == container.start_template.image.name)
         && service.build.is_none()
         && service.lifecycle_key.is_none()
 }
@@ -248,13 +248,13 @@ pub(super) fn is_unchanged_official_image(container: &PlannedContainer) -> bool 
 pub(super) fn starts_on_official_files(container: &PlannedContainer) -> bool {
     is_unchanged_official_image(container)
         && container.service.entrypoint.is_none()
-        && container.recipe.runs_server_directly()
+        && container.start_template.runs_server_directly()
 }
 
 fn may_exist(container: &PlannedContainer, folder: &str) -> bool {
     let (service, folder_path) = (container.service, Path::new(folder));
     let targets = service.mounts.iter().map(|it| &it.target).chain(&service.working_dir);
     FOLDERS.split(' ').any(|it| it == folder)
-        || UNLISTED.iter().any(|it| folder_path.starts_with(it))
+        || UNLISTED_FOLDERS.iter().any(|it| folder_path.starts_with(it))
         || targets.map(Path::new).any(|it| it.starts_with(folder) || folder_path.starts_with(it))
 }

@@ -5,7 +5,7 @@
 //! are validated.
 
 use crate::compose::image::ServerVersion::{self, Redis8, Redis70, Redis72, Redis74, Valkey};
-use slotlab_common::model::config::Complaint;
+use slotlab_common::model::config::ConfigError;
 
 /// Deprecated directives that every version silently ignores.
 const DEPRECATED: &str = "list-max-ziplist-entries list-max-ziplist-value lua-replicate-commands";
@@ -64,7 +64,7 @@ const ADDED: [(ServerVersion, &str); 5] = [
 ];
 
 /// Checks the value of a directive that 7.0.15 hides. Any other directive passes.
-pub(super) fn check_hidden(name: &str, args: &[String]) -> Result<(), Complaint> {
+pub(super) fn check_hidden(name: &str, args: &[String]) -> Result<(), ConfigError> {
     let min = match name {
         "key-load-delay" | "rdb-key-save-delay" => Some(i32::MIN.into()),
         "loading-process-events-interval-bytes" => Some(1024),
@@ -72,15 +72,15 @@ pub(super) fn check_hidden(name: &str, args: &[String]) -> Result<(), Complaint>
         "lua-enable-deprecated-api" | "use-exit-on-panic" => None,
         _ => return Ok(()),
     };
-    let ([value], max) = (args, i32::MAX.into()) else { return Err(Complaint::WrongCount) };
+    let ([value], max) = (args, i32::MAX.into()) else { return Err(ConfigError::WrongCount) };
     let Some(min) = min else {
         let is_bool = ["yes", "no"].iter().any(|it| it.eq_ignore_ascii_case(value));
-        return is_bool.then_some(()).ok_or(Complaint::NotBool);
+        return is_bool.then_some(()).ok_or(ConfigError::NotBool);
     };
     match value.parse::<i64>().ok().filter(|it| it.to_string() == *value) {
-        None => Err(Complaint::NotInteger),
+        None => Err(ConfigError::NotInteger),
         Some(number) if (min..=max).contains(&number) => Ok(()),
-        Some(_) => Err(Complaint::OutOfRange { min, max }),
+        Some(_) => Err(ConfigError::OutOfRange { min, max }),
     }
 }
 

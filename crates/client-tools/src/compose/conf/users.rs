@@ -48,7 +48,7 @@ impl LoadedConfig {
             DiagnosticCode::ConfigFatal,
             [("text", text.clone()), ("line", shorten(line))],
         );
-        self.aborts.get_or_insert(text);
+        self.abort_message.get_or_insert(text);
     }
 
     /// Reads the ACL file, if there is one. In Redis that is the last step of the start.
@@ -72,7 +72,7 @@ impl LoadedConfig {
         };
         let args = [("text", text.clone()), ("line", format!("aclfile {path}"))];
         diagnostics.add(&at, DiagnosticCode::ConfigFatal, args);
-        self.aborts = Some(text);
+        self.abort_message = Some(text);
     }
 
     /// Reads the lines of an ACL file. `file` is its position in the project, and `directive` that of the `aclfile`
@@ -109,7 +109,7 @@ impl LoadedConfig {
             }
         }
         if !errors.is_empty() {
-            self.aborts = Some(format!("{ABORTING}{errors}{UNCHANGED}"));
+            self.abort_message = Some(format!("{ABORTING}{errors}{UNCHANGED}"));
         }
         // A file that does not name the default user leaves it open, whatever `requirepass` says.
         let open = ["on", "nopass", "~*", "&*", "+@all"];
@@ -160,7 +160,7 @@ impl LoadedConfig {
                 }
                 (AclError::Selector, None) => return Err((index, rule.into(), AclError::Syntax)),
                 (AclError::UnknownCommand, _) if self.version != ServerVersion::Redis70 => {
-                    self.newer.push((rule.to_owned(), at.clone()));
+                    self.newer_directives.push((rule.to_owned(), at.clone()));
                     rules.retain(|other| *other != rule);
                 }
                 (AclError::UnknownCommand, _) if self.place("loadmodule").is_some() => {

@@ -10,7 +10,7 @@ use slotlab_common::primitives::Millis;
 
 /// A string with its source position.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(in crate::compose) struct PlacedText {
+pub(in crate::compose) struct LocatedText {
     pub(in crate::compose) value: String,
     pub(in crate::compose) at: FilePlace,
 }
@@ -31,10 +31,10 @@ pub(super) fn text(
     value: &YamlValue,
     key: &str,
     diagnostics: &mut Diagnostics,
-) -> Option<PlacedText> {
+) -> Option<LocatedText> {
     match &value.kind {
         YamlKind::Scalar(text) => {
-            Some(PlacedText { value: text.to_string(), at: value.at.clone() })
+            Some(LocatedText { value: text.to_string(), at: value.at.clone() })
         }
         YamlKind::Null => None,
         YamlKind::List(_) | YamlKind::Map(_) => {
@@ -49,7 +49,7 @@ pub(super) fn field(
     of: &YamlValue,
     key: &str,
     diagnostics: &mut Diagnostics,
-) -> Option<PlacedText> {
+) -> Option<LocatedText> {
     text(of.get(key)?, key, diagnostics)
 }
 
@@ -58,7 +58,7 @@ pub(super) fn texts(
     value: &YamlValue,
     key: &str,
     diagnostics: &mut Diagnostics,
-) -> Vec<PlacedText> {
+) -> Vec<LocatedText> {
     match &value.kind {
         YamlKind::List(values) => values.iter().filter_map(|v| text(v, key, diagnostics)).collect(),
         YamlKind::Scalar(_) => text(value, key, diagnostics).into_iter().collect(),
@@ -84,7 +84,7 @@ pub(super) fn pairs(
                 let typed = value
                     .as_deref()
                     .filter(|_| entry.value.style == YamlStyle::Plain)
-                    .and_then(typed);
+                    .and_then(normalize_scalar);
                 (entry.key.to_string(), typed.or(value))
             })
             .collect(),
@@ -104,7 +104,7 @@ pub(super) fn pairs(
 }
 
 /// An unquoted number or boolean as Compose prints it again: `7.0` is `7`, and `010` is `8`.
-fn typed(text: &str) -> Option<String> {
+fn normalize_scalar(text: &str) -> Option<String> {
     if ["True", "TRUE", "False", "FALSE"].contains(&text) {
         return Some(text.to_lowercase());
     }

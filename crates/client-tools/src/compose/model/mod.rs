@@ -14,7 +14,7 @@ use super::diagnostic_code::DiagnosticCode;
 use super::diagnostics::Diagnostics;
 use super::env::Env;
 use super::yaml::{YamlEntry, YamlKind, YamlValue};
-use fields::{PlacedText, field, report_wrong_type};
+use fields::{LocatedText, field, report_wrong_type};
 pub(super) use service::{Build, ComposeService, Condition, DEFAULT_CONTEXT};
 
 /// A compose file.
@@ -30,7 +30,7 @@ pub(super) struct Project {
     /// The named volumes of type `tmpfs`.
     pub(super) tmpfs_volumes: Vec<String>,
     /// The path in [`CREATE_OUTPUT`].
-    pub(super) create_output: Option<PlacedText>,
+    pub(super) create_output: Option<LocatedText>,
     /// The position of `services:`.
     pub(super) at: FilePlace,
 }
@@ -42,9 +42,9 @@ pub(super) struct NetworkDef {
     /// `name:`, the name that Docker gives it instead of `project_key`.
     pub(super) name: Option<String>,
     /// The first `subnet:` of its `ipam:`.
-    pub(super) subnet: Option<PlacedText>,
+    pub(super) subnet: Option<LocatedText>,
     /// The further subnets of an ipvlan network in L3 mode, which routes between them.
-    pub(super) routed: Vec<PlacedText>,
+    pub(super) routed: Vec<LocatedText>,
     /// The `gateway:` of the first subnet.
     pub(super) gateway: Option<std::net::Ipv4Addr>,
     /// Whether Compose creates it as a bridge, whose subnet no other bridge may use.
@@ -56,9 +56,9 @@ pub(super) struct NetworkDef {
 pub(super) struct ConfigDef {
     pub(super) key: String,
     /// `file:`.
-    pub(super) file: Option<PlacedText>,
+    pub(super) file: Option<LocatedText>,
     /// `content:`.
-    pub(super) content: Option<PlacedText>,
+    pub(super) content: Option<LocatedText>,
 }
 
 /// The top-level key that names a file with the output of `--cluster create`.
@@ -123,7 +123,7 @@ fn definitions(
     let definition = |entry: &YamlEntry| {
         let variable = field(&entry.value, "environment", diagnostics);
         let value = variable.and_then(|name| {
-            Some(PlacedText { value: env.get(&name.value)?.to_owned(), at: name.at })
+            Some(LocatedText { value: env.get(&name.value)?.to_owned(), at: name.at })
         });
         ConfigDef {
             key: format!("{section}/{}", entry.key),

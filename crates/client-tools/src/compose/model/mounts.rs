@@ -1,6 +1,6 @@
 //! Parses the mounts of a service: `volumes:`, `configs:`, `secrets:` and `tmpfs:`.
 
-use super::fields::{PlacedText, field, text, texts};
+use super::fields::{LocatedText, field, text, texts};
 use crate::compose::diagnostic::FilePlace;
 use crate::compose::diagnostics::Diagnostics;
 use crate::compose::yaml::{YamlKind, YamlValue};
@@ -70,7 +70,7 @@ pub(super) fn configs(
 pub(super) fn tmpfs(value: &YamlValue, diagnostics: &mut Diagnostics) -> Vec<Mount> {
     texts(value, "tmpfs", diagnostics)
         .into_iter()
-        .map(|PlacedText { value, at }| {
+        .map(|LocatedText { value, at }| {
             let target = value.split(':').next().unwrap_or_default().to_owned();
             Mount { at, source: MountSource::Tmpfs, target, is_read_only: false }
         })
@@ -88,7 +88,7 @@ fn items<'a>(value: &'a YamlValue, key: &str, diagnostics: &mut Diagnostics) -> 
     }
 }
 
-fn short_volume(text: &PlacedText) -> Mount {
+fn short_volume(text: &LocatedText) -> Mount {
     let (source, target) = split_volume(&text.value);
     let mode = text.value.rsplit(':').next().unwrap_or_default();
     let is_read_only = mode.split(',').any(|it| it == "ro");

@@ -1,7 +1,7 @@
 //! Parses a service's `ports:`, such as `8001:7001`, `127.0.0.1:8001:7001/tcp`, `7001-7006:7001-7006`, and the long
 //! syntax.
 
-use super::fields::{PlacedText, field, text};
+use super::fields::{LocatedText, field, text};
 use crate::compose::diagnostic::FilePlace;
 use crate::compose::diagnostic_code::DiagnosticCode;
 use crate::compose::diagnostics::Diagnostics;
@@ -31,9 +31,9 @@ pub(super) fn read(value: &YamlValue, diagnostics: &mut Diagnostics) -> Vec<Publ
     let (mut ports, mut seen) = (Vec::new(), std::collections::BTreeSet::new());
     for item in items.iter() {
         let range = if item.map().is_some() {
-            long(item, diagnostics)
+            parse_long(item, diagnostics)
         } else {
-            text(item, "ports", diagnostics).map(|text| short(&text))
+            text(item, "ports", diagnostics).map(|text| parse_short(&text))
         };
         match range {
             Some(Some(range)) if range.udp => {}
@@ -85,7 +85,7 @@ impl Range {
     }
 }
 
-fn short(text: &PlacedText) -> Option<Range> {
+fn parse_short(text: &LocatedText) -> Option<Range> {
     let (body, protocol) = text.value.split_once('/').unwrap_or((&text.value, "tcp"));
     let (head, container) = body.rsplit_once(':').unwrap_or(("", body));
     let (ip, host) = match head.rsplit_once(':') {
@@ -120,16 +120,16 @@ fn host_ip(text: &str) -> Option<Ipv4Addr> {
 pub(in crate::compose) fn identity(item: &YamlValue) -> Option<String> {
     let discarded = &mut Diagnostics::default();
     let range = if item.map().is_some() {
-        long(item, discarded)?
+        parse_long(item, discarded)?
     } else {
-        short(&text(item, "ports", discarded)?)
+        parse_short(&text(item, "ports", discarded)?)
     }?;
     Some(format!("{} {:?} {:?} {}", range.host_ip, range.host, range.container, range.udp))
 }
 
 /// Parses the long syntax: `target:`, `published:`, `host_ip:`, `protocol:`. A field of the wrong type is reported at
 /// its own position.
-fn long(value: &YamlValue, diagnostics: &mut Diagnostics) -> Option<Option<Range>> {
+fn parse_long(value: &YamlValue, diagnostics: &mut Diagnostics) -> Option<Option<Range>> {
     let mut part = |key: &str| field(value, key, diagnostics).map(|text| text.value);
     let (target, published) = (part("target"), part("published"));
     let (ip, protocol) = (part("host_ip"), part("protocol"));

@@ -1,6 +1,6 @@
 //! Parses one entry of a Compose file's `services:`.
 
-use super::fields::{self, CommandWords, PlacedText, field, report_wrong_type, text, texts};
+use super::fields::{self, CommandWords, LocatedText, field, report_wrong_type, text, texts};
 use super::mounts::{self, Mount};
 use super::ports::{self, PublishedPort};
 use crate::compose::diagnostic::FilePlace;
@@ -16,16 +16,16 @@ pub(in crate::compose) struct ComposeService {
     pub(in crate::compose) name: String,
     /// The position of its name.
     pub(in crate::compose) at: FilePlace,
-    pub(in crate::compose) image: Option<PlacedText>,
+    pub(in crate::compose) image: Option<LocatedText>,
     pub(in crate::compose) build: Option<Build>,
-    pub(in crate::compose) container_name: Option<PlacedText>,
+    pub(in crate::compose) container_name: Option<LocatedText>,
     pub(in crate::compose) hostname: Option<String>,
     pub(in crate::compose) command: Option<CommandWords>,
     pub(in crate::compose) entrypoint: Option<CommandWords>,
     pub(in crate::compose) working_dir: Option<String>,
     /// `tty:` or `stdin_open:`.
     pub(in crate::compose) has_stdin: bool,
-    pub(in crate::compose) network_mode: Option<PlacedText>,
+    pub(in crate::compose) network_mode: Option<LocatedText>,
     pub(in crate::compose) networks: Vec<Attachment>,
     pub(in crate::compose) ports: Vec<PublishedPort>,
     pub(in crate::compose) mounts: Vec<Mount>,
@@ -40,9 +40,9 @@ pub(in crate::compose) struct ComposeService {
     pub(in crate::compose) restart: Restart,
     pub(in crate::compose) restart_at: FilePlace,
     /// A key that changes how the container stops or starts, and is not simulated.
-    pub(in crate::compose) lifecycle_key: Option<PlacedText>,
+    pub(in crate::compose) lifecycle_key: Option<LocatedText>,
     /// A limit of open files so low that it may refuse clients.
-    pub(in crate::compose) file_limit: Option<PlacedText>,
+    pub(in crate::compose) file_limit: Option<LocatedText>,
     /// `read_only: true`.
     pub(in crate::compose) is_read_only: bool,
     pub(in crate::compose) replicas: usize,
@@ -56,7 +56,7 @@ pub(in crate::compose) struct ComposeService {
 /// An entry of `env_file:`.
 #[derive(Clone, Debug)]
 pub(in crate::compose) struct EnvFile {
-    pub(in crate::compose) path: PlacedText,
+    pub(in crate::compose) path: LocatedText,
     pub(in crate::compose) required: bool,
     /// `format: raw`
     pub(in crate::compose) raw: bool,
@@ -69,10 +69,10 @@ pub(in crate::compose) const DEFAULT_CONTEXT: &str = "x-default-context";
 #[derive(Clone, Debug)]
 pub(in crate::compose) struct Build {
     pub(in crate::compose) at: FilePlace,
-    pub(in crate::compose) context: PlacedText,
+    pub(in crate::compose) context: LocatedText,
     pub(in crate::compose) dockerfile: Option<String>,
     /// `dockerfile_inline:`.
-    pub(in crate::compose) inline: Option<PlacedText>,
+    pub(in crate::compose) inline: Option<LocatedText>,
     pub(in crate::compose) args: Vec<(String, Option<String>)>,
     pub(in crate::compose) target: Option<String>,
 }
@@ -80,16 +80,16 @@ pub(in crate::compose) struct Build {
 /// A network that a service joins.
 #[derive(Clone, Debug)]
 pub(in crate::compose) struct Attachment {
-    pub(in crate::compose) network: PlacedText,
+    pub(in crate::compose) network: LocatedText,
     /// `ipv4_address:`.
-    pub(in crate::compose) address: Option<PlacedText>,
+    pub(in crate::compose) address: Option<LocatedText>,
     pub(in crate::compose) aliases: Vec<String>,
 }
 
 /// One entry of `depends_on:`.
 #[derive(Clone, Debug)]
 pub(in crate::compose) struct DependsOn {
-    pub(in crate::compose) service: PlacedText,
+    pub(in crate::compose) service: LocatedText,
     pub(in crate::compose) condition: Condition,
     /// Whether Compose gives up if the condition is never met.
     pub(in crate::compose) is_required: bool,
@@ -188,7 +188,7 @@ fn command(of: &YamlValue, key: &str, diagnostics: &mut Diagnostics) -> Option<C
 /// A folder, or a mapping with `context:`.
 fn build(value: &YamlValue, diagnostics: &mut Diagnostics) -> Option<Build> {
     let at = value.at.clone();
-    let here = || PlacedText { value: ".".into(), at: at.clone() };
+    let here = || LocatedText { value: ".".into(), at: at.clone() };
     if value.map().is_none() {
         let context = text(value, "build", diagnostics)?;
         let (dockerfile, inline, target) = (None, None, None);
@@ -221,7 +221,7 @@ fn networks(value: &YamlValue, diagnostics: &mut Diagnostics) -> Vec<Attachment>
     entries
         .iter()
         .map(|entry| Attachment {
-            network: PlacedText { value: entry.key.to_string(), at: entry.at.clone() },
+            network: LocatedText { value: entry.key.to_string(), at: entry.at.clone() },
             address: field(&entry.value, "ipv4_address", diagnostics),
             aliases: list(&entry.value, "aliases", diagnostics, |v, r| texts(v, "aliases", r))
                 .into_iter()
@@ -246,12 +246,12 @@ fn names(value: Option<&YamlValue>, diagnostics: &mut Diagnostics) -> Vec<(Strin
 
 /// `depends_on:`, and the services of `links:`.
 fn dependencies(service: &YamlValue, diagnostics: &mut Diagnostics) -> Vec<DependsOn> {
-    let mut all = list(service, "depends_on", diagnostics, waits);
+    let mut all = list(service, "depends_on", diagnostics, parse_depends_on);
     for link in list(service, "links", diagnostics, |v, r| texts(v, "links", r)) {
         let value = link.value.split(':').next().unwrap_or_default().to_owned();
         if all.iter().all(|known| known.service.value != value) {
             all.push(DependsOn {
-                service: PlacedText { value, at: link.at },
+                service: LocatedText { value, at: link.at },
                 condition: Condition::Started,
                 is_required: true,
             });
@@ -261,7 +261,7 @@ fn dependencies(service: &YamlValue, diagnostics: &mut Diagnostics) -> Vec<Depen
 }
 
 /// A list of services, or a mapping with conditions.
-fn waits(value: &YamlValue, diagnostics: &mut Diagnostics) -> Vec<DependsOn> {
+fn parse_depends_on(value: &YamlValue, diagnostics: &mut Diagnostics) -> Vec<DependsOn> {
     let YamlKind::Map(entries) = &value.kind else {
         return texts(value, "depends_on", diagnostics)
             .into_iter()
@@ -281,7 +281,7 @@ fn waits(value: &YamlValue, diagnostics: &mut Diagnostics) -> Vec<DependsOn> {
                     Condition::Started
                 }
             };
-            let service = PlacedText { value: entry.key.to_string(), at: entry.at.clone() };
+            let service = LocatedText { value: entry.key.to_string(), at: entry.at.clone() };
             let required = entry.value.get("required").and_then(YamlValue::text);
             DependsOn { service, condition, is_required: required.is_none_or(|it| it == "true") }
         })
@@ -314,22 +314,22 @@ fn is_read_only(entry: &YamlEntry) -> bool {
 }
 
 /// Redis raises its soft limit to the hard one. The usual 1024 is enough for 400 nodes.
-fn low_file_limit(entry: &YamlEntry) -> Option<PlacedText> {
+fn low_file_limit(entry: &YamlEntry) -> Option<LocatedText> {
     let limit = entry.value.get("nofile").filter(|_| &*entry.key == "ulimits")?;
     let limit: u64 = limit.get("hard").unwrap_or(limit).text()?.parse().ok()?;
-    (limit < 1024).then(|| PlacedText { value: format!("nofile: {limit}"), at: entry.at.clone() })
+    (limit < 1024).then(|| LocatedText { value: format!("nofile: {limit}"), at: entry.at.clone() })
 }
 
-fn lifecycle_key(entry: &YamlEntry) -> Option<PlacedText> {
+fn lifecycle_key(entry: &YamlEntry) -> Option<LocatedText> {
     let matters = match &*entry.key {
         "stop_signal" => !matches!(entry.value.text()?.trim_start_matches("SIG"), "TERM" | "INT"),
         key => ["post_start", "pre_start", "pre_stop", "volumes_from"].contains(&key),
     };
-    matters.then(|| PlacedText { value: entry.key.to_string(), at: entry.at.clone() })
+    matters.then(|| LocatedText { value: entry.key.to_string(), at: entry.at.clone() })
 }
 
 /// `deploy.restart_policy` as a value of `restart:`, which it overrides. Compose ignores its delay and window.
-fn deploy_policy(service: &YamlValue, diagnostics: &mut Diagnostics) -> Option<PlacedText> {
+fn deploy_policy(service: &YamlValue, diagnostics: &mut Diagnostics) -> Option<LocatedText> {
     let policy = service.get("deploy")?.get("restart_policy")?;
     let mut part = |key: &str| field(policy, key, diagnostics).map(|text| text.value);
     let value = match (part("condition").as_deref(), part("max_attempts")) {
@@ -338,10 +338,10 @@ fn deploy_policy(service: &YamlValue, diagnostics: &mut Diagnostics) -> Option<P
         (Some("on-failure"), Some(attempts)) => format!("on-failure:{attempts}"),
         (Some(other), _) => other.to_owned(),
     };
-    Some(PlacedText { value, at: policy.at.clone() })
+    Some(LocatedText { value, at: policy.at.clone() })
 }
 
-fn policy(text: &PlacedText, diagnostics: &mut Diagnostics) -> Restart {
+fn policy(text: &LocatedText, diagnostics: &mut Diagnostics) -> Restart {
     let (policy, count) = text.value.split_once(':').unwrap_or((&text.value, "0"));
     match (policy, count.parse()) {
         ("no" | "false", Ok(0)) => Restart::No,

@@ -21,14 +21,14 @@ pub(super) enum ScriptToken {
 pub(super) struct Lexed {
     pub(super) tokens: Vec<ScriptToken>,
     /// Whether something in it was not understood.
-    pub(super) unclear: bool,
+    pub(super) has_unknown_syntax: bool,
 }
 
 /// Splits `script`.
 pub(super) fn tokens(script: &str, env: &Env) -> Lexed {
     let chars = script.chars().peekable();
-    let out = Lexed { tokens: Vec::new(), unclear: false };
-    let mut lexer = Lexer { chars, env, out, word: None, redirects: false };
+    let out = Lexed { tokens: Vec::new(), has_unknown_syntax: false };
+    let mut lexer = Lexer { chars, env, out, word: None, expects_redirect_target: false };
     while let Some(c) = lexer.chars.next() {
         lexer.take(c);
     }
@@ -42,7 +42,7 @@ struct Lexer<'a> {
     out: Lexed,
     word: Option<String>,
     /// Whether the next word is a file that is redirected to or from.
-    redirects: bool,
+    expects_redirect_target: bool,
 }
 
 impl Lexer<'_> {
@@ -61,7 +61,7 @@ impl Lexer<'_> {
             }
             '"' => self.quoted(),
             '`' => {
-                self.out.unclear = true;
+                self.out.has_unknown_syntax = true;
                 self.chars.by_ref().find(|&c| c == '`');
             }
             '$' => self.variable(),
@@ -81,14 +81,14 @@ impl Lexer<'_> {
 
     fn end_word(&mut self) {
         let Some(word) = self.word.take() else { return };
-        if !std::mem::take(&mut self.redirects) {
+        if !std::mem::take(&mut self.expects_redirect_target) {
             self.out.tokens.push(ScriptToken::Word(word));
         }
     }
 
     /// Ends a command, unless `c` is the `&` of a redirection such as `2>&1`.
     fn end_command(&mut self, c: char) {
-        if c == '&' && self.redirects && self.word.is_none() {
+        if c == '&' && self.expects_redirect_target && self.word.is_none() {
             return;
         }
         self.end_word();
@@ -109,8 +109,8 @@ impl Lexer<'_> {
         }
         self.end_word();
         let twice = self.chars.next_if_eq(&c).is_some();
-        self.out.unclear |= twice && c == '<';
-        self.redirects = true;
+        self.out.has_unknown_syntax |= twice && c == '<';
+        self.expects_redirect_target = true;
     }
 
     fn quoted(&mut self) {
@@ -127,7 +127,7 @@ impl Lexer<'_> {
                     }
                 },
                 '$' => self.variable(),
-                '`' => self.out.unclear = true,
+                '`' => self.out.has_unknown_syntax = true,
                 c => self.push(c),
             }
         }
@@ -148,7 +148,7 @@ impl Lexer<'_> {
             }
             Some('?' | '#' | '@' | '*' | '$' | '!' | '0'..='9') => {
                 self.chars.next();
-                self.out.unclear = true;
+                self.out.has_unknown_syntax = true;
             }
             Some(c) if c.is_ascii_alphabetic() || *c == '_' => {
                 let mut name = String::new();
@@ -163,7 +163,7 @@ impl Lexer<'_> {
     }
 
     fn substitution(&mut self) {
-        self.out.unclear = true;
+        self.out.has_unknown_syntax = true;
         let mut open = 0;
         for c in self.chars.by_ref() {
             match c {

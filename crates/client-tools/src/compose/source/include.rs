@@ -4,7 +4,7 @@ use super::{Loader, Scope, relocate};
 use crate::compose::env::Env;
 
 use crate::compose::yaml::YamlValue;
-use slotlab_common::model::files::clean;
+use slotlab_common::model::files::normalize_path;
 use slotlab_common::primitives::order::Gather;
 use std::collections::BTreeMap;
 
@@ -53,7 +53,7 @@ impl Loader<'_> {
         }
         let own = relocate::folder(found.first()?);
         let dir = item.get("project_directory").and_then(YamlValue::text).unwrap_or(own);
-        let dir = clean(dir).unwrap_or_default();
+        let dir = normalize_path(dir).unwrap_or_default();
         let mut env = scope.env.clone();
         self.variables(item, &dir, &mut env);
         self.scopes += 1;

@@ -108,8 +108,8 @@ impl Loader<'_> {
                     self.charge_copies(below.len() + above.len(), over);
                     over.with_items(below.iter().chain(above.iter()).cloned().collect())
                 }
-                (YamlKind::Map(_), _) => self.keep(base, over, "mapping", path),
-                (YamlKind::List(_), _) => self.keep(base, over, "list", path),
+                (YamlKind::Map(_), _) => self.reject_override(base, over, "mapping", path),
+                (YamlKind::List(_), _) => self.reject_override(base, over, "list", path),
                 (YamlKind::Null | YamlKind::Scalar(_), _) => over.clone(),
             },
         }
@@ -139,7 +139,7 @@ impl Loader<'_> {
     }
 
     /// Reports an override of the wrong type and keeps the base. Compose would reject the project.
-    fn keep(
+    fn reject_override(
         &mut self,
         base: &YamlValue,
         over: &YamlValue,
@@ -154,8 +154,8 @@ impl Loader<'_> {
 
     /// Counts `values` against the copy limit. Returns false and reports it if the limit is exceeded.
     pub(super) fn charge_copies(&mut self, values: usize, at: &YamlValue) -> bool {
-        let left = self.copies.checked_sub(values);
-        self.copies = left.unwrap_or(0);
+        let left = self.copies_left.checked_sub(values);
+        self.copies_left = left.unwrap_or(0);
         if left.is_none() {
             self.diagnostics.add_once(
                 &at.at,

@@ -54,12 +54,12 @@ pub(super) fn load(
         diagnostics,
         bases: BTreeMap::new(),
         resolved_services: BTreeMap::new(),
-        copies: MAX_COPIED_VALUES,
-        reads: MAX_FILES,
+        copies_left: MAX_COPIED_VALUES,
+        reads_left: MAX_FILES,
         scopes: 0,
     };
     let root = loader.merged(&paths, &mut Scope { env, dir, number: 0 }, &mut Vec::new());
-    if root.is_none() && files.get(first).is_some_and(str::is_empty) && !diagnostics.about(first) {
+    if root.is_none() && files.get(first).is_some_and(str::is_empty) && !diagnostics.has_file_diagnostic(first) {
         diagnostics.add(
             &FilePlace::file(first),
             DiagnosticCode::NoServices,
@@ -165,9 +165,9 @@ struct Loader<'a> {
     /// A cache of services whose `extends:` has been resolved.
     resolved_services: BTreeMap<ExtendedService, YamlValue>,
     /// How many more values may be copied.
-    copies: usize,
+    copies_left: usize,
     /// How many more files may be read.
-    reads: usize,
+    reads_left: usize,
     /// The number of scopes besides the first.
     scopes: usize,
 }
@@ -205,18 +205,18 @@ impl Loader<'_> {
         let mut interpolate = |text: &str, at: &FilePlace, diagnostics: &mut Diagnostics| {
             scope.env.interpolate(text, at, diagnostics)
         };
-        let roots = if self.reads == 0 {
+        let roots = if self.reads_left == 0 {
             Vec::new()
         } else {
             yaml::read(&file, text, self.diagnostics, &mut interpolate)
         };
-        let Some(reads) = self.reads.checked_sub(roots.len().max(1)) else {
+        let Some(reads) = self.reads_left.checked_sub(roots.len().max(1)) else {
             let limit = [("limit", MAX_FILES.to_string())];
             self.diagnostics.add(&FilePlace::file(path), DiagnosticCode::YamlBomb, limit);
-            self.reads = 0;
+            self.reads_left = 0;
             return Vec::new();
         };
-        self.reads = reads;
+        self.reads_left = reads;
         roots.iter().map(|root| self.relocated(root, &mut Vec::new(), dir)).collect()
     }
 

@@ -12,7 +12,7 @@ pub(super) fn folder(path: &str) -> &str {
 }
 
 /// The meaning of a scalar at a given path in the tree.
-enum Text {
+enum ScalarKind {
     /// A path.
     Path,
     /// `source:target`; the source is a path if it looks like one.
@@ -23,7 +23,7 @@ enum Text {
 }
 
 /// Classifies the scalar at `path`, in which `*` stands for a list item.
-fn text_at(path: &[&str]) -> Text {
+fn scalar_kind_at(path: &[&str]) -> ScalarKind {
     match path {
         ["services", _, "env_file"]
         | ["services", _, "env_file", "*"]
@@ -35,10 +35,10 @@ fn text_at(path: &[&str]) -> Text {
         | [CREATE_OUTPUT]
         | ["include", "*"]
         | ["include", "*", "path" | "project_directory" | "env_file"]
-        | ["include", "*", "path" | "env_file", "*"] => Text::Path,
-        ["services", _, "volumes", "*"] => Text::Volume,
-        ["services", _, "volumes", "*", "source"] => Text::Source,
-        _ => Text::Other,
+        | ["include", "*", "path" | "env_file", "*"] => ScalarKind::Path,
+        ["services", _, "volumes", "*"] => ScalarKind::Volume,
+        ["services", _, "volumes", "*", "source"] => ScalarKind::Source,
+        _ => ScalarKind::Other,
     }
 }
 
@@ -54,13 +54,13 @@ impl Loader<'_> {
         match &value.kind {
             YamlKind::Null => value.clone(),
             YamlKind::Scalar(text) => {
-                let source = match text_at(path) {
-                    Text::Path => text,
-                    Text::Source if mounts::is_path(text) => text,
-                    Text::Volume if mounts::is_path(mounts::split_volume(text).0) => {
+                let source = match scalar_kind_at(path) {
+                    ScalarKind::Path => text,
+                    ScalarKind::Source if mounts::is_path(text) => text,
+                    ScalarKind::Volume if mounts::is_path(mounts::split_volume(text).0) => {
                         mounts::split_volume(text).0
                     }
-                    Text::Source | Text::Volume | Text::Other => return value.clone(),
+                    ScalarKind::Source | ScalarKind::Volume | ScalarKind::Other => return value.clone(),
                 };
                 value.with_text(&(self.relocate(source, dir, &value.at) + &text[source.len()..]))
             }

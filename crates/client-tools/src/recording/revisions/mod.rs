@@ -28,7 +28,7 @@ static REVISIONS: &[(&str, u32, &str)] = &[
 ];
 
 /// The most characters of an unknown name that an error repeats.
-const MAX_NAME: usize = 40;
+const MAX_NAME_CHARS: usize = 40;
 
 /// The name and revision of the built-in lab with exactly this spec.
 #[inline(never)] // Keeps the table out of the page's first download.
@@ -46,6 +46,6 @@ pub(super) fn spec(name: &str, number: u32) -> Result<Spec, RecordingError> {
 fn json(name: &str, number: u32) -> Result<&'static str, RecordingError> {
     match REVISIONS.iter().find(|known| (known.0, known.1) == (name, number)) {
         Some((_, _, json)) => Ok(json),
-        None => Err(RecordingError::OtherForm { form: format!("{name:.MAX_NAME$}@{number}") }),
+        None => Err(RecordingError::NewerVersion { form: format!("{name:.MAX_NAME_CHARS$}@{number}") }),
     }
 }

@@ -37,7 +37,7 @@ impl Interpreter<'_, '_> {
             }
             ("match", [text, regex]) => {
                 let letters: Vec<char> = self.text(text)?.chars().collect();
-                let found = self.regex(regex)?.search(&letters, 0, &mut self.tool.work)?;
+                let found = self.regex(regex)?.search(&letters, 0, &mut self.tool.work_left)?;
                 let span = found.and_then(|found| found[0]);
                 let (start, len) =
                     span.map_or((0, -1.0), |(from, to)| (from + 1, (to - from) as f64));
@@ -105,7 +105,7 @@ impl Interpreter<'_, '_> {
         let place = target.map_or(Ok(Place::Field(0)), |target| self.place(target))?;
         let letters: Vec<char> = self.get(&place)?.text().chars().collect();
         let (mut out, mut copied, mut count) = (String::new(), 0, 0_usize);
-        regex.each_match(&letters, &mut self.tool.work, &mut |start, end, _| {
+        regex.each_match(&letters, &mut self.tool.work_left, &mut |start, end, _| {
             if is_global || count == 0 {
                 out.extend(&letters[copied..start]);
                 (copied, count) = (end, count + 1);

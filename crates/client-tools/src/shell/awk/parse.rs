@@ -31,7 +31,7 @@ pub(super) fn program(text: &str) -> Option<Vec<Rule>> {
     let mut parser = Parser { rest: &tokens, depth: 0, loops: 0, in_print: false };
     let mut rules = Vec::new();
     loop {
-        parser.separators();
+        parser.skip_separators();
         if parser.rest.is_empty() {
             return Some(rules);
         }
@@ -87,10 +87,10 @@ impl Parser<'_> {
         let Token::Name(name) = self.rest.split_off_first()? else { return None };
         Some((*name).to_owned())
     }
-    fn newlines(&mut self) {
+    fn skip_newlines(&mut self) {
         while self.take("\n") {}
     }
-    fn separators(&mut self) {
+    fn skip_separators(&mut self) {
         while self.take("\n") || self.take(";") {}
     }
     fn at_end(&self) -> bool {
@@ -103,18 +103,18 @@ impl Parser<'_> {
 
     fn statement(&mut self) -> Option<Statement> {
         self.descend()?;
-        self.newlines();
+        self.skip_newlines();
         let statement = if self.take("{") {
             let mut all = Vec::new();
-            self.separators();
+            self.skip_separators();
             while !self.take("}") {
                 all.push(self.statement()?);
-                self.separators();
+                self.skip_separators();
             }
             Statement::Block(all)
         } else if self.take("if") {
             let (condition, then) = (self.condition()?, self.statement()?);
-            self.newlines();
+            self.skip_newlines();
             let otherwise = if self.take("else") { self.statement()? } else { nothing() };
             Statement::If(condition, Box::new([then, otherwise]))
         } else if self.take("while") {
@@ -123,7 +123,7 @@ impl Parser<'_> {
             Statement::Loop { condition, tests_first: true, parts }
         } else if self.take("do") {
             let parts = Box::new([self.loop_body()?, nothing()]);
-            self.newlines();
+            self.skip_newlines();
             self.expect("while")?;
             Statement::Loop { condition: self.condition()?, tests_first: false, parts }
         } else if self.take("for") {
@@ -160,7 +160,7 @@ impl Parser<'_> {
             return Some(Statement::ForIn { variable, array, body: Box::new(self.loop_body()?) });
         }
         let mut part = |end| {
-            self.newlines();
+            self.skip_newlines();
             let part = if self.is_at(end) { Expr::Number(1.0) } else { self.expr(0)? };
             self.take(end).then_some(part)
         };
@@ -219,7 +219,7 @@ impl Parser<'_> {
         let outer = std::mem::replace(&mut self.in_print, in_print);
         let mut all = vec![self.expr(0)?];
         while self.take(",") {
-            self.newlines();
+            self.skip_newlines();
             all.push(self.expr(0)?);
         }
         self.in_print = outer;
@@ -258,7 +258,7 @@ impl Parser<'_> {
             previous = Some(level);
             self.take(operator);
             if ["&&", "||", "?"].contains(&operator) {
-                self.newlines();
+                self.skip_newlines();
             }
             left = match operator {
                 _ if assigns => Expr::Assign(operator, Box::new([left, self.expr(0)?])),

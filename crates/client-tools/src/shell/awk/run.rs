@@ -116,10 +116,10 @@ impl<'a, 'b> Interpreter<'a, 'b> {
         for (rule, in_range) in rules.iter().zip(in_range) {
             let applies = match &rule.pattern {
                 Pattern::Begin | Pattern::End => false,
-                Pattern::If(condition) => self.holds(condition)?,
+                Pattern::If(condition) => self.eval_condition(condition)?,
                 Pattern::Range(first, last) => {
-                    let applies = *in_range || self.holds(first)?;
-                    *in_range = applies && !self.holds(last)?;
+                    let applies = *in_range || self.eval_condition(first)?;
+                    *in_range = applies && !self.eval_condition(last)?;
                     applies
                 }
             };
@@ -152,12 +152,12 @@ impl<'a, 'b> Interpreter<'a, 'b> {
                 }
             }
             Statement::If(condition, branches) => {
-                let branch = usize::from(!self.holds(condition)?);
+                let branch = usize::from(!self.eval_condition(condition)?);
                 return self.execute(&branches[branch]);
             }
             Statement::Loop { condition, tests_first, parts } => {
                 let mut skips_test = !tests_first;
-                while std::mem::take(&mut skips_test) || self.holds(condition)? {
+                while std::mem::take(&mut skips_test) || self.eval_condition(condition)? {
                     if let Some(control) = self.iterate(&parts[0])? {
                         return Ok(control);
                     }
@@ -207,7 +207,7 @@ impl<'a, 'b> Interpreter<'a, 'b> {
         Ok(Control::Normal)
     }
 
-    fn holds(&mut self, condition: &Expr) -> ToolResult<bool> {
+    fn eval_condition(&mut self, condition: &Expr) -> ToolResult<bool> {
         Ok(self.eval(condition)?.is_true())
     }
 
@@ -232,7 +232,7 @@ impl<'a, 'b> Interpreter<'a, 'b> {
             Expr::Number(number) => Value::Number(*number),
             Expr::Text(text) => Value::Text(text.clone()),
             Expr::Regex(regex) => {
-                regex.matches(&self.fields[0].clone().text(), &mut self.tool.work)?.into()
+                regex.matches(&self.fields[0].clone().text(), &mut self.tool.work_left)?.into()
             }
             Expr::Variable(_) | Expr::Element(..) | Expr::Field(_) => {
                 let place = self.place(expr)?;
@@ -242,20 +242,20 @@ impl<'a, 'b> Interpreter<'a, 'b> {
                 let key = self.join(subscripts, "SUBSEP")?;
                 self.array(array)?.contains_key(&key).into()
             }
-            Expr::Unary("!", operand) => (!self.holds(operand)?).into(),
+            Expr::Unary("!", operand) => (!self.eval_condition(operand)?).into(),
             Expr::Unary("-", operand) => Value::Number(-self.eval(operand)?.number()),
             Expr::Unary(_, operand) => Value::Number(self.eval(operand)?.number()),
             Expr::Binary(operator, sides) => self.binary(operator, sides)?,
             Expr::Conditional(parts) => {
-                let branch = if self.holds(&parts[0])? { 1 } else { 2 };
+                let branch = if self.eval_condition(&parts[0])? { 1 } else { 2 };
                 self.eval(&parts[branch])?
             }
             Expr::Assign(operator, sides) => self.assign(operator, sides)?,
-            Expr::Increment { target, by, is_prefix } => {
+            Expr::Increment { target, amount, is_prefix } => {
                 let place = self.place(target)?;
                 let before = self.get(&place)?.number();
-                self.set(place, Value::Number(before + by))?;
-                Value::Number(if *is_prefix { before + by } else { before })
+                self.set(place, Value::Number(before + amount))?;
+                Value::Number(if *is_prefix { before + amount } else { before })
             }
             Expr::Call(name, args) => self.call(name, args)?,
         };
@@ -279,10 +279,10 @@ impl<'a, 'b> Interpreter<'a, 'b> {
     fn binary(&mut self, operator: &str, [left, right]: &[Expr; 2]) -> ToolResult<Value> {
         let left = self.eval(left)?;
         let holds = match operator {
-            "&&" => left.is_true() && self.holds(right)?,
-            "||" => left.is_true() || self.holds(right)?,
+            "&&" => left.is_true() && self.eval_condition(right)?,
+            "||" => left.is_true() || self.eval_condition(right)?,
             "~" | "!~" => {
-                self.regex(right)?.matches(&left.text(), &mut self.tool.work)? == (operator == "~")
+                self.regex(right)?.matches(&left.text(), &mut self.tool.work_left)? == (operator == "~")
             }
             "" => return Ok(Value::Text(left.text() + &self.eval(right)?.text())),
             "+" | "-" | "*" | "/" | "%" | "^" => {

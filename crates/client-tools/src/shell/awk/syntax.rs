@@ -20,7 +20,7 @@ pub(super) enum Expr {
     Assign(&'static str, Box<[Expr; 2]>),
     Increment {
         target: Box<Expr>,
-        by: f64,
+        amount: f64,
         is_prefix: bool,
     },
     Call(&'static str, Vec<Expr>),

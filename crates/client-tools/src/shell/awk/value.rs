@@ -111,7 +111,7 @@ pub(super) fn split_at_matches(
 ) -> ToolResult<Vec<Value>> {
     let letters: Vec<char> = text.chars().collect();
     let (mut pieces, mut copied) = (Vec::new(), 0);
-    regex.each_match(&letters, &mut tool.work, &mut |start, end, _| {
+    regex.each_match(&letters, &mut tool.work_left, &mut |start, end, _| {
         if start < end {
             pieces.push(Value::Input(letters[copied..start].iter().collect()));
             copied = end;

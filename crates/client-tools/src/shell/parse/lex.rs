@@ -29,9 +29,9 @@ pub(super) const MAX_DEPTH: u32 = 60;
 #[derive(Debug)]
 pub(super) struct Lexer {
     pub(super) text: Vec<char>,
-    pub(super) at: usize,
+    pub(super) position: usize,
     /// For each newline that a here-document follows, the position after that document.
-    pub(super) jumps: BTreeMap<usize, usize>,
+    pub(super) heredoc_ends: BTreeMap<usize, usize>,
     pub(super) depth: u32,
     /// Whether a here-document lacks its last line.
     pub(super) is_unfinished: bool,
@@ -57,8 +57,8 @@ impl Lexer {
         line_starts.pop();
         Lexer {
             text: letters,
-            at: 0,
-            jumps: BTreeMap::new(),
+            position: 0,
+            heredoc_ends: BTreeMap::new(),
             depth: 0,
             is_unfinished: false,
             line_starts,
@@ -70,23 +70,23 @@ impl Lexer {
     }
 
     fn line(&self) -> u32 {
-        self.line_starts.partition_point(|start| *start <= self.at) as u32 + 1
+        self.line_starts.partition_point(|start| *start <= self.position) as u32 + 1
     }
 
     pub(super) fn peek(&self) -> Option<char> {
-        self.text.get(self.at).copied()
+        self.text.get(self.position).copied()
     }
     fn next(&mut self) -> Option<char> {
-        self.at += 1;
-        self.text.get(self.at - 1).copied()
+        self.position += 1;
+        self.text.get(self.position - 1).copied()
     }
-    pub(super) fn starts(&self, with: &str) -> bool {
-        let rest = self.text.get(self.at..).unwrap_or_default();
+    pub(super) fn starts_with(&self, with: &str) -> bool {
+        let rest = self.text.get(self.position..).unwrap_or_default();
         with.chars().count() <= rest.len() && with.chars().zip(rest).all(|(a, b)| a == *b)
     }
-    fn skips(&mut self, with: &str) -> bool {
-        let there = self.starts(with);
-        self.at += if there { with.chars().count() } else { 0 };
+    fn eat(&mut self, with: &str) -> bool {
+        let there = self.starts_with(with);
+        self.position += if there { with.chars().count() } else { 0 };
         there
     }
     /// Increases the nesting depth, and fails at the limit.
@@ -97,9 +97,9 @@ impl Lexer {
 
     pub(super) fn token(&mut self) -> Result<ShellToken, SyntaxError> {
         while let Some(' ' | '\t') = self.peek() {
-            self.at += 1;
+            self.position += 1;
         }
-        let (line, start) = (self.line(), self.at);
+        let (line, start) = (self.line(), self.position);
         self.token_line = line;
         // A substitution has tokens of its own.
         self.read_token().inspect(|_| (self.token_line, self.token_start) = (line, start))
@@ -109,30 +109,30 @@ impl Lexer {
         match self.peek() {
             None => return Ok(ShellToken::End),
             Some('#') => {
-                let (start, mut has_ended) = (self.at, false);
+                let (start, mut has_ended) = (self.position, false);
                 while !has_ended && self.peek().is_some_and(|letter| letter != '\n') {
-                    self.at += 1;
+                    self.position += 1;
                     // A backslash does not continue a comment.
                     has_ended = self.line() != self.token_line;
                 }
-                self.outline.iter_mut().for_each(|it| it.comments.push(start..self.at));
+                self.outline.iter_mut().for_each(|it| it.comments.push(start..self.position));
                 return if has_ended { Ok(ShellToken::Operator("\n")) } else { self.token() };
             }
             Some('\n') => {
-                self.at = self.jumps.get(&self.at).copied().unwrap_or(self.at + 1);
+                self.position = self.heredoc_ends.get(&self.position).copied().unwrap_or(self.position + 1);
                 return Ok(ShellToken::Operator("\n"));
             }
             Some(_) => {}
         }
-        let part = if self.starts("<") { WordPart::OutputFile } else { WordPart::InputFile };
-        if self.skips("<(") || self.skips(">(") {
+        let part = if self.starts_with("<") { WordPart::OutputFile } else { WordPart::InputFile };
+        if self.eat("<(") || self.eat(">(") {
             self.enter()?;
             let list = self.list_until_parenthesis()?;
             self.depth -= 1;
             return Ok(ShellToken::Word(Word(vec![part(list)])));
         }
-        if let Some(sign) = OPERATORS.iter().find(|sign| self.starts(sign)) {
-            self.at += sign.len();
+        if let Some(sign) = OPERATORS.iter().find(|sign| self.starts_with(sign)) {
+            self.position += sign.len();
             return Ok(ShellToken::Operator(sign));
         }
         Ok(ShellToken::Word(self.word(&|letter| " \t\n;&|<>()".contains(letter))?))
@@ -142,16 +142,16 @@ impl Lexer {
     pub(super) fn word(&mut self, ends: &dyn Fn(char) -> bool) -> Result<Word, SyntaxError> {
         let mut word = Word::default();
         while let Some(letter) = self.peek().filter(|letter| !ends(*letter)) {
-            self.at += 1;
+            self.position += 1;
             match letter {
                 '\\' => word.add(self.next().unwrap_or('\\'), true),
-                '\'' => self.single(&mut word)?,
+                '\'' => self.single_quoted(&mut word)?,
                 '"' => {
                     word.add_text("", true);
-                    self.double(&mut word, &|letter| letter == '"')?;
-                    self.at += 1;
+                    self.double_quoted(&mut word, &|letter| letter == '"')?;
+                    self.position += 1;
                 }
-                '$' if self.skips("'") => self.escaped(&mut word)?,
+                '$' if self.eat("'") => self.ansi_c_quoted(&mut word)?,
                 '$' | '`' => self.expansion(letter, &mut word, false)?,
                 _ => word.add(letter, false),
             }
@@ -159,7 +159,7 @@ impl Lexer {
         Ok(word)
     }
 
-    fn single(&mut self, word: &mut Word) -> Result<(), SyntaxError> {
+    fn single_quoted(&mut self, word: &mut Word) -> Result<(), SyntaxError> {
         word.add_text("", true);
         loop {
             match self.next().ok_or(SyntaxError)? {
@@ -170,7 +170,7 @@ impl Lexer {
     }
 
     /// `$'a\n'`
-    fn escaped(&mut self, word: &mut Word) -> Result<(), SyntaxError> {
+    fn ansi_c_quoted(&mut self, word: &mut Word) -> Result<(), SyntaxError> {
         word.add_text("", true);
         loop {
             match self.next().ok_or(SyntaxError)? {
@@ -182,22 +182,22 @@ impl Lexer {
     }
 
     /// Reads the contents of double quotes, up to a character for which `ends` is true.
-    fn double(&mut self, word: &mut Word, ends: &dyn Fn(char) -> bool) -> Result<(), SyntaxError> {
+    fn double_quoted(&mut self, word: &mut Word, ends: &dyn Fn(char) -> bool) -> Result<(), SyntaxError> {
         loop {
             match self.peek() {
                 None => return Err(SyntaxError),
                 Some(letter) if ends(letter) => return Ok(()),
-                Some(letter) => self.double_letter(letter, word)?,
+                Some(letter) => self.double_quoted_char(letter, word)?,
             }
         }
     }
 
-    fn double_letter(&mut self, letter: char, word: &mut Word) -> Result<(), SyntaxError> {
-        self.at += 1;
+    fn double_quoted_char(&mut self, letter: char, word: &mut Word) -> Result<(), SyntaxError> {
+        self.position += 1;
         match letter {
             '\\' => match self.peek() {
                 Some(next @ ('"' | '\\' | '$' | '`')) => {
-                    self.at += 1;
+                    self.position += 1;
                     word.add(next, true);
                 }
                 _ => word.add('\\', true),
@@ -209,12 +209,12 @@ impl Lexer {
     }
 
     /// Parses a here-document's body like a double-quoted string in which quotes are literal.
-    fn document(text: &str) -> Result<Word, SyntaxError> {
+    fn heredoc_body(text: &str) -> Result<Word, SyntaxError> {
         let mut inner = Lexer::new(text);
         let mut word = Word::default();
         word.add_text("", true);
         while let Some(letter) = inner.peek() {
-            inner.double_letter(letter, &mut word)?;
+            inner.double_quoted_char(letter, &mut word)?;
         }
         Ok(word)
     }
@@ -223,12 +223,12 @@ impl Lexer {
     fn expansion(&mut self, sign: char, word: &mut Word, quoted: bool) -> Result<(), SyntaxError> {
         self.enter()?;
         let part = if sign == '`' {
-            WordPart::Output { list: self.backticks()?, quoted }
-        } else if self.skips("((") {
-            WordPart::Number { word: self.arithmetic()?, quoted }
-        } else if self.skips("(") {
-            WordPart::Output { list: self.list_until_parenthesis()?, quoted }
-        } else if self.skips("{") {
+            WordPart::CommandSubstitution { list: self.backticks()?, quoted }
+        } else if self.eat("((") {
+            WordPart::Arithmetic { word: self.arithmetic()?, quoted }
+        } else if self.eat("(") {
+            WordPart::CommandSubstitution { list: self.list_until_parenthesis()?, quoted }
+        } else if self.eat("{") {
             self.braced(quoted)?
         } else {
             let name = self.name();
@@ -263,14 +263,14 @@ impl Lexer {
         let mut word = Word::default();
         let mut open = 0;
         loop {
-            if open == 0 && self.skips("))") {
+            if open == 0 && self.eat("))") {
                 return Ok(word);
             }
             let letter = self.peek().ok_or(SyntaxError)?;
             open += i32::from(letter == '(') - i32::from(letter == ')');
             match letter {
-                '"' | '\'' => self.at += 1,
-                _ => self.double_letter(letter, &mut word)?,
+                '"' | '\'' => self.position += 1,
+                _ => self.double_quoted_char(letter, &mut word)?,
             }
         }
     }
@@ -280,14 +280,14 @@ impl Lexer {
         let mut name = String::new();
         match self.peek() {
             Some(sign) if "?#@*$!-0123456789".contains(sign) => {
-                self.at += 1;
+                self.position += 1;
                 name.push(sign);
             }
             _ => {
                 while let Some(letter) =
                     self.peek().filter(|c| c.is_ascii_alphanumeric() || *c == '_')
                 {
-                    self.at += 1;
+                    self.position += 1;
                     name.push(letter);
                 }
             }
@@ -297,16 +297,16 @@ impl Lexer {
 
     /// `${...}`
     fn braced(&mut self, quoted: bool) -> Result<WordPart, SyntaxError> {
-        let length = self.starts("#") && !self.starts("#}") && self.skips("#");
-        let indirect = self.starts("!") && !self.starts("!}") && self.skips("!");
+        let length = self.starts_with("#") && !self.starts_with("#}") && self.eat("#");
+        let indirect = self.starts_with("!") && !self.starts_with("!}") && self.eat("!");
         let mut name = self.name();
         while let Some(digit) = self.peek().filter(|c| c.is_ascii_digit()) {
-            self.at += 1;
+            self.position += 1;
             name.push(digit);
         }
-        let index = if self.skips("[") {
+        let index = if self.eat("[") {
             let index = self.word(&|letter| letter == ']')?;
-            self.at += 1;
+            self.position += 1;
             Some(index)
         } else {
             None
@@ -316,22 +316,22 @@ impl Lexer {
             (_, true) => ParameterOp::Indirect,
             _ => self.operator(quoted)?,
         };
-        if name.is_empty() || !self.skips("}") {
+        if name.is_empty() || !self.eat("}") {
             return Err(SyntaxError);
         }
         Ok(WordPart::Variable { name, index, how, quoted })
     }
 
     /// Reads a word inside `${...}`. It is quoted if the expansion is.
-    fn inner(&mut self, quoted: bool, ends: &dyn Fn(char) -> bool) -> Result<Word, SyntaxError> {
+    fn braced_word(&mut self, quoted: bool, ends: &dyn Fn(char) -> bool) -> Result<Word, SyntaxError> {
         let mut word = Word::default();
         if !quoted {
             return self.word(ends);
         }
         while let Some(letter) = self.peek().filter(|letter| !ends(*letter)) {
             match letter {
-                '"' => self.at += 1,
-                _ => self.double_letter(letter, &mut word)?,
+                '"' => self.position += 1,
+                _ => self.double_quoted_char(letter, &mut word)?,
             }
         }
         Ok(word)
@@ -339,32 +339,32 @@ impl Lexer {
 
     fn operator(&mut self, quoted: bool) -> Result<ParameterOp, SyntaxError> {
         let closes = |letter| letter == '}';
-        let empty = [":-", ":=", ":?", ":+"].iter().any(|sign| self.starts(sign));
-        self.at += usize::from(empty);
+        let empty = [":-", ":=", ":?", ":+"].iter().any(|sign| self.starts_with(sign));
+        self.position += usize::from(empty);
         let Some(sign) = self.peek() else { return Err(SyntaxError) };
-        self.at += usize::from(sign != '}');
+        self.position += usize::from(sign != '}');
         Ok(match sign {
             '}' => ParameterOp::Plain,
             '-' | '=' | '?' | '+' => {
-                ParameterOp::Unless { sign, empty, word: self.inner(quoted, &closes)? }
+                ParameterOp::Fallback { sign, empty, word: self.braced_word(quoted, &closes)? }
             }
             '#' | '%' => {
-                let long = self.skips(&sign.to_string());
-                ParameterOp::Cut { back: sign == '%', long, pattern: self.word(&closes)? }
+                let long = self.eat(&sign.to_string());
+                ParameterOp::Trim { back: sign == '%', long, pattern: self.word(&closes)? }
             }
             '/' => {
-                let all = self.skips("/");
+                let all = self.eat("/");
                 let from = self.word(&|letter| letter == '/' || letter == '}')?;
-                let to = if self.skips("/") { self.word(&closes)? } else { Word::default() };
+                let to = if self.eat("/") { self.word(&closes)? } else { Word::default() };
                 ParameterOp::Replace { all, from, to }
             }
             ':' => {
                 let from = self.word(&|letter| letter == ':' || letter == '}')?;
-                let length = if self.skips(":") { Some(self.word(&closes)?) } else { None };
+                let length = if self.eat(":") { Some(self.word(&closes)?) } else { None };
                 ParameterOp::Slice { from, length }
             }
             '^' | ',' => {
-                ParameterOp::Case { upper: sign == '^', all: self.skips(&sign.to_string()) }
+                ParameterOp::Case { upper: sign == '^', all: self.eat(&sign.to_string()) }
             }
             _ => return Err(SyntaxError),
         })
@@ -382,12 +382,12 @@ impl Lexer {
                 _ => "",
             })
             .collect();
-        let Some(line) = (self.at..self.text.len()).find(|&at| self.text[at] == '\n') else {
+        let Some(line) = (self.position..self.text.len()).find(|&at| self.text[at] == '\n') else {
             self.is_unfinished = true;
             return Ok(Word::default());
         };
         let mut is_closed = false;
-        let mut at = self.jumps.get(&line).copied().unwrap_or(line + 1);
+        let mut at = self.heredoc_ends.get(&line).copied().unwrap_or(line + 1);
         let mut body = String::new();
         while at < self.text.len() {
             let stop = (at..self.text.len()).find(|&at| self.text[at] == '\n');
@@ -403,11 +403,11 @@ impl Lexer {
             body.push('\n');
         }
         self.is_unfinished |= !is_closed;
-        self.jumps.insert(line, at.min(self.text.len()));
+        self.heredoc_ends.insert(line, at.min(self.text.len()));
         if raw {
             Ok(Word(vec![WordPart::Text { text: body, quoted: true }]))
         } else {
-            Lexer::document(&body)
+            Lexer::heredoc_body(&body)
         }
     }
 }

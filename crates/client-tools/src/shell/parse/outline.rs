@@ -26,6 +26,6 @@ pub fn outline(text: &str) -> Outline {
     Outline {
         comments: all(found.comments),
         commands: found.commands.into_iter().map(all).collect(),
-        documents: all(lexer.jumps.into_iter().map(|(start, end)| start..end).collect()),
+        heredocs: all(lexer.heredoc_ends.into_iter().map(|(start, end)| start..end).collect()),
     }
 }

@@ -16,7 +16,7 @@ fn is_word(letter: char) -> bool {
     letter.is_alphanumeric() || letter == '_'
 }
 
-fn in_word(letter: Option<char>) -> bool {
+fn is_in_word(letter: Option<char>) -> bool {
     letter.is_some_and(is_word)
 }
 
@@ -38,13 +38,13 @@ impl Regex {
                 Syntax::Fixed => pattern.chars().map(Char).collect(),
                 _ => compiler.alternatives().filter(|_| compiler.rest.is_empty())?,
             };
-            code = Some(either(code, next)?);
+            code = Some(alternate(code, next)?);
         }
         let code = code.unwrap_or_else(|| vec![Assert(|_, _| false)]);
         let code = match extent {
             Extent::Any => code,
             Extent::Line => around(START, &code, END),
-            Extent::Word => around(Assert(|a, _| !in_word(a)), &code, Assert(|_, b| !in_word(b))),
+            Extent::Word => around(Assert(|a, _| !is_in_word(a)), &code, Assert(|_, b| !is_in_word(b))),
         };
         let Compiler { sets, groups, .. } = compiler;
         Some(Regex { code, sets, groups, ignores_case, wants_longest: syntax != Syntax::Perl })
@@ -55,7 +55,7 @@ fn around(before: Instruction, code: &[Instruction], after: Instruction) -> Code
     [&[before], code, &[after]].concat()
 }
 
-fn either(first: Option<Code>, second: Code) -> Option<Code> {
+fn alternate(first: Option<Code>, second: Code) -> Option<Code> {
     let Some(first) = first else { return Some(second) };
     let split = Split(1, first.len() as isize + 2);
     let mut code = around(split, &first, Jump(second.len() as isize + 1));
@@ -147,7 +147,7 @@ impl<'a> Compiler<'a> {
     fn alternatives(&mut self) -> Option<Code> {
         let mut code = self.branch()?;
         while self.operator('|') {
-            code = either(Some(code), self.branch()?)?;
+            code = alternate(Some(code), self.branch()?)?;
         }
         Some(code)
     }
@@ -273,12 +273,12 @@ impl<'a> Compiler<'a> {
         let is_perl = self.syntax == Syntax::Perl;
         let boundary = if self.dialect == Dialect::Awk { 'y' } else { 'b' };
         Some(match letter {
-            _ if letter == boundary => Assert(|a, b| in_word(a) != in_word(b)),
-            'B' => Assert(|a, b| in_word(a) == in_word(b)),
+            _ if letter == boundary => Assert(|a, b| is_in_word(a) != is_in_word(b)),
+            'B' => Assert(|a, b| is_in_word(a) == is_in_word(b)),
             'K' if is_perl => Save(0),
             _ if is_perl => (!letter.is_alphanumeric()).then_some(Char(letter))?,
-            '<' => Assert(|a, b| !in_word(a) && in_word(b)),
-            '>' => Assert(|a, b| in_word(a) && !in_word(b)),
+            '<' => Assert(|a, b| !is_in_word(a) && is_in_word(b)),
+            '>' => Assert(|a, b| is_in_word(a) && !is_in_word(b)),
             '`' => START,
             '\'' => END,
             '0'..='9' => return None,

@@ -25,7 +25,7 @@ struct Piece {
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Kind {
     /// Unquoted literal text, which may be a glob pattern.
-    Written,
+    Literal,
     /// Neither split nor a pattern.
     Quoted,
     /// The result of an unquoted expansion, which is split into words and may be a glob pattern.
@@ -57,7 +57,7 @@ impl Values {
 struct Field {
     text: String,
     pattern: String,
-    wild: bool,
+    has_wildcard: bool,
 }
 
 impl Field {
@@ -67,13 +67,13 @@ impl Field {
             pattern::literal(text, &mut self.pattern)
         } else {
             self.pattern += text;
-            self.wild |= text.contains(['*', '?', '[']);
+            self.has_wildcard |= text.contains(['*', '?', '[']);
         }
     }
 }
 
 /// The text of a word that is only unquoted literal text.
-pub(in crate::shell) fn letters(word: &Word) -> Option<&str> {
+pub(in crate::shell) fn literal_text(word: &Word) -> Option<&str> {
     word.literal()
 }
 
@@ -82,14 +82,14 @@ impl Shell<'_> {
     pub(in crate::shell) fn words(&mut self, words: &[Word]) -> ShellFlow<Vec<String>> {
         let mut all = Vec::new();
         for word in words {
-            let braced = if self.state.bash { braces(word)? } else { vec![word.clone()] };
+            let braced = if self.state.is_bash { braces(word)? } else { vec![word.clone()] };
             for word in &braced {
                 let fields = self.fields(word)?;
                 let steps: usize = fields.iter().map(|field| field.text.len() / 64 + 1).sum();
-                self.spend(steps.max(1))?;
+                self.charge_steps(steps.max(1))?;
                 for field in fields {
                     let found =
-                        if field.wild { self.expand_glob(&field.pattern)? } else { Vec::new() };
+                        if field.has_wildcard { self.expand_glob(&field.pattern)? } else { Vec::new() };
                     if found.is_empty() { all.push(field.text) } else { all.extend(found) }
                 }
             }
@@ -103,7 +103,7 @@ impl Shell<'_> {
         for piece in self.nested(|shell| shell.pieces(word))? {
             match piece.kind {
                 Kind::End => text.push(' '),
-                Kind::Written if text.is_empty() => text += &self.expand_tilde(&piece.text),
+                Kind::Literal if text.is_empty() => text += &self.expand_tilde(&piece.text),
                 _ => text += &piece.text,
             }
         }
@@ -156,11 +156,11 @@ impl Shell<'_> {
         for piece in pieces {
             match piece.kind {
                 Kind::Quoted => open.get_or_insert_default().push(&piece.text, true),
-                Kind::Written if open.is_none() && done.is_empty() => {
+                Kind::Literal if open.is_none() && done.is_empty() => {
                     let text = self.expand_tilde(&piece.text);
                     open.get_or_insert_default().push(&text, false);
                 }
-                Kind::Written => open.get_or_insert_default().push(&piece.text, false),
+                Kind::Literal => open.get_or_insert_default().push(&piece.text, false),
                 Kind::End => done.push(open.take().unwrap_or_default()),
                 Kind::None => {}
                 Kind::Split => {
@@ -193,17 +193,17 @@ impl Shell<'_> {
         for part in &word.0 {
             let (text, quoted) = match part {
                 WordPart::Text { text, quoted } => {
-                    let kind = if *quoted { Kind::Quoted } else { Kind::Written };
+                    let kind = if *quoted { Kind::Quoted } else { Kind::Literal };
                     pieces.push(Piece { text: text.clone(), kind });
                     continue;
                 }
-                WordPart::Output { list, quoted } => {
+                WordPart::CommandSubstitution { list, quoted } => {
                     let text = self.substitute(list)?;
                     (text.trim_end_matches('\n').to_owned(), *quoted)
                 }
                 WordPart::OutputFile(list) => {
                     let text = self.substitute(list)?;
-                    let path = format!("/tmp/.fd{}", self.state.entered);
+                    let path = format!("/tmp/.fd{}", self.state.blocks_entered);
                     self.state.write(&path, &text, false);
                     (path, true)
                 }
@@ -211,9 +211,9 @@ impl Shell<'_> {
                     self.unknown(">(...)")?;
                     ("/dev/stdout".to_owned(), true)
                 }
-                WordPart::Number { word, quoted } => (self.number(word)?.to_string(), *quoted),
-                WordPart::Variable { name, index, how, quoted } => {
-                    let values = self.variable(name, index.as_ref(), how, *quoted)?;
+                WordPart::Arithmetic { word, quoted } => (self.number(word)?.to_string(), *quoted),
+                WordPart::Variable { name, index, op, quoted } => {
+                    let values = self.variable(name, index.as_ref(), op, *quoted)?;
                     bytes += values.bytes();
                     check_bytes(bytes)?;
                     self.add_values(values, *quoted, &mut pieces);
@@ -267,10 +267,10 @@ impl Shell<'_> {
             "$" => return one("1".into()),
             "!" => return one((6 + state.servers).to_string()),
             "-" => return one(String::new()),
-            "SECONDS" if state.bash => return one(state.seconds().to_string()),
+            "SECONDS" if state.is_bash => return one(state.seconds().to_string()),
             "LINENO" => return one(state.position.line.to_string()),
             "PWD" => return one(state.folder.clone()),
-            "RANDOM" => return one((state.entered * 7919 % 32_768).to_string()),
+            "RANDOM" => return one((state.blocks_entered * 7919 % 32_768).to_string()),
             _ => {}
         }
         if name.bytes().all(|digit| digit.is_ascii_digit()) {
@@ -307,9 +307,9 @@ impl Shell<'_> {
         let values = self.values(name, index)?;
         if self.state.options.nounset
             && matches!(values, Values::One(None))
-            && !matches!(how, ParameterOp::Unless { .. })
+            && !matches!(how, ParameterOp::Fallback { .. })
         {
-            self.err(&format!("bash: {name}: unbound variable\n"))?;
+            self.print_error(&format!("bash: {name}: unbound variable\n"))?;
             return Err(ShellStop::Exit(1));
         }
         Ok(values)
@@ -340,22 +340,22 @@ impl Shell<'_> {
                 )),
                 unset @ Values::One(None) => Ok(unset),
             },
-            ParameterOp::Unless { sign, empty, word } => {
-                self.expand_default(name, values, *sign, *empty, word, quoted)
+            ParameterOp::Fallback { operator, empty_is_unset, word } => {
+                self.expand_default(name, values, *operator, *empty_is_unset, word, quoted)
             }
-            ParameterOp::Cut { back, long, pattern } => {
+            ParameterOp::Trim { is_suffix, is_longest, pattern } => {
                 let wanted = self.pattern(pattern)?;
-                self.matching(&wanted, |shell, glob| {
-                    shell.each(values, |text| glob.cut(text, *back, *long).to_owned())
+                self.with_glob(&wanted, |shell, glob| {
+                    shell.map_values(values, |text| glob.strip_affix(text, *is_suffix, *is_longest).to_owned())
                 })
             }
             ParameterOp::Replace { all, from, to } => {
                 let (from, to) = (self.pattern(from)?, self.expand_to_string(to)?);
-                self.matching(&from, |shell, glob| {
-                    shell.each(values, |text| glob.replace(text, &to, *all))
+                self.with_glob(&from, |shell, glob| {
+                    shell.map_values(values, |text| glob.replace(text, &to, *all))
                 })
             }
-            ParameterOp::Case { upper, all } => self.each(values, |text| {
+            ParameterOp::Case { upper, all } => self.map_values(values, |text| {
                 let turned =
                     |part: &str| if *upper { part.to_uppercase() } else { part.to_lowercase() };
                 let end = text.chars().next().map_or(0, char::len_utf8);
@@ -383,10 +383,10 @@ impl Shell<'_> {
         }
     }
 
-    fn each(&mut self, values: Values, of: impl Fn(&str) -> String) -> ShellFlow<Values> {
+    fn map_values(&mut self, values: Values, of: impl Fn(&str) -> String) -> ShellFlow<Values> {
         let size = values.bytes();
         // Matching takes up to the square of the length.
-        self.spend(size.saturating_mul(size) / 4096)?;
+        self.charge_steps(size.saturating_mul(size) / 4096)?;
         Ok(match values {
             Values::One(value) => Values::One(Some(of(&value.unwrap_or_default()))),
             Values::Many(values, joined) => {
@@ -415,7 +415,7 @@ impl Shell<'_> {
             ('+', false) => Ok(Values::One(Some(String::new()))),
             ('?', false) => {
                 let why = self.expand_to_string(word)?;
-                self.err(&format!(
+                self.print_error(&format!(
                     "sh: {name}: {}\n",
                     if why.is_empty() { "parameter not set" } else { &why }
                 ))?;
@@ -461,7 +461,7 @@ impl Shell<'_> {
                 *path = path.strip_prefix(&inside).unwrap_or(path).to_owned();
             }
         }
-        self.spend(glob.steps_used()?).map(|()| found)
+        self.charge_steps(glob.steps_used()?).map(|()| found)
     }
 }
 

@@ -20,7 +20,7 @@ impl Shell<'_> {
             match word.0.first() {
                 Some(WordPart::Text { text, quoted: false }) if text.contains('=') => {
                     let text = self.expand_to_string(word)?;
-                    self.spend(1 + text.len() / 64)?;
+                    self.charge_steps(1 + text.len() / 64)?;
                     argv.push(text);
                 }
                 _ => argv.extend(self.words(std::slice::from_ref(word))?),
@@ -41,7 +41,7 @@ impl Shell<'_> {
             self.make_local(words.iter().chain(names()));
         }
         if argv.first().is_none_or(|name| DECLARATIONS.contains(&name.as_str())) {
-            let reads_status = |assign: &Assign| matches!(&assign.value, AssignedValue::One(word) if word.has_status());
+            let reads_status = |assign: &Assign| matches!(&assign.value, AssignedValue::Scalar(word) if word.has_status());
             self.state.status = if assigns.iter().any(reads_status) { status } else { 0 };
             for assign in assigns {
                 self.assign(assign)?;
@@ -65,8 +65,8 @@ impl Shell<'_> {
     fn assign(&mut self, assign: &Assign) -> ShellFlow<()> {
         let Assign { name, index, append, value } = assign;
         let word = match value {
-            AssignedValue::One(word) => word,
-            AssignedValue::Many(words) => {
+            AssignedValue::Scalar(word) => word,
+            AssignedValue::Array(words) => {
                 let words = self.words(words)?;
                 let values = self.values_mut(name);
                 if !append {
@@ -79,7 +79,7 @@ impl Shell<'_> {
         let count = self.state.variables.get(name).map_or(0, |it| it.values.len());
         let at = index.as_ref().map_or(Ok(0), |index| self.number(index))?;
         let Ok(at) = u64::try_from(if at < 0 { at + count as i64 } else { at }) else {
-            self.err(&format!("bash: {name}[{at}]: bad array subscript\n"))?;
+            self.print_error(&format!("bash: {name}[{at}]: bad array subscript\n"))?;
             return Err(ShellStop::Exit(1));
         };
         check_words(at + 1)?;
@@ -90,7 +90,7 @@ impl Shell<'_> {
         if count < at {
             // Arrays have no gaps here.
             self.note_unsupported(&format!("{name}[{at}]="));
-            self.spend(at - count)?;
+            self.charge_steps(at - count)?;
         }
         let values = self.values_mut(name);
         values.resize(values.len().max(at + 1), String::new());
@@ -102,7 +102,7 @@ impl Shell<'_> {
         }
         let after = values[at].len();
         check_bytes(after)?;
-        self.spend(after.saturating_sub(before) / 64 + after / COPIED_BYTES_PER_STEP)
+        self.charge_steps(after.saturating_sub(before) / 64 + after / COPIED_BYTES_PER_STEP)
     }
 
     /// The values of a variable that is being assigned.
@@ -122,7 +122,7 @@ impl Shell<'_> {
         let zero = self.state.args.first().cloned().unwrap_or_default();
         let args = std::iter::once(zero).chain(argv.iter().skip(1).cloned()).collect();
         let before = std::mem::replace(&mut self.state.args, Arc::new(args));
-        self.state.calls += 1;
+        self.state.call_depth += 1;
         let outer = self.state.shadowed.len();
         let first_local = self.state.first_local.replace(outer);
         let (position, trap) = (self.state.position, self.suspend_error_trap());
@@ -130,7 +130,7 @@ impl Shell<'_> {
             self.state.position.caller.get_or_insert(position.line);
         }
         let result = self.command(body);
-        self.state.calls -= 1;
+        self.state.call_depth -= 1;
         let hidden = self.state.shadowed.split_off(outer.min(self.state.shadowed.len()));
         self.state.restore_variables(hidden);
         (self.state.args, self.state.first_local) = (before, first_local);

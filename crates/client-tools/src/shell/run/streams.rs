@@ -30,10 +30,10 @@ impl Shell<'_> {
         run: impl FnOnce(&mut Self) -> ShellFlow<()>,
     ) -> ShellFlow<String> {
         let place = OutputTarget::Captured(self.state.captures.len());
-        let before = std::mem::replace(&mut self.state.out, place);
+        let before = std::mem::replace(&mut self.state.stdout, place);
         self.state.captures.push(String::new());
         run(self)?;
-        self.state.out = before;
+        self.state.stdout = before;
         Ok(self.state.captures.pop().unwrap_or_default())
     }
 
@@ -41,9 +41,9 @@ impl Shell<'_> {
     pub(super) fn substitute(&mut self, list: &CommandList) -> ShellFlow<String> {
         let position = self.state.position;
         let run = |shell: &mut Self| {
-            shell.state.stops_at_errors &= !shell.state.bash || shell.state.options.inherit_errexit;
+            shell.state.errexit &= !shell.state.is_bash || shell.state.options.inherit_errexit;
             match only_command(list) {
-                Some(([], from @ [Redirect { kind: RedirectKind::From(_), .. }])) => {
+                Some(([], from @ [Redirect { kind: RedirectKind::Input(_), .. }])) => {
                     shell.redirected(from, |shell| shell.call(&["cat".to_owned()]))
                 }
                 _ => shell.list(list),
@@ -66,26 +66,26 @@ impl Shell<'_> {
         let mut paths: Vec<String> =
             paths.iter().map(|path| self.state.absolute_path(path)).collect();
         paths.iter().for_each(|path| self.state.write(path, "", appends));
-        let mut next = OutputTarget::Nowhere;
+        let mut next = OutputTarget::Discard;
         self.redirected(redirects, |shell| {
-            next = shell.state.out.clone();
+            next = shell.state.stdout.clone();
             Ok(())
         })?;
         if let OutputTarget::Tee(more, last) = next {
             paths.extend(more);
             next = *last;
         }
-        self.spend(paths.len())?;
+        self.charge_steps(paths.len())?;
         Ok(Some(OutputTarget::Tee(paths, Box::new(next))))
     }
 
     /// Prints to standard output.
-    pub(in crate::shell) fn out(&mut self, text: &str) -> ShellFlow<()> {
-        let target = self.state.out.clone();
+    pub(in crate::shell) fn print_stdout(&mut self, text: &str) -> ShellFlow<()> {
+        let target = self.state.stdout.clone();
         self.write(&target, text, None)
     }
     /// Prints an error of the shell or of one of its own programs.
-    pub(in crate::shell) fn err(&mut self, text: &str) -> ShellFlow<()> {
+    pub(in crate::shell) fn print_error(&mut self, text: &str) -> ShellFlow<()> {
         self.report_error(OutputPart::Text(text.to_owned()))
     }
     /// Shows a note as an error of the shell, and sets the exit status.
@@ -95,8 +95,8 @@ impl Shell<'_> {
         Ok(())
     }
     fn report_error(&mut self, error: OutputPart) -> ShellFlow<()> {
-        if !self.state.is_tested() && !self.tape.is_replaying() {
-            self.tape.observation.errors.push((self.state.position.line, error.clone()));
+        if !self.state.is_tested() && !self.replay_log.is_replaying() {
+            self.replay_log.observation.errors.push((self.state.position.line, error.clone()));
         }
         self.write_stderr_parts(&[error])
     }
@@ -106,13 +106,13 @@ impl Shell<'_> {
     }
     /// Prints texts and notes to standard error, as one piece.
     pub(in crate::shell) fn write_stderr_parts(&mut self, parts: &[OutputPart]) -> ShellFlow<()> {
-        let target = self.state.err.clone();
+        let target = self.state.stderr.clone();
         let text: String = parts.iter().map(OutputPart::plain_text).collect();
         self.write(&target, &text, self.interactive.then_some(parts))
     }
     /// Prints to standard error.
     pub(in crate::shell) fn write_stderr(&mut self, text: &str) -> ShellFlow<()> {
-        let target = self.state.err.clone();
+        let target = self.state.stderr.clone();
         self.write(&target, text, None)
     }
     /// Writes `text`. `parts` is the same output with its notes, if a terminal can show them.
@@ -126,16 +126,16 @@ impl Shell<'_> {
             return Ok(());
         }
         check_bytes(text.len())?;
-        self.spend(text.len() / 64)?;
+        self.charge_steps(text.len() / 64)?;
         match target {
-            OutputTarget::Nowhere => {}
+            OutputTarget::Discard => {}
             OutputTarget::Tee(paths, next) => {
                 for path in paths {
                     self.write(&OutputTarget::File(path.clone()), text, None)?;
                 }
                 self.write(next, text, parts)?;
             }
-            OutputTarget::Shown { error } => self.show(*error, text, parts),
+            OutputTarget::Inherited { is_stderr } => self.show(*is_stderr, text, parts),
             OutputTarget::Captured(place) => {
                 let without_notes = parts.map(|parts| self.capture_notes(parts));
                 let text = without_notes.as_deref().unwrap_or(text);
@@ -148,7 +148,7 @@ impl Shell<'_> {
                 // Appending copies the existing contents, so count them as work.
                 let there = self.state.files.get(path).map_or(0, |text| text.len());
                 check_bytes(there + text.len())?;
-                self.spend(there / COPIED_BYTES_PER_STEP)?;
+                self.charge_steps(there / COPIED_BYTES_PER_STEP)?;
                 self.state.write(path, text, true);
             }
         }
@@ -167,8 +167,8 @@ impl Shell<'_> {
             all.push(OutputPart::Text(text[empty_lines..].to_owned()));
         }
         let stream = if is_error { OutputStream::Stderr } else { OutputStream::Stdout };
-        self.state.shown += 1;
-        self.tape.show(self.state.shown, Output::from_parts(stream, &all));
+        self.state.outputs_shown += 1;
+        self.replay_log.show(self.state.outputs_shown, Output::from_parts(stream, &all));
     }
 
     /// Keeps the notes for the terminal, and returns the text with an empty line for each.
@@ -197,17 +197,17 @@ impl Shell<'_> {
         if redirects.is_empty() {
             return run(self);
         }
-        let before = (self.state.out.clone(), self.state.err.clone(), self.state.input.clone());
+        let before = (self.state.stdout.clone(), self.state.stderr.clone(), self.state.input.clone());
         let reads_terminal = self.state.reads_terminal;
         let result = match self.redirect(redirects)? {
             true => run(self),
-            false if self.state.stops_at_errors && !self.state.tested => Err(ShellStop::Exit(1)),
+            false if self.state.errexit && !self.state.in_condition => Err(ShellStop::Exit(1)),
             false => Ok(()),
         };
-        (self.state.out, self.state.err) = (before.0, before.1);
+        (self.state.stdout, self.state.stderr) = (before.0, before.1);
         if redirects
             .iter()
-            .any(|it| matches!(it.kind, RedirectKind::Text(_) | RedirectKind::From(_)))
+            .any(|it| matches!(it.kind, RedirectKind::HereDocument(_) | RedirectKind::Input(_)))
         {
             self.state.input = before.2;
         }
@@ -222,14 +222,14 @@ impl Shell<'_> {
                 self.note_unsupported(&format!("/dev/fd/{stream}"));
             }
             self.state.reads_terminal &=
-                !matches!(kind, RedirectKind::Text(_) | RedirectKind::From(_));
+                !matches!(kind, RedirectKind::HereDocument(_) | RedirectKind::Input(_));
             match kind {
-                RedirectKind::Text(word) => self.state.input = self.expand_to_string(word)?.into(),
-                RedirectKind::From(word) => {
+                RedirectKind::HereDocument(word) => self.state.input = self.expand_to_string(word)?.into(),
+                RedirectKind::Input(word) => {
                     let path = self.expand_to_string(word)?;
                     let Some(text) = self.state.read(&path) else {
                         self.check_path("<", &path);
-                        self.err(&format!("sh: {path}: No such file or directory\n"))?;
+                        self.print_error(&format!("sh: {path}: No such file or directory\n"))?;
                         self.state.status = 1;
                         return Ok(false);
                     };
@@ -237,24 +237,24 @@ impl Shell<'_> {
                 }
                 RedirectKind::Duplicate(word) => {
                     let like = match self.expand_to_string(word)?.as_str() {
-                        "1" => self.state.out.clone(),
-                        "2" => self.state.err.clone(),
-                        "-" => OutputTarget::Nowhere,
+                        "1" => self.state.stdout.clone(),
+                        "2" => self.state.stderr.clone(),
+                        "-" => OutputTarget::Discard,
                         other => {
                             self.note_unsupported(&format!("/dev/fd/{other}"));
-                            OutputTarget::Nowhere
+                            OutputTarget::Discard
                         }
                     };
                     *self.stream(*stream) = like;
                 }
-                RedirectKind::To { word, append, both } => {
+                RedirectKind::Output { word, append, both_streams } => {
                     let Some(target) = self.open_target(word, *append)? else {
                         self.state.status = 1;
                         return Ok(false);
                     };
                     *self.stream(*stream) = target.clone();
-                    if *both {
-                        self.state.err = target;
+                    if *both_streams {
+                        self.state.stderr = target;
                     }
                 }
             }
@@ -276,12 +276,12 @@ impl Shell<'_> {
             // Bash's way to test whether a port is open. Nothing is sent.
             return Ok(self
                 .is_open(host, port.parse().unwrap_or(0))?
-                .then(|| self.state.out.clone()));
+                .then(|| self.state.stdout.clone()));
         }
         Ok(Some(match path.as_str() {
-            "/dev/null" => OutputTarget::Nowhere,
-            "/dev/stdout" | "/proc/1/fd/1" | "/dev/tty" => OutputTarget::Shown { error: false },
-            "/dev/stderr" | "/proc/1/fd/2" => OutputTarget::Shown { error: true },
+            "/dev/null" => OutputTarget::Discard,
+            "/dev/stdout" | "/proc/1/fd/1" | "/dev/tty" => OutputTarget::Inherited { error: false },
+            "/dev/stderr" | "/proc/1/fd/2" => OutputTarget::Inherited { error: true },
             _ => {
                 self.state.write(&path, "", append);
                 OutputTarget::File(self.state.absolute_path(&path))
@@ -290,6 +290,6 @@ impl Shell<'_> {
     }
 
     fn stream(&mut self, number: u8) -> &mut OutputTarget {
-        if number == 2 { &mut self.state.err } else { &mut self.state.out }
+        if number == 2 { &mut self.state.stderr } else { &mut self.state.stdout }
     }
 }

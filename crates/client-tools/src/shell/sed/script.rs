@@ -112,7 +112,7 @@ impl<'a> Parser<'a> {
         self.rest = rest;
         taken
     }
-    fn blanks(&mut self) {
+    fn skip_blanks(&mut self) {
         self.take_while(|c| c == ' ' || c == '\t');
     }
     fn number(&mut self) -> Option<usize> {
@@ -129,16 +129,16 @@ impl<'a> Parser<'a> {
             _ => {}
         }
         let negated = self.take('!');
-        self.blanks();
+        self.skip_blanks();
         let action = self.action()?;
-        self.blanks();
+        self.skip_blanks();
         let ends = self.rest.is_empty() || self.rest.starts_with([';', '\n', '}', '#']);
         let is_open = matches!(action, Action::Block { .. } | Action::Label(_));
         (ends || is_open).then_some(Command { from, to, negated, action })
     }
 
     fn address(&mut self) -> Option<Option<Address>> {
-        self.blanks();
+        self.skip_blanks();
         let address = if self.take('$') {
             Address::Last
         } else if self.take('+') {
@@ -158,14 +158,14 @@ impl<'a> Parser<'a> {
         } else {
             return Some(None);
         };
-        self.blanks();
+        self.skip_blanks();
         Some(Some(address))
     }
 
     fn action(&mut self) -> Option<Action> {
         let letter = self.next()?;
         if !"sy".contains(letter) {
-            self.blanks();
+            self.skip_blanks();
         }
         Some(match letter {
             '{' => Action::Block { end: 0 },

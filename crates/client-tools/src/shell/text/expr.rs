@@ -118,7 +118,7 @@ impl<'a> Parser<'a, '_> {
     fn matched(&mut self, text: &str, pattern: &str) -> ToolResult<String> {
         let regex = supported(Regex::new(pattern, false, false))?;
         let letters: Vec<char> = text.chars().collect();
-        let found = regex.search(&letters, 0, &mut self.tool.work)?;
+        let found = regex.search(&letters, 0, &mut self.tool.work_left)?;
         let found = found.filter(|found| matches!(found[0], Some((0, _))));
         let (start, end) = found.and_then(|it| it[regex.groups().min(1)]).unwrap_or((0, 0));
         Ok(if regex.groups() == 0 { end.to_string() } else { letters[start..end].iter().collect() })

@@ -27,13 +27,13 @@ pub(super) fn grep(tool: &mut Tool, words: &[String]) -> ToolResult {
         max: args.number("m")?.unwrap_or(usize::MAX),
         before: before.unwrap_or(0),
         after: after.unwrap_or(0),
-        separates: before.or(after).is_some() && !args.has("no-group-separator"),
-        names_files: args.last_of(&["h", "H"]).map_or(is_many, |(name, _)| name == "H"),
+        prints_separators: before.or(after).is_some() && !args.has("no-group-separator"),
+        prints_file_names: args.last_of(&["h", "H"]).map_or(is_many, |(name, _)| name == "H"),
         colors: color == "always",
         has_printed: false,
         args: &args,
     };
-    require(0 < grep.max && !(grep.separates && args.has("o")))?;
+    require(0 < grep.max && !(grep.prints_separators && args.has("o")))?;
     let mut has_match = false;
     for path in args.files() {
         let Some(text) = (if args.has("s") { tool.open(path) } else { tool.read(path) })? else {
@@ -97,8 +97,8 @@ struct Grep<'a> {
     before: usize,
     after: usize,
     /// Whether `--` stands between lines that are not adjacent.
-    separates: bool,
-    names_files: bool,
+    prints_separators: bool,
+    prints_file_names: bool,
     colors: bool,
     has_printed: bool,
 }
@@ -111,14 +111,14 @@ impl Grep<'_> {
         for line in lines(text) {
             tool.charge(WORK_PER_STEP)?;
             let is_selected =
-                count < self.max && self.regex.matches(line, &mut tool.work)? != args.has("v");
+                count < self.max && self.regex.matches(line, &mut tool.work_left)? != args.has("v");
             count += usize::from(is_selected);
             all.push((line, is_selected));
         }
         match args.last_of(&["l", "L"]) {
             _ if args.has("q") => {}
             Some((option, _)) if (option == "l") != (0 < count) => {}
-            Some(_) => tool.print_line(&self.paint("35", name))?,
+            Some(_) => tool.print_line(&self.colorize("35", name))?,
             None if args.has("c") => {
                 tool.print_line(&format!("{}{count}", self.prefix(name, None, ":")))?;
             }
@@ -133,8 +133,8 @@ impl Grep<'_> {
         for at in (0..all.len()).filter(|at| all[*at].1) {
             let start = at.saturating_sub(self.before).max(printed_to.unwrap_or(0));
             let end = (at + 1).saturating_add(self.after).min(all.len());
-            if self.separates && self.has_printed && printed_to != Some(start) {
-                tool.print_line(&self.paint("36", "--"))?;
+            if self.prints_separators && self.has_printed && printed_to != Some(start) {
+                tool.print_line(&self.colorize("36", "--"))?;
             }
             for (&(line, is_selected), number) in all[start..end].iter().zip(start + 1..) {
                 let prefix = self.prefix(name, Some(number), if is_selected { ":" } else { "-" });
@@ -150,9 +150,9 @@ impl Grep<'_> {
         let letters: Vec<char> = line.chars().collect();
         let (mut out, mut copied) = (if only_matches { "" } else { prefix }.to_owned(), 0);
         if matches && (only_matches || self.colors) {
-            self.regex.each_match(&letters, &mut tool.work, &mut |start, end, _| {
+            self.regex.each_match(&letters, &mut tool.work_left, &mut |start, end, _| {
                 if start < end {
-                    let part = self.paint("01;31", &String::from_iter(&letters[start..end]));
+                    let part = self.colorize("01;31", &String::from_iter(&letters[start..end]));
                     if only_matches {
                         out += &format!("{prefix}{part}\n");
                     } else {
@@ -170,13 +170,13 @@ impl Grep<'_> {
     }
 
     fn prefix(&self, name: &str, number: Option<usize>, separator: &str) -> String {
-        let name = self.names_files.then(|| self.paint("35", name));
+        let name = self.prints_file_names.then(|| self.colorize("35", name));
         let number = number.filter(|_| self.args.has("n"));
-        let number = number.map(|number| self.paint("32", &number.to_string()));
-        name.into_iter().chain(number).map(|part| part + &self.paint("36", separator)).collect()
+        let number = number.map(|number| self.colorize("32", &number.to_string()));
+        name.into_iter().chain(number).map(|part| part + &self.colorize("36", separator)).collect()
     }
 
-    fn paint(&self, color: &str, text: &str) -> String {
+    fn colorize(&self, color: &str, text: &str) -> String {
         if self.colors { format!("\x1b[{color}m\x1b[K{text}\x1b[m\x1b[K") } else { text.to_owned() }
     }
 }

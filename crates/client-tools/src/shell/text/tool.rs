@@ -49,19 +49,19 @@ pub(in crate::shell) struct Tool<'a> {
     printed_bytes: usize,
     pub(in crate::shell) status: i32,
     /// The remaining budget.
-    pub(in crate::shell) work: usize,
+    pub(in crate::shell) work_left: usize,
     /// Whether the program blocks for ever after its output, as `tail -f` does.
     pub(super) never_ends: bool,
 }
 
 impl<'a> Tool<'a> {
-    pub(super) fn new(state: &'a mut ShellState, name: &'a str, work: usize) -> Tool<'a> {
+    pub(super) fn new(state: &'a mut ShellState, name: &'a str, work_left: usize) -> Tool<'a> {
         let printed = Vec::new();
-        Tool { state, name, printed, printed_bytes: 0, status: 0, work, never_ends: false }
+        Tool { state, name, printed, printed_bytes: 0, status: 0, work_left, never_ends: false }
     }
 
     pub(in crate::shell) fn charge(&mut self, cost: usize) -> ToolResult {
-        Ok(charge(&mut self.work, cost)?)
+        Ok(charge(&mut self.work_left, cost)?)
     }
 
     pub(in crate::shell) fn print_to(&mut self, is_error: bool, text: &str) -> ToolResult {

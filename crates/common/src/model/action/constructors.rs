@@ -1,6 +1,6 @@
 //! Functions that build the actions with many or boxed arguments.
 
-use super::{Action, Group, Place, Rule, ScriptMode, Verdict};
+use super::{Action, PlaceSet, Place, Rule, ScriptMode, RuleEffect};
 use crate::model::application::ApplicationSpec;
 use crate::model::key_workload::SetTraffic;
 use crate::model::new_address::NewAddress;
@@ -9,8 +9,8 @@ use crate::model::writer::Writer;
 
 impl Action {
     /// A network partition: drops packets from `a` to `b`, and also from `b` to `a` if `both_ways`.
-    pub fn partition(a: Group, b: Group, both_ways: bool) -> Action {
-        Action::Rule(Rule { from: a, to: b, port: None, verdict: Verdict::Drop, both_ways })
+    pub fn partition(a: PlaceSet, b: PlaceSet, both_ways: bool) -> Action {
+        Action::Rule(Rule { from: a, to: b, port: None, verdict: RuleEffect::Drop, both_ways })
     }
 
     /// Kills these servers, and starts each at an unused IP address three seconds later.

@@ -169,9 +169,9 @@ impl AclUser {
                     AclUser { sanitize_payload: Some(true), ..AclUser::new(&self.name, config)? }
             }
             [b'>', ..] => self.add_password(digest(&rule[1..])),
-            [b'#', ..] => self.add_password(given_digest(&rule[1..])?),
+            [b'#', ..] => self.add_password(parse_digest(&rule[1..])?),
             [b'<', ..] => self.remove_password(&digest(&rule[1..]))?,
-            [b'!', ..] => self.remove_password(&given_digest(&rule[1..])?)?,
+            [b'!', ..] => self.remove_password(&parse_digest(&rule[1..])?)?,
             [b'~' | b'%', ..] => self.add_key_pattern(rule)?,
             [b'&', ..] => self.add_channel(&rule[1..])?,
             [sign @ (b'+' | b'-'), subject @ ..] => self.add_command(*sign == b'+', subject)?,
@@ -325,7 +325,7 @@ fn digest(password: &[u8]) -> String {
     Sha256::digest(password).iter().map(|byte| format!("{byte:02x}")).collect()
 }
 
-fn given_digest(hex: &[u8]) -> Result<String, AclError> {
+fn parse_digest(hex: &[u8]) -> Result<String, AclError> {
     let is_hex = hex.iter().all(|byte| matches!(byte, b'0'..=b'9' | b'a'..=b'f'));
     let text = (is_hex && hex.len() == 64).then(|| String::from_utf8_lossy(hex).into_owned());
     text.ok_or(AclError::BadHash)

@@ -5,7 +5,7 @@ use std::fmt;
 /// A configuration error. It displays as Redis's error text.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[expect(missing_docs, reason = "the text says it")]
-pub enum Complaint {
+pub enum ConfigError {
     /// The directive is unknown, or a `user` line is invalid.
     Unknown,
     /// A module directive, whose name contains a dot, has no value.
@@ -31,17 +31,17 @@ pub enum Complaint {
     /// An address of `bind` is invalid.
     CannotBind,
     /// The arguments of `save` are not pairs of seconds and changes.
-    SavePoints,
+    InvalidSavePoints,
     /// The shutdown options include both `save` and `nosave`.
-    SaveAndNot,
+    SaveAndNosave,
     /// `notify-keyspace-events` has an unknown flag.
-    EventClass,
+    InvalidEventClass,
     /// The arguments of `client-output-buffer-limit` are not groups of four.
-    LimitWords,
+    InvalidLimitCount,
     /// `client-output-buffer-limit` names an unknown client class.
-    LimitClass,
+    InvalidLimitClass,
     /// `client-output-buffer-limit` has an invalid size or duration.
-    LimitNumbers,
+    InvalidLimitValue,
     /// The directive can be set only at startup.
     Immutable,
     /// The directive is protected from `CONFIG SET`.
@@ -52,51 +52,51 @@ pub enum Complaint {
     PortTooHigh,
 }
 
-impl fmt::Display for Complaint {
+impl fmt::Display for ConfigError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Complaint::Unknown => f.write_str("Bad directive or wrong number of arguments"),
-            Complaint::ModuleWithoutValue => f.write_str("Module config specified without value"),
-            Complaint::WrongCount => f.write_str("wrong number of arguments"),
-            Complaint::NotBool => f.write_str("argument must be 'yes' or 'no'"),
-            Complaint::NotInteger => f.write_str("argument couldn't be parsed into an integer"),
-            Complaint::NotMemory => f.write_str("argument must be a memory value"),
-            Complaint::NotMemoryOrPercent => {
+            ConfigError::Unknown => f.write_str("Bad directive or wrong number of arguments"),
+            ConfigError::ModuleWithoutValue => f.write_str("Module config specified without value"),
+            ConfigError::WrongCount => f.write_str("wrong number of arguments"),
+            ConfigError::NotBool => f.write_str("argument must be 'yes' or 'no'"),
+            ConfigError::NotInteger => f.write_str("argument couldn't be parsed into an integer"),
+            ConfigError::NotMemory => f.write_str("argument must be a memory value"),
+            ConfigError::NotMemoryOrPercent => {
                 f.write_str("argument must be a memory or percent value")
             }
-            Complaint::OutOfRange { min, max } => {
+            ConfigError::OutOfRange { min, max } => {
                 write!(f, "argument must be between {min} and {max} inclusive")
             }
-            Complaint::NotOneOf(words) => {
+            ConfigError::NotOneOf(words) => {
                 write!(f, "argument(s) must be one of the following: {}", words.join(", "))
             }
-            Complaint::NotHostname => {
+            ConfigError::NotHostname => {
                 f.write_str("Hostnames may only contain alphanumeric characters, hyphens or dots")
             }
-            Complaint::HostnameTooLong => f.write_str("Hostnames must be less than 256 characters"),
-            Complaint::CannotBind => f.write_str("Failed to bind to specified addresses."),
-            Complaint::SavePoints => f.write_str("Invalid save parameters"),
-            Complaint::SaveAndNot => {
+            ConfigError::HostnameTooLong => f.write_str("Hostnames must be less than 256 characters"),
+            ConfigError::CannotBind => f.write_str("Failed to bind to specified addresses."),
+            ConfigError::InvalidSavePoints => f.write_str("Invalid save parameters"),
+            ConfigError::SaveAndNosave => {
                 f.write_str("shutdown options SAVE and NOSAVE can't be used simultaneously")
             }
-            Complaint::EventClass => {
+            ConfigError::InvalidEventClass => {
                 f.write_str("Invalid event class character. Use 'Ag$lshzxeKEtmdn'.")
             }
-            Complaint::LimitWords => {
+            ConfigError::InvalidLimitCount => {
                 f.write_str("Wrong number of arguments in buffer limit configuration.")
             }
-            Complaint::LimitClass => {
+            ConfigError::InvalidLimitClass => {
                 f.write_str("Invalid client class specified in buffer limit configuration.")
             }
-            Complaint::LimitNumbers => f.write_str(
+            ConfigError::InvalidLimitValue => f.write_str(
                 "Error in hard, soft or soft_seconds setting in buffer limit configuration.",
             ),
-            Complaint::Immutable => f.write_str("can't set immutable config"),
-            Complaint::Protected => f.write_str("can't set protected config"),
-            Complaint::ReplicaOfInCluster => {
+            ConfigError::Immutable => f.write_str("can't set immutable config"),
+            ConfigError::Protected => f.write_str("can't set protected config"),
+            ConfigError::ReplicaOfInCluster => {
                 f.write_str("replicaof directive not allowed in cluster mode")
             }
-            Complaint::PortTooHigh => f.write_str(
+            ConfigError::PortTooHigh => f.write_str(
                 "Redis port number too high. Cluster communication port is 10,000 port numbers \
                  higher than your Redis port. Your Redis port number must be 55535 or less.",
             ),
@@ -104,4 +104,4 @@ impl fmt::Display for Complaint {
     }
 }
 
-impl std::error::Error for Complaint {}
+impl std::error::Error for ConfigError {}

@@ -5,7 +5,7 @@
 //! more letters select channels: `K` publishes on the key's channel, and `E` on the event's.
 //! In Redis: `keyspaceEventsStringToFlags` and its inverse, `notifyKeyspaceEvent` (notify.c).
 
-use super::errors::Complaint;
+use super::errors::ConfigError;
 use super::setting::ConfigValue;
 use serde::{Deserialize, Serialize};
 
@@ -65,10 +65,10 @@ const CLASSES: [(char, &[&str]); 11] = [
 pub struct Events(u16);
 
 impl Events {
-    fn of(text: &str) -> Result<Events, Complaint> {
+    fn of(text: &str) -> Result<Events, ConfigError> {
         let all = text.replace('A', ALL);
         let bit =
-            |letter| LETTERS.find(letter).map(|place| 1 << place).ok_or(Complaint::EventClass);
+            |letter| LETTERS.find(letter).map(|place| 1 << place).ok_or(ConfigError::InvalidEventClass);
         all.chars().try_fold(0, |bits, letter| Ok(bits | bit(letter)?)).map(Events)
     }
     /// The flags, with one bit for each letter. Fingerprints contain this value, so a letter's bit must never change.
@@ -100,6 +100,6 @@ impl ConfigValue for Events {
 }
 
 /// Returns the text unchanged if all its letters are valid flags.
-pub(super) fn checked(text: &str) -> Result<String, Complaint> {
+pub(super) fn checked(text: &str) -> Result<String, ConfigError> {
     Events::of(text).map(|_| text.to_owned())
 }

@@ -3,7 +3,7 @@
 //!
 //! In Redis: `clientBufferLimitsConfig` (server.h), `updateClientOutputBufferLimit` (config.c).
 
-use super::errors::Complaint;
+use super::errors::ConfigError;
 use super::setting::ConfigValue;
 use serde::{Deserialize, Serialize};
 
@@ -24,7 +24,7 @@ impl ClientClass {
         [ClientClass::Normal, ClientClass::Replica, ClientClass::Pubsub];
 
     /// The name that `CONFIG GET` shows: `normal`, `slave` or `pubsub`.
-    pub const fn word(self) -> &'static str {
+    pub const fn as_str(self) -> &'static str {
         match self {
             ClientClass::Normal => "normal",
             ClientClass::Replica => "slave",
@@ -33,7 +33,7 @@ impl ClientClass {
     }
     fn named(word: &str) -> Option<ClientClass> {
         let word = if word.eq_ignore_ascii_case("replica") { "slave" } else { word };
-        ClientClass::ALL.into_iter().find(|class| class.word().eq_ignore_ascii_case(word))
+        ClientClass::ALL.into_iter().find(|class| class.as_str().eq_ignore_ascii_case(word))
     }
 }
 
@@ -72,13 +72,13 @@ impl ConfigValue for OutputLimits {
     fn read(&self) -> String {
         let one = |class: ClientClass| {
             let OutputLimit { hard, soft, seconds } = self.of(class);
-            format!("{} {hard} {soft} {seconds}", class.word())
+            format!("{} {hard} {soft} {seconds}", class.as_str())
         };
         ClientClass::ALL.map(one).join(" ")
     }
     /// Classes that the text does not name keep their limits.
     fn write(&mut self, text: &str) {
-        let named = named_limits(text).expect("the shape of the directive fits its field");
+        let named = parse_limits(text).expect("the shape of the directive fits its field");
         for (class, limit) in named {
             self.0[class as usize] = limit;
         }
@@ -86,18 +86,18 @@ impl ConfigValue for OutputLimits {
 }
 
 /// The limits that a text names.
-pub(super) fn named_limits(text: &str) -> Result<Vec<(ClientClass, OutputLimit)>, Complaint> {
+pub(super) fn parse_limits(text: &str) -> Result<Vec<(ClientClass, OutputLimit)>, ConfigError> {
     let words: Vec<&str> = if text.is_empty() { Vec::new() } else { text.split(' ').collect() };
     if !words.len().is_multiple_of(4) {
-        return Err(Complaint::LimitWords);
+        return Err(ConfigError::InvalidLimitCount);
     }
     let limit = |words: &[&str; 4]| {
-        let class = ClientClass::named(words[0]).ok_or(Complaint::LimitClass)?;
-        let hard = memory(words[1]).ok_or(Complaint::LimitNumbers)?;
-        let soft = memory(words[2]).ok_or(Complaint::LimitNumbers)?;
+        let class = ClientClass::named(words[0]).ok_or(ConfigError::InvalidLimitClass)?;
+        let hard = parse_memory(words[1]).ok_or(ConfigError::InvalidLimitValue)?;
+        let soft = parse_memory(words[2]).ok_or(ConfigError::InvalidLimitValue)?;
         // Redis parses a `long` and stores it in an `int`.
-        let seconds = words[3].parse::<i64>().map_err(|_| Complaint::LimitNumbers)? as i32;
-        let seconds = u64::try_from(seconds).map_err(|_| Complaint::LimitNumbers)?;
+        let seconds = words[3].parse::<i64>().map_err(|_| ConfigError::InvalidLimitValue)? as i32;
+        let seconds = u64::try_from(seconds).map_err(|_| ConfigError::InvalidLimitValue)?;
         Ok((class, OutputLimit { hard, soft, seconds }))
     };
     words.as_chunks::<4>().0.iter().map(limit).collect()
@@ -107,7 +107,7 @@ pub(super) fn named_limits(text: &str) -> Result<Vec<(ClientClass, OutputLimit)>
 ///
 /// `k`, `m` and `g` are powers of 1000, and `kb`, `mb` and `gb` powers of 1024. In Redis:
 /// `memtoull` (util.c).
-pub fn memory(text: &str) -> Option<u64> {
+pub fn parse_memory(text: &str) -> Option<u64> {
     let digits = text.bytes().take_while(u8::is_ascii_digit).count();
     let (number, unit) = text.split_at(digits);
     let scale: u64 = match unit.to_ascii_lowercase().as_str() {

@@ -13,14 +13,14 @@ pub(super) enum ConfigField {
     /// In a field of [`Config`].
     Field(fn(&Config) -> &dyn ConfigValue, fn(&mut Config) -> &mut dyn ConfigValue),
     /// As text in [`Config::others`]. Holds the default value.
-    Kept(&'static str),
+    Text(&'static str),
 }
 
 impl fmt::Debug for ConfigField {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             ConfigField::Field(..) => f.write_str("Field"),
-            ConfigField::Kept(default) => write!(f, "Kept({default:?})"),
+            ConfigField::Text(default) => write!(f, "Kept({default:?})"),
         }
     }
 }

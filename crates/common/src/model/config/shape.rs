@@ -1,16 +1,16 @@
 //! Validates the arguments of a configuration directive against its type, and normalizes them.
 //!
-//! In Redis: the `set` functions of config.c. The text of a [`Complaint`] is Redis's own, as it appears in `*** FATAL
+//! In Redis: the `set` functions of config.c. The text of a [`ConfigError`] is Redis's own, as it appears in `*** FATAL
 //! CONFIG FILE ERROR` and in the errors of `CONFIG SET`.
 
-use super::errors::Complaint;
+use super::errors::ConfigError;
 use super::events;
-use super::limits::{memory, named_limits};
+use super::limits::{parse_memory, parse_limits};
 use std::net::IpAddr;
 
 /// The type of value that a configuration directive accepts.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Shape {
+pub enum ValueType {
     /// `yes` or `no`.
     Bool,
     /// A whole number in an inclusive range.
@@ -23,7 +23,7 @@ pub enum Shape {
     /// A number of bytes: `1mb` is 1048576, `1m` is 1000000.
     Memory,
     /// A memory size of at least this many bytes.
-    MemoryFrom(u64),
+    MemoryAtLeast(u64),
     /// Bytes, or a percentage of `maxmemory`.
     MemoryOrPercent,
     /// One of these keywords, ignoring case.
@@ -46,36 +46,36 @@ pub enum Shape {
     List,
 }
 
-impl Shape {
+impl ValueType {
     /// Validates the arguments, and returns the value as `CONFIG GET` shows it.
-    pub(super) fn check(self, args: &[&str]) -> Result<String, Complaint> {
+    pub(super) fn check(self, args: &[&str]) -> Result<String, ConfigError> {
         match self {
-            Shape::Addresses => return addresses(args),
-            Shape::SavePoints => return save_points(args),
-            Shape::OutputLimits => {
+            ValueType::Addresses => return addresses(args),
+            ValueType::SavePoints => return save_points(args),
+            ValueType::OutputLimits => {
                 let text = args.join(" ");
-                return named_limits(&text).map(|_| text);
+                return parse_limits(&text).map(|_| text);
             }
-            Shape::List => return Ok(args.join(" ")),
-            Shape::Shutdown(words) => return shutdown(args, words),
+            ValueType::List => return Ok(args.join(" ")),
+            ValueType::Shutdown(words) => return shutdown(args, words),
             _ => {}
         }
-        let [text] = args else { return Err(Complaint::WrongCount) };
+        let [text] = args else { return Err(ConfigError::WrongCount) };
         match self {
-            Shape::Bool => one_of(text, &["yes", "no"]).ok_or(Complaint::NotBool),
-            Shape::OneOf(words) => one_of(text, words).ok_or(Complaint::NotOneOf(words)),
-            Shape::Integer { min, max } => integer(text, min, max),
-            Shape::Memory => memory(text).map(|n| n.to_string()).ok_or(Complaint::NotMemory),
-            Shape::MemoryFrom(least) => memory_from(text, least),
-            Shape::MemoryOrPercent => memory_or_percent(text),
-            Shape::Hostname => hostname(text),
-            Shape::Events => events::checked(text),
-            Shape::Text
-            | Shape::Addresses
-            | Shape::SavePoints
-            | Shape::OutputLimits
-            | Shape::Shutdown(_)
-            | Shape::List => Ok((*text).into()),
+            ValueType::Bool => one_of(text, &["yes", "no"]).ok_or(ConfigError::NotBool),
+            ValueType::OneOf(words) => one_of(text, words).ok_or(ConfigError::NotOneOf(words)),
+            ValueType::Integer { min, max } => integer(text, min, max),
+            ValueType::Memory => parse_memory(text).map(|n| n.to_string()).ok_or(ConfigError::NotMemory),
+            ValueType::MemoryAtLeast(least) => memory_at_least(text, least),
+            ValueType::MemoryOrPercent => memory_or_percent(text),
+            ValueType::Hostname => hostname(text),
+            ValueType::Events => events::checked(text),
+            ValueType::Text
+            | ValueType::Addresses
+            | ValueType::SavePoints
+            | ValueType::OutputLimits
+            | ValueType::Shutdown(_)
+            | ValueType::List => Ok((*text).into()),
         }
     }
 }
@@ -86,16 +86,16 @@ fn one_of(text: &str, words: &[&str]) -> Option<String> {
 
 /// Normalizes shutdown options to each word once, in the order of `words`. The first of those, `default`, is dropped if
 /// there are others.
-fn shutdown(args: &[&str], words: &'static [&'static str]) -> Result<String, Complaint> {
+fn shutdown(args: &[&str], words: &'static [&'static str]) -> Result<String, ConfigError> {
     let given: Vec<&str> = args.iter().flat_map(|arg| arg.split(' ')).collect();
     if given.is_empty() || given.iter().any(|word| one_of(word, words).is_none()) {
-        return Err(Complaint::NotOneOf(words));
+        return Err(ConfigError::NotOneOf(words));
     }
     let has = |word: &&&str| given.iter().any(|other| other.eq_ignore_ascii_case(word));
     let chosen: Vec<&str> = words.iter().skip(1).filter(has).copied().collect();
     match chosen.as_slice() {
         [] => Ok("default".into()),
-        ["save", "nosave", ..] => Err(Complaint::SaveAndNot),
+        ["save", "nosave", ..] => Err(ConfigError::SaveAndNosave),
         _ => Ok(chosen.join(" ")),
     }
 }
@@ -114,49 +114,49 @@ pub fn strict_integer(text: &[u8]) -> Option<i64> {
     std::str::from_utf8(text).ok()?.parse().ok()
 }
 
-fn integer(text: &str, min: i64, max: i64) -> Result<String, Complaint> {
-    let number = strict_integer(text.as_bytes()).ok_or(Complaint::NotInteger)?;
+fn integer(text: &str, min: i64, max: i64) -> Result<String, ConfigError> {
+    let number = strict_integer(text.as_bytes()).ok_or(ConfigError::NotInteger)?;
     if number < min || max < number {
-        return Err(Complaint::OutOfRange { min, max });
+        return Err(ConfigError::OutOfRange { min, max });
     }
     Ok(number.to_string())
 }
 
-fn memory_from(text: &str, least: u64) -> Result<String, Complaint> {
-    let bytes = memory(text).ok_or(Complaint::NotMemory)?;
+fn memory_at_least(text: &str, least: u64) -> Result<String, ConfigError> {
+    let bytes = parse_memory(text).ok_or(ConfigError::NotMemory)?;
     match i64::try_from(bytes) {
         Ok(_) if least <= bytes => Ok(bytes.to_string()),
-        Ok(_) | Err(_) => Err(Complaint::OutOfRange { min: least as i64, max: i64::MAX }),
+        Ok(_) | Err(_) => Err(ConfigError::OutOfRange { min: least as i64, max: i64::MAX }),
     }
 }
 
-fn memory_or_percent(text: &str) -> Result<String, Complaint> {
+fn memory_or_percent(text: &str) -> Result<String, ConfigError> {
     let percent = text.strip_suffix('%').and_then(|digits| strict_integer(digits.as_bytes()));
     match percent {
         Some(0..=100) => Ok(text.into()),
-        Some(_) => Err(Complaint::NotMemoryOrPercent),
-        None => memory(text).map(|n| n.to_string()).ok_or(Complaint::NotMemoryOrPercent),
+        Some(_) => Err(ConfigError::NotMemoryOrPercent),
+        None => parse_memory(text).map(|n| n.to_string()).ok_or(ConfigError::NotMemoryOrPercent),
     }
 }
 
-fn hostname(text: &str) -> Result<String, Complaint> {
+fn hostname(text: &str) -> Result<String, ConfigError> {
     if 256 <= text.len() {
-        return Err(Complaint::HostnameTooLong);
+        return Err(ConfigError::HostnameTooLong);
     }
     let plain = |c: u8| c.is_ascii_alphanumeric() || c == b'-' || c == b'.';
-    if text.bytes().all(plain) { Ok(text.into()) } else { Err(Complaint::NotHostname) }
+    if text.bytes().all(plain) { Ok(text.into()) } else { Err(ConfigError::NotHostname) }
 }
 
-fn addresses(args: &[&str]) -> Result<String, Complaint> {
+fn addresses(args: &[&str]) -> Result<String, ConfigError> {
     let words: Vec<&str> = args.iter().flat_map(|arg| arg.split_whitespace()).collect();
     let known = |word: &&str| {
         let bare = word.trim_start_matches('-');
         bare == "*" || bare == "::*" || bare.parse::<IpAddr>().is_ok()
     };
-    if words.iter().all(known) { Ok(words.join(" ")) } else { Err(Complaint::CannotBind) }
+    if words.iter().all(known) { Ok(words.join(" ")) } else { Err(ConfigError::CannotBind) }
 }
 
-fn save_points(args: &[&str]) -> Result<String, Complaint> {
+fn save_points(args: &[&str]) -> Result<String, ConfigError> {
     let words: Vec<&str> = args.iter().flat_map(|arg| arg.split_whitespace()).collect();
     let fits = |(i, word): (usize, &&str)| {
         let least = if i % 2 == 0 { 1 } else { 0 };
@@ -165,6 +165,6 @@ fn save_points(args: &[&str]) -> Result<String, Complaint> {
     if words.len().is_multiple_of(2) && words.iter().enumerate().all(fits) {
         Ok(words.join(" "))
     } else {
-        Err(Complaint::SavePoints)
+        Err(ConfigError::InvalidSavePoints)
     }
 }

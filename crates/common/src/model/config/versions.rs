@@ -1,8 +1,8 @@
 //! The directives that later versions add or change, and which version a configuration is for.
 
-use super::setting::ConfigField::Kept;
+use super::setting::ConfigField::Text;
 use super::setting::field;
-use super::shape::Shape::{self, OneOf};
+use super::shape::ValueType::{self, OneOf};
 use super::table::{BOOL, I32, I64, MEMORY, PORT, TEXT, int, row};
 use super::{Config, ConfigDirective, DIRECTIVES};
 use crate::model::profile::Profile;
@@ -10,40 +10,40 @@ use crate::model::profile::Profile;
 /// The entry of [`Config::others`] that holds the profile. It is the first, and absent for Redis 7.0.15.
 const PROFILE: &str = "server";
 
-const SHUTDOWN: Shape =
-    Shape::Shutdown(&["default", "save", "nosave", "now", "force", "safe", "failover"]);
+const SHUTDOWN: ValueType =
+    ValueType::Shutdown(&["default", "save", "nosave", "now", "force", "safe", "failover"]);
 
 static REDIS_7_4: &[ConfigDirective] = &[
-    row("aof_rewrite_cpulist", Kept(""), TEXT).alias("aof-rewrite-cpulist").at_start(),
-    row("bgsave_cpulist", Kept(""), TEXT).alias("bgsave-cpulist").at_start(),
-    row("bio_cpulist", Kept(""), TEXT).alias("bio-cpulist").at_start(),
-    row("server_cpulist", Kept(""), TEXT).alias("server-cpulist").at_start(),
-    row("cluster-announce-human-nodename", Kept(""), TEXT),
-    row("hide-user-data-from-log", Kept("no"), BOOL),
-    row("locale-collate", Kept(""), TEXT),
-    row("loglevel", Kept("notice"), OneOf(&["debug", "verbose", "notice", "warning", "nothing"])),
-    row("max-new-connections-per-cycle", Kept("10"), int(1, 1000)),
-    row("max-new-tls-connections-per-cycle", Kept("1"), int(1, 1000)),
-    row("rdb-key-save-delay", Kept("0"), int(-I32 - 1, I32)),
-    row("set-max-listpack-entries", Kept("128"), int(0, I64)),
-    row("set-max-listpack-value", Kept("64"), int(0, I64)),
+    row("aof_rewrite_cpulist", Text(""), TEXT).alias("aof-rewrite-cpulist").at_start(),
+    row("bgsave_cpulist", Text(""), TEXT).alias("bgsave-cpulist").at_start(),
+    row("bio_cpulist", Text(""), TEXT).alias("bio-cpulist").at_start(),
+    row("server_cpulist", Text(""), TEXT).alias("server-cpulist").at_start(),
+    row("cluster-announce-human-nodename", Text(""), TEXT),
+    row("hide-user-data-from-log", Text("no"), BOOL),
+    row("locale-collate", Text(""), TEXT),
+    row("loglevel", Text("notice"), OneOf(&["debug", "verbose", "notice", "warning", "nothing"])),
+    row("max-new-connections-per-cycle", Text("10"), int(1, 1000)),
+    row("max-new-tls-connections-per-cycle", Text("1"), int(1, 1000)),
+    row("rdb-key-save-delay", Text("0"), int(-I32 - 1, I32)),
+    row("set-max-listpack-entries", Text("128"), int(0, I64)),
+    row("set-max-listpack-value", Text("64"), int(0, I64)),
 ];
 
 static REDIS_8_8: &[ConfigDirective] = &[
-    row("aof-load-corrupt-tail-max-size", Kept("0"), MEMORY),
-    row("array-slice-size", Kept("4096"), int(0, I32)),
-    row("array-sparse-kmax", Kept("10"), int(0, I32)),
-    row("array-sparse-kmin", Kept("5"), int(0, I32)),
-    row("cluster-compatibility-sample-ratio", Kept("0"), int(0, 100)),
-    row("cluster-slot-migration-handoff-max-lag-bytes", Kept("1048576"), MEMORY),
-    row("cluster-slot-migration-max-archived-tasks", Kept("32"), int(1, I32)),
-    row("cluster-slot-migration-write-pause-timeout", Kept("10000"), int(0, I64)),
-    row("cluster-slot-stats-enabled", Kept("no"), OneOf(&["no", "yes", "cpu", "net", "mem"])),
-    row("key-memory-histograms", Kept("no"), BOOL),
-    row("lookahead", Kept("16"), int(1, I32)),
+    row("aof-load-corrupt-tail-max-size", Text("0"), MEMORY),
+    row("array-slice-size", Text("4096"), int(0, I32)),
+    row("array-sparse-kmax", Text("10"), int(0, I32)),
+    row("array-sparse-kmin", Text("5"), int(0, I32)),
+    row("cluster-compatibility-sample-ratio", Text("0"), int(0, 100)),
+    row("cluster-slot-migration-handoff-max-lag-bytes", Text("1048576"), MEMORY),
+    row("cluster-slot-migration-max-archived-tasks", Text("32"), int(1, I32)),
+    row("cluster-slot-migration-write-pause-timeout", Text("10000"), int(0, I64)),
+    row("cluster-slot-stats-enabled", Text("no"), OneOf(&["no", "yes", "cpu", "net", "mem"])),
+    row("key-memory-histograms", Text("no"), BOOL),
+    row("lookahead", Text("16"), int(1, I32)),
     row(
         "maxmemory-policy",
-        Kept("noeviction"),
+        Text("noeviction"),
         OneOf(&[
             "volatile-lru",
             "volatile-lfu",
@@ -57,67 +57,67 @@ static REDIS_8_8: &[ConfigDirective] = &[
             "noeviction",
         ]),
     ),
-    row("repl-rdb-channel", Kept("yes"), BOOL),
-    row("replica-full-sync-buffer-limit", Kept("0"), MEMORY),
-    row("slowlog-entry-max-argc", Kept("32"), int(2, I32)),
-    row("slowlog-entry-max-string-len", Kept("128"), int(1, I32)),
-    row("stream-idmp-duration", Kept("100"), int(1, I32)),
-    row("stream-idmp-maxsize", Kept("100"), int(1, I32)),
-    row("tls-auth-clients-user", Kept("off"), OneOf(&["CN", "off"])),
-    row("vset-force-single-threaded-execution", Kept("no"), BOOL),
+    row("repl-rdb-channel", Text("yes"), BOOL),
+    row("replica-full-sync-buffer-limit", Text("0"), MEMORY),
+    row("slowlog-entry-max-argc", Text("32"), int(2, I32)),
+    row("slowlog-entry-max-string-len", Text("128"), int(1, I32)),
+    row("stream-idmp-duration", Text("100"), int(1, I32)),
+    row("stream-idmp-maxsize", Text("100"), int(1, I32)),
+    row("tls-auth-clients-user", Text("off"), OneOf(&["CN", "off"])),
+    row("vset-force-single-threaded-execution", Text("no"), BOOL),
 ];
 
 static VALKEY_9_1: &[ConfigDirective] = &[
-    row("active-defrag-cycle-us", Kept("500"), int(0, 100_000)),
-    row("availability-zone", Kept(""), TEXT),
-    row("cluster-announce-client-ipv4", Kept(""), TEXT),
-    row("cluster-announce-client-ipv6", Kept(""), TEXT),
-    row("cluster-announce-client-port", Kept("0"), PORT),
-    row("cluster-announce-client-tls-port", Kept("0"), PORT),
-    row("cluster-blacklist-ttl", Kept("60"), int(0, I64)),
-    row("cluster-config-save-behavior", Kept("sync"), OneOf(&["sync", "best-effort"])),
-    row("cluster-databases", Kept("1"), int(1, I32)).at_start(),
-    row("cluster-manual-failover-timeout", Kept("5000"), int(1, I32)),
-    row("cluster-slot-migration-log-max-len", Kept("1000"), int(0, I64)),
-    row("cluster-slot-stats-enabled", Kept("no"), BOOL),
-    row("commandlog-large-reply-max-len", Kept("128"), int(0, I64)),
-    row("commandlog-large-request-max-len", Kept("128"), int(0, I64)),
-    row("commandlog-reply-larger-than", Kept("1048576"), int(-1, I64)),
-    row("commandlog-request-larger-than", Kept("1048576"), int(-1, I64)),
-    row("dual-channel-replication-enabled", Kept("no"), BOOL),
-    row("extended-redis-compatibility", Kept("no"), BOOL),
-    row("hash-seed", Kept(""), TEXT).at_start(),
-    row("hide-user-data-from-log", Kept("yes"), BOOL),
-    row("import-mode", Kept("no"), BOOL),
-    row("lazyfree-lazy-eviction", Kept("yes"), BOOL),
-    row("lazyfree-lazy-expire", Kept("yes"), BOOL),
-    row("lazyfree-lazy-server-del", Kept("yes"), BOOL),
-    row("lazyfree-lazy-user-del", Kept("yes"), BOOL),
-    row("lazyfree-lazy-user-flush", Kept("yes"), BOOL),
-    row("log-format", Kept("legacy"), OneOf(&["legacy", "logfmt", "json"])),
-    row("log-timestamp-format", Kept("legacy"), OneOf(&["legacy", "iso8601", "milliseconds"])),
+    row("active-defrag-cycle-us", Text("500"), int(0, 100_000)),
+    row("availability-zone", Text(""), TEXT),
+    row("cluster-announce-client-ipv4", Text(""), TEXT),
+    row("cluster-announce-client-ipv6", Text(""), TEXT),
+    row("cluster-announce-client-port", Text("0"), PORT),
+    row("cluster-announce-client-tls-port", Text("0"), PORT),
+    row("cluster-blacklist-ttl", Text("60"), int(0, I64)),
+    row("cluster-config-save-behavior", Text("sync"), OneOf(&["sync", "best-effort"])),
+    row("cluster-databases", Text("1"), int(1, I32)).at_start(),
+    row("cluster-manual-failover-timeout", Text("5000"), int(1, I32)),
+    row("cluster-slot-migration-log-max-len", Text("1000"), int(0, I64)),
+    row("cluster-slot-stats-enabled", Text("no"), BOOL),
+    row("commandlog-large-reply-max-len", Text("128"), int(0, I64)),
+    row("commandlog-large-request-max-len", Text("128"), int(0, I64)),
+    row("commandlog-reply-larger-than", Text("1048576"), int(-1, I64)),
+    row("commandlog-request-larger-than", Text("1048576"), int(-1, I64)),
+    row("dual-channel-replication-enabled", Text("no"), BOOL),
+    row("extended-redis-compatibility", Text("no"), BOOL),
+    row("hash-seed", Text(""), TEXT).at_start(),
+    row("hide-user-data-from-log", Text("yes"), BOOL),
+    row("import-mode", Text("no"), BOOL),
+    row("lazyfree-lazy-eviction", Text("yes"), BOOL),
+    row("lazyfree-lazy-expire", Text("yes"), BOOL),
+    row("lazyfree-lazy-server-del", Text("yes"), BOOL),
+    row("lazyfree-lazy-user-del", Text("yes"), BOOL),
+    row("lazyfree-lazy-user-flush", Text("yes"), BOOL),
+    row("log-format", Text("legacy"), OneOf(&["legacy", "logfmt", "json"])),
+    row("log-timestamp-format", Text("legacy"), OneOf(&["legacy", "iso8601", "milliseconds"])),
     row("masterauth", field!(masterauth), TEXT).alias("primaryauth"),
-    row("masteruser", Kept(""), TEXT).alias("primaryuser"),
-    row("mptcp", Kept("no"), BOOL).at_start(),
-    row("prefetch-batch-max-size", Kept("16"), int(0, 128)),
-    row("rdb-version-check", Kept("strict"), OneOf(&["strict", "relaxed"])),
-    row("rdma-bind", Kept(""), Shape::List),
-    row("rdma-completion-vector", Kept("-1"), int(-1, 1024)).at_start(),
-    row("rdma-port", Kept("0"), PORT),
-    row("rdma-rx-size", Kept("1048576"), MEMORY).at_start(),
-    row("repl-mptcp", Kept("no"), BOOL).at_start(),
-    row("replica-lazy-flush", Kept("yes"), BOOL).alias("slave-lazy-flush"),
-    row("shutdown-on-sigint", Kept("default"), SHUTDOWN),
-    row("shutdown-on-sigterm", Kept("default"), SHUTDOWN),
-    row("slot-migration-max-failover-repl-bytes", Kept("0"), int(-1, I64)),
+    row("masteruser", Text(""), TEXT).alias("primaryuser"),
+    row("mptcp", Text("no"), BOOL).at_start(),
+    row("prefetch-batch-max-size", Text("16"), int(0, 128)),
+    row("rdb-version-check", Text("strict"), OneOf(&["strict", "relaxed"])),
+    row("rdma-bind", Text(""), ValueType::List),
+    row("rdma-completion-vector", Text("-1"), int(-1, 1024)).at_start(),
+    row("rdma-port", Text("0"), PORT),
+    row("rdma-rx-size", Text("1048576"), MEMORY).at_start(),
+    row("repl-mptcp", Text("no"), BOOL).at_start(),
+    row("replica-lazy-flush", Text("yes"), BOOL).alias("slave-lazy-flush"),
+    row("shutdown-on-sigint", Text("default"), SHUTDOWN),
+    row("shutdown-on-sigterm", Text("default"), SHUTDOWN),
+    row("slot-migration-max-failover-repl-bytes", Text("0"), int(-1, I64)),
     row("slowlog-log-slower-than", field!(slowlog_slower_than), int(-1, I64))
         .alias("commandlog-execution-slower-than"),
     row("slowlog-max-len", field!(slowlog_max_len), int(0, I64))
         .alias("commandlog-slow-execution-max-len"),
-    row("syslog-ident", Kept("valkey"), TEXT).at_start(),
-    row("tls-auth-clients-user", Kept("off"), OneOf(&["CN", "URI", "off"])),
-    row("tls-auto-reload-interval", Kept("0"), int(0, I32)),
-    row("unixsocketgroup", Kept(""), TEXT).at_start(),
+    row("syslog-ident", Text("valkey"), TEXT).at_start(),
+    row("tls-auth-clients-user", Text("off"), OneOf(&["CN", "URI", "off"])),
+    row("tls-auto-reload-interval", Text("0"), int(0, I32)),
+    row("unixsocketgroup", Text(""), TEXT).at_start(),
 ];
 
 impl Profile {
@@ -134,7 +134,7 @@ impl Profile {
     /// Looks up a directive of this version by name or alias.
     pub fn directive(self, name: &str) -> Option<&'static ConfigDirective> {
         let in_table =
-            |table: &'static [ConfigDirective]| table.iter().find(|row| row.is_called(name));
+            |table: &'static [ConfigDirective]| table.iter().find(|row| row.has_name(name));
         self.directive_tables().into_iter().find_map(in_table)
     }
 
@@ -185,7 +185,7 @@ impl Config {
             self.repl_backlog_size = profile.rules().backlog_size;
         }
         self.others.retain(|(name, value)| {
-            let accepts = |row: &ConfigDirective| row.shape.check(&[value]).is_ok();
+            let accepts = |row: &ConfigDirective| row.value_type.check(&[value]).is_ok();
             name == super::acl::USER || profile.directive(name).is_some_and(accepts)
         });
         if profile != Profile::default() {

@@ -29,7 +29,7 @@ pub fn decode_text(bytes: &[u8]) -> Result<String, UploadError> {
         [0xff, 0xfe, rest @ ..] => Some(utf16(rest, u16::from_le_bytes)),
         [0xfe, 0xff, rest @ ..] => Some(utf16(rest, u16::from_be_bytes)),
         _ if bytes.contains(&0) => utf16_without_bom(bytes),
-        _ => str::from_utf8(bytes).ok().map(str::to_owned).or_else(|| legacy(bytes)),
+        _ => str::from_utf8(bytes).ok().map(str::to_owned).or_else(|| decode_legacy(bytes)),
     };
     text.filter(|text| !text.contains('\0')).ok_or(UploadError::NotText)
 }
@@ -59,7 +59,7 @@ fn utf16_without_bom(bytes: &[u8]) -> Option<String> {
 }
 
 /// Decodes text that is not valid UTF-8. `None` if it is binary.
-fn legacy(bytes: &[u8]) -> Option<String> {
+fn decode_legacy(bytes: &[u8]) -> Option<String> {
     // One in ten random bytes is such a control character.
     if bytes.len() < 50 * bytes.iter().filter(|byte| is_binary(**byte)).count() {
         return None;

@@ -1,10 +1,10 @@
 //! Turns uploaded files into decoded text, or into the reason why they cannot be read. Zips are unpacked.
 //!
-//! Every file and every zip entry becomes exactly one [`Upload`], except folders and paths for which [`is_noise`]
+//! Every file and every zip entry becomes exactly one [`Upload`], except folders and paths for which [`is_ignored`]
 //! holds. Time and memory are bounded for a whole batch, whatever sizes its zips claim.
 
 use super::archive::{self, ZipEntry};
-use super::{UploadError, decode_project_file, is_noise};
+use super::{UploadError, decode_project_file, is_ignored};
 use serde::{Deserialize, Serialize};
 
 /// The largest text file or zip entry; a recording can be this large.
@@ -59,7 +59,7 @@ impl UploadBatch {
     /// Whether a file of `size` bytes should be read and added. If not, it is noise or has been listed with the reason.
     pub fn admit(&mut self, path: &str, size: u64) -> bool {
         let limit = if has_zip_name(path) { MAX_ZIP_BYTES } else { MAX_FILE_BYTES };
-        if self.is_full() || is_noise(path) {
+        if self.is_full() || is_ignored(path) {
             return false;
         }
         let fits = size <= limit as u64;
@@ -122,7 +122,7 @@ impl UploadBatch {
         if MAX_ZIP_DEPTH <= depth {
             return Err(UploadError::TooDeep);
         }
-        entries.retain(|entry| !entry.path.ends_with('/') && !is_noise(&entry.path));
+        entries.retain(|entry| !entry.path.ends_with('/') && !is_ignored(&entry.path));
         if entries.is_empty() {
             return Err(UploadError::EmptyArchive);
         }

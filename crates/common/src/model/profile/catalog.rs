@@ -23,7 +23,7 @@ pub enum Section {
     /// Log lines of a server that uses `repl-rdb-channel`.
     RdbChannelLog,
     /// Log lines that differ only in the product's terms. Applied to the result of the other log sections.
-    LogWords,
+    LogTerms,
     /// Error replies.
     Errors,
     /// Lines of INFO and CLUSTER INFO.
@@ -39,7 +39,7 @@ impl Section {
         match self {
             Section::Log => "[log]",
             Section::RdbChannelLog => "[log with rdb channel]",
-            Section::LogWords => "[words in the log]",
+            Section::LogTerms => "[words in the log]",
             Section::Errors => "[errors]",
             Section::Info => "[info]",
             Section::Server => "[server]",

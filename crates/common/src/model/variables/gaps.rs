@@ -39,9 +39,9 @@ pub struct ServerGap {
     /// The kind of gap.
     pub kind: GapKind,
     /// Where the project causes it, as `file:line`.
-    pub place: String,
+    #[serde(rename = "place")] pub location: String,
     /// The setting or command.
-    pub what: String,
+    #[serde(rename = "what")] pub detail: String,
 }
 
 impl ServerGap {
@@ -54,8 +54,8 @@ impl ServerGap {
 }
 
 /// A gap with these fields.
-pub fn server_gap(kind: GapKind, place: String, what: String) -> ServerGap {
-    ServerGap { kind, place, what }
+pub fn server_gap(kind: GapKind, location: String, detail: String) -> ServerGap {
+    ServerGap { kind, location, detail }
 }
 
 /// Something that a pasted listing leaves unclear, or that was assumed about it. The names are stored in labs.

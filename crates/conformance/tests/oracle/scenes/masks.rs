@@ -68,7 +68,7 @@ fn sorted(lines: impl Iterator<Item = String>) -> Vec<String> {
     lines
 }
 
-/// Replaces each maximal run of characters that satisfy `is_part`, if `new` returns a replacement for it.
+/// Replaces each maximal run of characters that satisfy `is_partial`, if `new` returns a replacement for it.
 fn replace_runs(
     text: &str,
     is_part: fn(char) -> bool,

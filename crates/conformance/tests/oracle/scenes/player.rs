@@ -7,7 +7,7 @@ use slotlab_client_tools::cli::OutputStream;
 use slotlab_common::model::spec::{ContainerIx, Program, Spec};
 use slotlab_common::model::{Config, Profile};
 use slotlab_common::primitives::{Argv, Millis, NodeId, Seed, Time};
-use slotlab_engine::sim::{Action, ClientId, Entry, EntryKind, Log, Place, Who, World};
+use slotlab_engine::sim::{Action, ClientId, Entry, EntryKind, Log, Place, EntrySource, World};
 use std::collections::BTreeMap;
 use std::net::Ipv4Addr;
 
@@ -25,8 +25,8 @@ struct CapturedOutput {
 impl Log for CapturedOutput {
     fn entry(&mut self, entry: Entry) {
         match (entry.source, &entry.kind) {
-            (Who::Container(ix), EntryKind::Logged(line)) => {
-                *self.logs.entry(ix).or_default() += &(line.shown(entry.at) + "\n")
+            (EntrySource::Container(ix), EntryKind::Logged(line)) => {
+                *self.logs.entry(ix).or_default() += &(line.format(entry.at) + "\n")
             }
             (_, EntryKind::Output(output)) => {
                 self.printed[usize::from(output.stream == OutputStream::Stderr)] +=

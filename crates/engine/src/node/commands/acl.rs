@@ -3,8 +3,8 @@
 //! Users are local to a node; neither replication nor the bus carries them. In Redis: `aclCommand` (acl.c). Not
 //! simulated: selectors, and writing the ACL file.
 
-use super::acl_log::too_many;
-use super::facts::Facts;
+use super::acl_log::too_many_args;
+use super::facts::MetadataTable;
 use super::index::look_up;
 use super::table::node;
 use super::unsimulated::not_simulated;
@@ -12,7 +12,7 @@ use super::users::{Denial, Users};
 use super::{Call, Command, acl_log};
 use slotlab_keyspace::arguments::{int, lower, text};
 use slotlab_keyspace::row::{CommandFlags, help};
-use slotlab_keyspace::{CommandError, CommandResult, KeyPlaces};
+use slotlab_keyspace::{CommandError, CommandResult, KeyPositions};
 use slotlab_common::model::config::{AclError, AclUser};
 use crate::node::Node;
 use crate::node::clients::ChannelKind;
@@ -27,32 +27,32 @@ const NO_FILE: &str = "ERR This Redis instance is not configured to use an ACL f
     Redis configuration file set) in order to store users in the Redis configuration.";
 
 pub(super) const SUBCOMMANDS: &[Command] = &[
-    node("acl|cat", -2, USER, KeyPlaces::None, |_, call| cat(call).into()),
-    node("acl|deluser", -3, ADMIN, KeyPlaces::None, |node, call| deluser(node, call).into()),
-    node("acl|dryrun", -4, ADMIN, KeyPlaces::None, |node, call| dryrun(node, call).into()),
-    node("acl|genpass", -2, USER, KeyPlaces::None, |node, call| genpass(node, call).into()),
-    node("acl|getuser", 3, ADMIN, KeyPlaces::None, |node, call| {
+    node("acl|cat", -2, USER, KeyPositions::None, |_, call| cat(call).into()),
+    node("acl|deluser", -3, ADMIN, KeyPositions::None, |node, call| deluser(node, call).into()),
+    node("acl|dryrun", -4, ADMIN, KeyPositions::None, |node, call| dryrun(node, call).into()),
+    node("acl|genpass", -2, USER, KeyPositions::None, |node, call| genpass(node, call).into()),
+    node("acl|getuser", 3, ADMIN, KeyPositions::None, |node, call| {
         node.users.get(&call.argv[2]).map_or(Reply::Nil, |user| getuser(node, user)).into()
     }),
     help("acl|help"),
-    node("acl|list", 2, ADMIN, KeyPlaces::None, |node, _| {
+    node("acl|list", 2, ADMIN, KeyPositions::None, |node, _| {
         let line = |user: &AclUser| {
             let rules = node.users.rules(user, node.profile.rules().acl_databases);
             Reply::bulk(format!("user {} {}", text(&user.name), rules.join(" ")))
         };
         Reply::Array(node.users.sorted().into_iter().map(line).collect()).into()
     }),
-    node("acl|load", 2, ADMIN, KeyPlaces::None, |node, call| load(node, call).into()),
-    node("acl|log", -2, ADMIN, KeyPlaces::None, |node, call| acl_log::log(node, call).into()),
-    node("acl|save", 2, ADMIN, KeyPlaces::None, |node, call| {
+    node("acl|load", 2, ADMIN, KeyPositions::None, |node, call| load(node, call).into()),
+    node("acl|log", -2, ADMIN, KeyPositions::None, |node, call| acl_log::log(node, call).into()),
+    node("acl|save", 2, ADMIN, KeyPositions::None, |node, call| {
         if has_file(node) { not_simulated(node, call) } else { CommandError::text(NO_FILE).into() }
     }),
-    node("acl|setuser", -3, ADMIN, KeyPlaces::None, |node, call| setuser(node, call).into()),
-    node("acl|users", 2, ADMIN, KeyPlaces::None, |node, _| {
+    node("acl|setuser", -3, ADMIN, KeyPositions::None, |node, call| setuser(node, call).into()),
+    node("acl|users", 2, ADMIN, KeyPositions::None, |node, _| {
         let names = node.users.sorted().into_iter().map(|user| Reply::Bulk(user.name.clone()));
         Reply::Array(names.collect()).into()
     }),
-    node("acl|whoami", 2, USER, KeyPlaces::None, |node, call| {
+    node("acl|whoami", 2, USER, KeyPositions::None, |node, call| {
         let client = node.clients.get(call.conn);
         client.map_or(Reply::Nil, |client| Reply::Bulk(client.user.clone())).into()
     }),
@@ -68,13 +68,13 @@ fn cat(call: &Call<'_>) -> CommandResult {
     let name = match &call.argv[2..] {
         [] => return Ok(Reply::Array(AclUser::CATEGORIES.map(Reply::bulk).to_vec())),
         [name] => name,
-        _ => return Err(too_many(call)),
+        _ => return Err(too_many_args(call)),
     };
     let category = lower(name);
     if !AclUser::CATEGORIES.contains(&category.as_str()) {
         return Err(CommandError::text(format!("ERR Unknown category '{}'", text(name))));
     }
-    let facts = Facts::read();
+    let facts = MetadataTable::read();
     let rows = facts.in_category(&category);
     Ok(Reply::Array(rows.map(|row| Reply::bulk(row.name)).collect()))
 }
@@ -152,7 +152,7 @@ fn dryrun(node: &Node, call: &Call<'_>) -> CommandResult {
     let Ok(command) = look_up(node.profile, words) else {
         return Err(CommandError::text(format!("ERR Command '{}' not found", text(&words[0]))));
     };
-    if !command.takes(words.len()) {
+    if !command.accepts_arg_count(words.len()) {
         return Err(CommandError::WrongArity(command.name.into()));
     }
     let Err(denial) = node.users.check(user, command, words) else { return Ok(Reply::OK) };
@@ -171,7 +171,7 @@ fn genpass(node: &mut Node, call: &Call<'_>) -> CommandResult {
     let bits = match &call.argv[2..] {
         [] => 256,
         [bits] => int(bits)?,
-        _ => return Err(too_many(call)),
+        _ => return Err(too_many_args(call)),
     };
     if !(1..=MAX_BITS).contains(&bits) {
         return Err(CommandError::text(

@@ -5,8 +5,8 @@
 
 use super::users::Denial;
 use super::{Call, Command};
-use slotlab_keyspace::arguments::{int, is, text};
-use slotlab_keyspace::number::show_float;
+use slotlab_keyspace::arguments::{int, is_keyword, text};
+use slotlab_keyspace::number::format_float;
 use slotlab_keyspace::{CommandError, CommandResult};
 use crate::node::Node;
 use crate::node::clients::ClientLineContext;
@@ -86,17 +86,17 @@ pub(super) fn check_and_log(
     let Some(user) = user else { return Ok(()) };
     let Err(denial) = node.users.check(user, command, argv) else { return Ok(()) };
     let user = user.name.clone();
-    note(node, now, (conn, argv), context, denial.subject(command, argv), user);
+    record_denial(node, now, (conn, argv), context, denial.subject(command, argv), user);
     Err(denial)
 }
 
 /// Logs a failed authentication.
-pub(super) fn note_failed_login(node: &mut Node, call: &Call<'_>, user: &[u8]) {
+pub(super) fn log_failed_login(node: &mut Node, call: &Call<'_>, user: &[u8]) {
     let (subject, user) = (("auth", call.argv[0].clone()), Bytes::copy_from_slice(user));
-    note(node, call.now, (call.conn, &call.argv), Context::Client, subject, user);
+    record_denial(node, call.now, (call.conn, &call.argv), Context::Client, subject, user);
 }
 
-fn note(
+fn record_denial(
     node: &mut Node,
     now: Time,
     (conn, argv): (ConnId, &Argv),
@@ -121,12 +121,12 @@ fn note(
 pub(super) fn log(node: &mut Node, call: &Call<'_>) -> CommandResult {
     let count = match &call.argv[2..] {
         [] => DEFAULT_COUNT,
-        [word] if is(word, "reset") => {
+        [word] if is_keyword(word, "reset") => {
             node.acl_log.entries.clear();
             return Ok(Reply::OK);
         }
         [count] => int(count)?.max(0),
-        _ => return Err(too_many(call)),
+        _ => return Err(too_many_args(call)),
     };
     let entries = node.acl_log.entries.iter().take(count as usize);
     Ok(Reply::Array(entries.map(|entry| show(entry, call.now)).collect()))
@@ -141,12 +141,12 @@ fn show(entry: &Entry, now: Time) -> Reply {
         row("context", Reply::bulk(entry.context)),
         row("object", Reply::Bulk(entry.object.clone())),
         row("username", Reply::Bulk(entry.user.clone())),
-        row("age-seconds", Reply::Double(Bytes::from(show_float(age)))),
+        row("age-seconds", Reply::Double(Bytes::from(format_float(age)))),
         row("client-info", Reply::bulk(entry.client.clone())),
     ])
 }
 
 /// The error for an `ACL` subcommand with too many arguments.
-pub(super) fn too_many(call: &Call<'_>) -> CommandError {
+pub(super) fn too_many_args(call: &Call<'_>) -> CommandError {
     CommandError::UnknownOrArity { sub: text(&call.argv[1]), of: "ACL" }
 }

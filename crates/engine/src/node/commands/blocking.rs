@@ -5,7 +5,7 @@
 //! blocked.c, `handleBlockedClientsTimeout`, `clusterRedirectBlockedClientIfNeeded`.
 
 use crate::node::Node;
-use crate::node::clients::{Blocked, Clients, CloseMode, Ending};
+use crate::node::clients::{Blocked, Clients, CloseMode, CommandStatus};
 use crate::node::io::{ConnId, Outbox};
 use crate::node::route::{Query, Route};
 use slotlab_common::primitives::{Reply, Time};
@@ -22,13 +22,13 @@ impl Node {
         let Some(client) = self.clients.get_mut(conn) else { return };
         let (Some(blocked), command) = (client.blocked.take(), client.last_command) else { return };
         if self.profile.rules().counts_blocked_at_end && !matches!(blocked, Blocked::Migration) {
-            let ending = if reply.as_error().is_some() { Ending::Failed } else { Ending::Done };
+            let ending = if reply.as_error().is_some() { CommandStatus::Failed } else { CommandStatus::Done };
             self.clients.stats.count_call(command, ending);
         }
-        self.forget_wait(conn);
+        self.remove_wait(conn);
         self.reply(now, conn, reply, out);
         if let Some(client) = self.clients.get_mut(conn) {
-            client.silence.next();
+            client.reply_mode.next();
         }
         self.process_waiting(now, conn, out);
     }
@@ -38,8 +38,8 @@ impl Node {
         for _ in 0..self.clients.due_for_cron(&self.config) {
             match self.in_clients(now, out, Clients::cron_next_client) {
                 None => {}
-                Some(CloseMode::Orderly(conn)) => self.disconnect(now, conn, out),
-                Some(CloseMode::AtOnce(conn)) => self.close_at_once(now, conn, out),
+                Some(CloseMode::AfterReplies(conn)) => self.disconnect(now, conn, out),
+                Some(CloseMode::Immediately(conn)) => self.close_at_once(now, conn, out),
             }
         }
         self.clients.limit_tracked_keys(self.config.tracking_table_max_keys, &mut self.rng);
@@ -62,12 +62,12 @@ impl Node {
                 self.end_of_wait(now, conn, out);
             }
             self.serve_waits(now, out);
-            self.serve_later_waits(now, out);
+            self.serve_replica_waits(now, out);
         }
         if !self.clients.ready.is_empty() {
             self.serve_ready_keys(now, out);
         }
-        if self.clients.kept.may_have_news() {
+        if self.clients.tracked_keys.may_have_invalidations() {
             self.in_clients(now, out, |clients, cx| {
                 clients.send_invalidations(cx);
                 clients.broadcast_changes(cx);
@@ -82,7 +82,7 @@ impl Node {
             // A timeout is always a null array, whatever the command's usual reply (`replyToBlockedClientOnTimeout`).
             Some(Blocked::Keys { .. }) => self.unblock(now, conn, Reply::NilArray, out),
             Some(Blocked::Replicas { .. }) if self.waits.has(conn) => {
-                self.end_later_wait(now, conn, out)
+                self.end_replica_wait(now, conn, out)
             }
             Some(Blocked::Replicas { offset, .. }) => {
                 let count = self.replication.acked_count(offset);
@@ -119,8 +119,8 @@ impl Node {
     fn redirect_blocked(&mut self, now: Time, out: &mut Outbox) {
         let mut elsewhere = Vec::new();
         for (conn, client) in self.clients.iter() {
-            let Some(Blocked::Keys { keys, wants, .. }) = &client.blocked else { continue };
-            let writes = wants.writes();
+            let Some(Blocked::Keys { keys, operation, .. }) = &client.blocked else { continue };
+            let writes = operation.writes();
             let query = Query {
                 keys: keys.iter().take(1).collect(),
                 asking: true,

@@ -5,15 +5,15 @@
 //! (server.c).
 
 use super::index::look_up;
-use super::monitor::{MonitorSource, line_of};
+use super::monitor::{MonitorSource, monitor_line};
 use super::tracking::remember_keys;
 use super::{Call, Command, Outcome, help};
-use slotlab_keyspace::db::{Effects, Expired};
+use slotlab_keyspace::db::{Effects, ExpiredKeyPolicy};
 use slotlab_keyspace::row::Handler;
 use slotlab_keyspace::{CommandResult, Db};
 use slotlab_common::model::config::AclUser;
 use crate::node::Node;
-use crate::node::clients::{Client, Clients, Ending};
+use crate::node::clients::{Client, Clients, CommandStatus};
 use crate::node::io::{ConnId, Outbox};
 use crate::node::journal::JournalEvent;
 use slotlab_common::primitives::{Argv, Reply, Time};
@@ -34,8 +34,8 @@ impl Node {
         out: &mut Outbox,
     ) {
         let mut call =
-            Call { now, conn, argv, command, may_block: true, shown: MonitorSource::ByClient, out };
-        self.clients.kept.current = Some(conn);
+            Call { now, conn, argv, command, may_block: true, monitor_source: MonitorSource::ByClient, out };
+        self.clients.tracked_keys.current = Some(conn);
         self.clients.limit_tracked_keys(self.config.tracking_table_max_keys, &mut self.rng);
         let ran = self.run_deferring_monitor(&mut call);
         // `MIGRATE` suspends the transaction that contains it, which is finished later.
@@ -57,20 +57,20 @@ impl Node {
         self.in_clients(now, out, Clients::send_invalidations);
         let offset = self.replication.offset();
         if let Some(client) = self.clients.get_mut(conn) {
-            client.wrote_to = offset;
+            client.write_offset = offset;
         }
         match outcome {
             Outcome::Reply(reply) => self.reply(now, conn, reply, out),
             Outcome::Silent | Outcome::Blocked => {}
         }
-        self.in_clients(now, out, |clients, cx| clients.answer_exec(conn, cx));
+        self.in_clients(now, out, |clients, cx| clients.send_exec_reply(conn, cx));
         let ends = self.clients.get(conn).is_some_and(Client::is_done);
         if ends {
             self.disconnect(now, conn, out);
         }
         // A monitoring client gets its reply before the `MONITOR` line for its own command.
         self.in_clients(now, out, |clients, cx| {
-            clients.show(line, cx);
+            clients.feed_monitors(line, cx);
             clients.send_deferred_messages(conn, cx);
         });
         self.serve_ready_keys(now, out);
@@ -78,14 +78,14 @@ impl Node {
             clients.send_invalidations(cx);
             clients.send_deferred_messages(conn, cx);
         });
-        self.clients.kept.current = None;
+        self.clients.tracked_keys.current = None;
     }
 
     /// Runs a command's handler and shows the command to `MONITOR` clients. Its writes are collected in
     /// `clients.effects`.
     pub(super) fn run(&mut self, call: &mut Call<'_>) -> Outcome {
         let (outcome, line) = self.run_deferring_monitor(call);
-        self.in_clients(call.now, call.out, |clients, cx| clients.show(line, cx));
+        self.in_clients(call.now, call.out, |clients, cx| clients.feed_monitors(line, cx));
         outcome
     }
 
@@ -94,18 +94,18 @@ impl Node {
         &mut self,
         call: &mut Call<'_>,
     ) -> (Outcome, Option<Reply>) {
-        let line = line_of(&self.clients, call);
+        let line = monitor_line(&self.clients, call);
         let before = call.out.effects.len();
         let errors = self.clients.stats.error_replies;
         let outcome = self.handle(call);
-        self.slowlog.note(call, &outcome, before, &self.clients, &self.config);
+        self.slowlog.record(call, &outcome, before, &self.clients, &self.config);
         // `MIGRATE` blocks the process, and is shown and counted only when it finishes.
         if outcome == Outcome::Blocked && self.migrations.is_running() {
             return (outcome, None);
         }
         // Counting happens after the handler, so `INFO` includes neither itself nor the enclosing `EXEC`.
         if outcome != Outcome::Blocked || !self.profile.rules().counts_blocked_at_end {
-            self.clients.stats.count_call(call.command.name, outcome.ending());
+            self.clients.stats.count_call(call.command.name, outcome.status());
         }
         if errors < self.clients.stats.error_replies && call.command.name != "exec" {
             // `CLIENT UNBLOCK` sent an error to another client. A real server counts that as a failure of this command.
@@ -140,9 +140,9 @@ impl Node {
             !self.users.are_restricted() || user().is_none_or(AclUser::may_read_all_keys);
         let mut db = Db::new(&mut self.keyspace, call.now, &mut self.rng, expired, in_cluster);
         db.counts_lookups = call.command.reads_values();
-        db.published = self.config.notify_keyspace_events;
-        db.longest = self.config.max_bulk_len.min(MAX_STRING_LEN);
-        db.in_script = call.shown == MonitorSource::ByScript;
+        db.enabled_events = self.config.notify_keyspace_events;
+        db.max_string_len = self.config.max_bulk_len.min(MAX_STRING_LEN);
+        db.in_script = call.monitor_source == MonitorSource::ByScript;
         db.may_read_all_keys = may_read_all_keys;
         db.reads_any_rdb_version = self.config.reads_any_rdb_version();
         db.rules = self.profile.rules();
@@ -152,10 +152,10 @@ impl Node {
         let no_touch = self.memory.is_some()
             && call.command.name != "touch"
             && self.clients.get(call.conn).is_some_and(|it| it.details.no_touch);
-        let touched = if no_touch { slotlab_keyspace::KeyPlaces::None } else { call.command.keys };
+        let touched = if no_touch { slotlab_keyspace::KeyPositions::None } else { call.command.keys };
         self.track_command(call.now, (call.command.name, touched), &call.argv, &mut answer);
         // A real server runs a script as a separate client.
-        let by = (call.shown != MonitorSource::ByScript).then_some(call.conn);
+        let by = (call.monitor_source != MonitorSource::ByScript).then_some(call.conn);
         self.note_effects(effects, by);
         let Some(wait) = wait else { return answer.into() };
         self.clients.wait_for_keys(call.conn, wait);
@@ -168,7 +168,7 @@ impl Node {
         let in_cluster = self.config.cluster_enabled;
         let mut db = Db::new(&mut self.keyspace, now, &mut self.rng, expired, in_cluster);
         db.prevent_propagation();
-        db.published = self.config.notify_keyspace_events;
+        db.enabled_events = self.config.notify_keyspace_events;
         let done = act(&mut db);
         let effects = db.finish(&Argv::new([Bytes::new()]));
         self.note_effects(effects, None);
@@ -178,7 +178,7 @@ impl Node {
     /// Counts the changes for persistence, and records them for client notifications. `by` is the client that made
     /// them.
     pub(super) fn note_effects(&mut self, effects: Effects, by: Option<ConnId>) {
-        self.persistence.changed(effects.changes);
+        self.persistence.add_changes(effects.changes);
         self.clients.note_effects(effects, by);
     }
 
@@ -202,9 +202,9 @@ impl Node {
     }
 
     /// How expired keys are treated: hidden on a replica or while writes are paused, otherwise deleted.
-    pub(in crate::node) fn expired_key_policy(&self, now: Time) -> Expired {
+    pub(in crate::node) fn expired_key_policy(&self, now: Time) -> ExpiredKeyPolicy {
         let waits = self.replication.master().is_some() || self.writes_are_paused(now);
-        if waits { Expired::IsHidden } else { Expired::IsDeleted }
+        if waits { ExpiredKeyPolicy::Hide } else { ExpiredKeyPolicy::Delete }
     }
 
     /// Executes a command from the master's stream or the append-only file. It skips the request checks, expires no
@@ -214,9 +214,9 @@ impl Node {
         let Handler::Data(handler) = command.handler else { return };
         self.enforce_maxmemory(now, out);
         let changes = self.key_changes().take();
-        let mut db = Db::new(&mut self.keyspace, now, &mut self.rng, Expired::IsThere, true);
+        let mut db = Db::new(&mut self.keyspace, now, &mut self.rng, ExpiredKeyPolicy::Keep, true);
         db.counts_lookups = command.reads_values();
-        db.published = self.config.notify_keyspace_events;
+        db.enabled_events = self.config.notify_keyspace_events;
         db.rules = self.profile.rules();
         let mut answer = handler(&mut db, argv);
         let effects = db.finish(argv);
@@ -232,7 +232,7 @@ impl Node {
     /// Counts a command from the master's stream in `INFO`, as if a client had sent it.
     pub(in crate::node) fn count_from_master(&mut self, argv: &Argv) {
         if let Ok(command) = look_up(self.profile, argv) {
-            self.clients.stats.count_call(command.name, Ending::Done);
+            self.clients.stats.count_call(command.name, CommandStatus::Done);
         }
     }
 }

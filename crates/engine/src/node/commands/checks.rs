@@ -5,13 +5,13 @@
 //! transaction fail. In Redis: `processCommand` (server.c 7.0.15). Spec: redirections 1.
 
 use super::Command;
-use super::FEW_REPLICAS;
+use super::NO_REPLICAS_ERROR;
 use super::acl_log::{Context, check_and_log};
 use super::index::look_up;
 use super::transactions::may_queue;
 use super::users::Denial;
 use slotlab_keyspace::CommandError;
-use slotlab_keyspace::arguments::is;
+use slotlab_keyspace::arguments::is_keyword;
 use slotlab_keyspace::row::CommandFlags;
 use slotlab_common::model::config::Allowed;
 use crate::node::Node;
@@ -20,7 +20,7 @@ use crate::node::io::{ConnId, Outbox};
 use crate::node::journal::JournalEvent;
 use crate::node::memory::OOM;
 use crate::node::route::{Query, Route, route};
-use slotlab_common::primitives::request::{HTTP_WORDS, Limits, Malformed};
+use slotlab_common::primitives::request::{HTTP_WORDS, Limits, ProtocolError};
 use slotlab_common::primitives::resp::Protocol;
 use slotlab_common::primitives::{Argv, Reply, Time};
 use bytes::Bytes;
@@ -42,16 +42,16 @@ impl Node {
     ) {
         let busy = self.migrations.is_running();
         let Some(client) = self.clients.get_mut(conn) else { return };
-        client.asked = now;
-        client.has_asked = true;
+        client.last_interaction = now;
+        client.has_sent_request = true;
         let is_closing = client.is_closing();
         self.clients.stats.net_input += argv.encoded_len();
         let Some(client) = self.clients.get_mut(conn) else { return };
         if is_closing {
             return;
         }
-        if busy || client.blocked.is_some() || !client.waiting.is_empty() {
-            client.waiting.push_back(argv);
+        if busy || client.blocked.is_some() || !client.queued_requests.is_empty() {
+            client.queued_requests.push_back(argv);
             return;
         }
         self.begin_request(now, conn, argv, out);
@@ -71,11 +71,11 @@ impl Node {
         out: &mut Outbox,
     ) {
         let Some(client) = self.clients.get_mut(conn) else { return };
-        client.asked = now;
-        client.has_asked = true;
+        client.last_interaction = now;
+        client.has_sent_request = true;
         client.is_external = true;
-        client.unread.feed(bytes);
-        let unread = client.unread.rest().len() as u64;
+        client.query_buffer.feed(bytes);
+        let unread = client.query_buffer.rest().len() as u64;
         self.clients.stats.net_input += bytes.len() as u64;
         if self.config.query_buffer_limit < unread {
             self.clients.stats.over_query_limit += 1;
@@ -100,18 +100,18 @@ impl Node {
 
     /// The client's next request, unless the client or the whole process is blocked. Raw input is not parsed until
     /// then.
-    fn next_request(&mut self, conn: ConnId) -> Result<Option<Argv>, Malformed> {
+    fn next_request(&mut self, conn: ConnId) -> Result<Option<Argv>, ProtocolError> {
         let busy = self.migrations.is_running();
         let is_open = self.users.is_open();
-        let largest_bulk = self.config.max_bulk_len;
+        let max_bulk_len = self.config.max_bulk_len;
         let Some(client) = self.clients.get_mut(conn) else { return Ok(None) };
         if busy || client.blocked.is_some() || client.is_closing() {
             return Ok(None);
         }
         let must_log_in = !is_open && !client.authenticated;
-        match client.waiting.pop_front() {
+        match client.queued_requests.pop_front() {
             Some(argv) => Ok(Some(argv)),
-            None => client.unread.next(Limits { must_log_in, largest_bulk }),
+            None => client.query_buffer.next(Limits { must_log_in, max_bulk_len }),
         }
     }
 
@@ -125,12 +125,12 @@ impl Node {
         }
         self.check_and_run(now, conn, argv, out);
         let Some(client) = self.clients.get_mut(conn) else { return };
-        if client.is_told_nothing() || client.silence.skip_next {
+        if client.suppresses_replies() || client.reply_mode.skip_next {
             self.journal.push(JournalEvent::ReplySuppressed { conn });
         }
         if client.blocked.is_none() {
-            client.silence.next();
-            client.next_may_not_cache();
+            client.reply_mode.next();
+            client.reset_caching_flag();
         }
     }
 
@@ -138,7 +138,7 @@ impl Node {
         if argv.is_empty() {
             return;
         }
-        if HTTP_WORDS.iter().any(|word| is(&argv[0], word)) {
+        if HTTP_WORDS.iter().any(|word| is_keyword(&argv[0], word)) {
             return self.close_at_once(now, conn, out);
         }
         let command = match look_up(self.profile, &argv) {
@@ -224,7 +224,7 @@ impl Node {
                 && argv.len() == 3
                 && command.name.starts_with("command|getkeys")
         };
-        if !command.takes(argv.len()) && !is_bare_getkeys() {
+        if !command.accepts_arg_count(argv.len()) && !is_bare_getkeys() {
             return Err(CommandError::WrongArity(command.name.into()).to_string());
         }
         let Some(client) = self.clients.get(conn) else { return Ok(()) };
@@ -263,14 +263,14 @@ impl Node {
             (Some(transaction), "exec") => {
                 for Queued { flags, keys, argv: words } in &transaction.commands {
                     query.writes |= flags.has(CommandFlags::WRITE);
-                    let places = keys.places(words);
+                    let places = keys.indices(words);
                     query.keys.extend(places.into_iter().filter_map(|at| words.get(at)));
                 }
             }
             (None, "exec") => return Route::Here,
             _ => {
                 query.writes = query.is_write_command;
-                let places = command.keys.places(argv);
+                let places = command.keys.indices(argv);
                 query.keys = places.into_iter().filter_map(|at| argv.get(at)).collect();
             }
         }
@@ -330,7 +330,7 @@ impl Node {
         let is_replica = self.replication.master().is_some();
         let config = &self.config;
         if writes && self.has_too_few_replicas() {
-            return Err(FEW_REPLICAS.into());
+            return Err(NO_REPLICAS_ERROR.into());
         }
         if writes && is_replica && config.replica_read_only {
             return Err(CommandError::ReadOnlyReplica.to_string());

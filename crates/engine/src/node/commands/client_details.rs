@@ -3,9 +3,9 @@
 
 use super::table::node;
 use super::{Call, Command, Outcome};
-use slotlab_keyspace::arguments::{is, lower, text};
+use slotlab_keyspace::arguments::{is_keyword, lower, text};
 use slotlab_keyspace::row::CommandFlags;
-use slotlab_keyspace::{CommandError, KeyPlaces};
+use slotlab_keyspace::{CommandError, KeyPositions};
 use crate::node::Node;
 use crate::node::clients::{Client, ClientDetails};
 use crate::node::io::ConnId;
@@ -15,14 +15,14 @@ const FLAGS: CommandFlags =
     CommandFlags::NOSCRIPT.or(CommandFlags::LOADING).or(CommandFlags::STALE);
 
 pub(super) const REDIS_7_4: &[Command] = &[
-    node("client|setinfo", 4, FLAGS, KeyPlaces::None, |node, call| edit(node, call, set_info)),
-    node("client|no-touch", 3, FLAGS, KeyPlaces::None, |node, call| edit(node, call, no_touch)),
+    node("client|setinfo", 4, FLAGS, KeyPositions::None, |node, call| edit(node, call, set_info)),
+    node("client|no-touch", 3, FLAGS, KeyPositions::None, |node, call| edit(node, call, no_touch)),
 ];
 
 pub(super) const VALKEY_9_1: &[Command] =
-    &[node("client|capa", -3, FLAGS, KeyPlaces::None, |node, call| {
+    &[node("client|capa", -3, FLAGS, KeyPositions::None, |node, call| {
         edit(node, call, |client, call| {
-            client.details.redirects |= call.argv[2..].iter().any(|word| is(word, "redirect"));
+            client.details.redirects |= call.argv[2..].iter().any(|word| is_keyword(word, "redirect"));
             Ok(())
         })
     })];

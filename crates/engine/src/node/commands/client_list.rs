@@ -4,7 +4,7 @@
 
 use super::kill::of_type;
 use super::{Call, Outcome};
-use slotlab_keyspace::arguments::{int, is};
+use slotlab_keyspace::arguments::{int, is_keyword};
 use slotlab_keyspace::{CommandError, CommandResult};
 use crate::node::Node;
 use crate::node::clients::{Client, ClientLineContext, ClientType};
@@ -27,27 +27,27 @@ pub(super) fn info(node: &mut Node, call: &mut Call<'_>) -> Outcome {
 }
 
 pub(super) fn list(node: &mut Node, call: &mut Call<'_>) -> Outcome {
-    listed(node, call).into()
+    list_clients(node, call).into()
 }
 
-fn listed(node: &Node, call: &Call<'_>) -> CommandResult {
+fn list_clients(node: &Node, call: &Call<'_>) -> CommandResult {
     let has_filters = node.profile.rules().client_list_filters;
     let lines: Vec<String> = match &call.argv[2..] {
         [] => all(node, call, |_| true),
-        [how, name] if is(how, "type") => {
+        [how, name] if is_keyword(how, "type") => {
             let wanted = of_type(name)?;
             all(node, call, |of_type| of_type == wanted)
         }
-        [how, id, ..] if has_filters && is(how, "id") && int(id).is_err() => {
+        [how, id, ..] if has_filters && is_keyword(how, "id") && int(id).is_err() => {
             return Err(CommandError::Syntax);
         }
-        [how, id, ..] if has_filters && is(how, "id") && int(id).is_ok_and(|id| id < 1) => {
+        [how, id, ..] if has_filters && is_keyword(how, "id") && int(id).is_ok_and(|id| id < 1) => {
             return Err(CommandError::text("ERR client-id should be greater than 0"));
         }
-        [how, _, ..] if has_filters && FILTERS.iter().any(|filter| is(how, filter)) => {
+        [how, _, ..] if has_filters && FILTERS.iter().any(|filter| is_keyword(how, filter)) => {
             return Err(CommandError::text("ERR CLIENT LIST with this filter is not simulated"));
         }
-        [how, ids @ ..] if is(how, "id") && !ids.is_empty() => {
+        [how, ids @ ..] if is_keyword(how, "id") && !ids.is_empty() => {
             let invalid = |_| CommandError::text("ERR Invalid client ID");
             let ids: Result<Vec<i64>, CommandError> =
                 ids.iter().map(|id| int(id).map_err(invalid)).collect();

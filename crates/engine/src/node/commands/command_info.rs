@@ -5,13 +5,13 @@
 //! order. In Redis: `commandCommand` and related functions (server.c).
 
 use super::command_keys::{getkeys, getkeysandflags};
-use super::facts::{self, Facts};
+use super::facts::{self, MetadataTable};
 use super::table::node;
 use super::versions;
 use super::{Call, Command, Outcome, find};
-use slotlab_keyspace::arguments::{is, lower};
+use slotlab_keyspace::arguments::{is_keyword, lower};
 use slotlab_keyspace::row::{CommandFlags, help};
-use slotlab_keyspace::{CommandError, CommandResult, KeyPlaces};
+use slotlab_keyspace::{CommandError, CommandResult, KeyPositions};
 use slotlab_common::primitives::glob::matches;
 use slotlab_common::model::Profile;
 use crate::node::Node;
@@ -21,33 +21,33 @@ use bytes::Bytes;
 const LOADING_STALE: CommandFlags = CommandFlags::LOADING.or(CommandFlags::STALE);
 
 pub(super) const SUBCOMMANDS: &[Command] = &[
-    node("command|count", 2, LOADING_STALE, KeyPlaces::None, |node, _| {
+    node("command|count", 2, LOADING_STALE, KeyPositions::None, |node, _| {
         Reply::Int(rows(node.profile).count() as i64).into()
     }),
-    node("command|docs", -2, LOADING_STALE, KeyPlaces::None, documentation),
-    node("command|getkeys", -4, LOADING_STALE, KeyPlaces::None, getkeys),
-    node("command|getkeysandflags", -4, LOADING_STALE, KeyPlaces::None, getkeysandflags),
+    node("command|docs", -2, LOADING_STALE, KeyPositions::None, documentation),
+    node("command|getkeys", -4, LOADING_STALE, KeyPositions::None, getkeys),
+    node("command|getkeysandflags", -4, LOADING_STALE, KeyPositions::None, getkeysandflags),
     help("command|help"),
-    node("command|info", -2, LOADING_STALE, KeyPlaces::None, info),
-    node("command|list", -2, LOADING_STALE, KeyPlaces::None, |node, call| {
+    node("command|info", -2, LOADING_STALE, KeyPositions::None, info),
+    node("command|list", -2, LOADING_STALE, KeyPositions::None, |node, call| {
         list(node.profile, &call.argv[2..]).into()
     }),
 ];
 
 /// The rows of a version's commands and subcommands.
-fn every_row(profile: Profile) -> impl Iterator<Item = &'static Command> {
+fn all_rows(profile: Profile) -> impl Iterator<Item = &'static Command> {
     let is_kept = move |row: &&Command| versions::rows(profile).all(|later| later.name != row.name);
-    facts::every_row().filter(is_kept).chain(versions::rows(profile))
+    facts::all_rows().filter(is_kept).chain(versions::rows(profile))
 }
 
 /// The rows of a version's top-level commands.
 fn rows(profile: Profile) -> impl Iterator<Item = &'static Command> {
-    every_row(profile).filter(|row| !row.name.contains('|'))
+    all_rows(profile).filter(|row| !row.name.contains('|'))
 }
 
 /// Finds a row by its full name, such as `get` or `config|get`.
 fn named(profile: Profile, name: &Bytes) -> Option<&'static Command> {
-    if let Some(later) = versions::rows(profile).find(|row| is(name, row.name)) {
+    if let Some(later) = versions::rows(profile).find(|row| is_keyword(name, row.name)) {
         return Some(later);
     }
     let Some(bar) = name.iter().position(|&byte| byte == b'|') else { return find(name) };
@@ -57,12 +57,12 @@ fn named(profile: Profile, name: &Bytes) -> Option<&'static Command> {
 
 /// COMMAND without a subcommand.
 pub(super) fn all(node: &mut Node, _: &mut Call<'_>) -> Outcome {
-    let facts = Facts::read();
+    let facts = MetadataTable::read();
     Reply::Array(rows(node.profile).map(|row| describe(row, &facts)).collect()).into()
 }
 
 fn info(node: &mut Node, call: &mut Call<'_>) -> Outcome {
-    let (facts, profile) = (Facts::read(), node.profile);
+    let (facts, profile) = (MetadataTable::read(), node.profile);
     let row = |name: &Bytes| named(profile, name).map_or(Reply::Nil, |row| describe(row, &facts));
     match &call.argv[2..] {
         [] => all(node, call),
@@ -70,14 +70,14 @@ fn info(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     }
 }
 
-fn describe(command: &Command, facts: &Facts) -> Reply {
+fn describe(command: &Command, facts: &MetadataTable) -> Reply {
     let (first, last, step) = match command.keys {
-        KeyPlaces::Range { last: 0, .. } => (0, 0, 0),
-        KeyPlaces::Range { first, last, step } => (first as i64, i64::from(last), step as i64),
-        KeyPlaces::Sort | KeyPlaces::Radius => (1, 1, 1),
-        KeyPlaces::Migrate => (3, 3, 1),
-        KeyPlaces::Counted { store, .. } if store != 0 => (1, 1, 1),
-        KeyPlaces::None | KeyPlaces::Counted { .. } | KeyPlaces::Streams => (0, 0, 0),
+        KeyPositions::Range { last: 0, .. } => (0, 0, 0),
+        KeyPositions::Range { first, last, step } => (first as i64, i64::from(last), step as i64),
+        KeyPositions::Sort | KeyPositions::Radius => (1, 1, 1),
+        KeyPositions::Migrate => (3, 3, 1),
+        KeyPositions::Counted { store, .. } if store != 0 => (1, 1, 1),
+        KeyPositions::None | KeyPositions::Counted { .. } | KeyPositions::Streams => (0, 0, 0),
     };
     let about = facts.of(command);
     let flags = command.flags.words().map(|word| Reply::Simple(word.into())).collect();
@@ -101,7 +101,7 @@ fn describe(command: &Command, facts: &Facts) -> Reply {
 
 /// `COMMAND DOCS`: documents all commands, or those of the named ones that exist.
 fn documentation(node: &mut Node, call: &mut Call<'_>) -> Outcome {
-    let facts = Facts::read();
+    let facts = MetadataTable::read();
     let page = |row: &'static Command| (Reply::bulk(row.name), facts.documentation(row));
     Reply::Map(match &call.argv[2..] {
         [] => rows(node.profile).map(page).collect(),
@@ -116,14 +116,14 @@ fn list(profile: Profile, words: &[Bytes]) -> CommandResult {
         Reply::Array(rows.into_iter().map(|row| Reply::bulk(row.name)).collect())
     };
     match words {
-        [] => Ok(names(every_row(profile).collect())),
-        [by, kind, wanted] if is(by, "filterby") => match lower(kind).as_str() {
+        [] => Ok(names(all_rows(profile).collect())),
+        [by, kind, wanted] if is_keyword(by, "filterby") => match lower(kind).as_str() {
             "module" => Ok(names(Vec::new())),
-            "aclcat" => Ok(names(Facts::read().in_category(&lower(wanted)).collect())),
+            "aclcat" => Ok(names(MetadataTable::read().in_category(&lower(wanted)).collect())),
             "pattern" => {
                 let pattern = wanted.to_ascii_lowercase();
                 let fits = |row: &&Command| matches(&pattern, row.name.as_bytes());
-                Ok(names(every_row(profile).filter(fits).collect()))
+                Ok(names(all_rows(profile).filter(fits).collect()))
             }
             _ => Err(CommandError::Syntax),
         },

@@ -3,13 +3,13 @@
 //! Key specifications are tried first. If they are inconclusive, the command's own key positions are used, as for
 //! redirection. In Redis: `getKeysSubcommandImpl` (server.c), `getKeysFromCommandWithSpecs` (db.c).
 
-use super::facts::Facts;
+use super::facts::MetadataTable;
 use super::index::look_up;
 use super::key_specs::{KeySpec, flags};
 use super::{Call, Command, Outcome};
-use slotlab_keyspace::arguments::is;
+use slotlab_keyspace::arguments::is_keyword;
 use slotlab_keyspace::row::CommandFlags;
-use slotlab_keyspace::{CommandError, KeyPlaces};
+use slotlab_keyspace::{CommandError, KeyPositions};
 use crate::node::Node;
 use slotlab_common::primitives::Reply;
 use bytes::Bytes;
@@ -25,27 +25,27 @@ const MOVE: &str = "RW access delete";
 pub(super) fn getkeys(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     let words = &call.argv[2..];
     let bare = |key: Key| Reply::Bulk(words[key.0].clone());
-    found(node.profile, words).map(|keys| Reply::Array(keys.into_iter().map(bare).collect())).into()
+    find_keys(node.profile, words).map(|keys| Reply::Array(keys.into_iter().map(bare).collect())).into()
 }
 
 pub(super) fn getkeysandflags(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     let words = &call.argv[2..];
     let pair = |key: Key| Reply::Array(vec![Reply::Bulk(words[key.0].clone()), flags(key.1)]);
-    found(node.profile, words).map(|keys| Reply::Array(keys.into_iter().map(pair).collect())).into()
+    find_keys(node.profile, words).map(|keys| Reply::Array(keys.into_iter().map(pair).collect())).into()
 }
 
-fn found(profile: slotlab_common::model::Profile, words: &[Bytes]) -> Result<Vec<Key>, CommandError> {
+fn find_keys(profile: slotlab_common::model::Profile, words: &[Bytes]) -> Result<Vec<Key>, CommandError> {
     let Ok(command) = look_up(profile, words) else {
         return Err(CommandError::text("ERR Invalid command specified"));
     };
-    let specs: Vec<KeySpec> = Facts::read().of(command).key_specs().collect();
+    let specs: Vec<KeySpec> = MetadataTable::read().of(command).key_specs().collect();
     if specs.iter().all(KeySpec::is_no_key) && !has_getkeys_proc(command) {
         return Err(CommandError::text("ERR The command has no key arguments"));
     }
-    if !command.takes(words.len()) {
+    if !command.accepts_arg_count(words.len()) {
         return Err(CommandError::text("ERR Invalid number of arguments specified for command"));
     }
-    let keys = by_specs(&specs, words).unwrap_or_else(|| by_command(command, words));
+    let keys = keys_by_specs(&specs, words).unwrap_or_else(|| keys_by_command(command, words));
     if keys.is_empty() && !command.flags.has(CommandFlags::NO_MANDATORY_KEYS) {
         return Err(CommandError::text("ERR Invalid arguments specified for command"));
     }
@@ -53,22 +53,22 @@ fn found(profile: slotlab_common::model::Profile, words: &[Bytes]) -> Result<Vec
 }
 
 /// The keys and access flags of a command with a valid number of arguments, for ACL checks.
-pub(super) fn keys_and_uses(facts: &Facts, command: &Command, words: &[Bytes]) -> Vec<Key> {
+pub(super) fn keys_and_flags(facts: &MetadataTable, command: &Command, words: &[Bytes]) -> Vec<Key> {
     if !command.may_have_keys() {
         return Vec::new();
     }
     let specs: Vec<KeySpec> = facts.of(command).key_specs().collect();
-    by_specs(&specs, words).unwrap_or_else(|| by_command(command, words))
+    keys_by_specs(&specs, words).unwrap_or_else(|| keys_by_command(command, words))
 }
 
 /// Finds the keys from the key specifications. `None` if they are inconclusive.
-fn by_specs(specs: &[KeySpec], words: &[Bytes]) -> Option<Vec<Key>> {
+fn keys_by_specs(specs: &[KeySpec], words: &[Bytes]) -> Option<Vec<Key>> {
     if specs.iter().any(KeySpec::has_variable_flags) {
         return None;
     }
     let mut keys = Vec::new();
     for spec in specs.iter().filter(|spec| !spec.is_no_key()) {
-        let places = spec.places(words).ok()?;
+        let places = spec.key_indices(words).ok()?;
         keys.extend(places.into_iter().map(|place| (place, spec.flags)));
     }
     Some(keys)
@@ -77,24 +77,24 @@ fn by_specs(specs: &[KeySpec], words: &[Bytes]) -> Option<Vec<Key>> {
 /// Whether the command needs its own code to find its keys or their flags. In Redis: `getkeys_proc`.
 fn has_getkeys_proc(command: &Command) -> bool {
     match command.keys {
-        KeyPlaces::None => false,
-        KeyPlaces::Range { .. } => command.flags.has(CommandFlags::TELLS_KEY_USE),
-        KeyPlaces::Counted { .. }
-        | KeyPlaces::Sort
-        | KeyPlaces::Radius
-        | KeyPlaces::Migrate
-        | KeyPlaces::Streams => true,
+        KeyPositions::None => false,
+        KeyPositions::Range { .. } => command.flags.has(CommandFlags::VARIABLE_KEY_FLAGS),
+        KeyPositions::Counted { .. }
+        | KeyPositions::Sort
+        | KeyPositions::Radius
+        | KeyPositions::Migrate
+        | KeyPositions::Streams => true,
     }
 }
 
-fn by_command(command: &Command, words: &[Bytes]) -> Vec<Key> {
+fn keys_by_command(command: &Command, words: &[Bytes]) -> Vec<Key> {
     if !has_getkeys_proc(command) {
         return Vec::new();
     }
-    let places = command.keys.places(words);
+    let places = command.keys.indices(words);
     let used = |(nth, place): (usize, usize)| {
         let how = match command.name {
-            "set" if words[3..].iter().any(|word| is(word, "get")) => CHANGE,
+            "set" if words[3..].iter().any(|word| is_keyword(word, "get")) => CHANGE,
             "set" => OVERWRITE,
             "bitfield" if only_reads(&words[2..]) => READ,
             "bitfield" => CHANGE,
@@ -112,8 +112,8 @@ fn by_command(command: &Command, words: &[Bytes]) -> Vec<Key> {
 fn only_reads(mut words: &[Bytes]) -> bool {
     while let [word, rest @ ..] = words {
         words = match rest {
-            [_, _, rest @ ..] if is(word, "get") => rest,
-            [_, rest @ ..] if is(word, "overflow") => rest,
+            [_, _, rest @ ..] if is_keyword(word, "get") => rest,
+            [_, rest @ ..] if is_keyword(word, "overflow") => rest,
             _ => return false,
         };
     }

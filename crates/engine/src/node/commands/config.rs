@@ -5,9 +5,9 @@
 use super::acl::has_file;
 use super::table::node;
 use super::{Call, Command, Outcome};
-use slotlab_keyspace::arguments::{is, text};
+use slotlab_keyspace::arguments::{is_keyword, text};
 use slotlab_keyspace::row::{CommandFlags, help};
-use slotlab_keyspace::{CommandError, KeyPlaces};
+use slotlab_keyspace::{CommandError, KeyPositions};
 use slotlab_common::primitives::glob::matches;
 use slotlab_common::model::config::{ConfigDirective, ConfigFile};
 use crate::node::Node;
@@ -21,17 +21,17 @@ const ADMIN: CommandFlags = CommandFlags::ADMIN
     .or(CommandFlags::STALE);
 
 pub(super) const SUBCOMMANDS: &[Command] = &[
-    node("config|get", -3, ADMIN, KeyPlaces::None, get),
-    node("config|set", -4, ADMIN, KeyPlaces::None, set),
-    node("config|resetstat", 2, ADMIN, KeyPlaces::None, |node, _| {
+    node("config|get", -3, ADMIN, KeyPositions::None, get),
+    node("config|set", -4, ADMIN, KeyPositions::None, set),
+    node("config|resetstat", 2, ADMIN, KeyPositions::None, |node, _| {
         node.clients.stats.reset();
-        node.replication.forget_syncs();
+        node.replication.reset_syncs();
         node.persistence.reset_stats();
         node.slowlog.totals = Default::default();
         Reply::OK.into()
     }),
     help("config|help"),
-    node("config|rewrite", 2, ADMIN, KeyPlaces::None, rewrite),
+    node("config|rewrite", 2, ADMIN, KeyPositions::None, rewrite),
 ];
 
 fn get(node: &mut Node, call: &mut Call<'_>) -> Outcome {
@@ -39,7 +39,7 @@ fn get(node: &mut Node, call: &mut Call<'_>) -> Outcome {
         let is_hidden = node.profile.hides_directive(name);
         let hit = |pattern: &Bytes| {
             if is_hidden {
-                is(pattern, name)
+                is_keyword(pattern, name)
             } else {
                 matches(&pattern.to_ascii_lowercase(), name.as_bytes())
             }
@@ -69,14 +69,14 @@ fn set(node: &mut Node, call: &mut Call<'_>) -> Outcome {
         }
         .into();
     }
-    match changed(node, words) {
+    match apply_changes(node, words) {
         Ok(config) => {
             let restarts_aof = config.appendonly && !node.config.appendonly;
             if node.config.appendonly && !config.appendonly {
                 node.in_persistence(call.now, call.out, |persistence, cx| persistence.stop_aof(cx));
             }
             node.config = config;
-            let is_set = |name| words.iter().step_by(2).any(|word| is(word, name));
+            let is_set = |name| words.iter().step_by(2).any(|word| is_keyword(word, name));
             if is_set("requirepass") {
                 node.users.require_password(node.config.requirepass.as_deref());
             }
@@ -134,10 +134,10 @@ fn rewrite(node: &mut Node, _call: &mut Call<'_>) -> Outcome {
         ConfigFile::None => {
             CommandError::text("ERR The server is running without a config file").into()
         }
-        ConfigFile::NotOurs => {
+        ConfigFile::ReadOnly => {
             CommandError::text("ERR Rewriting config file: Permission denied").into()
         }
-        ConfigFile::Ours => {
+        ConfigFile::Writable => {
             write_users(node);
             node.persistence.rewrite_config(&node.config);
             Reply::OK.into()
@@ -146,7 +146,7 @@ fn rewrite(node: &mut Node, _call: &mut Call<'_>) -> Outcome {
 }
 
 /// Returns a copy of the configuration with these changes, or the error for the first invalid one.
-fn changed(node: &Node, words: &[Bytes]) -> Result<slotlab_common::model::Config, CommandError> {
+fn apply_changes(node: &Node, words: &[Bytes]) -> Result<slotlab_common::model::Config, CommandError> {
     let mut asked: Vec<(&'static ConfigDirective, String, String)> = Vec::new();
     for pair in words.as_chunks::<2>().0 {
         let name = text(&pair[0]);
@@ -156,13 +156,13 @@ fn changed(node: &Node, words: &[Bytes]) -> Result<slotlab_common::model::Config
             )));
         };
         if asked.iter().any(|(other, ..)| other.name == directive.name) {
-            return Err(failed(&name, "duplicate parameter"));
+            return Err(set_error(&name, "duplicate parameter"));
         }
         asked.push((directive, name, text(&pair[1])));
     }
     let mut config = node.config.clone();
     for (directive, name, value) in asked {
-        config.set(directive, &value).map_err(|why| failed(&name, &why.to_string()))?;
+        config.set(directive, &value).map_err(|why| set_error(&name, &why.to_string()))?;
         let is_new = config.read(directive) != node.config.read(directive);
         // `protected-mode` is not simulated: no client is refused for being remote.
         let protects = directive.name == "protected-mode" && value.eq_ignore_ascii_case("yes");
@@ -175,7 +175,7 @@ fn changed(node: &Node, words: &[Bytes]) -> Result<slotlab_common::model::Config
     Ok(config)
 }
 
-fn failed(name: &str, why: &str) -> CommandError {
+fn set_error(name: &str, why: &str) -> CommandError {
     CommandError::text(format!(
         "ERR CONFIG SET failed (possibly related to argument '{name}') - {why}"
     ))

@@ -2,12 +2,12 @@
 //!
 //! In Redis: networking.c, `askingCommand` (cluster.c). Spec: redirections 4.
 
-use super::acl_log::note_failed_login;
+use super::acl_log::log_failed_login;
 use super::table::node;
 use super::{Call, Command, Outcome, client_list, tracking};
-use slotlab_keyspace::arguments::{int, is, lower, text};
+use slotlab_keyspace::arguments::{int, is_keyword, lower, text};
 use slotlab_keyspace::row::{CommandFlags, group, help};
-use slotlab_keyspace::{CommandError, CommandResult, KeyPlaces};
+use slotlab_keyspace::{CommandError, CommandResult, KeyPositions};
 use slotlab_common::model::config::AclUser;
 use crate::node::Node;
 use crate::node::clients::{Client, PauseKind, PausePurpose};
@@ -27,86 +27,86 @@ const CLIENT: CommandFlags =
 const ADMIN: CommandFlags = CLIENT.or(CommandFlags::ADMIN);
 
 pub(super) const COMMANDS: &[Command] = &[
-    node("ping", -1, CommandFlags::FAST.or(CommandFlags::WHILE_SUBSCRIBED), KeyPlaces::None, ping),
+    node("ping", -1, CommandFlags::FAST.or(CommandFlags::WHILE_SUBSCRIBED), KeyPositions::None, ping),
     node(
         "echo",
         2,
         CommandFlags::LOADING.or(CommandFlags::STALE).or(CommandFlags::FAST),
-        KeyPlaces::None,
+        KeyPositions::None,
         |_, call| Reply::Bulk(call.argv[1].clone()).into(),
     ),
-    node("auth", -2, ALWAYS, KeyPlaces::None, auth),
-    node("hello", -1, ALWAYS, KeyPlaces::None, hello),
+    node("auth", -2, ALWAYS, KeyPositions::None, auth),
+    node("hello", -1, ALWAYS, KeyPositions::None, hello),
     node(
         "reset",
         1,
         ALWAYS.or(CommandFlags::WHILE_SUBSCRIBED).or(CommandFlags::NEVER_QUEUED),
-        KeyPlaces::None,
+        KeyPositions::None,
         reset,
     ),
     node(
         "quit",
         -1,
         ALWAYS.or(CommandFlags::WHILE_SUBSCRIBED).or(CommandFlags::NEVER_QUEUED),
-        KeyPlaces::None,
+        KeyPositions::None,
         quit,
     ),
     node(
         "select",
         2,
         CommandFlags::LOADING.or(CommandFlags::STALE).or(CommandFlags::FAST),
-        KeyPlaces::None,
+        KeyPositions::None,
         select,
     ),
-    node("asking", 1, CommandFlags::FAST, KeyPlaces::None, |node, call| {
+    node("asking", 1, CommandFlags::FAST, KeyPositions::None, |node, call| {
         cluster_flag(node, call, |client| client.asking = true)
     }),
     node(
         "readonly",
         1,
         CommandFlags::LOADING.or(CommandFlags::STALE).or(CommandFlags::FAST),
-        KeyPlaces::None,
+        KeyPositions::None,
         |node, call| cluster_flag(node, call, |client| client.readonly = true),
     ),
     node(
         "readwrite",
         1,
         CommandFlags::LOADING.or(CommandFlags::STALE).or(CommandFlags::FAST),
-        KeyPlaces::None,
+        KeyPositions::None,
         |node, call| cluster_flag(node, call, |client| client.readonly = false),
     ),
     group(
         "client",
         -2,
         &[
-            node("client|id", 2, CLIENT, KeyPlaces::None, |node, call| {
+            node("client|id", 2, CLIENT, KeyPositions::None, |node, call| {
                 Reply::Int(node.clients.get(call.conn).map_or(0, |client| client.id as i64)).into()
             }),
-            node("client|getname", 2, CLIENT, KeyPlaces::None, |node, call| {
+            node("client|getname", 2, CLIENT, KeyPositions::None, |node, call| {
                 let name = node.clients.get(call.conn).map(|client| client.name.clone());
                 name.filter(|name| !name.is_empty()).map_or(Reply::Nil, Reply::Bulk).into()
             }),
-            node("client|setname", 3, CLIENT, KeyPlaces::None, |node, call| {
+            node("client|setname", 3, CLIENT, KeyPositions::None, |node, call| {
                 let name = call.argv[2].clone();
                 set_name(node, call.conn, name).map(|()| Reply::OK).into()
             }),
-            node("client|list", -2, ADMIN, KeyPlaces::None, client_list::list),
-            node("client|info", 2, CLIENT, KeyPlaces::None, client_list::info),
-            node("client|pause", -3, ADMIN, KeyPlaces::None, pause),
-            node("client|unpause", 2, ADMIN, KeyPlaces::None, |node, call| {
+            node("client|list", -2, ADMIN, KeyPositions::None, client_list::list),
+            node("client|info", 2, CLIENT, KeyPositions::None, client_list::info),
+            node("client|pause", -3, ADMIN, KeyPositions::None, pause),
+            node("client|unpause", 2, ADMIN, KeyPositions::None, |node, call| {
                 node.clients.unpause(PausePurpose::Command);
-                call.out.stirred = true;
+                call.out.availability_changed = true;
                 Reply::OK.into()
             }),
-            node("client|kill", -3, ADMIN, KeyPlaces::None, super::kill::kill),
-            node("client|no-evict", 3, ADMIN, KeyPlaces::None, no_evict),
+            node("client|kill", -3, ADMIN, KeyPositions::None, super::kill::kill),
+            node("client|no-evict", 3, ADMIN, KeyPositions::None, no_evict),
             help("client|help"),
             tracking::CACHING,
             tracking::TRACKING,
             tracking::GETREDIR,
             tracking::TRACKINGINFO,
-            node("client|unblock", -3, ADMIN, KeyPlaces::None, unblock),
-            node("client|reply", 3, CLIENT, KeyPlaces::None, client_reply),
+            node("client|unblock", -3, ADMIN, KeyPositions::None, unblock),
+            node("client|reply", 3, CLIENT, KeyPositions::None, client_reply),
         ],
     ),
 ];
@@ -133,7 +133,7 @@ fn authenticate(
     password: &[u8],
 ) -> Result<(), CommandError> {
     if !node.users.get(user).is_some_and(|user| user.accepts(password)) {
-        note_failed_login(node, call, user);
+        log_failed_login(node, call, user);
         return Err(CommandError::text(
             "WRONGPASS invalid username-password pair or user is disabled.",
         ));
@@ -197,11 +197,11 @@ fn answer_hello(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
     while let Some(word) = words.next() {
         let syntax =
             || CommandError::text(format!("ERR Syntax error in HELLO option '{}'", text(word)));
-        if is(word, "auth") {
+        if is_keyword(word, "auth") {
             let user = words.next().ok_or_else(syntax)?;
             let password = words.next().ok_or_else(syntax)?;
             authenticate(node, call, user, password)?;
-        } else if is(word, "setname") {
+        } else if is_keyword(word, "setname") {
             set_name(node, call.conn, words.next().ok_or_else(syntax)?.clone())?;
         } else {
             return Err(syntax());
@@ -239,8 +239,8 @@ fn reset(node: &mut Node, call: &mut Call<'_>) -> Outcome {
         client.discard();
         client.asking = false;
         client.readonly = false;
-        client.silence.off = false;
-        client.silence.skip_next = false;
+        client.reply_mode.off = false;
+        client.reply_mode.skip_next = false;
         client.protocol = Protocol::Resp2;
         client.authenticated = node.users.is_open();
         client.user = Bytes::from(AclUser::DEFAULT);
@@ -306,8 +306,8 @@ fn no_evict(node: &mut Node, call: &mut Call<'_>) -> Outcome {
 fn unblock(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     let with_error = match &call.argv[3..] {
         [] => false,
-        [reason] if is(reason, "timeout") => false,
-        [reason] if is(reason, "error") => true,
+        [reason] if is_keyword(reason, "timeout") => false,
+        [reason] if is_keyword(reason, "error") => true,
         [_] => {
             return CommandError::text("ERR CLIENT UNBLOCK reason should be TIMEOUT or ERROR")
                 .into();
@@ -339,12 +339,12 @@ fn client_reply(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     let Some(client) = node.clients.get_mut(call.conn) else { return Outcome::Silent };
     match lower(&call.argv[2]).as_str() {
         "on" => {
-            client.silence.off = false;
-            client.silence.skip = false;
+            client.reply_mode.off = false;
+            client.reply_mode.skip = false;
             return Reply::OK.into();
         }
-        "off" => client.silence.off = true,
-        "skip" => client.silence.skip_next = !client.silence.off,
+        "off" => client.reply_mode.off = true,
+        "skip" => client.reply_mode.skip_next = !client.reply_mode.off,
         _ => return CommandError::Syntax.into(),
     }
     Outcome::Silent
@@ -353,8 +353,8 @@ fn client_reply(node: &mut Node, call: &mut Call<'_>) -> Outcome {
 fn pause(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     let kind = match call.argv.get(3) {
         None => PauseKind::Everything,
-        Some(word) if is(word, "all") => PauseKind::Everything,
-        Some(word) if is(word, "write") => PauseKind::Writes,
+        Some(word) if is_keyword(word, "all") => PauseKind::Everything,
+        Some(word) if is_keyword(word, "write") => PauseKind::Writes,
         Some(_) => return CommandError::text("ERR CLIENT PAUSE mode must be WRITE or ALL").into(),
     };
     let invalid = || CommandError::text("ERR timeout is not an integer or out of range");
@@ -366,6 +366,6 @@ fn pause(node: &mut Node, call: &mut Call<'_>) -> Outcome {
         return CommandError::text("ERR timeout is negative").into();
     };
     node.clients.pause(PausePurpose::Command, kind, call.now + Millis(ms));
-    call.out.stirred = true;
+    call.out.availability_changed = true;
     Reply::OK.into()
 }

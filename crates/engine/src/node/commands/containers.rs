@@ -8,10 +8,10 @@
 use super::table::node;
 use super::unsimulated::{not_simulated, unsimulated};
 use super::{Call, Command, Outcome, acl, functions, slowlog};
-use slotlab_keyspace::arguments::{int, is, lower, text};
+use slotlab_keyspace::arguments::{int, is_keyword, lower, text};
 use slotlab_keyspace::dump::memory_usage as memory_usage_of;
 use slotlab_keyspace::row::{CommandFlags, READ, group, help, key};
-use slotlab_keyspace::{CommandError, KeyPlaces};
+use slotlab_keyspace::{CommandError, KeyPositions};
 use crate::node::Node;
 use slotlab_common::primitives::Reply;
 
@@ -41,22 +41,22 @@ const LITTLE_MEMORY: &str = "Hi Sam, this instance is empty or is using very lit
     rebooting.\n";
 
 const LATENCY: &[Command] = &[
-    node("latency|doctor", 2, ADMIN, KeyPlaces::None, |node, call| {
+    node("latency|doctor", 2, ADMIN, KeyPositions::None, |node, call| {
         unless_monitoring(node, call, Reply::Verbatim(NO_MONITOR.into()))
     }),
-    node("latency|graph", 3, ADMIN, KeyPlaces::None, |node, call| {
+    node("latency|graph", 3, ADMIN, KeyPositions::None, |node, call| {
         let error = format!("ERR No samples available for event '{}'", text(&call.argv[2]));
         unless_monitoring(node, call, Reply::error(error))
     }),
     help("latency|help"),
-    node("latency|histogram", -2, ADMIN, KeyPlaces::None, histogram),
-    node("latency|history", 3, ADMIN, KeyPlaces::None, no_samples),
-    node("latency|latest", 2, ADMIN, KeyPlaces::None, no_samples),
-    node("latency|reset", -2, ADMIN, KeyPlaces::None, |_, _| Reply::Int(0).into()),
+    node("latency|histogram", -2, ADMIN, KeyPositions::None, histogram),
+    node("latency|history", 3, ADMIN, KeyPositions::None, no_samples),
+    node("latency|latest", 2, ADMIN, KeyPositions::None, no_samples),
+    node("latency|reset", -2, ADMIN, KeyPositions::None, |_, _| Reply::Int(0).into()),
 ];
 
 const MEMORY: &[Command] = &[
-    node("memory|doctor", 2, CommandFlags::NONE, KeyPlaces::None, |node, call| {
+    node("memory|doctor", 2, CommandFlags::NONE, KeyPositions::None, |node, call| {
         /// Below this memory usage, Redis's `MEMORY DOCTOR` gives no diagnosis.
         const LITTLE_BYTES: u64 = 5 << 20;
         let report = node.memory_report();
@@ -66,9 +66,9 @@ const MEMORY: &[Command] = &[
         Reply::Verbatim(LITTLE_MEMORY.into()).into()
     }),
     help("memory|help"),
-    unsimulated("memory|malloc-stats", 2, CommandFlags::NONE, KeyPlaces::None),
-    node("memory|purge", 2, CommandFlags::NONE, KeyPlaces::None, |_, _| Reply::OK.into()),
-    unsimulated("memory|stats", 2, CommandFlags::NONE, KeyPlaces::None),
+    unsimulated("memory|malloc-stats", 2, CommandFlags::NONE, KeyPositions::None),
+    node("memory|purge", 2, CommandFlags::NONE, KeyPositions::None, |_, _| Reply::OK.into()),
+    unsimulated("memory|stats", 2, CommandFlags::NONE, KeyPositions::None),
     node("memory|usage", -3, READ, key(2), memory_usage),
 ];
 
@@ -78,12 +78,12 @@ const MODULE: &[Command] = &[
         "module|list",
         2,
         CommandFlags::ADMIN.or(CommandFlags::NOSCRIPT),
-        KeyPlaces::None,
+        KeyPositions::None,
         |node, _| modules(node.profile).into(),
     ),
-    unsimulated("module|load", -3, LOAD, KeyPlaces::None),
-    unsimulated("module|loadex", -3, LOAD, KeyPlaces::None),
-    unsimulated("module|unload", 3, LOAD, KeyPlaces::None),
+    unsimulated("module|load", -3, LOAD, KeyPositions::None),
+    unsimulated("module|loadex", -3, LOAD, KeyPositions::None),
+    unsimulated("module|unload", 3, LOAD, KeyPositions::None),
 ];
 
 /// Returns `reply` if the latency monitor is off. Otherwise the command is not simulated, since a real server would
@@ -128,7 +128,7 @@ fn memory_usage(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     let mut samples = 5;
     for option in call.argv[3..].chunks(2) {
         match option {
-            [name, count] if is(name, "samples") => match int(count) {
+            [name, count] if is_keyword(name, "samples") => match int(count) {
                 Ok(0) => samples = usize::MAX,
                 Ok(count) if 0 < count => samples = usize::try_from(count).unwrap_or(usize::MAX),
                 Ok(_) => return CommandError::Syntax.into(),

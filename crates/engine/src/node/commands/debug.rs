@@ -2,9 +2,9 @@
 //!
 //! In Redis: debug.c. Not simulated: subcommands that inspect the process's memory.
 
-use super::cluster::known;
+use super::cluster::require_node;
 use super::{Call, Outcome};
-use slotlab_keyspace::arguments::{int, is, lower, text};
+use slotlab_keyspace::arguments::{int, is_keyword, lower, text};
 use slotlab_keyspace::{CommandError, CommandResult, Value};
 use slotlab_common::model::bulk_limits::{MAX_BULK_BYTES, MAX_BULK_KEYS};
 use crate::node::Node;
@@ -42,7 +42,7 @@ pub(super) fn debug(node: &mut Node, call: &mut Call<'_>) -> Outcome {
             }
             Err(refused) => refused.into(),
         },
-        ("clusterlink", [kill, way, id]) if is(kill, "kill") => {
+        ("clusterlink", [kill, way, id]) if is_keyword(kill, "kill") => {
             kill_link(node, &way.clone(), &id.clone(), call).into()
         }
         ("set-active-expire", [on]) => {
@@ -118,9 +118,9 @@ fn kill_link(node: &mut Node, way: &[u8], id: &[u8], call: &mut Call<'_>) -> Com
         let text = "ERR Debug option only available for cluster mode enabled setup!";
         return Err(CommandError::text(text));
     }
-    let peer = known(node, id)?;
-    let (to, from) = (is(way, "to"), is(way, "from"));
-    let both = is(way, "all");
+    let peer = require_node(node, id)?;
+    let (to, from) = (is_keyword(way, "to"), is_keyword(way, "from"));
+    let both = is_keyword(way, "all");
     if !(to || from || both) {
         return Err(CommandError::text(format!("ERR Unknown direction {}", text(way))));
     }

@@ -17,7 +17,7 @@ use std::iter::Peekable;
 
 const TEXT: &str = include_str!("facts.txt");
 /// The categories and keys of the simulated commands of later versions, for ACL rules.
-const LATER: &str = include_str!("facts-later.txt");
+const NEWER_COMMANDS: &str = include_str!("facts-later.txt");
 
 /// The fields of a `COMMAND DOCS` entry, in reply order. `subcommands` comes after them.
 const DOCUMENTATION: [&str; 9] = [
@@ -34,19 +34,19 @@ const DOCUMENTATION: [&str; 9] = [
 
 /// The metadata of all commands, by name.
 #[derive(Debug)]
-pub(super) struct Facts(BTreeMap<&'static str, CommandMetadata>);
+pub(super) struct MetadataTable(BTreeMap<&'static str, CommandMetadata>);
 
 /// The metadata of one command: its block of `facts.txt`.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct CommandMetadata(&'static str);
 
-impl Facts {
+impl MetadataTable {
     /// Parses the embedded metadata files.
-    pub(super) fn read() -> Facts {
+    pub(super) fn read() -> MetadataTable {
         let named = |block: &'static str| {
             block.split_once('\n').map(|(name, rest)| (name, CommandMetadata(rest)))
         };
-        Facts(TEXT.split("\n\n").chain(LATER.split("\n\n")).filter_map(named).gather())
+        MetadataTable(TEXT.split("\n\n").chain(NEWER_COMMANDS.split("\n\n")).filter_map(named).gather())
     }
     /// The metadata of one command. Empty if it has none.
     pub(super) fn of(&self, command: &Command) -> CommandMetadata {
@@ -55,7 +55,7 @@ impl Facts {
     /// The table entries of all commands and subcommands in an ACL category.
     pub(super) fn in_category(&self, category: &str) -> impl Iterator<Item = &'static Command> {
         let is_in = move |row: &&Command| self.of(row).is_in(category);
-        every_row().filter(is_in)
+        all_rows().filter(is_in)
     }
     /// A command's `COMMAND DOCS` entry.
     pub(super) fn documentation(&self, command: &Command) -> Reply {
@@ -79,7 +79,7 @@ impl Facts {
 }
 
 /// The rows of all commands, each followed by those of its subcommands.
-pub(super) fn every_row() -> impl Iterator<Item = &'static Command> {
+pub(super) fn all_rows() -> impl Iterator<Item = &'static Command> {
     let rows = COMMANDS.iter().flat_map(|family| family.iter());
     rows.flat_map(|row| std::iter::once(row).chain(row.subcommands))
 }
@@ -109,7 +109,7 @@ impl CommandMetadata {
         match field {
             "doc_flags" => self.values(field).next().map(flags),
             "history" => {
-                let changes: Vec<Reply> = self.values(field).filter_map(change).collect();
+                let changes: Vec<Reply> = self.values(field).filter_map(parse_history_line).collect();
                 (!changes.is_empty()).then_some(Reply::Set(changes))
             }
             "arguments" => {
@@ -122,7 +122,7 @@ impl CommandMetadata {
 }
 
 /// Parses a history line: a version, and what changed in it.
-fn change(line: &'static str) -> Option<Reply> {
+fn parse_history_line(line: &'static str) -> Option<Reply> {
     let (version, what) = line.split_once(' ')?;
     Some(Reply::Array(vec![Reply::bulk(version), Reply::bulk(what)]))
 }
@@ -158,14 +158,14 @@ fn attribute((name, value): (&'static str, &'static str)) -> (&'static str, Repl
 
 #[cfg(test)]
 mod tests {
-    use super::{Facts, every_row, summary};
+    use super::{MetadataTable, all_rows, summary};
     use slotlab_common::model::Profile;
     use crate::node::commands::versions;
 
     #[test]
     fn there_are_facts_about_every_row_and_no_others() {
-        let facts = Facts::read();
-        let mut rows: Vec<&str> = every_row().map(|row| row.name).collect();
+        let facts = MetadataTable::read();
+        let mut rows: Vec<&str> = all_rows().map(|row| row.name).collect();
         rows.sort_unstable();
         let later =
             Profile::ALL.iter().flat_map(|profile| versions::rows(*profile)).map(|row| row.name);

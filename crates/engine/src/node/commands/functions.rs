@@ -4,13 +4,13 @@
 //! Functions are not simulated, so there is never a library to dump, list or delete, and `FUNCTION LOAD` is rejected.
 //! In Redis: functions.c.
 
-use super::scripting::{COUNTED, SCRIPTED, not_busy};
+use super::scripting::{COUNTED_KEYS, SCRIPT_FLAGS, not_busy};
 use super::table::node;
 use super::unsimulated::unsimulated;
 use super::{Call, Command, Outcome};
-use slotlab_keyspace::arguments::{is, text};
+use slotlab_keyspace::arguments::{is_keyword, text};
 use slotlab_keyspace::row::{CommandFlags, data, help};
-use slotlab_keyspace::{CommandError, CommandResult, Db, KeyPlaces, dump};
+use slotlab_keyspace::{CommandError, CommandResult, Db, KeyPositions, dump};
 use crate::node::Node;
 use slotlab_common::primitives::{Argv, Reply};
 
@@ -18,38 +18,38 @@ const WRITE: CommandFlags = CommandFlags::NOSCRIPT.or(CommandFlags::WRITE);
 const DENIED: CommandFlags = WRITE.or(CommandFlags::DENYOOM);
 
 pub(super) const SUBCOMMANDS: &[Command] = &[
-    node("function|delete", 3, WRITE, KeyPlaces::None, |_, _| {
+    node("function|delete", 3, WRITE, KeyPositions::None, |_, _| {
         CommandError::text("ERR Library not found").into()
     }),
-    node("function|dump", 2, CommandFlags::NOSCRIPT, KeyPlaces::None, |_, _| {
+    node("function|dump", 2, CommandFlags::NOSCRIPT, KeyPositions::None, |_, _| {
         Reply::Bulk(dump::payload(Vec::new())).into()
     }),
-    data("function|flush", -2, WRITE, KeyPlaces::None, flush),
+    data("function|flush", -2, WRITE, KeyPositions::None, flush),
     help("function|help"),
     node(
         "function|kill",
         2,
         CommandFlags::NOSCRIPT.or(CommandFlags::ALLOW_BUSY),
-        KeyPlaces::None,
+        KeyPositions::None,
         not_busy,
     ),
-    node("function|list", -2, CommandFlags::NOSCRIPT, KeyPlaces::None, |_, _| {
+    node("function|list", -2, CommandFlags::NOSCRIPT, KeyPositions::None, |_, _| {
         Reply::Array(Vec::new()).into()
     }),
-    unsimulated("function|load", -3, DENIED, KeyPlaces::None),
-    data("function|restore", -3, DENIED, KeyPlaces::None, restore),
+    unsimulated("function|load", -3, DENIED, KeyPositions::None),
+    data("function|restore", -3, DENIED, KeyPositions::None, restore),
     node(
         "function|stats",
         2,
         CommandFlags::NOSCRIPT.or(CommandFlags::ALLOW_BUSY),
-        KeyPlaces::None,
+        KeyPositions::None,
         stats,
     ),
 ];
 
 pub(super) const COMMANDS: &[Command] = &[
-    node("fcall", -3, SCRIPTED, COUNTED, fcall),
-    node("fcall_ro", -3, SCRIPTED.or(CommandFlags::READONLY), COUNTED, fcall),
+    node("fcall", -3, SCRIPT_FLAGS, COUNTED_KEYS, fcall),
+    node("fcall_ro", -3, SCRIPT_FLAGS.or(CommandFlags::READONLY), COUNTED_KEYS, fcall),
 ];
 
 fn fcall(node: &mut Node, call: &mut Call<'_>) -> Outcome {
@@ -69,7 +69,7 @@ fn stats(_: &mut Node, _: &mut Call<'_>) -> Outcome {
 fn flush(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     match &argv[2..] {
         [] => {}
-        [how] if is(how, "async") || is(how, "sync") => {}
+        [how] if is_keyword(how, "async") || is_keyword(how, "sync") => {}
         [_] => {
             return Err(CommandError::text("ERR FUNCTION FLUSH only supports SYNC|ASYNC option"));
         }
@@ -83,7 +83,7 @@ fn flush(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
 fn restore(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     match &argv[3..] {
         [] => {}
-        [policy] if ["flush", "append", "replace"].iter().any(|known| is(policy, known)) => {}
+        [policy] if ["flush", "append", "replace"].iter().any(|known| is_keyword(policy, known)) => {}
         [_] => {
             let text =
                 "ERR Wrong restore policy given, value should be either FLUSH, APPEND or REPLACE.";
@@ -91,7 +91,7 @@ fn restore(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
         }
         _ => return Err(CommandError::WrongArity("function|restore".into())),
     }
-    if !dump::is_whole(&argv[2]) {
+    if !dump::is_valid_payload(&argv[2]) {
         return Err(CommandError::text("ERR DUMP payload version or checksum are wrong"));
     }
     if dump::payload(Vec::new()).len() < argv[2].len() {

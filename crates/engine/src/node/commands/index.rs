@@ -27,7 +27,7 @@ static BY_NAME: [&Command; ROWS] = {
         let mut rows = *family;
         while let [row, rest @ ..] = rows {
             let mut at = len;
-            while 0 < at && comes_before(row.name, sorted[at - 1].name) {
+            while 0 < at && const_less_than(row.name, sorted[at - 1].name) {
                 sorted[at] = sorted[at - 1];
                 at -= 1;
             }
@@ -40,7 +40,7 @@ static BY_NAME: [&Command; ROWS] = {
 };
 
 /// Compares strings like `<`, which is not available in constant evaluation. Panics on equal names.
-const fn comes_before(one: &str, other: &str) -> bool {
+const fn const_less_than(one: &str, other: &str) -> bool {
     let (mut one, mut other) = (one.as_bytes(), other.as_bytes());
     while let ([a, after_a @ ..], [b, after_b @ ..]) = (one, other) {
         if *a != *b {
@@ -73,11 +73,11 @@ pub(super) fn look_up(profile: Profile, argv: &[Bytes]) -> Result<&'static Comma
         .subcommands
         .iter()
         .find(|row| row.short_name() == sub)
-        .ok_or_else(|| CommandError::UnknownSubcommand { sub: clipped(&argv[1]), of: command.name })
+        .ok_or_else(|| CommandError::UnknownSubcommand { sub: truncate_name(&argv[1]), of: command.name })
 }
 
 /// Names in errors are cut at 128 bytes.
-fn clipped(word: &[u8]) -> String {
+fn truncate_name(word: &[u8]) -> String {
     text(&word[..word.len().min(128)])
 }
 
@@ -90,7 +90,7 @@ fn unknown(argv: &[Bytes]) -> CommandError {
         }
         args += &format!("'{}' ", text(&arg[..arg.len().min(room)]));
     }
-    let name = clipped(&argv[0]);
+    let name = truncate_name(&argv[0]);
     CommandError::text(format!("ERR unknown command '{name}', with args beginning with: {args}"))
 }
 
@@ -106,7 +106,7 @@ pub(crate) fn command_of(argv: &Argv) -> Option<&'static Command> {
 /// If `argv` is empty.
 pub fn keys_of(argv: &Argv) -> Vec<Bytes> {
     let Some(command) = command_of(argv) else { return Vec::new() };
-    let places = command.keys.places(argv);
+    let places = command.keys.indices(argv);
     places.into_iter().filter_map(|at| argv.get(at).cloned()).collect()
 }
 

@@ -129,7 +129,7 @@ fn memory(node: &Node, _: Time) -> String {
         _ => 0,
     };
     let known = |name: &&'static str| match (*name, name.strip_suffix("_human")) {
-        (_, Some(name)) => human(number(name)),
+        (_, Some(name)) => human_bytes(number(name)),
         ("maxmemory_policy", _) => setting("maxmemory-policy"),
         ("mem_allocator", _) => "jemalloc-5.3.0".into(),
         ("used_memory_peak_perc", _) => format!("{:.2}%", 100.0 * used as f64 / peak as f64),
@@ -141,7 +141,7 @@ fn memory(node: &Node, _: Time) -> String {
 }
 
 /// Formats a size such as `1.81M`. In Redis: `bytesToHuman`.
-fn human(bytes: u64) -> String {
+fn human_bytes(bytes: u64) -> String {
     let power = bytes.checked_ilog2().unwrap_or(0) / 10;
     match power.checked_sub(1).and_then(|at| ["K", "M", "G", "T", "P"].get(at as usize)) {
         Some(unit) => format!("{:.2}{unit}", bytes as f64 / (1u64 << (10 * power)) as f64),
@@ -247,7 +247,7 @@ fn counters(node: &Node, now: Time) -> String {
     let stats = &node.clients.stats;
     let syncs = node.replication.syncs();
     let [channels, patterns, shard_channels] = node.clients.subscriptions.names();
-    let [keys, items, prefixes] = node.clients.kept.totals();
+    let [keys, items, prefixes] = node.clients.tracked_keys.totals();
     let replication = node.replication.traffic();
     let [input, output] = stats.traffic(replication);
     let [commands, input_rate, output_rate, repl_input_rate, repl_output_rate] = stats.rates();

@@ -52,14 +52,14 @@ fn value(node: &Node, now: Time, name: &str) -> Option<String> {
         }
         "slowlog_commands_time_ms_max" => millis(node.slowlog.totals.max_us),
         "slowlog_commands_time_ms_sum" => millis(node.slowlog.totals.sum_us),
-        _ => of_cluster(node, name)
-            .or_else(|| of_clients(node, now, name))
+        _ => cluster_field(node, name)
+            .or_else(|| clients_field(node, now, name))
             .or_else(|| counter(node, now, name))?
             .to_string(),
     })
 }
 
-fn of_cluster(node: &Node, name: &str) -> Option<u64> {
+fn cluster_field(node: &Node, name: &str) -> Option<u64> {
     let flagged = |flag, voting: bool| {
         let peers = node
             .cluster
@@ -82,7 +82,7 @@ fn of_cluster(node: &Node, name: &str) -> Option<u64> {
     })
 }
 
-fn of_clients(node: &Node, now: Time, name: &str) -> Option<u64> {
+fn clients_field(node: &Node, now: Time, name: &str) -> Option<u64> {
     let clients = || node.clients.iter().map(|(_, client)| client);
     let watching = || clients().filter(|client| !client.watched.is_empty() && !client.watch_broken);
     Some(match name {
@@ -90,7 +90,7 @@ fn of_clients(node: &Node, now: Time, name: &str) -> Option<u64> {
             node.clients.iter().filter(|(conn, _)| node.clients.is_subscriber(*conn)).count() as u64
         }
         "active_clients" => {
-            clients().filter(|it| it.has_asked && now < it.asked + ACTIVE_FOR).count() as u64
+            clients().filter(|it| it.has_sent_request && now < it.last_interaction + ACTIVE_FOR).count() as u64
         }
         "watching_clients" => watching().count() as u64,
         "total_watched_keys" => {
@@ -164,7 +164,7 @@ fn awaited_keys(client: &Client) -> &[bytes::Bytes] {
 
 /// Whether the client is blocked in `XREADGROUP`, which also unblocks when its key is deleted.
 fn waits_in_group(client: &Client) -> bool {
-    matches!(&client.blocked, Some(Blocked::Keys { wants: BlockedOperation::Read(reader), .. }) if reader.by.is_some())
+    matches!(&client.blocked, Some(Blocked::Keys { operation: BlockedOperation::Read(reader), .. }) if reader.group.is_some())
 }
 
 fn distinct<'a>(keys: impl Iterator<Item = &'a bytes::Bytes>) -> u64 {

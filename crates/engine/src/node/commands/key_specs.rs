@@ -3,7 +3,7 @@
 //! A specification has two steps: where the search begins (`begin_search`), and how to find the keys from there
 //! (`find_keys`). In Redis: `keySpec` (server.h), `getKeysUsingKeySpecs` (db.c).
 
-use slotlab_keyspace::arguments::is;
+use slotlab_keyspace::arguments::is_keyword;
 use slotlab_common::model::config::strict_integer;
 use slotlab_common::primitives::Reply;
 use bytes::Bytes;
@@ -52,7 +52,7 @@ enum FindKeys {
 
 /// The arguments do not fit the specification, or the specification is unknown or incomplete.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) struct Unclear;
+pub(super) struct KeySpecError;
 
 impl KeySpec {
     /// Parses tab-separated flags, steps and notes, such as `RO access`, `index 1`, `range 0 1 0`.
@@ -85,11 +85,11 @@ impl KeySpec {
         map(notes.into_iter().chain(rest))
     }
     /// The argument indexes of the keys in a request.
-    pub(super) fn places(&self, words: &[Bytes]) -> Result<Vec<usize>, Unclear> {
-        let Some(begin) = self.begin.place(words)? else { return Ok(Vec::new()) };
+    pub(super) fn key_indices(&self, words: &[Bytes]) -> Result<Vec<usize>, KeySpecError> {
+        let Some(begin) = self.begin.start_index(words)? else { return Ok(Vec::new()) };
         let len = words.len() as i64;
         let (first, last, step) = match self.find {
-            FindKeys::Unknown => return Err(Unclear),
+            FindKeys::Unknown => return Err(KeySpecError),
             FindKeys::Range { last, step, .. } if 0 <= last => (begin, begin + last, step),
             FindKeys::Range { last, step, limit: 0 } => (begin, len + last, step),
             FindKeys::Range { last, step, limit } => {
@@ -100,11 +100,11 @@ impl KeySpec {
                 let count = word.and_then(|word| strict_integer(word)).filter(|count| 0 <= *count);
                 let first = begin + first;
                 // Redis keeps the number in C's `int`.
-                (first, first + i64::from(count.ok_or(Unclear)? as i32) - 1, step)
+                (first, first + i64::from(count.ok_or(KeySpecError)? as i32) - 1, step)
             }
         };
         if len <= last || last < first || len <= first || self.has("incomplete") {
-            return Err(Unclear);
+            return Err(KeySpecError);
         }
         Ok((first..=last).step_by(step.max(1) as usize).map(|place| place as usize).collect())
     }
@@ -128,9 +128,9 @@ impl BeginSearch {
             ),
         }
     }
-    fn place(self, words: &[Bytes]) -> Result<Option<i64>, Unclear> {
+    fn start_index(self, words: &[Bytes]) -> Result<Option<i64>, KeySpecError> {
         match self {
-            BeginSearch::Unknown => Err(Unclear),
+            BeginSearch::Unknown => Err(KeySpecError),
             BeginSearch::Index(at) => Ok(Some(at)),
             BeginSearch::Keyword { keyword, start } => {
                 let len = words.len() as i64;
@@ -140,7 +140,7 @@ impl BeginSearch {
                     1.. => (start..len - 1).collect(),
                     _ => (2..=len + start).rev().collect(),
                 };
-                let found = from_there.into_iter().find(|&at| is(&words[at as usize], keyword));
+                let found = from_there.into_iter().find(|&at| is_keyword(&words[at as usize], keyword));
                 Ok(found.map(|at| at + 1))
             }
         }

@@ -4,7 +4,7 @@
 //! `getClientType` (networking.c).
 
 use super::{Call, Outcome};
-use slotlab_keyspace::arguments::{is, text};
+use slotlab_keyspace::arguments::{is_keyword, text};
 use slotlab_keyspace::{CommandError, CommandResult};
 use slotlab_common::model::config::strict_integer;
 use crate::node::Node;
@@ -19,7 +19,7 @@ struct Filter {
     address: Option<String>,
     local: Option<String>,
     id: Option<u64>,
-    of_type: Option<ClientType>,
+    client_type: Option<ClientType>,
     user: Option<Bytes>,
     skip_me: bool,
 }
@@ -30,7 +30,7 @@ struct Candidate {
     address: String,
     local: String,
     id: Option<u64>,
-    of_type: ClientType,
+    client_type: ClientType,
     user: Option<Bytes>,
 }
 
@@ -44,27 +44,27 @@ impl Filter {
             let [name, value] = pair else { return Err(CommandError::Syntax) };
             match String::from_utf8_lossy(name).to_ascii_lowercase().as_str() {
                 "id" => filter.id = Some(id(value)?),
-                "type" => filter.of_type = Some(of_type(value)?),
+                "type" => filter.client_type = Some(of_type(value)?),
                 "addr" => filter.address = Some(text(value)),
                 "laddr" => filter.local = Some(text(value)),
                 "user" if node.users.get(value).is_some() => filter.user = Some(value.clone()),
                 "user" => {
                     return Err(CommandError::text(format!("ERR No such user '{}'", text(value))));
                 }
-                "skipme" if is(value, "yes") => filter.skip_me = true,
-                "skipme" if is(value, "no") => filter.skip_me = false,
+                "skipme" if is_keyword(value, "yes") => filter.skip_me = true,
+                "skipme" if is_keyword(value, "no") => filter.skip_me = false,
                 _ => return Err(CommandError::Syntax),
             }
         }
         Ok(filter)
     }
 
-    fn hits(&self, candidate: &Candidate, me: ConnId) -> bool {
+    fn matches(&self, candidate: &Candidate, me: ConnId) -> bool {
         let same = |wanted: &Option<String>, is: &str| wanted.as_ref().is_none_or(|w| w == is);
         same(&self.address, &candidate.address)
             && same(&self.local, &candidate.local)
             && self.id.is_none_or(|id| candidate.id == Some(id))
-            && self.of_type.is_none_or(|of_type| of_type == candidate.of_type)
+            && self.client_type.is_none_or(|of_type| of_type == candidate.client_type)
             && (self.user.is_none() || self.user == candidate.user)
             && !(self.skip_me && candidate.conn == me)
     }
@@ -88,10 +88,10 @@ fn close_all(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
     let filter = Filter::read(node, &call.argv[2..])?;
     let victims: Vec<Candidate> = candidates(node)
         .into_iter()
-        .filter(|candidate| filter.hits(candidate, call.conn))
+        .filter(|candidate| filter.matches(candidate, call.conn))
         .collect();
     for victim in &victims {
-        if victim.of_type == ClientType::Master {
+        if victim.client_type == ClientType::Master {
             node.drop_master_link(call.now, call.out);
         } else if victim.conn == call.conn {
             if let Some(client) = node.clients.get_mut(victim.conn) {
@@ -114,7 +114,7 @@ fn candidates(node: &Node) -> Vec<Candidate> {
         address: client.peer.to_string(),
         local: client.local.to_string(),
         id: Some(client.id),
-        of_type: node.clients.type_of(conn, &node.replication),
+        client_type: node.clients.type_of(conn, &node.replication),
         user: Some(client.user.clone()),
     });
     let master = node.replication.master_link().map(|(conn, master)| Candidate {
@@ -122,7 +122,7 @@ fn candidates(node: &Node) -> Vec<Candidate> {
         address: master.to_string(),
         local: String::new(),
         id: None,
-        of_type: ClientType::Master,
+        client_type: ClientType::Master,
         user: None,
     });
     clients.chain(master).collect()

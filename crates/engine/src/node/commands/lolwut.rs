@@ -5,20 +5,20 @@
 use super::table::node;
 use super::unsimulated::not_simulated;
 use super::{Call, Command, Outcome};
-use slotlab_keyspace::KeyPlaces;
-use slotlab_keyspace::arguments::{int, is};
+use slotlab_keyspace::KeyPositions;
+use slotlab_keyspace::arguments::{int, is_keyword};
 use slotlab_keyspace::row::READ_FAST;
 use crate::node::Node;
 use slotlab_common::primitives::Reply;
 
-pub(super) const COMMANDS: &[Command] = &[node("lolwut", -1, READ_FAST, KeyPlaces::None, lolwut)];
+pub(super) const COMMANDS: &[Command] = &[node("lolwut", -1, READ_FAST, KeyPositions::None, lolwut)];
 
 /// A version that has no drawing replies with only its version number.
 fn lolwut(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     let major =
         node.profile.version().split('.').next().and_then(|it| it.parse().ok()).unwrap_or(0);
     let version = match &call.argv[1..] {
-        [word, version, ..] if is(word, "version") => match int(version) {
+        [word, version, ..] if is_keyword(word, "version") => match int(version) {
             Ok(version) => version as u32,
             Err(refused) => return refused.into(),
         },

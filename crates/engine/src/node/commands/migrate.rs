@@ -9,9 +9,9 @@ use super::index::look_up;
 use super::monitor::MonitorSource;
 use super::table::node;
 use super::{Call, Command, Outcome};
-use slotlab_keyspace::arguments::{int, is, text};
+use slotlab_keyspace::arguments::{int, is_keyword, text};
 use slotlab_keyspace::row::CommandFlags;
-use slotlab_keyspace::{CommandError, Db, KeyPlaces};
+use slotlab_keyspace::{CommandError, Db, KeyPositions};
 use crate::node::Node;
 use crate::node::clients::{Blocked, Clients};
 use crate::node::io::{ConnId, Outbox};
@@ -25,7 +25,7 @@ pub(super) const COMMANDS: &[Command] = &[node(
     "migrate",
     -6,
     CommandFlags::WRITE.or(CommandFlags::MOVABLE),
-    KeyPlaces::Migrate,
+    KeyPositions::Migrate,
     migrate,
 )];
 
@@ -39,7 +39,7 @@ fn migrate(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     };
     let expired = node.expired_key_policy(call.now);
     let mut db = Db::new(&mut node.keyspace, call.now, &mut node.rng, expired, true);
-    db.published = node.config.notify_keyspace_events;
+    db.enabled_events = node.config.notify_keyspace_events;
     let keys: Vec<Bytes> = request.keys.iter().filter(|key| db.look_up(key)).cloned().collect();
     let effects = db.finish(&call.argv);
     node.note_effects(effects, Some(call.conn));
@@ -51,7 +51,7 @@ fn migrate(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     let (Some(ip), Some(port)) = (target, port) else {
         return CommandError::text("IOERR error or timeout connecting to the client").into();
     };
-    if call.shown == MonitorSource::ByScript {
+    if call.monitor_source == MonitorSource::ByScript {
         return CommandError::text("ERR MIGRATE inside a script is not simulated").into();
     }
     node.clients.block(call.conn, Blocked::Migration);
@@ -74,16 +74,16 @@ fn parse(argv: &[Bytes]) -> Result<MigrateRequest, CommandError> {
     };
     let mut words = argv[6..].iter();
     while let Some(word) = words.next() {
-        if is(word, "copy") {
+        if is_keyword(word, "copy") {
             request.copy = true;
-        } else if is(word, "replace") {
+        } else if is_keyword(word, "replace") {
             request.replace = true;
-        } else if is(word, "auth") {
+        } else if is_keyword(word, "auth") {
             request.auth = vec![words.next().ok_or(CommandError::Syntax)?.clone()];
-        } else if is(word, "auth2") {
+        } else if is_keyword(word, "auth2") {
             let user = words.next().ok_or(CommandError::Syntax)?.clone();
             request.auth = vec![user, words.next().ok_or(CommandError::Syntax)?.clone()];
-        } else if is(word, "keys") {
+        } else if is_keyword(word, "keys") {
             if !argv[3].is_empty() {
                 return Err(CommandError::text(
                     "ERR When using MIGRATE KEYS option, the key argument must be set to the empty \
@@ -119,7 +119,7 @@ impl Node {
         self.in_clients(now, out, Clients::publish_events);
         let words = std::iter::once(Bytes::from("DEL")).chain(keys.iter().cloned());
         self.clients.effects.push(Argv::new(words));
-        self.persistence.changed(keys.len() as u64);
+        self.persistence.add_changes(keys.len() as u64);
         if !self.clients.is_in_transaction() {
             self.propagate_effects(now, out);
         }
@@ -132,15 +132,15 @@ impl Node {
         migrated: Migrated,
         out: &mut Outbox,
     ) {
-        let Migrated { client, argv, gone, reply } = migrated;
-        self.delete_migrated(now, &gone, out);
+        let Migrated { client, argv, moved_keys, reply } = migrated;
+        self.delete_migrated(now, &moved_keys, out);
         self.record_finished_command(now, client, &argv, &reply, out);
         if self.clients.is_in_transaction() {
             self.resume_exec(now, client, reply, out);
         } else {
             let offset = self.replication.offset();
             if let Some(client) = self.clients.get_mut(client) {
-                client.wrote_to = offset;
+                client.write_offset = offset;
             }
             self.unblock(now, client, reply, out);
         }
@@ -165,7 +165,7 @@ impl Node {
     ) {
         self.show_command_of(now, by, argv, out);
         if let Ok(command) = look_up(self.profile, argv) {
-            self.clients.stats.count_call(command.name, Outcome::Reply(reply.clone()).ending());
+            self.clients.stats.count_call(command.name, Outcome::Reply(reply.clone()).status());
         }
     }
 
@@ -181,7 +181,7 @@ impl Node {
         self.record_finished_command(now, conn, &Argv::from("EXEC"), &Reply::OK, out);
         self.after_run(now, conn, (Outcome::Silent, None), out);
         if let Some(client) = self.clients.get_mut(conn) {
-            client.silence.next();
+            client.reply_mode.next();
         }
         self.process_waiting(now, conn, out);
     }

@@ -62,12 +62,12 @@ pub use index::{find, keys_of};
 pub use table::Command;
 
 use slotlab_keyspace::commands as data;
-use crate::node::clients::Ending;
+use crate::node::clients::CommandStatus;
 use crate::node::io::{ConnId, Outbox};
 use slotlab_common::primitives::{Argv, Reply, Time};
 
 /// The error for a write to a master that has too few replicas (`min-replicas-to-write`).
-pub(in crate::node) const FEW_REPLICAS: &str = "NOREPLICAS Not enough good replicas to write.";
+pub(in crate::node) const NO_REPLICAS_ERROR: &str = "NOREPLICAS Not enough good replicas to write.";
 
 /// The result of a command handler that has access to the whole node.
 #[derive(Clone, PartialEq, Debug)]
@@ -82,11 +82,11 @@ pub enum Outcome {
 
 impl Outcome {
     /// How the outcome is counted in `INFO`'s command statistics.
-    fn ending(&self) -> Ending {
+    fn status(&self) -> CommandStatus {
         match self {
-            Outcome::Reply(Reply::Error(_)) => Ending::Failed,
-            Outcome::Reply(_) | Outcome::Silent => Ending::Done,
-            Outcome::Blocked => Ending::Waits,
+            Outcome::Reply(Reply::Error(_)) => CommandStatus::Failed,
+            Outcome::Reply(_) | Outcome::Silent => CommandStatus::Done,
+            Outcome::Blocked => CommandStatus::Blocked,
         }
     }
 }
@@ -122,7 +122,7 @@ pub struct Call<'a> {
     /// Whether the command may block. False inside `EXEC` or a script.
     pub may_block: bool,
     /// How `MONITOR` shows the command.
-    pub(in crate::node) shown: monitor::MonitorSource,
+    pub(in crate::node) monitor_source: monitor::MonitorSource,
     /// The outbox that receives the command's effects.
     pub out: &'a mut Outbox,
 }

@@ -10,9 +10,9 @@
 use super::index::look_up;
 use super::table::node;
 use super::{Call, Command, Outcome};
-use slotlab_keyspace::arguments::{int, is};
+use slotlab_keyspace::arguments::{int, is_keyword};
 use slotlab_keyspace::row::CommandFlags;
-use slotlab_keyspace::{CommandError, KeyPlaces};
+use slotlab_keyspace::{CommandError, KeyPositions};
 use crate::node::Node;
 use crate::node::clients::Clients;
 use crate::node::io::{ConnId, Outbox};
@@ -26,7 +26,7 @@ pub(super) const COMMANDS: &[Command] = &[node(
         .or(CommandFlags::NOSCRIPT)
         .or(CommandFlags::LOADING)
         .or(CommandFlags::STALE),
-    KeyPlaces::None,
+    KeyPositions::None,
     monitor,
 )];
 
@@ -41,7 +41,7 @@ pub(in crate::node) enum MonitorSource {
     /// With `lua` in place of an address.
     ByScript,
     /// Not at all: it was already shown when its client blocked.
-    Already,
+    AlreadyShown,
 }
 
 fn monitor(node: &mut Node, call: &mut Call<'_>) -> Outcome {
@@ -63,7 +63,7 @@ impl Node {
     pub(super) fn show_now(&mut self, call: &mut Call<'_>) {
         if !self.clients.monitors.is_empty() {
             let line = whole_line(&self.clients, call);
-            self.in_clients(call.now, call.out, |clients, cx| clients.show(line, cx));
+            self.in_clients(call.now, call.out, |clients, cx| clients.feed_monitors(line, cx));
         }
     }
 
@@ -80,7 +80,7 @@ impl Node {
         };
         if !self.clients.monitors.is_empty() {
             self.in_clients(now, out, |clients, cx| {
-                clients.show(Some(line(now, &by.to_string(), command, argv)), cx)
+                clients.feed_monitors(Some(line(now, &by.to_string(), command, argv)), cx)
             });
         }
     }
@@ -99,14 +99,14 @@ impl Node {
         let command = look_up(self.profile, argv).ok();
         let command = command.filter(|command| !command.flags.has(HIDDEN));
         self.in_clients(now, out, |clients, cx| {
-            clients.show(command.map(|command| line(now, &master.to_string(), command, argv)), cx)
+            clients.feed_monitors(command.map(|command| line(now, &master.to_string(), command, argv)), cx)
         });
     }
 }
 
 /// The `MONITOR` line for a command that is about to run. `None` if it is hidden or there are no monitors.
-pub(super) fn line_of(clients: &Clients, call: &Call<'_>) -> Option<Reply> {
-    let hidden = call.command.flags.has(HIDDEN) || call.shown == MonitorSource::Already;
+pub(super) fn monitor_line(clients: &Clients, call: &Call<'_>) -> Option<Reply> {
+    let hidden = call.command.flags.has(HIDDEN) || call.monitor_source == MonitorSource::AlreadyShown;
     if hidden || clients.monitors.is_empty() {
         return None;
     }
@@ -114,9 +114,9 @@ pub(super) fn line_of(clients: &Clients, call: &Call<'_>) -> Option<Reply> {
 }
 
 fn whole_line(clients: &Clients, call: &Call<'_>) -> Option<Reply> {
-    let by = match call.shown {
+    let by = match call.monitor_source {
         MonitorSource::ByScript => "lua".to_owned(),
-        MonitorSource::ByClient | MonitorSource::Already => clients.peer(call.conn)?.to_string(),
+        MonitorSource::ByClient | MonitorSource::AlreadyShown => clients.peer(call.conn)?.to_string(),
     };
     Some(line(call.now, &by, call.command, &call.argv))
 }
@@ -124,7 +124,7 @@ fn whole_line(clients: &Clients, call: &Call<'_>) -> Option<Reply> {
 /// Formats a line such as `1700000000.000000 [0 127.0.0.1:50000] "get" "key"`.
 fn line(now: Time, by: &str, command: &Command, argv: &Argv) -> Reply {
     let mut text = format!("{}.{:06} [0 {by}]", now.0 / 1_000_000, now.0 % 1_000_000).into_bytes();
-    let secret = secrets(command, argv);
+    let secret = secret_indices(command, argv);
     for (place, word) in argv.iter().enumerate() {
         text.push(b' ');
         quote::quoted(if secret.contains(&place) { REDACTED } else { word }, &mut text);
@@ -140,7 +140,7 @@ const MIGRATE_OPTIONS: &[OptionSpec] =
     &[("copy", 0, false), ("replace", 0, false), ("auth", 1, true), ("auth2", 2, true)];
 
 /// The indexes of the arguments to redact. The search stops where the command's own parsing would.
-pub(super) fn secrets(command: &Command, argv: &Argv) -> Vec<usize> {
+pub(super) fn secret_indices(command: &Command, argv: &Argv) -> Vec<usize> {
     match command.name {
         "auth" if argv.len() <= 3 => (1..argv.len()).collect(),
         "hello" if argv.get(1).is_some_and(|word| matches!(int(word), Ok(2 | 3))) => {
@@ -155,7 +155,7 @@ pub(super) fn secrets(command: &Command, argv: &Argv) -> Vec<usize> {
 fn secret_values(argv: &Argv, mut at: usize, options: &[OptionSpec]) -> Vec<usize> {
     let mut places = Vec::new();
     while let Some(word) = argv.get(at) {
-        let known = options.iter().find(|(name, ..)| is(word, name));
+        let known = options.iter().find(|(name, ..)| is_keyword(word, name));
         let Some((_, values, secret)) = known.filter(|(_, values, _)| at + values < argv.len())
         else {
             break;

@@ -6,7 +6,7 @@
 use super::table::node;
 use super::{Call, Command, Outcome};
 use slotlab_keyspace::row::{CommandFlags, group, help, key, keys_from};
-use slotlab_keyspace::{CommandError, KeyPlaces};
+use slotlab_keyspace::{CommandError, KeyPositions};
 use slotlab_common::primitives::glob::matches;
 use crate::node::Node;
 use crate::node::clients::ChannelKind;
@@ -24,10 +24,10 @@ const INTROSPECTION: CommandFlags =
     CommandFlags::PUBSUB.or(CommandFlags::LOADING).or(CommandFlags::STALE);
 
 pub(super) const COMMANDS: &[Command] = &[
-    node("subscribe", -2, SUBSCRIBING, KeyPlaces::None, |node, call| {
+    node("subscribe", -2, SUBSCRIBING, KeyPositions::None, |node, call| {
         subscribe(node, call, ChannelKind::Channel)
     }),
-    node("psubscribe", -2, SUBSCRIBING, KeyPlaces::None, |node, call| {
+    node("psubscribe", -2, SUBSCRIBING, KeyPositions::None, |node, call| {
         subscribe(node, call, ChannelKind::Pattern)
     }),
     node(
@@ -37,10 +37,10 @@ pub(super) const COMMANDS: &[Command] = &[
         keys_from(1),
         |node, call| subscribe(node, call, ChannelKind::Shard),
     ),
-    node("unsubscribe", -1, SUBSCRIBING, KeyPlaces::None, |node, call| {
+    node("unsubscribe", -1, SUBSCRIBING, KeyPositions::None, |node, call| {
         unsubscribe(node, call, ChannelKind::Channel)
     }),
-    node("punsubscribe", -1, SUBSCRIBING, KeyPlaces::None, |node, call| {
+    node("punsubscribe", -1, SUBSCRIBING, KeyPositions::None, |node, call| {
         unsubscribe(node, call, ChannelKind::Pattern)
     }),
     node(
@@ -54,7 +54,7 @@ pub(super) const COMMANDS: &[Command] = &[
         "publish",
         3,
         PUBLISHING.or(CommandFlags::MAY_REPLICATE),
-        KeyPlaces::None,
+        KeyPositions::None,
         |node, call| publish(node, call, ChannelKind::Channel),
     ),
     node(
@@ -68,20 +68,20 @@ pub(super) const COMMANDS: &[Command] = &[
         "pubsub",
         -2,
         &[
-            node("pubsub|channels", -2, INTROSPECTION, KeyPlaces::None, |node, call| {
+            node("pubsub|channels", -2, INTROSPECTION, KeyPositions::None, |node, call| {
                 list(node, call, ChannelKind::Channel)
             }),
-            node("pubsub|shardchannels", -2, INTROSPECTION, KeyPlaces::None, |node, call| {
+            node("pubsub|shardchannels", -2, INTROSPECTION, KeyPositions::None, |node, call| {
                 list(node, call, ChannelKind::Shard)
             }),
-            node("pubsub|numsub", -2, INTROSPECTION, KeyPlaces::None, |node, call| {
+            node("pubsub|numsub", -2, INTROSPECTION, KeyPositions::None, |node, call| {
                 count(node, call, ChannelKind::Channel)
             }),
-            node("pubsub|shardnumsub", -2, INTROSPECTION, KeyPlaces::None, |node, call| {
+            node("pubsub|shardnumsub", -2, INTROSPECTION, KeyPositions::None, |node, call| {
                 count(node, call, ChannelKind::Shard)
             }),
             help("pubsub|help"),
-            node("pubsub|numpat", 2, INTROSPECTION, KeyPlaces::None, |node, _| {
+            node("pubsub|numpat", 2, INTROSPECTION, KeyPositions::None, |node, _| {
                 let patterns = node.clients.subscriptions.of(ChannelKind::Pattern).len();
                 Reply::Int(patterns as i64).into()
             }),

@@ -17,7 +17,7 @@ use crate::node::io::{ConnId, Outbox};
 use slotlab_common::primitives::{Argv, Reply, Time};
 use bytes::Bytes;
 
-const STREAM_IS_GONE: &str = "UNBLOCKED the stream key no longer exists";
+const STREAM_DELETED: &str = "UNBLOCKED the stream key no longer exists";
 
 impl Node {
     /// Serves the clients that wait for keys which changed.
@@ -35,8 +35,8 @@ impl Node {
         for (place, conn) in self.clients.waiting_for(key) {
             let blocked = self.clients.get(conn).and_then(|client| client.blocked.clone());
             match blocked {
-                Some(Blocked::Keys { wants, keys, place: still, .. }) if still == place => {
-                    self.serve_one(now, conn, (wants, &keys), (key, holds), out);
+                Some(Blocked::Keys { operation, keys, seq: still, .. }) if still == place => {
+                    self.serve_one(now, conn, (operation, &keys), (key, holds), out);
                 }
                 // Serving an earlier client has already ended this wait.
                 _ => {}
@@ -54,7 +54,7 @@ impl Node {
     ) {
         match wants {
             BlockedOperation::Pop(argv) if holds == Some(popped_type(&argv)) => {
-                self.pop_again(now, conn, with_only(&argv, key), out);
+                self.retry_pop(now, conn, with_only_key(&argv, key), out);
             }
             BlockedOperation::Pop(_) => {}
             BlockedOperation::Read(reader) if holds == Some("stream") => {
@@ -66,18 +66,18 @@ impl Node {
                     Err(refused) => self.serve(now, conn, reader.command(), error(&refused), out),
                 }
             }
-            BlockedOperation::Read(reader) if reader.by.is_some() => {
-                self.serve(now, conn, reader.command(), Reply::error(STREAM_IS_GONE), out);
+            BlockedOperation::Read(reader) if reader.group.is_some() => {
+                self.serve(now, conn, reader.command(), Reply::error(STREAM_DELETED), out);
             }
             BlockedOperation::Read(_) => {}
         }
     }
 
-    fn pop_again(&mut self, now: Time, conn: ConnId, argv: Argv, out: &mut Outbox) {
+    fn retry_pop(&mut self, now: Time, conn: ConnId, argv: Argv, out: &mut Outbox) {
         let Ok(command) = look_up(self.profile, &argv) else { return };
         // `may_block` is false so that a client that must keep waiting keeps its place in the queue.
         let mut call =
-            Call { now, conn, argv, command, may_block: false, shown: MonitorSource::Already, out };
+            Call { now, conn, argv, command, may_block: false, monitor_source: MonitorSource::AlreadyShown, out };
         // The command was counted when it blocked.
         let changes = self.persistence.changes();
         let outcome = self.handle(&mut call);
@@ -118,7 +118,7 @@ fn popped_type(argv: &Argv) -> &'static str {
 }
 
 /// Rewrites a blocking pop command so that `key` is its only key.
-fn with_only(argv: &Argv, key: &Bytes) -> Argv {
+fn with_only_key(argv: &Argv, key: &Bytes) -> Argv {
     let words: &[Bytes] = argv;
     let one = Bytes::from_static(b"1");
     match (lower(&words[0]).as_str(), words) {

@@ -10,9 +10,9 @@ mod syntax;
 use super::table::node;
 use super::unsimulated::not_simulated;
 use super::{Call, Command, Outcome};
-use slotlab_keyspace::arguments::{int, is, lower};
+use slotlab_keyspace::arguments::{int, is_keyword, lower};
 use slotlab_keyspace::row::{CommandFlags, group, help};
-use slotlab_keyspace::{CommandError, CommandResult, KeyPlaces};
+use slotlab_keyspace::{CommandError, CommandResult, KeyPositions};
 use crate::node::Node;
 use slotlab_common::primitives::Reply;
 use bytes::Bytes;
@@ -48,20 +48,20 @@ impl Scripts {
 }
 
 /// Flags of the commands that run a script or a function.
-pub(super) const SCRIPTED: CommandFlags = CommandFlags::NOSCRIPT
+pub(super) const SCRIPT_FLAGS: CommandFlags = CommandFlags::NOSCRIPT
     .or(CommandFlags::STALE)
     .or(CommandFlags::SKIP_MONITOR)
     .or(CommandFlags::NO_MANDATORY_KEYS)
     .or(CommandFlags::MOVABLE)
     .or(CommandFlags::RUNS_SCRIPT);
 /// Key positions of those commands: argument 2 gives the number of keys that follow it.
-pub(super) const COUNTED: KeyPlaces = KeyPlaces::Counted { count: 2, store: 0 };
+pub(super) const COUNTED_KEYS: KeyPositions = KeyPositions::Counted { count: 2, store: 0 };
 
 pub(super) const COMMANDS: &[Command] = &[
-    node("eval", -3, SCRIPTED.or(CommandFlags::MAY_REPLICATE), COUNTED, eval),
-    node("eval_ro", -3, SCRIPTED.or(CommandFlags::READONLY), COUNTED, eval),
-    node("evalsha", -3, SCRIPTED.or(CommandFlags::MAY_REPLICATE), COUNTED, evalsha),
-    node("evalsha_ro", -3, SCRIPTED.or(CommandFlags::READONLY), COUNTED, evalsha),
+    node("eval", -3, SCRIPT_FLAGS.or(CommandFlags::MAY_REPLICATE), COUNTED_KEYS, eval),
+    node("eval_ro", -3, SCRIPT_FLAGS.or(CommandFlags::READONLY), COUNTED_KEYS, eval),
+    node("evalsha", -3, SCRIPT_FLAGS.or(CommandFlags::MAY_REPLICATE), COUNTED_KEYS, evalsha),
+    node("evalsha_ro", -3, SCRIPT_FLAGS.or(CommandFlags::READONLY), COUNTED_KEYS, evalsha),
     group(
         "script",
         -2,
@@ -70,19 +70,19 @@ pub(super) const COMMANDS: &[Command] = &[
                 "script|load",
                 3,
                 CommandFlags::NOSCRIPT.or(CommandFlags::STALE),
-                KeyPlaces::None,
+                KeyPositions::None,
                 |node, call| node.scripts.load(&call.argv[2]).map(Reply::bulk).into(),
             ),
-            node("script|exists", -3, CommandFlags::NOSCRIPT, KeyPlaces::None, exists),
-            node("script|flush", -2, CommandFlags::NOSCRIPT, KeyPlaces::None, flush),
+            node("script|exists", -3, CommandFlags::NOSCRIPT, KeyPositions::None, exists),
+            node("script|flush", -2, CommandFlags::NOSCRIPT, KeyPositions::None, flush),
             node(
                 "script|kill",
                 2,
                 CommandFlags::NOSCRIPT.or(CommandFlags::ALLOW_BUSY),
-                KeyPlaces::None,
+                KeyPositions::None,
                 not_busy,
             ),
-            node("script|debug", 3, CommandFlags::NOSCRIPT, KeyPlaces::None, |node, call| {
+            node("script|debug", 3, CommandFlags::NOSCRIPT, KeyPositions::None, |node, call| {
                 match lower(&call.argv[2]).as_str() {
                     "no" => Reply::OK.into(),
                     "yes" | "sync" => not_simulated(node, call),
@@ -107,7 +107,7 @@ fn exists(node: &mut Node, call: &mut Call<'_>) -> Outcome {
 fn flush(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     match &call.argv[2..] {
         [] => {}
-        [how] if is(how, "async") || is(how, "sync") => {}
+        [how] if is_keyword(how, "async") || is_keyword(how, "sync") => {}
         _ => return CommandError::text("ERR SCRIPT FLUSH only support SYNC|ASYNC option").into(),
     }
     node.scripts = Scripts::default();

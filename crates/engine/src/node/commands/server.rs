@@ -5,9 +5,9 @@
 use super::table::node;
 use super::unsimulated::not_simulated;
 use super::{Call, Command, Outcome, command_info, config, debug, info};
-use slotlab_keyspace::arguments::{int, is, text};
+use slotlab_keyspace::arguments::{int, is_keyword, text};
 use slotlab_keyspace::row::{CommandFlags, group};
-use slotlab_keyspace::{CommandError, KeyPlaces};
+use slotlab_keyspace::{CommandError, KeyPositions};
 use crate::node::Node;
 use crate::node::clients::Blocked;
 use crate::node::dataset::Snapshot;
@@ -25,36 +25,36 @@ const LOADING_STALE: CommandFlags = CommandFlags::LOADING.or(CommandFlags::STALE
 const QUICK: CommandFlags = LOADING_STALE.or(CommandFlags::FAST);
 
 pub(super) const COMMANDS: &[Command] = &[
-    node("time", 1, QUICK, KeyPlaces::None, time),
-    node("lastsave", 1, QUICK, KeyPlaces::None, |node, _| {
+    node("time", 1, QUICK, KeyPositions::None, time),
+    node("lastsave", 1, QUICK, KeyPositions::None, |node, _| {
         Reply::Int(node.persistence().saved_at().unix_s() as i64).into()
     }),
     node(
         "role",
         1,
         LOADING_STALE.or(CommandFlags::NOSCRIPT).or(CommandFlags::FAST),
-        KeyPlaces::None,
+        KeyPositions::None,
         |node, _| node.replication.role_reply().into(),
     ),
-    node("wait", 3, CommandFlags::NOSCRIPT, KeyPlaces::None, wait),
-    node("info", -1, LOADING_STALE, KeyPlaces::None, info::info),
-    node("replconf", -1, ADMIN.or(CommandFlags::ALLOW_BUSY), KeyPlaces::None, replconf),
-    node("psync", -3, OFFLINE.or(CommandFlags::NO_MULTI), KeyPlaces::None, psync),
-    node("sync", 1, OFFLINE.or(CommandFlags::NO_MULTI), KeyPlaces::None, sync),
+    node("wait", 3, CommandFlags::NOSCRIPT, KeyPositions::None, wait),
+    node("info", -1, LOADING_STALE, KeyPositions::None, info::info),
+    node("replconf", -1, ADMIN.or(CommandFlags::ALLOW_BUSY), KeyPositions::None, replconf),
+    node("psync", -3, OFFLINE.or(CommandFlags::NO_MULTI), KeyPositions::None, psync),
+    node("sync", 1, OFFLINE.or(CommandFlags::NO_MULTI), KeyPositions::None, sync),
     node(
         "shutdown",
         -1,
         ADMIN.or(CommandFlags::NO_MULTI).or(CommandFlags::ALLOW_BUSY),
-        KeyPlaces::None,
+        KeyPositions::None,
         |node, call| optional(node.shutdown_command(call.now, call.conn, &call.argv, call.out)),
     ),
-    node("replicaof", 3, OFFLINE.or(CommandFlags::STALE), KeyPlaces::None, replicaof),
-    node("slaveof", 3, OFFLINE.or(CommandFlags::STALE), KeyPlaces::None, replicaof),
+    node("replicaof", 3, OFFLINE.or(CommandFlags::STALE), KeyPositions::None, replicaof),
+    node("slaveof", 3, OFFLINE.or(CommandFlags::STALE), KeyPositions::None, replicaof),
     node(
         "failover",
         -1,
         CommandFlags::ADMIN.or(CommandFlags::NOSCRIPT).or(CommandFlags::STALE),
-        KeyPlaces::None,
+        KeyPositions::None,
         |node, call| {
             if !node.config.cluster_enabled {
                 return not_simulated(node, call);
@@ -65,34 +65,34 @@ pub(super) const COMMANDS: &[Command] = &[
             .into()
         },
     ),
-    node("swapdb", 3, CommandFlags::WRITE.or(CommandFlags::FAST), KeyPlaces::None, |node, call| {
+    node("swapdb", 3, CommandFlags::WRITE.or(CommandFlags::FAST), KeyPositions::None, |node, call| {
         if !node.config.cluster_enabled {
             return not_simulated(node, call);
         }
         CommandError::text("ERR SWAPDB is not allowed in cluster mode").into()
     }),
-    node("save", 1, OFFLINE.or(CommandFlags::NO_MULTI), KeyPlaces::None, |node, call| {
+    node("save", 1, OFFLINE.or(CommandFlags::NO_MULTI), KeyPositions::None, |node, call| {
         node.clients.stats.rdb_saves += 1;
         node.in_persistence(call.now, call.out, Persistence::save_and_log);
         Reply::OK.into()
     }),
-    node("bgsave", -1, OFFLINE, KeyPlaces::None, |node, call| {
+    node("bgsave", -1, OFFLINE, KeyPositions::None, |node, call| {
         // The snapshot has the current dataset, and is complete before any client can observe it.
         node.in_persistence(call.now, call.out, Persistence::save_in_background);
         node.clients.stats.rdb_saves += 1;
         Reply::Simple("Background saving started".into()).into()
     }),
-    node("bgrewriteaof", 1, OFFLINE, KeyPlaces::None, |node, call| {
+    node("bgrewriteaof", 1, OFFLINE, KeyPositions::None, |node, call| {
         node.in_persistence(call.now, call.out, |persistence, cx| {
             persistence.rewrite_aof(false, cx)
         });
         Reply::Simple("Background append only file rewriting started".into()).into()
     }),
-    node("debug", -2, ADMIN.or(CommandFlags::PROTECTED), KeyPlaces::None, debug::debug),
+    node("debug", -2, ADMIN.or(CommandFlags::PROTECTED), KeyPositions::None, debug::debug),
     group("config", -2, config::SUBCOMMANDS),
     Command {
         subcommands: command_info::SUBCOMMANDS,
-        ..node("command", -1, LOADING_STALE, KeyPlaces::None, command_info::all)
+        ..node("command", -1, LOADING_STALE, KeyPositions::None, command_info::all)
     },
 ];
 
@@ -112,7 +112,7 @@ fn replicaof(node: &mut Node, call: &mut Call<'_>) -> Outcome {
         return CommandError::text("ERR REPLICAOF not allowed in cluster mode.").into();
     }
     let (host, port) = (Host::read(&text(&call.argv[1])), text(&call.argv[2]).parse::<u16>());
-    if is(&call.argv[1], "no") && is(&call.argv[2], "one") {
+    if is_keyword(&call.argv[1], "no") && is_keyword(&call.argv[2], "one") {
         node.replicate(call.now, None, call.out);
     } else if let (Some(host), Ok(port)) = (host, port) {
         node.replicate(call.now, Some(HostPort::new(host, port)), call.out);
@@ -123,7 +123,7 @@ fn replicaof(node: &mut Node, call: &mut Call<'_>) -> Outcome {
 }
 
 fn replconf(node: &mut Node, call: &mut Call<'_>) -> Outcome {
-    let option = call.argv[1..].as_chunks::<2>().0.iter().rfind(|pair| is(&pair[0], "rdb-only"));
+    let option = call.argv[1..].as_chunks::<2>().0.iter().rfind(|pair| is_keyword(&pair[0], "rdb-only"));
     if let (Some(pair), Some(client)) = (option, node.clients.get_mut(call.conn)) {
         client.rdb_only = pair[1] == "1";
     }
@@ -146,7 +146,7 @@ fn psync(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     match enlisted {
         Err(refused) => return refused.into(),
         Ok(PsyncOutcome::NeedsFork) => node.fork_for_replicas(call.now, call.out),
-        Ok(PsyncOutcome::Follows | PsyncOutcome::Waits) => {}
+        Ok(PsyncOutcome::Continue | PsyncOutcome::WaitForFork) => {}
     }
     Outcome::Silent
 }
@@ -156,7 +156,7 @@ fn sync(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     if node.clients.get(call.conn).is_some_and(|client| client.is_external && !client.rdb_only) {
         return CommandError::text(EXTERNAL_REPLICA).into();
     }
-    if !node.replication.may_be_copied() {
+    if !node.replication.can_serve_sync() {
         return CommandError::text("NOMASTERLINK Can't SYNC while not connected with my master")
             .into();
     }
@@ -184,7 +184,7 @@ fn wait(node: &mut Node, call: &mut Call<'_>) -> Outcome {
             return CommandError::text("ERR timeout is not an integer or out of range").into();
         }
     };
-    let offset = node.clients.get(call.conn).map_or(0, |client| client.wrote_to);
+    let offset = node.clients.get(call.conn).map_or(0, |client| client.write_offset);
     let count = i64::from(node.replication.acked_count(offset));
     if wanted <= count || !call.may_block {
         return Reply::Int(count).into();

@@ -4,12 +4,12 @@
 //! are redacted, and long arguments and argument lists are truncated. In Redis: slowlog.c, `call` (server.c). Not
 //! simulated: blocked commands, which a real server logs when they are served.
 
-use super::monitor::{MonitorSource, REDACTED, secrets};
+use super::monitor::{MonitorSource, REDACTED, secret_indices};
 use super::table::node;
 use super::{Call, Command, Outcome};
 use slotlab_keyspace::arguments::{int, text};
 use slotlab_keyspace::row::{CommandFlags, help};
-use slotlab_keyspace::{CommandError, KeyPlaces};
+use slotlab_keyspace::{CommandError, KeyPositions};
 use slotlab_common::model::Config;
 use crate::node::Node;
 use crate::node::clients::Clients;
@@ -26,12 +26,12 @@ const MAX_WORD_LEN: usize = 128;
 const SLOW: CommandFlags = CommandFlags::LOADING.or(CommandFlags::STALE).or(CommandFlags::ADMIN);
 
 pub(super) const SUBCOMMANDS: &[Command] = &[
-    node("slowlog|get", -2, SLOW, KeyPlaces::None, get),
+    node("slowlog|get", -2, SLOW, KeyPositions::None, get),
     help("slowlog|help"),
-    node("slowlog|len", 2, SLOW, KeyPlaces::None, |node, _| {
+    node("slowlog|len", 2, SLOW, KeyPositions::None, |node, _| {
         Reply::Int(node.slowlog.entries.len() as i64).into()
     }),
-    node("slowlog|reset", 2, SLOW, KeyPlaces::None, |node, _| {
+    node("slowlog|reset", 2, SLOW, KeyPositions::None, |node, _| {
         node.slowlog.entries.clear();
         Reply::OK.into()
     }),
@@ -66,7 +66,7 @@ struct Entry {
 
 impl SlowLog {
     /// Logs a finished command if it was slow. `before` is the number of effects in the outbox when it started.
-    pub(super) fn note(
+    pub(super) fn record(
         &mut self,
         call: &Call<'_>,
         outcome: &Outcome,
@@ -83,12 +83,12 @@ impl SlowLog {
         if !skips && u64::try_from(limit).is_ok_and(|limit| limit <= took_us) {
             // A script runs as a separate client, which has no address or name.
             let client = clients.get(call.conn);
-            let client = client.filter(|_| call.shown != MonitorSource::ByScript);
+            let client = client.filter(|_| call.monitor_source != MonitorSource::ByScript);
             self.entries.push_front(Entry {
                 id: self.next_id,
                 at: call.now,
                 took_us,
-                words: shown(call),
+                words: logged_args(call),
                 peer: client.map_or_else(|| "?:0".to_owned(), |client| client.peer.to_string()),
                 name: client.map(|client| client.name.clone()).unwrap_or_default(),
             });
@@ -106,8 +106,8 @@ fn slept_us(effect: &Effect) -> u64 {
 }
 
 /// A request's arguments as they are logged: redacted and truncated.
-fn shown(call: &Call<'_>) -> Vec<Bytes> {
-    let secret = secrets(call.command, &call.argv);
+fn logged_args(call: &Call<'_>) -> Vec<Bytes> {
+    let secret = secret_indices(call.command, &call.argv);
     let cut = |(place, word): (usize, &Bytes)| match word.len() {
         _ if secret.contains(&place) => Bytes::from_static(REDACTED),
         0..=MAX_WORD_LEN => word.clone(),

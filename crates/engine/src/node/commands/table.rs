@@ -1,7 +1,7 @@
 //! The entries of the command table and their flags.
 
 use super::{Call, Outcome};
-use slotlab_keyspace::KeyPlaces;
+use slotlab_keyspace::KeyPositions;
 use slotlab_keyspace::row::{CommandRow, Executor, Handler};
 use crate::node::Node;
 
@@ -20,7 +20,7 @@ pub(super) const fn node(
     name: &'static str,
     arity: i32,
     flags: CommandFlags,
-    keys: KeyPlaces,
+    keys: KeyPositions,
     handler: fn(&mut Node, &mut Call<'_>) -> Outcome,
 ) -> Command {
     Command {

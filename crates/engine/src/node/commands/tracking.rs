@@ -7,9 +7,9 @@
 use super::monitor::MonitorSource;
 use super::table::node;
 use super::{Call, Command, Outcome};
-use slotlab_keyspace::arguments::{int, is, lower, text};
+use slotlab_keyspace::arguments::{int, is_keyword, lower, text};
 use slotlab_keyspace::row::CommandFlags;
-use slotlab_keyspace::{CommandError, CommandResult, KeyPlaces};
+use slotlab_keyspace::{CommandError, CommandResult, KeyPositions};
 use crate::node::Node;
 use crate::node::clients::{Tracking, TrackingMode};
 use crate::node::io::ConnId;
@@ -20,14 +20,14 @@ const CLIENT: CommandFlags =
     CommandFlags::NOSCRIPT.or(CommandFlags::LOADING).or(CommandFlags::STALE);
 
 pub(super) const CACHING: Command =
-    node("client|caching", 3, CLIENT, KeyPlaces::None, |node, call| caching(node, call).into());
+    node("client|caching", 3, CLIENT, KeyPositions::None, |node, call| caching(node, call).into());
 pub(super) const GETREDIR: Command =
-    node("client|getredir", 2, CLIENT, KeyPlaces::None, |node, call| {
+    node("client|getredir", 2, CLIENT, KeyPositions::None, |node, call| {
         Reply::Int(redirect(node, call.conn)).into()
     });
-pub(super) const TRACKING: Command = node("client|tracking", -3, CLIENT, KeyPlaces::None, tracking);
+pub(super) const TRACKING: Command = node("client|tracking", -3, CLIENT, KeyPositions::None, tracking);
 pub(super) const TRACKINGINFO: Command =
-    node("client|trackinginfo", 2, CLIENT, KeyPlaces::None, info);
+    node("client|trackinginfo", 2, CLIENT, KeyPositions::None, info);
 
 /// The options of `CLIENT TRACKING`.
 #[derive(Clone, Default)]
@@ -48,7 +48,7 @@ impl Options {
             match lower(word).as_str() {
                 "redirect" => {
                     let id = words.next().ok_or(CommandError::Syntax)?;
-                    options.redirect = options.redirected(node, id)?;
+                    options.redirect = options.parse_redirect(node, id)?;
                 }
                 "bcast" => options.broadcast = true,
                 "optin" => options.opt_in = true,
@@ -63,7 +63,7 @@ impl Options {
         Ok(options)
     }
 
-    fn redirected(&self, node: &Node, id: &Bytes) -> Result<u64, CommandError> {
+    fn parse_redirect(&self, node: &Node, id: &Bytes) -> Result<u64, CommandError> {
         if self.redirect != 0 {
             return Err(CommandError::text(
                 "ERR A client can only redirect to a single other client",
@@ -145,11 +145,11 @@ fn tracking(node: &mut Node, call: &mut Call<'_>) -> Outcome {
         Err(refused) => return refused.into(),
     };
     match &call.argv[2] {
-        word if is(word, "off") => {
+        word if is_keyword(word, "off") => {
             node.clients.stop_tracking(call.conn);
             Reply::OK.into()
         }
-        word if is(word, "on") => turn_on(node, call, options),
+        word if is_keyword(word, "on") => turn_on(node, call, options),
         _ => CommandError::Syntax.into(),
     }
 }
@@ -162,7 +162,7 @@ fn turn_on(node: &mut Node, call: &mut Call<'_>, options: Options) -> Outcome {
     }
     if options.broadcast
         && let Some((refused, is_obstacle)) =
-            options.collision(&node.clients.kept.prefixes_of(call.conn))
+            options.collision(&node.clients.tracked_keys.prefixes_of(call.conn))
     {
         if is_obstacle {
             return refused.into();
@@ -186,7 +186,7 @@ fn enable(node: &mut Node, conn: ConnId, options: Options) {
         prefixes.push(Bytes::new());
     }
     for prefix in prefixes {
-        node.clients.kept.add_prefix(conn, prefix);
+        node.clients.tracked_keys.add_prefix(conn, prefix);
     }
 }
 
@@ -235,7 +235,7 @@ fn info(node: &mut Node, call: &mut Call<'_>) -> Outcome {
         let more = [("noloop", *no_loop), ("broken_redirect", *broken)];
         flags.extend(of_mode.iter().chain(&more).filter(|(_, on)| *on).map(|(name, _)| name));
     }
-    let prefixes = node.clients.kept.prefixes_of(call.conn).into_iter().map(Reply::Bulk).collect();
+    let prefixes = node.clients.tracked_keys.prefixes_of(call.conn).into_iter().map(Reply::Bulk).collect();
     Reply::Map(vec![
         row("flags", Reply::Set(flags.into_iter().map(Reply::bulk).collect())),
         row("redirect", Reply::Int(redirect(node, call.conn))),
@@ -248,20 +248,20 @@ fn info(node: &mut Node, call: &mut Call<'_>) -> Outcome {
 /// `trackingRememberKeys`.
 pub(super) fn remember_keys(node: &mut Node, call: &Call<'_>) {
     let Some(client) = node.clients.get(call.conn) else { return };
-    let remembers = client.tracking.as_ref().is_some_and(Tracking::remembers);
+    let remembers = client.tracking.as_ref().is_some_and(Tracking::tracks_reads);
     let reads = call.command.flags.has(CommandFlags::READONLY);
     if !remembers || !reads || call.command.flags.has(CommandFlags::RUNS_SCRIPT) {
         return;
     }
 
-    let keys = match call.shown {
+    let keys = match call.monitor_source {
         // For a script, its declared keys are tracked, whichever keys it actually reads.
-        MonitorSource::ByScript => node.clients.kept.declared.clone(),
-        MonitorSource::ByClient | MonitorSource::Already => {
-            let places = call.command.keys.places(&call.argv);
+        MonitorSource::ByScript => node.clients.tracked_keys.declared.clone(),
+        MonitorSource::ByClient | MonitorSource::AlreadyShown => {
+            let places = call.command.keys.indices(&call.argv);
             places.into_iter().filter_map(|at| call.argv.get(at).cloned()).collect()
         }
     };
     let id = client.id;
-    node.clients.kept.remember(id, keys);
+    node.clients.tracked_keys.record_reads(id, keys);
 }

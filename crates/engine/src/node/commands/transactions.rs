@@ -12,7 +12,7 @@ use super::table::node;
 use super::users::Denial;
 use super::{Call, Command, Outcome};
 use slotlab_keyspace::row::{CommandFlags, keys_from};
-use slotlab_keyspace::{CommandError, KeyPlaces, Keyspace};
+use slotlab_keyspace::{CommandError, KeyPositions, Keyspace};
 use slotlab_common::model::Profile;
 use crate::node::Node;
 use crate::node::clients::{Transaction, Watched};
@@ -31,11 +31,11 @@ const SLOW: CommandFlags = CommandFlags::NOSCRIPT
     .or(CommandFlags::SKIP_SLOWLOG);
 
 pub(super) const COMMANDS: &[Command] = &[
-    node("multi", 1, QUICK.or(CommandFlags::NEVER_QUEUED), KeyPlaces::None, multi),
-    node("exec", 1, SLOW.or(CommandFlags::NEVER_QUEUED), KeyPlaces::None, exec),
-    node("discard", 1, QUICK.or(CommandFlags::NEVER_QUEUED), KeyPlaces::None, discard),
+    node("multi", 1, QUICK.or(CommandFlags::NEVER_QUEUED), KeyPositions::None, multi),
+    node("exec", 1, SLOW.or(CommandFlags::NEVER_QUEUED), KeyPositions::None, exec),
+    node("discard", 1, QUICK.or(CommandFlags::NEVER_QUEUED), KeyPositions::None, discard),
     node("watch", -2, QUICK.or(CommandFlags::NEVER_QUEUED), keys_from(1), watch),
-    node("unwatch", 1, QUICK, KeyPlaces::None, unwatch),
+    node("unwatch", 1, QUICK, KeyPositions::None, unwatch),
 ];
 
 /// Whether a command may be sent inside a transaction.
@@ -79,7 +79,7 @@ fn watch(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     }
     for key in &call.argv[1..] {
         if client.watched.iter().all(|watched| watched.key != *key) {
-            let had_expired = is_past(&node.keyspace, call.now, key);
+            let had_expired = is_expired(&node.keyspace, call.now, key);
             client.watched.push(Watched { key: key.clone(), had_expired });
         }
     }
@@ -122,16 +122,16 @@ impl Node {
                 self.reply(now, conn, no_longer_allowed(denial), out);
                 continue;
             }
-            let (may_block, shown) = (false, MonitorSource::ByClient);
-            let mut inner = Call { now, conn, argv, command, may_block, shown, out: &mut *out };
+            let (may_block, monitor_source) = (false, MonitorSource::ByClient);
+            let mut inner = Call { now, conn, argv, command, may_block, monitor_source, out: &mut *out };
             let (outcome, line) = self.run_deferring_monitor(&mut inner);
             match outcome {
                 Outcome::Reply(reply) => self.reply(now, conn, reply, out),
                 Outcome::Silent => {}
                 Outcome::Blocked => return Outcome::Blocked,
             }
-            self.in_clients(now, out, |clients, cx| clients.show(line, cx));
-            self.clients.queued_has_run(conn);
+            self.in_clients(now, out, |clients, cx| clients.feed_monitors(line, cx));
+            self.clients.finish_queued_command(conn);
         }
         Outcome::Silent
     }
@@ -153,11 +153,11 @@ fn no_longer_allowed(denial: Denial) -> Reply {
 fn watch_expired(node: &Node, now: Time, conn: ConnId) -> bool {
     let Some(client) = node.clients.get(conn) else { return false };
     let past =
-        |watched: &Watched| !watched.had_expired && is_past(&node.keyspace, now, &watched.key);
+        |watched: &Watched| !watched.had_expired && is_expired(&node.keyspace, now, &watched.key);
     client.watched.iter().any(past)
 }
 
-fn is_past(keyspace: &Keyspace, now: Time, key: &Bytes) -> bool {
+fn is_expired(keyspace: &Keyspace, now: Time, key: &Bytes) -> bool {
     let deadline = keyspace.get(key).and_then(|entry| entry.expires);
     deadline.is_some_and(|at| at < now.unix_ms())
 }

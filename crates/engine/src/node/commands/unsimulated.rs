@@ -7,7 +7,7 @@
 use super::table::node;
 use super::{Call, Command, Outcome};
 use slotlab_keyspace::row::CommandFlags;
-use slotlab_keyspace::{CommandError, KeyPlaces};
+use slotlab_keyspace::{CommandError, KeyPositions};
 use crate::node::Node;
 
 /// A command table entry for a command that is not simulated.
@@ -15,7 +15,7 @@ pub(super) const fn unsimulated(
     name: &'static str,
     arity: i32,
     flags: CommandFlags,
-    keys: KeyPlaces,
+    keys: KeyPositions,
 ) -> Command {
     node(name, arity, flags, keys, not_simulated)
 }

@@ -3,10 +3,10 @@
 //! Invariant: the default user exists. In Redis: `ACLSelectorCheckCmd`,
 //! `ACLDescribeSelectorCommandRules` (acl.c 7.0.15).
 
-use super::command_keys::keys_and_uses;
-use super::facts::{Facts, every_row};
+use super::command_keys::keys_and_flags;
+use super::facts::{MetadataTable, all_rows};
 use super::{Command, find};
-use slotlab_keyspace::arguments::is;
+use slotlab_keyspace::arguments::is_keyword;
 use slotlab_keyspace::row::CommandFlags;
 use slotlab_common::model::Config;
 use slotlab_common::model::config::AclUser;
@@ -21,7 +21,7 @@ use std::sync::Arc;
 pub(in crate::node) struct Users {
     all: Arc<Vec<AclUser>>,
     /// Command categories and key specifications. Loaded only once a user is restricted.
-    facts: Option<Arc<Facts>>,
+    metadata: Option<Arc<MetadataTable>>,
     /// Whether a command has changed a user, so that CONFIG REWRITE has something to write.
     pub(super) edited: bool,
 }
@@ -48,8 +48,8 @@ impl Denial {
 impl Users {
     /// The users of a configuration.
     pub(in crate::node) fn new(config: &Config) -> Users {
-        let mut users = Users { all: Arc::new(config.users()), facts: None, edited: false };
-        users.read_facts_if_needed();
+        let mut users = Users { all: Arc::new(config.users()), metadata: None, edited: false };
+        users.load_metadata();
         users
     }
 
@@ -81,7 +81,7 @@ impl Users {
             None => all.push(user),
         }
         self.edited = true;
-        self.read_facts_if_needed();
+        self.load_metadata();
     }
 
     /// Removes a user other than the default one. Returns whether it existed.
@@ -101,7 +101,7 @@ impl Users {
 
     /// Whether any user is denied anything. If not, no command needs a check.
     pub(super) fn are_restricted(&self) -> bool {
-        self.facts.is_some()
+        self.metadata.is_some()
     }
 
     /// Whether `user` may run a command, which has the right number of words.
@@ -111,14 +111,14 @@ impl Users {
         command: &Command,
         words: &[Bytes],
     ) -> Result<(), Denial> {
-        let Some(facts) = self.facts.as_deref().filter(|_| !user.is_unrestricted()) else {
+        let Some(facts) = self.metadata.as_deref().filter(|_| !user.is_unrestricted()) else {
             return Ok(());
         };
         if !command.flags.has(CommandFlags::NO_AUTH) && !may_run(facts, user, command, words.get(1))
         {
             return Err(Denial::Command);
         }
-        for (at, uses) in keys_and_uses(facts, command, words) {
+        for (at, uses) in keys_and_flags(facts, command, words) {
             let writes = ["insert", "update", "delete"].iter().any(|way| uses.contains(way));
             if !user.may_access(&words[at], uses.contains("access"), writes) {
                 return Err(Denial::Key(at));
@@ -148,11 +148,11 @@ impl Users {
     pub(super) fn command_rules(&self, user: &AclUser) -> Vec<String> {
         let sign = |allow| if allow { '+' } else { '-' };
         let mut rules = vec![format!("{}@all", sign(user.all_commands))];
-        let Some(facts) = self.facts.as_deref() else { return rules };
+        let Some(facts) = self.metadata.as_deref() else { return rules };
         let mut rebuilt = user.clone();
         rebuilt.commands = category_rules(facts, user);
         let mut first_arguments = Vec::new();
-        for row in every_row() {
+        for row in all_rows() {
             let allowed = may_run(facts, user, row, None);
             if allowed != may_run(facts, &rebuilt, row, None) {
                 rebuilt.commands.push((allowed, row.name.to_owned()));
@@ -168,9 +168,9 @@ impl Users {
         rules
     }
 
-    fn read_facts_if_needed(&mut self) {
-        if self.facts.is_none() && !self.all.iter().all(AclUser::is_unrestricted) {
-            self.facts = Some(Arc::new(Facts::read()));
+    fn load_metadata(&mut self) {
+        if self.metadata.is_none() && !self.all.iter().all(AclUser::is_unrestricted) {
+            self.metadata = Some(Arc::new(MetadataTable::read()));
         }
     }
 }
@@ -188,21 +188,21 @@ pub(crate) fn accepts_replica(master: Option<&Node>, config: &Config, replica: &
             user.filter(|user| user.accepts(password.as_bytes()))
         }
     };
-    let restriction = users.facts.as_deref().zip(find(b"psync"));
+    let restriction = users.metadata.as_deref().zip(find(b"psync"));
     user.is_some_and(|user| {
         restriction.is_none_or(|(facts, psync)| may_run(facts, user, psync, None))
     })
 }
 
 /// Whether the user's command rules allow the command. The last matching rule decides.
-fn may_run(facts: &Facts, user: &AclUser, command: &Command, argument: Option<&Bytes>) -> bool {
+fn may_run(facts: &MetadataTable, user: &AclUser, command: &Command, argument: Option<&Bytes>) -> bool {
     let is_about_it = |(_, subject): &&(bool, String)| match subject.strip_prefix('@') {
         Some(category) => is_covered(facts, command, category),
         None => {
             let wanted = first_argument(subject, command).zip(argument);
             subject == command.name
                 || subject == command.container()
-                || wanted.is_some_and(|(wanted, given)| is(given, wanted))
+                || wanted.is_some_and(|(wanted, given)| is_keyword(given, wanted))
         }
     };
     user.commands.iter().rfind(is_about_it).map_or(user.all_commands, |(allow, _)| *allow)
@@ -214,18 +214,18 @@ fn first_argument<'a>(subject: &'a str, command: &Command) -> Option<&'a str> {
 }
 
 /// A rule about a category also covers the subcommands of a container in it.
-fn is_covered(facts: &Facts, command: &Command, category: &str) -> bool {
+fn is_covered(facts: &MetadataTable, command: &Command, category: &str) -> bool {
     let container = || find(command.container().as_bytes());
     facts.of(command).is_in(category)
         || command.name.contains('|') && container().is_some_and(|it| facts.of(it).is_in(category))
 }
 
 /// The categories in which most commands differ from the user's `@all`, the best fit first.
-fn category_rules(facts: &Facts, user: &AclUser) -> Vec<(bool, String)> {
+fn category_rules(facts: &MetadataTable, user: &AclUser) -> Vec<(bool, String)> {
     let allow = !user.all_commands;
     // Each command, and whether it differs in a way that no chosen category explains.
     let mut rows: Vec<(&Command, bool)> =
-        every_row().map(|row| (row, may_run(facts, user, row, None) == allow)).collect();
+        all_rows().map(|row| (row, may_run(facts, user, row, None) == allow)).collect();
     let mut rules = Vec::new();
     loop {
         let fit = |category: &'static str| {

@@ -2,7 +2,7 @@
 
 use super::unsimulated::unsimulated;
 use super::{Command, client_details, cluster, waits};
-use slotlab_keyspace::KeyPlaces;
+use slotlab_keyspace::KeyPositions;
 use slotlab_keyspace::commands::later;
 use slotlab_keyspace::row::{CommandFlags, GROW, READ, WRITE, key};
 use slotlab_common::model::Profile;
@@ -15,7 +15,7 @@ macro_rules! on_one_key {
 
 /// Rows for commands without keys that are not simulated.
 macro_rules! without_keys {
-    ($($name:literal)*) => { &[$(unsimulated($name, -1, CommandFlags::NONE, KeyPlaces::None)),*] };
+    ($($name:literal)*) => { &[$(unsimulated($name, -1, CommandFlags::NONE, KeyPositions::None)),*] };
 }
 
 type Tables = &'static [&'static [Command]];

@@ -2,12 +2,12 @@
 //!
 //! The client is blocked in the same way as by `WAIT`, and its actual wake-up condition is stored here.
 
-use super::FEW_REPLICAS;
+use super::NO_REPLICAS_ERROR;
 use super::table::node;
 use super::{Call, Command, Outcome};
 use slotlab_keyspace::arguments::int;
 use slotlab_keyspace::row::CommandFlags;
-use slotlab_keyspace::{CommandError, KeyPlaces};
+use slotlab_keyspace::{CommandError, KeyPositions};
 use slotlab_common::model::config::AppendFsync;
 use crate::node::Node;
 use crate::node::clients::Blocked;
@@ -16,7 +16,7 @@ use slotlab_common::primitives::{Argv, Millis, Reply, Time};
 use std::collections::BTreeMap;
 
 pub(super) const COMMANDS: &[Command] =
-    &[node("waitaof", 4, CommandFlags::BLOCKING, KeyPlaces::None, |node, call| {
+    &[node("waitaof", 4, CommandFlags::BLOCKING, KeyPositions::None, |node, call| {
         waitaof(node, call).unwrap_or_else(Outcome::from)
     })];
 
@@ -85,9 +85,9 @@ fn waitaof(node: &mut Node, call: &mut Call<'_>) -> Result<Outcome, CommandError
         replicas: replicas.min(u32::MAX.into()) as u32,
         flush: node.waits.flushes + u64::from(is_pending),
     };
-    let offset = node.clients.get(call.conn).map_or(0, |client| client.wrote_to);
-    if node.is_over(offset, &wait) || !call.may_block {
-        return Ok(node.result_of(call.now, offset, &wait, call.out).into());
+    let offset = node.clients.get(call.conn).map_or(0, |client| client.write_offset);
+    if node.is_wait_satisfied(offset, &wait) || !call.may_block {
+        return Ok(node.wait_reply(call.now, offset, &wait, call.out).into());
     }
     Ok(node.wait_for_replicas(call, offset, ms, wait))
 }
@@ -118,7 +118,7 @@ impl Node {
         Outcome::Blocked
     }
 
-    fn is_over(&self, offset: u64, wait: &Wait) -> bool {
+    fn is_wait_satisfied(&self, offset: u64, wait: &Wait) -> bool {
         match *wait {
             Wait::SetSlot { replicas, .. } => replicas <= self.replication.acked_count(offset),
             Wait::Fsync { local, replicas, flush } => {
@@ -128,12 +128,12 @@ impl Node {
         }
     }
 
-    fn result_of(&mut self, now: Time, offset: u64, wait: &Wait, out: &mut Outbox) -> Reply {
+    fn wait_reply(&mut self, now: Time, offset: u64, wait: &Wait, out: &mut Outbox) -> Reply {
         match wait {
-            Wait::SetSlot { argv, .. } if self.is_over(offset, wait) => {
+            Wait::SetSlot { argv, .. } if self.is_wait_satisfied(offset, wait) => {
                 self.finish_setslot(now, argv, out)
             }
-            Wait::SetSlot { .. } => Reply::error(FEW_REPLICAS),
+            Wait::SetSlot { .. } => Reply::error(NO_REPLICAS_ERROR),
             Wait::Fsync { flush, .. } => {
                 let local = self.config.appendonly && *flush <= self.waits.flushes;
                 Reply::Array(vec![
@@ -145,25 +145,25 @@ impl Node {
     }
 
     /// Answers the clients whose waits are over.
-    pub(super) fn serve_later_waits(&mut self, now: Time, out: &mut Outbox) {
+    pub(super) fn serve_replica_waits(&mut self, now: Time, out: &mut Outbox) {
         let over =
-            self.waits.pending.iter().filter(|(_, (offset, wait))| self.is_over(*offset, wait));
+            self.waits.pending.iter().filter(|(_, (offset, wait))| self.is_wait_satisfied(*offset, wait));
         for conn in over.map(|(conn, _)| *conn).collect::<Vec<_>>() {
-            self.end_later_wait(now, conn, out);
+            self.end_replica_wait(now, conn, out);
         }
     }
 
     /// Replies to a waiting client whose condition is met or whose timeout has passed.
-    pub(super) fn end_later_wait(&mut self, now: Time, conn: ConnId, out: &mut Outbox) {
+    pub(super) fn end_replica_wait(&mut self, now: Time, conn: ConnId, out: &mut Outbox) {
         let is_blocked = self.clients.get(conn).is_some_and(|client| client.blocked.is_some());
         if let Some((offset, wait)) = self.waits.pending.remove(&conn).filter(|_| is_blocked) {
-            let reply = self.result_of(now, offset, &wait, out);
+            let reply = self.wait_reply(now, offset, &wait, out);
             self.unblock(now, conn, reply, out);
         }
     }
 
     /// Removes a client's pending wait, for whatever reason it ended.
-    pub(super) fn forget_wait(&mut self, conn: ConnId) {
+    pub(super) fn remove_wait(&mut self, conn: ConnId) {
         self.waits.pending.remove(&conn);
     }
 }

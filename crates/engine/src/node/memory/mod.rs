@@ -10,10 +10,10 @@
 mod usage;
 
 use slotlab_keyspace::CommandResult;
-use slotlab_keyspace::arguments::{int, is};
-use slotlab_keyspace::db::Expired;
+use slotlab_keyspace::arguments::{int, is_keyword};
+use slotlab_keyspace::db::ExpiredKeyPolicy;
 use slotlab_keyspace::dump::estimate_memory;
-use slotlab_keyspace::{CommandError, KeyPlaces, Keyspace};
+use slotlab_keyspace::{CommandError, KeyPositions, Keyspace};
 use slotlab_common::model::Config;
 use crate::node::Node;
 use crate::node::clients::Clients;
@@ -163,14 +163,14 @@ impl Node {
     pub(in crate::node) fn track_command(
         &mut self,
         now: Time,
-        (name, keys): (&str, KeyPlaces),
+        (name, keys): (&str, KeyPositions),
         argv: &Argv,
         answer: &mut CommandResult,
     ) {
         let Some(memory) = &mut self.memory else { return };
         if !NO_TOUCH.contains(&name) && !name.starts_with("object|") {
             let (settings, mut rng) = (memory.settings, memory.rng.clone());
-            for key in keys.places(argv).into_iter().filter_map(|at| argv.get(at)) {
+            for key in keys.indices(argv).into_iter().filter_map(|at| argv.get(at)) {
                 memory.with_key(key, |usage| usage.touch(now, &settings, &mut rng));
             }
             memory.rng = rng;
@@ -190,7 +190,7 @@ impl Node {
         let is_replica = self.replication.master().is_some();
         let is_exempt = settings.limit == 0
             || is_replica && settings.ignored_by_replica
-            || !is_replica && self.expired_key_policy(now) == Expired::IsHidden
+            || !is_replica && self.expired_key_policy(now) == ExpiredKeyPolicy::Hide
             || self.is_loading(now);
         let is_full = !is_exempt && !self.evict_to_limit(now, &settings, out);
         if let Some(memory) = &mut self.memory {
@@ -245,7 +245,7 @@ impl Node {
     fn evict(&mut self, now: Time, key: Bytes, lazy: bool, out: &mut Outbox) {
         self.keyspace.remove(&key);
         self.clients.stats.evicted_keys += 1;
-        self.clients.ended(&key);
+        self.clients.key_expired(&key);
         self.clients.signal(&key);
         if self.config.notify_keyspace_events.is_enabled_for("evicted") {
             self.clients.events.push(("evicted", key.clone()));
@@ -290,7 +290,7 @@ impl Memory {
     fn restore(&mut self, now: Time, argv: &Argv) {
         let is_lfu = self.settings.order == EvictionOrder::Lfu;
         let option = if is_lfu { "freq" } else { "idletime" };
-        let given = argv[4..].windows(2).rfind(|pair| is(&pair[0], option));
+        let given = argv[4..].windows(2).rfind(|pair| is_keyword(&pair[0], option));
         let Some(Ok(value)) = given.map(|pair| int(&pair[1])) else { return };
         self.with_key(&argv[1], |usage| {
             if is_lfu {

@@ -2,28 +2,28 @@
 
 use super::job::{JobState, MigrationJob};
 use super::{pull, push};
-use slotlab_keyspace::arguments::{is, lower, text};
+use slotlab_keyspace::arguments::{is_keyword, lower, text};
 use slotlab_keyspace::{CommandError, CommandResult};
 use slotlab_common::model::profile::AtomicMigration;
 use crate::node::Node;
 use crate::node::cluster::PeerIx;
-use crate::node::commands::cluster::{ADMIN, on, row, slot};
+use crate::node::commands::cluster::{ADMIN, in_cluster_mode, row, slot};
 use crate::node::commands::{Call, Command};
 use crate::node::log::Level::Notice;
 use slotlab_common::primitives::{NodeId, Reply, Slot, SlotSet, Time};
 use bytes::Bytes;
 
 pub(in crate::node) const PULL_COMMANDS: &[Command] =
-    &[row("cluster|migration", -4, ADMIN, |node, call| on(node, call, migration))];
+    &[row("cluster|migration", -4, ADMIN, |node, call| in_cluster_mode(node, call, migration))];
 
 pub(in crate::node) const PUSH_COMMANDS: &[Command] = &[
-    row("cluster|migrateslots", -4, ADMIN, |node, call| on(node, call, migrateslots)),
+    row("cluster|migrateslots", -4, ADMIN, |node, call| in_cluster_mode(node, call, migrateslots)),
     row("cluster|getslotmigrations", 2, ADMIN, |node, call| {
-        on(node, call, |node, _| {
+        in_cluster_mode(node, call, |node, _| {
             Ok(Reply::Array(node.slot_migrations().iter().map(job_status).collect()))
         })
     }),
-    row("cluster|cancelslotmigrations", 2, ADMIN, |node, call| on(node, call, cancel_exports)),
+    row("cluster|cancelslotmigrations", 2, ADMIN, |node, call| in_cluster_mode(node, call, cancel_exports)),
 ];
 
 fn refuse<T>(text: impl Into<String>) -> Result<T, CommandError> {
@@ -34,16 +34,16 @@ fn map(fields: Vec<(&'static str, Reply)>) -> Reply {
     Reply::Map(fields.into_iter().map(|(name, value)| (Reply::bulk(name), value)).collect())
 }
 
-fn shown(value: impl ToString) -> Reply {
+fn bulk_text(value: impl ToString) -> Reply {
     Reply::bulk(value.to_string())
 }
 
 /// CLUSTER MIGRATION IMPORT, STATUS and CANCEL.
 fn migration(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
     let wanted = match &call.argv[3..] {
-        _ if is(&call.argv[2], "import") => return import(node, call),
-        [all] if is(all, "all") => None,
-        [word, id] if is(word, "id") => Some(text(id)),
+        _ if is_keyword(&call.argv[2], "import") => return import(node, call),
+        [all] if is_keyword(all, "all") => None,
+        [word, id] if is_keyword(word, "id") => Some(text(id)),
         _ => return refuse("ERR unknown argument"),
     };
     let is_wanted = |job: &MigrationJob| wanted.as_ref().is_none_or(|id| job.id.to_string() == *id);
@@ -93,7 +93,7 @@ fn import(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
             pull::start(node, job, call.now, out);
         },
     );
-    Ok(shown(id))
+    Ok(bulk_text(id))
 }
 
 /// Validates an import of `slots`, and returns the source node.
@@ -127,13 +127,13 @@ fn check_import(node: &Node, slots: &SlotSet) -> Result<PeerIx, CommandError> {
 fn task_status(job: &MigrationJob) -> Reply {
     let time = |at: Time| Reply::Int(at.unix_ms() as i64);
     map(vec![
-        ("id", shown(job.id)),
-        ("slots", shown(&job.ranges)),
-        ("source", shown(job.source)),
-        ("dest", shown(job.target)),
-        ("operation", shown(if job.is_import { "import" } else { "migrate" })),
-        ("state", shown(job.state.word())),
-        ("last_error", shown(&job.error)),
+        ("id", bulk_text(job.id)),
+        ("slots", bulk_text(&job.ranges)),
+        ("source", bulk_text(job.source)),
+        ("dest", bulk_text(job.target)),
+        ("operation", bulk_text(if job.is_import { "import" } else { "migrate" })),
+        ("state", bulk_text(job.state.word())),
+        ("last_error", bulk_text(&job.error)),
         ("retries", Reply::Int(job.retries.into())),
         ("create_time", time(job.created)),
         ("start_time", time(job.started)),
@@ -152,7 +152,7 @@ fn migrateslots(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
     let (mut rest, mut jobs) = (&call.argv[2..], Vec::<MigrationJob>::new());
     while let [word, after @ ..] = rest {
         // valkey-cli sends this word with its terminating zero, which the server ignores.
-        if !is(word, "slotsrange") && !is(word, "slotsrange\0") {
+        if !is_keyword(word, "slotsrange") && !is_keyword(word, "slotsrange\0") {
             return Err(CommandError::Syntax);
         }
         let (ranges, after) = read_ranges(after)?;
@@ -219,7 +219,7 @@ fn check_export(
 fn read_target<'a>(node: &Node, words: &'a [Bytes]) -> Result<(NodeId, &'a [Bytes]), CommandError> {
     let [word, name, rest @ ..] = words else { return Err(CommandError::Syntax) };
     match NodeId::from_hex(name).and_then(|id| node.cluster.find(&id)) {
-        _ if !is(word, "node") => Err(CommandError::Syntax),
+        _ if !is_keyword(word, "node") => Err(CommandError::Syntax),
         None if name.len() != 40 => refuse(format!("ERR Invalid node name: {}", text(name))),
         None => refuse(format!("ERR Unknown node name: {}", text(name))),
         Some(PeerIx::MYSELF) => refuse("ERR Target node can not be this node."),
@@ -243,19 +243,19 @@ fn cancel_exports(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
 fn job_status(job: &MigrationJob) -> Reply {
     let time = |at: Time| Reply::Int(at.unix_s() as i64);
     let mut fields = vec![
-        ("name", shown(job.id)),
-        ("operation", shown(if job.is_import { "IMPORT" } else { "EXPORT" })),
-        ("slot_ranges", shown(&job.ranges)),
+        ("name", bulk_text(job.id)),
+        ("operation", bulk_text(if job.is_import { "IMPORT" } else { "EXPORT" })),
+        ("slot_ranges", bulk_text(&job.ranges)),
     ];
     if !job.is_replicated {
-        fields.extend([("target_node", shown(job.target)), ("source_node", shown(job.source))]);
+        fields.extend([("target_node", bulk_text(job.target)), ("source_node", bulk_text(job.source))]);
     }
     fields.extend([
         ("create_time", time(job.created)),
         ("last_update_time", time(job.updated)),
         ("last_ack_time", time(job.last_received)),
-        ("state", shown(job.state.word())),
-        ("message", shown(&job.error)),
+        ("state", bulk_text(job.state.word())),
+        ("message", bulk_text(&job.error)),
         ("cow_size", Reply::Int(0)),
         ("remaining_repl_size", Reply::Int(0)),
     ]);

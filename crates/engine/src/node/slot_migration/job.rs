@@ -202,12 +202,12 @@ impl MigrationJob {
         out: &mut Outbox,
     ) {
         if let Some(conn) = conn {
-            self.remember(now, true, message.split(' ').next().unwrap_or_default());
+            self.record_message(now, true, message.split(' ').next().unwrap_or_default());
             send_message(conn, message, out);
         }
     }
 
-    pub(super) fn remember(&mut self, at: Time, is_sent: bool, name: &str) {
+    pub(super) fn record_message(&mut self, at: Time, is_sent: bool, name: &str) {
         if self.messages.len() == MAX_MESSAGES {
             self.messages.remove(0);
         }

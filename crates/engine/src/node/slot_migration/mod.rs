@@ -92,7 +92,7 @@ impl Node {
         let mut job = self.slot_migrations.jobs.remove(at);
         let before = job.state;
         act(self, &mut job, out);
-        out.stirred |= job.state != before;
+        out.availability_changed |= job.state != before;
         let all = &mut self.slot_migrations;
         all.jobs.insert(at, job);
         all.is_active = all.jobs.iter().any(MigrationJob::is_active);
@@ -126,7 +126,7 @@ impl Node {
             old.is_active() || 0 <= left && old.id != job.id
         });
         self.slot_migrations.jobs.insert(0, job);
-        out.stirred = true;
+        out.availability_changed = true;
         self.with_job(0, out, start);
     }
 
@@ -169,14 +169,14 @@ impl Node {
                 }
             }),
             (input @ (Input::ConnectFailed { .. } | Input::Closed { .. }), Some(at)) => {
-                let why =
-                    if let Input::ConnectFailed { why, .. } = input { Some(why) } else { None };
+                let reason =
+                    if let Input::ConnectFailed { reason, .. } = input { Some(reason) } else { None };
                 self.clients.closed(conn);
                 self.with_job(at, out, |node, job, out| {
                     if is_pull {
-                        pull::disconnected(node, job, now, (conn, why), out)
+                        pull::disconnected(node, job, now, (conn, reason), out)
                     } else {
-                        push::disconnected(node, job, now, why, out)
+                        push::disconnected(node, job, now, reason, out)
                     }
                 });
             }
@@ -214,7 +214,7 @@ impl Node {
             if words[0] == KEEPALIVE {
                 return;
             }
-            job.remember(now, false, words[0]);
+            job.record_message(now, false, words[0]);
             match node.migration_kind() {
                 Some(Pull) => pull::receive(node, job, now, &words, out),
                 _ => push::receive(node, job, now, &words, out),

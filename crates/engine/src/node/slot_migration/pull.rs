@@ -144,7 +144,7 @@ pub(super) fn accept(
                     &format!(", destination address: {address}, (number of keys at start: {keys})"),
                     out,
                 );
-                job.remember(now, false, "SYNC");
+                job.record_message(now, false, "SYNC");
                 job.send(now, "OK", out);
             });
         }
@@ -186,7 +186,7 @@ fn send_snapshot(
     out: &mut Outbox,
 ) {
     (job.state, job.rdb_conn) = (SendBulkAndStream, Some(conn));
-    job.remember(now, false, "RDBCHANNEL");
+    job.record_message(now, false, "RDBCHANNEL");
     job.send_on(job.rdb_conn, now, "SLOTSSNAPSHOT", out);
     job.child = node.begin_snapshot(job, now);
     log(
@@ -378,7 +378,7 @@ pub(super) fn check_cluster(node: &mut Node, job: &mut MigrationJob, now: Time, 
         complete(node, job, now, out);
     } else if node.cluster.is_replica() {
         cancel(node, job, now, "switching to replica", out);
-    } else if node.cluster.manual_failover_is_on() {
+    } else if node.cluster.in_manual_failover() {
         cancel(node, job, now, "manual failover", out);
     } else if job.state != Failed && !node.is_owned_by(&job.slots, job.source) {
         fail(node, job, now, "Cancelled due to slots configuration updated", out);

@@ -149,7 +149,7 @@ pub(super) fn accept(
             syncslots(&format!("ESTABLISH {} {}", job.id, job.bounds())),
             out,
         );
-        job.remember(now, false, "ESTABLISH");
+        job.record_message(now, false, "ESTABLISH");
         job.send(now, "OK", out);
     });
     Ok(())

@@ -1,7 +1,7 @@
 //! Tests failure detection, automatic failover, and the return of failed nodes.
 
 use super::TestCluster;
-use slotlab_common::model::Fact;
+use slotlab_common::model::ServerEvent;
 use slotlab_common::model::fact::Denial;
 use slotlab_common::model::message::Flags;
 
@@ -16,7 +16,7 @@ fn a_dead_master_is_replaced_by_its_replica() {
     ring.kill(0);
     let took = ring.run_until(failed_over);
     assert!((5500..9500).contains(&took), "real clusters take 7.6 to 9.0 s; this took {took} ms");
-    assert_eq!(ring.reporters(|fact| matches!(fact, Fact::ElectionWon { .. })), [3]);
+    assert_eq!(ring.reporters(|fact| matches!(fact, ServerEvent::ElectionWon { .. })), [3]);
     assert_eq!(ring.view(3).me().slots().len(), 5462);
     assert!(ring.all(|view| view.peers().any(|(_, peer)| peer.id() == dead && peer.has_failed())));
 }
@@ -55,7 +55,7 @@ fn without_a_majority_suspicion_stays_suspicion() {
     ring.kill(0);
     ring.kill(1);
     ring.run(20_000);
-    assert!(ring.reporters(|fact| matches!(fact, Fact::Fail { .. })).is_empty());
+    assert!(ring.reporters(|fact| matches!(fact, ServerEvent::Fail { .. })).is_empty());
     assert!(!ring.view(2).state_ok());
     let suspects = ring.view(2).peers().filter(|(_, peer)| peer.flags().has(Flags::PFAIL)).count();
     assert_eq!(suspects, 2);
@@ -71,7 +71,7 @@ fn an_unreplaced_master_is_cleared_of_fail_after_two_timeouts() {
     assert!(!ring.view(1).state_ok(), "it answers, and is still FAIL");
     ring.run(3500);
     assert!(ring.all(super::Cluster::state_ok));
-    assert!(ring.facts.iter().any(|(_, _, fact)| matches!(fact, Fact::FailCleared { .. })));
+    assert!(ring.facts.iter().any(|(_, _, fact)| matches!(fact, ServerEvent::FailCleared { .. })));
 }
 
 #[test]
@@ -83,7 +83,7 @@ fn of_two_replicas_one_wins_and_the_other_follows_it() {
             && [3, 6].iter().any(|&ix| ring.view(ix).me().is_master())
     });
     ring.run(1000);
-    let won = ring.reporters(|fact| matches!(fact, Fact::ElectionWon { .. }));
+    let won = ring.reporters(|fact| matches!(fact, ServerEvent::ElectionWon { .. }));
     let [winner] = won[..] else { panic!("one election is won, not {won:?}") };
     let loser = 9 - winner;
     assert_eq!(ring.view(loser).my_master(), Some(ring.id(winner)));
@@ -111,13 +111,13 @@ fn a_voter_refuses_a_second_vote_about_one_master() {
     let mut ring = TestCluster::cluster(3, 3, 18, 5000);
     ring.kill(0);
     ring.run_until(failed_over);
-    let voters = ring.reporters(|fact| matches!(fact, Fact::Voted { .. }));
+    let voters = ring.reporters(|fact| matches!(fact, ServerEvent::Voted { .. }));
     assert_eq!(voters.len(), 2, "both other masters vote: {voters:?}");
     let denials = ring.facts.iter().filter_map(|(_, ix, fact)| match fact {
-        Fact::VoteDenied { why, .. } => Some((*ix, *why)),
+        ServerEvent::VoteDenied { why, .. } => Some((*ix, *why)),
         _ => None,
     });
     for (ix, why) in denials {
-        assert_eq!(why, Denial::IAmReplica, "node {ix}");
+        assert_eq!(why, Denial::VoterIsReplica, "node {ix}");
     }
 }

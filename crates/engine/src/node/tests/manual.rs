@@ -1,7 +1,7 @@
 //! Tests manual failover in its default, `FORCE` and `TAKEOVER` modes.
 
 use super::TestCluster;
-use slotlab_common::model::Fact;
+use slotlab_common::model::ServerEvent;
 use slotlab_common::model::fact::ManualMode;
 
 fn fail_over(ring: &mut TestCluster, ix: usize, mode: ManualMode) {
@@ -16,9 +16,9 @@ fn a_manual_failover_swaps_master_and_replica_at_once() {
     fail_over(&mut ring, 3, ManualMode::Default);
     let took = ring.run_until(|ring| ring.view(0).is_replica() && ring.view(3).me().is_master());
     assert!(took < 10, "it takes some round trips, not {took} ms");
-    assert_eq!(ring.reporters(|fact| matches!(fact, Fact::ManualPaused { .. })), [0]);
+    assert_eq!(ring.reporters(|fact| matches!(fact, ServerEvent::ManualPaused { .. })), [0]);
     assert!(!ring.node(0).cluster().writes_paused(ring.now), "the write pause ended");
-    assert!(ring.reporters(|fact| matches!(fact, Fact::StateFail { .. })).is_empty());
+    assert!(ring.reporters(|fact| matches!(fact, ServerEvent::StateFail { .. })).is_empty());
 }
 
 #[test]
@@ -27,7 +27,7 @@ fn a_forced_failover_leaves_the_master_out_of_it() {
     ring.freeze(0);
     fail_over(&mut ring, 3, ManualMode::Force);
     ring.run_until(|ring| ring.view(3).me().is_master());
-    assert!(ring.reporters(|fact| matches!(fact, Fact::ManualPaused { .. })).is_empty());
+    assert!(ring.reporters(|fact| matches!(fact, ServerEvent::ManualPaused { .. })).is_empty());
 }
 
 #[test]
@@ -49,6 +49,6 @@ fn a_frozen_master_lets_a_manual_failover_time_out() {
     ring.freeze(0);
     fail_over(&mut ring, 3, ManualMode::Default);
     ring.run(5200);
-    assert_eq!(ring.reporters(|fact| matches!(fact, Fact::ManualTimedOut)), [3]);
+    assert_eq!(ring.reporters(|fact| matches!(fact, ServerEvent::ManualTimedOut)), [3]);
     assert!(ring.view(3).is_replica());
 }

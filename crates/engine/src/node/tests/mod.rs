@@ -12,7 +12,7 @@ mod restart;
 use slotlab_common::model::message::Message;
 use slotlab_common::model::spec::Server;
 use slotlab_common::model::stream::ClientData;
-use slotlab_common::model::{Cards, Config, Epoch, Fact};
+use slotlab_common::model::{Cards, Config, Epoch, ServerEvent};
 use crate::node::Node;
 use crate::node::cluster::{Cluster, PeerIx};
 use crate::node::io::{ConnId, Effect, Input, Outbox, Port};
@@ -48,7 +48,7 @@ pub(super) struct TestCluster {
     next_connection: u32,
     cards: Cards,
     cut: Vec<(usize, usize)>,
-    pub(super) facts: Vec<(Time, usize, Fact)>,
+    pub(super) facts: Vec<(Time, usize, ServerEvent)>,
     rng: Rng,
 }
 
@@ -103,7 +103,7 @@ impl TestCluster {
             ring.meet(ix, 0);
         }
         let everybody = |view: &Cluster| {
-            view.known() == masters + replicas && view.peers().all(|(_, p)| !p.in_handshake())
+            view.known_count() == masters + replicas && view.peers().all(|(_, p)| !p.in_handshake())
         };
         ring.run_until(|ring| ring.all(everybody));
         for ix in masters..masters + replicas {
@@ -223,7 +223,7 @@ impl TestCluster {
         self.processes.iter().filter_map(|p| p.node.as_ref()).all(|node| what(node.cluster()))
     }
     /// The nodes that reported a matching fact, in order.
-    pub(super) fn reporters(&self, what: impl Fn(&Fact) -> bool) -> Vec<usize> {
+    pub(super) fn reporters(&self, what: impl Fn(&ServerEvent) -> bool) -> Vec<usize> {
         self.facts.iter().filter(|(_, _, fact)| what(fact)).map(|(_, ix, _)| *ix).collect()
     }
 
@@ -268,7 +268,7 @@ impl TestCluster {
         self.next_connection = out.next_connection;
         self.cards = out.cards;
         let now = self.now;
-        self.facts.extend(out.facts.into_iter().map(|fact| (now, ix, fact)));
+        self.facts.extend(out.events.into_iter().map(|fact| (now, ix, fact)));
         for effect in out.effects {
             match effect {
                 Effect::Connect { conn, to, port } => self.connect(ix, conn, to, port),

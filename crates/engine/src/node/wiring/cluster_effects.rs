@@ -3,11 +3,11 @@
 //! In Redis: `replicationSetMaster`, `disconnectAllBlockedClients`, `emptyData`, `delKeysInSlot`.
 
 use slotlab_keyspace::Keyspace;
-use slotlab_common::model::Fact;
+use slotlab_common::model::ServerEvent;
 use crate::node::clients::{Blocked, Clients};
-use crate::node::cluster::{Consequence, DataSide};
+use crate::node::cluster::{ClusterEffect, DataSide};
 use crate::node::io::{ConnId, Outbox};
-use crate::node::replication::{Partners, Replication, SyncContext};
+use crate::node::replication::{ReplicationIo, Replication, SyncContext};
 use crate::node::step::StepContext;
 use slotlab_common::primitives::{HostPort, NodeId, Reply, Slot, SlotSet, Time};
 
@@ -44,22 +44,22 @@ impl DataSide for OtherSubsystems<'_> {
         self.replication.require_full_sync();
     }
 
-    fn draw(&mut self, consequence: Consequence<'_>, cx: &mut StepContext<'_>) {
+    fn draw(&mut self, consequence: ClusterEffect<'_>, cx: &mut StepContext<'_>) {
         *self.is_idle = false;
         match consequence {
-            Consequence::Follow { master, at } => self.follow(master, at, cx),
-            Consequence::Lead => {
+            ClusterEffect::Replicate { master, at } => self.follow(master, at, cx),
+            ClusterEffect::BecomeMaster => {
                 self.in_replication(NodeId::ZERO, cx, Replication::stop_replicating)
             }
-            Consequence::Flush => {
+            ClusterEffect::Flush => {
                 self.keyspace.replace_contents(Keyspace::default());
                 self.clients.touch_all();
             }
-            Consequence::DropKeys(slots) => self.drop_keys(slots, cx.out),
-            Consequence::EndChannels(slot) => {
+            ClusterEffect::DropKeys(slots) => self.drop_keys(slots, cx.out),
+            ClusterEffect::EndChannels(slot) => {
                 self.clients.end_shard_channels(slot, &mut cx.with(&*self.replication))
             }
-            Consequence::Deliver { channel, message, shard } => {
+            ClusterEffect::Deliver { channel, message, shard } => {
                 self.clients.deliver_published(
                     channel,
                     message,
@@ -79,9 +79,9 @@ impl OtherSubsystems<'_> {
         cx: &mut StepContext<'_>,
         act: impl FnOnce(&mut Replication, &mut SyncContext<'_>) -> T,
     ) -> T {
-        let mut cx = cx.with(Partners { master, dropped: Vec::new() });
+        let mut cx = cx.with(ReplicationIo { master, dropped: Vec::new() });
         let done = act(self.replication, &mut cx);
-        for conn in cx.beside.dropped {
+        for conn in cx.others.dropped {
             self.clients.closed(conn);
         }
         done
@@ -121,7 +121,7 @@ impl OtherSubsystems<'_> {
             count += self.keyspace.clear_slot(slot);
         }
         if 0 < count {
-            out.note(Fact::DirtyKeysDeleted { count });
+            out.record_event(ServerEvent::DirtyKeysDeleted { count });
         }
     }
 }

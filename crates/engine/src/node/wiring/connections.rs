@@ -51,13 +51,13 @@ impl Node {
         written: u64,
     ) {
         let bytes = unsent.iter().map(ClientData::wire_len).sum::<u64>() - written;
-        self.replication.keep_unsent(conn, bytes);
-        self.clients.keep_unsent(conn, unsent, bytes);
+        self.replication.record_unsent(conn, bytes);
+        self.clients.requeue_unsent(conn, unsent, bytes);
     }
 
     /// Resumes sending to a client whose kernel send buffer has space again.
     pub(in crate::node) fn client_writable(&mut self, now: Time, conn: ConnId, out: &mut Outbox) {
-        self.replication.keep_unsent(conn, 0);
+        self.replication.record_unsent(conn, 0);
         self.clients.writable(now, conn, out);
         if self.clients.get(conn).is_some_and(Client::is_done) {
             self.disconnect(now, conn, out);
@@ -67,7 +67,7 @@ impl Node {
     /// The number of bus connections, assuming an inbound and an outbound link for every other node. In Redis:
     /// `getClusterConnectionsCount`.
     pub(in crate::node) fn bus_connections(&self) -> usize {
-        if self.config.cluster_enabled { 2 * self.cluster.known().saturating_sub(1) } else { 0 }
+        if self.config.cluster_enabled { 2 * self.cluster.known_count().saturating_sub(1) } else { 0 }
     }
 
     /// Closes a connection and discards the output that has not been passed to the kernel yet.

@@ -2,7 +2,7 @@
 //!
 //! In Redis: `main`, `serverCron` (server.c). Spec: replication 9, bus 9.
 
-use slotlab_common::model::Fact;
+use slotlab_common::model::ServerEvent;
 use slotlab_common::model::fact::Role;
 use crate::node::Node;
 use crate::node::cluster::Cluster;
@@ -35,7 +35,7 @@ impl Node {
         if !is_replica && !self.keyspace.is_empty() {
             self.in_cluster(now, out, Cluster::verify_config_with_data);
         }
-        out.note(Fact::Started { role: if is_replica { Role::Replica } else { Role::Master } });
+        out.record_event(ServerEvent::Started { role: if is_replica { Role::Replica } else { Role::Master } });
         if !self.persistence.is_starting(now) {
             out.log.write(Notice, READY);
         }
@@ -48,8 +48,8 @@ impl Node {
     /// due.
     #[inline]
     pub(in crate::node) fn persistence_cron(&mut self, now: Time, out: &mut Outbox) {
-        self.persistence.end_start(out);
-        if self.replication.moves_a_dataset() {
+        self.persistence.finish_loading(out);
+        if self.replication.is_full_syncing() {
             self.advance_sync(now, out);
             self.in_replication(now, out, Replication::end_fork);
         }

@@ -13,7 +13,7 @@ mod sync;
 use slotlab_keyspace::Keyspace;
 use crate::node::Node;
 use crate::node::clients::{ClientContext, Clients};
-use crate::node::cluster::{BusContext, Cluster, Consequence, DataSide};
+use crate::node::cluster::{BusContext, Cluster, ClusterEffect, DataSide};
 use crate::node::io::Outbox;
 use crate::node::migrate::{Migrated, Migrations};
 use crate::node::persistence::{DiskContext, InMemory, Persistence};
@@ -52,10 +52,10 @@ impl Node {
         out: &mut Outbox,
         act: impl FnOnce(&mut Persistence, &mut DiskContext<'_>) -> T,
     ) -> T {
-        let beside = InMemory { keys: &self.keyspace, history: self.replication.history() };
+        let others = InMemory { keys: &self.keyspace, history: self.replication.history() };
         act(
             &mut self.persistence,
-            &mut StepContext { now, config: &self.config, rng: &mut self.rng, out, beside },
+            &mut StepContext { now, config: &self.config, rng: &mut self.rng, out, others },
         )
     }
 
@@ -66,10 +66,10 @@ impl Node {
         out: &mut Outbox,
         act: impl FnOnce(&mut Clients, &mut ClientContext<'_>) -> T,
     ) -> T {
-        let beside = &self.replication;
+        let others = &self.replication;
         act(
             &mut self.clients,
-            &mut StepContext { now, config: &self.config, rng: &mut self.rng, out, beside },
+            &mut StepContext { now, config: &self.config, rng: &mut self.rng, out, others },
         )
     }
 
@@ -80,8 +80,8 @@ impl Node {
         out: &mut Outbox,
         act: impl FnOnce(&mut Migrations, &mut StepContext<'_, &Keyspace>) -> Option<Migrated>,
     ) {
-        let beside = &self.keyspace;
-        let mut cx = StepContext { now, config: &self.config, rng: &mut self.rng, out, beside };
+        let others = &self.keyspace;
+        let mut cx = StepContext { now, config: &self.config, rng: &mut self.rng, out, others };
         if let Some(migrated) = act(&mut self.migrations, &mut cx) {
             self.end_migration(now, migrated, out);
         }
@@ -91,7 +91,7 @@ impl Node {
     pub(super) fn replicate(&mut self, now: Time, at: Option<HostPort>, out: &mut Outbox) {
         let (cluster, mut others, mut cx) = self.subsystems(now, out);
         let master = cluster.my_master().unwrap_or(NodeId::ZERO);
-        others.draw(at.map_or(Consequence::Lead, |at| Consequence::Follow { master, at }), &mut cx);
+        others.draw(at.map_or(ClusterEffect::BecomeMaster, |at| ClusterEffect::Replicate { master, at }), &mut cx);
     }
 
     #[inline]
@@ -104,7 +104,7 @@ impl Node {
         (
             cluster,
             OtherSubsystems { replication, clients, keyspace, is_idle },
-            StepContext { now, config, rng, out, beside: () },
+            StepContext { now, config, rng, out, others: () },
         )
     }
 }

@@ -12,7 +12,7 @@ use slotlab_common::primitives::{Argv, Time};
 impl Node {
     /// Appends an effective write to the stream and the append-only file.
     pub(in crate::node) fn propagate(&mut self, now: Time, command: &Argv, out: &mut Outbox) {
-        self.persistence.propagates(command);
+        self.persistence.record_propagated(command);
         self.waits.note_write();
         if self.slot_migrations.is_active {
             self.migrate_write(now, command, out);
@@ -20,7 +20,7 @@ impl Node {
         if self.replication.master().is_some() {
             return;
         }
-        if self.replication.selects() {
+        if self.replication.take_select_needed() {
             self.append(now, Argv::from("SELECT 0"), out);
         }
         self.append(now, command.clone(), out);
@@ -95,7 +95,7 @@ impl Node {
 
     pub(in crate::node) fn replication_before_sleep(&mut self, now: Time, out: &mut Outbox) {
         if self.replication.wants_acks() && !self.writes_are_paused(now) {
-            self.replication.acks_are_asked();
+            self.replication.mark_getack_sent();
             self.append_control_command(now, GETACK, out);
         }
         self.replication.send_stream(self.config.repl_backlog_size, out);

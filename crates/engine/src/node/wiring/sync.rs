@@ -5,7 +5,7 @@
 use slotlab_keyspace::Keyspace;
 use slotlab_common::model::stream::ClientData;
 use crate::node::Node;
-use crate::node::dataset::Saved;
+use crate::node::dataset::SavedSnapshot;
 use crate::node::io::{ConnId, Outbox};
 use crate::node::replication::{FromMaster, LoadMode, Replication};
 use slotlab_common::primitives::Time;
@@ -13,16 +13,16 @@ use slotlab_common::primitives::Time;
 impl Node {
     /// Runs once a second, starting with the process's first cron tick.
     pub(in crate::node) fn replication_cron(&mut self, now: Time, out: &mut Outbox) {
-        if self.in_replication(now, out, Replication::gives_up_on_master) {
+        if self.in_replication(now, out, Replication::master_timed_out) {
             self.drop_master_link(now, out);
         }
-        self.in_replication(now, out, Replication::tend_master);
+        self.in_replication(now, out, Replication::replica_cron);
         // A manual failover waits for equal offsets, which a PING would move.
-        let failing_over = self.cluster.manual_failover_is_on() && self.writes_are_paused(now);
+        let failing_over = self.cluster.in_manual_failover() && self.writes_are_paused(now);
         if self.replication.ping_is_due(&self.config) && !failing_over {
             self.append_control_command(now, "PING", out);
         }
-        if self.in_replication(now, out, Replication::tend_replicas) {
+        if self.in_replication(now, out, Replication::master_cron) {
             self.fork_for_replicas(now, out);
         }
     }
@@ -98,7 +98,7 @@ impl Node {
 
     /// Rejects an unreadable RDB from the master. With disk-based loading it has already replaced `dump.rdb`.
     #[inline(never)]
-    fn refuse_dataset(&mut self, now: Time, file: Saved, out: &mut Outbox) {
+    fn refuse_dataset(&mut self, now: Time, file: SavedSnapshot, out: &mut Outbox) {
         let format = file.format();
         let mode = if self.config.get("repl-diskless-load").as_deref() == Some("swapdb") {
             LoadMode::Swap
@@ -122,7 +122,7 @@ impl Node {
         let snapshot = file.shared();
         // A dataset that is not in any file counts as an unsaved change.
         if self.loads_from_socket() {
-            self.persistence.changed(1);
+            self.persistence.add_changes(1);
         } else {
             self.persistence.replace_rdb(file);
         }

@@ -2,7 +2,7 @@
 
 use super::encoder::{Encode, Encoder};
 use slotlab_common::model::config::{Allowed, AppendFsync, ClientClass, Config, ConfigFile, EndpointType, Events, OutputLimit, OutputLimits};
-use crate::node::dataset::Saved;
+use crate::node::dataset::SavedSnapshot;
 use crate::node::persistence::{AofFiles, Disk};
 
 impl Encode for Disk {
@@ -20,7 +20,7 @@ impl Encode for Disk {
     }
 }
 
-impl Encode for Saved {
+impl Encode for SavedSnapshot {
     fn encode(&self, out: &mut Encoder) {
         out.display(&format_args!("Saved({} keys)", self.snapshot().keyspace.len()));
     }
@@ -33,8 +33,8 @@ impl Encode for AofFiles {
             &[
                 ("generation", &self.generation),
                 ("base_keys", &self.base_keys),
-                ("made", &self.made),
-                ("grown", &self.grown),
+                ("made", &self.created_at),
+                ("grown", &self.has_appends),
             ],
         );
     }
@@ -158,8 +158,8 @@ impl Encode for ConfigFile {
     fn encode(&self, out: &mut Encoder) {
         out.text(match self {
             ConfigFile::None => "None",
-            ConfigFile::Ours => "Ours",
-            ConfigFile::NotOurs => "NotOurs",
+            ConfigFile::Writable => "Ours",
+            ConfigFile::ReadOnly => "NotOurs",
         });
     }
 }

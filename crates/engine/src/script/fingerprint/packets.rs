@@ -4,10 +4,10 @@ use super::encoder::{Encode, Encoder};
 use slotlab_common::model::interned::CardNo;
 use slotlab_common::model::message::{Body, Epoch, Flags, Gossip, Header, Message, MessageKind};
 use slotlab_common::model::spec::Port;
-use crate::sim::{PacketId, PacketKind, PacketNote, Place};
+use crate::sim::{PacketId, PacketKind, PacketInfo, Place};
 use std::num::NonZeroU32;
 
-impl Encode for PacketNote {
+impl Encode for PacketInfo {
     fn encode(&self, out: &mut Encoder) {
         out.record(
             "PacketNote",
@@ -19,7 +19,7 @@ impl Encode for PacketNote {
                 ("to", &self.to),
                 ("sent_at", &self.sent_at),
                 ("arrives_at", &self.arrives_at),
-                ("mentions", &self.mentions),
+                ("mentions", &self.gossip_count),
                 ("lost_at", &self.lost_at),
             ],
         );

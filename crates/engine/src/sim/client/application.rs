@@ -17,7 +17,7 @@ use crate::node::io::ConnId;
 use slotlab_common::primitives::{Argv, Time};
 use crate::sim::World;
 use crate::sim::access::MAX_RECORDED_ATTEMPTS;
-use crate::sim::entry::{EntryKind, Log, Trace, Who};
+use crate::sim::entry::{EntryKind, Log, Trace, EntrySource};
 use crate::sim::event_queue::Event;
 use crate::sim::history::{self, AttemptId, OperationId, Outcome, Response};
 use crate::sim::ids::{ClientId, EntryId};
@@ -53,7 +53,7 @@ struct Socket {
 impl ApplicationClient {
     /// The process of an application that writes its own keys. `None` for one that adds or requests the user's keys.
     pub(in crate::sim) fn writer(&self) -> Option<&ApplicationProcess> {
-        if let Process::Writing(process) = &self.process { Some(process) } else { None }
+        if let Process::Writer(process) = &self.process { Some(process) } else { None }
     }
 
     fn operation(&self, call: CallId) -> Option<OperationId> {
@@ -85,7 +85,7 @@ impl World {
     ) -> ClientId {
         let seeds = self.seed_addresses(at, &spec.seeds);
         let process = ApplicationProcess::new(spec, self.clients.next_id(), &seeds, self.seed);
-        self.add_application(at, Process::Writing(Box::new(process)), &mut Trace::after(entry, log))
+        self.add_application(at, Process::Writer(Box::new(process)), &mut Trace::after(entry, log))
     }
 
     #[inline(never)]
@@ -98,11 +98,11 @@ impl World {
     ) -> ClientId {
         let seeds = self.seed_addresses(at, &writer.nodes);
         let process = ApplicationProcess::of_writer(writer, self.clients.next_id(), &seeds);
-        self.add_application(at, Process::Writing(Box::new(process)), &mut Trace::after(entry, log))
+        self.add_application(at, Process::Writer(Box::new(process)), &mut Trace::after(entry, log))
     }
 
     fn seed_addresses(&self, at: Place, seeds: &[ContainerIx]) -> Vec<SocketAddrV4> {
-        seeds.iter().map(|node| self.door_from(at, *node)).collect()
+        seeds.iter().map(|node| self.entry_address(at, *node)).collect()
     }
 
     fn add_application(&mut self, at: Place, process: Process, trace: &mut Trace<'_>) -> ClientId {
@@ -122,7 +122,7 @@ impl World {
     pub(in crate::sim) fn redirect_writers(&mut self, node: ContainerIx) {
         let clients: Vec<_> = self.clients.all.iter().map(|(id, it)| (*id, it.place)).collect();
         for (client, place) in clients {
-            let address = self.door_from(place, node);
+            let address = self.entry_address(place, node);
             if let Some(application) = self.application_mut(client) {
                 application.process.set_address(node, address);
                 application.nodes.retain(|_, known| *known != node);
@@ -227,7 +227,7 @@ impl World {
                         self.end_call(id, write.as_ref().map(outcome), error);
                     }
                     if let Some(write) = write {
-                        self.note(Who::Client(client), EntryKind::Write(write), trace);
+                        self.log_entry(EntrySource::Client(client), EntryKind::Write(write), trace);
                     }
                 }
                 ApplicationEffect::Exit => {
@@ -256,7 +256,7 @@ impl World {
             ClientEffect::Connect(link, address) => self.open_socket(client, link, address, trace),
             ClientEffect::Send(link, argv, purpose) => {
                 let Some(conn) = self.record_send(client, link, &argv, purpose) else { return };
-                self.transmit_request(conn, argv, trace.because(), trace.log);
+                self.transmit_request(conn, argv, trace.caused_by(), trace.log);
             }
             ClientEffect::Close(link) => {
                 let Some(application) = self.application_mut(client) else { return };
@@ -264,10 +264,10 @@ impl World {
                 let Some(index) = sockets.iter().position(|it| it.link == link) else { return };
                 let socket = sockets.remove(index);
                 self.record_no_reply(socket.unanswered);
-                self.close(socket.conn, trace.because(), trace.log);
+                self.close(socket.conn, trace.caused_by(), trace.log);
             }
             ClientEffect::Timer(turn, after) => {
-                self.event_queue.add(self.now + after, Event::ProgramWakes { client, turn });
+                self.event_queue.add(self.now + after, Event::WakeProgram { client, turn });
             }
             ClientEffect::Routed(call, address) => {
                 self.sample_request(client, call, &address);
@@ -300,7 +300,7 @@ impl World {
         let now = self.now;
         let dialed = self
             .resolve_for_client(place, &address.host(), address.port())
-            .map(|to| self.dial_for_client(client, place, to, trace.because(), trace.log));
+            .map(|to| self.dial_for_client(client, place, to, trace.caused_by(), trace.log));
         let Some(ApplicationClient { process, sockets, .. }) = self.application_mut(client) else {
             return;
         };
@@ -411,10 +411,10 @@ impl World {
 }
 
 fn outcome(write: &Write) -> Outcome {
-    match write.came {
+    match write.outcome {
         WriteOutcome::Refused(_) => Outcome::Rejected,
         WriteOutcome::NoAnswer => Outcome::Unknown,
-        WriteOutcome::Fine | WriteOutcome::Redirected { .. } | WriteOutcome::Lost => {
+        WriteOutcome::Acknowledged | WriteOutcome::Redirected { .. } | WriteOutcome::Lost => {
             Outcome::Acknowledged
         }
     }

@@ -10,14 +10,14 @@
 //!
 //! The real sockets are in the `serve` crate. External clients never get the replication stream.
 
-use slotlab_common::model::action::{Place, Verdict};
+use slotlab_common::model::action::{Place, RuleEffect};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::model::stream::ClientData;
 use crate::node::io::{ConnId, Port};
 use crate::sim::World;
 use crate::sim::client::{ClientEvent, ClientKind};
-use crate::sim::connection::End;
-use crate::sim::entry::{Log, OutsideReply, Trace};
+use crate::sim::connection::EndpointOwner;
+use crate::sim::entry::{Log, ExternalReply, Trace};
 use crate::sim::ids::{ClientId, EntryId};
 use crate::sim::packet::Payload;
 use crate::sim::route::NetworkRoute;
@@ -32,12 +32,12 @@ pub(in crate::sim) struct ExternalClient {
     pub(in crate::sim) conn: ConnId,
     open: bool,
     /// Data that the client sent before the connection was open.
-    waiting: Vec<Bytes>,
+    queued: Vec<Bytes>,
     /// The number of reply bytes that the real socket has not accepted yet.
     unread: u64,
     /// Whether a reply that did not fit has already been forwarded in full, so that the node's retry must not send it
     /// again.
-    begun: bool,
+    has_partial_reply: bool,
     /// Whether the end of the connection will be a TCP reset.
     is_reset: bool,
 }
@@ -47,24 +47,24 @@ const SEND_BUFFER_BYTES: u64 = 64 * 1024;
 
 impl World {
     /// Opens a connection from the host to `to`.
-    pub(in crate::sim) fn dial_from_outside(
+    pub(in crate::sim) fn dial_external(
         &mut self,
         to: SocketAddrV4,
         because: EntryId,
         log: &mut dyn Log,
     ) -> ClientId {
-        let conn = self.connections.fresh();
+        let conn = self.connections.allocate_id();
         let place = Place::Host;
         let outside = ExternalClient {
             conn,
             open: false,
-            waiting: Vec::new(),
+            queued: Vec::new(),
             unread: 0,
-            begun: false,
+            has_partial_reply: false,
             is_reset: false,
         };
-        let client = self.clients.add(place, ClientKind::Outside(outside));
-        let end = End::Client(client);
+        let client = self.clients.add(place, ClientKind::External(outside));
+        let end = EndpointOwner::Client(client);
         let because = Some(because);
         self.dial(&Dial { conn, end, place, source: None, to, port: Port::Client }, because, log);
         client
@@ -78,9 +78,9 @@ impl World {
         because: Option<EntryId>,
         log: &mut dyn Log,
     ) {
-        let Some(outside) = self.outside_mut(client) else { return };
+        let Some(outside) = self.external_mut(client) else { return };
         if !outside.open {
-            return outside.waiting.push(bytes);
+            return outside.queued.push(bytes);
         }
         let to = outside.conn.other();
         self.transmit(to, Payload::from(ClientData::Bytes(bytes)), because, log);
@@ -94,22 +94,22 @@ impl World {
     /// Whether a network rule refuses the host's connections to the server at an address.
     pub fn rejects_host(&self, at: SocketAddrV4) -> bool {
         let verdict = |ix| self.network.verdict(Place::Host, Place::Container(ix), Port::Client);
-        matches!(self.listener_for_host(at).map(verdict), Some(Verdict::Reject | Verdict::Reset))
+        matches!(self.listener_for_host(at).map(verdict), Some(RuleEffect::Reject | RuleEffect::Reset))
     }
 
-    fn listener_for_host(&self, at: SocketAddrV4) -> Option<ContainerIx> {
-        match self.route(self.namespace_ref(Place::Host), None, at) {
-            NetworkRoute::To { there, at, .. } => self.listener(there, at).map(|(ix, _)| ix),
-            NetworkRoute::Nowhere | NetworkRoute::Unreachable | NetworkRoute::Silence => None,
+    fn listener_for_host(&self, address: SocketAddrV4) -> Option<ContainerIx> {
+        match self.route(self.namespace_ref(Place::Host), None, address) {
+            NetworkRoute::Reachable { namespace, address, .. } => self.listener(namespace, address).map(|(ix, _)| ix),
+            NetworkRoute::NoRoute | NetworkRoute::Unreachable | NetworkRoute::Dropped => None,
         }
     }
 
     /// Marks a connection so that an external client or an application sees its close as a reset. Other clients cannot
     /// tell the difference.
     pub(in crate::sim) fn end_with_reset(&mut self, conn: ConnId) {
-        if let Some(outside) = self.outside_at(conn) {
+        if let Some(outside) = self.external_at(conn) {
             outside.is_reset = true;
-        } else if let Some(End::Client(client)) = self.connections.get(conn).map(|it| it.ends[0]) {
+        } else if let Some(EndpointOwner::Client(client)) = self.connections.get(conn).map(|it| it.ends[0]) {
             self.reset_socket(client, conn);
         }
     }
@@ -117,27 +117,27 @@ impl World {
     /// Accounts for a reply to an external client, and returns whether to transmit it now.
     pub(in crate::sim) fn accepts_external_reply(&mut self, to: ConnId, payload: &Payload) -> bool {
         let refused = self.has_refused(to);
-        let Some(outside) = self.outside_at(to) else { return true };
+        let Some(outside) = self.external_at(to) else { return true };
         let bytes = buffered_len(payload);
-        if refused || !outside.begun && SEND_BUFFER_BYTES <= outside.unread {
+        if refused || !outside.has_partial_reply && SEND_BUFFER_BYTES <= outside.unread {
             self.refuse(to, payload.clone(), 0);
             return false;
         }
-        let again = outside.begun;
+        let again = outside.has_partial_reply;
         outside.unread += if again { 0 } else { bytes };
         let over = outside.unread.saturating_sub(SEND_BUFFER_BYTES);
-        outside.begun = over != 0;
+        outside.has_partial_reply = over != 0;
         if over != 0 {
             self.refuse(to, payload.clone(), bytes.saturating_sub(over));
         } else {
-            self.forget_waiting(to);
+            self.clear_blocked_write(to);
         }
         !again
     }
 
     /// Records that an external client's real socket has accepted `bytes` of its replies.
-    pub(in crate::sim) fn outside_took(&mut self, client: ClientId, bytes: u64, log: &mut dyn Log) {
-        let Some(outside) = self.outside_mut(client) else { return };
+    pub(in crate::sim) fn on_external_accepted(&mut self, client: ClientId, bytes: u64, log: &mut dyn Log) {
+        let Some(outside) = self.external_mut(client) else { return };
         outside.unread = outside.unread.saturating_sub(bytes);
         let conn = outside.conn;
         if self.has_blocked_sender(conn) {
@@ -151,27 +151,27 @@ impl World {
         if !self.has_refused(to) {
             return 0;
         }
-        let outside = self.outside_at(to);
-        usize::from(outside.is_some_and(|outside| std::mem::take(&mut outside.begun)))
+        let outside = self.external_at(to);
+        usize::from(outside.is_some_and(|outside| std::mem::take(&mut outside.has_partial_reply)))
     }
 
-    fn outside_at(&mut self, to: ConnId) -> Option<&mut ExternalClient> {
+    fn external_at(&mut self, to: ConnId) -> Option<&mut ExternalClient> {
         match self.connections.get(to)?.ends[0] {
-            End::Client(client) => self.outside_mut(client),
-            End::Nobody | End::Process { .. } => None,
+            EndpointOwner::Client(client) => self.external_mut(client),
+            EndpointOwner::Unowned | EndpointOwner::Process { .. } => None,
         }
     }
 
     /// Whether an external client owns this endpoint.
-    pub(in crate::sim) fn is_outside(&self, end: End) -> bool {
-        let End::Client(client) = end else { return false };
-        self.clients.all.get(&client).is_some_and(|c| matches!(c.kind, ClientKind::Outside(_)))
+    pub(in crate::sim) fn is_external(&self, end: EndpointOwner) -> bool {
+        let EndpointOwner::Client(client) = end else { return false };
+        self.clients.all.get(&client).is_some_and(|c| matches!(c.kind, ClientKind::External(_)))
     }
 
-    fn outside_mut(&mut self, client: ClientId) -> Option<&mut ExternalClient> {
+    fn external_mut(&mut self, client: ClientId) -> Option<&mut ExternalClient> {
         match &mut self.clients.all.get_mut(&client)?.kind {
-            ClientKind::Outside(outside) => Some(outside),
-            ClientKind::Plain(_)
+            ClientKind::External(outside) => Some(outside),
+            ClientKind::Direct(_)
             | ClientKind::Program(_)
             | ClientKind::Script(_)
             | ClientKind::Application(_) => None,
@@ -186,18 +186,18 @@ impl World {
     ) {
         match event {
             ClientEvent::Connected => {
-                let Some(outside) = self.outside_mut(client) else { return };
+                let Some(outside) = self.external_mut(client) else { return };
                 outside.open = true;
-                let because = trace.because();
-                for bytes in std::mem::take(&mut outside.waiting) {
+                let because = trace.caused_by();
+                for bytes in std::mem::take(&mut outside.queued) {
                     self.send_external_bytes(client, bytes, because, trace.log);
                 }
             }
             ClientEvent::Reply(reply, protocol) => {
-                self.answers += 1;
-                let (nth, at, after) = (self.answers, self.now, EntryId(self.entries));
-                trace.log.answer(OutsideReply {
-                    nth,
+                self.external_reply_count += 1;
+                let (seq, at, after) = (self.external_reply_count, self.now, EntryId(self.entry_count));
+                trace.log.answer(ExternalReply {
+                    seq,
                     at,
                     after,
                     to: client,
@@ -206,10 +206,10 @@ impl World {
                 });
             }
             ClientEvent::Failed(_) | ClientEvent::Closed | ClientEvent::Stream => {
-                if self.outside_mut(client).is_some_and(|it| it.is_reset || !it.open) {
+                if self.external_mut(client).is_some_and(|it| it.is_reset || !it.open) {
                     trace.log.connection_reset(client);
                 }
-                let cut = self.outside_mut(client).is_some_and(|outside| outside.begun);
+                let cut = self.external_mut(client).is_some_and(|outside| outside.has_partial_reply);
                 trace.log.hung_up(client, cut);
                 self.end_client(client, trace.log);
             }

@@ -17,7 +17,7 @@ use slotlab_common::model::spec::{ContainerIx, Program};
 use crate::node::io::ConnId;
 use slotlab_common::primitives::{Millis, Reply, Time};
 use crate::sim::World;
-use crate::sim::entry::{Cause, EntryKind, Log, Trace, Who};
+use crate::sim::entry::{Cause, EntryKind, Log, Trace, EntrySource};
 use crate::sim::event_queue::Event;
 use crate::sim::ids::{ClientId, EntryId};
 use crate::sim::terminal::procedure::ProcedureEnd;
@@ -80,15 +80,15 @@ pub(in crate::sim) struct ClientProgram {
     run: ProgramKind,
     operations: OpenOperations,
     /// The request that it is blocked on.
-    pub(in crate::sim) waiting: Option<Request>,
+    pub(in crate::sim) pending_request: Option<Request>,
     links: BTreeMap<LinkId, Link>,
     /// Typed or piped input that has not been read yet.
     stdin: VecDeque<u8>,
     stdin_ended: bool,
     /// Whether it has read the end of its input.
-    read_the_end: bool,
+    has_read_eof: bool,
     /// Counts requests, so that a wake-up for an earlier one is ignored.
-    turn: u32,
+    wake_seq: u32,
     /// The container that exits when this program does.
     pub(in crate::sim) owner: Option<ContainerIx>,
 }
@@ -110,11 +110,11 @@ impl World {
             ClientKind::Program(program) => match &program.run {
                 ProgramKind::RedisCli(process) => matches!(**process, Process::Manager(_)),
                 ProgramKind::Shell(_) => {
-                    !matches!(program.waiting, Some(Request::Sleep(span)) if MAX_SLEEP < span)
+                    !matches!(program.pending_request, Some(Request::Sleep(span)) if MAX_SLEEP < span)
                 }
                 ProgramKind::Workload(_) => false,
             },
-            ClientKind::Plain(_) | ClientKind::Outside(_) | ClientKind::Application(_) => false,
+            ClientKind::Direct(_) | ClientKind::External(_) | ClientKind::Application(_) => false,
         };
         let is_due = |ix: ContainerIx| {
             let program = &self.spec.containers[usize::from(ix.0)].program;
@@ -125,7 +125,7 @@ impl World {
         let is_waiting = |id| {
             let inner = self.clients.all.get(&self.clients.innermost(id)).map(|it| &it.kind);
             matches!(inner, Some(ClientKind::Program(it))
-                if matches!(it.waiting, Some(Request::ReadLine { .. } | Request::Listen { .. })))
+                if matches!(it.pending_request, Some(Request::ReadLine { .. } | Request::Listen { .. })))
         };
         self.clients.all.iter().any(|(id, client)| works(&client.kind) && !is_waiting(*id))
             || self.container_ixs().any(is_due)
@@ -139,9 +139,9 @@ impl World {
             return false;
         };
         let is_dead = |link: &Link| {
-            link.open && self.connections.get(link.conn).is_some_and(|it| self.is_unplugged(it))
+            link.open && self.connections.get(link.conn).is_some_and(|it| self.is_network_down(it))
         };
-        matches!(program.waiting, Some(Request::ReadLine { .. }))
+        matches!(program.pending_request, Some(Request::ReadLine { .. }))
             && program.links.values().any(is_dead)
     }
 
@@ -156,19 +156,19 @@ impl World {
         let program = ClientProgram {
             run,
             operations: OpenOperations::default(),
-            waiting: None,
+            pending_request: None,
             links: BTreeMap::new(),
             stdin: stdin.unwrap_or("").bytes().collect(),
             stdin_ended: stdin.is_some(),
-            read_the_end: false,
-            turn: 0,
+            has_read_eof: false,
+            wake_seq: 0,
             owner,
         };
         let client = self.clients.add(at, ClientKind::Program(Box::new(program)));
         let now = self.now;
         if let Some(program) = self.program_mut(client) {
             let step = program.run.start(now);
-            self.follow(client, step, &mut Trace::of(because.map(Cause::Entry), log));
+            self.drive_program(client, step, &mut Trace::of(because.map(Cause::Entry), log));
         }
         client
     }
@@ -176,8 +176,8 @@ impl World {
     fn program_mut(&mut self, client: ClientId) -> Option<&mut ClientProgram> {
         match &mut self.clients.all.get_mut(&client)?.kind {
             ClientKind::Program(program) => Some(program),
-            ClientKind::Plain(_)
-            | ClientKind::Outside(_)
+            ClientKind::Direct(_)
+            | ClientKind::External(_)
             | ClientKind::Script(_)
             | ClientKind::Application(_) => None,
         }
@@ -188,35 +188,35 @@ impl World {
         self.record_answer(client, &answer);
         let now = self.now;
         let Some(program) = self.program_mut(client) else { return };
-        program.waiting = None;
-        program.turn += 1;
+        program.pending_request = None;
+        program.wake_seq += 1;
         let step = program.run.resume(now, answer);
-        self.follow(client, step, trace);
+        self.drive_program(client, step, trace);
     }
 
     /// Reports a program's output and performs its requests, until one cannot be answered immediately.
-    fn follow(&mut self, client: ClientId, mut step: CliStep, trace: &mut Trace<'_>) {
+    fn drive_program(&mut self, client: ClientId, mut step: CliStep, trace: &mut Trace<'_>) {
         loop {
-            for output in step.printed {
+            for output in step.output {
                 self.report_output(client, output, trace);
             }
             let reports = self.program_mut(client).map(|program| program.run.take_reports());
             let reports = reports.unwrap_or_default();
-            self.record_step(client, &step.then);
+            self.record_step(client, &step.outcome);
             for report in reports {
-                self.note(Who::Client(client), report, trace);
+                self.log_entry(EntrySource::Client(client), report, trace);
             }
-            let request = match step.then {
-                StepOutcome::Exit(code) => return self.program_exits(client, code, trace),
-                StepOutcome::Ask(request) => request,
+            let request = match step.outcome {
+                StepOutcome::Exit(code) => return self.on_program_exit(client, code, trace),
+                StepOutcome::Request(request) => request,
             };
-            let Some(answer) = self.carry_out_request(client, &request, trace) else {
+            let Some(answer) = self.perform_request(client, &request, trace) else {
                 return self.wait_for(client, request);
             };
             self.record_answer(client, &answer);
             let now = self.now;
             let Some(program) = self.program_mut(client) else { return };
-            program.turn += 1;
+            program.wake_seq += 1;
             step = program.run.resume(now, answer);
         }
     }
@@ -227,10 +227,10 @@ impl World {
             self.end_procedure(client, ProcedureEnd::WaitsForInput);
         }
         let Some(program) = self.program_mut(client) else { return };
-        program.waiting = Some(request);
+        program.pending_request = Some(request);
     }
 
-    fn program_exits(&mut self, client: ClientId, code: i32, trace: &mut Trace<'_>) {
+    fn on_program_exit(&mut self, client: ClientId, code: i32, trace: &mut Trace<'_>) {
         let entry = self.report_exit(client, code, trace);
         let owner = self.program_mut(client).and_then(|program| program.owner);
         self.end_client(client, trace.log);
@@ -241,13 +241,13 @@ impl World {
     }
 
     /// Returns the answer to a request if it is immediate. Otherwise starts the work and returns `None`.
-    fn carry_out_request(
+    fn perform_request(
         &mut self,
         client: ClientId,
         request: &Request,
         trace: &mut Trace<'_>,
     ) -> Option<CliAnswer> {
-        let because = trace.because();
+        let because = trace.caused_by();
         match request {
             Request::Connect { link, host, port } => {
                 self.connect_link(client, *link, host, *port, because, trace.log)
@@ -270,8 +270,8 @@ impl World {
             }
             Request::Sleep(span) => {
                 let at = self.now + *span;
-                let turn = self.program_mut(client)?.turn;
-                self.event_queue.add(at, Event::ProgramWakes { client, turn });
+                let turn = self.program_mut(client)?.wake_seq;
+                self.event_queue.add(at, Event::WakeProgram { client, turn });
                 None
             }
             Request::Resolve { host } => {
@@ -289,14 +289,14 @@ impl World {
                 CliAnswer::NotWritten("No such file or directory".into())
             }),
             Request::ReadLine { .. } => self.program_mut(client)?.read_line(),
-            Request::ReadBytes { most } => {
+            Request::ReadBytes { max_bytes } => {
                 let program = self.program_mut(client)?;
-                if program.read_the_end {
-                    let (at, turn) = (self.now + READ_AT_EOF_DELAY, self.program_mut(client)?.turn);
-                    self.event_queue.add(at, Event::ProgramWakes { client, turn });
+                if program.has_read_eof {
+                    let (at, turn) = (self.now + READ_AT_EOF_DELAY, self.program_mut(client)?.wake_seq);
+                    self.event_queue.add(at, Event::WakeProgram { client, turn });
                     return None;
                 }
-                program.read_bytes(*most)
+                program.read_bytes(*max_bytes)
             }
         }
     }
@@ -348,7 +348,7 @@ impl World {
             ClientEvent::Reply(ref reply, _) => link.replies.push_back(reply.clone()),
             ClientEvent::Stream => return,
         }
-        let answer = match (&program.waiting, event) {
+        let answer = match (&program.pending_request, event) {
             (Some(Request::Connect { link, .. }), ClientEvent::Connected) if *link == id => {
                 CliAnswer::Connected
             }
@@ -372,12 +372,12 @@ impl World {
         self.resume_program(client, answer, trace);
     }
 
-    pub(in crate::sim) fn program_wakes(&mut self, client: ClientId, turn: u32, log: &mut dyn Log) {
-        self.script_wakes(client, turn, log);
+    pub(in crate::sim) fn wake_program(&mut self, client: ClientId, turn: u32, log: &mut dyn Log) {
+        self.wake_script(client, turn, log);
         let trace = &mut Trace::of(Some(Cause::Tick), log);
         if self.application_mut(client).is_some() {
             self.step_application(client, ClientInput::Timer(turn), trace);
-        } else if self.program_mut(client).is_some_and(|program| program.turn == turn) {
+        } else if self.program_mut(client).is_some_and(|program| program.wake_seq == turn) {
             self.resume_program(client, CliAnswer::Done, trace);
         }
     }
@@ -392,9 +392,9 @@ impl World {
         let Some(program) = self.program_mut(client) else { return };
         program.stdin.extend(line.bytes());
         program.stdin.push_back(b'\n');
-        let answer = match program.waiting {
+        let answer = match program.pending_request {
             Some(Request::ReadLine { .. }) => program.read_line(),
-            Some(Request::ReadBytes { most }) => program.read_bytes(most),
+            Some(Request::ReadBytes { max_bytes }) => program.read_bytes(max_bytes),
             _ => None,
         };
         if let Some(answer) = answer {
@@ -411,13 +411,13 @@ impl World {
         let trace = &mut Trace::after(entry, log);
         if self.application_mut(client).is_none() {
             let Some(program) = self.program_mut(client) else { return };
-            if let Some(Request::Listen { .. }) = program.waiting {
+            if let Some(Request::Listen { .. }) = program.pending_request {
                 return self.resume_program(client, CliAnswer::Interrupted, trace);
             }
         }
         let output = Output::new(OutputStream::Stdout, Bytes::from_static(b"^C\n"));
-        self.note(Who::Client(client), EntryKind::Output(output), trace);
-        self.program_exits(client, 130, trace);
+        self.log_entry(EntrySource::Client(client), EntryKind::Output(output), trace);
+        self.on_program_exit(client, 130, trace);
     }
 }
 

@@ -11,7 +11,7 @@ use crate::node::io::ConnId;
 use crate::node::journal::JournalEvent;
 use slotlab_common::primitives::{Argv, Reply};
 use crate::sim::World;
-use crate::sim::connection::End;
+use crate::sim::connection::EndpointOwner;
 use crate::sim::ids::{ClientId, Pid};
 use std::collections::VecDeque;
 use std::mem::take;
@@ -67,7 +67,7 @@ impl ClientConnections {
 
 impl World {
     pub(in crate::sim) fn record_connection(&mut self, conn: ConnId, client: ClientId) {
-        let is_external = self.is_outside(End::Client(client));
+        let is_external = self.is_external(EndpointOwner::Client(client));
         let ClientConnections { all, len_after_pruning } = &mut self.client_connections;
         let all = Arc::make_mut(all);
         if 2 * *len_after_pruning + PRUNE_SLACK < all.len() {

@@ -69,7 +69,7 @@ impl World {
         let (mut outages, mut shard_of) = (Vec::new(), BTreeMap::new());
         // For each shard: its last acknowledged write, and the first affected call since.
         let mut shards: BTreeMap<Option<ContainerIx>, (Time, Option<&Operation>)> = BTreeMap::new();
-        let service = LazyCell::new(|| self.service());
+        let service = LazyCell::new(|| self.availability());
         let owner = |call: &Operation| service.of(call.slot()?).owner;
         let mut first_call = None;
         for call in self.calls_of(client) {

@@ -59,7 +59,7 @@ pub struct Operation {
     pub outcome: Outcome,
     pub(super) access: Access,
     /// The sequence number of the write within its application.
-    pub(super) nth: Option<u32>,
+    pub(super) seq: Option<u32>,
     pub(super) mapped_node: Option<ContainerIx>,
     pub(super) caller_error: Option<Box<str>>,
 }

@@ -5,14 +5,14 @@ use super::{
     Applied, Attempt, Change, ChangeKind, ClientKind, Operation, OperationId, Outcome, Push,
     Response, SMALL_LIST_DIVISOR,
 };
-use slotlab_common::model::Fact;
+use slotlab_common::model::ServerEvent;
 use slotlab_common::model::spec::ContainerIx;
 use crate::node::journal::TransactionState;
 use slotlab_common::primitives::resp::Protocol;
 use slotlab_common::primitives::write_id::WriteId;
 use slotlab_common::primitives::{Argv, Reply, Slot, Time};
 use crate::sim::World;
-use crate::sim::entry::{EntryKind, Log, Trace, Who};
+use crate::sim::entry::{EntryKind, Log, Trace, EntrySource};
 use crate::sim::ids::{ClientId, EntryId};
 use crate::sim::workload::{Write, WriteOutcome};
 use std::collections::BTreeSet;
@@ -84,12 +84,12 @@ impl World {
             command,
             is_auxiliary,
             started_at: self.now,
-            after: EntryId(self.entries),
+            after: EntryId(self.entry_count),
             ended_at: None,
             attempts: Vec::with_capacity(1),
             outcome: Outcome::Waiting,
             access,
-            nth: None,
+            seq: None,
             mapped_node: None,
             caller_error: None,
         };
@@ -105,7 +105,7 @@ impl World {
         nth: Option<u32>,
     ) -> Option<OperationId> {
         let id = self.begin_operation((client, ClientKind::Application), command, nth.is_none())?;
-        self.history.operations.get_mut(id.0, 0)?.nth = nth;
+        self.history.operations.get_mut(id.0, 0)?.seq = nth;
         Some(id)
     }
 
@@ -220,7 +220,7 @@ impl World {
     }
 
     pub(super) fn record_change(&mut self, operation: OperationId, kind: ChangeKind) {
-        let change = Change { at: self.now, after: EntryId(self.entries), operation, kind };
+        let change = Change { at: self.now, after: EntryId(self.entry_count), operation, kind };
         self.history.changes.push(change, 0, self.history.limit_bytes / SMALL_LIST_DIVISOR);
         if kind == ChangeKind::Lost {
             self.tracker.add_unlogged(operation);
@@ -232,21 +232,21 @@ impl World {
         let (mut entries, mut keys) = (Vec::new(), BTreeSet::new());
         for write in lost.iter().filter_map(|id| self.history.get(*id)) {
             let Some(loss) = write.loss() else { continue };
-            if let Some((nth, key)) = write.nth.zip(write.command.get(1)) {
+            if let Some((sequence, key)) = write.seq.zip(write.command.get(1)) {
                 let (slot, key) = (Slot::of(key), String::from_utf8_lossy(key).into_owned());
                 let report =
-                    Write { nth, key, slot, sent_at: write.started_at, came: WriteOutcome::Lost };
-                entries.push((Who::Client(write.client), EntryKind::Write(report)));
+                    Write { sequence, key, slot, sent_at: write.started_at, outcome: WriteOutcome::Lost };
+                entries.push((EntrySource::Client(write.client), EntryKind::Write(report)));
             }
             let changed = write.applied().flat_map(Applied::keys);
             for key in changed
                 .filter(|key| keys.insert(key.clone()) && self.tracker.index.has_lost_write(key))
             {
-                entries.push((Who::Container(loss.node), EntryKind::Fact(Fact::WriteLost { key })));
+                entries.push((EntrySource::Container(loss.node), EntryKind::Server(ServerEvent::WriteLost { key })));
             }
         }
         for (who, what) in entries {
-            self.note(who, what, &mut Trace::of(None, log));
+            self.log_entry(who, what, &mut Trace::of(None, log));
         }
     }
 }

@@ -8,7 +8,7 @@ use crate::node::clients::PausePurpose;
 use crate::node::io::Port;
 use slotlab_common::primitives::{Host, HostPort};
 use crate::sim::World;
-use crate::sim::connection::End;
+use crate::sim::connection::EndpointOwner;
 use crate::sim::route::NetworkRoute;
 use crate::sim::runtime::RuntimeState;
 use std::net::{IpAddr, SocketAddrV4};
@@ -22,21 +22,21 @@ impl World {
             Host::Name(name) => self.resolve(from, name.as_str())?,
         };
         match self.route(self.namespace_ref(from), None, SocketAddrV4::new(ip, to.port())) {
-            NetworkRoute::To { there, at, .. } => self
-                .listener(there, at)
-                .filter(|_| !self.is_vacated(End::Nobody, there.namespace, at)),
-            NetworkRoute::Nowhere | NetworkRoute::Unreachable | NetworkRoute::Silence => None,
+            NetworkRoute::Reachable { namespace, address, .. } => self
+                .listener(namespace, address)
+                .filter(|_| !self.is_vacated(EndpointOwner::Unowned, namespace.namespace, address)),
+            NetworkRoute::NoRoute | NetworkRoute::Unreachable | NetworkRoute::Dropped => None,
         }
     }
 
     /// Whether a container is starting, or will start without further action.
     pub(crate) fn will_start(&self, ix: ContainerIx) -> bool {
         let (runtime, container) = (self.runtime(ix), &self.spec.containers[usize::from(ix.0)]);
-        let starts_with_outer = || container.inside.is_some_and(|outer| self.will_start(outer));
+        let starts_with_outer = || container.parent.is_some_and(|outer| self.will_start(outer));
         match runtime.state {
             RuntimeState::Starting | RuntimeState::Loading => true,
             RuntimeState::Absent | RuntimeState::Created if runtime.incarnation == 0 => {
-                !container.down
+                !container.starts_stopped
             }
             RuntimeState::Created => !runtime.stopped,
             RuntimeState::Absent | RuntimeState::Exited(_) => starts_with_outer(),

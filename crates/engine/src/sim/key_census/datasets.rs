@@ -7,10 +7,10 @@ use slotlab_keyspace::Keyspace;
 use slotlab_common::model::action::Place;
 use slotlab_common::model::spec::ContainerIx;
 use crate::node::Node;
-use crate::node::dataset::Saved;
+use crate::node::dataset::SavedSnapshot;
 use slotlab_common::primitives::Slot;
 use crate::sim::World;
-use crate::sim::service::SlotAnswer;
+use crate::sim::service::SlotStatus;
 use slotlab_persistence::data_files::data_files;
 use std::collections::BTreeMap;
 
@@ -47,7 +47,7 @@ pub(super) fn datasets<'a>(world: &'a World, viewpoint: Option<&Viewpoint>) -> V
 }
 
 /// The append-only file and the snapshot.
-fn files(world: &World, ix: ContainerIx) -> [Option<&Saved>; 2] {
+fn files(world: &World, ix: ContainerIx) -> [Option<&SavedSnapshot>; 2] {
     if let Some(node) = world.node(ix) {
         return data_files(node.persistence(), node.config());
     }
@@ -59,8 +59,8 @@ fn files(world: &World, ix: ContainerIx) -> [Option<&Saved>; 2] {
 fn is_readable(world: &World, viewpoint: Option<&Viewpoint>, ix: ContainerIx, node: &Node) -> bool {
     let is_reached = || {
         matches!(
-            world.answer_from(viewpoint.map_or(Place::Host, |it| it.place), ix),
-            SlotAnswer::Served | SlotAnswer::HELD | SlotAnswer::Refused(_)
+            world.slot_status_from(viewpoint.map_or(Place::Host, |it| it.place), ix),
+            SlotStatus::Served | SlotStatus::HELD | SlotStatus::Refused(_)
         )
     };
     !node.cluster().is_replica() && node.serves_reads(world.clock(ix)) && is_reached()
@@ -77,7 +77,7 @@ pub(super) fn node_keys(world: &World, ix: ContainerIx) -> NodeKeys {
         if config.appendonly { disk.aof.as_ref() } else { disk.rdb.as_ref() }
     });
     NodeKeys {
-        had: world.tracker.keys_at_exit.get(&ix).copied(),
+        dbsize_at_exit: world.tracker.keys_at_exit.get(&ix).copied(),
         on_disk: file.map_or(0, |file| file.snapshot().keyspace.len() as u32),
         ..NodeKeys::default()
     }
@@ -107,7 +107,7 @@ impl Routes {
                     cluster.importing(slot).is_some() || cluster.me().slots().contains(slot)
                 };
                 if routes.owner(slot) == Some(ix)
-                    && let Some(target) = world.had_id(node.cluster().peer(peer).id())
+                    && let Some(target) = world.container_of_any_id(node.cluster().peer(peer).id())
                     && world.node(target).is_some_and(accepts)
                     && is_readable(world, viewpoint, ix, node)
                 {

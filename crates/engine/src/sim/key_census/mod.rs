@@ -18,7 +18,7 @@ use slotlab_common::model::action::Place;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::order::Gather;
 use slotlab_common::primitives::{Slot, SlotSet};
-use crate::sim::service::Service;
+use crate::sim::service::SlotAvailability;
 use bytes::Bytes;
 use datasets::{Dataset, Routes, Storage, datasets, node_keys};
 use slot_keys::{SlotCensus, SlotKeys, Validity};
@@ -33,7 +33,7 @@ pub struct Viewpoint {
     /// Where it runs.
     pub place: Place,
     /// For each slot, the node at which its commands end up, and that node's answer.
-    pub service: Service,
+    pub service: SlotAvailability,
 }
 
 /// The counts of keys at one moment. The default has none.

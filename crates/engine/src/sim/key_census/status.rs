@@ -78,7 +78,7 @@ pub struct NodeKeys {
     /// Its `DBSIZE`. None without a process.
     pub dbsize: Option<u32>,
     /// Its `DBSIZE` when its process ended. None if it runs, or never ran.
-    pub had: Option<u32>,
+    pub dbsize_at_exit: Option<u32>,
     /// Without a process: the keys in the file that a restart would load.
     pub on_disk: u32,
     /// The keys that are in its memory or files, and in those of no other node.

@@ -5,7 +5,7 @@
 //! settings, host labels and no jobs. Whenever Docker reads the files again, only what the script has changed since the
 //! baseline is applied, as in a three-way merge.
 
-use slotlab_client_tools::compose::{self, Caller, Diagnostic, Files, Reading};
+use slotlab_client_tools::compose::{self, Caller, Diagnostic, Files, LoadedProject};
 use slotlab_common::model::spec::{Container, Program};
 use slotlab_common::model::{Config, Spec};
 use std::collections::BTreeMap;
@@ -18,20 +18,20 @@ pub(super) fn is_definition(path: &str) -> bool {
 
 /// The project files and Compose invocation that a container was created from.
 #[derive(Debug)]
-pub(super) struct Source {
+pub(super) struct ProjectSource {
     pub(super) caller: Caller,
     files: Files,
     /// Each service's definition as JSON, by name.
     definitions: BTreeMap<String, String>,
 }
 
-impl Source {
-    pub(super) fn new(mut caller: Caller, files: Files) -> Arc<Source> {
+impl ProjectSource {
+    pub(super) fn new(mut caller: Caller, files: Files) -> Arc<ProjectSource> {
         // The spelling of a Compose file's path shows in the paths of its mounts.
         for path in &mut caller.files {
             *path = path.trim_start_matches("./").to_owned();
         }
-        Arc::new(Source {
+        Arc::new(ProjectSource {
             definitions: compose::service_definitions(&caller, &files),
             caller,
             files,
@@ -51,7 +51,7 @@ impl Source {
     }
 
     /// Whether both define a service, but differently.
-    pub(super) fn differs(&self, other: &Source, service: &str) -> bool {
+    pub(super) fn differs(&self, other: &ProjectSource, service: &str) -> bool {
         self.definitions
             .get(service)
             .zip(other.definitions.get(service))
@@ -59,10 +59,10 @@ impl Source {
     }
 
     /// A key of a service that differs in `other`, and whose effect is neither simulated nor known to be harmless.
-    pub(super) fn unmodelled_key(&self, other: &Source, service: &str) -> Option<String> {
+    pub(super) fn unmodelled_key(&self, other: &ProjectSource, service: &str) -> Option<String> {
         const KNOWN: &str = "command configs container_name entrypoint env_file environment expose \
             healthcheck hostname image labels logging networks ports restart secrets volumes";
-        let read = |it: &Source| it.definitions.get(service)?.parse::<serde_json::Value>().ok();
+        let read = |it: &ProjectSource| it.definitions.get(service)?.parse::<serde_json::Value>().ok();
         let (old, new) = (read(self)?, read(other)?);
         let mut keys = old.as_object()?.keys().chain(new.as_object()?.keys());
         keys.find(|key| old[*key] != new[*key] && !KNOWN.split(' ').any(|it| it == *key)).cloned()
@@ -76,7 +76,7 @@ impl Source {
 /// What the files defined when the procedure began, and what was running.
 #[derive(Debug)]
 pub(super) struct Baseline {
-    pub(super) source: Arc<Source>,
+    pub(super) source: Arc<ProjectSource>,
     defined: Spec,
     diagnostics: Vec<Diagnostic>,
     pub(super) running: Spec,
@@ -90,11 +90,11 @@ impl Baseline {
     /// Reads the files with all their profiles; `None` if they define nothing.
     pub(super) fn read(caller: Caller, files: Files, running: &Spec) -> Option<Baseline> {
         let caller = Caller { profiles: vec!["*".into()], ..caller };
-        let Reading { spec, diagnostics, .. } = compose::read_beside(&caller, &files, running);
+        let LoadedProject { spec, diagnostics, .. } = compose::read_joining(&caller, &files, running);
         let defined = spec?;
         Some(Baseline {
-            running: restored(running.clone(), &defined),
-            source: Source::new(caller, files),
+            running: restore_project_spec(running.clone(), &defined),
+            source: ProjectSource::new(caller, files),
             defined,
             diagnostics,
         })
@@ -136,7 +136,7 @@ impl Baseline {
 
 /// Restores the project's jobs and dynamic addresses in the spec of a copied cluster. They take effect when a container
 /// next starts.
-fn restored(mut spec: Spec, defined: &Spec) -> Spec {
+fn restore_project_spec(mut spec: Spec, defined: &Spec) -> Spec {
     for container in &mut spec.containers {
         let Some(base) = named(defined, &container.name) else { continue };
         if matches!(
@@ -152,9 +152,9 @@ fn restored(mut spec: Spec, defined: &Spec) -> Spec {
             continue;
         };
         let is_dynamic = |ip| {
-            base.addresses.iter().any(|(network, it)| *it == ip && base.drawn.contains(network))
+            base.addresses.iter().any(|(network, it)| *it == ip && base.dynamic_networks.contains(network))
         };
-        namespace.drawn =
+        namespace.dynamic_networks =
             namespace.addresses.iter().filter(|it| is_dynamic(it.1)).map(|it| it.0).collect();
     }
     spec

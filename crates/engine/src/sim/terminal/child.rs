@@ -20,7 +20,7 @@ pub(super) struct Child {
     /// Whether only its success matters.
     pub(super) is_probe: bool,
     /// The container that exits with it, and whether that container is then removed.
-    pub(super) ends: Option<(Place, bool)>,
+    pub(super) ends_container: Option<(Place, bool)>,
 }
 
 impl Child {

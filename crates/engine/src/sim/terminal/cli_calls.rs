@@ -35,7 +35,7 @@ impl World {
         let options = login.chain(confirms.then_some("--cluster-yes")).map(str::to_owned);
         let argv: Vec<String> = options.chain(spawn.argv[1..].iter().cloned()).collect();
         let bytes = argv.iter().chain(&spawn.input).map(|it| size_of::<String>() + it.len()).sum();
-        let (after, time, input) = (EntryId(self.entries), self.now, spawn.input.clone());
+        let (after, time, input) = (EntryId(self.entry_count), self.now, spawn.input.clone());
         let call = CliCall { after, time, script, at: spawn.at, argv, input };
         self.terminal_mut().cli_calls.push(call, bytes, MAX_BYTES);
     }

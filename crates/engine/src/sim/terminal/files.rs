@@ -6,7 +6,7 @@ use slotlab_client_tools::cli::{Note, OutputPart};
 use slotlab_client_tools::compose::{self, Caller, Files, HOME, HOST_FOLDER, ROOT_VARIABLE};
 use slotlab_common::model::action::{Action, Place};
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_common::model::start::Start;
+use slotlab_common::model::start::StartCommand;
 use slotlab_common::primitives::Time;
 use slotlab_client_tools::shell::ShellSession;
 use slotlab_client_tools::shell::data_files::skipped_data_removal;
@@ -181,7 +181,7 @@ impl World {
             let variables = [("HOME", HOME), ("USER", "slotlab")]
                 .map(|(name, value)| (name.to_owned(), value.to_owned()));
             let (folder, hostname) = (self.project_folder(), "localhost".to_owned());
-            let start = Start { variables: variables.into(), folder, hostname, ..Start::default() };
+            let start = StartCommand { variables: variables.into(), folder, hostname, ..StartCommand::default() };
             let mut session = ShellSession::new(&start);
             if self.article_host().is_some() {
                 SYSTEM_FOLDERS.split(' ').for_each(|path| session.set_folder(path));
@@ -192,14 +192,14 @@ impl World {
     }
 
     /// The session in which a line starts, and the machine's name and addresses.
-    pub(super) fn open_session(&mut self, at: Place) -> (ShellSession, Start) {
+    pub(super) fn open_session(&mut self, at: Place) -> (ShellSession, StartCommand) {
         let Place::Container(ix) = at else {
             let session = self.host_session();
             self.terminal_mut().sessions.insert(at, session.clone());
-            let addresses = self.spec.host.iter().map(ToString::to_string).take(1).collect();
+            let addresses = self.spec.host_addresses.iter().map(ToString::to_string).take(1).collect();
             return (
                 session,
-                Start { hostname: "localhost".into(), addresses, ..Start::default() },
+                StartCommand { hostname: "localhost".into(), addresses, ..StartCommand::default() },
             );
         };
         let mut start = self.shell_start_in(ix, &[], None);
@@ -224,7 +224,7 @@ impl World {
         }
         (
             session.clone(),
-            Start { hostname: start.hostname, addresses: start.addresses, ..Start::default() },
+            StartCommand { hostname: start.hostname, addresses: start.addresses, ..StartCommand::default() },
         )
     }
 
@@ -241,7 +241,7 @@ impl World {
     }
 
     /// The command, variables and files that the project's files define for a container.
-    pub(super) fn service_start(&self, ix: ContainerIx) -> Option<Start> {
+    pub(super) fn service_start(&self, ix: ContainerIx) -> Option<StartCommand> {
         let session = self.shell_session(Place::Host)?;
         let origin = self.origin(ix, session);
         let service = self.spec.container(ix)?.service.split(':').next()?;
@@ -301,7 +301,7 @@ impl World {
         let mut shown = Vec::new();
         let shows_all = self.spec.servers().count() <= MAX_DATA_FILES;
         for (ix, server) in self.spec.servers() {
-            let container = self.spec.container(ix).and_then(|own| own.inside).unwrap_or(ix);
+            let container = self.spec.container(ix).and_then(|own| own.parent).unwrap_or(ix);
             let path = match (at, server.disk.strip_prefix("./")) {
                 (Place::Host, _) if !shows_all && self.is_up(ix) => continue,
                 (Place::Host, Some(path)) => match path.strip_prefix(HOST_FOLDER) {

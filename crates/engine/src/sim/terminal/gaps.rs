@@ -1,7 +1,7 @@
 //! Stops a procedure (a whole script run on the host) as not simulated if it restarts or recreates a server whose real
 //! files or release would give a different result.
 
-use slotlab_client_tools::compose::Reading;
+use slotlab_client_tools::compose::LoadedProject;
 use slotlab_client_tools::compose::gaps::{GapKind, ServerGap, is_compatibility_simulated};
 use slotlab_common::model::Profile;
 use slotlab_common::model::spec::{Container, ContainerIx, Program, Server};
@@ -58,8 +58,8 @@ impl World {
 
     /// Stops the procedure if restarting a container with its current mounted files is not simulated.
     #[inline(never)]
-    pub(super) fn check_reload(&mut self, ix: ContainerIx, reading: &Reading) {
-        let what = self.inside(ix).into_iter().chain([ix]).find_map(|ix| {
+    pub(super) fn check_reload(&mut self, ix: ContainerIx, reading: &LoadedProject) {
+        let what = self.inner_programs(ix).into_iter().chain([ix]).find_map(|ix| {
             let old = self.server(ix).filter(|_| self.is_up(ix) || self.has_stored_files(ix))?;
             let name = &self.spec.container(ix)?.name;
             let new = reading.spec.as_ref()?.containers.iter().find(|it| it.name == *name)?;
@@ -89,7 +89,7 @@ impl World {
     #[inline(never)]
     pub(super) fn check_deployment(&mut self, before: &PreviousServers, created: &[ContainerIx]) {
         let programs: Vec<ContainerIx> =
-            created.iter().flat_map(|ix| self.inside(*ix).into_iter().chain([*ix])).collect();
+            created.iter().flat_map(|ix| self.inner_programs(*ix).into_iter().chain([*ix])).collect();
         let releases: Vec<_> = programs.iter().filter_map(|ix| self.node_release(*ix)).collect();
         let mixed = releases.iter().find_map(|new| {
             let mut others = before.releases.iter().chain(&releases);
@@ -113,7 +113,7 @@ impl World {
     /// A cluster node's image and simulated version.
     fn node_release(&self, ix: ContainerIx) -> Option<(String, Profile)> {
         let server = self.server(ix).filter(|it| it.config.cluster_enabled)?;
-        let outer = self.spec.container(ix)?.inside.unwrap_or(ix);
+        let outer = self.spec.container(ix)?.parent.unwrap_or(ix);
         Some((self.image_tag(outer)?.clone(), server.config.profile()))
     }
 
@@ -124,7 +124,7 @@ impl World {
 }
 
 pub(super) fn describe(container: &Container, kinds: &[GapKind]) -> Option<String> {
-    ServerGap::find(container, kinds).map(|gap| format!("{} ({})", gap.what, gap.place))
+    ServerGap::find(container, kinds).map(|gap| format!("{} ({})", gap.detail, gap.location))
 }
 
 /// The reason, if any, why a real container would find different files from its predecessor than the simulated one
@@ -144,7 +144,7 @@ fn lost_files(old: &Container, new: &Container) -> Option<String> {
 
 fn unsimulated_change(old: &Server, new: &Server) -> Option<String> {
     // A server with an invalid configuration reads no data.
-    UNCHANGEABLE.iter().filter(|_| old.fatal.is_none() && new.fatal.is_none()).find_map(|name| {
+    UNCHANGEABLE.iter().filter(|_| old.config_error.is_none() && new.config_error.is_none()).find_map(|name| {
         let (before, after) = (old.config.get(name)?, new.config.get(name)?);
         (before != after).then(|| format!("{name} {before} → {after}"))
     })

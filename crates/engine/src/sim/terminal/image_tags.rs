@@ -89,12 +89,12 @@ impl World {
         images: &'a BTreeMap<String, String>,
         ix: ContainerIx,
     ) -> Option<&'a String> {
-        let outer = self.spec.container(ix)?.inside.unwrap_or(ix);
+        let outer = self.spec.container(ix)?.parent.unwrap_or(ix);
         images.get(self.name(outer)).filter(|image| !image.is_empty())
     }
 
     fn selects_version(&self, ix: ContainerIx, image: &str) -> bool {
-        let server = self.inside(ix).into_iter().find(|inner| self.server(*inner).is_some());
+        let server = self.inner_programs(ix).into_iter().find(|inner| self.server(*inner).is_some());
         Profile::of_image(image).unwrap_or_default()
             == self.spec.tool_profile(Place::Container(server.unwrap_or(ix)))
     }

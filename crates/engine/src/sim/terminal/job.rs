@@ -8,12 +8,12 @@ use super::procedure::ProcedureEnd;
 use super::{Outcome, Spawn};
 use slotlab_client_tools::cli::{Note, Output, OutputPart, OutputStream};
 use slotlab_common::model::action::{Place, ScriptMode};
-use slotlab_common::model::start::Start;
+use slotlab_common::model::start::StartCommand;
 use slotlab_common::primitives::{Millis, Time};
 use slotlab_client_tools::shell::{Pause, ScriptRun, ShellSession, Syscall, SyscallResult, program};
 use crate::sim::World;
 use crate::sim::client::ClientKind;
-use crate::sim::entry::{Cause, EntryKind, Log, Trace, Who};
+use crate::sim::entry::{Cause, EntryKind, Log, Trace, EntrySource};
 use crate::sim::event_queue::Event;
 use crate::sim::ids::{ClientId, EntryId};
 
@@ -39,7 +39,7 @@ pub(in crate::sim) struct ScriptJob {
     pub(super) began: Time,
     waiting: Waiting,
     /// Counts wake-ups, so that one for an earlier wait is ignored.
-    turn: u32,
+    wake_seq: u32,
 }
 
 #[derive(Clone, Debug)]
@@ -77,9 +77,9 @@ impl World {
     pub(super) fn job(&self, client: ClientId) -> Option<&ScriptJob> {
         match &self.clients.all.get(&client)?.kind {
             ClientKind::Script(job) => Some(job),
-            ClientKind::Plain(_)
+            ClientKind::Direct(_)
             | ClientKind::Program(_)
-            | ClientKind::Outside(_)
+            | ClientKind::External(_)
             | ClientKind::Application(_) => None,
         }
     }
@@ -87,9 +87,9 @@ impl World {
     pub(super) fn job_mut(&mut self, client: ClientId) -> Option<&mut ScriptJob> {
         match &mut self.clients.all.get_mut(&client)?.kind {
             ClientKind::Script(job) => Some(job),
-            ClientKind::Plain(_)
+            ClientKind::Direct(_)
             | ClientKind::Program(_)
-            | ClientKind::Outside(_)
+            | ClientKind::External(_)
             | ClientKind::Application(_) => None,
         }
     }
@@ -145,7 +145,7 @@ impl World {
         if let Some(code) = self.last_exit_code.take().filter(|_| is_typed) {
             session.set_status(code);
         }
-        let start = Start { argv: spawn.argv.clone(), ..start };
+        let start = StartCommand { argv: spawn.argv.clone(), ..start };
         let run = ScriptRun::in_session(&session, start, spawn.input.as_deref());
         let job = ScriptJob {
             run,
@@ -155,7 +155,7 @@ impl World {
             is_typed,
             waiting: Waiting::Nothing,
             began: self.now,
-            turn: 0,
+            wake_seq: 0,
         };
         self.clients.add(spawn.at, ClientKind::Script(Box::new(job)))
     }
@@ -187,9 +187,9 @@ impl World {
                 return;
             }
             answer = match pause {
-                Pause::Ask(call) => self.system_call(client, call, trace),
+                Pause::Syscall(call) => self.system_call(client, call, trace),
                 Pause::Ended(code) => return self.exit_script(client, code, trace),
-                Pause::Spent => {
+                Pause::LimitExceeded => {
                     self.end_procedure(client, ProcedureEnd::LimitExceeded);
                     return self.exit_script(client, 1, trace);
                 }
@@ -221,9 +221,9 @@ impl World {
             && let Some(at) = job.deadline()
             && !matches!(job.waiting, Waiting::Timer(_) | Waiting::Task(_))
         {
-            job.turn += 1;
-            let turn = job.turn;
-            self.event_queue.add(at.max(self.now), Event::ProgramWakes { client, turn });
+            job.wake_seq += 1;
+            let turn = job.wake_seq;
+            self.event_queue.add(at.max(self.now), Event::WakeProgram { client, turn });
         }
     }
 
@@ -241,9 +241,9 @@ impl World {
             procedure.begin_call();
         }
         let probe = match call {
-            Syscall::Now => return Some(SyscallResult::At(self.now)),
+            Syscall::Now => return Some(SyscallResult::Time(self.now)),
             Syscall::Resolve(name) => {
-                return Some(SyscallResult::Found(self.resolve_for_shell(place, &name)));
+                return Some(SyscallResult::Resolved(self.resolve_for_shell(place, &name)));
             }
             Syscall::Sleep(span) => {
                 self.wait(
@@ -258,9 +258,9 @@ impl World {
                 return self.take_outcome(client, outcome, trace);
             }
             // An interactive shell leaves `redis-cli` and servers to `Syscall::Unknown`.
-            Syscall::Forever | Syscall::Cli { .. } | Syscall::Serve { .. } => return None,
-            Syscall::Reach(host) => ["ping", "-c", "1", &host].map(str::to_owned),
-            Syscall::Knock { host, port } => {
+            Syscall::BlockForever | Syscall::Cli { .. } | Syscall::Serve { .. } => return None,
+            Syscall::Ping(host) => ["ping", "-c", "1", &host].map(str::to_owned),
+            Syscall::ProbePort { host, port } => {
                 ["nc", "-z", &host, &port.to_string()].map(str::to_owned)
             }
         };
@@ -291,17 +291,17 @@ impl World {
                 let drains = spawn.at != self.clients.all.get(&client)?.place
                     && spawn.input.as_ref().is_some_and(|it| !it.is_empty());
                 self.job_mut(client)?.run.side_effects().consumed_input = drains;
-                let shown = self.job_mut(client)?.run.call().shown;
-                let ends = spawn.ends_container.map(|removes| (spawn.at, removes));
-                if let Some((Place::Container(ix), _)) = ends {
+                let shown = self.job_mut(client)?.run.call().to_terminal;
+                let ends_container = spawn.ends_container.map(|removes| (spawn.at, removes));
+                if let Some((Place::Container(ix), _)) = ends_container {
                     self.terminal_mut().one_offs.insert(ix);
                 }
-                if !self.await_child(client, Child { shown, ends, ..Child::default() }) {
+                if !self.await_child(client, Child { shown, ends_container, ..Child::default() }) {
                     return None;
                 }
                 if program(&spawn.argv[0]) == "redis-cli" {
                     self.record_cli_call(client, &spawn);
-                    self.start_cli(&spawn, trace.because(), trace.log);
+                    self.start_cli(&spawn, trace.caused_by(), trace.log);
                 } else {
                     let child = self.add_script(&spawn, false);
                     self.advance(child, None, trace);
@@ -324,14 +324,14 @@ impl World {
         let now = self.now;
         let Some(job) = self.job_mut(client) else { return };
         let at = job.deadline().map_or(now + span, |at| at.clamp(now, now + span));
-        (job.waiting, job.turn) = (waiting, job.turn + 1);
-        let turn = job.turn;
-        self.event_queue.add(at, Event::ProgramWakes { client, turn });
+        (job.waiting, job.wake_seq) = (waiting, job.wake_seq + 1);
+        let turn = job.wake_seq;
+        self.event_queue.add(at, Event::WakeProgram { client, turn });
     }
 
-    pub(in crate::sim) fn script_wakes(&mut self, client: ClientId, turn: u32, log: &mut dyn Log) {
+    pub(in crate::sim) fn wake_script(&mut self, client: ClientId, turn: u32, log: &mut dyn Log) {
         let now = self.now;
-        let Some(job) = self.job_mut(client).filter(|job| job.turn == turn) else { return };
+        let Some(job) = self.job_mut(client).filter(|job| job.wake_seq == turn) else { return };
         if job.deadline().is_some_and(|at| at <= now) {
             if matches!(job.waiting, Waiting::Child(_)) {
                 return self.end_script(client, log);
@@ -372,7 +372,7 @@ impl World {
     ) {
         self.observe_output(client, &output);
         let Some(&parent) = self.clients.parents.get(&client) else {
-            self.note(Who::Client(client), EntryKind::Output(output), trace);
+            self.log_entry(EntrySource::Client(client), EntryKind::Output(output), trace);
             return;
         };
         let Some(ScriptJob { waiting: Waiting::Child(child), .. }) = self.job_mut(parent) else {
@@ -397,7 +397,7 @@ impl World {
             if !self.is_script(client) && self.clients.owner(client).is_none() {
                 self.last_exit_code = Some(code);
             }
-            return Some(self.note(Who::Client(client), EntryKind::Ended(code), trace));
+            return Some(self.log_entry(EntrySource::Client(client), EntryKind::Ended(code), trace));
         };
         let job = self.job_mut(parent)?;
         let Waiting::Child(child) = std::mem::replace(&mut job.waiting, Waiting::Nothing) else {
@@ -408,7 +408,7 @@ impl World {
             None if child.since == self.now => MIN_RUN_TIME,
             None => Millis(0),
         };
-        let ends = child.ends;
+        let ends = child.ends_container;
         self.wait(parent, Waiting::Timer(child.into_result(code)), span);
         if let Some((Place::Container(ix), removes)) = ends {
             self.end_client(client, trace.log);

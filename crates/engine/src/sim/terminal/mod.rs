@@ -129,7 +129,7 @@ impl From<Failure> for Outcome {
 }
 
 impl Outcome {
-    fn prints(text: &str) -> Outcome {
+    fn with_output(text: &str) -> Outcome {
         Outcome::Ended(SyscallResult::success(text))
     }
 

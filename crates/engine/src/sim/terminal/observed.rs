@@ -1,7 +1,7 @@
 //! Read-only access for rehearsals: the progress of a procedure (a whole script run on the host), the files that it
 //! wrote, and the servers' ACL users.
 
-use super::baseline::Source;
+use super::baseline::ProjectSource;
 use super::gaps::{AT_RESTART, describe};
 use super::procedure::Procedure;
 use super::unmodelled::Unmodelled;
@@ -34,7 +34,7 @@ impl<'a> ScriptView<'a> {
     /// The number of programs that it has started, and of server responses that they have received.
     #[inline]
     pub fn counts(self) -> (u64, u64) {
-        (self.procedure.calls, self.procedure.answers)
+        (self.procedure.calls, self.procedure.response_count)
     }
 
     /// Whether it waits for `redis-cli`.
@@ -49,8 +49,8 @@ impl<'a> ScriptView<'a> {
     }
 
     /// The arguments of the program call that ended it because it is not simulated.
-    pub fn refused(self) -> &'a [String] {
-        &self.procedure.refused
+    pub fn unsupported_args(self) -> &'a [String] {
+        &self.procedure.unsupported_args
     }
 
     /// The first step whose real effect may differ from the simulated one, with its line number.
@@ -81,7 +81,7 @@ impl<'a> ScriptView<'a> {
     ) -> Vec<(ContainerIx, Result<Server, String>)> {
         let (world, client) = (self.world, self.procedure.client);
         let Some(files) = world.host_files() else { return Vec::new() };
-        let readings = world.readings(servers, Some(client), files).into_iter();
+        let readings = world.read_projects(servers, Some(client), files).into_iter();
         let starts = readings.filter_map(|(ix, reading)| {
             if let Some(what) = world.new_limit(client, &reading) {
                 return Some((ix, Err(what)));
@@ -98,16 +98,16 @@ impl<'a> ScriptView<'a> {
     #[inline(never)]
     pub fn outdated_server(self) -> Option<ContainerIx> {
         let (world, (session, data)) = (self.world, self.world.host_files()?);
-        let mut last: Option<(&Arc<Source>, Arc<Source>)> = None;
+        let mut last: Option<(&Arc<ProjectSource>, Arc<ProjectSource>)> = None;
         world.nodes().find_map(|(ix, _)| {
-            let outer = world.spec.container(ix)?.inside.unwrap_or(ix);
+            let outer = world.spec.container(ix)?.parent.unwrap_or(ix);
             let container = world.spec.container(outer)?;
             let old = self.procedure.source(&container.name)?;
             last.take_if(|it| !Arc::ptr_eq(it.0, old));
             let (_, new) = last.get_or_insert_with(|| {
                 let files =
                     world.project_files(session, data, &world.origin(outer, session).options);
-                (old, Source::new(old.caller.clone(), files))
+                (old, ProjectSource::new(old.caller.clone(), files))
             });
             old.differs(new, &container.service).then_some(ix)
         })

@@ -2,10 +2,10 @@
 //!
 //! Invariant: a procedure ends at the first thing that is not simulated, even if the script handles the error.
 
-use super::baseline::{Baseline, Source};
+use super::baseline::{Baseline, ProjectSource};
 use super::unmodelled::Unmodelled;
 use slotlab_client_tools::cli::io::{CliAnswer, Output, OutputPart, OutputStream};
-use slotlab_client_tools::compose::{Caller, Files, Reading};
+use slotlab_client_tools::compose::{Caller, Files, LoadedProject};
 use slotlab_common::model::action::{Action, Place, ScriptMode};
 use slotlab_common::primitives::{Millis, Reply, Time};
 use slotlab_client_tools::shell::data_files::data_pattern;
@@ -52,15 +52,15 @@ pub struct Procedure {
     /// Whether it has tried to reach a server.
     pub has_connected: bool,
     /// The number of server responses that its programs have received.
-    pub(super) answers: u64,
+    pub(super) response_count: u64,
     pub(super) last_write: Position,
     /// The arguments of the program call that is not simulated.
-    pub(super) refused: Vec<String>,
+    pub(super) unsupported_args: Vec<String>,
     /// The first step whose real effect may differ from the simulated one, with its line number.
     pub(super) unmodelled: Option<(u32, Unmodelled)>,
     pub(super) baseline: Option<Arc<Baseline>>,
     /// The source files of each container that it has created, by container name.
-    pub(super) sources: BTreeMap<String, Arc<Source>>,
+    pub(super) sources: BTreeMap<String, Arc<ProjectSource>>,
     pub(super) client: ClientId,
     deadline: Time,
     end: Option<ProcedureEnd>,
@@ -109,7 +109,7 @@ impl Procedure {
     }
 
     /// The project files that a container was created from.
-    pub(super) fn source(&self, name: &str) -> Option<&Arc<Source>> {
+    pub(super) fn source(&self, name: &str) -> Option<&Arc<ProjectSource>> {
         self.sources
             .get(name)
             .or_else(|| Some(&self.baseline.as_ref().filter(|it| it.defines(name))?.source))
@@ -144,9 +144,9 @@ impl World {
         }
         Arc::make_mut(&mut self.terminal).procedure = Some(Procedure {
             calls: 0,
-            answers: 0,
+            response_count: 0,
             last_write: Position::default(),
-            refused: Vec::new(),
+            unsupported_args: Vec::new(),
             unmodelled: None,
             baseline,
             sources: BTreeMap::new(),
@@ -168,8 +168,8 @@ impl World {
         client: ClientId,
         caller: &Caller,
         files: &Files,
-    ) -> Reading {
-        let mut project = self.read_beside(caller, files);
+    ) -> LoadedProject {
+        let mut project = self.read_added_project(caller, files);
         let baseline = self.procedure_of(client).and_then(|it| it.baseline.as_ref());
         if let Some((baseline, spec)) = baseline.zip(project.spec.as_mut()) {
             baseline.merge_into(spec);
@@ -267,14 +267,14 @@ impl World {
     /// Records the failure, if any, of the program that a script waited for.
     #[inline(never)]
     pub(super) fn observe_result(&mut self, client: ClientId, result: Option<&SyscallResult>) {
-        let Some(SyscallResult::Ended { code, err, .. }) = result else { return };
+        let Some(SyscallResult::Ended { code, stderr, .. }) = result else { return };
         let (code, is_tested) = (*code, self.is_tested(self.ancestors(client)));
         if code != 0 && !is_tested {
-            self.record_script_error(client, code, last_part(err));
+            self.record_script_error(client, code, last_part(stderr));
         }
         let Some(procedure) = self.running_procedure(client) else { return };
         let refusal = procedure.error.take().or(procedure.redirection.take()).map(OutputPart::Text);
-        let failure = || last_part(err).or_else(|| procedure.last_message());
+        let failure = || last_part(stderr).or_else(|| procedure.last_message());
         let Some(text) = (code != 0).then(failure).flatten().or(refusal).filter(|_| !is_tested)
         else {
             return;
@@ -299,7 +299,7 @@ impl World {
 
     /// Records a server's response to a program. `is_command` is true if it answers one of the script's own commands.
     #[inline(never)]
-    pub(in crate::sim) fn observe_answer(
+    pub(in crate::sim) fn observe_response(
         &mut self,
         client: ClientId,
         answer: &CliAnswer,
@@ -307,7 +307,7 @@ impl World {
     ) {
         let Some(procedure) = self.running_procedure(client) else { return };
         procedure.has_connected = true;
-        procedure.answers += 1;
+        procedure.response_count += 1;
         match answer {
             CliAnswer::Reply(reply) => {
                 procedure.redirection = None;

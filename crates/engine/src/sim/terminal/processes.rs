@@ -37,7 +37,7 @@ impl World {
                 .collect();
             let pid = match at {
                 Place::Container(here) if here == ix => 1,
-                Place::Container(here) if self.spec.container(ix)?.inside != Some(here) => {
+                Place::Container(here) if self.spec.container(ix)?.parent != Some(here) => {
                     return None;
                 }
                 Place::Host | Place::Container(_) => FIRST_PID + u32::from(ix.0),
@@ -156,5 +156,5 @@ fn table(all: &[ServerProcess], options: &str) -> Result<Outcome, Failure> {
         _ => return Err(Failure::NotSimulated(format!("ps {options}"))),
     };
     let rows: String = all.iter().map(|own| row(own) + "\n").collect();
-    Ok(Outcome::prints(&format!("{head}\n{rows}")))
+    Ok(Outcome::with_output(&format!("{head}\n{rows}")))
 }

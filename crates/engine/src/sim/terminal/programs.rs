@@ -57,18 +57,18 @@ impl World {
                 at,
                 argv: cx.call.argv.clone(),
                 input: cx.call.input.clone(),
-                tty: cx.tty && cx.call.shown[0],
+                tty: cx.tty && cx.call.to_terminal[0],
                 variables: cx.call.variables.clone(),
                 folder: None,
                 ends_container: None,
             })),
             ("read", _) => Ok(Outcome::Prompt(args.concat())),
-            ("clear", _) => Ok(Outcome::prints("\x1b[H\x1b[2J")),
+            ("clear", _) => Ok(Outcome::with_output("\x1b[H\x1b[2J")),
             ("redis-server", _)
                 if args.first().is_some_and(|flag| flag == "-v" || flag == "--version") =>
             {
                 let profile = self.spec.tool_profile(at);
-                Ok(Outcome::prints(&profile.translate_text(Section::Server, SERVER_VERSION)))
+                Ok(Outcome::with_output(&profile.translate_text(Section::Server, SERVER_VERSION)))
             }
             ("hostname", Place::Host) => Ok(self.print_host_address()),
             ("ipconfig", Place::Host) if args.first().is_some_and(|verb| verb == "getifaddr") => {
@@ -99,7 +99,7 @@ impl World {
         };
         if let Err(Failure::NotSimulated(what)) = &outcome {
             if let Some(procedure) = self.running_procedure(client) {
-                procedure.refused.clone_from(&cx.call.argv);
+                procedure.unsupported_args.clone_from(&cx.call.argv);
             }
             self.note_unsupported(client, what);
         }
@@ -107,11 +107,11 @@ impl World {
     }
 
     fn print_host_address(&mut self) -> Outcome {
-        if self.spec.host.is_empty() {
+        if self.spec.host_addresses.is_empty() {
             let address = self.article_host().and_then(|it| it.address).unwrap_or(HOST_ADDRESS);
-            self.replace_spec(Spec { host: vec![address], ..Spec::clone(&self.spec) });
+            self.replace_spec(Spec { host_addresses: vec![address], ..Spec::clone(&self.spec) });
         }
-        Outcome::prints(&format!("{}\n", self.spec.host[0]))
+        Outcome::with_output(&format!("{}\n", self.spec.host_addresses[0]))
     }
 }
 

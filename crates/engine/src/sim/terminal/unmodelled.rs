@@ -32,7 +32,7 @@ impl World {
         let Some((other, _)) = nodes().find(|(other, space)| {
             self.runtime(*other).node_id.is_some()
                 && space.owner.is_some_and(competes)
-                && space.drawn.iter().any(|it| own.drawn.contains(it))
+                && space.dynamic_networks.iter().any(|it| own.dynamic_networks.contains(it))
         }) else {
             return;
         };
@@ -46,7 +46,7 @@ impl World {
         let config = &self.server(ix)?.config;
         let is_own = |ip: &String| space.addresses.iter().any(|it| it.1.to_string() == *ip);
         (config.cluster_enabled
-            && !space.drawn.is_empty()
+            && !space.dynamic_networks.is_empty()
             && config.announce_ip.as_ref().is_none_or(is_own))
         .then_some((ix, space))
     }

@@ -25,7 +25,7 @@ fn recovery_follows_the_failover_at_every_node_timeout() {
             for (client, lag) in TUNED {
                 let mut lab = start.with(client);
                 let at = lab.act(fault, timeout);
-                while lab.world.service().of(Slot::of(b"c")).owner != Some(REPLICA) {
+                while lab.world.availability().of(Slot::of(b"c")).owner != Some(REPLICA) {
                     assert!(lab.world.now().since(at).0 < 200_000, "no failover");
                     lab.wait(200);
                 }

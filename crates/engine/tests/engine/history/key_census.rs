@@ -66,7 +66,7 @@ fn a_dead_masters_keys_are_unavailable_until_its_replica_serves_them() {
     lab.act(&Action::Kill(MASTER));
     assert_eq!(lab.key_counts(), [0, 2, 0]);
     let (census, none) = (KeyCensus::of(&lab.world), NodeKeys::default());
-    assert_eq!(census.node(MASTER), NodeKeys { had: Some(2), ..none });
+    assert_eq!(census.node(MASTER), NodeKeys { dbsize_at_exit: Some(2), ..none });
     assert_eq!(census.node(REPLICA), NodeKeys { dbsize: Some(2), only_copy: 2, ..none });
     lab.wait(8000);
     assert_eq!((lab.key_counts(), lab.holder("{score}a")), ([2, 0, 0], Some(REPLICA)));

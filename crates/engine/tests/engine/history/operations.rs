@@ -5,7 +5,7 @@ use slotlab_common::model::ContainerIx;
 use slotlab_common::model::application::ApplicationSpec;
 use slotlab_common::primitives::{Millis, Reply};
 use slotlab_engine::sim::history::{ClientKind, Outcome, Response, Survival};
-use slotlab_engine::sim::{Action, Application, ClientId, EntryKind, Group, Place, WriteOutcome};
+use slotlab_engine::sim::{Action, Application, ClientId, EntryKind, PlaceSet, Place, WriteOutcome};
 use slotlab_engine::timeline::Timeline;
 
 #[test]
@@ -43,7 +43,7 @@ fn a_write_that_was_given_up_can_still_be_applied() {
     lab.world.send(client, "INCR score");
     lab.wait(500);
     assert_eq!(lab.last_write().outcome, Outcome::Waiting);
-    lab.world.hang_up(client);
+    lab.world.close_direct(client);
     assert_eq!((lab.last_write().outcome, lab.last_write().times_applied()), (Outcome::Unknown, 0));
     lab.act(&Action::Resume(MASTER));
     lab.wait(100);
@@ -63,8 +63,8 @@ fn the_applications_own_reports_agree_with_the_history() {
         lab.wait(6000);
     }
     let reports = lab.log.iter().filter_map(|entry| match &entry.kind {
-        EntryKind::Write(write) => match write.came {
-            WriteOutcome::Fine | WriteOutcome::Redirected { .. } => Some(Outcome::Acknowledged),
+        EntryKind::Write(write) => match write.outcome {
+            WriteOutcome::Acknowledged | WriteOutcome::Redirected { .. } => Some(Outcome::Acknowledged),
             WriteOutcome::Refused(_) => Some(Outcome::Rejected),
             WriteOutcome::NoAnswer => Some(Outcome::Unknown),
             WriteOutcome::Lost => None,
@@ -78,7 +78,7 @@ fn the_applications_own_reports_agree_with_the_history() {
 }
 
 fn connect_external(lab: &mut Lab) -> ClientId {
-    let dial = Action::Dial { to: lab.world.door_from(Place::Host, MASTER) };
+    let dial = Action::Dial { to: lab.world.entry_address(Place::Host, MASTER) };
     lab.world.apply(&dial, &mut ()).expect("it dials").client.expect("a client")
 }
 
@@ -114,7 +114,7 @@ fn a_first_pipeline_to_a_replaced_master_is_lost_whole() {
     let mut lab = Lab::new();
     let client = connect_external(&mut lab);
     lab.wait(10);
-    let bus = Action::partition(Group::of([MASTER]), Group::of((1..6).map(ContainerIx)), true);
+    let bus = Action::partition(PlaceSet::of([MASTER]), PlaceSet::of((1..6).map(ContainerIx)), true);
     lab.act(&bus);
     lab.call(REPLICA, &["CLUSTER FAILOVER TAKEOVER"]);
     send_bytes(&mut lab, client, "SET {score}a 1\r\nSET {score}b 1\r\n".into());

@@ -121,10 +121,10 @@ fn after_random_faults_the_lost_writes_are_those_that_no_client_can_read() {
 
 /// One fault or migration under a writing application, and its repair.
 fn random_fault(lab: &mut Lab, rng: &mut Rng) {
-    let mut nodes = lab.world.service().owners().repeat(3);
+    let mut nodes = lab.world.availability().owners().repeat(3);
     nodes.extend(lab.world.container_ixs());
     let node = nodes[rng.below(nodes.len() as u64) as usize];
-    let application = Application { every: Millis(40), ..Application::default() };
+    let application = Application { interval: Millis(40), ..Application::default() };
     let start = ApplicationSpec::built_in(&application, vec![node]).start(Place::Container(node));
     let client = lab.world.apply(&start, &mut lab.log).unwrap().client.unwrap();
     lab.wait(1000);
@@ -149,9 +149,9 @@ fn random_fault(lab: &mut Lab, rng: &mut Rng) {
 }
 
 fn migrate(lab: &mut Lab) {
-    let masters = lab.world.service().owners();
+    let masters = lab.world.availability().owners();
     let (from, to) = (lab.id(masters[0]), lab.id(masters[1]));
-    let first = lab.world.service().spans[0].last.number().min(3000);
+    let first = lab.world.availability().spans[0].last.number().min(3000);
     let pull = lab.call(masters[1], &[&format!("CLUSTER MIGRATION IMPORT 0 {first}")]);
     let push =
         lab.call(masters[0], &[&format!("CLUSTER MIGRATESLOTS SLOTSRANGE 0 {first} NODE {to}")]);
@@ -167,9 +167,9 @@ fn missing_values(lab: &mut Lab) -> Option<Vec<String>> {
     let mut lists: BTreeMap<String, Vec<u32>> = BTreeMap::new();
     for entry in &lab.log {
         if let EntryKind::Write(write) = &entry.kind
-            && let WriteOutcome::Fine | WriteOutcome::Redirected { .. } = write.came
+            && let WriteOutcome::Acknowledged | WriteOutcome::Redirected { .. } = write.outcome
         {
-            lists.entry(write.key.clone()).or_default().push(write.nth);
+            lists.entry(write.key.clone()).or_default().push(write.sequence);
         }
     }
     let mut missing = Vec::new();

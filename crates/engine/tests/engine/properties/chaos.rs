@@ -6,8 +6,8 @@ use slotlab_common::model::spec::Latency;
 use slotlab_common::model::{Config, ContainerIx, Profile};
 use slotlab_common::primitives::{Millis, Rng, Seed, Time};
 use slotlab_engine::script::line;
-use slotlab_engine::sim::service::Samples;
-use slotlab_engine::sim::{Action, ContainerState, Entry, Group, Place, Rule, Verdict, World};
+use slotlab_engine::sim::service::AvailabilitySamples;
+use slotlab_engine::sim::{Action, ContainerState, Entry, PlaceSet, Place, Rule, RuleEffect, World};
 
 const START: Time = Time::from_unix_s(1_726_896_960);
 /// How long a cluster has to converge once all faults are healed.
@@ -19,7 +19,7 @@ struct Run {
     rules: Rules,
     script: Vec<String>,
     log: Vec<Entry>,
-    services: Samples,
+    services: AvailabilitySamples,
     wanted: Option<String>,
 }
 
@@ -48,7 +48,7 @@ pub(crate) fn run_on(profile: Profile, seed: u64) -> Option<String> {
     )];
     let world = World::ready(START, masters, replicas, &config, Seed(seed));
     let wanted = std::env::var("PROPERTY_FIND").ok();
-    let (rules, services) = (Rules::default(), Samples::default());
+    let (rules, services) = (Rules::default(), AvailabilitySamples::default());
     let mut run = Run { world, rules, script, log: Vec::new(), services, wanted };
     run.play(&mut rng, timeout)
         .err()
@@ -79,7 +79,7 @@ impl Run {
         self.script.push(format!("run {us}us quiet"));
         let until = self.world.now().plus_micros(us);
         while self.world.step_event(until, &mut self.log) {
-            self.services.look(&self.world);
+            self.services.sample(&self.world);
             if !self.log.is_empty() {
                 self.rules.check_entries(&self.world, &self.log)?;
                 self.seek_wanted()?;
@@ -110,7 +110,7 @@ impl Run {
         done.map(|_| ()).map_err(|refusal| format!("refused: {refusal}"))?;
         let now = self.world.now();
         self.world.run_until(now, &mut self.log);
-        self.services.look(&self.world);
+        self.services.sample(&self.world);
         Ok(())
     }
 
@@ -124,7 +124,7 @@ impl Run {
         let up = self.world.node(ix).is_some();
         let paused = self.world.state(ix) == ContainerState::Paused;
         let pair = |verdict, both_ways| {
-            let (from, to) = (Group::of([ix]), Group::of([other]));
+            let (from, to) = (PlaceSet::of([ix]), PlaceSet::of([other]));
             Action::Rule(Rule { from, to, port: None, verdict, both_ways })
         };
         match rng.below(12) {
@@ -137,14 +137,14 @@ impl Run {
             }
             6 => {
                 let cut =
-                    Action::partition(Group::of([ix, other]), Group::all_but([ix, other]), true);
+                    Action::partition(PlaceSet::of([ix, other]), PlaceSet::all_but([ix, other]), true);
                 self.act(&cut, format!("partition {name} {to} | rest"))
             }
             7 if ix != other => {
-                self.act(&pair(Verdict::Drop, false), format!("one-way {name} | {to}"))
+                self.act(&pair(RuleEffect::Drop, false), format!("one-way {name} | {to}"))
             }
             8 if ix != other => {
-                self.act(&pair(Verdict::Lossy(300), true), format!("lossy 300 {name} | {to}"))
+                self.act(&pair(RuleEffect::Lossy(300), true), format!("lossy 300 {name} | {to}"))
             }
             9 => self.act(&Action::Heal, "heal".into()),
             10 if up => self
@@ -156,8 +156,8 @@ impl Run {
 
     /// Sends a command as the `cli` directive does, so that the printed script reproduces it.
     fn command(&mut self, node: ContainerIx, line: &str) -> Result<(), String> {
-        let door = self.world.front_door(node);
-        let (ip, port) = (door.ip().to_string(), door.port().to_string());
+        let entry_node = self.world.local_address(node);
+        let (ip, port) = (entry_node.ip().to_string(), entry_node.port().to_string());
         let mut argv = vec!["-h".to_owned(), ip, "-p".into(), port];
         argv.extend(line.split(' ').map(str::to_owned));
         let job = Action::RunJob { at: Place::Container(node), argv, stdin: None };

@@ -2,9 +2,9 @@
 
 use slotlab_common::model::message::{Epoch, Flags};
 use slotlab_common::model::topology::NodeLine;
-use slotlab_common::model::{ContainerIx, Fact};
+use slotlab_common::model::{ContainerIx, ServerEvent};
 use slotlab_common::primitives::NodeId;
-use slotlab_engine::sim::{Entry, EntryKind, Life, Who, World};
+use slotlab_engine::sim::{Entry, EntryKind, ContainerEvent, EntrySource, World};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The history of a run that the invariant checks need.
@@ -22,12 +22,12 @@ impl Rules {
     /// Processes new log entries. The error describes a violated invariant.
     pub(crate) fn check_entries(&mut self, world: &World, entries: &[Entry]) -> Result<(), String> {
         for entry in entries {
-            let Who::Container(ix) = entry.source else { continue };
+            let EntrySource::Container(ix) = entry.source else { continue };
             match &entry.kind {
-                EntryKind::Life(Life::Started) => {
+                EntryKind::Container(ContainerEvent::Started) => {
                     self.current.remove(&ix);
                 }
-                EntryKind::Fact(Fact::Voted { epoch, .. }) => {
+                EntryKind::Server(ServerEvent::Voted { epoch, .. }) => {
                     let voter = world.node_id(ix).expect("who votes has an id");
                     if !self.votes.insert((voter, *epoch)) {
                         return Err(format!("{} votes twice in epoch {epoch}", world.name(ix)));

@@ -43,7 +43,7 @@ pub(crate) fn run(seed: u64) {
             _ => timeline.seek(to),
         }
         let here = fingerprint(timeline.world(), timeline.log());
-        let straight = direct(timeline.actions_played(), timeline.now(), seed);
+        let straight = direct(timeline.applied_actions(), timeline.now(), seed);
         assert_eq!(here, straight, "seed {seed} at {:?}", timeline.now());
     }
 }

@@ -11,7 +11,7 @@
 use crate::properties::rules::{Rules, converged};
 use slotlab_common::model::{Config, ContainerIx, Profile};
 use slotlab_common::primitives::{Millis, Rng, Seed, Slot, Time};
-use slotlab_engine::sim::{Action, ContainerState, Entry, EntryKind, Load, Place, Report, Who, World};
+use slotlab_engine::sim::{Action, ContainerState, Entry, EntryKind, Load, Place, Report, EntrySource, World};
 use std::collections::BTreeSet;
 
 const START: Time = Time::from_unix_s(1_726_896_960);
@@ -157,7 +157,7 @@ impl Run {
     ) -> Result<slotlab_engine::sim::ClientId, String> {
         self.log.clear();
         let (keys, seed) = (200, rng.below(1000));
-        let load = Load { writes, keys, every: Millis(every), seed: Seed(seed) };
+        let load = Load { writes, keys, interval: Millis(every), seed: Seed(seed) };
         let door = ContainerIx(rng.below(MASTERS * 2) as u16);
         let via = self.world.name(door).to_owned();
         let line = format!("load {writes} keys {keys} every {every}ms seed {seed} via {via}");
@@ -183,7 +183,7 @@ impl Run {
         }
         match self.reports().last() {
             Some(Report::Checked(found))
-                if found.lost.is_empty() && found.strange == 0 && found.unreadable == 0 =>
+                if found.lost.is_empty() && found.unexpected == 0 && found.unreadable == 0 =>
             {
                 Ok(())
             }
@@ -220,16 +220,16 @@ impl Run {
             .collect();
         let to = masters[rng.below(masters.len() as u64) as usize];
         let id = self.world.node_id(to).map(|id| id.to_string()).unwrap_or_default();
-        let (slots, door) = (1 + rng.below(40), self.world.front_door(to));
+        let (slots, entry_node) = (1 + rng.below(40), self.world.local_address(to));
         let line = format!(
-            "--cluster reshard {door} --cluster-from all --cluster-to {id} --cluster-slots {slots} \
+            "--cluster reshard {entry_node} --cluster-from all --cluster-to {id} --cluster-slots {slots} \
              --cluster-yes"
         );
         let argv = line.split(' ').map(str::to_owned).collect();
         let job = Action::RunJob { at: Place::Host, argv, stdin: None };
         let job = self.act(&job, format!("redis-cli {line}"))?.ok_or("a job is a client")?;
         let is_end = |entry: &Entry| {
-            entry.source == Who::Client(job) && matches!(entry.kind, EntryKind::Ended(_))
+            entry.source == EntrySource::Client(job) && matches!(entry.kind, EntryKind::Ended(_))
         };
         while !self.log.iter().any(is_end) {
             self.pass_quietly(50_000)?;
@@ -243,9 +243,9 @@ impl Run {
         words: Vec<String>,
         directive: String,
     ) -> Result<(), String> {
-        let door = self.world.front_door(node);
+        let entry_node = self.world.local_address(node);
         let mut argv =
-            vec!["-h".to_owned(), door.ip().to_string(), "-p".into(), door.port().to_string()];
+            vec!["-h".to_owned(), entry_node.ip().to_string(), "-p".into(), entry_node.port().to_string()];
         argv.extend(words);
         let job = Action::RunJob { at: Place::Container(node), argv, stdin: None };
         self.act(&job, directive).map(|_| ())

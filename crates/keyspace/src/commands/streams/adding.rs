@@ -4,7 +4,7 @@
 
 use super::options::{NewId, StreamCommand, StreamOptions};
 use super::{id, trimming};
-use crate::arguments::{int, is};
+use crate::arguments::{int, is_keyword};
 use slotlab_common::primitives::{Argv, Reply};
 use crate::stream::StreamMetadata;
 use crate::{CommandError, CommandResult, Db, Stream, StreamId};
@@ -21,19 +21,19 @@ pub(super) fn xadd(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     }
     let key = &argv[1];
     let last = match db.get::<Stream>(key)? {
-        None if options.only_if_there => return Ok(Reply::Nil),
+        None if options.only_if_exists => return Ok(Reply::Nil),
         None => StreamId::MIN,
-        Some(stream) => stream.marks.last,
+        Some(stream) => stream.metadata.last,
     };
     let id = new_id(options.id, last, db.now_ms())?;
-    db.get_or_make::<Stream>(key)?.add(id, words.to_vec());
+    db.get_or_create::<Stream>(key)?.add(id, words.to_vec());
     db.changed(key);
     db.notify("xadd", key);
     let mut effective = argv.to_vec();
     if let Some(trim) = &options.trim {
-        let stream = db.get_or_make::<Stream>(key)?;
+        let stream = db.get_or_create::<Stream>(key)?;
         let gone = stream.trim(trim);
-        if trim.nearly {
+        if trim.is_approximate {
             trimming::make_exact(&mut effective, options.trim_at, trim, stream);
         }
         if gone != 0 {
@@ -84,12 +84,12 @@ pub(super) fn xdel(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let mut deleted = 0;
     for id in ids {
         if stream.delete(id) {
-            stream.marks.max_deleted = stream.marks.max_deleted.max(id);
+            stream.metadata.max_deleted = stream.metadata.max_deleted.max(id);
             deleted += 1;
         }
     }
     if 0 < deleted {
-        stream.note_first();
+        stream.update_first_id();
         db.changed_quietly(key, deleted);
         db.notify("xdel", key);
     }
@@ -102,10 +102,10 @@ pub(super) fn xsetid(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let (mut added, mut max_deleted) = (None, StreamId::MIN);
     let mut rest = &argv[3..];
     while let [option, value, others @ ..] = rest {
-        if is(option, "entriesadded") {
+        if is_keyword(option, "entriesadded") {
             let negative = || CommandError::text("ERR entries_added must be positive");
             added = Some(Some(int(value)?).filter(|&n| 0 <= n).ok_or_else(negative)?);
-        } else if is(option, "maxdeletedid") {
+        } else if is_keyword(option, "maxdeletedid") {
             max_deleted = id(value)?;
             if last < max_deleted {
                 return Err(CommandError::text(
@@ -124,12 +124,12 @@ pub(super) fn xsetid(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let key = &argv[1];
     let stream = db.get_mut::<Stream>(key)?.ok_or(CommandError::NoSuchKey)?;
     if let Some(top) = stream.last_entry().map(|entry| entry.id) {
-        may_set(&stream.marks, top, last, added)?;
+        check_setid(&stream.metadata, top, last, added)?;
     }
-    stream.marks.last = last;
-    stream.marks.added = added.unwrap_or(stream.marks.added);
+    stream.metadata.last = last;
+    stream.metadata.added = added.unwrap_or(stream.metadata.added);
     if max_deleted != StreamId::MIN {
-        stream.marks.max_deleted = max_deleted;
+        stream.metadata.max_deleted = max_deleted;
     }
     db.count_change();
     db.notify("xsetid", key);
@@ -137,7 +137,7 @@ pub(super) fn xsetid(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
 }
 
 /// Checks the arguments of `XSETID` against a stream whose last entry is `top`.
-fn may_set(
+fn check_setid(
     marks: &StreamMetadata,
     top: StreamId,
     last: StreamId,

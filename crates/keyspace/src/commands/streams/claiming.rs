@@ -4,7 +4,7 @@
 //! `xautoclaimCommand`.
 
 use super::{entry_reply, id, id_reply, no_group, propagated, start};
-use crate::arguments::{int, is, text};
+use crate::arguments::{int, is_keyword, text};
 use slotlab_common::primitives::{Argv, Reply};
 use crate::stream::{ConsumerGroup, PendingEntry};
 use crate::{CommandError, CommandResult, Db, Stream, StreamId};
@@ -28,7 +28,7 @@ enum Claimed {
     /// The entry was claimed; holds its part of the reply.
     Yes(Reply),
     /// The entry was pending, but has been deleted from the stream.
-    Gone,
+    Deleted,
     /// The entry was not claimed.
     No,
 }
@@ -40,9 +40,9 @@ struct Claiming<'a> {
     consumer: &'a Bytes,
     now_ms: i64,
     claim: ClaimOptions,
-    seen: bool,
+    touched_consumer: bool,
     changes: u64,
-    made_consumer: bool,
+    created_consumer: bool,
     effects: Vec<Argv>,
 }
 
@@ -65,7 +65,7 @@ pub(super) fn xclaim(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     for (&id, word) in ids.iter().zip(ids_at) {
         match claiming.claim_entry(stream, id, word.clone()) {
             Claimed::Yes(reply) => replies.push(reply),
-            Claimed::Gone => {}
+            Claimed::Deleted => {}
             Claimed::No => continue,
         }
         moved = false; // The propagated XCLAIM already carries LASTID.
@@ -90,7 +90,7 @@ pub(super) fn xautoclaim(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let mut count = count(&mut claim, &argv[6..])?;
     let stream = db.get_mut::<Stream>(key)?.ok_or_else(|| no_group(key, name))?;
     let group = stream.group(name).ok_or_else(|| no_group(key, name))?;
-    if TOO_MANY <= count {
+    if COUNT_LIMIT <= count {
         return Err(CommandError::text(
             "ERR Insufficient memory, failed allocating transient memory, COUNT too high.",
         ));
@@ -107,7 +107,7 @@ pub(super) fn xautoclaim(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
         let Some(id) = left.next() else { break };
         match claiming.claim_entry(stream, id, Bytes::from(id.to_string())) {
             Claimed::Yes(reply) => replies.push(reply),
-            Claimed::Gone => gone.push(id_reply(id)),
+            Claimed::Deleted => gone.push(id_reply(id)),
             Claimed::No => continue,
         }
         count -= 1;
@@ -120,7 +120,7 @@ pub(super) fn xautoclaim(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
 /// How many pending entries `XAUTOCLAIM` scans per unit of `COUNT`.
 const ATTEMPTS: i64 = 10;
 /// The `COUNT` from which Redis cannot allocate its list of IDs.
-const TOO_MANY: i64 = 1 << 43;
+const COUNT_LIMIT: i64 = 1 << 43;
 
 fn min_idle(word: &[u8], of: &str) -> Result<i64, CommandError> {
     let invalid = |_| CommandError::text(format!("ERR Invalid min-idle-time argument for {of}"));
@@ -136,12 +136,12 @@ fn count(claim: &mut ClaimOptions, options: &[Bytes]) -> Result<i64, CommandErro
     loop {
         rest = match rest {
             [] => return Ok(count),
-            [word, value, others @ ..] if is(word, "count") => {
+            [word, value, others @ ..] if is_keyword(word, "count") => {
                 let several = int(value).ok().filter(|n| (1..=MAX).contains(n));
                 count = several.ok_or_else(|| CommandError::text("ERR COUNT must be > 0"))?;
                 others
             }
-            [word, others @ ..] if is(word, "justid") => {
+            [word, others @ ..] if is_keyword(word, "justid") => {
                 claim.just_id = true;
                 others
             }
@@ -177,27 +177,27 @@ impl ClaimOptions {
         loop {
             rest = match rest {
                 [] => break,
-                [word, others @ ..] if is(word, "force") => {
+                [word, others @ ..] if is_keyword(word, "force") => {
                     claim.force = true;
                     others
                 }
-                [word, others @ ..] if is(word, "justid") => {
+                [word, others @ ..] if is_keyword(word, "justid") => {
                     claim.just_id = true;
                     others
                 }
-                [word, value, others @ ..] if is(word, "idle") => {
+                [word, value, others @ ..] if is_keyword(word, "idle") => {
                     delivered_ms = now_ms.wrapping_sub(number(value, "IDLE")?);
                     others
                 }
-                [word, value, others @ ..] if is(word, "time") => {
+                [word, value, others @ ..] if is_keyword(word, "time") => {
                     delivered_ms = number(value, "TIME")?;
                     others
                 }
-                [word, value, others @ ..] if is(word, "retrycount") => {
+                [word, value, others @ ..] if is_keyword(word, "retrycount") => {
                     claim.deliveries = Some(number(value, "RETRYCOUNT")?).filter(|&n| 0 <= n);
                     others
                 }
-                [word, value, others @ ..] if is(word, "lastid") => {
+                [word, value, others @ ..] if is_keyword(word, "lastid") => {
                     claim.last = id(value)?;
                     others
                 }
@@ -224,9 +224,9 @@ impl<'a> Claiming<'a> {
             consumer: &argv[3],
             now_ms,
             claim,
-            seen: false,
+            touched_consumer: false,
             changes: 0,
-            made_consumer: false,
+            created_consumer: false,
             effects: Vec::new(),
         }
     }
@@ -250,7 +250,7 @@ impl<'a> Claiming<'a> {
             let Some(before) = before else { return Claimed::No };
             self.note(group, word, &before);
             group.remove_pending(id);
-            return Claimed::Gone;
+            return Claimed::Deleted;
         };
         let deliveries = match &before {
             None if !self.claim.force => return Claimed::No,
@@ -263,11 +263,11 @@ impl<'a> Claiming<'a> {
                 before.deliveries
             }
         };
-        if !std::mem::replace(&mut self.seen, true)
+        if !std::mem::replace(&mut self.touched_consumer, true)
             && group.touch_consumer(self.consumer, self.now_ms)
         {
             self.changes += 1;
-            self.made_consumer = true;
+            self.created_consumer = true;
         }
         let once_more = i64::from(!self.claim.just_id);
         let pending = PendingEntry {
@@ -287,7 +287,7 @@ impl<'a> Claiming<'a> {
 
     fn finish(self, db: &mut Db<'_>) {
         db.prevent_propagation();
-        if self.made_consumer {
+        if self.created_consumer {
             db.notify("xgroup-createconsumer", self.key);
         }
         self.effects.into_iter().for_each(|effect| db.also_propagate(effect));

@@ -3,7 +3,7 @@
 //! In Redis: `xgroupCommand`.
 
 use super::{bound, id, no_group_of_key};
-use crate::arguments::{int, is, text};
+use crate::arguments::{int, is_keyword, text};
 use slotlab_common::primitives::{Argv, Reply};
 use crate::row::{CommandRow, Executor, GROW, WRITE, data, help, key};
 use crate::stream::ConsumerGroup;
@@ -27,7 +27,7 @@ pub(super) const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
 #[derive(Default)]
 struct Options {
     make_stream: bool,
-    read: Option<i64>,
+    entries_read: Option<i64>,
 }
 
 impl Options {
@@ -37,12 +37,12 @@ impl Options {
         loop {
             rest = match rest {
                 [] => return Ok(options),
-                [word, others @ ..] if may_make && is(word, "mkstream") => {
+                [word, others @ ..] if may_make && is_keyword(word, "mkstream") => {
                     options.make_stream = true;
                     others
                 }
-                [word, value, others @ ..] if is(word, "entriesread") => {
-                    options.read = entries_read(int(value)?)?;
+                [word, value, others @ ..] if is_keyword(word, "entriesread") => {
+                    options.entries_read = entries_read(int(value)?)?;
                     others
                 }
                 _ => return Err(subcommand_syntax_error(argv)),
@@ -85,7 +85,7 @@ fn group<'a>(db: &'a mut Db<'_>, argv: &Argv) -> Result<&'a mut ConsumerGroup, C
 fn create(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let options = Options::parse(argv, true)?;
     let (key, name) = (&argv[2], &argv[3]);
-    let there = db.get::<Stream>(key)?.map(|stream| stream.marks.last);
+    let there = db.get::<Stream>(key)?.map(|stream| stream.metadata.last);
     if there.is_none() && !options.make_stream {
         return Err(stream_must_exist());
     }
@@ -96,8 +96,8 @@ fn create(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
         b"$" => there.unwrap_or(StreamId::MIN),
         word => id(word)?,
     };
-    let stream = db.get_or_make::<Stream>(key)?;
-    let fresh = stream.add_group(name, ConsumerGroup::new(last, options.read));
+    let stream = db.get_or_create::<Stream>(key)?;
+    let fresh = stream.add_group(name, ConsumerGroup::new(last, options.entries_read));
     match there {
         None => db.changed(key),
         Some(_) if fresh => db.count_change(),
@@ -116,11 +116,11 @@ fn set_id(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
         return Err(subcommand_syntax_error(argv));
     }
     let last = match &argv[4][..] {
-        b"$" => stream(db, &argv[2])?.marks.last,
+        b"$" => stream(db, &argv[2])?.metadata.last,
         word => bound(word, 0)?,
     };
     let group = group(db, argv)?;
-    (group.last, group.read) = (last, options.read);
+    (group.last, group.entries_read) = (last, options.entries_read);
     db.count_change();
     db.notify("xgroup-setid", &argv[2]);
     Ok(Reply::OK)

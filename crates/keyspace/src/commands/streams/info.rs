@@ -3,7 +3,7 @@
 //! In Redis: `xinfoCommand`, `xinfoReplyWithStreamInfo`.
 
 use super::{entry_reply, id_reply, no_group_of_key};
-use crate::arguments::{int, is, text};
+use crate::arguments::{int, is_keyword, text};
 use slotlab_common::primitives::{Argv, Reply};
 use crate::row::{CommandRow, Executor, READ, data, help, key};
 use crate::stream::{Consumer, ConsumerGroup, PendingEntry};
@@ -55,8 +55,8 @@ fn groups(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
             field("consumers", count(group.consumers().len())),
             field("pending", count(group.pending().len())),
             field("last-delivered-id", id_reply(group.last)),
-            field("entries-read", number_or_nil(group.read)),
-            field("lag", number_or_nil(stream.marks.lag(group))),
+            field("entries-read", number_or_nil(group.entries_read)),
+            field("lag", number_or_nil(stream.metadata.lag(group))),
         ])
     };
     Ok(Reply::Array(stream.groups().iter().map(row).collect()))
@@ -67,8 +67,8 @@ fn stream(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let stream = db.get::<Stream>(&argv[2])?.ok_or(CommandError::NoSuchKey)?;
     let most = match &argv[3..] {
         [] => return Ok(brief(stream)),
-        [full] if is(full, "full") => DEFAULT_COUNT,
-        [full, word, value] if is(full, "full") && is(word, "count") => match int(value)? {
+        [full] if is_keyword(full, "full") => DEFAULT_COUNT,
+        [full, word, value] if is_keyword(full, "full") && is_keyword(word, "count") => match int(value)? {
             0 => usize::MAX,
             count => usize::try_from(count).unwrap_or(DEFAULT_COUNT),
         },
@@ -81,7 +81,7 @@ fn stream(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
 const DEFAULT_COUNT: usize = 10;
 
 fn numbers(stream: &Stream) -> Vec<(Reply, Reply)> {
-    let marks = &stream.marks;
+    let marks = &stream.metadata;
     vec![
         field("length", Reply::Int(marks.len as i64)),
         field("radix-tree-keys", count(stream.nodes().len())),
@@ -128,8 +128,8 @@ fn full_group(stream: &Stream, name: &Bytes, group: &ConsumerGroup, most: usize)
     Reply::Map(vec![
         field("name", Reply::Bulk(name.clone())),
         field("last-delivered-id", id_reply(group.last)),
-        field("entries-read", number_or_nil(group.read)),
-        field("lag", number_or_nil(stream.marks.lag(group))),
+        field("entries-read", number_or_nil(group.entries_read)),
+        field("lag", number_or_nil(stream.metadata.lag(group))),
         field("pel-count", count(group.pending().len())),
         field("pending", Reply::Array(group.pending().iter().take(most).map(pending).collect())),
         field("consumers", Reply::Array(consumers.collect())),

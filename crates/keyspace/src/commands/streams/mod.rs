@@ -22,7 +22,7 @@ use crate::row::{
     key,
 };
 use crate::stream::{StreamEntry, StreamId};
-use crate::{CommandError, KeyPlaces, Stream};
+use crate::{CommandError, KeyPositions, Stream};
 
 /// The commands of this family.
 pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
@@ -30,7 +30,7 @@ pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
         &[
             data("xadd", -5, GROW_FAST, key(1), adding::xadd),
             data("xlen", 2, READ_FAST, key(1), |db, argv| {
-                Ok(Reply::Int(db.get::<Stream>(&argv[1])?.map_or(0, |s| s.marks.len as i64)))
+                Ok(Reply::Int(db.get::<Stream>(&argv[1])?.map_or(0, |s| s.metadata.len as i64)))
             }),
             data("xrange", -4, READ, key(1), |db, argv| ranges::xrange(db, argv, false)),
             data("xrevrange", -4, READ, key(1), |db, argv| ranges::xrange(db, argv, true)),
@@ -41,7 +41,7 @@ pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
                 "xread",
                 -4,
                 READ.or(CommandFlags::BLOCKING).or(CommandFlags::MOVABLE),
-                KeyPlaces::Streams,
+                KeyPositions::Streams,
                 reading::xread,
             ),
             data(
@@ -51,7 +51,7 @@ pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
                     .or(CommandFlags::BLOCKING)
                     .or(CommandFlags::MOVABLE)
                     .or(CommandFlags::COUNTS_LOOKUPS),
-                KeyPlaces::Streams,
+                KeyPositions::Streams,
                 reading::xread,
             ),
             data("xack", -4, WRITE_FAST.or(CommandFlags::COUNTS_LOOKUPS), key(1), pending::xack),

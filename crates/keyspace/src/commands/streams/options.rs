@@ -4,8 +4,8 @@
 
 use super::{id, invalid_id};
 use crate::CommandError;
-use crate::arguments::{int, is};
-use crate::stream::{Keep, NODE_ENTRIES, StreamId, Trim};
+use crate::arguments::{int, is_keyword};
+use crate::stream::{TrimStrategy, NODE_ENTRIES, StreamId, Trim};
 use bytes::Bytes;
 
 /// The most nodes that approximate trimming removes when no `LIMIT` is given.
@@ -37,7 +37,7 @@ pub(super) struct StreamOptions {
     /// The index of the `MAXLEN` or `MINID` threshold argument.
     pub(super) trim_at: usize,
     /// NOMKSTREAM.
-    pub(super) only_if_there: bool,
+    pub(super) only_if_exists: bool,
     /// The ID to give the new entry.
     pub(super) id: NewId,
     /// The index of the ID argument, or the number of arguments if there is none.
@@ -56,7 +56,7 @@ impl StreamOptions {
         let mut options = StreamOptions {
             trim: None,
             trim_at: 0,
-            only_if_there: false,
+            only_if_exists: false,
             id: NewId::Time,
             id_at: words.len(),
             limit: None,
@@ -85,20 +85,20 @@ impl StreamOptions {
         let (word, more) = (&words[at], words.len() - 1 - at);
         if of == StreamCommand::Add && word == "*" {
             Ok(None)
-        } else if is(word, "maxlen") && 0 < more {
+        } else if is_keyword(word, "maxlen") && 0 < more {
             self.parse_threshold(words, at, |word| {
                 u64::try_from(int(word)?)
-                    .map(Keep::Newest)
+                    .map(TrimStrategy::MaxLen)
                     .map_err(|_| CommandError::text("ERR The MAXLEN argument must be >= 0."))
             })
-        } else if is(word, "minid") && 0 < more {
-            self.parse_threshold(words, at, |word| id(word).map(Keep::From))
-        } else if is(word, "limit") && 0 < more {
+        } else if is_keyword(word, "minid") && 0 < more {
+            self.parse_threshold(words, at, |word| id(word).map(TrimStrategy::MinId))
+        } else if is_keyword(word, "limit") && 0 < more {
             let negative = |_| CommandError::text("ERR The LIMIT argument must be >= 0.");
             self.limit = Some(u64::try_from(int(&words[at + 1])?).map_err(negative)?);
             Ok(Some(at + 2))
-        } else if of == StreamCommand::Add && is(word, "nomkstream") {
-            self.only_if_there = true;
+        } else if of == StreamCommand::Add && is_keyword(word, "nomkstream") {
+            self.only_if_exists = true;
             Ok(Some(at + 1))
         } else if of == StreamCommand::Add {
             self.id = match StreamId::parse_open(word) {
@@ -116,7 +116,7 @@ impl StreamOptions {
         &mut self,
         words: &[Bytes],
         at: usize,
-        read: fn(&[u8]) -> Result<Keep, CommandError>,
+        read: fn(&[u8]) -> Result<TrimStrategy, CommandError>,
     ) -> Result<Option<usize>, CommandError> {
         if self.trim.is_some() {
             return Err(CommandError::text(
@@ -126,8 +126,8 @@ impl StreamOptions {
         let how =
             words.get(at + 1).filter(|how| at + 2 < words.len() && (*how == "~" || *how == "="));
         let value = if how.is_some() { at + 2 } else { at + 1 };
-        let nearly = how.is_some_and(|how| how == "~");
-        self.trim = Some(Trim { keep: read(&words[value])?, nearly, limit: 0 });
+        let is_approximate = how.is_some_and(|how| how == "~");
+        self.trim = Some(Trim { strategy: read(&words[value])?, is_approximate, limit: 0 });
         self.trim_at = value;
         Ok(Some(value + 1))
     }
@@ -141,21 +141,21 @@ impl StreamOptions {
                 StreamCommand::Trim => Err(CommandError::text(
                     "ERR syntax error, XTRIM must be called with a trimming strategy",
                 )),
-                StreamCommand::Add if self.limit.is_some() && !obeys => Err(limit_needs_nearly()),
+                StreamCommand::Add if self.limit.is_some() && !obeys => Err(limit_needs_approximate()),
                 StreamCommand::Add => Ok(()),
             };
         };
         match self.limit {
             _ if obeys => {}
-            Some(_) if !trim.nearly => return Err(limit_needs_nearly()),
+            Some(_) if !trim.is_approximate => return Err(limit_needs_approximate()),
             Some(limit) => trim.limit = limit,
-            None if trim.nearly => trim.limit = DEFAULT_LIMIT_NODES * NODE_ENTRIES as u64,
+            None if trim.is_approximate => trim.limit = DEFAULT_LIMIT_NODES * NODE_ENTRIES as u64,
             None => {}
         }
         Ok(())
     }
 }
 
-fn limit_needs_nearly() -> CommandError {
+fn limit_needs_approximate() -> CommandError {
     CommandError::text("ERR syntax error, LIMIT cannot be used without the special ~ option")
 }

@@ -3,7 +3,7 @@
 //! In Redis: `xackCommand`, `xpendingCommand`.
 
 use super::{end, id, id_reply, no_group, start};
-use crate::arguments::{int, is};
+use crate::arguments::{int, is_keyword};
 use slotlab_common::primitives::{Argv, Reply};
 use crate::stream::{ConsumerGroup, PendingEntry};
 use crate::{CommandError, CommandResult, Db, Stream, StreamId};
@@ -67,7 +67,7 @@ struct PendingFilter {
 impl PendingFilter {
     fn parse(words: &[Bytes]) -> Result<PendingFilter, CommandError> {
         let (idle_ms, words) = match words {
-            [word, idle, rest @ ..] if is(word, "idle") => {
+            [word, idle, rest @ ..] if is_keyword(word, "idle") => {
                 let idle = int(idle)?;
                 if rest.len() < 3 {
                     return Err(CommandError::Syntax);

@@ -44,7 +44,7 @@ pub(super) fn set_id(key: &Bytes, name: &Bytes, group: &ConsumerGroup) -> Argv {
         name.clone(),
         number_word(group.last),
         Bytes::from_static(b"ENTRIESREAD"),
-        number_word(group.read.unwrap_or(UNKNOWN)),
+        number_word(group.entries_read.unwrap_or(UNKNOWN)),
     ])
 }
 

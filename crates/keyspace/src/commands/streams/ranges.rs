@@ -3,7 +3,7 @@
 //! In Redis: `xrangeGenericCommand`.
 
 use super::{end, entry_reply, start};
-use crate::arguments::{int, is};
+use crate::arguments::{int, is_keyword};
 use slotlab_common::primitives::{Argv, Reply};
 use crate::{CommandError, CommandResult, Db, Stream};
 
@@ -13,7 +13,7 @@ pub(super) fn xrange(db: &mut Db<'_>, argv: &Argv, reversed: bool) -> CommandRes
     let mut count = usize::MAX;
     let mut rest = &argv[4..];
     while let [word, value, others @ ..] = rest {
-        if !is(word, "count") {
+        if !is_keyword(word, "count") {
             return Err(CommandError::Syntax);
         }
         count = usize::try_from(int(value)?).unwrap_or(0);

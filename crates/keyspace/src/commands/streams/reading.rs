@@ -5,7 +5,7 @@
 
 use super::id;
 use super::waiting::{by_stream, read};
-use crate::arguments::{int, is, text};
+use crate::arguments::{int, is_keyword, text};
 use slotlab_common::primitives::{Argv, Millis, Reply};
 use crate::wait::{BlockedOperation, GroupReader, KeyWait, StreamReader};
 use crate::{CommandError, CommandResult, Db, Stream, StreamId};
@@ -20,7 +20,7 @@ struct ReadArgs {
     count: usize,
     /// The `BLOCK` timeout in milliseconds; 0 blocks forever.
     block: Option<u64>,
-    by: Option<GroupReader>,
+    group: Option<GroupReader>,
     keys: Vec<Bytes>,
     /// The unparsed ID argument for each key.
     after: Vec<Bytes>,
@@ -36,7 +36,7 @@ const NO_NEW: &str = "ERR The > ID can be specified only when calling XREADGROUP
 
 impl ReadArgs {
     fn parse(argv: &Argv, in_script: bool) -> Result<ReadArgs, CommandError> {
-        let of_group = is(&argv[0], "xreadgroup");
+        let of_group = is_keyword(&argv[0], "xreadgroup");
         let only_of_group = |option: &str| {
             if of_group {
                 Ok(())
@@ -47,26 +47,26 @@ impl ReadArgs {
             }
         };
         let mut reading =
-            ReadArgs { count: 0, block: None, by: None, keys: Vec::new(), after: Vec::new() };
+            ReadArgs { count: 0, block: None, group: None, keys: Vec::new(), after: Vec::new() };
         let (mut group, mut no_ack) = (None, false);
         let mut rest = &argv[1..];
         loop {
             rest = match rest {
-                [word, _, ..] if is(word, "block") && in_script => {
+                [word, _, ..] if is_keyword(word, "block") && in_script => {
                     return Err(CommandError::text(format!(
                         "ERR {} command is not allowed with BLOCK option from scripts",
                         text(&argv[0])
                     )));
                 }
-                [word, value, others @ ..] if is(word, "block") => {
+                [word, value, others @ ..] if is_keyword(word, "block") => {
                     reading.block = Some(timeout(value)?);
                     others
                 }
-                [word, value, others @ ..] if is(word, "count") => {
+                [word, value, others @ ..] if is_keyword(word, "count") => {
                     reading.count = usize::try_from(int(value)?).unwrap_or(0);
                     others
                 }
-                [word, names @ ..] if is(word, "streams") && !names.is_empty() => {
+                [word, names @ ..] if is_keyword(word, "streams") && !names.is_empty() => {
                     if !names.len().is_multiple_of(2) {
                         return Err(CommandError::text(UNBALANCED));
                     }
@@ -74,12 +74,12 @@ impl ReadArgs {
                     (reading.keys, reading.after) = (keys.to_vec(), after.to_vec());
                     break;
                 }
-                [word, of, name, others @ ..] if is(word, "group") => {
+                [word, of, name, others @ ..] if is_keyword(word, "group") => {
                     only_of_group("GROUP")?;
                     group = Some((of.clone(), name.clone()));
                     others
                 }
-                [word, others @ ..] if is(word, "noack") => {
+                [word, others @ ..] if is_keyword(word, "noack") => {
                     only_of_group("NOACK")?;
                     no_ack = true;
                     others
@@ -90,11 +90,11 @@ impl ReadArgs {
         if of_group && group.is_none() {
             return Err(CommandError::text("ERR Missing GROUP option for XREADGROUP"));
         }
-        reading.by = group.map(|(group, name)| GroupReader { group, name, no_ack });
+        reading.group = group.map(|(group, name)| GroupReader { group, name, no_ack });
         Ok(reading)
     }
 
-    fn most(&self) -> usize {
+    fn max_count(&self) -> usize {
         if self.count == 0 { usize::MAX } else { self.count }
     }
 }
@@ -113,8 +113,8 @@ pub(super) fn xread(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     if let (Reply::NilArray, Some(ms)) = (&reply, reading.block) {
         let until = (ms != 0).then(|| db.now + Millis(ms));
         let count = if reading.count == 0 { BLOCKED_DEFAULT_COUNT } else { reading.count };
-        let wants = BlockedOperation::Read(StreamReader { after, count, by: reading.by });
-        db.wait = Some(KeyWait { wants, keys: reading.keys, until });
+        let operation = BlockedOperation::Read(StreamReader { after, count, group: reading.group });
+        db.wait = Some(KeyWait { operation, keys: reading.keys, until });
     }
     Ok(reply)
 }
@@ -126,20 +126,20 @@ impl ReadArgs {
             (self.keys.iter().zip(&self.after), db.rules.reads_last_entry);
         ids.map(|(key, word)| {
             let stream = db.get::<Stream>(key)?;
-            if let Some(GroupReader { group, .. }) = &self.by {
+            if let Some(GroupReader { group, .. }) = &self.group {
                 let there = stream.is_some_and(|stream| stream.group(group).is_some());
                 if !there {
                     return Err(no_group(key, group));
                 }
             }
-            match (&word[..], &self.by) {
+            match (&word[..], &self.group) {
                 (b"$", Some(_)) => Err(CommandError::text(NO_LAST)),
-                (b"$", None) => Ok(stream.map_or(StreamId::MIN, |stream| stream.marks.last)),
+                (b"$", None) => Ok(stream.map_or(StreamId::MIN, |stream| stream.metadata.last)),
                 (b"+", None) if reads_last_entry => {
                     let last = stream
                         .and_then(|stream| stream.last_entry())
                         .and_then(|entry| entry.id.previous());
-                    Ok(last.or(stream.map(|stream| stream.marks.last)).unwrap_or(StreamId::MIN))
+                    Ok(last.or(stream.map(|stream| stream.metadata.last)).unwrap_or(StreamId::MIN))
                 }
                 (b">", None) => Err(CommandError::text(NO_NEW)),
                 (b">", Some(_)) => Ok(StreamId::MAX),
@@ -155,18 +155,18 @@ impl ReadArgs {
             let Some(stream) = db.get::<Stream>(key)? else { continue };
             let top = stream.last_entry().map(|entry| entry.id);
             let has_after = |id: StreamId| top.is_some_and(|top| id < top);
-            let rows = match &self.by {
-                None if has_after(after) => read(stream, after, self.most()),
+            let rows = match &self.group {
+                None if has_after(after) => read(stream, after, self.max_count()),
                 None => continue,
                 Some(consumer) if after != StreamId::MAX => db.without_counting_lookups(|db| {
-                    consumer.redeliver_pending(db, key, after, self.most())
+                    consumer.redeliver_pending(db, key, after, self.max_count())
                 })?,
                 Some(consumer) => {
                     let group = stream.group(&consumer.group);
                     if !group.is_some_and(|group| has_after(group.last)) {
                         continue;
                     }
-                    db.without_counting_lookups(|db| consumer.deliver_new(db, key, self.most()))?
+                    db.without_counting_lookups(|db| consumer.deliver_new(db, key, self.max_count()))?
                 }
             };
             found.push((Reply::Bulk(key.clone()), Reply::Array(rows)));

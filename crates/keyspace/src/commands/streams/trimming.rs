@@ -6,7 +6,7 @@
 use super::options::{StreamCommand, StreamOptions};
 use crate::arguments::number_word;
 use slotlab_common::primitives::{Argv, Reply};
-use crate::stream::{Keep, Trim};
+use crate::stream::{TrimStrategy, Trim};
 use crate::{CommandResult, Db, Stream, StreamId};
 use bytes::Bytes;
 
@@ -19,7 +19,7 @@ pub(super) fn xtrim(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let gone = stream.trim(&trim);
     if 0 < gone {
         let mut effective = argv.to_vec();
-        if trim.nearly {
+        if trim.is_approximate {
             make_exact(&mut effective, options.trim_at, &trim, stream);
         }
         db.changed_quietly(key, gone);
@@ -32,8 +32,8 @@ pub(super) fn xtrim(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
 /// Replaces `~` with `=`, and the threshold at index `at` with the stream's resulting length or first ID.
 pub(super) fn make_exact(words: &mut [Bytes], at: usize, trim: &Trim, stream: &Stream) {
     words[at - 1] = Bytes::from_static(b"=");
-    words[at] = match trim.keep {
-        Keep::Newest(_) => number_word(stream.marks.len),
-        Keep::From(_) => number_word(stream.first_ever().unwrap_or(StreamId::MAX)),
+    words[at] = match trim.strategy {
+        TrimStrategy::MaxLen(_) => number_word(stream.metadata.len),
+        TrimStrategy::MinId(_) => number_word(stream.first_stored_id().unwrap_or(StreamId::MAX)),
     };
 }

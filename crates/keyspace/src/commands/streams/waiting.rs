@@ -9,13 +9,13 @@ use crate::wait::{GroupReader, StreamReader};
 use crate::{CommandError, Db, Stream};
 use bytes::Bytes;
 
-const GROUP_IS_GONE: &str =
+const GROUP_DELETED: &str =
     "NOGROUP the consumer group this client was blocked on no longer exists";
 
 impl StreamReader {
     /// The name of the blocked command.
     pub fn command(&self) -> &'static str {
-        if self.by.is_some() { "xreadgroup" } else { "xread" }
+        if self.group.is_some() { "xreadgroup" } else { "xread" }
     }
     /// The reply for the blocked client from the stream at `key`; `None` if it has no new entries.
     pub fn serve(
@@ -26,17 +26,17 @@ impl StreamReader {
     ) -> Result<Option<Reply>, CommandError> {
         let Some(stream) = db.get::<Stream>(key)? else { return Ok(None) };
         let place = keys.iter().position(|other| other == key).unwrap_or(0);
-        let after = match &self.by {
+        let after = match &self.group {
             None => self.after.get(place).copied().unwrap_or_default(),
             Some(consumer) => {
                 let group = stream.group(&consumer.group);
-                group.ok_or_else(|| CommandError::text(GROUP_IS_GONE))?.last
+                group.ok_or_else(|| CommandError::text(GROUP_DELETED))?.last
             }
         };
-        if stream.marks.last <= after {
+        if stream.metadata.last <= after {
             return Ok(None);
         }
-        let rows = match &self.by {
+        let rows = match &self.group {
             None => read(stream, after, self.count),
             Some(consumer) => consumer.deliver_new(db, key, self.count)?,
         };
@@ -72,7 +72,7 @@ impl GroupReader {
             let (before, from) = (group.last, group.last.next().unwrap_or(StreamId::MIN));
             for entry in stream.range(from, StreamId::MAX).take(count) {
                 if group.last < entry.id {
-                    stream.marks.read_to(group, entry.id);
+                    stream.metadata.read_to(group, entry.id);
                 }
                 rows.push(entry_reply(entry));
                 if !self.no_ack {

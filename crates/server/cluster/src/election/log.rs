@@ -5,8 +5,8 @@
 use super::Election;
 use slotlab_context::io::Outbox;
 use slotlab_context::log::Level;
-use slotlab_common::model::fact::CannotWhy;
-use slotlab_common::model::{Epoch, Fact};
+use slotlab_common::model::fact::NoFailoverReason;
+use slotlab_common::model::{Epoch, ServerEvent};
 use crate::peer_ix::PeerIx;
 use crate::stamp::Stamp;
 use crate::{BusContext, Cluster};
@@ -25,14 +25,14 @@ pub(super) fn config_epoch_set(epoch: Epoch, out: &mut Outbox) {
 impl Cluster {
     pub(super) fn note_scheduled(&self, delay: u64, offset: u64, out: &mut Outbox) {
         let Election { rank, master_rank, .. } = self.election;
-        self.note_with_text(Fact::ElectionScheduled { delay, rank, offset }, out, |_| {
+        self.note_with_text(ServerEvent::ElectionScheduled { delay, rank, offset }, out, |_| {
             format!("Start of election delayed for {delay} milliseconds (rank #{rank}, primary rank #{master_rank}, offset {offset}).")
         });
     }
 
     pub(super) fn note_started(&self, out: &mut Outbox) {
         let epoch = self.election.epoch;
-        self.note_with_text(Fact::ElectionStarted { epoch, needed: self.quorum() }, out, |it| {
+        self.note_with_text(ServerEvent::ElectionStarted { epoch, needed: self.quorum() }, out, |it| {
             let own = it.shown_epoch(PeerIx::MYSELF);
             format!("Starting a failover election for epoch {epoch}, node config epoch is {own}")
         });
@@ -42,7 +42,7 @@ impl Cluster {
     pub(super) fn note_obstacle(
         &mut self,
         master: PeerIx,
-        why: CannotWhy,
+        why: NoFailoverReason,
         cx: &mut BusContext<'_>,
     ) {
         let now = Stamp::from(cx.now);
@@ -62,8 +62,8 @@ impl Cluster {
             return;
         }
         self.election.obstacle_reported = now;
-        cx.out.note(Fact::CannotFailOver { why });
-        if self.rules.logs_quorum && matches!(why, CannotWhy::WaitingVotes | CannotWhy::Expired) {
+        cx.out.record_event(ServerEvent::CannotFailOver { why });
+        if self.rules.logs_quorum && matches!(why, NoFailoverReason::WaitingVotes | NoFailoverReason::Expired) {
             let (needed, votes) = (self.quorum(), self.election.votes);
             cx.out.log.write(
                 Level::Notice,

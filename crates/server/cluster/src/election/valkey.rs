@@ -34,7 +34,7 @@ impl Cluster {
 
     /// Valkey's version of `schedule_election`.
     pub(super) fn schedule_ranked_election(&mut self, cx: &mut BusContext<'_>) {
-        let (offset, unit) = (cx.beside.offset(), self.delay_unit(cx));
+        let (offset, unit) = (cx.others.offset(), self.delay_unit(cx));
         let jitter = cx.rng.below(unit);
         let (delay, rank, master_rank) = if self.manual.is_pending() {
             (0, 0, 0)
@@ -67,7 +67,7 @@ impl Cluster {
             ));
         }
         let now = Stamp::from(cx.now);
-        if self.is_best_ranked(cx.beside.offset()) && now < self.election.start {
+        if self.is_best_ranked(cx.others.offset()) && now < self.election.start {
             self.election.start = now;
             cx.out.log.write(
                 Level::Notice,
@@ -87,7 +87,7 @@ impl Cluster {
     pub(crate) fn reset_outdated_election(&mut self, other: PeerIx, out: &mut Outbox) {
         let (epoch, claimed) = (self.election.epoch, self.peer(other).config_epoch());
         if !(self.rules.elections_reset
-            && self.election.has_asked
+            && self.election.has_requested_votes
             && epoch <= claimed
             && self.peer(other).master() != self.me().master())
         {

@@ -117,12 +117,12 @@ impl<'a> Peer<'a> {
     /// When the outstanding ping was sent, or [`Stamp::NEVER`] if there is none.
     #[inline]
     pub fn ping_sent(self) -> Stamp {
-        if self.is_awaited() { self.roster.activity(self.ix).ping_sent } else { Stamp::NEVER }
+        if self.is_ping_pending() { self.roster.activity(self.ix).ping_sent } else { Stamp::NEVER }
     }
     /// Whether a ping to the peer is outstanding.
     #[inline]
-    pub fn is_awaited(self) -> bool {
-        self.bits().is_awaited()
+    pub fn is_ping_pending(self) -> bool {
+        self.bits().is_ping_pending()
     }
     /// When a packet last arrived from the peer.
     pub fn data_received(self) -> Stamp {
@@ -137,8 +137,8 @@ impl<'a> Peer<'a> {
         self.roster.fail_time(self.ix)
     }
     /// How often `nodes.conf` had been written when the peer was added.
-    pub(crate) fn added(self) -> u32 {
-        self.record().added
+    pub(crate) fn saves_when_added(self) -> u32 {
+        self.record().saves_when_added
     }
 
     /// The configuration epoch stored for the peer. For a replica, `CLUSTER NODES` shows its

@@ -6,7 +6,7 @@
 //! Invariant: `offset` never goes back within one history.
 //! In Redis: `replid`, `replid2`, `second_replid_offset`, `master_repl_offset`. Spec: replication 1, 6.
 
-use slotlab_common::model::fact::FullWhy;
+use slotlab_common::model::fact::FullSyncReason;
 use slotlab_common::primitives::{ReplId, Rng};
 
 /// A position in a replication stream: the replication ID, the offset and the previous ID.
@@ -17,12 +17,12 @@ pub struct History {
     /// The replication offset in bytes (`master_repl_offset`).
     pub offset: u64,
     /// The previous ID, kept for partial resynchronization after a failover or restart.
-    pub former: Option<Former>,
+    pub previous: Option<PreviousId>,
 }
 
 /// A previous replication ID and the offset up to which it is valid.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Former {
+pub struct PreviousId {
     /// The previous replication ID (`master_replid2`).
     pub id: ReplId,
     /// The first offset that the old and new streams do not share (`second_repl_offset`).
@@ -32,13 +32,13 @@ pub struct Former {
 impl History {
     /// Creates a history with a random ID at offset 0.
     pub fn begin(rng: &mut Rng) -> History {
-        History { id: ReplId::random(rng), offset: 0, former: None }
+        History { id: ReplId::random(rng), offset: 0, previous: None }
     }
 
     /// Switches to a new random ID on promotion, keeping the current one as the previous ID. In Redis:
     /// `shiftReplicationId`.
     pub fn shift(&mut self, rng: &mut Rng) {
-        self.former = Some(Former { id: self.id, until: self.offset + 1 });
+        self.previous = Some(PreviousId { id: self.id, until: self.offset + 1 });
         self.id = ReplId::random(rng);
     }
 
@@ -46,27 +46,27 @@ impl History {
     /// Redis: `changeReplicationId`, `clearReplicationId2`.
     pub fn renew(&mut self, rng: &mut Rng) {
         self.id = ReplId::random(rng);
-        self.former = None;
+        self.previous = None;
     }
 
     /// Adopts the master's new ID, keeping the current one as the previous ID.
     pub fn rename(&mut self, id: ReplId) {
         if id != self.id {
-            self.former = Some(Former { id: self.id, until: self.offset + 1 });
+            self.previous = Some(PreviousId { id: self.id, until: self.offset + 1 });
             self.id = id;
         }
     }
 
     /// Checks that `PSYNC <id> <wanted>` refers to this history, or returns why a full
     /// resynchronization is needed. It does not check that the backlog holds the offset.
-    pub fn includes(&self, id: ReplId, wanted: u64) -> Result<(), FullWhy> {
+    pub fn includes(&self, id: ReplId, wanted: u64) -> Result<(), FullSyncReason> {
         if id == self.id {
             return Ok(());
         }
-        match self.former {
+        match self.previous {
             Some(former) if id == former.id && wanted <= former.until => Ok(()),
-            Some(former) if id == former.id => Err(FullWhy::BeyondMyHistory),
-            Some(_) | None => Err(FullWhy::OtherHistory),
+            Some(former) if id == former.id => Err(FullSyncReason::OffsetAhead),
+            Some(_) | None => Err(FullSyncReason::OtherHistory),
         }
     }
 }

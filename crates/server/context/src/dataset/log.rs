@@ -67,7 +67,7 @@ pub fn log_keys_saved(
     writer: LogWriter,
     saved: impl FnOnce() -> super::Snapshot,
 ) {
-    if log.profile().rules().logs_saved_keys && log.is_heard(Notice) {
+    if log.profile().rules().logs_saved_keys && log.is_enabled(Notice) {
         let snapshot = saved();
         let (keys, bytes) = (snapshot.keyspace.len(), snapshot.rdb().len());
         log.write_as(

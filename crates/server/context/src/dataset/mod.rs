@@ -1,13 +1,13 @@
 //! Snapshots of a dataset, as saved to disk or sent to a replica.
 //!
 //! A [`Snapshot`] holds the keys and their replication position, a [`History`]. The data files of a
-//! `Disk` are [`Saved`] snapshots: read one with [`Saved::snapshot`].
+//! `Disk` are [`SavedSnapshot`] snapshots: read one with [`SavedSnapshot::snapshot`].
 
 mod history;
 mod log;
 mod rdb;
 
-pub use history::{Former, History};
+pub use history::{PreviousId, History};
 pub use log::{CACHED_MYSELF, log_fork_cow, log_keys_loaded};
 pub use log::{log_keys_saved, log_rdb_header, log_rdb_refusal};
 pub use rdb::used_memory;
@@ -31,7 +31,7 @@ pub struct Snapshot {
     /// The replication ID and offset.
     pub history: History,
     /// When the snapshot was taken.
-    pub made: Time,
+    pub created_at: Time,
     /// Whether the master wrote it to disk before sending it (`repl-diskless-sync no`).
     pub from_file: bool,
 }
@@ -39,29 +39,29 @@ pub struct Snapshot {
 impl Snapshot {
     /// Takes a snapshot of `keyspace`. The two share memory until one changes.
     pub fn new(now: Time, keyspace: &Keyspace, history: History) -> Snapshot {
-        Snapshot { keyspace: keyspace.clone(), history, made: now, from_file: false }
+        Snapshot { keyspace: keyspace.clone(), history, created_at: now, from_file: false }
     }
     /// Wraps the snapshot as the payload of a full resynchronization.
     pub fn into_dataset(self) -> Dataset {
-        Saved::new(self).into_dataset()
+        SavedSnapshot::new(self).into_dataset()
     }
     /// Unwraps the payload of a full resynchronization. `None` if it is not a snapshot.
     pub fn from_dataset(dataset: Dataset) -> Option<Arc<Snapshot>> {
-        Saved::from_dataset(dataset).map(|file| file.snapshot)
+        SavedSnapshot::from_dataset(dataset).map(|file| file.snapshot)
     }
 }
 
 /// A snapshot stored in a file. Equality compares identity, not contents.
 #[derive(Clone)]
-pub struct Saved {
+pub struct SavedSnapshot {
     snapshot: Arc<Snapshot>,
     format: RdbFormat,
 }
 
-impl Saved {
+impl SavedSnapshot {
     /// Stores `snapshot` in a new file of Redis 7.0, equal only to its own clones.
-    pub fn new(snapshot: Snapshot) -> Saved {
-        Saved { snapshot: Arc::new(snapshot), format: RdbFormat::of(Profile::default()) }
+    pub fn new(snapshot: Snapshot) -> SavedSnapshot {
+        SavedSnapshot { snapshot: Arc::new(snapshot), format: RdbFormat::of(Profile::default()) }
     }
     /// What the file holds.
     pub fn snapshot(&self) -> &Snapshot {
@@ -69,11 +69,11 @@ impl Saved {
     }
 }
 
-impl Saved {
+impl SavedSnapshot {
     /// The same contents with another header.
     #[must_use]
-    pub fn with_format(self, format: RdbFormat) -> Saved {
-        Saved { format, ..self }
+    pub fn with_format(self, format: RdbFormat) -> SavedSnapshot {
+        SavedSnapshot { format, ..self }
     }
     /// The file's header.
     pub fn format(&self) -> RdbFormat {
@@ -88,19 +88,19 @@ impl Saved {
         Dataset(Arc::new(self))
     }
     /// Unwraps the payload of a full resynchronization, which may also be a bare [`Snapshot`].
-    pub fn from_dataset(dataset: Dataset) -> Option<Saved> {
-        let bare = || dataset.0.downcast_ref().cloned().map(Saved::new);
+    pub fn from_dataset(dataset: Dataset) -> Option<SavedSnapshot> {
+        let bare = || dataset.0.downcast_ref().cloned().map(SavedSnapshot::new);
         dataset.0.downcast_ref().cloned().or_else(bare)
     }
 }
 
-impl PartialEq for Saved {
-    fn eq(&self, other: &Saved) -> bool {
+impl PartialEq for SavedSnapshot {
+    fn eq(&self, other: &SavedSnapshot) -> bool {
         Arc::ptr_eq(&self.snapshot, &other.snapshot)
     }
 }
 
-impl fmt::Debug for Saved {
+impl fmt::Debug for SavedSnapshot {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "Saved({} keys)", self.snapshot.keyspace.len())
     }
@@ -110,6 +110,6 @@ impl fmt::Debug for Saved {
 const BYTES_PER_MS: u64 = 100_000;
 
 /// The simulated time to transfer or to load a dataset, at 100 MB per second.
-pub fn travel_time(keyspace: &Keyspace) -> Millis {
+pub fn transfer_time(keyspace: &Keyspace) -> Millis {
     Millis(keyspace.approximate_bytes() / BYTES_PER_MS)
 }

@@ -31,7 +31,7 @@ impl Snapshot {
         let aux = [
             ("redis-ver", VERSION.to_owned()),
             ("redis-bits", "64".to_owned()),
-            ("ctime", self.made.unix_s().to_string()),
+            ("ctime", self.created_at.unix_s().to_string()),
             ("used-mem", used.to_string()),
             ("repl-stream-db", "0".to_owned()),
             ("repl-id", history.id.to_string()),
@@ -45,7 +45,7 @@ impl Snapshot {
         }
         self.write_keys(&mut out);
         out.push(END);
-        dump::sign(&mut out);
+        dump::append_checksum(&mut out);
         out.into()
     }
 

@@ -5,21 +5,21 @@
 
 use super::Level::{Debug, Notice, Verbose, Warning};
 use super::ServerLog;
-use slotlab_common::model::Fact;
-use slotlab_common::model::fact::{CannotWhy, ClearedWhy, Denial, ManualMode, ReplicaWhy};
+use slotlab_common::model::ServerEvent;
+use slotlab_common::model::fact::{NoFailoverReason, FailClearedReason, Denial, ManualMode, ReplicaReason};
 
 /// Writes the log line for a fact. The match has no wildcard arm, so that every new fact must decide whether it is
 /// logged.
 #[expect(clippy::too_many_lines, reason = "a table, one row a fact")]
-pub fn log_fact(log: &mut ServerLog, fact: &Fact) {
+pub fn log_event(log: &mut ServerLog, fact: &ServerEvent) {
     match fact {
-        Fact::OwnAddress { ip } => {
+        ServerEvent::OwnAddress { ip } => {
             log.write(Warning, format_args!("IP address for this node updated to {ip}"))
         }
-        Fact::AddressChanged { peer, ip, port } => {
+        ServerEvent::AddressChanged { peer, ip, port } => {
             log.write(Warning, format_args!("Address updated for node {peer}, now {ip}:{port}"))
         }
-        Fact::LinkOverLimit { peer, outbound, bytes } => {
+        ServerEvent::LinkOverLimit { peer, outbound, bytes } => {
             let way = if *outbound { "to" } else { "from" };
             log.write(
                 Warning,
@@ -29,103 +29,103 @@ pub fn log_fact(log: &mut ServerLog, fact: &Fact) {
                 ),
             )
         }
-        Fact::Pfail { peer } => log.write(Debug, format_args!("*** NODE {peer} possibly failing")),
-        Fact::FailureReported { peer, by } => {
+        ServerEvent::Pfail { peer } => log.write(Debug, format_args!("*** NODE {peer} possibly failing")),
+        ServerEvent::FailureReported { peer, by } => {
             log.write(Verbose, format_args!("Node {by} reported node {peer} as not reachable."))
         }
-        Fact::Fail { peer, .. } => {
+        ServerEvent::Fail { peer, .. } => {
             log.write(Notice, format_args!("Marking node {peer} as failing (quorum reached)."))
         }
-        Fact::FailHeard { peer, from } => {
+        ServerEvent::FailReceived { peer, from } => {
             log.write(Notice, format_args!("FAIL message received from {from} about {peer}"))
         }
-        Fact::FailCleared { peer, why } => log.write(
+        ServerEvent::FailCleared { peer, why } => log.write(
             Notice,
             format_args!("Clear FAIL state for node {peer}: {}", clear_fail_reason(*why)),
         ),
-        Fact::StateOk => log.write(Warning, "Cluster state changed: ok"),
-        Fact::StateFail { .. } => log.write(Warning, "Cluster state changed: fail"),
-        Fact::EpochBumped { epoch } => {
+        ServerEvent::StateOk => log.write(Warning, "Cluster state changed: ok"),
+        ServerEvent::StateFail { .. } => log.write(Warning, "Cluster state changed: fail"),
+        ServerEvent::EpochBumped { epoch } => {
             log.write(Warning, format_args!("New configEpoch set to {epoch}"))
         }
-        Fact::EpochCollision { peer, epoch } => log.write(
+        ServerEvent::EpochCollision { peer, epoch } => log.write(
             Verbose,
             format_args!(
                 "WARNING: configEpoch collision with node {peer}. configEpoch set to \
                  {epoch}"
             ),
         ),
-        Fact::StaleClaim { peer, owner } => log.write(
+        ServerEvent::StaleClaim { peer, owner } => log.write(
             Verbose,
             format_args!(
                 "Node {peer} has old slots configuration, sending an UPDATE message \
                  about {owner}"
             ),
         ),
-        Fact::SlotAdopted { slot } => log.write(
+        ServerEvent::SlotAdopted { slot } => log.write(
             Warning,
             format_args!("I have keys for unassigned slot {slot}. Taking responsibility for it."),
         ),
-        Fact::SlotHeldForOther { slot, .. } => log.write(
+        ServerEvent::SlotHeldForOther { slot, .. } => log.write(
             Warning,
             format_args!(
                 "I have keys for slot {slot}, but the slot is assigned to another node. \
                  Setting it to importing state."
             ),
         ),
-        Fact::BecameReplica { master, why } => match why {
-            ReplicaWhy::LostItsSlots | ReplicaWhy::MasterLostItsSlots => log.write(
+        ServerEvent::BecameReplica { master, why } => match why {
+            ReplicaReason::LostItsSlots | ReplicaReason::MasterLostItsSlots => log.write(
                 Warning,
                 format_args!(
                     "Configuration change detected. Reconfiguring myself as a replica of \
                      {master}"
                 ),
             ),
-            ReplicaWhy::MasterIsReplica => log.write(
+            ReplicaReason::MasterIsReplica => log.write(
                 Warning,
                 format_args!(
                     "I'm a sub-replica! Reconfiguring myself as a replica of grandmaster \
                      {master}"
                 ),
             ),
-            ReplicaWhy::Told | ReplicaWhy::Migrated => {}
+            ReplicaReason::Command | ReplicaReason::Migrated => {}
         },
-        Fact::Migrating { to } => {
+        ServerEvent::Migrating { to } => {
             log.write(Warning, format_args!("Migrating to orphaned master {to}"))
         }
-        Fact::SyncDelayed { .. } => log.write(Notice, "Delay next BGSAVE for diskless SYNC"),
-        Fact::ReplicaLost { replica } => {
+        ServerEvent::SyncDelayed { .. } => log.write(Notice, "Delay next BGSAVE for diskless SYNC"),
+        ServerEvent::ReplicaLost { replica } => {
             log.write(Warning, format_args!("Connection with replica {replica} lost."))
         }
-        Fact::ElectionScheduled { delay, rank, offset } => log.write(
+        ServerEvent::ElectionScheduled { delay, rank, offset } => log.write(
             Warning,
             format_args!(
                 "Start of election delayed for {delay} milliseconds (rank #{rank}, \
                  offset {offset})."
             ),
         ),
-        Fact::RankUpdated { rank, added } => log.write(
+        ServerEvent::RankUpdated { rank, added } => log.write(
             Warning,
             format_args!("Replica rank updated to #{rank}, added {added} milliseconds of delay."),
         ),
-        Fact::ElectionStarted { epoch, .. } => {
+        ServerEvent::ElectionStarted { epoch, .. } => {
             log.write(Warning, format_args!("Starting a failover election for epoch {epoch}."))
         }
-        Fact::Voted { candidate, epoch } => log
+        ServerEvent::Voted { candidate, epoch } => log
             .write(Warning, format_args!("Failover auth granted to {candidate} for epoch {epoch}")),
-        Fact::VoteDenied { candidate, why } => {
+        ServerEvent::VoteDenied { candidate, why } => {
             if let Some(why) = denial_reason(*why) {
                 log.write(Warning, format_args!("Failover auth denied to {candidate}: {why}"));
             }
         }
-        Fact::ElectionWon { .. } => {
+        ServerEvent::ElectionWon { .. } => {
             log.write(Warning, "Failover election won: I'm the new master.")
         }
-        Fact::CannotFailOver { why } => log.write(
+        ServerEvent::CannotFailOver { why } => log.write(
             Warning,
             format_args!("Currently unable to failover: {}", cannot_failover_reason(*why)),
         ),
-        Fact::ManualRequested { mode } => log.write(
+        ServerEvent::ManualRequested { mode } => log.write(
             Warning,
             match mode {
                 ManualMode::Default => "Manual failover user request accepted.",
@@ -133,47 +133,47 @@ pub fn log_fact(log: &mut ServerLog, fact: &Fact) {
                 ManualMode::Takeover => "Taking over the master (user request).",
             },
         ),
-        Fact::ManualPaused { replica } => {
+        ServerEvent::ManualPaused { replica } => {
             log.write(Warning, format_args!("Manual failover requested by replica {replica}."))
         }
-        Fact::ManualOffset { offset } => log.write(
+        ServerEvent::ManualOffset { offset } => log.write(
             Warning,
             format_args!("Received replication offset for paused master manual failover: {offset}"),
         ),
-        Fact::ManualCaughtUp => log
+        ServerEvent::ManualCaughtUp => log
             .write(Warning, "All master replication stream processed, manual failover can start."),
-        Fact::ManualTimedOut => log.write(Warning, "Manual failover timed out."),
-        Fact::Started { .. }
-        | Fact::Refused { .. }
-        | Fact::DataFileUnreadable { .. }
-        | Fact::HandshakeStarted { .. }
-        | Fact::NodeJoined { .. }
-        | Fact::HandshakeExpired { .. }
-        | Fact::AddressLost { .. }
-        | Fact::Forgotten { .. }
-        | Fact::PfailCleared { .. }
-        | Fact::SlotsMoved { .. }
-        | Fact::DirtyKeysDeleted { .. }
-        | Fact::RoleSeen { .. }
-        | Fact::VoteReceived { .. }
-        | Fact::Promoted { .. }
-        | Fact::SyncStarted { .. }
-        | Fact::PartialResync { .. }
-        | Fact::FullResync { .. }
-        | Fact::SyncDone { .. }
-        | Fact::ClientOverLimit { .. }
-        | Fact::MasterLinkDown { .. }
-        | Fact::WriteLost { .. }
-        | Fact::Loaded { .. }
-        | Fact::StartedEmpty => {}
+        ServerEvent::ManualTimedOut => log.write(Warning, "Manual failover timed out."),
+        ServerEvent::Started { .. }
+        | ServerEvent::Refused { .. }
+        | ServerEvent::DataFileUnreadable { .. }
+        | ServerEvent::HandshakeStarted { .. }
+        | ServerEvent::NodeJoined { .. }
+        | ServerEvent::HandshakeExpired { .. }
+        | ServerEvent::AddressLost { .. }
+        | ServerEvent::Forgotten { .. }
+        | ServerEvent::PfailCleared { .. }
+        | ServerEvent::SlotsMoved { .. }
+        | ServerEvent::DirtyKeysDeleted { .. }
+        | ServerEvent::RoleSeen { .. }
+        | ServerEvent::VoteReceived { .. }
+        | ServerEvent::Promoted { .. }
+        | ServerEvent::SyncStarted { .. }
+        | ServerEvent::PartialResync { .. }
+        | ServerEvent::FullResync { .. }
+        | ServerEvent::SyncDone { .. }
+        | ServerEvent::ClientOverLimit { .. }
+        | ServerEvent::MasterLinkDown { .. }
+        | ServerEvent::WriteLost { .. }
+        | ServerEvent::Loaded { .. }
+        | ServerEvent::StartedEmpty => {}
     }
 }
 
-fn clear_fail_reason(why: ClearedWhy) -> &'static str {
+fn clear_fail_reason(why: FailClearedReason) -> &'static str {
     match why {
-        ClearedWhy::ReplicaReachable => "replica is reachable again.",
-        ClearedWhy::MasterWithoutSlots => "master without slots is reachable again.",
-        ClearedWhy::NobodyServesItsSlots => {
+        FailClearedReason::ReplicaReachable => "replica is reachable again.",
+        FailClearedReason::MasterWithoutSlots => "master without slots is reachable again.",
+        FailClearedReason::NobodyServesItsSlots => {
             "is reachable again and nobody is serving its slots after some time."
         }
     }
@@ -182,7 +182,7 @@ fn clear_fail_reason(why: ClearedWhy) -> &'static str {
 /// The logged reason for denying a vote. A replica and a master without slots log none.
 fn denial_reason(why: Denial) -> Option<String> {
     Some(match why {
-        Denial::IAmReplica | Denial::NoSlots => return None,
+        Denial::VoterIsReplica | Denial::NoSlots => return None,
         Denial::StaleEpoch { asked, current } => {
             format!("reqEpoch ({asked}) < curEpoch({current})")
         }
@@ -199,13 +199,13 @@ fn denial_reason(why: Denial) -> Option<String> {
     })
 }
 
-fn cannot_failover_reason(why: CannotWhy) -> &'static str {
+fn cannot_failover_reason(why: NoFailoverReason) -> &'static str {
     match why {
-        CannotWhy::DataTooOld => {
+        NoFailoverReason::DataTooOld => {
             "Disconnected from master for longer than allowed. Please check the 'cluster-replica-validity-factor' configuration option."
         }
-        CannotWhy::WaitingDelay => "Waiting the delay before I can start a new failover.",
-        CannotWhy::Expired => "Failover attempt expired.",
-        CannotWhy::WaitingVotes => "Waiting for votes, but majority still not reached.",
+        NoFailoverReason::WaitingDelay => "Waiting the delay before I can start a new failover.",
+        NoFailoverReason::Expired => "Failover attempt expired.",
+        NoFailoverReason::WaitingVotes => "Waiting for votes, but majority still not reached.",
     }
 }

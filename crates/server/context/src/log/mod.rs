@@ -1,6 +1,6 @@
 //! The server log: what `redis-server` writes to standard output.
 //!
-//! A node appends each [`Line`] to the [`ServerLog`] in its outbox. [`Line::shown`] formats it as
+//! A node appends each [`Line`] to the [`ServerLog`] in its outbox. [`Line::format`] formats it as
 //! Redis does. Lines below `loglevel` are dropped, and so are all lines if `logfile` names a file.
 //!
 //! Not simulated: most `verbose` and `debug` lines, syslog, the logo, and time zones other than
@@ -14,7 +14,7 @@ mod facts;
 mod start;
 mod versions;
 
-pub use facts::log_fact;
+pub use facts::log_event;
 
 use slotlab_common::model::{Config, Profile};
 use slotlab_common::primitives::Time;
@@ -32,7 +32,7 @@ pub enum Level {
 }
 
 impl Level {
-    fn from_word(word: &str) -> Option<Level> {
+    fn from_name(word: &str) -> Option<Level> {
         Some(match word {
             "debug" => Level::Debug,
             "verbose" => Level::Verbose,
@@ -88,7 +88,7 @@ impl Line {
         Line { level: Level::Warning, writer: LogWriter::Raw, text: text.into() }
     }
     /// Formats the line as Redis would at time `at`, without a trailing newline.
-    pub fn shown(&self, at: Time) -> String {
+    pub fn format(&self, at: Time) -> String {
         let Line { level, text, .. } = self;
         let (pid, letter) = match self.writer {
             LogWriter::Raw => return text.clone(),
@@ -134,7 +134,7 @@ impl LogFilter {
     pub fn new(config: &Config) -> LogFilter {
         let word = |name| config.get(name).unwrap_or_default();
         let least =
-            word("logfile").is_empty().then(|| Level::from_word(&word("loglevel"))).flatten();
+            word("logfile").is_empty().then(|| Level::from_name(&word("loglevel"))).flatten();
         let (profile, rdb_channel) = (config.profile(), config.uses_rdb_channel());
         LogFilter { min_level: least, writer: LogWriter::Master, profile, rdb_channel }
     }
@@ -168,7 +168,7 @@ pub struct ServerLog {
 
 impl ServerLog {
     /// Whether lines of this level pass the filter.
-    pub fn is_heard(&self, level: Level) -> bool {
+    pub fn is_enabled(&self, level: Level) -> bool {
         self.filter.min_level.is_some_and(|least| least <= level)
     }
     /// Appends a line if `level` passes the filter.
@@ -177,7 +177,7 @@ impl ServerLog {
     }
     /// Like [`ServerLog::write`], with an explicit source.
     pub fn write_as(&mut self, writer: LogWriter, level: Level, text: impl fmt::Display) {
-        if !self.is_heard(level) {
+        if !self.is_enabled(level) {
             return;
         }
         let line = Line { level, writer, text: text.to_string() };

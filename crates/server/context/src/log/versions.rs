@@ -14,7 +14,7 @@ impl ServerLog {
 
     /// Writes a line without translating it, for lines that Redis 7.0.15 does not have.
     pub fn write_verbatim(&mut self, level: Level, text: impl fmt::Display) {
-        if self.is_heard(level) {
+        if self.is_enabled(level) {
             self.lines.push(Line { level, writer: self.filter.writer, text: text.to_string() });
         }
     }
@@ -37,7 +37,7 @@ impl ServerLog {
                 Some(("# ", rest)) => (Level::Warning, rest),
                 _ => (line.level, text.as_str()),
             };
-            if self.is_heard(level) {
+            if self.is_enabled(level) {
                 self.lines.push(Line { level, writer, text: translate_words(profile, text) });
             }
         }
@@ -45,7 +45,7 @@ impl ServerLog {
 }
 
 fn translate_words(profile: Profile, text: &str) -> String {
-    profile.translate(Section::LogWords, text).map_or_else(|| text.to_owned(), |new| new.concat())
+    profile.translate(Section::LogTerms, text).map_or_else(|| text.to_owned(), |new| new.concat())
 }
 
 #[cfg(test)]

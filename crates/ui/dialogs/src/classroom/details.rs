@@ -5,7 +5,7 @@ use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input;
 use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::classroom::ClassroomMsg;
+use slotlab_ui_protocol::msg::classroom::ClassroomMessage;
 use slotlab_ui_protocol::view::classroom::ClassroomView;
 use slotlab_ui_protocol::view::gradebook::ScoreColumn;
 use slotlab_ui_protocol::view::grades::{GradeOutcome, GradeRow, PredictionBars};
@@ -15,7 +15,7 @@ use yew::prelude::*;
 pub(super) fn section(classroom: &ClassroomView, lang: Lang, dispatch: &Callback<Message>) -> Html {
     let say = |id: &str| word(lang, id);
     let choose =
-        dispatch.reform(|event: Event| Message::Desk(ClassroomMsg::Choose(input::value(&event))));
+        dispatch.reform(|event: Event| Message::Classroom(ClassroomMessage::Choose(input::value(&event))));
     let columns = &classroom.gradebook.columns;
     let option = |it: &ScoreColumn| Some(super::option(it.key.as_ref()?, &it.title, it.is_chosen));
     let other =
@@ -24,10 +24,10 @@ pub(super) fn section(classroom: &ClassroomView, lang: Lang, dispatch: &Callback
         <>
             <div class="desk-says">
                 <select class="field" onchange={choose} aria-label={say("gradebook-details")}>{ for other.into_iter().chain(columns.iter().filter_map(option)) }</select>
-                <p>{ &classroom.says }</p>
+                <p>{ &classroom.summary }</p>
                 if !classroom.csv.is_empty() {
-                    <button class="btn" onclick={send(dispatch, ClassroomMsg::Save(classroom.csv.clone()))}>{ say("desk-csv") }</button>
-                    <button class="btn bare" onclick={send(dispatch, ClassroomMsg::Clear)}>{ say("desk-clear") }</button>
+                    <button class="btn" onclick={send(dispatch, ClassroomMessage::Save(classroom.csv.clone()))}>{ say("desk-csv") }</button>
+                    <button class="btn bare" onclick={send(dispatch, ClassroomMessage::Clear)}>{ say("desk-clear") }</button>
                 }
             </div>
             if !classroom.rows.is_empty() {
@@ -51,7 +51,7 @@ fn table(classroom: &ClassroomView, lang: Lang, dispatch: &Callback<Message>) ->
     let head = |(nth, (title, sorted)): (usize, &(String, Option<bool>))| {
         let order = sorted.map(|turned| if turned { "descending" } else { "ascending" });
         html! {
-            <th scope="col" aria-sort={order}><button onclick={send(dispatch, ClassroomMsg::Sort(nth))}>
+            <th scope="col" aria-sort={order}><button onclick={send(dispatch, ClassroomMessage::Sort(nth))}>
                 { title }if let Some(turned) = sorted { <IconView icon={if *turned { Icon::Up } else { Icon::Down }} /> }
             </button></th>
         }
@@ -70,22 +70,22 @@ fn row_view(
     lang: Lang,
     dispatch: &Callback<Message>,
 ) -> Html {
-    let (class, icon) = match row.came {
+    let (class, icon) = match row.outcome {
         GradeOutcome::Solved => ("is-solved", Icon::Check),
-        GradeOutcome::NotYet => ("not-yet", Icon::Part),
+        GradeOutcome::Unsolved => ("not-yet", Icon::BrokenLink),
         GradeOutcome::Refused => ("refused", Icon::Stop),
     };
     let class = classes!(class, (!row.notes.is_empty()).then_some("noted"));
-    let checks = row.checks.iter().map(|(says, holds)| {
+    let checks = row.checks.iter().map(|(description, holds)| {
         let mark = if *holds { "✓" } else { "–" };
-        format!("{mark} {says}")
+        format!("{mark} {description}")
     });
     let checks = checks.collect::<Vec<_>>().join("\n");
     let cells = row.cells();
     let cell = |(nth, text): (usize, &String)| {
         // Where a row is shown as a card, each cell is labelled with its column's name. A refused hand-in needs no
         // labels.
-        let titled = columns.get(nth).filter(|_| row.came != GradeOutcome::Refused);
+        let titled = columns.get(nth).filter(|_| row.outcome != GradeOutcome::Refused);
         let title = titled.map(|(title, _)| title.clone());
         match nth {
             0 => html! { <th scope="row">{ text }</th> },
@@ -98,11 +98,11 @@ fn row_view(
         }
     };
     html! {
-        <tr key={row.nth} {class}>
+        <tr key={row.index} {class}>
             { for cells.iter().enumerate().map(cell) }
             <td>if let Some(link) = &row.link {
                 <button class="btn bare" aria-label={format!("{}: {}", word(lang, "desk-watch"), row.name)}
-                    onclick={send(dispatch, ClassroomMsg::Watch(link.clone()))}>{ word(lang, "desk-watch") }</button>
+                    onclick={send(dispatch, ClassroomMessage::Watch(link.clone()))}>{ word(lang, "desk-watch") }</button>
             }</td>
         </tr>
     }
@@ -114,9 +114,9 @@ fn bars(own: &PredictionBars, lang: Lang) -> Html {
     html! {
         <div class="bars">
             <b>{ &own.question }</b>
-            <ul>{ for own.choices.iter().map(|(says, count, happened)| html! {
+            <ul>{ for own.choices.iter().map(|(description, count, happened)| html! {
                 <li class={(*happened != 0).then_some("was")}>
-                    <span>{ says }if *happened != 0 { <small>{ " " }<IconView icon={Icon::Check} />{ word(lang, "desk-happened") }</small> }</span>
+                    <span>{ description }if *happened != 0 { <small>{ " " }<IconView icon={Icon::Check} />{ word(lang, "desk-happened") }</small> }</span>
                     <meter max={most.to_string()} value={count.to_string()} aria-hidden="true" /><b>{ count }</b>
                 </li>
             }) }</ul>

@@ -5,18 +5,18 @@
 use super::prompts::Prompts;
 use super::roster::{self, RosterPanel};
 use super::wrong_answers::WrongAnswers;
-use super::{ClassroomDialogProps, details, fold, gradebook};
+use super::{ClassroomDialogProps, details, collapsible, gradebook};
 use slotlab_ui_kit::choose::ChooseFiles;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::classroom::{ClassroomMsg, GradebookMsg};
+use slotlab_ui_protocol::msg::classroom::{ClassroomMessage, GradebookMessage};
 use slotlab_ui_protocol::view::classroom::progress;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 pub(super) fn section(props: &ClassroomDialogProps, dispatch: &Callback<Message>) -> Html {
-    let ClassroomDialogProps { desk: classroom, roster, feedback, .. } = props;
+    let ClassroomDialogProps { classroom: classroom, roster, feedback, .. } = props;
     let (lang, prompts) = (props.lang, classroom.prompts.iter());
     let (book, say) = (&classroom.gradebook, |id: &str| word(lang, id));
     let (settled, open): (Vec<_>, Vec<_>) = prompts.cloned().partition(|it| it.is_settled);
@@ -25,7 +25,7 @@ pub(super) fn section(props: &ClassroomDialogProps, dispatch: &Callback<Message>
         <div class={classes!("grade", book.rows.is_empty().then_some("is-empty"))}>
             <HandInInputs {lang} />
             <div id="marks" tabindex="-1">
-                <p role="status" class="account" aria-busy={classroom.progress.is_some().to_string()}>{ &book.account }</p>
+                <p role="status" class="account" aria-busy={classroom.progress.is_some().to_string()}>{ &book.input_summary }</p>
                 if let Some((done, of)) = classroom.progress {
                     <p class="grade-progress">
                         <progress max={of.to_string()} value={done.to_string()} aria-labelledby="grade-progress" />
@@ -46,13 +46,13 @@ pub(super) fn section(props: &ClassroomDialogProps, dispatch: &Callback<Message>
             </div>
             { gradebook::section(book, lang, dispatch) }
             if !settled.is_empty() {
-                { fold(say("teacher-settled"), html! { <Prompts id="settled-prompts" prompts={settled} {lang} /> }) }
+                { collapsible(say("teacher-settled"), html! { <Prompts id="settled-prompts" prompts={settled} {lang} /> }) }
             }
             if let Some(export) = &roster.export { { roster::options(export, lang, dispatch) } }
             <RosterPanel view={roster} text={book.roster.clone()} {lang} />
             if has_hand_ins {
-                { fold(say("teacher-feedback"), html! { <WrongAnswers {feedback} {lang} /> }) }
-                { fold(say("gradebook-details"), details::section(classroom, lang, dispatch)) }
+                { collapsible(say("teacher-feedback"), html! { <WrongAnswers {feedback} {lang} /> }) }
+                { collapsible(say("gradebook-details"), details::section(classroom, lang, dispatch)) }
             }
             { gradebook::settings(book, lang, dispatch) }
         </div>
@@ -61,7 +61,7 @@ pub(super) fn section(props: &ClassroomDialogProps, dispatch: &Callback<Message>
 
 /// Explains the second download, and offers it alone for a browser that blocks it.
 fn backup_note(lang: Lang, dispatch: &Callback<Message>) -> Html {
-    let onclick = super::send(dispatch, ClassroomMsg::Gradebook(GradebookMsg::Backup));
+    let onclick = super::send(dispatch, ClassroomMessage::Gradebook(GradebookMessage::Backup));
     html! {
         <p class="row-of grade-backup">
             <span class="sec" id="grade-backup">{ word(lang, "gradebook-backup-says") }</span>
@@ -85,7 +85,7 @@ fn HandInInputs(HandInInputsProps { lang }: &HandInInputsProps) -> Html {
         let (field, dispatch) = (field.clone(), dispatch.clone());
         Callback::from(move |_: MouseEvent| {
             if let Some(field) = field.cast::<HtmlTextAreaElement>() {
-                dispatch.emit(Message::Desk(ClassroomMsg::Take(field.value())));
+                dispatch.emit(Message::Classroom(ClassroomMessage::ImportText(field.value())));
                 field.set_value("");
             }
         })

@@ -5,25 +5,25 @@ use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input;
 use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::classroom::{ClassroomMsg, GradebookMsg};
-use slotlab_ui_protocol::msg::feedback::FeedbackMsg;
+use slotlab_ui_protocol::msg::classroom::{ClassroomMessage, GradebookMessage};
+use slotlab_ui_protocol::msg::feedback::FeedbackMessage;
 use slotlab_ui_protocol::msg::submitters::SubmittersMessage;
 use slotlab_ui_protocol::view::gradebook::{GradebookView, StudentRow};
 use yew::prelude::*;
 
-fn change(msg: GradebookMsg) -> Message {
-    Message::Desk(ClassroomMsg::Gradebook(msg))
+fn gradebook_message(msg: GradebookMessage) -> Message {
+    Message::Classroom(ClassroomMessage::Gradebook(msg))
 }
 
-fn click(dispatch: &Callback<Message>, msg: GradebookMsg) -> Callback<MouseEvent> {
-    send(dispatch, ClassroomMsg::Gradebook(msg))
+fn click(dispatch: &Callback<Message>, msg: GradebookMessage) -> Callback<MouseEvent> {
+    send(dispatch, ClassroomMessage::Gradebook(msg))
 }
 
 /// The section.
 pub(super) fn section(book: &GradebookView, lang: Lang, dispatch: &Callback<Message>) -> Html {
     let say = |id: &str| word(lang, id);
     let open = dispatch.reform(|event: Event| {
-        change(GradebookMsg::Open(input::value(&event).parse().unwrap_or_default()))
+        gradebook_message(GradebookMessage::Open(input::value(&event).parse().unwrap_or_default()))
     });
     let books =
         book.books.iter().map(|(id, name, is_open)| super::option(&id.to_string(), name, *is_open));
@@ -36,11 +36,11 @@ pub(super) fn section(book: &GradebookView, lang: Lang, dispatch: &Callback<Mess
                 }
                 <p role="status">{ &book.summary }</p>
                 if !book.csv.is_empty() {
-                    <button class="btn" onclick={click(dispatch, GradebookMsg::Download(book.csv.clone()))}>{ say("gradebook-csv") }</button>
+                    <button class="btn" onclick={click(dispatch, GradebookMessage::Download(book.csv.clone()))}>{ say("gradebook-csv") }</button>
                 }
             </div>
             <div class="gradebook">
-                if let Some(says) = &book.deleted { { restore("gradebook-restore", says, click(dispatch, GradebookMsg::Restore), lang) } }
+                if let Some(description) = &book.deleted { { restore("gradebook-restore", description, click(dispatch, GradebookMessage::Restore), lang) } }
                 if !book.rows.is_empty() {
                     { table(book, lang, dispatch) }
                     <p class="sec">{ say("gradebook-scale") }</p>
@@ -53,7 +53,7 @@ pub(super) fn section(book: &GradebookView, lang: Lang, dispatch: &Callback<Mess
 /// A button that restores something deleted. `id` is both its element ID and the message ID of its label.
 pub(super) fn restore(
     id: &'static str,
-    says: &str,
+    description: &str,
     onclick: Callback<MouseEvent>,
     lang: Lang,
 ) -> Html {
@@ -61,7 +61,7 @@ pub(super) fn restore(
     html! {
         <p class="row-of taken">
             <button class="btn" {id} aria-describedby={described.clone()} {onclick}>{ word(lang, id) }</button>
-            <span class="sec" id={described}>{ says }</span>
+            <span class="sec" id={described}>{ description }</span>
         </p>
     }
 }
@@ -70,26 +70,26 @@ pub(super) fn problems(lines: &[String], lang: Lang, dispatch: &Callback<Message
     html! {
         <div class="problems">
             <ul tabindex="0" aria-label={word(lang, "account-problems")}>{ for lines.iter().map(|line| html! { <li>{ line }</li> }) }</ul>
-            <button class="btn bare" onclick={click(dispatch, GradebookMsg::DismissProblems)}>{ word(lang, "account-dismiss") }</button>
+            <button class="btn bare" onclick={click(dispatch, GradebookMessage::DismissProblems)}>{ word(lang, "account-dismiss") }</button>
         </div>
     }
 }
 
 pub(super) fn settings(book: &GradebookView, lang: Lang, dispatch: &Callback<Message>) -> Html {
     let say = |id: &str| word(lang, id);
-    let typed = |make: fn(String) -> GradebookMsg| {
-        dispatch.reform(move |event: InputEvent| change(make(input::value(&event))))
+    let typed = |make: fn(String) -> GradebookMessage| {
+        dispatch.reform(move |event: InputEvent| gradebook_message(make(input::value(&event))))
     };
     html! {
         <details class="desk-more">
             <summary>{ say("gradebook-settings") }</summary>
             <div>
                 <label for="gradebook-title">{ say("gradebook-title") }</label>
-                <input class="field" id="gradebook-title" value={book.title.clone()} oninput={typed(GradebookMsg::Rename)} maxlength="80" autocomplete="off" />
+                <input class="field" id="gradebook-title" value={book.title.clone()} oninput={typed(GradebookMessage::Rename)} maxlength="80" autocomplete="off" />
                 if !book.books.is_empty() {
                     <p class="row-of">
-                        <button class="btn" onclick={click(dispatch, GradebookMsg::New)}>{ say("gradebook-new") }</button>
-                        <button class="btn bare" onclick={click(dispatch, GradebookMsg::Delete)}>{ say("gradebook-delete") }</button>
+                        <button class="btn" onclick={click(dispatch, GradebookMessage::New)}>{ say("gradebook-new") }</button>
+                        <button class="btn bare" onclick={click(dispatch, GradebookMessage::Delete)}>{ say("gradebook-delete") }</button>
                     </p>
                 }
             </div>
@@ -137,7 +137,7 @@ fn row(
             { for student.scores.iter().map(score) }
             <td class="score average"><b>{ student.total.map(|total| total.to_string()).unwrap_or_default() }</b></td>
             <td class="notes">{ &student.notes }</td>
-            <td><button class="btn bare" aria-label={open} onclick={dispatch.reform(move |_| Message::Feedback(FeedbackMsg::Edit(index)))}>{ feedback }</button></td>
+            <td><button class="btn bare" aria-label={open} onclick={dispatch.reform(move |_| Message::Feedback(FeedbackMessage::Edit(index)))}>{ feedback }</button></td>
             <td>if !student.handed_in_as.is_empty() {
                 <button class="ib" title={label.clone()} aria-label={label} onclick={dispatch.reform(move |_| Message::Submitters(SubmittersMessage::RemoveRow(index)))}>
                     <IconView icon={Icon::Trash} />

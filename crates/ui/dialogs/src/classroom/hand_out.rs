@@ -9,8 +9,8 @@ use slotlab_ui_kit::input;
 use slotlab_ui_kit::manual::ManualPage;
 use slotlab_ui_kit::shared::Shared;
 use slotlab_common::i18n::{Lang, word};
-use slotlab_ui_protocol::msg::author::AuthorMsg;
-use slotlab_ui_protocol::msg::classroom::{ClassroomMsg, ExerciseEditorMsg, HandOutMsg};
+use slotlab_ui_protocol::msg::author::AuthorMessage;
+use slotlab_ui_protocol::msg::classroom::{ClassroomMessage, ExerciseEditorMessage, HandOutMessage};
 use slotlab_ui_protocol::msg::{Message, ShareMessage};
 use slotlab_ui_protocol::view::classroom::{AssignmentForm, ClassroomView, HandOutView};
 use slotlab_ui_protocol::view::presentation::{PresentationMessage, Subject};
@@ -18,7 +18,7 @@ use slotlab_ui_protocol::view::qr::QrCodeView;
 use slotlab_ui_protocol::view::teacher::ExerciseGroup;
 use yew::prelude::*;
 
-const SHARED: Message = Message::Desk(ClassroomMsg::HandOut(HandOutMsg::Shared));
+const SHARED: Message = Message::Classroom(ClassroomMessage::HandOut(HandOutMessage::Shared));
 
 /// The section.
 pub(super) fn section(
@@ -26,7 +26,7 @@ pub(super) fn section(
     copied: &CopyStatus,
     dispatch: &Callback<Message>,
 ) -> Html {
-    let ClassroomDialogProps { desk: classroom, hand_out, .. } = props;
+    let ClassroomDialogProps { classroom: classroom, hand_out, .. } = props;
     let lang = props.lang;
     let say = |id: &str| word(lang, id);
     html! {
@@ -37,9 +37,9 @@ pub(super) fn section(
             <section class="ways">
                 if let Some(address) = &classroom.link {
                     <h3>{ say("desk-link") }</h3>
-                    { link(address, classroom.code.as_ref(), copied, lang, dispatch) }
-                    { for classroom.link_note.iter().chain(&classroom.only_here).map(|says| html! { <p class="sec">{ says }</p> }) }
-                    { other_ways(props, dispatch) }
+                    { link(address, classroom.qr_code.as_ref(), copied, lang, dispatch) }
+                    { for classroom.link_note.iter().chain(&classroom.link_warning).map(|description| html! { <p class="sec">{ description }</p> }) }
+                    { link_alternatives(props, dispatch) }
                 } else {
                     <p class="sec">{ say("teacher-no-link") }</p>
                 }
@@ -48,7 +48,7 @@ pub(super) fn section(
                 <h3>{ say("hand-out-own") }</h3>
                 { choice(classroom, lang, dispatch) }
                 <p class="row-of">
-                    <button class="btn" onclick={dispatch.reform(|_: MouseEvent| Message::Author(AuthorMsg::Open))}>{ say("author-make") }</button>
+                    <button class="btn" onclick={dispatch.reform(|_: MouseEvent| Message::Author(AuthorMessage::Open))}>{ say("author-make") }</button>
                 </p>
                 <p class="sec">{ say("desk-own-says") }</p>
             </section>
@@ -57,8 +57,8 @@ pub(super) fn section(
 }
 
 /// The alternatives to the link: presenting the exercise, and downloading it as a SCORM package.
-fn other_ways(props: &ClassroomDialogProps, dispatch: &Callback<Message>) -> Html {
-    let (classroom, lang) = (&props.desk, props.lang);
+fn link_alternatives(props: &ClassroomDialogProps, dispatch: &Callback<Message>) -> Html {
+    let (classroom, lang) = (&props.classroom, props.lang);
     let (title, present) = match &classroom.assignment {
         Some(form) => (
             form.saved.get(form.index).unwrap_or(&form.title),
@@ -84,8 +84,8 @@ fn other_ways(props: &ClassroomDialogProps, dispatch: &Callback<Message>) -> Htm
 fn choice(classroom: &ClassroomView, lang: Lang, dispatch: &Callback<Message>) -> Html {
     let say = |id: &str| word(lang, id);
     let choose =
-        dispatch.reform(|event: Event| Message::Desk(ClassroomMsg::Choose(input::value(&event))));
-    let edit = |msg: ExerciseEditorMsg| send(dispatch, ClassroomMsg::Editor(msg));
+        dispatch.reform(|event: Event| Message::Classroom(ClassroomMessage::Choose(input::value(&event))));
+    let edit = |msg: ExerciseEditorMessage| send(dispatch, ClassroomMessage::Editor(msg));
     let none = classroom.exercises.iter().all(|(.., chosen)| !chosen);
     let options =
         classroom.exercises.iter().map(|(key, title, chosen)| super::option(key, title, *chosen));
@@ -99,13 +99,13 @@ fn choice(classroom: &ClassroomView, lang: Lang, dispatch: &Callback<Message>) -
                 { editor(text, error.as_deref(), lang, dispatch) }
             } else if classroom.is_own {
                 <p class="row-of">
-                    <button class="btn" id="exercise-edit" onclick={edit(ExerciseEditorMsg::Open)}>{ say("editor-open") }</button>
-                    <button class="btn" onclick={edit(ExerciseEditorMsg::Download)}>{ say("editor-download") }</button>
-                    <button class="btn" onclick={edit(ExerciseEditorMsg::Copy)}>{ say("editor-duplicate") }</button>
-                    <button class="btn bare" onclick={send(dispatch, ClassroomMsg::Remove)}>{ say("desk-remove") }</button>
+                    <button class="btn" id="exercise-edit" onclick={edit(ExerciseEditorMessage::Open)}>{ say("editor-open") }</button>
+                    <button class="btn" onclick={edit(ExerciseEditorMessage::Download)}>{ say("editor-download") }</button>
+                    <button class="btn" onclick={edit(ExerciseEditorMessage::Copy)}>{ say("editor-duplicate") }</button>
+                    <button class="btn bare" onclick={send(dispatch, ClassroomMessage::Remove)}>{ say("desk-remove") }</button>
                 </p>
             } else if !none {
-                <p class="row-of"><button class="btn" onclick={edit(ExerciseEditorMsg::Copy)}>{ say("editor-copy") }</button></p>
+                <p class="row-of"><button class="btn" onclick={edit(ExerciseEditorMessage::Copy)}>{ say("editor-copy") }</button></p>
             }
         </>
     }
@@ -113,17 +113,17 @@ fn choice(classroom: &ClassroomView, lang: Lang, dispatch: &Callback<Message>) -
 
 fn editor(text: &str, error: Option<&str>, lang: Lang, dispatch: &Callback<Message>) -> Html {
     let say = |id: &str| word(lang, id);
-    let edit = |msg: ExerciseEditorMsg| send(dispatch, ClassroomMsg::Editor(msg));
+    let edit = |msg: ExerciseEditorMessage| send(dispatch, ClassroomMessage::Editor(msg));
     let typed =
-        dispatch.reform(|text| Message::Desk(ClassroomMsg::Editor(ExerciseEditorMsg::Text(text))));
+        dispatch.reform(|text| Message::Classroom(ClassroomMessage::Editor(ExerciseEditorMessage::Text(text))));
     let help = say("editor-help");
     html! {
         <>
             { super::file_editor::field(&say("editor-text"), text, error.map_or(Ok(help.as_str()), Err), &typed) }
             { ManualPage::LessonFormat.link(lang) }
             <p class="row-of">
-                <button class="btn pri" disabled={error.is_some()} aria-describedby={error.map(|_| "exercise-help")} onclick={edit(ExerciseEditorMsg::Save)}>{ say("editor-save") }</button>
-                <button class="btn" onclick={edit(ExerciseEditorMsg::Cancel)}>{ say("editor-cancel") }</button>
+                <button class="btn pri" disabled={error.is_some()} aria-describedby={error.map(|_| "exercise-help")} onclick={edit(ExerciseEditorMessage::Save)}>{ say("editor-save") }</button>
+                <button class="btn" onclick={edit(ExerciseEditorMessage::Cancel)}>{ say("editor-cancel") }</button>
             </p>
         </>
     }
@@ -146,12 +146,12 @@ fn AssignmentFields(props: &AssignmentFieldsProps) -> Html {
     let say = |id: &str| word(*lang, id);
     let withholds = hand_out.withholds_solutions;
     let effect = if withholds { "hand-out-withheld" } else { "hand-out-not-withheld" };
-    let change = |msg: HandOutMsg| Message::Desk(ClassroomMsg::HandOut(msg));
+    let change = |msg: HandOutMessage| Message::Classroom(ClassroomMessage::HandOut(msg));
     let open = dispatch.reform(move |event: Event| {
-        change(HandOutMsg::Assignment(input::value(&event).parse().unwrap_or(usize::MAX)))
+        change(HandOutMessage::Assignment(input::value(&event).parse().unwrap_or(usize::MAX)))
     });
     let title =
-        dispatch.reform(move |event: InputEvent| change(HandOutMsg::Title(input::value(&event))));
+        dispatch.reform(move |event: InputEvent| change(HandOutMessage::Title(input::value(&event))));
     let is_new = form.index == form.saved.len();
     let saved = form.saved.iter().enumerate();
     let saved = saved.map(|(nth, title)| super::option(&nth.to_string(), title, nth == form.index));
@@ -161,16 +161,16 @@ fn AssignmentFields(props: &AssignmentFieldsProps) -> Html {
                 <select class="field" onchange={open} hidden={form.saved.is_empty()} aria-label={say("hand-out-which")}>
                     { for saved.chain(is_new.then(|| super::option("", &say("hand-out-new"), true))) }
                 </select>
-                if !is_new { <button class="btn" onclick={send(&dispatch, ClassroomMsg::HandOut(HandOutMsg::Assignment(form.saved.len())))}>{ say("hand-out-new") }</button> }
-                <button class="btn" onclick={send(&dispatch, ClassroomMsg::HandOut(HandOutMsg::Course))}>{ say("course-assign") }</button>
+                if !is_new { <button class="btn" onclick={send(&dispatch, ClassroomMessage::HandOut(HandOutMessage::Assignment(form.saved.len())))}>{ say("hand-out-new") }</button> }
+                <button class="btn" onclick={send(&dispatch, ClassroomMessage::HandOut(HandOutMessage::Course))}>{ say("course-assign") }</button>
             </p>
             <input class="field" id="hand-out-title" value={form.title.clone()} oninput={title} maxlength="80" autocomplete="off"
                 aria-label={say("hand-out-title")} placeholder={say("hand-out-title")} />
             <p role="status" class="sec" id="hand-out-fixed">if form.is_fixed { { say("hand-out-fixed") } }</p>
             if !is_new {
                 <p class="row-of">
-                    <button class="btn" onclick={send(&dispatch, ClassroomMsg::HandOut(HandOutMsg::Duplicate))}>{ say("hand-out-duplicate") }</button>
-                    <button class="btn bare" onclick={send(&dispatch, ClassroomMsg::HandOut(HandOutMsg::Delete))}>{ say("hand-out-delete") }</button>
+                    <button class="btn" onclick={send(&dispatch, ClassroomMessage::HandOut(HandOutMessage::Duplicate))}>{ say("hand-out-duplicate") }</button>
+                    <button class="btn bare" onclick={send(&dispatch, ClassroomMessage::HandOut(HandOutMessage::Delete))}>{ say("hand-out-delete") }</button>
                 </p>
             }
             <Exercises form={form.clone()} groups={groups.clone()} {hand_out} lang={*lang} />
@@ -178,7 +178,7 @@ fn AssignmentFields(props: &AssignmentFieldsProps) -> Html {
             <p role="status" class="sec">{ &form.summary }</p>
             <label class="desk-option">
                 <input type="checkbox" checked={withholds} disabled={form.is_fixed} aria-describedby="hand-out-solutions"
-                    onchange={dispatch.reform(move |_: Event| change(HandOutMsg::WithholdSolutions(!withholds)))} />
+                    onchange={dispatch.reform(move |_: Event| change(HandOutMessage::WithholdSolutions(!withholds)))} />
                 { say("hand-out-withhold") }
             </label>
             <p class="sec" id="hand-out-solutions">{ say(effect) }</p>
@@ -193,7 +193,7 @@ fn Exercises(props: &AssignmentFieldsProps) -> Html {
     let AssignmentFieldsProps { form, groups, hand_out, lang, .. } = props;
     let dispatch = use_dispatch();
     let exercise = |(key, title, is_in): &(String, String, bool)| {
-        let toggle = Message::Desk(ClassroomMsg::HandOut(HandOutMsg::Toggle(key.clone())));
+        let toggle = Message::Classroom(ClassroomMessage::HandOut(HandOutMessage::Toggle(key.clone())));
         let disabled = form.is_fixed || (form.is_full && !is_in);
         let reason = if form.is_fixed { "hand-out-fixed" } else { "hand-out-full" };
         html! {
@@ -231,7 +231,7 @@ fn link(
     lang: Lang,
     dispatch: &Callback<Message>,
 ) -> Html {
-    let says = copied.message_for(link, "share-code-copied").unwrap_or("share-copy");
+    let description = copied.message_for(link, "share-code-copied").unwrap_or("share-copy");
     let message = Message::Share(ShareMessage::Copy(link.to_owned()));
     let (shared, on_copy) = (dispatch.reform(|()| SHARED), dispatch.clone());
     let copy = move |_: MouseEvent| {
@@ -243,7 +243,7 @@ fn link(
             <p class="row-of snippet">
                 <input class="field mono" readonly=true value={link.to_owned()} aria-label={word(lang, "desk-link")}
                     oncopy={shared.reform(|_| ())} ondragstart={shared.reform(|_| ())} oncontextmenu={shared.reform(|_| ())} />
-                <button class="btn pri" onclick={copy}>{ word(lang, says) }</button>
+                <button class="btn pri" onclick={copy}>{ word(lang, description) }</button>
             </p>
             if let Some(QrCodeView { side, path }) = code {
                 <details class="qr" key={link} ontoggle={shared.reform(|_| ())}>

@@ -9,7 +9,7 @@ use slotlab_ui_protocol::view::teacher::Prompt;
 use yew::prelude::*;
 
 /// The number of prompts listed at first. The list is limited because each prompt may offer the whole roster.
-const SHORT_LIST: usize = 4;
+const SHORT_LIST_LENGTH: usize = 4;
 
 #[derive(Properties, PartialEq)]
 pub(super) struct PromptsProps {
@@ -22,7 +22,7 @@ pub(super) struct PromptsProps {
 #[component]
 pub(super) fn Prompts(PromptsProps { id, prompts, lang }: &PromptsProps) -> Html {
     let dispatch = use_dispatch();
-    let (id, shown) = (*id, use_state_eq(|| SHORT_LIST));
+    let (id, shown) = (*id, use_state_eq(|| SHORT_LIST_LENGTH));
     let on_answer = dispatch.reform(move |message| {
         browser::focus(id);
         message

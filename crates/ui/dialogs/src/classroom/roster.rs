@@ -5,8 +5,8 @@ use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::input;
 use slotlab_ui_kit::shared::Shared;
 use slotlab_common::i18n::{Lang, word};
-use slotlab_ui_protocol::msg::classroom::{ClassroomMsg, GradebookMsg};
-use slotlab_ui_protocol::msg::roster::{RosterChoice, RosterMsg};
+use slotlab_ui_protocol::msg::classroom::{ClassroomMessage, GradebookMessage};
+use slotlab_ui_protocol::msg::roster::{RosterChoice, RosterMessage};
 use slotlab_ui_protocol::msg::{Message, ProjectMessage};
 use slotlab_ui_protocol::view::roster::{RosterExportView, RosterSelect, RosterView};
 use yew::prelude::*;
@@ -30,14 +30,14 @@ pub(super) fn RosterPanel(RosterPanelProps { text, view, lang }: &RosterPanelPro
             _ = details.set_attribute("open", "");
         }
     });
-    let on_book = dispatch.reform(|msg| Message::Desk(ClassroomMsg::Gradebook(msg)));
+    let on_book = dispatch.reform(|msg| Message::Classroom(ClassroomMessage::Gradebook(msg)));
     let send = sender(&dispatch);
     let on_file = send.filter_reform(|msg| match msg {
-        Message::Project(ProjectMessage::Uploads(sheets)) => Some(RosterMsg::Files(sheets)),
+        Message::Project(ProjectMessage::Uploads(sheets)) => Some(RosterMessage::Files(sheets)),
         _ => None,
     });
     let on_file = Callback::from(move |msg: Message| _ = on_file.emit(msg));
-    let oninput = on_book.reform(|event: InputEvent| GradebookMsg::Roster(input::value(&event)));
+    let oninput = on_book.reform(|event: InputEvent| GradebookMessage::Roster(input::value(&event)));
     html! {
         <details class="desk-more roster" ref={details}>
             <summary id="roster-title">{ say("roster-title") }</summary>
@@ -45,7 +45,7 @@ pub(super) fn RosterPanel(RosterPanelProps { text, view, lang }: &RosterPanelPro
                 <p class="sec" id="roster-help">{ say("roster-help") }</p>
                 <p class="row-of"><ChooseFiles label={say("roster-file")} on_upload={on_file} /></p>
                 <textarea class="field" id="gradebook-roster" rows="4" wrap="off" value={text.clone()} {oninput}
-                    onblur={dispatch.reform(|_| Message::Desk(ClassroomMsg::EndTyping))}
+                    onblur={dispatch.reform(|_| Message::Classroom(ClassroomMessage::EndTyping))}
                     spellcheck="false" aria-labelledby="roster-title" aria-describedby="roster-help" />
                 <div role="status">{ lines(&view.summary, "sec") }</div>
                 <div class="roster-fields">{ selects("roster-read", &view.selects, &send) }</div>
@@ -55,8 +55,8 @@ pub(super) fn RosterPanel(RosterPanelProps { text, view, lang }: &RosterPanelPro
     }
 }
 
-fn sender(dispatch: &Callback<Message>) -> Callback<RosterMsg> {
-    dispatch.reform(|msg| Message::Desk(ClassroomMsg::Gradebook(GradebookMsg::RosterTable(msg))))
+fn sender(dispatch: &Callback<Message>) -> Callback<RosterMessage> {
+    dispatch.reform(|msg| Message::Classroom(ClassroomMessage::Gradebook(GradebookMessage::RosterTable(msg))))
 }
 
 pub(super) fn problems(view: &RosterView) -> Html {
@@ -72,14 +72,14 @@ pub(super) fn lines(lines: &[String], class: &'static str) -> Html {
     lines.iter().map(|line| html! { <p {class}>{ line }</p> }).collect()
 }
 
-fn selects(prefix: &str, selects: &[RosterSelect], send: &Callback<RosterMsg>) -> Html {
+fn selects(prefix: &str, selects: &[RosterSelect], send: &Callback<RosterMessage>) -> Html {
     let field = |(index, select): (usize, &RosterSelect)| {
         let (id, choices, send) =
             (format!("{prefix}-{index}"), select.options.clone(), send.clone());
         let onchange = move |event: Event| {
             let chosen = input::value(&event).parse().ok().and_then(|it: usize| choices.get(it));
             if let Some((_, choice)) = chosen {
-                send.emit(RosterMsg::Choose(choice.clone()));
+                send.emit(RosterMessage::Choose(choice.clone()));
             }
         };
         let options = select.options.iter().enumerate();
@@ -117,11 +117,11 @@ pub(super) fn save(view: &RosterExportView, lang: Lang, dispatch: &Callback<Mess
                     if view.asks_points { { points(view, lang, &send) } }
                 </div>
             }
-            <button class="btn pri" disabled={view.obstacle.is_some()} aria-describedby="roster-writes"
-                onclick={send.reform(|_| RosterMsg::Download)}>{ word(lang, "roster-download") }</button>
+            <button class="btn pri" disabled={view.export_error.is_some()} aria-describedby="roster-writes"
+                onclick={send.reform(|_| RosterMessage::Download)}>{ word(lang, "roster-download") }</button>
             <div>
-                <p id="roster-writes" role="status">{ view.obstacle.as_ref().unwrap_or(&view.writes) }</p>
-                if view.obstacle.is_none() { <p class="sec">{ &view.help }</p> }
+                <p id="roster-writes" role="status">{ view.export_error.as_ref().unwrap_or(&view.target_summary) }</p>
+                if view.export_error.is_none() { <p class="sec">{ &view.help }</p> }
             </div>
         </div>
     }
@@ -136,12 +136,12 @@ pub(super) fn options(view: &RosterExportView, lang: Lang, dispatch: &Callback<M
             if !view.asks_points { { points(view, lang, &send) } }
         </div>
     };
-    super::fold(word(lang, "teacher-options"), fields)
+    super::collapsible(word(lang, "teacher-options"), fields)
 }
 
-fn points(view: &RosterExportView, lang: Lang, send: &Callback<RosterMsg>) -> Html {
+fn points(view: &RosterExportView, lang: Lang, send: &Callback<RosterMessage>) -> Html {
     let oninput =
-        send.reform(|it: InputEvent| RosterMsg::Choose(RosterChoice::Points(input::value(&it))));
+        send.reform(|it: InputEvent| RosterMessage::Choose(RosterChoice::Points(input::value(&it))));
     html! {
         <div>
             <label for="roster-points">{ word(lang, "roster-points") }</label>

@@ -9,10 +9,10 @@ use slotlab_ui_kit::manual::ManualPage;
 use slotlab_ui_kit::shared::Shared;
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::classroom::ExerciseEditorMsg;
+use slotlab_ui_protocol::msg::classroom::ExerciseEditorMessage;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::classes::{
-    ClassCard, ClassEditor, ClassList, ClassesMsg, ClassesView,
+    ClassCard, ClassEditor, ClassList, ClassesMessage, ClassesView,
 };
 use web_sys::HtmlTextAreaElement;
 use web_sys::wasm_bindgen::JsCast;
@@ -34,7 +34,7 @@ pub(super) fn TeachTab(TeachTabProps { view, lang }: &TeachTabProps) -> Html {
         ClassesView::Plan(plan) => html! {
             <>
                 <p class="row-of" id="classes" tabindex="-1">
-                    <button class="btn pri" onclick={|_| _ = web_sys::window().map(|it| it.print())}>{ &plan.print }</button>
+                    <button class="btn pri" onclick={|_| _ = web_sys::window().map(|it| it.print())}>{ &plan.print_label }</button>
                     { buttons(&plan.buttons, false) }
                 </p>
                 { class_plan::plan(plan) }
@@ -54,7 +54,7 @@ fn list(list: &ClassList, dispatch: &Callback<Message>) -> Html {
                 }
             </div>
             <div class="class-cards">{ for list.cards.iter().map(card) }</div>
-            <p class="row-of"><ChooseFiles label={list.open.clone()} multiple=true /></p>
+            <p class="row-of"><ChooseFiles label={list.open_label.clone()} multiple=true /></p>
         </>
     }
 }
@@ -75,10 +75,10 @@ fn card(card: &ClassCard) -> Html {
 fn editor(editor: &ClassEditor, lang: Lang, dispatch: &Callback<Message>) -> Html {
     let id = editor.id.clone();
     let on_text = dispatch.reform(move |text| {
-        Message::Classes(ClassesMsg::Editor(id.clone(), ExerciseEditorMsg::Text(text)))
+        Message::Classes(ClassesMessage::Editor(id.clone(), ExerciseEditorMessage::Text(text)))
     });
     let search = dispatch
-        .reform(|event: InputEvent| Message::Classes(ClassesMsg::FindSteps(input::value(&event))));
+        .reform(|event: InputEvent| Message::Classes(ClassesMessage::FindSteps(input::value(&event))));
     html! {
         <div class="class-editor">
             <div>
@@ -95,7 +95,7 @@ fn editor(editor: &ClassEditor, lang: Lang, dispatch: &Callback<Message>) -> Htm
             <div>
                 <input class="field" type="search" value={editor.search.clone()} oninput={search} autocomplete="off" autocapitalize="off"
                     aria-label={editor.search_label.clone()} placeholder={editor.search_label.clone()} />
-                <p class="sec" id="class-found" role="status">{ &editor.found }</p>
+                <p class="sec" id="class-found" role="status">{ &editor.match_count }</p>
                 <ul tabindex="0" aria-labelledby="class-found">
                     { for editor.names.iter().map(|(name, description)| html! { <li><code>{ name }</code>{ " " }{ description }</li> }) }
                 </ul>

@@ -6,7 +6,7 @@ use slotlab_ui_kit::input;
 use slotlab_ui_kit::input::on_press;
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::feedback::FeedbackMsg;
+use slotlab_ui_protocol::msg::feedback::FeedbackMessage;
 use slotlab_ui_protocol::view::feedback::WrongAnswerRow;
 use yew::prelude::*;
 
@@ -16,9 +16,9 @@ pub(super) fn WrongAnswers(FeedbackProps { feedback, lang }: &FeedbackProps) -> 
     let Some(class) = &feedback.class else { return Html::from("") };
     let say = |id: &str| word(*lang, id);
     let send =
-        |msg: FeedbackMsg| dispatch.reform(move |_: MouseEvent| Message::Feedback(msg.clone()));
+        |msg: FeedbackMessage| dispatch.reform(move |_: MouseEvent| Message::Feedback(msg.clone()));
     let choose = dispatch.reform(|event: Event| {
-        Message::Feedback(FeedbackMsg::Assignment(input::value(&event).parse().ok()))
+        Message::Feedback(FeedbackMessage::Assignment(input::value(&event).parse().ok()))
     });
     let all = super::option("", &say("feedback-all-exercises"), class.assignment.is_none());
     let assignments = class.assignments.iter().map(|(index, title)| {
@@ -31,12 +31,12 @@ pub(super) fn WrongAnswers(FeedbackProps { feedback, lang }: &FeedbackProps) -> 
                 if !class.assignments.is_empty() {
                     <select class="field" onchange={choose} aria-label={say("feedback-scope")}>{ for std::iter::once(all).chain(assignments) }</select>
                 }
-                <button class="btn" disabled={class.obstacle.is_some()} aria-describedby="feedback-obstacle"
-                    onclick={send(FeedbackMsg::SaveLinks)}>{ say("feedback-save-links") }</button>
+                <button class="btn" disabled={class.export_error.is_some()} aria-describedby="feedback-obstacle"
+                    onclick={send(FeedbackMessage::SaveLinks)}>{ say("feedback-save-links") }</button>
                 if !class.wrong_answers.is_empty() {
-                    <button class="btn" onclick={send(FeedbackMsg::SaveWrongAnswers)}>{ say("feedback-save-wrong-answers") }</button>
+                    <button class="btn" onclick={send(FeedbackMessage::SaveWrongAnswers)}>{ say("feedback-save-wrong-answers") }</button>
                 }
-                <span class="sec" id="feedback-obstacle">{ class.obstacle.as_deref().unwrap_or_default() }</span>
+                <span class="sec" id="feedback-obstacle">{ class.export_error.as_deref().unwrap_or_default() }</span>
             </div>
             <h4 id="wrong-answers">{ say("feedback-wrong-answers") }</h4>
             <p class="sec">{ &class.summary }</p>

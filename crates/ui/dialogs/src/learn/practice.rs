@@ -4,7 +4,7 @@ use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::term::RichText;
 use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::drill::DrillMsg;
+use slotlab_ui_protocol::msg::drill::DrillMessage;
 use slotlab_ui_protocol::view::drill::{DrillChoice, DrillView};
 use yew::prelude::*;
 
@@ -21,19 +21,19 @@ pub(crate) fn view(drill: &DrillView, lang: Lang, dispatch: &Callback<Message>) 
                     <button aria-pressed={on.to_string()} onclick={send(msg)}>{ label }</button>
                 }) }
             </p>
-            if !drill.shown.is_empty() { <pre class="drill-shown" tabindex="0">{ &drill.shown }</pre> }
+            if !drill.material.is_empty() { <pre class="drill-shown" tabindex="0">{ &drill.material }</pre> }
             <p class="drill-asks"><RichText text={drill.question.clone()} /></p>
             <ul class="drill-choices">{ for drill.choices.iter().map(|choice| html! {
                 <li key={choice.text.clone()}>{ choice_view(choice, send(&choice.msg)) }</li>
             }) }</ul>
             <div role="status" id="drill-verdict">
                 if !drill.verdict.is_empty() {
-                    <p><b>{ &drill.verdict }</b>{ " " }<RichText text={drill.why.clone()} /></p>
+                    <p><b>{ &drill.verdict }</b>{ " " }<RichText text={drill.explanation.clone()} /></p>
                 }
             </div>
             <p class="row-of">
                 if !drill.verdict.is_empty() {
-                    <button class="btn pri" onclick={dispatch.reform(|_: MouseEvent| Message::Drill(DrillMsg::Next))}>{ say("drill-next") }</button>
+                    <button class="btn pri" onclick={dispatch.reform(|_: MouseEvent| Message::Drill(DrillMessage::Next))}>{ say("drill-next") }</button>
                 }
                 <span class="sec">{ &drill.score }</span>
             </p>
@@ -50,7 +50,7 @@ fn choice_view(choice: &DrillChoice, onclick: Callback<MouseEvent>) -> Html {
     };
     let done = choice.is_right.is_some();
     html! {
-        <button class={class} aria-disabled={done.to_string()} aria-describedby="drill-verdict" aria-pressed={choice.is_chosen.to_string()} {onclick}>
+        <button {class} aria-disabled={done.to_string()} aria-describedby="drill-verdict" aria-pressed={choice.is_chosen.to_string()} {onclick}>
             <span class="n">if let Some(icon) = icon { <IconView {icon} /> }</span><code>{ &choice.text }</code>
         </button>
     }

@@ -11,7 +11,7 @@ use yew::prelude::*;
 pub fn picture(board: &Board) -> Html {
     let host = |it: &BoardHost| html! { <div class={host_class(it)}>{ heading(it) }</div> };
     let node = |it: &BoardNode| {
-        html! { <g class={it.class.clone()} role="img" aria-label={spoken(board, it)}>{ placed(it, disc(board, it)) }</g> }
+        html! { <g class={it.class.clone()} role="img" aria-label={aria_label(board, it)}>{ positioned(it, disc(board, it)) }</g> }
     };
     layers(board, board.hosts.iter().map(host).collect(), board.nodes.iter().map(node).collect())
 }
@@ -60,7 +60,7 @@ fn layers(board: &Board, hosts: Html, nodes: Html) -> Html {
             <div class="design-hosts">{ hosts }</div>
             <svg class="design-nodes" role="group">
                 <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">{ for board.links.iter().map(link) }</svg>
-                <g aria-hidden="true">{ for board.nodes.iter().map(|it| placed(it, label(board, it))) }</g>
+                <g aria-hidden="true">{ for board.nodes.iter().map(|it| positioned(it, label(board, it))) }</g>
                 <g>{ nodes }</g>
             </svg>
         </div>
@@ -84,9 +84,9 @@ fn node_button(board: &Board, node: &BoardNode, gestures: &Gestures, lang: Lang)
         }
     });
     let name = if gestures.accepts(target) {
-        text(lang, "board-copy", &[("node", spoken(board, node).into())])
+        text(lang, "board-copy", &[("node", aria_label(board, node).into())])
     } else {
-        spoken(board, node)
+        aria_label(board, node)
     };
     let is_tab_stop = gestures.accepts(target) || board.nodes[0].id == node.id;
     let ring = html! { <circle class="design-ring" r={(radius(board, node) + 4).to_string()} /> };
@@ -96,18 +96,18 @@ fn node_button(board: &Board, node: &BoardNode, gestures: &Gestures, lang: Lang)
             aria-pressed={(gestures.held() == Some(item)).to_string()} {onkeydown}
             onpointerdown={gestures.on(move |it, event| it.grab(item, &event))}
             onclick={gestures.on(move |it, event: MouseEvent| it.press(item, event.detail() == 0))}>
-            { placed(node, html! { <>{ ring }{ disc(board, node) }</> }) }
+            { positioned(node, html! { <>{ ring }{ disc(board, node) }</> }) }
         </g>
     }
 }
 
-fn spoken(board: &Board, node: &BoardNode) -> String {
+fn aria_label(board: &Board, node: &BoardNode) -> String {
     let facts = [&node.role, &node.note, &board.hosts[node.host].name].map(String::as_str);
     let facts: Vec<&str> = facts.into_iter().filter(|it| !it.is_empty()).collect();
     format!("{}: {}", node.name, facts.join(", "))
 }
 
-fn placed(node: &BoardNode, content: Html) -> Html {
+fn positioned(node: &BoardNode, content: Html) -> Html {
     html! { <svg x={format!("{:.2}%", node.at.x)} y={format!("{:.2}%", node.at.y)}>{ content }</svg> }
 }
 

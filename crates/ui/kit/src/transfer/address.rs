@@ -43,7 +43,7 @@ pub fn link() -> Option<String> {
 }
 
 /// Records the open lab in the browser's history, so that Back and Forward lead to it.
-pub fn visit(visit: &HistoryUpdate, lab: u64) {
+pub fn record_visit(visit: &HistoryUpdate, lab: u64) {
     let Some(history) = web_sys::window().and_then(|window| window.history().ok()) else { return };
     let lab = JsValue::from_f64(lab as f64);
     // In a frame, do not add entries to the embedding page's history.
@@ -52,13 +52,13 @@ pub fn visit(visit: &HistoryUpdate, lab: u64) {
     let address = || with_short_query(&(address() + &navigation_query()));
     // If this fails, the old URL only opens the run again on the next load.
     let _ = match visit {
-        HistoryUpdate::Opened(text) if link().as_ref() == Some(text) => {
+        HistoryUpdate::LinkOpened(text) if link().as_ref() == Some(text) => {
             history.replace_state(&lab, "")
         }
-        HistoryUpdate::Opened(_) | HistoryUpdate::Step if !framed => {
+        HistoryUpdate::LinkOpened(_) | HistoryUpdate::Push if !framed => {
             history.push_state_with_url(&lab, "", Some(&address()))
         }
-        HistoryUpdate::Opened(_) | HistoryUpdate::Step | HistoryUpdate::Same => {
+        HistoryUpdate::LinkOpened(_) | HistoryUpdate::Push | HistoryUpdate::Replace => {
             history.replace_state_with_url(&lab, "", Some(&address()))
         }
     };

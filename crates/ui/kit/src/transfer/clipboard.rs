@@ -70,7 +70,7 @@ fn write_to_clipboard(text: &str) -> Option<Promise> {
 }
 
 /// The text that is pasted.
-pub fn pasted(event: &Event) -> Option<String> {
+pub fn pasted_text(event: &Event) -> Option<String> {
     clipboard_data(event)?.get_data("text").ok()
 }
 

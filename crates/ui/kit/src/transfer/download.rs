@@ -68,7 +68,7 @@ pub fn save_picture(name: &str, bytes: &[u8], is: &str) {
 
 /// Downloads the picture on the stage as SVG, if there is one.
 pub fn save_view(view: StageKind) {
-    if let Some(svg) = picture::stage() {
+    if let Some(svg) = picture::stage_svg() {
         save_picture(&format!("slotlab-{}.svg", view.name()), svg.as_bytes(), "image/svg+xml");
     }
 }
@@ -78,7 +78,7 @@ pub fn save_lab(name: String, files: Vec<(String, String)>) {
     spawn_local(async move {
         let mut files: Vec<(String, Vec<u8>)> =
             files.into_iter().map(|(path, text)| (path, split_encoding(&text).1.into())).collect();
-        if let Some(drawn) = picture::stage() {
+        if let Some(drawn) = picture::stage_svg() {
             files.extend(picture::png(&drawn).await.map(|png| ("stage.png".into(), png)));
             files.push(("stage.svg".into(), drawn.into_bytes()));
         }

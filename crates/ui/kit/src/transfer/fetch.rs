@@ -3,7 +3,7 @@
 use crate::connection::download_text;
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::class::ClassMsg;
+use slotlab_ui_protocol::msg::class::LessonsMessage;
 use wasm_bindgen_futures::spawn_local;
 use yew::Callback;
 
@@ -11,6 +11,6 @@ use yew::Callback;
 pub fn fetch_lessons(lang: Lang, dispatch: Callback<Message>) {
     spawn_local(async move {
         let text = download_text(&format!("lessons-{}", lang.tag())).await;
-        dispatch.emit(Message::Class(ClassMsg::Book(lang, text)));
+        dispatch.emit(Message::Lessons(LessonsMessage::Fetched(lang, text)));
     });
 }

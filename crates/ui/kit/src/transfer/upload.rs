@@ -1,7 +1,7 @@
 //! Reads files and folders that were chosen or dropped, and sends them to the engine as uploads.
 
 use js_sys::{Array, Function, Promise, Reflect, Uint8Array};
-use slotlab_common::model::files::{UploadBatch, UploadError, is_noise, set_cp949_decoder};
+use slotlab_common::model::files::{UploadBatch, UploadError, is_ignored, set_cp949_decoder};
 use slotlab_ui_protocol::msg::{Message, ProjectMessage};
 use slotlab_ui_protocol::{unpack, workbook};
 use std::collections::VecDeque;
@@ -56,7 +56,7 @@ pub fn upload_dropped(held: &DataTransfer, dispatch: Callback<Message>) {
         while let Some(entry) = rest.pop_front().filter(|_| !batch.is_full()) {
             let path = entry.full_path();
             let path = path.trim_start_matches('/');
-            if is_noise(path) {
+            if is_ignored(path) {
                 continue;
             }
             // Chromium does not expose these classes by name, so `instanceof` checks fail and the casts are unchecked.
@@ -67,7 +67,7 @@ pub fn upload_dropped(held: &DataTransfer, dispatch: Callback<Message>) {
                 }
             } else {
                 let entry: &FileSystemFileEntry = entry.unchecked_ref();
-                let file = promised(|ok, fail| entry.file_with_callback_and_callback(ok, fail));
+                let file = await_callback(|ok, fail| entry.file_with_callback_and_callback(ok, fail));
                 match file.await {
                     Ok(file) => read(&mut batch, path, file.unchecked_ref()).await,
                     Err(_) => batch.reject(path, UploadError::Unreadable),
@@ -83,7 +83,7 @@ async fn children(folder: &FileSystemDirectoryEntry) -> Result<Vec<FileSystemEnt
     let reader = folder.create_reader();
     let mut all = Vec::new();
     loop {
-        let some = promised(|ok, fail| {
+        let some = await_callback(|ok, fail| {
             if let Err(error) = reader.read_entries_with_callback_and_callback(ok, fail) {
                 let _ = fail.call1(&JsValue::NULL, &error);
             }
@@ -97,7 +97,7 @@ async fn children(folder: &FileSystemDirectoryEntry) -> Result<Vec<FileSystemEnt
 }
 
 /// The result of a function that takes a success and an error callback.
-async fn promised(mut call: impl FnMut(&Function, &Function)) -> Result<JsValue, JsValue> {
+async fn await_callback(mut call: impl FnMut(&Function, &Function)) -> Result<JsValue, JsValue> {
     JsFuture::from(Promise::new(&mut |resolve, reject| call(&resolve, &reject))).await
 }
 

@@ -4,7 +4,7 @@
 use slotlab_ui_kit::browser;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::lesson::LessonMsg;
+use slotlab_ui_protocol::msg::lesson::LessonScreenMessage;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{Element, HtmlElement, HtmlInputElement};
@@ -50,8 +50,8 @@ pub(super) fn Remote() -> Html {
 
 fn on_key(event: &KeyboardEvent, dispatch: &Callback<Message>) {
     let message = match event.key().as_str() {
-        "PageDown" | "ArrowRight" | "ArrowDown" => LessonMsg::PresentNext,
-        "PageUp" | "ArrowLeft" | "ArrowUp" => LessonMsg::PresentBack,
+        "PageDown" | "ArrowRight" | "ArrowDown" => LessonScreenMessage::PresentNext,
+        "PageUp" | "ArrowLeft" | "ArrowUp" => LessonScreenMessage::PresentBack,
         _ => return,
     };
     // With Shift, the arrows still move among nodes and options.
@@ -67,7 +67,7 @@ fn on_key(event: &KeyboardEvent, dispatch: &Callback<Message>) {
         if browser::is_typing() {
             browser::focus("lesson-main");
         }
-        dispatch.emit(Message::Lesson(message));
+        dispatch.emit(Message::LessonScreen(message));
     }
 }
 

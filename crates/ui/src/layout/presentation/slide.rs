@@ -8,7 +8,7 @@ use slotlab_ui_kit::term::RichText;
 use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::msg::{Message, ShareMessage};
 use slotlab_ui_protocol::view::button::Button;
-use slotlab_ui_protocol::view::class::ClassView;
+use slotlab_ui_protocol::view::class::LessonPartView;
 use slotlab_ui_protocol::view::presentation::{
     Countdown, PresentationMessage, SlideLink, TextSlide, TimerAction, TimerView,
 };
@@ -20,7 +20,7 @@ const TICK_MS: u32 = 250;
 pub(super) fn view(
     slide: &TextSlide,
     index: usize,
-    class: &ClassView,
+    class: &LessonPartView,
     lang: Lang,
     dispatch: &Callback<Message>,
 ) -> Html {
@@ -37,8 +37,8 @@ pub(super) fn view(
             if let Some(timer) = &slide.timer { <Timer timer={timer.clone()} slide={index} /> }
             if let Some(warning) = &slide.warning { <p class="slide-warning" role="note">{ warning }</p> }
             <div class="slide-buttons">
-                if let Some(back) = &class.back { <button class="btn" onclick={press(back)}>{ &back.label }</button> }
-                if let Some(main) = &class.main { <button class="btn pri" id="lesson-main" onclick={press(main)}>{ &main.label }</button> }
+                if let Some(back) = &class.back_button { <button class="btn" onclick={press(back)}>{ &back.label }</button> }
+                if let Some(main) = &class.main_button { <button class="btn pri" id="lesson-main" onclick={press(main)}>{ &main.label }</button> }
                 if let Some(label) = &slide.resume {
                     <button class="btn" id="resume-presentation" onclick={dispatch.reform(|_| Message::Presentation(PresentationMessage::Resume))}>{ label }</button>
                 }

@@ -2,7 +2,7 @@
 
 use crate::diagram::shape;
 use slotlab_ui_protocol::view::curve::Point;
-use slotlab_ui_protocol::view::data::{ClientDrawing, StreamBand, Travel};
+use slotlab_ui_protocol::view::data::{ClientDrawing, StreamBand, HopAnimation};
 use yew::prelude::*;
 
 /// The streams, and the client's map on top of them.
@@ -25,15 +25,15 @@ pub(super) fn streams(client: &ClientDrawing) -> Html {
 }
 
 pub(super) fn hops(client: &ClientDrawing) -> Html {
-    let arrived = client.hops.len() - usize::from(client.travel.is_some()).min(client.hops.len());
+    let arrived = client.hops.len() - usize::from(client.hop_animation.is_some()).min(client.hops.len());
     let (done, ahead) = client.hops.split_at(arrived);
     html! {
         <>
             <>{ for done.iter().flat_map(|it| &it.arrows).map(shape) }</>
             <>{ for done.iter().flat_map(|it| &it.label).map(shape) }</>
-            if let Some(it) = &client.travel {
+            if let Some(it) = &client.hop_animation {
                 <g class="hop-ahead">{ for ahead.iter().flat_map(|it| &it.arrows).map(shape) }</g>
-                <>{ for it.paths.iter().enumerate().map(|(index, path)| travel(it, index, *path)) }</>
+                <>{ for it.paths.iter().enumerate().map(|(index, path)| hop_animation(it, index, *path)) }</>
             }
         </>
     }
@@ -41,7 +41,7 @@ pub(super) fn hops(client: &ClientDrawing) -> Html {
 
 /// The style sheet moves a group by one unit. The transforms around it make that unit the hop's path, and those inside
 /// undo them for the label.
-fn travel(travel: &Travel, index: usize, (from, to): (Point, Point)) -> Html {
+fn hop_animation(travel: &HopAnimation, index: usize, (from, to): (Point, Point)) -> Html {
     let (length, degrees) =
         (from.distance(to).max(1.0), (to.y - from.y).atan2(to.x - from.x).to_degrees());
     let class =

@@ -51,14 +51,14 @@ pub(crate) fn KeyLayer(KeyLayerProps { data, can_find, covered }: &KeyLayerProps
                 <KeyMotion {data} />
                 { client::streams(&ring.client) }
             </g>
-            if !ring.client.spoken.is_empty() {
-                <path class="hit labels request" d={format!("M{}m-1-1h2v2h-2z", ring.center.svg())} role="img" aria-label={ring.client.spoken.clone()} />
+            if !ring.client.aria_label.is_empty() {
+                <path class="hit labels request" d={format!("M{}m-1-1h2v2h-2z", ring.center.svg())} role="img" aria-label={ring.client.aria_label.clone()} />
             }
             if 0 < data.totals.total() {
                 if *can_find && !covered {
                     <KeyArea {data} send={&send} />
                 } else {
-                    <path class="hit labels" d={pressable_area(ring)} role="img" aria-label={ring.spoken.clone()} />
+                    <path class="hit labels" d={pressable_area(ring)} role="img" aria-label={ring.aria_label.clone()} />
                 }
             }
             if let Some(button) = &ring.add_button {
@@ -114,7 +114,7 @@ fn KeyArea(KeyAreaProps { data, send }: &KeyAreaProps) -> Html {
     let onpointerdown =
         move |event: PointerEvent| _ = is_touch.replace(event.pointer_type() == "touch");
     html! {
-        <path class="hit key-area" ref={element} d={pressable_area(ring)} role="button" tabindex="0" aria-label={ring.spoken.clone()}
+        <path class="hit key-area" ref={element} d={pressable_area(ring)} role="button" tabindex="0" aria-label={ring.aria_label.clone()}
             {onclick} {onpointerdown} onkeydown={on_activate(send, all())} />
     }
 }

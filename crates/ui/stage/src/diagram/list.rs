@@ -8,7 +8,7 @@ use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input::on_press;
 use slotlab_ui_kit::input::value;
 use slotlab_common::i18n::{Lang, word};
-use slotlab_ui_protocol::msg::requests::RequestsMsg;
+use slotlab_ui_protocol::msg::requests::RequestsMessage;
 use slotlab_ui_protocol::msg::{Message, Navigation};
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::diagram::SearchList;
@@ -36,8 +36,8 @@ pub(super) fn ListPanel(ListProps { list, lang }: &ListProps) -> Html {
         step_among(&event, ".search-row", false);
     });
     let requests = dispatch.reform(|msg| Message::Navigate(Navigation::Requests(msg)));
-    let oninput = requests.reform(|event: InputEvent| RequestsMsg::Search(value(&event)));
-    let onclick = requests.reform(|_: MouseEvent| RequestsMsg::CloseList);
+    let oninput = requests.reform(|event: InputEvent| RequestsMessage::Search(value(&event)));
+    let onclick = requests.reform(|_: MouseEvent| RequestsMessage::CloseList);
     let is_text = list.rows.iter().all(|(_, msg)| msg.is_none());
     html! {
         <section class="search-list" role="dialog" aria-modal="true" aria-label={list.title.clone()} {onkeydown}>

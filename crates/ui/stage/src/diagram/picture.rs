@@ -6,7 +6,7 @@ use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::focus::step_among;
 use slotlab_ui_kit::input::filter_messages;
 use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::builder::HostMsg;
+use slotlab_ui_protocol::msg::builder::HostMessage;
 use slotlab_ui_protocol::view::curve::Point;
 use slotlab_ui_protocol::view::diagram::{Diagram, Shape, Target};
 use web_sys::Element;
@@ -28,7 +28,7 @@ struct Drag {
 struct Dragging {
     drag: Option<Drag>,
     start: Callback<(usize, PointerEvent)>,
-    moved: Callback<PointerEvent>,
+    on_move: Callback<PointerEvent>,
     /// Receives None if the pointer was cancelled.
     end: Callback<Option<PointerEvent>>,
     /// Passes on a target's message, except for the click that ends a drag.
@@ -64,7 +64,7 @@ pub(crate) fn Picture(DiagramProps { diagram, lang, .. }: &DiagramProps) -> Html
                 </div>
             }
             <svg class="diagram-svg" ref={svg.clone()} viewBox={view_box} {width} {height} role="group" aria-label={diagram.title.clone()}
-                onpointermove={dragging.moved.clone()} onpointerup={dragging.end.reform(Some)} onpointercancel={dragging.end.reform(|_| None)}>
+                onpointermove={dragging.on_move.clone()} onpointerup={dragging.end.reform(Some)} onpointercancel={dragging.end.reform(|_| None)}>
                 { hatch() }
                 <g aria-hidden="true">{ for diagram.shapes.iter().map(shape) }</g>
                 { group(&others) }
@@ -182,7 +182,7 @@ fn use_drag(svg: &NodeRef, diagram: &Diagram, dispatch: &Callback<Message>) -> D
         }
     });
     let (state, at) = (drag.clone(), point.clone());
-    let moved = Callback::from(move |event: PointerEvent| {
+    let on_move = Callback::from(move |event: PointerEvent| {
         let Some(drag) = *state else { return };
         let to =
             Some(at(&event)).filter(|to| drag.to.is_some() || MIN_DRAG < to.distance(drag.from));
@@ -196,8 +196,8 @@ fn use_drag(svg: &NodeRef, diagram: &Diagram, dispatch: &Callback<Message>) -> D
         flag.replace(true);
         let zone = |x: f64| zones.iter().find(|(left, right, _)| (*left..*right).contains(&x));
         let (.., host) = zone(x).filter(|to| Some(*to) != zone(drag.from.x))?;
-        Some(Message::Host(HostMsg::Move(drag.node, *host)))
+        Some(Message::Host(HostMessage::Move(drag.node, *host)))
     });
     let press = filter_messages(dispatch, move |msg: Message| (!has_dragged.take()).then_some(msg));
-    Dragging { drag: *drag, start, moved, end, press }
+    Dragging { drag: *drag, start, on_move, end, press }
 }

@@ -18,7 +18,7 @@ pub struct Gif {
     encoder: Encoder<Vec<u8>>,
     palette: Vec<Rgb>,
     nearest: BTreeMap<Rgb, u8>,
-    before: Vec<u8>,
+    previous_frame: Vec<u8>,
 }
 
 impl Gif {
@@ -29,12 +29,12 @@ impl Gif {
         table.resize(256 * 3, 0);
         let mut encoder = Encoder::new(Vec::new(), SIZE.0, SIZE.1, &table).expect(IN_MEMORY);
         encoder.set_repeat(Repeat::Infinite).expect(IN_MEMORY);
-        Gif { encoder, palette, nearest: BTreeMap::new(), before: Vec::new() }
+        Gif { encoder, palette, nearest: BTreeMap::new(), previous_frame: Vec::new() }
     }
 
     /// Appends an RGBA frame of [`SIZE`] that is shown for `lasts` milliseconds.
     pub fn add(&mut self, rgba: Vec<u8>, lasts: u64) {
-        let before = std::mem::take(&mut self.before);
+        let before = std::mem::take(&mut self.previous_frame);
         let mut old = before.as_chunks::<4>().0.iter();
         let place = |pixel: &[u8; 4]| {
             if old.next() == Some(pixel) {
@@ -47,7 +47,7 @@ impl Gif {
         let mut frame = Frame::from_indexed_pixels(SIZE.0, SIZE.1, places, Some(TRANSPARENT));
         (frame.delay, frame.dispose) = ((lasts / 10) as u16, DisposalMethod::Keep);
         self.encoder.write_frame(&frame).expect(IN_MEMORY);
-        self.before = rgba;
+        self.previous_frame = rgba;
     }
 
     /// Returns the bytes of the GIF file.

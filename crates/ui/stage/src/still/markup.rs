@@ -12,7 +12,7 @@ pub(super) enum MarkupNode {
         name: String,
         /// Names and escaped values.
         attributes: Vec<(String, String)>,
-        inside: Vec<MarkupNode>,
+        children: Vec<MarkupNode>,
     },
 }
 
@@ -87,8 +87,8 @@ impl MarkupNode {
         let holds = self.attribute("transform").is_none()
             && self.classes().all(|class| ["labels", "explained", "grip"].contains(&class));
         match self {
-            MarkupNode::Element { name, inside, .. } if holds && name == "g" => {
-                inside.into_iter().flat_map(MarkupNode::flatten_groups).collect()
+            MarkupNode::Element { name, children, .. } if holds && name == "g" => {
+                children.into_iter().flat_map(MarkupNode::flatten_groups).collect()
             }
             item => vec![item],
         }
@@ -96,26 +96,26 @@ impl MarkupNode {
     /// Calls `tell` with each class of this element and of its descendants.
     pub(super) fn each_class<'a>(&'a self, tell: &mut impl FnMut(&'a str)) {
         self.classes().for_each(&mut *tell);
-        if let MarkupNode::Element { inside, .. } = self {
-            inside.iter().for_each(|item| item.each_class(tell));
+        if let MarkupNode::Element { children, .. } = self {
+            children.iter().for_each(|item| item.each_class(tell));
         }
     }
     /// Appends this node's markup to `out`.
     pub(super) fn write(&self, out: &mut String) {
         match self {
             MarkupNode::Text(text) => *out += text,
-            MarkupNode::Element { name, attributes, inside } => {
+            MarkupNode::Element { name, attributes, children } => {
                 // Writing to a string cannot fail.
                 let _ = write!(out, "<{name}");
                 for (name, value) in attributes {
                     let _ = write!(out, " {name}=\"{value}\"");
                 }
-                if inside.is_empty() {
+                if children.is_empty() {
                     *out += "/>";
                     return;
                 }
                 out.push('>');
-                inside.iter().for_each(|item| item.write(out));
+                children.iter().for_each(|item| item.write(out));
                 let _ = write!(out, "</{name}>");
             }
         }

@@ -20,13 +20,13 @@ use slotlab_ui_protocol::page::Theme;
 use slotlab_ui_protocol::view::data::DataView;
 use slotlab_ui_protocol::view::diagram::Diagram;
 use slotlab_ui_protocol::view::packets::Packets;
-use slotlab_ui_protocol::view::reel::{PictureFrame, PictureFrames, STAGE, Still};
+use slotlab_ui_protocol::view::reel::{PictureFrame, PictureFrames, STAGE_SIZE, Still};
 use slotlab_ui_protocol::view::stage::Stage;
 use std::collections::BTreeSet;
 use yew::prelude::*;
 
 /// The picture's width and height in pixels: the stage plus the caption below it.
-pub const SIZE: (u16, u16) = (STAGE.0 as u16, STAGE.1 as u16 + 112);
+pub const SIZE: (u16, u16) = (STAGE_SIZE.0 as u16, STAGE_SIZE.1 as u16 + 112);
 
 /// The file format of an exported picture.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -53,17 +53,17 @@ pub struct RenderedFrames {
 
 /// Renders the captured frames.
 #[cfg(feature = "still")]
-pub fn print(reel: &PictureFrames) -> RenderedFrames {
+pub fn render_frames(reel: &PictureFrames) -> RenderedFrames {
     let mut print = RenderedFrames::new(reel);
-    for shot in &reel.shots {
-        let renderer = yew::LocalServerRenderer::<ShotView>::with_props(props(reel, shot));
+    for shot in &reel.frames {
+        let renderer = yew::LocalServerRenderer::<FrameView>::with_props(props(reel, shot));
         print.add(shot, &futures::executor::block_on(renderer.hydratable(false).render()));
     }
     print
 }
 
 #[derive(Properties, PartialEq)]
-pub(crate) struct ShotProps {
+pub(crate) struct FrameProps {
     stage: Shared<Stage>,
     packets: Shared<Packets>,
     data: Shared<DataView>,
@@ -72,22 +72,22 @@ pub(crate) struct ShotProps {
 }
 
 #[component]
-pub(crate) fn ShotView(ShotProps { stage, packets, data, diagram, lang }: &ShotProps) -> Html {
+pub(crate) fn FrameView(FrameProps { stage, packets, data, diagram, lang }: &FrameProps) -> Html {
     if let Some(diagram) = diagram {
         return crate::diagram::exported(diagram, (stage.width, stage.height));
     }
     html! {
-        <StageView {stage} {packets} {data} node_drag={Shared::default()} can_find_key=false acts=0 lang={*lang} />
+        <StageView {stage} {packets} {data} node_drag={Shared::default()} can_find_key=false action_count=0 lang={*lang} />
     }
 }
 
-pub(crate) fn props(reel: &PictureFrames, shot: &PictureFrame) -> ShotProps {
-    ShotProps {
+pub(crate) fn props(reel: &PictureFrames, shot: &PictureFrame) -> FrameProps {
+    FrameProps {
         stage: Shared::new(shot.stage.clone()),
         packets: Shared::new(shot.packets.clone()),
         data: Shared::new(shot.data.clone()),
         diagram: shot.diagram.clone(),
-        lang: reel.look.lang,
+        lang: reel.options.lang,
     }
 }
 
@@ -95,9 +95,9 @@ impl RenderedFrames {
     pub(crate) fn new(reel: &PictureFrames) -> RenderedFrames {
         RenderedFrames {
             frames: Vec::new(),
-            theme: reel.look.theme,
-            has_diagram: reel.shots.iter().any(|it| it.diagram.is_some()),
-            still: reel.still.clone().map(|it| (it, reel.look.lang)),
+            theme: reel.options.theme,
+            has_diagram: reel.frames.iter().any(|it| it.diagram.is_some()),
+            still: reel.still.clone().map(|it| (it, reel.options.lang)),
         }
     }
 
@@ -105,13 +105,13 @@ impl RenderedFrames {
     pub(crate) fn add(&mut self, shot: &PictureFrame, html: &str) {
         // A browser writes `&nbsp;`, which SVG does not define.
         let stage = read(&html.replace("&nbsp;", "\u{a0}")).into_iter().next();
-        let Some(MarkupNode::Element { inside, .. }) = stage else { return };
+        let Some(MarkupNode::Element { children, .. }) = stage else { return };
         let caption = if self.still.is_some() { String::new() } else { caption_markup(shot) };
         let items =
-            inside.into_iter().flat_map(MarkupNode::flatten_groups).chain(read(&caption)).collect();
+            children.into_iter().flat_map(MarkupNode::flatten_groups).chain(read(&caption)).collect();
         match self.frames.last_mut().filter(|last| last.items == items && self.still.is_none()) {
-            Some(last) => last.duration_ms += shot.lasts,
-            None => self.frames.push(Frame { items, duration_ms: shot.lasts }),
+            Some(last) => last.duration_ms += shot.duration_ms,
+            None => self.frames.push(Frame { items, duration_ms: shot.duration_ms }),
         }
     }
 
@@ -157,10 +157,10 @@ impl RenderedFrames {
 }
 
 /// The markup of the caption below the stage: the title and up to three lines of text.
-fn caption_markup(PictureFrame { title, says, .. }: &PictureFrame) -> String {
-    let mut out = line(title, STAGE.1 + 28.0, "t16 b");
+fn caption_markup(PictureFrame { title, description: says, .. }: &PictureFrame) -> String {
+    let mut out = line(title, STAGE_SIZE.1 + 28.0, "t16 b");
     for (nth, says) in wrap_text(says).iter().take(3).enumerate() {
-        out += &line(says, STAGE.1 + 52.0 + 20.0 * nth as f64, "t13 sec");
+        out += &line(says, STAGE_SIZE.1 + 52.0 + 20.0 * nth as f64, "t13 sec");
     }
     out
 }

@@ -23,23 +23,23 @@ struct Pen {
 #[derive(Debug)]
 pub(super) struct Pens {
     pub(super) context: CanvasRenderingContext2d,
-    known: Vec<(PenClasses, Option<Pen>)>,
+    cache: Vec<(PenClasses, Option<Pen>)>,
     current: Option<usize>,
 }
 
 impl Pens {
     pub(super) fn new(context: CanvasRenderingContext2d) -> Pens {
         context.set_line_join("round");
-        Pens { context, known: Vec::new(), current: None }
+        Pens { context, cache: Vec::new(), current: None }
     }
 
     /// Draws a path in the style of an element with these classes, with its opacity multiplied by `strength`.
     pub(super) fn draw(&mut self, look: PenClasses, path: &Path2d, strength: f64) {
-        let nth = self.known.iter().position(|(own, _)| *own == look).unwrap_or_else(|| {
-            self.known.push((look, computed_pen(look)));
-            self.known.len() - 1
+        let nth = self.cache.iter().position(|(own, _)| *own == look).unwrap_or_else(|| {
+            self.cache.push((look, computed_pen(look)));
+            self.cache.len() - 1
         });
-        let Some(pen) = &self.known[nth].1 else { return };
+        let Some(pen) = &self.cache[nth].1 else { return };
         let context = &self.context;
         if self.current.replace(nth) != Some(nth) {
             context.set_stroke_style_str(&pen.stroke);

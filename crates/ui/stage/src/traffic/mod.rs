@@ -13,7 +13,7 @@ use slotlab_ui_kit::view_parts::Parts;
 use slotlab_ui_protocol::page::Theme;
 use slotlab_ui_protocol::view::curve::Point;
 use slotlab_ui_protocol::view::outline::Outline;
-use slotlab_ui_protocol::view::packets::{GHOST_US, Ghost, IMPORTANT_GHOST_US, Traffic};
+use slotlab_ui_protocol::view::packets::{FADE_OUT_US, ArrivedPacket, IMPORTANT_FADE_OUT_US, Traffic};
 use slotlab_ui_protocol::view::stage::Stage;
 use std::f64::consts::TAU;
 use wasm_bindgen::JsCast;
@@ -49,7 +49,7 @@ struct Trail {
 /// A prepared canvas, with its cached styles and glyph paths.
 #[derive(Debug)]
 struct Canvas {
-    fit: CanvasSettings,
+    settings: CanvasSettings,
     pens: Pens,
     /// The glyphs' paths, each parsed once.
     shapes: Vec<(&'static str, Path2d)>,
@@ -73,15 +73,15 @@ impl Painter {
             return;
         }
         // The projector layout scales the stage up.
-        let zoom = if outline.on_wall { 1.5 } else { 1.0 };
+        let zoom = if outline.is_presenting { 1.5 } else { 1.0 };
         let Some(window) = web_sys::window() else { return };
         let scale = (window.device_pixel_ratio() * zoom).min(2.0);
         let fit = (stage.width, stage.height, scale, outline.theme);
-        if self.surface.as_ref().is_none_or(|surface| surface.fit != fit) {
+        if self.surface.as_ref().is_none_or(|surface| surface.settings != fit) {
             let Some(canvas) = canvas.cast() else { return };
             (self.surface, self.trails) = (Canvas::new(&canvas, fit), Vec::new());
         }
-        let trails = traffic.ghosts.iter().map(|ghost| self.trail(ghost, now));
+        let trails = traffic.arrived.iter().map(|ghost| self.trail(ghost, now));
         let Some(trails) = trails.collect::<Option<_>>() else { return };
         self.trails = trails;
         self.painted = (!is_empty(traffic)).then(|| (traffic.clone(), now));
@@ -100,32 +100,32 @@ impl Painter {
         }
     }
 
-    fn trail(&self, ghost: &Ghost, now: u64) -> Option<Trail> {
+    fn trail(&self, ghost: &ArrivedPacket, now: u64) -> Option<Trail> {
         let known = self.trails.iter().find(|trail| trail.key == ghost.key).cloned();
         known.or_else(|| Some(Trail { key: ghost.key, since: now, path: path(&ghost.trail)? }))
     }
 }
 
 impl Canvas {
-    fn new(canvas: &HtmlCanvasElement, fit: CanvasSettings) -> Option<Canvas> {
-        let (width, height, scale, _) = fit;
+    fn new(canvas: &HtmlCanvasElement, settings: CanvasSettings) -> Option<Canvas> {
+        let (width, height, scale, _) = settings;
         canvas.set_width((width * scale) as u32);
         canvas.set_height((height * scale) as u32);
         let pens = Pens::new(canvas.get_context("2d").ok()??.unchecked_into());
-        Some(Canvas { fit, pens, shapes: Vec::new() })
+        Some(Canvas { settings, pens, shapes: Vec::new() })
     }
 
     fn draw_paths(&mut self, traffic: &Traffic, trails: &[Trail], now: u64) {
         self.set_transform(Point::default(), 0.0);
-        self.pens.context.clear_rect(0.0, 0.0, self.fit.0, self.fit.1);
-        for (ghost, trail) in traffic.ghosts.iter().zip(trails) {
-            self.pens.draw(("", ghost.trail_class), &trail.path, strength(ghost, trail, now));
+        self.pens.context.clear_rect(0.0, 0.0, self.settings.0, self.settings.1);
+        for (ghost, trail) in traffic.arrived.iter().zip(trails) {
+            self.pens.draw(("", ghost.trail_class), &trail.path, fade_opacity(ghost, trail, now));
         }
         for flight in &traffic.flights {
             let quiet = flight.glyph.is_routine();
             let ahead = if quiet { "ch ahead quiet" } else { "ch ahead live" };
             let behind = if quiet { "ch quiet" } else { "ch live" };
-            if let (Some(to_come), Some(passed)) = (path(&flight.ahead), path(&flight.behind)) {
+            if let (Some(to_come), Some(passed)) = (path(&flight.path_ahead), path(&flight.path_behind)) {
                 self.pens.draw(("", ahead), &to_come, 1.0);
                 self.pens.draw(("", behind), &passed, 1.0);
             }
@@ -149,15 +149,15 @@ impl Canvas {
     }
 
     fn glyphs(&mut self, traffic: &Traffic, trails: &[Trail], now: u64) {
-        for (ghost, trail) in traffic.ghosts.iter().zip(trails) {
-            self.set_transform(ghost.at, ghost.turn);
+        for (ghost, trail) in traffic.arrived.iter().zip(trails) {
+            self.set_transform(ghost.at, ghost.rotation);
             let around = if ghost.glyph.is_important() { "ghost loud" } else { "ghost" };
-            for &(class, outline) in shape(ghost.glyph).iter().chain(ghost.held.then_some(&LOST)) {
-                self.draw_glyph((around, class), outline, strength(ghost, trail, now));
+            for &(class, outline) in shape(ghost.glyph).iter().chain(ghost.is_dropped.then_some(&LOST)) {
+                self.draw_glyph((around, class), outline, fade_opacity(ghost, trail, now));
             }
         }
         for flight in &traffic.flights {
-            self.set_transform(flight.at, flight.turn);
+            self.set_transform(flight.at, flight.rotation);
             for &(class, outline) in shape(flight.glyph) {
                 self.draw_glyph(("", class), outline, 1.0);
             }
@@ -180,21 +180,21 @@ impl Canvas {
     }
 
     fn set_transform(&self, at: Point, degrees: f64) {
-        let (scale, context) = (self.fit.2, &self.pens.context);
+        let (scale, context) = (self.settings.2, &self.pens.context);
         _ = context.set_transform(scale, 0.0, 0.0, scale, at.x * scale, at.y * scale);
         _ = context.rotate(degrees.to_radians());
     }
 }
 
 fn is_empty(traffic: &Traffic) -> bool {
-    traffic.flights.is_empty() && traffic.ghosts.is_empty()
+    traffic.flights.is_empty() && traffic.arrived.is_empty()
 }
 
 fn path(outline: &str) -> Option<Path2d> {
     Path2d::new_with_path_string(outline).ok()
 }
 
-fn strength(ghost: &Ghost, trail: &Trail, now: u64) -> f64 {
-    let lasts = if ghost.glyph.is_important() { IMPORTANT_GHOST_US } else { GHOST_US };
+fn fade_opacity(ghost: &ArrivedPacket, trail: &Trail, now: u64) -> f64 {
+    let lasts = if ghost.glyph.is_important() { IMPORTANT_FADE_OUT_US } else { FADE_OUT_US };
     INITIAL_OPACITY * (1.0 - now.saturating_sub(trail.since) as f64 / lasts as f64).max(0.0)
 }

@@ -7,7 +7,7 @@ use slotlab_ui_kit::input::filter_messages;
 use slotlab_ui_kit::result_row::{ResultMark, result_row};
 use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::what_if::WhatIfMsg;
+use slotlab_ui_protocol::msg::what_if::WhatIfMessage;
 use slotlab_ui_protocol::view::what_if::{CaseGroup, CaseRow};
 use yew::prelude::*;
 
@@ -24,7 +24,7 @@ pub(super) fn list(
             <ul class="results cases" aria-label={group.title.clone()}>
                 { for group.rows.iter().enumerate().map(|(nth, it)| row(it, nth == tab_stop || !is_selectable, is_selectable, lang, dispatch)) }
             </ul>
-            if !group.more.is_empty() { <p class="mut">{ &group.more }</p> }
+            if !group.omitted_note.is_empty() { <p class="mut">{ &group.omitted_note }</p> }
         </>
     }
 }
@@ -37,7 +37,7 @@ fn row(
     dispatch: &Callback<Message>,
 ) -> Html {
     let (index, is_selected) = (row.index, row.explanation.is_some());
-    let select = move || Message::WhatIf(WhatIfMsg::Select(index));
+    let select = move || Message::WhatIf(WhatIfMessage::Select(index));
     let onkeyup = filter_messages(dispatch, move |event: KeyboardEvent| {
         event.key().starts_with("Arrow").then(select)
     });
@@ -75,7 +75,7 @@ fn result(row: &CaseRow, lang: Lang) -> Html {
         <small>
             if !row.reason.is_empty() { <span class="reason">{ &row.reason }{ " " }</span> }
             { figure("downtime", "what-if-downtime", &row.downtime, &row.slots_down) }
-            { figure(if row.client_fails { "of-client unrecovered" } else { "of-client" }, "what-if-client-downtime", &row.client_downtime, &row.client_remarks) }
+            { figure(if row.client_fails { "of-client unrecovered" } else { "of-client" }, "what-if-client-downtime", &row.client_downtime, &row.client_notes) }
             { figure("lost", "what-if-lost-writes", &row.lost_writes, "") }
         </small>
     };

@@ -3,7 +3,7 @@
 use slotlab_ui_kit::buttons::{DropDown, button};
 use slotlab_ui_kit::input::{filter_messages, value};
 use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::what_if::WhatIfMsg;
+use slotlab_ui_protocol::msg::what_if::WhatIfMessage;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::what_if::{Field, TextArea};
 use yew::prelude::*;
@@ -17,11 +17,11 @@ fn field(field: &Field, dispatch: &Callback<Message>) -> Html {
         Field::Text { name, label, value: text, placeholder } => {
             let option = name.clone();
             let oninput = dispatch.reform(move |event: InputEvent| {
-                Message::WhatIf(WhatIfMsg::Type(option.clone(), value(&event)))
+                Message::WhatIf(WhatIfMessage::Type(option.clone(), value(&event)))
             });
             let onkeydown = filter_messages(dispatch, |event: KeyboardEvent| {
                 (event.key() == "Enter" && !event.is_composing())
-                    .then_some(Message::WhatIf(WhatIfMsg::Run))
+                    .then_some(Message::WhatIf(WhatIfMessage::Run))
             });
             html! {
                 <label key={name.clone()} class="option">
@@ -53,12 +53,12 @@ fn field(field: &Field, dispatch: &Callback<Message>) -> Html {
 fn text_area(area: &TextArea, dispatch: &Callback<Message>) -> Html {
     let name = area.name.clone();
     let oninput = dispatch.reform(move |event: InputEvent| {
-        Message::WhatIf(WhatIfMsg::Type(name.clone(), value(&event)))
+        Message::WhatIf(WhatIfMessage::Type(name.clone(), value(&event)))
     });
     let onkeydown = filter_messages(dispatch, |event: KeyboardEvent| {
         (event.key() == "Enter" && (event.ctrl_key() || event.meta_key())).then(|| {
             event.prevent_default();
-            Message::WhatIf(WhatIfMsg::Run)
+            Message::WhatIf(WhatIfMessage::Run)
         })
     });
     html! {

@@ -15,7 +15,7 @@ use slotlab_ui_kit::manual::ManualPage;
 use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_kit::topic_card::TopicCard;
 use slotlab_common::i18n::{Lang, word};
-use slotlab_ui_protocol::msg::what_if::WhatIfMsg;
+use slotlab_ui_protocol::msg::what_if::WhatIfMessage;
 use slotlab_ui_protocol::msg::{Message, ShareMessage};
 use slotlab_ui_protocol::view::diagram::Diagram;
 use slotlab_ui_protocol::view::what_if::{FixCard, WhatIfView};
@@ -151,7 +151,7 @@ fn assumptions(
             <summary><b>{ word(lang, "what-if-assumptions") }</b>{ " " }{ &view.settings }</summary>
             <div class="controls">
                 { fields::all(&view.assumption_fields, dispatch) }
-                <button class="btn" onclick={dispatch.reform(|_| Message::WhatIf(WhatIfMsg::Run))}>{ word(lang, "what-if-run-with") }</button>
+                <button class="btn" onclick={dispatch.reform(|_| Message::WhatIf(WhatIfMessage::Run))}>{ word(lang, "what-if-run-with") }</button>
             </div>
             <ul>{ for view.assumptions.iter().map(|line| html! { <li>{ line }</li> }) }</ul>
         </details>
@@ -204,7 +204,7 @@ fn script_block(script: &str, lang: Lang, dispatch: &Callback<Message>) -> Html 
     let on_press = |msg: Message| dispatch.reform(move |_: MouseEvent| msg.clone());
     let (copy, save) = (
         Message::Share(ShareMessage::Copy(script.into())),
-        Message::WhatIf(WhatIfMsg::SaveFix(script.into())),
+        Message::WhatIf(WhatIfMessage::SaveFix(script.into())),
     );
     html! {
         <>

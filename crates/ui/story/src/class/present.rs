@@ -7,23 +7,23 @@ use slotlab_ui_kit::input;
 use slotlab_ui_kit::term::RichText;
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::class::ClassMsg;
-use slotlab_ui_protocol::view::class::{CountedChoice, MomentLink, TaskView};
+use slotlab_ui_protocol::msg::class::LessonsMessage;
+use slotlab_ui_protocol::view::class::{PollChoice, MomentLink, TaskView};
 use slotlab_ui_protocol::view::presentation::{VoteChoice, VoteView, letter};
 use slotlab_ui_protocol::view::rich::Rich;
 use yew::prelude::*;
 
-/// Properties of [`CountedView`].
+/// Properties of [`PollView`].
 #[derive(Properties, PartialEq)]
-pub(crate) struct CountedProps {
+pub(crate) struct PollProps {
     /// The question.
     pub(crate) question: Rich,
     /// The choices and their vote counts.
-    pub(crate) choices: Vec<CountedChoice>,
+    pub(crate) choices: Vec<PollChoice>,
     /// Whether the vote counts can be edited now.
-    pub(crate) counts: bool,
+    pub(crate) can_count: bool,
     /// Whether the outcome matches none of the choices.
-    pub(crate) other: bool,
+    pub(crate) is_other_outcome: bool,
     /// Links to the moments that led to the outcome, as far as they are revealed.
     pub(crate) moments: Vec<MomentLink>,
     /// The reason why no failover happened; otherwise empty.
@@ -34,19 +34,19 @@ pub(crate) struct CountedProps {
 
 /// The question with one vote.
 #[component]
-pub(crate) fn CountedView(props: &CountedProps) -> Html {
-    let CountedProps { question, choices, counts, other, moments, cause, lang } = props;
+pub(crate) fn PollView(props: &PollProps) -> Html {
+    let PollProps { question, choices, can_count: counts, is_other_outcome, moments, cause, lang } = props;
     let dispatch = use_dispatch();
-    let choice = |(index, it): (usize, &CountedChoice)| VoteChoice {
+    let choice = |(index, it): (usize, &PollChoice)| VoteChoice {
         letter: letter(index),
         text: it.text.clone(),
-        counts: vec![it.hands],
-        verdict: (it.happened == Some(true)).then(|| word(*lang, "desk-happened")),
+        counts: vec![it.votes],
+        verdict: (it.is_outcome == Some(true)).then(|| word(*lang, "desk-happened")),
     };
     let view = VoteView {
         question: question.clone(),
         instruction: if *counts {
-            Rich::marked(&word(*lang, "present-hands-note"))
+            Rich::from_markup(&word(*lang, "present-hands-note"))
         } else {
             Rich::default()
         },
@@ -54,7 +54,7 @@ pub(crate) fn CountedView(props: &CountedProps) -> Html {
         open_column: counts.then_some(0),
         choices: choices.iter().enumerate().map(choice).collect(),
     };
-    html! { <>{ vote(&view, *lang, &dispatch) }{ outcome(*other, moments, cause, *lang, &dispatch) }</> }
+    html! { <>{ vote(&view, *lang, &dispatch) }{ outcome(*is_other_outcome, moments, cause, *lang, &dispatch) }</> }
 }
 
 /// The question with both votes.
@@ -67,7 +67,7 @@ pub(super) fn view(
     html! {
         <>
             { vote(view, lang, dispatch) }
-            if let TaskView::Counted { other, moments, cause, .. } = task { { outcome(*other, moments, cause, lang, dispatch) } }
+            if let TaskView::Poll { is_other_outcome, moments, cause, .. } = task { { outcome(*is_other_outcome, moments, cause, lang, dispatch) } }
         </>
     }
 }
@@ -130,7 +130,7 @@ fn count(
     }
     // Send the count on every input event, because the next key may come from the remote control.
     let oninput = dispatch.reform(move |event: InputEvent| {
-        Message::Class(ClassMsg::Hands(index, input::value(&event).parse().unwrap_or(0)))
+        Message::Lessons(LessonsMessage::SetVoteCount(index, input::value(&event).parse().unwrap_or(0)))
     });
     let label =
         text(lang, "present-hands", &[("choice", view.choices[index].text.to_text().into())]);

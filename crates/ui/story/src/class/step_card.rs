@@ -3,7 +3,7 @@
 mod footer;
 
 use super::answer_form::AnswerForm;
-use super::present::{self, CountedView};
+use super::present::{self, PollView};
 use super::{input_form, play, question};
 use crate::challenge_links::ChallengeLinks;
 use slotlab_ui_kit::browser;
@@ -13,11 +13,11 @@ use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_kit::term::RichText;
 use slotlab_common::i18n::{Lang, text, word};
-use slotlab_ui_protocol::msg::class::{ClassMsg, LessonLine};
-use slotlab_ui_protocol::msg::lesson::LessonMsg;
+use slotlab_ui_protocol::msg::class::{LessonsMessage, LessonLine};
+use slotlab_ui_protocol::msg::lesson::LessonScreenMessage;
 use slotlab_ui_protocol::msg::{ConsoleMessage, Message, ShareMessage};
 use slotlab_ui_protocol::view::challenges::ChallengesView;
-use slotlab_ui_protocol::view::class::{CheckView, ClassView, Hint, PieceView, TaskView};
+use slotlab_ui_protocol::view::class::{CheckView, LessonPartView, Hint, BlockView, TaskView};
 use slotlab_ui_protocol::view::design::DesignView;
 use slotlab_ui_protocol::view::lesson::LessonScreenView;
 use slotlab_ui_protocol::view::lesson_controls::LessonControlsView;
@@ -29,7 +29,7 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub struct StepCardProps {
     /// The step's text, task and buttons.
-    pub class: ClassView,
+    pub part: LessonPartView,
     /// The step's position, prediction and graded questions.
     pub lesson: Shared<LessonScreenView>,
     /// The step's score, mistake and summary.
@@ -57,26 +57,26 @@ pub struct StepCardProps {
 /// The card. An open question stays in view while the text above it scrolls.
 #[component]
 pub fn StepCard(props: &StepCardProps) -> Html {
-    let StepCardProps { class, presented, lang, .. } = props;
+    let StepCardProps { part, presented, lang, .. } = props;
     let dispatch = use_dispatch();
     let (screen, play) = (&*props.lesson, (*props.controls).clone().unwrap_or_default());
     let follow_up = follow_up(props, &dispatch).filter(|_| screen.shows_follow_up);
     use_focus_follow_up(follow_up.is_some());
     use_scroll_to_mistake(play.mistake.is_some());
     // The follow-up question takes the place of the finished task.
-    let shows_task = follow_up.is_none() || class.body == TaskView::Read;
-    let pieces = |all: &[PieceView]| -> Html {
-        all.iter().map(|it| piece_view(it, *lang, &dispatch)).collect()
+    let shows_task = follow_up.is_none() || part.body == TaskView::Read;
+    let pieces = |all: &[BlockView]| -> Html {
+        all.iter().map(|it| block_view(it, *lang, &dispatch)).collect()
     };
-    let before = if shows_task { &class.before[..] } else { &[] };
+    let before = if shows_task { &part.before[..] } else { &[] };
     let shows_task = shows_task && matches!(presented, None | Some(SlideContent::Task));
-    let is_pinned = |it: &&PieceView| play.pins_task && matches!(it, PieceView::Text(_));
+    let is_pinned = |it: &&BlockView| play.pins_task && matches!(it, BlockView::Text(_));
     let (pinned, before) = before.split_at(before.iter().take_while(is_pinned).count());
     // Stores the title of the step whose details are open, so that the next step starts with them closed.
     let opened = use_state(|| None);
     let summary = play.summary.as_ref();
     let has_details = summary.is_some_and(|it| !it.details.is_empty()) && presented.is_none();
-    let shows_details = has_details && opened.as_ref() == Some(&class.title);
+    let shows_details = has_details && opened.as_ref() == Some(&part.title);
     let link = has_details.then(|| details_toggle(&opened, shows_details, props));
     html! {
         <section class={classes!("class", summary.map(|_| "has-rule"), shows_details.then_some("shows-details"))} aria-labelledby="lesson-title">
@@ -91,31 +91,31 @@ pub fn StepCard(props: &StepCardProps) -> Html {
             <div class="lesson-body">
                 <div class="lesson-text" tabindex="0" role="group" aria-labelledby="lesson-title" aria-live={presented.as_ref().filter(|it| **it != SlideContent::Task).map(|_| "polite")}>
                     if !before.is_empty() { <div class="before">{ pieces(before) }</div> }
-                    if !class.warnings.is_empty() {
-                        <div class="work-warnings" id="work-warnings" role="alert">{ for class.warnings.iter().map(|text| html! { <p>{ text }</p> }) }</div>
+                    if !part.warnings.is_empty() {
+                        <div class="work-warnings" id="work-warnings" role="alert">{ for part.warnings.iter().map(|text| html! { <p>{ text }</p> }) }</div>
                     }
                     if shows_task { { task(props, screen, &play) } }
                     { play::mistake(&play, *lang) }
-                    if let Some(SlideContent::Vote(vote)) = &presented { { present::view(vote, &class.body, *lang, &dispatch) } }
+                    if let Some(SlideContent::Vote(vote)) = &presented { { present::view(vote, &part.body, *lang, &dispatch) } }
                     <ChallengeLinks challenges={&props.challenges} />
-                    <div class="after" id="after">{ pieces(&class.after) }</div>
+                    <div class="after" id="after">{ pieces(&part.after) }</div>
                     if let Some(summary) = summary { { play::rule(summary, *lang) }{ play::commands(&play.commands, true, *lang) } }
                     if shows_task {
                         <input_form::InputForm view={&props.input} />
-                        if matches!(class.body, TaskView::Work { solved: true, .. }) { { props.event.clone() } }
+                        if matches!(part.body, TaskView::Exercise { solved: true, .. }) { { props.event.clone() } }
                         <DesignResults design={&props.design} lang={*lang} />
                         if summary.is_none() { { play::commands(&play.commands, false, *lang) } }
                         { below_controls(props, screen, &play, &dispatch) }
                     }
                 </div>
                 // Outside the scrolling text, so that the event stays visible without pushing the goals out of view.
-                if matches!(class.body, TaskView::Work { solved: false, .. }) { { props.event.clone() } }
-                if let TaskView::Ask { question, choices } = &class.body {
-                    { question::open(question, choices, |it| Message::Class(ClassMsg::Guess(it)), class.main.as_ref(), &dispatch) }
+                if matches!(part.body, TaskView::Exercise { solved: false, .. }) { { props.event.clone() } }
+                if let TaskView::Predict { question, choices } = &part.body {
+                    { question::open(question, choices, |it| Message::Lessons(LessonsMessage::SelectPrediction(it)), part.main_button.as_ref(), &dispatch) }
                 }
                 if let Some(follow_up) = follow_up { <div class="why" id="why" tabindex="-1">{ follow_up }</div> }
             </div>
-            <p class="vh" role="status">{ &class.status }{ for summary.iter().map(|it| format!(" {}", it.rule.to_text())) }</p>
+            <p class="vh" role="status">{ &part.status }{ for summary.iter().map(|it| format!(" {}", it.rule.to_text())) }</p>
             { footer::view(props, &dispatch) }
         </section>
     }
@@ -126,7 +126,7 @@ fn details_toggle(
     is_open: bool,
     props: &StepCardProps,
 ) -> Html {
-    let (setter, next) = (opened.setter(), (!is_open).then(|| props.class.title.clone()));
+    let (setter, next) = (opened.setter(), (!is_open).then(|| props.part.title.clone()));
     html! {
         <button class="link to-details" aria-expanded={is_open.to_string()} onclick={move |_| setter.set(next.clone())}>
             { word(props.lang, if is_open { "card-back" } else { "deeds-details" }) }
@@ -154,7 +154,7 @@ fn use_scroll_to_mistake(is_shown: bool) {
 }
 
 fn heading(
-    StepCardProps { class, lang, .. }: &StepCardProps,
+    StepCardProps { part: class, lang, .. }: &StepCardProps,
     screen: &LessonScreenView,
     play: &LessonControlsView,
     details_link: Html,
@@ -175,33 +175,33 @@ fn skip_to_prompt(event: MouseEvent) {
 }
 
 fn follow_up(
-    StepCardProps { class, lang, .. }: &StepCardProps,
+    StepCardProps { part: class, lang, .. }: &StepCardProps,
     dispatch: &Callback<Message>,
 ) -> Option<Html> {
     class.before.iter().chain(&class.after).find_map(|piece| {
-        let PieceView::Why { question, choices, says } = piece else { return None };
-        let select = |index| LessonMsg::SelectAnswer(index).into();
+        let BlockView::FollowUp { question, choices, feedback: says } = piece else { return None };
+        let select = |index| LessonScreenMessage::SelectAnswer(index).into();
         Some(match says {
             Some(verdict) => question::explained(question, choices, verdict, *lang),
-            None => question::open(question, choices, select, class.main.as_ref(), dispatch),
+            None => question::open(question, choices, select, class.main_button.as_ref(), dispatch),
         })
     })
 }
 
 fn task(props: &StepCardProps, screen: &LessonScreenView, play: &LessonControlsView) -> Html {
-    let StepCardProps { class, .. } = props;
+    let StepCardProps { part, .. } = props;
     let lang = props.lang;
     let answers = screen.prediction.iter().map(|it| question::answered(it, lang));
-    match &class.body {
-        TaskView::Read | TaskView::Ask { .. } => html! {},
+    match &part.body {
+        TaskView::Read | TaskView::Predict { .. } => html! {},
         TaskView::Watch { .. } => html! { <>{ for answers }{ props.event.clone() }</> },
-        TaskView::Seen { .. } => html! { { for answers } },
-        TaskView::Counted { question, choices, counts, other, moments, cause } => html! {
-            <CountedView question={question.clone()} choices={choices.clone()} {counts} {other} moments={moments.clone()}
+        TaskView::Outcome { .. } => html! { { for answers } },
+        TaskView::Poll { question, choices, can_count, is_other_outcome, moments, cause } => html! {
+            <PollView question={question.clone()} choices={choices.clone()} {can_count} {is_other_outcome} moments={moments.clone()}
                 cause={cause.clone()} {lang} />
         },
-        TaskView::Work { solved: true, .. } => play::result(play.score.as_ref(), lang),
-        TaskView::Work { goals, rules, .. } => html! {
+        TaskView::Exercise { solved: true, .. } => play::result(play.score.as_ref(), lang),
+        TaskView::Exercise { goals, rules, .. } => html! {
             <>
                 if let Some(score) = play.score.as_ref().filter(|_| !play.pins_task) { { play::score(score, lang) } }
                 { checks(goals, if play.pins_task { &[] } else { rules }, Some("checks"), lang) }
@@ -219,8 +219,8 @@ fn below_controls(
     play: &LessonControlsView,
     dispatch: &Callback<Message>,
 ) -> Html {
-    let StepCardProps { class, lang, .. } = props;
-    let TaskView::Work { goals, rules, hints, solved } = &class.body else { return html! {} };
+    let StepCardProps { part, lang, .. } = props;
+    let TaskView::Exercise { goals, rules, hints, solved } = &part.body else { return html! {} };
     html! {
         if *solved {
             if !play.pins_task { { checks(goals, rules, None, *lang) } }
@@ -235,9 +235,9 @@ fn below_controls(
 /// The graded questions. Their keys reset the fields when the step or the student changes.
 #[inline(never)]
 fn answer_forms(props: &StepCardProps, screen: &LessonScreenView) -> Html {
-    let StepCardProps { class, lang, .. } = props;
+    let StepCardProps { part, lang, .. } = props;
     let forms = screen.answer_fields.iter().cloned().enumerate().map(|(index, field)| {
-        let key = format!("{} {} {} {index}", field.student, class.lesson, screen.step);
+        let key = format!("{} {} {} {index}", field.student, part.lesson, screen.step);
         let precedes_open = screen.answer_fields[index + 1..].iter().any(|it| it.is_open);
         html! { <AnswerForm {key} {index} {field} {precedes_open} is_hosted={props.is_hosted} lang={*lang} /> }
     });
@@ -284,32 +284,32 @@ fn check(check: &CheckView, is_goal: bool, position: Option<String>) -> Html {
         <li {class}>
             <span class="n">if let Some(icon) = icon { <IconView {icon} /> }</span>
             <span><RichText text={check.text.clone()} /></span>
-            <small>{ &check.says }</small>
+            <small>{ &check.status }</small>
             if let Some(position) = position { <span class="goal-position" aria-hidden="true">{ position }</span> }
-            if !check.miss.is_empty() { <span class="miss">{ &check.miss }</span> }
+            if !check.current_value.is_empty() { <span class="miss">{ &check.current_value }</span> }
         </li>
     }
 }
 
 fn hint(hint: &Hint, next: Option<&Hint>, lang: Lang, dispatch: &Callback<Message>) -> Html {
-    let Some(pieces) = &hint.says else { return html! {} };
-    let is_last = next.is_none_or(|next| next.says.is_none());
+    let Some(pieces) = &hint.content else { return html! {} };
+    let is_last = next.is_none_or(|next| next.content.is_none());
     html! {
         <li id={is_last.then_some("last-hint")} tabindex={is_last.then_some("-1")}>
             <b>{ &hint.title }</b>
-            { for pieces.iter().map(|piece| piece_view(piece, lang, dispatch)) }
+            { for pieces.iter().map(|piece| block_view(piece, lang, dispatch)) }
         </li>
     }
 }
 
-fn piece_view(piece: &PieceView, lang: Lang, dispatch: &Callback<Message>) -> Html {
+fn block_view(piece: &BlockView, lang: Lang, dispatch: &Callback<Message>) -> Html {
     match piece {
-        PieceView::Text(text) => {
-            html! { <p class="prose" onclick={to_prompt(dispatch)}><RichText text={text.clone()} /></p> }
+        BlockView::Text(text) => {
+            html! { <p class="prose" onclick={copy_to_prompt(dispatch)}><RichText text={text.clone()} /></p> }
         }
-        PieceView::Output(lines) if lines.is_empty() => html! {},
-        PieceView::Output(lines) => html! { <pre>{ lines.join("\n") }</pre> },
-        PieceView::Do(lines) => html! {
+        BlockView::Output(lines) if lines.is_empty() => html! {},
+        BlockView::Output(lines) => html! { <pre>{ lines.join("\n") }</pre> },
+        BlockView::Commands(lines) => html! {
             <ul class="do">{ for lines.iter().map(|(line, msg)| match msg.clone() {
                 Some(msg @ Message::Share(ShareMessage::Copy(_))) => html! {
                     <li><button onclick={dispatch.reform(move |_: MouseEvent| msg.clone())}>
@@ -317,7 +317,7 @@ fn piece_view(piece: &PieceView, lang: Lang, dispatch: &Callback<Message>) -> Ht
                     </button></li>
                 },
                 Some(msg) => {
-                    let is_command = matches!(&msg, Message::Class(ClassMsg::Do(LessonLine::Type(it) | LessonLine::Do(it))) if it == line);
+                    let is_command = matches!(&msg, Message::Lessons(LessonsMessage::RunLine(LessonLine::Type(it) | LessonLine::Directive(it))) if it == line);
                     html! {
                         <li><button onclick={dispatch.reform(move |_: MouseEvent| msg.clone())}>
                             if is_command { <code>{ line }</code> } else { <span>{ line }</span> }
@@ -329,13 +329,13 @@ fn piece_view(piece: &PieceView, lang: Lang, dispatch: &Callback<Message>) -> Ht
             }) }</ul>
         },
         // `follow_up` renders this below the text.
-        PieceView::Why { .. } => html! {},
+        BlockView::FollowUp { .. } => html! {},
     }
 }
 
 /// A click on a command in the text copies it into the prompt, to be completed or sent. Typing it on a phone would be
 /// slow.
-fn to_prompt(dispatch: &Callback<Message>) -> Callback<MouseEvent> {
+fn copy_to_prompt(dispatch: &Callback<Message>) -> Callback<MouseEvent> {
     let dispatch = dispatch.clone();
     Callback::from(move |event: MouseEvent| {
         let code =
@@ -343,7 +343,7 @@ fn to_prompt(dispatch: &Callback<Message>) -> Callback<MouseEvent> {
         if let Some(line) = code.and_then(|code| code.text_content()) {
             // The trailing space separates the next argument.
             dispatch.emit(Message::Console(ConsoleMessage::Input(line + " ")));
-            dispatch.emit(Message::Console(ConsoleMessage::Prompt));
+            dispatch.emit(Message::Console(ConsoleMessage::FocusPrompt));
         }
     })
 }

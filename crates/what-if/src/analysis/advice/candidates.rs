@@ -30,7 +30,7 @@ pub(super) fn problems(tallies: &[Tally], max_downtime: Option<Millis>) -> (usiz
 
 /// The value that is tried for an option, unless the present one is as strict.
 fn stricter(latency: Millis, option: &ClientOption, present: OptionValue) -> Option<OptionValue> {
-    let duration = match option.meaning {
+    let duration = match option.kind {
         OptionKind::CommandTimeout | OptionKind::SocketTimeout | OptionKind::ConnectTimeout => {
             Millis(TIMEOUT.0 * (1 + latency.0 / 100))
         }

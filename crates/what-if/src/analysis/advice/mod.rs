@@ -3,7 +3,7 @@
 
 pub(super) mod candidates;
 
-use super::job::{Job, Output, Product, Work};
+use super::job::{Job, Output, JobResult, Work};
 use super::{Case, Cluster, Tally};
 use slotlab_client_tools::client::ClientConfig;
 use slotlab_common::primitives::Millis;
@@ -34,7 +34,7 @@ pub struct Advice {
 }
 
 /// The recommended client options, and their measured effect.
-pub struct Confirmed<'a> {
+pub struct ConfirmedAdvice<'a> {
     pub client: &'a ClientConfig,
     /// The number of cases that needed advice, and of those in which the client now always recovers.
     pub(crate) cases: usize,
@@ -101,10 +101,10 @@ impl Advice {
     pub(super) fn accept(&mut self, cluster: &Cluster, Output { seed, index, result }: Output) {
         self.finished_runs += u64::from(matches!(self.stage, Stage::Confirming(_)));
         match result {
-            Ok(Product::Advised(client @ Some(_))) => {
+            Ok(JobResult::Advised(client @ Some(_))) => {
                 self.stage = Stage::Confirming(Arc::new(Cluster { client, ..cluster.clone() }));
             }
-            Ok(Product::Outcomes(outcomes)) => {
+            Ok(JobResult::Outcomes(outcomes)) => {
                 outcomes.into_iter().for_each(|outcome| _ = self.after[index].add(seed, outcome));
             }
             // Keep waiting for the other runs. The missing result will rule out the options.
@@ -127,7 +127,7 @@ impl Advice {
     }
 
     /// The options, if all their runs are done and they leave fewer problems.
-    pub fn confirmed(&self) -> Option<Confirmed<'_>> {
+    pub fn confirmed(&self) -> Option<ConfirmedAdvice<'_>> {
         let Stage::Confirming(cluster) = &self.stage else { return None };
         let is_complete = self.after.iter().map(Tally::runs).sum::<u64>() == self.progress().1;
         let helps =
@@ -136,7 +136,7 @@ impl Advice {
             self.cases.iter().zip(&self.after).filter(|(_, it)| !it.has_unrecovered_client());
         let runs = Tally::sum(recovered.clone().map(|(_, tally)| tally));
         let [.., longest] = runs.client_downtime().unwrap_or_default();
-        Some(Confirmed {
+        Some(ConfirmedAdvice {
             client: cluster.client.as_ref().filter(|_| is_complete && helps)?,
             cases: self.cases.iter().map(|(_, count)| count).sum(),
             recovered: recovered.map(|((_, count), _)| count).sum(),

@@ -41,8 +41,8 @@ impl FailureTest {
         let results: Vec<_> =
             spec.cases_in(cluster.as_ref()).into_iter().map(|it| (it, None)).collect();
         let setup =
-            cluster.filter(|_| unserved(world, &world.service()) == 0).map(|mut cluster| {
-                cluster.wait = if spec.needs_writers() { application_wait(world) } else { 0 };
+            cluster.filter(|_| unserved(world, &world.availability()) == 0).map(|mut cluster| {
+                cluster.wait_replicas = if spec.needs_writers() { application_wait(world) } else { 0 };
                 Box::new(Setup::new(world, cluster, spec.clone()))
             });
         let seeds = vec![(0, 0); results.len()];
@@ -80,8 +80,8 @@ impl FailureTest {
             if self.is_interleaved { open.min_by_key(|(_, it)| 0 < it.0) } else { open.next() };
         let Some(((failure, result), (seed, discarded))) = next else { return false };
         let ended = match &mut self.setup {
-            None => untried(&self.world, Reason::AlreadyDown),
-            Some(_) if failure.case.nodes.is_empty() => untried(&self.world, Reason::NoTarget),
+            None => untried_result(&self.world, Reason::AlreadyDown),
+            Some(_) if failure.case.nodes.is_empty() => untried_result(&self.world, Reason::NoTarget),
             Some(setup) => {
                 let start = || Box::new(Run::new(setup, &self.world, failure, *seed));
                 let run = self.run.get_or_insert_with(start);
@@ -139,7 +139,7 @@ impl FailureTest {
 }
 
 /// The result of a case that could not be run.
-fn untried(world: &World, reason: Reason) -> FailureResult {
+fn untried_result(world: &World, reason: Reason) -> FailureResult {
     let (diagnosis, now) = (Diagnosis::of(world), world.now());
     FailureResult { reason, diagnosis, seed: 0, actions: Vec::new(), fault_at: now, end: now }
 }

@@ -17,7 +17,7 @@ use std::collections::BTreeMap;
 /// The time from the death of a master to that of its successor.
 const SUCCESSOR_DELAY: Millis = Millis::from_s(60);
 /// The time after the cluster serves again by which a writer's last attempts on a lost node have timed out.
-const RECONNECT: Millis = Millis::from_s(3);
+const RECONNECT_TIME: Millis = Millis::from_s(3);
 const WRITE_INTERVAL: Millis = Millis(200);
 
 /// The state that all runs of a test share.
@@ -90,7 +90,7 @@ impl Run {
         let now = trial.world().now();
         trial.inject(cluster, case);
         let master = case.nodes.first().filter(|_| failure.kind == FailureKind::LossWithSuccessor);
-        let tag = master.and_then(|ix| cluster.member(*ix)?.tag.as_ref());
+        let tag = master.and_then(|ix| cluster.member(*ix)?.hash_tag.as_ref());
         Run {
             limits: Limits::new(cluster, trial.world(), &trial.impact),
             trial,
@@ -133,9 +133,9 @@ impl Run {
         self.was_down |= !self.trial.is_serving();
         match self.phase {
             Phase::Failing => {
-                match self.trial.decided(now.since(self.last_fault), &self.limits)?[..] {
+                match self.trial.final_causes(now.since(self.last_fault), &self.limits)?[..] {
                     [] if self.writers.is_empty() => self.phase = Phase::Recovered(now),
-                    [] => self.phase = Phase::Recovered(now + RECONNECT),
+                    [] => self.phase = Phase::Recovered(now + RECONNECT_TIME),
                     [Cause::WaitUnsatisfied(master)] => {
                         return Some(Reason::WaitFails(setup.cluster.name(master).into()));
                     }
@@ -160,10 +160,10 @@ impl Run {
     }
 
     fn kill_owner(&mut self, cluster: &Cluster, slot: Slot) {
-        let (service, gone) = (self.trial.world().service(), self.trial.impact.gone.clone());
+        let (service, gone) = (self.trial.world().availability(), self.trial.impact.unavailable.clone());
         let nodes = Vec::from_iter(service.of(slot).owner);
         self.trial.inject(cluster, &Case::new(Fault::Lose, Scope::Node, "", nodes));
-        self.trial.impact.gone.extend(gone);
+        self.trial.impact.unavailable.extend(gone);
         self.trial.impact.masters = service.owners();
     }
 
@@ -176,7 +176,7 @@ impl Run {
             return Some(Reason::LostKeys(lost));
         }
         if setup.spec.keeps_writes {
-            let all = clients::lost_writes(world, &self.trial.impact.gone)?;
+            let all = clients::lost_writes(world, &self.trial.impact.unavailable)?;
             if let lost @ 1.. = all.saturating_sub(self.earlier_lost_writes) {
                 return Some(Reason::LostWrites(lost));
             }
@@ -197,7 +197,7 @@ impl Run {
 /// its side of the partition, which is not returned.
 fn start_writers(cluster: &Cluster, copy: &mut Simulation, case: &Case) -> Vec<ClientId> {
     let affected = case.affected(cluster);
-    let outside = clients::outside(cluster, &copy.world, &affected);
+    let outside = clients::unaffected_place(cluster, &copy.world, &affected);
     let in_shard = |master: ContainerIx, ix: ContainerIx| {
         master == ix || cluster.replicas(master).any(|it| it == ix)
     };
@@ -208,16 +208,16 @@ fn start_writers(cluster: &Cluster, copy: &mut Simulation, case: &Case) -> Vec<C
         // A replica of another shard may migrate to this one and take it over.
         let others = cluster.members.iter().map(|it| it.ix).filter(|ix| !affected.contains(ix));
         let writer = Writer {
-            tag: master.tag.clone().unwrap_or_default(),
+            tag: master.hash_tag.clone().unwrap_or_default(),
             nodes: [master.ix].into_iter().chain(others).collect(),
             interval: WRITE_INTERVAL,
-            wait: cluster.wait,
+            wait: cluster.wait_replicas,
             credentials: cluster.config(master.ix).map(clients::credentials).unwrap_or_default(),
         };
-        writers.extend(copy.act(writer.start(outside), &mut ()).and_then(|done| done.client));
+        writers.extend(copy.apply_action(writer.start(outside), &mut ()).and_then(|done| done.client));
         if case.fault == Fault::Isolate && affected.contains(&master.ix) {
             let beside = Writer { nodes: vec![master.ix], ..writer };
-            copy.act(beside.start(Place::Container(master.ix)), &mut ());
+            copy.apply_action(beside.start(Place::Container(master.ix)), &mut ());
         }
     }
     writers

@@ -20,7 +20,7 @@ impl Driver for Simulation {
         &self.world
     }
     fn act(&mut self, action: Action) {
-        Simulation::act(self, action, &mut ());
+        Simulation::apply_action(self, action, &mut ());
     }
     fn advance(&mut self, span: Millis) {
         Simulation::advance(self, span, &mut ());

@@ -56,7 +56,7 @@ struct Layout {
     sites: Vec<Site>,
     zones: Vec<usize>,
     /// How many nodes of a shard must survive: one, and those that a write needs.
-    needed: usize,
+    min_survivors: usize,
 }
 
 /// How a layout breaks the rules.
@@ -105,7 +105,7 @@ impl Layout {
             domains,
             // A write needs the replicas that the client waits for (`cluster.wait`) or that `min-replicas-to-write`
             // demands, whichever is more.
-            needed: 1 + cluster.configs().map(to_write).fold(cluster.wait, u32::max) as usize,
+            min_survivors: 1 + cluster.configs().map(to_write).fold(cluster.wait_replicas, u32::max) as usize,
         }
     }
 
@@ -148,7 +148,7 @@ impl Layout {
     fn missing(&self, shard: &[usize], domain: usize) -> usize {
         let survivors = || shard.iter().filter(|node| !self.domains[**node].contains(&domain));
         let has_master = survivors().any(|it| *it == shard[0] || !self.no_failover.contains(it));
-        self.needed.saturating_sub(survivors().count()).max(usize::from(!has_master))
+        self.min_survivors.saturating_sub(survivors().count()).max(usize::from(!has_master))
     }
 
     fn fatal_domains(&self) -> usize {
@@ -164,12 +164,12 @@ impl Layout {
     }
 
     /// The layout after these moves, and how many of them weaken a shard. None if one is not possible.
-    fn after(&self, moves: &[Move]) -> Option<(Layout, usize)> {
+    fn after_moves(&self, moves: &[Move]) -> Option<(Layout, usize)> {
         let (mut layout, mut risks) = (self.clone(), 0);
         for change in moves {
             risks +=
                 usize::from(matches!(change, Move::Attach { node, .. } if layout.is_needed(*node)));
-            if !layout.make(*change) {
+            if !layout.apply_move(*change) {
                 return None;
             }
         }
@@ -185,7 +185,7 @@ impl Layout {
         domains.any(|domain| self.missing(shard, *domain) < self.missing(&rest, *domain))
     }
 
-    fn make(&mut self, change: Move) -> bool {
+    fn apply_move(&mut self, change: Move) -> bool {
         match change {
             Move::AllowFailover(node) => self.no_failover.retain(|it| *it != node),
             Move::Promote(node) | Move::Attach { node, .. } if self.no_failover.contains(&node) => {
@@ -281,7 +281,7 @@ impl Layout {
         let all =
             now.shards.iter().take(MAX_SHARDS_PER_ROUND).flat_map(|shard| candidates(self, *shard));
         let gain = |moves: Vec<Move>| {
-            let (after, _) = self.after(&moves).filter(|(_, risks)| *risks <= max_risks)?;
+            let (after, _) = self.after_moves(&moves).filter(|(_, risks)| *risks <= max_risks)?;
             Some((now.cost.checked_sub(after.violations().cost)?, moves))
         };
         let helpful = all.filter_map(gain).filter(|(gain, _)| 0 < *gain);
@@ -290,13 +290,13 @@ impl Layout {
 
     /// Removes the moves that later ones have made unnecessary. `None` if the moves together do not help.
     fn shortened(&self, mut moves: Vec<Move>) -> Option<Vec<Move>> {
-        let (layout, risks) = self.after(&moves)?;
+        let (layout, risks) = self.after_moves(&moves)?;
         let fatal = Some(layout.fatal_domains()).filter(|fatal| *fatal < self.fatal_domains())?;
         for index in (0..moves.len()).rev() {
             let shorter = [&moves[..index], &moves[index + 1..]].concat();
             // The move is dropped unless that increases the number of fatal domains (`it.0`) or of moves that weaken a
             // shard (`it.1`).
-            if self.after(&shorter).is_some_and(|it| it.0.fatal_domains() <= fatal && it.1 <= risks)
+            if self.after_moves(&shorter).is_some_and(|it| it.0.fatal_domains() <= fatal && it.1 <= risks)
             {
                 moves = shorter;
             }
@@ -312,7 +312,7 @@ pub(super) fn steps(cluster: &Cluster, shards: &Shards, may_add: bool) -> Vec<St
     let mut moves: Vec<Move> = start.no_failover.iter().copied().map(Move::AllowFailover).collect();
     let may_add_host = may_add && can_add_host(cluster);
     while moves.len() < MAX_MOVES + start.no_failover.len() {
-        let next = start.after(&moves).and_then(|(layout, _)| {
+        let next = start.after_moves(&moves).and_then(|(layout, _)| {
             layout
                 .best(Layout::commands, 0)
                 .or_else(|| layout.best(Layout::new_nodes, 0).filter(|_| may_add))
@@ -367,7 +367,7 @@ fn to_steps(
                 host.servers.push(ix(node));
             }
         }
-        if !layout.make(change) {
+        if !layout.apply_move(change) {
             return None;
         }
     }

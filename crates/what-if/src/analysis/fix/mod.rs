@@ -35,7 +35,7 @@ const STEPS_PER_SCRIPT: usize = 10;
 
 /// A cluster after a plan has been applied, with that plan.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub(super) struct Changed {
+pub(super) struct ChangedCluster {
     pub(super) cluster: Cluster,
     plan: Plan,
     /// The cluster on which the script started, and that script with its variables.
@@ -47,7 +47,7 @@ pub(super) fn find(
     cluster: &Cluster,
     settled: &Simulation,
     causes: &[Cause],
-) -> Result<Option<Changed>, Error> {
+) -> Result<Option<ChangedCluster>, Error> {
     let attempt = |may_add| {
         let steps = repairs::steps(cluster, &settled.world, causes, may_add);
         (!steps.is_empty()).then(|| change(cluster, &mut settled.clone(), steps)).transpose()
@@ -60,7 +60,7 @@ pub(super) fn with_replicas(
     cluster: &Cluster,
     settled: &Simulation,
     count: usize,
-) -> Result<Changed, Error> {
+) -> Result<ChangedCluster, Error> {
     let (mut steps, mut hosts) = (Vec::new(), cluster.hosts.clone());
     let mut indices = (cluster.spec.containers.len() as u16..).map(ContainerIx);
     let has_network = can_add_host(cluster);
@@ -85,7 +85,7 @@ pub(super) fn with_replicas(
     parts.try_fold(first, |changed, part| change(&changed.cluster, &mut copy, part.to_vec()))
 }
 
-fn change(cluster: &Cluster, copy: &mut Simulation, steps: Vec<Step>) -> Result<Changed, Error> {
+fn change(cluster: &Cluster, copy: &mut Simulation, steps: Vec<Step>) -> Result<ChangedCluster, Error> {
     let plan =
         Plan::new(cluster, &copy.world, steps).ok_or_else(|| rejection("what-if-fix-no-port"))?;
     let failed = |error| script_failure(cluster, &error);
@@ -104,7 +104,7 @@ fn change(cluster: &Cluster, copy: &mut Simulation, steps: Vec<Step>) -> Result<
             changed.runtime_settings.persist(setting.name());
         }
     }
-    Ok(Changed { cluster: changed, plan, start: (start, script) })
+    Ok(ChangedCluster { cluster: changed, plan, start: (start, script) })
 }
 
 fn is_user((name, _): &(String, String)) -> bool {
@@ -114,7 +114,7 @@ fn is_user((name, _): &(String, String)) -> bool {
 /// Copies the model node's ACL users to a new node. The script gives it hashed passwords, but the simulated clients
 /// need the plain ones.
 fn restore_users(cluster: &mut Cluster, node: &NewNode) {
-    let Some(model) = cluster.config(node.model) else { return };
+    let Some(model) = cluster.config(node.template) else { return };
     let users = model.others.clone().into_iter().filter(is_user);
     let Some(container) = cluster.spec.containers.get_mut(usize::from(node.ix.0)) else { return };
     let Program::Server(server) = &mut container.program else { return };

@@ -25,7 +25,7 @@ pub(crate) enum Launch {
 pub(crate) struct NewNode {
     pub(crate) ix: ContainerIx,
     /// The member whose settings it gets.
-    pub(crate) model: ContainerIx,
+    #[serde(rename = "model")] pub(crate) template: ContainerIx,
     pub(crate) host: Host,
     pub(crate) launch: Launch,
     /// The variable of the script that holds its address.
@@ -47,7 +47,7 @@ impl NewNode {
         let mut all: Vec<NewNode> = Vec::new();
         for step in steps {
             if let Step::Add { node, master, host } = step {
-                let model = all.iter().find(|it| it.ix == *master).map_or(*master, |it| it.model);
+                let model = all.iter().find(|it| it.ix == *master).map_or(*master, |it| it.template);
                 all.push(NewNode::new(cluster, *node, model, host, &all)?);
             }
         }
@@ -57,13 +57,13 @@ impl NewNode {
     fn new(
         cluster: &Cluster,
         ix: ContainerIx,
-        model: ContainerIx,
+        template: ContainerIx,
         host: &Host,
         earlier: &[NewNode],
     ) -> Option<NewNode> {
         let spec = &cluster.spec;
         let members = || host.servers.iter().copied().filter(|ix| cluster.member(*ix).is_some());
-        let (beside, is_new_host) = (members().next().unwrap_or(model), members().next().is_none());
+        let (beside, is_new_host) = (members().next().unwrap_or(template), members().next().is_none());
         let (owner, is_loopback) = (network_owner(spec, beside), uses_loopback(cluster));
         let launch = match (uses_docker(cluster), is_loopback || owner.is_none()) {
             (true, _) => Launch::Container,
@@ -85,20 +85,20 @@ impl NewNode {
             None => None,
         };
         let announced = cluster.config(beside)?.announce_ip.clone();
-        let announced = announced.filter(|it| it.parse().is_ok_and(|ip| spec.host.contains(&ip)));
+        let announced = announced.filter(|it| it.parse().is_ok_and(|ip| spec.host_addresses.contains(&ip)));
         let port = if is_loopback || owner.is_none() || announced.is_some() {
             free_port(spec, earlier, &|_| true)?
         } else if launch == Launch::Manual && !host.servers.is_empty() {
             let is_beside = |it| host.servers.contains(&it) || ip.is_some() && listed(it) == ip;
             free_port(spec, earlier, &is_beside)?
         } else {
-            cluster.config(model)?.port
+            cluster.config(template)?.port
         };
         let names = (1..u16::MAX).map(|number| format!("redis-new-{number}"));
         let container = names.filter(|name| spec.find(name).is_none()).nth(earlier.len())?;
         Some(NewNode {
             ix,
-            model,
+            template,
             host: Host { servers: vec![ix], ..host.clone() },
             launch,
             variable: format!("NEW_NODE_{}", earlier.len() + 1),
@@ -147,7 +147,7 @@ fn network_of(spec: &Spec, owner: ContainerIx, is_shared: bool) -> Option<String
     if is_shared {
         return Some(format!("container:{}", spec.container(owner)?.name));
     }
-    let (network, _) = home(spec, owner)?.addresses.first()?;
+    let (network, _) = namespace_of(spec, owner)?.addresses.first()?;
     Some(spec.networks.get(usize::from(network.0))?.name.clone())
 }
 
@@ -166,14 +166,14 @@ fn free_port(
     (highest..=last).chain(6379..=last).find(|port| is_free(*port) && is_free(port + BUS_OFFSET))
 }
 
-pub(super) fn home(spec: &Spec, ix: ContainerIx) -> Option<&Namespace> {
+pub(super) fn namespace_of(spec: &Spec, ix: ContainerIx) -> Option<&Namespace> {
     spec.namespaces.get(usize::from(namespace(spec, ix)?.0))
 }
 
 /// Whether the user reaches the nodes with `docker exec`.
 pub(super) fn uses_docker(cluster: &Cluster) -> bool {
-    // As in `Spec::is_plain`: only a process of the user's machine has such a name.
-    let is_process = |it: &Container| it.inside.is_none() && it.name.contains(':');
+    // As in `Spec::is_host_only`: only a process of the user's machine has such a name.
+    let is_process = |it: &Container| it.parent.is_none() && it.name.contains(':');
     !cluster.is_pasted() && !cluster.spec.containers.iter().any(is_process)
 }
 
@@ -190,17 +190,17 @@ fn uses_loopback(cluster: &Cluster) -> bool {
     let spec = &cluster.spec;
     let first = cluster.masters().next().map(|master| master.ix);
     let own_file = || spec.servers().find(|(ix, _)| Some(*ix) == first)?.1.nodes_conf.as_deref();
-    let lines = own_file().or(spec.known.as_deref()).unwrap_or_default().lines();
+    let lines = own_file().or(spec.shared_nodes_conf.as_deref()).unwrap_or_default().lines();
     let mut nodes = lines.filter_map(|line| line.parse::<NodeLine>().ok());
     nodes.any(|node| node.address.ip.parse().is_ok_and(|ip: Ipv4Addr| ip.is_loopback()))
 }
 
 /// Whether a new host could reach the nodes. It cannot if they know each other by one machine's loopback address.
 pub(in crate::analysis) fn can_add_host(cluster: &Cluster) -> bool {
-    match cluster.masters().next().and_then(|first| home(&cluster.spec, first.ix)) {
+    match cluster.masters().next().and_then(|first| namespace_of(&cluster.spec, first.ix)) {
         Some(home) if home.owner.is_some() => !home.addresses.is_empty() && !uses_loopback(cluster),
         // Servers that bind different loopback addresses already stand in for separate hosts.
-        _ => !cluster.spec.is_plain() && 1 < cluster.hosts.len(),
+        _ => !cluster.spec.is_host_only() && 1 < cluster.hosts.len(),
     }
 }
 

@@ -66,7 +66,7 @@ impl Plan {
     pub(super) fn script(&self, text: &str, world: &World) -> Result<Script, ScriptError> {
         let known = self.variables.iter().filter(|it| world.server(it.node).is_some());
         let addresses =
-            known.map(|it| (&*it.name, world.door_from(Place::Host, it.node).to_string()));
+            known.map(|it| (&*it.name, world.entry_address(Place::Host, it.node).to_string()));
         let login = world.node(self.entry).map(|it| credentials(it.config())).unwrap_or_default();
         let export =
             |(name, value): (&str, String)| format!("export {name}={}; ", for_shell(&value));

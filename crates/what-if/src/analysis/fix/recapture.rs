@@ -19,7 +19,7 @@ impl Cluster {
         }
         Ok(Cluster {
             write_rate: self.write_rate,
-            wait: self.wait,
+            wait_replicas: self.wait_replicas,
             client: self.client.clone(),
             stopped_owners: self.stopped_owners.clone(),
             assumed: self.assumed.clone(),
@@ -50,7 +50,7 @@ impl Cluster {
     /// The host of a server on the user's machine, where loopback addresses stand for hosts.
     fn host_by_address(&self, world: &World, ix: ContainerIx) -> Option<Host> {
         let address =
-            |ix| network_owner(world.spec(), ix).is_none().then(|| *world.front_door(ix).ip());
+            |ix| network_owner(world.spec(), ix).is_none().then(|| *world.local_address(ix).ip());
         let own = address(ix).filter(|_| self.is_pasted())?;
         let known =
             self.hosts.iter().find(|it| it.servers.iter().any(|ix| address(*ix) == Some(own)));
@@ -65,7 +65,7 @@ impl Cluster {
         match (listing::address(spec, ix), network_owner(spec, ix), alone) {
             (Some((host, port)), ..) => Some(format!("{host}:{port}")),
             _ if uses_docker(self) => Some(spec.container(ix)?.service.clone()),
-            (_, None, _) => self.is_pasted().then(|| world.front_door(ix).to_string()),
+            (_, None, _) => self.is_pasted().then(|| world.local_address(ix).to_string()),
             (.., Some(host)) => Some(host.name.clone()),
             (.., None) => Some(spec.container(ix)?.service.clone()),
         }

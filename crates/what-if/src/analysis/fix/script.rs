@@ -4,7 +4,7 @@
 //! The script never contains a password, and contains the user's text only as quoted words.
 
 use super::functions as bash;
-use super::new_node::{Launch, NewNode, home, uses_docker};
+use super::new_node::{Launch, NewNode, namespace_of, uses_docker};
 use super::step::{Setting, Shards, Step};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::quote::for_shell;
@@ -52,8 +52,8 @@ impl<'a> ScriptBuilder<'a> {
     fn name_containers(&mut self) {
         let (spec, world) = (&self.cluster.spec, self.world);
         let old = self.cluster.members.iter().filter_map(|member| {
-            let outer = spec.container(spec.container(member.ix)?.inside.unwrap_or(member.ix))?;
-            let address = world.front_door(member.ix);
+            let outer = spec.container(spec.container(member.ix)?.parent.unwrap_or(member.ix))?;
+            let address = world.local_address(member.ix);
             Some((member.ix, &outer.name, *address.ip(), address.port()))
         });
         let new = self.new_nodes.iter();
@@ -72,11 +72,11 @@ impl<'a> ScriptBuilder<'a> {
     fn name_addresses(&mut self) {
         let spec = &self.cluster.spec;
         for ix in self.cluster.members.iter().map(|member| member.ix) {
-            let simulated = self.world.door_from(Place::Host, ix);
+            let simulated = self.world.entry_address(Place::Host, ix);
             let simulated = (simulated.ip().to_string(), simulated.port());
             let listed = listing::address(spec, ix).unwrap_or_else(|| simulated.clone());
             let address = format!("{}:{}", listed.0.trim_matches(['[', ']']), listed.1);
-            if listed == simulated || home(spec, ix).is_some_and(|it| it.names.contains(&listed.0))
+            if listed == simulated || namespace_of(spec, ix).is_some_and(|it| it.names.contains(&listed.0))
             {
                 self.words.insert(ix, for_shell(&address));
             } else {
@@ -109,7 +109,7 @@ impl<'a> ScriptBuilder<'a> {
         let mut shards = Shards::new(self.cluster, self.world);
         let mut members: Vec<ContainerIx> = self.cluster.members.iter().map(|it| it.ix).collect();
         let mut text = bash::HEADER.to_owned();
-        if sets(steps, Setting::MasterAuth) {
+        if has_set_step(steps, Setting::MasterAuth) {
             text += bash::MASTER_AUTH;
         }
         for AddressVariable { name, default, .. } in &self.variables {
@@ -153,11 +153,11 @@ impl<'a> ScriptBuilder<'a> {
             (launches(Launch::Process) || launches(Launch::Container), &read_settings),
             (launches(Launch::Process), bash::START),
             (!self.new_nodes.is_empty(), bash::CHECK_NEW),
-            (sets(steps, Setting::AppendOnly), bash::ENABLE_AOF),
+            (has_set_step(steps, Setting::AppendOnly), bash::ENABLE_AOF),
             (meets || any(|it| matches!(it, Step::CloseSlots { .. })), bash::ADDRESS_OF),
             (meets, &meet),
             (replicates || fails_over, bash::WAIT_FOR_REPLICA),
-            (replicates || sets(steps, Setting::AllowFailover), bash::ALLOW_FAILOVER),
+            (replicates || has_set_step(steps, Setting::AllowFailover), bash::ALLOW_FAILOVER),
             (replicates, bash::REPLICATE),
             (fails_over, bash::FAILOVER),
         ];
@@ -196,7 +196,7 @@ impl<'a> ScriptBuilder<'a> {
         let start = match node.launch {
             Launch::Manual => return check,
             Launch::Process => {
-                self.call("read_settings", &[node.model]) + &self.call("start", &[node.ix])
+                self.call("read_settings", &[node.template]) + &self.call("start", &[node.ix])
             }
             Launch::Container => self.docker_run(node),
         };
@@ -207,9 +207,9 @@ impl<'a> ScriptBuilder<'a> {
         let quoted =
             |words: Vec<String>| words.iter().map(|it| for_shell(it)).collect::<Vec<_>>().join(" ");
         let [docker, server] = node.options(self.cluster.is_pasted()).map(quoted);
-        let profile = self.cluster.config(node.model).map(|it| it.profile()).unwrap_or_default();
+        let profile = self.cluster.config(node.template).map(|it| it.profile()).unwrap_or_default();
         let repository = profile.image().split(':').next().unwrap_or_default();
-        let (model, product) = (&self.words[&node.model], profile.product().to_lowercase());
+        let (model, product) = (&self.words[&node.template], profile.product().to_lowercase());
         format!(
             "read_settings {model}\n\
              version=$(field {model} server {product}_version)\n\
@@ -280,6 +280,6 @@ impl<'a> ScriptBuilder<'a> {
     }
 }
 
-fn sets(steps: &[Step], wanted: Setting) -> bool {
+fn has_set_step(steps: &[Step], wanted: Setting) -> bool {
     steps.iter().any(|step| matches!(step, Step::Set { setting, .. } if *setting == wanted))
 }

@@ -1,7 +1,7 @@
 //! Verifies a fix by rehearsing its script, and then running the same report on the changed cluster.
 
 use super::plan::Plan;
-use super::{Changed, rejection, script_failure};
+use super::{ChangedCluster, rejection, script_failure};
 use crate::analysis::job::{Work, total_time};
 use crate::analysis::{Analysis, Case, Cluster, Error, Job, Output, Rehearsal, Report, equivalence};
 use std::time::Duration;
@@ -38,7 +38,7 @@ pub struct Fix {
 }
 
 impl FixState {
-    pub(in crate::analysis) fn verifying(original: &Report, changed: Changed) -> FixState {
+    pub(in crate::analysis) fn verifying(original: &Report, changed: ChangedCluster) -> FixState {
         match Fix::new(original, changed) {
             Ok(fix) => FixState::Found(Box::new(fix)),
             Err(error) => FixState::NotFound(Some(error)),
@@ -51,7 +51,7 @@ impl FixState {
 }
 
 impl Fix {
-    fn new(original: &Report, Changed { cluster, plan, start }: Changed) -> Result<Fix, Error> {
+    fn new(original: &Report, ChangedCluster { cluster, plan, start }: ChangedCluster) -> Result<Fix, Error> {
         let time = time_per_seed(&cluster, &plan);
         let seeds = (USUAL_TIME.as_millis() / time.as_millis().max(1)).clamp(1, MAX_SEEDS);
         // The script is judged by what it does to the cluster.

@@ -1,8 +1,8 @@
 //! Extends the diagnosis of a simulated copy with the faults that only the pasted text shows. Causes are listed before
 //! their consequences.
 
-use super::listed::{View, initial_view, listed};
-use slotlab_engine::diagnosis::{Cause, Diagnosis, Evidence, Finding, Statement, Waiting};
+use super::listed::{View, initial_view, listed_server};
+use slotlab_engine::diagnosis::{Cause, Diagnosis, Evidence, Finding, Statement, SelfRecovery};
 use slotlab_common::model::message::Flags;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::model::variables::gaps::ListingGap as Gap;
@@ -34,17 +34,17 @@ struct Faults {
 impl Faults {
     fn add(&mut self, world: &World, node: ContainerIx, fault: ListedFault) {
         let nodes = vec![node];
-        let mut reports = |cause, field, waiting| {
-            let evidence = vec![Evidence { node, says: Statement::Reports(field) }];
-            self.others.push(Finding { cause, evidence, waiting });
+        let mut reports = |cause, field, self_recovery| {
+            let evidence = vec![Evidence { node, statement: Statement::Reports(field) }];
+            self.others.push(Finding { cause, evidence, self_recovery });
         };
         match fault {
-            ListedFault::FailedSave(it) => reports(Cause::FailedSave { nodes }, it, Waiting::No),
+            ListedFault::FailedSave(it) => reports(Cause::FailedSave { nodes }, it, SelfRecovery::No),
             ListedFault::MemoryFull(it) => {
-                reports(Cause::MemoryFull { nodes }, it, Waiting::Uncertain)
+                reports(Cause::MemoryFull { nodes }, it, SelfRecovery::Uncertain)
             }
             ListedFault::WritesPaused(it) => {
-                reports(Cause::WritesPaused { masters: nodes }, it, Waiting::Uncertain)
+                reports(Cause::WritesPaused { masters: nodes }, it, SelfRecovery::Uncertain)
             }
             ListedFault::WrongAddress(announced) => {
                 self.roots.push(Cause::WrongAddress { node, announced })
@@ -68,14 +68,14 @@ impl Faults {
 pub(super) fn add(world: &World, views: &[View], diagnosis: &mut Diagnosis) {
     let (spec, mut faults) = (world.spec(), Faults::default());
     for (node, _) in spec.servers() {
-        listed(spec, node).faults.into_iter().for_each(|fault| faults.add(world, node, fault));
+        listed_server(spec, node).faults.into_iter().for_each(|fault| faults.add(world, node, fault));
     }
     let Faults { mut roots, mut others, partitioned, not_members, without_pod } = faults;
     if roots.is_empty() && !partitioned.is_empty() {
         let nodes = minority(world, views, &partitioned);
         roots.push(Cause::Partition { nodes, is_one_way: false });
     }
-    let nodes = Vec::from_iter(world.container_ixs().filter(|ix| listed(spec, *ix).is_cut_off));
+    let nodes = Vec::from_iter(world.container_ixs().filter(|ix| listed_server(spec, *ix).is_cut_off));
     // Gossip may reconnect the copy's nodes.
     if roots.is_empty() && !nodes.is_empty() && !diagnosis.is_down {
         roots.push(Cause::Unreachable { nodes });
@@ -83,7 +83,7 @@ pub(super) fn add(world: &World, views: &[View], diagnosis: &mut Diagnosis) {
     let findings = &mut diagnosis.findings;
     findings.retain(|it| match &it.cause {
         // The copy invents the view of a node without an address, so that view is no evidence.
-        Cause::NoAddress { node, .. } => !listed(spec, *node).has_no_address,
+        Cause::NoAddress { node, .. } => !listed_server(spec, *node).has_no_address,
         Cause::OpenSlot { .. } | Cause::UncoveredSlots { .. } => true,
         Cause::FailingOver { .. } | Cause::NotReplaced { .. } => roots.is_empty(),
         cause => roots.is_empty() || cause.nodes().iter().any(|ix| !world.is_up(*ix)),
@@ -93,16 +93,16 @@ pub(super) fn add(world: &World, views: &[View], diagnosis: &mut Diagnosis) {
     }
     if !not_members.is_empty() {
         let cause = Cause::NotMember { nodes: not_members };
-        if spec.servers().any(|(ix, _)| listed(spec, ix).has_no_address) {
+        if spec.servers().any(|(ix, _)| listed_server(spec, ix).has_no_address) {
             roots.push(cause);
         } else {
-            others.push(finding(cause, Waiting::No));
+            others.push(finding(cause, SelfRecovery::No));
         }
     }
     let roots = roots.into_iter().map(|cause| match cause {
         // Real nodes accept a forgotten one again after 60 s, when its replica may be too stale.
-        Cause::Forgotten { .. } => finding(cause, Waiting::Uncertain),
-        _ => finding(cause, Waiting::No),
+        Cause::Forgotten { .. } => finding(cause, SelfRecovery::Uncertain),
+        _ => finding(cause, SelfRecovery::No),
     });
     let mut first = Vec::from_iter(roots);
     if diagnosis.is_down {
@@ -110,7 +110,7 @@ pub(super) fn add(world: &World, views: &[View], diagnosis: &mut Diagnosis) {
     } else {
         first.extend(others)
     }
-    diagnosis.waiting = first.iter().map(|it| it.waiting).max().unwrap_or(diagnosis.waiting);
+    diagnosis.self_recovery = first.iter().map(|it| it.self_recovery).max().unwrap_or(diagnosis.self_recovery);
     findings.splice(..0, first);
 }
 
@@ -127,8 +127,8 @@ pub(super) fn add_gaps(gaps: Vec<(Gap, String)>, diagnosis: &mut Diagnosis) {
             _ => has_outage && CONSEQUENCES.contains(&gap),
         };
         if !is_explained {
-            diagnosis.findings.push(finding(Cause::Gap { gap, detail }, Waiting::Uncertain));
-            diagnosis.waiting = diagnosis.waiting.max(Waiting::Uncertain);
+            diagnosis.findings.push(finding(Cause::Gap { gap, detail }, SelfRecovery::Uncertain));
+            diagnosis.self_recovery = diagnosis.self_recovery.max(SelfRecovery::Uncertain);
         }
     }
 }
@@ -149,8 +149,8 @@ fn refuses_writes(cause: &Cause) -> bool {
     )
 }
 
-fn finding(cause: Cause, waiting: Waiting) -> Finding {
-    Finding { cause, evidence: Vec::new(), waiting }
+fn finding(cause: Cause, self_recovery: SelfRecovery) -> Finding {
+    Finding { cause, evidence: Vec::new(), self_recovery }
 }
 
 /// Those of the `partitioned` nodes that are suspected by the node which reaches the most masters.

@@ -2,7 +2,7 @@
 
 use super::Outage;
 use slotlab_client_tools::compose::{Diagnostic, Severity};
-use slotlab_engine::diagnosis::Waiting;
+use slotlab_engine::diagnosis::SelfRecovery;
 use slotlab_common::i18n::{Lang, text};
 use crate::analysis::Error;
 use crate::analysis::remedy::Remedies;
@@ -102,7 +102,7 @@ impl Findings {
             "headline": self.headline(lang),
             "down": outage.filter(|it| it.is_reproduced()).map(Outage::is_down),
             "findings": self.entries(lang),
-            "waiting_helps": outage.map_or(Waiting::No, |it| it.diagnosis.waiting).name(),
+            "waiting_helps": outage.map_or(SelfRecovery::No, |it| it.diagnosis.self_recovery).name(),
             "remedies": remedies,
             "assumptions": outage.map(|it| it.assumptions(lang)).unwrap_or_default(),
             "next_step": sentences.last(),

@@ -16,7 +16,7 @@ pub(super) type View = (ContainerIx, Topology);
 /// A node's display name: `host:port` as listed, the start of its ID if it has no address, or else the name of its
 /// service.
 pub(crate) fn name(spec: &Spec, ix: ContainerIx) -> String {
-    if listed(spec, ix).has_no_address
+    if listed_server(spec, ix).has_no_address
         && let Some(id) = initial_view(spec, ix).myself().map(|it| it.id.to_string())
     {
         return id[..8].to_owned();
@@ -34,13 +34,13 @@ pub(super) fn evidence(world: &World, views: &[View], finding: &Finding) -> Vec<
     evidence
 }
 
-pub(super) fn listed(spec: &Spec, ix: ContainerIx) -> ListedServer {
+pub(super) fn listed_server(spec: &Spec, ix: ContainerIx) -> ListedServer {
     spec.container(ix).map(ListedServer::of).unwrap_or_default()
 }
 
 pub(super) fn initial_view(spec: &Spec, ix: ContainerIx) -> Topology {
     let own = spec.servers().find(|it| it.0 == ix).and_then(|it| it.1.nodes_conf.as_deref());
-    let lines = own.or(spec.known.as_deref()).unwrap_or_default().lines();
+    let lines = own.or(spec.shared_nodes_conf.as_deref()).unwrap_or_default().lines();
     Topology { nodes: lines.filter_map(|line| line.parse().ok()).collect() }
 }
 
@@ -58,7 +58,7 @@ fn flags(world: &World, views: &[View], finding: &Finding) -> Vec<Evidence> {
             let line = |ix: ContainerIx| view.node(world.node_id(ix)?);
             let has_flag = |ix: &ContainerIx| line(*ix).is_some_and(|it| it.flags.has(flag));
             let peers: Vec<ContainerIx> = concerned.iter().copied().filter(has_flag).collect();
-            (!peers.is_empty()).then(|| Evidence { node: *node, says: statement(peers) })
+            (!peers.is_empty()).then(|| Evidence { node: *node, statement: statement(peers) })
         })
     };
     let all = [
@@ -71,8 +71,8 @@ fn flags(world: &World, views: &[View], finding: &Finding) -> Vec<Evidence> {
 
 /// Keeps a piece of evidence from the copy only if the pasted text confirms it, and attributes it to a node whose
 /// output shows it.
-fn confirmed(spec: &Spec, views: &[View], Evidence { node, says }: &Evidence) -> Option<Evidence> {
-    let (own, mut says) = (listed(spec, *node), says.clone());
+fn confirmed(spec: &Spec, views: &[View], Evidence { node, statement: says }: &Evidence) -> Option<Evidence> {
+    let (own, mut says) = (listed_server(spec, *node), says.clone());
     let node = match says {
         Statement::ListsNoReplica(_) => views.first()?.0,
         Statement::Reports(_) => *node,
@@ -102,5 +102,5 @@ fn confirmed(spec: &Spec, views: &[View], Evidence { node, says }: &Evidence) ->
         | Statement::StateFail
         | Statement::GoodReplicas(_) => return None,
     };
-    Some(Evidence { node, says })
+    Some(Evidence { node, statement: says })
 }

@@ -18,7 +18,7 @@ use super::service::DowntimeMeter;
 use super::settings::client::is_client_setting;
 use super::settings::{LATENCY, SERVER, WAIT, WRITE_RATE, configure};
 use super::simulation::wait_for;
-use slotlab_engine::diagnosis::{Cause, Diagnosis, Waiting};
+use slotlab_engine::diagnosis::{Cause, Diagnosis, SelfRecovery};
 use slotlab_common::model::Spec;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::{Millis, Slot};
@@ -45,7 +45,7 @@ impl Outage {
     pub fn of(world: &World) -> Option<Outage> {
         let spec = world.spec();
         let (mut world, mut diagnosis) = (world.clone(), Diagnosis::of(world));
-        if world.service().owners().is_empty() {
+        if world.availability().owners().is_empty() {
             return None;
         }
         let is_pasted = super::is_pasted(spec);
@@ -85,7 +85,7 @@ impl Outage {
 
     /// How many slots take no writes once every node has noticed the failure.
     fn slots_down(&self) -> u32 {
-        let (world, spans) = (&self.world, self.world.service().spans);
+        let (world, spans) = (&self.world, self.world.availability().spans);
         let is_unnoticed = |ix: ContainerIx| {
             let mut causes = self.diagnosis.causes();
             causes.any(|it| matches!(it, Cause::NotDetected { master, .. } if *master == ix))
@@ -94,10 +94,10 @@ impl Outage {
         let is_covered = spans.iter().all(|it| it.owner.is_some_and(seems_up));
         let stops_all = !is_covered && world.nodes().all(|it| it.1.config().require_full_coverage)
             || self.diagnosis.causes().any(|it| matches!(it, Cause::NoMajority { .. }));
-        if stops_all && self.diagnosis.waiting != Waiting::Yes {
+        if stops_all && self.diagnosis.self_recovery != SelfRecovery::Yes {
             return Slot::COUNT.into();
         }
-        DowntimeMeter::new(world, 0).unserved
+        DowntimeMeter::new(world, 0).unserved_slots
     }
 }
 
@@ -116,7 +116,7 @@ pub fn with_settings(spec: &Spec, settings: &[(String, String)]) -> Option<Spec>
 /// a failover would happen meanwhile.
 fn after_startup(world: World) -> World {
     let mut later = world.clone();
-    wait_for(&mut later, SYNC_TIMEOUT, |it| !it.is_copying());
+    wait_for(&mut later, SYNC_TIMEOUT, |it| !it.is_syncing());
     later.run_until(later.now() + STARTUP, &mut ());
-    if later.service().owners() == world.service().owners() { later } else { world }
+    if later.availability().owners() == world.availability().owners() { later } else { world }
 }

@@ -2,8 +2,8 @@
 //! fact or the copy does not reproduce the fault.
 
 use super::faults::is_only_in_text;
-use super::listed::{initial_view, listed};
-use slotlab_engine::diagnosis::{Cause, Diagnosis, Wording};
+use super::listed::{initial_view, listed_server};
+use slotlab_engine::diagnosis::{Cause, Diagnosis, DiagnosisFormatter};
 use slotlab_common::i18n::{text, word};
 use slotlab_common::model::Spec;
 use slotlab_common::model::message::Flags;
@@ -64,7 +64,7 @@ impl NextStep {
     /// The possible causes, the usual remedies, and last the step itself.
     pub fn sentences(
         self,
-        wording: Wording<'_>,
+        wording: DiagnosisFormatter<'_>,
         spec: &Spec,
         diagnosis: &Diagnosis,
     ) -> Vec<String> {
@@ -94,7 +94,7 @@ impl NextStep {
     pub fn command(self, spec: &Spec) -> Option<String> {
         matches!(self, NextStep::Collect | NextStep::CheckSilentNodes).then(|| {
             let address = |(ix, _)| {
-                let server = Some(listed(spec, ix)).filter(|it| !it.has_no_address)?;
+                let server = Some(listed_server(spec, ix)).filter(|it| !it.has_no_address)?;
                 let (host, port) = listing::address(spec, ix)?;
                 let pod = server.faults.iter().find_map(|fault| match fault {
                     ListedFault::NoPod(ip) => Some(ip),
@@ -135,17 +135,17 @@ fn shows_all_candidates(spec: &Spec, cause: &Cause) -> bool {
     };
     let is_replica = |ix| own_line(ix).is_none_or(|it| it.master == Some(id));
     replicas.iter().all(marks_failed)
-        && spec.servers().all(|(ix, _)| listed(spec, ix).has_info || !is_replica(ix))
+        && spec.servers().all(|(ix, _)| listed_server(spec, ix).has_info || !is_replica(ix))
 }
 
 /// Whether the nodes that neither answered nor refused the connection are enough for a working cluster.
 fn may_serve_elsewhere(spec: &Spec) -> bool {
-    let Some((asked, server)) = spec.servers().find(|it| listed(spec, it.0).has_view) else {
+    let Some((asked, server)) = spec.servers().find(|it| listed_server(spec, it.0).has_view) else {
         return false;
     };
     let view = initial_view(spec, asked);
     let may_run = spec.servers().filter(|(ix, _)| {
-        let server = listed(spec, *ix);
+        let server = listed_server(spec, *ix);
         is_listed_down(spec, *ix) && !server.is_refused && !server.has_no_address
     });
     let id = |(ix, server): (_, &Server)| {
@@ -167,13 +167,13 @@ fn may_have_better_files(spec: &Spec, cause: &Cause) -> bool {
 
 /// Whether the text lists a node as failed or suspected, so that its copy begins stopped.
 pub fn is_listed_down(spec: &Spec, ix: ContainerIx) -> bool {
-    spec.container(ix).is_some_and(|it| it.down)
+    spec.container(ix).is_some_and(|it| it.starts_stopped)
 }
 
 /// The nodes whose output is still needed. If a majority of the masters answered, the nodes that they cannot reach are
 /// not needed, because those cannot take writes. With only a minority, the others may be serving behind a partition.
 fn missing_output(spec: &Spec) -> Vec<ContainerIx> {
-    let servers: Vec<_> = spec.servers().map(|(ix, _)| (ix, listed(spec, ix))).collect();
+    let servers: Vec<_> = spec.servers().map(|(ix, _)| (ix, listed_server(spec, ix))).collect();
     let (mut masters, mut answering) = (0, 0);
     for view in servers.iter().filter(|it| it.1.has_view).map(|it| initial_view(spec, it.0)) {
         masters = masters.max(view.nodes.iter().filter(|it| !it.slots.is_empty()).count());
@@ -189,10 +189,10 @@ fn missing_output(spec: &Spec) -> Vec<ContainerIx> {
     missing.map(|(ix, _)| ix).collect()
 }
 
-fn possible_causes(wording: Wording<'_>, spec: &Spec, diagnosis: &Diagnosis) -> Vec<String> {
+fn possible_causes(wording: DiagnosisFormatter<'_>, spec: &Spec, diagnosis: &Diagnosis) -> Vec<String> {
     let named: Vec<ContainerIx> = diagnosis.causes().flat_map(Cause::nodes).collect();
     let nodes = || spec.servers().map(|(ix, _)| ix).filter(|ix| named.contains(ix));
-    let lacks_address = |ix: &ContainerIx| listed(spec, *ix).has_no_address;
+    let lacks_address = |ix: &ContainerIx| listed_server(spec, *ix).has_no_address;
     let silent = nodes().filter(|ix| is_listed_down(spec, *ix) && !lacks_address(ix));
     let groups: [(&str, Vec<ContainerIx>); 2] = [
         ("outage-possible", silent.collect()),

@@ -3,7 +3,7 @@
 use super::faults::is_only_in_text;
 use super::findings::{Entry, Quote};
 use super::{Outage, listed};
-use slotlab_engine::diagnosis::{Cause, Evidence, Finding, Wording};
+use slotlab_engine::diagnosis::{Cause, Evidence, Finding, DiagnosisFormatter};
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_client_tools::paste::stored_gaps::outage_assumptions;
@@ -17,7 +17,7 @@ impl Outage {
     /// A summary of how much is down, the kinds of causes, and whether waiting helps. `None` if the only findings are
     /// reasons to withhold a verdict.
     pub(super) fn state(&self, lang: Lang) -> Option<String> {
-        let wording = Wording { lang, name: &self.names() };
+        let wording = DiagnosisFormatter { lang, name: &self.names() };
         let causes = self.diagnosis.causes().filter(|it| !matches!(it, Cause::Gap { .. }));
         let mut titles = Vec::new();
         for mut title in causes.map(|cause| wording.title(cause)) {
@@ -36,7 +36,7 @@ impl Outage {
             _ => "outage-state.partly",
         };
         let args = [("count", u64::from(count).into()), ("causes", titles.join(", ").into())];
-        Some(format!("{} {}", text(lang, id, &args), wording.waiting(self.diagnosis.waiting)))
+        Some(format!("{} {}", text(lang, id, &args), wording.self_recovery(self.diagnosis.self_recovery)))
     }
 
     /// Whether the copy shows how much of the real cluster is down.
@@ -53,7 +53,7 @@ impl Outage {
 
     pub(super) fn entries(&self, lang: Lang) -> Vec<Entry> {
         let name = self.names();
-        let wording = Wording { lang, name: &name };
+        let wording = DiagnosisFormatter { lang, name: &name };
         let quote = |it: &Evidence| Quote {
             node: name(it.node),
             command: it.command(),
@@ -71,7 +71,7 @@ impl Outage {
     /// The sentences and the command that take the place of remedies.
     pub(super) fn instructions(&self, lang: Lang) -> Option<(Vec<String>, Option<String>)> {
         let (step, spec) = (self.next_step?, self.world.spec());
-        let wording = Wording { lang, name: &self.names() };
+        let wording = DiagnosisFormatter { lang, name: &self.names() };
         Some((step.sentences(wording, spec, &self.diagnosis), step.command(spec)))
     }
 
@@ -103,9 +103,9 @@ impl Outage {
                 (ip.to_string(), self.world.server(ix).map_or(0, |it| it.config.port))
             })
         };
-        let has_docker = self.source == Source::Project && !spec.is_plain();
+        let has_docker = self.source == Source::Project && !spec.is_host_only();
         let container = |ix| {
-            let outer = spec.container(spec.container(ix)?.inside.unwrap_or(ix))?;
+            let outer = spec.container(spec.container(ix)?.parent.unwrap_or(ix))?;
             has_docker.then(|| outer.name.clone())
         };
         write(&Shell { address: &address, container: &container })

@@ -1,8 +1,8 @@
 //! Diagnoses a pasted cluster, for both the page and the command line.
 
-use super::listed::{View, evidence, initial_view, listed};
+use super::listed::{View, evidence, initial_view, listed_server};
 use super::{faults, next_step};
-use slotlab_engine::diagnosis::{Cause, Diagnosis, Waiting};
+use slotlab_engine::diagnosis::{Cause, Diagnosis, SelfRecovery};
 use slotlab_client_tools::paste::stored_gaps::{blocking_gaps, has_whole_layout};
 use slotlab_engine::sim::World;
 
@@ -15,9 +15,9 @@ pub fn diagnose(world: &World, mut diagnosis: Diagnosis) -> Diagnosis {
     }
     if !has_whole_layout(spec) {
         // The copy's faults may only come from the lines that are missing.
-        diagnosis = Diagnosis { findings: Vec::new(), is_down: false, waiting: Waiting::Uncertain };
+        diagnosis = Diagnosis { findings: Vec::new(), is_down: false, self_recovery: SelfRecovery::Uncertain };
     }
-    let asked = spec.servers().filter(|(ix, _)| listed(spec, *ix).has_view);
+    let asked = spec.servers().filter(|(ix, _)| listed_server(spec, *ix).has_view);
     let views: Vec<View> = asked.map(|(ix, _)| (ix, initial_view(spec, ix))).collect();
     faults::add(world, &views, &mut diagnosis);
     faults::add_gaps(gaps, &mut diagnosis);
@@ -26,10 +26,10 @@ pub fn diagnose(world: &World, mut diagnosis: Diagnosis) -> Diagnosis {
     }
     let is_election = diagnosis.causes().any(|it| matches!(it, Cause::FailingOver { .. }));
     if is_election
-        && diagnosis.waiting == Waiting::Yes
+        && diagnosis.self_recovery == SelfRecovery::Yes
         && !next_step::has_deciding_facts(spec, &diagnosis)
     {
-        diagnosis.waiting = Waiting::Uncertain;
+        diagnosis.self_recovery = SelfRecovery::Uncertain;
     }
     diagnosis
 }

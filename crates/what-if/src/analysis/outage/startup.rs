@@ -6,7 +6,7 @@ use slotlab_common::model::spec::{Container, ContainerIx, Program};
 use slotlab_engine::node::log::Level;
 use slotlab_common::primitives::{Seed, Time};
 use crate::redact::Secrets;
-use slotlab_engine::sim::{ContainerState, Entry, EntryKind, Who, World};
+use slotlab_engine::sim::{ContainerState, Entry, EntryKind, EntrySource, World};
 
 /// How many of a container's last messages are quoted. Redis often logs the cause, and then that it aborts.
 const QUOTED_MESSAGES: usize = 2;
@@ -14,7 +14,7 @@ const QUOTED_MESSAGES: usize = 2;
 /// The servers that should have started with the project, and do not run.
 pub fn missing_servers(world: &World) -> Vec<ContainerIx> {
     let spec = world.spec();
-    let is_wanted = |ix: ContainerIx| spec.container(outer(spec, ix)).is_some_and(|it| !it.down);
+    let is_wanted = |ix: ContainerIx| spec.container(parent_container(spec, ix)).is_some_and(|it| !it.starts_stopped);
     spec.servers()
         .map(|(ix, _)| ix)
         .filter(|ix| is_wanted(*ix) && world.node(*ix).is_none())
@@ -28,17 +28,17 @@ pub fn start_error(spec: &Spec, server: ContainerIx, until: Time) -> Diagnostic 
     let exits = || {
         log.iter().enumerate().filter_map(|(index, entry)| {
             match (entry.source, entry.exit_code()) {
-                (Who::Container(ix), Some(code)) => Some((index, ix, code)),
+                (EntrySource::Container(ix), Some(code)) => Some((index, ix, code)),
                 _ => None,
             }
         })
     };
     let is_awaited =
-        |ix| spec.containers.iter().flat_map(|it| &it.depends_on).any(|it| it.on == ix);
+        |ix| spec.containers.iter().flat_map(|it| &it.depends_on).any(|it| it.container == ix);
     let exit = exits()
-        .find(|&(_, ix, _)| ix == server || ix == outer(spec, server))
+        .find(|&(_, ix, _)| ix == server || ix == parent_container(spec, server))
         .or_else(|| exits().find(|&(_, ix, code)| code != 0 && is_awaited(ix)));
-    let service = |ix| spec.container(outer(spec, ix)).map_or("", |it| it.service.as_str());
+    let service = |ix| spec.container(parent_container(spec, ix)).map_or("", |it| it.service.as_str());
     let Some((index, ix, code)) = exit else {
         let args = vec![("service", service(server).to_owned())];
         return Diagnostic {
@@ -47,7 +47,7 @@ pub fn start_error(spec: &Spec, server: ContainerIx, until: Time) -> Diagnostic 
             args,
         };
     };
-    let own = log[..index].iter().filter(|entry| entry.source == Who::Container(ix));
+    let own = log[..index].iter().filter(|entry| entry.source == EntrySource::Container(ix));
     let mut messages: Vec<String> = own.filter_map(warning).collect();
     if messages.is_empty() {
         let output = world.container_output(ix).into_iter();
@@ -77,14 +77,14 @@ pub fn creation_error(spec: &Spec, until: Time) -> Option<Diagnostic> {
     };
     let is_job = |it: &(ContainerIx, &Container)| {
         matches!(it.1.program, Program::Cli { .. } | Program::Shell(_))
-            && spec.containers.iter().all(|other| other.inside != Some(it.0))
+            && spec.containers.iter().all(|other| other.parent != Some(it.0))
     };
     world.container_ixs().zip(&spec.containers).filter(is_job).find_map(error)
 }
 
 /// The container in which a program runs.
-fn outer(spec: &Spec, ix: ContainerIx) -> ContainerIx {
-    spec.container(ix).and_then(|it| it.inside).unwrap_or(ix)
+fn parent_container(spec: &Spec, ix: ContainerIx) -> ContainerIx {
+    spec.container(ix).and_then(|it| it.parent).unwrap_or(ix)
 }
 
 fn warning(entry: &Entry) -> Option<String> {

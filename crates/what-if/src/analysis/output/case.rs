@@ -83,10 +83,10 @@ fn cause_text(cluster: &Cluster, cause: &Cause) -> (&'static str, Vec<(&'static 
     let master = |ix| vec![("master", cluster.name(ix).into())];
     match *cause {
         Cause::SharedNetwork(count) => ("what-if-shared-network", vec![("count", count.into())]),
-        Cause::NoMajority { left, masters } => (
+        Cause::NoMajority { remaining, masters } => (
             "what-if-no-majority",
             vec![
-                ("left", left.into()),
+                ("left", remaining.into()),
                 ("masters", masters.into()),
                 ("needed", (masters / 2 + 1).into()),
             ],
@@ -140,7 +140,7 @@ pub(crate) fn reason(lang: Lang, cluster: &Cluster, tally: &Tally) -> String {
 }
 
 /// A sentence for each cause of a run. `is_split` says that the lost nodes still run.
-pub(super) fn why(lang: Lang, cluster: &Cluster, worst: &Outcome, is_split: bool) -> Vec<String> {
+pub(super) fn cause_sentences(lang: Lang, cluster: &Cluster, worst: &Outcome, is_split: bool) -> Vec<String> {
     let why = |cause: &Cause| {
         let (id, args) = cause_text(cluster, cause);
         let attribute = match cause {
@@ -170,7 +170,7 @@ pub(super) fn empty_masters(lang: Lang, cluster: &Cluster) -> Option<String> {
 /// Why the worst run of a case ends as it does.
 pub fn explanation(lang: Lang, cluster: &Cluster, case: &Case, tally: &Tally) -> String {
     let Some((_, worst)) = tally.worst() else { return String::new() };
-    let mut sentences = why(lang, cluster, worst, !case.unreachable(cluster).is_empty());
+    let mut sentences = cause_sentences(lang, cluster, worst, !case.unreachable(cluster).is_empty());
     match Verdict::of(worst) {
         Verdict::StaysUp => sentences.push(word(lang, "what-if-stays-up.why")),
         Verdict::FailsOver if worst.promotions == 0 => {

@@ -182,7 +182,7 @@ fn deadline_note(lang: Lang, client: &ClientConfig) -> Option<String> {
     let attempts = client.value_of(OptionKind::MaxAttempts)?.count()?;
     let derived = OptionValue::Duration(Millis(timeout.0 * u64::from(attempts)));
     let simulated = client.value_of(OptionKind::RetryDeadline)?;
-    let is_set = client.changed().iter().any(|(it, _)| it.meaning == OptionKind::RetryDeadline);
+    let is_set = client.changed().iter().any(|(it, _)| it.kind == OptionKind::RetryDeadline);
     let args =
         [("simulated", simulated.to_string().into()), ("derived", derived.to_string().into())];
     (!is_set && derived != simulated).then(|| text(lang, "what-if-option-deadline", &args))

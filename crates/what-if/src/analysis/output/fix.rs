@@ -59,7 +59,7 @@ pub fn describe(lang: Lang, report: &Report) -> Option<FixText> {
 /// verdict.
 fn rejection(lang: Lang, error: &Error) -> String {
     let reason = match error {
-        Error::Script(all) | Error::Differs(all) | Error::NoWrites(all) => all.get(lang as usize),
+        Error::Script(all) | Error::InputMismatch(all) | Error::NoWrites(all) => all.get(lang as usize),
         _ => None,
     };
     let reason = reason.cloned().unwrap_or_else(|| error.message(lang));
@@ -137,7 +137,7 @@ fn limits(lang: Lang, report: &Report) -> Vec<String> {
         .collect()
 }
 
-fn remains(tally: &Tally) -> bool {
+fn still_fails(tally: &Tally) -> bool {
     tally.is_fatal() || tally.has_unrecovered_client()
 }
 
@@ -278,8 +278,8 @@ pub(super) fn to_json(report: &Report) -> Option<FixJson<'_>> {
     let rehearsal = report.fix.found().map(|fix| &fix.rehearsal).filter(|it| it.has_failures);
     Some(FixJson {
         steps: nodes.map(|(step, node)| step_json(&last.cluster, step, node)).collect(),
-        complete: !last.tallies.iter().any(remains),
-        remaining: last.cases().filter(|it| remains(it.1)).map(|(case, _)| case.id()).collect(),
+        complete: !last.tallies.iter().any(still_fails),
+        remaining: last.cases().filter(|it| still_fails(it.1)).map(|(case, _)| case.id()).collect(),
         after: after.map(|(case, tally)| case_json(&last.cluster, case, tally)).collect(),
         script: report.fix_script(),
         notes: result,

@@ -35,7 +35,7 @@ pub(super) fn guessed_hosts(cluster: &Cluster) -> Vec<&str> {
 
 /// The caveats about the input that a title must mention, such as guessed placement and lines or directives that were
 /// left out.
-fn reservations(lang: Lang, cluster: &Cluster) -> Vec<String> {
+fn caveats(lang: Lang, cluster: &Cluster) -> Vec<String> {
     let guessed = (!guessed_hosts(cluster).is_empty()).then(|| word(lang, "what-if-title-guessed"));
     let skipped = skipped_lines(&cluster.spec)
         .map(|it| text(lang, "what-if-title-skipped", &[("lines", it.into())]));
@@ -50,9 +50,9 @@ fn reservations(lang: Lang, cluster: &Cluster) -> Vec<String> {
     guessed.into_iter().chain(managed).chain(skipped).chain(tls).chain(unchecked).collect()
 }
 
-/// A title with its [`reservations`].
-pub(super) fn qualified(lang: Lang, cluster: &Cluster, title: String) -> String {
-    match &reservations(lang, cluster)[..] {
+/// A title with its [`caveats`].
+pub(super) fn with_caveats(lang: Lang, cluster: &Cluster, title: String) -> String {
+    match &caveats(lang, cluster)[..] {
         [] => title,
         all => format!("{title} ({})", all.join("; ")),
     }

@@ -171,7 +171,7 @@ pub fn settings(lang: Lang, cluster: &Cluster) -> String {
         ("latency", millis(cluster.spec.latency.base_us).into()),
         ("rate", cluster.write_rate.into()),
     ];
-    let wait = (0 < cluster.wait).then(|| format!("WAIT {}", cluster.wait));
+    let wait = (0 < cluster.wait_replicas).then(|| format!("WAIT {}", cluster.wait_replicas));
     let assumed: Vec<String> = cluster.assumed.iter().cloned().chain(wait).collect();
     let assumed = (!assumed.is_empty())
         .then(|| text(lang, "what-if-assumed", &[("settings", assumed.join("; ").into())]));
@@ -235,7 +235,7 @@ fn assumptions_json(cluster: &Cluster) -> AssumptionsJson<'_> {
         node_timeout_ms: cluster.node_timeout().0,
         latency_us: cluster.spec.latency.base_us,
         writes_per_second: cluster.write_rate,
-        wait: cluster.wait,
+        wait: cluster.wait_replicas,
         directives: &cluster.assumed,
         ignored_directives: &cluster.ignored,
         servers: profiles(cluster).into_iter().map(Profile::name).collect(),

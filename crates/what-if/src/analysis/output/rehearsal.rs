@@ -3,7 +3,7 @@
 mod notes;
 
 use super::case::{self, CSV_HEAD, CaseJson, TallyJson, case_json, csv_cells, tally_json};
-use super::headline::{Headline, cost, exceeded, guesses, qualified, recovered_cost};
+use super::headline::{Headline, cost, exceeded, guesses, with_caveats, recovered_cost};
 use super::table::{Entry, Row, RowBuilder, Table, joined};
 use super::{
     AssumptionsJson, assumptions_json, assumptions_text, case_title, client, exact_seconds, json,
@@ -52,7 +52,7 @@ fn title(lang: Lang, rehearsal: &Rehearsal) -> String {
     let (undisturbed, exposed) = (&rehearsal.undisturbed, exposed_lines(rehearsal));
     let loses_data =
         rehearsal.runs.values().any(|runs| runs.is_exposed && runs.tally.can_lose_data());
-    let first = rehearsal.first.as_ref();
+    let first = rehearsal.first_run.as_ref();
     let findings = [
         (!rehearsal.is_done() || rehearsal.error().is_some(), "what-if-incomplete"),
         (undisturbed.can_lose_data(), "what-if-script-loses-data"),
@@ -61,7 +61,7 @@ fn title(lang: Lang, rehearsal: &Rehearsal) -> String {
         (first.is_some_and(|it| it.startup_error.is_some()), "what-if-script-breaks-start"),
         (first.is_some_and(|it| it.broken_replica.is_some()), "what-if-script-breaks-sync"),
         (first.is_some_and(|it| it.has_split_passwords), "what-if-script-splits-passwords"),
-        (first.is_some_and(|it| it.restarts.harm.is_some()), "what-if-restart"),
+        (first.is_some_and(|it| it.restarts.first_failure.is_some()), "what-if-restart"),
         (rehearsal.fails_undisturbed(), "what-if-script-loses-writes"),
         (undisturbed.has_stuck_client(), "what-if-script-client-stuck"),
         (!exposed.is_empty() && loses_data, "what-if-script-exposes-data"),
@@ -92,7 +92,7 @@ fn title(lang: Lang, rehearsal: &Rehearsal) -> String {
     if rehearsal.passes() {
         title = client::with_slow_client(lang, &rehearsal.cluster, title, rehearsal.tallies());
     }
-    qualified(lang, &rehearsal.cluster, title)
+    with_caveats(lang, &rehearsal.cluster, title)
 }
 
 /// The verdict and the sentences that qualify it.
@@ -106,7 +106,7 @@ pub fn headline(lang: Lang, rehearsal: &Rehearsal) -> Headline {
             .map(|(_, it)| secrets.mask(&it.message(lang)) + &containers(lang, cluster)),
     );
     details.extend(rehearsal.script.had_crlf.then(|| word(lang, "what-if-script-crlf")));
-    details.extend(rehearsal.first.iter().flat_map(|first| observations(lang, first, &secrets)));
+    details.extend(rehearsal.first_run.iter().flat_map(|first| observations(lang, first, &secrets)));
     details.extend(advice(lang, rehearsal));
     details.extend(conclusion(lang, rehearsal));
     let own_cost = cost(lang, cluster, undisturbed).filter(|_| rehearsal.passes());
@@ -154,11 +154,11 @@ fn advice(lang: Lang, rehearsal: &Rehearsal) -> Vec<String> {
 
 /// The sentences that describe which runs were made.
 pub fn intro(lang: Lang, rehearsal: &Rehearsal) -> String {
-    let Some(first) = &rehearsal.first else { return String::new() };
+    let Some(first) = &rehearsal.first_run else { return String::new() };
     let args = [
         ("runs", (rehearsal.seeds.end - rehearsal.seeds.start).into()),
         ("time", seconds(lang, first.duration).into()),
-        ("period", rehearsal.period.into()),
+        ("period", rehearsal.seed_interval.into()),
         ("steps", first.steps.into()),
         ("cases", rehearsal.cases.len().into()),
         ("count", rehearsal.shared_cases.into()),
@@ -168,7 +168,7 @@ pub fn intro(lang: Lang, rehearsal: &Rehearsal) -> String {
         (true, "what-if-script-intro"),
         (rehearsal.has_failures && !rehearsal.passes(), "what-if-script-failures"),
         (!rehearsal.has_failures && !rehearsal.passes(), "what-if-script-no-failures"),
-        (1 < rehearsal.period, "what-if-script-period"),
+        (1 < rehearsal.seed_interval, "what-if-script-period"),
         (0 < rehearsal.shared_cases, "what-if-script-shared"),
         (true, "what-if-preconditions"),
     ];
@@ -203,7 +203,7 @@ fn moment_title(lang: Lang, rehearsal: &Rehearsal, moment: Moment) -> String {
 /// a script.
 fn worst_of(lang: Lang, rehearsal: &Rehearsal, mut row: Row) -> Row {
     let Some((_, worst)) = row.tally.worst() else { return row };
-    let (cluster, verdict) = (rehearsal.named(), Verdict::of(worst));
+    let (cluster, verdict) = (rehearsal.cluster_with_names(), Verdict::of(worst));
     let args = [("count", row.tally.count(verdict).into()), ("runs", row.tally.runs().into())];
     let share = if row.tally.verdict() == Verdict::Mixed {
         text(lang, "what-if-in-runs", &args)
@@ -217,7 +217,7 @@ fn worst_of(lang: Lang, rehearsal: &Rehearsal, mut row: Row) -> Row {
         None => String::new(),
     };
     row.explanation =
-        [case::why(lang, cluster, worst, false), client::explanation(lang, &row.tally)]
+        [case::cause_sentences(lang, cluster, worst, false), client::explanation(lang, &row.tally)]
             .concat()
             .join(" ");
     if verdict == Verdict::StaysDown {
@@ -233,7 +233,7 @@ fn worst_of(lang: Lang, rehearsal: &Rehearsal, mut row: Row) -> Row {
 /// The tables: the undisturbed runs, the findings at each line, the failures that are fatal without the script, and
 /// those from which the cluster recovers.
 pub fn tables(lang: Lang, rehearsal: &Rehearsal) -> Vec<Table> {
-    let builder = RowBuilder { lang, cluster: rehearsal.named(), thresholds: rehearsal.thresholds };
+    let builder = RowBuilder { lang, cluster: rehearsal.cluster_with_names(), thresholds: rehearsal.thresholds };
     let table = |title: String, entries: &[Entry<'_>]| {
         let rows = builder.rows(entries, &|_| String::new()).into_iter();
         Table { title, rows: rows.map(|row| worst_of(lang, rehearsal, row)).collect() }
@@ -262,7 +262,7 @@ pub fn tables(lang: Lang, rehearsal: &Rehearsal) -> Vec<Table> {
     let mut own = worst_of(lang, rehearsal, builder.of_tally(rehearsal.undisturbed.clone()));
     own.scope = word(lang, "what-if-script");
     own.fails |= rehearsal.fails_undisturbed();
-    if rehearsal.first.as_ref().is_some_and(|it| it.restarts.harm.is_some()) {
+    if rehearsal.first_run.as_ref().is_some_and(|it| it.restarts.first_failure.is_some()) {
         own.reason = word(lang, "what-if-restart.label");
     }
     tables.insert(0, Table { title: word(lang, "what-if-undisturbed"), rows: vec![own] });
@@ -345,7 +345,7 @@ impl Rehearsal {
             line: line_of(moment).map(|line| line.number),
             called_from: line_of(moment).and_then(|line| line.caller),
             exposed: runs.is_exposed,
-            case: case_json(self.named(), &self.cases[case], &runs.tally),
+            case: case_json(self.cluster_with_names(), &self.cases[case], &runs.tally),
         });
         let Headline { title, details } = headline(Lang::En, self);
         json(&RehearsalJson {
@@ -357,7 +357,7 @@ impl Rehearsal {
                 .exit_error
                 .as_ref()
                 .map(|(_, it)| self.secrets().mask(&it.message(Lang::En))),
-            steps: self.first.as_ref().map(|first| first.steps),
+            steps: self.first_run.as_ref().map(|first| first.steps),
             exposed_lines: exposed_lines(self),
             cases: cases.collect(),
             seeds: &self.seeds,

@@ -2,7 +2,7 @@
 
 use super::case::{CSV_HEAD, CaseJson, case_json, csv_cells, group, roles};
 use super::columns::{self, Layout};
-use super::headline::{Headline, cost, exceeded, guesses, qualified, recovered_cost};
+use super::headline::{Headline, cost, exceeded, guesses, with_caveats, recovered_cost};
 use super::table::{Entry, Row, RowBuilder, Table};
 use super::{AssumptionsJson, assumptions_json, assumptions_text, client, fix, json, slots_down};
 use slotlab_common::i18n::{Lang, text, word};
@@ -56,7 +56,7 @@ fn title(lang: Lang, report: &Report) -> String {
     if report.passes() {
         title = client::with_slow_client(lang, &report.cluster, title, report.tallies.iter());
     }
-    qualified(lang, &report.cluster, title)
+    with_caveats(lang, &report.cluster, title)
 }
 
 /// The verdict and the sentences that qualify it.

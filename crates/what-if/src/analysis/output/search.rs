@@ -84,10 +84,10 @@ fn event_text(lang: Lang, cluster: &Cluster, event: &Event) -> String {
     ];
     let sentence = text(lang, &["what-if-event", name].join("."), &args);
     match event {
-        Event::Write { .. } if 0 < cluster.wait => {
+        Event::Write { .. } if 0 < cluster.wait_replicas => {
             format!(
                 "{sentence} {}",
-                text(lang, "what-if-event-wait", &[("count", u64::from(cluster.wait).into())])
+                text(lang, "what-if-event-wait", &[("count", u64::from(cluster.wait_replicas).into())])
             )
         }
         _ => sentence,

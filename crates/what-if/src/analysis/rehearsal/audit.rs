@@ -3,7 +3,7 @@
 
 use super::changes::{ChangeTracker, Line};
 use super::coverage::{
-    depends_on_memory, first_unseen_change, first_use_of_data, has_logins, is_covered,
+    depends_on_memory, first_unlisted_change, first_use_of_data, has_logins, is_covered,
     keeps_permissions,
 };
 use super::rewrite;
@@ -59,7 +59,7 @@ pub(super) struct Audit<'a> {
     /// The last line after which a user's earlier password no longer works.
     pub(super) password_line: Option<u32>,
     /// The first change that cannot be judged, which prevents the script from passing.
-    pub(super) untried: Option<Error>,
+    pub(super) unjudged_change: Option<Error>,
 }
 
 impl<'a> Audit<'a> {
@@ -82,7 +82,7 @@ impl<'a> Audit<'a> {
             rewrite_line: None,
             lines: Vec::new(),
             password_line: None,
-            untried: None,
+            unjudged_change: None,
         }
     }
 
@@ -234,13 +234,13 @@ impl<'a> Audit<'a> {
                 continue;
             };
             let Some(old) = self.starts[usize::from(ix.0)].replace(new.clone()) else { continue };
-            if (&old.config, &old.fatal, &old.aborts) == (&new.config, &new.fatal, &new.aborts) {
+            if (&old.config, &old.config_error, &old.startup_error) == (&new.config, &new.config_error, &new.startup_error) {
                 continue;
             }
             nodes.push(ix);
             if settings_of(&self.running, ix).is_some_and(|it| it.rewritten.is_some()) {
                 self.note(world, "what-if-untried.rewritten", line, Some(ix), "");
-            } else if new.fatal.is_none() {
+            } else if new.config_error.is_none() {
                 let [old, new] = [old, new].map(|it| Settings::at_start(&it.config));
                 self.compare(world, ix, [&old, &new], line_of);
             }
@@ -267,7 +267,7 @@ impl<'a> Audit<'a> {
             self.note(world, "what-if-untried.definition", line, Some(ix), world.name(ix));
         }
         if self.cluster.is_pasted() {
-            self.check_unseen(world);
+            self.check_unlisted(world);
         }
         if let Some(line) = self.rewrite_line.filter(|_| !self.cluster.is_pasted())
             && let Some((id, ix, name)) = rewrite::conflict(world, self.script)
@@ -278,14 +278,14 @@ impl<'a> Audit<'a> {
 
     /// Looks for changes to what a pasted listing does not show. Its copy lacks the real ACL users, and has defaults
     /// for the settings that were not pasted.
-    fn check_unseen(&mut self, world: &World) {
+    fn check_unlisted(&mut self, world: &World) {
         let users = self.cluster.configs().flat_map(Config::users);
         let users = users.map(|it| String::from_utf8_lossy(&it.name).into_owned()).collect();
         let is_assumed = |name: &str| {
             self.lines.iter().all(|(setting, _)| *setting != name)
                 && self.cluster.configs().all(|it| it.get(name) == Config::default().get(name))
         };
-        if let Some((time, id, name)) = first_unseen_change(world, users, &is_assumed)
+        if let Some((time, id, name)) = first_unlisted_change(world, users, &is_assumed)
             && let Some(line) = self.line_at(time)
         {
             self.note(world, id, line, None, &name);
@@ -306,8 +306,8 @@ impl<'a> Audit<'a> {
     }
 
     fn note(&mut self, world: &World, id: &str, line: u32, node: Option<ContainerIx>, name: &str) {
-        if self.untried.is_none() {
-            self.untried = Some(self.error(world, id, line, node, name));
+        if self.unjudged_change.is_none() {
+            self.unjudged_change = Some(self.error(world, id, line, node, name));
         }
     }
 

@@ -116,7 +116,7 @@ pub(super) fn first_use_of_data(world: &World) -> Option<Time> {
 /// Finds the first command that changes something that a listing does not show, so that comparing the copy's nodes
 /// cannot detect it. Returns its time, a message id, and the user or directive. `is_assumed` tells whether a directive
 /// had its default throughout.
-pub(super) fn first_unseen_change(
+pub(super) fn first_unlisted_change(
     world: &World,
     mut users: Vec<String>,
     is_assumed: &dyn Fn(&str) -> bool,

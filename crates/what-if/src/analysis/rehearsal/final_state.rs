@@ -4,7 +4,7 @@
 use slotlab_common::model::Config;
 use slotlab_common::model::spec::{ContainerIx, Port};
 use slotlab_common::primitives::Millis;
-use slotlab_engine::sim::{Action, Group, Rule, Verdict, World};
+use slotlab_engine::sim::{Action, PlaceSet, Rule, RuleEffect, World};
 use crate::analysis::Cluster;
 use crate::analysis::node_state::NodeState;
 use crate::analysis::simulation::wait_for;
@@ -29,15 +29,15 @@ pub(super) fn replica_that_cannot_reconnect(before: &World, world: &World) -> Op
         world.container_ixs().filter(|ix| has_master(ix) && !was_broken(ix)).collect();
     let (mut probe, port) = (world.clone(), Some(Port::Client));
     let reset = Rule {
-        from: Group::Everyone,
-        to: Group::Everyone,
+        from: PlaceSet::Everyone,
+        to: PlaceSet::Everyone,
         port,
-        verdict: Verdict::Reset,
+        verdict: RuleEffect::Reset,
         both_ways: true,
     };
     probe.apply(&Action::Rule(reset.clone()), &mut ()).ok()?;
     probe.run_until(probe.now() + RESET_TIME, &mut ());
-    probe.apply(&Action::Lift(reset), &mut ()).ok()?;
+    probe.apply(&Action::RemoveRule(reset), &mut ()).ok()?;
     let unsynced = |world: &World| replicas.iter().copied().find(|ix| !is_synced(world, ix));
     wait_for(&mut probe, sync_timeout(world), |world| unsynced(world).is_none());
     unsynced(&probe)
@@ -52,7 +52,7 @@ pub(super) fn startup_error(
         let server = world.server(ix).filter(|_| world.node(ix).is_none())?;
         Some((
             ix,
-            server.fatal.as_ref().or(server.aborts.as_ref())?.trim().lines().last()?.to_owned(),
+            server.config_error.as_ref().or(server.startup_error.as_ref())?.trim().lines().last()?.to_owned(),
         ))
     })
 }

@@ -11,22 +11,22 @@ mod rewrite;
 pub(crate) mod run;
 mod snapshot;
 
-use super::job::{Analysis, Job, Output, Product, Work, total_time};
+use super::job::{Analysis, Job, Output, JobResult, Work, total_time};
 use super::trial::Outcome;
 use super::{Case, Cluster, Error, Script, ScriptError, Tally, Thresholds, equivalence};
 use slotlab_common::i18n::{Lang, text};
 use crate::redact::Secrets;
 use slotlab_engine::timeline::Recording;
-use run::{Moment, Undisturbed};
+use run::{Moment, UndisturbedRun};
 use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::Arc;
 use std::time::Duration;
 
-/// If trying every failure at every step takes more runs than this, the failures are spread over up to [`MAX_PERIOD`]
+/// If trying every failure at every step takes more runs than this, the failures are spread over up to [`MAX_SEED_INTERVAL`]
 /// seeds.
 const RUNS_PER_SEED: usize = 100;
-const MAX_PERIOD: u64 = 5;
+const MAX_SEED_INTERVAL: u64 = 5;
 
 /// The runs of one failure at one line, or of the undisturbed script.
 #[derive(Clone, Debug, Default)]
@@ -50,7 +50,7 @@ pub struct Rehearsal {
     pub(crate) seeds: Range<u64>,
     pub(crate) thresholds: Thresholds,
     /// The undisturbed run of the first seed, from which the failures are planned.
-    pub(crate) first: Option<Undisturbed>,
+    pub(crate) first_run: Option<UndisturbedRun>,
     pub undisturbed: Tally,
     /// The error with which the undisturbed script exits, for the lowest seed at which it does.
     pub(crate) exit_error: Option<(u64, ScriptError)>,
@@ -62,9 +62,9 @@ pub struct Rehearsal {
     pub(crate) has_failures: bool,
     shares_runs: bool,
     /// Each failure is tried with one in this many seeds.
-    pub(crate) period: u64,
+    pub(crate) seed_interval: u64,
     /// The seed of the next job, and its case.
-    next: (u64, Option<usize>),
+    next_job: (u64, Option<usize>),
     finished_jobs: u64,
     error: Option<Error>,
 }
@@ -87,11 +87,11 @@ impl Rehearsal {
         Ok(Rehearsal {
             cluster: Arc::new(cluster),
             script: Arc::new(script),
-            period: 1,
-            next: (seeds.start, None),
+            seed_interval: 1,
+            next_job: (seeds.start, None),
             seeds,
             thresholds: Thresholds::default(),
-            first: None,
+            first_run: None,
             undisturbed: Tally::default(),
             exit_error: None,
             cases: Vec::new(),
@@ -131,7 +131,7 @@ impl Rehearsal {
         self.is_done()
             && self.error.is_none()
             && !self.fails_undisturbed()
-            && self.first.as_ref().is_some_and(|it| it.data_line.is_none())
+            && self.first_run.as_ref().is_some_and(|it| it.data_line.is_none())
             && !self.has_stuck_client()
             && !self.thresholds.is_exceeded(&self.undisturbed)
             && !self.runs.iter().any(|((moment, _), runs)| self.is_finding(*moment, runs))
@@ -150,7 +150,7 @@ impl Rehearsal {
         let max_lost_writes = self.thresholds.max_lost_writes.or(Some(0));
         let limit = Thresholds { max_lost_writes, max_downtime: None };
         self.exit_error.is_some()
-            || self.first.as_ref().is_some_and(Undisturbed::has_harm)
+            || self.first_run.as_ref().is_some_and(UndisturbedRun::has_failure)
             || self.undisturbed.is_fatal()
             || limit.is_exceeded(&self.undisturbed)
     }
@@ -186,8 +186,8 @@ impl Rehearsal {
     }
 
     /// The cluster that knows the names of all nodes, also of those that the script adds.
-    pub(crate) fn named(&self) -> &Cluster {
-        self.first.as_ref().map_or(&self.cluster, |first| &first.cluster)
+    pub(crate) fn cluster_with_names(&self) -> &Cluster {
+        self.first_run.as_ref().map_or(&self.cluster, |first| &first.cluster)
     }
 
     pub(crate) fn secrets(&self) -> Secrets {
@@ -200,17 +200,17 @@ impl Rehearsal {
 
     /// How many jobs inject a failure.
     fn disturbed_jobs(&self) -> u64 {
-        let seeds = |case: u64| (self.seed_count() - case % self.period).div_ceil(self.period);
+        let seeds = |case: u64| (self.seed_count() - case % self.seed_interval).div_ceil(self.seed_interval);
         (0..self.cases.len() as u64).map(seeds).sum()
     }
 
     /// Whether the runs with this seed follow a script's waits until they time out. That is slow and hardly depends on
     /// the seed, so each failure does it once. The same goes for the restarts after the script.
     fn waits_long(&self, seed: u64) -> bool {
-        seed - self.seeds.start < self.period
+        seed - self.seeds.start < self.seed_interval
     }
 
-    fn plan(&mut self, first: Undisturbed) {
+    fn plan(&mut self, first: UndisturbedRun) {
         if let (0, Some((line, error)), None) = (first.steps, first.warnings.first(), &first.error)
         {
             let args =
@@ -222,14 +222,14 @@ impl Rehearsal {
             self.error = Some(Error::Script(messages.into()));
         }
         // Observed harm is enough for a verdict, even if other effects could not be simulated.
-        if first.untried.is_some()
-            && !first.has_harm()
+        if first.unjudged_change.is_some()
+            && !first.has_failure()
             && !self.thresholds.is_exceeded(&self.undisturbed)
         {
-            self.error.clone_from(&first.untried);
+            self.error.clone_from(&first.unjudged_change);
         }
         // If the script fails by itself, every run with a failure would only show that again.
-        self.has_failures &= !first.has_harm() && !self.undisturbed.has_unrecovered_client();
+        self.has_failures &= !first.has_failure() && !self.undisturbed.has_unrecovered_client();
         if self.has_failures {
             let all = [Case::losses(&first.cluster), Case::crashes(&first.cluster, false)].concat();
             let classes = if self.shares_runs {
@@ -240,20 +240,20 @@ impl Rehearsal {
             self.cases = classes.iter().map(|class| all[class.first()].clone()).collect();
             self.shared_cases = all.len() - self.cases.len();
             let period = (self.cases.len() * first.steps).div_ceil(RUNS_PER_SEED) as u64;
-            let max_period = if self.shares_runs { MAX_PERIOD.min(self.seed_count()) } else { 1 };
-            self.period = period.clamp(1, max_period);
+            let max_period = if self.shares_runs { MAX_SEED_INTERVAL.min(self.seed_count()) } else { 1 };
+            self.seed_interval = period.clamp(1, max_period);
         }
-        self.first = Some(first);
+        self.first_run = Some(first);
     }
 
-    fn add_undisturbed(&mut self, seed: u64, run: Undisturbed) {
+    fn add_undisturbed(&mut self, seed: u64, run: UndisturbedRun) {
         self.undisturbed.add(seed, run.outcome.clone());
         if let Some(error) = &run.error
             && self.exit_error.as_ref().is_none_or(|(known, _)| seed < *known)
         {
             self.exit_error = Some((seed, error.clone()));
         }
-        if self.first.is_none() {
+        if self.first_run.is_none() {
             self.plan(run);
         }
     }
@@ -275,16 +275,16 @@ impl Rehearsal {
 
 impl Analysis for Rehearsal {
     fn next_job(&mut self) -> Option<Job> {
-        if self.first.is_some() && self.next.1.is_some_and(|case| self.cases.len() <= case) {
-            self.next = (self.next.0 + 1, None);
+        if self.first_run.is_some() && self.next_job.1.is_some_and(|case| self.cases.len() <= case) {
+            self.next_job = (self.next_job.0 + 1, None);
         }
-        let (seed, case) = self.next;
-        if self.error.is_some() || self.seeds.end <= seed || case.is_some() && self.first.is_none()
+        let (seed, case) = self.next_job;
+        if self.error.is_some() || self.seeds.end <= seed || case.is_some() && self.first_run.is_none()
         {
             return None;
         }
-        let first_case = ((seed - self.seeds.start) % self.period) as usize;
-        self.next.1 = Some(case.map_or(first_case, |case| case + self.period as usize));
+        let first_case = ((seed - self.seeds.start) % self.seed_interval) as usize;
+        self.next_job.1 = Some(case.map_or(first_case, |case| case + self.seed_interval as usize));
         let work = Work::Rehearse {
             script: self.script.clone(),
             case: case.map(|index| self.cases[index].clone()),
@@ -296,8 +296,8 @@ impl Analysis for Rehearsal {
     fn accept(&mut self, Output { seed, index, result }: Output) {
         self.finished_jobs += 1;
         match result {
-            Ok(Product::Undisturbed(run)) => self.add_undisturbed(seed, *run),
-            Ok(Product::Disturbed(outcomes)) => self.add_disturbed(seed, index, outcomes),
+            Ok(JobResult::Undisturbed(run)) => self.add_undisturbed(seed, *run),
+            Ok(JobResult::WithFailure(outcomes)) => self.add_disturbed(seed, index, outcomes),
             Ok(_) => {}
             Err(error) => self.error = Some(error),
         }
@@ -312,7 +312,7 @@ impl Analysis for Rehearsal {
     }
 
     fn progress(&self) -> (u64, u64) {
-        let steps = self.first.as_ref().map_or(0, |first| first.steps as u64 + 2);
+        let steps = self.first_run.as_ref().map_or(0, |first| first.steps as u64 + 2);
         let undisturbed = self.undisturbed.runs();
         let done = undisturbed + (self.finished_jobs - undisturbed) * steps;
         (done, self.seed_count() + self.disturbed_jobs() * steps)
@@ -321,7 +321,7 @@ impl Analysis for Rehearsal {
     fn estimate(&self) -> Duration {
         // Until the steps are known, a script is taken to restart each node.
         let nodes = self.cluster.members.len() as u64;
-        let is_planned = self.first.is_some() || !self.has_failures;
+        let is_planned = self.first_run.is_some() || !self.has_failures;
         let runs = self.progress().1 * if is_planned { 1 } else { 2 * nodes * nodes };
         total_time(&self.cluster, 12 * runs)
     }

@@ -216,7 +216,7 @@ impl Mapper<'_> {
                 cluster.config(*ix).and_then(|it| it.announce_hostname.clone()),
                 cluster.hosts.iter().find(|it| it.servers.contains(ix)).map(|it| it.name.clone()),
                 Some(self.container(*ix).service.clone()),
-                Some(self.world.front_door(*ix).ip().to_string()),
+                Some(self.world.local_address(*ix).ip().to_string()),
             ];
             names.iter().flatten().any(|it| it == name || it.split('.').next() == Some(name))
         };
@@ -239,7 +239,7 @@ impl Mapper<'_> {
     /// The container that Docker runs a node in.
     fn container(&self, ix: ContainerIx) -> &Container {
         let at = |ix: ContainerIx| &self.cluster.spec.containers[usize::from(ix.0)];
-        at(at(ix).inside.unwrap_or(ix))
+        at(at(ix).parent.unwrap_or(ix))
     }
 
     fn pod(&self, ix: ContainerIx) -> Option<String> {

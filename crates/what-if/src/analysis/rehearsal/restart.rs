@@ -24,7 +24,7 @@ const TIMEOUT: Millis = Millis::from_s(15);
 const MAX_UNCHANGED: usize = 12;
 
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub(crate) enum Harm {
+pub(crate) enum RestartFailure {
     /// The server does not start. Holds its error message.
     DoesNotStart(String),
     /// This user can no longer log in as before.
@@ -41,9 +41,9 @@ pub(crate) enum Harm {
 pub(crate) struct Restarts {
     pub(crate) count: usize,
     /// The first node whose restart does harm because of the script.
-    pub(crate) harm: Option<(ContainerIx, Vec<Harm>)>,
+    #[serde(rename = "harm")] pub(crate) first_failure: Option<(ContainerIx, Vec<RestartFailure>)>,
     /// Whether a restart does harm that it also does without the script.
-    pub(crate) has_earlier_harm: bool,
+    #[serde(rename = "has_earlier_harm")] pub(crate) has_earlier_failure: bool,
     /// The settings that the script changed and that a restart changes, each with its line.
     pub(crate) unsaved: Vec<(String, u32)>,
 }
@@ -79,10 +79,10 @@ impl Restarts {
                 let earlier = restart(cluster, before, other, &mut Vec::new()).unwrap_or_default();
                 harms
                     .retain(|harm| earlier.iter().all(|it| discriminant(it) != discriminant(harm)));
-                result.has_earlier_harm |= harms.is_empty();
+                result.has_earlier_failure |= harms.is_empty();
             }
             if !harms.is_empty() {
-                result.harm = Some((ix, harms));
+                result.first_failure = Some((ix, harms));
                 break;
             }
         }
@@ -98,7 +98,7 @@ fn restart(
     copy: &Simulation,
     ix: ContainerIx,
     names: &mut Vec<&'static str>,
-) -> Option<Vec<Harm>> {
+) -> Option<Vec<RestartFailure>> {
     NodeState::of(&copy.world, ix)?;
     gaps::check(copy.world.spec(), ix, gaps::AT_RESTART).ok()?;
     let (old, mut world) = (Settings::of(copy.world.node(ix)?), copy.world.clone());
@@ -108,14 +108,14 @@ fn restart(
     wait_for(&mut world, TIMEOUT, |world| world.node(ix).is_some());
     let Some(new) = world.node(ix).map(Settings::of) else {
         let error = startup_error(&world, [ix].into_iter());
-        return Some(vec![Harm::DoesNotStart(error.map(|it| it.1).unwrap_or_default())]);
+        return Some(vec![RestartFailure::DoesNotStart(error.map(|it| it.1).unwrap_or_default())]);
     };
     names.extend(changed_directives(&old.config, &new.config));
     names.extend((comparable_users(&old) != comparable_users(&new)).then_some(USERS));
     let locked_out =
         old.users.iter().find(|old| old.enabled && !new.users.iter().any(|it| has_logins(old, it)));
-    let login = locked_out.map(|it| Harm::Login(String::from_utf8_lossy(&it.name).into()));
-    Some(login.into_iter().chain(lasting_harm(cluster, copy, world)).collect())
+    let login = locked_out.map(|it| RestartFailure::Login(String::from_utf8_lossy(&it.name).into()));
+    Some(login.into_iter().chain(lasting_failures(cluster, copy, world)).collect())
 }
 
 /// The ACL users, normalized for comparison: Redis 7.0 adds `sanitize-payload` to a default user that it reads from a
@@ -129,18 +129,18 @@ fn comparable_users(settings: &Settings) -> Vec<AclUser> {
 }
 
 /// The harm that remains after a node has restarted in `world`, compared with the state in `before`.
-fn lasting_harm(cluster: &Cluster, before: &Simulation, mut world: World) -> Vec<Harm> {
+fn lasting_failures(cluster: &Cluster, before: &Simulation, mut world: World) -> Vec<RestartFailure> {
     let has_data = |world: &World, ix| {
         NodeState::of(world, ix).is_some_and(|it| it.is_synced || it.master.is_none())
     };
     let unsynced = |world: &World| {
         world.container_ixs().find(|ix| has_data(&before.world, *ix) && !has_data(world, *ix))
     };
-    let is_up = |world: &World| unserved(world, &world.service()) == 0;
+    let is_up = |world: &World| unserved(world, &world.availability()) == 0;
     let timeout = Millis(sync_timeout(&world).0 + 2 * cluster.node_timeout().0);
     wait_for(&mut world, timeout, |world| unsynced(world).is_none() && is_up(world));
     if !is_up(&world) {
-        return vec![Harm::Down];
+        return vec![RestartFailure::Down];
     }
     let lost_writes =
         clients::lost_writes(&before.world, &[]).zip(clients::lost_writes(&world, &[]));
@@ -148,9 +148,9 @@ fn lasting_harm(cluster: &Cluster, before: &Simulation, mut world: World) -> Vec
         || lost_writes.is_some_and(|(old, new)| old < new);
     let rejection = clients::rejecting_masters(cluster, &world, &before.keys, true).pop();
     let harms = [
-        has_loss.then_some(Harm::DataLost),
-        rejection.map(|it| Harm::Rejected(it.1)),
-        unsynced(&world).map(Harm::Unsynced),
+        has_loss.then_some(RestartFailure::DataLost),
+        rejection.map(|it| RestartFailure::Rejected(it.1)),
+        unsynced(&world).map(RestartFailure::Unsynced),
     ];
     harms.into_iter().flatten().collect()
 }

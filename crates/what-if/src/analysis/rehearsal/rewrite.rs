@@ -19,13 +19,13 @@ fn writable(script: &Script) -> Vec<(String, String)> {
 /// Lets the servers rewrite their configuration files. Servers without a project represent real servers, which each
 /// have their own file.
 pub(super) fn allow(cluster: &mut Cluster, script: &Script) {
-    let has_project = !cluster.is_pasted() && !cluster.spec.is_plain();
+    let has_project = !cluster.is_pasted() && !cluster.spec.is_host_only();
     let services = has_project.then(|| writable(script));
     for container in &mut cluster.spec.containers {
         if let Program::Server(server) = &mut container.program
             && services.as_ref().is_none_or(|all| all.iter().any(|it| it.0 == container.service))
         {
-            server.config.file = ConfigFile::Ours;
+            server.config.file = ConfigFile::Writable;
         }
     }
 }

@@ -14,7 +14,7 @@ use slotlab_engine::sim::World;
 use slotlab_engine::sim::terminal::observed::ScriptView;
 use slotlab_engine::timeline::Recording;
 use crate::analysis::simulation::{Simulation, TICK};
-use crate::analysis::trial::{Limits, Outcome, Trial, WATCHED_AFTER};
+use crate::analysis::trial::{Limits, Outcome, Trial, RECORDING_TAIL};
 use crate::analysis::{Case, Cluster, Error, Script, ScriptError, clients, data};
 use serde::{Deserialize, Serialize};
 
@@ -45,7 +45,7 @@ struct ScriptTrial {
 
 /// The results of the run without a failure.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub(crate) struct Undisturbed {
+pub(crate) struct UndisturbedRun {
     pub(crate) outcome: Outcome,
     /// The cluster with the nodes and hosts that the script adds.
     pub(crate) cluster: Cluster,
@@ -71,29 +71,29 @@ pub(crate) struct Undisturbed {
     pub(crate) has_rewritten: bool,
     pub(crate) restarts: Restarts,
     /// The first change whose real effect is unknown.
-    pub(super) untried: Option<Error>,
+    #[serde(rename = "untried")] pub(super) unjudged_change: Option<Error>,
     /// Set if the script exits with an error.
     pub(crate) error: Option<ScriptError>,
     /// The errors that the script ignored, each with its line.
     pub(crate) warnings: Vec<(u32, String)>,
 }
 
-impl Undisturbed {
+impl UndisturbedRun {
     /// Whether the script fails by itself, whatever the limits.
-    pub(super) fn has_harm(&self) -> bool {
+    pub(super) fn has_failure(&self) -> bool {
         self.error.is_some()
             || !self.outcome.causes.is_empty()
             || self.broken_replica.is_some()
             || self.startup_error.is_some()
             || self.has_split_passwords
-            || self.restarts.harm.is_some()
+            || self.restarts.first_failure.is_some()
     }
 }
 
 /// The undisturbed run of one seed.
 #[derive(Debug)]
 pub(in crate::analysis) struct Baseline {
-    pub(in crate::analysis) result: Undisturbed,
+    pub(in crate::analysis) result: UndisturbedRun,
     steps: Vec<(Moment, ScriptTrial)>,
     /// The longest time between two steps.
     longest_gap: Millis,
@@ -111,8 +111,8 @@ impl Baseline {
         let mut run = ScriptTrial::new(cluster, settled.clone(), script);
         let (start, mut steps) = (run.trial.world().now(), vec![(Moment::Before, run.clone())]);
         let mut audit = Audit::new(cluster, script, run.trial.world(), &run.changes);
-        script.actions().into_iter().for_each(|action| run.trial.act(action));
-        let (outage_lines, loss_line) = run.follow(&mut audit, &mut steps)?;
+        script.actions().into_iter().for_each(|action| run.trial.apply_action(action));
+        let (outage_lines, loss_line) = run.run_to_end(&mut audit, &mut steps)?;
         let error = exit_error(cluster, script, run.trial.world())?;
         let ended = run.trial.world().now();
         let outcome = run.trial.finish(cluster, ended);
@@ -121,7 +121,7 @@ impl Baseline {
         run.changes.update(&run.trial);
         audit.check_settings(world, &run.changes)?;
         audit.finish(world);
-        let result = Undisturbed {
+        let result = UndisturbedRun {
             cluster: cluster.with_added_nodes(world),
             duration: ended.since(start),
             steps: steps.len() - 1,
@@ -138,7 +138,7 @@ impl Baseline {
             startup_error: startup_error(world, cluster.members.iter().map(|it| it.ix)),
             warnings: Script::warnings(world),
             restarts: Restarts::default(),
-            untried: audit.untried,
+            unjudged_change: audit.unjudged_change,
             outcome,
         };
         let longest_gap = longest_gap(&steps, ended);
@@ -153,10 +153,10 @@ impl Baseline {
     }
 
     /// The undisturbed run. Only with `is_thorough` are the nodes restarted after it, and unknown effects reported.
-    pub(in crate::analysis) fn undisturbed(&self, is_thorough: bool) -> Undisturbed {
+    pub(in crate::analysis) fn undisturbed(&self, is_thorough: bool) -> UndisturbedRun {
         let mut result = self.result.clone();
-        result.untried.take_if(|_| !is_thorough);
-        if is_thorough && !result.has_harm() {
+        result.unjudged_change.take_if(|_| !is_thorough);
+        if is_thorough && !result.has_failure() {
             let copies = [0, self.steps.len() - 1].map(|it| &self.steps[it].1.trial.copy);
             result.restarts =
                 Restarts::run(&result.cluster, copies, &result.changed, &self.setting_lines);
@@ -179,12 +179,12 @@ impl Baseline {
             case.affected(&self.result.cluster).iter().any(|ix| usize::from(ix.0) < count)
         };
         let outcome =
-            |step: usize| Ok((step, self.steps[step].0, self.disturb(step, case, waits_long)?.0));
+            |step: usize| Ok((step, self.steps[step].0, self.inject_failure(step, case, waits_long)?.0));
         (0..self.steps.len()).filter(exists).map(outcome).collect()
     }
 
     /// Injects a failure at a step. The script goes on until it ends, or waits without changing anything.
-    fn disturb(
+    fn inject_failure(
         &self,
         step: usize,
         case: &Case,
@@ -227,7 +227,7 @@ impl ScriptTrial {
     fn new(cluster: &Cluster, mut copy: Simulation, script: &Script) -> ScriptTrial {
         let numbers = script.text.split(|it: char| !it.is_ascii_alphanumeric() && it != '.');
         let named = numbers.filter_map(|word| word.parse().ok());
-        let spread = copy.world.service().spans.into_iter().flat_map(|span| {
+        let spread = copy.world.availability().spans.into_iter().flat_map(|span| {
             let (first, last) = (span.first.number(), span.last.number());
             (first..last)
                 .step_by((span.count() as usize).div_ceil(KEYS_PER_RANGE - 1))
@@ -235,7 +235,7 @@ impl ScriptTrial {
         });
         let slots = spread.take(MAX_KEYS).chain(named.take(MAX_KEYS)).filter_map(Slot::new);
         copy.store(cluster, data::keys_in(SlotSet::of_ranges(slots.map(|it| (it, it)).collect())));
-        let place = clients::outside(cluster, &copy.world, &[]);
+        let place = clients::unaffected_place(cluster, &copy.world, &[]);
         let writers: Vec<_> = cluster.masters().map(|master| (master, place)).collect();
         let mut trial = Trial::start(cluster, copy, &writers);
         trial.impact.has_script = true;
@@ -244,7 +244,7 @@ impl ScriptTrial {
 
     /// Runs the script to its end, and adds its steps. Returns the lines at which an outage begins, and the first
     /// after which data is missing.
-    fn follow(
+    fn run_to_end(
         &mut self,
         audit: &mut Audit<'_>,
         steps: &mut Vec<(Moment, ScriptTrial)>,
@@ -285,10 +285,10 @@ impl ScriptTrial {
 
     /// Runs for a tick, or until a lost node returns. With `is_exact` it also stops at whatever may begin a step.
     fn advance(&mut self, is_exact: bool) {
-        let (until, version) = (self.trial.world().now() + TICK, self.trial.world().stirs());
+        let (until, version) = (self.trial.world().now() + TICK, self.trial.world().availability_revision());
         while self.trial.step(until) && !self.trial.has_lost_node_returned() {
             let world = self.trial.world();
-            if is_exact && (world.stirs() != version || self.changes.is_outdated(&self.trial)) {
+            if is_exact && (world.availability_revision() != version || self.changes.is_outdated(&self.trial)) {
                 break;
             }
         }
@@ -308,7 +308,7 @@ fn exit_error(
         Some(error) => {
             let (secrets, has_variables) =
                 (script.secrets(&cluster.spec), script.line(progress.line).contains('$'));
-            let call = ScriptView::of(world).map(ScriptView::refused).unwrap_or_default();
+            let call = ScriptView::of(world).map(ScriptView::unsupported_args).unwrap_or_default();
             let hint = |lang| replacement::hint(lang, cluster, world, call, has_variables);
             Err(Error::Script(
                 Lang::ALL
@@ -332,7 +332,7 @@ fn too_many_steps() -> Error {
 }
 
 /// Records a run for replay; `None` if it ends differently once it is redacted. `failure` has the arguments of
-/// [`Baseline::disturb`].
+/// [`Baseline::inject_failure`].
 pub(super) fn record(
     cluster: &Cluster,
     script: &Script,
@@ -343,10 +343,10 @@ pub(super) fn record(
     let zero = baseline.steps[0].1.trial.world().now();
     let mut trial = match failure {
         Some((step, ..)) if baseline.steps.len() <= step => return None,
-        Some((step, case, waits_long)) => baseline.disturb(step, case, waits_long).ok()?.1,
+        Some((step, case, waits_long)) => baseline.inject_failure(step, case, waits_long).ok()?.1,
         None => baseline.steps.pop()?.1.trial,
     };
-    trial.copy.advance(WATCHED_AFTER, &mut ());
+    trial.copy.advance(RECORDING_TAIL, &mut ());
     let expected = topologies(trial.world());
     let recording = trial.copy.recording(cluster, zero);
     let (mut world, start) = (World::new(&recording.spec, recording.seed), recording.spec.start);

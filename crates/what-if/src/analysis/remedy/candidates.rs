@@ -12,22 +12,22 @@ use std::cmp::Reverse;
 
 /// The nodes that the findings name, grouped by the repair that they need.
 #[derive(Default)]
-struct Needs {
+struct RepairTargets {
     /// The masters that have to return or be replaced.
     lost: Vec<ContainerIx>,
     /// Other nodes whose return may help.
-    missed: Vec<ContainerIx>,
+    may_help: Vec<ContainerIx>,
     lost_replicas: Vec<ContainerIx>,
     cut_off: Vec<ContainerIx>,
     offline: Vec<ContainerIx>,
     stale: Vec<ContainerIx>,
     no_failover: Vec<ContainerIx>,
-    password: Vec<ContainerIx>,
+    needs_password: Vec<ContainerIx>,
     min_replicas: Vec<ContainerIx>,
     paused: Vec<ContainerIx>,
     wrong_address: Vec<ContainerIx>,
     moved: Vec<ContainerIx>,
-    open: Vec<ContainerIx>,
+    with_open_slots: Vec<ContainerIx>,
     has_no_majority: bool,
     has_uncovered_slots: bool,
 }
@@ -37,12 +37,12 @@ pub(super) fn of(world: &World, diagnosis: &Diagnosis) -> Vec<Vec<Step>> {
     if diagnosis.causes().all(|cause| *cause == Cause::NotCreated) {
         return Vec::new();
     }
-    let mut needs = Needs::default();
+    let mut needs = RepairTargets::default();
     diagnosis.causes().for_each(|cause| needs.add(world, cause));
     let replicas: Vec<_> =
         needs.lost.iter().filter_map(|ix| needs.best_replica(world, *ix)).collect();
     let mut all = vec![vec![Step::Takeover(replicas.clone())]];
-    all.extend(needs.ends_of_faults(world));
+    all.extend(needs.undo_candidates(world));
     all.extend(needs.repairs(world));
     all.extend([vec![Step::Force(replicas)], vec![Step::Wait]]);
     let mut distinct = Vec::new();
@@ -70,7 +70,7 @@ pub(super) fn has_no_address(world: &World, ix: ContainerIx) -> bool {
     world.spec().container(ix).is_some_and(|it| ListedServer::of(it).has_no_address)
 }
 
-impl Needs {
+impl RepairTargets {
     fn add(&mut self, world: &World, cause: &Cause) {
         match cause {
             Cause::NoMajority { lost, .. } => {
@@ -99,13 +99,13 @@ impl Needs {
             {
                 add(&mut self.lost, &[*master]);
             }
-            Cause::WrongCredentials { replicas, .. } => add(&mut self.password, replicas),
+            Cause::WrongCredentials { replicas, .. } => add(&mut self.needs_password, replicas),
             Cause::TooFewReplicas { master, lost, .. } => self.add_refusing(world, *master, lost),
             Cause::UncoveredSlots { .. } => {
                 self.has_uncovered_slots = true;
                 add(&mut self.lost, &select(&servers(world), &|ix| is_forgotten_master(world, ix)));
             }
-            Cause::OpenSlot { .. } => add(&mut self.open, &cause.nodes()),
+            Cause::OpenSlot { .. } => add(&mut self.with_open_slots, &cause.nodes()),
             Cause::Partition { nodes, .. } => add(&mut self.cut_off, nodes),
             Cause::ClientsCutOff { masters: nodes } | Cause::Frozen { nodes } => {
                 add(&mut self.lost, nodes);
@@ -116,11 +116,11 @@ impl Needs {
                 add(&mut self.moved, nodes)
             }
             Cause::SharedNetwork { owner, nodes } => {
-                add(&mut self.missed, &[*owner]);
+                add(&mut self.may_help, &[*owner]);
                 add(&mut self.offline, nodes);
             }
             Cause::WritesPaused { masters } => add(&mut self.paused, masters),
-            Cause::Unknown => add(&mut self.missed, &servers(world)),
+            Cause::Unknown => add(&mut self.may_help, &servers(world)),
             Cause::NotCreated
             | Cause::SnapshotVersion { .. }
             | Cause::FailedSave { .. }
@@ -138,7 +138,7 @@ impl Needs {
     fn add_refusing(&mut self, world: &World, master: ContainerIx, lost: &[ContainerIx]) {
         add(&mut self.min_replicas, &[master]);
         // An old master that this one has replaced would return as its replica.
-        add(&mut self.missed, &if lost.is_empty() { servers(world) } else { lost.to_vec() });
+        add(&mut self.may_help, &if lost.is_empty() { servers(world) } else { lost.to_vec() });
     }
 
     /// The replica with the most of its master's data, among those that the cluster reaches.
@@ -164,12 +164,12 @@ impl Needs {
     }
 
     /// The candidates that undo the faults: all faults together, those of one kind, or starting a single node.
-    fn ends_of_faults(&self, world: &World) -> Vec<Vec<Step>> {
+    fn undo_candidates(&self, world: &World) -> Vec<Vec<Step>> {
         let can_start = |ix| !world.is_up(ix) && !has_no_address(world, ix);
         let is_frozen = |ix| world.state(ix) == ContainerState::Paused;
         let mut nodes = self.lost.clone();
-        add(&mut nodes, &self.missed);
-        add(&mut nodes, &self.open);
+        add(&mut nodes, &self.may_help);
+        add(&mut nodes, &self.with_open_slots);
         let stopped = select(&nodes, &can_start);
         let first = stopped.iter().copied().take(1).collect();
         add(&mut nodes, &self.lost_replicas);
@@ -187,17 +187,17 @@ impl Needs {
         let set = |setting, nodes: &[ContainerIx]| Step::Set(setting, runs(nodes));
         let wrong_address = runs(&self.wrong_address);
         let mut all = vec![
-            vec![Step::MasterAuth(runs(&self.password))],
+            vec![Step::MasterAuth(runs(&self.needs_password))],
             vec![set(Setting::NoMinReplicas, &self.min_replicas)],
             vec![Step::Unpause(runs(&self.paused))],
             vec![Step::ResetAddress(wrong_address.clone()), Step::Meet(wrong_address)],
             vec![Step::Meet(runs(&self.moved))],
-            Vec::from_iter((!self.open.is_empty()).then_some(Step::Fix)),
-            vec![Step::CloseSlots(runs(&self.open))],
+            Vec::from_iter((!self.with_open_slots.is_empty()).then_some(Step::Fix)),
+            vec![Step::CloseSlots(runs(&self.with_open_slots))],
             Vec::from_iter(self.has_uncovered_slots.then_some(Step::AddSlots)),
         ];
         // A master that still runs would go on claiming its slots.
-        let owners = world.service().owners();
+        let owners = world.availability().owners();
         let orphans = select(&self.lost, &|ix| {
             self.best_replica(world, ix).is_none() && !(world.is_up(ix) && owners.contains(&ix))
         });

@@ -12,7 +12,7 @@ use slotlab_engine::sim::access::insert_probe;
 use slotlab_engine::sim::key_census::KeyCensus;
 use slotlab_engine::sim::key_census::status::KeyCounts;
 use slotlab_engine::sim::service::SlotSpan;
-use slotlab_engine::sim::{Service, World};
+use slotlab_engine::sim::{SlotAvailability, World};
 use crate::analysis::data::{has_key, keys_in};
 
 /// How a shard's keys were lost.
@@ -31,7 +31,7 @@ pub(super) enum LossCause {
 pub(super) struct Baseline {
     /// The world that each run starts from.
     pub(super) world: World,
-    pub(super) service: Service,
+    pub(super) service: SlotAvailability,
     census: KeyCensus,
     /// For a listing: one probe key for each shard, which represents the shard's data.
     probes: Option<Vec<String>>,
@@ -48,12 +48,12 @@ pub(super) struct Loss {
 
 impl Baseline {
     pub(super) fn new(mut world: World, source: Source) -> Baseline {
-        let (service, census) = (world.service(), KeyCensus::of(&world));
+        let (service, census) = (world.availability(), KeyCensus::of(&world));
         let probes = (source == Source::Listing).then(|| insert_probes(&mut world, &service));
         Baseline { world, service, census, probes }
     }
 
-    pub(super) fn loss(&self, world: &World, service: &Service, is_restored: bool) -> Loss {
+    pub(super) fn loss(&self, world: &World, service: &SlotAvailability, is_restored: bool) -> Loss {
         let (mut loss, mut slots) = (Loss::default(), Vec::new());
         if let Some(probes) = &self.probes {
             let exists = |world: &World, key| world.nodes().any(|(ix, _)| has_key(world, ix, key));
@@ -92,7 +92,7 @@ impl Baseline {
     /// Whether a stopped master would start with fewer keys than it had.
     pub(super) fn has_unsaved_keys(&self, master: ContainerIx) -> bool {
         let keys = self.census.node(master);
-        self.is_listing() || Some(keys.on_disk) < keys.had
+        self.is_listing() || Some(keys.on_disk) < keys.dbsize_at_exit
     }
 
     /// The key counts of each slot. An unavailable key in a served slot counts as lost, except in an open slot during
@@ -100,7 +100,7 @@ impl Baseline {
     fn key_states(
         &self,
         world: &World,
-        service: &Service,
+        service: &SlotAvailability,
         is_restored: bool,
     ) -> Vec<(Slot, KeyCounts)> {
         let mut census = self.census.clone();
@@ -110,12 +110,12 @@ impl Baseline {
             let span = service.of(slot);
             if 0 < counts.unavailable
                 && is_served(world, span)
-                && (!open.contains(slot) || is_restored && span.answer.is_up())
+                && (!open.contains(slot) || is_restored && span.status.is_up())
                 && let Some(owner) = span.owner.and_then(|ix| world.node(ix))
             {
                 // Without a published port, the census calls the owner's keys unavailable too.
                 let held =
-                    if span.answer.is_up() { 0 } else { owner.keyspace().count_in_slot(slot) };
+                    if span.status.is_up() { 0 } else { owner.keyspace().count_in_slot(slot) };
                 let held = counts.unavailable.min(held as u32);
                 counts.lost += counts.unavailable - held;
                 (counts.served, counts.unavailable) = (counts.served + held, 0);
@@ -138,7 +138,7 @@ impl Baseline {
 }
 
 /// Gives each master a key, and each of its replicas too, unless the listing shows it to be empty or behind.
-fn insert_probes(world: &mut World, service: &Service) -> Vec<String> {
+fn insert_probes(world: &mut World, service: &SlotAvailability) -> Vec<String> {
     let open = open_slots(world);
     let stable_slot = |span: &SlotSpan| {
         let mut slots = (span.first.number()..=span.last.number()).filter_map(Slot::new);

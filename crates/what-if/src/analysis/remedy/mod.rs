@@ -34,7 +34,7 @@ use run::Run;
 use step::Risk;
 
 /// The number of events to simulate per call so that the call takes a few milliseconds in a browser.
-pub const SLICE: u32 = 2000;
+pub const EVENTS_PER_CALL: u32 = 2000;
 /// A cluster with more containers than this gets fewer seeds and combined remedies.
 const SMALL_CLUSTER: usize = 24;
 /// The time between a copy's last change and the next step of a combined remedy, in seconds.
@@ -163,7 +163,7 @@ impl Remedy {
         self.steps.iter().any(is_wanted)
     }
 
-    fn remaining(&self) -> &[Cause] {
+    fn remaining_causes(&self) -> &[Cause] {
         self.outcome.as_ref().map_or(&[], |it| &it.remaining)
     }
 
@@ -195,7 +195,7 @@ impl Remedy {
             Some(Recovery::Partial { .. }) => return (2, 0, false, None, 0),
             _ => return (3, 0, false, None, 0),
         };
-        (class, self.expected_loss(), !self.remaining().is_empty(), self.risk(), self.steps.len())
+        (class, self.expected_loss(), !self.remaining_causes().is_empty(), self.risk(), self.steps.len())
     }
 
     /// One new remedy for each candidate for `world`: this remedy's steps, followed by the candidate's.
@@ -241,7 +241,7 @@ impl Remedies {
     #[inline(never)]
     pub fn new(world: &World, source: Source) -> Remedies {
         let diagnosis = Diagnosis::of(world);
-        let stopped_masters = candidates::select(&world.service().owners(), &|ix| !world.is_up(ix));
+        let stopped_masters = candidates::select(&world.availability().owners(), &|ix| !world.is_up(ix));
         let is_unsaved = |ix| {
             source == Source::Project && world.server(ix).is_some_and(|it| !it.config.appendonly)
         };
@@ -282,7 +282,7 @@ impl Remedies {
     }
 
     /// Creates the search and runs it to its end.
-    pub fn tried(world: &World, source: Source) -> Remedies {
+    pub fn run_all(world: &World, source: Source) -> Remedies {
         let mut remedies = Remedies::new(world, source);
         while !remedies.is_done {
             remedies.advance(u32::MAX);
@@ -356,7 +356,7 @@ impl Remedies {
             return None;
         }
         let all: Vec<&Remedy> = self.list.iter().chain(&self.combined).collect();
-        let complete = all.iter().filter(|it| it.restores() && it.remaining().is_empty());
+        let complete = all.iter().filter(|it| it.restores() && it.remaining_causes().is_empty());
         // A listing counts its loss in shards, so starting a server that may lack a few keys counts as much as
         // abandoning all keys of its shard. The second value breaks that tie against abandoning them.
         let harm =
@@ -366,14 +366,14 @@ impl Remedies {
         let effort = |it: &Remedy| (it.loss(), it.steps.len(), it.risk(), it.id);
         let is_simplest = |it: &Remedy| {
             all.iter()
-                .all(|other| other.remaining() != it.remaining() || effort(it) <= effort(other))
+                .all(|other| other.remaining_causes() != it.remaining_causes() || effort(it) <= effort(other))
         };
-        let has_changed = |it: &Remedy| !self.diagnosis.causes().eq(it.remaining());
+        let has_changed = |it: &Remedy| !self.diagnosis.causes().eq(it.remaining_causes());
         let open = all.iter().filter(|it| !it.extensions.is_empty() && harm(it) < least_harm);
         let id = open
             .filter(|it| is_simplest(it) && has_changed(it))
             .min_by_key(|it| {
-                (it.has(|step| matches!(step, Step::Wait)), it.remaining().len(), effort(it))
+                (it.has(|step| matches!(step, Step::Wait)), it.remaining_causes().len(), effort(it))
             })?
             .id;
         let remedy = self.list.iter_mut().chain(&mut self.combined).find(|it| it.id == id)?;
@@ -393,7 +393,7 @@ impl Remedies {
         if let (Some(force), Some(wait)) = (
             failed(|step| matches!(step, Step::Force(_))),
             failed(|step| matches!(step, Step::Wait)),
-        ) && self.list[force].remaining().first() == self.list[wait].remaining().first()
+        ) && self.list[force].remaining_causes().first() == self.list[wait].remaining_causes().first()
         {
             self.list[force].is_like_waiting = true;
             self.list.remove(wait);

@@ -3,11 +3,11 @@
 use super::loss::{Baseline, LossCause};
 use super::run::Run;
 use super::step::{Setting, Step};
-use slotlab_engine::diagnosis::{Cause, Diagnosis, Waiting, master_of};
+use slotlab_engine::diagnosis::{Cause, Diagnosis, SelfRecovery, master_of};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::{Millis, Slot};
 use slotlab_engine::sim::key_census::status::KeyCounts;
-use slotlab_engine::sim::{Service, World};
+use slotlab_engine::sim::{SlotAvailability, World};
 
 /// Whether service returns.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -49,7 +49,7 @@ pub struct Outcome {
     /// The sum of `keys`.
     pub total: KeyCounts,
     /// The owners and answers at the end of the first copy.
-    pub slots: Service,
+    pub slots: SlotAvailability,
     /// The causes that remain, in the first copy that has any.
     pub remaining: Vec<Cause>,
     pub(super) loss_cause: Option<LossCause>,
@@ -70,7 +70,7 @@ impl Outcome {
         [before, after]: [&Diagnosis; 2],
     ) -> Outcome {
         let world = run.trial.world();
-        let slots = world.service();
+        let slots = world.availability();
         // A listing does not show the role in a stopped node's files, on which its open slots depend.
         let is_started = |ix: &ContainerIx| steps.iter().any(|it| it.starts(*ix));
         let is_unknown_end = |cause: &&Cause| {
@@ -84,8 +84,8 @@ impl Outcome {
         let elected = elected(baseline, steps, &slots);
         let may_rejoin = baseline.is_listing() && !is_restored && may_rejoin(world, steps, after);
         let is_uncertain = may_rejoin
-            || !is_restored && after.waiting == Waiting::Yes
-            || steps == [Step::Wait] && after.waiting == Waiting::Uncertain
+            || !is_restored && after.self_recovery == SelfRecovery::Yes
+            || steps == [Step::Wait] && after.self_recovery == SelfRecovery::Uncertain
             || start_races_failover(baseline, steps, before)
             || election_races_validity(&baseline.world, steps, &elected, after);
         let service = match run.trial.served_slots().min(u32::from(Slot::COUNT) - unknown_slots) {
@@ -148,7 +148,7 @@ impl Outcome {
 /// Whether a started master without slots might rejoin as the missing replica. A replaced master is listed without
 /// slots, but its real `nodes.conf` still has them, so it would follow their new owner. Its simulated copy does not.
 fn may_rejoin(world: &World, steps: &[Step], after: &Diagnosis) -> bool {
-    let owners = world.service().owners();
+    let owners = world.availability().owners();
     let masters = world.nodes().filter(|(_, node)| !node.cluster().is_replica());
     let mut empty = masters.map(|(ix, _)| ix).filter(|ix| !owners.contains(ix));
     after.is_down
@@ -190,7 +190,7 @@ fn election_races_validity(
     let is_near_limit = nodes().any(|node| {
         let (config, age) = (node.config(), node.replication().data_age_ms(world.now()));
         let timeout = config.cluster_node_timeout.0;
-        let left = (config.oldest_data().0 + timeout).checked_sub(age);
+        let left = (config.max_data_age().0 + timeout).checked_sub(age);
         config.replica_validity_factor != 0 && left.is_some_and(|it| it < timeouts * timeout + 2000)
     });
     is_near_limit
@@ -198,7 +198,7 @@ fn election_races_validity(
         && after.causes().all(|cause| !after.is_down || matches!(cause, Cause::StaleReplica { .. }))
 }
 
-fn elected(baseline: &Baseline, steps: &[Step], slots: &Service) -> Vec<ContainerIx> {
+fn elected(baseline: &Baseline, steps: &[Step], slots: &SlotAvailability) -> Vec<ContainerIx> {
     let is_promoted = |ix| {
         steps
             .iter()

@@ -10,7 +10,7 @@ use crate::hosts::network_owner;
 use slotlab_common::model::message::Flags;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::{Millis, NodeId, Slot, SlotSet};
-use slotlab_engine::sim::service::SlotAnswer;
+use slotlab_engine::sim::service::SlotStatus;
 use slotlab_engine::sim::{Action, Place, World};
 use crate::analysis::clients::{cli_options, command, credentials};
 use std::collections::BTreeMap;
@@ -187,7 +187,7 @@ impl Plan {
         let mut nodes = select(&running, &|ix| {
             world.node(ix).is_some_and(|it| flagged_peers(world, it, Flags::NOADDR).contains(&peer))
         });
-        let has_peers = |ix| world.node(ix).is_some_and(|it| 1 < it.cluster().known());
+        let has_peers = |ix| world.node(ix).is_some_and(|it| 1 < it.cluster().known_count());
         if nodes.is_empty() && moved.len() * running.len() <= MAX_MEETS {
             nodes = select(&running, &|ix| has_peers(ix) && (ix < peer || !moved.contains(&ix)));
         } else if nodes.is_empty() {
@@ -200,7 +200,7 @@ impl Plan {
         }
         let Some(config) = world.node(peer).map(|it| it.config()) else { return };
         for node in nodes {
-            let mut address = world.door_from(Place::Container(node), peer);
+            let mut address = world.entry_address(Place::Container(node), peer);
             if let Some(std::net::IpAddr::V4(ip)) = config.bind_source_addr {
                 address.set_ip(ip);
             }
@@ -223,13 +223,13 @@ impl Plan {
     fn fix(&mut self, world: &World) {
         let Some(node) = smallest_master(world) else { return };
         let at = Place::Container(node);
-        let address = world.front_door(node).to_string();
+        let address = world.local_address(node).to_string();
         let mut words = vec!["--cluster", "fix", &address];
         // redis-cli refuses even if the master that it cannot reach has been replaced.
         let has_failed_master = world.node(node).is_some_and(|it| {
             it.cluster().peers().any(|(_, peer)| peer.is_master() && peer.has_failed())
         });
-        if has_failed_master && world.service().owners().iter().all(|ix| world.is_up(*ix)) {
+        if has_failed_master && world.availability().owners().iter().all(|ix| world.is_up(*ix)) {
             words.push("--cluster-fix-with-unreachable-masters");
         }
         let mut argv = cli_options(world, at, node);
@@ -252,7 +252,7 @@ impl Plan {
     fn cover(&mut self, world: &World) {
         let masters = masters(world);
         let mut added: BTreeMap<ContainerIx, SlotSet> = BTreeMap::new();
-        for span in world.service().spans.iter().filter(|it| it.answer == SlotAnswer::Unowned) {
+        for span in world.availability().spans.iter().filter(|it| it.status == SlotStatus::Unowned) {
             for slot in (span.first.number()..=span.last.number()).filter_map(Slot::new) {
                 let rank = |ix: &ContainerIx| {
                     let node = world.node(*ix).filter(|it| it.cluster().owner(slot).is_none())?;
@@ -272,7 +272,7 @@ impl Plan {
 
     fn forget(&mut self, world: &World, master: ContainerIx) {
         let Some(new_owner) = smallest_master(world) else { return };
-        let is_master = |id: NodeId| world.had_id(id) == Some(master);
+        let is_master = |id: NodeId| world.container_of_any_id(id) == Some(master);
         // A master that has joined since does not know the lost one.
         let views = [new_owner].into_iter().chain(masters(world)).filter_map(|ix| world.node(ix));
         let mut peers = views.flat_map(|node| node.cluster().peers()).map(|(_, peer)| peer);
@@ -305,19 +305,19 @@ fn texts(words: &[&str]) -> Vec<Word> {
 fn target(world: &World, node: ContainerIx) -> Target {
     let mut login = world.node(node).map(|it| credentials(it.config())).unwrap_or_default();
     let has_password = login.pop().is_some();
-    Target { node, local: world.front_door(node), user: login.pop(), has_password }
+    Target { node, local: world.local_address(node), user: login.pop(), has_password }
 }
 
 /// The running masters, without those that have not joined the cluster.
 fn masters(world: &World) -> Vec<ContainerIx> {
     select(&running(world), &|ix| {
         let view = world.node(ix).map(|node| node.cluster());
-        view.is_some_and(|it| !it.is_replica() && 0 < it.assigned())
+        view.is_some_and(|it| !it.is_replica() && 0 < it.assigned_count())
     })
 }
 
 fn smallest_master(world: &World) -> Option<ContainerIx> {
-    let cut_off = world.service().cut_off;
+    let cut_off = world.availability().cut_off;
     let size = |ix| world.node(ix).map(|node| node.cluster().me().slots().len());
     masters(world).into_iter().min_by_key(|ix| (cut_off.contains(ix), size(*ix)))
 }

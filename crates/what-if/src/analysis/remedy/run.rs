@@ -1,7 +1,7 @@
 //! Runs one remedy on one copy of the cluster. The run advances by a limited number of events at a time.
 
 use super::plan::Plan;
-use slotlab_engine::diagnosis::{Diagnosis, Waiting};
+use slotlab_engine::diagnosis::{Diagnosis, SelfRecovery};
 use slotlab_common::primitives::{Millis, Seed, Time};
 use slotlab_engine::sim::World;
 use slotlab_engine::sim::access::reseed;
@@ -11,7 +11,7 @@ use crate::analysis::trial::{Limits, Trial};
 /// The shortest time that a copy runs after the last action.
 const DURATION: Millis = Millis::from_s(60);
 /// How often a copy that is still changing after that time is diagnosed again.
-const EXTENSION: Millis = Millis::from_s(5);
+const DIAGNOSIS_INTERVAL: Millis = Millis::from_s(5);
 /// Each further seed acts this much later, as a person would, which reveals results that depend on the moment.
 const DELAY_PER_SEED: Millis = Millis(700);
 
@@ -47,7 +47,7 @@ impl Run {
             limit: Millis(plan.end.0 + limits.end.0),
             last_down: Millis(0),
             last_change: Millis(0),
-            changes: world.stirs(),
+            changes: world.availability_revision(),
             trial: Trial::of_world(world),
         }
     }
@@ -67,7 +67,7 @@ impl Run {
         while let Some((_, action)) =
             plan.actions.get(self.actions_done).filter(|it| it.0 <= elapsed)
         {
-            self.trial.act(action.clone());
+            self.trial.apply_action(action.clone());
             self.actions_done += 1;
         }
         self.next_tick += TICK;
@@ -75,16 +75,16 @@ impl Run {
         if !self.trial.is_serving() {
             self.last_down = Millis(elapsed.0 + TICK.0);
         }
-        if self.changes != world.stirs() {
-            (self.changes, self.last_change) = (world.stirs(), elapsed);
+        if self.changes != world.availability_revision() {
+            (self.changes, self.last_change) = (world.availability_revision(), elapsed);
         }
         if elapsed < self.next_diagnosis {
             return None;
         }
-        self.next_diagnosis.0 += EXTENSION.0;
+        self.next_diagnosis.0 += DIAGNOSIS_INTERVAL.0;
         let diagnosis = Diagnosis::of(world);
-        let is_changing = !diagnosis.is_healthy() && diagnosis.waiting != Waiting::No
-            || elapsed.0 < self.last_change.0 + 2 * EXTENSION.0;
+        let is_changing = !diagnosis.is_healthy() && diagnosis.self_recovery != SelfRecovery::No
+            || elapsed.0 < self.last_change.0 + 2 * DIAGNOSIS_INTERVAL.0;
         (!is_changing || self.limit <= elapsed).then_some(diagnosis)
     }
 }

@@ -118,9 +118,9 @@ impl Step {
     pub(super) fn risk(&self, is_listing: bool, saved: &[ContainerIx]) -> Risk {
         match self {
             Step::Wait => Risk::None,
-            Step::Start(nodes) if nodes.iter().all(|ix| saved.contains(ix)) => Risk::EndsFault,
+            Step::Start(nodes) if nodes.iter().all(|ix| saved.contains(ix)) => Risk::UndoesFault,
             Step::Start(_) | Step::Restart(_) if is_listing => Risk::UnknownFiles,
-            Step::Start(_) | Step::Restart(_) | Step::Resume(_) | Step::Heal => Risk::EndsFault,
+            Step::Start(_) | Step::Restart(_) | Step::Resume(_) | Step::Heal => Risk::UndoesFault,
             Step::Set(Setting::AllowFailover, _)
             | Step::MasterAuth(_)
             | Step::Unpause(_)
@@ -141,7 +141,7 @@ impl Step {
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(super) enum Risk {
     None,
-    EndsFault,
+    UndoesFault,
     Repair,
     ForcedElection,
     /// An automatic election, with a replica whose age and settings a listing may not show.

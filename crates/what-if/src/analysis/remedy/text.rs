@@ -5,7 +5,7 @@ use super::loss::LossCause;
 use super::outcome::{Outcome, Recovery};
 use super::step::{Setting, Step};
 use super::{Names, Remedies, Remedy, Source};
-use slotlab_engine::diagnosis::{Cause, Wording};
+use slotlab_engine::diagnosis::{Cause, DiagnosisFormatter};
 use slotlab_common::i18n::{Arg, Lang, text, word};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::{Millis, Slot};
@@ -13,14 +13,14 @@ use crate::analysis::output::seconds;
 use serde_json::{Value, json};
 
 /// An attribute of a message.
-fn part(lang: Lang, id: &str, part: &str, args: &[(&str, Arg)]) -> String {
+fn attribute(lang: Lang, id: &str, part: &str, args: &[(&str, Arg)]) -> String {
     text(lang, &format!("{id}.{part}"), args)
 }
 
 /// An attribute of a message, with the names and the number of `nodes` as its arguments.
-fn about(wording: Wording<'_>, id: &str, name: &str, nodes: &[ContainerIx]) -> String {
+fn attribute_with_nodes(wording: DiagnosisFormatter<'_>, id: &str, name: &str, nodes: &[ContainerIx]) -> String {
     let args = [("nodes", wording.names(nodes).into()), ("count", nodes.len().into())];
-    part(wording.lang, id, name, &args)
+    attribute(wording.lang, id, name, &args)
 }
 
 fn count(name: &str, count: u32) -> (&str, Arg) {
@@ -46,7 +46,7 @@ impl Remedy {
                 _ => step.name(),
             };
             let nodes = step.nodes().unwrap_or_default();
-            about(Wording { lang, name: names }, "remedy-title", name, nodes)
+            attribute_with_nodes(DiagnosisFormatter { lang, name: names }, "remedy-title", name, nodes)
         };
         // Every English title begins with a verb.
         let then = |first: String, mut next: String| {
@@ -73,7 +73,7 @@ impl Remedy {
             (_, Some((fewest, most))) if fewest == most => "loses",
             (_, Some(_)) => "loses-about",
         };
-        part(lang, "remedy-label", name, &[count("keys", outcome.loss())])
+        attribute(lang, "remedy-label", name, &[count("keys", outcome.loss())])
     }
 
     /// The state of the first copy at its end: `Cluster ok, with 104 keys`.
@@ -91,7 +91,7 @@ impl Remedy {
             _ => "keys",
         };
         let args = [count("keys", outcome.total.served), count("slots", slots)];
-        part(lang, "remedy-summary", name, &args)
+        attribute(lang, "remedy-summary", name, &args)
     }
 
     /// When service returns or why it does not, what is lost, and what else it costs.
@@ -102,7 +102,7 @@ impl Remedy {
     /// Like `detail`, but names the `known` causes only briefly, because the reader has just seen them.
     fn detail_without(&self, lang: Lang, names: Names<'_>, known: &[&Cause]) -> String {
         let Some(outcome) = &self.outcome else { return String::new() };
-        let wording = Wording { lang, name: names };
+        let wording = DiagnosisFormatter { lang, name: names };
         if outcome.may_rejoin && outcome.loss() == 0 {
             return word(lang, "remedy-service.may-rejoin");
         }
@@ -126,7 +126,7 @@ impl Remedy {
                 _ => matches!(step, Step::Set(Setting::AllowStale | Setting::NoMinReplicas, _)),
             };
             all.extend(
-                has_cost.then(|| about(wording, "remedy-cost", step.name(), &self.replaced)),
+                has_cost.then(|| attribute_with_nodes(wording, "remedy-cost", step.name(), &self.replaced)),
             );
         }
         let sets =
@@ -138,7 +138,7 @@ impl Remedy {
     }
 
     fn service_text(&self, lang: Lang, outcome: &Outcome) -> Option<String> {
-        let say = |name, args: &[(&str, Arg)]| Some(part(lang, "remedy-service", name, args));
+        let say = |name, args: &[(&str, Arg)]| Some(attribute(lang, "remedy-service", name, args));
         match outcome.service {
             Recovery::Restored { .. } if !self.restores() => None,
             Recovery::Restored { after: Millis(0) } => Some(word(lang, "remedy-service")),
@@ -157,13 +157,13 @@ impl Remedy {
         }
     }
 
-    fn loss_text(&self, wording: Wording<'_>, outcome: &Outcome) -> Option<String> {
+    fn loss_text(&self, wording: DiagnosisFormatter<'_>, outcome: &Outcome) -> Option<String> {
         let is_uncertain = matches!(outcome.service, Recovery::Uncertain { .. });
         let (shards, replicas) = (&outcome.lost_shards, self.promoted_doubtful_replicas());
         let unsaved = self.started_unsaved_masters();
         let name = match (self.source, outcome.loss_cause) {
             _ if outcome.loss() == 0 && !unsaved.is_empty() => {
-                return Some(about(wording, "remedy-loss", "unsaved", &unsaved));
+                return Some(attribute_with_nodes(wording, "remedy-loss", "unsaved", &unsaved));
             }
             _ if outcome.loss() == 0
                 && is_uncertain
@@ -173,11 +173,11 @@ impl Remedy {
             }
             _ if outcome.loss() == 0 && self.restores() && 0 < outcome.total.lost => {
                 let args = [count("keys", outcome.total.lost)];
-                return Some(part(wording.lang, "remedy-loss", "earlier", &args));
+                return Some(attribute(wording.lang, "remedy-loss", "earlier", &args));
             }
             _ if outcome.loss() == 0 => {
                 return (!replicas.is_empty())
-                    .then(|| about(wording, "remedy-loss", "doubtful", &replicas));
+                    .then(|| attribute_with_nodes(wording, "remedy-loss", "doubtful", &replicas));
             }
             (Source::Listing, _)
                 if shards.iter().all(|ix| self.steps.iter().any(|it| it.starts(*ix))) =>
@@ -186,7 +186,7 @@ impl Remedy {
             }
             // A replica that has not synced since its start may have loaded its own files.
             (Source::Listing, Some(LossCause::PromotedReplica)) if !replicas.is_empty() => {
-                return Some(about(wording, "remedy-loss", "doubtful", &replicas));
+                return Some(attribute_with_nodes(wording, "remedy-loss", "doubtful", &replicas));
             }
             (Source::Listing, _) => "data",
             _ if is_uncertain => "at-most",
@@ -202,7 +202,7 @@ impl Remedy {
         };
         let nodes = ("nodes", wording.names(shards).into());
         let args = [nodes, ("count", shards.len().into()), count("keys", outcome.loss())];
-        Some(part(wording.lang, "remedy-loss", name, &args))
+        Some(attribute(wording.lang, "remedy-loss", name, &args))
     }
 
     /// For a listing: the assumptions behind the result that the listing does not show, and what happens if they are
@@ -211,8 +211,8 @@ impl Remedy {
         let Some(outcome) = self.outcome.as_ref().filter(|_| self.source == Source::Listing) else {
             return Vec::new();
         };
-        let wording = Wording { lang, name: names };
-        let say = |name: &str, nodes: &[ContainerIx]| about(wording, "remedy-assumes", name, nodes);
+        let wording = DiagnosisFormatter { lang, name: names };
+        let say = |name: &str, nodes: &[ContainerIx]| attribute_with_nodes(wording, "remedy-assumes", name, nodes);
         let (mut all, mut promoted) = (Vec::new(), outcome.elected.clone());
         for step in &self.steps {
             let nodes = step.nodes().unwrap_or_default();

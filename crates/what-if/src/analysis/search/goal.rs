@@ -31,7 +31,7 @@ impl Goal {
             check => match Expression::read(check, 1) {
                 Ok(_) => Ok(Goal::Check(check.into())),
                 Err(error) => {
-                    Err(Error::InvalidCheck(Lang::ALL.map(|lang| error.why(lang)).into()))
+                    Err(Error::InvalidCheck(Lang::ALL.map(|lang| error.reason(lang)).into()))
                 }
             },
         }

@@ -5,7 +5,7 @@ pub(crate) mod goal;
 pub(crate) mod run;
 pub(crate) mod schedule;
 
-use super::job::{Analysis, Job, Output, Product, Work, total_time};
+use super::job::{Analysis, Job, Output, JobResult, Work, total_time};
 use super::{Cluster, Error, gaps};
 use slotlab_engine::timeline::Recording;
 use goal::Goal;
@@ -32,7 +32,7 @@ pub struct Search {
     next_seed: u64,
     running: BTreeSet<u64>,
     /// The earliest hit so far: its seed, its number in that seed, and its schedule.
-    first: Option<(u64, u64, Schedule)>,
+    first_hit: Option<(u64, u64, Schedule)>,
     is_shrinking: bool,
     error: Option<Error>,
 }
@@ -71,7 +71,7 @@ impl Search {
             seeds,
             hit: None,
             running: BTreeSet::new(),
-            first: None,
+            first_hit: None,
             is_shrinking: false,
             error: None,
         })
@@ -99,7 +99,7 @@ impl Search {
 
     /// The seed of the hit.
     pub(crate) fn seed(&self) -> Option<u64> {
-        self.first.as_ref().map(|(seed, ..)| *seed)
+        self.first_hit.as_ref().map(|(seed, ..)| *seed)
     }
 
     /// All seeds below this one are done.
@@ -110,7 +110,7 @@ impl Search {
 
 impl Analysis for Search {
     fn next_job(&mut self) -> Option<Job> {
-        let (seed, work) = match &self.first {
+        let (seed, work) = match &self.first_hit {
             _ if self.error.is_some() || self.is_shrinking => return None,
             Some((seed, _, schedule)) if *seed < self.done_until() => {
                 self.is_shrinking = true;
@@ -130,10 +130,10 @@ impl Analysis for Search {
         self.running.remove(&seed);
         let is_earlier = self.seed().is_none_or(|first| seed < first);
         match result {
-            Ok(Product::Found(Some((nth, schedule)))) if is_earlier => {
-                self.first = Some((seed, nth, schedule))
+            Ok(JobResult::Found(Some((nth, schedule)))) if is_earlier => {
+                self.first_hit = Some((seed, nth, schedule))
             }
-            Ok(Product::Shrunk(hit)) => self.hit = Some(hit),
+            Ok(JobResult::Shrunk(hit)) => self.hit = Some(hit),
             Err(error) if is_earlier => self.error = Some(error),
             _ => {}
         }
@@ -142,7 +142,7 @@ impl Analysis for Search {
     fn is_done(&self) -> bool {
         self.error.is_some()
             || self.hit.is_some()
-            || self.first.is_none() && self.seeds.end <= self.done_until()
+            || self.first_hit.is_none() && self.seeds.end <= self.done_until()
     }
 
     fn error(&self) -> Option<&Error> {
@@ -152,7 +152,7 @@ impl Analysis for Search {
     fn progress(&self) -> (u64, u64) {
         let runs = |seed: u64| seed.saturating_sub(self.seeds.start) * RUNS_PER_SEED;
         let until_hit =
-            self.first.as_ref().map_or(u64::MAX, |(seed, nth, _)| runs(*seed) + nth + 1);
+            self.first_hit.as_ref().map_or(u64::MAX, |(seed, nth, _)| runs(*seed) + nth + 1);
         (runs(self.done_until()).min(until_hit), runs(self.seeds.end))
     }
 

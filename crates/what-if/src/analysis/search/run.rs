@@ -4,7 +4,7 @@ use super::goal::Goal;
 use super::schedule::{self, Schedule, SearchFault, Step};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::{Millis, Rng, Time};
-use slotlab_engine::sim::service::Samples;
+use slotlab_engine::sim::service::AvailabilitySamples;
 use slotlab_engine::sim::{Action, ClientId, ContainerState, World};
 use crate::checks::{CheckContext, Expression};
 use slotlab_engine::timeline::Recording;
@@ -19,7 +19,7 @@ pub const RUNS_PER_SEED: u64 = 10;
 /// The first of the RNG streams of a seed's schedules.
 const SCHEDULE_STREAM: u64 = 200;
 /// A run ends when the cluster has been healthy for this long after the last action.
-const CALM: Millis = Millis::from_s(3);
+const HEALTHY_TIME: Millis = Millis::from_s(3);
 
 /// How a goal was reached.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -72,7 +72,7 @@ pub(in crate::analysis) fn shrink(
 ) -> Hit {
     let reach = |schedule: &Schedule| play(cluster, &mut settled.clone(), goal, schedule);
     while let Some(smaller) =
-        schedule::smaller(&schedule).into_iter().find(|candidate| reach(candidate).is_some())
+        schedule::shrink_candidates(&schedule).into_iter().find(|candidate| reach(candidate).is_some())
     {
         schedule = smaller;
     }
@@ -105,18 +105,18 @@ fn play(
                 return found(watcher.copy.world.now(), finding);
             }
         }
-        watcher.take(step);
+        watcher.apply_step(step);
     }
     let mut calm_since = watcher.copy.world.now();
     let deadline = calm_since + Millis(3 * cluster.node_timeout().0 + 20_000);
-    while watcher.copy.world.now() < deadline.min(calm_since + CALM) {
+    while watcher.copy.world.now() < deadline.min(calm_since + HEALTHY_TIME) {
         if let Some(finding) = watcher.advance(watcher.copy.world.now() + TICK) {
             return found(watcher.copy.world.now(), finding);
         }
         let world = &watcher.copy.world;
-        if world.is_copying()
+        if world.is_syncing()
             || two_masters(world).is_some()
-            || 0 < unserved(world, &world.service())
+            || 0 < unserved(world, &world.availability())
         {
             calm_since = world.now();
         }
@@ -143,7 +143,7 @@ struct Watcher<'a> {
     start: Time,
     log: RunLog,
     /// The goal's check, and the history that it needs.
-    check: Option<(Expression, Samples)>,
+    check: Option<(Expression, AvailabilitySamples)>,
     /// The operator's terminals, each with its node.
     terminals: Vec<(ContainerIx, ClientId)>,
 }
@@ -166,22 +166,22 @@ impl<'a> Watcher<'a> {
             copy,
             goal,
             log,
-            check: check.map(|check| (check, Samples::default())),
+            check: check.map(|check| (check, AvailabilitySamples::default())),
             terminals: Vec::new(),
         }
     }
 
-    fn take(&mut self, step: Step) {
+    fn apply_step(&mut self, step: Step) {
         match step {
-            Step::Act(action) => _ = self.copy.act(action, &mut self.log),
+            Step::Act(action) => _ = self.copy.apply_action(action, &mut self.log),
             Step::Connect(node, action) => {
-                let client = self.copy.act(action, &mut self.log).and_then(|done| done.client);
+                let client = self.copy.apply_action(action, &mut self.log).and_then(|done| done.client);
                 self.terminals.extend(client.map(|client| (node, client)));
             }
             Step::KillClients(node) => {
                 if let Some(&(_, client)) = self.terminals.iter().rfind(|it| it.0 == node) {
                     let line = "CLIENT KILL TYPE normal".into();
-                    self.copy.act(Action::Type { client, line }, &mut self.log);
+                    self.copy.apply_action(Action::Type { client, line }, &mut self.log);
                 }
             }
         }
@@ -193,9 +193,9 @@ impl<'a> Watcher<'a> {
             world.run_until(until, &mut self.log);
             return (*self.goal == Goal::TwoMasters).then(|| two_masters(world)).flatten();
         };
-        samples.look(world);
+        samples.sample(world);
         while world.step_event(until, &mut self.log) {
-            samples.look(world);
+            samples.sample(world);
         }
         world.run_until(until, &mut self.log);
         let name = |ix| self.cluster.name(ix).to_owned();
@@ -204,7 +204,7 @@ impl<'a> Watcher<'a> {
             .holds(&CheckContext {
                 world,
                 log,
-                services: &samples.list,
+                service_history: &samples.list,
                 since: self.start,
                 now: until,
                 name: &name,
@@ -215,7 +215,7 @@ impl<'a> Watcher<'a> {
 
 /// A running master that claims a slot which a newer claim gives to another running master.
 fn two_masters(world: &World) -> Option<Finding> {
-    let service = world.service();
+    let service = world.availability();
     let runs = |ix: &ContainerIx| world.state(*ix) == ContainerState::Running;
     world.nodes().filter(|(ix, node)| runs(ix) && node.cluster().me().is_master()).find_map(
         |(old, node)| {

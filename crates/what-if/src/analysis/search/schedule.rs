@@ -162,7 +162,7 @@ pub(super) fn steps(cluster: &Cluster, world: &World, schedule: &Schedule) -> Ve
                 let place = if *is_beside {
                     Place::Container(*master)
                 } else {
-                    clients::outside(cluster, world, &[*master])
+                    clients::unaffected_place(cluster, world, &[*master])
                 };
                 let client = Vec::from_iter(cluster.member(*master).map(|master| (master, place)));
                 for (delay, action) in clients::start(cluster, &client) {
@@ -180,7 +180,7 @@ pub(super) fn steps(cluster: &Cluster, world: &World, schedule: &Schedule) -> Ve
             }
             Event::Partition(nodes, span) => {
                 add(now, Action::Rule(isolation(nodes)));
-                add(*span, Action::Lift(isolation(nodes)));
+                add(*span, Action::RemoveRule(isolation(nodes)));
             }
             Event::Disconnect(ix) => steps.extend(disconnect(cluster, world, *ix, *at)),
             Event::Failover(ix) => {
@@ -201,7 +201,7 @@ fn disconnect(
     at: Millis,
 ) -> [(Millis, Step); 4] {
     let (place, margin) =
-        (clients::outside(cluster, world, &[ix]), clients::connect_time(cluster).0);
+        (clients::unaffected_place(cluster, world, &[ix]), clients::connect_time(cluster).0);
     let open = Action::OpenClient { at: place, argv: clients::cli_options(world, place, ix) };
     let killed_at = at.0 + 2 * margin + application::interval(cluster).0;
     [
@@ -213,7 +213,7 @@ fn disconnect(
 }
 
 /// The schedules that lack one event, or one node of a partition.
-pub(super) fn smaller(schedule: &Schedule) -> Vec<Schedule> {
+pub(super) fn shrink_candidates(schedule: &Schedule) -> Vec<Schedule> {
     let mut all: Vec<Schedule> = (0..schedule.len())
         .rev()
         .map(|index| [&schedule[..index], &schedule[index + 1..]].concat())

@@ -21,7 +21,7 @@ const PER_NODE: &str = "port bind bind-source-addr cluster-port cluster-announce
 /// The result of [`configure`].
 #[derive(Debug, Default)]
 #[non_exhaustive]
-pub struct Configured {
+pub struct ConfigureResult {
     /// The names of the directives that were left out: they differ by node, or are not simulated.
     pub ignored: Vec<String>,
     /// The [`key`] and the masked line of each directive that changed a server.
@@ -36,10 +36,10 @@ pub struct Configured {
 pub fn configure(
     spec: &mut Spec,
     lines: &[(String, String)],
-) -> Result<Configured, (usize, Error)> {
+) -> Result<ConfigureResult, (usize, Error)> {
     let before: Vec<Config> = configs(spec).map(|config| config.clone()).collect();
     let has_module = lines.iter().any(|(name, _)| name.eq_ignore_ascii_case("loadmodule"));
-    let mut result = Configured::default();
+    let mut result = ConfigureResult::default();
     for (index, (name, value)) in lines.iter().enumerate() {
         let (name, value) = (name.trim().to_ascii_lowercase(), value.trim());
         let key = key(&name, value);
@@ -128,7 +128,7 @@ fn starts_with_line(profile: Profile, name: &str, value: &str) -> bool {
         Files::new().with("compose.yaml", service).with("a.conf", format!("{name} {value}"));
     let spec = compose::read(&server_choice::write(&files, ServerChoice::Fixed(profile))).spec;
     spec.iter().flat_map(|spec| &spec.containers).any(|container| {
-        matches!(&container.program, Program::Server(it) if it.fatal.is_none() && it.aborts.is_none())
+        matches!(&container.program, Program::Server(it) if it.config_error.is_none() && it.startup_error.is_none())
     })
 }
 

@@ -47,7 +47,7 @@ impl Cluster {
                 ("command", first.to_uppercase().into()),
                 ("line", format!("{} {}", name.trim(), value.trim()).into()),
             ];
-            return Err((index, Error::Differs(Lang::ALL.map(|it| text(it, id, &args)).into())));
+            return Err((index, Error::InputMismatch(Lang::ALL.map(|it| text(it, id, &args)).into())));
         }
         Ok(())
     }

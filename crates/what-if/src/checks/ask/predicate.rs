@@ -2,52 +2,52 @@
 //! types of their arguments and results.
 
 use crate::checks::check_context::CheckContext;
-use crate::checks::evaluated::Evaluated;
+use crate::checks::evaluated::CheckValue;
 use crate::checks::topology::NameKind;
 
 /// The type of a value in a check expression.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ExpressionType {
     /// A boolean.
-    Truth,
+    Bool,
     /// A number.
     Number,
     /// A duration.
-    Span,
+    Duration,
     /// A quoted string, such as the name of a server or a key.
     Text,
     /// A key in quotes, or the number of a slot.
-    Place,
+    KeyOrSlot,
 }
 
 impl ExpressionType {
     /// The type's name in the locale files.
     pub const fn key(self) -> &'static str {
         match self {
-            ExpressionType::Truth => "truth",
+            ExpressionType::Bool => "truth",
             ExpressionType::Number => "number",
-            ExpressionType::Span => "span",
+            ExpressionType::Duration => "span",
             ExpressionType::Text => "text",
-            ExpressionType::Place => "place",
+            ExpressionType::KeyOrSlot => "place",
         }
     }
 }
 
 /// A built-in function of the check language, such as `master_of`.
 #[derive(Debug)]
-pub struct Predicate {
+pub struct CheckFunction {
     /// The name by which a check calls it.
     pub name: &'static str,
     /// The types of its arguments.
     pub args: &'static [ExpressionType],
     /// The type of its result.
-    pub gives: ExpressionType,
+    pub result_type: ExpressionType,
     /// The possible results, if they are a fixed set of names. Otherwise empty.
     pub values: &'static [&'static str],
     /// Whether it can also be evaluated at an earlier time, as `within` requires.
-    pub past: bool,
+    pub supports_past: bool,
     /// A one-sentence description for lesson authors.
-    pub says: &'static str,
+    pub description: &'static str,
     /// Whether it counts or searches the history of operations, which may have dropped some.
     pub reads_history: bool,
     /// Whether its first argument is the name of a node.
@@ -57,21 +57,21 @@ pub struct Predicate {
     /// The kind of name that it returns (node, host or zone), if it returns a name.
     pub result_name: Option<NameKind>,
     /// Whether its result is from a key's name or value, where case matters.
-    pub gives_data: bool,
-    pub evaluate: fn(&CheckContext<'_>, &[Evaluated]) -> Evaluated,
+    pub returns_data: bool,
+    pub evaluate: fn(&CheckContext<'_>, &[CheckValue]) -> CheckValue,
 }
 
-impl PartialEq for Predicate {
-    fn eq(&self, other: &Predicate) -> bool {
+impl PartialEq for CheckFunction {
+    fn eq(&self, other: &CheckFunction) -> bool {
         self.name == other.name
     }
 }
 
-impl Predicate {
+impl CheckFunction {
     /// The signature as shown to lesson authors, such as `master_of("key" or slot)`.
     pub fn usage(&self) -> String {
         let arg = |kind: &ExpressionType| match kind {
-            ExpressionType::Place => "\"key\" or slot",
+            ExpressionType::KeyOrSlot => "\"key\" or slot",
             ExpressionType::Number => "number",
             _ => "\"name\"",
         };
@@ -84,57 +84,57 @@ impl Predicate {
     }
 }
 
-pub(crate) const fn word(
+pub(crate) const fn function(
     name: &'static str,
     args: &'static [ExpressionType],
-    gives: ExpressionType,
-    says: &'static str,
-    evaluate: fn(&CheckContext<'_>, &[Evaluated]) -> Evaluated,
-) -> Predicate {
-    Predicate {
+    result_type: ExpressionType,
+    description: &'static str,
+    evaluate: fn(&CheckContext<'_>, &[CheckValue]) -> CheckValue,
+) -> CheckFunction {
+    CheckFunction {
         name,
         args,
-        gives,
+        result_type,
         values: &[],
-        past: true,
-        says,
+        supports_past: true,
+        description,
         reads_history: false,
         takes_node: false,
         takes_patterns: false,
         result_name: None,
-        gives_data: false,
+        returns_data: false,
         evaluate,
     }
 }
 
 /// Marks a function that can be evaluated only at the present time.
-pub(crate) const fn present_only(word: Predicate) -> Predicate {
-    Predicate { past: false, ..word }
+pub(crate) const fn present_only(word: CheckFunction) -> CheckFunction {
+    CheckFunction { supports_past: false, ..word }
 }
 
-pub(crate) const fn of_history(word: Predicate) -> Predicate {
-    Predicate { reads_history: true, ..word }
+pub(crate) const fn with_history(word: CheckFunction) -> CheckFunction {
+    CheckFunction { reads_history: true, ..word }
 }
 
-pub(crate) const fn of_node(word: Predicate) -> Predicate {
-    Predicate { takes_node: true, ..word }
+pub(crate) const fn with_node_arg(word: CheckFunction) -> CheckFunction {
+    CheckFunction { takes_node: true, ..word }
 }
 
-pub(crate) const fn of_patterns(word: Predicate) -> Predicate {
-    Predicate { takes_patterns: true, ..word }
+pub(crate) const fn with_pattern_args(word: CheckFunction) -> CheckFunction {
+    CheckFunction { takes_patterns: true, ..word }
 }
 
-pub(crate) const fn naming(kind: NameKind, word: Predicate) -> Predicate {
-    Predicate { result_name: Some(kind), ..word }
+pub(crate) const fn with_result_name(kind: NameKind, word: CheckFunction) -> CheckFunction {
+    CheckFunction { result_name: Some(kind), ..word }
 }
 
-pub(crate) const fn of_data(word: Predicate) -> Predicate {
-    Predicate { gives_data: true, ..word }
+pub(crate) const fn with_data_result(word: CheckFunction) -> CheckFunction {
+    CheckFunction { returns_data: true, ..word }
 }
 
 pub(crate) const fn one_of(
     values: &'static [&'static str],
-    word: Predicate,
-) -> Predicate {
-    Predicate { values, ..word }
+    word: CheckFunction,
+) -> CheckFunction {
+    CheckFunction { values, ..word }
 }

@@ -1,71 +1,71 @@
 //! Check functions that count the faults and admin commands applied to the cluster. They look at effects, so an action
 //! counts the same from a menu, the prompt or a script.
 
-use slotlab_common::model::Fact;
-use slotlab_common::model::fact::ReplicaWhy;
+use slotlab_common::model::ServerEvent;
+use slotlab_common::model::fact::ReplicaReason;
 use slotlab_common::model::message::Flags;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::node::Node;
 use slotlab_common::primitives::Time;
 use slotlab_engine::sim::history::{ClientKind, Operation, Outcome};
-use slotlab_engine::sim::{Action, ClockChange, Entry, Who};
+use slotlab_engine::sim::{Action, ClockChange, Entry, EntrySource};
 use crate::checks::ask::predicate::ExpressionType::Number;
-use crate::checks::ask::predicate::{Predicate, of_history, present_only, word};
+use crate::checks::ask::predicate::{CheckFunction, with_history, present_only, function};
 use crate::checks::check_context::{CheckContext, number};
 use std::collections::BTreeSet;
 
-pub(super) const ROWS: &[Predicate] = &[
-    word(
+pub(super) const ROWS: &[CheckFunction] = &[
+    function(
         "faults",
         &[],
         Number,
         "How many faults were injected. Ending or adjusting one does not count.",
         |s, _| number(interventions(s).into_iter().filter(|it| !is_repair(it)).count()),
     ),
-    word(
+    function(
         "unrepaired_faults",
         &[],
         Number,
         "How many of those faults are still in force. Those that keep the same node down count once.",
         |s, _| number(unrepaired_faults(s)),
     ),
-    present_only(word(
+    present_only(function(
         "network_rules",
         &[],
         Number,
         "How many partitions, delays and other network rules are active.",
         |s, _| number(s.world.rules().count()),
     )),
-    of_history(word(
+    with_history(function(
         "admin_commands",
         &[],
         Number,
         "How many accepted commands changed a server or the layout, such as CLUSTER FAILOVER or CONFIG SET.",
         |s, _| number(admin_commands(s)),
     )),
-    of_history(word(
+    with_history(function(
         "actions",
         &[],
         Number,
         "The faults, their repairs, added servers and admin commands together.",
         |s, _| number(interventions(s).len() + admin_commands(s)),
     )),
-    word("stops", &[], Number, "How often a server's process ended, for any reason.", |s, _| {
+    function("stops", &[], Number, "How often a server's process ended, for any reason.", |s, _| {
         number(s.entries().filter(|it| is_stop(s, it)).count())
     }),
-    word(
+    function(
         "reassignments",
         &[],
         Number,
         "How often a node was told to replicate a master.",
-        |s, _| number(new_masters(s, ReplicaWhy::Told)),
+        |s, _| number(new_masters(s, ReplicaReason::Command)),
     ),
-    word(
+    function(
         "replica_migrations",
         &[],
         Number,
         "How often a replica moved to an orphaned master by itself.",
-        |s, _| number(new_masters(s, ReplicaWhy::Migrated)),
+        |s, _| number(new_masters(s, ReplicaReason::Migrated)),
     ),
 ];
 
@@ -97,7 +97,7 @@ fn interventions<'a>(seen: &CheckContext<'a>) -> Vec<&'a Action> {
     for entry in seen.entries() {
         let Some(action) = entry.action().filter(|it| it.is_fault()) else { continue };
         match (all.last().copied(), action) {
-            (Some((at, Action::Lift(old))), Action::Rule(new))
+            (Some((at, Action::RemoveRule(old))), Action::Rule(new))
                 if at == entry.at
                     && [(&new.from, &new.to), (&new.to, &new.from)]
                         .contains(&(&old.from, &old.to)) =>
@@ -118,14 +118,14 @@ fn unrepaired_faults(seen: &CheckContext<'_>) -> usize {
         let later = &all[index + 1..];
         count += usize::from(match fault {
             Action::Rule(rule) => {
-                !later.contains(&&Action::Lift(rule.clone())) && !later.contains(&&Action::Heal)
+                !later.contains(&&Action::RemoveRule(rule.clone())) && !later.contains(&&Action::Heal)
             }
             Action::Clock { node, .. } => {
-                seen.world.clock_error(*node) != 0 && skewed.insert(*node)
+                seen.world.clock_offset(*node) != 0 && skewed.insert(*node)
             }
             _ => {
                 let before = down.len();
-                down.extend(nodes_out(seen, fault, later));
+                down.extend(excluded_nodes(seen, fault, later));
                 before < down.len()
             }
         });
@@ -134,7 +134,7 @@ fn unrepaired_faults(seen: &CheckContext<'_>) -> usize {
 }
 
 /// The nodes that a fault still keeps out of the cluster. A node without its disk never returns as itself.
-fn nodes_out(seen: &CheckContext<'_>, fault: &Action, later: &[&Action]) -> Vec<ContainerIx> {
+fn excluded_nodes(seen: &CheckContext<'_>, fault: &Action, later: &[&Action]) -> Vec<ContainerIx> {
     use Action::*;
     let is_ended = |ix: ContainerIx| {
         later.contains(&&Start(ix))
@@ -186,10 +186,10 @@ fn is_repair(action: &Action) -> bool {
         action,
         Action::Start(_)
             | Action::Resume(_)
-            | Action::Lift(_)
+            | Action::RemoveRule(_)
             | Action::Heal
             | Action::AddServer { .. }
-            | Action::Clock { change: ClockChange::Right, .. }
+            | Action::Clock { change: ClockChange::Reset, .. }
     )
 }
 
@@ -210,9 +210,9 @@ fn admin_commands(seen: &CheckContext<'_>) -> usize {
             && is_admin_command(&it.command[..])
             && (it.kind != ClientKind::ClusterManager || begins_call(&mut calls, it))
     });
-    let facts = seen.entries().filter_map(Entry::fact);
-    let failovers = facts.filter(|it| matches!(it, Fact::ManualRequested { .. }));
-    sent.count() + failovers.count() + new_masters(seen, ReplicaWhy::Told)
+    let facts = seen.entries().filter_map(Entry::server_event);
+    let failovers = facts.filter(|it| matches!(it, ServerEvent::ManualRequested { .. }));
+    sent.count() + failovers.count() + new_masters(seen, ReplicaReason::Command)
 }
 
 /// Whether `next` starts a new `--cluster call`, which counts once although it has an operation for each node. `calls`
@@ -231,10 +231,10 @@ fn begins_call<'a>(calls: &mut Vec<&'a Operation>, next: &'a Operation) -> bool 
 
 fn is_stop(seen: &CheckContext<'_>, entry: &Entry) -> bool {
     entry.exit_code().is_some()
-        && matches!(entry.source, Who::Container(ix) if seen.world.server(ix).is_some())
+        && matches!(entry.source, EntrySource::Container(ix) if seen.world.server(ix).is_some())
 }
 
-fn new_masters(seen: &CheckContext<'_>, reason: ReplicaWhy) -> usize {
-    let facts = seen.entries().filter_map(Entry::fact);
-    facts.filter(|it| matches!(it, Fact::BecameReplica { why, .. } if *why == reason)).count()
+fn new_masters(seen: &CheckContext<'_>, reason: ReplicaReason) -> usize {
+    let facts = seen.entries().filter_map(Entry::server_event);
+    facts.filter(|it| matches!(it, ServerEvent::BecameReplica { why, .. } if *why == reason)).count()
 }

@@ -5,83 +5,83 @@ use slotlab_common::primitives::order::Gather;
 use slotlab_engine::sim::access::key_moves;
 use slotlab_engine::sim::key_census::find_key;
 use slotlab_engine::sim::key_census::status::KeyState;
-use slotlab_engine::sim::service::Service;
+use slotlab_engine::sim::service::SlotAvailability;
 use crate::checks::ask::NO_VALUE;
 use crate::checks::ask::predicate::ExpressionType::{Number, Text};
-use crate::checks::ask::predicate::{Predicate, naming, of_history, present_only, word};
+use crate::checks::ask::predicate::{CheckFunction, with_result_name, with_history, present_only, function};
 use crate::checks::check_context::{CheckContext, number};
-use crate::checks::evaluated::Evaluated;
+use crate::checks::evaluated::CheckValue;
 use crate::checks::replies::is_command;
 use crate::checks::topology::NameKind;
 use crate::analysis::survival::census_of;
 use std::collections::BTreeSet;
 
-pub(super) const ROWS: &[Predicate] = &[
-    present_only(word("keys_served", &[], Number, "How many keys a client can read.", |s, _| {
+pub(super) const ROWS: &[CheckFunction] = &[
+    present_only(function("keys_served", &[], Number, "How many keys a client can read.", |s, _| {
         in_state(s, KeyState::Served)
     })),
-    present_only(word(
+    present_only(function(
         "keys_unavailable",
         &[],
         Number,
         "How many keys have a copy but cannot be read.",
         |s, _| in_state(s, KeyState::Unavailable),
     )),
-    present_only(word(
+    present_only(function(
         "keys_lost",
         &[],
         Number,
         "How many keys have no copy in memory or on disk.",
         |s, _| in_state(s, KeyState::Lost),
     )),
-    present_only(of_history(word(
+    present_only(with_history(function(
         "keys_kept",
         &[],
         Number,
         "How many of the part's starting keys still have a copy, and were not written since.",
         |s, _| kept(s),
     ))),
-    present_only(word(
+    present_only(function(
         "keys_moved",
         &[],
         Number,
         "How often a key migrated to another node. There and back counts twice.",
         |s, _| key_moves(s.world.history(), s.since, s.now).map_or(NO_VALUE, number),
     )),
-    present_only(word(
+    present_only(function(
         "max_keys",
         &[],
         Number,
         "How many keys the fullest slot owner has.",
         |s, _| keys_by_owner(s).into_iter().max().map_or(NO_VALUE, |(keys, _)| number(keys)),
     )),
-    present_only(word(
+    present_only(function(
         "min_keys",
         &[],
         Number,
         "How many keys the emptiest slot owner has.",
         |s, _| keys_by_owner(s).into_iter().min().map_or(NO_VALUE, |(keys, _)| number(keys)),
     )),
-    present_only(naming(
+    present_only(with_result_name(
         NameKind::Node,
-        word("fullest_master", &[], Text, "The slot owner with the most keys.", |s, _| {
-            s.named(keys_by_owner(s).into_iter().max().map(|(_, ix)| ix))
+        function("fullest_master", &[], Text, "The slot owner with the most keys.", |s, _| {
+            s.name_value(keys_by_owner(s).into_iter().max().map(|(_, ix)| ix))
         }),
     )),
-    present_only(naming(
+    present_only(with_result_name(
         NameKind::Node,
-        word("emptiest_master", &[], Text, "The slot owner with the fewest keys.", |s, _| {
-            s.named(keys_by_owner(s).into_iter().min().map(|(_, ix)| ix))
+        function("emptiest_master", &[], Text, "The slot owner with the fewest keys.", |s, _| {
+            s.name_value(keys_by_owner(s).into_iter().min().map(|(_, ix)| ix))
         }),
     )),
-    word(
+    function(
         "slot_spread",
         &[],
         Number,
         "How many more slots the largest slot owner has than the smallest.",
         |s, _| slot_spread(s),
     ),
-    word(
+    function(
         "slot_moves",
         &[],
         Number,
@@ -90,11 +90,11 @@ pub(super) const ROWS: &[Predicate] = &[
     ),
 ];
 
-fn in_state(seen: &CheckContext<'_>, state: KeyState) -> Evaluated {
-    Evaluated::Number(census_of(seen.world).total().of(state).into())
+fn in_state(seen: &CheckContext<'_>, state: KeyState) -> CheckValue {
+    CheckValue::Number(census_of(seen.world).total().of(state).into())
 }
 
-fn kept(seen: &CheckContext<'_>) -> Evaluated {
+fn kept(seen: &CheckContext<'_>) -> CheckValue {
     // A write changes its key before the client gets the reply, so pending writes count too.
     let operations = seen.world.history().operations().filter(|it| !is_command(it, "migrate"));
     let applied = operations.flat_map(|it| &it.attempts).filter_map(|it| it.applied.as_ref());
@@ -115,22 +115,22 @@ fn keys_by_owner(seen: &CheckContext<'_>) -> Vec<(usize, ContainerIx)> {
     seen.owners().into_iter().map(|owner| (keys(owner), owner)).collect()
 }
 
-fn slot_spread(seen: &CheckContext<'_>) -> Evaluated {
+fn slot_spread(seen: &CheckContext<'_>) -> CheckValue {
     let slots =
         |owner| seen.spans().filter(|it| it.owner == Some(owner)).map(|it| it.count()).sum();
     let counts: Vec<u32> = seen.owners().into_iter().map(slots).collect();
     let range = counts.iter().max().zip(counts.iter().min());
-    range.map_or(NO_VALUE, |(max, min)| Evaluated::Number((max - min).into()))
+    range.map_or(NO_VALUE, |(max, min)| CheckValue::Number((max - min).into()))
 }
 
-fn slot_moves(seen: &CheckContext<'_>) -> Evaluated {
-    let after = |time| seen.services.partition_point(|(at, _)| *at <= time);
-    let services = seen.services.get(after(seen.since).saturating_sub(1)..after(seen.now));
+fn slot_moves(seen: &CheckContext<'_>) -> CheckValue {
+    let after = |time| seen.service_history.partition_point(|(at, _)| *at <= time);
+    let services = seen.service_history.get(after(seen.since).saturating_sub(1)..after(seen.now));
     number(services.unwrap_or_default().windows(2).map(|it| reassigned(&it[0].1, &it[1].1)).sum())
 }
 
 /// How many slots have a new owner.
-fn reassigned(before: &Service, after: &Service) -> usize {
+fn reassigned(before: &SlotAvailability, after: &SlotAvailability) -> usize {
     let (mut old, mut new, mut count) = (0, 0, 0);
     while let (Some(a), Some(b)) = (before.spans.get(old), after.spans.get(new)) {
         let (first, last) = (a.first.max(b.first), a.last.min(b.last));

@@ -3,16 +3,16 @@
 use slotlab_common::primitives::order::Gather;
 use slotlab_common::primitives::{Reply, Time};
 use slotlab_engine::sim::history::{Attempt, Operation, Outcome};
-use crate::checks::ask::predicate::ExpressionType::{Number, Place, Span, Text};
-use crate::checks::ask::predicate::{Predicate, of_history, present_only, word};
+use crate::checks::ask::predicate::ExpressionType::{Number, KeyOrSlot, Duration, Text};
+use crate::checks::ask::predicate::{CheckFunction, with_history, present_only, function};
 use crate::checks::check_context::{CheckContext, number, slot_arg};
-use crate::checks::evaluated::Evaluated;
+use crate::checks::evaluated::CheckValue;
 use crate::checks::replies::is_command;
 use bytes::Bytes;
 use std::collections::BTreeMap;
 
-pub(super) const ROWS: &[Predicate] = &[
-    of_history(word(
+pub(super) const ROWS: &[CheckFunction] = &[
+    with_history(function(
         "writes",
         &[],
         Number,
@@ -25,33 +25,33 @@ pub(super) const ROWS: &[Predicate] = &[
             )
         },
     )),
-    word(
+    function(
         "last_error",
         &[],
         Text,
         "The error code of the last command on a key; \"\" if it had none.",
         |s, _| {
             let last = s.operations().rfind(|it| it.slot().is_some());
-            Evaluated::Text(last.and_then(Operation::error_code).unwrap_or_default().into())
+            CheckValue::Text(last.and_then(Operation::error_code).unwrap_or_default().into())
         },
     ),
-    of_history(word(
+    with_history(function(
         "stale_reads",
         &[],
         Number,
         "How often GET or MGET returned a value that an acknowledged write had replaced.",
         |s, _| number(stale_ages(s).len()),
     )),
-    of_history(word(
+    with_history(function(
         "staleness",
         &[],
-        Span,
+        Duration,
         "The longest time from such a write to the stale read; 0 if there was none.",
-        |s, _| Evaluated::Span(stale_ages(s).into_iter().max().unwrap_or(0)),
+        |s, _| CheckValue::Duration(stale_ages(s).into_iter().max().unwrap_or(0)),
     )),
-    present_only(of_history(word(
+    present_only(with_history(function(
         "redirections",
-        &[Place],
+        &[KeyOrSlot],
         Number,
         "How often the last command in this slot was redirected.",
         |s, a| {
@@ -60,19 +60,19 @@ pub(super) const ROWS: &[Predicate] = &[
             number(last.map_or(0, |it| it.attempts.iter().filter(is_redirection).count()))
         },
     ))),
-    of_history(word(
+    with_history(function(
         "failed_waits",
         &[],
         Number,
         "How often WAIT reported fewer replicas than it asked for.",
         |s, _| number(s.operations().filter(|it| is_failed_wait(it)).count()),
     )),
-    present_only(word(
+    present_only(function(
         "application_wait",
         &[],
         Number,
         "How many replicas the newest application waits for after a write.",
-        |s, _| Evaluated::Number(crate::design::application_wait(s.world).into()),
+        |s, _| CheckValue::Number(crate::design::application_wait(s.world).into()),
     )),
 ];
 

@@ -5,7 +5,7 @@
 
 use crate::simulation::console::failure::is_refused;
 use crate::simulation::console::shell::ShellReply;
-use crate::simulation::console::view::plain;
+use crate::simulation::console::view::strip_ansi;
 use crate::simulation::run::Run;
 use crate::article::compare::CommandInfo;
 use slotlab_client_tools::cli::{Note, Output, OutputPart, OutputStream};
@@ -13,7 +13,7 @@ use slotlab_common::i18n::Lang;
 use slotlab_common::primitives::{Reply, Time};
 use slotlab_engine::sim::history::{ClientKind, Operation, Response};
 use slotlab_engine::sim::terminal::script_errors::script_errors;
-use slotlab_engine::sim::{Action, ClientId, Entry, EntryKind, Who};
+use slotlab_engine::sim::{Action, ClientId, Entry, EntryKind, EntrySource};
 
 /// Success, and the statuses of programs that `timeout` or a signal has ended.
 const HARMLESS_STATUSES: [i32; 5] = [0, 124, 130, 137, 143];
@@ -133,7 +133,7 @@ impl<'a> Activity<'a> {
                 || it.kind == ClientKind::ClusterManager && is_call;
             // The log records the exit of a container's own program, but not of one within a script.
             let is_job =
-                self.run.index().ended(it.client, usize::MAX).is_some() && !self.is_own(it.client);
+                self.run.index().exit_code(it.client, usize::MAX).is_some() && !self.is_own(it.client);
             is_typed && !is_job && !self.background.contains(&it.client)
         });
         own.collect()
@@ -196,7 +196,7 @@ impl<'a> Activity<'a> {
         });
         let mut errors: Vec<String> = inner.collect();
         for entry in self.log {
-            if let (Who::Client(client), &EntryKind::Ended(status)) = (entry.source, &entry.kind)
+            if let (EntrySource::Client(client), &EntryKind::Ended(status)) = (entry.source, &entry.kind)
                 && self.is_own(client)
                 && !HARMLESS_STATUSES.contains(&status)
                 && errors.is_empty()
@@ -217,7 +217,7 @@ impl<'a> Activity<'a> {
         let mut lines = Vec::new();
         for (at, output) in self.own_output() {
             let text = output.text();
-            let texts = text.lines().map(plain).filter(|it| !it.trim().is_empty());
+            let texts = text.lines().map(strip_ansi).filter(|it| !it.trim().is_empty());
             lines.extend(texts.map(|it| (at, output.stream, it)));
         }
         lines
@@ -229,7 +229,7 @@ impl<'a> Activity<'a> {
 
     fn own_output(&self) -> impl Iterator<Item = (Time, &Output)> {
         self.log.iter().filter_map(|entry| match (entry.source, &entry.kind) {
-            (Who::Client(client), EntryKind::Output(output)) if self.is_own(client) => {
+            (EntrySource::Client(client), EntryKind::Output(output)) if self.is_own(client) => {
                 Some((entry.at, output))
             }
             _ => None,

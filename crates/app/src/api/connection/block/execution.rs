@@ -3,12 +3,12 @@
 
 use super::activity::Activity;
 use super::join::has_join_since;
-use super::later_log::{LaterLog, confirmed_exits};
+use super::later_log::{ExpectedLog, confirmed_exits};
 use super::{BlockCommand, BlockReply, is_fault};
 use crate::Session;
 use crate::session::block_command::{connection_error, enforce_log_limit, enter, is_stopped_with_its_client, is_unknown_node, lost_server, skip_narration, type_command, unconnected_server};
 use crate::simulation::console::input::PromptKey;
-use crate::simulation::console::pasted_lines::{Command, Reader};
+use crate::simulation::console::pasted_lines::{Command, Recipient};
 use crate::simulation::console::queue::{Blocker, is_question, unfinished_work};
 use crate::simulation::console::terminal::Foreground;
 use crate::simulation::console::view;
@@ -54,7 +54,7 @@ pub(super) struct Execution {
     notes: Vec<String>,
     /// The index in the article's output after the last answered question.
     next_line: usize,
-    later_log: LaterLog,
+    expected_log: ExpectedLog,
     /// The error at a prompt that names no running server.
     refusal: Option<String>,
     reply: BlockReply,
@@ -90,7 +90,7 @@ fn advance(
     let Some(run) = run else { return Some(false) };
     *budget = budget.checked_sub(1)?;
     let events = run.world().events_handled();
-    run.advance(span.end.min(run.world().now() + step), session.playback.wall);
+    run.advance(span.end.min(run.world().now() + step), session.playback.wall_us);
     *budget = budget.saturating_sub(run.world().events_handled().saturating_sub(events));
     enforce_log_limit(session);
     Some(true)
@@ -125,7 +125,7 @@ fn type_at_prompt(command: &BlockCommand, session: &mut Session) {
     let was_open = session.page.open.console;
     session.page.open.console |= expects_error || !matches!(target, "" | "shell");
     if expects_error && target.is_empty() {
-        enter(session, Command { text, reader: Reader::Any });
+        enter(session, Command { text, recipient: Recipient::Any });
     } else {
         type_command(session, text, target, command.ignores_redirects);
     }
@@ -134,7 +134,7 @@ fn type_at_prompt(command: &BlockCommand, session: &mut Session) {
 
 /// Sends Ctrl-C.
 pub(in crate::api::connection) fn interrupt(session: &mut Session) {
-    session.typing.set(String::new());
+    session.console.line_editor.set(String::new());
     session.update(ConsoleMessage::Press(PromptKey::Interrupt));
 }
 
@@ -193,7 +193,7 @@ impl Execution {
             notes: Vec::new(),
             next_line: 0,
             refusal,
-            later_log: LaterLog::new(&command.text, &command.output, log_start),
+            expected_log: ExpectedLog::new(&command.text, &command.output, log_start),
             reply: BlockReply { lines: printed, unknown_node, ..BlockReply::default() },
             command,
         })
@@ -236,7 +236,7 @@ impl Execution {
             skip_narration(session);
         }
         session.update(Message::Frame { elapsed: 0 });
-        self.reply.open = session.is_busy();
+        self.reply.is_running = session.is_busy();
         Some(std::mem::take(&mut self.reply))
     }
 
@@ -258,19 +258,19 @@ impl Execution {
         let Some(run) = &session.run else { return };
         let log = run.log().get(self.log_start..).unwrap_or_default();
         self.reply.has_join = has_join_since(run.world(), log, self.started);
-        self.reply.lacks_log = self.later_log.is_pending(run);
+        self.reply.lacks_log = self.expected_log.is_pending(run);
         let plain = |lines: &[String]| lines.iter().map(|it| plain_line(it)).collect::<Vec<_>>();
         let (printed, text) = (plain(&self.reply.lines), without_comment(&self.command.text));
         let mut source = self.activity(run).source(text, &printed, session.page.lang);
         source.errors.extend(self.refusal.clone());
-        source.server_logs = self.later_log.server_logs(run);
+        source.server_logs = self.expected_log.server_logs(run);
         source.notes.extend(plain(&self.notes));
-        (source.uncut, source.is_excerpt) = (plain(uncut), self.command.is_excerpt);
+        (source.untruncated, source.is_excerpt) = (plain(uncut), self.command.is_excerpt);
         let is_own =
             matches!(run.foreground(), Some(Foreground::Cli(it)) if !self.background.contains(&it));
         source.is_running = self.reply.timed_out || self.is_typed && is_own && session.is_busy();
         source.is_v1_table = self.command.is_v1_table;
-        let mut judged = self.later_log.edits(run);
+        let mut judged = self.expected_log.edits(run);
         if source.has_word("up,logs") {
             judged.extend(confirmed_exits(run, &self.command.output));
         }
@@ -291,7 +291,7 @@ impl Execution {
 
     fn awaits_log(&mut self, session: &Session) -> bool {
         let run = session.run.as_ref().filter(|it| it.world().now() < self.started + MAX_LOG_WAIT);
-        run.is_some_and(|it| self.later_log.is_pending(it))
+        run.is_some_and(|it| self.expected_log.is_pending(it))
             && (!self.command.has_stated_time() || is_change(&self.command.text))
     }
 
@@ -309,7 +309,7 @@ impl Execution {
     }
 
     fn take_output(&mut self, session: &Session) {
-        for line in view::so_far_without(session, &self.hidden) {
+        for line in view::partial_output_without(session, &self.hidden) {
             self.notes.extend((line.class == "say").then(|| line.text()));
             self.reply.lines.push(line.text());
         }
@@ -320,7 +320,7 @@ impl Execution {
         if !session.run.as_ref().is_some_and(is_question) {
             return false;
         }
-        let question = view::so_far_without(session, &self.hidden).pop().map(|line| line.text());
+        let question = view::partial_output_without(session, &self.hidden).pop().map(|line| line.text());
         let Some(question) = question.filter(|it| !it.trim().is_empty()) else { return false };
         let Some(answer) = self.answer_to(question.trim()) else { return false };
         self.take_output(session);
@@ -328,7 +328,7 @@ impl Execution {
         self.reply.lines.pop();
         self.reply.lines.push(format!("{question}{answer}"));
         self.reply.answered.push(question + &answer);
-        enter(session, Command { text: answer, reader: Reader::Any });
+        enter(session, Command { text: answer, recipient: Recipient::Any });
         true
     }
 
@@ -339,7 +339,7 @@ impl Execution {
         let shown = lines.find_map(|(at, line)| {
             // Leave out the question itself, because `Source node #1` would look like a remark.
             let rest = format!("?{}", line.trim().strip_prefix(question)?);
-            Some((at, compare::without_remark(&rest)[1..].trim().to_owned()))
+            Some((at, compare::without_trailing_comment(&rest)[1..].trim().to_owned()))
         });
         if let Some((at, answer)) = shown.filter(|(_, answer)| !answer.is_empty()) {
             self.next_line = at + 1;

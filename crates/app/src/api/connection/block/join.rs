@@ -1,14 +1,14 @@
 //! Detects that a node has started to join a cluster, and when the nodes agree again, so that an article's next command
 //! can wait for that.
 
-use slotlab_common::model::Fact;
+use slotlab_common::model::ServerEvent;
 use slotlab_engine::node::Node;
 use slotlab_common::primitives::{Slot, Time};
 use slotlab_engine::sim::{ContainerState, Entry, EntryKind, World};
 
 /// Whether a node has begun to join a cluster or a shard. `log` has the entries from `since` on.
 pub(super) fn has_join_since(world: &World, log: &[Entry], since: Time) -> bool {
-    if log.iter().any(|it| matches!(it.kind, EntryKind::Fact(Fact::HandshakeStarted { .. }))) {
+    if log.iter().any(|it| matches!(it.kind, EntryKind::Server(ServerEvent::HandshakeStarted { .. }))) {
         return true;
     }
     let mut recent = world.history().operations().rev().take_while(|it| since <= it.started_at);
@@ -41,6 +41,6 @@ pub(super) fn has_settled(world: &World) -> bool {
 fn is_about_to_serve(node: &Node) -> bool {
     let view = node.cluster();
     !view.state_ok()
-        && view.assigned() == Slot::COUNT
+        && view.assigned_count() == Slot::COUNT
         && view.peers().all(|(_, it)| !it.has_failed() || !it.owns_slots())
 }

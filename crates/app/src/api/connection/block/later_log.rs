@@ -3,22 +3,22 @@
 
 use crate::simulation::run::Run;
 use crate::article::compare::{CommandInfo, Edit, grouped, is_log_event, log_text};
-use slotlab_engine::sim::{Entry, Who};
+use slotlab_engine::sim::{Entry, EntrySource};
 
 /// A command with one of these words prints a log itself, or any text.
 const LOG_PRINTERS: &str = "logs,up,run,redis-server,valkey-server,cat,grep,head,tail,echo,printf";
 
 /// The log lines below a command that prints no log.
 #[derive(Debug)]
-pub(super) struct LaterLog {
+pub(super) struct ExpectedLog {
     /// The index of each in the article's output, its text, and whether a server has logged it since the command began.
     lines: Vec<(usize, String, bool)>,
     /// The length of the run's log when it was last read.
-    read: usize,
+    log_read_len: usize,
 }
 
-impl LaterLog {
-    pub(super) fn new(text: &str, output: &[String], log_start: usize) -> LaterLog {
+impl ExpectedLog {
+    pub(super) fn new(text: &str, output: &[String], log_start: usize) -> ExpectedLog {
         let lines =
             output.iter().enumerate().filter_map(|(at, it)| Some((at, log_text(it)?, false)));
         let mut lines: Vec<_> = lines.collect();
@@ -29,16 +29,16 @@ impl LaterLog {
         if !is_log || source.has_word(LOG_PRINTERS) || text.contains(".sh") {
             lines.clear();
         }
-        LaterLog { lines, read: log_start }
+        ExpectedLog { lines, log_read_len: log_start }
     }
 
     /// Whether an event that the article shows has not happened yet.
     pub(super) fn is_pending(&mut self, run: &Run) -> bool {
-        let new = run.log().get(self.read..).filter(|_| !self.lines.is_empty());
+        let new = run.log().get(self.log_read_len..).filter(|_| !self.lines.is_empty());
         for text in logged(new.unwrap_or_default()) {
             self.lines.iter_mut().for_each(|it| it.2 |= it.1 == text);
         }
-        self.read = run.log().len();
+        self.log_read_len = run.log().len();
         self.lines.iter().any(|it| !it.2 && is_log_event(&it.1))
     }
 
@@ -70,7 +70,7 @@ fn logged(log: &[Entry]) -> impl Iterator<Item = String> {
 }
 
 fn message(entry: &Entry) -> Option<String> {
-    log_text(&entry.logged()?.shown(entry.at))
+    log_text(&entry.logged()?.format(entry.at))
 }
 
 /// The article's lines of the form `NAME exited with code 0` that the run confirms.
@@ -79,7 +79,7 @@ pub(super) fn confirmed_exits(run: &Run, output: &[String]) -> Vec<(usize, Edit)
         let line = line.replace('_', "-");
         let (name, code) = line.split_once(" exited with code ")?;
         run.log().iter().find_map(|entry| {
-            let (Who::Container(ix), Some(status)) = (entry.source, entry.exit_code()) else {
+            let (EntrySource::Container(ix), Some(status)) = (entry.source, entry.exit_code()) else {
                 return None;
             };
             let container = run.world().spec().container(ix)?;

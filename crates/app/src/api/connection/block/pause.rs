@@ -29,7 +29,7 @@ const FAILOVER_CAUSES: &str = "stop,kill,pkill,pause,shutdown,failover,segfault"
 pub(super) struct Pause {
     pub(super) length: Millis,
     /// The command's output after this pause, without its final `head` or `tail`.
-    pub(super) uncut: Vec<String>,
+    pub(super) untruncated: Vec<String>,
 }
 
 /// The score of a try, lower being better: its numbers of unshown errors and changed lines, and whether it interrupts a
@@ -39,13 +39,13 @@ type Score = ((usize, usize), bool);
 #[derive(Debug)]
 pub(super) struct PauseSearch {
     /// A copy of the session in which only time passes. Each try starts from a copy of it.
-    waiting: Session,
+    idle_session: Session,
     started: Time,
     pause: Pause,
     trial: Option<(Session, Execution)>,
     /// The command without its final `head` or `tail`, which is tried before the command itself.
-    uncut_command: Option<BlockCommand>,
-    has_uncut: bool,
+    untruncated_command: Option<BlockCommand>,
+    has_untruncated: bool,
     causes_failover: bool,
     best: Option<(Score, Pause)>,
     events: u64,
@@ -55,18 +55,18 @@ pub(super) struct PauseSearch {
 impl PauseSearch {
     pub(super) fn new(command: &BlockCommand, session: &Session, started: Time) -> PauseSearch {
         let source = CommandInfo { text: command.text.clone(), ..CommandInfo::default() };
-        let uncut_command = source.without_cut().map(|(text, _)| BlockCommand {
+        let untruncated_command = source.without_truncation().map(|(text, _)| BlockCommand {
             text: format!("{text}| cat"),
             output: Vec::new(),
             ..command.clone()
         });
         PauseSearch {
-            waiting: copy(session),
+            idle_session: copy(session),
             started,
             pause: Pause::default(),
             trial: None,
-            uncut_command,
-            has_uncut: false,
+            untruncated_command,
+            has_untruncated: false,
             causes_failover: source.has_word(FAILOVER_CAUSES),
             best: None,
             events: 0,
@@ -89,21 +89,21 @@ impl PauseSearch {
 
     /// Does one step of the search, and returns whether it has ended.
     fn step(&mut self, command: &BlockCommand, budget: &mut u64) -> Option<bool> {
-        let uncut_command = self.uncut_command.as_ref().filter(|_| !self.has_uncut);
+        let uncut_command = self.untruncated_command.as_ref().filter(|_| !self.has_untruncated);
         let Some((session, execution)) = &mut self.trial else {
             if !wait_until(
-                &mut self.waiting,
+                &mut self.idle_session,
                 self.started..self.started + self.pause.length,
                 budget,
             ) {
                 return None;
             }
-            let mut session = copy(&self.waiting);
+            let mut session = copy(&self.idle_session);
             let execution = Execution::start(uncut_command.unwrap_or(command), &mut session);
             self.trial = execution.ok().map(|it| (session, it));
             return Some(self.trial.is_none());
         };
-        let reply = execution.poll(session, &self.pause.uncut, budget)?;
+        let reply = execution.poll(session, &self.pause.untruncated, budget)?;
         // A pause must not make a wrong value match by letting its key expire.
         let run = session.run.as_ref().filter(|_| !reply.comparison.is_match());
         let expiry = run.and_then(|it| execution.next_expiry(it, reply.failed));
@@ -113,12 +113,12 @@ impl PauseSearch {
                 self.started + expiry_limit.min(Millis(2 * MAX_PAUSE.0)) <= *it
             }
         });
-        (self.trial, self.has_uncut) = (None, uncut_command.is_some());
+        (self.trial, self.has_untruncated) = (None, uncut_command.is_some());
         let excess = |line: &String| line.len().saturating_sub(LONG_LINE_BYTES) / 10;
         self.lines += reply.lines.len()
             + reply.lines.iter().chain(&command.output).map(excess).sum::<usize>();
-        if self.has_uncut {
-            self.pause.uncut = reply.lines;
+        if self.has_untruncated {
+            self.pause.untruncated = reply.lines;
             return Some(false);
         }
         let is_last =
@@ -129,13 +129,13 @@ impl PauseSearch {
     /// Keeps the best try, and returns whether it was the last.
     fn record(&mut self, reply: &BlockReply) -> bool {
         let is_early = self.causes_failover
-            && self.waiting.run.as_ref().is_some_and(|run| run.world().is_copying());
+            && self.idle_session.run.as_ref().is_some_and(|run| run.world().is_syncing());
         let (score, length) = ((reply.comparison.distance(), is_early), self.pause.length);
         let step = if length < SHORT_PAUSE { 1000 } else { 5000 };
         // A command that hangs makes each try last until its timeout.
-        let hangs = reply.timed_out || reply.lacks_log || reply.open && reply.lines.is_empty();
+        let hangs = reply.timed_out || reply.lacks_log || reply.is_running && reply.lines.is_empty();
         let next = Millis(length.0 + if hangs { MAX_PAUSE.0 / 2 } else { step });
-        let pause = std::mem::replace(&mut self.pause, Pause { length: next, uncut: Vec::new() });
+        let pause = std::mem::replace(&mut self.pause, Pause { length: next, untruncated: Vec::new() });
         if self.best.as_ref().is_none_or(|(best, _)| score < *best) {
             self.best = Some((score, pause));
         }
@@ -150,9 +150,9 @@ impl PauseSearch {
 fn copy(session: &Session) -> Session {
     let mut copy = Session::empty(session.page.clone(), LabStore::default());
     copy.run = session.run.as_ref().map(Run::duplicate);
-    (copy.bench, copy.article) = (session.bench.clone(), session.article.clone());
-    (copy.asked, copy.follow, copy.fallback_node) =
-        (session.asked, session.follow, session.fallback_node);
+    (copy.editor, copy.embed.article) = (session.editor.clone(), session.embed.article.clone());
+    (copy.console.node, copy.console.follows_redirects, copy.console.fallback_node) =
+        (session.console.node, session.console.follows_redirects, session.console.fallback_node);
     copy.playback.pause();
     copy
 }

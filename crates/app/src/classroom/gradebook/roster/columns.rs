@@ -29,8 +29,8 @@ impl RosterColumns {
         let (mut columns, mut errors) = (RosterColumns::default(), Vec::new());
         for &role in ColumnRole::ALL {
             let found = match options.column(role) {
-                Some(choice) => chosen(sheet, role, choice),
-                None => detected(sheet, system, role),
+                Some(choice) => chosen_column(sheet, role, choice),
+                None => detect_column(sheet, system, role),
             };
             match found {
                 Ok(column) => columns.0[role as usize] = column,
@@ -80,7 +80,7 @@ pub(crate) fn column_choice(sheet: &RosterSheet, column: usize) -> String {
     if same == 1 && title.contains(char::is_alphabetic) { title } else { (column + 1).to_string() }
 }
 
-fn chosen(
+fn chosen_column(
     sheet: &RosterSheet,
     role: ColumnRole,
     choice: &str,
@@ -100,7 +100,7 @@ fn chosen(
     }
 }
 
-fn detected(
+fn detect_column(
     sheet: &RosterSheet,
     system: &RosterSystem,
     role: ColumnRole,

@@ -61,7 +61,7 @@ impl ClassRoster {
         let cell = |column| cell_at(&self.sheet.rows[row], column).to_lowercase();
         let can_change = cell(self.system.worksheet().and_then(|it| it.can_change));
         can_change == "no"
-            || vocabulary::is(&can_change, "locked")
+            || vocabulary::is_kind(&can_change, "locked")
             || cell(column) == "ex"
             || (self.is_canvas() && cell(column) == "n/a")
     }

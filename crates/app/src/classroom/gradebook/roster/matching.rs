@@ -66,7 +66,7 @@ impl StudentIndex {
     /// The students whose ID or email address is in a typed name.
     pub(crate) fn identified(&self, typed: &str) -> Vec<usize> {
         let keys = identifiers(&composed(typed));
-        keys.iter().filter_map(|key| only(self.identifiers.get(key)?)).collect()
+        keys.iter().filter_map(|key| single_student(self.identifiers.get(key)?)).collect()
     }
 
     /// The students with this ID, email address or login.
@@ -104,7 +104,7 @@ impl StudentIndex {
         let owners: Vec<usize> = namesakes.iter().copied().filter(has_login).collect();
         // An ID or an address that is not theirs may be a namesake's from another class.
         let is_identifier = !identifiers(login).is_empty();
-        only(&owners).or(only(&namesakes).filter(|_| !is_identifier))
+        single_student(&owners).or(single_student(&namesakes).filter(|_| !is_identifier))
     }
 
     fn find_typed(&self, students: &[RosterStudent], typed: &str) -> Option<usize> {
@@ -159,19 +159,19 @@ impl StudentIndex {
 
     /// None if no student has this spelling, and `Some(None)` if several do.
     fn lookup(&self, text: &str) -> Option<Option<usize>> {
-        self.spellings.iter().find_map(|maps| lookup(maps, text)).map(|students| only(&students))
+        self.spellings.iter().find_map(|maps| lookup(maps, text)).map(|students| single_student(&students))
     }
 }
 
 /// The student, if there is exactly one.
-pub(crate) fn only(students: &[usize]) -> Option<usize> {
+pub(crate) fn single_student(students: &[usize]) -> Option<usize> {
     students.first().copied().filter(|_| students.len() == 1)
 }
 
 /// Whether this is the word that Moodle writes in place of a name in anonymous marking. In an unknown language all
 /// students appear to have the same name, and their numbers still tell them apart.
 pub(crate) fn is_anonymous(name: &str) -> bool {
-    vocabulary::is(name, "participant")
+    vocabulary::is_kind(name, "participant")
 }
 
 /// Whether two names differ only in case, accents, spaces and the place of the family name.

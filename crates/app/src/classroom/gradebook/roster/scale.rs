@@ -9,7 +9,7 @@ use crate::formats::points::rounded;
 pub(crate) struct MaxPoints {
     value: f64,
     /// The decimal mark, if it was written with one.
-    mark: Option<char>,
+    decimal_mark: Option<char>,
 }
 
 #[derive(Clone, PartialEq, Debug)]
@@ -20,32 +20,32 @@ pub(crate) enum GradeScale {
 }
 
 impl MaxPoints {
-    pub(super) const PERCENT: MaxPoints = MaxPoints { value: 100.0, mark: None };
+    pub(super) const PERCENT: MaxPoints = MaxPoints { value: 100.0, decimal_mark: None };
 
     /// Parses a positive number in a learning system's file, which always has decimals: `20.000` is twenty.
-    pub(super) fn stated(text: &str) -> Option<MaxPoints> {
+    pub(super) fn parse_stated(text: &str) -> Option<MaxPoints> {
         let value = number(text)?;
-        let mark = text.chars().rfind(|it| matches!(it, '.' | ','));
-        (0.0 < value && value.is_finite()).then_some(MaxPoints { value, mark })
+        let decimal_mark = text.chars().rfind(|it| matches!(it, '.' | ','));
+        (0.0 < value && value.is_finite()).then_some(MaxPoints { value, decimal_mark })
     }
 
     /// Parses a number that the teacher typed. `None` for `1,000`, which can be one or a thousand.
-    pub(super) fn typed(text: &str) -> Option<MaxPoints> {
+    pub(super) fn parse_typed(text: &str) -> Option<MaxPoints> {
         let is_clear = text.trim().rsplit_once(['.', ',']).is_none_or(|it| it.1.len() != 3);
-        MaxPoints::stated(text).filter(|_| is_clear)
+        MaxPoints::parse_stated(text).filter(|_| is_clear)
     }
 
     /// These points with the maximum's decimal mark, unless they exceed it.
     pub(super) fn within(self, maximum: MaxPoints) -> Option<MaxPoints> {
         (self.value <= maximum.value)
-            .then(|| MaxPoints { mark: maximum.mark.or(self.mark), ..self })
+            .then(|| MaxPoints { decimal_mark: maximum.decimal_mark.or(self.decimal_mark), ..self })
     }
 
     /// The points for this exact percentage, rounded to two decimals.
-    pub(crate) fn share(self, percent: f64) -> String {
+    pub(crate) fn points_for(self, percent: f64) -> String {
         let share = rounded(self.value * percent) / 100.0;
         let points = if percent < 100.0 { share.min(self.value) } else { self.value };
-        points.to_string().replace('.', if self.mark == Some(',') { "," } else { "." })
+        points.to_string().replace('.', if self.decimal_mark == Some(',') { "," } else { "." })
     }
 }
 
@@ -77,7 +77,7 @@ impl GradeScale {
     /// A level goes by the whole percentage that the gradebook shows.
     pub(crate) fn grade(&self, percent: f64) -> String {
         match self {
-            GradeScale::Points(maximum) => maximum.share(percent),
+            GradeScale::Points(maximum) => maximum.points_for(percent),
             GradeScale::Levels(levels) => levels
                 .iter()
                 .rfind(|it| it.0 <= rounded(percent) as usize)

@@ -52,7 +52,7 @@ impl RosterSheet {
             && separator != b'\t'
             && list.iter().all(|it| it.trim().is_empty() || it.contains(char::is_alphabetic))
         {
-            rows = filled(list).map(|name| vec![name.clone()]).collect();
+            rows = non_empty_cells(list).map(|name| vec![name.clone()]).collect();
         }
         let width = header.map(|row| rows[row].len()).or_else(|| rows.iter().map(Vec::len).max());
         Some(RosterSheet { rows, header, width: width.unwrap_or(0), separator })
@@ -109,7 +109,7 @@ pub(crate) fn cell_at(row: &[String], column: Option<usize>) -> String {
     column.and_then(|column| row.get(column)).map(|cell| clean_cell(cell)).unwrap_or_default()
 }
 
-pub(super) fn filled(row: &[String]) -> impl Iterator<Item = &String> {
+pub(super) fn non_empty_cells(row: &[String]) -> impl Iterator<Item = &String> {
     row.iter().filter(|cell| !cell.trim().is_empty())
 }
 
@@ -155,7 +155,7 @@ pub(super) fn participant_column(rows: &[&[String]]) -> Option<usize> {
 fn worksheet_header(rows: &[Vec<String>]) -> Option<usize> {
     const MIN_COLUMNS: usize = 4;
     let rows: Vec<&[String]> = rows.iter().take(MAX_HEADER_ROW).map(Vec::as_slice).collect();
-    let header = rows.iter().position(|row| MIN_COLUMNS <= filled(row).count())?;
+    let header = rows.iter().position(|row| MIN_COLUMNS <= non_empty_cells(row).count())?;
     let has_number = rows[header].iter().any(|it| it.contains(char::is_numeric));
     (!has_number && participant_column(&rows[header + 1..]).is_some()).then_some(header)
 }
@@ -187,7 +187,7 @@ fn records(text: &str, separator: u8, limit: usize) -> Vec<Vec<String>> {
         builder.delimiter(separator).has_headers(false).flexible(true).quoting(quoting);
         let records = builder.from_reader(text.as_bytes()).into_records().flatten();
         let rows = records.map(|record| record.iter().map(str::to_owned).collect::<Vec<_>>());
-        rows.filter(|row| filled(row).next().is_some()).take(limit).collect()
+        rows.filter(|row| non_empty_cells(row).next().is_some()).take(limit).collect()
     };
     let rows = read(true);
     // A quote that is never closed would make one cell of all later students.
@@ -210,7 +210,7 @@ fn known_header(rows: &[Vec<String>]) -> Option<(usize, usize)> {
             _ => true,
         };
         (is_header && !top[..index].contains(row))
-            .then(|| (known.len(), filled(row).count(), index))
+            .then(|| (known.len(), non_empty_cells(row).count(), index))
     });
     candidates.max().map(|(known, _, index)| (known, index))
 }
@@ -229,6 +229,6 @@ fn unknown_header(rows: &[Vec<String>]) -> Option<usize> {
     let header = first.checked_sub(1)?;
     let is_table = 2 <= rows.len() - first
         && rows[first..].iter().all(|row| row.len() == rows[header].len())
-        && rows[..header].iter().all(|title| filled(title).count() < rows[header].len());
+        && rows[..header].iter().all(|title| non_empty_cells(title).count() < rows[header].len());
     (is_table && rows[header][column].contains(char::is_alphabetic)).then_some(header)
 }

@@ -37,11 +37,11 @@ impl ClassRoster {
 
     /// Whether the submission is late, as in Moodle's status `Submitted for grading - 2 hours late`.
     pub(crate) fn is_late(&self, student: usize) -> bool {
-        self.status(student).flat_map(str::split_whitespace).any(|it| vocabulary::is(it, "late"))
+        self.status(student).flat_map(str::split_whitespace).any(|it| vocabulary::is_kind(it, "late"))
     }
 
     fn has_status(&self, student: usize, kind: &str) -> bool {
-        self.status(student).any(|part| vocabulary::is(part, kind))
+        self.status(student).any(|part| vocabulary::is_kind(part, kind))
     }
 
     fn status(&self, student: usize) -> impl Iterator<Item = &str> {

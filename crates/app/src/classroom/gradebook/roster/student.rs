@@ -2,7 +2,7 @@
 //! digits.
 
 use super::columns::RosterColumns;
-use super::sheet::{RosterSheet, cell_at, clean_cell, filled, is_id_like};
+use super::sheet::{RosterSheet, cell_at, clean_cell, non_empty_cells, is_id_like};
 use super::{ClassRoster, ColumnRole, vocabulary};
 
 #[derive(Debug)]
@@ -133,18 +133,18 @@ fn full_name(first: &str, last: &str) -> String {
 
 /// Whether a row is not a student but a repeated header, a total, a footnote, or one of Canvas's own rows.
 fn is_other_row(sheet: &RosterSheet, row: &[String], name: &str) -> bool {
-    let first = filled(row).next().map_or("", |cell| cell.trim());
+    let first = non_empty_cells(row).next().map_or("", |cell| cell.trim());
     let has_id = first.split(' ').any(|word| word.parse::<u64>().is_ok_and(|it| 9_999 < it));
-    let is_note = filled(row).count() == 1
+    let is_note = non_empty_cells(row).count() == 1
         && (first.starts_with(['*', '#', '※'])
             || first.contains(':')
             || (1 < sheet.width
                 && first.contains(' ')
                 && first.contains(char::is_numeric)
                 && !has_id));
-    let is_listed = vocabulary::is(name, "other-row")
-        || [first, name].iter().any(|it| vocabulary::is(it, "points"))
-        || (name.parse::<f64>().is_ok() || name.is_empty()) && vocabulary::is(first, "other-row");
+    let is_listed = vocabulary::is_kind(name, "other-row")
+        || [first, name].iter().any(|it| vocabulary::is_kind(it, "points"))
+        || (name.parse::<f64>().is_ok() || name.is_empty()) && vocabulary::is_kind(first, "other-row");
     is_note
         || is_listed
         || !row.iter().any(|cell| cell.contains(char::is_alphanumeric))

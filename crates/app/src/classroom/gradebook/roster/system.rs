@@ -106,7 +106,7 @@ fn canvas(sheet: &RosterSheet) -> Option<RosterSystem> {
     let has_headers = id_column.is_some()
         && titles.iter().any(|it| it.starts_with("sis"))
         && sheet.titles().iter().any(|it| canvas_title(it).is_some());
-    let is_label = |cell: &String| cell.len() < 64 && vocabulary::is(cell, "points");
+    let is_label = |cell: &String| cell.len() < 64 && vocabulary::is_kind(cell, "points");
     let labelled = sheet.body().find(|(_, row)| row.iter().any(is_label));
     let indented = sheet.body().take(2).find(|(_, row)| {
         has_headers && row[0].starts_with("    ") && cell_at(row, id_column).is_empty()
@@ -131,7 +131,7 @@ fn worksheet(sheet: &RosterSheet) -> Option<WorksheetColumns> {
     rows.retain(|row| participant_number(&cell_at(row, participant)).is_some());
     let shape = participant.and_then(|first| worksheet_shape(&rows, first, sheet.width));
     let has_known_word = rows.first().is_some_and(|row| {
-        vocabulary::is(cell_at(row, participant).trim_end_matches(char::is_numeric), "participant")
+        vocabulary::is_kind(cell_at(row, participant).trim_end_matches(char::is_numeric), "participant")
     });
     let participant = participant.filter(|_| shape.is_some() || has_known_word);
     let maximum = sheet.column_of("maximum");

@@ -91,7 +91,7 @@ impl ClassRoster {
     }
 
     pub(crate) fn scale(&self, column: Option<usize>) -> Result<GradeScale, TargetError> {
-        let typed = MaxPoints::typed(&self.options.points);
+        let typed = MaxPoints::parse_typed(&self.options.points);
         let Some(column) = column else {
             return Ok(GradeScale::Points(typed.unwrap_or(MaxPoints::PERCENT)));
         };
@@ -110,7 +110,7 @@ impl ClassRoster {
         let Some(mut points) = typed.or_else(|| self.stated_maximum(column)) else {
             return Err(TargetError::Maximum(column));
         };
-        for maximum in self.scale_cells(column).into_iter().filter_map(MaxPoints::stated) {
+        for maximum in self.scale_cells(column).into_iter().filter_map(MaxPoints::parse_stated) {
             points = points.within(maximum).ok_or(TargetError::AboveMaximum(maximum))?;
         }
         Ok(GradeScale::Points(points))
@@ -118,7 +118,7 @@ impl ClassRoster {
 
     /// The column's maximum, if the file has one and the same for all students.
     pub(crate) fn stated_maximum(&self, column: usize) -> Option<MaxPoints> {
-        let mut all = self.scale_cells(column).into_iter().map(MaxPoints::stated);
+        let mut all = self.scale_cells(column).into_iter().map(MaxPoints::parse_stated);
         match all.next() {
             Some(first) => first.filter(|_| all.all(|it| it == first)),
             None => self.holds_percentages(column).then_some(MaxPoints::PERCENT),
@@ -144,7 +144,7 @@ impl ClassRoster {
     fn holds_percentages(&self, column: usize) -> bool {
         let header = self.sheet.titles().get(column).map_or("", |it| it.trim());
         let unit = header.rsplit(['(', '[']).next().unwrap_or_default();
-        let is_marked = vocabulary::is(unit, "percentage")
+        let is_marked = vocabulary::is_kind(unit, "percentage")
             || (unit.contains('%') && !unit.contains(char::is_numeric));
         is_marked || header == AVERAGE_TITLE
     }

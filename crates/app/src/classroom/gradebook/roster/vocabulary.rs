@@ -25,7 +25,7 @@ pub(super) fn rank(cell: &str, kind: &str) -> Option<(bool, usize)> {
 }
 
 /// Whether a cell is a word of this kind.
-pub(super) fn is(cell: &str, kind: &str) -> bool {
+pub(super) fn is_kind(cell: &str, kind: &str) -> bool {
     rank(cell, kind).is_some()
 }
 

@@ -14,7 +14,7 @@ pub fn grader(known: Vec<Lesson>, selected: &[Lesson]) -> Grader {
 
 /// The detailed results of one exercise, as CSV or for a terminal.
 pub fn results_table(lang: Lang, grader: &Grader, exercise: &Lesson, is_csv: bool) -> String {
-    let marks = grader.marks_of(exercise);
+    let marks = grader.results_of(exercise);
     if is_csv {
         return results::graded_csv(lang, exercise, &marks, grader);
     }

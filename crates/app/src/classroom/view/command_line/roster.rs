@@ -35,7 +35,7 @@ pub fn replace_grades(lang: Lang, grader: &mut Grader) {
 /// scores are unknown.
 pub fn upload_advice(lang: Lang, grader: &Grader, has_site: bool) -> String {
     let (plan, roster) = (UploadPlan::new(lang, grader), grader.roster());
-    if plan.score_obstacle(lang).is_some() {
+    if plan.score_export_error(lang).is_some() {
         return String::new();
     }
     let has_feedback = roster.columns.get(ColumnRole::Feedback).is_some();

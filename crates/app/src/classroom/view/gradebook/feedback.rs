@@ -1,12 +1,12 @@
 //! The class's most common wrong answers, for the page and for a terminal.
 
 use crate::classroom::feedback::columns_of;
-use crate::classroom::feedback::export::{link_obstacle, wrong_answer_row};
+use crate::classroom::feedback::export::{link_export_error, wrong_answer_row};
 use crate::classroom::gradebook::{CommonMistake, Grader, exercise_key};
 use crate::classroom::labels::assignment_titles;
 use crate::classroom::labels::names;
 use slotlab_common::i18n::{Lang, text, word};
-use slotlab_ui_protocol::msg::feedback::FeedbackMsg;
+use slotlab_ui_protocol::msg::feedback::FeedbackMessage;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::feedback::ClassFeedback;
 
@@ -24,7 +24,7 @@ pub(crate) fn draw(lang: Lang, grader: &Grader, assignment: Option<usize>) -> Cl
         assignment == Some(*index) || !columns_of(grader, &table, Some(*index)).is_empty()
     });
     let row = |common: &CommonMistake<'_>| {
-        let msg = FeedbackMsg::Present(exercise_key(common.exercise).to_owned(), common.part);
+        let msg = FeedbackMessage::Present(exercise_key(common.exercise).to_owned(), common.part);
         let mut row = wrong_answer_row(lang, &table, common);
         row.present = Some(Button::new(word(lang, "feedback-present"), msg));
         row
@@ -38,7 +38,7 @@ pub(crate) fn draw(lang: Lang, grader: &Grader, assignment: Option<usize>) -> Cl
         } else {
             summary(lang, all.len())
         },
-        obstacle: link_obstacle(lang, grader, &table, &columns_of(grader, &table, assignment)),
+        export_error: link_export_error(lang, grader, &table, &columns_of(grader, &table, assignment)),
     }
 }
 

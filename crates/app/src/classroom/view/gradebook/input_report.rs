@@ -12,7 +12,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// The report: a headline such as `31 files: 29 graded, 1 duplicate, 1 unreadable`, then a line for each input that was
 /// not graded.
-pub fn account(lang: Lang, grader: &Grader) -> String {
+pub fn input_summary(lang: Lang, grader: &Grader) -> String {
     let lines = problems(lang, grader).into_iter().map(|line| format!("  {line}\n"));
     format!("{}\n{}", headline(lang, grader), lines.collect::<String>())
 }
@@ -102,10 +102,10 @@ fn reason(
         }
         InputOutcome::Unreadable(error) => input_error(lang, error),
         InputOutcome::BadExercise(error) => {
-            text(lang, "account-why-exercise", &[("why", error.says(lang).into())])
+            text(lang, "account-why-exercise", &[("why", error.description(lang).into())])
         }
-        InputOutcome::BadAssignment(AssignmentError::Newer) => {
-            hand_in_error_text(lang, &HandInError::OtherForm)
+        InputOutcome::BadAssignment(AssignmentError::NewerVersion) => {
+            hand_in_error_text(lang, &HandInError::NewerVersion)
         }
         InputOutcome::BadAssignment(_) => hand_in_error_text(lang, &HandInError::Damaged),
         InputOutcome::Added(name, _) => {

@@ -11,7 +11,7 @@ pub use crate::classroom::feedback::export::{feedback_csv, wrong_answers_csv};
 pub(crate) use crate::classroom::labels::numbered;
 pub use crate::classroom::roster_upload::{FeedbackTarget, missing_exercises, upload_csv};
 pub use feedback::wrong_answers_text;
-pub use input_report::account;
+pub use input_report::input_summary;
 pub use roster_messages::{roster_errors, roster_report};
 pub use slotlab_ui_protocol::view::gradebook::{GradebookView, ScoreColumn, StudentRow};
 pub(crate) use submitters::prompts;
@@ -33,7 +33,7 @@ type RunOwners<'a> = BTreeMap<(usize, u64), Vec<&'a str>>;
 
 /// The open gradebook.
 pub(crate) fn draw(session: &Session) -> GradebookView {
-    let (lang, classroom) = (session.page.lang, &session.desk);
+    let (lang, classroom) = (session.page.lang, &session.classroom);
     let (grader, book) = (&classroom.grader, &classroom.grader.book);
     let table = grader.table();
     let titles = titles(lang, grader, &table);
@@ -50,7 +50,7 @@ pub(crate) fn draw(session: &Session) -> GradebookView {
         title => title.to_owned(),
     };
     let books = classroom.books.iter().enumerate();
-    let is_loading = session.class.library().is_empty() && !session.class.failed;
+    let is_loading = session.lessons.library().is_empty() && !session.lessons.has_load_failed;
     let owners = grader.owners();
     let is_decided = owners.groups.is_empty()
         && owners.questions.iter().all(|it| it.counts_for.is_some() || it.is_unmatched());
@@ -72,7 +72,7 @@ pub(crate) fn draw(session: &Session) -> GradebookView {
             summary(lang, grader, &table)
         },
         warnings: warnings.iter().filter(|it| it.1).map(|(id, _)| word(lang, id)).collect(),
-        account: input_report::headline(lang, grader),
+        input_summary: input_report::headline(lang, grader),
         problems: if is_loading { Vec::new() } else { input_report::problems(lang, grader) },
         columns: columns.collect(),
         csv: if is_complete { csv_of(&cells(lang, &titles, &rows, false)) } else { String::new() },
@@ -152,9 +152,9 @@ fn summary(lang: Lang, grader: &Grader, table: &ScoreTable<'_>) -> String {
     };
     let args = [
         ("students", Arg::from(table.students.len())),
-        ("roster", (table.students.len() - owners.others.len()).into()),
+        ("roster", (table.students.len() - owners.unlisted_names.len()).into()),
         ("missing", (0..owners.receipts.len()).filter(is_missing).count().into()),
-        ("others", owners.others.len().into()),
+        ("others", owners.unlisted_names.len().into()),
     ];
     match table.students.len() {
         0 => word(lang, "desk-empty"),
@@ -207,7 +207,7 @@ fn rows(lang: Lang, grader: &Grader, table: &ScoreTable<'_>, titles: &[String]) 
         StudentRow {
             name: student.name.clone(),
             id: student.id.clone() + &student.namesake_email,
-            handed_in_as: handed_in_as.into_iter().chain(submitted.typed).collect(),
+            handed_in_as: handed_in_as.into_iter().chain(submitted.typed_names).collect(),
             scores: student.scores.iter().enumerate().map(score).collect(),
             total: student
                 .total
@@ -261,7 +261,7 @@ fn exercise_notes(
         let others = group.iter().copied().filter(|name| !std::ptr::eq(*name, &*student.name));
         notes.push(text(lang, "grade-same", &[("who", names(others, group.len() - 1).into())]));
     }
-    if scores().any(|score| score.is_borrowed) {
+    if scores().any(|score| score.has_borrowed_seed) {
         notes.push(word(lang, "grade-borrowed"));
     }
     if scores().any(|score| score.has_omitted_part) && student.scores[column] != Some(100) {

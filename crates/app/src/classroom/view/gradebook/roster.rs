@@ -82,11 +82,11 @@ fn export(page: &Page, roster: &ClassRoster, plan: &UploadPlan<'_>) -> RosterExp
         default_points: if column == Ok(None) {
             "100".into()
         } else {
-            maximum.map(|it| it.share(100.0)).unwrap_or_default()
+            maximum.map(|it| it.points_for(100.0)).unwrap_or_default()
         },
-        writes: writes.collect::<Vec<_>>().join(" "),
+        target_summary: writes.collect::<Vec<_>>().join(" "),
         help,
-        obstacle: plan.checked(lang).err(),
+        export_error: plan.checked(lang).err(),
     }
 }
 

@@ -73,7 +73,7 @@ pub(crate) fn upload_summary(
         None => text(lang, "roster-added-column", &[("title", roster.new_title(titles[0]).into())]),
     };
     let (id, scale) = match scale {
-        GradeScale::Points(maximum) => ("roster-writes-points", maximum.share(100.0)),
+        GradeScale::Points(maximum) => ("roster-writes-points", maximum.points_for(100.0)),
         GradeScale::Levels(levels) => {
             ("roster-writes-levels", list(levels.into_iter().map(|it| it.1).collect()))
         }

@@ -88,7 +88,7 @@ pub(super) struct SubmissionNotes {
     /// The columns with work that does not count, and whether the teacher has yet to decide that.
     pub(super) withheld: BTreeMap<usize, bool>,
     /// The names in that work.
-    pub(super) typed: Vec<String>,
+    pub(super) typed_names: Vec<String>,
     /// Whether work is unread or not due yet.
     pub(super) is_unknown: bool,
 }
@@ -97,15 +97,15 @@ pub(super) struct SubmissionNotes {
 pub(super) fn notes(lang: Lang, grader: &Grader, table: &ScoreTable<'_>) -> Vec<SubmissionNotes> {
     let (owners, roster) = (grader.owners(), grader.roster());
     let mut rows = vec![SubmissionNotes::default(); table.students.len()];
-    for OwnerQuestion { typed, submitters, counts_for, exercises, .. } in &owners.questions {
+    for OwnerQuestion { typed_name, submitters, counts_for, exercises, .. } in &owners.questions {
         let is_open = counts_for.is_none();
         let id = if is_open { "submitters-note-open" } else { "submitters-note-copy" };
         for &row in
             submitters.iter().filter(|row| !counts_for.iter().flatten().any(|it| it == *row))
         {
-            rows[row].notes.push(text(lang, id, &[("typed", typed.as_str().into())]));
+            rows[row].notes.push(text(lang, id, &[("typed", typed_name.as_str().into())]));
             rows[row].notes.dedup();
-            rows[row].typed.push(typed.clone());
+            rows[row].typed_names.push(typed_name.clone());
             for column in exercises.iter().filter_map(|it| table.position(grader.column(it))) {
                 *rows[row].withheld.entry(column).or_default() |= is_open;
             }

@@ -10,7 +10,7 @@ use crate::simulation::narration::view::outage;
 use crate::simulation::run::Run;
 use slotlab_client_tools::cli::args::ReplyFormat;
 use slotlab_client_tools::cli::format::{as_received, format};
-use slotlab_engine::diagnosis::{Cause, Evidence, Waiting, Wording};
+use slotlab_engine::diagnosis::{Cause, Evidence, SelfRecovery, DiagnosisFormatter};
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_client_tools::paste::stored_gaps::outage_assumptions;
@@ -18,7 +18,7 @@ use slotlab_common::primitives::order::Arrange;
 use slotlab_common::primitives::resp::Protocol;
 use slotlab_common::primitives::{Argv, Reply};
 use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::lab_store::LabStoreMsg;
+use slotlab_ui_protocol::msg::lab_store::LabStoreMessage;
 use slotlab_ui_protocol::view::diagnosis::{CardView, DiagnosisView, EvidenceView, FindingView};
 use slotlab_engine::sim::Place;
 use slotlab_what_if::analysis::credentials;
@@ -38,17 +38,17 @@ pub(crate) fn draw(session: &Session) -> Option<DiagnosisView> {
 
 /// The message that returns to the original run, while a remedy is being watched on a copy.
 pub(crate) fn leave_copy(session: &Session) -> Option<Message> {
-    let watching = session.what_if.watching.as_ref().filter(|_| session.is_watching_remedy())?;
-    Some(Message::Shelf(LabStoreMsg::Run(watching.back)))
+    let watching = session.tools.what_if.watching.as_ref().filter(|_| session.is_watching_remedy())?;
+    Some(Message::LabStore(LabStoreMessage::OpenRun(watching.return_to)))
 }
 
 #[inline(never)]
 fn card(session: &Session, run: &Run) -> CardView {
     let (lang, diagnosis) = (session.page.lang, run.diagnosis());
-    let wording = Wording { lang, name: &|ix| run.name_of(ix) };
+    let wording = DiagnosisFormatter { lang, name: &|ix| run.name_of(ix) };
     let (step, has_output) = (run.next_step(), !run.is_as_pasted());
     let evidence = |id: (usize, usize), it: &Evidence| {
-        let is_shown = has_output && session.diagnosis.shown == Some(id);
+        let is_shown = has_output && session.controls.diagnosis.shown_evidence == Some(id);
         EvidenceView {
             id,
             text: wording.evidence(it),
@@ -74,31 +74,31 @@ fn card(session: &Session, run: &Run) -> CardView {
         notes.push(text(lang, "down-more", &[("count", more.into())]));
     }
     let has_no_majority = diagnosis.causes().any(|it| matches!(it, Cause::NoMajority { .. }));
-    if has_no_majority && diagnosis.waiting == Waiting::No && 0 < run.world().service().served() {
+    if has_no_majority && diagnosis.self_recovery == SelfRecovery::No && 0 < run.world().availability().served() {
         notes.push(word(lang, "down-not-noticed"));
     }
-    if session.screen().follows_run && session.class.assignment_withholds_solutions() {
+    if session.screen().follows_run && session.lessons.assignment_withholds_solutions() {
         notes.push(word(lang, "down-withheld"));
     }
     if step.is_none() {
-        notes.extend(outage_assumptions(run.built()).iter().map(|it| it.message(lang)));
+        notes.extend(outage_assumptions(run.initial_spec()).iter().map(|it| it.message(lang)));
     }
     let offers_trials =
         step.is_none() && !session.hides_remedies() && session.remedies_await_request(run);
     notes.extend(
         offers_trials.then(|| text(lang, "what-if-fix-large", &[("max", MAX_AUTOMATIC.into())])),
     );
-    notes.extend(session.diagnosis.awaits_download.then(|| word(lang, "down-awaits-download")));
-    let trials = session.diagnosis.trials.as_ref().filter(|it| !it.listed().list().is_empty());
+    notes.extend(session.controls.diagnosis.awaits_download.then(|| word(lang, "down-awaits-download")));
+    let trials = session.controls.diagnosis.trials.as_ref().filter(|it| !it.listed().list().is_empty());
     CardView {
         findings: findings.collect(),
-        further: text(lang, "down-further", &[("causes", titles.join(", ").into())]),
-        waiting: wording.waiting(diagnosis.waiting),
+        further_findings: text(lang, "down-further", &[("causes", titles.join(", ").into())]),
+        waiting: wording.self_recovery(diagnosis.self_recovery),
         notes,
         next_step: step
-            .map(|it| it.sentences(wording, run.built(), &diagnosis))
+            .map(|it| it.sentences(wording, run.initial_spec(), &diagnosis))
             .unwrap_or_default(),
-        command: step.and_then(|it| it.command(run.built())),
+        command: step.and_then(|it| it.command(run.initial_spec())),
         offers_trials,
         remedies: trials.map(|it| remedies::draw(session, run, it)),
     }
@@ -107,7 +107,7 @@ fn card(session: &Session, run: &Run) -> CardView {
 /// A node's host and port, as they were pasted or as the host reaches it.
 fn address(run: &Run, node: ContainerIx) -> (String, u16) {
     let listed = run.world().spec().container(node).and_then(|it| it.listed_address());
-    let own = run.world().door_from(Place::Host, node);
+    let own = run.world().entry_address(Place::Host, node);
     listed.map_or((own.ip().to_string(), own.port()), |(host, port)| (host.to_owned(), port))
 }
 

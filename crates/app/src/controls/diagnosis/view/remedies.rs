@@ -11,7 +11,7 @@ use slotlab_engine::sim::terminal::docker::containers;
 use slotlab_what_if::analysis::remedy::{Recovery, Remedy, Shell};
 
 pub(super) fn draw(session: &Session, run: &Run, trials: &Trials) -> RemediesView {
-    let (lang, card, listed) = (session.page.lang, &session.diagnosis, trials.listed());
+    let (lang, card, listed) = (session.page.lang, &session.controls.diagnosis, trials.listed());
     let rows: Vec<_> =
         listed.list().iter().map(|it| row(lang, run, it, trials.is_outdated())).collect();
     let selected = card.selected.and_then(|id| listed.get(id));
@@ -22,7 +22,7 @@ pub(super) fn draw(session: &Session, run: &Run, trials: &Trials) -> RemediesVie
         } else {
             text(lang, "down-tried-at", &[("at", seconds(run.zero(), at).into())])
         },
-        spoken: best.map(|it| format!("{}: {}", it.title, it.label)).unwrap_or_default(),
+        aria_label: best.map(|it| format!("{}: {}", it.title, it.label)).unwrap_or_default(),
         rows,
         selected: selected.map(|it| it.id),
         commands: selected.map(|it| commands(lang, run, it)).unwrap_or_default(),
@@ -56,7 +56,7 @@ fn row(lang: Lang, run: &Run, remedy: &Remedy, is_outdated: bool) -> RemedyRow {
 
 /// The real commands of a listed remedy.
 pub(crate) fn remedy_commands(session: &Session, run: &Run, id: u32) -> Vec<String> {
-    let remedy = session.diagnosis.trials.as_ref().and_then(|it| it.listed().get(id));
+    let remedy = session.controls.diagnosis.trials.as_ref().and_then(|it| it.listed().get(id));
     remedy.map(|it| commands(session.page.lang, run, it)).unwrap_or_default()
 }
 

@@ -3,7 +3,7 @@
 use crate::controls::failures::active::{self, ActiveFault};
 use crate::controls::network_commands;
 use crate::controls::view::node_actions::NodeActionBuilder;
-use crate::simulation::partition::Cut;
+use crate::simulation::partition::NetworkPartition;
 use crate::simulation::run::Run;
 use crate::simulation::run::view::server_state::Members;
 use slotlab_common::i18n::{Lang, text};
@@ -12,7 +12,7 @@ use slotlab_ui_protocol::msg::Message;
 use slotlab_ui_protocol::msg::partition::{CutDirection, Scope};
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::failures_panel::{FailuresMessage, FaultRow};
-use slotlab_engine::sim::{Action, Place, Rule, Verdict};
+use slotlab_engine::sim::{Action, Place, Rule, RuleEffect};
 
 /// The maximum number of nodes named in one list of names.
 const MAX_NAMES: usize = 6;
@@ -62,7 +62,7 @@ impl FaultList<'_> {
             },
             Action::Resume(ix) => at(*ix)?.pause().commands.concat(),
             Action::Clock { node, .. } => at(*node)?.correct_clock().commands.concat(),
-            Action::Lift(rule) => network_commands::of(self.lang, self.run, rule, false),
+            Action::RemoveRule(rule) => network_commands::of(self.lang, self.run, rule, false),
             _ => return None,
         })
     }
@@ -85,17 +85,17 @@ impl FaultList<'_> {
 
 /// The isolated node, if the rule drops all packets to and from exactly one node.
 fn isolated_node(rule: &Rule) -> Option<ContainerIx> {
-    let drops_all = rule.verdict == Verdict::Drop && rule.both_ways && rule.port.is_none();
-    let cut = Cut::of(rule)
+    let drops_all = rule.verdict == RuleEffect::Drop && rule.both_ways && rule.port.is_none();
+    let cut = NetworkPartition::of(rule)
         .filter(|cut| drops_all && cut.scope == Scope::Others && cut.rule() == *rule)?;
-    cut.behind.first().copied().filter(|_| cut.behind.len() == 1)
+    cut.cut_off.first().copied().filter(|_| cut.cut_off.len() == 1)
 }
 
 fn rule_id(rule: &Rule) -> &'static str {
     match rule.verdict {
-        Verdict::Drop | Verdict::Reject | Verdict::Reset => "active-partition",
-        Verdict::Slow(_) => "active-latency",
-        Verdict::Lossy(_) => "active-loss",
-        Verdict::Pass => "active-exception",
+        RuleEffect::Drop | RuleEffect::Reject | RuleEffect::Reset => "active-partition",
+        RuleEffect::Slow(_) => "active-latency",
+        RuleEffect::Lossy(_) => "active-loss",
+        RuleEffect::Pass => "active-exception",
     }
 }

@@ -3,10 +3,10 @@
 
 use crate::Session;
 use crate::controls::nodes::cluster::Blocker;
-use crate::controls::nodes::view::verbs::verbs;
+use crate::controls::nodes::view::verbs::layout_actions;
 use crate::controls::view::node_actions::{NodeActionBuilder, allows, is_unlimited};
 use crate::controls::view::node_menu;
-use crate::numbers::grouped;
+use crate::numbers::with_separators;
 use crate::simulation::run::Run;
 use crate::simulation::run::view::server_state::{Member, Members, ProcessState};
 use slotlab_common::i18n::{text, word};
@@ -20,7 +20,7 @@ use slotlab_ui_protocol::view::failures_panel::FaultKind;
 use slotlab_ui_protocol::view::node_menu::{MenuItem, NodeMenu};
 use crate::formats::part_view::Control;
 
-const MAX_VERBS: usize = 6;
+const MAX_ACTIONS: usize = 6;
 
 /// The faults that every menu offers first.
 const USUAL_FAULTS: [FaultKind; 3] = [FaultKind::Kill, FaultKind::Freeze, FaultKind::CutOff];
@@ -32,12 +32,12 @@ pub(crate) fn draw(session: &Session, members: &Members, discs: &[Disc]) -> Opti
     let (lang, run) = (session.page.lang, session.run.as_ref()?);
     let (member, mut view) = node_menu::heading(session, members, discs)?;
     let node =
-        Node { session, run, member, at: NodeActionBuilder::new(lang, run, members, member) };
-    (view.items, view.shortcuts) = (node.items(), node.at.shortcuts(session));
-    let slots = member.myself().map_or(0, |me| usize::from(me.slots.len()));
-    if 0 < slots && member.answers() && !run.world().service().is_off(Some(member.ix)) {
+        Node { session, run, member, builder: NodeActionBuilder::new(lang, run, members, member) };
+    (view.items, view.shortcuts) = (node.items(), node.builder.shortcuts(session));
+    let slots = member.own_entry().map_or(0, |me| usize::from(me.slots.len()));
+    if 0 < slots && member.is_responsive() && !run.world().availability().is_cut_off(Some(member.ix)) {
         view.summary =
-            text(lang, "menu-slots", &[("count", slots.into()), ("slots", grouped(slots).into())]);
+            text(lang, "menu-slots", &[("count", slots.into()), ("slots", with_separators(slots).into())]);
     }
     Some(view)
 }
@@ -46,7 +46,7 @@ struct Node<'a> {
     session: &'a Session,
     run: &'a Run,
     member: &'a Member<'a>,
-    at: NodeActionBuilder<'a>,
+    builder: NodeActionBuilder<'a>,
 }
 
 impl Node<'_> {
@@ -67,7 +67,7 @@ impl Node<'_> {
             );
             let details = Button::new(
                 self.word("deeds-details"),
-                Message::Page(PageMessage::Show(Panel::Node)),
+                Message::Page(PageMessage::ShowPanel(Panel::Node)),
             );
             footer = vec![details.into(), MenuItem::ShowCommands];
         }
@@ -91,9 +91,9 @@ impl Node<'_> {
         let (mut first, mut more) = ([Vec::new(), Vec::new()], Vec::new());
         for (group, items) in groups.into_iter().enumerate() {
             for (section, item) in items.into_iter().filter(|it| allows(self.session, it.0)) {
-                let is_usual = group < 2 || self.member.answers();
+                let is_usual = group < 2 || self.member.is_responsive();
                 let leads = if leading.is_empty() { is_usual } else { leading.contains(&section) };
-                if leads && first[0].len() + first[1].len() < MAX_VERBS {
+                if leads && first[0].len() + first[1].len() < MAX_ACTIONS {
                     first[group.min(1)].push(item);
                 } else {
                     more.push(item);
@@ -106,7 +106,7 @@ impl Node<'_> {
 
     /// The sections to which a lesson limits the first page, if it does.
     fn leading_sections(&self) -> &'static [Section] {
-        match self.session.class.part_view().filter(|_| is_unlimited(self.session)) {
+        match self.session.lessons.part_view().filter(|_| is_unlimited(self.session)) {
             Some(part) if part.offers(Control::Roles) => &[Section::Promote, Section::MoveReplica],
             Some(part) if part.offers(Control::Replicate) => &[Section::MoveReplica],
             _ => &[],
@@ -116,18 +116,18 @@ impl Node<'_> {
     /// The actions that change the cluster's topology. Without the Nodes tab, these include a replica's other masters
     /// and a new node's next step.
     fn layout(&self) -> Items {
-        let mut items = Items::from_iter(self.at.promote().map(|it| (Section::Promote, it)));
+        let mut items = Items::from_iter(self.builder.promote().map(|it| (Section::Promote, it)));
         if !self.session.has_tab(ControlTab::Nodes) {
-            items.extend(self.at.join().into_iter().map(|it| (Section::AddMaster, it.into())));
+            items.extend(self.builder.join_buttons().into_iter().map(|it| (Section::AddMaster, it.into())));
             let mut masters: Vec<_> =
-                self.at.other_masters().into_iter().map(MenuItem::from).collect();
+                self.builder.replicate_buttons().into_iter().map(MenuItem::from).collect();
             if !masters.is_empty() && self.leading_sections().is_empty() {
                 masters = vec![MenuItem::Submenu(self.word("nodes-move-replica"), masters)];
             }
             items.extend(masters.into_iter().map(|it| (Section::MoveReplica, it)));
         }
         let waits = self.session.layout_blocker().is_some_and(Blocker::is_temporary);
-        for (section, mut verb) in verbs(self.session, self.run, self.member) {
+        for (section, mut verb) in layout_actions(self.session, self.run, self.member) {
             if waits && verb.message.is_none() {
                 verb.reason = format!("{} {}", verb.reason, self.word("menu-pauses-time"));
             }
@@ -138,41 +138,41 @@ impl Node<'_> {
 
     /// The common faults, or the actions that end them if the node already has them.
     fn usual_faults(&self) -> Items {
-        let fault = |kind| (Section::FailNode, self.at.fault(kind).into());
+        let fault = |kind| (Section::FailNode, self.builder.fault(kind).into());
         let restore = |button: Button| (Section::Restore, MenuItem::from(button));
         let mut items = match self.member.state {
-            ProcessState::Off => vec![restore(self.at.restart())],
-            ProcessState::Paused => vec![restore(self.at.pause()), fault(FaultKind::Kill)],
+            ProcessState::Off => vec![restore(self.builder.restart())],
+            ProcessState::Paused => vec![restore(self.builder.pause()), fault(FaultKind::Kill)],
             ProcessState::Up | ProcessState::Loading => {
                 vec![fault(FaultKind::Kill), fault(FaultKind::Freeze)]
             }
         };
         let can_fail = allows(self.session, Section::FailNode);
         let section = if can_fail { Section::FailNode } else { Section::CutNetwork };
-        items.push(if self.member.isolated {
-            restore(self.at.isolate())
+        items.push(if self.member.is_isolated {
+            restore(self.builder.isolate())
         } else if self.session.has_tab(ControlTab::Failures) {
-            (section, self.at.fault(FaultKind::CutOff).into())
+            (section, self.builder.fault(FaultKind::CutOff).into())
         } else {
-            (section, self.at.isolate().into())
+            (section, self.builder.isolate().into())
         });
         items
     }
 
     fn others(&self) -> Items {
-        let hand_over = self.at.failover_to_replica().filter(|_| is_unlimited(self.session));
+        let hand_over = self.builder.failover_to_replica().filter(|_| is_unlimited(self.session));
         let mut items = Items::from_iter(hand_over.map(|it| (Section::Promote, it.into())));
-        if self.run.world().clock_error(self.member.ix) != 0 {
-            items.push((Section::Restore, self.at.correct_clock().into()));
+        if self.run.world().clock_offset(self.member.ix) != 0 {
+            items.push((Section::Restore, self.builder.correct_clock().into()));
         }
         // Only the Failures tab can end a fault of replication.
-        let has_replication = self.session.has_tab(ControlTab::Failures) && self.at.has_master();
+        let has_replication = self.session.has_tab(ControlTab::Failures) && self.builder.has_master();
         let kinds =
             FAULTS.iter().map(|it| it.kind).filter(|it| !USUAL_FAULTS.contains(it)).filter(|it| {
                 has_replication
                     || !matches!(it, FaultKind::CutReplication | FaultKind::SlowReplication)
             });
-        items.extend(kinds.map(|kind| (Section::FailNode, self.at.fault(kind).into())));
+        items.extend(kinds.map(|kind| (Section::FailNode, self.builder.fault(kind).into())));
         items
     }
 }

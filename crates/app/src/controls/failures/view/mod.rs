@@ -6,11 +6,11 @@ mod picker;
 
 use super::active;
 use crate::Session;
-use crate::simulation::partition::Cut;
+use crate::simulation::partition::NetworkPartition;
 use crate::simulation::run::view::server_state::Members;
 use slotlab_common::i18n::word;
 use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::partition::PartitionMsg;
+use slotlab_ui_protocol::msg::partition::PartitionMessage;
 use slotlab_ui_protocol::page::Topic;
 use slotlab_ui_protocol::view::bar::{ControlTab, Section};
 use slotlab_ui_protocol::view::button::Button;
@@ -20,8 +20,8 @@ pub(crate) fn draw(session: &Session, members: &Members) -> Option<FailuresPanel
     if !session.shows_tab(ControlTab::Failures) {
         return None;
     }
-    let (lang, is_drawing) = (session.page.lang, session.drawing.is_some());
-    let lists_nodes = session.failures_panel.lists_nodes && !is_drawing;
+    let (lang, is_drawing) = (session.page.lang, session.controls.partition_draft.is_some());
+    let lists_nodes = session.controls.failures.lists_nodes && !is_drawing;
     let toggle = |id, message, is_on, min_nodes| {
         let button = Button { is_on, ..Button::new(word(lang, id), Message::Failures(message)) };
         if min_nodes <= members.0.len() {
@@ -57,9 +57,9 @@ pub(crate) fn draw(session: &Session, members: &Members) -> Option<FailuresPanel
     let (list, faults) = (fault_list::FaultList { lang, run, members }, active::all(run));
     if !session.sections().has(Section::Restore) {
         // A step that offers only partitions must not undo the faults of its own setup.
-        let heal = Message::Partition(PartitionMsg::Heal);
+        let heal = Message::Partition(PartitionMessage::Heal);
         view.restore_all.label = word(lang, "line-heal");
-        view.restore_all.message = Cut::latest(run.world().rules()).map(|_| heal);
+        view.restore_all.message = NetworkPartition::latest(run.world().rules()).map(|_| heal);
     } else if !faults.is_empty() {
         view.restore_all = list.button(view.restore_all.label, &faults);
     }

@@ -18,13 +18,13 @@ const MAX_NAMED: usize = 3;
 #[inline(never)]
 pub(super) fn nodes(lang: Lang, members: &Members) -> Vec<FaultTarget> {
     let target = |member: &Member| {
-        let role = match members.line(member).and_then(|it| it.master) {
+        let role = match members.current_entry(member).and_then(|it| it.master) {
             _ if member.state == ProcessState::Off => "failures-target-down",
             Some(_) => "failures-target-replica",
             None => "failures-target-master",
         };
         let (button, detail) = (
-            Button::new(member.name.clone(), Message::Selection(SelectionMessage::Menu(member.ix))),
+            Button::new(member.name.clone(), Message::Selection(SelectionMessage::OpenMenu(member.ix))),
             word(lang, role),
         );
         FaultTarget { button, name: format!("{} {detail}", member.name), detail }
@@ -61,6 +61,6 @@ pub(super) fn quick_cuts(lang: Lang, run: &Run, members: &Members) -> Vec<FaultT
             detail: String::new(),
         }
     };
-    let has_slots = |it: &&Member| it.myself().is_some_and(|me| !me.slots.is_empty());
+    let has_slots = |it: &&Member| it.own_entry().is_some_and(|me| !me.slots.is_empty());
     members.0.iter().filter(has_slots).take(MAX_QUICK_CUTS).map(target).collect()
 }

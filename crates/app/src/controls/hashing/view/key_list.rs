@@ -1,6 +1,6 @@
 //! The key list's panel: keys per master, the fullest slots, and what moves when a master joins.
 
-use super::{Owners, grouped};
+use super::{Owners, with_separators};
 use crate::controls::hashing::Hashing;
 use crate::controls::hashing::growth::{self, Moves};
 use crate::controls::hashing::key_list::{CrowdedSlot, KeyList, MAX_KEYS, MAX_WRITTEN};
@@ -16,7 +16,7 @@ const NEW_HUE: &str = "sh-new";
 /// Builds the panel. `is_saved` is whether this page persists anything in the browser.
 pub(super) fn draw(lang: Lang, state: &Hashing, owners: &Owners, is_saved: bool) -> KeyListView {
     let list = state.list();
-    let mut notes = Vec::from_iter(list.format_remark.map(|id| word(lang, id)));
+    let mut notes = Vec::from_iter(list.format_warning.map(|id| word(lang, id)));
     notes.extend(skipped(lang, list));
     notes.extend((is_saved && state.text.is_none()).then(|| word(lang, "key-list-not-saved")));
     let view = KeyListView { text: state.text.clone(), notes, ..KeyListView::default() };
@@ -27,7 +27,7 @@ pub(super) fn draw(lang: Lang, state: &Hashing, owners: &Owners, is_saved: bool)
     let most = counts.iter().map(|(_, keys)| *keys).max().unwrap_or(1) as f64;
     let share = |&(master, keys): &(Option<usize>, usize)| MasterShare {
         master: owners.tag(lang, master),
-        keys: grouped(keys),
+        keys: with_separators(keys),
         percent: percent(keys, list.len()),
         length: keys as f64 / most,
     };
@@ -54,8 +54,8 @@ fn counted(lang: Lang, id: &str, count: usize) -> String {
         id,
         &[
             ("count", count.into()),
-            ("number", grouped(count).into()),
-            ("max", grouped(MAX_KEYS).into()),
+            ("number", with_separators(count).into()),
+            ("max", with_separators(MAX_KEYS).into()),
         ],
     )
 }
@@ -102,7 +102,7 @@ fn full_slot(lang: Lang, list: &KeyList, crowded: &CrowdedSlot, owners: &Owners)
         label,
         key: String::from_utf8(crowded.key.clone()).ok(),
         master: owners.tag(lang, owners.find(crowded.slot).map(|(_, master)| master)),
-        keys: grouped(list.per_slot[crowded.slot.index()]),
+        keys: with_separators(list.per_slot[crowded.slot.index()]),
     }
 }
 
@@ -116,8 +116,8 @@ fn fullest_note(
     let owner = owners.find(fullest.slot).filter(|_| 1 < fullest.with_tag);
     let Some((_, master)) = owner else { return String::new() };
     let args = [
-        ("tagged", Arg::from(grouped(fullest.with_tag))),
-        ("all", grouped(counts[master].1).into()),
+        ("tagged", Arg::from(with_separators(fullest.with_tag))),
+        ("all", with_separators(counts[master].1).into()),
         ("master", owners.masters[master].name.as_str().into()),
     ];
     text(lang, "key-list-tag-share", &args)

@@ -6,7 +6,7 @@ mod steps;
 
 use super::Hashing;
 use crate::Session;
-use crate::numbers::grouped;
+use crate::numbers::with_separators;
 use crate::simulation::run::view::server_state::Members;
 use crate::simulation::run::view::slot_owners;
 use slotlab_common::i18n::{Lang, word};
@@ -31,7 +31,7 @@ pub(crate) fn draw(
 
 /// The typed keys with their slots. In this topic the ring labels them instead of the stored keys.
 pub(crate) fn ring_keys(session: &Session) -> Option<Vec<(String, u16)>> {
-    (session.navigation.topic == Topic::Hash).then(|| with_slots(&session.hashing))
+    (session.navigation.topic == Topic::Hash).then(|| with_slots(&session.controls.hashing))
 }
 
 /// Builds both views. It is not inlined, so that it stays out of the code that the first lab needs.
@@ -41,7 +41,7 @@ fn draw_topic(
     members: &Members,
     stage: &Stage,
 ) -> (Option<HashView>, Option<KeyListView>) {
-    let (lang, state) = (session.page.lang, &session.hashing);
+    let (lang, state) = (session.page.lang, &session.controls.hashing);
     let owners = Owners::of(session, members);
     let is_saved = session.screen().is_saved;
     let list = session.shows_key_list().then(|| key_list::draw(lang, state, &owners, is_saved));
@@ -64,7 +64,7 @@ pub(crate) struct Owners {
 impl Owners {
     pub(crate) fn of(session: &Session, members: &Members) -> Owners {
         let Some(run) = &session.run else { return Owners::default() };
-        let service = run.world().service();
+        let service = run.world().availability();
         let (ids, shards) = (service.owners(), slot_owners::shard_numbers(run, members, &service));
         let tag = |ix| {
             let place = members.0.iter().position(|member| member.ix == ix);
@@ -96,6 +96,6 @@ impl Owners {
 
 /// How many keys of the key list each slot has, while its topic is open; None without a list.
 pub(crate) fn list_counts(session: &Session) -> Option<&[usize]> {
-    let list = (session.navigation.topic == Topic::Hash).then(|| session.hashing.list())?;
+    let list = (session.navigation.topic == Topic::Hash).then(|| session.controls.hashing.list())?;
     (0 < list.len()).then_some(&list.per_slot)
 }

@@ -11,7 +11,7 @@ use slotlab_ui_protocol::view::stage::Stage;
 /// The number of neighbouring slots that share one mark, which is about a pixel wide.
 const SLOTS_PER_MARK: usize = 16;
 /// The length of a mark with few keys, in pixels.
-const SHORTEST_MARK: f64 = 5.0;
+const MIN_MARK_LENGTH: f64 = 5.0;
 
 pub(super) fn draw(
     lang: Lang,
@@ -33,11 +33,11 @@ pub(super) fn draw(
     let most = counts.iter().copied().max().unwrap_or(0);
     // Without a hot slot all marks stay short.
     let scale = 0.3 * ring.radius / most.max(state.list().len() / 20).max(20) as f64;
-    let outer = ring.radius - ring.master - 4.0;
+    let outer = ring.radius - ring.master_radius - 4.0;
     let mut paths = vec![String::new(); owners.masters.len() + 1];
     for (slot, count) in Slot::all().step_by(SLOTS_PER_MARK).zip(counts).filter(|it| 0 < it.1) {
         let master = owners.find(slot).map_or(0, |(_, master)| master + 1);
-        paths[master] += &line(slot, outer, outer - SHORTEST_MARK - count as f64 * scale);
+        paths[master] += &line(slot, outer, outer - MIN_MARK_LENGTH - count as f64 * scale);
     }
     let ticks = paths.into_iter().enumerate().filter(|(_, path)| !path.is_empty());
     RingMarks {

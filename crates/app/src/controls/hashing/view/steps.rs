@@ -1,7 +1,7 @@
 //! Builds the view of the steps from a key to its master (hash tag, CRC16, slot), and says whether the typed keys can
 //! be used in one command.
 
-use super::{Owners, grouped, ring_marks, with_slots};
+use super::{Owners, with_separators, ring_marks, with_slots};
 use crate::controls::hashing::{Hashing, MAX_FIELDS};
 use slotlab_common::i18n::{Arg, Lang, text, word};
 use slotlab_common::primitives::Slot;
@@ -20,7 +20,7 @@ pub(super) fn draw(lang: Lang, state: &Hashing, owners: &Owners, stage: &Stage) 
     let master_note = match owner {
         None => word(lang, "hash-no-master"),
         Some((span, _)) => {
-            let id = if span.answer.is_up() { "hash-serves" } else { "hash-owns-down" };
+            let id = if span.status.is_up() { "hash-serves" } else { "hash-owns-down" };
             text(
                 lang,
                 id,
@@ -34,19 +34,19 @@ pub(super) fn draw(lang: Lang, state: &Hashing, owners: &Owners, stage: &Stage) 
         keys: with_slots(state),
         selected: state.selected,
         can_add: state.keys.len() < MAX_FIELDS,
-        together: together(lang, &state.keys, owners),
+        multi_key_note: multi_key_note(lang, &state.keys, owners),
         parts: parts.map(str::to_owned),
         tag_note: word(lang, tag_note(parts)),
         bytes: bytes(hashed),
         bytes_note: bytes_note(lang, hashed),
         checksum: checksum(hashed.as_bytes()),
         slot: slot.number(),
-        spoken: format!("{label}: {name} {master_note}"),
+        aria_label: format!("{label}: {name} {master_note}"),
         master,
         master_note,
         list_button: match state.list().len() {
             0 => word(lang, "key-list-paste"),
-            count => text(lang, "key-list-show", &[("count", grouped(count).into())]),
+            count => text(lang, "key-list-show", &[("count", with_separators(count).into())]),
         },
         marks: ring_marks::draw(lang, state, owners, stage, label),
     }
@@ -96,7 +96,7 @@ fn bytes_note(lang: Lang, hashed: &str) -> String {
     notes.join(" ")
 }
 
-fn together(lang: Lang, keys: &[String], owners: &Owners) -> Option<(bool, String)> {
+fn multi_key_note(lang: Lang, keys: &[String], owners: &Owners) -> Option<(bool, String)> {
     let slots: Vec<Slot> = keys.iter().map(|key| Slot::of(key.as_bytes())).collect();
     let (first, others) = slots.split_first().filter(|(_, others)| !others.is_empty())?;
     let master = |slot: &Slot| owners.find(*slot).map(|(_, master)| master);

@@ -6,7 +6,7 @@ use crate::Session;
 use crate::controls::hashing::list_format;
 use crate::controls::hashing::view::Owners;
 use crate::controls::keys::{KeysPanel, actions};
-use crate::numbers::grouped;
+use crate::numbers::with_separators;
 use crate::simulation::run::Run;
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_client_tools::key_set::{KeySet, list_lines};
@@ -28,7 +28,7 @@ const MAX_NAMED_MASTERS: usize = 5;
 const MIN_CANCELLABLE: u32 = 2_000;
 
 pub(super) fn draw(session: &Session, run: &Run, owners: &Owners) -> AddKeysView {
-    let (lang, panel) = (session.page.lang, &session.keys_panel);
+    let (lang, panel) = (session.page.lang, &session.controls.keys);
     let progress = actions::progress(run);
     let running =
         progress.filter(|it| it.state == AddState::Running && MIN_CANCELLABLE <= it.total);
@@ -48,7 +48,7 @@ pub(super) fn draw(session: &Session, run: &Run, owners: &Owners) -> AddKeysView
         text: panel.text.clone(),
         button: match (&panel.parsed, running) {
             (_, Some(_)) => button(word(lang, "add-keys-cancel"), KeysMessage::Cancel, None),
-            _ if session.only_pins() => pin_button(lang, panel),
+            _ if session.is_pin_only() => pin_button(lang, panel),
             (Ok(keys), None) => {
                 let label = counted(lang, "add-keys-count", keys.count());
                 button(label, KeysMessage::Add, actions::add_commands(run, keys))
@@ -65,19 +65,19 @@ pub(super) fn draw(session: &Session, run: &Run, owners: &Owners) -> AddKeysView
             // The card already shows the result.
             (Some(_), _) => String::new(),
             (None, Ok(keys)) if !panel.preview.is_empty() => {
-                with_remark(lang, panel, preview_text(lang, keys, &panel.preview, owners))
+                with_parse_note(lang, panel, preview_text(lang, keys, &panel.preview, owners))
             }
             (None, _) => {
                 panel.selected().map(|it| found_text(lang, it, owners)).unwrap_or_default()
             }
         },
-        error: error.map(|error| with_remark(lang, panel, actions::error_text(lang, error))),
+        error: error.map(|error| with_parse_note(lang, panel, actions::error_text(lang, error))),
         failures: result.map(|it| actions::failure_texts(lang, it)).unwrap_or_default(),
     }
 }
 
 /// Prefixes the message with a note on how the text was parsed, if the text seems to be in another format.
-fn with_remark(lang: Lang, panel: &KeysPanel, message: String) -> String {
+fn with_parse_note(lang: Lang, panel: &KeysPanel, message: String) -> String {
     let lines = list_lines(&panel.text).count();
     let has_key_per_line = panel.parsed.as_ref().is_ok_and(|keys| {
         lines.checked_sub(keys.skipped_lines())
@@ -85,7 +85,7 @@ fn with_remark(lang: Lang, panel: &KeysPanel, message: String) -> String {
     });
     // Names that are being typed may have commas between them, or an open brace.
     let may_be_pasted = 1 < lines || list_format::is_json_line(panel.text.trim());
-    let remark = list_format::remark(&panel.text).filter(|_| may_be_pasted);
+    let remark = list_format::format_warning(&panel.text).filter(|_| may_be_pasted);
     match remark.map(|id| if has_key_per_line { id } else { "add-keys-other-format" }) {
         Some(id) => format!("{} {message}", word(lang, id)),
         None => message,
@@ -102,7 +102,7 @@ fn pin_button(lang: Lang, panel: &KeysPanel) -> Button {
 
 /// Whether to suggest a sample: when the typed text is a prefix of it, when the cluster has no keys, or in a lesson.
 fn suggests(session: &Session, run: &Run, pattern: &str) -> bool {
-    let typed = session.keys_panel.text.trim();
+    let typed = session.controls.keys.text.trim();
     // A lesson's text may name a sample.
     let offers_all = !session.screen().follows_run || run.key_census().total().total() == 0;
     session.sections().has(Section::Samples)
@@ -144,7 +144,7 @@ pub(crate) fn preview_text(
     }
     let name = |master: Option<usize>| ("master", owners.tag(lang, master).name.into());
     let share = |&(master, count): &(Option<usize>, u32)| {
-        text(lang, "add-keys-share", &[name(master), ("number", grouped(count as usize).into())])
+        text(lang, "add-keys-share", &[name(master), ("number", with_separators(count as usize).into())])
     };
     let first = if let [(slot, _)] = slots {
         text(lang, "add-keys-one-slot", &[("slot", slot.to_string().into()), name(shares[0].0)])

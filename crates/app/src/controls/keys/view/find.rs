@@ -2,7 +2,7 @@
 
 use super::button;
 use crate::controls::hashing::view::Owners;
-use crate::numbers::grouped;
+use crate::numbers::with_separators;
 use crate::simulation::requests::text::argument;
 use crate::simulation::run::Run;
 use slotlab_common::i18n::{Lang, text};
@@ -30,7 +30,7 @@ pub(super) fn sector(lang: Lang, run: &Run, first: Slot, last: Slot) -> (String,
     let args = [
         ("first", first.to_string().into()),
         ("last", last.to_string().into()),
-        ("number", grouped(count).into()),
+        ("number", with_separators(count).into()),
         ("listed", MAX_LISTED.into()),
     ];
     let id = if MAX_LISTED < count { "find-key-sector-part" } else { "find-key-sector" };

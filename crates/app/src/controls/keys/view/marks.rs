@@ -5,7 +5,7 @@ use crate::numbers::count_args;
 use crate::simulation::playback::view::time_format::seconds;
 use crate::text_width::{Typeface, width};
 use slotlab_common::i18n::{Lang, text, word};
-use slotlab_common::model::Fact;
+use slotlab_common::model::ServerEvent;
 use slotlab_common::primitives::order::Arrange;
 use slotlab_engine::sim::{Action, Entry, EntryKind};
 use slotlab_ui_protocol::view::action_marks::ActionMark;
@@ -71,7 +71,7 @@ fn label(lang: Lang, entry: &Entry) -> Option<String> {
             };
             Some(word(lang, id))
         }
-        EntryKind::Fact(Fact::BecameReplica { .. }) => Some(word(lang, "mark-replica-moved")),
+        EntryKind::Server(ServerEvent::BecameReplica { .. }) => Some(word(lang, "mark-replica-moved")),
         _ => None,
     }
 }

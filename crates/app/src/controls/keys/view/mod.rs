@@ -22,7 +22,7 @@ use slotlab_ui_protocol::view::keys_panel::{KeysMessage, KeysPanelView};
 
 pub(crate) fn draw(session: &Session, members: &Members) -> Option<KeysPanelView> {
     let run = session.run.as_ref().filter(|_| session.shows_tab(ControlTab::Keys))?;
-    let (lang, panel) = (session.page.lang, &session.keys_panel);
+    let (lang, panel) = (session.page.lang, &session.controls.keys);
     let needs_owners = panel.selected.is_some() || !panel.preview.is_empty();
     let owners = if needs_owners { Owners::of(session, members) } else { Owners::default() };
     Some(KeysPanelView {

@@ -8,7 +8,7 @@ use crate::simulation::current_client::streams::Shares;
 use crate::simulation::requests::text::argument;
 use crate::simulation::run::Run;
 use slotlab_common::i18n::{Lang, text, word};
-use slotlab_ui_protocol::msg::application::ApplicationMsg;
+use slotlab_ui_protocol::msg::application::ApplicationMessage;
 use slotlab_ui_protocol::msg::{Message, OperationMessage};
 use slotlab_ui_protocol::view::bar::Section;
 use slotlab_ui_protocol::view::button::Button;
@@ -21,10 +21,10 @@ const MODES: [(TrafficMode, &str); 3] = [
 ];
 
 pub(super) fn draw(session: &Session, run: &Run) -> TrafficView {
-    let (lang, panel, sections) = (session.page.lang, &session.keys_panel, session.sections());
-    let (pinned, is_writing) = (session.pins.selected(), session.is_writing());
-    let waits = session.pins.waits_for_replica;
-    let has_switch = sections.has(Section::TopologyRefresh) && session.class.at.is_some();
+    let (lang, panel, sections) = (session.page.lang, &session.controls.keys, session.sections());
+    let (pinned, is_writing) = (session.controls.pins.selected(), session.is_writing());
+    let waits = session.controls.pins.waits_for_replica;
+    let has_switch = sections.has(Section::TopologyRefresh) && session.lessons.active.is_some();
     let refreshes = has_switch.then(|| has_periodic_refresh(run)).flatten();
     let (current, hot_key, label) = match actions::traffic(run).map(|it| it.hot_key.as_ref()) {
         None if refreshes == Some(true) => (TrafficMode::Off, None, "traffic-is-refreshing"),
@@ -79,7 +79,7 @@ pub(super) fn draw(session: &Session, run: &Run) -> TrafficView {
         }),
         client_settings: sections
             .has(Section::Links)
-            .then(|| item("more-client", false, Message::Application(ApplicationMsg::Show(true)))),
+            .then(|| item("more-client", false, Message::Application(ApplicationMessage::Show(true)))),
     }
 }
 

@@ -5,7 +5,7 @@ use super::verbs::{LayoutButtons, button};
 use crate::controls::cluster_commands::{self, cli, comment, in_shell};
 use crate::controls::nodes::cluster::Blocker;
 use crate::controls::{drain, open_slots};
-use crate::numbers::grouped;
+use crate::numbers::with_separators;
 use crate::simulation::run::Run;
 use crate::simulation::run::host_access::is_reachable;
 use crate::simulation::run::operations::sample::{Transfer, open_transfers, running_manager};
@@ -16,7 +16,7 @@ use slotlab_ui_protocol::view::nodes_panel::{Choice, NodesMessage};
 use slotlab_engine::sim::World;
 
 pub(super) fn draw(verbs: &LayoutButtons<'_>, run: &Run) -> Option<Choice> {
-    match (verbs.session.nodes_panel.held, verbs.blocker) {
+    match (verbs.session.controls.nodes.held, verbs.blocker) {
         (Some((replica, _)), _) => masters_for(verbs, run, replica),
         (None, Some(Blocker::OpenSlots)) => {
             next_key(verbs, run, open_transfers(run.world()).first()?)
@@ -27,7 +27,7 @@ pub(super) fn draw(verbs: &LayoutButtons<'_>, run: &Run) -> Option<Choice> {
 
 fn masters_for(verbs: &LayoutButtons<'_>, run: &Run, replica: ContainerIx) -> Option<Choice> {
     let (lang, world) = (verbs.session.page.lang, run.world());
-    let own = world.had_id(world.node(replica)?.cluster().my_master()?)?;
+    let own = world.container_of_any_id(world.node(replica)?.cluster().my_master()?)?;
     let args = [("who", run.name_of(replica).into()), ("master", run.name_of(own).into())];
     let is_only = drain::replicas(world, own).count() == 1;
     let id = if is_only { "nodes-replica-only" } else { "nodes-replica-copies" };
@@ -55,7 +55,7 @@ fn next_key(verbs: &LayoutButtons<'_>, run: &Run, transfer: &Transfer) -> Option
         ("from", run.name_of(*from).into()),
         ("to", run.name_of(*to).into()),
         ("count", usize::from(slots.len()).into()),
-        ("slots", grouped(slots.len().into()).into()),
+        ("slots", with_separators(slots.len().into()).into()),
         ("first", slots.iter().next()?.to_string().into()),
     ];
     let title = text(lang, "nodes-open-title", &args);
@@ -64,13 +64,13 @@ fn next_key(verbs: &LayoutButtons<'_>, run: &Run, transfer: &Transfer) -> Option
         return Some(Choice { title, text, buttons: Vec::new() });
     }
     let (left, moved) = (count(*from)?, count(*to)?);
-    args.extend([("moved", grouped(moved).into()), ("total", grouped(left + moved).into())]);
-    args.extend(next.as_ref().map(|(key, _)| ("key", cluster_commands::word(key).into())));
-    let mut says =
+    args.extend([("moved", with_separators(moved).into()), ("total", with_separators(left + moved).into())]);
+    args.extend(next.as_ref().map(|(key, _)| ("key", cluster_commands::quote_word(key).into())));
+    let mut description =
         text(lang, if next.is_some() { "nodes-open-keys" } else { "nodes-open-empty" }, &args);
     let source = world.node(*from)?.cluster();
     if next.is_some() && slots.iter().all(|slot| source.migrating(slot).is_some()) {
-        says = format!("{says} {}", text(lang, "nodes-open-ask", &args));
+        description = format!("{description} {}", text(lang, "nodes-open-ask", &args));
     }
     let command = next.map(|(_, line)| in_shell(world, *from, &line));
     let step = command.is_some().then_some(Message::Nodes(NodesMessage::MoveNextKey));
@@ -80,7 +80,7 @@ fn next_key(verbs: &LayoutButtons<'_>, run: &Run, transfer: &Transfer) -> Option
         button(verbs.word("nodes-next-key"), step, command),
         button(verbs.word("nodes-finish"), finish, finish_commands(lang, world, transfer)?),
     ];
-    Some(Choice { title, text: says, buttons })
+    Some(Choice { title, text: description, buttons })
 }
 
 /// CLUSTER SETSLOT for each slot of a transfer, as one shell command.

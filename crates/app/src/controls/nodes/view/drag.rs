@@ -13,14 +13,14 @@ pub(crate) fn draw(session: &Session, members: &Members) -> NodeDragView {
     let Some(run) = &session.run else {
         return NodeDragView::default();
     };
-    let replicas = members.0.iter().filter(|it| it.myself().is_some_and(|me| me.master.is_some()));
+    let replicas = members.0.iter().filter(|it| it.own_entry().is_some_and(|me| me.master.is_some()));
     let can_move = session.sections().has(Section::MoveReplica);
     NodeDragView {
         replicas: replicas.filter(|_| can_move).map(|member| member.ix).collect(),
-        held: session.nodes_panel.held.map(|it| held(session, run, it)),
+        held: session.controls.nodes.held.map(|it| held(session, run, it)),
         is_key_by_key: session
             .has_tab(ControlTab::Nodes)
-            .then_some(session.nodes_panel.is_key_by_key),
+            .then_some(session.controls.nodes.is_key_by_key),
     }
 }
 

@@ -3,7 +3,7 @@
 use super::percent;
 use crate::Session;
 use crate::controls::nodes::cluster::is_balanced;
-use crate::numbers::grouped;
+use crate::numbers::with_separators;
 use crate::simulation::run::Run;
 use crate::simulation::run::operations::progress::MoveProgress;
 use crate::simulation::run::view::server_state::{Member, Members};
@@ -48,15 +48,15 @@ pub(super) fn draw(
         masters.iter_mut().for_each(|master| project(&census, owners, master));
     }
     // Only the table has a sort order, so `None` means that bars are drawn.
-    let order = (MAX_BARS < masters.len()).then_some(session.nodes_panel.order);
+    let order = (MAX_BARS < masters.len()).then_some(session.controls.nodes.order);
     order.into_iter().for_each(|order| sort(&mut masters, order));
     let most = masters.iter().filter_map(|it| it.keys).max().unwrap_or(0);
     let row = |master: &Master| MasterRow {
         node: master.node,
         name: run.name_of(master.node),
         hue: hue(master.node),
-        slots: grouped(master.slots.len().into()),
-        keys: master.keys.map_or_else(|| word(lang, no_count), grouped),
+        slots: with_separators(master.slots.len().into()),
+        keys: master.keys.map_or_else(|| word(lang, no_count), with_separators),
         replicas: master.replicas,
         percent: percent(master.keys.unwrap_or(0), most),
         crowded: master.keys.filter(|_| order.is_none()).and_then(|own| {
@@ -79,8 +79,8 @@ pub(super) fn draw(
 /// slots and has not met any other node is left out too.
 fn master(census: &KeyCensus, members: &Members, member: &Member) -> Option<Master> {
     // The line is the most current node table entry for the member: its own while it is up, or else usually a peer's.
-    let line = members.line(member).filter(|line| line.master.is_none())?;
-    let follows = |other: &&Member| other.myself().is_some_and(|me| me.master == Some(line.id));
+    let line = members.current_entry(member).filter(|line| line.master.is_none())?;
+    let follows = |other: &&Member| other.own_entry().is_some_and(|me| me.master == Some(line.id));
     (!line.slots.is_empty() || member.has_met()).then(|| Master {
         node: member.ix,
         slots: SlotSet::clone(&line.slots),
@@ -118,7 +118,7 @@ fn crowded(run: &Run, census: &KeyCensus, slots: &SlotSet) -> Option<(String, us
     let own = crowded.into_iter().filter(|slot| slots.contains(*slot));
     let (keys, slot) = own.map(|slot| (census.slot(slot).existing() as usize, slot)).max()?;
     let key = run.list_keys(slot, slot, 1).pop()?.name;
-    let (tag, mut label) = (hash_tag(&key), grouped(keys));
+    let (tag, mut label) = (hash_tag(&key), with_separators(keys));
     if tag.len() < key.len() {
         label += &format!(" {{{}}}", String::from_utf8_lossy(tag));
     }

@@ -4,7 +4,7 @@
 use super::percent;
 use super::verbs::LayoutButtons;
 use crate::controls::drain::{has_slots, replicas};
-use crate::numbers::grouped;
+use crate::numbers::with_separators;
 use crate::simulation::run::Run;
 use crate::simulation::run::operations::Phase;
 use crate::simulation::run::operations::progress::MoveProgress;
@@ -28,10 +28,10 @@ pub(super) fn draw(
     let (moved, keys) = (slot_count(&progress.moved), progress.moved_keys);
     let args = [
         ("count", moved.into()),
-        ("slots", grouped(moved).into()),
-        ("total", grouped(slot_count(transfers)).into()),
+        ("slots", with_separators(moved).into()),
+        ("total", with_separators(slot_count(transfers)).into()),
         ("keyCount", keys.into()),
-        ("keys", grouped(keys).into()),
+        ("keys", with_separators(keys).into()),
     ];
     let has_total = progress.is_active() && progress.planned.is_some();
     Some(MigrationView {
@@ -46,7 +46,7 @@ pub(super) fn draw(
 fn title(lang: Lang, run: &Run, progress: &MoveProgress<'_>, transfers: &[Transfer]) -> String {
     let (Transfer { from, to, .. }, count) = (&transfers[0], slot_count(transfers));
     let has_left = run.is_removed(*from)
-        || run.world().node(*from).is_some_and(|node| node.cluster().known() == 1);
+        || run.world().node(*from).is_some_and(|node| node.cluster().known_count() == 1);
     let (id, who) = match progress.end {
         Some(_) if has_left => ("nodes-title-removed", from),
         Some((_, Phase::MoveStopped)) => ("nodes-title-stopped", to),
@@ -60,7 +60,7 @@ fn title(lang: Lang, run: &Run, progress: &MoveProgress<'_>, transfers: &[Transf
     let args = [
         ("part", part.unwrap_or(0).into()),
         ("count", count.into()),
-        ("slots", grouped(count).into()),
+        ("slots", with_separators(count).into()),
     ];
     let args = [
         ("who", run.name_of(*who).into()),
@@ -75,7 +75,7 @@ fn comparison(lang: Lang, progress: &MoveProgress<'_>, hue: String) -> Option<Co
     let total = Some(baseline.keys()).filter(|keys| 0 < *keys)?;
     let row = |label, keys, hue| ComparisonRow {
         label,
-        keys: grouped(keys),
+        keys: with_separators(keys),
         percent: percent(keys, total),
         hue,
     };
@@ -100,7 +100,7 @@ fn comparison(lang: Lang, progress: &MoveProgress<'_>, hue: String) -> Option<Co
             lang,
             if progress.is_active() { "nodes-must-move" } else { "nodes-had-to-move" },
         ),
-        total: text(lang, "nodes-of-keys", &[("keys", grouped(total).into())]),
+        total: text(lang, "nodes-of-keys", &[("keys", with_separators(total).into())]),
         rows,
         note,
     })
@@ -110,7 +110,7 @@ fn comparison(lang: Lang, progress: &MoveProgress<'_>, hue: String) -> Option<Co
 fn next_step(verbs: &LayoutButtons<'_>, run: &Run, transfers: &[Transfer]) -> Option<Button> {
     let (world, sections) = (run.world(), verbs.session.sections());
     let label = |id, ix| text(verbs.session.page.lang, id, &[("who", run.name_of(ix).into())]);
-    let is_member = |ix| world.node(ix).is_some_and(|node| 1 < node.cluster().known());
+    let is_member = |ix| world.node(ix).is_some_and(|node| 1 < node.cluster().known_count());
     let mut sources =
         transfers.iter().map(|it| it.from).filter(|_| sections.has(Section::RemoveNode));
     if let Some(drained) = sources.find(|ix| is_member(*ix) && !has_slots(world, *ix)) {

@@ -42,7 +42,7 @@ fn panel(session: &Session, members: &Members) -> NodesPanelView {
         rebalance: verbs.rebalance(),
         new_cluster: button(verbs.word("nodes-new"), Ok(Message::Topic(Topic::Build)), None),
         move_slots: verbs
-            .move_slots(session.run.as_ref().and_then(|it| cluster::entry(it.world()))),
+            .move_slots(session.run.as_ref().and_then(|it| cluster::entry_node(it.world()))),
         note: note(&verbs),
         error: error(&verbs),
         form: None,
@@ -53,7 +53,7 @@ fn panel(session: &Session, members: &Members) -> NodesPanelView {
     let has_empty_master = cluster::masters(run.world()).any(|ix| !has_slots(run.world(), ix));
     view.rebalance.is_on = has_empty_master && view.rebalance.message.is_some();
     let (hue, progress) = (hues(run, members), progress(session, run));
-    view.form = session.nodes_panel.form.as_ref().map(|it| move_form::draw(&verbs, run, it));
+    view.form = session.controls.nodes.form.as_ref().map(|it| move_form::draw(&verbs, run, it));
     view.choice = choice::draw(&verbs, run);
     view.masters = masters::draw(session, run, members, progress.as_ref(), &hue);
     view
@@ -82,13 +82,13 @@ pub(crate) fn stop_button(session: &Session) -> Option<Button> {
 fn progress<'a>(session: &Session, run: &'a Run) -> Option<MoveProgress<'a>> {
     let progress =
         run.move_progress().filter(|it| it.end.is_none_or(|(at, _)| !run.has_failure_since(at)));
-    let part_began = session.class.at.as_ref().and_then(|at| Some(at.begin()?.at));
-    progress.filter(|it| it.is_active() || part_began <= Some(it.began))
+    let part_began = session.lessons.active.as_ref().and_then(|at| Some(at.part_start()?.at));
+    progress.filter(|it| it.is_active() || part_began <= Some(it.started_at))
 }
 
 /// The colour class of each node's shard.
 fn hues<'a>(run: &Run, members: &'a Members) -> impl Fn(ContainerIx) -> String + 'a {
-    let shards = slot_owners::shard_numbers(run, members, &run.world().service());
+    let shards = slot_owners::shard_numbers(run, members, &run.world().availability());
     move |ix| {
         let place = members.0.iter().position(|member| member.ix == ix);
         slot_owners::hue(place.and_then(|place| shards[place])).to_owned()
@@ -97,7 +97,7 @@ fn hues<'a>(run: &Run, members: &'a Members) -> impl Fn(ContainerIx) -> String +
 
 /// The note that says what blocks changes, and how many are queued.
 fn note(verbs: &LayoutButtons<'_>) -> String {
-    let (session, count) = (verbs.session, verbs.session.nodes_panel.queue.len());
+    let (session, count) = (verbs.session, verbs.session.controls.nodes.queue.len());
     let reason = Request::Add(Role::Master).blocker(session).map(|it| it.text(session));
     let queued =
         (0 < count).then(|| text(session.page.lang, "nodes-queued", &[("count", count.into())]));
@@ -105,7 +105,7 @@ fn note(verbs: &LayoutButtons<'_>) -> String {
 }
 
 fn error(verbs: &LayoutButtons<'_>) -> String {
-    let panel = &verbs.session.nodes_panel;
+    let panel = &verbs.session.controls.nodes;
     match &panel.change {
         _ if panel.is_cancelled => verbs.word("nodes-queue-cancelled"),
         Some(change) if change.has_failed => verbs.word("nodes-failed"),

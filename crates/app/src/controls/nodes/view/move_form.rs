@@ -5,7 +5,7 @@ use super::verbs::{LayoutButtons, button};
 use crate::controls::nodes::cluster;
 use crate::controls::nodes::form::{FormError, MoveForm, error_text};
 use crate::controls::slot_migration::reshard_command;
-use crate::numbers::grouped;
+use crate::numbers::with_separators;
 use crate::simulation::run::Run;
 use crate::simulation::run::operations::sample::Transfer;
 use slotlab_common::i18n::{Lang, text};
@@ -15,7 +15,7 @@ use slotlab_engine::sim::World;
 
 pub(super) fn draw(buttons: &LayoutButtons<'_>, run: &Run, form: &MoveForm) -> MoveFormView {
     let (lang, is_key_by_key) =
-        (buttons.session.page.lang, buttons.session.nodes_panel.is_key_by_key);
+        (buttons.session.page.lang, buttons.session.controls.nodes.is_key_by_key);
     let transfer = form.transfer(run);
     let error = transfer.as_ref().err().copied();
     let transfer = match buttons.blocker {
@@ -48,9 +48,9 @@ fn summary(lang: Lang, run: &Run, Transfer { from, to, slots }: &Transfer) -> St
         ("from", run.name_of(*from).into()),
         ("to", run.name_of(*to).into()),
         ("count", usize::from(slots.len()).into()),
-        ("slots", grouped(slots.len().into()).into()),
+        ("slots", with_separators(slots.len().into()).into()),
         ("keyCount", keys.into()),
-        ("keys", grouped(keys).into()),
+        ("keys", with_separators(keys).into()),
     ];
     text(lang, "nodes-form-summary", &args)
 }

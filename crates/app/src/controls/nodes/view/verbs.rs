@@ -19,9 +19,9 @@ use slotlab_ui_protocol::view::nodes_panel::{NodesMessage, Role};
 use slotlab_engine::sim::{Action, Place};
 
 /// The layout actions for one node, each with the section that allows it. Only Remove is offered without the Nodes tab.
-pub(crate) fn verbs(session: &Session, run: &Run, member: &Member) -> Vec<(Section, Button)> {
+pub(crate) fn layout_actions(session: &Session, run: &Run, member: &Member) -> Vec<(Section, Button)> {
     let (buttons, node) = (LayoutButtons::new(session), member.ix);
-    let mut all = match member.myself().filter(|_| session.has_tab(ControlTab::Nodes)) {
+    let mut all = match member.own_entry().filter(|_| session.has_tab(ControlTab::Nodes)) {
         None => Vec::new(),
         Some(me) if member.is_alone() && me.slots.is_empty() => vec![
             (Section::AddMaster, buttons.join(run, "nodes-join-master", node, Role::Master)),
@@ -41,7 +41,7 @@ pub(crate) fn verbs(session: &Session, run: &Run, member: &Member) -> Vec<(Secti
             (Section::MoveSlots, buttons.move_slots(Some(node))),
         ],
     };
-    if run.hides_removed() || member.answers() && member.has_met() {
+    if run.hides_removed() || member.is_responsive() && member.has_met() {
         all.push((Section::RemoveNode, buttons.remove(run, node)));
     }
     all
@@ -116,7 +116,7 @@ impl LayoutButtons<'_> {
             && world.node(node).is_some_and(|it| it.keyspace().is_empty());
         let message = is_ready.then_some(Message::Nodes(NodesMessage::Join(node, role)));
         let message = self.check(blocker, message, "nodes-cannot-join");
-        let commands = cluster::join_commands(world, world.door_from(Place::Host, node), role);
+        let commands = cluster::join_commands(world, world.entry_address(Place::Host, node), role);
         button(self.word(label), message, commands.unwrap_or_default())
     }
 
@@ -124,7 +124,7 @@ impl LayoutButtons<'_> {
         let world = self.session.run.as_ref().map(Run::world);
         // An unfinished change may add a master.
         let is_useful = self.blocker.is_some()
-            || !self.session.nodes_panel.queue.is_empty()
+            || !self.session.controls.nodes.queue.is_empty()
             || world.is_some_and(cluster::needs_rebalance);
         let message = is_useful.then_some(Message::Nodes(NodesMessage::Rebalance));
         let message =

@@ -51,7 +51,7 @@ impl<'a> Copies<'a> {
         key: &[u8],
     ) -> Copies<'a> {
         let (world, slot) = (session.navigation.requests.arrived_world(run), Slot::of(key));
-        let owner = world.service().of(slot).owner;
+        let owner = world.availability().of(slot).owner;
         let has_key = |ix: ContainerIx| value(world, ix, key).is_some();
         let holder = migration_target(world, members, owner, key).or(owner);
         let lost_write = lost_write(world, key);
@@ -98,7 +98,7 @@ fn migration_target(
 ) -> Option<ContainerIx> {
     let source = world.node(owner.filter(|it| value(world, *it, key).is_none())?)?.cluster();
     let target = source.peer(source.migrating(Slot::of(key))?).id();
-    Some(members.0[members.place(target)?].ix)
+    Some(members.0[members.index_of(target)?].ix)
 }
 
 fn is_known(member: &Member) -> bool {
@@ -108,7 +108,7 @@ fn is_known(member: &Member) -> bool {
 /// What a node has under a key, unless it has expired by that node's clock.
 fn value<'a>(world: &'a World, node: ContainerIx, key: &[u8]) -> Option<&'a Value> {
     let entry = world.node(node)?.keyspace().get(key)?;
-    let now = Time(world.now().0.saturating_add_signed(world.clock_error(node))).unix_ms();
+    let now = Time(world.now().0.saturating_add_signed(world.clock_offset(node))).unix_ms();
     entry.expires.is_none_or(|at| now <= at).then_some(&entry.value)
 }
 
@@ -133,7 +133,7 @@ fn replica_state(world: &World, replica: ContainerIx, master: &Member, key: &[u8
     }
 }
 
-fn changes(operation: &Operation, key: &[u8]) -> bool {
+fn modifies_key(operation: &Operation, key: &[u8]) -> bool {
     let mut applied = operation.attempts.iter().filter_map(|it| it.applied.as_ref());
     // Comparing every word is much faster than finding a command's keys.
     applied.any(|it| {
@@ -143,12 +143,12 @@ fn changes(operation: &Operation, key: &[u8]) -> bool {
 }
 
 fn last_write<'a>(world: &'a World, key: &[u8]) -> Option<&'a Operation> {
-    world.history().operations().rfind(|it| it.outcome == Outcome::Acknowledged && changes(it, key))
+    world.history().operations().rfind(|it| it.outcome == Outcome::Acknowledged && modifies_key(it, key))
 }
 
 /// The key's last acknowledged write, if that is lost.
 fn lost_write<'a>(world: &'a World, key: &[u8]) -> Option<&'a Operation> {
     // Without a loss, the whole history need not be searched.
-    world.history().lost_writes().rfind(|it| changes(it, key))?;
+    world.history().lost_writes().rfind(|it| modifies_key(it, key))?;
     last_write(world, key).filter(|it| it.lost_at().is_some())
 }

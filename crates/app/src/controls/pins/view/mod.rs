@@ -4,7 +4,7 @@ mod copies;
 mod rows;
 mod wording;
 
-use super::request::Verb;
+use super::request::KeyOperation;
 use crate::Session;
 use crate::simulation::requests::index::is_typed;
 use crate::simulation::requests::text::argument;
@@ -13,7 +13,7 @@ use crate::simulation::run::view::server_state::Members;
 use slotlab_common::i18n::{text, word};
 use slotlab_common::primitives::Slot;
 use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::hashing::HashMsg;
+use slotlab_ui_protocol::msg::hashing::HashMessage;
 use slotlab_ui_protocol::page::Topic;
 use slotlab_ui_protocol::view::bar::Section;
 use slotlab_ui_protocol::view::button::Button;
@@ -36,19 +36,19 @@ pub(crate) struct RingLabel {
     pub(crate) opens_row: Option<bool>,
 }
 
-fn shown(session: &Session) -> &[Vec<u8>] {
-    if session.navigation.topic == Topic::Failover { &session.pins.keys } else { &[] }
+fn shown_keys(session: &Session) -> &[Vec<u8>] {
+    if session.navigation.topic == Topic::Failover { &session.controls.pins.keys } else { &[] }
 }
 
 pub(crate) fn ring_labels(session: &Session, run: &Run, members: &Members) -> Vec<RingLabel> {
-    let keys = shown(session).iter().cloned().chain(presented_key(session, run));
+    let keys = shown_keys(session).iter().cloned().chain(presented_key(session, run));
     keys.map(|key| ring_label(session, run, members, &key)).collect()
 }
 
 /// The key of the last command in a presented step without pins, so that a class sees where it went.
 fn presented_key(session: &Session, run: &Run) -> Option<Vec<u8>> {
-    session.class.presented().filter(|_| session.pins.keys.is_empty())?;
-    let (history, begin) = (run.world().history(), session.class.at.as_ref()?.begin()?.at);
+    session.lessons.presented().filter(|_| session.controls.pins.keys.is_empty())?;
+    let (history, begin) = (run.world().history(), session.lessons.active.as_ref()?.part_start()?.at);
     let last = history.numbered(history.end().checked_sub(1)?)?;
     let key = last.keys().into_iter().next();
     Some(key.filter(|_| is_typed(last) && begin < last.started_at)?.to_vec())
@@ -59,15 +59,15 @@ fn ring_label(session: &Session, run: &Run, members: &Members, key: &[u8]) -> Ri
     let lang = session.page.lang;
     let Copies { all: copies, lost_write } = Copies::of(session, run, members, key);
     let is_lost = copies.first().is_some_and(|it| it.state == CopyState::Lost);
-    let lost_write = lost_write.filter(|_| is_lost && session.figure.is_some());
+    let lost_write = lost_write.filter(|_| is_lost && session.embed.figure.is_some());
     let only_on = copies.split_first().and_then(|(master, others)| {
         let lag = others.iter().all(|it| matches!(it.state, CopyState::Stale | CopyState::Missing));
         (lag && !others.is_empty()).then(|| run.name_of(master.node))
     });
-    let is_selected = session.pins.selected() == Some(key);
+    let is_selected = session.controls.pins.selected() == Some(key);
     let opens_row =
-        (is_selected && session.pin_row_gives_way()).then_some(session.playground.shows_pin_row);
-    let shows_value = only_on.is_some() || opens_row.is_some() || session.figure.is_some();
+        (is_selected && session.is_pin_row_collapsed()).then_some(session.controls.playground.shows_pin_row);
+    let shows_value = only_on.is_some() || opens_row.is_some() || session.embed.figure.is_some();
     let value = copies.first().and_then(|it| it.value).filter(|_| shows_value);
     RingLabel {
         key: key.to_vec(),
@@ -81,15 +81,15 @@ fn ring_label(session: &Session, run: &Run, members: &Members, key: &[u8]) -> Ri
 }
 
 pub(crate) fn draw(session: &Session, members: &Members) -> Option<PinsView> {
-    let is_closed = session.pin_row_gives_way() && !session.playground.shows_pin_row;
-    let key = shown(session).get(session.pins.selected).filter(|_| !is_closed)?;
+    let is_closed = session.is_pin_row_collapsed() && !session.controls.playground.shows_pin_row;
+    let key = shown_keys(session).get(session.controls.pins.selected).filter(|_| !is_closed)?;
     Some(strip(session, session.run.as_ref()?, members, key))
 }
 
 #[inline(never)]
 fn strip(session: &Session, run: &Run, members: &Members, selected: &[u8]) -> PinsView {
-    let (lang, pins) = (session.page.lang, &session.pins);
-    let hides_slot = session.class.part_view().is_some_and(|it| it.hides(Detail::Slots));
+    let (lang, pins) = (session.page.lang, &session.controls.pins);
+    let hides_slot = session.lessons.part_view().is_some_and(|it| it.hides(Detail::Slots));
     let key_view = |key: &Vec<u8>| PinnedKeyView {
         key: key.clone(),
         name: argument(key),
@@ -115,11 +115,11 @@ fn strip(session: &Session, run: &Run, members: &Members, selected: &[u8]) -> Pi
     }
 }
 
-fn request_button(session: &Session, label: String, key: &[u8], verb: Verb) -> Button {
+fn request_button(session: &Session, label: String, key: &[u8], verb: KeyOperation) -> Button {
     let message = match verb {
-        Verb::Write => PinsMessage::Write,
-        Verb::Read(replica) => PinsMessage::Read(replica),
-        Verb::Delete => PinsMessage::Delete(key.to_vec()),
+        KeyOperation::Write => PinsMessage::Write,
+        KeyOperation::Read(replica) => PinsMessage::Read(replica),
+        KeyOperation::Delete => PinsMessage::Delete(key.to_vec()),
     };
     let line = session.pin_request(key, verb).and_then(|it| it.line(session.run.as_ref()?));
     Button { commands: Vec::from_iter(line), ..Button::new(label, Message::Pins(message)) }
@@ -129,7 +129,7 @@ fn request_button(session: &Session, label: String, key: &[u8], verb: Verb) -> B
 fn write_button(session: &Session, run: &Run, key: &[u8]) -> Button {
     let (lang, label) = (session.page.lang, word(session.page.lang, "pin-write"));
     match run.find_key(key).and_then(|it| it.type_name) {
-        None | Some("string") => request_button(session, label, key, Verb::Write),
+        None | Some("string") => request_button(session, label, key, KeyOperation::Write),
         Some(name) => {
             let reason = text(lang, "pin-other-type", &[("type", name.into())]);
             Button { label, reason, ..Button::default() }
@@ -142,12 +142,12 @@ fn read_choices(session: &Session, key: &[u8], rows: &[CopyRow]) -> Vec<Button> 
         return Vec::new();
     }
     let lang = session.page.lang;
-    let master = request_button(session, word(lang, "pin-read-master"), key, Verb::Read(None));
+    let master = request_button(session, word(lang, "pin-read-master"), key, KeyOperation::Read(None));
     let replicas = rows.iter().filter(|it| it.is_replica).flat_map(|it| &it.nodes).map(|node| {
         let label = text(lang, "pin-read-replica", &[("who", node.tag.name.as_str().into())]);
         Button {
             is_on: node.is_selected,
-            ..request_button(session, label, key, Verb::Read(Some(node.ix)))
+            ..request_button(session, label, key, KeyOperation::Read(Some(node.ix)))
         }
     });
     [master].into_iter().chain(replicas).collect()
@@ -159,13 +159,13 @@ fn menu(session: &Session, key: &[u8]) -> Vec<Button> {
     let button = |id, message| Button::new(label(id), Message::Pins(message));
     let items = [
         name.filter(|_| session.sections().has(Section::Links))
-            .map(|it| Button::new(label("topic-hash"), Message::Hash(HashMsg::Show(it.into())))),
+            .map(|it| Button::new(label("topic-hash"), Message::Hash(HashMessage::Show(it.into())))),
         session
-            .class
+            .lessons
             .allows(Control::Slots)
             .then(|| button("pin-move", PinsMessage::Move(key.to_vec()))),
-        (session.can_pin() || session.class.allows(Control::Prompt))
-            .then(|| request_button(session, label("keys-delete"), key, Verb::Delete)),
+        (session.can_pin() || session.lessons.allows(Control::Prompt))
+            .then(|| request_button(session, label("keys-delete"), key, KeyOperation::Delete)),
         session.can_pin().then(|| button("pin-unpin", PinsMessage::Unpin(key.to_vec()))),
     ];
     items.into_iter().flatten().collect()

@@ -1,7 +1,7 @@
 //! A pinned key's values and states as short texts.
 
 use super::copies::CopyState;
-use crate::numbers::grouped;
+use crate::numbers::with_separators;
 use crate::simulation::requests::text as cli;
 use slotlab_common::i18n::{Lang, text};
 use slotlab_engine::node::keyspace::Value;
@@ -29,12 +29,12 @@ pub(super) fn summary(lang: Lang, value: &Value) -> String {
     if let Value::Text(it) = value {
         return string(lang, &it.bytes);
     }
-    let args = [("type", value.type_name().into()), ("number", grouped(value.parts()).into())];
+    let args = [("type", value.type_name().into()), ("number", with_separators(value.element_count()).into())];
     text(lang, "pin-collection", &args)
 }
 
 fn string(lang: Lang, bytes: &[u8]) -> String {
-    let size = grouped(bytes.len());
+    let size = with_separators(bytes.len());
     let is_binary = |it: char| it.is_control() && !it.is_whitespace();
     match str::from_utf8(bytes).ok().filter(|it| !it.chars().take(MAX_CHARS).any(is_binary)) {
         None => text(lang, "pin-binary", &[("number", size.into())]),

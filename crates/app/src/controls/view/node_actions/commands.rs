@@ -4,7 +4,7 @@
 use super::NodeActionBuilder;
 use crate::controls::cluster_commands::comment;
 use crate::controls::network_commands::{self, main_process};
-use slotlab_engine::sim::{Group, Rule, Verdict};
+use slotlab_engine::sim::{PlaceSet, Rule, RuleEffect};
 
 impl NodeActionBuilder<'_> {
     pub(super) fn comment(&self, id: &str) -> String {
@@ -19,7 +19,7 @@ impl NodeActionBuilder<'_> {
     /// another server has the same port.
     pub(super) fn signal(&self, signal: &str) -> String {
         let world = self.run.world();
-        let address = world.front_door(self.ix());
+        let address = world.local_address(self.ix());
         let same_port = world.spec().servers().filter(|(_, it)| it.config.port == address.port());
         let by_port = format!("pkill -{signal} -f :{}", address.port());
         match (same_port.count(), self.docker_container()) {
@@ -55,8 +55,8 @@ impl NodeActionBuilder<'_> {
 
     /// The commands that isolate the server, or reconnect it if it is isolated.
     pub(super) fn isolate_command(&self) -> String {
-        let (from, to) = (Group::of([self.ix()]), Group::all_but([self.ix()]));
-        let rule = Rule { from, to, port: None, verdict: Verdict::Drop, both_ways: true };
-        network_commands::of(self.lang, self.run, &rule, !self.member.isolated).replace('\n', "; ")
+        let (from, to) = (PlaceSet::of([self.ix()]), PlaceSet::all_but([self.ix()]));
+        let rule = Rule { from, to, port: None, verdict: RuleEffect::Drop, both_ways: true };
+        network_commands::of(self.lang, self.run, &rule, !self.member.is_isolated).replace('\n', "; ")
     }
 }

@@ -3,14 +3,14 @@
 
 use super::{NodeActionBuilder, new_address};
 use crate::controls::network_commands;
-use crate::simulation::partition::{Cut, CutDirection, PartitionEffect, Scope};
+use crate::simulation::partition::{NetworkPartition, CutDirection, PartitionEffect, Scope};
 use crate::simulation::run::view::server_state::ProcessState;
 use slotlab_common::i18n::word;
 use slotlab_common::model::fault::{CLOCK_JUMP_MS, REPLICATION_DELAY_US};
 use slotlab_ui_protocol::msg::Message;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::failures_panel::{FailuresMessage, FaultKind};
-use slotlab_engine::sim::{Rule, Verdict};
+use slotlab_engine::sim::{Rule, RuleEffect};
 
 impl NodeActionBuilder<'_> {
     /// The button for a fault, which describes its effect or the reason why it is unavailable for this node.
@@ -29,23 +29,23 @@ impl NodeActionBuilder<'_> {
     fn replication_fault(
         &self,
         kind: FaultKind,
-        says: &str,
-        verdict: Verdict,
+        description: &str,
+        verdict: RuleEffect,
     ) -> Result<Button, &'static str> {
         let master = self.members.master_of(self.member).ok_or("failures-no-replica")?;
         let master = self.members.0[master].ix;
-        let behind = vec![master.min(self.ix()), master.max(self.ix())];
-        let cut = Cut {
-            behind,
+        let cut_off = vec![master.min(self.ix()), master.max(self.ix())];
+        let cut = NetworkPartition {
+            cut_off,
             scope: Scope::Pair,
-            way: CutDirection::Both,
-            harm: Some(PartitionEffect::Stop),
+            direction: CutDirection::Both,
+            effect: Some(PartitionEffect::Block),
         };
         let rule = Rule { verdict, ..cut.rule() };
         let why_not = self.run.world().rules().any(|it| *it == rule).then_some("failures-already");
         let command = network_commands::of(self.lang, self.run, &rule, true).replace('\n', "; ");
         let msg = Message::Failures(FailuresMessage::AddRule(rule));
-        Ok(self.unless(why_not, self.action(kind.names().label, says, command, msg)))
+        Ok(self.disabled_if(why_not, self.action(kind.names().label, description, command, msg)))
     }
 
     fn try_fault(&self, kind: FaultKind) -> Result<Button, &'static str> {
@@ -54,7 +54,7 @@ impl NodeActionBuilder<'_> {
             FaultKind::Freeze if self.member.state == ProcessState::Paused => {
                 return Err("failures-already");
             }
-            FaultKind::CutOff if self.member.isolated => return Err("failures-already"),
+            FaultKind::CutOff if self.member.is_isolated => return Err("failures-already"),
             FaultKind::Restart if self.is_off().is_some() => return Err("act-why-not-running"),
             FaultKind::Kill => self.kill(),
             FaultKind::Freeze => self.pause(),
@@ -63,12 +63,12 @@ impl NodeActionBuilder<'_> {
                 ..self.isolate()
             },
             FaultKind::CutReplication => {
-                self.replication_fault(kind, "failures-cut-replication-says", Verdict::Drop)?
+                self.replication_fault(kind, "failures-cut-replication-says", RuleEffect::Drop)?
             }
             FaultKind::SlowReplication => self.replication_fault(
                 kind,
                 "failures-slow-replication-says",
-                Verdict::Slow(REPLICATION_DELAY_US),
+                RuleEffect::Slow(REPLICATION_DELAY_US),
             )?,
             FaultKind::LoseHost => self.power(),
             FaultKind::Restart => self.restart(),

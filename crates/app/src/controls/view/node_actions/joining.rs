@@ -6,14 +6,14 @@
 
 use super::Advice;
 use crate::Session;
-use crate::controls::cluster_commands::manager;
+use crate::controls::cluster_commands::cluster_manager;
 use crate::simulation::run::Run;
 use crate::simulation::run::host_access::address;
 use crate::simulation::run::log_index::until;
 use crate::simulation::run::view::open_slots::why_not_fixable;
-use crate::simulation::run::view::server_state::{Member, Members, PeerBelief};
+use crate::simulation::run::view::server_state::{Member, Members, NodeTableEntry};
 use slotlab_common::i18n::{Arg, Lang, text};
-use slotlab_common::model::Fact;
+use slotlab_common::model::ServerEvent;
 use slotlab_common::model::message::Flags;
 use slotlab_engine::node::cluster::Cluster;
 use slotlab_common::primitives::Slot;
@@ -25,23 +25,23 @@ use slotlab_ui_protocol::view::button::Button;
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum JoinState {
     /// It knows no other node, although a cluster exists.
-    Alone,
+    NotMet,
     /// It has started to meet the other nodes, but not all of them know it yet.
     Meeting,
     /// It is a master with fewer slots than its even share, `due`.
-    TooFewSlots { slots: u16, due: u16 },
+    TooFewSlots { slots: u16, fair_share: u16 },
     /// It has too few slots, and a slot was left migrating or importing with no command running to finish the move.
     OpenSlot,
 }
 
 /// Returns advice for the first added server that has not finished joining.
-pub(super) fn newcomer(session: &Session, members: &Members) -> Option<Advice> {
-    let panel = &session.nodes_panel;
+pub(super) fn new_node_advice(session: &Session, members: &Members) -> Option<Advice> {
+    let panel = &session.controls.nodes;
     let has_panel = panel.change.is_some() && session.has_tab(ControlTab::Nodes);
     let (run, lang) = (session.run.as_ref().filter(|_| !panel.is_changing())?, session.page.lang);
     // The Nodes panel has its own button to rebalance, and the diagnosis covers open slots.
     let is_needed = |state: JoinState| match state {
-        JoinState::Alone => true,
+        JoinState::NotMet => true,
         JoinState::Meeting => !has_panel,
         JoinState::TooFewSlots { .. } => !session.has_tab(ControlTab::Nodes),
         JoinState::OpenSlot => false,
@@ -51,29 +51,29 @@ pub(super) fn newcomer(session: &Session, members: &Members) -> Option<Advice> {
     let (member, state) = added
         .filter_map(|member| Some((member, join_state(run, members, member)?)))
         .filter(|(_, state)| is_needed(*state))
-        .min_by_key(|(_, state)| *state != JoinState::Alone)?;
-    let (says, slots, due) = match state {
-        JoinState::Alone => ("new-alone", 0, 0),
+        .min_by_key(|(_, state)| *state != JoinState::NotMet)?;
+    let (description, slots, fair_share) = match state {
+        JoinState::NotMet => ("new-alone", 0, 0),
         JoinState::Meeting => ("new-met", 0, 0),
-        JoinState::TooFewSlots { slots: 0, due } => ("new-empty", 0, due),
-        JoinState::TooFewSlots { slots, due } => ("new-poor", slots, due),
+        JoinState::TooFewSlots { slots: 0, fair_share } => ("new-empty", 0, fair_share),
+        JoinState::TooFewSlots { slots, fair_share } => ("new-poor", slots, fair_share),
         JoinState::OpenSlot => return None,
     };
     let args = [
         ("who", Arg::from(member.name.as_str())),
         ("slots", usize::from(slots).into()),
-        ("due", usize::from(due).into()),
+        ("due", usize::from(fair_share).into()),
     ];
     let mut actions = actions(lang, run, members, member);
     actions.retain(|_| state != JoinState::Meeting || !session.has_tab(ControlTab::Nodes));
-    Some(Advice { text: text(lang, says, &args), buttons: actions })
+    Some(Advice { text: text(lang, description, &args), buttons: actions })
 }
 
 /// Whether the server is alone although it had joined before, which means that it was removed on purpose.
 fn was_removed(run: &Run, member: &Member) -> bool {
     let mut entries =
         until(run.index().of(member.ix), run.log().len()).iter().map(|index| &run.log()[*index]);
-    member.is_alone() && entries.any(|entry| matches!(entry.fact(), Some(Fact::NodeJoined { .. })))
+    member.is_alone() && entries.any(|entry| matches!(entry.server_event(), Some(ServerEvent::NodeJoined { .. })))
 }
 
 /// The buttons for the server's next step in joining the cluster.
@@ -86,22 +86,22 @@ pub(super) fn actions(lang: Lang, run: &Run, members: &Members, member: &Member)
         JoinState::Meeting => Some("deed-why-not-met"),
         _ => run.busy().map(|_| "deed-why-busy"),
     };
-    let typed = |label: &str, says: &str, command: String| {
+    let typed = |label: &str, description: &str, command: String| {
         let button = Button {
-            description: text(lang, says, &[]),
+            description: text(lang, description, &[]),
             commands: vec![command.clone()],
-            ..Button::new(text(lang, label, &[]), Message::Console(ConsoleMessage::Say(command)))
+            ..Button::new(text(lang, label, &[]), Message::Console(ConsoleMessage::RunLine(command)))
         };
         match why_not {
             Some(reason) => button.disabled(text(lang, reason, &[])),
             None => button,
         }
     };
-    let manager = manager(run.world(), contact.ix);
+    let manager = cluster_manager(run.world(), contact.ix);
     let add = format!("{manager} add-node {mine} {theirs}");
     let give = format!("{manager} rebalance {theirs} --cluster-use-empty-masters");
     match state {
-        JoinState::Alone => vec![
+        JoinState::NotMet => vec![
             typed("deed-add-master", "deed-add-master-says", add.clone()),
             typed("deed-add-replica", "deed-add-replica-says", add + " --cluster-slave"),
         ],
@@ -121,15 +121,15 @@ pub(super) fn actions(lang: Lang, run: &Run, members: &Members, member: &Member)
 
 fn join_state(run: &Run, members: &Members, member: &Member) -> Option<JoinState> {
     other_member(members, member)?;
-    let me = member.myself().filter(|me| member.answers() && me.flags.has(Flags::MASTER))?;
+    let me = member.own_entry().filter(|me| member.is_responsive() && me.flags.has(Flags::MASTER))?;
     if member.is_alone() {
-        return Some(if member.is_joining() { JoinState::Meeting } else { JoinState::Alone });
+        return Some(if member.is_joining() { JoinState::Meeting } else { JoinState::NotMet });
     }
     // A failed master counts as long as it has slots, that is, until another node has taken them over.
-    let master = |line: &&PeerBelief| {
+    let master = |line: &&NodeTableEntry| {
         line.flags.has(Flags::MASTER) && (!line.flags.has(Flags::FAIL) || !line.slots.is_empty())
     };
-    let masters = member.lines().iter().filter(master).count();
+    let masters = member.entries().iter().filter(master).count();
     let (slots, due) = (me.slots.len(), Slot::COUNT / u16::try_from(masters).ok()?);
     // `rebalance` ignores an imbalance of up to two percent.
     if u32::from(due) * 100 <= u32::from(slots) * 102 {
@@ -146,15 +146,15 @@ fn join_state(run: &Run, members: &Members, member: &Member) -> Option<JoinState
 
 /// Finds another responsive node that is a member of the cluster.
 fn other_member<'a>(members: &'a Members<'a>, member: &Member) -> Option<&'a Member<'a>> {
-    let is_in = |other: &&Member| other.answers() && other.has_met();
+    let is_in = |other: &&Member| other.is_responsive() && other.has_met();
     members.0.iter().filter(is_in).find(|other| other.ix != member.ix)
 }
 
 /// Whether every responsive member has completed the handshake with the node and reports the cluster as ok.
-fn is_known(members: &Members, me: &PeerBelief) -> bool {
+fn is_known(members: &Members, me: &NodeTableEntry) -> bool {
     let met =
-        |line: &PeerBelief| !line.flags.has(Flags::HANDSHAKE) && !line.flags.has(Flags::NOADDR);
-    let knows = |other: &Member| other.line(me.id).is_some_and(|line| met(&line));
-    let others = members.0.iter().filter(|other| other.answers() && other.has_met());
+        |line: &NodeTableEntry| !line.flags.has(Flags::HANDSHAKE) && !line.flags.has(Flags::NOADDR);
+    let knows = |other: &Member| other.entry_for(me.id).is_some_and(|line| met(&line));
+    let others = members.0.iter().filter(|other| other.is_responsive() && other.has_met());
     others.into_iter().all(|other| other.cluster_ok == Some(true) && knows(other))
 }

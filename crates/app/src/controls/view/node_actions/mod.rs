@@ -29,7 +29,7 @@ use slotlab_engine::sim::{Action, ClockChange};
 
 /// The next step in setting up a cluster or adding a server, if there is one.
 pub(crate) fn advice(session: &Session, members: &Members) -> Option<Advice> {
-    next_step::advice(session).or_else(|| joining::newcomer(session, members))
+    next_step::advice(session).or_else(|| joining::new_node_advice(session, members))
 }
 
 /// Returns the message for the shortcut `key` on the node called `name`, if that action is available.
@@ -60,7 +60,7 @@ pub(crate) fn allows(session: &Session, section: Section) -> bool {
 
 /// Whether no lesson limits the node menu to the sections that it names.
 pub(crate) fn is_unlimited(session: &Session) -> bool {
-    session.class.part_view().is_none_or(|part| part.sections.is_empty())
+    session.lessons.part_view().is_none_or(|part| part.sections.is_empty())
 }
 
 /// Builds the action buttons for one node.
@@ -85,20 +85,20 @@ impl<'a> NodeActionBuilder<'a> {
         self.member.ix
     }
     /// The buttons that have a keyboard shortcut, with their keys.
-    pub(crate) fn with_keys(&self) -> [(&'static str, Button); 4] {
+    pub(crate) fn shortcut_buttons(&self) -> [(&'static str, Button); 4] {
         [("K", self.kill()), ("P", self.pause()), ("R", self.restart()), ("I", self.isolate())]
     }
     /// The shortcuts that work now.
     pub(crate) fn shortcuts(&self, session: &Session) -> Vec<(String, Message)> {
-        let all = self.with_keys().into_iter();
+        let all = self.shortcut_buttons().into_iter();
         let enabled = all.filter_map(|(key, button)| Some((key.to_owned(), button.message?)));
         enabled.filter(|it| is_offered(session, &it.1)).collect()
     }
     /// The buttons for the server's next step in joining the cluster.
-    pub(crate) fn join(&self) -> Vec<Button> {
+    pub(crate) fn join_buttons(&self) -> Vec<Button> {
         joining::actions(self.lang, self.run, self.members, self.member)
     }
-    pub(crate) fn other_masters(&self) -> Vec<Button> {
+    pub(crate) fn replicate_buttons(&self) -> Vec<Button> {
         replicate::buttons(self)
     }
     pub(crate) fn has_master(&self) -> bool {
@@ -111,7 +111,7 @@ impl<'a> NodeActionBuilder<'a> {
     /// The Docker container that the server runs in, or `None` for a process on the host.
     pub(crate) fn docker_container(&self) -> Option<ContainerIx> {
         let spec = self.run.world().spec();
-        let outer = spec.container(self.ix())?.inside.unwrap_or(self.ix());
+        let outer = spec.container(self.ix())?.parent.unwrap_or(self.ix());
         containers(spec).contains(&outer).then_some(outer)
     }
     fn names(&self, all: &[ContainerIx]) -> String {
@@ -149,7 +149,7 @@ impl<'a> NodeActionBuilder<'a> {
         }
     }
     /// Disables the button if there is a reason, which is a message id.
-    fn unless(&self, reason: Option<&str>, button: Button) -> Button {
+    fn disabled_if(&self, reason: Option<&str>, button: Button) -> Button {
         match reason {
             Some(id) => {
                 button.disabled(text(self.lang, id, &[("who", self.member.name.as_str().into())]))
@@ -160,7 +160,7 @@ impl<'a> NodeActionBuilder<'a> {
 
     fn kill(&self) -> Button {
         let command = self.kill_command();
-        self.unless(
+        self.disabled_if(
             self.is_off(),
             self.action(
                 "deed-kill",
@@ -173,18 +173,18 @@ impl<'a> NodeActionBuilder<'a> {
 
     pub(crate) fn pause(&self) -> Button {
         let paused = self.member.state == ProcessState::Paused;
-        let (label, says, signal, action) = if paused {
+        let (label, description, signal, action) = if paused {
             ("act-resume", "deed-resume-says", "CONT", Action::Resume(self.ix()))
         } else {
             ("act-pause", "deed-pause-says", "STOP", Action::Pause(self.ix()))
         };
-        let silent = (!paused && !self.member.answers()).then_some("act-why-not-running");
+        let silent = (!paused && !self.member.is_responsive()).then_some("act-why-not-running");
         let command = self.signal(signal);
-        self.unless(silent, self.action(label, says, command, Message::Act(action)))
+        self.disabled_if(silent, self.action(label, description, command, Message::Act(action)))
     }
 
     pub(crate) fn restart(&self) -> Button {
-        let (label, says, action) = match self.member.state {
+        let (label, description, action) = match self.member.state {
             ProcessState::Off => ("act-start", "deed-start-says", Action::Start(self.ix())),
             ProcessState::Paused | ProcessState::Loading | ProcessState::Up => {
                 ("act-restart", "deed-restart-says", Action::Restart(self.ix()))
@@ -195,39 +195,39 @@ impl<'a> NodeActionBuilder<'a> {
         {
             let command =
                 format!("docker start {} {}", self.run.container_name(owner), self.container);
-            let msg = Message::Console(ConsoleMessage::Say(command.clone()));
-            return self.action(label, says, command, msg);
+            let msg = Message::Console(ConsoleMessage::RunLine(command.clone()));
+            return self.action(label, description, command, msg);
         }
         let command = self.start_command();
-        self.action(label, says, command, Message::Act(action))
+        self.action(label, description, command, Message::Act(action))
     }
 
     pub(crate) fn isolate(&self) -> Button {
-        let (label, says) = if self.member.isolated {
+        let (label, description) = if self.member.is_isolated {
             ("act-rejoin", "deed-rejoin-says")
         } else {
             ("act-isolate", "deed-isolate-says")
         };
         let command = self.isolate_command();
-        self.action(label, says, command, Message::Operation(OperationMessage::Isolate(self.ix())))
+        self.action(label, description, command, Message::Operation(OperationMessage::Isolate(self.ix())))
     }
 
     /// The button that crashes the process. Its description follows the container's restart policy.
     fn crash(&self) -> Button {
         let spec = self.run.world().spec();
         let policy = spec.container(self.ix()).map(|own| own.restart).unwrap_or_default();
-        let says = match policy {
+        let description = match policy {
             Restart::No => "deed-crash-stays",
             Restart::Always => "deed-crash-always",
             Restart::UnlessStopped => "deed-crash-unless-stopped",
             Restart::OnFailure(_) => "deed-crash-on-failure",
         };
         let others = self.network_dependents(self.ix());
-        let mut button = self.unless(
+        let mut button = self.disabled_if(
             self.is_off(),
             self.action_with(
                 "deed-crash",
-                says,
+                description,
                 self.signal("9"),
                 Message::Act(Action::Crash(self.ix())),
                 &others,
@@ -243,7 +243,7 @@ impl<'a> NodeActionBuilder<'a> {
 
     fn stop(&self, container: ContainerIx) -> Button {
         let others = self.network_dependents(container);
-        self.unless(
+        self.disabled_if(
             self.is_off(),
             self.action_with(
                 "deed-stop",
@@ -257,7 +257,7 @@ impl<'a> NodeActionBuilder<'a> {
 
     fn kill_container(&self, container: ContainerIx) -> Button {
         let others = self.network_dependents(container);
-        self.unless(
+        self.disabled_if(
             self.is_off(),
             self.action_with(
                 "deed-kill-container",
@@ -274,15 +274,15 @@ impl<'a> NodeActionBuilder<'a> {
     }
 
     fn power(&self) -> Button {
-        let machine = self.run.servers_beside(self.ix());
+        let machine = self.run.servers_on_same_host(self.ix());
         let others: Vec<ContainerIx> = self
             .run
             .world()
-            .all_on(&machine)
+            .with_namespace_peers(&machine)
             .into_iter()
             .filter(|ix| self.is_other_server(*ix))
             .collect();
-        self.unless(
+        self.disabled_if(
             self.is_off(),
             self.action_with(
                 "deed-power",
@@ -304,12 +304,12 @@ impl<'a> NodeActionBuilder<'a> {
     }
 
     fn change_clock(&self, by: i64, corrects: bool) -> Button {
-        let (label, says, command, change) = match (corrects, 0 < by) {
+        let (label, description, command, change) = match (corrects, 0 < by) {
             (true, true) => (
                 "deed-clock-right",
                 "deed-clock-right-says",
                 "chronyc makestep",
-                ClockChange::Right,
+                ClockChange::Reset,
             ),
             (_, true) => (
                 "deed-clock-ahead",
@@ -326,7 +326,7 @@ impl<'a> NodeActionBuilder<'a> {
         };
         let msg = Message::Act(Action::Clock { node: self.ix(), change });
         let command = format!("{command} {}", self.comment("commands-own-clock"));
-        self.action(label, says, command, msg)
+        self.action(label, description, command, msg)
     }
 
     /// The manual failover as offered on a master, where users look for it. The command is still sent to one of its
@@ -334,16 +334,16 @@ impl<'a> NodeActionBuilder<'a> {
     pub(crate) fn failover_to_replica(&self) -> Option<Button> {
         let follows = |other: &&Member| {
             let master = self.members.master_of(other).map(|place| self.members.0[place].ix);
-            master == Some(self.ix()) && other.answers()
+            master == Some(self.ix()) && other.is_responsive()
         };
-        let heir = self.members.0.iter().find(follows).filter(|_| self.member.answers())?.ix;
+        let heir = self.members.0.iter().find(follows).filter(|_| self.member.is_responsive())?.ix;
         let command = format!("{} cluster failover", cli(self.run.world(), heir));
-        let (label, says, msg) = (
+        let (label, description, msg) = (
             "act-hand-over",
             "act-hand-over-says",
-            Message::Console(ConsoleMessage::Say(command.clone())),
+            Message::Console(ConsoleMessage::RunLine(command.clone())),
         );
-        Some(self.action_with(label, says, command, msg, &[heir]))
+        Some(self.action_with(label, description, command, msg, &[heir]))
     }
 
     /// The other running servers that use this container's network namespace, and so lose their network with it.

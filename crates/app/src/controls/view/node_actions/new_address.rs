@@ -27,17 +27,17 @@ pub(super) fn of_all(at: &NodeActionBuilder<'_>) -> Button {
 fn button(
     at: &NodeActionBuilder<'_>,
     kind: FaultKind,
-    says: &str,
+    description: &str,
     args: &str,
     nodes: &[ContainerIx],
 ) -> Button {
     let (world, label) = (at.run.world(), kind.names().label);
     let keeps_disk = kind != FaultKind::NewAddressWithoutDisk;
-    let button = at.unless(
+    let button = at.disabled_if(
         nodes.is_empty().then_some("act-why-not-running"),
         at.action(
             label,
-            says,
+            description,
             format!("SLOTLAB NEW-ADDRESS {args}"),
             Message::Act(Action::new_address(nodes, keeps_disk)),
         ),

@@ -10,11 +10,11 @@ use slotlab_ui_protocol::view::node_menu::MenuItem;
 impl NodeActionBuilder<'_> {
     /// The submenu Promote; None unless the node is a running replica.
     pub(crate) fn promote(&self) -> Option<MenuItem> {
-        self.member.myself().filter(|_| self.member.answers())?.master?;
+        self.member.own_entry().filter(|_| self.member.is_responsive())?.master?;
         let world = self.run.world();
-        let service = world.service();
+        let service = world.availability();
         let is_reachable =
-            |it: &Member| it.answers() && !it.isolated && !service.is_off(Some(it.ix));
+            |it: &Member| it.is_responsive() && !it.is_isolated && !service.is_cut_off(Some(it.ix));
         let master = self.members.master_of(self.member).map(|place| &self.members.0[place]);
         let cut_off = (!is_reachable(self.member)).then_some("promote-cut-off");
         let no_master = (!master.is_some_and(is_reachable)).then_some("promote-no-master");
@@ -23,10 +23,10 @@ impl NodeActionBuilder<'_> {
             ("promote-force", "promote-force-says", " force", cut_off),
             ("promote-takeover", "promote-takeover-says", " takeover", cut_off),
         ];
-        let items = kinds.map(|(label, says, option, why_not)| {
+        let items = kinds.map(|(label, description, option, why_not)| {
             let command = format!("{} cluster failover{option}", cli(world, self.ix()));
-            let msg = Message::Console(ConsoleMessage::Say(command.clone()));
-            MenuItem::from(self.unless(why_not, self.action(label, says, command, msg)))
+            let msg = Message::Console(ConsoleMessage::RunLine(command.clone()));
+            MenuItem::from(self.disabled_if(why_not, self.action(label, description, command, msg)))
         });
         Some(MenuItem::Submenu(word(self.lang, "promote"), items.into()))
     }

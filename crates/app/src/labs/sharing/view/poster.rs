@@ -8,22 +8,22 @@ use slotlab_ui_protocol::view::ring::ArcService;
 use slotlab_ui_protocol::view::stage::Stage;
 
 /// The maximum number of shapes. More would make the URL too long.
-const MAX: usize = 40;
+const MAX_SHAPES: usize = 40;
 
 /// The sketch of a stage; empty if it has too many shapes.
 pub(crate) fn of(stage: &Stage) -> String {
     let arcs = stage.arcs.iter().map(|arc| {
         let class = match arc.service {
-            ArcService::Served | ArcService::Held | ArcService::Refused => "arc",
+            ArcService::Served | ArcService::Delayed | ArcService::Refused => "arc",
             ArcService::Silent => "arc down",
             ArcService::Unowned => "band",
         };
-        format!("{class} {},{:.0},{}", arc.hue, stage.ring.band, arc.path)
+        format!("{class} {},{:.0},{}", arc.hue, stage.ring.band_width, arc.path)
     });
     let nodes = stage.discs.iter().map(|disc| {
-        let name = disc.face.map(|_| disc.name.replace(['_', ','], " ")).unwrap_or_default();
+        let name = disc.typeface.map(|_| disc.name.replace(['_', ','], " ")).unwrap_or_default();
         format!("{},{:.0},{:.0} {:.0},{name}", disc.class, disc.radius, disc.at.x, disc.at.y)
     });
     let all: Vec<String> = arcs.chain(nodes).collect();
-    if all.len() <= MAX { all.join("_") } else { String::new() }
+    if all.len() <= MAX_SHAPES { all.join("_") } else { String::new() }
 }

@@ -7,13 +7,13 @@ use qrcodegen::{QrCode, QrCodeEcc};
 use std::fmt::Write;
 
 /// The maximum URL length. Longer ones make modules too small to scan from the back of a room.
-const LONGEST: usize = 900;
+const MAX_URL_LENGTH: usize = 900;
 
 /// The code of an address; None if it is too long.
 pub fn of(address: &str) -> Option<QrCodeView> {
     /// The quiet zone that the QR standard requires, in modules.
     const QUIET: i32 = 4;
-    let short = Some(address).filter(|address| address.len() <= LONGEST)?;
+    let short = Some(address).filter(|address| address.len() <= MAX_URL_LENGTH)?;
     let code = QrCode::encode_text(short, QrCodeEcc::Low).ok()?;
     let mut path = String::new();
     for y in 0..code.size() {
@@ -31,22 +31,22 @@ pub fn of(address: &str) -> Option<QrCodeView> {
 }
 
 /// Why an address has no code, to show in its place; None if it has one.
-pub(crate) fn why_missing(lang: Lang, address: &str) -> Option<String> {
-    let args = [("count", address.len().into()), ("most", LONGEST.into())];
-    (LONGEST < address.len()).then(|| text(lang, "qr-too-long", &args))
+pub(crate) fn missing_reason(lang: Lang, address: &str) -> Option<String> {
+    let args = [("count", address.len().into()), ("most", MAX_URL_LENGTH.into())];
+    (MAX_URL_LENGTH < address.len()).then(|| text(lang, "qr-too-long", &args))
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{LONGEST, Lang, of, why_missing};
+    use super::{MAX_URL_LENGTH, Lang, of, missing_reason};
 
     #[test]
     fn an_address_has_either_a_code_or_a_reason() {
-        let (longest, longer) = ("a".repeat(LONGEST), "a".repeat(LONGEST + 1));
+        let (longest, longer) = ("a".repeat(MAX_URL_LENGTH), "a".repeat(MAX_URL_LENGTH + 1));
         assert!(of(&longest).is_some() && of(&longer).is_none());
         for lang in Lang::ALL {
-            assert_eq!(why_missing(lang, &longest), None);
-            assert!(why_missing(lang, &longer).is_some_and(|why| why.contains("901")));
+            assert_eq!(missing_reason(lang, &longest), None);
+            assert!(missing_reason(lang, &longer).is_some_and(|why| why.contains("901")));
         }
     }
 

@@ -1,14 +1,14 @@
 //! Builds the view data for the share dialog, the progress of opening a recording, and the card of a shared run.
 
-pub use slotlab_ui_protocol::view::share::{GuestCard, OpeningView, Share};
+pub use slotlab_ui_protocol::view::share::{SharedRunCard, OpeningView, Share};
 
 pub use crate::links::length_warning;
 
 use crate::Session;
 use crate::address::Audience;
 use crate::labs::opening::Opening;
-use crate::labs::sharing::guest::Guest;
-use crate::labs::store::LabStoreMsg;
+use crate::labs::sharing::guest::SharedRun;
+use crate::labs::store::LabStoreMessage;
 use crate::links;
 use crate::simulation::playback::view::time_format::seconds;
 use crate::simulation::run::Run;
@@ -19,7 +19,7 @@ use slotlab_ui_protocol::msg::Message;
 use slotlab_ui_protocol::msg::lab::EMPTY_LAB;
 use slotlab_ui_protocol::page::Topic;
 use slotlab_engine::script;
-use slotlab_engine::timeline::link::LONGEST_LINK;
+use slotlab_engine::timeline::link::MAX_LINK_LEN;
 
 /// The maximum number of a student's actions that are listed beside their run.
 const MAX_ACTIONS: usize = 4;
@@ -29,31 +29,31 @@ const PROGRESS_DELAY_US: u64 = 300_000;
 /// The dialog, if it is open.
 pub fn share(session: &Session) -> Option<Share> {
     let lang = session.page.lang;
-    let share = session.share.as_ref()?;
+    let share = session.sharing.moment.as_ref()?;
     if share.link.is_empty() {
-        let says = word(lang, "share-nothing");
-        return Some(Share { link: None, says, works: false, only_here: None });
+        let description = word(lang, "share-nothing");
+        return Some(Share { link: None, note: description, can_save: false, link_warning: None });
     }
     let search = session.address_for(Audience::Others);
     let link = links::prefix(&session.page) + &with_short_query(&(search + &share.link));
-    let args = [("count", link.len().into()), ("most", LONGEST_LINK.into())];
-    Some(if share.link.len() <= LONGEST_LINK {
+    let args = [("count", link.len().into()), ("most", MAX_LINK_LEN.into())];
+    Some(if share.link.len() <= MAX_LINK_LEN {
         let length =
             length_warning(lang, &link).unwrap_or_else(|| text(lang, "share-length", &args));
         let note =
-            session.builder.sharing_note(lang).filter(|_| session.navigation.topic == Topic::Build);
+            session.tools.builder.sharing_note(lang).filter(|_| session.navigation.topic == Topic::Build);
         let timeline = session.original_run().map(Run::timeline);
-        let omits = timeline.is_some_and(|it| it.actions_played().len() < it.actions().len());
+        let omits = timeline.is_some_and(|it| it.applied_actions().len() < it.actions().len());
         let omission = omits.then(|| word(lang, "share-omits-later"));
         Share {
-            says: note.into_iter().chain(omission).chain([length]).collect::<Vec<_>>().join(" "),
+            note: note.into_iter().chain(omission).chain([length]).collect::<Vec<_>>().join(" "),
             link: Some(link),
-            works: true,
-            only_here: links::note(&session.page),
+            can_save: true,
+            link_warning: links::host_warning(&session.page),
         }
     } else {
-        let says = text(lang, "share-too-long", &args);
-        Share { link: None, says, works: true, only_here: None }
+        let description = text(lang, "share-too-long", &args);
+        Share { link: None, note: description, can_save: true, link_warning: None }
     })
 }
 
@@ -68,35 +68,35 @@ pub fn opening(session: &Session) -> Option<OpeningView> {
     let lang = session.page.lang;
     Some(match session.opening.as_ref()? {
         // Show no progress for a recording that opens quickly.
-        Opening::Playing(playing) if playing.waited < PROGRESS_DELAY_US => return None,
-        Opening::Playing(playing) => {
+        Opening::Replaying(playing) if playing.elapsed_us < PROGRESS_DELAY_US => return None,
+        Opening::Replaying(playing) => {
             let (done, of) = playing.replay.progress();
             let seconds = |micros: u64| format!("{}.{}", micros / 1_000_000, micros / 100_000 % 10);
             let args = [("done", seconds(done).into()), ("of", seconds(of).into())];
             OpeningView {
-                title: word(lang, if playing.begins() { "opening-start" } else { "opening-title" }),
-                says: text(lang, "opening-says", &args),
-                mend: String::new(),
+                title: word(lang, if playing.is_new_run() { "opening-start" } else { "opening-title" }),
+                status: text(lang, "opening-says", &args),
+                fix: String::new(),
                 percent: Some(done * 100 / of.max(1)),
-                close: word(lang, "opening-cancel"),
+                close_label: word(lang, "opening-cancel"),
             }
         }
         Opening::Failed(error) => {
-            let (says, fix) = script::recording_error(lang, error);
-            let (title, close) = (word(lang, "opening-failed"), word(lang, "close"));
-            OpeningView { title, says, mend: fix, percent: None, close }
+            let (status, fix) = script::recording_error(lang, error);
+            let (title, close_label) = (word(lang, "opening-failed"), word(lang, "close"));
+            OpeningView { title, status, fix, percent: None, close_label }
         }
     })
 }
 
 /// The side panel's card that says where a shared run came from.
-pub fn guest(session: &Session) -> Option<GuestCard> {
+pub fn shared_run_card(session: &Session) -> Option<SharedRunCard> {
     let lang = session.page.lang;
-    let (guest, run) = (session.guest.as_ref()?, session.run.as_ref()?);
-    let is_solution = session.challenges.is_watched(session.shelf.open().lab);
-    Some(GuestCard {
+    let (guest, run) = (session.sharing.shared_run.as_ref()?, session.run.as_ref()?);
+    let is_solution = session.learning.challenges.is_watched(session.labs.open().lab);
+    Some(SharedRunCard {
         title: word(lang, "guest-title"),
-        greeting: (guest.greets && session.what_if.watching.is_none()).then(|| {
+        greeting: (guest.shows_notice && session.tools.what_if.watching.is_none()).then(|| {
             match &guest.student {
                 _ if is_solution => word(lang, "challenges-watching"),
                 Some((name, way)) => {
@@ -115,28 +115,28 @@ pub fn guest(session: &Session) -> Option<GuestCard> {
                 }
                 None => word(
                     lang,
-                    if guest.before.is_some() { "guest-greeting" } else { "guest-first" },
+                    if guest.previous_lab.is_some() { "guest-greeting" } else { "guest-first" },
                 ),
             }
         }),
         is_hand_in: guest.student.is_some() && !is_solution,
-        what: guest_summary(lang, guest, run),
+        summary: shared_run_summary(lang, guest, run),
         files: word(
             lang,
-            if session.bench.is_blank() { "guest-no-files" } else { "guest-came-with-files" },
+            if session.editor.is_blank() { "guest-no-files" } else { "guest-came-with-files" },
         ),
-        back: guest.before.filter(|_| !is_solution).map(|lab| Message::Shelf(LabStoreMsg::Go(lab))),
-        same: guest
-            .same
+        return_message: guest.previous_lab.filter(|_| !is_solution).map(|lab| Message::LabStore(LabStoreMessage::Open(lab))),
+        replay_check: guest
+            .matches_fingerprint
             .map(|same| (same, word(lang, if same { "guest-same" } else { "guest-differs" }))),
     })
 }
 
-fn guest_summary(lang: Lang, guest: &Guest, run: &Run) -> String {
+fn shared_run_summary(lang: Lang, guest: &SharedRun, run: &Run) -> String {
     let at = seconds(run.zero(), guest.at);
     let args = [
         ("servers", run.shown_servers().len().into()),
-        ("actions", guest.actions.into()),
+        ("actions", guest.action_count.into()),
         ("at", at.into()),
     ];
     text(lang, "guest-what", &args)

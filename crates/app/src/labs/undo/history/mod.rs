@@ -8,8 +8,8 @@ pub(crate) mod saved;
 
 use super::page_steps::PageSteps;
 use super::user_action::UserAction;
-use crate::controls::slot_migration::Arrival;
-use crate::labs::editor::WorkbenchSnapshot;
+use crate::controls::slot_migration::CompletedMigration;
+use crate::labs::editor::EditorSnapshot;
 use crate::labs::storage::lab_format::Lab;
 use crate::simulation::ids::{LabId, RunRef};
 use crate::simulation::run::Run;
@@ -21,35 +21,35 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub(crate) enum Transition {
     /// Continue the run without the actions since this mark.
-    Without(RunMark),
+    #[serde(rename = "Without")] RevertSince(RunMark),
     /// Switch to another branch of a run.
-    Lane {
+    #[serde(rename = "Lane")] SwitchBranch {
         /// The run's unique ID.
-        life: u64,
+        #[serde(rename = "life")] run_instance_id: u64,
         to: BranchId,
         /// Whether to hide the branch that is left.
-        aside: bool,
+        #[serde(rename = "aside")] hides_previous: bool,
     },
     /// Open another run or another lab.
-    Spot(RunRef),
+    #[serde(rename = "Spot")] OpenRun(RunRef),
     /// Restore the files.
-    Files(Box<WorkbenchSnapshot>),
+    #[serde(rename = "Files")] RestoreFiles(Box<EditorSnapshot>),
     /// Restore a lab's name.
-    Name(LabId, String),
+    #[serde(rename = "Name")] RestoreName(LabId, String),
     /// Restore a lab in the lab store, or remove it if `lab` is `None`, and open the run `open`.
-    Lab { id: LabId, lab: Option<Box<Lab>>, open: RunRef },
+    #[serde(rename = "Lab")] RestoreLab { id: LabId, lab: Option<Box<Lab>>, open: RunRef },
 }
 
 impl Transition {
     /// The branch of the run that it needs.
     pub(crate) fn branch_id(&self) -> Option<BranchId> {
         match self {
-            Transition::Without(mark) => Some(mark.branch_id()),
-            Transition::Lane { to, .. } => Some(*to),
-            Transition::Spot(_)
-            | Transition::Files(_)
-            | Transition::Name(..)
-            | Transition::Lab { .. } => None,
+            Transition::RevertSince(mark) => Some(mark.branch_id()),
+            Transition::SwitchBranch { to, .. } => Some(*to),
+            Transition::OpenRun(_)
+            | Transition::RestoreFiles(_)
+            | Transition::RestoreName(..)
+            | Transition::RestoreLab { .. } => None,
         }
     }
 }
@@ -57,8 +57,8 @@ impl Transition {
 /// An entry of the undo or redo stack: the action (`deed`) and the transition that reverses it (`way`).
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub(crate) struct UndoStep {
-    pub(crate) deed: UserAction,
-    pub(crate) way: Transition,
+    #[serde(rename = "deed")] pub(crate) action: UserAction,
+    #[serde(rename = "way")] pub(crate) transition: Transition,
 }
 
 /// The kind of toast shown about the last step.
@@ -69,16 +69,16 @@ pub enum UndoToast {
     /// An action was undone.
     Undone {
         /// Whether the simulation could not catch up to the moment that was shown.
-        stays: bool,
+        is_behind: bool,
     },
     /// An action was redone.
     Redone,
     /// Moved slots have reached their new master.
-    Arrived(Arrival),
+    SlotsMoved(CompletedMigration),
     /// A command was sent while time is paused, so no node can reply yet.
-    Asked,
+    SentWhilePaused,
     /// A command was sent in the past. The events that had followed are kept in this branch.
-    Parted(BranchId),
+    Forked(BranchId),
 }
 
 /// The undo and redo history of a lab.
@@ -87,11 +87,11 @@ pub struct UndoHistory {
     pub(crate) done: Vec<UndoStep>,
     pub(crate) undone: Vec<UndoStep>,
     /// The changes of topic, view and settings between those steps.
-    pub(crate) page: PageSteps,
+    pub(crate) page_steps: PageSteps,
     /// The current toast, and when it appeared in wall-clock milliseconds.
     pub(crate) toast: Option<(UndoToast, u64)>,
     /// The branch that keeps the steps that had been undone when the last action was done.
-    kept: Option<BranchId>,
+    undone_branch: Option<BranchId>,
 }
 
 /// How long a toast is shown, in wall-clock milliseconds.
@@ -108,34 +108,34 @@ impl UndoHistory {
     }
     /// The action that undo would revert.
     pub fn last(&self) -> Option<&UserAction> {
-        self.done.last().map(|step| &step.deed)
+        self.done.last().map(|step| &step.action)
     }
     /// The action that redo would repeat.
     pub fn next(&self) -> Option<&UserAction> {
-        self.undone.last().map(|step| &step.deed)
+        self.undone.last().map(|step| &step.action)
     }
     /// The branch that the latest action forked from, if it was just done in the past. A redone action also has a
     /// branch to return to, but that one is hidden.
-    pub fn parted(&self) -> Option<BranchId> {
+    pub fn forked_from(&self) -> Option<BranchId> {
         match (self.toast()?, self.done.last()?) {
-            (UndoToast::Done, UndoStep { deed: UserAction::Switched(_), .. }) => None,
-            (UndoToast::Done, UndoStep { way: Transition::Lane { to, .. }, .. }) => Some(*to),
+            (UndoToast::Done, UndoStep { action: UserAction::SwitchedBranch(_), .. }) => None,
+            (UndoToast::Done, UndoStep { transition: Transition::SwitchBranch { to, .. }, .. }) => Some(*to),
             _ => None,
         }
     }
     /// The branch that keeps the steps that were undone before the action that was just done.
-    pub fn kept(&self) -> Option<BranchId> {
-        self.kept.filter(|_| self.toast() == Some(UndoToast::Done))
+    pub fn undone_branch(&self) -> Option<BranchId> {
+        self.undone_branch.filter(|_| self.toast() == Some(UndoToast::Done))
     }
     /// Whether the last step may still grow: nothing was undone, and the page has not changed since.
     pub(crate) fn can_extend(&self) -> bool {
-        self.undone.is_empty() && self.page.last((self.done.len(), 0)).is_none()
+        self.undone.is_empty() && self.page_steps.last((self.done.len(), 0)).is_none()
     }
     pub(crate) fn undo_transition(&self) -> Option<&Transition> {
-        self.done.last().map(|step| &step.way)
+        self.done.last().map(|step| &step.transition)
     }
     pub(crate) fn redo_transition(&self) -> Option<&Transition> {
-        self.undone.last().map(|step| &step.way)
+        self.undone.last().map(|step| &step.transition)
     }
     /// The current toast. It lasts until it expires or the user does something else.
     pub fn toast(&self) -> Option<UndoToast> {
@@ -143,16 +143,16 @@ impl UndoHistory {
     }
     /// Whether the user has sent a command in the past, and done nothing since.
     pub(crate) fn sent_command_in_past(&self) -> bool {
-        matches!(self.toast(), Some(UndoToast::Parted(_)))
+        matches!(self.toast(), Some(UndoToast::Forked(_)))
     }
     /// Shows the toast for a finished slot move.
-    pub(crate) fn arrived(&mut self, arrival: Arrival, date: u64) {
-        self.toast = Some((UndoToast::Arrived(arrival), date));
+    pub(crate) fn show_slots_moved(&mut self, arrival: CompletedMigration, date: u64) {
+        self.toast = Some((UndoToast::SlotsMoved(arrival), date));
     }
     /// Called when the cursor moves. Hides the toast about an unanswered command, which does not apply to another
     /// moment.
     pub(crate) fn on_cursor_moved(&mut self) {
-        self.toast = self.toast.filter(|(toast, _)| *toast != UndoToast::Asked);
+        self.toast = self.toast.filter(|(toast, _)| *toast != UndoToast::SentWhilePaused);
     }
     /// Hides the toast.
     pub(crate) fn hide_toast(&mut self) {
@@ -161,9 +161,9 @@ impl UndoHistory {
     /// Whether the last action or command has no effect until time advances.
     pub(crate) fn needs_time(&self) -> bool {
         match self.toast() {
-            Some(UndoToast::Asked) => true,
+            Some(UndoToast::SentWhilePaused) => true,
             Some(UndoToast::Done) => {
-                matches!(self.last(), Some(UserAction::Acted(_) | UserAction::Slots { .. }))
+                matches!(self.last(), Some(UserAction::RunAction(_) | UserAction::MovedSlots { .. }))
             }
             _ => false,
         }
@@ -180,17 +180,17 @@ impl UndoHistory {
     /// Updates the steps after a lab's ID has changed.
     pub(crate) fn renumber(&mut self, from: LabId, to: LabId) {
         for step in self.done.iter_mut().chain(&mut self.undone) {
-            match &mut step.way {
-                Transition::Spot(spot) | Transition::Lab { open: spot, .. } if spot.lab == from => {
+            match &mut step.transition {
+                Transition::OpenRun(spot) | Transition::RestoreLab { open: spot, .. } if spot.lab == from => {
                     spot.lab = to
                 }
-                Transition::Name(lab, _) if *lab == from => *lab = to,
-                Transition::Spot(_)
-                | Transition::Lab { .. }
-                | Transition::Name(..)
-                | Transition::Without(_)
-                | Transition::Lane { .. }
-                | Transition::Files(_) => {}
+                Transition::RestoreName(lab, _) if *lab == from => *lab = to,
+                Transition::OpenRun(_)
+                | Transition::RestoreLab { .. }
+                | Transition::RestoreName(..)
+                | Transition::RevertSince(_)
+                | Transition::SwitchBranch { .. }
+                | Transition::RestoreFiles(_) => {}
             }
         }
     }
@@ -199,21 +199,21 @@ impl UndoHistory {
 impl UndoHistory {
     /// Adds a step. What was undone can no longer be redone.
     pub(crate) fn record(&mut self, step: UndoStep, run: Option<&mut Run>, date: u64) {
-        self.kept = run.and_then(|run| self.keep_undone(run));
+        self.undone_branch = run.and_then(|run| self.preserve_undone(run));
         self.undone.clear();
         self.done.push(step);
         let extra = self.done.len().saturating_sub(MAX_STEPS);
         self.done.drain(..extra);
-        self.page.undone.clear();
-        self.page.done.iter_mut().for_each(|it| it.depth.0 = it.depth.0.saturating_sub(extra));
+        self.page_steps.undone.clear();
+        self.page_steps.done.iter_mut().for_each(|it| it.depth.0 = it.depth.0.saturating_sub(extra));
         self.toast = Some((UndoToast::Done, date));
     }
 
     /// Makes the undone steps a visible branch, since redo cannot reach them after a new action. The branch that was
     /// undone first contains the most.
-    fn keep_undone(&self, run: &mut Run) -> Option<BranchId> {
-        self.undone.iter().find_map(|step| match step.way {
-            Transition::Lane { life, to, .. } if life == run.instance_id() => {
+    fn preserve_undone(&self, run: &mut Run) -> Option<BranchId> {
+        self.undone.iter().find_map(|step| match step.transition {
+            Transition::SwitchBranch { run_instance_id, to, .. } if run_instance_id == run.instance_id() => {
                 run.unhide_branch(to).then_some(to)
             }
             _ => None,

@@ -48,19 +48,19 @@ impl UndoHistory {
     }
     /// Whether anything was done but opening the lab.
     pub(crate) fn has_work(&self) -> bool {
-        self.done.iter().chain(&self.undone).any(|step| step.deed != UserAction::Opened)
+        self.done.iter().chain(&self.undone).any(|step| step.action != UserAction::OpenedLab)
     }
 }
 
 /// The undo histories of the labs that are not open.
 #[derive(Debug, Default)]
-pub(crate) struct Histories {
+pub(crate) struct UndoHistories {
     /// The lab to which the current history belongs.
     open: LabId,
     others: BTreeMap<LabId, UndoHistory>,
 }
 
-impl Histories {
+impl UndoHistories {
     /// Makes `current` the history of this lab, reading it from `saved` if needed. Returns whether the lab changed.
     pub(crate) fn switch(&mut self, current: &mut UndoHistory, lab: LabId, saved: &str) -> bool {
         if self.open == lab {

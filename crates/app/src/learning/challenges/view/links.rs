@@ -11,29 +11,29 @@ use slotlab_ui_protocol::view::rich::Rich;
 use slotlab_ui_protocol::view::share::Share;
 use crate::formats::challenge_link::{ChallengeLink, ChallengeSource};
 use crate::formats::hand_in::HandInError;
-use crate::formats::{HandIn, Lesson, OWN};
+use crate::formats::{HandIn, Lesson, CUSTOM_ID};
 
 pub(super) fn share(session: &Session) -> Option<ShareChallenge> {
-    let (lang, class, state) = (session.page.lang, &session.class, session.lesson_state());
+    let (lang, class, state) = (session.page.lang, &session.lessons, session.lesson_state());
     let lesson = class.open_challenge()?;
-    let (score, solution) = if state.given().is_some() {
+    let (score, solution) = if state.open_attempt().is_some() {
         (state.best_score(), state.best_solution().filter(|_| !state.withholds_solutions()))
     } else {
         let best = class.results().best(&lesson.id);
         (best.map(|it| it.score), best.and_then(|it| HandIn::read(it.solution.as_ref()?).ok()))
     };
-    let includes_solution = solution.as_ref().map(|_| session.challenges.includes_solution);
+    let includes_solution = solution.as_ref().map(|_| session.learning.challenges.includes_solution);
     let solution = solution.filter(|_| includes_solution == Some(true));
     let challenge = match lesson.id.as_str() {
-        OWN => ChallengeSource::File(lesson.text.clone()),
+        CUSTOM_ID => ChallengeSource::File(lesson.text.clone()),
         id => ChallengeSource::Name(id.into()),
     };
     let id =
         if solution.is_some() { "challenges-share-solution" } else { "challenges-share-score" };
-    let says = score.map(|score| with_score(lang, id, lesson, score));
+    let description = score.map(|score| with_score(lang, id, lesson, score));
     Some(ShareChallenge {
         title: text(lang, "challenges-share-title", &[("title", lesson.title.as_str().into())]),
-        text: says.unwrap_or_else(|| word(lang, "challenges-share-unsolved")),
+        text: description.unwrap_or_else(|| word(lang, "challenges-share-unsolved")),
         includes_solution,
         share: address(session, &ChallengeLink { challenge, score, solution }),
     })
@@ -43,18 +43,18 @@ fn address(session: &Session, link: &ChallengeLink) -> Share {
     let (lang, page) = (session.page.lang, links::prefix(&session.page));
     let link =
         Some(format!("{page}{}", link.to_text())).filter(|it| ChallengeLink::read(it).is_ok());
-    let says = match &link {
+    let note = match &link {
         Some(link) => length_warning(lang, link).unwrap_or_default(),
         None => word(lang, "challenges-link-too-large"),
     };
-    let only_here = links::note(&session.page);
-    Share { link, says, works: false, only_here }
+    let link_warning = links::host_warning(&session.page);
+    Share { link, note, can_save: false, link_warning }
 }
 
 /// The score to beat in the open challenge, and how the learner's try compares.
 pub(super) fn target(session: &Session, lesson: &Lesson) -> Option<String> {
-    let (lang, received) = (session.page.lang, session.challenges.received.as_ref()?);
-    received.challenge(&session.class).ok().filter(|it| it.digest == lesson.digest)?;
+    let (lang, received) = (session.page.lang, session.learning.challenges.received.as_ref()?);
+    received.challenge(&session.lessons).ok().filter(|it| it.digest == lesson.digest)?;
     let target = received.saved.target?;
     let (Target::Claimed(score) | Target::Verified(score)) = target;
     let id = match session.lesson_state().best_score() {
@@ -75,12 +75,12 @@ fn target_text(lang: Lang, id: &str, lesson: &Lesson, target: Target) -> String 
 
 pub(super) fn received(session: &Session, received: &Received) -> ReceivedChallenge {
     let lang = session.page.lang;
-    let lesson = match received.challenge(&session.class) {
+    let lesson = match received.challenge(&session.lessons) {
         Ok(lesson) => lesson,
         Err(error) => return unreadable(lang, error),
     };
     let score = received.target().map(|it| target_text(lang, "challenges-to-beat", lesson, it));
-    let best = session.class.results().best(&lesson.id).map(|it| ("challenges-best", it.score));
+    let best = session.lessons.results().best(&lesson.id).map(|it| ("challenges-best", it.score));
     let scores = par(lesson)
         .filter(|_| best.is_some())
         .map(|it| ("challenges-par", it))
@@ -88,26 +88,26 @@ pub(super) fn received(session: &Session, received: &Received) -> ReceivedChalle
         .chain(best);
     let mut view = ReceivedChallenge {
         title: text(lang, "challenges-received", &[("title", lesson.title.as_str().into())]),
-        text: lesson.challenge.iter().map(|it| Rich::marked(&it.summary).to_text()).collect(),
+        text: lesson.challenge.iter().map(|it| Rich::from_markup(&it.summary).to_text()).collect(),
         score: score.unwrap_or_default(),
-        evidence: evidence(lang, lesson, received).unwrap_or_default(),
+        evidence: verification_text(lang, lesson, received).unwrap_or_default(),
         notes: scores.map(|(id, score)| with_score(lang, id, lesson, score)).collect(),
         buttons: vec![button(lang, "challenges-accept", ChallengesMessage::Accept)],
     };
     if received.run_link().is_some() {
         view.buttons.push(button(lang, "challenges-watch", ChallengesMessage::Watch));
-        let marks_score = lesson.id != OWN && received.target().is_some();
+        let marks_score = lesson.id != CUSTOM_ID && received.target().is_some();
         view.notes.extend(marks_score.then(|| word(lang, "challenges-watch-note")));
     }
     view
 }
 
-fn evidence(lang: Lang, lesson: &Lesson, received: &Received) -> Option<String> {
+fn verification_text(lang: Lang, lesson: &Lesson, received: &Received) -> Option<String> {
     let link = received.link.as_ref().ok()?;
     let id = match (&received.replayed, link.score) {
         (None, _) if link.solution.is_some() => "challenges-replaying",
         (None, claim) => claim.map(|_| "challenges-no-solution")?,
-        (Some(Err(HandInError::OtherExercise)), _) => "challenges-other-version",
+        (Some(Err(HandInError::WrongExercise)), _) => "challenges-other-version",
         (Some(Err(_)), _) => "challenges-not-replayed",
         (Some(Ok(replayed)), _) if replayed.score.is_none() => "challenges-not-solved",
         (Some(Ok(replayed)), Some(claim)) if replayed.score != Some(claim) => {
@@ -120,10 +120,10 @@ fn evidence(lang: Lang, lesson: &Lesson, received: &Received) -> Option<String> 
 
 fn unreadable(lang: Lang, error: LinkError) -> ReceivedChallenge {
     let text = match error {
-        LinkError::InvalidFile(error) => error.says(lang),
+        LinkError::InvalidFile(error) => error.description(lang),
         LinkError::NoChallenge => word(lang, "challenges-link-unknown"),
-        LinkError::Unreadable(HandInError::OtherForm) => word(lang, "challenges-link-newer"),
-        LinkError::Unreadable(HandInError::TooMuch) => word(lang, "challenges-link-too-large"),
+        LinkError::Unreadable(HandInError::NewerVersion) => word(lang, "challenges-link-newer"),
+        LinkError::Unreadable(HandInError::TooLarge) => word(lang, "challenges-link-too-large"),
         LinkError::Unreadable(_) => word(lang, "challenges-link-damaged"),
     };
     let (title, buttons) = (word(lang, "challenges-link-error"), vec![all_challenges(lang)]);

@@ -6,14 +6,14 @@ use crate::Session;
 use crate::lessons::course_progress::ChallengeScreen;
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::course::CourseMsg;
+use slotlab_ui_protocol::msg::course::CourseMessage;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::challenges::{ChallengesDialog, ChallengesMessage, ChallengesView};
 use crate::formats::Lesson;
 
 pub(crate) fn draw(session: &Session) -> Option<ChallengesView> {
-    (session.class.loaded_library.is_some()
-        || session.challenges.is_watched(session.shelf.open().lab))
+    (session.lessons.loaded_library.is_some()
+        || session.learning.challenges.is_watched(session.labs.open().lab))
     .then(|| draw_loaded(session))
 }
 
@@ -21,17 +21,17 @@ pub(crate) fn draw(session: &Session) -> Option<ChallengesView> {
 fn draw_loaded(session: &Session) -> ChallengesView {
     let lang = session.page.lang;
     let mut view = ChallengesView { dialog: dialog(session), ..ChallengesView::default() };
-    if session.challenges.is_watched(session.shelf.open().lab) {
+    if session.learning.challenges.is_watched(session.labs.open().lab) {
         view.links.push(button(lang, "challenges-back", ChallengesMessage::ShowReceived));
     }
-    let Some(lesson) = session.class.open_challenge() else { return view };
+    let Some(lesson) = session.lessons.open_challenge() else { return view };
     view.scores.extend(links::target(session, lesson));
     let best =
-        session.class.results().best(&lesson.id).filter(|_| session.open_attempt().is_none());
+        session.lessons.results().best(&lesson.id).filter(|_| session.open_attempt().is_none());
     // The score meter already has this visit's best.
     let earlier = best.filter(|it| Some(it.score) != session.lesson_state().best_score());
     view.scores.extend(earlier.map(|it| with_score(lang, "challenges-best", lesson, it.score)));
-    let is_step = session.class.course_step().is_some();
+    let is_step = session.lessons.course_step().is_some();
     if !is_step || session.lesson_state().best_score().is_some() {
         view.links.push(button(lang, "share", ChallengesMessage::Share));
     }
@@ -42,7 +42,7 @@ fn draw_loaded(session: &Session) -> ChallengesView {
 }
 
 fn dialog(session: &Session) -> Option<ChallengesDialog> {
-    let state = &session.challenges;
+    let state = &session.learning.challenges;
     if state.is_sharing {
         return links::share(session).map(ChallengesDialog::Share);
     }
@@ -56,7 +56,7 @@ fn button(lang: Lang, id: &str, message: ChallengesMessage) -> Button {
 }
 
 fn all_challenges(lang: Lang) -> Button {
-    Button::new(word(lang, "challenges-all"), Message::Course(CourseMsg::Challenges))
+    Button::new(word(lang, "challenges-all"), Message::Course(CourseMessage::Challenges))
 }
 
 /// Formats the message `id` with `$score` (including its unit) and `$par`.

@@ -5,7 +5,7 @@ use crate::lessons::handler::PART_START_GAP;
 use crate::{Notice, Session};
 use slotlab_what_if::design::Design;
 use slotlab_common::i18n::word;
-use slotlab_ui_protocol::msg::what_if::WhatIfMsg;
+use slotlab_ui_protocol::msg::what_if::WhatIfMessage;
 use slotlab_ui_protocol::msg::{OperationMessage, ShareMessage};
 use slotlab_ui_protocol::page::Topic;
 use crate::formats::data_line::DataLine;
@@ -21,7 +21,7 @@ pub(super) fn press(session: &mut Session, line: &LessonLine) {
     session.navigation.open(Topic::Failover);
     course_steps::finish_wait(session, line);
     replace_draft(session, line);
-    session.class.trouble = perform(session, line);
+    session.lessons.script_error = perform(session, line);
     session.playback.play();
 }
 
@@ -32,19 +32,19 @@ pub(super) fn perform(session: &mut Session, line: &LessonLine) -> Option<String
         return input::perform(session, data).err();
     }
     match line {
-        LessonLine::Type(line) => session.console().run_line(line),
+        LessonLine::Type(line) => session.console_handler().run_line(line),
         LessonLine::Wait(span) => {
             let run = session.run.as_mut()?;
             run.seek(run.world().now().plus_micros(*span));
         }
-        LessonLine::Again => {
-            let begin = *session.class.at.as_ref()?.begins.first()?;
+        LessonLine::Restart => {
+            let begin = *session.lessons.active.as_ref()?.part_starts.first()?;
             let run = session.run.as_mut()?;
             run.rewind_to_mark(&begin.mark);
             run.refresh_derived_state();
         }
         LessonLine::Application => session.route(OperationMessage::Application(true).into()),
-        LessonLine::Do(text) => {
+        LessonLine::Directive(text) => {
             if let Err(error) = directive(session, text) {
                 return Some(format!("{text}: {error}"));
             }
@@ -59,7 +59,7 @@ pub(super) fn perform(session: &mut Session, line: &LessonLine) -> Option<String
 #[inline(never)]
 fn directive(session: &mut Session, text: &str) -> Result<(), String> {
     if let Some(tool) = what_if_tool(text) {
-        session.on_what_if(WhatIfMsg::Choose("tool".into(), tool.into()));
+        session.on_what_if(WhatIfMessage::Choose("tool".into(), tool.into()));
     } else if text == EXPORT_LINE {
         session.route(ShareMessage::Export.into());
     } else if text == TEST_LINE {
@@ -70,7 +70,7 @@ fn directive(session: &mut Session, text: &str) -> Result<(), String> {
     } else if let Ok(Some(line)) = NodeLine::parse(0, text) {
         node_line::perform(session, line)?;
     } else if let Some(stated) =
-        session.run.as_ref().and_then(|run| design_blocks::stated(text, run.world()))
+        session.run.as_ref().and_then(|run| design_blocks::design_of_line(text, run.world()))
     {
         stated.map_or(Ok(()), |design| build(session, &design))?;
     } else {
@@ -81,7 +81,7 @@ fn directive(session: &mut Session, text: &str) -> Result<(), String> {
 
 /// Builds a design into the run, with the keys of the next `design` block, or else of the first.
 fn build(session: &mut Session, design: &Design) -> Result<(), String> {
-    let spec = session.class.open_lesson().and_then(|(lesson, at)| {
+    let spec = session.lessons.open_lesson().and_then(|(lesson, at)| {
         lesson.parts.iter().skip(at.part).chain(&lesson.parts).find_map(|it| it.design.as_ref())
     });
     let Some(run) = &mut session.run else { return Ok(()) };
@@ -92,13 +92,13 @@ fn build(session: &mut Session, design: &Design) -> Result<(), String> {
 /// In a part with the editor, a `design` line replaces what the learner has built.
 #[inline(never)]
 fn replace_draft(session: &mut Session, line: &LessonLine) {
-    let LessonLine::Do(text) = line else { return };
+    let LessonLine::Directive(text) = line else { return };
     if session.lesson_state().part().is_none_or(|it| it.design.is_none()) {
         return;
     }
-    let (Some(run), Some(at)) = (&mut session.run, &mut session.class.at) else { return };
+    let (Some(run), Some(at)) = (&mut session.run, &mut session.lessons.active) else { return };
     let (Some(begin), Some(design)) =
-        (at.begin(), design_blocks::stated(text, run.world()).flatten())
+        (at.part_start(), design_blocks::design_of_line(text, run.world()).flatten())
     else {
         return;
     };
@@ -106,5 +106,5 @@ fn replace_draft(session: &mut Session, line: &LessonLine) {
     run.rewind_to_mark(&begin.mark);
     run.refresh_derived_state();
     run.seek(begin.at + PART_START_GAP);
-    session.lessons().reopen();
+    session.lesson_handler().reopen();
 }

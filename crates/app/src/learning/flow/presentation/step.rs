@@ -7,7 +7,7 @@ use crate::learning::flow::{design, input};
 use crate::lessons::handler::{PART_START_GAP, REPLY_US};
 use crate::lessons::presentation::press::{Press, Reveal, is_wait};
 use crate::lessons::presentation::saved::Cursor;
-use crate::lessons::{ClassMsg, PartPhase};
+use crate::lessons::{LessonsMessage, PartPhase};
 use slotlab_common::primitives::Time;
 use slotlab_ui_protocol::msg::PlaybackMessage;
 use slotlab_ui_protocol::page::Topic;
@@ -20,7 +20,7 @@ const CHECK_INTERVAL_US: u64 = 1_000_000;
 
 /// Advances within the step. False at its end.
 pub(super) fn next(session: &mut Session) -> bool {
-    (session.menu, session.page.asked) = (None, None);
+    (session.controls.menu, session.page.open_term) = (None, None);
     if session.lesson_state().steps_through_events() {
         session.playback_handler().step_forward();
         return true;
@@ -33,12 +33,12 @@ fn press(session: &mut Session) -> bool {
     let Some(press) = session.lesson_state().next_press() else { return false };
     match press {
         Press::Round(round) => {
-            let Some(presented) = session.class.presented_mut() else { return false };
+            let Some(presented) = session.lessons.presented_mut() else { return false };
             presented.round = round;
         }
         Press::Run => session.run_prediction(),
-        Press::SkipToEnd => session.on_lesson_message(ClassMsg::End),
-        Press::Hint => session.lessons().open_hint(),
+        Press::SkipToEnd => session.on_lesson_message(LessonsMessage::SkipToEnd),
+        Press::Hint => session.lesson_handler().open_hint(),
         Press::Line(_) | Press::FillAnswer => {
             if !run_solution(session) {
                 return false;
@@ -50,13 +50,13 @@ fn press(session: &mut Session) -> bool {
             }
         }
         Press::Reveal(_) => {
-            let Some(shown) = session.class.presented().map(|it| it.shown) else { return false };
+            let Some(shown) = session.lessons.presented().map(|it| it.reveals_shown) else { return false };
             if !show_reveal(session, shown + 1) {
                 return false;
             }
         }
-        Press::AskFollowUp => session.class.open_follow_up(),
-        Press::AnswerFollowUp(right) => session.on_lesson_message(ClassMsg::Why(right)),
+        Press::AskFollowUp => session.lessons.open_follow_up(),
+        Press::AnswerFollowUp(right) => session.on_lesson_message(LessonsMessage::AnswerFollowUp(right)),
     }
     check(session);
     keep_focus(session, effects);
@@ -65,14 +65,14 @@ fn press(session: &mut Session) -> bool {
 
 fn check(session: &mut Session) {
     session.check_part_progress();
-    input::follow(session);
-    design::follow(session);
+    input::sync(session);
+    design::sync(session);
     show_outcome(session);
 }
 
 /// A prediction shows what happened as soon as its run has ended.
 fn show_outcome(session: &mut Session) {
-    let is_seen = session.class.at.iter().any(|at| matches!(at.stage, PartPhase::Seen(_)));
+    let is_seen = session.lessons.active.iter().any(|at| matches!(at.phase, PartPhase::Watched(_)));
     if is_seen && session.lesson_state().cursor() == Some(Cursor::Result(0)) {
         show_reveal(session, 1);
     }
@@ -82,7 +82,7 @@ fn show_outcome(session: &mut Session) {
 fn keep_focus(session: &mut Session, from: usize) {
     let added = session.effects.0.split_off(from).into_iter();
     session.effects.0.extend(
-        added.filter(|it| !matches!(it, Effect::Read(_) | Effect::See(_) | Effect::Focus(_))),
+        added.filter(|it| !matches!(it, Effect::ScrollToTop(_) | Effect::ScrollIntoView(_) | Effect::Focus(_))),
     );
 }
 
@@ -99,17 +99,17 @@ pub(super) fn back(session: &mut Session) -> bool {
     };
     match (cursor, previous) {
         (Cursor::Vote(_), Cursor::Vote(round)) | (_, Cursor::FollowUp(round)) => {
-            let Some(at) = &mut session.class.at else { return false };
-            at.why = None;
-            let Some(presented) = session.class.presented_mut() else { return false };
+            let Some(at) = &mut session.lessons.active else { return false };
+            at.follow_up_answer = None;
+            let Some(presented) = session.lessons.presented_mut() else { return false };
             presented.round = round;
         }
         (Cursor::FollowUp(_), _) => {
-            let Some(presented) = session.class.presented_mut() else { return false };
-            presented.asked = false;
+            let Some(presented) = session.lessons.presented_mut() else { return false };
+            presented.is_follow_up_asked = false;
         }
         (Cursor::Work { hints: open, .. }, Cursor::Work { hints, .. }) if hints < open => {
-            let Some(at) = &mut session.class.at else { return false };
+            let Some(at) = &mut session.lessons.active else { return false };
             at.hints = hints;
         }
         (_, Cursor::Result(shown))
@@ -130,11 +130,11 @@ pub(super) fn back(session: &mut Session) -> bool {
 
 fn restart(session: &mut Session) {
     let Some((lesson, part)) =
-        session.class.open_lesson().map(|(lesson, at)| (lesson.clone(), at.part))
+        session.lessons.open_lesson().map(|(lesson, at)| (lesson.clone(), at.part))
     else {
         return;
     };
-    let Some(at) = &mut session.class.at else { return };
+    let Some(at) = &mut session.lessons.active else { return };
     at.inputs.clear();
     session.enter_part(&lesson, part);
     check(session);
@@ -144,18 +144,18 @@ fn restart(session: &mut Session) {
 #[inline(never)]
 fn show_reveal(session: &mut Session, shown: usize) -> bool {
     skip_to_next_line(session);
-    let Some(presented) = session.class.presented_mut() else { return false };
-    (presented.shown, presented.asked) = (shown, false);
+    let Some(presented) = session.lessons.presented_mut() else { return false };
+    (presented.reveals_shown, presented.is_follow_up_asked) = (shown, false);
     let mut reveals = session.lesson_state().reveals();
     reveals.truncate(shown);
     let has_run_lines = reveals.iter().any(|it| matches!(it, Reveal::Line(_)));
     session.navigation.open(Topic::Failover);
     session.playback.pause();
-    let Some(at) = &session.class.at else { return false };
-    match (reveals.pop(), at.stage) {
-        (Some(Reveal::Line(line)), _) => session.on_lesson_message(ClassMsg::Do(line)),
+    let Some(at) = &session.lessons.active else { return false };
+    match (reveals.pop(), at.phase) {
+        (Some(Reveal::Line(line)), _) => session.on_lesson_message(LessonsMessage::RunLine(line)),
         (Some(Reveal::Moment(at)), _) => session.route(PlaybackMessage::Seek(at).into()),
-        (_, PartPhase::Seen(seeing)) if !has_run_lines => {
+        (_, PartPhase::Watched(seeing)) if !has_run_lines => {
             session.route(PlaybackMessage::Seek(seeing.end).into())
         }
         _ => {}
@@ -167,34 +167,34 @@ fn show_reveal(session: &mut Session, shown: usize) -> bool {
 #[inline(never)]
 fn run_solution(session: &mut Session) -> bool {
     let Some(line) = session.next_solution_line().cloned() else {
-        session.lessons().reveal_answer();
+        session.lesson_handler().reveal_answer();
         return true;
     };
-    let Some(at) = &session.class.at else { return false };
+    let Some(at) = &session.lessons.active else { return false };
     // A solution starts from the task's own cluster, whatever the class has tried.
-    let Some(presented) = session.class.presented() else { return false };
-    if presented.lines == 0 {
-        let (Some(begin), Some(now)) = (at.begin(), now(session)) else { return false };
+    let Some(presented) = session.lessons.presented() else { return false };
+    if presented.lines_run == 0 {
+        let (Some(begin), Some(now)) = (at.part_start(), now(session)) else { return false };
         if begin.at + PART_START_GAP < now || !at.inputs.is_empty() {
             let (hints, answers) = (at.hints, at.answers.clone());
             restart(session);
-            let Some(at) = &mut session.class.at else { return false };
+            let Some(at) = &mut session.lessons.active else { return false };
             (at.hints, at.answers) = (hints, answers);
         }
     }
     let has_waited = skip_to_next_line(session);
-    let Some(presented) = session.class.presented_mut() else { return false };
-    presented.lines += 1;
-    session.waits = false;
+    let Some(presented) = session.lessons.presented_mut() else { return false };
+    presented.lines_run += 1;
+    session.simulation.awaits_first_action = false;
     session.playback.pause();
     if has_waited && is_wait(&line) {
         session.playback.play();
     } else {
-        session.on_lesson_message(ClassMsg::Do(line));
+        session.on_lesson_message(LessonsMessage::RunLine(line));
     }
     let wait =
         if let Some(LessonLine::Wait(span)) = session.next_solution_line() { *span } else { 0 };
-    let (Some(now), Some(presented)) = (now(session), session.class.presented_mut()) else {
+    let (Some(now), Some(presented)) = (now(session), session.lessons.presented_mut()) else {
         return false;
     };
     presented.next_line_at = Some(now.plus_micros(wait.max(REPLY_US)));
@@ -206,7 +206,7 @@ fn now(session: &Session) -> Option<Time> {
 }
 
 fn skip_to_next_line(session: &mut Session) -> bool {
-    let Some(due) = session.class.presented_mut().and_then(|it| it.next_line_at.take()) else {
+    let Some(due) = session.lessons.presented_mut().and_then(|it| it.next_line_at.take()) else {
         return false;
     };
     skip_while_unsolved(session, due);
@@ -214,15 +214,15 @@ fn skip_to_next_line(session: &mut Session) -> bool {
 }
 
 fn await_result(session: &mut Session) -> bool {
-    let Some(presented) = session.class.presented_mut() else { return false };
-    presented.lines += 1;
+    let Some(presented) = session.lessons.presented_mut() else { return false };
+    presented.lines_run += 1;
     let Some(now) = now(session) else { return false };
     skip_while_unsolved(session, now.plus_micros(RESULT_TIMEOUT_US));
     true
 }
 
 fn skip_while_unsolved(session: &mut Session, end: Time) {
-    while session.class.at.as_ref().is_some_and(|at| at.stage == PartPhase::Work)
+    while session.lessons.active.as_ref().is_some_and(|at| at.phase == PartPhase::Working)
         && let Some(now) = now(session).filter(|it| *it < end)
         && seek(session, end.min(now.plus_micros(CHECK_INTERVAL_US)))
     {}
@@ -241,9 +241,9 @@ fn seek(session: &mut Session, to: Time) -> bool {
 }
 
 /// Ends a wait that has elapsed, and pauses when the solution's next command is due.
-pub(super) fn follow(session: &mut Session) {
+pub(super) fn sync(session: &mut Session) {
     show_outcome(session);
-    let due = session.class.presented().and_then(|it| it.next_line_at);
+    let due = session.lessons.presented().and_then(|it| it.next_line_at);
     if due.is_none() || now(session) < due {
         return;
     }
@@ -252,7 +252,7 @@ pub(super) fn follow(session: &mut Session) {
         run_solution(session);
         return;
     }
-    let Some(presented) = session.class.presented_mut() else { return };
+    let Some(presented) = session.lessons.presented_mut() else { return };
     presented.next_line_at = None;
     session.playback.pause();
 }

@@ -4,19 +4,19 @@ use crate::Session;
 use crate::lessons::design;
 use slotlab_common::i18n::{text, word};
 use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::course::CourseMsg;
+use slotlab_ui_protocol::msg::course::CourseMessage;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::challenges::ChallengesMessage;
 use slotlab_ui_protocol::view::design::DesignMessage;
 use slotlab_ui_protocol::view::learn::CourseEnding;
 
 pub(super) fn draw(session: &Session) -> CourseEnding {
-    let (lang, class) = (session.page.lang, &session.class);
+    let (lang, class) = (session.page.lang, &session.lessons);
     let design = design::view::saved(session);
     let (label, message) = match (&design, class.design_step()) {
         (Some(_), _) => ("ending-play", Message::Design(DesignMessage::OpenSaved)),
         (None, Some(at)) => {
-            ("ending-design", Message::Course(CourseMsg::Step(at.chapter, at.step)))
+            ("ending-design", Message::Course(CourseMessage::Step(at.chapter, at.step)))
         }
         (None, None) => ("course-to-playground", Message::Challenges(ChallengesMessage::Leave)),
     };

@@ -2,11 +2,11 @@
 
 use crate::Session;
 use crate::learning::challenges::view::with_score;
-use crate::lessons::{ActiveLesson, ClassMsg};
+use crate::lessons::{ActiveLesson, LessonsMessage};
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::course::CourseMsg;
-use slotlab_ui_protocol::msg::drill::{DrillMsg, Topic};
+use slotlab_ui_protocol::msg::course::CourseMessage;
+use slotlab_ui_protocol::msg::drill::{DrillMessage, Topic};
 use slotlab_ui_protocol::view::learn::{LearnLink, LinkState};
 use slotlab_ui_protocol::view::rich::Rich;
 use crate::formats::challenge::Challenge;
@@ -14,17 +14,17 @@ use crate::formats::course::CourseStep;
 use crate::formats::{Lesson, Task, editions};
 
 fn link(label: &str, state: LinkState, note: String, open: Message) -> LearnLink {
-    LearnLink { label: Rich::marked(label), state, note, summary: String::new(), open }
+    LearnLink { label: Rich::from_markup(label), state, note, summary: String::new(), open }
 }
 
 pub(super) fn course(session: &Session) -> LearnLink {
     let note = word(session.page.lang, "course-offer-detail");
-    link(&session.class.course.title, LinkState::New, note, Message::Course(CourseMsg::Continue))
+    link(&session.lessons.course.title, LinkState::New, note, Message::Course(CourseMessage::Continue))
 }
 
 pub(super) fn practice(lang: Lang, topic: Topic) -> LearnLink {
     let label = text(lang, "drill-exercise", &[("topic", word(lang, topic.id()).into())]);
-    link(&label, LinkState::New, String::new(), Message::Drill(DrillMsg::Begin(Some(topic))))
+    link(&label, LinkState::New, String::new(), Message::Drill(DrillMessage::Begin(Some(topic))))
 }
 
 /// The entry for a course step. An unfinished step shows its title instead of its rule, which would give the answer
@@ -34,7 +34,7 @@ pub(super) fn step(
     at: CourseStep,
     current: Option<CourseStep>,
 ) -> Option<LearnLink> {
-    let (lang, class) = (session.page.lang, &session.class);
+    let (lang, class) = (session.page.lang, &session.lessons);
     let (lesson, part) = class.course.part(at)?;
     let (part, is_done) = (&lesson.parts[part], class.progress.is_step_done(at));
     let state = match current {
@@ -43,14 +43,14 @@ pub(super) fn step(
         _ => LinkState::New,
     };
     // Earlier releases also saved the mistakes of tasks.
-    let is_question = matches!(part.task, Task::Predict(_)) || part.follow_up().is_some();
+    let is_question = matches!(part.task, Task::Predict(_)) || part.why_question().is_some();
     let saved = class.results().mistake(&class.course.name_of(at)?).filter(|_| is_question);
     let note = saved.and_then(|it| {
         let text = it.text.clone()?;
         Some(if it.lang == lang.tag() { text } else { word(lang, "ending-mistake") })
     });
     let label = part.rule.as_ref().filter(|_| is_done).unwrap_or(&part.title);
-    let open = Message::Course(CourseMsg::Step(at.chapter, at.step));
+    let open = Message::Course(CourseMessage::Step(at.chapter, at.step));
     Some(link(label, state, note.unwrap_or_default(), open))
 }
 
@@ -58,7 +58,7 @@ pub(super) fn lesson(session: &Session, lesson: &Lesson) -> LearnLink {
     if let Some(it) = &lesson.challenge {
         return challenge(session, lesson, it);
     }
-    let known = session.class.progress.of(&lesson.id);
+    let known = session.lessons.progress.of(&lesson.id);
     let (state, id) = match known {
         None => (LinkState::New, "map-new"),
         Some(it) if !it.done => (LinkState::Current, "map-open"),
@@ -70,18 +70,18 @@ pub(super) fn lesson(session: &Session, lesson: &Lesson) -> LearnLink {
         ("part", known.map_or(0, |it| it.part + 1).into()),
         ("of", lesson.parts.len().into()),
     ];
-    let open = Message::Class(ClassMsg::Enter(lesson.id.clone()));
+    let open = Message::Lessons(LessonsMessage::Enter(lesson.id.clone()));
     link(&lesson.title, state, text(session.page.lang, id, &args), open)
 }
 
 fn challenge(session: &Session, lesson: &Lesson, challenge: &Challenge) -> LearnLink {
-    let (lang, results) = (session.page.lang, session.class.results());
+    let (lang, results) = (session.page.lang, session.lessons.results());
     let par = lesson.parts[0].score.as_ref().map_or(0, |it| it.par);
     let best = results.best(&lesson.id);
     // The score of a replaced version cannot be compared with this one's.
     let earlier = editions::replaced().filter(|it| it.1 == lesson.id);
     let earlier =
-        earlier.filter_map(|(old, _)| session.class.named(old).zip(results.best(old))).last();
+        earlier.filter_map(|(old, _)| session.lessons.named(old).zip(results.best(old))).last();
     let (scale, score) = match (best, earlier) {
         (Some(best), _) => (lesson, best.score),
         (None, Some((old, best))) => (old, best.score),
@@ -102,22 +102,22 @@ fn challenge(session: &Session, lesson: &Lesson, challenge: &Challenge) -> Learn
         text(lang, "play-level", &[("key", challenge.level.key().into())]),
     ];
     note.extend(id.map(|id| with_score(lang, id, scale, score)));
-    let open = Message::Course(CourseMsg::Lesson(lesson.id.clone(), Some(0)));
-    let summary = Rich::marked(&challenge.summary).to_text();
+    let open = Message::Course(CourseMessage::Lesson(lesson.id.clone(), Some(0)));
+    let summary = Rich::from_markup(&challenge.summary).to_text();
     LearnLink { summary, ..link(&lesson.title, state, note.join(" · "), open) }
 }
 
 /// Whether opening the challenge resumes something that the learner did in it.
 fn is_started(session: &Session, id: &str) -> bool {
     let is_after_begin =
-        |at: &ActiveLesson, actions| at.begin().is_some_and(|it| it.mark.user_actions() < actions);
+        |at: &ActiveLesson, actions| at.part_start().is_some_and(|it| it.mark.user_actions() < actions);
     let is_open = session.lesson_visit().is_some_and(|it| it.id == id && it.is_self_study());
-    if is_open && let (Some(at), Some(run)) = (&session.class.at, &session.run) {
+    if is_open && let (Some(at), Some(run)) = (&session.lessons.active, &session.run) {
         return is_after_begin(at, run.user_actions());
     }
-    let saved = session.shelf.unfinished(id).pop().and_then(|lab| {
-        let lab = session.shelf.get(lab)?;
-        Some((&lab.lesson.as_ref()?.bookmark.as_ref()?.at, lab.runs.last()?.acts))
+    let saved = session.labs.unfinished(id).pop().and_then(|lab| {
+        let lab = session.labs.get(lab)?;
+        Some((&lab.lesson.as_ref()?.bookmark.as_ref()?.active, lab.runs.last()?.action_count))
     });
     saved.is_some_and(|(at, actions)| is_after_begin(at, actions))
 }

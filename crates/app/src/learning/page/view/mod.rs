@@ -8,7 +8,7 @@ use crate::Session;
 use crate::lessons::course_progress::ChallengeScreen;
 use slotlab_common::i18n::{text, word};
 use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::course::CourseMsg;
+use slotlab_ui_protocol::msg::course::CourseMessage;
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::learn::{LearnChapter, LearnLink, LearnView, LinkState};
@@ -20,13 +20,13 @@ pub(crate) fn draw(session: &Session) -> Option<LearnView> {
 
 #[inline(never)]
 fn page(session: &Session) -> LearnView {
-    let (lang, class, screen) = (session.page.lang, &session.class, session.challenges.screen);
+    let (lang, class, screen) = (session.page.lang, &session.lessons, session.learning.challenges.screen);
     let current = class.next_open_step(class.step_to_continue());
     let chapters: Vec<_> =
         (0..class.course.chapters.len()).map(|index| chapter(session, index, current)).collect();
-    let found = (!class.wanted.trim().is_empty()).then(|| found(session, current));
-    let status = match (class.came, &found) {
-        _ if class.failed => word(lang, "map-failed"),
+    let found = (!class.search_text.trim().is_empty()).then(|| search_results(session, current));
+    let status = match (class.imported_count, &found) {
+        _ if class.has_load_failed => word(lang, "map-failed"),
         _ if class.loaded_library.is_none() => word(lang, "map-loading"),
         _ if class.has_damaged_file => word(lang, "map-damaged"),
         (Some(count), _) => text(lang, "map-came", &[("count", count.into())]),
@@ -37,11 +37,11 @@ fn page(session: &Session) -> LearnView {
     let shows_challenges = screen == Some(ChallengeScreen::List);
     LearnView {
         summary: summary(session, &chapters, shows_challenges),
-        search: class.wanted.clone(),
+        search: class.search_text.clone(),
         status,
-        can_retry: class.failed,
+        can_retry: class.has_load_failed,
         main: main_button(session, current),
-        found,
+        search_results: found,
         ending: (screen == Some(ChallengeScreen::Ending)).then(|| Box::new(ending::draw(session))),
         shows_challenges,
         chapters,
@@ -49,7 +49,7 @@ fn page(session: &Session) -> LearnView {
 }
 
 fn chapter(session: &Session, index: usize, current: Option<CourseStep>) -> LearnChapter {
-    let class = &session.class;
+    let class = &session.lessons;
     let own = &class.course.chapters[index];
     let steps = class.course.steps().filter(|at| at.chapter == index);
     let listed = class.listed().filter(|it| it.0 == index).map(|it| it.1);
@@ -79,10 +79,10 @@ fn summary(session: &Session, chapters: &[LearnChapter], shows_challenges: bool)
 }
 
 fn main_button(session: &Session, current: Option<CourseStep>) -> Option<Button> {
-    let (lang, class) = (session.page.lang, &session.class);
+    let (lang, class) = (session.page.lang, &session.lessons);
     let Some(at) = current else {
-        let is_offered = session.challenges.screen != Some(ChallengeScreen::Ending);
-        let ending = Button::new(word(lang, "ending-open"), Message::Course(CourseMsg::Ending));
+        let is_offered = session.learning.challenges.screen != Some(ChallengeScreen::Ending);
+        let ending = Button::new(word(lang, "ending-open"), Message::Course(CourseMessage::Ending));
         return (is_offered && !class.course.chapters.is_empty()).then_some(ending);
     };
     let (lesson, part) = class.course.part(at)?;
@@ -92,11 +92,11 @@ fn main_button(session: &Session, current: Option<CourseStep>) -> Option<Button>
             text(lang, "learn-continue", &[("title", lesson.parts[part].title.as_str().into())])
         }
     };
-    Some(Button::new(label, Message::Course(CourseMsg::Step(at.chapter, at.step))))
+    Some(Button::new(label, Message::Course(CourseMessage::Step(at.chapter, at.step))))
 }
 
-fn found(session: &Session, current: Option<CourseStep>) -> Vec<LearnLink> {
-    let (lang, class) = (session.page.lang, &session.class);
+fn search_results(session: &Session, current: Option<CourseStep>) -> Vec<LearnLink> {
+    let (lang, class) = (session.page.lang, &session.lessons);
     if search::asks_for_course(lang, class) {
         return vec![links::course(session)];
     }

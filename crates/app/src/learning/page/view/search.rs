@@ -6,15 +6,15 @@ use slotlab_common::i18n::{Lang, word};
 use slotlab_common::primitives::order::Arrange;
 use crate::formats::course::CourseStep;
 use slotlab_what_if::checks::ANSWERS;
-use crate::formats::{Lesson, Part, Piece};
+use crate::formats::{Lesson, Part, ContentBlock};
 use std::collections::BTreeSet;
 
 /// The most lessons, and the most rules, that a search finds.
-const MAX_FOUND: usize = 3;
+const MAX_RESULTS: usize = 3;
 
 /// Whether the search asks for an introduction: apart from filler words, it has only the course's keywords.
 pub(crate) fn asks_for_course(lang: Lang, class: &Lessons) -> bool {
-    let wanted = class.wanted.to_lowercase();
+    let wanted = class.search_text.to_lowercase();
     let (keywords, fillers) = (word(lang, "course-keywords"), word(lang, "course-filler-words"));
     // Match by prefix, since word endings and Korean particles may follow a keyword.
     let is_keyword = |it: &str| keywords.split_whitespace().any(|keyword| it.starts_with(keyword));
@@ -29,7 +29,7 @@ pub(crate) fn asks_for_course(lang: Lang, class: &Lessons) -> bool {
 
 /// The steps whose title or rule has every word of the search, or else those whose details have.
 pub(super) fn steps(class: &Lessons) -> Vec<CourseStep> {
-    let wanted = class.wanted.to_lowercase();
+    let wanted = class.search_text.to_lowercase();
     let fits = |at: &CourseStep, with_details: bool| {
         class.course.part(*at).is_some_and(|(lesson, part)| {
             let Part { title, rule, details, .. } = &lesson.parts[part];
@@ -39,7 +39,7 @@ pub(super) fn steps(class: &Lessons) -> Vec<CourseStep> {
         })
     };
     let found = |with_details| -> Vec<CourseStep> {
-        class.course.steps().filter(|it| fits(it, with_details)).take(MAX_FOUND).collect()
+        class.course.steps().filter(|it| fits(it, with_details)).take(MAX_RESULTS).collect()
     };
     Some(found(false)).filter(|it| !it.is_empty()).unwrap_or_else(|| found(true))
 }
@@ -47,8 +47,8 @@ pub(super) fn steps(class: &Lessons) -> Vec<CourseStep> {
 /// The text of all of a lesson's paragraphs.
 fn prose(lesson: &Lesson) -> String {
     let said = |part: &Part| {
-        let pieces = part.before.iter().chain(&part.after).filter_map(|piece| match piece {
-            Piece::Text(text) => Some(text.as_str()),
+        let pieces = part.above_task.iter().chain(&part.after_task).filter_map(|piece| match piece {
+            ContentBlock::Text(text) => Some(text.as_str()),
             _ => None,
         });
         pieces.collect::<Vec<&str>>().join(" ")
@@ -69,7 +69,7 @@ fn keyword_score(lesson: &Lesson, wanted: &str) -> usize {
 
 /// Finds the lessons that best match the search. A lesson whose error message appears in it ranks highest.
 pub(crate) fn lessons(lang: Lang, class: &Lessons) -> Vec<&Lesson> {
-    let wanted = &class.wanted;
+    let wanted = &class.search_text;
     // A server error is recognised by its code, whichever slot and address follow.
     let codes: Vec<&str> =
         wanted.split_whitespace().filter(|word| ANSWERS.contains(word)).collect();
@@ -115,5 +115,5 @@ pub(crate) fn lessons(lang: Lang, class: &Lessons) -> Vec<&Lesson> {
     // Drop weak matches, so that an exact error message does not also find lessons that merely share a word with it.
     let best = found.first().map_or(0, |(fits, _)| *fits);
     found.retain(|(fits, _)| best <= 2 * fits);
-    found.into_iter().map(|(_, lesson)| lesson).take(MAX_FOUND).collect()
+    found.into_iter().map(|(_, lesson)| lesson).take(MAX_RESULTS).collect()
 }

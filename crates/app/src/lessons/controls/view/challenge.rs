@@ -1,10 +1,10 @@
 //! A challenge's heading, its score against par, and the explanation of a mistake.
 
 use crate::Session;
-use crate::lessons::ClassMsg;
-use crate::lessons::view::lesson_panel::filled;
+use crate::lessons::LessonsMessage;
+use crate::lessons::view::lesson_panel::interpolate;
 use crate::lessons::view::steps;
-use crate::numbers::grouped;
+use crate::numbers::with_separators;
 use slotlab_common::i18n::{text, word};
 use slotlab_ui_protocol::msg::Message;
 use slotlab_ui_protocol::view::lesson_controls::{ChallengeHeading, ScoreView};
@@ -15,7 +15,7 @@ use std::cmp::Ordering;
 
 pub(super) fn heading(session: &Session, lesson: &Lesson) -> Option<ChallengeHeading> {
     let (lang, challenge) = (session.page.lang, lesson.challenge.as_ref()?);
-    let all = session.class.challenges();
+    let all = session.lessons.challenges();
     let position = match all.iter().position(|it| it.id == lesson.source_id()) {
         Some(index) => {
             text(lang, "play-position", &[("nth", (index + 1).into()), ("of", all.len().into())])
@@ -26,10 +26,10 @@ pub(super) fn heading(session: &Session, lesson: &Lesson) -> Option<ChallengeHea
     let step = steps::position(session)
         .map(|(nth, of)| text(lang, "lesson-step", &[("nth", nth.into()), ("of", of.into())]));
     let kind = [name("play-kind", challenge.kind.key()), name("play-level", challenge.level.key())];
-    let listed = session.class.listed().find(|it| it.1.id == lesson.source_id());
+    let listed = session.lessons.listed().find(|it| it.1.id == lesson.source_id());
     let mechanism = listed.map_or_else(
         || name("play-mechanism", challenge.mechanism.key()),
-        |it| session.class.course.chapters[it.0].title.clone(),
+        |it| session.lessons.course.chapters[it.0].title.clone(),
     );
     Some(ChallengeHeading {
         position,
@@ -40,14 +40,14 @@ pub(super) fn heading(session: &Session, lesson: &Lesson) -> Option<ChallengeHea
 
 /// Whether the open task has been solved before. Until then par is hidden, because it can give the solution away.
 pub(crate) fn knows_par(session: &Session) -> bool {
-    let (class, state) = (&session.class, session.lesson_state());
+    let (class, state) = (&session.lessons, session.lesson_state());
     let earlier = class.open_lesson().and_then(|it| class.results().best(it.0.source_id()));
     earlier.is_some() || state.solved_score().or(state.best_score()).is_some()
 }
 
 pub(super) fn score(session: &Session, score: &Score, part: usize) -> ScoreView {
     let (lang, state) = (session.page.lang, session.lesson_state());
-    let counted = |id, n: u64| text(lang, id, &[("n", grouped(n as usize).into())]);
+    let counted = |id, n: u64| text(lang, id, &[("n", with_separators(n as usize).into())]);
     let solved = state.solved_score();
     let value = solved.or_else(|| state.live_score());
     let par = knows_par(session).then(|| counted("play-par", score.par));
@@ -67,7 +67,7 @@ pub(super) fn score(session: &Session, score: &Score, part: usize) -> ScoreView 
         budget: score.budget,
         limits: limits.join(" · "),
         result: result.unwrap_or_default(),
-        retry: (Some(score.par) < solved).then_some(Message::Class(ClassMsg::Part(part))),
+        retry: (Some(score.par) < solved).then_some(Message::Lessons(LessonsMessage::GoToPart(part))),
     }
 }
 
@@ -83,5 +83,5 @@ pub(super) fn mistake(session: &Session, part: &Part) -> Option<Rich> {
         Some(text(lang, "play-broken-rule", &[("rule", exercise.rules[index].0.as_str().into())]))
     };
     let own = state.mistakes().first().map(|it| (*it).to_owned());
-    Some(filled(session, &own.or_else(rule).unwrap_or_else(|| word(lang, "play-over-budget"))))
+    Some(interpolate(session, &own.or_else(rule).unwrap_or_else(|| word(lang, "play-over-budget"))))
 }

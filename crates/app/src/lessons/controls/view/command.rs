@@ -3,7 +3,7 @@
 use crate::Session;
 use crate::controls::network_commands;
 use crate::labs::undo::history::Transition;
-use crate::simulation::console::view::so_far;
+use crate::simulation::console::view::partial_output;
 use crate::simulation::run::Run;
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_client_tools::key_set::display_name;
@@ -17,7 +17,7 @@ use crate::formats::node_line::NodeLine;
 const MAX_COMMANDS: usize = 6;
 
 pub(super) fn draw(session: &Session, run: &Run) -> Vec<String> {
-    let Some(Transition::Without(mark)) = session.past.undo_transition() else { return Vec::new() };
+    let Some(Transition::RevertSince(mark)) = session.undo.history.undo_transition() else { return Vec::new() };
     let lang = session.page.lang;
     let actions = run.actions_since(mark);
     let mut commands = actions.iter().filter_map(|it| command(lang, run, it.action()?));
@@ -27,7 +27,7 @@ pub(super) fn draw(session: &Session, run: &Run) -> Vec<String> {
     // Show a one-line reply too: without a prompt, an error would go unnoticed.
     let typed = run.index().typed().last().and_then(|index| run.log().get(*index));
     if shown.len() == 1 && typed.is_some_and(|typed| actions.iter().any(|it| it.id == typed.id)) {
-        shown.extend(Some(so_far(session)).filter(|reply| reply.len() == 1).into_iter().flatten());
+        shown.extend(Some(partial_output(session)).filter(|reply| reply.len() == 1).into_iter().flatten());
     }
     shown
 }
@@ -38,8 +38,8 @@ pub(crate) fn of_line(session: &Session, line: &LessonLine) -> Option<Vec<String
     let (lang, run) = (session.page.lang, session.run.as_ref()?);
     let text = match line {
         LessonLine::Type(typed) => return Some(vec![typed.clone()]),
-        LessonLine::Do(text) => text,
-        LessonLine::Wait(_) | LessonLine::Again | LessonLine::Application => return None,
+        LessonLine::Directive(text) => text,
+        LessonLine::Wait(_) | LessonLine::Restart | LessonLine::Application => return None,
     };
     if let Some(data) = DataLine::of(line) {
         return of_data(data);
@@ -47,7 +47,7 @@ pub(crate) fn of_line(session: &Session, line: &LessonLine) -> Option<Vec<String
     if let Ok(Some(change)) = NodeLine::parse(0, text) {
         return of_layout(lang, run, change);
     }
-    let ScriptRequest::Act(actions) = run.directive(text).ok()? else { return None };
+    let ScriptRequest::Apply(actions) = run.directive(text).ok()? else { return None };
     let commands: Option<Vec<_>> = actions.iter().map(|it| command(lang, run, it)).collect();
     commands.filter(|it| !it.is_empty())
 }
@@ -74,7 +74,7 @@ fn of_data(line: DataLine) -> Option<Vec<String>> {
 
 /// The commands for a topology change. A new node's address is a placeholder, since the world may already have changed.
 fn of_layout(lang: Lang, run: &Run, change: NodeLine) -> Option<Vec<String>> {
-    let contact = run.world().door_from(Place::Host, run.world().nodes().next()?.0);
+    let contact = run.world().entry_address(Place::Host, run.world().nodes().next()?.0);
     let id = |name: &str| text(lang, "play-node-id", &[("who", name.into())]);
     let add = format!("redis-cli --cluster add-node {} {contact}", word(lang, "play-new-address"));
     let rebalance = format!("redis-cli --cluster rebalance {contact}");
@@ -114,7 +114,7 @@ fn command(lang: Lang, run: &Run, action: &Action) -> Option<String> {
         Action::Pause(node) => signal("STOP", *node),
         Action::Resume(node) => signal("CONT", *node),
         Action::Rule(rule) => network_commands::of(lang, run, rule, true),
-        Action::Lift(rule) => network_commands::of(lang, run, rule, false),
+        Action::RemoveRule(rule) => network_commands::of(lang, run, rule, false),
         Action::Heal => "iptables -F".into(),
         Action::Type { line, .. } | Action::Shell { line, .. } => line.clone(),
         Action::Command { argv, .. } => argv.join(" "),

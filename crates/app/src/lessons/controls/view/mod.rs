@@ -5,7 +5,7 @@ pub(crate) mod command;
 
 use crate::Session;
 use crate::lessons::PartPhase;
-use crate::lessons::view::lesson_panel::filled_result;
+use crate::lessons::view::lesson_panel::interpolate_result;
 use crate::simulation::run::Run;
 use slotlab_ui_protocol::view::lesson_controls::{LessonControlsView, StepSummary};
 use slotlab_ui_protocol::view::rich::Rich;
@@ -14,33 +14,33 @@ use crate::formats::part_view::{Control, Pace, PartView};
 use crate::formats::{Lesson, Part};
 
 pub(crate) fn draw(session: &Session) -> Option<LessonControlsView> {
-    session.class.at.as_ref().and_then(|_| of_part(session))
+    session.lessons.active.as_ref().and_then(|_| of_part(session))
 }
 
 #[inline(never)]
 fn of_part(session: &Session) -> Option<LessonControlsView> {
-    let (class, run) = (&session.class, session.run.as_ref()?);
+    let (class, run) = (&session.lessons, session.run.as_ref()?);
     let ((lesson, at), view) = (class.open_lesson()?, class.part_view()?);
     let part = lesson.parts.get(at.part)?;
-    let is_exercise = matches!(at.stage, PartPhase::Work | PartPhase::Solved);
+    let is_exercise = matches!(at.phase, PartPhase::Working | PartPhase::Solved);
     // Graded questions and the full set of controls need the whole column.
     let has_own_controls = part.score.is_some()
         || part.design.is_some()
         || !part.view.offers_all() && lesson.questions(at.part).is_empty();
     let has_buttons = view.offers(Control::Nodes) || !view.shown_tabs().is_empty();
-    let has_clock = match at.stage {
-        PartPhase::Watch(_) => true,
-        PartPhase::Work | PartPhase::Solved => session.is_paused() || is_timed(session, run, view),
-        PartPhase::Read | PartPhase::Seen(_) => session.playback.playing,
-        PartPhase::Ask { .. } => false,
+    let has_clock = match at.phase {
+        PartPhase::Watching(_) => true,
+        PartPhase::Working | PartPhase::Solved => session.is_paused() || is_timed(session, run, view),
+        PartPhase::Reading | PartPhase::Watched(_) => session.playback.playing,
+        PartPhase::Predicting { .. } => false,
     };
     let is_explained = match at.presented {
         Some(_) => session.lesson_state().shown_text().is_some(),
-        None => at.stage.is_over() || at.result.is_some() && at.stage == PartPhase::Work,
+        None => at.phase.is_finished() || at.result.is_some() && at.phase == PartPhase::Working,
     };
     Some(LessonControlsView {
         pins_task: is_exercise && has_own_controls && at.presented.is_none(),
-        next_skips_task: at.stage == PartPhase::Work && !session.lesson_state().has_result(),
+        next_skips_task: at.phase == PartPhase::Working && !session.lesson_state().has_result(),
         challenge: challenge::heading(session, lesson),
         score: part.score.as_ref().map(|it| challenge::score(session, it, at.part)),
         mistake: challenge::mistake(session, part),
@@ -60,8 +60,8 @@ fn of_part(session: &Session) -> Option<LessonControlsView> {
 
 fn summary(session: &Session, lesson: &Lesson, part: &Part) -> Option<StepSummary> {
     Some(StepSummary {
-        rule: Rich::marked(part.rule.as_ref()?),
-        details: part.details.iter().map(|it| filled_result(session, it)).collect(),
+        rule: Rich::from_markup(part.rule.as_ref()?),
+        details: part.details.iter().map(|it| interpolate_result(session, it)).collect(),
         manual: lesson.manual.map(|it| it.key().to_owned()),
     })
 }
@@ -69,15 +69,15 @@ fn summary(session: &Session, lesson: &Lesson, part: &Part) -> Option<StepSummar
 /// Whether a fault has stopped time in a task that is not solved yet.
 fn awaits_play(session: &Session) -> bool {
     let is_working =
-        session.class.at.iter().any(|at| at.stage == PartPhase::Work && at.presented.is_none());
-    is_working && session.class.pace() == Some(Pace::Wait) && session.is_paused()
+        session.lessons.active.iter().any(|at| at.phase == PartPhase::Working && at.presented.is_none());
+    is_working && session.lessons.pace() == Some(Pace::Wait) && session.is_paused()
 }
 
 /// Whether time can change the picture. In a task that only writes keys, a clock would distract.
 fn is_timed(session: &Session, run: &Run, view: &PartView) -> bool {
     view.offers(Control::Nodes)
         || view.pace.is_some()
-        || !run.beats().is_empty()
+        || !run.narration_steps().is_empty()
         || run.world().rules().next().is_some()
         || traffic(run.world()).is_some()
         || session.is_writing()

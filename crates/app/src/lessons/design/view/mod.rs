@@ -16,14 +16,14 @@ use slotlab_what_if::analysis::failure_test::{FailureCase, FailureResult, Failur
 const MARGINS: f64 = 32.0;
 
 pub(crate) fn draw(session: &Session) -> Option<DesignView> {
-    of_task(session, session.design.task.as_ref()?)
+    of_task(session, session.learning.design.task.as_ref()?)
 }
 
 /// Builds the preview of the design from the course, if it is still in My labs.
 #[inline(never)]
 pub(crate) fn saved(session: &Session) -> Option<SavedDesignView> {
-    let (lang, design) = (session.page.lang, &session.class.results().design()?);
-    let (_, lab) = super::saved::find(&session.shelf, design, lang)?;
+    let (lang, design) = (session.page.lang, &session.lessons.results().design()?);
+    let (_, lab) = super::saved::find(&session.labs, design, lang)?;
     let mut board = board::of(lang, design);
     board::arrange(&mut board, 0.0, false);
     Some(SavedDesignView { name: lab.title(lang), nodes: design.nodes.len(), board })
@@ -33,8 +33,8 @@ pub(crate) fn saved(session: &Session) -> Option<SavedDesignView> {
 fn of_task(session: &Session, task: &DesignTask) -> Option<DesignView> {
     let (lang, run) = (session.page.lang, session.run.as_ref()?);
     let (part, draft) =
-        (session.lesson_state().part()?, session.class.at.as_ref()?.design.as_ref());
-    let width = session.page.stage.0 - MARGINS;
+        (session.lesson_state().part()?, session.lessons.active.as_ref()?.design.as_ref());
+    let width = session.page.stage_size.0 - MARGINS;
     let test = part.failures.as_ref().map(|spec| results(session, spec, draft));
     let mut view = DesignView { test, ..DesignView::default() };
     if let Some((spec, draft)) = part.design.as_ref().zip(draft) {
@@ -102,7 +102,7 @@ fn setting(lang: Lang, (setting, values): &(Setting, Vec<u32>), draft: &Design) 
 }
 
 fn results(session: &Session, spec: &FailureSpec, draft: Option<&Design>) -> TestView {
-    let (lang, test) = (session.page.lang, session.design.test());
+    let (lang, test) = (session.page.lang, session.learning.design.test());
     let untested: Vec<_> =
         draft.iter().flat_map(|it| spec.cases(it)).map(|it| (it, None)).collect();
     let results = test.map_or(&untested[..], |it| it.failures.results());
@@ -112,7 +112,7 @@ fn results(session: &Session, spec: &FailureSpec, draft: Option<&Design>) -> Tes
         label: case.label(lang),
         passed: result.as_ref().map(FailureResult::passed),
         verdict: result.as_ref().map_or_else(|| word(lang, pending), |it| it.verdict(lang)),
-        is_selected: test.is_some_and(|it| it.playback.iter().any(|it| it.result == index)),
+        is_selected: test.is_some_and(|it| it.playback.iter().any(|it| it.result_index == index)),
     };
     let rows: Vec<ResultRow> = results.iter().enumerate().map(row).collect();
     let passed = rows.iter().filter(|it| it.passed == Some(true)).count();

@@ -4,7 +4,7 @@ use super::board;
 use crate::lessons::design::Test;
 use crate::lessons::design::playback::{Change, Condition, NodeState, Step};
 use crate::simulation::run::Run;
-use slotlab_engine::diagnosis::Wording;
+use slotlab_engine::diagnosis::DiagnosisFormatter;
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_ui_protocol::view::design::{Board, BoardHost, BoardNode, DesignView, PlaybackView};
 use slotlab_what_if::analysis::failure_test::{FailureCase, FailureResult};
@@ -12,12 +12,12 @@ use slotlab_what_if::analysis::failure_test::{FailureCase, FailureResult};
 /// Adds the current playback step to `view`. Nodes keep their positions from the design, so that it stays editable.
 pub(super) fn add(view: &mut DesignView, lang: Lang, run: &Run, test: &Test, width: f64) {
     let Some(playback) = test.playback.as_ref().filter(|it| it.is_ready()) else { return };
-    let (case, result) = &test.failures.results()[playback.result];
+    let (case, result) = &test.failures.results()[playback.result_index];
     let Some(result) = result.as_ref() else { return };
     let step = &playback.steps[playback.step];
     let board = view.board.get_or_insert_with(|| of_run(run, &playback.before, width));
     show_states(board, lang, run, step, case);
-    let wording = Wording { lang, name: &|ix| run.name_of(ix) };
+    let wording = DiagnosisFormatter { lang, name: &|ix| run.name_of(ix) };
     let texts = |step: &Step| match step.change {
         Some(change) => change_texts(&wording, run, step, change, case),
         None => outcome_texts(&wording, result),
@@ -85,7 +85,7 @@ fn show_states(board: &mut Board, lang: Lang, run: &Run, step: &Step, case: &Fai
 }
 
 fn change_texts(
-    wording: &Wording<'_>,
+    wording: &DiagnosisFormatter<'_>,
     run: &Run,
     step: &Step,
     change: Change,
@@ -110,7 +110,7 @@ fn change_texts(
     (title, text(wording.lang, &format!("{id}.says"), &args))
 }
 
-fn outcome_texts(wording: &Wording<'_>, result: &FailureResult) -> (String, String) {
+fn outcome_texts(wording: &DiagnosisFormatter<'_>, result: &FailureResult) -> (String, String) {
     let lang = wording.lang;
     match (result.explanation(lang), result.diagnosis.causes().next()) {
         _ if result.passed() => (word(lang, "board-step-served"), String::new()),

@@ -20,13 +20,13 @@ use slotlab_client_tools::workload::keys::adding::AddProgress;
 const MAX_EXCHANGES: usize = 3;
 
 pub(crate) fn draw(session: &Session) -> Option<LessonInputView> {
-    session.class.at.as_ref()?;
+    session.lessons.active.as_ref()?;
     form(session)
 }
 
 /// Describes a solution's `submit` line with the labels of the form's fields and button.
 pub(crate) fn submit_label(session: &Session, line: &LessonLine) -> Option<String> {
-    let form = OpenForm::of(&session.class, &session.run)?.form;
+    let form = OpenForm::of(&session.lessons, &session.run)?.form;
     let DataLine::Submit { button, values } = DataLine::of(line)? else { return None };
     let entry = |(name, value): &(String, String)| {
         let field = &form.fields[form.field(0, name).ok()?];
@@ -40,8 +40,8 @@ pub(crate) fn submit_label(session: &Session, line: &LessonLine) -> Option<Strin
 
 #[inline(never)]
 fn form(session: &Session) -> Option<LessonInputView> {
-    let open = OpenForm::of(&session.class, &session.run).filter(|it| it.is_shown())?;
-    let (lang, state) = (session.page.lang, &session.lesson_input);
+    let open = OpenForm::of(&session.lessons, &session.run).filter(|it| it.is_shown())?;
+    let (lang, state) = (session.page.lang, &session.learning.input);
     let owners = Owners::of(session, &Members::of(open.run));
     let (mut rows, mut row) = (Vec::new(), FormRow::default());
     for index in 0..=open.form.fields.len() {
@@ -69,7 +69,7 @@ fn field(
     index: usize,
     owners: &Owners,
 ) -> Option<FieldView> {
-    let (lang, state) = (session.page.lang, &session.lesson_input);
+    let (lang, state) = (session.page.lang, &session.learning.input);
     let (field, (text, value)) = (open.form.fields.get(index)?, state.values.get(index)?);
     let error = value.as_ref().err().filter(|_| !text.trim().is_empty() || state.error.is_some());
     Some(FieldView {
@@ -93,13 +93,13 @@ fn field(
             }
             _ => None,
         },
-        error: error.map(|it| it.why(lang)),
+        error: error.map(|it| it.reason(lang)),
     })
 }
 
 /// The result of the last key set, if it was added in this part.
 fn added_keys(open: OpenForm<'_>) -> Option<&AddProgress> {
-    let first = open.at.begin()?.log;
+    let first = open.active.part_start()?.log_len;
     let places = open.run.index().key_workloads().iter().filter(|it| first <= **it);
     let mut entries = places.filter_map(|it| open.run.log().get(*it));
     entries.find(|it| matches!(it.kind, EntryKind::KeysAdded { .. }))?;
@@ -119,7 +119,7 @@ fn dialed_address(open: OpenForm<'_>, after: Option<ClientId>) -> Option<(&str, 
 
 /// The commands and replies of the last connection that sent one of the form's commands.
 fn exchanges(lang: Lang, open: OpenForm<'_>) -> Vec<Exchange> {
-    let since = open.at.begin().map(|it| it.at);
+    let since = open.active.part_start().map(|it| it.at);
     let is_own = |it: &&Operation| {
         it.kind == ClientKind::RedisCli
             && !it.is_auxiliary

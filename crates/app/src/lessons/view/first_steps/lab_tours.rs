@@ -1,7 +1,7 @@
 //! Builds the view of a built-in lab's tour: an explanation of the current state, the next step, and the button that
 //! performs it.
 
-use super::{Button, Step, StepStatus, StepsView, nth};
+use super::{Button, Step, StepStatus, StepsView, step_label};
 use crate::Session;
 use crate::labs::editor::FileChange;
 use crate::lessons::lab_tours;
@@ -16,38 +16,38 @@ use slotlab_common::primitives::Slot;
 use slotlab_ui_protocol::msg::{ConsoleMessage, Message, ProjectMessage};
 use slotlab_ui_protocol::view::rich;
 use slotlab_engine::sim::Action;
-use slotlab_engine::sim::service::SlotAnswer;
+use slotlab_engine::sim::service::SlotStatus;
 
 /// The command for the step that writes a key. Its slot, 5176, belongs to the first master in a cluster of three.
 const WRITE: &str = "set score 42";
 
 /// Builds the tour of the open lab, if it has its own.
 pub(super) fn draw(session: &Session) -> Option<StepsView> {
-    let (run, Tour { lab, goals, done }) = (session.run.as_ref()?, session.lab_tour()?);
+    let (run, Tour { lab, goals, done_count: done }) = (session.run.as_ref()?, session.lab_tour()?);
     let texts = TourText { lang: session.page.lang, session, run };
     let steps: Vec<Step> =
         goals.iter().enumerate().map(|(place, goal)| texts.step(*goal, place.cmp(&done))).collect();
-    let says = match done.checked_sub(1) {
+    let description = match done.checked_sub(1) {
         None if texts.is_as_described(goals[0]) => opening(lab).to_owned(),
         None => "goal-changed".to_owned(),
         Some(last) if goals[last] == Goal::TakeOver && texts.is_recovering() => {
             "goal-take-over-waits".to_owned()
         }
         Some(last) if !texts.still_holds(goals[last]) => "goal-changed".to_owned(),
-        Some(last) if goals[last] == Goal::OpenBus && !session.is_changed() => {
+        Some(last) if goals[last] == Goal::PublishBusPorts && !session.is_changed() => {
             "goal-join-waits".to_owned()
         }
-        Some(last) if goals[last] == Goal::Plan && texts.is_creating_cluster() => {
+        Some(last) if goals[last] == Goal::ShowPlan && texts.is_creating_cluster() => {
             "goal-agree-waits".to_owned()
         }
         Some(last) => format!("{}.news", id(goals[last])),
     };
     Some(StepsView {
-        says: rich::text(session.page.lang, &says, &texts.args()),
-        news: 0 < done,
-        nth: nth(session.page.lang, &steps),
+        description: rich::text(session.page.lang, &description, &texts.args()),
+        is_new_result: 0 < done,
+        position: step_label(session.page.lang, &steps),
         done: done == goals.len(),
-        goes_on: 0 < done,
+        mentions_next_step: 0 < done,
         steps,
     })
 }
@@ -69,15 +69,15 @@ const fn id(goal: Goal) -> &'static str {
         Goal::LoseMachine => "goal-lose-machine",
         Goal::TakeOver => "goal-take-over",
         Goal::LoseMajority => "goal-lose-majority",
-        Goal::AskNode => "goal-ask-node",
-        Goal::OpenBus => "goal-open-bus",
+        Goal::QueryNode => "goal-ask-node",
+        Goal::PublishBusPorts => "goal-open-bus",
         Goal::Join => "goal-join",
-        Goal::Plan => "goal-plan",
-        Goal::Agree => "goal-agree",
+        Goal::ShowPlan => "goal-plan",
+        Goal::AcceptPlan => "goal-agree",
         Goal::Write => "goal-write",
         Goal::LoseMaster => "goal-lose-master",
         Goal::AllRefuse => "goal-all-refuse",
-        Goal::ServeRest => "goal-serve-rest",
+        Goal::ServeOtherSlots => "goal-serve-rest",
     }
 }
 
@@ -91,16 +91,16 @@ struct TourText<'a> {
 impl TourText<'_> {
     fn step(&self, goal: Goal, place: std::cmp::Ordering) -> Step {
         let title = word(self.lang, id(goal));
-        let (stands, says, button) = match place {
+        let (status, description, button) = match place {
             std::cmp::Ordering::Less => (StepStatus::Done, String::new(), None),
             std::cmp::Ordering::Greater => (StepStatus::Later, String::new(), None),
             std::cmp::Ordering::Equal => {
-                let says = text(self.lang, &format!("{}.says", id(goal)), &self.args());
-                let says = if self.is_as_described(goal) { says } else { String::new() };
-                (StepStatus::Current, says, self.button(goal))
+                let description = text(self.lang, &format!("{}.says", id(goal)), &self.args());
+                let description = if self.is_as_described(goal) { description } else { String::new() };
+                (StepStatus::Current, description, self.button(goal))
             }
         };
-        Step { stands, title, says, button }
+        Step { status, title, description, button }
     }
 
     /// Whether the cluster is as the text of a step that is still to do describes it.
@@ -112,19 +112,19 @@ impl TourText<'_> {
             Goal::TakeOver => self.still_holds(Goal::LoseMachine) && self.masters().len() == 2,
             Goal::AllRefuse => self.masters().len() == 2,
             Goal::LoseMajority => !self.masters().is_empty(),
-            Goal::AskNode
-            | Goal::OpenBus
+            Goal::QueryNode
+            | Goal::PublishBusPorts
             | Goal::Join
-            | Goal::Plan
-            | Goal::Agree
+            | Goal::ShowPlan
+            | Goal::AcceptPlan
             | Goal::Write
-            | Goal::ServeRest => true,
+            | Goal::ServeOtherSlots => true,
         }
     }
 
     /// Whether the result of a completed step still holds. The step stays done either way.
     fn still_holds(&self, goal: Goal) -> bool {
-        let service = self.run.world().service();
+        let service = self.run.world().availability();
         let is_whole = service.up() == u32::from(Slot::COUNT);
         let running = self.masters().into_iter().filter(|ix| !service.cut_off.contains(ix)).count();
         let masters = (running, service.owners().len());
@@ -134,15 +134,15 @@ impl TourText<'_> {
             Goal::LoseMajority => masters == (1, 3),
             Goal::LoseMaster => masters == (2, 3) && self.is_as_described(goal),
             Goal::AllRefuse => service.up() == 0 && 0 < running,
-            Goal::ServeRest => masters == (2, 3) && 0 < service.up(),
+            Goal::ServeOtherSlots => masters == (2, 3) && 0 < service.up(),
             Goal::Write => is_whole,
-            Goal::AskNode | Goal::OpenBus | Goal::Join | Goal::Plan | Goal::Agree => true,
+            Goal::QueryNode | Goal::PublishBusPorts | Goal::Join | Goal::ShowPlan | Goal::AcceptPlan => true,
         }
     }
 
     /// Whether every slot has a running master again, but not all of them serve yet.
     fn is_recovering(&self) -> bool {
-        self.still_holds(Goal::TakeOver) && self.run.world().service().up() < u32::from(Slot::COUNT)
+        self.still_holds(Goal::TakeOver) && self.run.world().availability().up() < u32::from(Slot::COUNT)
     }
 
     fn masters_on_machine(&self) -> usize {
@@ -178,31 +178,31 @@ impl TourText<'_> {
                 let msg = Message::Act(Action::KillProcess(master));
                 Some(Button { is_destructive: true, ..Button::new(label, msg) })
             }
-            Goal::AskNode => Some(self.command_button("cluster nodes".into())),
-            Goal::OpenBus => Some(self.message_button(
+            Goal::QueryNode => Some(self.command_button("cluster nodes".into())),
+            Goal::PublishBusPorts => Some(self.message_button(
                 "goal-open-bus-button",
-                Message::Project(ProjectMessage::Files(FileChange::OpenBus)),
+                Message::Project(ProjectMessage::Files(FileChange::PublishBusPorts)),
             )),
             // After the boot the user only has to wait, so there is no button.
             Goal::Join => self.session.is_changed().then(|| {
                 self.message_button("boot-changed", Message::Project(ProjectMessage::Boot))
             }),
-            Goal::Plan => {
+            Goal::ShowPlan => {
                 let line = suggest::create(self.run)?;
                 let code = "redis-cli --cluster create …".to_owned();
                 Some(Button { commands: vec![code], ..self.command_button(line) })
             }
-            Goal::Agree if self.is_creating_cluster() => None,
+            Goal::AcceptPlan if self.is_creating_cluster() => None,
             // If the user declined the plan, offer to run the command again.
-            Goal::Agree => match self.session.prompt_suggestion() {
+            Goal::AcceptPlan => match self.session.prompt_suggestion() {
                 Some(Suggestion::Line(line)) if line == "yes" => Some(self.command_button(line)),
-                _ => self.button(Goal::Plan),
+                _ => self.button(Goal::ShowPlan),
             },
             Goal::Write => Some(self.command_button(WRITE.into())),
-            Goal::ServeRest => {
-                let door = address(self.run.world(), self.master()?);
+            Goal::ServeOtherSlots => {
+                let entry_node = address(self.run.world(), self.master()?);
                 let setting = "cluster-require-full-coverage no";
-                let line = format!("redis-cli --cluster call {door} config set {setting}");
+                let line = format!("redis-cli --cluster call {entry_node} config set {setting}");
                 Some(Button {
                     commands: vec![format!("config set {setting}")],
                     ..self.command_button(line)
@@ -215,7 +215,7 @@ impl TourText<'_> {
         Button::new(word(self.lang, id), msg)
     }
     fn command_button(&self, line: String) -> Button {
-        let message = Message::Console(ConsoleMessage::Say(line.clone()));
+        let message = Message::Console(ConsoleMessage::RunLine(line.clone()));
         Button { commands: vec![line], ..self.message_button("step-run", message) }
     }
 
@@ -226,9 +226,9 @@ impl TourText<'_> {
     /// The running masters with slots, in the order of the servers.
     fn masters(&self) -> Vec<ContainerIx> {
         let world = self.run.world();
-        let owners = world.service().owners();
+        let owners = world.availability().owners();
         let runs = |ix: &ContainerIx| {
-            owners.contains(ix) && !matches!(world.answer_beside(*ix), SlotAnswer::Silent(_))
+            owners.contains(ix) && !matches!(world.local_slot_status(*ix), SlotStatus::Silent(_))
         };
         self.run.shown_servers().iter().copied().filter(runs).collect()
     }
@@ -240,7 +240,7 @@ impl TourText<'_> {
     /// The machine with the most masters: after a failover one may have two.
     fn machine(&self) -> Vec<ContainerIx> {
         let masters = self.masters();
-        let on = |ix: &ContainerIx| self.run.servers_beside(*ix);
+        let on = |ix: &ContainerIx| self.run.servers_on_same_host(*ix);
         let count = |ix: &ContainerIx| on(ix).iter().filter(|ix| masters.contains(ix)).count();
         // Reverse the order, because `max_by_key` returns the last maximum and the first is wanted.
         masters.iter().rev().max_by_key(|ix| count(ix)).map(on).unwrap_or_default()

@@ -8,7 +8,7 @@ pub use slotlab_ui_protocol::view::steps::{Step, StepStatus, StepsView};
 use crate::Session;
 use crate::controls::keys::{DEFAULT_PATTERN, actions};
 use crate::lessons::first_steps::TourStep;
-use crate::numbers::grouped;
+use crate::numbers::with_separators;
 use crate::simulation::run::Run;
 use crate::simulation::run::view::server_state::Members;
 use slotlab_common::i18n::{Arg, Lang, text, word};
@@ -16,7 +16,7 @@ use slotlab_client_tools::key_set::KeySet;
 use slotlab_ui_protocol::msg::{Message, PlaybackMessage};
 use slotlab_ui_protocol::view::rich::{self, Rich};
 use slotlab_engine::sim::Action;
-use slotlab_engine::sim::service::SlotAnswer;
+use slotlab_engine::sim::service::SlotStatus;
 use std::cmp::Ordering;
 
 const TITLES: [&str; 3] = ["step-add", "step-kill", "step-see"];
@@ -24,13 +24,13 @@ const TITLES: [&str; 3] = ["step-add", "step-kill", "step-see"];
 /// Builds the tour of the open lab. Returns `None` if it was closed or no step describes the run.
 pub fn draw(session: &Session, members: &Members) -> Option<StepsView> {
     // Hide the tour beside a hand-in, where its steps would be mistaken for the student's.
-    let run = session.run.as_ref().filter(|_| session.steps.shown && !session.shows_hand_in())?;
+    let run = session.run.as_ref().filter(|_| session.learning.tour.is_shown && !session.shows_hand_in())?;
     // Hide it in a copy of a lesson's run too, since the user did not get there by following the tour.
-    if session.class.screen.original(&session.shelf).is_some() {
+    if session.lessons.screen.original(&session.labs).is_some() {
         return None;
     }
     let own_tour = lab_tours::draw(session);
-    if own_tour.is_some() || session.steps.is_dismissed {
+    if own_tour.is_some() || session.learning.tour.is_dismissed {
         return own_tour;
     }
     let (lang, step) = (session.page.lang, TourStep::of(run)?);
@@ -46,22 +46,22 @@ pub fn draw(session: &Session, members: &Members) -> Option<StepsView> {
             Ordering::Equal => (StepStatus::Current, button(lang, run, step)),
             Ordering::Greater => (StepStatus::Later, None),
         };
-        Step { stands, title: word(lang, title), says: String::new(), button }
+        Step { status: stands, title: word(lang, title), description: String::new(), button }
     });
     let steps: Vec<Step> = steps.collect();
     Some(StepsView {
-        says: status(session, run, members, step),
-        news: 0 < done,
-        nth: nth(lang, &steps),
+        description: status(session, run, members, step),
+        is_new_result: 0 < done,
+        position: step_label(lang, &steps),
         done: done == TITLES.len(),
-        goes_on: false,
+        mentions_next_step: false,
         steps,
     })
 }
 
 /// Formats the position in the tour, such as `Step 2 of 3`.
-pub(crate) fn nth(lang: Lang, steps: &[Step]) -> String {
-    let done = steps.iter().filter(|step| step.stands == StepStatus::Done).count();
+pub(crate) fn step_label(lang: Lang, steps: &[Step]) -> String {
+    let done = steps.iter().filter(|step| step.status == StepStatus::Done).count();
     let nth = (done + 1).min(steps.len());
     text(lang, "steps-nth", &[("nth", nth.into()), ("of", steps.len().into())])
 }
@@ -69,11 +69,11 @@ pub(crate) fn nth(lang: Lang, steps: &[Step]) -> String {
 fn status(session: &Session, run: &Run, members: &Members, step: TourStep) -> Rich {
     let census = run.key_census();
     let keys = census.total();
-    let number = |count: u32| Arg::from(grouped(count as usize));
+    let number = |count: u32| Arg::from(with_separators(count as usize));
     let name = |ix| Arg::from(run.name_of(ix));
     let (id, count, mut args) = match step {
         TourStep::AddKeys | TourStep::Adding if session.screen().is_framed => {
-            let lines = members.0.iter().filter_map(|member| member.myself());
+            let lines = members.0.iter().filter_map(|member| member.own_entry());
             let masters = lines.filter(|line| !line.slots.is_empty()).count();
             ("steps-intro", 0, vec![("masters", masters.into())])
         }
@@ -98,8 +98,8 @@ fn status(session: &Session, run: &Run, members: &Members, step: TourStep) -> Ri
 /// Whether a running master rejects commands. That explains why more keys can be unavailable than the failed master
 /// had.
 fn has_rejecting_master(run: &Run) -> bool {
-    let rejects = |it: SlotAnswer| matches!(it, SlotAnswer::Refused(_)) && !it.is_read_only();
-    run.world().service().spans.iter().any(|span| rejects(span.answer))
+    let rejects = |it: SlotStatus| matches!(it, SlotStatus::Refused(_)) && !it.is_read_only();
+    run.world().availability().spans.iter().any(|span| rejects(span.status))
 }
 
 fn button(lang: Lang, run: &Run, step: TourStep) -> Option<Button> {

@@ -21,22 +21,22 @@ pub(crate) enum Demonstration {
     /// Let a server crash together with its container.
     Crash,
     /// Cut a master off.
-    Cut,
+    Isolate,
     /// Let a replica take over without a failure.
-    HandOver,
+    ManualFailover,
     /// Move slots to another master.
     Reshard,
     /// Ask a master for a key that belongs to another master, without `-c`.
-    AskTheWrongOne,
+    QueryNonOwner,
     /// Ask for a key that a migrating slot does not have any more.
-    AskWhileMoving,
+    QueryMigratingKey,
     /// Ask for two keys of a migrating slot, of which one is gone already.
-    AskForTwoWhileMoving,
+    QueryMigratingKeys,
 }
 
 /// The key that the tours use. `ABSENT` is a key in the same slot that does not exist.
 const KEY: &str = "score";
-const ABSENT: &str = "{score}:old";
+const ABSENT_KEY: &str = "{score}:old";
 
 impl Demonstration {
     /// The button's label and message, or `None` if the demonstration is impossible in this cluster.
@@ -45,7 +45,7 @@ impl Demonstration {
             Some((text(lang, id, &[("who", Arg::from(run.name_of(ix)))]), Message::Act(action)))
         };
         match self {
-            Demonstration::Type(line) => Some(run_it(lang, line.to_owned())),
+            Demonstration::Type(line) => Some(run_line_button(lang, line.to_owned())),
             Demonstration::Kill => {
                 let ix = master(run)?;
                 act("term-kill", ix, Action::KillProcess(ix))
@@ -54,62 +54,62 @@ impl Demonstration {
                 let ix = master(run)?;
                 act("term-crash", ix, Action::Crash(ix))
             }
-            Demonstration::Cut => {
+            Demonstration::Isolate => {
                 let ix = master(run)?;
                 Some((
                     text(lang, "term-cut", &[("who", run.name_of(ix).into())]),
                     Message::Operation(OperationMessage::Isolate(ix)),
                 ))
             }
-            Demonstration::HandOver => {
+            Demonstration::ManualFailover => {
                 let ix = run.replica_of(master(run)?)?;
                 let argv = vec!["CLUSTER".into(), "FAILOVER".into()];
                 act("term-hand-over", ix, Action::Command { node: ix, argv })
             }
             Demonstration::Reshard => Some((
                 word(lang, "term-reshard-now"),
-                Message::Console(ConsoleMessage::Say(reshard(run)?)),
+                Message::Console(ConsoleMessage::RunLine(reshard(run)?)),
             )),
-            Demonstration::AskTheWrongOne => {
-                let line = to(run, non_owner(run)?, &format!("get {KEY}"));
-                Some(run_it(lang, line))
+            Demonstration::QueryNonOwner => {
+                let line = query_line(run, non_owner(run)?, &format!("get {KEY}"));
+                Some(run_line_button(lang, line))
             }
-            Demonstration::AskWhileMoving => while_moving(lang, run, &format!("get {ABSENT}")),
-            Demonstration::AskForTwoWhileMoving => {
+            Demonstration::QueryMigratingKey => during_migration(lang, run, &format!("get {ABSENT_KEY}")),
+            Demonstration::QueryMigratingKeys => {
                 let (ix, node) = owner(run)?;
                 match node.keyspace().get(KEY.as_bytes()) {
-                    None => Some(run_it(lang, to(run, ix, &format!("set {KEY} 42")))),
-                    Some(_) => while_moving(lang, run, &format!("mget {KEY} {ABSENT}")),
+                    None => Some(run_line_button(lang, query_line(run, ix, &format!("set {KEY} 42")))),
+                    Some(_) => during_migration(lang, run, &format!("mget {KEY} {ABSENT_KEY}")),
                 }
             }
         }
     }
 }
 
-fn run_it(lang: Lang, line: String) -> (String, Message) {
+fn run_line_button(lang: Lang, line: String) -> (String, Message) {
     (
         text(lang, "term-run", &[("line", line.as_str().into())]),
-        Message::Console(ConsoleMessage::Say(line)),
+        Message::Console(ConsoleMessage::RunLine(line)),
     )
 }
 
 /// Offers to mark the key's slot as migrating, or once it is, to send `query` to the node that still owns it.
-fn while_moving(lang: Lang, run: &Run, query: &str) -> Option<(String, Message)> {
+fn during_migration(lang: Lang, run: &Run, query: &str) -> Option<(String, Message)> {
     let (ix, node) = owner(run)?;
     let slot = Slot::of(KEY.as_bytes());
     if node.cluster().migrating(slot).is_some() {
-        return Some(run_it(lang, to(run, ix, query)));
+        return Some(run_line_button(lang, query_line(run, ix, query)));
     }
     let target = run.world().node_id(non_owner(run)?)?;
-    let line = to(run, ix, &format!("cluster setslot {slot} migrating {target}"));
+    let line = query_line(run, ix, &format!("cluster setslot {slot} migrating {target}"));
     Some((
         text(lang, "term-open-slot", &[("slot", slot.to_string().into())]),
-        Message::Console(ConsoleMessage::Say(line)),
+        Message::Console(ConsoleMessage::RunLine(line)),
     ))
 }
 
 /// The command line that sends `query` to one node, from a place where its port is reachable.
-fn to(run: &Run, ix: ContainerIx, query: &str) -> String {
+fn query_line(run: &Run, ix: ContainerIx, query: &str) -> String {
     let (place, argv) = command(run.world().spec(), ix, false);
     let line = format!("redis-cli {} {query}", argv.join(" "));
     match place {
@@ -154,16 +154,16 @@ fn master(run: &Run) -> Option<ContainerIx> {
 /// The master that has the key's slot.
 fn owner(run: &Run) -> Option<(ContainerIx, &Node)> {
     let slot = Slot::of(KEY.as_bytes());
-    let ix = masters(run).find(|&ix| has(run, ix, slot))?;
+    let ix = masters(run).find(|&ix| owns_slot(run, ix, slot))?;
     Some((ix, run.world().node(ix)?))
 }
 
 /// A master that does not own the key's slot.
 fn non_owner(run: &Run) -> Option<ContainerIx> {
     let slot = Slot::of(KEY.as_bytes());
-    masters(run).find(|&ix| !has(run, ix, slot))
+    masters(run).find(|&ix| !owns_slot(run, ix, slot))
 }
 
-fn has(run: &Run, ix: ContainerIx, slot: Slot) -> bool {
+fn owns_slot(run: &Run, ix: ContainerIx, slot: Slot) -> bool {
     run.world().node(ix).is_some_and(|node| node.cluster().me().slots().contains(slot))
 }

@@ -6,178 +6,178 @@
 mod demonstration;
 mod occurrences;
 
-pub use slotlab_ui_protocol::view::terms::{TERMS, Term, TermCard, find, found, search};
+pub use slotlab_ui_protocol::view::terms::{TERMS, Term, TermCard, find, result_count_text, search};
 
 use crate::Session;
-use crate::simulation::narration::view::narrator::with_teller;
+use crate::simulation::narration::view::narrator::with_narrator;
 use crate::simulation::playback::view::time_format::seconds;
 use slotlab_common::i18n::{text, word};
-use slotlab_common::model::Fact;
+use slotlab_common::model::ServerEvent;
 use slotlab_ui_protocol::msg::{Message, PlaybackMessage};
 use slotlab_engine::sim::Entry;
 pub(crate) use demonstration::Demonstration;
-use occurrences::{fact, printed};
+use occurrences::{is_server_event, is_output_with};
 
 /// How to find a term in the log, and how to demonstrate it otherwise.
 struct TermExample {
     id: &'static str,
     /// Whether a log entry is an example of the term.
-    seen: fn(&Entry) -> bool,
+    is_example: fn(&Entry) -> bool,
     /// The action that demonstrates the term.
-    attempt: Demonstration,
+    demonstration: Demonstration,
 }
 
-const fn shown(id: &'static str, seen: fn(&Entry) -> bool, attempt: Demonstration) -> TermExample {
-    TermExample { id, seen, attempt }
+const fn term_example(id: &'static str, is_example: fn(&Entry) -> bool, demonstration: Demonstration) -> TermExample {
+    TermExample { id, is_example, demonstration }
 }
 
 /// One for each of the [`TERMS`].
 const EXAMPLES: &[TermExample] = &[
     // -- where a key is
-    shown("key", never, Demonstration::Type("set score 42")),
-    shown("slot", never, Demonstration::Type("cluster keyslot score")),
-    shown("hash-tag", never, Demonstration::Type("mset {user:1}:name Kim {user:1}:city Seoul")),
-    shown(
+    term_example("key", never, Demonstration::Type("set score 42")),
+    term_example("slot", never, Demonstration::Type("cluster keyslot score")),
+    term_example("hash-tag", never, Demonstration::Type("mset {user:1}:name Kim {user:1}:city Seoul")),
+    term_example(
         "master",
-        |e| fact(e, |f| matches!(f, Fact::Promoted { .. })),
+        |e| is_server_event(e, |f| matches!(f, ServerEvent::Promoted { .. })),
         Demonstration::Type("role"),
     ),
-    shown(
+    term_example(
         "replica",
-        |e| fact(e, |f| matches!(f, Fact::SyncDone { .. })),
+        |e| is_server_event(e, |f| matches!(f, ServerEvent::SyncDone { .. })),
         Demonstration::Type("info replication"),
     ),
-    shown("shard", never, Demonstration::Type("cluster shards")),
-    shown(
+    term_example("shard", never, Demonstration::Type("cluster shards")),
+    term_example(
         "acknowledged-write",
-        |e| fact(e, |f| matches!(f, Fact::WriteLost { .. })),
+        |e| is_server_event(e, |f| matches!(f, ServerEvent::WriteLost { .. })),
         Demonstration::Type("set score 42"),
     ),
     // -- how a failure is noticed
-    shown(
+    term_example(
         "cluster-bus",
-        |e| fact(e, |f| matches!(f, Fact::HandshakeStarted { .. })),
+        |e| is_server_event(e, |f| matches!(f, ServerEvent::HandshakeStarted { .. })),
         Demonstration::Type("cluster info"),
     ),
-    shown("ping", never, Demonstration::Type("cluster info")),
-    shown(
+    term_example("ping", never, Demonstration::Type("cluster info")),
+    term_example(
         "meet",
-        |e| fact(e, |f| matches!(f, Fact::HandshakeStarted { .. })),
+        |e| is_server_event(e, |f| matches!(f, ServerEvent::HandshakeStarted { .. })),
         Demonstration::Type("cluster nodes"),
     ),
-    shown(
+    term_example(
         "gossip",
-        |e| fact(e, |f| matches!(f, Fact::FailureReported { .. })),
+        |e| is_server_event(e, |f| matches!(f, ServerEvent::FailureReported { .. })),
         Demonstration::Kill,
     ),
-    shown(
+    term_example(
         "node-timeout",
-        |e| fact(e, |f| matches!(f, Fact::Pfail { .. })),
+        |e| is_server_event(e, |f| matches!(f, ServerEvent::Pfail { .. })),
         Demonstration::Type("config get cluster-node-timeout"),
     ),
-    shown("pfail", |e| fact(e, |f| matches!(f, Fact::Pfail { .. })), Demonstration::Kill),
-    shown(
+    term_example("pfail", |e| is_server_event(e, |f| matches!(f, ServerEvent::Pfail { .. })), Demonstration::Kill),
+    term_example(
         "failure-report",
-        |e| fact(e, |f| matches!(f, Fact::FailureReported { .. })),
+        |e| is_server_event(e, |f| matches!(f, ServerEvent::FailureReported { .. })),
         Demonstration::Kill,
     ),
-    shown("majority", |e| fact(e, |f| matches!(f, Fact::Fail { .. })), Demonstration::Kill),
-    shown("quorum", |e| fact(e, |f| matches!(f, Fact::Fail { .. })), Demonstration::Kill),
-    shown("fail", |e| fact(e, |f| matches!(f, Fact::Fail { .. })), Demonstration::Kill),
+    term_example("majority", |e| is_server_event(e, |f| matches!(f, ServerEvent::Fail { .. })), Demonstration::Kill),
+    term_example("quorum", |e| is_server_event(e, |f| matches!(f, ServerEvent::Fail { .. })), Demonstration::Kill),
+    term_example("fail", |e| is_server_event(e, |f| matches!(f, ServerEvent::Fail { .. })), Demonstration::Kill),
     // -- how a new master is found
-    shown("failover", |e| fact(e, |f| matches!(f, Fact::Promoted { .. })), Demonstration::Kill),
-    shown(
+    term_example("failover", |e| is_server_event(e, |f| matches!(f, ServerEvent::Promoted { .. })), Demonstration::Kill),
+    term_example(
         "election",
-        |e| fact(e, |f| matches!(f, Fact::ElectionStarted { .. })),
+        |e| is_server_event(e, |f| matches!(f, ServerEvent::ElectionStarted { .. })),
         Demonstration::Kill,
     ),
-    shown(
+    term_example(
         "candidate",
-        |e| fact(e, |f| matches!(f, Fact::ElectionStarted { .. })),
+        |e| is_server_event(e, |f| matches!(f, ServerEvent::ElectionStarted { .. })),
         Demonstration::Kill,
     ),
-    shown(
+    term_example(
         "rank",
-        |e| fact(e, |f| matches!(f, Fact::ElectionScheduled { .. })),
+        |e| is_server_event(e, |f| matches!(f, ServerEvent::ElectionScheduled { .. })),
         Demonstration::Kill,
     ),
-    shown("vote", |e| fact(e, |f| matches!(f, Fact::Voted { .. })), Demonstration::Kill),
-    shown(
+    term_example("vote", |e| is_server_event(e, |f| matches!(f, ServerEvent::Voted { .. })), Demonstration::Kill),
+    term_example(
         "epoch",
-        |e| fact(e, |f| matches!(f, Fact::ElectionStarted { .. })),
+        |e| is_server_event(e, |f| matches!(f, ServerEvent::ElectionStarted { .. })),
         Demonstration::Type("cluster info"),
     ),
-    shown(
+    term_example(
         "config-epoch",
-        |e| fact(e, |f| matches!(f, Fact::Promoted { .. })),
+        |e| is_server_event(e, |f| matches!(f, ServerEvent::Promoted { .. })),
         Demonstration::Type("cluster nodes"),
     ),
-    shown(
+    term_example(
         "manual-failover",
-        |e| fact(e, |f| matches!(f, Fact::ManualRequested { .. })),
-        Demonstration::HandOver,
+        |e| is_server_event(e, |f| matches!(f, ServerEvent::ManualRequested { .. })),
+        Demonstration::ManualFailover,
     ),
     // -- replies to clients
-    shown("moved", |e| printed(e, "MOVED "), Demonstration::AskTheWrongOne),
-    shown("ask", |e| printed(e, "ASK "), Demonstration::AskWhileMoving),
-    shown("asking", |e| printed(e, "ASK "), Demonstration::AskWhileMoving),
-    shown("tryagain", |e| printed(e, "TRYAGAIN "), Demonstration::AskForTwoWhileMoving),
-    shown("crossslot", |e| printed(e, "CROSSSLOT "), Demonstration::Type("mget score name")),
-    shown("clusterdown", |e| printed(e, "CLUSTERDOWN "), Demonstration::Kill),
-    shown(
+    term_example("moved", |e| is_output_with(e, "MOVED "), Demonstration::QueryNonOwner),
+    term_example("ask", |e| is_output_with(e, "ASK "), Demonstration::QueryMigratingKey),
+    term_example("asking", |e| is_output_with(e, "ASK "), Demonstration::QueryMigratingKey),
+    term_example("tryagain", |e| is_output_with(e, "TRYAGAIN "), Demonstration::QueryMigratingKeys),
+    term_example("crossslot", |e| is_output_with(e, "CROSSSLOT "), Demonstration::Type("mget score name")),
+    term_example("clusterdown", |e| is_output_with(e, "CLUSTERDOWN "), Demonstration::Kill),
+    term_example(
         "full-coverage",
-        |e| fact(e, |f| matches!(f, Fact::StateFail { .. })),
+        |e| is_server_event(e, |f| matches!(f, ServerEvent::StateFail { .. })),
         Demonstration::Type("config get cluster-require-full-coverage"),
     ),
-    shown("partition", occurrences::is_cut, Demonstration::Cut),
+    term_example("partition", occurrences::is_partition, Demonstration::Isolate),
     // -- client libraries
-    shown("slot-map", never, Demonstration::Type("cluster slots")),
-    shown("topology-refresh", never, Demonstration::Type("cluster slots")),
-    shown("command-timeout", never, Demonstration::Cut),
-    shown("idempotent", never, Demonstration::Type("sadd orders order-7")),
+    term_example("slot-map", never, Demonstration::Type("cluster slots")),
+    term_example("topology-refresh", never, Demonstration::Type("cluster slots")),
+    term_example("command-timeout", never, Demonstration::Isolate),
+    term_example("idempotent", never, Demonstration::Type("sadd orders order-7")),
     // -- slot migration
-    shown(
+    term_example(
         "migrating",
-        |e| fact(e, |f| matches!(f, Fact::SlotsMoved { .. })),
+        |e| is_server_event(e, |f| matches!(f, ServerEvent::SlotsMoved { .. })),
         Demonstration::Reshard,
     ),
-    shown(
+    term_example(
         "importing",
-        |e| fact(e, |f| matches!(f, Fact::SlotHeldForOther { .. })),
+        |e| is_server_event(e, |f| matches!(f, ServerEvent::SlotHeldForOther { .. })),
         Demonstration::Reshard,
     ),
-    shown("reshard", never, Demonstration::Reshard),
+    term_example("reshard", never, Demonstration::Reshard),
     // -- how data is copied
-    shown(
+    term_example(
         "replication",
-        |e| fact(e, |f| matches!(f, Fact::SyncStarted { .. })),
+        |e| is_server_event(e, |f| matches!(f, ServerEvent::SyncStarted { .. })),
         Demonstration::Type("info replication"),
     ),
-    shown(
+    term_example(
         "offset",
-        |e| fact(e, |f| matches!(f, Fact::SyncDone { .. })),
+        |e| is_server_event(e, |f| matches!(f, ServerEvent::SyncDone { .. })),
         Demonstration::Type("info replication"),
     ),
-    shown(
+    term_example(
         "full-resync",
-        |e| fact(e, |f| matches!(f, Fact::FullResync { .. })),
+        |e| is_server_event(e, |f| matches!(f, ServerEvent::FullResync { .. })),
         Demonstration::Type("info replication"),
     ),
-    shown(
+    term_example(
         "backlog",
-        |e| fact(e, |f| matches!(f, Fact::PartialResync { .. })),
+        |e| is_server_event(e, |f| matches!(f, ServerEvent::PartialResync { .. })),
         Demonstration::Type("info replication"),
     ),
-    shown(
+    term_example(
         "replica-migration",
-        |e| fact(e, |f| matches!(f, Fact::Migrating { .. })),
+        |e| is_server_event(e, |f| matches!(f, ServerEvent::Migrating { .. })),
         Demonstration::Type("config get cluster-migration-barrier"),
     ),
     // -- how a server is run
-    shown("node-id", never, Demonstration::Type("cluster myid")),
-    shown("nodes-conf", never, Demonstration::Type("cluster nodes")),
-    shown("published-port", never, Demonstration::Type("docker compose ps")),
-    shown("restart-policy", occurrences::is_restart, Demonstration::Crash),
+    term_example("node-id", never, Demonstration::Type("cluster myid")),
+    term_example("nodes-conf", never, Demonstration::Type("cluster nodes")),
+    term_example("published-port", never, Demonstration::Type("docker compose ps")),
+    term_example("restart-policy", occurrences::is_restart, Demonstration::Crash),
 ];
 
 /// The log filter for a term that no entry shows.
@@ -187,16 +187,16 @@ const fn never(_: &Entry) -> bool {
 
 /// Builds the card of the term that the user opened, if any.
 pub fn card(session: &Session) -> Option<TermCard> {
-    let of = session.page.asked?;
-    let term = find(of.term)?;
+    let occurrence = session.page.open_term?;
+    let term = find(occurrence.term)?;
     let lang = session.page.lang;
-    let says = [term.says(lang), here(session, term).unwrap_or_default()].join(" ");
-    let says = says.trim_end().to_owned();
-    Some(TermCard { of, name: term.name(lang), says, see: see(session, term) })
+    let definition = [term.definition(lang), current_value(session, term).unwrap_or_default()].join(" ");
+    let definition = definition.trim_end().to_owned();
+    Some(TermCard { occurrence, name: term.name(lang), definition, demo: example_button(session, term) })
 }
 
 /// For a term that is a setting, describes its value on the first running server.
-fn here(session: &Session, term: &Term) -> Option<String> {
+fn current_value(session: &Session, term: &Term) -> Option<String> {
     let run = session.run.as_ref()?;
     let config = run.world().nodes().next()?.1.config();
     let id = match (term.id, config.require_full_coverage) {
@@ -205,16 +205,16 @@ fn here(session: &Session, term: &Term) -> Option<String> {
         ("full-coverage", false) => "term-here-covers-not",
         _ => return None,
     };
-    let timeout = with_teller(session, run, |own| own.setting(config.cluster_node_timeout));
+    let timeout = with_narrator(session, run, |own| own.exact_duration(config.cluster_node_timeout));
     Some(text(session.page.lang, id, &[("timeout", timeout.into())]))
 }
 
 /// The card's button: it seeks to the last moment of this run that shows the term, or else demonstrates the term.
-fn see(session: &Session, term: &Term) -> Option<(String, Message)> {
+fn example_button(session: &Session, term: &Term) -> Option<(String, Message)> {
     let run = session.run.as_ref()?;
     let (lang, example) =
         (session.page.lang, EXAMPLES.iter().find(|example| example.id == term.id)?);
-    match run.log().iter().rfind(|entry| (example.seen)(entry)) {
+    match run.log().iter().rfind(|entry| (example.is_example)(entry)) {
         Some(entry) if entry.at < run.zero() => {
             Some((word(lang, "term-go-boot"), Message::Playback(PlaybackMessage::Seek(entry.at))))
         }
@@ -225,7 +225,7 @@ fn see(session: &Session, term: &Term) -> Option<(String, Message)> {
                 Message::Playback(PlaybackMessage::Seek(entry.at)),
             ))
         }
-        None => example.attempt.offer(lang, run),
+        None => example.demonstration.offer(lang, run),
     }
 }
 

@@ -1,15 +1,15 @@
 //! Predicates that recognise the log entries which are examples of a glossary term.
 
-use slotlab_common::model::Fact;
-use slotlab_engine::sim::{Action, Entry, EntryKind, Life, Verdict};
+use slotlab_common::model::ServerEvent;
+use slotlab_engine::sim::{Action, Entry, EntryKind, ContainerEvent, RuleEffect};
 
 /// Whether the entry is a fact of this kind.
-pub(super) fn fact(entry: &Entry, is: fn(&Fact) -> bool) -> bool {
-    entry.fact().is_some_and(is)
+pub(super) fn is_server_event(entry: &Entry, is: fn(&ServerEvent) -> bool) -> bool {
+    entry.server_event().is_some_and(is)
 }
 
 /// Whether the entry is terminal output that contains `text`.
-pub(super) fn printed(entry: &Entry, text: &str) -> bool {
+pub(super) fn is_output_with(entry: &Entry, text: &str) -> bool {
     match &entry.kind {
         EntryKind::Output(output) => {
             output.bytes.windows(text.len()).any(|window| window == text.as_bytes())
@@ -19,14 +19,14 @@ pub(super) fn printed(entry: &Entry, text: &str) -> bool {
 }
 
 /// Whether the entry adds a network rule that drops packets.
-pub(super) fn is_cut(entry: &Entry) -> bool {
-    matches!(&entry.kind, EntryKind::Action(Action::Rule(rule)) if rule.verdict == Verdict::Drop)
+pub(super) fn is_partition(entry: &Entry) -> bool {
+    matches!(&entry.kind, EntryKind::Action(Action::Rule(rule)) if rule.verdict == RuleEffect::Drop)
 }
 
 /// Whether the entry is Docker scheduling the automatic restart of a container.
 pub(super) fn is_restart(entry: &Entry) -> bool {
     matches!(
         entry.kind,
-        EntryKind::Life(Life::RestartPlanned { .. } | Life::NewAddressAssigned { .. })
+        EntryKind::Container(ContainerEvent::RestartPlanned { .. } | ContainerEvent::NewAddressAssigned { .. })
     )
 }

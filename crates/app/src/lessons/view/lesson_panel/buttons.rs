@@ -2,18 +2,18 @@
 
 use super::{Button, PanelBuilder, checks};
 use crate::lessons::view::{assignment, steps};
-use crate::lessons::{ClassMsg, PartPhase};
+use crate::lessons::{LessonsMessage, PartPhase};
 use slotlab_common::i18n::text;
 use slotlab_ui_protocol::msg::{Message, PageMessage};
 use slotlab_ui_protocol::page::Dialog;
-use crate::formats::{Exercise, Piece, Task};
+use crate::formats::{Exercise, ContentBlock, Task};
 
 impl PanelBuilder<'_> {
     pub(super) fn button(&self, id: &str, msg: Message) -> Button {
-        Button::new(self.say(id), msg)
+        Button::new(self.translate(id), msg)
     }
-    fn step_button(&self, id: &str, step: ClassMsg) -> Button {
-        self.button(id, Message::Class(step))
+    fn step_button(&self, id: &str, step: LessonsMessage) -> Button {
+        self.button(id, Message::Lessons(step))
     }
     /// The button after an assigned exercise, which opens the next exercise of the assignment or the hand-in.
     fn hand_in(&self, is_main: bool) -> Button {
@@ -21,10 +21,10 @@ impl PanelBuilder<'_> {
         let next = self.session.next_assigned().map(|(nth, _)| nth);
         assignment::next(self.session, is_main)
             .filter(|_| is_main || self.session.assigned_position() < next)
-            .unwrap_or_else(|| self.step_button("hand-in", ClassMsg::HandIn))
+            .unwrap_or_else(|| self.step_button("hand-in", LessonsMessage::HandIn))
     }
     fn is_last(&self) -> bool {
-        self.at.part + 1 == self.lesson.parts.len() && !self.is_in_course()
+        self.active.part + 1 == self.lesson.parts.len() && !self.is_in_course()
     }
     fn has_seen_hand_in(&self) -> bool {
         self.session.open_attempt().is_some_and(|given| given.was_at_end) && !self.is_in_course()
@@ -34,13 +34,13 @@ impl PanelBuilder<'_> {
         if let Some(next) = steps::next(self.session) {
             return next;
         }
-        match self.lesson.parts.get(self.at.part + 1) {
+        match self.lesson.parts.get(self.active.part + 1) {
             Some(part) => Button::new(
                 text(self.lang, "lesson-next", &[("title", part.title.as_str().into())]),
-                Message::Class(ClassMsg::Next),
+                Message::Lessons(LessonsMessage::Next),
             ),
             None if self.session.open_attempt().is_some() => self.hand_in(true),
-            None => self.step_button("lesson-over", ClassMsg::Next),
+            None => self.step_button("lesson-over", LessonsMessage::Next),
         }
     }
 
@@ -50,35 +50,35 @@ impl PanelBuilder<'_> {
 
     /// The main button, and the others.
     pub(super) fn buttons(&self) -> (Button, Vec<Button>) {
-        match (self.at.stage, &self.part.task) {
-            (PartPhase::Ask { guess }, _) => {
+        match (self.active.phase, &self.part.task) {
+            (PartPhase::Predicting { guess }, _) => {
                 let id = if guess.is_some() { "lesson-run" } else { "lesson-just-watch" };
-                let mut main = self.step_button(id, ClassMsg::Lock);
+                let mut main = self.step_button(id, LessonsMessage::ConfirmPrediction);
                 if let Some(action) =
-                    guess.and(self.session.class.part_view()).and_then(|it| it.action.as_deref())
+                    guess.and(self.session.lessons.part_view()).and_then(|it| it.action.as_deref())
                 {
                     main.label = action.to_owned();
                 }
                 (main, Vec::from_iter(self.has_seen_hand_in().then(|| self.hand_in(false))))
             }
-            (PartPhase::Watch(_), _) => {
-                (self.step_button("lesson-to-end", ClassMsg::End), Vec::new())
+            (PartPhase::Watching(_), _) => {
+                (self.step_button("lesson-to-end", LessonsMessage::SkipToEnd), Vec::new())
             }
-            (PartPhase::Work, Task::Exercise(exercise)) => self.during_exercise(exercise),
-            _ if self.asks_why() => self.during_follow_up(),
+            (PartPhase::Working, Task::Exercise(exercise)) => self.during_exercise(exercise),
+            _ if self.has_open_follow_up() => self.during_follow_up(),
             _ => self.after_task(),
         }
     }
 
     fn during_exercise(&self, exercise: &Exercise) -> (Button, Vec<Button>) {
-        let again = self.step_button("lesson-part-again", ClassMsg::Part(self.at.part));
+        let again = self.step_button("lesson-part-again", LessonsMessage::GoToPart(self.active.part));
         let leave =
             if self.has_seen_hand_in() || self.session.open_attempt().is_some() && self.is_last() {
                 self.hand_in(false)
             } else if self.session.lesson_state().has_result() {
-                Button { label: self.say("pace-next"), ..self.next() }
+                Button { label: self.translate("pace-next"), ..self.next() }
             } else {
-                self.step_button("lesson-skip", ClassMsg::Next)
+                self.step_button("lesson-skip", LessonsMessage::Next)
             };
         let hint = self.hints(exercise).iter().position(|hint| hint.is_next).map(|index| {
             let id = match index {
@@ -86,14 +86,14 @@ impl PanelBuilder<'_> {
                 0 => "lesson-show-hint",
                 _ => "lesson-show-steps",
             };
-            self.step_button(id, ClassMsg::Hint)
+            self.step_button(id, LessonsMessage::Hint)
         });
         let mut all = exercise.goals.iter().chain(&exercise.rules);
         let has_failed =
-            self.session.with_seen(|seen| all.any(|(_, it)| checks::needs_restart(it, seen)));
+            self.session.with_check_context(|seen| all.any(|(_, it)| checks::needs_restart(it, seen)));
         // A mistake has its own button, which undoes only that.
         if has_failed == Some(true) && !self.session.lesson_state().has_mistake()
-            || self.at.error.is_some()
+            || self.active.error.is_some()
         {
             return (again, hint.into_iter().chain([leave]).collect());
         }
@@ -103,9 +103,9 @@ impl PanelBuilder<'_> {
         if has_missed && !state.has_open_goals() {
             return (leave, Vec::from_iter(hint));
         }
-        let is_named = |it: &Piece| matches!(it, Piece::Text(text) if text.contains(&again.label));
-        let may_help = 0 < self.at.hints
-            || self.part.before.iter().any(is_named)
+        let is_named = |it: &ContentBlock| matches!(it, ContentBlock::Text(text) if text.contains(&again.label));
+        let may_help = 0 < self.active.hints
+            || self.part.above_task.iter().any(is_named)
             || self.session.checks().is_some_and(|(_, rules)| rules.contains(&false));
         match hint {
             Some(hint) => (hint, may_help.then_some(again).into_iter().chain([leave]).collect()),
@@ -114,13 +114,13 @@ impl PanelBuilder<'_> {
     }
 
     fn during_follow_up(&self) -> (Button, Vec<Button>) {
-        if !self.session.class.shows_follow_up() {
-            let skip = self.step_button("lesson-skip", ClassMsg::Next);
-            return (self.step_button("lesson-question", ClassMsg::ToWhy), vec![skip]);
+        if !self.session.lessons.shows_follow_up() {
+            let skip = self.step_button("lesson-skip", LessonsMessage::Next);
+            return (self.step_button("lesson-question", LessonsMessage::ScrollToFollowUp), vec![skip]);
         }
-        let main = match self.session.class.screen.selected_answer {
-            Some(answer) => self.step_button("lesson-check-answer", ClassMsg::Why(answer)),
-            None => Button { label: self.say("lesson-choose"), ..Button::default() },
+        let main = match self.session.lessons.screen.selected_answer {
+            Some(answer) => self.step_button("lesson-check-answer", LessonsMessage::AnswerFollowUp(answer)),
+            None => Button { label: self.translate("lesson-choose"), ..Button::default() },
         };
         (main, Vec::new())
     }
@@ -129,11 +129,11 @@ impl PanelBuilder<'_> {
         if self.is_in_course() {
             return (self.next(), Vec::new());
         }
-        let has_returned = self.at.stage == PartPhase::Solved && !self.is_last();
+        let has_returned = self.active.phase == PartPhase::Solved && !self.is_last();
         // A student finds skipped exercises in the hand-in.
-        match self.skipped().filter(|_| self.is_at_end() && self.session.open_attempt().is_none()) {
+        match self.skipped_part().filter(|_| self.is_at_end() && self.session.open_attempt().is_none()) {
             Some(part) => {
-                (self.step_button("lesson-to-skipped", ClassMsg::Part(part)), vec![self.next()])
+                (self.step_button("lesson-to-skipped", LessonsMessage::GoToPart(part)), vec![self.next()])
             }
             None if has_returned && self.has_seen_hand_in() => {
                 (self.hand_in(true), vec![self.next()])

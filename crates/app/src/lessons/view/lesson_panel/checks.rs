@@ -3,7 +3,7 @@
 pub(crate) use crate::lessons::output::shown;
 
 use slotlab_common::i18n::{Arg, Lang, text, word};
-use slotlab_what_if::checks::{CheckContext, Evaluated, Expression, ExpressionType, Predicate, TABLE};
+use slotlab_what_if::checks::{CheckContext, CheckValue, Expression, ExpressionType, CheckFunction, TABLE};
 use std::cmp::Ordering;
 
 /// Why a check does not hold; empty if it does.
@@ -15,7 +15,7 @@ pub(super) fn progress(lang: Lang, check: &Expression, seen: &CheckContext<'_>) 
     if check.holds(seen) {
         return String::new();
     }
-    match check.miss(seen) {
+    match check.failing_comparison(seen) {
         Some((_, value, true)) => {
             text(lang, "lesson-too-long", &[("value", shown(lang, &value).into())])
         }
@@ -26,21 +26,21 @@ pub(super) fn progress(lang: Lang, check: &Expression, seen: &CheckContext<'_>) 
 /// Whether no further action can make a check hold.
 pub(super) fn needs_restart(check: &Expression, seen: &CheckContext<'_>) -> bool {
     check.is_unknown(seen)
-        || matches!(check.miss(seen), Some((.., true)))
+        || matches!(check.failing_comparison(seen), Some((.., true)))
         || is_ruled_out(check, seen)
 }
 
 fn is_ruled_out(check: &Expression, seen: &CheckContext<'_>) -> bool {
     match check {
-        Expression::Join(a, true, b) => is_ruled_out(a, seen) || is_ruled_out(b, seen),
-        Expression::Join(a, false, b) => is_ruled_out(a, seen) && is_ruled_out(b, seen),
+        Expression::Logical(a, true, b) => is_ruled_out(a, seen) || is_ruled_out(b, seen),
+        Expression::Logical(a, false, b) => is_ruled_out(a, seen) && is_ruled_out(b, seen),
         Expression::Not(event) => {
             matches!(**event, Expression::Used(_) | Expression::Answered(_)) && event.holds(seen)
         }
         // A count of past operations, such as lost writes, does not return to zero.
         Expression::Compare(count, [Ordering::Equal], limit) => {
-            matches!(**count, Expression::Call(it, _) if it.reads_history && it.past)
-                && matches!(**limit, Expression::Just(Evaluated::Number(0)))
+            matches!(**count, Expression::Call(it, _) if it.reads_history && it.supports_past)
+                && matches!(**limit, Expression::Literal(CheckValue::Number(0)))
                 && !check.holds(seen)
         }
         Expression::Within(_, span) => {
@@ -56,17 +56,17 @@ fn describe(lang: Lang, check: &Expression, seen: &CheckContext<'_>) -> String {
         text(lang, id, &[("a", name.into()), ("value", yes_or_no(check.holds(seen)))])
     };
     match check {
-        Expression::Just(_) => String::new(),
+        Expression::Literal(_) => String::new(),
         Expression::Call(..) => describe_call(lang, check, seen, None),
         Expression::Answered(reply) => event("progress-answered", reply),
         Expression::Used(method) => {
             event("progress-used", &text(lang, "progress-method", &[("a", method.as_str().into())]))
         }
         Expression::Within(_, span) if is_ruled_out(check, seen) => {
-            text(lang, "progress-late", &[("value", shown(lang, &Evaluated::Span(*span)).into())])
+            text(lang, "progress-late", &[("value", shown(lang, &CheckValue::Duration(*span)).into())])
         }
         Expression::Not(inner) | Expression::Within(inner, _) => describe(lang, inner, seen),
-        Expression::Join(a, _, b) => {
+        Expression::Logical(a, _, b) => {
             describe(lang, if a.holds(seen) == check.holds(seen) { a } else { b }, seen)
         }
         Expression::Compare(a, orders, b) => match &**a {
@@ -75,7 +75,7 @@ fn describe(lang: Lang, check: &Expression, seen: &CheckContext<'_>) -> String {
             {
                 // The other side of a key's value is often the answer that the student has to find.
                 let reads_key = a
-                    .terms()
+                    .subexpressions()
                     .iter()
                     .any(|it| matches!(it, Expression::Call(word, _) if word.name == "value"));
                 let other = (!reads_key).then_some(b);
@@ -84,13 +84,13 @@ fn describe(lang: Lang, check: &Expression, seen: &CheckContext<'_>) -> String {
             Expression::Call(..) => {
                 describe_call(lang, a, seen, target(&a.value(seen), orders, &b.value(seen)))
             }
-            Expression::Just(_) => describe(lang, b, seen),
+            Expression::Literal(_) => describe(lang, b, seen),
             _ => describe(lang, a, seen),
         },
     }
 }
 
-fn is_calculation(predicate: &Predicate) -> bool {
+fn is_calculation(predicate: &CheckFunction) -> bool {
     TABLE.iter().all(|row| row.name != predicate.name)
 }
 
@@ -111,7 +111,7 @@ fn describe_call(
             let arguments: Vec<_> = operands.iter().map(|it| it.value(seen)).collect();
             fact(lang, predicate, &arguments, &value, target)
         }
-        (None, Some(Expression::Just(Evaluated::Text(name)))) if !call.is_computed() => {
+        (None, Some(Expression::Literal(CheckValue::Text(name)))) if !call.is_computed() => {
             let exists = seen.names().iter().any(|(_, it)| it == name);
             let id = if exists { "progress-no-value" } else { "progress-no-node" };
             text(lang, id, &[("a", name.as_str().into())])
@@ -125,21 +125,21 @@ fn joined(facts: impl Iterator<Item = String>) -> String {
 }
 
 /// The count that a value still has to rise to.
-fn target(value: &Evaluated, orders: &[Ordering], bound: &Evaluated) -> Option<i64> {
-    let (Evaluated::Number(value), Evaluated::Number(bound)) = (value, bound) else { return None };
+fn target(value: &CheckValue, orders: &[Ordering], bound: &CheckValue) -> Option<i64> {
+    let (CheckValue::Number(value), CheckValue::Number(bound)) = (value, bound) else { return None };
     let least = bound.saturating_add(i64::from(!orders.contains(&Ordering::Equal)));
     (!orders.contains(&Ordering::Less) && *value < least).then_some(least)
 }
 
 fn fact(
     lang: Lang,
-    predicate: &Predicate,
-    args: &[Evaluated],
-    value: &Evaluated,
+    predicate: &CheckFunction,
+    args: &[CheckValue],
+    value: &CheckValue,
     target: Option<i64>,
 ) -> String {
-    let subject = |(kind, arg): (&ExpressionType, &Evaluated)| match (kind, arg) {
-        (ExpressionType::Place, Evaluated::Number(slot)) => {
+    let subject = |(kind, arg): (&ExpressionType, &CheckValue)| match (kind, arg) {
+        (ExpressionType::KeyOrSlot, CheckValue::Number(slot)) => {
             text(lang, "progress-slot", &[("n", slot.to_string().into())]).into()
         }
         _ => Arg::from(shown(lang, arg)),
@@ -147,10 +147,10 @@ fn fact(
     let mut all: Vec<_> =
         ["a", "b"].into_iter().zip(predicate.args.iter().zip(args).map(subject)).collect();
     all.push(match value {
-        Evaluated::Truth(holds) => ("value", yes_or_no(*holds)),
+        CheckValue::Bool(holds) => ("value", yes_or_no(*holds)),
         _ => ("value", shown(lang, value).into()),
     });
-    if let Evaluated::Number(count) = *value {
+    if let CheckValue::Number(count) = *value {
         let id = if target.is_some() { "progress-count-of" } else { "progress-count" };
         let last = target.unwrap_or(count);
         let counts = [("n", count.to_string().into()), ("of", last.to_string().into())];

@@ -5,7 +5,7 @@ use slotlab_client_tools::client::ClientConfig;
 use slotlab_client_tools::client::snippet::snippets;
 use slotlab_common::i18n::{Lang, text};
 use slotlab_ui_protocol::msg::{Message, ShareMessage};
-use slotlab_ui_protocol::view::class::PieceView;
+use slotlab_ui_protocol::view::class::BlockView;
 use slotlab_ui_protocol::view::rich::Rich;
 use slotlab_engine::sim::Place;
 use crate::formats::{ClientLine, LessonLine};
@@ -30,32 +30,32 @@ pub(super) fn label(lang: Lang, line: &ClientLine) -> Option<String> {
 }
 
 /// The options that the application has now, if one of these lines set them.
-pub(super) fn in_use(session: &Session, lines: &[LessonLine]) -> Option<PieceView> {
+pub(super) fn in_use(session: &Session, lines: &[LessonLine]) -> Option<BlockView> {
     let running =
         ClientLine::Application(session.run.as_ref()?.world().applications().last()?.config);
     let line = lines.iter().filter_map(ClientLine::of).find(|line| *line == running)?;
-    Some(PieceView::Output(vec![label(session.page.lang, &line)?]))
+    Some(BlockView::Output(vec![label(session.page.lang, &line)?]))
 }
 
 /// Each snippet of a configuration, with a caption and a button that copies it.
 #[inline(never)]
-pub(super) fn settings(session: &Session, config: &ClientConfig) -> Vec<PieceView> {
+pub(super) fn settings(session: &Session, config: &ClientConfig) -> Vec<BlockView> {
     let (lang, Some(run)) = (session.page.lang, &session.run) else { return Vec::new() };
-    let address = |ix| run.world().door_from(Place::Host, ix).to_string();
+    let address = |ix| run.world().entry_address(Place::Host, ix).to_string();
     let seeds: Vec<String> =
         run.shown_servers().iter().take(SEEDS).map(|ix| address(*ix)).collect();
     let notes = slotlab_client_tools::client::snippet::notes::notes(lang, config);
-    let mut pieces: Vec<_> = notes.iter().map(|note| PieceView::Text(Rich::marked(note))).collect();
+    let mut pieces: Vec<_> = notes.iter().map(|note| BlockView::Text(Rich::from_markup(note))).collect();
     for snippet in snippets(config, &seeds) {
         let args = [("title", snippet.title.into())];
         let caption = if snippet.was_run { "lesson-snippet" } else { "lesson-snippet-not-run" };
-        pieces.push(PieceView::Text(Rich::marked(&text(lang, caption, &args))));
-        pieces.push(PieceView::Output(snippet.code.lines().map(str::to_owned).collect()));
+        pieces.push(BlockView::Text(Rich::from_markup(&text(lang, caption, &args))));
+        pieces.push(BlockView::Output(snippet.code.lines().map(str::to_owned).collect()));
         let copy = (
             text(lang, "lesson-snippet-copy", &args),
             Some(Message::Share(ShareMessage::Copy(snippet.code))),
         );
-        pieces.push(PieceView::Do(vec![copy]));
+        pieces.push(BlockView::Commands(vec![copy]));
     }
     pieces
 }

@@ -13,14 +13,14 @@ mod questions;
 pub(crate) mod screen;
 
 use slotlab_ui_protocol::view::button::Button;
-pub use slotlab_ui_protocol::view::class::{CheckView, ClassView, Hint, PartMark, TaskView};
+pub use slotlab_ui_protocol::view::class::{CheckView, LessonPartView, Hint, PartMark, TaskView};
 
 pub use moments::MomentLink;
-pub use presentation::CountedChoice;
-pub use prose::PieceView;
+pub use presentation::PollChoice;
+pub use prose::BlockView;
 
 use crate::Session;
-use crate::lessons::{ActiveLesson, ClassMsg, PartPhase, When};
+use crate::lessons::{ActiveLesson, LessonsMessage, PartPhase, ValuesAt};
 use slotlab_common::i18n::{Arg, Lang, text, word};
 use slotlab_ui_protocol::msg::Message;
 use slotlab_ui_protocol::view::rich::Rich;
@@ -31,55 +31,55 @@ use crate::formats::{CHAPTERS, ClientLine, Exercise, Lesson, LessonLine, Part, T
 use prose::Prose;
 
 /// Builds the panel, if a lesson is open.
-pub fn draw(session: &Session) -> Option<ClassView> {
+pub fn draw(session: &Session) -> Option<LessonPartView> {
     let builder = PanelBuilder::new(session)?;
     let mut view = for_learner(&builder)?;
-    if let Some(presentation) = &session.class.presentation {
+    if let Some(presentation) = &session.lessons.presentation {
         builder.present(presentation, &mut view);
     }
     Some(view)
 }
 
-fn for_learner(view: &PanelBuilder<'_>) -> Option<ClassView> {
-    let PanelBuilder { session, lesson, at, part, .. } = *view;
-    let (main, side) = view.buttons();
-    let is_watching = matches!(at.stage, PartPhase::Watch(_));
+fn for_learner(view: &PanelBuilder<'_>) -> Option<LessonPartView> {
+    let PanelBuilder { session, lesson, active, part, .. } = *view;
+    let (main, secondary_buttons) = view.buttons();
+    let is_watching = matches!(active.phase, PartPhase::Watching(_));
     let over =
-        (at.stage.is_over() || at.result.is_some() && !is_watching) && at.presented.is_none();
+        (active.phase.is_finished() || active.result.is_some() && !is_watching) && active.presented.is_none();
     let after = view.result_prose();
     let body = view.body();
-    let mut before = view.prose(When::Begin).pieces(&part.before, at.why);
-    let mut labels = session.class.part_view()?.buttons.iter().map(String::as_str);
+    let mut before = view.prose(ValuesAt::PartStart).pieces(&part.above_task, active.follow_up_answer);
+    let mut labels = session.lessons.part_view()?.buttons.iter().map(String::as_str);
     prose::label_buttons(&mut before, &mut labels);
-    if part.begin.contains(&LessonLine::Again)
+    if part.setup.contains(&LessonLine::Restart)
         && !view.is_in_course()
-        && at.presented.is_none()
-        && !session.class.part_view()?.hides(Detail::Roles)
+        && active.presented.is_none()
+        && !session.lessons.part_view()?.hides(Detail::Roles)
     {
-        before.insert(0, PieceView::Text(Rich::marked(&view.say("lesson-anew"))));
+        before.insert(0, BlockView::Text(Rich::from_markup(&view.translate("lesson-anew"))));
     }
-    let mut after = if over { after.pieces(&part.after, at.why) } else { Vec::new() };
+    let mut after = if over { after.pieces(&part.after_task, active.follow_up_answer) } else { Vec::new() };
     prose::label_buttons(&mut after, &mut labels);
-    if !session.class.shows_follow_up() && part.rule.is_none() {
+    if !session.lessons.shows_follow_up() && part.rule.is_none() {
         moments::append_evidence(&mut after, &body);
-    } else if over && part.after.is_empty() {
+    } else if over && part.after_task.is_empty() {
         after.extend(moments::outage_cause(session));
     }
     let is_alone = session.open_attempt().is_none()
-        && at.presented.is_none()
+        && active.presented.is_none()
         && !view.is_in_course()
         && lesson.challenge.is_none();
-    if over && is_alone && view.is_at_end() && !view.asks_why() {
-        let id = if view.skipped().is_some() { "lesson-end-skipped" } else { "lesson-end" };
-        after.push(PieceView::Text(Rich::marked(&view.say(id))));
+    if over && is_alone && view.is_at_end() && !view.has_open_follow_up() {
+        let id = if view.skipped_part().is_some() { "lesson-end-skipped" } else { "lesson-end" };
+        after.push(BlockView::Text(Rich::from_markup(&view.translate(id))));
     }
-    let known = session.class.progress.of(&lesson.id);
+    let known = session.lessons.progress.of(&lesson.id);
     let is_known = known.is_some_and(|own| own.done && own.unsolved.is_empty());
-    if is_known && is_alone && at.part == 0 {
-        before.insert(0, PieceView::Text(Rich::marked(&view.say("lesson-known"))));
+    if is_known && is_alone && active.part == 0 {
+        before.insert(0, BlockView::Text(Rich::from_markup(&view.translate("lesson-known"))));
     }
-    Some(ClassView {
-        place: view.place(),
+    Some(LessonPartView {
+        position: view.part_heading(),
         lesson: lesson.title.clone(),
         title: part.title.clone(),
         parts: view.parts(),
@@ -87,21 +87,21 @@ fn for_learner(view: &PanelBuilder<'_>) -> Option<ClassView> {
         after,
         status: view.status(&body),
         body,
-        main: Some(main),
-        side,
-        back: view.back(),
+        main_button: Some(main),
+        secondary_buttons,
+        back_button: view.back(),
         assignment: super::assignment::nav(session),
         warnings: super::attempt_warnings::for_exercise(session),
     })
 }
 
 /// A sentence of a lesson, with the values at the cursor.
-pub(crate) fn filled(session: &Session, text: &str) -> Rich {
-    Prose { session, when: When::Now, is_result: false }.rich(text)
+pub(crate) fn interpolate(session: &Session, text: &str) -> Rich {
+    Prose { session, values_at: ValuesAt::Now, is_result: false }.rich(text)
 }
 
 /// A sentence that explains the open part's result.
-pub(crate) fn filled_result(session: &Session, text: &str) -> Rich {
+pub(crate) fn interpolate_result(session: &Session, text: &str) -> Rich {
     PanelBuilder::new(session).map(|it| it.result_prose().rich(text)).unwrap_or_default()
 }
 
@@ -110,44 +110,44 @@ struct PanelBuilder<'a> {
     session: &'a Session,
     lang: Lang,
     lesson: &'a Lesson,
-    at: &'a ActiveLesson,
+    active: &'a ActiveLesson,
     part: &'a Part,
 }
 
 impl PanelBuilder<'_> {
     fn new(session: &Session) -> Option<PanelBuilder<'_>> {
-        let (lesson, at) = session.class.open_lesson()?;
+        let (lesson, active) = session.lessons.open_lesson()?;
         Some(PanelBuilder {
             session,
             lang: session.page.lang,
             lesson,
-            at,
-            part: lesson.parts.get(at.part)?,
+            active,
+            part: lesson.parts.get(active.part)?,
         })
     }
     fn is_in_course(&self) -> bool {
-        self.session.class.course_step().is_some()
+        self.session.lessons.course_step().is_some()
     }
-    fn say(&self, id: &str) -> String {
+    fn translate(&self, id: &str) -> String {
         word(self.lang, id)
     }
     /// A renderer for lesson text that takes its values from the moment `when`.
-    fn prose(&self, when: When) -> Prose<'_> {
-        Prose { session: self.session, when, is_result: false }
+    fn prose(&self, values_at: ValuesAt) -> Prose<'_> {
+        Prose { session: self.session, values_at, is_result: false }
     }
     fn result_prose(&self) -> Prose<'_> {
-        let when = if let PartPhase::Seen(it) = self.at.stage { When::End(it) } else { When::Now };
-        Prose { session: self.session, when, is_result: true }
+        let values_at = if let PartPhase::Watched(it) = self.active.phase { ValuesAt::End(it) } else { ValuesAt::Now };
+        Prose { session: self.session, values_at, is_result: true }
     }
     fn rich(&self, text: &str) -> Rich {
-        self.prose(When::Begin).rich(text)
+        self.prose(ValuesAt::PartStart).rich(text)
     }
 
-    fn place(&self) -> String {
+    fn part_heading(&self) -> String {
         if let Some(given) = self.session.open_attempt() {
-            return super::hand_in::place(self.session, given);
+            return super::hand_in::part_heading(self.session, given);
         }
-        let class = &self.session.class;
+        let class = &self.session.lessons;
         let lessons: Vec<_> = class.listed().filter(|it| it.1.challenge.is_none()).collect();
         let Some(nth) = lessons.iter().position(|it| it.1.id == self.lesson.id) else {
             return chapter(self.lang, self.lesson.chapter);
@@ -164,9 +164,9 @@ impl PanelBuilder<'_> {
     fn parts(&self) -> Vec<PartMark> {
         let (all, behind) = (self.lesson.parts.iter().enumerate(), self.session.parts_passed());
         all.map(|(nth, part)| {
-            let is_current = nth == self.at.part;
-            let is_behind = nth < behind && !is_current;
-            let is_skipped = is_behind && self.session.has_skipped(nth);
+            let is_current = nth == self.active.part;
+            let is_visited = nth < behind && !is_current;
+            let is_skipped = is_visited && self.session.has_skipped(nth);
             let title = part.title.as_str();
             PartMark {
                 title: if is_skipped {
@@ -175,9 +175,9 @@ impl PanelBuilder<'_> {
                     title.to_owned()
                 },
                 is_current,
-                is_behind,
+                is_visited,
                 is_skipped,
-                to: (nth <= behind && !is_current).then_some(Message::Class(ClassMsg::Part(nth))),
+                message: (nth <= behind && !is_current).then_some(Message::Lessons(LessonsMessage::GoToPart(nth))),
             }
         })
         .collect()
@@ -187,32 +187,32 @@ impl PanelBuilder<'_> {
         let Task::Predict(predict) = &self.part.task else { return Rich::default() };
         match choice.and_then(|nth| predict.choices.get(nth)) {
             Some((text, _)) => self.rich(text),
-            None => Rich::marked(&self.say(none)),
+            None => Rich::from_markup(&self.translate(none)),
         }
     }
     fn body(&self) -> TaskView {
-        if let (Task::Predict(predict), Some(presented)) = (&self.part.task, &self.at.presented) {
-            return self.counted(presented, predict);
+        if let (Task::Predict(predict), Some(presented)) = (&self.part.task, &self.active.presented) {
+            return self.prediction_with_votes(presented, predict);
         }
-        match (&self.part.task, self.at.stage) {
-            (Task::Predict(predict), PartPhase::Ask { guess }) => {
+        match (&self.part.task, self.active.phase) {
+            (Task::Predict(predict), PartPhase::Predicting { guess }) => {
                 let choices = predict.choices.iter().enumerate();
-                TaskView::Ask {
+                TaskView::Predict {
                     question: self.rich(&predict.question),
                     choices: choices
                         .map(|(nth, (text, _))| (self.rich(text), guess == Some(nth)))
                         .collect(),
                 }
             }
-            (Task::Predict(predict), PartPhase::Watch(seeing)) => TaskView::Watch {
+            (Task::Predict(predict), PartPhase::Watching(seeing)) => TaskView::Watch {
                 question: self.rich(&predict.question),
                 guess: self.choice(seeing.guess, "lesson-no-guess"),
             },
-            (Task::Predict(_), PartPhase::Seen(seeing)) => {
+            (Task::Predict(_), PartPhase::Watched(seeing)) => {
                 let (moments, cause) = moments::draw(self.session, &seeing);
-                TaskView::Seen {
+                TaskView::Outcome {
                     guess: self.choice(seeing.guess, "lesson-no-guess"),
-                    happened: self.choice(seeing.happened, "lesson-other"),
+                    happened: self.choice(seeing.outcome, "lesson-other"),
                     moments,
                     cause,
                 }
@@ -229,14 +229,14 @@ impl PanelBuilder<'_> {
             move |((text, ask), holds): (&(String, slotlab_what_if::checks::Expression), bool)| CheckView {
                 text: self.rich(text),
                 holds,
-                says: self.say(if holds { yes } else { no }),
-                miss: if has_figures { self.prose(When::Now).miss(ask) } else { String::new() },
+                status: self.translate(if holds { yes } else { no }),
+                current_value: if has_figures { self.prose(ValuesAt::Now).check_progress(ask) } else { String::new() },
             }
         };
         // Once the task is solved, its goals stay reached wherever the cursor moves.
         let goals = exercise.goals.iter().zip(goals.into_iter().map(|holds| holds || solved));
         let rules = exercise.rules.iter().zip(rules);
-        TaskView::Work {
+        TaskView::Exercise {
             goals: goals.map(check("lesson-reached", "lesson-not-yet")).collect(),
             rules: rules.map(check("lesson-so-far", "lesson-broken")).collect(),
             hints: self.hints(exercise),
@@ -246,59 +246,59 @@ impl PanelBuilder<'_> {
     /// The hints in the order in which they open: the idea, the steps, and the solution.
     fn hints(&self, exercise: &Exercise) -> Vec<Hint> {
         let names = ["lesson-idea", "lesson-way"];
-        let mut hints: Vec<(&str, Vec<PieceView>)> = Vec::new();
-        for (name, says) in names.iter().zip(&exercise.hints) {
-            hints.push((name, vec![PieceView::Text(self.rich(says))]));
+        let mut hints: Vec<(&str, Vec<BlockView>)> = Vec::new();
+        for (name, description) in names.iter().zip(&exercise.hints) {
+            hints.push((name, vec![BlockView::Text(self.rich(description))]));
         }
         let lines = Some(&exercise.solution).filter(|lines| !lines.is_empty());
-        let mut solution = Vec::from_iter(lines.map(|lines| self.prose(When::Now).lines(lines)));
+        let mut solution = Vec::from_iter(lines.map(|lines| self.prose(ValuesAt::Now).lines(lines)));
         solution.extend(self.right_answers());
         if !solution.is_empty() && !self.session.lesson_state().withholds_solutions() {
             hints.push(("lesson-answer", solution));
         }
-        let open = self.at.hints;
+        let open = self.active.hints;
         hints
             .into_iter()
             .enumerate()
-            .map(|(nth, (name, says))| Hint {
-                title: self.say(name),
-                says: (nth < open).then_some(says),
+            .map(|(nth, (name, description))| Hint {
+                title: self.translate(name),
+                content: (nth < open).then_some(description),
                 is_next: nth == open,
             })
             .collect()
     }
 
     /// The first other part whose exercise was left unsolved.
-    fn skipped(&self) -> Option<usize> {
-        let mut behind = (0..self.session.parts_passed()).filter(|nth| *nth != self.at.part);
+    fn skipped_part(&self) -> Option<usize> {
+        let mut behind = (0..self.session.parts_passed()).filter(|nth| *nth != self.active.part);
         behind.find(|nth| self.session.has_skipped(*nth))
     }
     /// Whether no new part remains: this is the last part, or a solved exercise that the learner returned to from the
     /// end.
     fn is_at_end(&self) -> bool {
         let all = self.lesson.parts.len();
-        let is_made_up = self.at.stage == PartPhase::Solved && self.session.parts_passed() == all;
-        self.at.part + 1 == all || is_made_up
+        let is_made_up = self.active.phase == PartPhase::Solved && self.session.parts_passed() == all;
+        self.active.part + 1 == all || is_made_up
     }
     /// Whether there is a question about the cause that was not answered.
-    fn asks_why(&self) -> bool {
-        self.session.class.pending_follow_up().is_some()
+    fn has_open_follow_up(&self) -> bool {
+        self.session.lessons.pending_follow_up().is_some()
     }
     fn status(&self, body: &TaskView) -> String {
         match body {
-            TaskView::Seen { guess, happened, .. } => {
+            TaskView::Outcome { prediction, outcome, .. } => {
                 let args =
-                    [("guess", guess.to_text().into()), ("happened", happened.to_text().into())];
+                    [("guess", prediction.to_text().into()), ("happened", outcome.to_text().into())];
                 text(self.lang, "lesson-spoken", &args)
             }
-            TaskView::Work { solved: true, .. } => self.say("lesson-solved"),
-            TaskView::Work { goals, .. } => {
+            TaskView::Exercise { solved: true, .. } => self.translate("lesson-solved"),
+            TaskView::Exercise { goals, .. } => {
                 let reached = goals.iter().filter(|goal| goal.holds);
                 let titles: Vec<String> = reached.map(|goal| goal.text.to_text()).collect();
                 if titles.is_empty() {
                     String::new()
                 } else {
-                    format!("{}: {}", self.say("lesson-reached"), titles.join(", "))
+                    format!("{}: {}", self.translate("lesson-reached"), titles.join(", "))
                 }
             }
             _ => String::new(),
@@ -327,22 +327,22 @@ pub(crate) fn line(lang: Lang, line: &LessonLine) -> (String, bool) {
     if let Some(label) = ClientLine::of(line).and_then(|line| clients::label(lang, &line)) {
         return (label, true);
     }
-    if let LessonLine::Do(text) = line
+    if let LessonLine::Directive(text) = line
         && let Ok(Some(line)) = NodeLine::parse(0, text)
     {
         return (node_line_label(lang, line), true);
     }
     match line {
-        LessonLine::Do(line) if what_if_tool(line).is_some() => (word(lang, "what-if-open"), true),
-        LessonLine::Do(line) if line == crate::formats::EXPORT_LINE => {
+        LessonLine::Directive(line) if what_if_tool(line).is_some() => (word(lang, "what-if-open"), true),
+        LessonLine::Directive(line) if line == crate::formats::EXPORT_LINE => {
             (word(lang, "build-download"), true)
         }
-        LessonLine::Type(line) | LessonLine::Do(line) => (line.clone(), true),
+        LessonLine::Type(line) | LessonLine::Directive(line) => (line.clone(), true),
         LessonLine::Wait(span) => {
             let seconds = format!("{}", span.div_ceil(1_000_000));
             (text(lang, "lesson-wait", &[("n", seconds.into())]), false)
         }
-        LessonLine::Again => (word(lang, "lesson-again"), true),
+        LessonLine::Restart => (word(lang, "lesson-again"), true),
         LessonLine::Application => ("application".into(), true),
     }
 }

@@ -2,21 +2,21 @@
 
 pub use slotlab_ui_protocol::view::class::MomentLink;
 
-use super::{PieceView, Rich, TaskView};
+use super::{BlockView, Rich, TaskView};
 use crate::Session;
 use crate::lessons::PredictionRun;
 use crate::lessons::moments::{self, RunMoment};
-use crate::simulation::console::view::plain;
-use crate::simulation::narration::view::narrator::with_teller;
+use crate::simulation::console::view::strip_ansi;
+use crate::simulation::narration::view::narrator::with_narrator;
 use crate::simulation::narration::view::outage;
 use crate::simulation::playback::view::time_format::row;
-use slotlab_engine::diagnosis::Wording;
+use slotlab_engine::diagnosis::DiagnosisFormatter;
 use slotlab_common::primitives::Time;
 use slotlab_ui_protocol::msg::{Message, PlaybackMessage};
 
 /// Returns the moments of a prediction's run, and the reason why the cluster stays down, if it does.
 pub(super) fn draw(session: &Session, seeing: &PredictionRun) -> (Vec<MomentLink>, String) {
-    last(session, seeing, seeing.end, moments::MAX)
+    last(session, seeing, seeing.end, moments::MAX_MOMENTS)
 }
 
 /// Like `draw`, but limited to the last `count` moments up to `end`.
@@ -28,13 +28,13 @@ pub(super) fn last(
 ) -> (Vec<MomentLink>, String) {
     let Some(run) = &session.run else { return Default::default() };
     let all = moments::of(session.lesson_state(), seeing).into_iter().filter(|it| it.0 <= end);
-    let mut found: Vec<(Time, String, bool)> = with_teller(session, run, |teller| {
+    let mut found: Vec<(Time, String, bool)> = with_narrator(session, run, |narrator| {
         all.map(|(at, moment)| match moment {
             RunMoment::Chapter(story, index) => {
-                (at, teller.chapter(&story, &story.chapters[index]).title, false)
+                (at, narrator.chapter(&story, &story.chapters[index]).title, false)
             }
             RunMoment::Command(text) => {
-                (at, text.lines().map(plain).collect::<Vec<_>>().join("\n"), true)
+                (at, text.lines().map(strip_ansi).collect::<Vec<_>>().join("\n"), true)
             }
         })
         .collect()
@@ -57,28 +57,28 @@ pub(super) fn last(
                 is_current: last == Some(nth) && now < seeing.end,
             }
         });
-    let cause = outage::cause(session.page.lang, run).filter(|_| !session.class.hides_replicas());
+    let cause = outage::cause(session.page.lang, run).filter(|_| !session.lessons.hides_replicas());
     (moments.collect(), cause.unwrap_or_default())
 }
 
 /// Adds why the cluster stays down unless the part explains its result, and the commands unless it shows output.
-pub(super) fn append_evidence(text: &mut Vec<PieceView>, task: &TaskView) {
-    let TaskView::Seen { moments, cause, .. } = task else { return };
-    if !cause.is_empty() && !text.iter().any(|it| matches!(it, PieceView::Text(_))) {
-        text.push(PieceView::Text(Rich::marked(cause)));
+pub(super) fn append_evidence(text: &mut Vec<BlockView>, task: &TaskView) {
+    let TaskView::Outcome { moments, cause, .. } = task else { return };
+    if !cause.is_empty() && !text.iter().any(|it| matches!(it, BlockView::Text(_))) {
+        text.push(BlockView::Text(Rich::from_markup(cause)));
     }
     let commands: Vec<String> =
         moments.iter().filter(|it| it.is_code).map(|it| format!("> {}", it.text)).collect();
-    if !commands.is_empty() && !text.iter().any(|it| matches!(it, PieceView::Output(_))) {
-        text.push(PieceView::Output(commands));
+    if !commands.is_empty() && !text.iter().any(|it| matches!(it, BlockView::Output(_))) {
+        text.push(BlockView::Output(commands));
     }
 }
 
 /// The result of a step that has no text for it: why the cluster that the learner has broken stays down.
-pub(super) fn outage_cause(session: &Session) -> Option<PieceView> {
+pub(super) fn outage_cause(session: &Session) -> Option<BlockView> {
     let (lang, run) = (session.page.lang, session.run.as_ref()?);
-    let (diagnosis, wording) = (run.diagnosis(), Wording { lang, name: &|ix| run.name_of(ix) });
+    let (diagnosis, wording) = (run.diagnosis(), DiagnosisFormatter { lang, name: &|ix| run.name_of(ix) });
     let cause = diagnosis.causes().next().filter(|_| diagnosis.is_down)?;
-    let says = format!("{}. {}", wording.title(cause), outage::cause_text(wording, run, cause));
-    Some(PieceView::Text(Rich::of(&says)))
+    let description = format!("{}. {}", wording.title(cause), outage::cause_text(wording, run, cause));
+    Some(BlockView::Text(Rich::of(&description)))
 }

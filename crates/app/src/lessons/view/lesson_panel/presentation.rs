@@ -1,9 +1,9 @@
 //! Adapts the lesson panel for presenting. It shows one item at a time, so that large text fits and nothing is revealed
 //! early.
 
-pub use slotlab_ui_protocol::view::class::CountedChoice;
+pub use slotlab_ui_protocol::view::class::PollChoice;
 
-use super::{Button, ClassView, PanelBuilder, PieceView, TaskView, moments, prose};
+use super::{Button, LessonPartView, PanelBuilder, BlockView, TaskView, moments, prose};
 use crate::Session;
 use crate::lessons::controls::view::command as real_commands;
 use crate::lessons::design::view::board;
@@ -12,30 +12,30 @@ use crate::lessons::presentation::Presentation;
 use crate::lessons::presentation::press::{Press, Reveal, is_wait};
 use crate::lessons::presentation::saved::{Cursor, Round};
 use crate::lessons::view::slides;
-use crate::lessons::{ClassMsg, PartPhase, Presented};
+use crate::lessons::{LessonsMessage, PartPhase, Presented};
 use slotlab_what_if::design::Design;
 use slotlab_common::i18n::{Arg, Lang, text};
 use slotlab_client_tools::key_set::display_name;
 use slotlab_common::model::key_workload::Traffic;
 use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::lesson::LessonMsg;
+use slotlab_ui_protocol::msg::lesson::LessonScreenMessage;
 use slotlab_ui_protocol::view::rich::{Rich, RichPiece};
 use crate::formats::data_line::DataLine;
-use crate::formats::{Exercise, LessonLine, Predict, TEST_LINE, Task, design_blocks};
+use crate::formats::{Exercise, LessonLine, Prediction, TEST_LINE, Task, design_blocks};
 
 /// How many moments of a run are listed at once.
 const MAX_MOMENTS: usize = 3;
 
 /// The message for a presenter remote's Next or Back button, during a presentation.
-pub fn turn(session: &Session, forward: bool) -> Option<Message> {
-    session.class.presented()?;
-    Some(if forward { LessonMsg::PresentNext } else { LessonMsg::PresentBack }.into())
+pub fn remote_message(session: &Session, forward: bool) -> Option<Message> {
+    session.lessons.presented()?;
+    Some(if forward { LessonScreenMessage::PresentNext } else { LessonScreenMessage::PresentBack }.into())
 }
 
 impl PanelBuilder<'_> {
     /// Reduces a learner's screen to what the class sees now.
     #[inline(never)]
-    pub(super) fn present(&self, presentation: &Presentation, view: &mut ClassView) {
+    pub(super) fn present(&self, presentation: &Presentation, view: &mut LessonPartView) {
         let state = self.session.lesson_state();
         let Some(cursor) = state.cursor() else {
             return;
@@ -47,84 +47,84 @@ impl PanelBuilder<'_> {
                 "lesson-next",
                 &[("title", slides::title(self.lang, &presentation.deck, slide).into())],
             ),
-            None => self.say("lesson-over"),
+            None => self.translate("lesson-over"),
         };
         let press = state.next_press().filter(|_| is_step).and_then(|it| self.press_label(&it));
-        view.side = Vec::from_iter(
-            press.as_ref().map(|_| self.button("present-skip", Message::Class(ClassMsg::Next))),
+        view.secondary_buttons = Vec::from_iter(
+            press.as_ref().map(|_| self.button("present-skip", Message::Lessons(LessonsMessage::Next))),
         );
-        view.main = (is_step || index + 1 < presentation.deck.slides.len())
-            .then(|| Button::new(press.unwrap_or(next), LessonMsg::PresentNext));
-        view.back = (0 < index || is_step && state.previous_cursor().is_some())
-            .then(|| self.button("present-back", LessonMsg::PresentBack.into()));
+        view.main_button = (is_step || index + 1 < presentation.deck.slides.len())
+            .then(|| Button::new(press.unwrap_or(next), LessonScreenMessage::PresentNext));
+        view.back_button = (0 < index || is_step && state.previous_cursor().is_some())
+            .then(|| self.button("present-back", LessonScreenMessage::PresentBack.into()));
         view.after = self.explanation().unwrap_or_default();
         if !matches!(cursor, Cursor::Vote(_) | Cursor::Work { hints: 0, .. }) {
             view.before.clear();
         }
-        if let (TaskView::Work { hints, .. }, Task::Exercise(exercise)) =
+        if let (TaskView::Exercise { hints, .. }, Task::Exercise(exercise)) =
             (&mut view.body, &self.part.task)
         {
-            hints.iter_mut().take(self.at.hints.saturating_sub(1)).for_each(|it| it.says = None);
+            hints.iter_mut().take(self.active.hints.saturating_sub(1)).for_each(|it| it.content = None);
             if let Some(solution) =
-                hints.get_mut(exercise.hints_before_solution()).and_then(|it| it.says.as_mut())
+                hints.get_mut(exercise.hints_before_solution()).and_then(|it| it.content.as_mut())
             {
                 *solution = Vec::from_iter(self.solution_line(exercise));
             }
         }
     }
 
-    fn explanation(&self) -> Option<Vec<PieceView>> {
+    fn explanation(&self) -> Option<Vec<BlockView>> {
         let range = self.session.lesson_state().shown_text()?;
-        let pieces = [&self.part.before[..], &self.part.after].concat();
+        let pieces = [&self.part.above_task[..], &self.part.after_task].concat();
         let prose = self.result_prose();
-        let mut labels = self.session.class.part_view()?.buttons.iter().map(String::as_str);
+        let mut labels = self.session.lessons.part_view()?.buttons.iter().map(String::as_str);
         prose::label_buttons(&mut prose.pieces(&pieces[..range.start], None), &mut labels);
         let mut shown = prose.pieces(&pieces[range], None);
         prose::label_buttons(&mut shown, &mut labels);
-        shown.retain(|it| !matches!(it, PieceView::Why { .. }));
+        shown.retain(|it| !matches!(it, BlockView::FollowUp { .. }));
         Some(shown)
     }
 
     /// The command that Next runs, or the one that is taking effect.
-    fn solution_line(&self, exercise: &Exercise) -> Option<PieceView> {
+    fn solution_line(&self, exercise: &Exercise) -> Option<BlockView> {
         let current = exercise
             .solution
             .iter()
-            .take(self.at.presented.as_ref()?.lines + 1)
+            .take(self.active.presented.as_ref()?.lines_run + 1)
             .rfind(|it| !is_wait(it))?;
-        if let LessonLine::Do(it) = current
+        if let LessonLine::Directive(it) = current
             && let Some(Some(design)) =
-                design_blocks::stated(it, self.session.run.as_ref()?.world())
+                design_blocks::design_of_line(it, self.session.run.as_ref()?.world())
         {
             return Some(self.design_summary(&design));
         }
         Some(match (submit_label(self.session, current), current) {
-            (None, LessonLine::Do(it)) if it == TEST_LINE => {
-                PieceView::Text(Rich::marked(&self.say("present-test")))
+            (None, LessonLine::Directive(it)) if it == TEST_LINE => {
+                BlockView::Text(Rich::from_markup(&self.translate("present-test")))
             }
-            (Some(label), _) => PieceView::Text(Rich(vec![RichPiece::Text(label)])),
+            (Some(label), _) => BlockView::Text(Rich(vec![RichPiece::Text(label)])),
             (None, _) => match real_commands::of_line(self.session, current) {
-                Some(commands) => PieceView::Output(commands),
+                Some(commands) => BlockView::Output(commands),
                 None => {
-                    PieceView::Text(Rich::marked(&description(self.session.page.lang, current)))
+                    BlockView::Text(Rich::from_markup(&description(self.session.page.lang, current)))
                 }
             },
         })
     }
 
     /// A line for each node, with its host and role.
-    fn design_summary(&self, design: &Design) -> PieceView {
+    fn design_summary(&self, design: &Design) -> BlockView {
         let board = board::of(self.lang, design);
         let lines = board
             .nodes
             .iter()
             .map(|it| format!("{}  {}  {}", board.hosts[it.host].name, it.name, it.role));
-        PieceView::Output(lines.collect())
+        BlockView::Output(lines.collect())
     }
 
     fn press_label(&self, press: &Press) -> Option<String> {
         let state = self.session.lesson_state();
-        Some(self.say(match press {
+        Some(self.translate(match press {
             _ if state.steps_through_events() => "lesson-skip-ahead",
             Press::Round(Round::Second) => "present-vote-again",
             Press::Round(_) => "present-discuss",
@@ -143,7 +143,7 @@ impl PanelBuilder<'_> {
                 let of =
                     state.reveals().iter().filter(|it| matches!(it, Reveal::Moment(_))).count();
                 let args =
-                    [("nth", Arg::from(self.at.presented.as_ref()?.shown)), ("of", of.into())];
+                    [("nth", Arg::from(self.active.presented.as_ref()?.reveals_shown)), ("of", of.into())];
                 return Some(text(self.lang, "present-how", &args));
             }
             Press::Hint => {
@@ -156,31 +156,31 @@ impl PanelBuilder<'_> {
 
     /// A prediction with its first vote, and what is shown of its run.
     #[inline(never)]
-    pub(super) fn counted(&self, presented: &Presented, predict: &Predict) -> TaskView {
-        let seen = match self.at.stage {
-            PartPhase::Seen(seeing) if 0 < presented.shown => Some(seeing),
+    pub(super) fn prediction_with_votes(&self, presented: &Presented, predict: &Prediction) -> TaskView {
+        let seen = match self.active.phase {
+            PartPhase::Watched(seeing) if 0 < presented.reveals_shown => Some(seeing),
             _ => None,
         };
-        let choices = predict.choices.iter().enumerate().map(|(nth, (text, _))| CountedChoice {
+        let choices = predict.choices.iter().enumerate().map(|(nth, (text, _))| PollChoice {
             text: self.rich(text),
-            hands: presented.hands(self.at.part, nth),
-            happened: seen.map(|seen| seen.happened == Some(nth)),
+            votes: presented.votes(self.active.part, nth),
+            is_outcome: seen.map(|seen| seen.outcome == Some(nth)),
         });
         let reveals = self.session.lesson_state().reveals();
         let (mut told, mut cause) = (Vec::new(), String::new());
-        if let Some(seen) = seen.filter(|_| !presented.asked)
-            && let Some(Reveal::Moment(at)) = reveals.get(presented.shown - 1)
+        if let Some(seen) = seen.filter(|_| !presented.is_follow_up_asked)
+            && let Some(Reveal::Moment(at)) = reveals.get(presented.reveals_shown - 1)
         {
             (told, cause) = moments::last(self.session, &seen, *at, MAX_MOMENTS);
         }
-        TaskView::Counted {
+        TaskView::Poll {
             question: self.rich(&predict.question),
             choices: choices.collect(),
-            counts: matches!(self.at.stage, PartPhase::Ask { .. }),
-            other: seen.is_some_and(|seen| seen.happened.is_none()),
+            counts: matches!(self.active.phase, PartPhase::Predicting { .. }),
+            other: seen.is_some_and(|seen| seen.outcome.is_none()),
             moments: told,
             // A step that explains its result needs no diagnosis.
-            cause: if presented.shown == reveals.len() { cause } else { String::new() },
+            cause: if presented.reveals_shown == reveals.len() { cause } else { String::new() },
         }
     }
 }

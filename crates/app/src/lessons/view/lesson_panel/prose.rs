@@ -1,41 +1,41 @@
 //! Renders a lesson's paragraphs, buttons, output blocks and follow-up questions, filling in values from the run.
 
-pub use slotlab_ui_protocol::view::class::PieceView;
+pub use slotlab_ui_protocol::view::class::BlockView;
 
 use crate::Session;
 use crate::lessons::input::view::submit_label;
 use crate::lessons::output::matching_lines;
 use crate::lessons::query::LessonState;
-use crate::lessons::{ClassMsg, When};
-use crate::simulation::console::view::so_far;
+use crate::lessons::{LessonsMessage, ValuesAt};
+use crate::simulation::console::view::partial_output;
 use slotlab_common::i18n::text;
 use slotlab_ui_protocol::msg::Message;
 use slotlab_ui_protocol::view::rich::Rich;
 use slotlab_engine::sim::{Action, EntryKind};
 use crate::formats::part_view::Control;
-use crate::formats::{ClientLine, LessonLine, Piece, Why};
+use crate::formats::{ClientLine, LessonLine, ContentBlock, WhyQuestion};
 use slotlab_what_if::checks::Expression;
 
 /// Renders lesson text with the values at one moment of the run.
 pub(super) struct Prose<'a> {
     pub(super) session: &'a Session,
-    pub(super) when: When,
+    pub(super) values_at: ValuesAt,
     /// Whether the text explains a finished part, whose values may have been frozen.
     pub(super) is_result: bool,
 }
 
 impl Prose<'_> {
-    pub(super) fn pieces(&self, pieces: &[Piece], answer: Option<usize>) -> Vec<PieceView> {
-        let piece = |piece: &Piece| match piece {
-            Piece::Text(text) => vec![PieceView::Text(self.rich(text))],
-            Piece::Do(lines) => self.do_block(lines),
-            Piece::Output(words) => vec![PieceView::Output(self.output(words))],
-            Piece::Why(why) => vec![self.why(why, answer)],
+    pub(super) fn pieces(&self, pieces: &[ContentBlock], answer: Option<usize>) -> Vec<BlockView> {
+        let piece = |piece: &ContentBlock| match piece {
+            ContentBlock::Text(text) => vec![BlockView::Text(self.rich(text))],
+            ContentBlock::Do(lines) => self.do_block(lines),
+            ContentBlock::Output(words) => vec![BlockView::Output(self.output(words))],
+            ContentBlock::Why(why) => vec![self.follow_up(why, answer)],
         };
         pieces.iter().flat_map(piece).collect()
     }
     /// A list of buttons, interrupted by the code of each `settings` line.
-    fn do_block(&self, lines: &[LessonLine]) -> Vec<PieceView> {
+    fn do_block(&self, lines: &[LessonLine]) -> Vec<BlockView> {
         let settings = |line: &LessonLine| match ClientLine::of(line)? {
             ClientLine::Settings(config) => Some(config),
             ClientLine::Application(_) | ClientLine::Playground(_) => None,
@@ -54,39 +54,39 @@ impl Prose<'_> {
             .collect()
     }
     /// The reply to whichever of these lines was run last, in a part that has no prompt to show it.
-    fn reply(&self, lines: &[LessonLine]) -> Option<PieceView> {
-        let class = &self.session.class;
+    fn reply(&self, lines: &[LessonLine]) -> Option<BlockView> {
+        let class = &self.session.lessons;
         let run = self.session.run.as_ref().filter(|_| !class.allows(Control::Prompt))?;
         let entry = run.log().get(*run.index().typed().last()?)?;
         let EntryKind::Action(Action::Type { line, .. } | Action::Shell { line, .. }) = &entry.kind
         else {
             return None;
         };
-        let is_own = class.at.as_ref()?.begin()?.at < entry.at
+        let is_own = class.active.as_ref()?.part_start()?.at < entry.at
             && lines.contains(&LessonLine::Type(line.clone()));
-        is_own.then(|| PieceView::Output(so_far(self.session)))
+        is_own.then(|| BlockView::Output(partial_output(self.session)))
     }
-    pub(super) fn lines(&self, lines: &[LessonLine]) -> PieceView {
+    pub(super) fn lines(&self, lines: &[LessonLine]) -> BlockView {
         let line = |line: &LessonLine| {
-            let (says, works) = super::line(self.session.page.lang, line);
-            let says = submit_label(self.session, line).unwrap_or(says);
-            (says, works.then(|| Message::Class(ClassMsg::Do(line.clone()))))
+            let (description, works) = super::line(self.session.page.lang, line);
+            let description = submit_label(self.session, line).unwrap_or(description);
+            (description, works.then(|| Message::Lessons(LessonsMessage::RunLine(line.clone()))))
         };
-        PieceView::Do(lines.iter().map(line).collect())
+        BlockView::Commands(lines.iter().map(line).collect())
     }
-    fn why(&self, why: &Why, answer: Option<usize>) -> PieceView {
-        let selected = answer.or(self.session.class.screen.selected_answer);
+    fn follow_up(&self, why: &WhyQuestion, answer: Option<usize>) -> BlockView {
+        let selected = answer.or(self.session.lessons.screen.selected_answer);
         let choices = why.choices.iter().enumerate();
-        PieceView::Why {
+        BlockView::FollowUp {
             question: self.rich(&why.question),
             choices: choices.map(|(nth, text)| (self.rich(text), selected == Some(nth))).collect(),
-            says: answer.map(|answer| match why.choices.get(why.right) {
-                Some(right) if answer != why.right => {
+            says: answer.map(|answer| match why.choices.get(why.correct_index) {
+                Some(right) if answer != why.correct_index => {
                     let args = [("answer", right.trim_end_matches('.').into())];
                     let right = text(self.session.page.lang, "lesson-right", &args);
-                    (false, self.rich(&format!("{right} {}", why.says)))
+                    (false, self.rich(&format!("{right} {}", why.explanation)))
                 }
-                _ => (true, self.rich(&why.says)),
+                _ => (true, self.rich(&why.explanation)),
             }),
         }
     }
@@ -99,24 +99,24 @@ impl Prose<'_> {
 
     /// Parses a sentence's markup, after replacing its expressions in braces with values from the run.
     pub(super) fn rich(&self, text: &str) -> Rich {
-        let fill = if self.is_result { LessonState::filled_result } else { LessonState::filled };
-        Rich::marked(&fill(self.session.lesson_state(), self.session.page.lang, self.when, text))
+        let fill = if self.is_result { LessonState::interpolate_result } else { LessonState::interpolate };
+        Rich::from_markup(&fill(self.session.lesson_state(), self.session.page.lang, self.values_at, text))
     }
     /// How far a check is from holding.
-    pub(super) fn miss(&self, ask: &Expression) -> String {
+    pub(super) fn check_progress(&self, ask: &Expression) -> String {
         let lang = self.session.page.lang;
-        self.session.with_seen(|seen| super::checks::progress(lang, ask, seen)).unwrap_or_default()
+        self.session.with_check_context(|seen| super::checks::progress(lang, ask, seen)).unwrap_or_default()
     }
 }
 
 /// Replaces the commands on buttons with the labels that the part gives them, in order.
 pub(super) fn label_buttons<'a>(
-    pieces: &mut [PieceView],
+    pieces: &mut [BlockView],
     labels: &mut impl Iterator<Item = &'a str>,
 ) {
     for piece in pieces {
-        let PieceView::Do(lines) = piece else { continue };
-        let buttons = lines.iter_mut().filter(|(_, msg)| matches!(msg, Some(Message::Class(_))));
+        let BlockView::Commands(lines) = piece else { continue };
+        let buttons = lines.iter_mut().filter(|(_, msg)| matches!(msg, Some(Message::Lessons(_))));
         buttons.zip(&mut *labels).for_each(|((text, _), label)| label.clone_into(text));
     }
 }

@@ -4,23 +4,23 @@
 use super::canvas::{MARGIN, MAX_DETAILED_NODES, NodeMark, at, label, line, rounded};
 use super::failure_timeline;
 use super::live::LiveCluster;
-use crate::simulation::run::view::server_state::PeerBelief;
+use crate::simulation::run::view::server_state::NodeTableEntry;
 use crate::text_width::{Typeface, fit};
 use slotlab_common::i18n::{text, word};
 use slotlab_common::model::message::Flags;
 use slotlab_ui_protocol::view::curve::Point;
 use slotlab_ui_protocol::view::diagram::{Diagram, Shape, Table};
 
-const HEADER: f64 = 28.0;
+const HEADER_HEIGHT: f64 = 28.0;
 const DISC: f64 = 26.0;
 /// The minimum cell width and height for full text, in pixels. A narrower cell shows a single character.
-const MIN_WORDS: (f64, f64) = (44.0, 34.0);
-const MIN_COLUMN: f64 = 30.0;
+const MIN_TEXT_CELL: (f64, f64) = (44.0, 34.0);
+const MIN_COLUMN_WIDTH: f64 = 30.0;
 /// The minimum height of a row, which then has one line of text.
 const MIN_ROW: f64 = 24.0;
 
 /// The minimum cell width for showing the role, in pixels.
-const MIN_ROLE: f64 = 52.0;
+const MIN_ROLE_WIDTH: f64 = 52.0;
 
 /// One node's view of another.
 struct Belief {
@@ -49,7 +49,7 @@ fn belief(cluster: &LiveCluster<'_>, observer: usize, subject: usize) -> Belief 
     let Some(node) = cluster.run.world().node(member.ix) else {
         return plain("none", "beliefs-no-view");
     };
-    let Some(line) = cluster.members.0[subject].id.and_then(|id| member.line(id)) else {
+    let Some(line) = cluster.members.0[subject].id.and_then(|id| member.entry_for(id)) else {
         return plain("none", "beliefs-unknown");
     };
     let args = [
@@ -78,12 +78,12 @@ fn belief(cluster: &LiveCluster<'_>, observer: usize, subject: usize) -> Belief 
     }
 }
 
-fn shown(cluster: &LiveCluster<'_>) -> Vec<usize> {
+fn shown_nodes(cluster: &LiveCluster<'_>) -> Vec<usize> {
     (0..cluster.len()).filter(|node| cluster.is_shown(*node)).collect()
 }
 
 fn table(cluster: &LiveCluster<'_>) -> Table {
-    let nodes = shown(cluster);
+    let nodes = shown_nodes(cluster);
     let names = || nodes.iter().map(|node| cluster.members.0[*node].name.clone());
     let row = |(observer, name): (usize, String)| {
         let cells = nodes.iter().map(|subject| belief(cluster, nodes[observer], *subject));
@@ -102,21 +102,21 @@ fn table(cluster: &LiveCluster<'_>) -> Table {
 }
 
 fn matrix(cluster: &LiveCluster<'_>) -> Diagram {
-    let nodes = shown(cluster);
+    let nodes = shown_nodes(cluster);
     let (frame, count) = (cluster.frame, nodes.len());
     let marks: Vec<_> = nodes.iter().map(|node| cluster.mark(*node)).collect();
     let name_width = marks.iter().map(|mark| mark.width(DISC)).fold(0.0, f64::max);
     let left = MARGIN + name_width + 8.0;
-    let width = ((frame.width - left) / count as f64).clamp(MIN_COLUMN, 128.0);
+    let width = ((frame.width - left) / count as f64).clamp(MIN_COLUMN_WIDTH, 128.0);
     // A narrow column is headed by the end of its name, without what all names begin with.
     let shared = if width < name_width - 10.0 { shared_prefix(&marks) } else { 0 };
     // On a phone the status line below has a third line.
-    let room = frame.height - HEADER - if frame.width < 400.0 { 18.0 } else { 2.0 };
+    let room = frame.height - HEADER_HEIGHT - if frame.width < 400.0 { 18.0 } else { 2.0 };
     let height = (room / count as f64).clamp(MIN_ROW, 44.0);
     let disc = DISC.min(height - 3.0);
     let (right, mut diagram) = (left + width * count as f64, Diagram::default());
     for (node, mut mark) in marks.into_iter().enumerate() {
-        let (x, y) = (left + width * node as f64, HEADER + height * node as f64);
+        let (x, y) = (left + width * node as f64, HEADER_HEIGHT + height * node as f64);
         diagram.shapes.push(label(
             "mono b mid",
             at(x + width / 2.0, 16.0),
@@ -146,7 +146,7 @@ fn matrix(cluster: &LiveCluster<'_>) -> Diagram {
         mark.note.clear();
         diagram.targets.push(mark.target(at(MARGIN + name_width / 2.0, y + height / 2.0), disc));
     }
-    let bottom = HEADER + height * count as f64;
+    let bottom = HEADER_HEIGHT + height * count as f64;
     let (timeline, end) = failure_timeline::draw(cluster, (left, right), bottom + 12.0)
         .filter(|(_, end)| !frame.is_lesson || *end < frame.height)
         .unwrap_or((Vec::new(), bottom));
@@ -176,7 +176,7 @@ fn cell(belief: &Belief, corner: Point, (width, height): (f64, f64)) -> Vec<Shap
     };
     let (x, y) = (corner.x + width / 2.0, corner.y + height / 2.0);
     let mut shapes: Vec<Shape> = back.into_iter().collect();
-    if width < MIN_WORDS.0 {
+    if width < MIN_TEXT_CELL.0 {
         let is_failure = !shapes.is_empty();
         let sign = if is_failure {
             &belief.word[..1]
@@ -187,8 +187,8 @@ fn cell(belief: &Belief, corner: Point, (width, height): (f64, f64)) -> Vec<Shap
         };
         shapes.push(label(class, at(x, y + 4.0), sign));
     } else if belief.detail.is_empty()
-        || height < MIN_WORDS.1 - 4.0
-        || shapes.is_empty() && width < MIN_ROLE
+        || height < MIN_TEXT_CELL.1 - 4.0
+        || shapes.is_empty() && width < MIN_ROLE_WIDTH
     {
         shapes.push(label(class, at(x, y + 4.0), fit(&belief.word, Typeface::Small, width + 4.0)));
     } else {
@@ -206,11 +206,11 @@ fn cell(belief: &Belief, corner: Point, (width, height): (f64, f64)) -> Vec<Shap
 /// For a suspected node, counts the running nodes that see it as ok, PFAIL and FAIL, and returns the highest number of
 /// failure reports that any of them holds.
 fn tally(cluster: &LiveCluster<'_>, subject: usize) -> Option<([usize; 3], u32)> {
-    let id = cluster.members.0[subject].id.filter(|id| cluster.members.is_doubted(*id))?;
+    let id = cluster.members.0[subject].id.filter(|id| cluster.members.is_flagged_failing(*id))?;
     let observers =
-        cluster.members.0.iter().filter(|member| member.me.is_some() && member.id != Some(id));
-    let doubts: Vec<&PeerBelief> =
-        observers.clone().filter_map(|it| it.doubts.iter().find(|line| line.id == id)).collect();
+        cluster.members.0.iter().filter(|member| member.own_entry.is_some() && member.id != Some(id));
+    let doubts: Vec<&NodeTableEntry> =
+        observers.clone().filter_map(|it| it.failing_peers.iter().find(|line| line.id == id)).collect();
     let fail = doubts.iter().filter(|line| line.flags.has(Flags::FAIL)).count();
     let reports = doubts.iter().map(|line| line.reports).max()?;
     Some(([observers.count() - doubts.len(), doubts.len() - fail, fail], reports))
@@ -240,14 +240,14 @@ fn summary(cluster: &LiveCluster<'_>) -> Diagram {
         let table = frame.table("beliefs-title", &["column-node", "table-state"], rows.collect());
         return Diagram { tables: vec![Table { caption: healthy, ..table }], ..Diagram::default() };
     }
-    let size = (frame.width, HEADER + ROW * suspects.len() as f64);
+    let size = (frame.width, HEADER_HEIGHT + ROW * suspects.len() as f64);
     let mut diagram = Diagram {
         size,
         shapes: vec![label("t13", at(MARGIN, 18.0), healthy)],
         ..Diagram::default()
     };
     for (nth, (node, tally)) in suspects.into_iter().enumerate() {
-        let (mut mark, y) = (cluster.mark(node), HEADER + ROW * nth as f64);
+        let (mut mark, y) = (cluster.mark(node), HEADER_HEIGHT + ROW * nth as f64);
         let mut x = 2.0 * MARGIN + mark.width(DISC);
         let unit = (frame.width - x) / tally.0.iter().sum::<usize>().max(1) as f64;
         diagram.shapes.push(label("sec", at(x, y + 14.0), says(tally)));

@@ -9,10 +9,10 @@ use slotlab_ui_protocol::view::diagram::{Diagram, Shape, Table, Target};
 /// With more nodes, a view shows groups instead of single nodes.
 pub(crate) const MAX_DETAILED_NODES: usize = 30;
 /// The height of the title above a diagram and the status line below it, as in the style sheet.
-pub(super) const CHROME: f64 = 32.0 + 52.0;
+pub(super) const CHROME_HEIGHT: f64 = 32.0 + 52.0;
 pub(crate) const MARGIN: f64 = 12.0;
 /// The maximum width of a node name. Longer names are truncated.
-const MAX_NAME: f64 = 120.0;
+const MAX_NAME_WIDTH: f64 = 120.0;
 
 /// The space for a diagram, and how it is to be shown.
 #[derive(Clone, Copy, Debug)]
@@ -31,7 +31,7 @@ impl Frame {
         Frame {
             lang,
             width: (width - MARGIN).max(240.0),
-            height: (height - CHROME).max(96.0),
+            height: (height - CHROME_HEIGHT).max(96.0),
             is_text,
             is_lesson: false,
         }
@@ -109,7 +109,7 @@ pub(super) const STATIC: &str = "static";
 
 /// Groups shapes into a non-interactive target with a text for screen readers.
 pub(crate) fn described(text: String, shapes: Vec<Shape>) -> Target {
-    button(STATIC, text, shapes, Message::Selection(SelectionMessage::Unfold(None)))
+    button(STATIC, text, shapes, Message::Selection(SelectionMessage::ExpandShard(None)))
 }
 
 /// The marker of a running or planned node, as drawn in every diagram.
@@ -124,7 +124,7 @@ pub(crate) struct NodeMark {
     /// A short note shown below the marker.
     pub(crate) note: String,
     /// The description for screen readers.
-    pub(crate) spoken: String,
+    pub(crate) aria_label: String,
     pub(crate) msg: Message,
     pub(crate) is_selected: bool,
     /// Whether it belongs to the open run.
@@ -134,7 +134,7 @@ pub(crate) struct NodeMark {
 impl NodeMark {
     /// The marker's width at the given height.
     pub(crate) fn width(&self, height: f64) -> f64 {
-        (width(&self.name, Typeface::MonoSmall).min(MAX_NAME) + 10.0).max(height)
+        (width(&self.name, Typeface::MonoSmall).min(MAX_NAME_WIDTH) + 10.0).max(height)
     }
 
     pub(crate) fn class(&self) -> String {
@@ -143,7 +143,7 @@ impl NodeMark {
 
     /// The marker's disc and name, without the note or the hit area.
     pub(crate) fn disc(&self, center: Point, height: f64) -> Vec<Shape> {
-        let name = fit(&self.name, Typeface::MonoSmall, MAX_NAME);
+        let name = fit(&self.name, Typeface::MonoSmall, MAX_NAME_WIDTH);
         let class = self.class();
         vec![
             pill(&format!("mark {class}"), center, self.width(height), height),
@@ -162,7 +162,7 @@ impl NodeMark {
         Target {
             is_pressed: self.is_selected,
             node,
-            ..button("", self.spoken.clone(), shapes, self.msg.clone())
+            ..button("", self.aria_label.clone(), shapes, self.msg.clone())
         }
     }
 }

@@ -2,14 +2,14 @@
 //! together.
 
 use crate::simulation::run::Run;
-use crate::simulation::run::log_importance::{Weight, weight};
-use slotlab_common::model::Fact;
+use crate::simulation::run::log_importance::{Importance, importance};
+use slotlab_common::model::ServerEvent;
 use slotlab_common::model::fact::Denial;
 use slotlab_common::model::message::MessageKind;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::NodeId;
 use slotlab_engine::sim::entry::Cause;
-use slotlab_engine::sim::{Entry, EntryId, EntryKind, Life, PacketKind, Place, Who, why};
+use slotlab_engine::sim::{Entry, EntryId, EntryKind, ContainerEvent, PacketKind, Place, EntrySource, find_cause};
 use std::mem::discriminant;
 
 pub(super) const MAX_ROWS: usize = 60;
@@ -33,38 +33,38 @@ pub(super) fn message(entry: &Entry) -> Option<(MessageKind, ContainerIx)> {
 }
 
 pub(super) fn node_of(entry: &Entry) -> Option<ContainerIx> {
-    if let Who::Container(ix) = entry.source { Some(ix) } else { None }
+    if let EntrySource::Container(ix) = entry.source { Some(ix) } else { None }
 }
 
 fn is_shown(entry: &Entry) -> bool {
     match &entry.kind {
-        EntryKind::Action(_) => weight(entry) == Weight::Major,
-        EntryKind::Life(life) => matches!(
+        EntryKind::Action(_) => importance(entry) == Importance::Major,
+        EntryKind::Container(life) => matches!(
             life,
-            Life::Exited(_)
-                | Life::PowerLost
-                | Life::Ready
-                | Life::Paused
-                | Life::Resumed
-                | Life::LostItsNetwork
+            ContainerEvent::Exited(_)
+                | ContainerEvent::PowerLost
+                | ContainerEvent::Ready
+                | ContainerEvent::Paused
+                | ContainerEvent::Resumed
+                | ContainerEvent::NetworkLost
         ),
-        EntryKind::Fact(Fact::VoteDenied { why, .. }) => *why != Denial::IAmReplica,
-        EntryKind::Fact(fact) => {
+        EntryKind::Server(ServerEvent::VoteDenied { why, .. }) => *why != Denial::VoterIsReplica,
+        EntryKind::Server(fact) => {
             subject(fact).is_some()
                 || matches!(
                     fact,
-                    Fact::ElectionScheduled { .. }
-                        | Fact::ElectionStarted { .. }
-                        | Fact::VoteReceived { .. }
-                        | Fact::Promoted { .. }
-                        | Fact::BecameReplica { .. }
-                        | Fact::EpochCollision { .. }
-                        | Fact::Migrating { .. }
-                        | Fact::ManualRequested { .. }
-                        | Fact::ManualPaused { .. }
-                        | Fact::ManualOffset { .. }
-                        | Fact::ManualTimedOut
-                        | Fact::WriteLost { .. }
+                    ServerEvent::ElectionScheduled { .. }
+                        | ServerEvent::ElectionStarted { .. }
+                        | ServerEvent::VoteReceived { .. }
+                        | ServerEvent::Promoted { .. }
+                        | ServerEvent::BecameReplica { .. }
+                        | ServerEvent::EpochCollision { .. }
+                        | ServerEvent::Migrating { .. }
+                        | ServerEvent::ManualRequested { .. }
+                        | ServerEvent::ManualPaused { .. }
+                        | ServerEvent::ManualOffset { .. }
+                        | ServerEvent::ManualTimedOut
+                        | ServerEvent::WriteLost { .. }
                 )
         }
         _ => false,
@@ -72,31 +72,31 @@ fn is_shown(entry: &Entry) -> bool {
 }
 
 /// The node that a fact is about, for facts that many nodes report.
-pub(super) fn subject(fact: &Fact) -> Option<NodeId> {
+pub(super) fn subject(fact: &ServerEvent) -> Option<NodeId> {
     match *fact {
-        Fact::Pfail { peer }
-        | Fact::PfailCleared { peer }
-        | Fact::FailureReported { peer, .. }
-        | Fact::Fail { peer, .. }
-        | Fact::FailHeard { peer, .. }
-        | Fact::FailCleared { peer, .. }
-        | Fact::NodeJoined { peer }
-        | Fact::StaleClaim { peer, .. }
-        | Fact::SlotsMoved { to: peer, .. }
-        | Fact::Voted { candidate: peer, .. } => Some(peer),
+        ServerEvent::Pfail { peer }
+        | ServerEvent::PfailCleared { peer }
+        | ServerEvent::FailureReported { peer, .. }
+        | ServerEvent::Fail { peer, .. }
+        | ServerEvent::FailReceived { peer, .. }
+        | ServerEvent::FailCleared { peer, .. }
+        | ServerEvent::NodeJoined { peer }
+        | ServerEvent::StaleClaim { peer, .. }
+        | ServerEvent::SlotsMoved { to: peer, .. }
+        | ServerEvent::Voted { candidate: peer, .. } => Some(peer),
         _ => None,
     }
 }
 
 /// Whether two events belong in one row. A small cluster merges only copies of one sender's message. A large one merges
 /// all events of the same kind about the same node.
-fn is_alike(first: &Entry, next: &Entry, is_large: bool) -> bool {
-    let Some((a, b)) = first.fact().zip(next.fact()) else { return false };
+fn can_merge(first: &Entry, next: &Entry, is_large: bool) -> bool {
+    let Some((a, b)) = first.server_event().zip(next.server_event()) else { return false };
     let sender = |entry: &Entry| message(entry).map(|(_, from)| from);
     let is_like = discriminant(a) == discriminant(b) && subject(a) == subject(b);
     let is_copy = match a {
-        Fact::Voted { .. } | Fact::VoteReceived { .. } | Fact::Fail { .. } => false,
-        Fact::WriteLost { .. } => true,
+        ServerEvent::Voted { .. } | ServerEvent::VoteReceived { .. } | ServerEvent::Fail { .. } => false,
+        ServerEvent::WriteLost { .. } => true,
         _ => sender(first).is_some() && sender(first) == sender(next),
     };
     let window = if is_large { 20_000_000 } else { 1_000_000 };
@@ -116,17 +116,17 @@ pub(super) fn rows(run: &Run, is_large: bool) -> (Vec<Row<'_>>, bool) {
     let mut rows: Vec<Row<'_>> = Vec::new();
     let mut failed: Vec<NodeId> = Vec::new();
     for entry in log[from..].iter().filter(|entry| is_shown(entry)) {
-        match entry.fact() {
-            Some(Fact::Fail { peer, .. }) => failed.push(*peer),
-            Some(Fact::FailCleared { peer, .. }) => failed.retain(|other| other != peer),
+        match entry.server_event() {
+            Some(ServerEvent::Fail { peer, .. }) => failed.push(*peer),
+            Some(ServerEvent::FailCleared { peer, .. }) => failed.retain(|other| other != peer),
             // Once the failure is agreed, further reports are routine gossip.
-            Some(Fact::FailureReported { peer, .. }) if failed.contains(peer) => continue,
+            Some(ServerEvent::FailureReported { peer, .. }) if failed.contains(peer) => continue,
             _ => {}
         }
         // An event is never merged into a row above a fault or another entry that is not a fact.
         let recent =
-            rows.iter_mut().rev().take(LOOK_BACK).take_while(|row| row[0].fact().is_some());
-        match recent.into_iter().find(|row| is_alike(row[0], entry, is_large)) {
+            rows.iter_mut().rev().take(LOOK_BACK).take_while(|row| row[0].server_event().is_some());
+        match recent.into_iter().find(|row| can_merge(row[0], entry, is_large)) {
             Some(row) => row.push(entry),
             None => rows.push(vec![entry]),
         }
@@ -137,13 +137,13 @@ pub(super) fn rows(run: &Run, is_large: bool) -> (Vec<Row<'_>>, bool) {
 
 /// Returns an entry and its chain of causes. A FAIL has several: the node's own suspicion and the reports it received.
 pub(super) fn causes(run: &Run, entry: &Entry, rows: &[Row<'_>]) -> Vec<EntryId> {
-    let who = |id: NodeId| run.world().had_id(id).map(Who::Container);
-    let chain = std::iter::successors(Some(entry), |entry| why(run.log(), entry, &who));
+    let who = |id: NodeId| run.world().container_of_any_id(id).map(EntrySource::Container);
+    let chain = std::iter::successors(Some(entry), |entry| find_cause(run.log(), entry, &who));
     let chain: Vec<&Entry> = chain.take(MAX_CAUSES).collect();
-    let counts_for = |report: &Entry, fail: &Entry| match (report.fact(), fail.fact()) {
+    let counts_for = |report: &Entry, fail: &Entry| match (report.server_event(), fail.server_event()) {
         (
-            Some(Fact::Pfail { peer } | Fact::FailureReported { peer, .. }),
-            Some(Fact::Fail { peer: failed, .. }),
+            Some(ServerEvent::Pfail { peer } | ServerEvent::FailureReported { peer, .. }),
+            Some(ServerEvent::Fail { peer: failed, .. }),
         ) => peer == failed && report.source == fail.source && report.id < fail.id,
         _ => false,
     };

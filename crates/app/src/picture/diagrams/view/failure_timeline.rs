@@ -6,7 +6,7 @@ use super::live::LiveCluster;
 use crate::simulation::run::log_index::until;
 use crate::text_width::{Typeface, fit};
 use slotlab_common::i18n::{moment, text};
-use slotlab_common::model::Fact;
+use slotlab_common::model::ServerEvent;
 use slotlab_common::primitives::{NodeId, Time};
 use slotlab_ui_protocol::view::diagram::Shape;
 use slotlab_engine::sim::EntryKind;
@@ -24,14 +24,14 @@ pub(super) fn draw(
 ) -> Option<(Vec<Shape>, f64)> {
     let members = &cluster.members.0;
     let doubted =
-        |node: usize| Some((node, members[node].id.filter(|id| cluster.members.is_doubted(*id))?));
+        |node: usize| Some((node, members[node].id.filter(|id| cluster.members.is_flagged_failing(*id))?));
     let is_away = |node: &usize| {
-        !members[*node].answers() || cluster.service.cut_off.contains(&members[*node].ix)
+        !members[*node].is_responsive() || cluster.service.cut_off.contains(&members[*node].ix)
     };
     let (subject, id) =
         cluster.selected.into_iter().chain((0..members.len()).filter(is_away)).find_map(doubted)?;
     let rows: Vec<_> =
-        (0..members.len()).filter_map(|node| Some((node, flagged(cluster, node, id)?))).collect();
+        (0..members.len()).filter_map(|node| Some((node, flag_times(cluster, node, id)?))).collect();
     let times = || rows.iter().flat_map(|(_, times)| times.iter().flatten().copied());
     let (first, last) = (times().min()?, times().max()?);
     // The last change is placed at two thirds of the width, so that its bar has room for the time label.
@@ -56,13 +56,13 @@ pub(super) fn draw(
             ("tag-fail", "FAIL", fail, right),
         ] {
             let Some(time) = *time else { continue };
-            let (from, says) =
+            let (from, description) =
                 (x(time), format!("{flag} {}", moment(lang, cluster.run.zero(), time)));
             shapes.push(rounded(class, at(from, y), ((end - from).max(1.0), ROW - 4.0), 3.0));
             shapes.push(label(
                 "",
                 at(from + 4.0, y + 13.0),
-                fit(&says, Typeface::Small, end - from),
+                fit(&description, Typeface::Small, end - from),
             ));
         }
         y += ROW;
@@ -71,25 +71,25 @@ pub(super) fn draw(
 }
 
 /// The times at which `observer` flagged the node `id` as PFAIL and as FAIL, or `None` if it does not suspect it.
-fn flagged(cluster: &LiveCluster<'_>, observer: usize, id: NodeId) -> Option<[Option<Time>; 2]> {
+fn flag_times(cluster: &LiveCluster<'_>, observer: usize, id: NodeId) -> Option<[Option<Time>; 2]> {
     let (run, member) = (cluster.run, &cluster.members.0[observer]);
-    member.doubts.iter().find(|line| line.id == id)?;
+    member.failing_peers.iter().find(|line| line.id == id)?;
     let mut times = [None; 2];
     for &index in until(run.index().of(member.ix), run.log().len()).iter().rev().take(MAX_ENTRIES) {
         let entry = &run.log()[index];
         match entry.kind {
-            EntryKind::Fact(Fact::Pfail { peer }) if peer == id => times[0] = Some(entry.at),
-            EntryKind::Fact(Fact::Fail { peer, .. } | Fact::FailHeard { peer, .. })
+            EntryKind::Server(ServerEvent::Pfail { peer }) if peer == id => times[0] = Some(entry.at),
+            EntryKind::Server(ServerEvent::Fail { peer, .. } | ServerEvent::FailReceived { peer, .. })
                 if peer == id =>
             {
                 times[1] = Some(entry.at)
             }
-            EntryKind::Fact(Fact::PfailCleared { peer } | Fact::FailCleared { peer, .. })
+            EntryKind::Server(ServerEvent::PfailCleared { peer } | ServerEvent::FailCleared { peer, .. })
                 if peer == id =>
             {
                 break;
             }
-            EntryKind::Fact(Fact::Started { .. }) => break,
+            EntryKind::Server(ServerEvent::Started { .. }) => break,
             _ => {}
         }
     }

@@ -26,13 +26,13 @@ type Step = [String; 3];
 pub(super) fn draw(session: &Session, cluster: &LiveCluster) -> Diagram {
     let (frame, part) = (cluster.frame, cluster.part);
     let declared = part.followed_key.as_ref().or(part.keys.first()).map(String::as_bytes);
-    let typed = typed_keys(cluster.run, &session.class);
-    let typed = session.lesson_input.key().or(typed.first().map(|key| &key[..]));
+    let typed = typed_keys(cluster.run, &session.lessons);
+    let typed = session.learning.input.key().or(typed.first().map(|key| &key[..]));
     let is_prediction = session
-        .class
-        .at
+        .lessons
+        .active
         .as_ref()
-        .is_some_and(|at| matches!(at.stage, PartPhase::Watch(_) | PartPhase::Seen(_)));
+        .is_some_and(|at| matches!(at.phase, PartPhase::Watching(_) | PartPhase::Watched(_)));
     let key =
         if is_prediction && part.followed_key.is_some() { declared } else { typed.or(declared) };
     let hashed = key.filter(|_| !(part.hides(Detail::Result) && key == declared));
@@ -100,7 +100,7 @@ fn steps(cluster: &LiveCluster, key: Option<&[u8]>, hashed: Option<&[u8]>) -> Ve
     steps
 }
 
-fn spoken([name, value, note]: &Step) -> String {
+fn aria_label([name, value, note]: &Step) -> String {
     if note.is_empty() { format!("{name}: {value}") } else { format!("{name}: {value}, {note}") }
 }
 
@@ -123,7 +123,7 @@ fn column(frame: Frame, steps: &[Step]) -> Vec<Target> {
             (0 < nth)
                 .then(|| arrow("wire", at(middle, y - pitch + height + 3.0), at(middle, y - 3.0))),
         );
-        described(spoken(step), shapes)
+        described(aria_label(step), shapes)
     };
     steps.iter().enumerate().map(card).collect()
 }
@@ -147,7 +147,7 @@ fn row(frame: Frame, steps: &[Step]) -> Vec<Target> {
         shapes.extend(
             (MARGIN < left).then(|| arrow("wire", at(left - GAP + 3.0, y), at(left - 3.0, y))),
         );
-        described(spoken(step), shapes)
+        described(aria_label(step), shapes)
     };
     steps[steps.len() - 4..].iter().zip([0.4, 0.19, 0.19, 0.22]).map(card).collect()
 }

@@ -27,7 +27,7 @@ struct NodePosition {
     center: Point,
     side: Side,
     /// The width that its label may take.
-    room: f64,
+    label_width: f64,
 }
 
 /// Where a node's label is.
@@ -58,7 +58,7 @@ impl Grid {
         if frame.is_text {
             let row = |node: &GridNode| {
                 let (host, mark) = (&self.hosts[node.host], &node.mark);
-                vec![mark.name.clone(), format!("{} {}", host.name, host.zone), mark.spoken.clone()]
+                vec![mark.name.clone(), format!("{} {}", host.name, host.zone), mark.aria_label.clone()]
             };
             let rows = self.nodes.iter().map(row).collect();
             let table =
@@ -110,21 +110,21 @@ impl Grid {
         Sizes { column, top, row, disc: disc.clamp(DISC.0, widest), lines }
     }
 
-    fn seat(&self, place: &Place, rows: usize, sizes: Sizes) -> NodePosition {
+    fn node_position(&self, place: &Place, rows: usize, sizes: Sizes) -> NodePosition {
         let Sizes { column, top, row, .. } = sizes;
-        let (side, room) = match place.label {
+        let (side, label_width) = match place.label {
             LabelSide::Left => (Side::Left, 0.7 * (column - GAP) - GAP),
             LabelSide::Right => (Side::Right, 0.7 * (column - GAP) - GAP),
             _ => {
                 let is_above = self.has_role_rows && place.at.y < rows as f64 / 2.0;
                 // A long label may use the gap between two hosts.
-                let room = if place.in_row == 1 { column } else { column - GAP };
-                (if is_above { Side::Above } else { Side::Below }, room / place.in_row as f64 - 2.0)
+                let label_width = if place.in_row == 1 { column } else { column - GAP };
+                (if is_above { Side::Above } else { Side::Below }, label_width / place.in_row as f64 - 2.0)
             }
         };
         let shift = LINE * sizes.lines as f64 / if side == Side::Above { 2.0 } else { -2.0 };
         let x = MARGIN + column * place.at.x.floor() + (column - GAP) * place.at.x.fract();
-        NodePosition { center: at(x, top + HEADER + 1.0 + row * place.at.y + shift), side, room }
+        NodePosition { center: at(x, top + HEADER + 1.0 + row * place.at.y + shift), side, label_width }
     }
 
     fn detailed(&self, frame: Frame) -> Diagram {
@@ -142,7 +142,7 @@ impl Grid {
         for &(host, left, width) in &columns {
             shapes.extend(host_frame(&self.hosts[host], at(left, top), (width, bottom - top)));
         }
-        let seats: Vec<NodePosition> = places.iter().map(|it| self.seat(it, rows, sizes)).collect();
+        let seats: Vec<NodePosition> = places.iter().map(|it| self.node_position(it, rows, sizes)).collect();
         for (index, node) in self.nodes.iter().enumerate() {
             let link =
                 |&(to, kind): &(usize, Link)| self.link(kind, [index, to], &seats, sizes.disc);
@@ -177,7 +177,7 @@ impl Grid {
         };
         let half = mark.width(disc) / 2.0;
         let room =
-            seat.room - if matches!(seat.side, Side::Left | Side::Right) { half } else { 0.0 };
+            seat.label_width - if matches!(seat.side, Side::Left | Side::Right) { half } else { 0.0 };
         let copied = node.link.filter(|it| it.1 != Link::Meet);
         let role = copied
             .map(|(to, _)| {
@@ -189,7 +189,7 @@ impl Grid {
             })
             .filter(|it| width(it, Typeface::SmallBold) <= room)
             .unwrap_or(short_role);
-        let fact = &self.fact(node, room);
+        let fact = &self.detail_text(node, room);
         let tone = if mark.state.is_empty() { "sec" } else { "bad" };
         let (mut target, Point { x, y }) = (mark.target(seat.center, disc), seat.center);
         let mut lines = vec![("b", &role), (tone, fact)];
@@ -215,7 +215,7 @@ impl Grid {
 
     /// Joins the node's note and detail, as far as they fit. A fault state or a lesson's fact is kept even if it will
     /// be truncated.
-    fn fact(&self, GridNode { mark, detail, .. }: &GridNode, room: f64) -> String {
+    fn detail_text(&self, GridNode { mark, detail, .. }: &GridNode, room: f64) -> String {
         let is_healthy = mark.state.is_empty();
         let mut facts =
             if is_healthy { vec![detail, &mark.note] } else { vec![&mark.note, detail] };
@@ -313,11 +313,11 @@ impl Grid {
                 diagram.shapes.extend(shapes);
                 continue;
             };
-            let spoken = format!("{}: {roles} {more}", host.name);
+            let aria_label = format!("{}: {roles} {more}", host.name);
             let is_pressed = marks.iter().any(|mark| mark.is_selected);
             diagram
                 .targets
-                .push(Target { is_pressed, ..button("tile", spoken, shapes, first.msg.clone()) });
+                .push(Target { is_pressed, ..button("tile", aria_label, shapes, first.msg.clone()) });
         }
         diagram
     }

@@ -10,7 +10,7 @@ use crate::tools::what_if::view::Preview;
 use slotlab_what_if::hosts::{Host, zone_name};
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_common::primitives::order::Arrange;
-use slotlab_ui_protocol::msg::builder::HostMsg;
+use slotlab_ui_protocol::msg::builder::HostMessage;
 use slotlab_ui_protocol::msg::{Message, SelectionMessage};
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::diagram::Diagram;
@@ -52,11 +52,11 @@ pub(super) fn draw(
         let is_on = hosts[host].servers.iter().any(|ix| cluster.run.world().is_up(*ix));
         let id = if is_on { "hosts-power-off" } else { "hosts-power-on" };
         let label = text(lang, id, &[("host", hosts[host].name.as_str().into())]);
-        diagram.buttons.push(Button::new(label, Message::Host(HostMsg::Power(host, !is_on))));
-        diagram.status.clone_from(&grid.nodes[node].mark.spoken);
+        diagram.buttons.push(Button::new(label, Message::Host(HostMessage::Power(host, !is_on))));
+        diagram.status.clone_from(&grid.nodes[node].mark.aria_label);
         if is_editable {
             let mut menu = host_menu(lang, &grid, node);
-            menu.1.push(choice(word(lang, "hosts-new"), HostMsg::Move(node, hosts.len()), false));
+            menu.1.push(choice(word(lang, "hosts-new"), HostMessage::Move(node, hosts.len()), false));
             diagram.menus.extend([menu, zone_menu(lang, &hosts, host)]);
         }
     }
@@ -70,7 +70,7 @@ fn mark_failed(cluster: &LiveCluster<'_>, grid: &mut Grid, preview: &Preview) {
     for (index, node) in grid.nodes.iter_mut().enumerate() {
         if failed.contains(&index) {
             (node.mark.state, node.mark.note) = (state, word(cluster.frame.lang, note));
-            node.mark.spoken += &format!(", {}", node.mark.note);
+            node.mark.aria_label += &format!(", {}", node.mark.note);
         }
         if let Some((master, link)) = &mut node.link
             && failed.contains(master) != failed.contains(&index)
@@ -88,7 +88,7 @@ fn mark_failed(cluster: &LiveCluster<'_>, grid: &mut Grid, preview: &Preview) {
     }
 }
 
-fn choice(label: String, msg: HostMsg, on: bool) -> Button {
+fn choice(label: String, msg: HostMessage, on: bool) -> Button {
     Button { is_on: on, ..Button::new(label, Message::Host(msg)) }
 }
 
@@ -109,7 +109,7 @@ pub(crate) fn node_menu(lang: Lang, grid: &Grid) -> (String, Vec<Button>) {
 /// Builds the menu that moves a node to another host.
 pub(crate) fn host_menu(lang: Lang, grid: &Grid, node: usize) -> (String, Vec<Button>) {
     let entry = |(index, host): (usize, &GridHost)| {
-        choice(host.name.clone(), HostMsg::Move(node, index), index == grid.nodes[node].host)
+        choice(host.name.clone(), HostMessage::Move(node, index), index == grid.nodes[node].host)
     };
     (word(lang, "hosts-move"), grid.hosts.iter().enumerate().map(entry).collect())
 }
@@ -123,7 +123,7 @@ fn zone_menu(lang: Lang, hosts: &[Host], host: usize) -> (String, Vec<Button>) {
     let entry = |zone: String| {
         let label = if zone.is_empty() { word(lang, "hosts-no-zone") } else { zone.clone() };
         let is_current = zone == hosts[host].zone;
-        choice(label, HostMsg::Zone(host, zone), is_current)
+        choice(label, HostMessage::Zone(host, zone), is_current)
     };
     (word(lang, "hosts-zone"), zones.into_iter().map(entry).collect())
 }
@@ -149,12 +149,12 @@ pub(super) fn grid(cluster: &LiveCluster<'_>, hosts: &[Host], is_editable: bool)
     let node = |index: usize| {
         let member = &cluster.members.0[index];
         let link = |master: usize| {
-            let is_up = member.linked && !cuts.stops_replication(cluster.members, index, master);
+            let is_up = member.is_link_up && !cuts.stops_replication(cluster.members, index, master);
             (master, if is_up { Link::Replicating } else { Link::Broken })
         };
         let (mut mark, link) = (cluster.mark(index), cluster.members.master_of(member).map(link));
-        if member.answers() && matches!(link, Some((_, Link::Broken))) {
-            mark.spoken += &format!(", {}", word(cluster.frame.lang, "replica-alone-says"));
+        if member.is_responsive() && matches!(link, Some((_, Link::Broken))) {
+            mark.aria_label += &format!(", {}", word(cluster.frame.lang, "replica-alone-says"));
         }
         add_key_count(cluster, index, &mut mark);
         GridNode {
@@ -176,7 +176,7 @@ pub(super) fn grid(cluster: &LiveCluster<'_>, hosts: &[Host], is_editable: bool)
 fn add_key_count(cluster: &LiveCluster<'_>, node: usize, mark: &mut NodeMark) {
     let keys = cluster.keys.as_ref().map(|census| census.node(cluster.members.0[node].ix));
     let Some(keys) = keys.and_then(|it| wording::node_keys(cluster.frame.lang, it)) else { return };
-    mark.spoken += &format!(", {keys}");
+    mark.aria_label += &format!(", {keys}");
     if mark.note.is_empty() {
         mark.note = keys;
     } else if !cluster.frame.is_narrow() {

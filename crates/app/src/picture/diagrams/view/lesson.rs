@@ -14,15 +14,15 @@ use slotlab_common::i18n::word;
 use slotlab_ui_protocol::msg::{Message, SelectionMessage};
 use slotlab_ui_protocol::page::{StageKind, Topic};
 use slotlab_ui_protocol::view::diagram::{Diagram, SLOTS_PER_ROW, Target};
-use slotlab_engine::sim::service::SlotAnswer;
+use slotlab_engine::sim::service::SlotStatus;
 use crate::formats::part_view::{Control, Detail, LessonPicture, PartView};
 
 /// The stage size, in pixels, above which the diagram is scaled up.
-const UNSCALED: (f64, f64) = (740.0, 430.0);
+const MAX_UNSCALED_SIZE: (f64, f64) = (740.0, 430.0);
 
 /// The open part's view, while the stage shows the lesson's cluster.
 pub(crate) fn part(session: &Session) -> Option<&PartView> {
-    session.class.part_view().filter(|_| session.navigation.topic == Topic::Failover)
+    session.lessons.part_view().filter(|_| session.navigation.topic == Topic::Failover)
 }
 
 /// The space for the lesson's diagram. The heights of the caption, the hops and the status line match the style sheets.
@@ -33,8 +33,8 @@ fn frame(session: &Session, part: &PartView) -> Frame {
         StageKind::Requests => !part.offers(Control::Prompt),
         kind => kind == StageKind::Beliefs,
     };
-    let height = (session.page.stage.1 - caption - if has_row { row } else { 2.0 }).max(160.0);
-    let scale = (plain.width / UNSCALED.0).min(height / UNSCALED.1).max(1.0);
+    let height = (session.page.stage_size.1 - caption - if has_row { row } else { 2.0 }).max(160.0);
+    let scale = (plain.width / MAX_UNSCALED_SIZE.0).min(height / MAX_UNSCALED_SIZE.1).max(1.0);
     Frame {
         width: plain.width / scale,
         height: (height / scale).floor() - 1.0,
@@ -114,12 +114,12 @@ fn hosts_by_role(cluster: &LiveCluster) -> Diagram {
             continue;
         }
         node.row = usize::from(!was_master);
-        let answer = cluster.run.world().answer_beside(cluster.members.0[index].ix);
-        let is_refusing = matches!(answer, SlotAnswer::Refused(_)) && !answer.is_read_only();
+        let answer = cluster.run.world().local_slot_status(cluster.members.0[index].ix);
+        let is_refusing = matches!(answer, SlotStatus::Refused(_)) && !answer.is_read_only();
         let mark = &mut node.mark;
         if is_refusing && mark.role == "master" && mark.state.is_empty() {
             (mark.state, mark.note) = ("refusing", word(cluster.frame.lang, "picture-refuses"));
-            mark.spoken += &format!(", {}", mark.note);
+            mark.aria_label += &format!(", {}", mark.note);
         }
     }
     lesson_hosts::draw(cluster.frame, grid, cluster.part, &facts(cluster))
@@ -151,12 +151,12 @@ fn slot_map(cluster: &LiveCluster, named: &[NamedSlot]) -> Diagram {
         let center = at(grid.origin.x + x, grid.origin.y + y);
         let mut shapes = vec![pill("cursor", center, 12.0, 12.0)];
         let spots = [8.0, 24.0].map(|gap| around(center, gap, grid.origin)).concat();
-        if let Some(label) = layout.place(&it.words(frame.lang, true), &spots) {
-            let area = label.area.grown(3.0);
+        if let Some(label) = layout.place(&it.label_text(frame.lang, true), &spots) {
+            let area = label.area.expanded(3.0);
             shapes.push(rounded("card", at(area.x, area.y), (area.width, area.height), 6.0));
             shapes.extend(label_shapes(&label));
         }
-        diagram.targets.push(described(it.spoken(frame.lang), shapes));
+        diagram.targets.push(described(it.aria_label(frame.lang), shapes));
     }
     diagram
 }

@@ -25,8 +25,8 @@ pub(crate) fn draw(
         let fact = facts.iter().find(|it| it[0] == node.mark.name).map(|it| it[1].clone());
         if !frame.is_text {
             let host = &grid.hosts[node.host];
-            node.mark.spoken.extend(fact.iter().map(|fact| format!(", {fact}")));
-            node.mark.spoken += format!(", {} {}", host.name, host.zone).trim_end();
+            node.mark.aria_label.extend(fact.iter().map(|fact| format!(", {fact}")));
+            node.mark.aria_label += format!(", {} {}", host.name, host.zone).trim_end();
         }
         node.detail = fact.unwrap_or_default();
     }
@@ -59,6 +59,6 @@ fn hide(frame: Frame, grid: &mut Grid, part: &PartView) {
         let mark = &mut node.mark;
         (node.link, mark.hue) = (None, hue(None));
         mark.role = if part.hides(Detail::Roles) { "none" } else { mark.role };
-        mark.spoken = format!("{}: {} {}", mark.name, word(frame.lang, id), mark.note);
+        mark.aria_label = format!("{}: {} {}", mark.name, word(frame.lang, id), mark.note);
     }
 }

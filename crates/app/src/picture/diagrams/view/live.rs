@@ -5,7 +5,7 @@ use super::shown_nodes;
 use super::slot_map::SlotRange;
 use crate::Session;
 use crate::controls::view::node_menu::describe_node;
-use crate::numbers::grouped;
+use crate::numbers::with_separators;
 use crate::picture::diagrams::part_picture::PartPicture;
 use crate::picture::stage::view::node_facts::NodeFacts;
 use crate::simulation::run::Run;
@@ -18,7 +18,7 @@ use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Slot;
 use slotlab_ui_protocol::msg::{Message, SelectionMessage};
 use slotlab_ui_protocol::view::diagram::Table;
-use slotlab_engine::sim::Service;
+use slotlab_engine::sim::SlotAvailability;
 use slotlab_engine::sim::key_census::KeyCensus;
 use slotlab_engine::sim::key_census::status::KeyCounts;
 use crate::formats::part_view::{Detail, PartView};
@@ -29,7 +29,7 @@ pub(super) struct LiveCluster<'a> {
     pub(super) frame: Frame,
     pub(super) run: &'a Run,
     pub(super) members: &'a Members<'a>,
-    pub(super) service: Service,
+    pub(super) service: SlotAvailability,
     pub(super) shards: Vec<Option<usize>>,
     pub(super) spans: Vec<OwnedSlots>,
     pub(super) selected: Option<usize>,
@@ -51,7 +51,7 @@ impl<'a> LiveCluster<'a> {
         members: &'a Members<'a>,
         part: &'a PartView,
     ) -> LiveCluster<'a> {
-        let service = run.world().service();
+        let service = run.world().availability();
         let own = slot_owners::shard_numbers(run, members, &service);
         // A replica that is down stays with the master that it had last.
         let shard = |(node, member): (usize, &Member)| {
@@ -64,14 +64,14 @@ impl<'a> LiveCluster<'a> {
             run,
             members,
             shards: members.0.iter().enumerate().map(shard).collect(),
-            spans: slot_owners::runs(members, &service),
-            selected: members.0.iter().position(|member| Some(member.ix) == session.selected),
+            spans: slot_owners::slot_ranges(members, &service),
+            selected: members.0.iter().position(|member| Some(member.ix) == session.controls.selected),
             part,
             part_start: &session.navigation.picture,
             facts: NodeFacts::new(session, run, part),
             keys: session
-                .class
-                .at
+                .lessons
+                .active
                 .is_none()
                 .then(|| run.key_census())
                 .filter(|it| 0 < it.total().total()),
@@ -112,20 +112,20 @@ impl<'a> LiveCluster<'a> {
 
     /// Whether the nodes have met.
     pub(super) fn is_created(&self) -> bool {
-        self.members.0.iter().any(|member| member.has_met() || member.last.is_some())
+        self.members.0.iter().any(|member| member.has_met() || member.saved_entry.is_some())
     }
 
     pub(super) fn mark(&self, node: usize) -> NodeMark {
         let (lang, member) = (self.frame.lang, &self.members.0[node]);
         let is_cut_off = self.service.cut_off.contains(&member.ix);
-        let role = match self.members.line(member) {
+        let role = match self.members.current_entry(member) {
             Some(line) if line.flags.has(Flags::REPLICA) => "replica",
             Some(line) if !line.slots.is_empty() => "master",
             _ => "none",
         };
         let observers = Observers { members: self.members, service: &self.service };
         let badge =
-            observers.fail_badge(lang, node, &observers.opinions(node)).filter(|_| !is_cut_off);
+            observers.fail_badge(lang, node, &observers.failure_flags(node)).filter(|_| !is_cut_off);
         let (state, note) = match member.state {
             _ if is_cut_off => ("cutoff", Some("cut-off")),
             _ if badge.is_some() => ("fail", None),
@@ -143,7 +143,7 @@ impl<'a> LiveCluster<'a> {
             hue: hue(self.shards[node].filter(|_| has_hue)),
             state,
             note: note.map(|id| word(lang, id)).or(badge).unwrap_or_default(),
-            spoken: format!("{}: {}{fail}", member.name, self.description(node, role, note)),
+            aria_label: format!("{}: {}{fail}", member.name, self.description(node, role, note)),
             msg: Message::Selection(SelectionMessage::Pick(member.ix)),
             is_selected: self.selected == Some(node),
             is_live: true,
@@ -159,7 +159,7 @@ impl<'a> LiveCluster<'a> {
         let row = |span: &OwnedSlots| {
             let KeyCounts { served, unavailable, lost } =
                 self.keys_in(span).filter(|_| self.frame.is_text)?;
-            let counts = [served, unavailable, lost].map(|count| grouped(count as usize));
+            let counts = [served, unavailable, lost].map(|count| with_separators(count as usize));
             Some([format!("{}–{}", span.first, span.last)].into_iter().chain(counts).collect())
         };
         let columns =

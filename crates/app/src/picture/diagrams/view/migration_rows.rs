@@ -9,7 +9,7 @@ use slotlab_common::primitives::Time;
 use slotlab_common::primitives::order::Arrange;
 
 /// The messages that are shown with an explanation. The others only set up connections or report progress.
-const EXPLAINED: [&str; 11] = [
+const EXPLAINED_MESSAGES: [&str; 11] = [
     "SYNC",
     "RDBCHANNEL",
     "SLOTSSNAPSHOT",
@@ -52,7 +52,7 @@ fn of_migration(lang: Lang, run: &Run, migration: &AtomicMigration<'_>) -> Vec<M
     {
         let messages = job.iter().flat_map(|job| &job.messages);
         for message in
-            messages.filter(|it| EXPLAINED.contains(&&*it.name) && (!it.is_sent || other.is_none()))
+            messages.filter(|it| EXPLAINED_MESSAGES.contains(&&*it.name) && (!it.is_sent || other.is_none()))
         {
             let (from, to) = if message.is_sent { (own, peer) } else { (peer, own) };
             let sentence = text(

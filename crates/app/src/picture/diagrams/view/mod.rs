@@ -39,22 +39,22 @@ const MAX_BAR_STAGE: f64 = 120.0;
 
 /// Whether the stage is too low for any view. A partition can only be drawn on the ring.
 pub(crate) fn is_bar(session: &Session) -> bool {
-    (1.0..=MAX_BAR_STAGE).contains(&session.page.stage.1) && session.drawing.is_none()
+    (1.0..=MAX_BAR_STAGE).contains(&session.page.stage_size.1) && session.controls.partition_draft.is_none()
 }
 
 pub(crate) fn frame(session: &Session) -> Frame {
-    let (width, height) = session.page.stage;
+    let (width, height) = session.page.stage_size;
     // A figure shows neither the diagram's title nor its status line.
-    let height = if session.figure.is_some() { height + canvas::CHROME } else { height };
+    let height = if session.embed.figure.is_some() { height + canvas::CHROME_HEIGHT } else { height };
     Frame::new(session.page.lang, (width, height), session.navigation.is_text)
 }
 
 /// Builds the current diagram. Returns `None` while the stage shows the ring.
 pub(crate) fn draw(session: &Session, members: &Members) -> Option<Diagram> {
-    let is_text = session.navigation.is_text && session.drawing.is_none();
+    let is_text = session.navigation.is_text && session.controls.partition_draft.is_none();
     let is_wanted = session.stage_kind() != StageKind::Ring || is_text || is_bar(session);
     let run = session.run.as_ref()?;
-    match lesson::part(session).filter(|_| !is_bar(session) && session.drawing.is_none()) {
+    match lesson::part(session).filter(|_| !is_bar(session) && session.controls.partition_draft.is_none()) {
         Some(part) => {
             (is_wanted || part.picture.is_some()).then(|| lesson::draw(session, run, members, part))
         }
@@ -87,7 +87,7 @@ fn of_cluster(session: &Session, cluster: &LiveCluster<'_>) -> Diagram {
             preview(session),
         ),
         StageKind::Slots => {
-            let hashed = (state.topic == Topic::Hash).then(|| session.hashing.key());
+            let hashed = (state.topic == Topic::Hash).then(|| session.controls.hashing.key());
             let slot =
                 state.slot.unwrap_or_else(|| Slot::of(hashed.unwrap_or_default().as_bytes()));
             slots::draw(cluster, slot, list_counts(session))

@@ -10,7 +10,7 @@ use super::migration_rows::{self, MigrationRow};
 use crate::simulation::narration::view::log_sentence;
 use crate::text_width::{Typeface, fit};
 use slotlab_common::i18n::{seconds, text, word};
-use slotlab_common::model::Fact;
+use slotlab_common::model::ServerEvent;
 use slotlab_common::model::message::MessageKind;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Time;
@@ -23,14 +23,14 @@ use slotlab_engine::sim::{EntryId, PacketKind, Place};
 const HEADER: f64 = 40.0;
 const DISC: f64 = 26.0;
 /// The width of the time column at the left edge.
-const TIMES: f64 = 60.0;
+const TIME_COLUMN_WIDTH: f64 = 60.0;
 const FOLD: f64 = 26.0;
 /// A pause between two rows of at least this many microseconds is drawn as a collapsed section.
 const MIN_FOLD_US: u64 = 300_000;
 /// In a large cluster, this many nodes get their own lane, and all others share one.
 const MAX_NAMED_LANES: usize = 5;
 /// The minimum width for an event's description beside the lanes. With less room it goes below its arrow.
-const SENTENCE: f64 = 380.0;
+const MIN_SENTENCE_WIDTH: f64 = 380.0;
 
 /// A row of the picture.
 enum Item<'a> {
@@ -159,19 +159,19 @@ fn migration_route(cluster: &LiveCluster<'_>, row: &MigrationRow) -> String {
 
 fn sentence(cluster: &LiveCluster<'_>, row: &Row<'_>) -> String {
     let lang = cluster.frame.lang;
-    let mut says = log_sentence::of(lang, cluster.run, row[0]).unwrap_or_default();
+    let mut description = log_sentence::of(lang, cluster.run, row[0]).unwrap_or_default();
     // The arrow shows the request. The vote that the event reports travels the other way, in a later row.
     if let Some(((MessageKind::AuthRequest, from), to)) = message(row[0]).zip(node_of(row[0])) {
         let [from, to] = [from, to].map(|ix| cluster.run.name_of(ix).into());
-        let id = match row[0].fact() {
-            Some(Fact::Voted { .. }) => "sequence-request-granted",
+        let id = match row[0].server_event() {
+            Some(ServerEvent::Voted { .. }) => "sequence-request-granted",
             _ => "sequence-request",
         };
-        says = text(lang, id, &[("from", from), ("to", to), ("event", says.into())]);
+        description = text(lang, id, &[("from", from), ("to", to), ("event", description.into())]);
     }
     match row.len() - 1 {
-        0 => says,
-        more => text(lang, "sequence-more", &[("event", says.into()), ("count", more.into())]),
+        0 => description,
+        more => text(lang, "sequence-more", &[("event", description.into()), ("count", more.into())]),
     }
 }
 
@@ -181,8 +181,8 @@ fn key_nodes(
     rows: &[Row<'_>],
     migrations: &[MigrationRow],
 ) -> Vec<usize> {
-    let about = |row: &Row<'_>| match row[0].fact().and_then(events::subject) {
-        Some(id) => cluster.members.place(id),
+    let about = |row: &Row<'_>| match row[0].server_event().and_then(events::subject) {
+        Some(id) => cluster.members.index_of(id),
         None => cluster.index(node_of(row[0])?),
     };
     let mut nodes = Vec::new();
@@ -217,21 +217,21 @@ impl<'a> Lanes<'a> {
         let count = (nodes.len() + usize::from(is_large)) as f64;
         let least =
             nodes.iter().map(|node| cluster.mark(*node).width(DISC) + 6.0).fold(0.0, f64::max);
-        let free = cluster.frame.width - TIMES;
-        let beside = (free - SENTENCE) / count;
+        let free = cluster.frame.width - TIME_COLUMN_WIDTH;
+        let beside = (free - MIN_SENTENCE_WIDTH) / count;
         let step =
             if least + 16.0 <= beside { beside.min(88.0) } else { (free / count).max(least) };
-        let right = TIMES + step * count;
+        let right = TIME_COLUMN_WIDTH + step * count;
         Lanes { cluster, nodes, step, right, width: right.max(cluster.frame.width) }
     }
 
     fn has_sentence_beside(&self) -> bool {
-        SENTENCE - 1.0 <= self.width - self.right
+        MIN_SENTENCE_WIDTH - 1.0 <= self.width - self.right
     }
 
     /// The x coordinate of the centre of the lane with this index.
     fn lane_x(&self, nth: usize) -> f64 {
-        TIMES + self.step * (nth as f64 + 0.5)
+        TIME_COLUMN_WIDTH + self.step * (nth as f64 + 0.5)
     }
 
     fn x(&self, ix: ContainerIx) -> f64 {
@@ -303,13 +303,13 @@ impl<'a> Lanes<'a> {
             return (lines, Vec::new());
         }
         lines.push(lane(marks.len(), "sh-none"));
-        let says = text(self.cluster.frame.lang, "sequence-others", &[("count", others.into())]);
-        (lines, vec![label("mid b", at(self.lane_x(marks.len()), HEADER / 2.0 + 4.0), says)])
+        let description = text(self.cluster.frame.lang, "sequence-others", &[("count", others.into())]);
+        (lines, vec![label("mid b", at(self.lane_x(marks.len()), HEADER / 2.0 + 4.0), description)])
     }
 
     fn fold(&self, top: f64, says: String) -> [Shape; 2] {
-        let frame = rounded("fold", at(TIMES, top + 3.0), (self.right - TIMES, FOLD - 6.0), 6.0);
-        [frame, label("sec", at(TIMES + 8.0, top + 17.0), says)]
+        let frame = rounded("fold", at(TIME_COLUMN_WIDTH, top + 3.0), (self.right - TIME_COLUMN_WIDTH, FOLD - 6.0), 6.0);
+        [frame, label("sec", at(TIME_COLUMN_WIDTH + 8.0, top + 17.0), says)]
     }
 
     /// Draws one row of events. `is_cause` is `None` while no event is selected. A packet already shown in the previous
@@ -323,14 +323,14 @@ impl<'a> Lanes<'a> {
     ) -> Target {
         let (cluster, y) = (self.cluster, top + 20.0);
         let is_failure = matches!(
-            row[0].fact(),
-            Some(Fact::Fail { .. } | Fact::FailHeard { .. } | Fact::WriteLost { .. })
+            row[0].server_event(),
+            Some(ServerEvent::Fail { .. } | ServerEvent::FailReceived { .. } | ServerEvent::WriteLost { .. })
         );
         let class = if is_failure { "message failure" } else { "message" };
-        let (time, says) = (seconds(cluster.run.zero(), row[0].at), sentence(cluster, row));
+        let (time, description) = (seconds(cluster.run.zero(), row[0].at), sentence(cluster, row));
         let mut shapes = vec![
             rounded("hit", at(4.0, top), (self.width - 6.0, height), 4.0),
-            label("mono mut end", at(TIMES - 2.0, y + 4.0), &time),
+            label("mono mut end", at(TIME_COLUMN_WIDTH - 2.0, y + 4.0), &time),
         ];
         let mut drawn = Vec::new();
         for entry in row {
@@ -355,29 +355,29 @@ impl<'a> Lanes<'a> {
             (Some((kind, _)), Some(&(Some(from), to))) => {
                 shapes.push(label("mono mid halo", at((from + to) / 2.0, y - 6.0), name(kind)))
             }
-            (_, None) => shapes.push(line("message dashed", at(TIMES + 4.0, y), at(self.right, y))),
+            (_, None) => shapes.push(line("message dashed", at(TIME_COLUMN_WIDTH + 4.0, y), at(self.right, y))),
             _ => {}
         }
-        shapes.push(self.sentence(y, &says));
-        let mut spoken = format!("{time} {} {says}", route(cluster, row));
+        shapes.push(self.sentence(y, &description));
+        let mut aria_label = format!("{time} {} {description}", route(cluster, row));
         if is_cause == Some(true) && !is_pressed {
-            spoken += &format!(" ({})", word(cluster.frame.lang, "sequence-cause"));
+            aria_label += &format!(" ({})", word(cluster.frame.lang, "sequence-cause"));
         }
         let msg = Message::Navigate(Navigation::Event((!is_pressed).then_some(row[0].id.0)));
         let class = is_cause
             .map_or("event-row", |it| if it { "event-row cause" } else { "event-row unrelated" });
-        Target { is_pressed, ..button(class, spoken, shapes, msg) }
+        Target { is_pressed, ..button(class, aria_label, shapes, msg) }
     }
 
     /// A row's text, beside or below its arrow.
-    fn sentence(&self, y: f64, says: &str) -> Shape {
+    fn sentence(&self, y: f64, description: &str) -> Shape {
         let start = if self.has_sentence_beside() {
             at(self.right + 8.0, y + 4.0)
         } else {
             at(MARGIN, y + 20.0)
         };
         // The text width is overestimated, so allow slightly more than the available room.
-        label("halo", start, fit(says, Typeface::Small, (self.width - start.x) * 1.1))
+        label("halo", start, fit(description, Typeface::Small, (self.width - start.x) * 1.1))
     }
 
     /// Draws one row of a migration. Clicking it seeks to its time, since a migration lasts only milliseconds.
@@ -386,7 +386,7 @@ impl<'a> Lanes<'a> {
         let to = at(self.x(row.to), y);
         let mut shapes = vec![
             rounded("hit", at(4.0, top), (self.width - 6.0, height), 4.0),
-            label("mono mut end", at(TIMES - 2.0, y + 4.0), &time),
+            label("mono mut end", at(TIME_COLUMN_WIDTH - 2.0, y + 4.0), &time),
         ];
         if let Some((name, from)) = &row.message {
             let (from, class) =
@@ -395,8 +395,8 @@ impl<'a> Lanes<'a> {
             shapes.push(label("mono mid halo", at((from.x + to.x) / 2.0, y - 6.0), name));
         }
         shapes.extend([pill("event", to, 9.0, 9.0), self.sentence(y, &row.sentence)]);
-        let spoken = format!("{time} {} {}", migration_route(self.cluster, row), row.sentence);
-        button("event-row", spoken, shapes, Message::Playback(PlaybackMessage::Seek(row.at)))
+        let aria_label = format!("{time} {} {}", migration_route(self.cluster, row), row.sentence);
+        button("event-row", aria_label, shapes, Message::Playback(PlaybackMessage::Seek(row.at)))
     }
 
     /// Draws the messages, other than pings and pongs, that have been sent but have not arrived.
@@ -419,7 +419,7 @@ impl<'a> Lanes<'a> {
         let mut names: Vec<&str> = drawn.iter().map(|(kind, ..)| name(*kind)).collect();
         names.arrange(Ord::cmp);
         names.dedup();
-        let says = text(
+        let description = text(
             self.cluster.frame.lang,
             "sequence-in-flight",
             &[("messages", names.join(", ").into())],
@@ -428,7 +428,7 @@ impl<'a> Lanes<'a> {
             .iter()
             .map(|&(_, from, to)| arrow("message dashed", at(from, now), at(to, now + 30.0)));
         arrows
-            .chain((!names.is_empty()).then(|| label("sec halo", at(TIMES, now + 48.0), says)))
+            .chain((!names.is_empty()).then(|| label("sec halo", at(TIME_COLUMN_WIDTH, now + 48.0), description)))
             .collect()
     }
 }

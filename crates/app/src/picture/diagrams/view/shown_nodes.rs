@@ -5,7 +5,7 @@ use slotlab_common::model::message::Flags;
 use crate::formats::part_view::{Detail, PartView};
 
 pub(crate) fn is_replica(members: &Members, node: usize) -> bool {
-    members.line(&members.0[node]).is_some_and(|line| line.flags.has(Flags::REPLICA))
+    members.current_entry(&members.0[node]).is_some_and(|line| line.flags.has(Flags::REPLICA))
 }
 
 pub(crate) fn is_shown(part: &PartView, members: &Members, node: usize) -> bool {

@@ -1,7 +1,7 @@
 //! Draws the hash slots as a square of 128 × 128 cells, or as a bar if the stage is very low.
 
 use super::canvas::{Frame, MARGIN, NodeMark, at, label, pill, rect_path, rounded};
-use crate::numbers::grouped;
+use crate::numbers::with_separators;
 use crate::text_width::{Typeface, fit, width};
 use slotlab_common::i18n::{text, word};
 use slotlab_common::primitives::Slot;
@@ -72,13 +72,13 @@ impl SlotMap {
         format!(
             "{} {}",
             text(frame.lang, "slots-selected", &args),
-            open.map_or("", |(_, says)| says)
+            open.map_or("", |(_, description)| description)
         )
     }
 
     pub(crate) fn tables(&self, frame: Frame) -> Diagram {
         let row = |range: &SlotRange| {
-            let numbers = [range.slots().len(), self.keys_in(range.slots())].map(grouped);
+            let numbers = [range.slots().len(), self.keys_in(range.slots())].map(with_separators);
             [[format!("{}–{}", range.first, range.last), SlotMap::owner(frame, range)], numbers]
                 .concat()
         };
@@ -86,7 +86,7 @@ impl SlotMap {
         let mut tables =
             vec![frame.table("table-ranges", &columns, self.ranges.iter().map(row).collect())];
         let open: Vec<_> =
-            self.open.iter().map(|(slot, says)| vec![slot.to_string(), says.clone()]).collect();
+            self.open.iter().map(|(slot, description)| vec![slot.to_string(), description.clone()]).collect();
         if !open.is_empty() {
             tables.push(frame.table("slots-open", &["column-slots", "table-state"], open));
         }
@@ -181,18 +181,18 @@ fn owner_label(frame: Frame, grid: &SlotGrid, range: &SlotRange) -> Vec<Shape> {
     }
     let room = grid.cell * ROW as f64 - 20.0;
     let long = format!("{} · {}–{}", SlotMap::owner(frame, range), range.first, range.last);
-    let says = if width(&long, Typeface::SmallBold) < room * 0.7 {
+    let description = if width(&long, Typeface::SmallBold) < room * 0.7 {
         long
     } else {
         SlotMap::owner(frame, range)
     };
-    let says = fit(&says, Typeface::SmallBold, room);
+    let description = fit(&description, Typeface::SmallBold, room);
     let y = grid.origin.y + f64::from(range.first) / ROW as f64 * grid.cell + height / 2.0;
-    let size = (width(&says, Typeface::SmallBold) + 10.0, 18.0);
+    let size = (width(&description, Typeface::SmallBold) + 10.0, 18.0);
     let class = if range.is_served { "b" } else { "b bad" };
     vec![
         rounded("card", at(grid.origin.x + 4.0, y - 9.0), size, 9.0),
-        label(class, at(grid.origin.x + 10.0, y + 4.0), says),
+        label(class, at(grid.origin.x + 10.0, y + 4.0), description),
     ]
 }
 
@@ -200,17 +200,17 @@ fn legend(frame: Frame, x: f64, most: usize) -> Vec<Shape> {
     let keys = |shade: usize| {
         let (low, high) = (most * shade / SHADES.len() + 1, most * (shade + 1) / SHADES.len());
         let range = if low < high { format!("{low}–{high}") } else { low.to_string() };
-        let says =
+        let description =
             text(frame.lang, "slots-keys", &[("range", range.into()), ("count", high.into())]);
-        (low <= high).then(|| (format!("solid sh-none {}", SHADES[shade]), says))
+        (low <= high).then(|| (format!("solid sh-none {}", SHADES[shade]), description))
     };
     let named = |class: &str, id: &str| (class.to_owned(), word(frame.lang, id));
     let mut entries = vec![named("tint sh-none", "slots-no-keys")];
     entries.extend((0..SHADES.len()).filter_map(keys));
     entries.extend([named("hatched", "slots-not-served"), named("open-slot", "slots-open")]);
-    let entry = |(nth, (class, says)): (usize, (String, String))| {
+    let entry = |(nth, (class, description)): (usize, (String, String))| {
         let y = 6.0 + 22.0 * nth as f64;
-        [rounded(&class, at(x, y), (14.0, 14.0), 2.0), label("sec", at(x + 20.0, y + 11.0), says)]
+        [rounded(&class, at(x, y), (14.0, 14.0), 2.0), label("sec", at(x + 20.0, y + 11.0), description)]
     };
     entries.into_iter().enumerate().flat_map(entry).collect()
 }

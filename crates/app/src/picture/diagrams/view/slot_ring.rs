@@ -3,9 +3,9 @@
 
 use super::canvas::{Frame, NodeMark, described, label};
 use super::slot_map::SlotRange;
-use crate::numbers::grouped;
+use crate::numbers::with_separators;
 use crate::picture::stage::view::geometry::arc;
-use crate::picture::stage::view::label_layout::{LabelLayout, LabelSpot, LabelWords, around};
+use crate::picture::stage::view::label_layout::{LabelLayout, LabelPosition, LabelText, around};
 use crate::picture::stage::view::slot_labels::NamedSlot;
 use crate::text_width::Typeface;
 use slotlab_common::i18n::{text, word};
@@ -31,7 +31,7 @@ pub(crate) struct SlotRing<'a> {
 
 pub(super) fn label_shapes(placed: &Label) -> Vec<Shape> {
     let shape = |line: &LabelLine| {
-        let class = format!("halo {} {} {}", line.face.class(), line.tone, placed.anchor.class());
+        let class = format!("halo {} {} {}", line.typeface.class(), line.tone, placed.anchor.class());
         label(&class, line.at, &line.text)
     };
     placed.lines.iter().map(shape).collect()
@@ -43,15 +43,15 @@ impl SlotRing<'_> {
         let area = Area { x: left, y: top, width: frame.width - left, height: frame.height - top };
         let (disc, below) = if frame.is_narrow() { (38.0, 24.0) } else { (50.0, 66.0) };
         let radius = (area.width / 2.0 - 96.0).min(area.height / 2.0 - below).max(48.0);
-        let ring = Ring { center: area.middle(), radius, band: BAND, ..Ring::default() };
+        let ring = Ring { center: area.middle(), radius, band_width: BAND, ..Ring::default() };
         let mut layout = LabelLayout::new(frame.width, frame.height);
-        layout.keep(Area { x: 0.0, width: left, ..area });
-        layout.keep(Area { y: 0.0, height: top, ..area });
+        layout.reserve(Area { x: 0.0, width: left, ..area });
+        layout.reserve(Area { y: 0.0, height: top, ..area });
         layout.avoid_ring(ring.center, radius - BAND / 2.0, radius + BAND / 2.0);
         let centers: Vec<_> =
             (0..self.masters.len()).map(|it| ring.center.polar(self.angle(it), radius)).collect();
         let masters = || self.masters.iter().zip(centers.iter().copied());
-        masters().for_each(|(mark, center)| layout.keep_disc(center, mark.width(disc) / 2.0 + 2.0));
+        masters().for_each(|(mark, center)| layout.reserve_disc(center, mark.width(disc) / 2.0 + 2.0));
         let (mut shapes, mut targets) = (self.arcs(&ring), Vec::new());
         for named in self.named {
             let (path, placed) = named.place(frame.lang, &ring, &mut layout);
@@ -59,11 +59,11 @@ impl SlotRing<'_> {
                 if Some(named.slot) == self.followed { "pointer followed" } else { "pointer" };
             let mut shapes = vec![Shape::Path(class.into(), path)];
             shapes.extend(placed.iter().flat_map(label_shapes));
-            targets.push(described(named.spoken(frame.lang), shapes));
+            targets.push(described(named.aria_label(frame.lang), shapes));
         }
         for (mark, center) in masters() {
             let spots = around(center, mark.width(disc) / 2.0 + 3.0, ring.center);
-            let placed = self.words(frame, mark).and_then(|words| layout.place(&words, &spots));
+            let placed = self.label_text(frame, mark).and_then(|words| layout.place(&words, &spots));
             shapes.extend(placed.iter().flat_map(label_shapes));
             targets.push(Target { node: Some(mark.name.clone()), ..mark.target(center, disc) });
         }
@@ -71,8 +71,8 @@ impl SlotRing<'_> {
         if self.ranges.iter().all(|range| range.owner.is_none()) {
             lines.push(LabelLine::new(word(frame.lang, "hash-unassigned"), Typeface::Small, "sec"));
         }
-        let spot = LabelSpot { at: ring.center, anchor: Anchor::Middle, down: 0.5 };
-        let title = layout.place(&LabelWords::new(lines).without_overlap(), &[spot]);
+        let spot = LabelPosition { at: ring.center, anchor: Anchor::Middle, anchor_y: 0.5 };
+        let title = layout.place(&LabelText::new(lines).without_overlap(), &[spot]);
         shapes.extend(title.iter().flat_map(label_shapes));
         Diagram { size: (frame.width, frame.height), shapes, targets, ..Diagram::default() }
     }
@@ -107,7 +107,7 @@ impl SlotRing<'_> {
             .collect()
     }
 
-    fn words(&self, frame: Frame, mark: &NodeMark) -> Option<LabelWords> {
+    fn label_text(&self, frame: Frame, mark: &NodeMark) -> Option<LabelText> {
         let (ranges, mut lines) = (self.ranges_of(mark), Vec::new());
         if let [only] = ranges[..] {
             lines.push(LabelLine::new(
@@ -117,11 +117,11 @@ impl SlotRing<'_> {
             ));
         }
         if self.is_filling || lines.is_empty() {
-            let count = grouped(ranges.iter().map(|it| usize::from(it.last - it.first) + 1).sum());
+            let count = with_separators(ranges.iter().map(|it| usize::from(it.last - it.first) + 1).sum());
             let count = text(frame.lang, "slots-count", &[("count", count.into())]);
             lines.push(LabelLine::new(count, Typeface::SmallBold, ""));
         }
-        let words = (!ranges.is_empty()).then(|| LabelWords::new(lines))?;
+        let words = (!ranges.is_empty()).then(|| LabelText::new(lines))?;
         // When keys are labelled too, a range label that has no free space is omitted instead of overlapping the ring.
         Some(if self.named.is_empty() { words } else { words.without_overlap() })
     }

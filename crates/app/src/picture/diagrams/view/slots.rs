@@ -5,7 +5,7 @@ use super::slot_map::SlotMap;
 use slotlab_common::i18n::text;
 use slotlab_common::primitives::Slot;
 use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::hashing::HashMsg;
+use slotlab_ui_protocol::msg::hashing::HashMessage;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::diagram::Diagram;
 
@@ -24,7 +24,7 @@ pub(super) fn draw(cluster: &LiveCluster<'_>, selected: Slot, listed: Option<&[u
     let keys = owner.into_iter().flat_map(|node| node.keyspace().slot_keys(selected));
     let button = |key: &str| {
         let label = key.chars().take(24).collect();
-        Button::new(label, Message::Hash(HashMsg::Show(key.into())))
+        Button::new(label, Message::Hash(HashMessage::Show(key.into())))
     };
     let buttons = keys.take(MAX_NAMED_KEYS).filter_map(|key| str::from_utf8(key).ok()).map(button);
     Diagram { buttons: buttons.collect(), ..diagram }
@@ -76,8 +76,8 @@ fn open_slots(cluster: &LiveCluster<'_>) -> Vec<(u16, String)> {
             ("who", cluster.run.name_of(migration.source).into()),
             ("peer", cluster.run.name_of(migration.target).into()),
         ];
-        let says = text(cluster.frame.lang, "slots-atomic", &args);
-        open.extend(migration.job.slots.iter().map(|slot| (slot.number(), says.clone())));
+        let description = text(cluster.frame.lang, "slots-atomic", &args);
+        open.extend(migration.job.slots.iter().map(|slot| (slot.number(), description.clone())));
     }
     open
 }

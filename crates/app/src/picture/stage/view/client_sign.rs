@@ -6,12 +6,12 @@ use super::layout::Layout;
 use crate::text_width::{Typeface, width};
 
 /// A ring with a smaller radius has no room for the client. In pixels.
-const MIN_RING: f64 = 64.0;
+const MIN_RING_RADIUS: f64 = 64.0;
 
 /// Places the client in the centre. It has no name, and is not drawn, if the ring is too small.
 pub fn draw(size: (f64, f64), layout: &Layout, name: &str) -> ClientSign {
     let (ring, at) = (layout.ring, layout.ring.center);
-    if ring.radius < MIN_RING || name.is_empty() {
+    if ring.radius < MIN_RING_RADIUS || name.is_empty() {
         return ClientSign { at, ..ClientSign::default() };
     }
     let radius = (ring.radius * 0.15)

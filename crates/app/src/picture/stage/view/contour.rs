@@ -16,17 +16,17 @@ pub(crate) struct Grid {
     /// The width and height, in pixels from the origin.
     pub size: (f64, f64),
     /// The margin that is also sampled beyond all four edges, in pixels.
-    pub beyond: f64,
+    pub margin: f64,
     /// The side of a grid cell, in pixels. Finer details are missed.
-    pub square: f64,
+    pub cell_size: f64,
 }
 
 /// Lines along which `field` is zero.
 pub(crate) fn lines(grid: Grid, field: &dyn Fn(Point) -> Option<f64>) -> Vec<Vec<Point>> {
-    let Grid { size, beyond, square } = grid;
-    let count = |size: f64| ((size + 2.0 * beyond) / square).ceil() as i32;
+    let Grid { size, margin, cell_size } = grid;
+    let count = |size: f64| ((size + 2.0 * margin) / cell_size).ceil() as i32;
     let (columns, rows) = (count(size.0), count(size.1));
-    let place = |nth: i32| f64::from(nth) * square - beyond;
+    let place = |nth: i32| f64::from(nth) * cell_size - margin;
     let corner = |x: i32, y: i32| Point { x: place(x), y: place(y) };
     let mut known: BTreeMap<(i32, i32), Option<f64>> = BTreeMap::new();
     for y in 0..=rows {
@@ -40,7 +40,7 @@ pub(crate) fn lines(grid: Grid, field: &dyn Fn(Point) -> Option<f64>) -> Vec<Vec
         let (x, y, right) = edge;
         let end = if right { (x + 1, y) } else { (x, y + 1) };
         let (a, b) = (at(x, y)?, at(end.0, end.1)?);
-        ((a < 0.0) != (b < 0.0)).then(|| corner(x, y).toward(corner(end.0, end.1), a / (a - b)))
+        ((a < 0.0) != (b < 0.0)).then(|| corner(x, y).lerp(corner(end.0, end.1), a / (a - b)))
     };
     let mut next: BTreeMap<Edge, Vec<Edge>> = BTreeMap::new();
     for y in 0..rows {
@@ -85,10 +85,10 @@ fn trace(mut next: BTreeMap<Edge, Vec<Edge>>) -> Vec<Vec<Edge>> {
 pub(crate) fn smooth(points: &[Point]) -> String {
     let [first, second, .., last] = points else { return String::new() };
     let closes = first == last;
-    let begin = if closes { first.toward(*second, 0.5) } else { *first };
+    let begin = if closes { first.lerp(*second, 0.5) } else { *first };
     let mut path = format!("M{}", begin.svg());
     for pair in points[1..].windows(2) {
-        let _ = write!(path, "Q{} {}", pair[0].svg(), pair[0].toward(pair[1], 0.5).svg());
+        let _ = write!(path, "Q{} {}", pair[0].svg(), pair[0].lerp(pair[1], 0.5).svg());
     }
     let _ = if closes {
         write!(path, "Q{} {}Z", last.svg(), begin.svg())
@@ -109,7 +109,7 @@ pub(crate) fn smooth_points(points: &[Point], times: usize) -> Vec<Point> {
     for _ in 0..times {
         let before = points.clone();
         for (nth, three) in before.windows(3).enumerate() {
-            points[nth + 1] = three[1].toward(three[0].toward(three[2], 0.5), 0.5);
+            points[nth + 1] = three[1].lerp(three[0].lerp(three[2], 0.5), 0.5);
         }
     }
     if closes { points[times..points.len() - times].to_vec() } else { points }
@@ -120,7 +120,7 @@ mod tests {
     use super::*;
 
     const fn grid(width: f64, height: f64) -> Grid {
-        Grid { size: (width, height), beyond: 0.0, square: 14.0 }
+        Grid { size: (width, height), margin: 0.0, cell_size: 14.0 }
     }
 
     #[test]

@@ -15,7 +15,7 @@ use crate::simulation::run::view::slot_owners;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Time;
 use slotlab_ui_protocol::view::data::DataView;
-use slotlab_engine::sim::Service;
+use slotlab_engine::sim::SlotAvailability;
 
 /// Returns the stage, the areas that its labels occupy, and the key data. The votes for `promotion` are drawn.
 pub(crate) fn draw(
@@ -23,7 +23,7 @@ pub(crate) fn draw(
     members: &Members,
     promotion: Option<(ContainerIx, Time)>,
 ) -> (Stage, LabelLayout, DataView) {
-    let size = session.page.stage;
+    let size = session.page.stage_size;
     let Some(run) = &session.run else {
         let stage = Stage { width: size.0, height: size.1, ..Stage::default() };
         return (stage, LabelLayout::default(), DataView::default());
@@ -31,42 +31,42 @@ pub(crate) fn draw(
     let current = session.current_client(run);
     let service = service_on_ring(run, &current);
     let shards = slot_owners::shard_numbers(run, members, &service);
-    let parts =
+    let roles =
         &lesson_ring::roles(session, members, current_roles::of(run, members, &service, &shards));
     // A figure needs the upper corners for the masters' labels, unless a pin's label needs the sides.
-    let mut layout = if session.figure.is_some() && session.pins.selected().is_none() {
-        Layout::with_replicas_aside(size, parts, members.0.iter().map(|it| it.name.as_str()))
+    let mut layout = if session.embed.figure.is_some() && session.controls.pins.selected().is_none() {
+        Layout::with_replicas_aside(size, roles, members.0.iter().map(|it| it.name.as_str()))
     } else {
-        Layout::new(size.0, size.1, parts, &current_roles::slotless_pairs(members, parts))
+        Layout::new(size.0, size.1, roles, &current_roles::slotless_pairs(members, roles))
     };
     let involved = client::request_nodes(session, run);
     let index = |ix: &_| members.0.iter().position(|it| it.ix == *ix);
-    if let Some(node) = session.unfolded.as_ref().and_then(index) {
-        layout = layout.unfolded(node);
+    if let Some(node) = session.controls.expanded_shard.as_ref().and_then(index) {
+        layout = layout.expanded(node);
     }
     for node in involved.iter().filter_map(index) {
-        if layout.host[node] != node {
+        if layout.representative[node] != node {
             // The way from the client to the master stays free.
-            layout = layout.unfolded_aside(node, Some(1.5));
+            layout = layout.expanded_aside(node, Some(1.5));
         }
     }
     let options = RingOptions::of(session, run, promotion);
-    let client = client::sign(session, &current, &layout, &options);
+    let client = client::client_disc(session, &current, &layout, &options);
     let scene = Scene {
         members,
-        parts,
+        roles,
         layout: &layout,
         shards: &shards,
         service: &service,
-        cuts: &BlockedLinks::of(run),
+        blocked_links: &BlockedLinks::of(run),
         size,
-        selected: session.selected,
+        selected: session.controls.selected,
         keys: &[],
         client: &client,
-        drawing: session.drawing.as_ref(),
-        hand: session.hand.as_ref(),
-        trips: &slot_owners::migrating_ranges(run, members),
-        writing: session.is_writing(),
+        partition_draft: session.controls.partition_draft.as_ref(),
+        slot_selection: session.controls.slot_selection.as_ref(),
+        migrating: &slot_owners::migrating_ranges(run, members),
+        is_writing: session.is_writing(),
         lang: session.page.lang,
     };
     let draw = |scene: &Scene<'_>| data::draw(session, run, (scene, &current), &options, &involved);
@@ -78,13 +78,13 @@ pub(crate) fn draw(
 
 /// The owners and their answers. For a client behind a partition the outline shows whom it reaches, so the arcs show
 /// only whether their masters serve.
-fn service_on_ring(run: &Run, client: &CurrentClient) -> Service {
-    let mut service = run.world().service();
+fn service_on_ring(run: &Run, client: &CurrentClient) -> SlotAvailability {
+    let mut service = run.world().availability();
     if !client.is_behind_partition() {
         return service;
     }
     for span in &mut service.spans {
-        span.answer = span.owner.map_or(span.answer, |it| run.world().answer_beside(it));
+        span.status = span.owner.map_or(span.status, |it| run.world().local_slot_status(it));
     }
-    Service::new(service.spans, service.cut_off)
+    SlotAvailability::new(service.spans, service.cut_off)
 }

@@ -4,18 +4,18 @@ use crate::simulation::run::Run;
 use crate::simulation::run::forecast::FutureRole;
 use crate::simulation::run::view::server_state::Members;
 use crate::simulation::run::view::slot_owners::{self, OwnedSlots};
-use slotlab_engine::sim::Service;
+use slotlab_engine::sim::SlotAvailability;
 
 /// A role for each member. While slots have no owner, as during create, the forecast keeps the nodes in place.
 pub(crate) fn of(
     run: &Run,
     members: &Members,
-    service: &Service,
+    service: &SlotAvailability,
     shards: &[Option<usize>],
 ) -> Vec<FutureRole> {
-    let forecast = &run.shown_seats().parts()[..members.0.len()];
-    let spans = slot_owners::runs(members, service);
-    if !run.shown_seats().are_settled() || spans.iter().any(|span| span.owner.is_none()) {
+    let forecast = &run.shown_placement().roles()[..members.0.len()];
+    let spans = slot_owners::slot_ranges(members, service);
+    if !run.shown_placement().are_settled() || spans.iter().any(|span| span.owner.is_none()) {
         return forecast.to_vec();
     }
     let mut largest: Vec<Option<OwnedSlots>> = vec![None; forecast.len()];
@@ -32,8 +32,8 @@ pub(crate) fn of(
             (None, Some(master)) if !has_left && shards[node].is_some() => {
                 FutureRole::ReplicaOf(master)
             }
-            _ if forecast[node] == FutureRole::Alone => FutureRole::Alone,
-            _ => FutureRole::Joined,
+            _ if forecast[node] == FutureRole::Unassigned => FutureRole::Unassigned,
+            _ => FutureRole::AddedLater,
         }
     };
     (0..forecast.len()).map(role).collect()
@@ -41,7 +41,7 @@ pub(crate) fn of(
 
 /// Each replica of a master without slots, with that master. They have no arc, but belong side by side.
 pub(crate) fn slotless_pairs(members: &Members, parts: &[FutureRole]) -> Vec<(usize, usize)> {
-    let is_joined = |node: &usize| parts[*node] == FutureRole::Joined;
+    let is_joined = |node: &usize| parts[*node] == FutureRole::AddedLater;
     let pair = |node: usize| Some((node, members.master_of(&members.0[node]).filter(is_joined)?));
     (0..parts.len()).filter(is_joined).filter_map(pair).collect()
 }

@@ -48,7 +48,7 @@ impl Chord {
     /// The curve bends to its right, so that the two directions between a pair do not overlap. It also bends a little
     /// towards `center`, so that curves between neighbours stay clear of the ring.
     pub fn new(from: Point, to: Point, center: Point) -> Chord {
-        let middle = from.toward(to, 0.5).toward(center, 0.18);
+        let middle = from.lerp(to, 0.5).lerp(center, 0.18);
         let side = Point { x: from.y - to.y, y: to.x - from.x };
         let bend = Point { x: middle.x + side.x * 0.08, y: middle.y + side.y * 0.08 };
         Chord::through(from, bend, to).around(center)
@@ -81,12 +81,12 @@ impl Chord {
     }
     /// The point at the fraction `share` of the curve.
     pub fn at(&self, share: f64) -> Point {
-        let (a, b) = (self.from.toward(self.bend, share), self.bend.toward(self.to, share));
-        a.toward(b, share)
+        let (a, b) = (self.from.lerp(self.bend, share), self.bend.lerp(self.to, share));
+        a.lerp(b, share)
     }
     /// The direction at the fraction `share` of the curve, in degrees clockwise from the right.
-    pub fn turn(&self, share: f64) -> f64 {
-        let (a, b) = (self.from.toward(self.bend, share), self.bend.toward(self.to, share));
+    pub fn direction(&self, share: f64) -> f64 {
+        let (a, b) = (self.from.lerp(self.bend, share), self.bend.lerp(self.to, share));
         (b.y - a.y).atan2(b.x - a.x).to_degrees()
     }
     /// The SVG path of the whole curve.
@@ -95,8 +95,8 @@ impl Chord {
     }
     /// The SVG paths of the parts before and after the fraction `share`.
     pub fn split(&self, share: f64) -> (String, String) {
-        let bend_behind = self.from.toward(self.bend, share);
-        let bend_ahead = self.bend.toward(self.to, share);
+        let bend_behind = self.from.lerp(self.bend, share);
+        let bend_ahead = self.bend.lerp(self.to, share);
         let here = self.at(share);
         let part = |a: Point, b: Point, c: Point| format!("M{}Q{} {}", a.svg(), b.svg(), c.svg());
         (part(self.from, bend_behind, here), part(here, bend_ahead, self.to))

@@ -35,7 +35,7 @@ const PILL: (f64, f64) = (10.0, 4.0);
 
 /// Whether the area covers a part of the ring with this centre, inner radius and outer radius.
 pub(super) fn meets_ring(area: &Area, (center, inner, outer): (Point, f64, f64)) -> bool {
-    area.distance(center) < outer && inner < area.reach(center)
+    area.distance(center) < outer && inner < area.max_distance(center)
 }
 
 impl LabelLayout {
@@ -44,11 +44,11 @@ impl LabelLayout {
         LabelLayout { size: (width, height), ..LabelLayout::default() }
     }
     /// Reserves a disc that no label may cover.
-    pub(crate) fn keep_disc(&mut self, at: Point, radius: f64) {
+    pub(crate) fn reserve_disc(&mut self, at: Point, radius: f64) {
         self.obstacles.push(Obstacle::Disc(at, radius));
     }
     /// Reserves an area that no label may cover.
-    pub fn keep(&mut self, area: Area) {
+    pub fn reserve(&mut self, area: Area) {
         self.obstacles.push(Obstacle::Text(area));
     }
     /// Adds a line that labels cover only if no other position is free.
@@ -61,7 +61,7 @@ impl LabelLayout {
     }
     /// Whether the area is inside the stage and covers no node and no other label.
     pub fn is_free(&self, area: &Area) -> bool {
-        let padded = area.grown(LABEL_MARGIN);
+        let padded = area.expanded(LABEL_MARGIN);
         let inside = 0.0 <= padded.x
             && 0.0 <= padded.y
             && padded.x + padded.width <= self.size.0
@@ -69,7 +69,7 @@ impl LabelLayout {
         inside
             && !self.obstacles.iter().any(|obstacle| match obstacle {
                 Obstacle::Disc(at, radius) => area.is_nearer(*at, radius + LABEL_MARGIN),
-                Obstacle::Text(other) => padded.meets(other),
+                Obstacle::Text(other) => padded.intersects(other),
             })
     }
     /// Whether the area is nearer to the disc at `own` than to any other. Both its nearest point and its centre are
@@ -89,7 +89,7 @@ impl LabelLayout {
         discs().all(|(at, other)| at.distance(own) < 1.0 || nearer(other))
     }
     /// The leader line from a label to the disc at `own`, if it is long enough to be visible.
-    fn tail(&self, area: &Area, own: Point) -> Option<(Point, Point)> {
+    fn leader_line(&self, area: &Area, own: Point) -> Option<(Point, Point)> {
         /// The minimum length of a leader line, in pixels.
         const SEEN: f64 = 7.0;
         let radius = self.obstacles.iter().find_map(|obstacle| match obstacle {
@@ -98,7 +98,7 @@ impl LabelLayout {
         })?;
         let near = area.nearest(own);
         let away = near.distance(own);
-        (radius + SEEN < away).then(|| (near, own.toward(near, radius / away)))
+        (radius + SEEN < away).then(|| (near, own.lerp(near, radius / away)))
     }
     /// Whether the area is free and also touches no line and not the ring.
     pub fn is_clear(&self, area: &Area) -> bool {
@@ -114,20 +114,20 @@ impl LabelLayout {
         crossed + if meets_ring(area, self.ring) { RING_COST } else { 0 }
     }
     /// Places `words` at the best of these positions and reserves its area; `None` if none is acceptable.
-    pub fn place(&mut self, words: &LabelWords, spots: &[LabelSpot]) -> Option<Label> {
+    pub fn place(&mut self, words: &LabelText, spots: &[LabelPosition]) -> Option<Label> {
         self.place_where(words, spots, &|_| true)
     }
     /// Like `place`, among the areas that `fits` accepts.
     pub(crate) fn place_where(
         &mut self,
-        words: &LabelWords,
-        spots: &[LabelSpot],
+        words: &LabelText,
+        spots: &[LabelPosition],
         fits: &dyn Fn(&Area) -> bool,
     ) -> Option<Label> {
         let size = words.size();
         let areas = spots.iter().map(|spot| (spot, words.area(size, spot)));
         let free = areas.filter(|(_, area)| {
-            self.is_free(area) && fits(area) && words.of.is_none_or(|own| self.is_beside(area, own))
+            self.is_free(area) && fits(area) && words.disc_center.is_none_or(|own| self.is_beside(area, own))
         });
         let mut cheapest = None;
         for (spot, area) in free {
@@ -143,43 +143,43 @@ impl LabelLayout {
         if words.max_cost < cost {
             return None;
         }
-        let tail = words.of.filter(|_| words.is_pill()).and_then(|own| self.tail(&area, own));
-        self.keep(area);
-        Some(Label { tail, ..words.at(area, spot.anchor) })
+        let leader_line = words.disc_center.filter(|_| words.is_pill()).and_then(|own| self.leader_line(&area, own));
+        self.reserve(area);
+        Some(Label { leader_line, ..words.at(area, spot.anchor) })
     }
 }
 
 /// A candidate position for a label.
 #[derive(Clone, Copy, PartialEq, Debug)]
-pub struct LabelSpot {
+pub struct LabelPosition {
     /// The anchor point.
     pub at: Point,
     /// The horizontal position of the anchor point in the label: start, middle or end.
     pub anchor: Anchor,
     /// The vertical position of the anchor point in the label: 0 is the top, 0.5 the middle and 1 the bottom.
-    pub down: f64,
+    pub anchor_y: f64,
 }
 
 pub(crate) fn square(center: Point, half: f64) -> Area {
-    Area { x: center.x, y: center.y, width: 0.0, height: 0.0 }.grown(half)
+    Area { x: center.x, y: center.y, width: 0.0, height: 0.0 }.expanded(half)
 }
 
 /// Eight positions around a disc, starting on the side that faces away from `center`.
-pub fn around(disc: Point, radius: f64, center: Point) -> Vec<LabelSpot> {
+pub fn around(disc: Point, radius: f64, center: Point) -> Vec<LabelPosition> {
     let (right, below) = (center.x <= disc.x + 1.0, center.y <= disc.y);
     let side = |right: bool, rise: f64| {
         let (way, anchor) = if right { (1.0, Anchor::Start) } else { (-1.0, Anchor::End) };
         let (x, y) = (radius * (1.0 - rise.abs() * 0.3) + 9.0, rise * radius);
-        LabelSpot {
+        LabelPosition {
             at: Point { x: disc.x + way * x, y: disc.y + y },
             anchor,
-            down: 0.5 - rise * 0.5,
+            anchor_y: 0.5 - rise * 0.5,
         }
     };
     let over = |below: bool| {
-        let (way, down) = if below { (1.0, 0.0) } else { (-1.0, 1.0) };
+        let (way, anchor_y) = if below { (1.0, 0.0) } else { (-1.0, 1.0) };
         let at = Point { x: disc.x, y: disc.y + way * (radius + 5.0) };
-        LabelSpot { at, anchor: Anchor::Middle, down }
+        LabelPosition { at, anchor: Anchor::Middle, anchor_y }
     };
     let away = if below { 1.0 } else { -1.0 };
     vec![
@@ -196,29 +196,29 @@ pub fn around(disc: Point, radius: f64, center: Point) -> Vec<LabelSpot> {
 
 /// The text of a label that has not been placed yet, with its placement constraints.
 #[derive(Clone, PartialEq, Debug)]
-pub struct LabelWords {
+pub struct LabelText {
     lines: Vec<LabelLine>,
     pill: Option<&'static str>,
     /// The highest acceptable cost. Important labels may cover lines; others are omitted instead.
     max_cost: u32,
     /// The centre of the disc that the label describes. The label must be nearer to it than to any other disc.
-    of: Option<Point>,
+    disc_center: Option<Point>,
     /// A single word to show if the full text does not fit.
-    brief: Option<&'static str>,
+    fallback: Option<&'static str>,
     /// The size of the stage, if the text is shifted to stay inside it.
     bounds: Option<(f64, f64)>,
 }
 
-impl LabelWords {
+impl LabelText {
     /// A label with these lines of text. It may cover lines and the ring if there is no other room.
-    pub fn new(lines: Vec<LabelLine>) -> LabelWords {
-        LabelWords { lines, pill: None, max_cost: u32::MAX, of: None, brief: None, bounds: None }
+    pub fn new(lines: Vec<LabelLine>) -> LabelText {
+        LabelText { lines, pill: None, max_cost: u32::MAX, disc_center: None, fallback: None, bounds: None }
     }
     /// A word in a pill.
-    pub fn pill(text: String, class: &'static str, tone: &'static str) -> LabelWords {
-        LabelWords {
+    pub fn pill(text: String, class: &'static str, tone: &'static str) -> LabelText {
+        LabelText {
             pill: Some(class),
-            ..LabelWords::new(vec![LabelLine::new(text, Typeface::SmallBold, tone)])
+            ..LabelText::new(vec![LabelLine::new(text, Typeface::SmallBold, tone)])
         }
     }
     /// Whether it is a word in a pill.
@@ -227,41 +227,41 @@ impl LabelWords {
     }
     /// Omits the label rather than let it cover a line or the ring.
     #[must_use]
-    pub(crate) fn without_overlap(self) -> LabelWords {
-        LabelWords { max_cost: 0, ..self }
+    pub(crate) fn without_overlap(self) -> LabelText {
+        LabelText { max_cost: 0, ..self }
     }
     /// A copy that may not cover the ring.
     #[must_use]
-    pub(crate) fn off_ring(&self) -> LabelWords {
-        LabelWords { max_cost: self.max_cost.min(RING_COST - 1), ..self.clone() }
+    pub(crate) fn off_ring(&self) -> LabelText {
+        LabelText { max_cost: self.max_cost.min(RING_COST - 1), ..self.clone() }
     }
     /// Attaches the label to the disc with this centre.
     #[must_use]
-    pub fn beside(self, disc: Point) -> LabelWords {
-        LabelWords { of: Some(disc), ..self }
+    pub fn beside(self, disc: Point) -> LabelText {
+        LabelText { disc_center: Some(disc), ..self }
     }
     /// Sets a fallback word to show if the full text does not fit.
     #[must_use]
-    pub(crate) fn or_only(self, word: &'static str) -> LabelWords {
-        LabelWords { brief: Some(word), ..self }
+    pub(crate) fn with_fallback(self, word: &'static str) -> LabelText {
+        LabelText { fallback: Some(word), ..self }
     }
     /// A shorter variant: the fallback word if there is one, or else the text without its last line. `None` if neither
     /// exists.
-    pub fn shorter(&self) -> Option<LabelWords> {
-        if let (Some(word), Some(line)) = (self.brief, self.lines.first()) {
+    pub fn shorter(&self) -> Option<LabelText> {
+        if let (Some(word), Some(line)) = (self.fallback, self.lines.first()) {
             let line = LabelLine { text: word.to_owned(), ..line.clone() };
-            return Some(LabelWords { lines: vec![line], brief: None, ..self.clone() });
+            return Some(LabelText { lines: vec![line], fallback: None, ..self.clone() });
         }
         let (_, rest) = self.lines.split_last()?;
-        (!rest.is_empty()).then(|| LabelWords { lines: rest.to_vec(), ..self.clone() })
+        (!rest.is_empty()).then(|| LabelText { lines: rest.to_vec(), ..self.clone() })
     }
 
     pub(crate) fn lines(&self) -> &[LabelLine] {
         &self.lines
     }
     /// Shifts the label as needed to keep it inside a stage of this size.
-    pub(crate) fn inside(self, size: (f64, f64)) -> LabelWords {
-        LabelWords { bounds: Some(size), ..self }
+    pub(crate) fn inside(self, size: (f64, f64)) -> LabelText {
+        LabelText { bounds: Some(size), ..self }
     }
 
     fn around(&self) -> (f64, f64) {
@@ -269,19 +269,19 @@ impl LabelWords {
     }
     fn size(&self) -> (f64, f64) {
         let (side, top) = self.around();
-        let wide = self.lines.iter().map(|line| width(&line.text, line.face)).fold(0.0, f64::max);
+        let wide = self.lines.iter().map(|line| width(&line.text, line.typeface)).fold(0.0, f64::max);
         (
             wide + 2.0 * side,
-            self.lines.iter().map(|line| line.face.height()).sum::<f64>() + 2.0 * top,
+            self.lines.iter().map(|line| line.typeface.height()).sum::<f64>() + 2.0 * top,
         )
     }
-    fn area(&self, (wide, high): (f64, f64), spot: &LabelSpot) -> Area {
+    fn area(&self, (wide, high): (f64, f64), spot: &LabelPosition) -> Area {
         let x = match spot.anchor {
             Anchor::Start => spot.at.x,
             Anchor::Middle => spot.at.x - wide / 2.0,
             Anchor::End => spot.at.x - wide,
         };
-        let y = spot.at.y - high * spot.down;
+        let y = spot.at.y - high * spot.anchor_y;
         let within = |at: f64, room: f64| at.min(room - LABEL_MARGIN - 0.5).max(LABEL_MARGIN + 0.5);
         let (x, y) =
             self.bounds.map_or((x, y), |it| (within(x, it.0 - wide), within(y, it.1 - high)));
@@ -299,10 +299,10 @@ impl LabelWords {
         let mut y = area.y + top;
         let mut lines = self.lines.clone();
         for line in &mut lines {
-            line.at = Point { x, y: y + line.face.ascent() };
-            y += line.face.height();
+            line.at = Point { x, y: y + line.typeface.ascent() };
+            y += line.typeface.height();
         }
-        Label { area, lines, anchor, pill: self.pill, tail: None }
+        Label { area, lines, anchor, pill: self.pill, leader_line: None }
     }
 }
 
@@ -310,19 +310,19 @@ impl LabelWords {
 mod tests {
     use super::*;
 
-    fn words(text: &str) -> LabelWords {
-        LabelWords::new(vec![LabelLine::new(text, Typeface::Small, "sec")])
+    fn words(text: &str) -> LabelText {
+        LabelText::new(vec![LabelLine::new(text, Typeface::Small, "sec")])
     }
 
     #[test]
     fn words_go_to_the_next_place_when_the_best_is_taken() {
         let (disc, center) = (Point { x: 100.0, y: 100.0 }, Point { x: 0.0, y: 100.0 });
         let mut taken = LabelLayout::new(300.0, 200.0);
-        taken.keep_disc(disc, 20.0);
+        taken.reserve_disc(disc, 20.0);
         let spots = around(disc, 20.0, center);
         let first = taken.place(&words("first"), &spots).expect("there is room");
         let second = taken.place(&words("second"), &spots).expect("there is more room");
-        assert!(!first.area.meets(&second.area), "{first:?} {second:?}");
+        assert!(!first.area.intersects(&second.area), "{first:?} {second:?}");
         assert!(disc.x < first.area.x, "the best place looks away from the middle");
     }
 

@@ -11,30 +11,30 @@ use slotlab_common::primitives::{Slot, Time};
 use slotlab_ui_protocol::view::client::ClientSign;
 use slotlab_engine::script;
 use slotlab_engine::sim::history::{Operation, Outcome};
-use slotlab_engine::sim::{Action, ClientId, Entry, EntryKind, Refusal, Who};
+use slotlab_engine::sim::{Action, ClientId, Entry, EntryKind, Refusal, EntrySource};
 
 /// Builds the client's sign on the stage, with the last command and its reply.
 pub(crate) fn client(session: &Session, layout: &Layout) -> ClientSign {
     let Some(run) = session.run.as_ref() else { return ClientSign::default() };
     let lang = session.page.lang;
-    let client = client_sign::draw(session.page.stage, layout, "redis-cli");
+    let client = client_sign::draw(session.page.stage_size, layout, "redis-cli");
     let log = run.log();
-    let Some((place, who, line)) = typed(run).next() else {
-        let says = match session.asked() {
+    let Some((place, who, line)) = typed_lines(run).next() else {
+        let tooltip = match session.console_target() {
             Some(ix) => text(lang, "client-says", &[("who", run.name_of(ix).into())]),
             None => word(lang, "client-unconnected-says"),
         };
-        return ClientSign { says, ..client };
+        return ClientSign { tooltip, ..client };
     };
     let shown = until(run.index().terminals(), log.len()).iter().rev();
     let after = shown.map(|&place| &log[place]).take_while(|entry| log[place].id < entry.id);
-    let reply = after.filter_map(|entry| printed(entry, Who::Client(who))).next();
+    let reply = after.filter_map(|entry| last_printed_line(entry, EntrySource::Client(who))).next();
     let args = [("line", line.into()), ("reply", reply.unwrap_or_default().into())];
-    ClientSign { says: text(lang, "client-asked", &args), ..client }
+    ClientSign { tooltip: text(lang, "client-asked", &args), ..client }
 }
 
 /// The typed lines, newest first, each with its log index and its client.
-fn typed(run: &Run) -> impl Iterator<Item = (usize, ClientId, &str)> {
+fn typed_lines(run: &Run) -> impl Iterator<Item = (usize, ClientId, &str)> {
     let log = run.log();
     let places = until(run.index().typed(), log.len()).iter().rev();
     places.filter_map(|&place| match &log[place].kind {
@@ -43,7 +43,7 @@ fn typed(run: &Run) -> impl Iterator<Item = (usize, ClientId, &str)> {
     })
 }
 
-fn printed(entry: &Entry, who: Who) -> Option<String> {
+fn last_printed_line(entry: &Entry, who: EntrySource) -> Option<String> {
     match &entry.kind {
         EntryKind::Output(output) if entry.source == who => {
             let text = String::from_utf8_lossy(&output.bytes);
@@ -59,7 +59,7 @@ const MAX_KEYS: usize = 16;
 
 /// The operations of the last commands that were typed at a prompt, the last first.
 fn typed_operations(run: &Run) -> impl Iterator<Item = &Operation> {
-    let lines: Vec<_> = typed(run).take(LAST_COMMANDS).collect();
+    let lines: Vec<_> = typed_lines(run).take(LAST_COMMANDS).collect();
     let first = lines.last().map(|(place, ..)| run.log()[*place].id);
     let all = run.world().history().operations().rev();
     all.take_while(move |it| first.is_some_and(|first| first <= it.after))
@@ -69,7 +69,7 @@ fn typed_operations(run: &Run) -> impl Iterator<Item = &Operation> {
 /// The keys of recent commands up to `until` that a client can still find, with their slots, for display on the ring. A
 /// key whose master is down is still included.
 pub(crate) fn pinned_keys(run: &Run, until: Time) -> Vec<(String, u16)> {
-    let (world, service) = (run.world(), run.world().service());
+    let (world, service) = (run.world(), run.world().availability());
     let is_found = |key: &str| {
         let slot = Slot::of(key.as_bytes());
         let owner = service.of(slot).owner.and_then(|owner| world.node(owner));
@@ -84,14 +84,14 @@ pub(crate) fn pinned_keys(run: &Run, until: Time) -> Vec<(String, u16)> {
         owner.is_some_and(|owner| world.node(owner).is_none())
     };
     keys(run, until, |key, operation| {
-        let known = is_there(run, key) || is_silent(key) && was_stored(operation);
+        let known = key_exists(run, key) || is_silent(key) && was_stored(operation);
         known && is_found(key)
     })
 }
 
 /// The keys of recent commands up to `until` that have existed: a node has them now, or acknowledged a write to them.
 pub(crate) fn known_keys(run: &Run, until: Time) -> Vec<(String, u16)> {
-    keys(run, until, |key, operation| is_there(run, key) || was_stored(operation))
+    keys(run, until, |key, operation| key_exists(run, key) || was_stored(operation))
 }
 
 /// Whether the learner has written to one of these keys since `since`, so that its presence proves nothing about
@@ -108,7 +108,7 @@ pub(crate) fn lost_a_write_to(run: &Run, key: &str, since: Time) -> bool {
         .any(|it| Some(since) <= it.lost_at() && it.keys().iter().any(|own| own == key))
 }
 
-fn is_there(run: &Run, key: &str) -> bool {
+fn key_exists(run: &Run, key: &str) -> bool {
     run.world().nodes().any(|(_, node)| node.keyspace().get(key.as_bytes()).is_some())
 }
 

@@ -7,7 +7,7 @@ pub use slotlab_ui_protocol::view::stage::Ring;
 
 use super::geometry::Point;
 use super::node_angles;
-use super::node_angles::Home;
+use super::node_angles::NodeAngle;
 use crate::simulation::run::forecast::FutureRole;
 use crate::text_width::{Typeface, width};
 
@@ -16,19 +16,19 @@ const MAX_RING_RADIUS: f64 = 420.0;
 /// The radius at which the ring, with its band, is 260 pixels across, so that keys and labels can be told apart.
 const READABLE_RADIUS: f64 = 125.0;
 /// A stage narrower than this many pixels is a phone or a small embed.
-const MIN_WIDE: f64 = 600.0;
+const MIN_WIDE_WIDTH: f64 = 600.0;
 /// A stage lower than this many pixels has no room for replicas above the ring.
-const MIN_HIGH: f64 = 340.0;
+const MIN_TALL_HEIGHT: f64 = 340.0;
 /// With more nodes, shards are always ticks.
 const MAX_DISCS: usize = 60;
 /// The minimum gap between two discs, in pixels.
 const GAP: f64 = 5.0;
 /// The minimum gap between a disc and the stage's edge, in pixels.
-const EDGE: f64 = 6.0;
+const EDGE_MARGIN: f64 = 6.0;
 /// The radius of a disc that has room for four digits, in pixels.
-const PORT: f64 = 17.5;
+const PORT_RADIUS: f64 = 17.5;
 /// The radius of a disc without a name, in pixels.
-const SMALL: f64 = 8.0;
+const SMALL_RADIUS: f64 = 8.0;
 
 /// How much of each shard is drawn.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -42,30 +42,30 @@ pub(crate) enum Density {
 }
 
 pub(crate) fn is_narrow((width, _): (f64, f64)) -> bool {
-    width < MIN_WIDE
+    width < MIN_WIDE_WIDTH
 }
 
 /// A ring of this radius at the origin.
 fn ring_of(density: Density, radius: f64) -> Ring {
-    let (band, large) = ((radius * 0.088).clamp(8.0, 24.0), (radius * 0.132).clamp(PORT, 32.0));
-    let medium = (large * 0.82).max(PORT);
-    let (master, replica) = match density {
+    let (band_width, large) = ((radius * 0.088).clamp(8.0, 24.0), (radius * 0.132).clamp(PORT_RADIUS, 32.0));
+    let medium = (large * 0.82).max(PORT_RADIUS);
+    let (master_radius, replica_radius) = match density {
         Density::Named => (large, medium),
-        Density::SmallReplicas => (medium, SMALL),
-        Density::Ticks => (SMALL, SMALL),
+        Density::SmallReplicas => (medium, SMALL_RADIUS),
+        Density::Ticks => (SMALL_RADIUS, SMALL_RADIUS),
     };
     // Around a tiny ring, the angle between a replica and its master needs a longer radius.
-    let out = (radius * 0.3).clamp(52.0, 78.0).max(108.0 - radius);
-    Ring { center: Point::default(), radius, band, master, replica, out }
+    let replica_offset = (radius * 0.3).clamp(52.0, 78.0).max(108.0 - radius);
+    Ring { center: Point::default(), radius, band_width, master_radius, replica_radius, replica_offset }
 }
 
 /// The nodes that have to be placed on a stage.
 struct Placement<'a> {
     density: Density,
     size: (f64, f64),
-    parts: &'a [FutureRole],
-    homes: Vec<Home>,
-    host: Vec<usize>,
+    roles: &'a [FutureRole],
+    angles: Vec<NodeAngle>,
+    representative: Vec<usize>,
     /// The room that names need on each side of the ring, in pixels.
     margin: f64,
 }
@@ -74,38 +74,38 @@ impl<'a> Placement<'a> {
     fn new(
         density: Density,
         size: (f64, f64),
-        parts: &'a [FutureRole],
+        roles: &'a [FutureRole],
         moved: &[(usize, usize)],
         is_low: bool,
     ) -> Placement<'a> {
         let host =
-            |node: usize| if density == Density::Ticks { parts[node].host(node) } else { node };
-        let mut homes = node_angles::homes(parts, &|node| host(node) == node, is_low);
+            |node: usize| if density == Density::Ticks { roles[node].representative(node) } else { node };
+        let mut angles = node_angles::assign_angles(roles, &|node| host(node) == node, is_low);
         // A position that a node has left stays empty, because a node there would be mistaken for the one that left.
         let mut left = Vec::new();
         for &(node, to) in moved {
-            let others = [&homes[..node], &homes[node + 1..], &left].concat();
-            left.extend((parts[node] != FutureRole::Joined).then_some(homes[node]));
-            if let (Home::Outside(_), Some(near)) =
-                (homes[node], node_angles::beside(homes[to], &others))
+            let others = [&angles[..node], &angles[node + 1..], &left].concat();
+            left.extend((roles[node] != FutureRole::AddedLater).then_some(angles[node]));
+            if let (NodeAngle::Outside(_), Some(near)) =
+                (angles[node], node_angles::beside(angles[to], &others))
             {
-                homes[node] = near;
+                angles[node] = near;
             }
         }
         Placement {
             density,
             size,
-            parts,
-            homes,
-            host: (0..parts.len()).map(host).collect(),
+            roles,
+            angles,
+            representative: (0..roles.len()).map(host).collect(),
             margin: 0.0,
         }
     }
 
     /// The nodes that decide the ring's size. It does not shrink for those that joined later.
-    fn founders(&self) -> impl Iterator<Item = usize> {
-        (0..self.parts.len())
-            .filter(|it| self.host[*it] == *it && self.parts[*it] != FutureRole::Joined)
+    fn initial_nodes(&self) -> impl Iterator<Item = usize> {
+        (0..self.roles.len())
+            .filter(|it| self.representative[*it] == *it && self.roles[*it] != FutureRole::AddedLater)
     }
 
     /// The largest radius that leaves room for labels.
@@ -124,17 +124,17 @@ impl<'a> Placement<'a> {
 
     fn ring(&self, radius: f64) -> Ring {
         let (ring, (width, height)) = (ring_of(self.density, radius.floor()), self.size);
-        let edge = ring.radius + ring.band / 2.0;
+        let edge = ring.radius + ring.band_width / 2.0;
         // Named replicas move closer to the ring where the stage ends.
-        let seats = self.founders().map(|node| self.seat(&ring, node));
+        let seats = self.initial_nodes().map(|node| self.position(&ring, node));
         let (up, down) = seats
-            .filter(|it| it.on_ring || it.radius < PORT)
+            .filter(|it| it.on_ring || it.radius < PORT_RADIUS)
             .fold((edge, edge), |(up, down), it| {
-                (up.max(it.radius - it.at.y), down.max(it.at.y + it.radius))
+                (up.max(it.radius - it.center.y), down.max(it.center.y + it.radius))
             });
         // A constant centre keeps the keys in place while nodes move.
-        let middle = height * if self.founders().count() <= 6 { 0.475 } else { 0.5 };
-        let y = middle.min(height - down - EDGE).max(up + EDGE);
+        let middle = height * if self.initial_nodes().count() <= 6 { 0.475 } else { 0.5 };
+        let y = middle.min(height - down - EDGE_MARGIN).max(up + EDGE_MARGIN);
         Ring { center: Point { x: width / 2.0, y }, ..ring }
     }
 
@@ -143,14 +143,14 @@ impl<'a> Placement<'a> {
         let mut rings =
             (0..20).map(|step| self.ring(self.max_radius() * (1.0 - 0.02 * f64::from(step))));
         rings.find(|ring| {
-            let seats: Vec<Seat> = self.founders().map(|node| self.seat(ring, node)).collect();
-            let inside: Vec<Seat> = seats.iter().map(|seat| self.inside(*seat)).collect();
-            let fits = |(seat, inside): (&Seat, &Seat)| {
-                if seat.on_ring || seat.radius < PORT {
-                    seat.at.distance(inside.at) < 0.5
+            let seats: Vec<DiscPosition> = self.initial_nodes().map(|node| self.position(ring, node)).collect();
+            let inside: Vec<DiscPosition> = seats.iter().map(|seat| self.inside(*seat)).collect();
+            let fits = |(seat, inside): (&DiscPosition, &DiscPosition)| {
+                if seat.on_ring || seat.radius < PORT_RADIUS {
+                    seat.center.distance(inside.center) < 0.5
                 } else {
-                    ring.radius + ring.band / 2.0 + seat.radius + 2.0
-                        < inside.at.distance(ring.center)
+                    ring.radius + ring.band_width / 2.0 + seat.radius + 2.0
+                        < inside.center.distance(ring.center)
                 }
             };
             seats.iter().zip(&inside).all(fits) && 1.0 <= disc_scale(&inside)
@@ -158,59 +158,59 @@ impl<'a> Placement<'a> {
     }
 
     /// Where a node stands if the stage is large enough. A master's disc ends at the inner edge of the band.
-    fn seat(&self, ring: &Ring, node: usize) -> Seat {
+    fn position(&self, ring: &Ring, node: usize) -> DiscPosition {
         /// The angle between the small replicas of a master, seen from that master.
         const FAN: f64 = 40.0;
-        let (Home::Ring(angle) | Home::Outside(angle)) = self.homes[node];
-        let lift = if self.density == Density::Ticks { ring.band / 2.0 } else { -ring.band / 2.0 };
-        let on_band = |angle| ring.center.polar(angle, ring.radius + ring.master + lift);
-        if self.homes[node] == Home::Ring(angle) {
-            return Seat { at: on_band(angle), radius: ring.master, angle, on_ring: true };
+        let (NodeAngle::Ring(angle) | NodeAngle::Outside(angle)) = self.angles[node];
+        let lift = if self.density == Density::Ticks { ring.band_width / 2.0 } else { -ring.band_width / 2.0 };
+        let on_band = |angle| ring.center.polar(angle, ring.radius + ring.master_radius + lift);
+        if self.angles[node] == NodeAngle::Ring(angle) {
+            return DiscPosition { center: on_band(angle), radius: ring.master_radius, angle, on_ring: true };
         }
-        let outside = ring.center.polar(angle, ring.radius + ring.out);
-        let FutureRole::ReplicaOf(master) = self.parts[node] else {
-            return Seat { at: outside, radius: ring.replica.max(PORT), angle, on_ring: false };
+        let outside = ring.center.polar(angle, ring.radius + ring.replica_offset);
+        let FutureRole::ReplicaOf(master) = self.roles[node] else {
+            return DiscPosition { center: outside, radius: ring.replica_radius.max(PORT_RADIUS), angle, on_ring: false };
         };
-        let (Home::Ring(axis) | Home::Outside(axis)) = self.homes[master];
-        let (master, apart) = (on_band(axis), ring.master + ring.replica + 8.0);
-        let at = if self.density == Density::Named {
-            master.toward(outside, (apart / master.distance(outside)).max(1.0))
+        let (NodeAngle::Ring(axis) | NodeAngle::Outside(axis)) = self.angles[master];
+        let (master, apart) = (on_band(axis), ring.master_radius + ring.replica_radius + 8.0);
+        let center = if self.density == Density::Named {
+            master.lerp(outside, (apart / master.distance(outside)).max(1.0))
         } else {
             let siblings = |parts: &[FutureRole]| {
-                parts.iter().filter(|it| **it == self.parts[node]).count() as f64
+                parts.iter().filter(|it| **it == self.roles[node]).count() as f64
             };
             master.polar(
-                axis + FAN * (siblings(&self.parts[..node]) - (siblings(self.parts) - 1.0) / 2.0),
+                axis + FAN * (siblings(&self.roles[..node]) - (siblings(self.roles) - 1.0) / 2.0),
                 apart,
             )
         };
-        Seat { at, radius: ring.replica, angle, on_ring: false }
+        DiscPosition { center, radius: ring.replica_radius, angle, on_ring: false }
     }
 
-    fn inside(&self, seat: Seat) -> Seat {
-        let inside = |at: f64, size: f64| at.min(size - seat.radius - EDGE).max(seat.radius + EDGE);
-        Seat {
-            at: Point { x: inside(seat.at.x, self.size.0), y: inside(seat.at.y, self.size.1) },
+    fn inside(&self, seat: DiscPosition) -> DiscPosition {
+        let inside = |at: f64, size: f64| at.min(size - seat.radius - EDGE_MARGIN).max(seat.radius + EDGE_MARGIN);
+        DiscPosition {
+            center: Point { x: inside(seat.center.x, self.size.0), y: inside(seat.center.y, self.size.1) },
             ..seat
         }
     }
 
     /// The ring does not shrink for a node without slots, so one that the stage's edge pushes onto it moves sideways.
-    fn clear_of_band(&self, ring: &Ring, seats: &[Seat], node: usize) -> Seat {
+    fn clear_of_band(&self, ring: &Ring, seats: &[DiscPosition], node: usize) -> DiscPosition {
         let seat = seats[node];
-        let is_off_band = |it: &Seat| {
-            ring.radius + ring.band / 2.0 + it.radius + 2.0 < it.at.distance(ring.center)
+        let is_off_band = |it: &DiscPosition| {
+            ring.radius + ring.band_width / 2.0 + it.radius + 2.0 < it.center.distance(ring.center)
         };
-        let is_free = |it: &Seat| {
+        let is_free = |it: &DiscPosition| {
             let mut others = seats.iter().enumerate().filter(|(index, _)| *index != node);
             is_off_band(it)
                 && others
-                    .all(|(_, other)| it.radius + other.radius + GAP < it.at.distance(other.at))
+                    .all(|(_, other)| it.radius + other.radius + GAP < it.center.distance(other.center))
         };
         let turned = |turn: i32| {
             let angle = seat.angle + f64::from(if turn % 2 == 0 { turn } else { -turn }) * 1.5;
-            self.inside(Seat {
-                at: ring.center.polar(angle, ring.radius + ring.out),
+            self.inside(DiscPosition {
+                center: ring.center.polar(angle, ring.radius + ring.replica_offset),
                 angle,
                 ..seat
             })
@@ -219,23 +219,23 @@ impl<'a> Placement<'a> {
     }
 
     fn layout(self, ring: Ring) -> Layout {
-        let mut seats: Vec<Seat> =
-            self.host.iter().map(|host| self.inside(self.seat(&ring, *host))).collect();
-        for node in (0..seats.len()).filter(|it| self.parts[*it] == FutureRole::Joined) {
-            seats[node] = self.clear_of_band(&ring, &seats, node);
+        let mut positions: Vec<DiscPosition> =
+            self.representative.iter().map(|host| self.inside(self.position(&ring, *host))).collect();
+        for node in (0..positions.len()).filter(|it| self.roles[*it] == FutureRole::AddedLater) {
+            positions[node] = self.clear_of_band(&ring, &positions, node);
         }
-        let own = (0..seats.len()).filter(|node| self.host[*node] == *node);
-        let scale = disc_scale(&own.map(|node| seats[node]).collect::<Vec<_>>());
-        seats.iter_mut().for_each(|seat| seat.radius *= scale);
-        Layout { ring, seats, host: self.host }
+        let own = (0..positions.len()).filter(|node| self.representative[*node] == *node);
+        let scale = disc_scale(&own.map(|node| positions[node]).collect::<Vec<_>>());
+        positions.iter_mut().for_each(|seat| seat.radius *= scale);
+        Layout { ring, positions, representative: self.representative }
     }
 }
 
 /// The position and size of a node's disc.
 #[derive(Clone, Copy, PartialEq, Debug)]
-pub struct Seat {
+pub struct DiscPosition {
     /// The middle of its disc.
-    pub at: Point,
+    pub center: Point,
     /// Its disc's radius, in pixels.
     pub radius: f64,
     /// Its angle, in degrees.
@@ -250,16 +250,16 @@ pub struct Layout {
     /// The ring.
     pub ring: Ring,
     /// A seat for each server. Where a shard is one disc, its servers share one.
-    pub seats: Vec<Seat>,
+    pub positions: Vec<DiscPosition>,
     /// For each server, the index of the server whose seat it uses: its own, unless its shard is drawn as one disc.
-    pub host: Vec<usize>,
+    pub representative: Vec<usize>,
 }
 
 impl Layout {
     /// Lays out servers with the roles `parts` on a stage of this size in pixels. `moved` pairs each server that has
     /// changed shard with a server of its new shard.
     pub fn new(width: f64, height: f64, parts: &[FutureRole], moved: &[(usize, usize)]) -> Layout {
-        Layout::of((width, height), parts, moved, height < MIN_HIGH && height < width, 0.0)
+        Layout::of((width, height), parts, moved, height < MIN_TALL_HEIGHT && height < width, 0.0)
     }
 
     /// Like `new`, but as on a low stage, no replica stands above the ring if there is room beside it. The
@@ -305,7 +305,7 @@ impl Layout {
     }
 
     pub(crate) fn density(&self) -> Density {
-        match (self.ring.master < PORT, self.ring.replica < PORT) {
+        match (self.ring.master_radius < PORT_RADIUS, self.ring.replica_radius < PORT_RADIUS) {
             (true, _) => Density::Ticks,
             (false, true) => Density::SmallReplicas,
             (false, false) => Density::Named,
@@ -315,29 +315,29 @@ impl Layout {
     /// Expands the shard of server `of` if it is drawn as one disc: its replicas are placed inside the ring, next to
     /// their master. No other node moves.
     #[must_use]
-    pub fn unfolded(self, of: usize) -> Layout {
-        self.unfolded_aside(of, None)
+    pub fn expanded(self, of: usize) -> Layout {
+        self.expanded_aside(of, None)
     }
 
     /// Like `unfolded`. With `first`, a row begins that many places beside the master instead of being centred on it.
-    pub(super) fn unfolded_aside(mut self, of: usize, first: Option<f64>) -> Layout {
+    pub(super) fn expanded_aside(mut self, of: usize, first: Option<f64>) -> Layout {
         /// The maximum number of replicas in a row.
         const SIDE_BY_SIDE: usize = 5;
-        let Some(&master) = self.host.get(of) else { return self };
-        let hidden = |place: &usize| *place != master && self.host[*place] == master;
-        let replicas: Vec<usize> = (0..self.host.len()).filter(hidden).collect();
-        let (ring, seat) = (self.ring, self.seats[master]);
-        let radius = (ring.radius * 0.16).clamp(SMALL, PORT);
+        let Some(&master) = self.representative.get(of) else { return self };
+        let hidden = |place: &usize| *place != master && self.representative[*place] == master;
+        let replicas: Vec<usize> = (0..self.representative.len()).filter(hidden).collect();
+        let (ring, seat) = (self.ring, self.positions[master]);
+        let radius = (ring.radius * 0.16).clamp(SMALL_RADIUS, PORT_RADIUS);
         for (row, replicas) in replicas.chunks(SIDE_BY_SIDE).enumerate() {
             let apart = 2.0 * radius + 2.0 * GAP;
-            let deep = ring.band / 2.0 + radius + GAP + row as f64 * apart;
+            let deep = ring.band_width / 2.0 + radius + GAP + row as f64 * apart;
             let inner = (ring.radius - deep).max(radius);
             for (nth, &place) in replicas.iter().enumerate() {
                 let aside = nth as f64 + first.unwrap_or(-((replicas.len() - 1) as f64) / 2.0);
                 let angle = seat.angle + aside * (apart / inner).to_degrees();
-                let at = ring.center.polar(angle, inner);
-                self.seats[place] = Seat { at, radius, angle, on_ring: false };
-                self.host[place] = place;
+                let center = ring.center.polar(angle, inner);
+                self.positions[place] = DiscPosition { center, radius, angle, on_ring: false };
+                self.representative[place] = place;
             }
         }
         self
@@ -345,16 +345,16 @@ impl Layout {
 }
 
 /// The factor by which all discs must be scaled so that no two touch.
-fn disc_scale(seats: &[Seat]) -> f64 {
+fn disc_scale(seats: &[DiscPosition]) -> f64 {
     /// The fraction of the distance between two centres that their discs may always fill.
     const SHARE: f64 = 0.7;
     let mut scale: f64 = 1.0;
     for (place, seat) in seats.iter().enumerate() {
         for other in &seats[..place] {
-            if (seat.radius + other.radius) * scale < (seat.at.x - other.at.x).abs() * SHARE {
+            if (seat.radius + other.radius) * scale < (seat.center.x - other.center.x).abs() * SHARE {
                 continue;
             }
-            let room = (seat.at.distance(other.at) - GAP).max(seat.at.distance(other.at) * SHARE);
+            let room = (seat.center.distance(other.center) - GAP).max(seat.center.distance(other.center) * SHARE);
             scale = scale.min(room / (seat.radius + other.radius));
         }
     }
@@ -379,12 +379,12 @@ mod tests {
     fn a_joining_node_moves_no_other() {
         let mut parts = three_shards();
         let before = Layout::new(1040.0, 660.0, &parts, &[]);
-        parts.extend([FutureRole::Joined, FutureRole::Joined]);
+        parts.extend([FutureRole::AddedLater, FutureRole::AddedLater]);
         let after = Layout::new(1040.0, 660.0, &parts, &[]);
         let places = |layout: &Layout| -> Vec<Point> {
-            layout.seats[..6].iter().map(|seat| seat.at).collect()
+            layout.positions[..6].iter().map(|seat| seat.center).collect()
         };
         assert_eq!(places(&before), places(&after));
-        assert!(after.seats[6].at.distance(after.seats[7].at) > 50.0);
+        assert!(after.positions[6].center.distance(after.positions[7].center) > 50.0);
     }
 }

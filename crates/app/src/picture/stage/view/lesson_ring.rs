@@ -43,11 +43,11 @@ impl<'a> RingOptions<'a> {
         promotion: Option<(ContainerIx, Time)>,
     ) -> RingOptions<'a> {
         let mut options = session
-            .class
+            .lessons
             .part_view()
             .map(|part| Self::of_part(session, run, part))
             .unwrap_or_default();
-        options.is_figure = session.figure.is_some();
+        options.is_figure = session.embed.figure.is_some();
         if let Some(it) = promotion.filter(|_| session.navigation.requests.drawn(run).is_none()) {
             options.election = votes::of_promotion(run, it);
         }
@@ -67,14 +67,14 @@ impl<'a> RingOptions<'a> {
             facts: Some(NodeFacts::new(session, run, part)),
             ..RingOptions::default()
         };
-        let Some((lesson, at)) = session.class.open_lesson().filter(|_| options.is_annotated())
+        let Some((lesson, at)) = session.lessons.open_lesson().filter(|_| options.is_annotated())
         else {
             return options;
         };
         options.named = slot_labels::of_part(session, run, part);
         // The keys that the part's setup has written may be those that its questions are about.
         options.hides_keys |=
-            at.stage == PartPhase::Work && !lesson.parts[at.part].questions.is_empty();
+            at.phase == PartPhase::Working && !lesson.parts[at.part].questions.is_empty();
         if options.named.is_empty() && !options.hides_keys {
             options.named =
                 slot_labels::of_keys(&last_command::pinned_keys(run, run.world().now()));
@@ -83,7 +83,7 @@ impl<'a> RingOptions<'a> {
         // The hops of a request need the room of the votes.
         let has_request = session.navigation.requests.drawn(run).is_some();
         options.election =
-            votes::last(run, at.begin().map_or(0, |begin| begin.log)).filter(|_| !has_request);
+            votes::last(run, at.part_start().map_or(0, |begin| begin.log_len)).filter(|_| !has_request);
         options
     }
 
@@ -102,23 +102,23 @@ impl<'a> RingOptions<'a> {
     pub(super) fn apply(&self, scene: &Scene<'_>, stage: &mut Stage) {
         let Some(part) = self.part else { return };
         if part.hides(Detail::Slots) {
-            (stage.arcs, stage.stems) = Default::default();
-            stage.spoken = word(scene.lang, "table-nodes");
+            (stage.arcs, stage.slot_connectors) = Default::default();
+            stage.aria_label = word(scene.lang, "table-nodes");
         }
         let mut shown = (0..scene.members.0.len()).map(|node| is_shown(part, scene.members, node));
-        stage.seats.retain(|_| shown.next() == Some(true));
+        stage.positions.retain(|_| shown.next() == Some(true));
         for disc in &mut stage.discs {
             let mut notes = Vec::from_iter(self.fact(disc.ix));
             if part.hides(Detail::Slots) || part.hides(Detail::Roles) {
-                disc.spoken = disc.name.clone();
-                let is_down = !scene.members.get(disc.ix).is_some_and(|it| it.answers());
+                disc.aria_label = disc.name.clone();
+                let is_down = !scene.members.get(disc.ix).is_some_and(|it| it.is_responsive());
                 notes.extend(is_down.then(|| word(scene.lang, "tag-off")));
             }
             if part.highlights(&disc.name) {
                 disc.class += " highlighted";
                 notes.push(word(scene.lang, "picture-highlighted"));
             }
-            disc.spoken.extend(notes.iter().flat_map(|note| [", ", note]));
+            disc.aria_label.extend(notes.iter().flat_map(|note| [", ", note]));
         }
     }
 }
@@ -129,8 +129,8 @@ pub(crate) fn roles(
     members: &Members,
     current: Vec<FutureRole>,
 ) -> Vec<FutureRole> {
-    let is_fixed = session.class.part_view().is_some_and(|part| !part.has_data);
-    match session.class.open_lesson().filter(|_| is_fixed) {
+    let is_fixed = session.lessons.part_view().is_some_and(|part| !part.has_data);
+    match session.lessons.open_lesson().filter(|_| is_fixed) {
         Some((lesson, at)) => fixed_roles(session, members, &lesson.parts[at.part].view, current),
         None => current,
     }
@@ -147,12 +147,12 @@ fn fixed_roles(
         |roles: &[FutureRole]| roles.iter().any(|it| matches!(it, FutureRole::Master { .. }));
     let first = &session.navigation.picture.roles;
     if has_master(first) && first.len() <= roles.len() {
-        roles.fill(FutureRole::Joined);
+        roles.fill(FutureRole::AddedLater);
         roles[..first.len()].copy_from_slice(first);
     }
-    let has_slots = |it| members.line(it).is_some_and(|line| !line.slots.is_empty());
+    let has_slots = |it| members.current_entry(it).is_some_and(|line| !line.slots.is_empty());
     if part.hides(Detail::Roles) && !members.0.iter().any(has_slots) {
-        roles.fill(FutureRole::Alone);
+        roles.fill(FutureRole::Unassigned);
     }
     let shown: Vec<usize> =
         (0..roles.len()).filter(|node| is_shown(part, members, *node)).collect();
@@ -165,9 +165,9 @@ fn fixed_roles(
     }
     for (node, role) in roles.iter_mut().enumerate() {
         match role {
-            FutureRole::Alone if !shown.contains(&node) => *role = FutureRole::Joined,
+            FutureRole::Unassigned if !shown.contains(&node) => *role = FutureRole::AddedLater,
             FutureRole::ReplicaOf(_) if part.hides(Detail::Replication) => {
-                *role = FutureRole::Alone
+                *role = FutureRole::Unassigned
             }
             _ => {}
         }
@@ -189,13 +189,13 @@ pub(super) fn draw_shown_nodes<T>(
             || !is_shown(node)
             || scene.members.master_of(member).is_some_and(|master| !is_shown(master));
         if is_unpaired && is_replica(scene.members, node) {
-            let lines = [&mut member.me, &mut member.theirs, &mut member.last];
+            let lines = [&mut member.own_entry, &mut member.entry_from_peers, &mut member.saved_entry];
             lines.into_iter().flatten().for_each(|line| line.master = None);
             shards[node] = None;
         }
         if !is_shown(node) {
             // A node is drawn only if it has its own seat.
-            layout.host[node] = usize::MAX;
+            layout.representative[node] = usize::MAX;
         }
     }
     draw(&Scene { members: &members, layout: &layout, shards: &shards, ..*scene })

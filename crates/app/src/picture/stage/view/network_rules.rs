@@ -2,13 +2,13 @@
 //!
 //! Every rule is drawn, regardless of its origin. An outline crosses no node, and it shows which direction is open.
 
-pub use slotlab_ui_protocol::view::wall::{Arrow, Wall};
+pub use slotlab_ui_protocol::view::wall::{Arrow, PartitionLine};
 
 use super::client_sign;
 use super::contour;
 use super::geometry::Point;
-use super::label_layout::{Anchor, LabelLayout, LabelLine, LabelSpot, LabelWords};
-use super::layout::Seat;
+use super::label_layout::{Anchor, LabelLayout, LabelLine, LabelPosition, LabelText};
+use super::layout::DiscPosition;
 use super::partition_line::PartitionBoundary;
 use super::scene::Scene;
 use crate::simulation::run::view::blocked_links::{WallKind, rule_effect};
@@ -23,15 +23,15 @@ struct Partition {
     inside: Vec<bool>,
     /// Whether the client is on the smaller side; `None` if it reaches both.
     has_client: Option<bool>,
-    harm: WallKind,
+    effect: WallKind,
     /// Whether it affects traffic that leaves the smaller side. `into` is for traffic that enters it.
-    out: bool,
-    into: bool,
+    is_outbound: bool,
+    is_inbound: bool,
 }
 
 impl Partition {
     fn is_complete(&self) -> bool {
-        self.harm == WallKind::Stops && self.out && self.into
+        self.effect == WallKind::Drop && self.is_outbound && self.is_inbound
     }
 
     /// Whether the outline surrounds the smaller side.
@@ -39,32 +39,32 @@ impl Partition {
         self.has_client != Some(false)
     }
 
-    fn says(&self, scene: &Scene<'_>) -> String {
+    fn description(&self, scene: &Scene<'_>) -> String {
         let side: Vec<usize> = (0..self.inside.len()).filter(|it| self.inside[*it]).collect();
-        let way = match (self.out, self.into) {
+        let way = match (self.is_outbound, self.is_inbound) {
             (true, false) => "out",
             (false, true) => "in",
             _ => "both",
         };
-        says(scene, &side, self.harm, way)
+        description(scene, &side, self.effect, way)
     }
 }
 
 /// Builds the walls and their labels for all rules.
-pub(crate) fn draw(scene: &Scene<'_>, client: Place, taken: &mut LabelLayout) -> Vec<Wall> {
+pub(crate) fn draw(scene: &Scene<'_>, client: Place, taken: &mut LabelLayout) -> Vec<PartitionLine> {
     let mut partitions: Vec<Partition> = Vec::new();
     let mut walls = Vec::new();
-    for rule in &scene.cuts.rules {
+    for rule in &scene.blocked_links.rules {
         let Some(harm) = rule_effect(rule) else { continue };
-        match partition(&scene.cuts.servers, rule, harm, client) {
+        match partition(&scene.blocked_links.servers, rule, harm, client) {
             Some(new) => {
-                let same = |old: &&mut Partition| old.inside == new.inside && old.harm == new.harm;
+                let same = |old: &&mut Partition| old.inside == new.inside && old.effect == new.effect;
                 match partitions.iter_mut().find(same) {
-                    Some(old) => (old.out, old.into) = (old.out | new.out, old.into | new.into),
+                    Some(old) => (old.is_outbound, old.is_inbound) = (old.is_outbound | new.is_outbound, old.is_inbound | new.is_inbound),
                     None => partitions.push(new),
                 }
             }
-            None => walls.push(crossed(scene, rule, harm, taken)),
+            None => walls.push(draw_pair_rule(scene, rule, harm, taken)),
         }
     }
     // All that block both directions share one outline, around the nodes that the client still reaches.
@@ -79,10 +79,10 @@ pub(crate) fn draw(scene: &Scene<'_>, client: Place, taken: &mut LabelLayout) ->
 fn partition(
     servers: &[ContainerIx],
     rule: &Rule,
-    harm: WallKind,
+    effect: WallKind,
     client: Place,
 ) -> Option<Partition> {
-    let side = |group: &slotlab_engine::sim::Group| -> Vec<bool> {
+    let side = |group: &slotlab_engine::sim::PlaceSet| -> Vec<bool> {
         servers.iter().map(|&ix| group.has(Place::Container(ix))).collect()
     };
     let (mut from, mut to) = (side(&rule.from), side(&rule.to));
@@ -100,7 +100,7 @@ fn partition(
     }
     let count = |side: &[bool]| side.iter().filter(|is| **is).count();
     let leaves = count(&from) < count(&to) || count(&from) == count(&to) && !from[0];
-    let (inside, out, into) =
+    let (inside, is_outbound, is_inbound) =
         if leaves { (from, true, rule.both_ways) } else { (to, rule.both_ways, true) };
     let has_client = match servers.iter().position(|it| Place::Container(*it) == client) {
         Some(server) => Some(inside[server]),
@@ -108,7 +108,7 @@ fn partition(
             (rule.from.has(client) != rule.to.has(client)).then(|| rule.from.has(client) == leaves)
         }
     };
-    (0 < count(&inside)).then_some(Partition { inside, has_client, harm, out, into })
+    (0 < count(&inside)).then_some(Partition { inside, has_client, effect, is_outbound, is_inbound })
 }
 
 /// The most pairs of nodes that one rule is drawn between.
@@ -116,38 +116,38 @@ const MAX_PAIRS: usize = 12;
 
 /// Draws a rule that is not a full partition: a line for each pair of nodes, with a cross halfway if traffic is
 /// blocked.
-fn crossed(scene: &Scene<'_>, rule: &Rule, harm: WallKind, taken: &mut LabelLayout) -> Wall {
-    let servers = scene.cuts.servers.iter().enumerate();
-    let places = |group: &slotlab_engine::sim::Group| -> Vec<usize> {
+fn draw_pair_rule(scene: &Scene<'_>, rule: &Rule, harm: WallKind, taken: &mut LabelLayout) -> PartitionLine {
+    let servers = scene.blocked_links.servers.iter().enumerate();
+    let places = |group: &slotlab_engine::sim::PlaceSet| -> Vec<usize> {
         let has = |&(_, &ix): &(usize, &ContainerIx)| group.has(Place::Container(ix));
         servers.clone().filter(has).map(|(place, _)| place).collect()
     };
     let (from, to) = (places(&rule.from), places(&rule.to));
-    let seat = |place: usize| scene.layout.seats[place].at;
+    let seat = |place: usize| scene.layout.positions[place].center;
     let pairs = from.iter().flat_map(|&a| to.iter().map(move |&b| (a, b)));
     let pairs: Vec<(usize, usize)> = pairs.filter(|(a, b)| a != b).take(MAX_PAIRS).collect();
-    let halfway: Vec<Point> = pairs.iter().map(|&(a, b)| seat(a).toward(seat(b), 0.5)).collect();
+    let halfway: Vec<Point> = pairs.iter().map(|&(a, b)| seat(a).lerp(seat(b), 0.5)).collect();
     let line = |&(a, b): &(usize, usize)| format!("M{}L{}", seat(a).svg(), seat(b).svg());
     let path = pairs.iter().map(line).collect();
     pairs.iter().for_each(|&(a, b)| taken.avoid(seat(a), seat(b)));
     let middle = halfway.first().copied().unwrap_or(scene.layout.ring.center);
     let words = effect_label(scene, harm)
-        .map(|words| LabelWords::new(vec![LabelLine::new(words, Typeface::SmallBold, "")]));
+        .map(|words| LabelText::new(vec![LabelLine::new(words, Typeface::SmallBold, "")]));
     let labels = words.and_then(|words| taken.place(&words, &beside(middle, 10.0)));
-    Wall {
+    PartitionLine {
         path,
         lines: Vec::new(),
-        rounds: Vec::new(),
-        class: if harm == WallKind::Stops { "link" } else { "link harms" },
-        crosses: if harm == WallKind::Stops { halfway } else { Vec::new() },
+        encircled: Vec::new(),
+        class: if harm == WallKind::Drop { "link" } else { "link harms" },
+        crosses: if harm == WallKind::Drop { halfway } else { Vec::new() },
         arrows: Vec::new(),
         labels: labels.into_iter().collect(),
-        says: {
+        tooltip: {
             let ways = if rule.both_ways { "both" } else { "out" };
-            let says = match harm {
-                WallKind::Stops => "link-stops",
-                WallKind::Slows(_) => "link-slows",
-                WallKind::Loses(_) => "link-loses",
+            let description = match harm {
+                WallKind::Drop => "link-stops",
+                WallKind::Delay(_) => "link-slows",
+                WallKind::Loss(_) => "link-loses",
             };
             let args = [
                 ("one", Arg::from(names(scene, &from))),
@@ -155,9 +155,9 @@ fn crossed(scene: &Scene<'_>, rule: &Rule, harm: WallKind, taken: &mut LabelLayo
                 ("way", ways.into()),
                 ("much", harm.amount().into()),
             ];
-            text(scene.lang, says, &args)
+            text(scene.lang, description, &args)
         },
-        tip_at: scene.tip_at(middle, 8.0),
+        tip_at: scene.tooltip_at(middle, 8.0),
     }
 }
 
@@ -169,11 +169,11 @@ fn names(scene: &Scene<'_>, side: &[usize]) -> String {
 }
 
 /// The description of a wall. `way` is `out`, `in` or `both`, as seen from the servers inside.
-fn says(scene: &Scene<'_>, side: &[usize], harm: WallKind, way: &str) -> String {
+fn description(scene: &Scene<'_>, side: &[usize], harm: WallKind, way: &str) -> String {
     let id = match harm {
-        WallKind::Stops => "wall-stops",
-        WallKind::Slows(_) => "wall-slows",
-        WallKind::Loses(_) => "wall-loses",
+        WallKind::Drop => "wall-stops",
+        WallKind::Delay(_) => "wall-slows",
+        WallKind::Loss(_) => "wall-loses",
     };
     let who = Arg::from(names(scene, side));
     let args = [("who", who), ("much", harm.amount().into()), ("way", way.into())];
@@ -181,11 +181,11 @@ fn says(scene: &Scene<'_>, side: &[usize], harm: WallKind, way: &str) -> String 
 }
 
 #[inline(never)]
-fn wall(scene: &Scene<'_>, partitions: &[&Partition], taken: &mut LabelLayout) -> Option<Wall> {
+fn wall(scene: &Scene<'_>, partitions: &[&Partition], taken: &mut LabelLayout) -> Option<PartitionLine> {
     let partition = partitions.first()?;
     // Servers that share a seat are on the side of the one that is drawn there.
     let drawn = |node: usize| {
-        Some(scene.layout.host[node]).filter(|it| *it < scene.layout.seats.len()).unwrap_or(node)
+        Some(scene.layout.representative[node]).filter(|it| *it < scene.layout.positions.len()).unwrap_or(node)
     };
     let is_surrounded =
         |node: usize| partitions.iter().all(|it| it.inside[drawn(node)] == it.surrounds_inside());
@@ -196,16 +196,16 @@ fn wall(scene: &Scene<'_>, partitions: &[&Partition], taken: &mut LabelLayout) -
     for pair in boundary.lines.iter().flat_map(|line| line.windows(2)) {
         taken.avoid(pair[0], pair[1]);
     }
-    let mut wall = Wall {
+    let mut wall = PartitionLine {
         path: boundary.lines.iter().map(|line| contour::smooth(line)).collect(),
         lines: boundary.lines.clone(),
-        rounds: boundary.rounds(),
-        class: if partition.harm == WallKind::Stops { "wall stops" } else { "wall harms" },
+        encircled: boundary.inner_circles(),
+        class: if partition.effect == WallKind::Drop { "wall stops" } else { "wall harms" },
         crosses: Vec::new(),
         arrows: Vec::new(),
         labels: Vec::new(),
-        says: partitions.iter().map(|it| it.says(scene)).collect::<Vec<_>>().join(" "),
-        tip_at: scene.tip_at(longest[longest.len() / 2], 8.0),
+        tooltip: partitions.iter().map(|it| it.description(scene)).collect::<Vec<_>>().join(" "),
+        tip_at: scene.tooltip_at(longest[longest.len() / 2], 8.0),
     };
     signs(scene, partition, &boundary, taken, &mut wall);
     Some(wall)
@@ -217,24 +217,24 @@ fn signs(
     partition: &Partition,
     boundary: &PartitionBoundary<'_>,
     taken: &mut LabelLayout,
-    wall: &mut Wall,
+    wall: &mut PartitionLine,
 ) {
     let lang = scene.lang;
     if partition.is_complete() {
         return;
     }
-    let mut spots = places(scene, boundary);
-    if let Some(words) = effect_label(scene, partition.harm) {
-        let label = LabelWords::new(vec![LabelLine::new(words, Typeface::SmallBold, "")]);
+    let mut spots = sign_positions(scene, boundary);
+    if let Some(words) = effect_label(scene, partition.effect) {
+        let label = LabelText::new(vec![LabelLine::new(words, Typeface::SmallBold, "")]);
         wall.labels.extend(spots.find_map(|(at, _)| taken.place(&label, &beside(at, 10.0))));
         return;
     }
     for (stopped, outward, ids) in [
-        (partition.out, true, ["wall-out-open", "wall-out-closed"]),
-        (partition.into, false, ["wall-into-open", "wall-into-closed"]),
+        (partition.is_outbound, true, ["wall-out-open", "wall-out-closed"]),
+        (partition.is_inbound, false, ["wall-into-open", "wall-into-closed"]),
     ] {
         let Some((at, inner)) = spots.next() else { return };
-        let (start, end) = (at.toward(inner, 1.0), at.toward(inner, -1.0));
+        let (start, end) = (at.lerp(inner, 1.0), at.lerp(inner, -1.0));
         let (start, end) =
             if outward == partition.surrounds_inside() { (start, end) } else { (end, start) };
         let end = if stopped { at.step_to(start, 8.0) } else { end };
@@ -250,22 +250,22 @@ fn signs(
         taken.avoid(start, end);
         let tone = if stopped { "bad" } else { "" };
         let line = LabelLine::new(word(lang, ids[usize::from(stopped)]), Typeface::SmallBold, tone);
-        wall.labels.extend(taken.place(&LabelWords::new(vec![line]), &beside(inner, 6.0)));
+        wall.labels.extend(taken.place(&LabelText::new(vec![line]), &beside(inner, 6.0)));
     }
 }
 
 /// Positions for signs: points of the wall that are clear of all nodes, each paired with a point on its inner side.
 /// They are at least 40 pixels apart, starting from the middle of the wall.
-fn places(
+fn sign_positions(
     scene: &Scene<'_>,
     boundary: &PartitionBoundary<'_>,
 ) -> impl Iterator<Item = (Point, Point)> {
-    let (half, line) = (boundary.room(), boundary.lines.first().map_or(&[][..], Vec::as_slice));
+    let (half, line) = (boundary.sign_clearance(), boundary.lines.first().map_or(&[][..], Vec::as_slice));
     let ring = scene.layout.ring;
     let clear = |at: &Point| {
-        let far = |seat: &Seat| seat.radius + half * 0.8 < seat.at.distance(*at);
+        let far = |seat: &DiscPosition| seat.radius + half * 0.8 < seat.center.distance(*at);
         let off = (ring.center.distance(*at) - ring.radius).abs();
-        scene.layout.seats.iter().all(far) && ring.band / 2.0 + 12.0 < off
+        scene.layout.positions.iter().all(far) && ring.band_width / 2.0 + 12.0 < off
     };
     let mut found: Vec<(Point, Point)> = Vec::new();
     let middle = line.len() / 2;
@@ -280,16 +280,16 @@ fn places(
         let length = side.x.hypot(side.y).max(0.1);
         let aside =
             |by: f64| Point { x: at.x + side.x / length * by, y: at.y + side.y / length * by };
-        found.push((at, aside(if boundary.holds(aside(half / 2.0)) { half } else { -half })));
+        found.push((at, aside(if boundary.contains(aside(half / 2.0)) { half } else { -half })));
     }
     found.into_iter()
 }
 
-fn beside(at: Point, off: f64) -> Vec<LabelSpot> {
-    let spot = |x: f64, y: f64, anchor, down| LabelSpot {
+fn beside(at: Point, off: f64) -> Vec<LabelPosition> {
+    let spot = |x: f64, y: f64, anchor, anchor_y| LabelPosition {
         at: Point { x: at.x + x, y: at.y + y },
         anchor,
-        down,
+        anchor_y,
     };
     vec![
         spot(off, 0.0, Anchor::Start, 0.5),
@@ -304,9 +304,9 @@ fn beside(at: Point, off: f64) -> Vec<LabelSpot> {
 /// The label for a rule's delay or loss rate; `None` if the rule blocks all traffic.
 fn effect_label(scene: &Scene<'_>, harm: WallKind) -> Option<String> {
     let id = match harm {
-        WallKind::Stops => return None,
-        WallKind::Slows(_) => "wall-slow",
-        WallKind::Loses(_) => "wall-lossy",
+        WallKind::Drop => return None,
+        WallKind::Delay(_) => "wall-slow",
+        WallKind::Loss(_) => "wall-lossy",
     };
     Some(text(scene.lang, id, &[("much", harm.amount().into())]))
 }

@@ -4,9 +4,9 @@ pub use slotlab_ui_protocol::view::disc::{Disc, DiscMark};
 
 use super::geometry;
 use super::geometry::Point;
-use super::layout::Seat;
+use super::layout::DiscPosition;
 use super::scene::Scene;
-use crate::simulation::run::view::server_state::{Member, Opinions, ProcessState};
+use crate::simulation::run::view::server_state::{Member, FailureFlags, ProcessState};
 use crate::simulation::run::view::slot_owners;
 use crate::simulation::run::view::slot_owners::OwnedSlots;
 use crate::text_width::{Typeface, width};
@@ -18,29 +18,29 @@ use slotlab_common::primitives::order::Arrange;
 pub fn draw(scene: &Scene<'_>, runs: &[OwnedSlots]) -> Vec<Disc> {
     let mut discs: Vec<(f64, Disc)> = Vec::new();
     for place in 0..scene.members.0.len() {
-        if scene.layout.host[place] != place {
+        if scene.layout.representative[place] != place {
             continue;
         }
         let sharing: Vec<usize> =
-            (0..scene.layout.host.len()).filter(|&at| scene.layout.host[at] == place).collect();
+            (0..scene.layout.representative.len()).filter(|&at| scene.layout.representative[at] == place).collect();
         let slots = |at: usize| -> u32 {
             runs.iter().filter(|run| run.owner == Some(at)).map(OwnedSlots::len).sum()
         };
         // A shard that is one disc is drawn as the node that serves its slots.
         let shown = sharing.iter().copied().max_by_key(|&at| (slots(at), at == place));
         let subject = Subject::new(scene, shown.unwrap_or(place), slots(shown.unwrap_or(place)));
-        let seat = scene.layout.seats[place];
+        let seat = scene.layout.positions[place];
         let count = (1 < sharing.len()).then_some(sharing.len());
         let disc = subject.draw(seat);
-        let spoken = match count {
+        let aria_label = match count {
             Some(count) => {
-                let args = [("is", Arg::from(disc.spoken.as_str())), ("count", count.into())];
-                let id = if scene.drawing.is_some() { "spoken-shard-all" } else { "spoken-shard" };
+                let args = [("is", Arg::from(disc.aria_label.as_str())), ("count", count.into())];
+                let id = if scene.partition_draft.is_some() { "spoken-shard-all" } else { "spoken-shard" };
                 text(scene.lang, id, &args)
             }
-            None => disc.spoken.clone(),
+            None => disc.aria_label.clone(),
         };
-        discs.push((seat.angle, Disc { count, spoken, ..disc }));
+        discs.push((seat.angle, Disc { count, aria_label, ..disc }));
     }
     discs.arrange(|a, b| a.0.total_cmp(&b.0));
     discs.into_iter().map(|(_, disc)| disc).collect()
@@ -50,65 +50,65 @@ pub fn draw(scene: &Scene<'_>, runs: &[OwnedSlots]) -> Vec<Disc> {
 struct Subject<'a> {
     scene: &'a Scene<'a>,
     member: &'a Member<'a>,
-    place: usize,
+    index: usize,
     shard: Option<usize>,
-    opinions: Opinions,
+    failure_flags: FailureFlags,
     /// Whether any observer flags it as FAIL.
-    failed: bool,
-    master: bool,
+    is_failed: bool,
+    is_master: bool,
     slots: u32,
 }
 
 impl<'a> Subject<'a> {
-    fn new(scene: &'a Scene<'a>, place: usize, slots: u32) -> Subject<'a> {
-        let member = &scene.members.0[place];
-        let opinions = scene.opinions(place);
-        let line = scene.members.line(member);
+    fn new(scene: &'a Scene<'a>, index: usize, slots: u32) -> Subject<'a> {
+        let member = &scene.members.0[index];
+        let failure_flags = scene.failure_flags(index);
+        let line = scene.members.current_entry(member);
         Subject {
             scene,
             member,
-            place,
-            shard: scene.shards[place],
-            opinions,
-            failed: opinions.fail > 0,
-            master: line.is_some_and(|line| line.flags.has(Flags::MASTER)),
+            index,
+            shard: scene.shards[index],
+            failure_flags,
+            is_failed: failure_flags.fail > 0,
+            is_master: line.is_some_and(|line| line.flags.has(Flags::MASTER)),
             slots,
         }
     }
 
-    fn draw(&self, seat: Seat) -> Disc {
+    fn draw(&self, seat: DiscPosition) -> Disc {
         let radius = seat.radius;
         Disc {
             ix: self.member.ix,
-            at: seat.at,
+            at: seat.center,
             radius,
             class: self.class(),
             name: self.member.name.clone(),
-            face: face(&self.member.name, radius),
+            typeface: typeface(&self.member.name, radius),
             count: None,
             selected: self.scene.selected == Some(self.member.ix),
-            pressed: match self.scene.drawing {
-                Some(_) => self.is_behind(),
+            pressed: match self.scene.partition_draft {
+                Some(_) => self.is_behind_draft(),
                 None => self.scene.selected == Some(self.member.ix),
             },
             marks: self.marks(radius),
-            spoken: self.spoken(),
-            tip_at: self.scene.tip_at(seat.at, radius),
+            aria_label: self.aria_label(),
+            tip_at: self.scene.tooltip_at(seat.center, radius),
         }
     }
 
     fn class(&self) -> String {
-        let role = match (self.member.state, self.master, self.slots) {
+        let role = match (self.member.state, self.is_master, self.slots) {
             (ProcessState::Off, _, 0) if self.member.id.is_none() => "none",
             (_, true, 0) => "none",
             (_, true, _) => "master",
             (_, false, _) => "replica",
         };
-        let state = match (self.failed, self.member.state) {
+        let state = match (self.is_failed, self.member.state) {
             (true, _) => " fail",
             (_, ProcessState::Off) => " off",
             (_, ProcessState::Paused) => " paused",
-            (_, ProcessState::Up | ProcessState::Loading) if self.scene.is_cut_off(self.place) => {
+            (_, ProcessState::Up | ProcessState::Loading) if self.scene.is_cut_off(self.index) => {
                 " cutoff"
             }
             (_, ProcessState::Up | ProcessState::Loading) => "",
@@ -117,41 +117,41 @@ impl<'a> Subject<'a> {
     }
 
     /// Whether the user has marked it as behind the partition line being drawn.
-    fn is_behind(&self) -> bool {
-        self.scene.drawing.is_some_and(|draft| draft.marked.contains(&self.member.ix))
+    fn is_behind_draft(&self) -> bool {
+        self.scene.partition_draft.is_some_and(|draft| draft.marked.contains(&self.member.ix))
     }
 
     /// Whether it is a replica that is still synchronizing with a responding master.
-    fn copies(&self) -> bool {
+    fn is_syncing(&self) -> bool {
         let master = self.scene.members.master_of(self.member);
-        let answers = |at: usize| self.scene.members.0[at].answers();
-        !self.member.linked && self.member.answers() && master.is_some_and(answers)
+        let answers = |at: usize| self.scene.members.0[at].is_responsive();
+        !self.member.is_link_up && self.member.is_responsive() && master.is_some_and(answers)
     }
 
     fn marks(&self, radius: f64) -> Vec<DiscMark> {
         let mut marks = Vec::new();
-        if self.failed {
+        if self.is_failed {
             marks.push(DiscMark::Fail {
                 hatch: format!("url(#hatch-{})", slot_owners::hue(self.shard)),
             });
         }
-        if !self.failed && self.opinions.pfail > 0 {
+        if !self.is_failed && self.failure_flags.pfail > 0 {
             marks.push(DiscMark::Pfail);
         }
-        if self.member.state == ProcessState::Paused && !self.failed {
-            marks.push(DiscMark::Bars);
+        if self.member.state == ProcessState::Paused && !self.is_failed {
+            marks.push(DiscMark::Frozen);
         }
-        if self.member.state == ProcessState::Loading || self.copies() {
-            marks.push(DiscMark::Part(geometry::arc(Point::default(), radius + 6.0, 0.0, 250.0)));
+        if self.member.state == ProcessState::Loading || self.is_syncing() {
+            marks.push(DiscMark::Progress(geometry::arc(Point::default(), radius + 6.0, 0.0, 250.0)));
         }
         if self.shard.is_some_and(|shard| shard >= 8) {
-            marks.push(DiscMark::Second);
+            marks.push(DiscMark::SecondRing);
         }
-        if self.is_behind() {
-            marks.push(DiscMark::Behind);
+        if self.is_behind_draft() {
+            marks.push(DiscMark::BehindPartition);
         }
-        if let Some(hand) = self.scene.hand.filter(|hand| hand.takers.contains(&self.member.ix)) {
-            marks.push(DiscMark::Takes(hand.over == Some(self.member.ix)));
+        if let Some(hand) = self.scene.slot_selection.filter(|hand| hand.targets.contains(&self.member.ix)) {
+            marks.push(DiscMark::DropTarget(hand.drop_target == Some(self.member.ix)));
         }
         if let Some(candidate) = self.member.candidate {
             let needed = candidate.needed.clamp(1, 60);
@@ -165,7 +165,7 @@ impl<'a> Subject<'a> {
         marks
     }
 
-    fn spoken(&self) -> String {
+    fn aria_label(&self) -> String {
         let lang = self.scene.lang;
         let master = self.scene.members.master_of(self.member);
         let of = master.map(|place| self.scene.members.0[place].name.clone()).unwrap_or_default();
@@ -175,31 +175,31 @@ impl<'a> Subject<'a> {
             ("of", of.into()),
         ];
         let mut parts = vec![match master {
-            _ if self.master => text(lang, "spoken-master", &args),
+            _ if self.is_master => text(lang, "spoken-master", &args),
             Some(_) => text(lang, "spoken-replica", &args),
-            None if self.member.answers() => text(lang, "spoken-replica-without-master", &args),
+            None if self.member.is_responsive() => text(lang, "spoken-replica-without-master", &args),
             None => self.member.name.clone(),
         }];
-        if let Some(badge) = self.scene.observers().fail_badge(lang, self.place, &self.opinions) {
+        if let Some(badge) = self.scene.observers().fail_badge(lang, self.index, &self.failure_flags) {
             parts.push(badge);
-        } else if self.opinions.pfail > 0 {
-            parts.push(suspected(self.scene, &self.opinions));
+        } else if self.failure_flags.pfail > 0 {
+            parts.push(pfail_text(self.scene, &self.failure_flags));
         }
         match self.member.state {
             ProcessState::Off => parts.push(word(lang, "tag-off")),
             ProcessState::Paused => parts.push(word(lang, "tag-paused")),
             ProcessState::Loading => parts.push(word(lang, "tag-loading")),
-            ProcessState::Up if self.scene.is_cut_off(self.place) => {
+            ProcessState::Up if self.scene.is_cut_off(self.index) => {
                 parts.push(word(lang, "cut-off"))
             }
-            ProcessState::Up if self.copies() => parts.push(word(lang, "copying")),
+            ProcessState::Up if self.is_syncing() => parts.push(word(lang, "copying")),
             ProcessState::Up => {}
         }
         // While a partition line is being drawn, announce only the marking, not the selection.
-        if self.scene.selected == Some(self.member.ix) && self.scene.drawing.is_none() {
+        if self.scene.selected == Some(self.member.ix) && self.scene.partition_draft.is_none() {
             parts.push(word(lang, "spoken-selected"));
         }
-        if self.is_behind() {
+        if self.is_behind_draft() {
             parts.push(word(lang, "spoken-behind"));
         }
         parts.join(", ")
@@ -207,7 +207,7 @@ impl<'a> Subject<'a> {
 }
 
 /// The typeface in which a name fits into a disc of this radius, taking letters to be 10 px high.
-fn face(name: &str, radius: f64) -> Option<Typeface> {
+fn typeface(name: &str, radius: f64) -> Option<Typeface> {
     [Typeface::MonoBold, Typeface::MonoSmall].into_iter().find(|&face| {
         let half = 5.0;
         let room = (radius - 2.0).powi(2) - half * half;
@@ -216,15 +216,15 @@ fn face(name: &str, radius: f64) -> Option<Typeface> {
 }
 
 /// The text of the PFAIL badge: who suspects the node, and how many masters are needed for FAIL.
-pub(crate) fn suspected(scene: &Scene<'_>, opinions: &Opinions) -> String {
-    let who = opinions.only.map(|place| scene.members.0[place].name.as_str());
+pub(crate) fn pfail_text(scene: &Scene<'_>, opinions: &FailureFlags) -> String {
+    let who = opinions.sole_reporter.map(|place| scene.members.0[place].name.as_str());
     let args = [
         ("who", Arg::from(who.unwrap_or_default())),
-        ("count", Arg::from(u64::from(opinions.masters))),
-        ("needed", u64::from(opinions.needed).into()),
+        ("count", Arg::from(u64::from(opinions.master_reports))),
+        ("needed", u64::from(opinions.quorum).into()),
     ];
     let id = match who {
-        _ if opinions.needed <= opinions.masters => "tag-pfail-enough",
+        _ if opinions.quorum <= opinions.master_reports => "tag-pfail-enough",
         Some(_) => "tag-pfail-only",
         None => "tag-pfail",
     };

@@ -10,7 +10,7 @@ use slotlab_common::primitives::order::Arrange;
 
 /// The position of a server, as an angle on or outside the ring.
 #[derive(Clone, Copy, PartialEq, Debug)]
-pub enum Home {
+pub enum NodeAngle {
     /// Seated on the ring at this angle: in the middle of its largest range, if there is room.
     Ring(f64),
     /// Outside the ring: a replica a little before its master, so that votes never cross the dead master.
@@ -18,17 +18,17 @@ pub enum Home {
 }
 
 /// The minimum angle between two masters, if there is room.
-const APART: f64 = 34.0;
+const MIN_MASTER_ANGLE: f64 = 34.0;
 /// The angle between a replica and its master, if there is room.
-const STEP: f64 = 24.0;
+const REPLICA_ANGLE: f64 = 24.0;
 
 /// The position of each server, in the order of `parts`. A server for which `own` is false shares another's disc and
 /// needs no room.
-pub(crate) fn homes(parts: &[FutureRole], own: &dyn Fn(usize) -> bool, is_low: bool) -> Vec<Home> {
-    let mut homes = vec![Home::Ring(0.0); parts.len()];
+pub(crate) fn assign_angles(parts: &[FutureRole], own: &dyn Fn(usize) -> bool, is_low: bool) -> Vec<NodeAngle> {
+    let mut homes = vec![NodeAngle::Ring(0.0); parts.len()];
     let masters = masters(parts);
     for &(angle, place) in &masters {
-        homes[place] = Home::Ring(angle);
+        homes[place] = NodeAngle::Ring(angle);
     }
     for (nth, &(angle, master)) in masters.iter().enumerate() {
         let replicas: Vec<usize> = (0..parts.len())
@@ -36,14 +36,14 @@ pub(crate) fn homes(parts: &[FutureRole], own: &dyn Fn(usize) -> bool, is_low: b
             .collect();
         let sector = sector(&masters, nth);
         for (offset, &place) in offsets(replicas.len(), sector).iter().zip(&replicas) {
-            homes[place] = Home::Outside((angle + offset).rem_euclid(360.0));
+            homes[place] = NodeAngle::Outside((angle + offset).rem_euclid(360.0));
         }
     }
     if is_low {
         turn_to_sides(parts, &mut homes);
     }
     let alone: Vec<usize> =
-        (0..parts.len()).filter(|&place| parts[place] == FutureRole::Alone).collect();
+        (0..parts.len()).filter(|&place| parts[place] == FutureRole::Unassigned).collect();
     let mut taken: Vec<usize> = masters.iter().map(|&(_, place)| place).collect();
     let replicas = |place: &usize| own(*place) && matches!(parts[*place], FutureRole::ReplicaOf(_));
     taken.extend((0..parts.len()).filter(replicas));
@@ -51,51 +51,51 @@ pub(crate) fn homes(parts: &[FutureRole], own: &dyn Fn(usize) -> bool, is_low: b
     if masters.is_empty() {
         for (nth, &place) in alone.iter().enumerate() {
             let angle = (30.0 + 360.0 * nth as f64 / alone.len() as f64).rem_euclid(360.0);
-            homes[place] = Home::Ring(angle);
+            homes[place] = NodeAngle::Ring(angle);
             taken.push(place);
         }
     } else {
         late.extend(&alone);
     }
-    late.extend((0..parts.len()).filter(|&place| parts[place] == FutureRole::Joined));
+    late.extend((0..parts.len()).filter(|&place| parts[place] == FutureRole::AddedLater));
     for place in late {
-        let others: Vec<Home> = taken.iter().map(|&place| homes[place]).collect();
-        homes[place] = Home::Outside(free(&others));
+        let others: Vec<NodeAngle> = taken.iter().map(|&place| homes[place]).collect();
+        homes[place] = NodeAngle::Outside(free_angle(&others));
         taken.push(place);
     }
     homes
 }
 
 /// Moves a replica to the other side of its master if that is free, and farther from the top or bottom of the stage.
-fn turn_to_sides(parts: &[FutureRole], homes: &mut [Home]) {
+fn turn_to_sides(parts: &[FutureRole], homes: &mut [NodeAngle]) {
     let height = |angle: f64| angle.to_radians().cos().abs();
     for (node, part) in parts.iter().enumerate() {
         if let FutureRole::ReplicaOf(master) = *part
-            && let (Home::Ring(axis), Home::Outside(angle)) = (homes[master], homes[node])
+            && let (NodeAngle::Ring(axis), NodeAngle::Outside(angle)) = (homes[master], homes[node])
         {
             let mirrored = (2.0 * axis - angle).rem_euclid(360.0);
             if height(mirrored) + 0.1 < height(angle) && is_free(mirrored, homes) {
-                homes[node] = Home::Outside(mirrored);
+                homes[node] = NodeAngle::Outside(mirrored);
             }
         }
     }
 }
 
 /// Whether an angle outside the ring keeps its distance from the homes that are `taken`.
-fn is_free(angle: f64, taken: &[Home]) -> bool {
+fn is_free(angle: f64, taken: &[NodeAngle]) -> bool {
     taken.iter().all(|home| match home {
-        Home::Outside(other) => {
-            (STEP - 1.0..=361.0 - STEP).contains(&(angle - other).rem_euclid(360.0))
+        NodeAngle::Outside(other) => {
+            (REPLICA_ANGLE - 1.0..=361.0 - REPLICA_ANGLE).contains(&(angle - other).rem_euclid(360.0))
         }
-        Home::Ring(_) => true,
+        NodeAngle::Ring(_) => true,
     })
 }
 
 /// The replica position nearest to `master` that keeps its distance from the positions in `taken`.
-pub(crate) fn beside(master: Home, taken: &[Home]) -> Option<Home> {
-    let (Home::Ring(angle) | Home::Outside(angle)) = master;
+pub(crate) fn beside(master: NodeAngle, taken: &[NodeAngle]) -> Option<NodeAngle> {
+    let (NodeAngle::Ring(angle) | NodeAngle::Outside(angle)) = master;
     let near = offsets(3, 360.0).into_iter().map(|offset| (angle + offset).rem_euclid(360.0));
-    near.into_iter().find(|it| is_free(*it, taken)).map(Home::Outside)
+    near.into_iter().find(|it| is_free(*it, taken)).map(NodeAngle::Outside)
 }
 
 /// The masters along the ring, each at the middle of its largest range or as near as others let it.
@@ -104,7 +104,7 @@ fn masters(parts: &[FutureRole]) -> Vec<(f64, usize)> {
         FutureRole::Master { first, last } => {
             Some(((angle_of(first) + angle_of(last) + angle_of(1)) / 2.0, place))
         }
-        FutureRole::ReplicaOf(_) | FutureRole::Alone | FutureRole::Joined => None,
+        FutureRole::ReplicaOf(_) | FutureRole::Unassigned | FutureRole::AddedLater => None,
     };
     let mut masters: Vec<(f64, usize)> = parts.iter().enumerate().filter_map(seat).collect();
     masters.arrange(|a, b| a.0.total_cmp(&b.0));
@@ -117,7 +117,7 @@ fn masters(parts: &[FutureRole]) -> Vec<(f64, usize)> {
     let widest = (0..count).max_by(|&a, &b| gap(a).total_cmp(&gap(b))).unwrap_or(0);
     masters.rotate_left((widest + 1) % count);
     let from = masters[0].0;
-    let apart = APART.min(360.0 / count as f64);
+    let apart = MIN_MASTER_ANGLE.min(360.0 / count as f64);
     let requested: Vec<f64> = masters
         .iter()
         .enumerate()
@@ -153,9 +153,9 @@ fn sector(masters: &[(f64, usize)], nth: usize) -> f64 {
 
 /// -24, +24, -48, ... degrees from the master; evenly over the sector where that is too much.
 fn offsets(count: usize, sector: f64) -> Vec<f64> {
-    if STEP * (count + 1) as f64 <= sector {
+    if REPLICA_ANGLE * (count + 1) as f64 <= sector {
         let offset = |nth: usize| {
-            let step = (nth / 2 + 1) as f64 * STEP;
+            let step = (nth / 2 + 1) as f64 * REPLICA_ANGLE;
             if nth.is_multiple_of(2) { -step } else { step }
         };
         return (0..count).map(offset).collect();
@@ -167,16 +167,16 @@ fn offsets(count: usize, sector: f64) -> Vec<f64> {
 
 /// The angle outside the ring that is farthest from all other nodes. The sides are preferred to the top and bottom,
 /// where the stage has the least room.
-fn free(others: &[Home]) -> f64 {
+fn free_angle(others: &[NodeAngle]) -> f64 {
     /// Reference radii for positions on and outside the ring, in pixels.
     const RING: (f64, f64) = (228.0, 306.0);
-    let point = |home: Home| match home {
-        Home::Ring(angle) => Point::default().polar(angle, RING.0),
-        Home::Outside(angle) => Point::default().polar(angle, RING.1),
+    let point = |home: NodeAngle| match home {
+        NodeAngle::Ring(angle) => Point::default().polar(angle, RING.0),
+        NodeAngle::Outside(angle) => Point::default().polar(angle, RING.1),
     };
     let others: Vec<Point> = others.iter().map(|&home| point(home)).collect();
     let room = |angle: f64| {
-        let at = point(Home::Outside(angle));
+        let at = point(NodeAngle::Outside(angle));
         let nearest = others.iter().map(|other| at.distance(*other)).fold(f64::MAX, f64::min);
         let steep = angle.to_radians().cos().abs();
         nearest - if steep < 0.78 { 0.0 } else { 40.0 * steep }
@@ -189,8 +189,8 @@ fn free(others: &[Home]) -> f64 {
 mod tests {
     use super::*;
 
-    fn all(parts: &[FutureRole]) -> Vec<Home> {
-        homes(parts, &|_| true, false)
+    fn all(parts: &[FutureRole]) -> Vec<NodeAngle> {
+        assign_angles(parts, &|_| true, false)
     }
 
     #[test]
@@ -200,7 +200,7 @@ mod tests {
             FutureRole::Master { first: 5461, last: 16383 },
             FutureRole::ReplicaOf(0),
         ];
-        let [Home::Ring(master), _, Home::Outside(replica)] = all(&parts)[..] else {
+        let [NodeAngle::Ring(master), _, NodeAngle::Outside(replica)] = all(&parts)[..] else {
             panic!("a master and its replica");
         };
         assert!((master - 60.0).abs() < 0.1, "{master}");
@@ -209,7 +209,7 @@ mod tests {
 
     #[test]
     fn nodes_of_a_cluster_that_never_forms_stand_evenly_on_the_ring() {
-        assert_eq!(all(&[FutureRole::Alone; 4])[1], Home::Ring(120.0));
+        assert_eq!(all(&[FutureRole::Unassigned; 4])[1], NodeAngle::Ring(120.0));
     }
 
     #[test]
@@ -219,14 +219,14 @@ mod tests {
             FutureRole::Master { first: 10, last: 19 },
             FutureRole::Master { first: 20, last: 16383 },
         ];
-        let [Home::Ring(a), Home::Ring(b), Home::Ring(c)] = all(&parts)[..] else {
+        let [NodeAngle::Ring(a), NodeAngle::Ring(b), NodeAngle::Ring(c)] = all(&parts)[..] else {
             panic!("three masters");
         };
         let apart = |a: f64, b: f64| {
             let gap = (a - b).rem_euclid(360.0);
             gap.min(360.0 - gap)
         };
-        assert!(APART <= apart(a, b) + 0.1 && APART <= apart(b, c), "{a} {b} {c}");
+        assert!(MIN_MASTER_ANGLE <= apart(a, b) + 0.1 && MIN_MASTER_ANGLE <= apart(b, c), "{a} {b} {c}");
     }
 
     #[test]
@@ -236,10 +236,10 @@ mod tests {
             FutureRole::Master { first: 8192, last: 16383 },
             FutureRole::ReplicaOf(0),
             FutureRole::ReplicaOf(1),
-            FutureRole::Joined,
+            FutureRole::AddedLater,
         ];
         let homes = all(&parts);
-        assert!(matches!(homes[4], Home::Outside(_)));
+        assert!(matches!(homes[4], NodeAngle::Outside(_)));
         assert!(!homes[..4].contains(&homes[4]));
     }
 }

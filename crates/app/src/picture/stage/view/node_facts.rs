@@ -2,21 +2,21 @@
 
 use crate::Session;
 use crate::lessons::view::lesson_panel::checks::shown;
-use crate::lessons::{Begin, with_check_context};
+use crate::lessons::{PartStart, with_check_context};
 use crate::simulation::run::Run;
 use crate::simulation::run::log_index::until;
 use slotlab_common::i18n::{Arg, Lang, text, word};
-use slotlab_common::model::Fact;
+use slotlab_common::model::ServerEvent;
 use slotlab_common::model::message::MessageKind;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::node::slot_migration::{JobState, MigrationJob};
 use slotlab_common::primitives::{Millis, NodeId, Slot, Time};
 use slotlab_engine::sim::EntryKind;
-use slotlab_what_if::checks::Evaluated;
-use crate::formats::part_view::{NodeFact, PartView};
+use slotlab_what_if::checks::CheckValue;
+use crate::formats::part_view::{NodeLabelKind, PartView};
 
 /// How long a promoted replica is labelled as the new master.
-pub(crate) const NEW_MASTER: Millis = Millis::from_s(60);
+pub(crate) const NEW_MASTER_DURATION: Millis = Millis::from_s(60);
 /// The number of a node's latest log entries that are searched for its promotion.
 const RECENT_ENTRIES: usize = 256;
 
@@ -28,25 +28,25 @@ pub(crate) fn promoted_at(run: &Run, node: ContainerIx, now: Time) -> Option<Tim
     // A `Life` entry records that the container changed state, for example by stopping or starting.
     latest
         .take_while(|it| {
-            !matches!(it.kind, EntryKind::Life(_) | EntryKind::Fact(Fact::BecameReplica { .. }))
+            !matches!(it.kind, EntryKind::Container(_) | EntryKind::Server(ServerEvent::BecameReplica { .. }))
         })
-        .find(|it| matches!(it.fact(), Some(Fact::Promoted { .. })))
+        .find(|it| matches!(it.server_event(), Some(ServerEvent::Promoted { .. })))
         .map(|it| it.at)
 }
 
 pub(crate) struct NodeFacts<'a> {
     lang: Lang,
     run: &'a Run,
-    kind: Option<NodeFact>,
+    kind: Option<NodeLabelKind>,
     /// The time and the length of the log at which the open lesson part began.
-    begin: Option<Begin>,
+    part_start: Option<PartStart>,
 }
 
 impl<'a> NodeFacts<'a> {
     pub(crate) fn new(session: &Session, run: &'a Run, part: &PartView) -> NodeFacts<'a> {
         // `class` holds the state of the lessons, and `at` is the open lesson, if there is one.
-        let begin = session.class.at.as_ref().and_then(|at| at.begin());
-        NodeFacts { lang: session.page.lang, run, kind: part.fact, begin }
+        let part_start = session.lessons.active.as_ref().and_then(|at| at.part_start());
+        NodeFacts { lang: session.page.lang, run, kind: part.node_label, part_start }
     }
 
     /// The label of a running node, if the fact applies to it.
@@ -55,28 +55,28 @@ impl<'a> NodeFacts<'a> {
         let (kind, node) = (self.kind?, self.run.world().node(ix)?);
         let me = node.cluster().me();
         let (id, value): (&str, Arg) = match kind {
-            NodeFact::Address => {
+            NodeLabelKind::Address => {
                 let actual = self.run.world().spec().address_of(ix).map(|ip| ip.to_string());
                 return actual.or_else(|| me.ip().map(|ip| ip.to_string()));
             }
-            NodeFact::BusPort => ("picture-bus-port", me.bus_port().to_string().into()),
-            NodeFact::Epoch => ("picture-epoch", me.config_epoch().0.into()),
-            NodeFact::Peers => ("picture-peers", node.cluster().known().saturating_sub(1).into()),
-            NodeFact::Subscribers => {
+            NodeLabelKind::BusPort => ("picture-bus-port", me.bus_port().to_string().into()),
+            NodeLabelKind::Epoch => ("picture-epoch", me.config_epoch().0.into()),
+            NodeLabelKind::Peers => ("picture-peers", node.cluster().known_count().saturating_sub(1).into()),
+            NodeLabelKind::Subscribers => {
                 let clients = node.clients();
                 let count = clients.iter().filter(|(conn, _)| clients.is_subscriber(*conn)).count();
                 ("picture-subscribers", (0 < count).then_some(count)?.into())
             }
-            NodeFact::ElectionDelay => ("picture-election-delay", self.election_delay(ix)?.into()),
-            NodeFact::Outage => {
+            NodeLabelKind::ElectionDelay => ("picture-election-delay", self.election_delay(ix)?.into()),
+            NodeLabelKind::Outage => {
                 let (slot, _) = me.slots().ranges().into_iter().next()?;
                 ("picture-outage", self.outage(slot)?.into())
             }
-            NodeFact::Snapshot => {
+            NodeLabelKind::Snapshot => {
                 let id = node.slot_migrations().iter().find_map(snapshot)?;
                 return Some(word(self.lang, id));
             }
-            NodeFact::Readded => return None,
+            NodeLabelKind::Readded => return None,
         };
         Some(text(self.lang, id, &[("value", value)]))
     }
@@ -95,34 +95,34 @@ impl<'a> NodeFacts<'a> {
         let (kind, cluster) = (self.kind?, self.run.world().node(observer)?.cluster());
         let entry = cluster.peer(cluster.find(&id)?);
         match kind {
-            NodeFact::Address => entry.ip().map(|ip| ip.to_string()),
-            NodeFact::Readded => self
+            NodeLabelKind::Address => entry.ip().map(|ip| ip.to_string()),
+            NodeLabelKind::Readded => self
                 .events(observer)
-                .any(|fact| matches!(fact, Fact::Forgotten { peer } if *peer == id))
+                .any(|fact| matches!(fact, ServerEvent::Forgotten { peer } if *peer == id))
                 .then(|| word(self.lang, "picture-readded")),
             _ => None,
         }
     }
 
     /// The facts that a node has logged during this part of the lesson, newest first.
-    fn events(&self, ix: ContainerIx) -> impl Iterator<Item = &Fact> {
-        let (log, since) = (self.run.log(), self.begin.map_or(0, |begin| begin.log));
+    fn events(&self, ix: ContainerIx) -> impl Iterator<Item = &ServerEvent> {
+        let (log, since) = (self.run.log(), self.part_start.map_or(0, |begin| begin.log_len));
         let entries = until(self.run.index().of(ix), log.len()).iter().rev();
-        entries.take_while(move |index| since <= **index).filter_map(move |it| log[*it].fact())
+        entries.take_while(move |index| since <= **index).filter_map(move |it| log[*it].server_event())
     }
 
     /// The node's latest scheduled election delay, in milliseconds.
     fn election_delay(&self, ix: ContainerIx) -> Option<u64> {
         self.events(ix).find_map(|fact| match fact {
-            Fact::ElectionScheduled { delay, .. } => Some(*delay),
+            ServerEvent::ElectionScheduled { delay, .. } => Some(*delay),
             _ => None,
         })
     }
 
     fn outage(&self, slot: Slot) -> Option<String> {
-        let args = [Evaluated::Number(i64::from(slot.number()))];
-        let span = with_check_context(self.run, self.begin?, |seen| seen.outage(&args));
-        (span != Evaluated::Span(0)).then(|| shown(self.lang, &span))
+        let args = [CheckValue::Number(i64::from(slot.number()))];
+        let span = with_check_context(self.run, self.part_start?, |seen| seen.outage(&args));
+        (span != CheckValue::Duration(0)).then(|| shown(self.lang, &span))
     }
 }
 

@@ -5,7 +5,7 @@
 use super::drawing::Stage;
 use super::geometry::Point;
 use super::label_layout::{
-    Anchor, Area, Label, LabelLayout, LabelLine, LabelSpot, LabelWords, around,
+    Anchor, Area, Label, LabelLayout, LabelLine, LabelPosition, LabelText, around,
 };
 use super::layout::{Density, is_narrow};
 use super::node::Disc;
@@ -21,7 +21,7 @@ const SHORT_NAME: usize = 5;
 pub(crate) fn draw(source: &LabelSource<'_>, stage: &mut Stage, layout: &mut LabelLayout) {
     let (scene, density) = (source.scene, source.scene.layout.density());
     let nodes = match density {
-        Density::Ticks => notable(source),
+        Density::Ticks => notable_nodes(source),
         _ => (0..scene.members.0.len()).collect(),
     };
     let mut texts: Vec<NodeText> = nodes.into_iter().map(|node| source.text(node)).collect();
@@ -29,8 +29,8 @@ pub(crate) fn draw(source: &LabelSource<'_>, stage: &mut Stage, layout: &mut Lab
         (it.fact.is_none(), it.badge.is_none(), it.state.is_none(), !it.has_slots)
     });
     let disc_of = |node: usize| {
-        let seat = scene.layout.seats.get(scene.layout.host[node])?;
-        stage.discs.iter().find(|disc| disc.at == seat.at)
+        let seat = scene.layout.positions.get(scene.layout.representative[node])?;
+        stage.discs.iter().find(|disc| disc.at == seat.center)
     };
     let mut labels = Vec::new();
     for text in &texts {
@@ -66,13 +66,13 @@ fn short_name<'a>(name: &str, all: impl Iterator<Item = &'a str> + Clone) -> Str
 }
 
 /// The selected node, those that have failed and the fullest master; one of each shard.
-fn notable(source: &LabelSource<'_>) -> Vec<usize> {
+fn notable_nodes(source: &LabelSource<'_>) -> Vec<usize> {
     let (scene, members) = (source.scene, &source.scene.members.0);
     let limit = if is_narrow(scene.size) { MAX_TICK_LABELS.0 } else { MAX_TICK_LABELS.1 };
     let selected = members.iter().position(|it| Some(it.ix) == scene.selected);
-    let masters_first = source.runs.iter().filter_map(|run| run.owner).chain(0..members.len());
-    let failed = masters_first.filter(|node| !members[*node].answers() || scene.is_cut_off(*node));
-    let (host, mut chosen) = (&scene.layout.host, Vec::<usize>::new());
+    let masters_first = source.slot_ranges.iter().filter_map(|run| run.owner).chain(0..members.len());
+    let failed = masters_first.filter(|node| !members[*node].is_responsive() || scene.is_cut_off(*node));
+    let (host, mut chosen) = (&scene.layout.representative, Vec::<usize>::new());
     for node in selected.into_iter().chain(failed).chain(source.fullest) {
         if chosen.len() < limit && chosen.iter().all(|it| host[*it] != host[node]) {
             chosen.push(node);
@@ -94,12 +94,12 @@ impl NodeLabel<'_> {
     /// Places the node's badge and label, if they fit.
     fn place(&self, shard: &[&Disc], layout: &mut LabelLayout) -> Vec<Label> {
         let (text, own) = (self.text, [self.disc]);
-        if text.badge.is_none() && self.words(text.state.as_ref(), 0, false).is_none() {
+        if text.badge.is_none() && self.label_text(text.state.as_ref(), 0, false).is_none() {
             return Vec::new();
         }
-        let mut spots = self.spots(self.disc);
+        let mut spots = self.label_positions(self.disc);
         let long = text.badge.clone().filter(|_| self.density == Density::Named);
-        let brief = text.badge.as_ref().and_then(LabelWords::shorter);
+        let brief = text.badge.as_ref().and_then(LabelText::shorter);
         // On a narrow stage, the flag is the label's second line.
         let badge =
             long.filter(|_| !is_narrow((self.stage.width, self.stage.height))).and_then(|long| {
@@ -111,11 +111,11 @@ impl NodeLabel<'_> {
         spots.splice(0..0, badge.iter().flat_map(|it| below_or_above(it.area, self.disc.at)));
         let flag = brief.map(|it| it.lines()[0].clone()).filter(|_| badge.is_none());
         let state = flag.or(text.state.clone());
-        let shard_spots: Vec<_> = shard.iter().flat_map(|disc| self.spots(disc)).collect();
+        let shard_spots: Vec<_> = shard.iter().flat_map(|disc| self.label_positions(disc)).collect();
         let is_named = self.density == Density::Named;
         let mut attempt = |level: usize, is_shared: bool| {
             let state = state.as_ref().filter(|_| badge.is_none() || level != 1);
-            let words = self.words(state, level, is_shared)?;
+            let words = self.label_text(state, level, is_shared)?;
             if is_shared {
                 self.beside(shard, words, &shard_spots, layout)
             } else {
@@ -124,7 +124,7 @@ impl NodeLabel<'_> {
         };
         // Beside a named replica, a label may have only the figure of their shard.
         let is_plain =
-            state.is_none() && badge.is_none() && text.fact.is_none() && self.disc.face.is_some();
+            state.is_none() && badge.is_none() && text.fact.is_none() && self.disc.typeface.is_some();
         let is_shared = 1 < shard.len() && (is_plain || !is_named);
         let label = (0..5).find_map(|level| {
             attempt(level, false).or_else(|| {
@@ -133,10 +133,10 @@ impl NodeLabel<'_> {
         });
         // A lesson's text refers to its fact, so that may stand inside the ring.
         let label = label.or_else(|| {
-            let words = LabelWords::pill(text.fact.clone()?.text, "plain", "").beside(self.disc.at);
+            let words = LabelText::pill(text.fact.clone()?.text, "plain", "").beside(self.disc.at);
             layout.place(
                 &words,
-                &around(self.disc.at, self.disc.reach() + 6.0, self.stage.ring.center),
+                &around(self.disc.at, self.disc.outer_radius() + 6.0, self.stage.ring.center),
             )
         });
         badge.into_iter().chain(label).collect()
@@ -144,23 +144,23 @@ impl NodeLabel<'_> {
 
     /// The label's text, which gets shorter with each `level`. A label shared by a shard names the node whose state it
     /// gives.
-    fn words(
+    fn label_text(
         &self,
         state: Option<&LabelLine>,
         level: usize,
         is_shared: bool,
-    ) -> Option<LabelWords> {
+    ) -> Option<LabelText> {
         let NodeText { figure, detail, fact, has_slots, .. } = self.text;
         let is_notable = state.is_some() || fact.is_some();
         let is_named = match self.density {
-            _ if self.disc.face.is_some() => is_shared && is_notable,
+            _ if self.disc.typeface.is_some() => is_shared && is_notable,
             Density::SmallReplicas => {
                 *has_slots || is_notable || figure.is_some() || self.disc.selected
             }
             Density::Named | Density::Ticks => true,
         };
         let name = if level == 4 { self.short } else { self.name }.to_owned();
-        let is_only_name = 2 < level && self.disc.face.is_none();
+        let is_only_name = 2 < level && self.disc.typeface.is_none();
         let lines = [
             is_named.then(|| LabelLine::new(name, Typeface::MonoSmall, "")),
             figure.clone().filter(|_| level < 2),
@@ -169,15 +169,15 @@ impl NodeLabel<'_> {
             fact.clone(),
         ];
         let lines: Vec<_> = lines.into_iter().flatten().collect();
-        (!lines.is_empty()).then(|| LabelWords::new(lines))
+        (!lines.is_empty()).then(|| LabelText::new(lines))
     }
 
     /// Places text outside the ring, where the nearest disc is one of `own`.
     fn beside(
         &self,
         own: &[&Disc],
-        words: LabelWords,
-        spots: &[LabelSpot],
+        words: LabelText,
+        spots: &[LabelPosition],
         layout: &mut LabelLayout,
     ) -> Option<Label> {
         /// How much farther other discs must be from its edge, and how much nearer they may be to its middle.
@@ -194,45 +194,45 @@ impl NodeLabel<'_> {
                 .fold((f64::MAX, f64::MAX), |a, b| (a.0.min(b.0), a.1.min(b.1)));
             let mut others =
                 discs.iter().filter(|it| own.iter().all(|own| own.ix != it.ix)).map(gaps);
-            ring.radius + ring.band / 2.0 + 2.0 < area.distance(ring.center)
+            ring.radius + ring.band_width / 2.0 + 2.0 < area.distance(ring.center)
                 && (is_tick
                     || others.all(|it| near.0 + MARGINS.0 < it.0 && near.1 < it.1 + MARGINS.1))
         };
         let is_healthy = self.text.state.is_none() && self.text.badge.is_none();
         let words =
-            if is_healthy && self.disc.face.is_some() { words.without_overlap() } else { words };
+            if is_healthy && self.disc.typeface.is_some() { words.without_overlap() } else { words };
         let label = layout.place_where(&words.inside((*width, *height)), spots, &fits)?;
         // Among ticks a label is as near to the neighbours, so a line leads to its own.
         let end = label.area.nearest(self.disc.at);
         Some(Label {
-            tail: is_tick.then(|| (end, self.disc.at.step_to(end, self.disc.radius))),
+            leader_line: is_tick.then(|| (end, self.disc.at.step_to(end, self.disc.radius))),
             ..label
         })
     }
 
     /// The places around a disc and around a partition line that encloses it, first on the side away from the ring.
-    fn spots(&self, disc: &Disc) -> Vec<LabelSpot> {
+    fn label_positions(&self, disc: &Disc) -> Vec<LabelPosition> {
         let center = self.stage.ring.center;
-        let lines = self.stage.walls.iter().flat_map(|wall| &wall.rounds);
-        let reach = lines.filter(|it| it.0 == disc.at).map(|it| it.1).fold(disc.reach(), f64::max);
-        let (right, down) =
+        let lines = self.stage.partition_lines.iter().flat_map(|wall| &wall.encircled);
+        let reach = lines.filter(|it| it.0 == disc.at).map(|it| it.1).fold(disc.outer_radius(), f64::max);
+        let (right, anchor_y) =
             ((disc.at.x + 1.0 - center.x).signum(), (disc.at.y - center.y).signum());
         let mut spots = Vec::new();
         let farther =
             [reach + 36.0, reach + 48.0].into_iter().filter(|_| self.density == Density::Ticks);
         for distance in
-            [reach + 7.0, disc.reach() + 3.5, reach + 16.0, reach + 26.0].into_iter().chain(farther)
+            [reach + 7.0, disc.outer_radius() + 3.5, reach + 16.0, reach + 26.0].into_iter().chain(farther)
         {
-            let mut add = |x: f64, y: f64, anchor, down| {
+            let mut add = |x: f64, y: f64, anchor, anchor_y| {
                 let at = Point { x: disc.at.x + x * distance, y: disc.at.y + y * distance };
-                spots.push(LabelSpot { at, anchor, down });
+                spots.push(LabelPosition { at, anchor, anchor_y });
             };
             let sides =
                 [right, -right].map(|x| (x, if 0.0 < x { Anchor::Start } else { Anchor::End }));
             for share in [0.5, 0.25, 0.75, 0.0, 1.0] {
                 sides.iter().for_each(|&(x, anchor)| add(x, 0.0, anchor, share));
             }
-            for y in [down, -down] {
+            for y in [anchor_y, -anchor_y] {
                 add(0.0, y, Anchor::Middle, 0.5 - y / 2.0);
                 for (across, along) in
                     [(0.92, 0.4), (0.71, 0.71), (0.4, 0.92), (0.0, 1.0), (-0.5, 1.0)]
@@ -248,16 +248,16 @@ impl NodeLabel<'_> {
 }
 
 /// The places next to a badge, aligned with its end that is nearer to the node.
-fn below_or_above(badge: Area, node: Point) -> [LabelSpot; 2] {
+fn below_or_above(badge: Area, node: Point) -> [LabelPosition; 2] {
     let (x, anchor) = if node.x < badge.middle().x {
         (badge.x, Anchor::Start)
     } else {
         (badge.x + badge.width, Anchor::End)
     };
-    [(badge.y + badge.height + 3.5, 0.0), (badge.y - 3.5, 1.0)].map(|(y, down)| LabelSpot {
+    [(badge.y + badge.height + 3.5, 0.0), (badge.y - 3.5, 1.0)].map(|(y, down)| LabelPosition {
         at: Point { x, y },
         anchor,
-        down,
+        anchor_y: down,
     })
 }
 

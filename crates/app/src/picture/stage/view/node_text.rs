@@ -1,8 +1,8 @@
 //! Chooses the text of a node's label: one figure, and a second line for its state, its role or its number of slots.
 
-use super::label_layout::{LabelLine, LabelWords};
+use super::label_layout::{LabelLine, LabelText};
 use super::layout::{Density, is_narrow};
-use super::node::suspected;
+use super::node::pfail_text;
 use super::scene::Scene;
 use crate::numbers::count_args;
 use crate::picture::diagrams::view::shown_nodes::is_replica;
@@ -11,7 +11,7 @@ use crate::simulation::run::view::slot_owners::OwnedSlots;
 use crate::text_width::Typeface;
 use slotlab_common::i18n::{text, word};
 use slotlab_common::primitives::Slot;
-use slotlab_engine::sim::service::{Silence, SlotAnswer};
+use slotlab_engine::sim::service::{NoReplyReason, SlotStatus};
 use crate::formats::part_view::{Detail, PartView};
 
 /// Up to this many shards, a wide stage names the roles and numbers the slot boundaries.
@@ -30,7 +30,7 @@ pub(crate) struct NodeDetails {
     pub(super) fact: Option<String>,
     pub(super) is_promoted: bool,
     /// Whether it is a master on the other side of a partition from the client.
-    pub(super) is_out_of_reach: bool,
+    pub(super) is_unreachable: bool,
     /// How long it has waited for a reply, or waits before its election.
     pub(super) timer: Option<String>,
 }
@@ -38,7 +38,7 @@ pub(crate) struct NodeDetails {
 /// The inputs of the node labels. Methods identify a node by its index in the scene's members.
 pub(crate) struct LabelSource<'a> {
     pub(crate) scene: &'a Scene<'a>,
-    pub(crate) runs: &'a [OwnedSlots],
+    pub(crate) slot_ranges: &'a [OwnedSlots],
     pub(crate) part: Option<&'a PartView>,
     pub(crate) hides_counts: bool,
     pub(crate) is_figure: bool,
@@ -54,7 +54,7 @@ pub(super) struct NodeText {
     pub(super) node: usize,
     pub(super) has_slots: bool,
     /// PFAIL or FAIL.
-    pub(super) badge: Option<LabelWords>,
+    pub(super) badge: Option<LabelText>,
     pub(super) figure: Option<LabelLine>,
     /// What is unusual about the node.
     pub(super) state: Option<LabelLine>,
@@ -86,11 +86,11 @@ impl LabelSource<'_> {
     /// Whether the slots are not divided evenly, as create divides them.
     fn has_changed_slots(&self) -> bool {
         let even = u32::from(Slot::COUNT) / self.scene.service.owners().len().max(1) as u32;
-        self.runs.iter().any(|run| 1 < run.len().abs_diff(even))
+        self.slot_ranges.iter().any(|run| 1 < run.len().abs_diff(even))
     }
 
     pub(super) fn slots(&self, node: usize) -> u32 {
-        self.runs.iter().filter(|run| run.owner == Some(node)).map(OwnedSlots::len).sum()
+        self.slot_ranges.iter().filter(|run| run.owner == Some(node)).map(OwnedSlots::len).sum()
     }
 
     pub(super) fn text(&self, node: usize) -> NodeText {
@@ -98,7 +98,7 @@ impl LabelSource<'_> {
         let (state, badge) = (self.state(node, &details), self.badge(node));
         // A node that takes requests keeps its share of them beside its state.
         let is_out =
-            state.is_some_and(|(_, tone)| tone == "bad") || !self.scene.members.0[node].answers();
+            state.is_some_and(|(_, tone)| tone == "bad") || !self.scene.members.0[node].is_responsive();
         let (figure, detail) = self.figure_and_detail(node, &details, is_out);
         // A timer says more than a state that is no fault.
         let timer = details
@@ -168,29 +168,29 @@ impl LabelSource<'_> {
             || self.is_figure && self.has_few_shards()
             || is_highlighted
             || selected == Some(member.ix)
-            || layout.seats[node].on_ring != has_slots;
+            || layout.positions[node].on_ring != has_slots;
         let id = match members.master_of(member) {
             _ if self.hides(Detail::Roles) => return None,
             _ if has_slots => is_wanted.then_some("role-master")?,
-            _ if !member.answers() || self.scene.is_cut_off(node) => return None,
+            _ if !member.is_responsive() || self.scene.is_cut_off(node) => return None,
             Some(master) if is_highlighted => {
                 let name = members.0[master].name.as_str();
                 return Some(text(lang, "replica-of", &[("master", name.into())]));
             }
             _ if is_replica(members, node) => is_wanted.then_some("role-replica")?,
-            _ if self.hides(Detail::Slots) || !member.myself()?.slots.is_empty() => return None,
+            _ if self.hides(Detail::Slots) || !member.own_entry()?.slots.is_empty() => return None,
             _ if member.is_alone() && !self.scene.service.owners().is_empty() => "data-no-member",
             _ => "data-no-slots",
         };
         Some(word(lang, id))
     }
 
-    fn badge(&self, node: usize) -> Option<LabelWords> {
-        let (scene, opinions) = (self.scene, self.scene.opinions(node));
+    fn badge(&self, node: usize) -> Option<LabelText> {
+        let (scene, opinions) = (self.scene, self.scene.failure_flags(node));
         match scene.observers().fail_badge(scene.lang, node, &opinions) {
-            Some(badge) => Some(LabelWords::pill(badge, "fail", "bad").or_only("FAIL")),
+            Some(badge) => Some(LabelText::pill(badge, "fail", "bad").with_fallback("FAIL")),
             None => (0 < opinions.pfail).then(|| {
-                LabelWords::pill(suspected(scene, &opinions), "warn", "wrn").or_only("PFAIL")
+                LabelText::pill(pfail_text(scene, &opinions), "warn", "wrn").with_fallback("PFAIL")
             }),
         }
     }
@@ -198,29 +198,29 @@ impl LabelSource<'_> {
     /// The message id and the tone of what is unusual about a node.
     fn state(&self, node: usize, details: &NodeDetails) -> Option<(&'static str, &'static str)> {
         let (scene, member) = (self.scene, &self.scene.members.0[node]);
-        let answer = self.runs.iter().find(|run| run.owner == Some(node)).map(|run| run.answer);
+        let answer = self.slot_ranges.iter().find(|run| run.owner == Some(node)).map(|run| run.answer);
         let can_reach =
-            |master: usize| scene.members.0[master].answers() && !scene.is_cut(node, master);
+            |master: usize| scene.members.0[master].is_responsive() && !scene.is_link_blocked(node, master);
         Some(match (member.state, answer) {
             (ProcessState::Off, _) => member.id.map(|_| ("tag-off", "bad"))?,
             (ProcessState::Paused, _) => ("tag-paused", "wrn"),
             (ProcessState::Loading, _) => ("tag-loading", "wrn"),
             _ if member.candidate.is_some() => ("candidate", ""),
-            (_, Some(SlotAnswer::Silent(Silence::NoPort))) => ("no-port", "bad"),
+            (_, Some(SlotStatus::Silent(NoReplyReason::Unroutable))) => ("no-port", "bad"),
             _ if scene.is_cut_off(node) => ("cut-off", "wrn"),
-            (_, Some(_)) if details.is_out_of_reach => ("out-of-reach", "wrn"),
-            (_, Some(SlotAnswer::HELD)) => ("master-holds", "wrn"),
+            (_, Some(_)) if details.is_unreachable => ("out-of-reach", "wrn"),
+            (_, Some(SlotStatus::HELD)) => ("master-holds", "wrn"),
             (_, Some(answer)) if answer.is_read_only() => ("master-read-only", "bad"),
-            (_, Some(SlotAnswer::Refused(_))) => ("data-not-serving", "bad"),
+            (_, Some(SlotStatus::Refused(_))) => ("data-not-serving", "bad"),
             _ if self.hides(Detail::Roles) => return None,
             (_, Some(_)) if details.is_promoted => ("new-master", ""),
             (_, Some(_)) if details.share.is_none() && self.has_lost_replicas(node) => {
                 ("no-replica", "wrn")
             }
-            (_, None) if member.myself().is_some_and(|it| !it.slots.is_empty()) => {
+            (_, None) if member.own_entry().is_some_and(|it| !it.slots.is_empty()) => {
                 ("old-master", "wrn")
             }
-            _ if !member.linked && scene.members.master_of(member).is_some_and(can_reach) => {
+            _ if !member.is_link_up && scene.members.master_of(member).is_some_and(can_reach) => {
                 ("copying", "")
             }
             _ => return None,
@@ -232,7 +232,7 @@ impl LabelSource<'_> {
         let Scene { members, shards, .. } = self.scene;
         let others =
             || (0..shards.len()).filter(|it| *it != master && shards[*it] == shards[master]);
-        let is_whole = self.part.is_none_or(|part| part.only.is_empty() && part.hidden.is_empty());
+        let is_whole = self.part.is_none_or(|part| part.visible_nodes.is_empty() && part.hidden.is_empty());
         is_whole
             && 0 < others().count()
             && others().all(|it| members.0[it].state == ProcessState::Off)

@@ -7,9 +7,9 @@ use super::geometry::{Chord, Point};
 #[derive(Clone, PartialEq, Debug)]
 pub enum PacketPath {
     /// A simple curve, when nothing is in the way.
-    Bent(Chord),
+    Curve(Chord),
     /// A polyline around an obstacle.
-    Led(Polyline),
+    Detour(Polyline),
 }
 
 /// A polyline.
@@ -23,37 +23,37 @@ impl PacketPath {
     #[must_use]
     pub fn trimmed(self, at_start: f64, at_end: f64) -> PacketPath {
         match self {
-            PacketPath::Bent(chord) => PacketPath::Bent(chord.trimmed(at_start, at_end)),
-            PacketPath::Led(polyline) => PacketPath::Led(polyline.trimmed(at_start, at_end)),
+            PacketPath::Curve(chord) => PacketPath::Curve(chord.trimmed(at_start, at_end)),
+            PacketPath::Detour(polyline) => PacketPath::Detour(polyline.trimmed(at_start, at_end)),
         }
     }
     /// The point at the fraction `share` of the path.
     pub fn at(&self, share: f64) -> Point {
         match self {
-            PacketPath::Bent(chord) => chord.at(share),
-            PacketPath::Led(polyline) => polyline.place(share).0,
+            PacketPath::Curve(chord) => chord.at(share),
+            PacketPath::Detour(polyline) => polyline.locate(share).0,
         }
     }
     /// The direction at the fraction `share` of the path, in degrees clockwise from the right.
-    pub fn turn(&self, share: f64) -> f64 {
+    pub fn direction(&self, share: f64) -> f64 {
         match self {
-            PacketPath::Bent(chord) => chord.turn(share),
-            PacketPath::Led(polyline) => polyline.turn(share),
+            PacketPath::Curve(chord) => chord.direction(share),
+            PacketPath::Detour(polyline) => polyline.direction(share),
         }
     }
     /// The SVG path data of the whole path.
     pub fn path(&self) -> String {
         match self {
-            PacketPath::Bent(chord) => chord.path(),
-            PacketPath::Led(polyline) => line(&polyline.points),
+            PacketPath::Curve(chord) => chord.path(),
+            PacketPath::Detour(polyline) => line(&polyline.points),
         }
     }
     /// The SVG path data of the parts before and after the fraction `share`.
     pub fn split(&self, share: f64) -> (String, String) {
         match self {
-            PacketPath::Bent(chord) => chord.split(share),
-            PacketPath::Led(polyline) => {
-                let (here, next) = polyline.place(share);
+            PacketPath::Curve(chord) => chord.split(share),
+            PacketPath::Detour(polyline) => {
+                let (here, next) = polyline.locate(share);
                 let (behind, ahead) = polyline.points.split_at(next);
                 (line(&[behind, &[here]].concat()), line(&[&[here], ahead].concat()))
             }
@@ -73,7 +73,7 @@ impl Polyline {
     }
 
     /// The point at the fraction `share` of the length, and the index of the next vertex.
-    fn place(&self, share: f64) -> (Point, usize) {
+    fn locate(&self, share: f64) -> (Point, usize) {
         let mut left = share.clamp(0.0, 1.0) * self.length();
         for (nth, pair) in self.points.windows(2).enumerate() {
             let part = pair[0].distance(pair[1]);
@@ -86,8 +86,8 @@ impl Polyline {
         (self.points[last], last)
     }
 
-    fn turn(&self, share: f64) -> f64 {
-        let next = self.place(share).1;
+    fn direction(&self, share: f64) -> f64 {
+        let next = self.locate(share).1;
         let (a, b) = (self.points[next - 1], self.points[next]);
         (b.y - a.y).atan2(b.x - a.x).to_degrees()
     }
@@ -97,7 +97,7 @@ impl Polyline {
         // If the discs touch, only the midpoint is left.
         let (start, end) = (at_start / length, 1.0 - at_end / length);
         let (start, end) = if start < end { (start, end) } else { (0.5, 0.5) };
-        let ((first, next), (last, after)) = (self.place(start), self.place(end));
+        let ((first, next), (last, after)) = (self.locate(start), self.locate(end));
         let between = self.points.get(next..after).unwrap_or_default();
         Polyline { points: [&[first], between, &[last]].concat() }
     }
@@ -118,9 +118,9 @@ mod tests {
     fn a_polyline_is_measured_by_length_and_split_at_the_packet() {
         let at = |x, y| Point { x, y };
         let way =
-            PacketPath::Led(Polyline::new(vec![at(0.0, 0.0), at(100.0, 0.0), at(100.0, 100.0)]));
+            PacketPath::Detour(Polyline::new(vec![at(0.0, 0.0), at(100.0, 0.0), at(100.0, 100.0)]));
         assert_eq!(way.at(0.25), at(50.0, 0.0));
-        assert_eq!((way.at(0.75), way.turn(0.75)), (at(100.0, 50.0), 90.0));
+        assert_eq!((way.at(0.75), way.direction(0.75)), (at(100.0, 50.0), 90.0));
         assert_eq!(way.split(0.25).0, "M0.0 0.0L50.0 0.0");
         let trimmed = way.trimmed(10.0, 20.0);
         assert_eq!((trimmed.at(0.0), trimmed.at(1.0)), (at(10.0, 0.0), at(100.0, 80.0)));

@@ -6,7 +6,7 @@
 use super::contour;
 use super::geometry::{Chord, Point};
 use super::label_layout::LabelLayout;
-use super::network_rules::Wall;
+use super::network_rules::PartitionLine;
 use super::packet_path::{PacketPath, Polyline};
 use slotlab_common::primitives::order::Arrange;
 
@@ -16,15 +16,15 @@ pub struct PacketRouter<'a> {
     /// The centre of the ring.
     pub center: Point,
     /// The walls between the sides of partitions.
-    pub walls: &'a [Wall],
+    pub walls: &'a [PartitionLine],
     /// The occupied areas, which captions avoid.
-    pub desk: &'a LabelLayout,
+    pub labels: &'a LabelLayout,
 }
 
 /// The number of straight segments that approximate a curve for routing.
-const PARTS: u32 = 20;
+const CURVE_SEGMENTS: u32 = 20;
 /// The number of segments used to locate wall crossings.
-const FINE: usize = 100;
+const FINE_SEGMENTS: usize = 100;
 /// The distance at which a rerouted path runs alongside a wall, in pixels.
 const WALL_OFFSET: f64 = 7.0;
 
@@ -37,43 +37,43 @@ struct Crossing {
 
 impl PacketRouter<'_> {
     /// The path from one node to another.
-    pub fn way(&self, from: Point, to: Point) -> PacketPath {
+    pub fn route(&self, from: Point, to: Point) -> PacketPath {
         let plain = Chord::new(from, to, self.center);
         if self.walls.is_empty() {
-            return PacketPath::Bent(plain);
+            return PacketPath::Curve(plain);
         }
         // A chord that grazes a wall may still cross it twice. It is then bent more, or the other way.
-        let middle = from.toward(to, 0.5);
+        let middle = from.lerp(to, 0.5);
         let others = [3.0, 6.0, -2.0, 0.0, -5.0, 10.0]
-            .map(|pull| Chord::new(from, to, middle.toward(self.center, pull)));
+            .map(|pull| Chord::new(from, to, middle.lerp(self.center, pull)));
         let mut ways = [plain].into_iter().chain(others).map(|chord| self.along_walls(chord));
         ways.find(|way| self.crossings(way) <= self.walls.len())
             .unwrap_or_else(|| self.along_walls(plain))
     }
 
     fn along_walls(&self, plain: Chord) -> PacketPath {
-        let at = |nth| plain.at(f64::from(nth) / f64::from(PARTS));
-        let mut points: Vec<Point> = (0..=PARTS).map(at).collect();
+        let at = |nth| plain.at(f64::from(nth) / f64::from(CURVE_SEGMENTS));
+        let mut points: Vec<Point> = (0..=CURVE_SEGMENTS).map(at).collect();
         let mut led = false;
         for line in self.walls.iter().flat_map(|wall| &wall.lines) {
             let crossings = crossings(&points, line);
             // With an odd number of crossings the last one stays, because it leads to the other side.
             if let [first, .., last] = &crossings[..crossings.len() / 2 * 2] {
-                let along = along(line, first, last, points[first.after.0]);
+                let along = detour(line, first, last, points[first.after.0]);
                 points.splice(first.after.0 + 1..=last.after.0, along);
                 led = true;
             }
         }
         if led {
-            PacketPath::Led(Polyline::new(contour::smooth_points(&points, 3)))
+            PacketPath::Detour(Polyline::new(contour::smooth_points(&points, 3)))
         } else {
-            PacketPath::Bent(plain)
+            PacketPath::Curve(plain)
         }
     }
 
     /// The fraction of a path at which it first meets a wall.
-    pub fn stop(&self, way: &PacketPath) -> Option<f64> {
-        self.crossing_segments(way).into_iter().min().map(|nth| nth as f64 / FINE as f64)
+    pub fn first_crossing(&self, way: &PacketPath) -> Option<f64> {
+        self.crossing_segments(way).into_iter().min().map(|nth| nth as f64 / FINE_SEGMENTS as f64)
     }
 
     /// The number of times that a path crosses a wall.
@@ -83,7 +83,7 @@ impl PacketRouter<'_> {
 
     /// The indexes of the path's segments, out of `FINE`, that cross a wall.
     fn crossing_segments(&self, way: &PacketPath) -> Vec<usize> {
-        let points: Vec<Point> = (0..=FINE).map(|nth| way.at(nth as f64 / FINE as f64)).collect();
+        let points: Vec<Point> = (0..=FINE_SEGMENTS).map(|nth| way.at(nth as f64 / FINE_SEGMENTS as f64)).collect();
         let lines = self.walls.iter().flat_map(|wall| &wall.lines);
         lines.flat_map(|line| crossings(&points, line)).map(|met| met.after.0).collect()
     }
@@ -96,7 +96,7 @@ fn crossings(way: &[Point], line: &[Point]) -> Vec<Crossing> {
         let wall = line.windows(2).enumerate();
         let here = wall.filter_map(|(along, wall)| {
             let share = segment_intersection((part[0], part[1]), (wall[0], wall[1]))?;
-            Some((share, Crossing { at: part[0].toward(part[1], share), after: (nth, along) }))
+            Some((share, Crossing { at: part[0].lerp(part[1], share), after: (nth, along) }))
         });
         let mut here: Vec<(f64, Crossing)> = here.collect();
         here.arrange(|a, b| a.0.total_cmp(&b.0));
@@ -117,7 +117,7 @@ fn segment_intersection((a, b): (Point, Point), (c, d): (Point, Point)) -> Optio
 }
 
 /// The points of a detour along a wall from one crossing to another, on the side of `inner`.
-fn along(line: &[Point], first: &Crossing, last: &Crossing, inner: Point) -> Vec<Point> {
+fn detour(line: &[Point], first: &Crossing, last: &Crossing, inner: Point) -> Vec<Point> {
     let (one, other) = (first.after.1, last.after.1);
     let (low, high) = (one.min(other), one.max(other));
     let (mut middle, mut falls) = (line[low + 1..=high].to_vec(), other < one);

@@ -6,7 +6,7 @@
 use super::contour;
 use super::contour::Grid;
 use super::geometry::Point;
-use super::layout::{Layout, Ring, Seat};
+use super::layout::{Layout, Ring, DiscPosition};
 use slotlab_common::primitives::order::Arrange;
 
 /// The outline around a subset of the nodes.
@@ -17,9 +17,9 @@ pub(crate) struct PartitionBoundary<'a> {
     /// The radius of the client's disc, if it is inside.
     client: Option<f64>,
     /// The corridors that connect what is inside.
-    ways: Vec<Segment>,
+    corridors: Vec<Segment>,
     /// The line's distance from the nodes and corridors, in pixels.
-    off: f64,
+    offset: f64,
     /// Its lines, the longest first.
     pub(crate) lines: Vec<Vec<Point>>,
 }
@@ -28,9 +28,9 @@ pub(crate) struct PartitionBoundary<'a> {
 type Segment = (Point, Point);
 
 /// The minimum and maximum distance between a group and its outline, in pixels.
-const OFF: (f64, f64) = (11.0, 18.0);
+const OFFSET_RANGE: (f64, f64) = (11.0, 18.0);
 /// How round the line is, in pixels.
-const ROUND: f64 = 9.0;
+const ROUNDING: f64 = 9.0;
 
 impl<'a> PartitionBoundary<'a> {
     /// Computes the outline for a stage of this size in pixels.
@@ -40,20 +40,20 @@ impl<'a> PartitionBoundary<'a> {
         client: Option<f64>,
         size: (f64, f64),
     ) -> PartitionBoundary<'a> {
-        let off = (layout.ring.radius * 0.08).clamp(OFF.0, OFF.1);
-        let ways = ways(layout, inside, client.is_some());
+        let offset = (layout.ring.radius * 0.08).clamp(OFFSET_RANGE.0, OFFSET_RANGE.1);
+        let ways = corridors(layout, inside, client.is_some());
         let mut outline =
-            PartitionBoundary { layout, inside, client, ways, off, lines: Vec::new() };
+            PartitionBoundary { layout, inside, client, corridors: ways, offset, lines: Vec::new() };
         // On a small stage nodes stand at the edge, so a loop may leave the stage and come back.
         let grid = Grid {
             size,
-            beyond: 3.0 * off,
-            square: if layout.ring.radius < 150.0 { 7.0 } else { 10.0 },
+            margin: 3.0 * offset,
+            cell_size: if layout.ring.radius < 150.0 { 7.0 } else { 10.0 },
         };
-        let mut lines = contour::lines(grid, &|at| outline.value(at));
+        let mut lines = contour::lines(grid, &|at| outline.field_at(at));
         // A gap between two arms that has no node in it separates nothing.
         lines.retain(|line| {
-            2 < line.len() && layout.seats.iter().any(|seat| surrounds(line, seat.at))
+            2 < line.len() && layout.positions.iter().any(|seat| surrounds(line, seat.center))
                 || surrounds(line, layout.ring.center) && client.is_some()
         });
         lines.arrange_by(|line| std::cmp::Reverse(line.len()));
@@ -61,36 +61,36 @@ impl<'a> PartitionBoundary<'a> {
         outline
     }
     /// Whether a point is on the inner side.
-    pub(crate) fn holds(&self, at: Point) -> bool {
-        self.value(at).is_some_and(|value| value < 0.0)
+    pub(crate) fn contains(&self, at: Point) -> bool {
+        self.field_at(at).is_some_and(|value| value < 0.0)
     }
     /// How far a sign at the line may reach to both sides, in pixels.
-    pub(crate) fn room(&self) -> f64 {
-        self.off * 1.1
+    pub(crate) fn sign_clearance(&self) -> f64 {
+        self.offset * 1.1
     }
     /// The nodes inside: each one's centre, and a radius in pixels that reaches beyond the line.
-    pub(crate) fn rounds(&self) -> Vec<(Point, f64)> {
-        let inside = self.layout.seats.iter().zip(self.inside).filter(|(_, inside)| **inside);
-        inside.map(|(seat, _)| (seat.at, seat.radius + self.off + 2.0)).collect()
+    pub(crate) fn inner_circles(&self) -> Vec<(Point, f64)> {
+        let inside = self.layout.positions.iter().zip(self.inside).filter(|(_, inside)| **inside);
+        inside.map(|(seat, _)| (seat.center, seat.radius + self.offset + 2.0)).collect()
     }
     /// The field whose zero contour is the outline. It is negative inside.
-    fn value(&self, at: Point) -> Option<f64> {
+    fn field_at(&self, at: Point) -> Option<f64> {
         let (mut near, mut far) = (f64::MAX, f64::MAX);
-        for (seat, inside) in self.layout.seats.iter().zip(self.inside) {
+        for (seat, inside) in self.layout.positions.iter().zip(self.inside) {
             let side = if *inside { &mut near } else { &mut far };
-            *side = side.min(seat.at.distance(at) - seat.radius);
+            *side = side.min(seat.center.distance(at) - seat.radius);
         }
         let arm = self
-            .ways
+            .corridors
             .iter()
-            .map(|way| distance_to_segment(*way, at) - self.off * 0.7)
+            .map(|way| distance_to_segment(*way, at) - self.offset * 0.7)
             .fold(near, f64::min);
         let client =
             self.client.map_or(f64::MAX, |radius| self.layout.ring.center.distance(at) - radius);
         // A smooth minimum rounds the corners between the client and its arms.
-        let overlap = (2.0 * ROUND - (arm - client).abs()).max(0.0);
-        let near = arm.min(client) - overlap * overlap / (8.0 * ROUND);
-        Some(near - far.min(self.off))
+        let overlap = (2.0 * ROUNDING - (arm - client).abs()).max(0.0);
+        let near = arm.min(client) - overlap * overlap / (8.0 * ROUNDING);
+        Some(near - far.min(self.offset))
     }
 }
 
@@ -107,26 +107,26 @@ fn surrounds(line: &[Point], at: Point) -> bool {
 fn distance_to_segment((a, b): Segment, at: Point) -> f64 {
     let (x, y) = (b.x - a.x, b.y - a.y);
     let along = ((at.x - a.x) * x + (at.y - a.y) * y) / (x * x + y * y).max(1.0);
-    a.toward(b, along.clamp(0.0, 1.0)).distance(at)
+    a.lerp(b, along.clamp(0.0, 1.0)).distance(at)
 }
 
 /// The shortest unobstructed corridors that connect all the inner nodes. The client has its own to each on the ring.
-fn ways(layout: &Layout, inside: &[bool], has_client: bool) -> Vec<Segment> {
+fn corridors(layout: &Layout, inside: &[bool], has_client: bool) -> Vec<Segment> {
     let side = |which: bool| {
-        let seats = layout.seats.iter().zip(inside);
+        let seats = layout.positions.iter().zip(inside);
         seats.filter(move |(_, inside)| **inside == which).map(|(seat, _)| seat)
     };
-    let center = Seat { at: layout.ring.center, radius: 0.0, angle: 0.0, on_ring: false };
-    let mut group: Vec<&Seat> =
+    let center = DiscPosition { center: layout.ring.center, radius: 0.0, angle: 0.0, on_ring: false };
+    let mut group: Vec<&DiscPosition> =
         has_client.then_some(&center).into_iter().chain(side(true)).collect();
-    let others: Vec<&Seat> = side(false).collect();
+    let others: Vec<&DiscPosition> = side(false).collect();
     // The nodes of a shard that is drawn as a tick share one seat.
-    group.arrange_by(|it| (it.at != center.at, it.at.x as u32, it.at.y as u32));
-    group.dedup_by(|a, b| a.at == b.at);
+    group.arrange_by(|it| (it.center != center.center, it.center.x as u32, it.center.y as u32));
+    group.dedup_by(|a, b| a.center == b.center);
     // Kruskal's algorithm: take the corridors from the shortest on, if they join two groups that are not connected yet.
     let pairs = (0..group.len()).flat_map(|a| (0..a).map(move |b| (a, b)));
     let found = pairs.filter_map(|(a, b)| {
-        let ways = way(&layout.ring, group[a].at, group[b].at, &others)?;
+        let ways = shortest_corridor(&layout.ring, group[a].center, group[b].center, &others)?;
         let is_arm = has_client && b == 0 && group[a].on_ring;
         Some((if is_arm { 0.0 } else { length(&ways) }, (a, b), ways))
     });
@@ -149,10 +149,10 @@ fn length(ways: &[Segment]) -> f64 {
 }
 
 /// The shortest corridor between two nodes that avoids `others`: straight, or with one bend inside the ring.
-fn way(ring: &Ring, from: Point, to: Point, others: &[&Seat]) -> Option<Vec<Segment>> {
+fn shortest_corridor(ring: &Ring, from: Point, to: Point, others: &[&DiscPosition]) -> Option<Vec<Segment>> {
     let clear = (ring.radius * 0.07).clamp(8.0, 16.0);
     let free = |way: &Segment| {
-        others.iter().all(|seat| seat.radius + clear < distance_to_segment(*way, seat.at))
+        others.iter().all(|seat| seat.radius + clear < distance_to_segment(*way, seat.center))
     };
     let around = (0..12).map(|hour| ring.center.polar(f64::from(hour) * 30.0, ring.radius * 0.6));
     let bent = around.chain([ring.center]).map(|over| vec![(from, over), (over, to)]);

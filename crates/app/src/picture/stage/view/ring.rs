@@ -4,7 +4,7 @@ pub use slotlab_ui_protocol::view::ring::{Arc, ArcService, CurvedText, KeyTick, 
 
 use super::geometry;
 use super::geometry::Point;
-use super::label_layout::{Anchor, Area, Label, LabelLayout, LabelLine, LabelSpot, LabelWords};
+use super::label_layout::{Anchor, Area, Label, LabelLayout, LabelLine, LabelPosition, LabelText};
 use super::layout::{Density, Ring};
 use super::node_angles::angle_of;
 use super::node_text::LabelSource;
@@ -14,7 +14,7 @@ use crate::simulation::run::view::slot_owners::{MigratingRange, OwnedSlots};
 use crate::text_width::{Typeface, width};
 use slotlab_common::i18n::{Arg, text, word};
 use slotlab_ui_protocol::view::stage::Stage;
-use slotlab_engine::sim::service::{Silence, SlotAnswer};
+use slotlab_engine::sim::service::{NoReplyReason, SlotStatus};
 
 /// Half the gap between two arcs, in degrees.
 const GAP: f64 = 0.35;
@@ -23,11 +23,11 @@ const MAX_NUMBERED_RANGES: usize = 12;
 
 pub(crate) fn service(run: &OwnedSlots) -> ArcService {
     match (run.owner, run.answer) {
-        (None, _) | (_, SlotAnswer::Unowned) => ArcService::Unowned,
-        (_, SlotAnswer::Served) => ArcService::Served,
-        (_, SlotAnswer::HELD) => ArcService::Held,
-        (_, SlotAnswer::Silent(_)) => ArcService::Silent,
-        (_, SlotAnswer::Refused(_)) => ArcService::Refused,
+        (None, _) | (_, SlotStatus::Unowned) => ArcService::Unowned,
+        (_, SlotStatus::Served) => ArcService::Served,
+        (_, SlotStatus::HELD) => ArcService::Delayed,
+        (_, SlotStatus::Silent(_)) => ArcService::Silent,
+        (_, SlotStatus::Refused(_)) => ArcService::Refused,
     }
 }
 
@@ -37,11 +37,11 @@ pub(crate) fn arcs(scene: &Scene<'_>, runs: &[OwnedSlots]) -> Vec<Arc> {
     let arc = |(run, (from, to)): (&OwnedSlots, (f64, f64))| {
         let from = from + GAP;
         let to = (to - GAP).max(from + 0.2);
-        let half = ring.band / 2.0;
+        let half = ring.band_width / 2.0;
         let edge = |radius: f64| geometry::arc(ring.center, radius, from, to);
         let at = ring.center.polar((from + to) / 2.0, ring.radius);
         let service = service(run);
-        let is_lined = matches!(service, ArcService::Refused | ArcService::Held);
+        let is_lined = matches!(service, ArcService::Refused | ArcService::Delayed);
         let inner = if is_lined { half + 3.0 } else { half };
         Arc {
             first: run.first,
@@ -51,8 +51,8 @@ pub(crate) fn arcs(scene: &Scene<'_>, runs: &[OwnedSlots]) -> Vec<Arc> {
             service,
             path: edge(ring.radius),
             edges: [edge(ring.radius - inner), edge(ring.radius + half)],
-            says: says(scene, run, service),
-            tip_at: scene.tip_at(at, half),
+            tooltip: description(scene, run, service),
+            tip_at: scene.tooltip_at(at, half),
         }
     };
     runs.iter().zip(spans(runs)).map(arc).collect()
@@ -85,31 +85,31 @@ pub(super) fn spans(runs: &[OwnedSlots]) -> Vec<(f64, f64)> {
     spans
 }
 
-fn says(scene: &Scene<'_>, run: &OwnedSlots, service: ArcService) -> String {
+fn description(scene: &Scene<'_>, run: &OwnedSlots, service: ArcService) -> String {
     let id = match service {
         ArcService::Served => "arc-says-served",
-        ArcService::Held => "arc-says-held",
+        ArcService::Delayed => "arc-says-held",
         ArcService::Silent => match run.answer {
-            SlotAnswer::Silent(Silence::NoPort) => "arc-says-no-port",
-            SlotAnswer::Silent(Silence::Cut) => "arc-says-cut",
+            SlotStatus::Silent(NoReplyReason::Unroutable) => "arc-says-no-port",
+            SlotStatus::Silent(NoReplyReason::Partitioned) => "arc-says-cut",
             _ => "arc-says-silent",
         },
         ArcService::Refused => "arc-says-refused",
         ArcService::Unowned => "arc-says-unowned",
     };
     let owner = run.owner.map(|place| scene.members.0[place].name.clone()).unwrap_or_default();
-    let error = if let SlotAnswer::Refused(error) = run.answer { error } else { "" };
+    let error = if let SlotStatus::Refused(error) = run.answer { error } else { "" };
     let args = [
         ("first", Arg::from(u64::from(run.first))),
         ("last", u64::from(run.last).into()),
         ("owner", owner.into()),
         ("error", error.into()),
     ];
-    let says = text(scene.lang, id, &args);
+    let description = text(scene.lang, id, &args);
     if service == ArcService::Served && 1 < scene.members.0.len() {
-        format!("{says} {}", word(scene.lang, "hand-grip"))
+        format!("{description} {}", word(scene.lang, "hand-grip"))
     } else {
-        says
+        description
     }
 }
 
@@ -130,31 +130,31 @@ fn migration_arcs(scene: &Scene<'_>, taken: &mut LabelLayout) -> (Vec<MigrationA
         ];
         let line = LabelLine::new(text(scene.lang, "way-to", &args), Typeface::SmallBold, "");
         labels.extend(
-            taken.place(&LabelWords::new(vec![line]).off_ring(), &beside_slot(ring, middle)),
+            taken.place(&LabelText::new(vec![line]).off_ring(), &beside_slot(ring, middle)),
         );
         let (from, to) = (from.min(middle - 0.5), to.max(middle + 0.5));
         MigrationArc {
             hue: slot_owners::hue(scene.shards[range.to]),
-            path: geometry::arc(ring.center, ring.radius + ring.band / 2.0 + 3.0, from, to),
-            says: text(scene.lang, "way-to-says", &args),
-            tip_at: scene.tip_at(ring.center.polar(middle, ring.radius), ring.band / 2.0),
+            path: geometry::arc(ring.center, ring.radius + ring.band_width / 2.0 + 3.0, from, to),
+            tooltip: text(scene.lang, "way-to-says", &args),
+            tip_at: scene.tooltip_at(ring.center.polar(middle, ring.radius), ring.band_width / 2.0),
         }
     };
-    let ways = scene.trips.iter().map(&mut way).collect();
+    let ways = scene.migrating.iter().map(&mut way).collect();
     (ways, labels)
 }
 
 /// A radial line across the band, between the offsets `inner` and `outer` from the ring's radius.
-pub(super) fn across(ring: &Ring, angle: f64, inner: f64, outer: f64) -> String {
+pub(super) fn radial_line(ring: &Ring, angle: f64, inner: f64, outer: f64) -> String {
     let end = |by: f64| ring.center.polar(angle, ring.radius + by).svg();
     format!("M{}L{}", end(inner), end(outer))
 }
 
 /// Labels the slots that are migrating or have no master, and the first slot of each other range.
 pub(crate) fn label_slots(source: &LabelSource<'_>, stage: &mut Stage, layout: &mut LabelLayout) {
-    let (scene, runs) = (source.scene, source.runs);
+    let (scene, runs) = (source.scene, source.slot_ranges);
     let (ways, targets) = migration_arcs(scene, layout);
-    stage.on_the_way = ways;
+    stage.migrations = ways;
     stage.labels.extend(targets);
     let unowned = runs.iter().filter(|run| run.owner.is_none());
     stage.ranges = unowned.filter_map(|run| unassigned_range(scene, run, layout)).collect();
@@ -168,25 +168,25 @@ pub(crate) fn label_slots(source: &LabelSource<'_>, stage: &mut Stage, layout: &
             0 => text(scene.lang, "hash-slot-number", &[("slot", 0_u64.into())]),
             first => first.to_string(),
         };
-        let words = LabelWords::new(vec![LabelLine::new(number, Typeface::Small, "mut")]);
+        let words = LabelText::new(vec![LabelLine::new(number, Typeface::Small, "mut")]);
         stage
             .labels
-            .extend(layout.place(&words.without_overlap(), &boundary_spots(source, run.first)));
+            .extend(layout.place(&words.without_overlap(), &boundary_positions(source, run.first)));
     }
 }
 
 /// Outside the ring at the slot `first`, or a little to the side where no other boundary is nearer.
-fn boundary_spots(source: &LabelSource<'_>, first: u16) -> Vec<LabelSpot> {
+fn boundary_positions(source: &LabelSource<'_>, first: u16) -> Vec<LabelPosition> {
     let (ring, boundary) = (source.scene.layout.ring, angle_of(first));
     let is_nearest = |angle: &f64| {
         let distance = |other: f64| ((other - angle + 180.0).rem_euclid(360.0) - 180.0).abs();
-        source.runs.iter().all(|run| distance(boundary) <= distance(angle_of(run.first)))
+        source.slot_ranges.iter().all(|run| distance(boundary) <= distance(angle_of(run.first)))
     };
     let spots = |angle| {
-        [11.0, 18.0, 25.0].map(|gap| LabelSpot {
-            at: ring.center.polar(angle, ring.radius + ring.band / 2.0 + gap),
+        [11.0, 18.0, 25.0].map(|gap| LabelPosition {
+            at: ring.center.polar(angle, ring.radius + ring.band_width / 2.0 + gap),
             anchor: Anchor::Middle,
-            down: 0.5,
+            anchor_y: 0.5,
         })
     };
     let angles = [0.0, 3.0, -3.0, 6.0, -6.0, 9.0, -9.0].map(|shift| boundary + shift);
@@ -204,7 +204,7 @@ fn unassigned_range(
     let args = [("first", Arg::from(u64::from(run.first))), ("last", u64::from(run.last).into())];
     let text = text(scene.lang, "arc-unassigned", &args);
     let (from, to) = (angle_of(run.first), angle_of(run.last + 1));
-    let radius = ring.radius + ring.band / 2.0 + OFF + Typeface::Mono.height() / 2.0;
+    let radius = ring.radius + ring.band_width / 2.0 + OFF + Typeface::Mono.height() / 2.0;
     let wide = (width(&text, Typeface::Mono) / radius).to_degrees() + 2.0;
     if to - from < wide {
         return None;
@@ -213,10 +213,10 @@ fn unassigned_range(
     let spots = [0.77, 0.23, 0.7, 0.84, 0.3, 0.16, 0.5].map(|share| from + (to - from) * share);
     let middle =
         spots.into_iter().map(|at| at.clamp(from + wide / 2.0, to - wide / 2.0)).find(|&at| {
-            pieces(ring.center, radius, at, wide).iter().all(|piece| taken.is_clear(piece))
+            text_cells(ring.center, radius, at, wide).iter().all(|piece| taken.is_clear(piece))
         })?;
-    let areas = pieces(ring.center, radius, middle, wide);
-    areas.iter().for_each(|area| taken.keep(*area));
+    let areas = text_cells(ring.center, radius, middle, wide);
+    areas.iter().for_each(|area| taken.reserve(*area));
     let (start, end) = (middle - wide / 2.0 - 2.0, middle + wide / 2.0 + 2.0);
     let upper = !(90.0..270.0).contains(&middle.rem_euclid(360.0));
     let path = if upper {
@@ -228,7 +228,7 @@ fn unassigned_range(
 }
 
 /// The squares that a text along the ring goes through.
-fn pieces(center: Point, radius: f64, middle: f64, wide: f64) -> Vec<Area> {
+fn text_cells(center: Point, radius: f64, middle: f64, wide: f64) -> Vec<Area> {
     const SIDE: f64 = 13.0;
     let count = (wide.to_radians() * radius / 10.0).ceil().max(1.0) as u32;
     let piece = |n: u32| {
@@ -239,7 +239,7 @@ fn pieces(center: Point, radius: f64, middle: f64, wide: f64) -> Vec<Area> {
 }
 
 /// Candidate label positions outside the ring, first at this angle and then farther along the ring.
-pub(super) fn outside_slot(ring: &Ring, angle: f64) -> Vec<LabelSpot> {
+pub(super) fn outside_slot(ring: &Ring, angle: f64) -> Vec<LabelPosition> {
     let spot = |angle: f64, distance: f64| {
         let (sin, cos) = angle.to_radians().sin_cos();
         let anchor = if sin.abs() < 0.25 {
@@ -249,16 +249,16 @@ pub(super) fn outside_slot(ring: &Ring, angle: f64) -> Vec<LabelSpot> {
         } else {
             Anchor::End
         };
-        let at = ring.center.polar(angle, ring.radius + ring.band / 2.0 + distance);
-        LabelSpot { at, anchor, down: (0.5 + cos).clamp(0.0, 1.0) }
+        let at = ring.center.polar(angle, ring.radius + ring.band_width / 2.0 + distance);
+        LabelPosition { at, anchor, anchor_y: (0.5 + cos).clamp(0.0, 1.0) }
     };
     let turns = [0.0, 6.0, -6.0, 12.0, -12.0, 18.0, -18.0, 26.0, -26.0, 34.0, -34.0];
     turns.into_iter().flat_map(|turn| [7.0, 16.0, 28.0].map(|it| spot(angle + turn, it))).collect()
 }
 
 /// Candidate label positions at this angle: inside the ring, shifted up or down, then outside, then farther in.
-fn beside_slot(ring: &Ring, angle: f64) -> Vec<LabelSpot> {
-    let half = ring.band / 2.0;
+fn beside_slot(ring: &Ring, angle: f64) -> Vec<LabelPosition> {
+    let half = ring.band_width / 2.0;
     let spot = |(off, shift): (f64, f64)| {
         let at = ring.center.polar(angle, ring.radius + off);
         let inside = off < 0.0;
@@ -268,7 +268,7 @@ fn beside_slot(ring: &Ring, angle: f64) -> Vec<LabelSpot> {
             false if inside == right => Anchor::End,
             false => Anchor::Start,
         };
-        LabelSpot { at: Point { x: at.x, y: at.y + shift }, anchor, down: 0.5 }
+        LabelPosition { at: Point { x: at.x, y: at.y + shift }, anchor, anchor_y: 0.5 }
     };
     let inner = -half - 14.0;
     let outer = half + 12.0;
@@ -289,7 +289,7 @@ fn beside_slot(ring: &Ring, angle: f64) -> Vec<LabelSpot> {
 
 #[cfg(test)]
 mod tests {
-    use super::{MIN_ARC_DEGREES, OwnedSlots, SlotAnswer, spans};
+    use super::{MIN_ARC_DEGREES, OwnedSlots, SlotStatus, spans};
 
     #[test]
     fn a_single_slot_that_moved_is_wide_enough_to_be_seen() {
@@ -297,7 +297,7 @@ mod tests {
             first,
             last,
             owner: Some(owner),
-            answer: SlotAnswer::Served,
+            answer: SlotStatus::Served,
         };
         let spans = spans(&[run(0, 3632, 0), run(3633, 3633, 2), run(3634, 16383, 1)]);
         let [before, slot, after] = spans[..] else { panic!("three runs") };

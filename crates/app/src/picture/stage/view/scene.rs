@@ -1,6 +1,6 @@
 //! `Scene`: the inputs from which the stage and everything on it are drawn.
 
-pub use slotlab_ui_protocol::view::stage::Seated;
+pub use slotlab_ui_protocol::view::stage::NodePlacement;
 
 use super::client_sign::ClientSign;
 use super::geometry::Point;
@@ -10,11 +10,11 @@ use crate::controls::slot_selection::SlotSelection;
 use crate::simulation::run::forecast::FutureRole;
 use crate::simulation::run::view::blocked_links::BlockedLinks;
 use crate::simulation::run::view::observers::Observers;
-use crate::simulation::run::view::server_state::{Members, Opinions};
+use crate::simulation::run::view::server_state::{Members, FailureFlags};
 use crate::simulation::run::view::slot_owners::MigratingRange;
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_engine::sim::service::Service;
+use slotlab_engine::sim::service::SlotAvailability;
 
 /// The inputs for drawing the stage.
 #[derive(Clone, Copy, Debug)]
@@ -22,15 +22,15 @@ pub struct Scene<'a> {
     /// The servers.
     pub members: &'a Members<'a>,
     /// The role of each server, by its index.
-    pub parts: &'a [FutureRole],
+    pub roles: &'a [FutureRole],
     /// The positions of the ring and the servers.
     pub layout: &'a Layout,
     /// The shard number of each server, which determines its colour.
     pub shards: &'a [Option<usize>],
     /// The answers that clients get for each slot.
-    pub service: &'a Service,
+    pub service: &'a SlotAvailability,
     /// The links that network rules block.
-    pub cuts: &'a BlockedLinks,
+    pub blocked_links: &'a BlockedLinks,
     /// The stage's width and height, in pixels.
     pub size: (f64, f64),
     /// The selected node.
@@ -40,21 +40,21 @@ pub struct Scene<'a> {
     /// The sign from which commands are drawn.
     pub client: &'a ClientSign,
     /// The partition line that the user is drawing.
-    pub drawing: Option<&'a PartitionDraft>,
+    pub partition_draft: Option<&'a PartitionDraft>,
     /// The slots that the user has picked up from the ring, to move them to another master.
-    pub hand: Option<&'a SlotSelection>,
+    pub slot_selection: Option<&'a SlotSelection>,
     /// Slots on their way to another master.
-    pub trips: &'a [MigratingRange],
+    pub migrating: &'a [MigratingRange],
     /// Whether an application keeps writing.
-    pub writing: bool,
+    pub is_writing: bool,
     /// The language of the labels.
     pub lang: Lang,
 }
 
 impl Scene<'_> {
     /// Whether network rules block traffic between two servers in at least one direction.
-    pub fn is_cut(&self, one: usize, other: usize) -> bool {
-        self.cuts.blocks(one, other) || self.cuts.blocks(other, one)
+    pub fn is_link_blocked(&self, one: usize, other: usize) -> bool {
+        self.blocked_links.blocks(one, other) || self.blocked_links.blocks(other, one)
     }
     /// Whether network rules cut a server off from the majority of the masters.
     pub fn is_cut_off(&self, place: usize) -> bool {
@@ -62,15 +62,15 @@ impl Scene<'_> {
     }
     /// The PFAIL and FAIL flags for a server. Observers that are cut off are ignored, and so are flags for a running
     /// server that is only cut off by a partition.
-    pub(crate) fn opinions(&self, about: usize) -> Opinions {
-        self.observers().opinions(about)
+    pub(crate) fn failure_flags(&self, about: usize) -> FailureFlags {
+        self.observers().failure_flags(about)
     }
     pub(crate) fn observers(&self) -> Observers<'_> {
         Observers { members: self.members, service: self.service }
     }
     /// The centre of a tooltip's top edge. The tooltip is below its subject, or above it if there is no room, and stays
     /// inside the stage.
-    pub fn tip_at(&self, at: Point, radius: f64) -> (f64, f64) {
+    pub fn tooltip_at(&self, at: Point, radius: f64) -> (f64, f64) {
         /// Half of the widest tip, and its height, in pixels.
         const HALF: f64 = 140.0;
         const TALL: f64 = 64.0;

@@ -3,11 +3,11 @@
 use super::drawing::Stage;
 use super::geometry::Point;
 use super::label_layout::{
-    Anchor, Area, Label, LabelLayout, LabelLine, LabelSpot, LabelWords, around, square,
+    Anchor, Area, Label, LabelLayout, LabelLine, LabelPosition, LabelText, around, square,
 };
 use super::layout::Ring;
 use super::node_angles::angle_of;
-use super::ring::{KeyTick, across, outside_slot};
+use super::ring::{KeyTick, radial_line, outside_slot};
 use super::scene::Scene;
 use crate::Session;
 use crate::picture::diagrams::part_picture::typed_keys;
@@ -37,8 +37,8 @@ pub(crate) fn of_part(session: &Session, run: &Run, part: &PartView) -> Vec<Name
     if part.hides(Detail::Slots) {
         return Vec::new();
     }
-    let typed = typed_keys(run, &session.class);
-    let typed = session.lesson_input.key().into_iter().chain(typed.iter().map(|key| &key[..]));
+    let typed = typed_keys(run, &session.lessons);
+    let typed = session.learning.input.key().into_iter().chain(typed.iter().map(|key| &key[..]));
     let declared = part.followed_key.iter().chain(&part.keys).map(String::as_bytes);
     let hidden =
         part.followed_key.as_deref().filter(|_| part.hides(Detail::Result)).map(str::as_bytes);
@@ -60,9 +60,9 @@ pub(crate) fn of_keys(keys: &[(String, u16)]) -> Vec<NamedSlot> {
 /// The path of a mark across the band. Where a node stands on the slot, it points at that from inside.
 pub(crate) fn tick(stage: &Stage, slot: Slot) -> String {
     let (ring, angle) = (&stage.ring, angle_of(slot.number()));
-    let (half, at) = (ring.band / 2.0, ring.center.polar(angle, ring.radius + ring.band / 2.0));
+    let (half, at) = (ring.band_width / 2.0, ring.center.polar(angle, ring.radius + ring.band_width / 2.0));
     let is_covered = stage.discs.iter().any(|disc| disc.at.distance(at) < disc.radius + 2.0);
-    across(ring, angle, -half - 5.0, if is_covered { -half - 2.0 } else { half })
+    radial_line(ring, angle, -half - 5.0, if is_covered { -half - 2.0 } else { half })
 }
 
 fn add(mut named: Vec<NamedSlot>, keys: &mut dyn Iterator<Item = (&[u8], Slot)>) -> Vec<NamedSlot> {
@@ -100,7 +100,7 @@ impl NamedSlot {
     #[inline(never)]
     pub(crate) fn draw(&self, scene: &Scene<'_>, stage: &mut Stage, layout: &mut LabelLayout) {
         let (ring, slot) = (stage.ring, self.slot.number());
-        let inner = ring.radius - ring.band / 2.0;
+        let inner = ring.radius - ring.band_width / 2.0;
         let target = ring.center.polar(angle_of(slot), inner - 5.0);
         let point = |step: i32| {
             let [x, y] = [step % 17, step / 17].map(|it| f64::from(it - 8) * inner / 10.0);
@@ -111,13 +111,13 @@ impl NamedSlot {
         grid.arrange_by(|it| it.0);
         let spots: Vec<_> = grid
             .iter()
-            .map(|&(_, at)| LabelSpot { at, anchor: Anchor::Middle, down: 0.5 })
+            .map(|&(_, at)| LabelPosition { at, anchor: Anchor::Middle, anchor_y: 0.5 })
             .collect();
-        let [long, short] = [true, false].map(|is_long| self.words(scene.lang, is_long));
+        let [long, short] = [true, false].map(|is_long| self.label_text(scene.lang, is_long));
         let shortest = short.shorter().unwrap_or(short.clone());
-        let fits = |area: &Area| area.reach(ring.center) < inner - 8.0;
+        let fits = |area: &Area| area.max_distance(ring.center) < inner - 8.0;
         let variants = [long.off_ring(), short.off_ring(), shortest];
-        let edge = ring.center.polar(angle_of(slot), ring.radius + ring.band / 2.0);
+        let edge = ring.center.polar(angle_of(slot), ring.radius + ring.band_width / 2.0);
         let outside = (!scene.client.name.is_empty()).then(|| {
             let is_clear = |area: &Area| {
                 let line = (edge, area.nearest(edge));
@@ -134,20 +134,20 @@ impl NamedSlot {
         if let Some((label, target)) = placed {
             let end = label.area.nearest(target);
             layout.avoid(target, end);
-            stage.labels.push(Label { tail: Some((end, target)), ..label });
+            stage.labels.push(Label { leader_line: Some((end, target)), ..label });
         }
-        let (name, says) =
-            (self.keys.first().cloned().unwrap_or_default(), self.spoken(scene.lang));
-        let (path, tip_at) = (tick(stage, self.slot), scene.tip_at(target, 16.0));
-        stage.keys.push(KeyTick { name, slot, path, says, tip_at });
+        let (name, tooltip) =
+            (self.keys.first().cloned().unwrap_or_default(), self.aria_label(scene.lang));
+        let (path, tip_at) = (tick(stage, self.slot), scene.tooltip_at(target, 16.0));
+        stage.keys.push(KeyTick { name, slot, path, tooltip, tip_at });
     }
 
-    pub(crate) fn spoken(&self, lang: Lang) -> String {
+    pub(crate) fn aria_label(&self, lang: Lang) -> String {
         [&self.keys[..], &[self.number(lang)]].concat().join(", ")
     }
 
     /// Its keys above its number. A short label has one key.
-    pub(crate) fn words(&self, lang: Lang, is_long: bool) -> LabelWords {
+    pub(crate) fn label_text(&self, lang: Lang, is_long: bool) -> LabelText {
         let face = Typeface::MonoSmall;
         let shown = self.keys.iter().take(if is_long { MAX_KEYS } else { 1 });
         let mut lines: Vec<_> =
@@ -159,7 +159,7 @@ impl NamedSlot {
                 LabelLine::new(format!("+{more}, {}", self.number(lang)), Typeface::Small, "sec")
             }
         });
-        LabelWords::new(lines)
+        LabelText::new(lines)
     }
 
     /// Its label at the nearest free place, and the path of a line from there across the band.
@@ -169,7 +169,7 @@ impl NamedSlot {
         ring: &Ring,
         layout: &mut LabelLayout,
     ) -> (String, Option<Label>) {
-        let half = ring.band / 2.0 + 3.0;
+        let half = ring.band_width / 2.0 + 3.0;
         let point =
             |offset: f64| ring.center.polar(angle_of(self.slot.number()), ring.radius + offset);
         let offsets = [12.0, 28.0, -12.0, -28.0, 52.0, -52.0];
@@ -177,12 +177,12 @@ impl NamedSlot {
             offsets.map(|it: f64| around(point(it + half.copysign(it)), 0.0, point(0.0))).concat();
         let label = [true, false]
             .into_iter()
-            .find_map(|is_long| layout.place(&self.words(lang, is_long), &spots));
+            .find_map(|is_long| layout.place(&self.label_text(lang, is_long), &spots));
         let is_inside =
             label.as_ref().is_some_and(|it| it.area.middle().distance(ring.center) < ring.radius);
         let near = if is_inside { -half } else { half };
         let end: Point =
-            label.as_ref().map_or(point(near), |it| it.area.grown(2.0).nearest(point(near)));
+            label.as_ref().map_or(point(near), |it| it.area.expanded(2.0).nearest(point(near)));
         layout.avoid(point(near), end);
         (format!("M{}L{}L{}", point(-near).svg(), point(near).svg(), end.svg()), label)
     }

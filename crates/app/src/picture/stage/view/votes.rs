@@ -2,14 +2,14 @@
 
 use super::drawing::Stage;
 use super::geometry::Chord;
-use super::label_layout::{Anchor, LabelLayout, LabelSpot, LabelWords};
-use super::replication_links::Stem;
+use super::label_layout::{Anchor, LabelLayout, LabelPosition, LabelText};
+use super::replication_links::SlotConnector;
 use super::scene::Scene;
 use crate::picture::diagrams::view::canvas::arrow_path;
 use crate::simulation::run::Run;
 use crate::simulation::run::log_index::until;
 use slotlab_common::i18n::{text, word};
-use slotlab_common::model::Fact;
+use slotlab_common::model::ServerEvent;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Time;
 
@@ -33,7 +33,7 @@ pub(super) fn of_promotion(run: &Run, (by, at): (ContainerIx, Time)) -> Option<E
     // A takeover wins no election, but may follow one that has failed.
     let mut promotion =
         log[log.partition_point(|it| it.at < at)..].iter().take_while(|it| it.at == at);
-    promotion.find(|it| matches!(it.fact(), Some(Fact::ElectionWon { .. })))?;
+    promotion.find(|it| matches!(it.server_event(), Some(ServerEvent::ElectionWon { .. })))?;
     Some(last_of(run, by, 0)?.1)
 }
 
@@ -42,10 +42,10 @@ fn last_of(run: &Run, candidate: ContainerIx, since: usize) -> Option<(usize, El
     let log = run.log();
     let entries = until(run.index().of(candidate), log.len()).iter().rev().take(RECENT_ENTRIES);
     let is_later = |index: &&usize| {
-        since <= **index && !matches!(log[**index].fact(), Some(Fact::ElectionStarted { .. }))
+        since <= **index && !matches!(log[**index].server_event(), Some(ServerEvent::ElectionStarted { .. }))
     };
-    let vote = |index: &usize| match log[*index].fact()? {
-        Fact::VoteReceived { from, .. } => Some((*index, run.world().had_id(*from)?)),
+    let vote = |index: &usize| match log[*index].server_event()? {
+        ServerEvent::VoteReceived { from, .. } => Some((*index, run.world().container_of_any_id(*from)?)),
         _ => None,
     };
     let (indexes, voters): (Vec<usize>, _) = entries.take_while(is_later).filter_map(vote).unzip();
@@ -60,13 +60,13 @@ impl Election {
         stage: &mut Stage,
         layout: &mut LabelLayout,
     ) {
-        let seat = |ix| stage.seats.iter().find(|seat| seat.0 == ix).copied();
+        let seat = |ix| stage.positions.iter().find(|seat| seat.0 == ix).copied();
         let Some((_, to, radius)) = seat(self.candidate) else { return };
-        let is_on_ring = scene.layout.seats.iter().any(|it| it.at == to && it.on_ring);
+        let is_on_ring = scene.layout.positions.iter().any(|it| it.center == to && it.on_ring);
         let first_share = if is_on_ring { 0.45 } else { 0.25 };
         for (voter, from, from_radius) in self.voters.iter().filter_map(|ix| seat(*ix)) {
             // To a candidate outside the ring they cross it at the candidate's angle, clear of its failed master.
-            let bend = stage.ring.center.toward(to, 0.25);
+            let bend = stage.ring.center.lerp(to, 0.25);
             let curve = if is_on_ring {
                 Chord::new(from, to, stage.ring.center)
             } else {
@@ -75,18 +75,18 @@ impl Election {
             let curve = curve.trimmed(from_radius + 6.0, radius + 10.0);
             let (at, tip) = (|share| curve.at(share), curve.at(1.0));
             let path = curve.path() + &arrow_path(tip.step_to(at(0.9), 8.0), tip);
-            stage.stems.push(Stem { hue: "vote-arrow", path, ends: (from, to) });
+            stage.slot_connectors.push(SlotConnector { hue: "vote-arrow", path, ends: (from, to) });
             let args = [
                 ("voter", run.name_of(voter).into()),
                 ("candidate", run.name_of(self.candidate).into()),
             ];
-            stage.spoken += &format!(" {}.", text(scene.lang, "picture-voted", &args));
-            let spots = [first_share, 0.35, 0.15, 0.45, 0.55].map(|it| LabelSpot {
+            stage.aria_label += &format!(" {}.", text(scene.lang, "picture-voted", &args));
+            let spots = [first_share, 0.35, 0.15, 0.45, 0.55].map(|it| LabelPosition {
                 at: at(it),
                 anchor: Anchor::Middle,
-                down: 0.5,
+                anchor_y: 0.5,
             });
-            let words = LabelWords::pill(word(scene.lang, "picture-vote"), "plain", "");
+            let words = LabelText::pill(word(scene.lang, "picture-vote"), "plain", "");
             stage.labels.extend(layout.place(&words, &spots));
         }
     }

@@ -2,7 +2,7 @@
 
 use super::drawing::Stage;
 use super::geometry::{self, Chord};
-use super::label_layout::{Anchor, LabelLayout, LabelSpot, LabelWords};
+use super::label_layout::{Anchor, LabelLayout, LabelPosition, LabelText};
 use super::layout::{Density, is_narrow};
 use super::scene::Scene;
 use crate::picture::diagrams::view::canvas::pill;
@@ -21,13 +21,13 @@ const MAX_SILENT: usize = 8;
 pub(super) fn timers(run: &Run, scene: &Scene<'_>) -> Vec<(usize, Timer)> {
     let (members, is_large) = (scene.members, scene.layout.density() != Density::Named);
     let all = 0..members.0.len();
-    let is_silent = |it: &usize| !members.0[*it].answers() || scene.is_cut_off(*it);
+    let is_silent = |it: &usize| !members.0[*it].is_responsive() || scene.is_cut_off(*it);
     let peers: Vec<usize> = if is_large {
         all.clone().filter(is_silent).take(MAX_SILENT).collect()
     } else {
         all.clone().collect()
     };
-    let drawn = all.filter(|it| !peers.is_empty() && scene.layout.host[*it] == *it);
+    let drawn = all.filter(|it| !peers.is_empty() && scene.layout.representative[*it] == *it);
     let timers = drawn.filter_map(|node| Some((node, timers::of(run, members, node, &peers)?)));
     if is_large {
         timers.max_by_key(|(_, it)| (it.elapsed < it.total, it.elapsed)).into_iter().collect()
@@ -64,8 +64,8 @@ pub(super) fn arcs(scene: &Scene<'_>, timers: &[(usize, Timer)]) -> Vec<Shape> {
     let mut shapes = Vec::new();
     for (node, timer) in timers {
         let (seat, share) =
-            (scene.layout.seats[*node], timer.elapsed.0 as f64 / timer.total.0.max(1) as f64);
-        let arc = |to: f64| geometry::arc(seat.at, seat.radius + GAP, 0.0, to);
+            (scene.layout.positions[*node], timer.elapsed.0 as f64 / timer.total.0.max(1) as f64);
+        let arc = |to: f64| geometry::arc(seat.center, seat.radius + GAP, 0.0, to);
         let kind = if matches!(timer.kind, TimerKind::Ping(_)) { "ping" } else { "election" };
         shapes.push(Shape::Path("timer-track".into(), arc(360.0)));
         shapes.push(Shape::Path(format!("timer {kind}"), arc(360.0 * share)));
@@ -83,26 +83,26 @@ pub(super) fn pings(
     let mut shapes = Vec::new();
     for (node, timer) in timers {
         let TimerKind::Ping(peer) = timer.kind else { continue };
-        let (from, member) = (scene.layout.seats[*node], &scene.members.0[*node]);
+        let (from, member) = (scene.layout.positions[*node], &scene.members.0[*node]);
         let Some(to) =
-            scene.layout.seats.get(scene.layout.host[peer]).filter(|it| it.at != from.at)
+            scene.layout.positions.get(scene.layout.representative[peer]).filter(|it| it.center != from.center)
         else {
             continue;
         };
-        let path = Chord::new(from.at, to.at, stage.ring.center)
+        let path = Chord::new(from.center, to.center, stage.ring.center)
             .trimmed(from.radius + GAP + 2.0, to.radius + 8.0);
         shapes.push(Shape::Path("ping-line".into(), path.path()));
         shapes.push(pill("ping-end", path.at(1.0), 7.0, 7.0));
-        let spots = [0.5, 0.4, 0.6].map(|it| LabelSpot {
+        let spots = [0.5, 0.4, 0.6].map(|it| LabelPosition {
             at: path.at(it),
             anchor: Anchor::Middle,
-            down: 0.5,
+            anchor_y: 0.5,
         });
-        let words = LabelWords::pill(word(scene.lang, "timer-unanswered"), "plain", "wrn");
+        let words = LabelText::pill(word(scene.lang, "timer-unanswered"), "plain", "wrn");
         stage.labels.extend(layout.place(&words, &spots));
         if let Some(disc) = stage.discs.iter_mut().find(|it| it.ix == member.ix) {
             let args = [("who", scene.members.0[peer].name.as_str().into())];
-            disc.spoken += &format!(", {}", text(scene.lang, "timer-spoken", &args));
+            disc.aria_label += &format!(", {}", text(scene.lang, "timer-spoken", &args));
         }
     }
     shapes

@@ -29,7 +29,7 @@ pub(super) fn draw(lang: Lang, run: &Run, incident: Option<Incident>) -> (String
 fn unavailable_master(run: &Run) -> Option<ContainerIx> {
     let stories = run.stories().all().filter_map(|story| story.until(run.world().now()));
     let ongoing = stories.filter(|story| story.outage.is_some_and(|it| it.to.is_none()));
-    ongoing.max_by_key(|story| story.began).map(|story| story.of)
+    ongoing.max_by_key(|story| story.began).map(|story| story.node)
 }
 
 impl Explanation<'_> {
@@ -80,7 +80,7 @@ impl Explanation<'_> {
         };
         sentence.into_iter().for_each(|id| self.add_sentence(id, &args));
         // The current call may still wait for a master that failed earlier.
-        let awaited = run.stories().all().filter(|it| Some(it.of) == impact.waits_for);
+        let awaited = run.stories().all().filter(|it| Some(it.node) == impact.waits_for);
         let story = awaited
             .filter_map(|it| it.until(run.world().now()))
             .max_by_key(|it| it.began)
@@ -109,25 +109,25 @@ impl Explanation<'_> {
         let StoryOutcome::TookOver { by, at } = story.outcome else { return };
         let Some(range) = story.slots.first().and_then(|it| state.range_of(it.0)) else { return };
         let names =
-            [("old", self.run.name_of(story.of).into()), ("new", self.run.name_of(by).into())];
+            [("old", self.run.name_of(story.node).into()), ("new", self.run.name_of(by).into())];
         if range.node == Some(by) {
             return self.add_sentence("application-map-current", &names);
         }
-        if range.node != Some(story.of) {
+        if range.node != Some(story.node) {
             return;
         }
         self.add_sentence("application-map-stale", &names);
         match story.fault {
-            _ if story.first(|kind| kind == ChapterKind::Returned).is_some() => {}
+            _ if story.first_chapter(|kind| kind == ChapterKind::Returned).is_some() => {}
             Fault::Died | Fault::Stopped => self.add_sentence("application-dead", &[]),
             Fault::Paused => self.add_sentence("application-frozen", &[]),
             Fault::CutOff => self.add_sentence("application-cut-off", &names),
-            Fault::Unreached | Fault::Unheard | Fault::Handover => {}
+            Fault::Unreachable | Fault::Unresponsive | Fault::ManualFailover => {}
         }
         let now = self.run.world().now();
         match state.next_reload {
             Some(due) if now < due => {
-                let span = wording::span(self.lang, due.micros_since(now));
+                let span = wording::measured_time(self.lang, due.micros_since(now));
                 self.add_sentence("application-reload-due", &[("span", span.into())]);
             }
             None if state.loaded_at < Some(at) => self.add_sentence("application-no-reload", &[]),

@@ -11,7 +11,7 @@ use crate::simulation::server_version;
 use slotlab_client_tools::client::{ClientConfig, ClientOption, Preset, snippet};
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_common::primitives::order::Arrange;
-use slotlab_ui_protocol::msg::application::{ApplicationMsg, ReplayMsg};
+use slotlab_ui_protocol::msg::application::{ApplicationMessage, ReplayMessage};
 use slotlab_ui_protocol::msg::{Message, OperationMessage};
 use slotlab_ui_protocol::view::application::{ApplicationOffers, ApplicationView, OptionRow, SnippetView};
 use slotlab_ui_protocol::view::bar::ControlTab;
@@ -40,9 +40,9 @@ pub(crate) fn offers(session: &Session) -> ApplicationOffers {
     }
     offers.on_new_version = session.version_to_replay().map(|profile| {
         let version = [("version", server_version::label(profile).into())];
-        choice(text(lang, "replay-on-version", &version), ReplayMsg::OnNewVersion, true)
+        choice(text(lang, "replay-on-version", &version), ReplayMessage::OnNewVersion, true)
     });
-    if session.application.is_open || !session.screen().tabs.has(ControlTab::Keys) {
+    if session.simulation.application.is_open || !session.screen().tabs.has(ControlTab::Keys) {
         return offers;
     }
     if session.is_writing() {
@@ -52,7 +52,7 @@ pub(crate) fn offers(session: &Session) -> ApplicationOffers {
 }
 
 pub(crate) fn replay_button(session: &Session) -> Option<Button> {
-    let run = session.run.as_ref().filter(|_| session.replays.comparison.is_none())?;
+    let run = session.run.as_ref().filter(|_| session.simulation.replays.comparison.is_none())?;
     let library = session.client().filter(|it| it.preset().measured_version.is_some());
     let stricter = || strictest(library.clone()?).filter(|it| Some(it) != library.as_ref());
     let client = session.saved_replay_client().cloned().or_else(stricter);
@@ -65,7 +65,7 @@ fn libraries(session: &Session) -> Vec<Button> {
     let (lang, current) = (session.page.lang, session.client().map(|config| config.preset()));
     let prompt = Button { label: word(lang, "application-pick"), is_on: true, ..Button::default() };
     let all = Preset::ALL.iter().map(|preset| {
-        let msg = ApplicationMsg::Start(preset.name().into());
+        let msg = ApplicationMessage::Start(preset.name().into());
         choice(wording::library(lang, preset), msg, Some(preset) == current)
     });
     current.is_none().then_some(prompt).into_iter().chain(all).collect()
@@ -74,14 +74,14 @@ fn libraries(session: &Session) -> Vec<Button> {
 #[inline(never)]
 pub(crate) fn draw(session: &Session, run: &Run) -> ApplicationView {
     let lang = session.page.lang;
-    let staged = session.replays.comparison.as_ref().map(|it| it.staged_incident());
+    let staged = session.simulation.replays.comparison.as_ref().map(|it| it.staged_incident());
     let incident = staged.or_else(|| session.client_incident());
     let (title, explanation) = headline::draw(lang, run, incident);
     let calls = calls(run, incident);
     let flags = count_flags(&calls.iter().copied(), run.world().now()).into_iter();
     let flags = flags.filter(|(flag, _)| *flag != WriteFlag::Waiting);
     let skipped =
-        session.replays.skipped.as_ref().filter(|it| it.0 == run.timeline().current_branch());
+        session.simulation.replays.skipped.as_ref().filter(|it| it.0 == run.timeline().current_branch());
     let mut view = ApplicationView {
         title,
         explanation,
@@ -118,7 +118,7 @@ pub(crate) fn draw(session: &Session, run: &Run) -> ApplicationView {
         }
         let defaults = ClientConfig::new(edited.preset());
         let model = [snippet::describe(lang, edited.preset()), snippet::evidence(lang, &defaults)];
-        view.model = model.iter().map(|it| Rich::marked(it)).collect();
+        view.model = model.iter().map(|it| Rich::from_markup(it)).collect();
     }
     view
 }
@@ -159,7 +159,7 @@ fn option_row(
     values.extend(current.into_iter().chain([chosen]).filter(|it| !option.choices.contains(it)));
     values.dedup();
     let choices = values.into_iter().map(|value| {
-        let msg = ApplicationMsg::SetOption(option.name.into(), value.to_string());
+        let msg = ApplicationMessage::SetOption(option.name.into(), value.to_string());
         choice(wording::value(lang, value), msg, value == chosen)
     });
     OptionRow {
@@ -176,11 +176,11 @@ fn snippet_view(session: &Session, run: &Run, config: &ClientConfig) -> Option<S
     let seeds = run.shown_servers().iter().take(SNIPPET_SEEDS);
     let seeds: Vec<String> = seeds.map(|ix| host_access::address(run.world(), *ix)).collect();
     let all = snippet::snippets(config, &seeds);
-    let index = session.application.snippet.min(all.len().checked_sub(1)?);
+    let index = session.simulation.application.snippet.min(all.len().checked_sub(1)?);
     let formats = all.iter().enumerate();
     let formats = formats
-        .map(|(nth, it)| choice(it.title.to_owned(), ApplicationMsg::Snippet(nth), nth == index));
-    let is_replay = session.replays.change().is_some_and(|change| change.client().is_some());
+        .map(|(nth, it)| choice(it.title.to_owned(), ApplicationMessage::Snippet(nth), nth == index));
+    let is_replay = session.simulation.replays.change().is_some_and(|change| change.client().is_some());
     let status = if all[index].was_run { "application-was-run" } else { "application-not-run" };
     Some(SnippetView {
         title: word(lang, if is_replay { "replay-settings" } else { "application-settings" }),
@@ -192,13 +192,13 @@ fn snippet_view(session: &Session, run: &Run, config: &ClientConfig) -> Option<S
 
 fn actions(session: &Session, run: &Run, incident: Option<Incident>) -> Vec<Button> {
     let lang = session.page.lang;
-    if session.replays.comparison.is_some() {
-        return vec![choice(word(lang, "replay-watch"), ReplayMsg::Watch, true)];
+    if session.simulation.replays.comparison.is_some() {
+        return vec![choice(word(lang, "replay-watch"), ReplayMessage::Watch, true)];
     }
     if incident.is_some() {
         return Vec::from_iter(replay_button(session));
     }
-    let mut masters = run.world().service().owners();
+    let mut masters = run.world().availability().owners();
     masters.retain(|ix| session.is_writing() && run.world().node(*ix).is_some());
     masters.arrange_by(|ix| run.replica_of(*ix).is_none());
     let Some(&master) = masters.first() else { return Vec::new() };
@@ -208,6 +208,6 @@ fn actions(session: &Session, run: &Run, incident: Option<Incident>) -> Vec<Butt
     vec![
         choice(label("application-kill"), Message::Act(Action::KillProcess(master)), true),
         choice(label("application-freeze"), Message::Act(Action::Pause(master)), false),
-        choice(label("application-freeze-briefly"), ApplicationMsg::FreezeBriefly(master), false),
+        choice(label("application-freeze-briefly"), ApplicationMessage::FreezeBriefly(master), false),
     ]
 }

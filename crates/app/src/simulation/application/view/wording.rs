@@ -6,20 +6,20 @@ use slotlab_client_tools::client::{ClientConfig, Library, OptionValue, Preset};
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_common::primitives::{Millis, Time};
 use slotlab_ui_protocol::view::writes::WriteFlag;
-use slotlab_engine::story::tell::Teller;
+use slotlab_engine::story::tell::Narrator;
 
-fn teller(lang: Lang) -> Teller<'static> {
-    Teller { lang, zero: Time(0), now: Time(0), name: &|_| String::new() }
+fn narrator(lang: Lang) -> Narrator<'static> {
+    Narrator { lang, zero: Time(0), now: Time(0), name: &|_| String::new() }
 }
 
 /// A measured time: `6.7 s`.
-pub(crate) fn span(lang: Lang, micros: u64) -> String {
-    if micros == 0 { whole_seconds(lang, 0) } else { teller(lang).span(micros) }
+pub(crate) fn measured_time(lang: Lang, micros: u64) -> String {
+    if micros == 0 { whole_seconds(lang, 0) } else { narrator(lang).duration(micros) }
 }
 
 /// A configured time: `5 s`, `500 ms`.
-pub(crate) fn setting(lang: Lang, time: Millis) -> String {
-    teller(lang).setting(time)
+pub(crate) fn configured_time(lang: Lang, time: Millis) -> String {
+    narrator(lang).exact_duration(time)
 }
 
 pub(crate) fn whole_seconds(lang: Lang, micros: u64) -> String {
@@ -28,7 +28,7 @@ pub(crate) fn whole_seconds(lang: Lang, micros: u64) -> String {
 
 pub(crate) fn downtime(lang: Lang, downtime: Downtime) -> String {
     match downtime {
-        Downtime::Ended(micros) => span(lang, micros),
+        Downtime::Ended(micros) => measured_time(lang, micros),
         Downtime::Ongoing(micros) => {
             text(lang, "application-over", &[("span", whole_seconds(lang, micros).into())])
         }
@@ -63,7 +63,7 @@ pub(crate) fn value(lang: Lang, value: OptionValue) -> String {
     match value {
         OptionValue::Off => word(lang, "application-off"),
         OptionValue::On => word(lang, "application-on"),
-        OptionValue::Duration(time) => setting(lang, time),
+        OptionValue::Duration(time) => configured_time(lang, time),
         _ => value.to_string(),
     }
 }

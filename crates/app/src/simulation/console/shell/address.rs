@@ -18,7 +18,7 @@ pub fn port(spec: &Spec, ix: ContainerIx) -> Option<u16> {
 }
 
 /// A server's address in its own network; loopback if it has no other.
-pub fn inside(spec: &Spec, ix: ContainerIx) -> Option<(Ipv4Addr, u16)> {
+pub fn internal_address(spec: &Spec, ix: ContainerIx) -> Option<(Ipv4Addr, u16)> {
     let bound = match &spec.container(ix)?.program {
         Program::Server(server) if spec.networks.is_empty() => server.config.bind.first(),
         _ => None,
@@ -33,7 +33,7 @@ pub fn inside(spec: &Spec, ix: ContainerIx) -> Option<(Ipv4Addr, u16)> {
 }
 
 /// The port of the host that leads to a server, if one does.
-pub fn published(spec: &Spec, ix: ContainerIx) -> Option<u16> {
+pub fn published_port(spec: &Spec, ix: ContainerIx) -> Option<u16> {
     let port = port(spec, ix)?;
     let forwards = &namespace(spec, ix)?.published;
     forwards.iter().find(|own| own.container_port == port).map(|own| own.host_port)
@@ -51,7 +51,7 @@ pub fn server_at(spec: &Spec, from: Place, host: &str, port: u16) -> Option<Cont
         Some(here) if near => (Some(here), port),
         None if near && !spec.networks.is_empty() => on_host(spec, port)?,
         _ if gateway => on_host(spec, port)?,
-        _ => match spec.namespaces.iter().position(|own| is(own, host)) {
+        _ => match spec.namespaces.iter().position(|own| matches_host(own, host)) {
             Some(n) => (Some(NamespaceIx(n as u16)), port),
             None => forwarded(spec, port).unwrap_or((None, port)),
         },
@@ -82,7 +82,7 @@ pub(crate) fn may_name(
         own.owner.is_none() || spec.networks.is_empty() || forwarded(spec, port).is_some();
     let is_gateway = spec.networks.iter().any(|it| it.gateway.to_string() == host);
     let is_machine = is_gateway || !is_container && !is_other_host;
-    LOCAL_HOSTS.contains(&host) || is(own, host) || is_on_host && is_machine
+    LOCAL_HOSTS.contains(&host) || matches_host(own, host) || is_on_host && is_machine
 }
 
 /// The namespace and port that a port of the host leads to: in a container, or in the host's own network.
@@ -100,7 +100,7 @@ fn forwarded(spec: &Spec, port: u16) -> Option<(Option<NamespaceIx>, u16)> {
     })
 }
 
-fn is(namespace: &Namespace, host: &str) -> bool {
+fn matches_host(namespace: &Namespace, host: &str) -> bool {
     namespace.names.iter().any(|name| name == host)
         || namespace.addresses.iter().any(|(_, ip)| ip.to_string() == host)
 }
@@ -111,17 +111,17 @@ fn namespace(spec: &Spec, ix: ContainerIx) -> Option<&Namespace> {
 
 /// The addresses at which all servers reach each other, as needed for `--cluster create`. They are loopback addresses
 /// only where the servers share a network namespace.
-pub(crate) fn for_a_cluster(spec: &Spec) -> Vec<String> {
+pub(crate) fn cluster_addresses(spec: &Spec) -> Vec<String> {
     let servers: Vec<ContainerIx> = spec.servers().map(|(ix, _)| ix).collect();
     let homes = servers.iter().filter_map(|&ix| spec.container(ix)).map(|own| own.namespace);
     let homes: Vec<NamespaceIx> = homes.collect();
     let shared = homes.windows(2).all(|pair| pair[0] == pair[1]);
-    let reached = servers.iter().all(|&ix| published(spec, ix) == port(spec, ix));
+    let reached = servers.iter().all(|&ix| published_port(spec, ix) == port(spec, ix));
     let address = |&ix: &ContainerIx| {
         if shared && reached && !spec.networks.is_empty() {
             Some(format!("127.0.0.1:{}", port(spec, ix)?))
         } else {
-            inside(spec, ix).map(|(ip, port)| format!("{ip}:{port}"))
+            internal_address(spec, ix).map(|(ip, port)| format!("{ip}:{port}"))
         }
     };
     servers.iter().filter_map(address).collect()

@@ -10,51 +10,51 @@ use crate::simulation::run::log_index::until;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::node::io::Port;
 use slotlab_common::primitives::Time;
-use slotlab_engine::sim::service::{Silence, SlotAnswer};
-use slotlab_engine::sim::{Action, ClientId, EntryKind, Life, Place, Verdict};
+use slotlab_engine::sim::service::{NoReplyReason, SlotStatus};
+use slotlab_engine::sim::{Action, ClientId, EntryKind, ContainerEvent, Place, RuleEffect};
 
 /// The reason why a client in `at` gets no answer from a server, and will get none unless something changes.
-pub(crate) fn silence_reason(run: &Run, at: Place, node: ContainerIx) -> Option<Silence> {
-    match run.world().answer_from(at, node) {
-        SlotAnswer::Silent(Silence::Held | Silence::Busy) => None,
-        SlotAnswer::Silent(why) => Some(why),
-        SlotAnswer::Served | SlotAnswer::Refused(_) | SlotAnswer::Unowned => None,
+pub(crate) fn silence_reason(run: &Run, at: Place, node: ContainerIx) -> Option<NoReplyReason> {
+    match run.world().slot_status_from(at, node) {
+        SlotStatus::Silent(NoReplyReason::Held | NoReplyReason::Busy) => None,
+        SlotStatus::Silent(why) => Some(why),
+        SlotStatus::Served | SlotStatus::Refused(_) | SlotStatus::Unowned => None,
     }
 }
 
 /// The reason why a newly started `redis-cli` would get no answer from this server.
-pub(crate) fn silence_reason_for_new_cli(run: &Run, node: ContainerIx) -> Option<Silence> {
+pub(crate) fn silence_reason_for_new_cli(run: &Run, node: ContainerIx) -> Option<NoReplyReason> {
     silence_reason(run, command(run.world().spec(), node, false).0, node)
 }
 
 /// The server that a program is waiting for, if that server will not answer.
-pub fn awaited(run: &Run, client: ClientId) -> Option<ContainerIx> {
+pub fn awaited_server(run: &Run, client: ClientId) -> Option<ContainerIx> {
     let view = run.world().clients().find(|view| view.id == client)?;
     let node = connected_server(run, client).filter(|_| view.prompt.is_none())?;
     silence_reason(run, view.place, node).map(|_| node)
 }
 
 /// The time at which the server became unavailable: when it exited or froze, or when the blocking rule was added.
-pub fn since(run: &Run, at: Place, node: ContainerIx, why: Silence) -> Time {
+pub fn unavailable_since(run: &Run, at: Place, node: ContainerIx, why: NoReplyReason) -> Time {
     let log = run.log();
     let is = |kind: &EntryKind| match (why, kind) {
-        (Silence::Gone | Silence::Loading, EntryKind::Life(Life::Exited(_) | Life::PowerLost))
-        | (Silence::Paused, EntryKind::Life(Life::Paused)) => true,
-        (Silence::Cut, EntryKind::Action(Action::Rule(rule))) => {
+        (NoReplyReason::NotRunning | NoReplyReason::Loading, EntryKind::Container(ContainerEvent::Exited(_) | ContainerEvent::PowerLost))
+        | (NoReplyReason::Paused, EntryKind::Container(ContainerEvent::Paused)) => true,
+        (NoReplyReason::Partitioned, EntryKind::Action(Action::Rule(rule))) => {
             let there = Place::Container(node);
             let meets = |from, to| rule.matches(from, to, Port::Client);
-            let stops = matches!(rule.verdict, Verdict::Drop | Verdict::Reject | Verdict::Reset);
+            let stops = matches!(rule.verdict, RuleEffect::Drop | RuleEffect::Reject | RuleEffect::Reset);
             stops && (meets(at, there) || meets(there, at))
         }
         (
-            Silence::NoPort,
-            EntryKind::Life(Life::LostItsNetwork | Life::Exited(_) | Life::PowerLost),
+            NoReplyReason::Unroutable,
+            EntryKind::Container(ContainerEvent::NetworkLost | ContainerEvent::Exited(_) | ContainerEvent::PowerLost),
         ) => true,
         _ => false,
     };
     let about = match why {
-        Silence::Gone | Silence::Loading | Silence::Paused => run.index().of(node),
-        _ => run.index().at_least(crate::simulation::run::log_importance::Weight::Major),
+        NoReplyReason::NotRunning | NoReplyReason::Loading | NoReplyReason::Paused => run.index().of(node),
+        _ => run.index().at_least(crate::simulation::run::log_importance::Importance::Major),
     };
     let mut last = until(about, log.len()).iter().rev().map(|&place| &log[place]);
     last.find(|entry| is(&entry.kind)).map_or(run.start(), |entry| entry.at)

@@ -33,16 +33,16 @@ pub enum ConsoleCommand {
     /// A call of `redis-cli`.
     Cli {
         /// Where it runs.
-        at: Place,
+        place: Place,
         /// Its arguments.
         argv: Vec<String>,
         /// The text that is piped into it.
         stdin: Option<String>,
         /// Whether it has a terminal. Without one it prints raw replies and asks no questions.
-        terminal: bool,
+        has_tty: bool,
     },
     /// A Docker command that changes the state of containers, such as `stop` or `up`.
-    Errand(LifecycleCommand),
+    Lifecycle(LifecycleCommand),
     /// `docker ps`, `docker compose ps`
     List(ContainerTable),
     /// `docker logs`, `docker compose logs`
@@ -58,7 +58,7 @@ pub enum ConsoleCommand {
     /// `cat nodes.conf`, as it is in the server's folder.
     NodesConf(ContainerIx),
     /// A command whose output is known at once, with that output.
-    Says(String),
+    Output(String),
     /// The program or its subcommand is not simulated.
     Unknown(Unknown),
 }
@@ -127,7 +127,7 @@ const FUNCTION_SUBCOMMANDS: [&str; 9] =
     ["delete", "dump", "flush", "help", "kill", "list", "load", "restore", "stats"];
 
 /// Whether a line is a shell command, wherever it is typed. At a `redis-cli` prompt, any other line goes to the node.
-pub fn is_for_a_shell(line: &str) -> bool {
+pub fn is_shell_command(line: &str) -> bool {
     let line = line.trim_start().trim_start_matches("$ ");
     let first = line.split_whitespace().next().unwrap_or_default();
     if is_redis(first) || ["sort", "function"].contains(&first) || first.is_empty() {
@@ -189,18 +189,18 @@ pub(super) fn without_wrapper(words: &[String]) -> &[String] {
 }
 
 /// Parses a line that is typed into a shell in `at`. Of several commands (`a && b`), only the first is read.
-pub fn read(line: &str, spec: &Spec, at: Place) -> Option<PipedCommand> {
+pub fn parse(line: &str, spec: &Spec, at: Place) -> Option<PipedCommand> {
     let stages = pipelines(line).into_iter().next()?;
     let mut stdin = None;
     let mut stages = stages.as_slice();
     if let [first, rest @ ..] = stages
         && !rest.is_empty()
-        && let Some(said) = echoed(first)
+        && let Some(said) = echo_output(first)
     {
         (stdin, stages) = (Some(said), rest);
     }
     let [words, filters @ ..] = stages else { return None };
-    let filters: Vec<Filter> = filters.iter().filter_map(|words| Filter::read(words)).collect();
+    let filters: Vec<Filter> = filters.iter().filter_map(|words| Filter::parse(words)).collect();
     let command = of_words(words, spec, at);
     Some(PipedCommand { command: piped(command, stdin, !filters.is_empty()), filters })
 }
@@ -208,7 +208,7 @@ pub fn read(line: &str, spec: &Spec, at: Place) -> Option<PipedCommand> {
 /// Adjusts a command for its place in a pipeline: piped input or output leaves `redis-cli` without a terminal.
 fn piped(command: ConsoleCommand, input: Option<String>, output: bool) -> ConsoleCommand {
     match command {
-        ConsoleCommand::Cli { at, argv, stdin, terminal } => {
+        ConsoleCommand::Cli { place: at, argv, stdin, has_tty: terminal } => {
             let terminal = terminal && input.is_none() && !output;
             ConsoleCommand::Cli { at, argv, stdin: input.or(stdin), terminal }
         }
@@ -217,7 +217,7 @@ fn piped(command: ConsoleCommand, input: Option<String>, output: bool) -> Consol
 }
 
 /// The output of `echo`, `printf` or `yes` at the start of a pipeline.
-fn echoed(words: &[String]) -> Option<String> {
+fn echo_output(words: &[String]) -> Option<String> {
     let (name, words) = words.split_first()?;
     let words = words.strip_prefix(&["-e".to_owned()]).unwrap_or(words);
     match name.as_str() {
@@ -232,7 +232,7 @@ fn echoed(words: &[String]) -> Option<String> {
 pub fn of_words(words: &[String], spec: &Spec, at: Place) -> ConsoleCommand {
     let words = without_wrapper(words);
     let Some((name, rest)) = words.split_first() else {
-        return ConsoleCommand::Says(String::new());
+        return ConsoleCommand::Output(String::new());
     };
     let inside = matches!(at, Place::Container(_));
     match name.rsplit('/').next().unwrap_or(name) {
@@ -242,7 +242,7 @@ pub fn of_words(words: &[String], spec: &Spec, at: Place) -> ConsoleCommand {
         "docker" | "docker-compose" if !inside => {
             docker(words, spec).unwrap_or_else(|failure| match failure {
                 Failure::NotSimulated(what) => ConsoleCommand::Unknown(Unknown::Docker(what)),
-                Failure::Error(text) => ConsoleCommand::Says(text),
+                Failure::Error(text) => ConsoleCommand::Output(text),
                 _ => ConsoleCommand::Unknown(Unknown::Docker(words.join(" "))),
             })
         }
@@ -253,8 +253,8 @@ pub fn of_words(words: &[String], spec: &Spec, at: Place) -> ConsoleCommand {
         "cat" => cat(rest, at),
         "ls" => ls(at, spec),
         "hostname" => hostname(at, spec),
-        "echo" => ConsoleCommand::Says(rest.join(" ") + "\n"),
-        "pwd" => ConsoleCommand::Says(if inside { "/data\n" } else { "/home/slotlab\n" }.into()),
+        "echo" => ConsoleCommand::Output(rest.join(" ") + "\n"),
+        "pwd" => ConsoleCommand::Output(if inside { "/data\n" } else { "/home/slotlab\n" }.into()),
         "sh" | "bash" => script(rest, spec, at),
         // Programs of the image run there as in a script.
         own if inside && is_program(own) => {
@@ -271,7 +271,7 @@ pub fn of_words(words: &[String], spec: &Spec, at: Place) -> ConsoleCommand {
 fn docker(words: &[String], spec: &Spec) -> Result<ConsoleCommand, Failure> {
     let (call, scope) = (Invocation::parse(words)?, containers(spec));
     if let Some(lifecycle) = call.lifecycle_command(spec, &scope) {
-        return lifecycle.map(ConsoleCommand::Errand);
+        return lifecycle.map(ConsoleCommand::Lifecycle);
     }
     match call.verb {
         "ps" => call.table(spec, &scope).map(ConsoleCommand::List),
@@ -283,7 +283,7 @@ fn docker(words: &[String], spec: &Spec) -> Result<ConsoleCommand, Failure> {
             call.exec(spec, &scope).map(|(ix, words)| in_container(ix, words, spec, tty))
         }
         "help" => Ok(ConsoleCommand::Help),
-        "version" => Ok(ConsoleCommand::Says(call.version().into())),
+        "version" => Ok(ConsoleCommand::Output(call.version().into())),
         _ => Err(Failure::NotSimulated(call.title())),
     }
 }
@@ -291,14 +291,14 @@ fn docker(words: &[String], spec: &Spec) -> Result<ConsoleCommand, Failure> {
 /// Parses a command that `docker exec` runs in a container.
 fn in_container(ix: ContainerIx, words: &[String], spec: &Spec, tty: bool) -> ConsoleCommand {
     match of_words(words, spec, Place::Container(ix)) {
-        ConsoleCommand::Cli { at, argv, stdin, terminal } => {
+        ConsoleCommand::Cli { place: at, argv, stdin, has_tty: terminal } => {
             ConsoleCommand::Cli { at, argv, stdin, terminal: terminal && tty }
         }
         // Without a terminal a shell reads the end of its input at once.
-        ConsoleCommand::Enter(_) if !tty => ConsoleCommand::Says(String::new()),
+        ConsoleCommand::Enter(_) if !tty => ConsoleCommand::Output(String::new()),
         ConsoleCommand::Unknown(Unknown::Redis(command)) => {
             let name = command.split(' ').next().unwrap_or_default();
-            ConsoleCommand::Says(format!(
+            ConsoleCommand::Output(format!(
                 "OCI runtime exec failed: exec failed: unable to start container process: exec: \
                  \"{name}\": executable file not found in $PATH: unknown\n"
             ))
@@ -308,30 +308,30 @@ fn in_container(ix: ContainerIx, words: &[String], spec: &Spec, tty: bool) -> Co
 }
 
 /// Characters that make a line a script rather than one program with its arguments.
-const SCRIPTED: [char; 8] = ['|', ';', '&', '$', '`', '\n', '<', '>'];
+const SCRIPT_CHARS: [char; 8] = ['|', ';', '&', '$', '`', '\n', '<', '>'];
 
 /// `sh -c "redis-cli ..."`, or a shell in a container.
 fn script(words: &[String], spec: &Spec, at: Place) -> ConsoleCommand {
     match (words, at) {
         // More than one program is a script, which runs in the container as any other.
         ([flag, script, ..], Place::Container(_))
-            if flag.starts_with('-') && flag.ends_with('c') && script.contains(SCRIPTED) =>
+            if flag.starts_with('-') && flag.ends_with('c') && script.contains(SCRIPT_CHARS) =>
         {
             let argv = ["sh", "-c", script].map(str::to_owned).into();
             ConsoleCommand::Cli { at, argv, stdin: None, terminal: false }
         }
         ([flag, script, ..], _) if flag.starts_with('-') && flag.ends_with('c') => {
-            read(script, spec, at).map_or(ConsoleCommand::Says(String::new()), |line| line.command)
+            parse(script, spec, at).map_or(ConsoleCommand::Output(String::new()), |line| line.command)
         }
         (_, Place::Container(ix)) => ConsoleCommand::Enter(ix),
-        (_, Place::Host) => ConsoleCommand::Says(String::new()),
+        (_, Place::Host) => ConsoleCommand::Output(String::new()),
     }
 }
 
 fn redis_server(words: &[String], profile: slotlab_common::model::Profile) -> ConsoleCommand {
     match words {
         [flag, ..] if ["-v", "--version"].contains(&flag.as_str()) => {
-            ConsoleCommand::Says(format!(
+            ConsoleCommand::Output(format!(
                 "{} server v={} sha=00000000:0 malloc=jemalloc-5.2.1 bits=64 build=0\n",
                 profile.product(),
                 profile.version()
@@ -347,14 +347,14 @@ fn cat(words: &[String], at: Place) -> ConsoleCommand {
         Place::Container(ix) if path.rsplit('/').next() == Some("nodes.conf") => {
             ConsoleCommand::NodesConf(ix)
         }
-        _ => ConsoleCommand::Says(format!("cat: {path}: No such file or directory\n")),
+        _ => ConsoleCommand::Output(format!("cat: {path}: No such file or directory\n")),
     }
 }
 
 /// The output of `ls`: the files in a server's folder, or on the host those of the project.
 fn ls(at: Place, spec: &Spec) -> ConsoleCommand {
     let Place::Container(ix) = at else {
-        return ConsoleCommand::Says("docker-compose.yml\n".into());
+        return ConsoleCommand::Output("docker-compose.yml\n".into());
     };
     let mut files = String::new();
     if let Some(Program::Server(server)) = spec.container(ix).map(|own| &own.program) {
@@ -362,16 +362,16 @@ fn ls(at: Place, spec: &Spec) -> ConsoleCommand {
         files += "dump.rdb  ";
         files += if server.config.cluster_enabled { "nodes.conf" } else { "" };
     }
-    ConsoleCommand::Says(files.trim_end().to_owned() + "\n")
+    ConsoleCommand::Output(files.trim_end().to_owned() + "\n")
 }
 
 /// The output of `hostname -i`: the container's IP address.
 fn hostname(at: Place, spec: &Spec) -> ConsoleCommand {
     let address = match at {
         Place::Host => None,
-        Place::Container(ix) => super::address::inside(spec, ix).map(|(ip, _)| ip),
+        Place::Container(ix) => super::address::internal_address(spec, ix).map(|(ip, _)| ip),
     };
-    ConsoleCommand::Says(address.map_or("localhost\n".into(), |ip| format!("{ip}\n")))
+    ConsoleCommand::Output(address.map_or("localhost\n".into(), |ip| format!("{ip}\n")))
 }
 
 /// Whether Redis has a command of this name.

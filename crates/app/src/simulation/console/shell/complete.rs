@@ -26,13 +26,13 @@ pub fn lines(run: &Run, line: &str, redis: bool) -> Vec<String> {
     }
     let words: Vec<&str> = before.split_whitespace().collect();
     let fits = |word: &String| word.starts_with(stem) && word != stem;
-    let found: Vec<String> = next(run, &words).into_iter().filter(fits).collect();
-    let found = if found.is_empty() { shown(run, &words, stem) } else { found };
+    let found: Vec<String> = next_words(run, &words).into_iter().filter(fits).collect();
+    let found = if found.is_empty() { docker_names(run, &words, stem) } else { found };
     found.into_iter().map(whole).collect()
 }
 
 /// The Docker names of the servers whose name on the ring begins with `stem`, such as `redis-master-1` for 7001.
-fn shown(run: &Run, words: &[&str], stem: &str) -> Vec<String> {
+fn docker_names(run: &Run, words: &[&str], stem: &str) -> Vec<String> {
     let spec = run.world().spec();
     let name: fn(&Container) -> &String = match words {
         ["docker", "compose", _, ..] | ["docker-compose", _, ..] => |own| &own.service,
@@ -65,7 +65,7 @@ fn keys(run: &Run, stem: &str) -> Vec<String> {
 }
 
 /// The words that may follow `words` in a shell line.
-fn next(run: &Run, words: &[&str]) -> Vec<String> {
+fn next_words(run: &Run, words: &[&str]) -> Vec<String> {
     let spec = run.world().spec();
     let owned = |words: &[&str]| words.iter().map(|word| (*word).to_owned()).collect::<Vec<_>>();
     match words {
@@ -79,7 +79,7 @@ fn next(run: &Run, words: &[&str]) -> Vec<String> {
             }
             _ if rest.contains(&"--cluster") => {
                 let options = ["--cluster-replicas", "--cluster-yes", "--cluster-slave"];
-                address::for_a_cluster(spec).into_iter().chain(owned(&options)).collect()
+                address::cluster_addresses(spec).into_iter().chain(owned(&options)).collect()
             }
             _ => {
                 owned(&["-c", "-h", "-p", "-a", "-n", "-r", "-i", "--raw", "--no-raw", "--cluster"])
@@ -113,7 +113,7 @@ fn names(spec: &Spec, name: fn(&Container) -> &String) -> Vec<String> {
 fn ports(spec: &Spec) -> Vec<String> {
     let ports: BTreeSet<u16> = spec
         .servers()
-        .filter_map(|(ix, _)| address::published(spec, ix).or_else(|| address::port(spec, ix)))
+        .filter_map(|(ix, _)| address::published_port(spec, ix).or_else(|| address::port(spec, ix)))
         .gather();
     ports.into_iter().map(|port| port.to_string()).collect()
 }

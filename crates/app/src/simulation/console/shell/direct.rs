@@ -69,7 +69,7 @@ pub(super) fn is_direct(world: &World, line: &str, at: Place) -> bool {
     let is_running =
         |ix| !matches!(world.state(ix), ContainerState::Absent | ContainerState::Paused);
     match of_words(words, world.spec(), at) {
-        ConsoleCommand::Cli { at: Place::Container(ix), .. } if !is_running(ix) => false,
+        ConsoleCommand::Cli { place: Place::Container(ix), .. } if !is_running(ix) => false,
         // A direct redis-cli belongs to a node.
         ConsoleCommand::Cli { .. } if world.spec().servers().next().is_none() => false,
         ConsoleCommand::Cli { .. } => {
@@ -79,28 +79,28 @@ pub(super) fn is_direct(world: &World, line: &str, at: Place) -> bool {
                 })
         }
         // Compose starts containers in the order of their dependencies, and `up` reads the files.
-        ConsoleCommand::Errand(lifecycle) => match lifecycle.verb {
+        ConsoleCommand::Lifecycle(lifecycle) => match lifecycle.verb {
             Verb::Up => false,
             // A mounted configuration may have changed.
             Verb::Start | Verb::Restart if world.has_project_files() => false,
             Verb::Start | Verb::Restart => {
-                lifecycle.by == DockerTool::Docker || lifecycle.to.len() < 2
+                lifecycle.tool == DockerTool::Docker || lifecycle.targets.len() < 2
             }
             Verb::Stop | Verb::Kill | Verb::Pause | Verb::Unpause | Verb::Down(_) => true,
         },
         ConsoleCommand::Enter(ix) => inner.len() == 1 && world.is_up(ix) && is_running(ix),
         ConsoleCommand::Logs(logs) => {
-            logs.by == DockerTool::Compose
-                || logs.of.iter().all(|ix| world.state(*ix) != ContainerState::Absent)
+            logs.tool == DockerTool::Compose
+                || logs.containers.iter().all(|ix| world.state(*ix) != ContainerState::Absent)
         }
         ConsoleCommand::List(_)
         | ConsoleCommand::Leave
         | ConsoleCommand::Clear
         | ConsoleCommand::Help => true,
         // `up` reads the files, which may have a service that has no container yet.
-        ConsoleCommand::Says(_) if call.as_ref().is_some_and(|it| it.verb == "up") => false,
+        ConsoleCommand::Output(_) if call.as_ref().is_some_and(|it| it.verb == "up") => false,
         // A wrong name gets a hint at the right one.
-        ConsoleCommand::Says(text) => ["Error response", "no such service", "OCI runtime"]
+        ConsoleCommand::Output(text) => ["Error response", "no such service", "OCI runtime"]
             .iter()
             .any(|start| call.is_some() && text.starts_with(start)),
         ConsoleCommand::Unknown(Unknown::Redis(_)) => {

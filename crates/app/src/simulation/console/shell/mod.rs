@@ -37,7 +37,7 @@ pub struct LineResult {
     /// The output that the shell prints.
     pub reply: ShellReply,
     /// The line's effect on the simulation or the console.
-    pub then: LineEffect,
+    pub effect: LineEffect,
 }
 
 /// The effect of a shell line.
@@ -69,7 +69,7 @@ pub fn place(run: &Run, front: Foreground, line: &str) -> Place {
             let mut clients = run.world().clients();
             clients.find(|view| view.id == client).map_or(Place::Host, |view| view.place)
         }
-        Foreground::Fresh(node) => start(run.world().spec(), node, false).0,
+        Foreground::NewCli(node) => start(run.world().spec(), node, false).0,
     }
 }
 
@@ -98,73 +98,73 @@ pub(crate) fn current_prompt(world: &World, at: Place) -> String {
 }
 
 /// The result of typing `line` into a shell in `at`, at the run's cursor.
-pub fn answer(run: &Run, line: &str, at: Place) -> LineResult {
+pub fn evaluate(run: &Run, line: &str, at: Place) -> LineResult {
     if line == INTERRUPT
         || command::directive_of(line).is_some()
         || direct::is_direct(run.world(), line, at)
     {
-        return direct_answer(run, line, at);
+        return evaluate_direct(run, line, at);
     }
     LineResult {
         reply: ShellReply::Program(Vec::new()),
-        then: LineEffect::Act(vec![Action::script(at, line)]),
+        effect: LineEffect::Act(vec![Action::script(at, line)]),
     }
 }
 
 /// The result of a line that the console handles directly, without a script.
-pub(crate) fn direct_answer(run: &Run, line: &str, at: Place) -> LineResult {
+pub(crate) fn evaluate_direct(run: &Run, line: &str, at: Place) -> LineResult {
     if let Some(result) = directive::answer(run, line) {
         return result;
     }
     let spec = run.world().spec();
-    let Some(PipedCommand { command, filters }) = command::read(line, spec, at) else {
-        return says(ShellReply::Text(String::new()));
+    let Some(PipedCommand { command, filters }) = command::parse(line, spec, at) else {
+        return reply_only(ShellReply::Text(String::new()));
     };
     let docker = matches!(
         command,
-        ConsoleCommand::Errand(_) | ConsoleCommand::List(_) | ConsoleCommand::Logs(_)
+        ConsoleCommand::Lifecycle(_) | ConsoleCommand::List(_) | ConsoleCommand::Logs(_)
     );
     if docker && !run.world().has_docker() {
-        return says(ShellReply::NoDocker);
+        return reply_only(ShellReply::NoDocker);
     }
     match command {
-        ConsoleCommand::Cli { at: Place::Container(ix), .. } if !is_up(run, ix) => {
+        ConsoleCommand::Cli { place: Place::Container(ix), .. } if !is_up(run, ix) => {
             let why = format!("container {} is not running", tables::id(spec, ix));
-            says(ShellReply::Text(daemon_error(&why) + "\n"))
+            reply_only(ShellReply::Text(daemon_error(&why) + "\n"))
         }
-        ConsoleCommand::Cli { at, argv, stdin, terminal } => {
-            let action = if terminal {
+        ConsoleCommand::Cli { place: at, argv, stdin, has_tty } => {
+            let action = if has_tty {
                 Action::OpenClient { at, argv }
             } else {
                 Action::RunJob { at, argv, stdin }
             };
-            LineResult { reply: ShellReply::Program(filters), then: LineEffect::Act(vec![action]) }
+            LineResult { reply: ShellReply::Program(filters), effect: LineEffect::Act(vec![action]) }
         }
-        ConsoleCommand::Errand(lifecycle) => {
+        ConsoleCommand::Lifecycle(lifecycle) => {
             let (plan, actions) = lifecycle::plan(run.world(), &lifecycle);
-            LineResult { reply: ShellReply::Plan(plan), then: LineEffect::Act(actions) }
+            LineResult { reply: ShellReply::Plan(plan), effect: LineEffect::Act(actions) }
         }
         ConsoleCommand::List(list) => {
-            says(ShellReply::Text(filtered(tables::list(run, &list), &filters)))
+            reply_only(ShellReply::Text(filtered(tables::list(run, &list), &filters)))
         }
-        ConsoleCommand::Logs(logs) => says(ShellReply::Logs(logs, filters)),
+        ConsoleCommand::Logs(logs) => reply_only(ShellReply::Logs(logs, filters)),
         ConsoleCommand::Enter(ix) => {
-            LineResult { reply: ShellReply::Text(String::new()), then: LineEffect::Enter(ix) }
+            LineResult { reply: ShellReply::Text(String::new()), effect: LineEffect::Enter(ix) }
         }
         ConsoleCommand::Leave => {
-            LineResult { reply: ShellReply::Text("exit\n".into()), then: LineEffect::Leave }
+            LineResult { reply: ShellReply::Text("exit\n".into()), effect: LineEffect::Leave }
         }
-        ConsoleCommand::Clear => says(ShellReply::Clear),
-        ConsoleCommand::Help => says(ShellReply::Help),
+        ConsoleCommand::Clear => reply_only(ShellReply::Clear),
+        ConsoleCommand::Help => reply_only(ShellReply::Help),
         ConsoleCommand::NodesConf(ix) => {
             let conf = run.world().node(ix).and_then(|node| node.disk().nodes_conf);
-            says(ShellReply::Text(filtered(
+            reply_only(ShellReply::Text(filtered(
                 conf.as_deref().unwrap_or_default().to_owned(),
                 &filters,
             )))
         }
-        ConsoleCommand::Says(text) => says(ShellReply::Text(filtered(text, &filters))),
-        ConsoleCommand::Unknown(unknown) => says(ShellReply::Unknown(unknown)),
+        ConsoleCommand::Output(text) => reply_only(ShellReply::Text(filtered(text, &filters))),
+        ConsoleCommand::Unknown(unknown) => reply_only(ShellReply::Unknown(unknown)),
     }
 }
 
@@ -173,8 +173,8 @@ fn is_up(run: &Run, ix: ContainerIx) -> bool {
     !matches!(run.world().state(ix), S::Absent | S::Created | S::Exited(_))
 }
 
-fn says(reply: ShellReply) -> LineResult {
-    LineResult { reply, then: LineEffect::Nothing }
+fn reply_only(reply: ShellReply) -> LineResult {
+    LineResult { reply, effect: LineEffect::Nothing }
 }
 
 /// Passes a text through the filters of a pipeline.
@@ -183,6 +183,6 @@ pub fn filtered(text: String, filters: &[Filter]) -> String {
         return text;
     }
     let lines = text.lines().map(str::to_owned).collect();
-    let left = filters.iter().fold(lines, |lines: Vec<String>, filter| filter.pass(lines));
+    let left = filters.iter().fold(lines, |lines: Vec<String>, filter| filter.apply(lines));
     left.into_iter().map(|line| line + "\n").collect()
 }

@@ -2,7 +2,7 @@
 //! programs do the filtering.
 
 use slotlab_client_tools::cli::{Note, Output};
-use slotlab_common::model::start::Start;
+use slotlab_common::model::start::StartCommand;
 use slotlab_client_tools::shell::{Pause, ScriptRun};
 
 /// A program at the end of a pipe.
@@ -13,9 +13,9 @@ pub enum Filter {
         /// The strings to search for; a line matches if it contains any.
         words: Vec<String>,
         /// Whether case is ignored (`-i`).
-        any_case: bool,
+        ignores_case: bool,
         /// Whether only lines that do not match are kept (`-v`).
-        without: bool,
+        is_inverted: bool,
     },
     /// `head -n 5`
     Head(usize),
@@ -31,19 +31,19 @@ pub enum Filter {
 
 impl Filter {
     /// Reads a stage of a pipeline.
-    pub fn read(words: &[String]) -> Option<Filter> {
+    pub fn parse(words: &[String]) -> Option<Filter> {
         (!words.is_empty()).then(|| Filter::Program(words.to_vec()))
     }
 
     /// Runs the filter on these lines and returns its output.
-    pub fn pass(&self, lines: Vec<String>) -> Vec<String> {
+    pub fn apply(&self, lines: Vec<String>) -> Vec<String> {
         let split = |line: &str| line.split(' ').map(str::to_owned).collect::<Vec<_>>();
         let argv = match self {
-            Filter::Grep { words, any_case, without } => {
+            Filter::Grep { words, ignores_case, is_inverted } => {
                 let flags = format!(
                     "grep -F{}{}",
-                    if *any_case { "i" } else { "" },
-                    if *without { "v" } else { "" }
+                    if *ignores_case { "i" } else { "" },
+                    if *is_inverted { "v" } else { "" }
                 );
                 split(&flags)
                     .into_iter()
@@ -57,10 +57,10 @@ impl Filter {
             Filter::Program(argv) => argv.clone(),
         };
         let input = lines.into_iter().map(|line| line + "\n").collect();
-        let mut run = ScriptRun::new(Start { argv: argv.clone(), input, ..Start::default() });
+        let mut run = ScriptRun::new(StartCommand { argv: argv.clone(), input, ..StartCommand::default() });
         let text = match run.resume() {
             Pause::Ended(_) => run.take_printed().iter().map(Output::text).collect(),
-            Pause::Ask(_) | Pause::Spent => Note::not_simulated(&argv.join(" ")).plain_line(),
+            Pause::Syscall(_) | Pause::LimitExceeded => Note::not_simulated(&argv.join(" ")).plain_line(),
         };
         text.lines().map(str::to_owned).collect()
     }

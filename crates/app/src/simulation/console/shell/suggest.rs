@@ -15,8 +15,8 @@ use slotlab_common::primitives::quote::for_shell;
 use slotlab_common::primitives::{Slot, Time};
 use slotlab_engine::sim::client::UNKNOWN_HOST;
 use slotlab_engine::sim::history::{Operation, Outcome, Response};
-use slotlab_engine::sim::service::{Silence, SlotAnswer};
-use slotlab_engine::sim::{Action, ClientId, ContainerState, EntryKind, Place, Who};
+use slotlab_engine::sim::service::{NoReplyReason, SlotStatus};
+use slotlab_engine::sim::{Action, ClientId, ContainerState, EntryKind, Place, EntrySource};
 
 /// A suggestion for the empty prompt.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -24,11 +24,11 @@ pub enum Suggestion {
     /// A command line to run.
     Line(String),
     /// The prompt's node does not answer, and another node can be used instead.
-    GoOn {
+    Fallback {
         /// The node that does not answer.
         silent: ContainerIx,
         /// The reason why it does not answer.
-        why: Silence,
+        reason: NoReplyReason,
         /// The time at which it stopped answering.
         since: Time,
         /// The node to use instead.
@@ -39,14 +39,14 @@ pub enum Suggestion {
 }
 
 /// The first command that is suggested.
-const FIRST: &str = "set score 42";
+const FIRST_COMMAND: &str = "set score 42";
 /// The number of servers from which every master can have a replica.
 const MIN_SERVERS_FOR_REPLICAS: usize = 6;
 /// The minimum number of masters in a cluster.
 const MIN_MASTERS: usize = 3;
 
 /// The suggestion for the foreground program `front`.
-pub fn offer(run: &Run, front: Foreground, follow: bool) -> Option<Suggestion> {
+pub fn suggestion(run: &Run, front: Foreground, follow: bool) -> Option<Suggestion> {
     if let Some(create) = create(run).filter(|_| may_type(run, front)) {
         return Some(Suggestion::Line(create));
     }
@@ -57,18 +57,18 @@ pub fn offer(run: &Run, front: Foreground, follow: bool) -> Option<Suggestion> {
         Foreground::Cli(client) if may_type(run, front) => {
             let at = place_of(run, client);
             let on = connected_server(run, client).and_then(|node| suggest_fallback(run, at, node));
-            on.or_else(|| next(run).map(Suggestion::Line))
+            on.or_else(|| next_command(run).map(Suggestion::Line))
         }
         Foreground::Cli(client) => {
-            if is_asked(run, client) {
+            if awaits_confirmation(run, client) {
                 Some(Suggestion::Line("yes".to_owned()))
             } else {
-                suggest_fallback(run, place_of(run, client), availability::awaited(run, client)?)
+                suggest_fallback(run, place_of(run, client), availability::awaited_server(run, client)?)
             }
         }
-        Foreground::Fresh(node) => {
+        Foreground::NewCli(node) => {
             let at = command(run.world().spec(), node, false).0;
-            suggest_fallback(run, at, node).or_else(|| next(run).map(Suggestion::Line))
+            suggest_fallback(run, at, node).or_else(|| next_command(run).map(Suggestion::Line))
         }
         Foreground::Shell(at) => {
             let node = match at {
@@ -90,12 +90,12 @@ fn may_type(run: &Run, front: Foreground) -> bool {
 }
 
 /// Whether a program is waiting for the user to confirm with "yes".
-fn is_asked(run: &Run, client: ClientId) -> bool {
+fn awaits_confirmation(run: &Run, client: ClientId) -> bool {
     let log = run.log();
     let last = until(run.index().terminals(), log.len()).last().map(|&place| &log[place]);
     last.is_some_and(|entry| match &entry.kind {
         EntryKind::Output(output) => {
-            entry.source == Who::Client(client)
+            entry.source == EntrySource::Client(client)
                 && output.bytes.ends_with(b"(type 'yes' to accept): ")
         }
         _ => false,
@@ -111,8 +111,8 @@ pub(crate) fn default_server(run: &Run) -> Option<ContainerIx> {
 /// The `--cluster create` command for this lab's servers, if they form no cluster and nothing will create one.
 pub fn create(run: &Run) -> Option<String> {
     let world = run.world();
-    let made = |ix: &ContainerIx| world.node(*ix).is_some_and(|node| 0 < node.cluster().assigned());
-    let alone = run.shown_seats().parts().iter().all(|part| *part == FutureRole::Alone);
+    let made = |ix: &ContainerIx| world.node(*ix).is_some_and(|node| 0 < node.cluster().assigned_count());
+    let alone = run.shown_placement().roles().iter().all(|part| *part == FutureRole::Unassigned);
     if !alone || run.shown_servers().iter().any(made) || run.shown_servers().len() < MIN_MASTERS {
         return None;
     }
@@ -122,7 +122,7 @@ pub fn create(run: &Run) -> Option<String> {
         }
         None => false,
     });
-    let servers = address::for_a_cluster(world.spec()).join(" ");
+    let servers = address::cluster_addresses(world.spec()).join(" ");
     let replicas = if run.shown_servers().len() < MIN_SERVERS_FOR_REPLICAS { 0 } else { 1 };
     clustered.then(|| format!("redis-cli --cluster create {servers} --cluster-replicas {replicas}"))
 }
@@ -136,12 +136,12 @@ fn place_of(run: &Run, client: ClientId) -> Place {
 /// Suggests a fallback node, if `silent` does not answer a prompt in `at` but another node does.
 fn suggest_fallback(run: &Run, at: Place, silent: ContainerIx) -> Option<Suggestion> {
     let why = availability::silence_reason(run, at, silent)?;
-    let served = |ix: &&ContainerIx| run.world().answer_of(**ix) == SlotAnswer::Served;
+    let served = |ix: &&ContainerIx| run.world().slot_status(**ix) == SlotStatus::Served;
     let to = run.shown_servers().iter().find(served).copied().or_else(|| default_server(run))?;
-    let since = availability::since(run, at, silent, why);
-    let line = last_typed(run).filter(|(line, failed)| *failed && !leads_back(run, line, silent));
+    let since = availability::unavailable_since(run, at, silent, why);
+    let line = last_typed(run).filter(|(line, failed)| *failed && !redirects_back(run, line, silent));
     let line = line.map(|(line, _)| line.to_owned());
-    availability::silence_reason_for_new_cli(run, to).is_none().then_some(Suggestion::GoOn {
+    availability::silence_reason_for_new_cli(run, to).is_none().then_some(Suggestion::Fallback {
         silent,
         why,
         since,
@@ -158,8 +158,8 @@ pub(crate) fn exec_line_for_unreachable(
 ) -> Option<String> {
     let (world, spec) = (run.world(), run.world().spec());
     let outside = availability::silence_reason(run, command(spec, node, follow).0, node);
-    let shut = matches!(outside, Some(Silence::Cut | Silence::NoPort)) && !spec.is_plain();
-    let answers = !matches!(world.answer_beside(node), SlotAnswer::Silent(_));
+    let shut = matches!(outside, Some(NoReplyReason::Partitioned | NoReplyReason::Unroutable)) && !spec.is_host_only();
+    let answers = !matches!(world.local_slot_status(node), SlotStatus::Silent(_));
     let port = address::port(spec, node).filter(|_| shut && answers)?;
     let cluster = if follow { "-c " } else { "" };
     Some(format!("docker exec -it {} redis-cli {cluster}-p {port}", run.container_name(node)))
@@ -178,7 +178,7 @@ pub(crate) fn reconnect_line(run: &Run, follow: bool) -> Option<String> {
     let sent = first_command(run, &log[typed])?;
     let is_unknown =
         matches!(last_response(sent), Some(Response::ConnectionFailed(why)) if why == UNKNOWN_HOST);
-    let is_lost = is_unknown && !spec.is_plain();
+    let is_lost = is_unknown && !spec.is_host_only();
     if !is_lost && sent.error_code() != Some("NOAUTH") {
         return None;
     }
@@ -206,15 +206,15 @@ pub(crate) fn last_key_owner(run: &Run) -> Option<ContainerIx> {
     let mut words = last_typed(run)?.0.split_whitespace();
     let name = words.next()?.to_lowercase();
     let key = words.next().filter(|_| ["get", "set"].contains(&name.as_str()))?;
-    let owner = run.world().service().of(Slot::of(key.as_bytes())).owner;
-    owner.filter(|ix| run.world().answer_of(*ix) == SlotAnswer::Served)
+    let owner = run.world().availability().of(Slot::of(key.as_bytes())).owner;
+    owner.filter(|ix| run.world().slot_status(*ix) == SlotStatus::Served)
 }
 
 /// Whether the last line failed for a key that `silent` still owns, so that no other node can answer it yet.
 pub(crate) fn last_key_is_still_on(run: &Run, silent: ContainerIx) -> bool {
     let unanswered = last_typed(run).filter(|(_, failed)| *failed || was_connection_closed(run));
     let slot = unanswered.and_then(|(line, _)| slot_of(line));
-    slot.is_some_and(|slot| run.world().service().of(slot).owner == Some(silent))
+    slot.is_some_and(|slot| run.world().availability().of(slot).owner == Some(silent))
 }
 
 fn slot_of(line: &str) -> Option<Slot> {
@@ -222,11 +222,11 @@ fn slot_of(line: &str) -> Option<Slot> {
 }
 
 /// Whether any other node would redirect this line to `silent`, where it would wait again.
-fn leads_back(run: &Run, line: &str, silent: ContainerIx) -> bool {
+fn redirects_back(run: &Run, line: &str, silent: ContainerIx) -> bool {
     let Some(slot) = slot_of(line) else { return false };
-    let service = run.world().service();
+    let service = run.world().availability();
     let span = service.of(slot);
-    let waits = matches!(span.answer, SlotAnswer::Silent(Silence::Cut | Silence::Paused));
+    let waits = matches!(span.status, SlotStatus::Silent(NoReplyReason::Partitioned | NoReplyReason::Paused));
     span.owner == Some(silent) && waits && 0 < service.served()
 }
 
@@ -259,7 +259,7 @@ pub(crate) fn was_connection_closed(run: &Run) -> bool {
     let has_error =
         matches!(&shown.kind, EntryKind::Output(it) if it.stream == OutputStream::Stderr);
     // A subscriber has had its reply, and exits when it loses the connection.
-    let has_exited = matches!(typed.kind, EntryKind::Action(Action::Type { client, .. }) if run.index().ended(client, log.len()).is_some());
+    let has_exited = matches!(typed.kind, EntryKind::Action(Action::Type { client, .. }) if run.index().exit_code(client, log.len()).is_some());
     let is_closed = |sent: &Operation| {
         last_response(sent) == Some(&Response::NoReply)
             || has_exited && sent.outcome == Outcome::Acknowledged
@@ -271,15 +271,15 @@ pub(crate) fn was_connection_closed(run: &Run) -> bool {
 pub fn fix(run: &Run) -> Option<String> {
     let world = run.world();
     let entry = default_server(run)?;
-    let (_, service) = run.timeline().services().last()?;
-    let lost = service.count(|answer| answer == SlotAnswer::Unowned);
+    let (_, service) = run.timeline().availability().last()?;
+    let lost = service.count(|answer| answer == SlotStatus::Unowned);
     let never_ran = |ix| world.state(ix) == ContainerState::Created;
     let is_whole = lost == 0 && !service.owners().into_iter().any(never_ran);
     if is_whole || world.node(entry)?.cluster().size() < 2 {
         return None;
     }
     let place = world.spec().servers().position(|(ix, _)| ix == entry)?;
-    let address = address::for_a_cluster(world.spec()).into_iter().nth(place)?;
+    let address = address::cluster_addresses(world.spec()).into_iter().nth(place)?;
     let log = run.log();
     let last = until(run.index().typed(), log.len()).last().map(|&place| &log[place].kind);
     let action = match last {
@@ -296,11 +296,11 @@ pub fn fix(run: &Run) -> Option<String> {
 }
 
 /// The next command to try: a first SET, and then a GET of the key that was written.
-fn next(run: &Run) -> Option<String> {
+fn next_command(run: &Run) -> Option<String> {
     let log = run.log();
     let typed = until(run.index().typed(), log.len());
     if typed.is_empty() {
-        return Some(FIRST.to_owned());
+        return Some(FIRST_COMMAND.to_owned());
     }
     let mut lines = typed.iter().rev().filter_map(|&place| match &log[place].kind {
         EntryKind::Action(Action::Type { line, .. }) => Some((place, line.as_str())),
@@ -314,7 +314,7 @@ fn next(run: &Run) -> Option<String> {
     let mut words = line.split_whitespace();
     let (name, key) = (words.next()?.to_lowercase(), words.next()?);
     // Suggest reading a key again once something important has happened.
-    let since = run.index().at_least(crate::simulation::run::log_importance::Weight::Major);
+    let since = run.index().at_least(crate::simulation::run::log_importance::Importance::Major);
     let has_changed = until(since, log.len()).last().is_some_and(|&last| place < last);
     (name == "set" || (name == "get" && has_changed)).then(|| format!("get {key}"))
 }

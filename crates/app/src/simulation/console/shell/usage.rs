@@ -11,14 +11,14 @@ pub struct Usage {
     /// Its arguments, such as `[-it] CONTAINER COMMAND`.
     pub arguments: &'static str,
     /// The message id of its description. Rows without one are not listed in the help.
-    pub says: Option<&'static str>,
+    pub description: Option<&'static str>,
 }
 
-const fn row(name: &'static str, arguments: &'static str, says: &'static str) -> Usage {
-    Usage { name, arguments, says: Some(says) }
+const fn row(name: &'static str, arguments: &'static str, description: &'static str) -> Usage {
+    Usage { name, arguments, description: Some(description) }
 }
-const fn more(name: &'static str, arguments: &'static str) -> Usage {
-    Usage { name, arguments, says: None }
+const fn unlisted_row(name: &'static str, arguments: &'static str) -> Usage {
+    Usage { name, arguments, description: None }
 }
 
 /// All commands, in the order of the help.
@@ -27,26 +27,26 @@ pub const TABLE: &[Usage] = &[
     row("redis-cli --cluster create", "ADDRESS... [--cluster-replicas N]", "shell-does-create"),
     row("redis-cli --cluster check", "ADDRESS", "shell-does-check"),
     row("redis-cli --cluster reshard", "ADDRESS", "shell-does-reshard"),
-    more("redis-cli --cluster info", "ADDRESS"),
-    more("redis-cli --cluster fix", "ADDRESS"),
-    more("redis-cli --cluster rebalance", "ADDRESS [--cluster-use-empty-masters]"),
-    more("redis-cli --cluster add-node", "NEW-ADDRESS ADDRESS [--cluster-slave]"),
-    more("redis-cli --cluster del-node", "ADDRESS NODE-ID"),
-    more("redis-cli --cluster call", "ADDRESS COMMAND"),
-    more("redis-cli --cluster help", ""),
+    unlisted_row("redis-cli --cluster info", "ADDRESS"),
+    unlisted_row("redis-cli --cluster fix", "ADDRESS"),
+    unlisted_row("redis-cli --cluster rebalance", "ADDRESS [--cluster-use-empty-masters]"),
+    unlisted_row("redis-cli --cluster add-node", "NEW-ADDRESS ADDRESS [--cluster-slave]"),
+    unlisted_row("redis-cli --cluster del-node", "ADDRESS NODE-ID"),
+    unlisted_row("redis-cli --cluster call", "ADDRESS COMMAND"),
+    unlisted_row("redis-cli --cluster help", ""),
     row("docker ps", "[-a]", "shell-does-ps"),
     row("docker exec", "[-it] CONTAINER COMMAND", "shell-does-exec"),
     row("docker kill", "CONTAINER...", "shell-does-kill"),
-    more("docker stop", "CONTAINER..."),
-    more("docker start", "CONTAINER..."),
-    more("docker restart", "CONTAINER..."),
+    unlisted_row("docker stop", "CONTAINER..."),
+    unlisted_row("docker start", "CONTAINER..."),
+    unlisted_row("docker restart", "CONTAINER..."),
     row("docker pause", "CONTAINER...", "shell-does-pause"),
-    more("docker unpause", "CONTAINER..."),
-    more("docker logs", "[-f] [--tail N] CONTAINER"),
+    unlisted_row("docker unpause", "CONTAINER..."),
+    unlisted_row("docker logs", "[-f] [--tail N] CONTAINER"),
     row("docker inspect", "[-f FORMAT] CONTAINER...", "shell-does-inspect"),
     row("docker run", "[-d] [--name NAME] [--network NETWORK] IMAGE [COMMAND]", "shell-does-run"),
-    more("docker rm", "[-f] CONTAINER..."),
-    more("docker port", "CONTAINER"),
+    unlisted_row("docker rm", "[-f] CONTAINER..."),
+    unlisted_row("docker port", "CONTAINER"),
     row(
         "docker network",
         "ls | create | inspect | rm | connect | disconnect",
@@ -56,17 +56,17 @@ pub const TABLE: &[Usage] = &[
     row("docker compose stop", "[SERVICE...]", "shell-does-stop"),
     row("docker compose up", "-d [SERVICE...]", "shell-does-up"),
     row("docker compose down", "[-v]", "shell-does-down"),
-    more("docker compose start", "[SERVICE...]"),
-    more("docker compose restart", "[SERVICE...]"),
-    more("docker compose kill", "[SERVICE...]"),
-    more("docker compose pause", "[SERVICE...]"),
-    more("docker compose unpause", "[SERVICE...]"),
+    unlisted_row("docker compose start", "[SERVICE...]"),
+    unlisted_row("docker compose restart", "[SERVICE...]"),
+    unlisted_row("docker compose kill", "[SERVICE...]"),
+    unlisted_row("docker compose pause", "[SERVICE...]"),
+    unlisted_row("docker compose unpause", "[SERVICE...]"),
     row("docker compose logs", "[-f] [--tail N] [SERVICE...]", "shell-does-logs"),
-    more("docker compose exec", "SERVICE COMMAND"),
-    more("docker compose run", "[--rm] SERVICE [COMMAND]"),
+    unlisted_row("docker compose exec", "SERVICE COMMAND"),
+    unlisted_row("docker compose run", "[--rm] SERVICE [COMMAND]"),
     row("exit", "", "shell-does-exit"),
-    more("clear", ""),
-    more("help", ""),
+    unlisted_row("clear", ""),
+    unlisted_row("help", ""),
 ];
 
 /// The arguments that are still to be typed after `line`, shown in grey behind it. `redis` is true at a `redis-cli`
@@ -87,8 +87,8 @@ pub fn hint(line: &str, redis: bool) -> Option<String> {
 /// A sentence that describes the command in `line`; empty until its name has been typed.
 pub fn describe(lang: Lang, line: &str, redis: bool) -> String {
     if !redis {
-        let says = find_usage(line).and_then(|own| own.says);
-        return says.map(|says| i18n::word(lang, says)).unwrap_or_default();
+        let description = find_usage(line).and_then(|own| own.description);
+        return description.map(|description| i18n::word(lang, description)).unwrap_or_default();
     }
     // `cluster` alone is no command yet, but has a sentence of its own.
     let name = help::command(line).map(|it| it.name).or(line.split_whitespace().next());

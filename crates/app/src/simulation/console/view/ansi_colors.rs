@@ -7,11 +7,11 @@
 pub use slotlab_ui_protocol::view::console::{StyledSpan, TextStyle};
 
 /// Appends text to a line, extending the last span if it has the same colour.
-pub(super) fn push(spans: &mut Vec<StyledSpan>, text: &str, ink: TextStyle) {
+pub(super) fn push(spans: &mut Vec<StyledSpan>, text: &str, style: TextStyle) {
     match spans.last_mut() {
         _ if text.is_empty() => {}
-        Some(last) if last.ink == ink => last.text.push_str(text),
-        _ => spans.push(StyledSpan { text: text.to_owned(), ink }),
+        Some(last) if last.style == style => last.text.push_str(text),
+        _ => spans.push(StyledSpan { text: text.to_owned(), style }),
     }
 }
 
@@ -29,14 +29,14 @@ impl AnsiParser {
             let end = piece.find(|c: char| c.is_ascii_alphabetic());
             let (order, rest) = piece.split_at(end.map_or(piece.len(), |end| end + 1));
             if let Some(codes) = order.strip_prefix('[').and_then(|order| order.strip_suffix('m')) {
-                codes.split(';').for_each(|code| self.take(code));
+                codes.split(';').for_each(|code| self.apply_code(code));
             }
             push(&mut spans, &printable(rest), self.0);
         }
         spans
     }
 
-    fn take(&mut self, code: &str) {
+    fn apply_code(&mut self, code: &str) {
         self.0 = match (code, self.0) {
             ("" | "0", _) => TextStyle::Plain,
             ("31", _) => TextStyle::Red,
@@ -49,7 +49,7 @@ impl AnsiParser {
 }
 
 /// Strips the colour sequences from terminal output.
-pub(crate) fn plain(text: &str) -> String {
+pub(crate) fn strip_ansi(text: &str) -> String {
     AnsiParser::default().read(text).into_iter().map(|span| span.text).collect()
 }
 
@@ -59,13 +59,13 @@ fn printable(text: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{AnsiParser, TextStyle, plain};
+    use super::{AnsiParser, TextStyle, strip_ansi};
 
     #[test]
     fn a_colour_lasts_across_outputs_until_it_is_reset() {
         let mut parser = AnsiParser::default();
         let mut read = |text: &str| -> Vec<(String, TextStyle)> {
-            parser.read(text).into_iter().map(|span| (span.text, span.ink)).collect()
+            parser.read(text).into_iter().map(|span| (span.text, span.style)).collect()
         };
         assert_eq!(
             read("a\u{1b}[33;1mb"),
@@ -80,7 +80,7 @@ mod tests {
 
     #[test]
     fn other_and_incomplete_escape_sequences_print_nothing() {
-        assert_eq!(plain("a\u{1b}[2Jb\u{1b}[999mc\r\n"), "abc\n");
-        assert_eq!(plain("a\u{1b}["), "a");
+        assert_eq!(strip_ansi("a\u{1b}[2Jb\u{1b}[999mc\r\n"), "abc\n");
+        assert_eq!(strip_ansi("a\u{1b}["), "a");
     }
 }

@@ -3,7 +3,7 @@
 //! It looks like a terminal in which the second command was typed as soon as the first had ended. [`ComposeUp`] and the
 //! log index determine what has happened; the text comes from [`print`] and from the servers' own logs.
 
-use super::ansi_colors::plain;
+use super::ansi_colors::strip_ansi;
 use super::{ConsoleLine, MAX_LINES, line};
 use crate::Session;
 use crate::simulation::run::Run;
@@ -21,54 +21,54 @@ const SHELL: &str = "$ ";
 pub(super) fn lines(session: &Session, run: &Run) -> Vec<ConsoleLine> {
     let (spec, now) = (run.world().spec(), run.world().now());
     let log = run.log();
-    if session.guest.is_some() && spec.is_plain() {
+    if session.sharing.shared_run.is_some() && spec.is_host_only() {
         // Servers of `slotlab serve --nodes`, on one machine's loopback: there is no Docker.
-        let printed = run.index().printed().iter().filter(|line| line.place < log.len());
+        let printed = run.index().printed().iter().filter(|line| line.position < log.len());
         let width = longest_name(spec);
-        return printed.map(|own| shown(run, own, width, log[own.place].at)).collect();
+        return printed.map(|own| docker_line(run, own, width, log[own.position].at)).collect();
     }
     // Use the initial spec, because a server that was added later was not started by this command.
-    let first = run.built();
+    let first = run.initial_spec();
     let mut up = ComposeUp::new(first);
     for &place in until(run.index().up_steps(), log.len()) {
         up.handle_entry(first, &log[place]);
     }
-    let mut lines = typed(run, run.start(), "docker compose up -d");
+    let mut lines = command_lines(run, run.start(), "docker compose up -d");
     lines.extend(run.warnings().iter().map(|text| line(run, run.start(), text, "out")));
-    lines.extend(table(run, &up, columns(session.page.stage.0)));
-    let Some(over) = up.over().filter(|&over| over <= now) else { return lines };
+    lines.extend(table(run, &up, columns(session.page.stage_size.0)));
+    let Some(over) = up.ended_at().filter(|&over| over <= now) else { return lines };
     lines.extend(up.error().map(|why| line(run, over, why, "bad")));
-    let of = session.page.logs_of.and_then(|ix| Some((ix, spec.container(ix)?)));
+    let of = session.page.log_container.and_then(|ix| Some((ix, spec.container(ix)?)));
     let service = of.map_or(String::new(), |(_, own)| format!(" {}", own.service));
-    lines.extend(typed(run, over, &format!("docker compose logs -f{service}")));
+    lines.extend(command_lines(run, over, &format!("docker compose logs -f{service}")));
     let printed = run.index().printed();
-    let printed = &printed[..printed.partition_point(|line| line.place < log.len())];
-    let theirs = printed.iter().rev().filter(|line| of.is_none_or(|(ix, _)| line.of == ix));
+    let printed = &printed[..printed.partition_point(|line| line.position < log.len())];
+    let theirs = printed.iter().rev().filter(|line| of.is_none_or(|(ix, _)| line.container == ix));
     let last: Vec<&DockerLine> = theirs.take(MAX_LINES).collect();
     let width = longest_name(spec);
     // Lines that were logged before `logs -f` started appear when it starts.
-    let at = |printed: &DockerLine| log[printed.place].at.max(over);
-    lines.extend(last.into_iter().rev().map(|own| shown(run, own, width, at(own))));
+    let at = |printed: &DockerLine| log[printed.position].at.max(over);
+    lines.extend(last.into_iter().rev().map(|own| docker_line(run, own, width, at(own))));
     lines
 }
 
 /// The services by which the logs can be filtered; none without Docker.
 pub(super) fn services(session: &Session, run: &Run) -> Vec<(ContainerIx, String, bool)> {
     let spec = run.world().spec();
-    if spec.is_plain() {
+    if spec.is_host_only() {
         return Vec::new();
     }
-    let of = |ix| session.page.logs_of == Some(ix);
+    let of = |ix| session.page.log_container == Some(ix);
     let all = run.world().container_ixs();
     all.filter_map(|ix| Some((ix, spec.container(ix)?.service.clone(), of(ix)))).collect()
 }
 
-fn typed(run: &Run, at: Time, command: &str) -> Vec<ConsoleLine> {
+fn command_lines(run: &Run, at: Time, command: &str) -> Vec<ConsoleLine> {
     vec![ConsoleLine { prompt: SHELL.into(), ..line(run, at, command, "cmd") }]
 }
 
 fn table(run: &Run, up: &ComposeUp, columns: usize) -> Vec<ConsoleLine> {
-    let rows = up.rows(run.built(), run.world().now());
+    let rows = up.rows(run.initial_spec(), run.world().now());
     let failed = rows.iter().map(|row| row.progress == RowProgress::Failed);
     let failed: Vec<bool> = std::iter::once(false).chain(failed).collect();
     let text = print::up(&rows, columns).into_iter().zip(failed);
@@ -76,11 +76,11 @@ fn table(run: &Run, up: &ComposeUp, columns: usize) -> Vec<ConsoleLine> {
         .collect()
 }
 
-fn shown(run: &Run, printed: &DockerLine, width: usize, at: Time) -> ConsoleLine {
-    let name = run.container_name(printed.of);
-    match &printed.says {
+fn docker_line(run: &Run, printed: &DockerLine, width: usize, at: Time) -> ConsoleLine {
+    let name = run.container_name(printed.container);
+    match &printed.output {
         DockerOutput::Line(text) => {
-            let (text, prompt) = (plain(text), print::log_line(name, width, ""));
+            let (text, prompt) = (strip_ansi(text), print::log_line(name, width, ""));
             ConsoleLine { prompt, ..line(run, at, text, "out") }
         }
         DockerOutput::Exited(code) => line(run, at, print::exited(name, *code), "out"),

@@ -21,8 +21,8 @@ pub(super) fn lines(
 ) -> Vec<ConsoleLine> {
     let at = run.log()[place].at;
     let done = |step: &LifecycleStep| done_at(run, place, step);
-    let refused = plan.refused.lines().map(|text| line(run, at, text, "bad"));
-    match plan.by {
+    let refused = plan.errors.lines().map(|text| line(run, at, text, "bad"));
+    match plan.tool {
         // Docker names each container when it is done with it.
         DockerTool::Docker => {
             let done = plan.steps.iter().filter_map(|step| Some((done(step)?, step.ix)));
@@ -34,17 +34,17 @@ pub(super) fn lines(
             let now = run.world().now();
             let container = |step: &LifecycleStep| {
                 let what = format!("Container {}", run.container_name(step.ix));
-                row(what, [step.doing, step.done], at, done(step), now)
+                row(what, [step.active_status, step.done_status], at, done(step), now)
             };
             let ends = plan.steps.iter().map(&done);
             let all: Option<Vec<Time>> = ends.collect();
-            let mut rows: Vec<UpRow> = network(&plan.made, ["Creating", "Created"], at, now);
+            let mut rows: Vec<UpRow> = network(&plan.created_networks, ["Creating", "Created"], at, now);
             rows.extend(plan.steps.iter().map(container));
             // A network can only be removed once no container is left in it.
             if let Some(last) = all.and_then(|all| all.into_iter().max()) {
                 rows.extend(network(&plan.removed, ["Removing", "Removed"], last, now));
             }
-            let table = print::progress(plan.title, &rows, columns(page.stage.0));
+            let table = print::progress(plan.title, &rows, columns(page.stage_size.0));
             refused.chain(table.into_iter().map(|text| line(run, at, text, "out"))).collect()
         }
     }
@@ -65,5 +65,5 @@ fn row(what: String, [doing, done]: [&str; 2], from: Time, end: Option<Time>, no
         None => (doing, RowProgress::Working),
     };
     let ms = end.unwrap_or(now).micros_since(from) / 1000;
-    UpRow { what, status: status.to_owned(), progress, ms }
+    UpRow { resource: what, status: status.to_owned(), progress, elapsed_ms: ms }
 }

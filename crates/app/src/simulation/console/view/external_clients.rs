@@ -1,16 +1,16 @@
 //! Decodes the requests that clients outside the simulation sent, and formats them as typed commands.
 
 use slotlab_common::primitives::quote::quoted;
-use slotlab_common::primitives::request::{Limits, Requests};
+use slotlab_common::primitives::request::{Limits, RequestParser};
 use slotlab_engine::sim::ClientId;
 use std::collections::BTreeMap;
 
 /// The request parser of each external client, which buffers an incomplete command.
 #[derive(Default)]
-pub(super) struct OutsideRequests(BTreeMap<ClientId, Requests>);
+pub(super) struct OutsideRequests(BTreeMap<ClientId, RequestParser>);
 
 /// The length in bytes at which a command is truncated.
-const LONGEST: usize = 240;
+const MAX_COMMAND_BYTES: usize = 240;
 
 impl OutsideRequests {
     /// Feeds bytes from a client to its parser, and returns the commands that they complete.
@@ -43,8 +43,8 @@ fn typed(words: &[bytes::Bytes]) -> String {
         } else {
             quoted(word, &mut line)
         }
-        if LONGEST < line.len() {
-            line.truncate(LONGEST);
+        if MAX_COMMAND_BYTES < line.len() {
+            line.truncate(MAX_COMMAND_BYTES);
             line.extend("…".bytes());
             break;
         }

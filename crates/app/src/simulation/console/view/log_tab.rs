@@ -1,10 +1,10 @@
 //! The console's Log tab: one plain sentence for each important event in the run.
 
-use super::{ConsoleLine, first_of_last, line};
+use super::{ConsoleLine, tail_start, line};
 use crate::simulation::application::view::outcomes;
 use crate::simulation::narration::view::log_sentence;
 use crate::simulation::run::Run;
-use crate::simulation::run::log_importance::Weight;
+use crate::simulation::run::log_importance::Importance;
 use crate::simulation::run::log_index::until;
 use slotlab_common::i18n::Lang;
 use slotlab_common::primitives::order::Arrange;
@@ -15,15 +15,15 @@ const MAX_SENTENCES: usize = 500;
 /// The tab's last lines.
 pub(super) fn lines(lang: Lang, run: &Run) -> Vec<ConsoleLine> {
     let log = run.log();
-    let places = until(run.index().at_least(Weight::Plain), log.len());
+    let places = until(run.index().at_least(Importance::Minor), log.len());
     let said = |&place: &usize| {
         let entry = &log[place];
         Some(line(run, entry.at, log_sentence::of(lang, run, entry)?, "say"))
     };
     let mut lines: Vec<ConsoleLine> =
-        places[first_of_last(places.len(), MAX_SENTENCES)..].iter().filter_map(said).collect();
+        places[tail_start(places.len(), MAX_SENTENCES)..].iter().filter_map(said).collect();
     let calls = outcomes::log_lines(lang, run, MAX_SENTENCES);
     lines.extend(calls.into_iter().map(|(at, text)| line(run, at, text, "say")));
     lines.arrange_by(|line| line.at);
-    lines.split_off(first_of_last(lines.len(), MAX_SENTENCES))
+    lines.split_off(tail_start(lines.len(), MAX_SENTENCES))
 }

@@ -17,7 +17,7 @@ pub mod transcript;
 
 pub use slotlab_ui_protocol::view::console::{Console, ConsoleLine};
 
-pub(crate) use ansi_colors::plain;
+pub(crate) use ansi_colors::strip_ansi;
 pub use ansi_colors::{StyledSpan, TextStyle};
 pub(crate) use prompt_row::bytes_note;
 pub use prompt_row::{PromptSuggestion, PromptView};
@@ -38,7 +38,7 @@ const MAX_LINES: usize = 2000;
 const STEP: usize = 500;
 
 /// The index from which at most the last `most` of `all` items are kept, rounded up to a multiple of `STEP`.
-fn first_of_last(all: usize, most: usize) -> usize {
+fn tail_start(all: usize, most: usize) -> usize {
     all.saturating_sub(most).next_multiple_of(STEP).min(all)
 }
 
@@ -50,7 +50,7 @@ pub fn draw(session: &Session) -> Console {
         ConsoleTab::Log => log_tab::lines(session.page.lang, run),
         ConsoleTab::Compose => compose_tab::lines(session, run),
     });
-    let asked = session.asked();
+    let asked = session.console_target();
     let choice = |(place, &ix): (usize, &ContainerIx)| {
         (ix, run.map(|run| run.shown_name(place).to_owned()).unwrap_or_default(), asked == Some(ix))
     };
@@ -58,38 +58,38 @@ pub fn draw(session: &Session) -> Console {
     let page = &session.page;
     Console {
         open: page.open.console,
-        height: page.shown_console(),
-        most: page.max_console_height(),
+        height: page.shown_console_height(),
+        max_height: page.max_console_height(),
         tab: session.page.console,
-        lines: last(lines.unwrap_or_default()),
-        entry: prompt_row::draw(session),
-        ways_in: run.map(|run| ways_in(session, run)).unwrap_or_default(),
+        lines: tail(lines.unwrap_or_default()),
+        prompt: prompt_row::draw(session),
+        access_commands: run.map(|run| exec_lines(session, run)).unwrap_or_default(),
         choices: servers.iter().enumerate().map(choice).collect(),
         services: run.map(|run| compose_tab::services(session, run)).unwrap_or_default(),
-        follow: session.follow,
+        follows_redirects: session.console.follows_redirects,
     }
 }
 
-fn ways_in(session: &Session, run: &Run) -> Vec<String> {
+fn exec_lines(session: &Session, run: &Run) -> Vec<String> {
     run.shown_servers()
         .iter()
-        .filter_map(|&ix| exec_line_for_unreachable(run, ix, session.follow))
+        .filter_map(|&ix| exec_line_for_unreachable(run, ix, session.console.follows_redirects))
         .collect()
 }
 
 /// The output of the last typed line; `None` until its prompt is back.
-pub fn printed(session: &Session) -> Option<Vec<String>> {
-    (!prompt_row::draw(session).busy).then(|| so_far(session))
+pub fn finished_output(session: &Session) -> Option<Vec<String>> {
+    (!prompt_row::draw(session).busy).then(|| partial_output(session))
 }
 
 /// The output of the last typed line up to now.
-pub fn so_far(session: &Session) -> Vec<String> {
+pub fn partial_output(session: &Session) -> Vec<String> {
     let lines = session.run.iter().flat_map(|run| output(terminal_tab::last(session, run)));
     lines.map(|line| line.text()).collect()
 }
 
 /// The output of the last typed line without a length limit, and without the output of `programs`.
-pub(crate) fn so_far_without(session: &Session, programs: &[ClientId]) -> Vec<ConsoleLine> {
+pub(crate) fn partial_output_without(session: &Session, programs: &[ClientId]) -> Vec<ConsoleLine> {
     let Some(run) = &session.run else { return Vec::new() };
     output(terminal_tab::last_without(session, run, programs, usize::MAX))
 }
@@ -102,13 +102,13 @@ fn output(screen: terminal_tab::Screen) -> Vec<ConsoleLine> {
 /// A console line without a prompt.
 fn line(run: &Run, at: Time, text: impl Into<String>, class: &'static str) -> ConsoleLine {
     let time = seconds(run.zero(), at);
-    let spans = vec![StyledSpan { text: text.into(), ink: TextStyle::Plain }];
+    let spans = vec![StyledSpan { text: text.into(), style: TextStyle::Plain }];
     ConsoleLine { time, prompt: String::new(), spans, class, at }
 }
 
 /// Keeps the last lines, and clears each timestamp that repeats the one above.
-fn last(mut lines: Vec<ConsoleLine>) -> Vec<ConsoleLine> {
-    lines.drain(..first_of_last(lines.len(), MAX_LINES));
+fn tail(mut lines: Vec<ConsoleLine>) -> Vec<ConsoleLine> {
+    lines.drain(..tail_start(lines.len(), MAX_LINES));
     for n in (1..lines.len()).rev() {
         if lines[n].time == lines[n - 1].time {
             lines[n].time.clear();

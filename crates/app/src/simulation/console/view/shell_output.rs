@@ -1,7 +1,7 @@
 //! Formats the output that the console's shell produces itself: container logs, the help, and hints for unknown
 //! commands.
 
-use super::ansi_colors::plain;
+use super::ansi_colors::strip_ansi;
 use super::{ConsoleLine, MAX_LINES, line};
 use crate::simulation::console::shell::command::{DockerTool, Logs, Unknown};
 use crate::simulation::console::shell::pipe_filters::Filter;
@@ -21,10 +21,10 @@ pub(super) fn logs(run: &Run, place: usize, logs: &Logs, filters: &[Filter]) -> 
     let next = typed.iter().find(|&&other| place < other).copied();
     let end = if logs.follow { next.unwrap_or(log.len()) } else { place };
     let printed = run.index().printed();
-    let containers = &logs.of;
+    let containers = &logs.containers;
     let between = |from: usize, to: usize| {
-        let [from, to] = [from, to].map(|at| printed.partition_point(|output| output.place < at));
-        printed[from..to].iter().filter(|output| containers.contains(&output.of))
+        let [from, to] = [from, to].map(|at| printed.partition_point(|output| output.position < at));
+        printed[from..to].iter().filter(|output| containers.contains(&output.container))
     };
     let limit = logs.tail.unwrap_or(MAX_LINES);
     let mut before: Vec<_> = between(0, place).rev().take(limit).collect();
@@ -32,15 +32,15 @@ pub(super) fn logs(run: &Run, place: usize, logs: &Logs, filters: &[Filter]) -> 
     let after = between(place, end.max(place));
     let width = containers.iter().map(|&ix| run.container_name(ix).len()).max().unwrap_or(0);
     let shown = before.into_iter().chain(after).filter_map(|output| {
-        let (container, DockerOutput::Line(text)) = (output.of, &output.says) else { return None };
-        let name = match logs.by {
+        let (container, DockerOutput::Line(text)) = (output.container, &output.output) else { return None };
+        let name = match logs.tool {
             DockerTool::Compose => print::log_line(run.container_name(container), width, ""),
             DockerTool::Docker => String::new(),
         };
-        Some(name + &plain(text))
+        Some(name + &strip_ansi(text))
     });
     let at = log[place].at;
-    let shown = filters.iter().fold(shown.collect(), |lines, filter| filter.pass(lines));
+    let shown = filters.iter().fold(shown.collect(), |lines, filter| filter.apply(lines));
     shown.into_iter().map(|text| line(run, at, text, "out")).collect()
 }
 
@@ -74,7 +74,7 @@ pub(super) fn translated_lines(lang: Lang, run: &Run, reply: &ShellReply) -> Vec
 fn help(lang: Lang) -> Vec<String> {
     let rows = TABLE.iter().filter_map(|command| {
         let usage = format!("{} {}", command.name, command.arguments);
-        Some((usage.trim_end().to_owned(), word(lang, command.says?)))
+        Some((usage.trim_end().to_owned(), word(lang, command.description?)))
     });
     let rows: Vec<(String, String)> = rows.collect();
     let width = rows.iter().map(|(usage, _)| usage.len()).max().unwrap_or(0);

@@ -3,10 +3,10 @@
 use super::ansi_colors::{AnsiParser, TextStyle, push};
 use super::external_clients::OutsideRequests;
 use super::{
-    ConsoleLine, MAX_LINES, container_names, container_progress, first_of_last, line, shell_output,
+    ConsoleLine, MAX_LINES, container_names, container_progress, tail_start, line, shell_output,
 };
 use crate::Session;
-use crate::simulation::console::remarks::{Remark, Remarks};
+use crate::simulation::console::remarks::{Tip, Tips};
 use crate::simulation::console::shell::ShellReply;
 use crate::simulation::console::shell::pipe_filters::Filter;
 use crate::simulation::explanation::view::surprise;
@@ -19,9 +19,9 @@ use slotlab_client_tools::cli::OutputPart;
 use slotlab_client_tools::cli::args::ReplyFormat;
 use slotlab_client_tools::cli::format::{as_received, format};
 use slotlab_ui_protocol::page::Page;
-use slotlab_ui_protocol::view::remark::REMARK_CLASS;
-use slotlab_engine::sim::{Action, ClientId, Entry, EntryId, EntryKind, Who};
-use slotlab_engine::timeline::Answered;
+use slotlab_ui_protocol::view::remark::TIP_CLASS;
+use slotlab_engine::sim::{Action, ClientId, Entry, EntryId, EntryKind, EntrySource};
+use slotlab_engine::timeline::RecordedReply;
 
 /// The maximum number of log entries that are read. One line may take many, such as the dots of a reshard.
 const MAX_ENTRIES: usize = 3 * MAX_LINES;
@@ -29,27 +29,27 @@ const MAX_ENTRIES: usize = 3 * MAX_LINES;
 /// The tab's last lines.
 pub(super) fn lines(session: &Session, run: &Run) -> Vec<ConsoleLine> {
     let places = on_screen(session, run);
-    let places = &places[first_of_last(places.len(), MAX_ENTRIES)..];
-    let mut lines = read(&session.page, run, places, Some(&session.remarks)).lines;
-    lines.extend(remark(session, run).filter(|_| !lines.is_empty()));
-    lines.extend(pressed(session, run).into_iter().flat_map(|it| it.lines));
+    let places = &places[tail_start(places.len(), MAX_ENTRIES)..];
+    let mut lines = build_screen(&session.page, run, places, Some(&session.console.tips)).lines;
+    lines.extend(tip(session, run).filter(|_| !lines.is_empty()));
+    lines.extend(sent_request_lines(session, run).into_iter().flat_map(|it| it.lines));
     lines
 }
 
 /// The sentence below the reply to the last typed line, unless the screen was cleared after it.
-pub(super) fn remark(session: &Session, run: &Run) -> Option<ConsoleLine> {
+pub(super) fn tip(session: &Session, run: &Run) -> Option<ConsoleLine> {
     let now = run.world().now();
-    let (typed, _) = command_before(run, now).filter(|it| session.wiped < Some(it.0.id))?;
-    let remark = session.remarks.on(typed).filter(|it| it.at <= now)?;
-    Some(remark_line(&session.page, run, remark))
+    let (typed, _) = command_before(run, now).filter(|it| session.console.cleared_until < Some(it.0.id))?;
+    let remark = session.console.tips.for_entry(typed).filter(|it| it.at <= now)?;
+    Some(tip_line(&session.page, run, remark))
 }
 
-fn remark_line(page: &Page, run: &Run, remark: &Remark) -> ConsoleLine {
-    line(run, remark.at, surprise::remark(page.lang, run, &remark.surprise), REMARK_CLASS)
+fn tip_line(page: &Page, run: &Run, remark: &Tip) -> ConsoleLine {
+    line(run, remark.at, surprise::tip(page.lang, run, &remark.surprise), TIP_CLASS)
 }
 
 /// The request on the ring and its reply, if a lesson's `send` line has sent it. The reply is here before the drawing has ended.
-pub(super) fn pressed(session: &Session, run: &Run) -> Option<Screen> {
+pub(super) fn sent_request_lines(session: &Session, run: &Run) -> Option<Screen> {
     let request = session
         .navigation
         .requests
@@ -57,7 +57,7 @@ pub(super) fn pressed(session: &Session, run: &Run) -> Option<Screen> {
         .filter(|it| is_typed(it) && !run.is_terminal(it.client))?;
     // That line starts a cluster client. A typed line prints for itself, and a slot's move only asks one node.
     let is_button = |it: &Action| matches!(it, Action::RunJob { argv, .. } if argv.first().is_some_and(|it| it == "-c"));
-    let cause = run.timeline().actions_played().iter().rfind(|it| it.0 <= request.started_at)?;
+    let cause = run.timeline().applied_actions().iter().rfind(|it| it.0 <= request.started_at)?;
     if run.busy().is_some() || !is_button(&cause.1) {
         return None;
     }
@@ -96,23 +96,23 @@ pub(super) fn last_without(
     let first = places.partition_point(|&place| place < typed);
     let first = first.max(places.len().saturating_sub(max_entries));
     let mut places = places[first..].to_vec();
-    places.retain(|&place| programs.iter().all(|&it| run.log()[place].source != Who::Client(it)));
-    read(&session.page, run, &places, None)
+    places.retain(|&place| programs.iter().all(|&it| run.log()[place].source != EntrySource::Client(it)));
+    build_screen(&session.page, run, &places, None)
 }
 
 /// The log indexes of the terminal's entries since the screen was last cleared.
 fn on_screen<'a>(session: &Session, run: &'a Run) -> &'a [usize] {
     let log = run.log();
     let places = until(run.index().terminals(), log.len());
-    let wiped = session.wiped.unwrap_or(EntryId(0));
+    let wiped = session.console.cleared_until.unwrap_or(EntryId(0));
     &places[places.partition_point(|&place| log[place].id <= wiped)..]
 }
 
-fn read(page: &Page, run: &Run, places: &[usize], remarks: Option<&Remarks>) -> Screen {
+fn build_screen(page: &Page, run: &Run, places: &[usize], remarks: Option<&Tips>) -> Screen {
     let log = run.log();
     let mut screen = Screen::default();
     let since = places.first().map(|&place| log[place].id);
-    let answers = run.timeline().answers();
+    let answers = run.timeline().external_replies();
     let mut answers = answers.iter().skip_while(|answer| Some(answer.after) < since).peekable();
     let mut due = None;
     for &place in places {
@@ -120,10 +120,10 @@ fn read(page: &Page, run: &Run, places: &[usize], remarks: Option<&Remarks>) -> 
             screen.show_answer(run, answer);
         }
         if typed_line(&log[place]).is_some() {
-            let own = remarks.and_then(|it| it.on(&log[place]));
-            if let Some(previous) = std::mem::replace(&mut due, own).filter(|_| !screen.open) {
+            let own = remarks.and_then(|it| it.for_entry(&log[place]));
+            if let Some(previous) = std::mem::replace(&mut due, own).filter(|_| !screen.is_line_open) {
                 screen.end_pipe();
-                screen.lines.push(remark_line(page, run, previous));
+                screen.lines.push(tip_line(page, run, previous));
             }
         }
         screen.show(page, run, place);
@@ -138,16 +138,16 @@ fn read(page: &Page, run: &Run, places: &[usize], remarks: Option<&Remarks>) -> 
 pub(super) struct Screen {
     pub(super) lines: Vec<ConsoleLine>,
     /// Whether the last line is unterminated, such as a question or continuing output.
-    pub(super) open: bool,
+    pub(super) is_line_open: bool,
     /// The colour that was set last. It applies until it is reset, even lines later.
     parser: AnsiParser,
     outside: OutsideRequests,
     /// The interactive client whose line or reply was shown last.
-    front: Option<ClientId>,
+    foreground: Option<ClientId>,
     /// The index of the first line that is piped, and the filters that apply from there on.
     pub(super) pipe: Option<(usize, Vec<Filter>)>,
     /// Whether `clear` is ignored, as in a transcript.
-    pub(super) keeps: bool,
+    pub(super) ignores_clear: bool,
 }
 
 impl Screen {
@@ -156,8 +156,8 @@ impl Screen {
         match &entry.kind {
             EntryKind::Action(Action::Type { line: typed, client }) => {
                 self.end_pipe();
-                self.front = Some(*client);
-                let asked = self.lines.pop_if(|_| self.open).map(|question| question.text());
+                self.foreground = Some(*client);
+                let asked = self.lines.pop_if(|_| self.is_line_open).map(|question| question.text());
                 let prompt = asked.unwrap_or_else(|| run.prompt(entry).to_owned());
                 self.typed(run, entry, prompt, typed);
             }
@@ -170,13 +170,13 @@ impl Screen {
                 self.typed(run, entry, "$ ".to_owned(), &format!("redis-cli {}", argv.join(" ")));
             }
             EntryKind::Output(output) => {
-                self.name_question(run, place);
+                self.repeat_command(run, place);
                 for part in output.parts() {
                     match part {
                         OutputPart::Text(text) => self.show_text(run, entry, &text),
                         OutputPart::Note(note) => {
                             self.lines.push(line(run, entry.at, note.localize(page.lang), "say"));
-                            self.open = false;
+                            self.is_line_open = false;
                         }
                     }
                 }
@@ -189,9 +189,9 @@ impl Screen {
             }
             EntryKind::Action(_)
             | EntryKind::KeysAdded { .. }
-            | EntryKind::Fact(_)
+            | EntryKind::Server(_)
             | EntryKind::Logged(_)
-            | EntryKind::Life(_)
+            | EntryKind::Container(_)
             | EntryKind::Reply(_)
             | EntryKind::NoReply(_)
             | EntryKind::Ended(_)
@@ -202,20 +202,20 @@ impl Screen {
 
     fn show_text(&mut self, run: &Run, entry: &Entry, text: &str) {
         // The escape sequence that `clear` prints.
-        if text.contains("\u{1b}[2J") && !self.keeps {
+        if text.contains("\u{1b}[2J") && !self.ignores_clear {
             self.lines.clear();
         }
         for piece in text.split_inclusive('\n') {
             for part in self.parser.read(piece) {
-                self.print(run, entry, &part.text, part.ink);
+                self.print(run, entry, &part.text, part.style);
             }
         }
     }
 
     /// Repeats a command above its reply if the reply arrives after a line was typed into another terminal.
-    fn name_question(&mut self, run: &Run, place: usize) {
-        let (log, Who::Client(client)) = (run.log(), run.log()[place].source) else { return };
-        if self.front == Some(client) {
+    fn repeat_command(&mut self, run: &Run, place: usize) {
+        let (log, EntrySource::Client(client)) = (run.log(), run.log()[place].source) else { return };
+        if self.foreground == Some(client) {
             return;
         }
         let typed = until(run.index().typed(), place);
@@ -226,7 +226,7 @@ impl Screen {
             _ => None,
         });
         let Some((asked, line)) = asked else { return };
-        self.front = Some(client);
+        self.foreground = Some(client);
         if typed.last().is_some_and(|&last| log[last].id != asked.id) {
             self.typed(run, &log[place], run.prompt(asked).to_owned(), line);
         }
@@ -240,7 +240,7 @@ impl Screen {
             lines
                 .map(|(typed, prompt)| ConsoleLine { prompt, ..line(run, entry.at, typed, "cmd") }),
         );
-        self.open = false;
+        self.is_line_open = false;
     }
 
     /// Shows the shell's reply to the line at log index `place`.
@@ -257,7 +257,7 @@ impl Screen {
                 let lines = text.lines().map(|text| line(run, entry.at, text, class(text)));
                 self.lines.extend(lines);
             }
-            Some(ShellReply::Clear) if self.keeps => {}
+            Some(ShellReply::Clear) if self.ignores_clear => {}
             Some(ShellReply::Clear) => self.lines.clear(),
             Some(ShellReply::Plan(plan)) => {
                 self.lines.extend(container_progress::lines(page, run, place, plan))
@@ -266,35 +266,35 @@ impl Screen {
                 self.lines.extend(shell_output::logs(run, place, logs, filters));
             }
             Some(reply @ (ShellReply::Help | ShellReply::Unknown(_) | ShellReply::NoDocker)) => {
-                let says = shell_output::translated_lines(lang, run, reply).into_iter();
-                self.lines.extend(says.map(|text| line(run, entry.at, text, "out")));
+                let description = shell_output::translated_lines(lang, run, reply).into_iter();
+                self.lines.extend(description.map(|text| line(run, entry.at, text, "out")));
             }
         }
         let called = container_names::names(lang, run, self.lines.get(from..).unwrap_or_default());
         self.lines.extend(called.map(|text| line(run, entry.at, text, "say")));
     }
 
-    pub(super) fn show_answer(&mut self, run: &Run, answer: &Answered) {
+    pub(super) fn show_answer(&mut self, run: &Run, answer: &RecordedReply) {
         let reply = as_received(answer.reply.clone(), answer.protocol);
         let text = format(&reply, ReplyFormat::Standard, false);
         for text in String::from_utf8_lossy(&text).lines().take(MAX_LINES) {
             let prompt = format!("#{} ", answer.to.0);
             self.lines.push(ConsoleLine { prompt, ..line(run, answer.at, text, class(text)) });
         }
-        self.open = false;
+        self.is_line_open = false;
     }
 
     /// Prints a text of one colour.
     fn print(&mut self, run: &Run, entry: &Entry, text: &str, ink: TextStyle) {
         for part in text.split_inclusive('\n') {
-            if !self.open {
+            if !self.is_line_open {
                 let empty = line(run, entry.at, "", class(part));
                 self.lines.push(ConsoleLine { time: String::new(), spans: Vec::new(), ..empty });
             }
             if let Some(last) = self.lines.last_mut() {
                 push(&mut last.spans, part.trim_end_matches('\n'), ink);
             }
-            self.open = !part.ends_with('\n');
+            self.is_line_open = !part.ends_with('\n');
         }
     }
 
@@ -303,9 +303,9 @@ impl Screen {
         let Some((from, filters)) = self.pipe.take() else { return };
         let Some(first) = self.lines.get(from).cloned() else { return };
         let texts = self.lines.drain(from..).map(|line| line.text()).collect();
-        let left = filters.iter().fold(texts, |texts: Vec<String>, filter| filter.pass(texts));
-        self.lines.extend(left.into_iter().map(|text| first.with(text)));
-        self.open = false;
+        let left = filters.iter().fold(texts, |texts: Vec<String>, filter| filter.apply(texts));
+        self.lines.extend(left.into_iter().map(|text| first.with_text(text)));
+        self.is_line_open = false;
     }
 }
 

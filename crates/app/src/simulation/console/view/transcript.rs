@@ -8,7 +8,7 @@ use super::terminal_tab::Screen;
 use super::{ConsoleLine, line};
 use crate::simulation::narration::view::log_sentence;
 use crate::simulation::run::Run;
-use crate::simulation::run::log_importance::{Weight, weight};
+use crate::simulation::run::log_importance::{Importance, importance};
 use crate::simulation::run::log_index::until;
 use slotlab_client_tools::cli::OutputPart;
 use slotlab_client_tools::cli::args::ReplyFormat;
@@ -16,30 +16,30 @@ use slotlab_client_tools::cli::format::format;
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_common::primitives::{Reply, Time};
 use slotlab_ui_protocol::page::Page;
-use slotlab_engine::sim::{Action, ClientId, Entry, EntryKind, Who};
+use slotlab_engine::sim::{Action, ClientId, Entry, EntryKind, EntrySource};
 use std::collections::BTreeSet;
 use std::fmt::Write;
 
 /// The maximum number of piped input lines that are shown for a program.
 const MAX_PIPED: usize = 20;
 /// The prefix of Slotlab's own sentences, which distinguishes them from replies.
-const OURS: &str = "· ";
+const NOTE_PREFIX: &str = "· ";
 
 /// The transcript of the run up to the cursor.
 pub fn transcript(lang: Lang, run: &Run) -> String {
     let mut writer = TranscriptWriter::default();
-    writer.screen.keeps = true;
+    writer.screen.ignores_clear = true;
     let page = Page { lang, ..Page::default() };
     let log = run.log();
     let mut terminals = until(run.index().terminals(), log.len()).iter().peekable();
-    let mut answers = run.timeline().answers().iter().peekable();
+    let mut answers = run.timeline().external_replies().iter().peekable();
     for (place, entry) in log.iter().enumerate() {
         while let Some(answer) = answers.next_if(|answer| answer.after < entry.id) {
             writer.screen.show_answer(run, answer);
         }
         match terminals.next_if(|own| **own == place) {
             Some(_) => writer.screen.show(&page, run, place),
-            None => writer.beside(lang, run, entry),
+            None => writer.add_untyped_commands(lang, run, entry),
         }
         writer.note(lang, run, entry);
     }
@@ -66,44 +66,44 @@ pub fn transcript(lang: Lang, run: &Run) -> String {
 struct TranscriptWriter {
     screen: Screen,
     /// The time of the last typed shell line. Actions at that time result from it.
-    typed: Option<Time>,
+    last_typed_at: Option<Time>,
     /// The clients seen so far; `pressed` has those among them that a button started.
-    known: BTreeSet<ClientId>,
-    pressed: BTreeSet<ClientId>,
+    known_clients: BTreeSet<ClientId>,
+    button_clients: BTreeSet<ClientId>,
     /// Whether the next new client was started by a button.
-    expects: bool,
+    expects_button_client: bool,
     /// Event sentences that are held back while a program is in the middle of a line.
     notes: Vec<ConsoleLine>,
 }
 
 impl TranscriptWriter {
     /// Adds what the terminal does not show: commands that were not typed, and their replies.
-    fn beside(&mut self, lang: Lang, run: &Run, entry: &Entry) {
-        if let Who::Client(client) = entry.source
-            && self.known.insert(client)
-            && std::mem::take(&mut self.expects)
+    fn add_untyped_commands(&mut self, lang: Lang, run: &Run, entry: &Entry) {
+        if let EntrySource::Client(client) = entry.source
+            && self.known_clients.insert(client)
+            && std::mem::take(&mut self.expects_button_client)
         {
-            self.pressed.insert(client);
+            self.button_clients.insert(client);
         }
         let mut says = |text: &str, class| {
             let lines = text.lines().map(|text| line(run, entry.at, text, class));
             self.screen.lines.extend(lines);
         };
         match (&entry.kind, entry.source) {
-            (EntryKind::Action(Action::Script { line, .. }), _) if self.typed != Some(entry.at) => {
-                self.expects = true;
+            (EntryKind::Action(Action::Script { line, .. }), _) if self.last_typed_at != Some(entry.at) => {
+                self.expects_button_client = true;
                 says(&format!("$ {line}"), "cmd");
             }
             (EntryKind::Action(Action::RunJob { argv, stdin, .. }), _)
-                if self.typed != Some(entry.at) =>
+                if self.last_typed_at != Some(entry.at) =>
             {
-                self.expects = true;
+                self.expects_button_client = true;
                 says(&piped(argv, stdin.as_deref()), "cmd");
             }
             (EntryKind::Action(Action::Command { node, argv }), _) => {
                 says(&format!("{}> {}", run.name_of(*node), argv.join(" ")), "cmd");
             }
-            (EntryKind::Output(output), Who::Client(client)) if self.pressed.contains(&client) => {
+            (EntryKind::Output(output), EntrySource::Client(client)) if self.button_clients.contains(&client) => {
                 for part in output.parts() {
                     match part {
                         OutputPart::Text(text) => says(&text, "out"),
@@ -111,16 +111,16 @@ impl TranscriptWriter {
                     }
                 }
             }
-            (EntryKind::Reply(reply), _) => says(&answered(reply), "out"),
+            (EntryKind::Reply(reply), _) => says(&format_reply(reply), "out"),
             (EntryKind::NoReply(why), _) => says(why, "out"),
-            (EntryKind::Ended(_), Who::Client(client))
-                if run.index().ended(client, run.log().len()).is_some() =>
+            (EntryKind::Ended(_), EntrySource::Client(client))
+                if run.index().exit_code(client, run.log().len()).is_some() =>
             {
                 self.screen.end_pipe();
             }
             // `Screen::show` prints what was typed, and `note` the important events.
             (EntryKind::Action(_) | EntryKind::Output(_) | EntryKind::Ended(_), _)
-            | (EntryKind::KeysAdded { .. } | EntryKind::Fact(_) | EntryKind::Life(_), _)
+            | (EntryKind::KeysAdded { .. } | EntryKind::Server(_) | EntryKind::Container(_), _)
             | (EntryKind::Logged(_) | EntryKind::Load(_) | EntryKind::Write(_), _) => {}
         }
     }
@@ -129,24 +129,24 @@ impl TranscriptWriter {
     fn note(&mut self, lang: Lang, run: &Run, entry: &Entry) {
         let follows = match &entry.kind {
             EntryKind::Action(Action::Shell { .. }) => {
-                self.typed = Some(entry.at);
+                self.last_typed_at = Some(entry.at);
                 true
             }
-            EntryKind::Action(_) => self.typed == Some(entry.at),
+            EntryKind::Action(_) => self.last_typed_at == Some(entry.at),
             _ => false,
         };
-        let matters = Weight::Major <= weight(entry) && !follows;
-        if let Some(says) = matters.then(|| log_sentence::of(lang, run, entry)).flatten() {
+        let matters = Importance::Major <= importance(entry) && !follows;
+        if let Some(description) = matters.then(|| log_sentence::of(lang, run, entry)).flatten() {
             self.notes
-                .push(ConsoleLine { prompt: OURS.into(), ..line(run, entry.at, says, "say") });
+                .push(ConsoleLine { prompt: NOTE_PREFIX.into(), ..line(run, entry.at, description, "say") });
         }
-        if !self.screen.open && self.screen.pipe.is_none() {
+        if !self.screen.is_line_open && self.screen.pipe.is_none() {
             self.screen.lines.append(&mut self.notes);
         }
     }
 }
 
-fn answered(reply: &Reply) -> String {
+fn format_reply(reply: &Reply) -> String {
     String::from_utf8_lossy(&format(reply, ReplyFormat::Standard, false)).into_owned()
 }
 

@@ -1,27 +1,27 @@
 //! Explains why a node replied with a redirection or a cluster error.
 
-use crate::numbers::grouped;
+use crate::numbers::with_separators;
 use crate::simulation::explanation::command_before;
 use crate::simulation::narration::view::log_sentence;
 use crate::simulation::requests::hops::master_of;
 use crate::simulation::run::Run;
 use slotlab_common::i18n::{Arg, Lang, text, word};
-use slotlab_common::model::Fact;
+use slotlab_common::model::ServerEvent;
 use slotlab_common::model::profile::AtomicMigration;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::node::Node;
 use slotlab_engine::node::commands::keys_of;
 use slotlab_engine::node::slot_migration::MigrationJob;
 use slotlab_common::primitives::{Argv, Slot, Time, quote};
-use slotlab_ui_protocol::msg::hashing::HashMsg;
+use slotlab_ui_protocol::msg::hashing::HashMessage;
 use slotlab_ui_protocol::msg::{Message, Navigation};
 use slotlab_ui_protocol::page::StageKind;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::explanation::Explanation;
 use slotlab_ui_protocol::view::rich::{self, Rich};
 use slotlab_engine::sim::entry::Cause;
-use slotlab_engine::sim::service::SlotAnswer;
-use slotlab_engine::sim::{EntryKind, Place, Service, Who};
+use slotlab_engine::sim::service::SlotStatus;
+use slotlab_engine::sim::{EntryKind, Place, SlotAvailability, EntrySource};
 
 /// The maximum number of a command's keys whose slots are explained.
 const MAX_KEYS: usize = 8;
@@ -55,7 +55,7 @@ pub(super) fn draw(
 ) -> (Explanation, &'static str) {
     let (id, lesson, view) = kind(error);
     let (keys, replier) = (keys(run, at), replier(run, at));
-    let services = run.timeline().services();
+    let services = run.timeline().availability();
     let service =
         services[..services.partition_point(|(since, _)| *since <= at)].last().map(|(_, it)| it);
     let owner = |slot: Slot| {
@@ -94,7 +94,7 @@ pub(super) fn draw(
     let link = |label: String, msg: Message| Button::new(label, msg);
     let hash = keys
         .first()
-        .map(|key| link(word(lang, "explain-hash"), Message::Hash(HashMsg::Show(key.clone()))));
+        .map(|key| link(word(lang, "explain-hash"), Message::Hash(HashMessage::Show(key.clone()))));
     let view = view.map(|view| {
         let label = text(lang, "explain-view", &[("view", word(lang, view.label()).into())]);
         link(label, Message::Navigate(Navigation::View(view)))
@@ -136,20 +136,20 @@ fn values(
     run: &Run,
     line: &str,
     replier: Option<ContainerIx>,
-    service: Option<&Service>,
+    service: Option<&SlotAvailability>,
 ) -> [(&'static str, Arg); 6] {
     let node = replier.and_then(|ix| run.world().node(ix));
     let mut words = line.split([' ', '[', ']']);
     let slot = words.clone().find(|word| word.parse::<u16>().is_ok()).unwrap_or_default();
     let who = replier.map_or_else(|| word(lang, "explain-the-node"), |ix| run.name_of(ix));
-    let unassigned = service.map_or(0, |it| it.count(|answer| answer == SlotAnswer::Unowned));
+    let unassigned = service.map_or(0, |it| it.count(|answer| answer == SlotStatus::Unowned));
     let needed = node.map_or(0, |it| u64::from(it.config().min_replicas_to_write));
     let replicas = node.map(Node::replication).map_or(0, |it| u64::from(it.good_replicas()));
     [
         ("slot", slot.into()),
         ("address", words.next_back().unwrap_or_default().into()),
         ("who", who.into()),
-        ("unassigned", grouped(unassigned as usize).into()),
+        ("unassigned", with_separators(unassigned as usize).into()),
         ("needed", needed.into()),
         ("replicas", replicas.into()),
     ]
@@ -183,11 +183,11 @@ fn down_reason(lang: Lang, run: &Run, node: ContainerIx, at: Time) -> Option<Ric
         .log()
         .iter()
         .rev()
-        .filter(|entry| entry.at <= at && entry.source == Who::Container(node));
+        .filter(|entry| entry.at <= at && entry.source == EntrySource::Container(node));
     let entry = own.find(|entry| {
-        matches!(entry.fact(), Some(Fact::StateFail { .. } | Fact::StateOk | Fact::Started { .. }))
+        matches!(entry.server_event(), Some(ServerEvent::StateFail { .. } | ServerEvent::StateOk | ServerEvent::Started { .. }))
     })?;
-    let says = log_sentence::of(lang, run, entry)
-        .filter(|_| matches!(entry.fact(), Some(Fact::StateFail { .. })))?;
-    Some(rich::text(lang, "explain-cause", &[("cause", says.into())]))
+    let description = log_sentence::of(lang, run, entry)
+        .filter(|_| matches!(entry.server_event(), Some(ServerEvent::StateFail { .. })))?;
+    Some(rich::text(lang, "explain-cause", &[("cause", description.into())]))
 }

@@ -8,13 +8,13 @@ use crate::Session;
 use crate::simulation::run::Run;
 use slotlab_common::i18n::text;
 use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::class::ClassMsg;
+use slotlab_ui_protocol::msg::class::LessonsMessage;
 use slotlab_ui_protocol::msg::why::{Question, error_of, node_line};
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::explanation::Explanation;
 
 pub(crate) fn draw(session: &Session) -> Option<Explanation> {
-    answer(session, session.run.as_ref()?, session.question.as_ref()?)
+    answer(session, session.run.as_ref()?, session.simulation.why_question.as_ref()?)
 }
 
 /// Builds the explanation. It is not inlined, so that it stays out of the code that the first lab needs.
@@ -22,10 +22,10 @@ pub(crate) fn draw(session: &Session) -> Option<Explanation> {
 fn answer(session: &Session, run: &Run, question: &Question) -> Option<Explanation> {
     let lang = session.page.lang;
     let (mut explanation, lesson) = match question {
-        Question::Remark(says, at) => {
-            let all = session.remarks.all().filter(|it| it.at == *at);
+        Question::Tip(description, at) => {
+            let all = session.console.tips.all().filter(|it| it.at == *at);
             // The text tells apart the remarks of one moment, but it changes with the language.
-            let remark = all.max_by_key(|it| surprise::remark(lang, run, &it.surprise) == *says)?;
+            let remark = all.max_by_key(|it| surprise::tip(lang, run, &it.surprise) == *description)?;
             let (mut explanation, lesson) = surprise::draw(lang, run, remark);
             explanation.links.extend(lesson.and_then(|it| lesson_link(session, it)));
             return Some(explanation);
@@ -35,7 +35,7 @@ fn answer(session: &Session, run: &Run, question: &Question) -> Option<Explanati
             None => errors::draw(lang, run, line, error_of(line), *at),
         },
         Question::Peer(name) => {
-            let nodes = run.world().node(session.selected?)?.cluster().topology().nodes;
+            let nodes = run.world().node(session.controls.selected?)?.cluster().topology().nodes;
             let node = nodes.iter().find(|node| run.node_name(node.id) == *name)?;
             (node_fields::draw(lang, run, node, run.world().now()), "memory")
         }
@@ -47,8 +47,8 @@ fn answer(session: &Session, run: &Run, question: &Question) -> Option<Explanati
 /// A button that opens a lesson. `None` until the lessons are loaded, and while a lesson is open, since it would end
 /// that lesson.
 pub(crate) fn lesson_link(session: &Session, id: &str) -> Option<Button> {
-    let lesson = session.class.named(id).filter(|_| session.screen().follows_run)?;
+    let lesson = session.lessons.named(id).filter(|_| session.screen().follows_run)?;
     let label =
         text(session.page.lang, "explain-lesson", &[("title", lesson.title.as_str().into())]);
-    Some(Button::new(label, Message::Class(ClassMsg::Enter(id.into()))))
+    Some(Button::new(label, Message::Lessons(LessonsMessage::Enter(id.into()))))
 }

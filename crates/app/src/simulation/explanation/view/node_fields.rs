@@ -1,6 +1,6 @@
 //! Explains each field of a `CLUSTER NODES` line.
 
-use crate::numbers::grouped;
+use crate::numbers::with_separators;
 use crate::simulation::run::Run;
 use slotlab_common::i18n::{Arg, Lang, text, word};
 use slotlab_common::model::message::Flags;
@@ -25,7 +25,7 @@ const FLAGS: [(Flags, &str); 8] = [
 
 /// Builds the explanation of a line that was printed at `at`.
 pub(super) fn draw(lang: Lang, run: &Run, node: &NodeLine, at: Time) -> Explanation {
-    let age = |millis: u64| Arg::from(grouped(at.unix_ms().saturating_sub(millis) as usize));
+    let age = |millis: u64| Arg::from(with_separators(at.unix_ms().saturating_sub(millis) as usize));
     let args = [
         ("who", run.node_name(node.id).into()),
         ("port", node.address.port.to_string().into()),
@@ -33,16 +33,16 @@ pub(super) fn draw(lang: Lang, run: &Run, node: &NodeLine, at: Time) -> Explanat
         ("master", node.master.map(|id| run.node_name(id)).unwrap_or_default().into()),
         ("ping", age(node.ping_sent)),
         ("pong", age(node.pong_received)),
-        ("count", grouped(node.slots.len().into()).into()),
+        ("count", with_separators(node.slots.len().into()).into()),
     ];
     let explain = |(name, value, id): (&str, String, &str)| {
         (name.to_owned(), value, rich::text(lang, id, &args))
     };
     let mut fields: Vec<_> = fixed_fields(node).into_iter().map(explain).collect();
-    fields.extend(node.open.iter().map(|open| {
-        let id = either(open.way == SlotDirection::Migrating, "slots-migrating", "slots-importing");
-        let says = text(lang, id, &[args[0].clone(), ("peer", run.node_name(open.peer).into())]);
-        ("slot".into(), open.to_string(), Rich::of(&says))
+    fields.extend(node.open_slots.iter().map(|open| {
+        let id = either(open.direction == SlotDirection::Migrating, "slots-migrating", "slots-importing");
+        let description = text(lang, id, &[args[0].clone(), ("peer", run.node_name(open.peer).into())]);
+        ("slot".into(), open.to_string(), Rich::of(&description))
     }));
     let label = text(lang, "explain-view", &[("view", word(lang, "view-beliefs").into())]);
     let beliefs = Button::new(label, Message::Navigate(Navigation::View(StageKind::Beliefs)));

@@ -1,6 +1,6 @@
 //! Words a [`Surprise`]: one sentence below the reply, and its cause and remedy behind "Why?".
 
-use crate::simulation::console::remarks::Remark;
+use crate::simulation::console::remarks::Tip;
 use crate::simulation::console::shell::address;
 use crate::simulation::explanation::surprise::{Scope, Surprise};
 use crate::simulation::run::Run;
@@ -44,7 +44,7 @@ fn values(run: &Run, surprise: &Surprise) -> Vec<(&'static str, Arg)> {
         }
         Surprise::OneNode { node, call, keys: [own, all], .. } => {
             let spec = run.world().spec();
-            let mut servers = spec.servers().zip(address::for_a_cluster(spec));
+            let mut servers = spec.servers().zip(address::cluster_addresses(spec));
             let address = servers.find(|it| it.0.0 == *node).map(|it| it.1).unwrap_or_default();
             let line = format!(
                 "redis-cli --cluster call {address} {}",
@@ -56,7 +56,7 @@ fn values(run: &Run, surprise: &Surprise) -> Vec<(&'static str, Arg)> {
         Surprise::Bind(node) | Surprise::Password(node) => vec![("who", run.name_of(*node).into())],
         Surprise::ContainerAddress(address) => vec![("address", address.to_string().into())],
         Surprise::NoServer => {
-            let all = address::for_a_cluster(run.world().spec());
+            let all = address::cluster_addresses(run.world().spec());
             vec![
                 ("count", all.len().into()),
                 ("first", all.first().map_or("", String::as_str).into()),
@@ -66,14 +66,14 @@ fn values(run: &Run, surprise: &Surprise) -> Vec<(&'static str, Arg)> {
     }
 }
 
-pub(crate) fn remark(lang: Lang, run: &Run, surprise: &Surprise) -> String {
+pub(crate) fn tip(lang: Lang, run: &Run, surprise: &Surprise) -> String {
     text(lang, kind(surprise).0, &values(run, surprise))
 }
 
 pub(super) fn draw(
     lang: Lang,
     run: &Run,
-    Remark { line, surprise, .. }: &Remark,
+    Tip { line, surprise, .. }: &Tip,
 ) -> (Explanation, Option<&'static str>) {
     let ((id, lesson), args) = (kind(surprise), values(run, surprise));
     let next = match surprise {

@@ -6,8 +6,8 @@
 
 pub use slotlab_ui_protocol::view::caption::Caption;
 
-use super::chapter_text::{StoryProgress, reach};
-use super::narrator::with_teller;
+use super::chapter_text::{StoryProgress, story_progress};
+use super::narrator::with_narrator;
 use super::{initial_caption, log_sentence, operation, outage};
 use crate::Session;
 use crate::simulation::application::view::outcomes;
@@ -15,25 +15,25 @@ use crate::simulation::narration::current_story::NarrationItem;
 use crate::simulation::narration::operation_text;
 use crate::simulation::playback::view::time_format::moment;
 use crate::simulation::run::Run;
-use crate::simulation::run::log_importance::{Weight, weight};
+use crate::simulation::run::log_importance::{Importance, importance};
 use crate::simulation::run::log_index::until;
 use slotlab_common::i18n::{text, word};
 use slotlab_common::primitives::order::Arrange;
 use slotlab_common::primitives::{Slot, Time};
-use slotlab_engine::sim::{Entry, Service};
+use slotlab_engine::sim::{Entry, SlotAvailability};
 
 /// How long a minor event stays in the caption before the last major one returns, in virtual microseconds.
-const NEWS_US: u64 = 400_000;
+const MINOR_EVENT_US: u64 = 400_000;
 /// For how long a lost write is the urgent message, in virtual microseconds.
 const LOSS_ANNOUNCED_US: u64 = 2_000_000;
 
 /// Builds the caption.
 pub fn draw(session: &Session) -> Caption {
     let Some(run) = &session.run else { return Caption::default() };
-    let told = initial_caption::says(session).map(|text| (run.zero(), text));
+    let told = initial_caption::description(session).map(|text| (run.zero(), text));
     let said = told.or_else(|| of_story(session, run)).or_else(|| of_log(session, run));
     let begins = || (run.start(), word(session.page.lang, "caption-beginning"));
-    let urgent = urgent(session, run);
+    let urgent = urgent_message(session, run);
     match said.or_else(|| run.log().is_empty().then(begins)) {
         Some((at, text)) => Caption { at: moment(session.page.lang, run.zero(), at), text, urgent },
         None => Caption { urgent, ..Caption::default() },
@@ -47,26 +47,26 @@ fn of_story(session: &Session, run: &Run) -> Option<(Time, String)> {
     if let Some(it) = run.operations().get(story) {
         let lang = session.page.lang;
         let NarrationItem::Chapter(_, nth) = beside else {
-            return Some((it.began(), operation::summary(lang, run, story)?.plain));
+            return Some((it.started_at(), operation::summary(lang, run, story)?.plain_text));
         };
         let &(at, phase) = it.chapters.get(nth)?;
         let [title, _] = operation_text::chapter(lang, run, it, phase);
         return Some((at, title));
     }
-    with_teller(session, run, |teller| match beside {
+    with_narrator(session, run, |narrator| match beside {
         NarrationItem::Chapter(place, nth) => {
-            let story = run.stories().all().nth(place)?.until(teller.now)?;
+            let story = run.stories().all().nth(place)?.until(narrator.now)?;
             let chapter = *story.chapters.get(nth)?;
-            Some((chapter.at, teller.chapter(&story, &chapter).line))
+            Some((chapter.at, narrator.chapter(&story, &chapter).summary))
         }
-        NarrationItem::Card(place) => Some(match reach(run, place)? {
+        NarrationItem::Card(place) => Some(match story_progress(run, place)? {
             StoryProgress::Chapter(story, chapter) => {
-                (chapter.at, teller.chapter(&story, &chapter).line)
+                (chapter.at, narrator.chapter(&story, &chapter).summary)
             }
-            StoryProgress::Whole(story) => (
+            StoryProgress::Ended(story) => (
                 story.began,
-                outage::summary(teller, run, &story)
-                    + &outcomes::summary_text(teller.lang, run, &story),
+                outage::summary(narrator, run, &story)
+                    + &outcomes::summary_text(narrator.lang, run, &story),
             ),
         }),
     })
@@ -76,16 +76,16 @@ fn of_story(session: &Session, run: &Run) -> Option<(Time, String)> {
 /// ignored once the cursor has passed it.
 fn of_log(session: &Session, run: &Run) -> Option<(Time, String)> {
     let (now, log) = (run.world().now(), run.log());
-    let last = |least: Weight| {
+    let last = |least: Importance| {
         let places = until(run.index().at_least(least), log.len()).iter().rev();
         places.map(|&place| &log[place])
     };
     let is_news = |entry: &&Entry| run.zero() <= entry.at || now < run.zero();
     let said = |entry: &Entry| Some((entry.at, log_sentence::of(session.page.lang, run, entry)?));
     let mut news: Vec<&Entry> =
-        last(Weight::Plain).take_while(|entry| now.micros_since(entry.at) < NEWS_US).collect();
-    news.arrange_by(|entry| std::cmp::Reverse(weight(entry)));
-    let latest = news.into_iter().chain(last(Weight::Major)).filter(is_news).find_map(said);
+        last(Importance::Minor).take_while(|entry| now.micros_since(entry.at) < MINOR_EVENT_US).collect();
+    news.arrange_by(|entry| std::cmp::Reverse(importance(entry)));
+    let latest = news.into_iter().chain(last(Importance::Major)).filter(is_news).find_map(said);
     // The commands of a removal would read like a failure.
     let Some((at, node)) = run.removal_since(latest.as_ref().map_or(run.start(), |it| it.0)) else {
         return latest;
@@ -94,14 +94,14 @@ fn of_log(session: &Session, run: &Run) -> Option<(Time, String)> {
 }
 
 /// The urgent message. It stays the same while its condition holds, so that it is announced only once.
-fn urgent(session: &Session, run: &Run) -> String {
-    let services = run.timeline().services();
+fn urgent_message(session: &Session, run: &Run) -> String {
+    let services = run.timeline().availability();
     let all = u32::from(Slot::COUNT);
     let was_whole = services.iter().any(|(_, service)| service.served() == all);
     let serves_reads = || {
         services
             .last()
-            .is_some_and(|(_, it)| it.spans.iter().any(|span| span.answer.is_read_only()))
+            .is_some_and(|(_, it)| it.spans.iter().any(|span| span.status.is_read_only()))
     };
     let id = match services.last().map(|(_, service)| service.up()) {
         _ if lost_a_write(run) => "urgent-lost",
@@ -113,7 +113,7 @@ fn urgent(session: &Session, run: &Run) -> String {
 }
 
 /// Whether no slot was served after all had been once.
-fn was_down(services: &[(Time, Service)]) -> bool {
+fn was_down(services: &[(Time, SlotAvailability)]) -> bool {
     let mut after = services.iter().skip_while(|(_, s)| s.served() != u32::from(Slot::COUNT));
     after.any(|(_, service)| service.up() == 0)
 }

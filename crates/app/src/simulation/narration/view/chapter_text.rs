@@ -1,13 +1,13 @@
 //! The parts of a chapter that the card and exported pictures share: its text, its helpful button, and the votes of an
 //! election.
 
-use super::narrator::with_teller;
+use super::narrator::with_narrator;
 use super::outage;
 use crate::Session;
-use crate::simulation::narration::current_story::{NarrationItem, goes_on};
+use crate::simulation::narration::current_story::{NarrationItem, continues_after};
 use crate::simulation::narration::operation_text;
 use crate::simulation::run::Run;
-use slotlab_engine::diagnosis::Waiting;
+use slotlab_engine::diagnosis::SelfRecovery;
 use slotlab_common::i18n::text;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_ui_protocol::msg::Message;
@@ -16,25 +16,25 @@ use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::narration::{Vote, Voter};
 use slotlab_ui_protocol::view::rich::Rich;
 use slotlab_engine::sim::{Action, ContainerState};
-use slotlab_engine::story::tell::Teller;
-use slotlab_engine::story::{Chapter, ChapterKind, Story, StoryOutcome, ToldElection};
+use slotlab_engine::story::tell::Narrator;
+use slotlab_engine::story::{Chapter, ChapterKind, Story, StoryOutcome, StoryElection};
 
 /// The button that helps with a failure: a tested remedy or, without the Failures tab, the one that brings back a
 /// replaced master.
-pub(crate) fn help(session: &Session, run: &Run, story: &Story) -> Option<Button> {
+pub(crate) fn help_button(session: &Session, run: &Run, story: &Story) -> Option<Button> {
     if session.has_tab(ControlTab::Failures)
-        || run.diagnosis().waiting != Waiting::Yes
+        || run.diagnosis().self_recovery != SelfRecovery::Yes
         || !matches!(story.outcome, StoryOutcome::TookOver { .. })
     {
         return outage::remedy(session, run);
     }
-    let (id, action) = match run.world().state(story.of) {
-        ContainerState::Exited(_) => ("card-start", Action::Start(story.of)),
-        ContainerState::Paused => ("card-resume", Action::Resume(story.of)),
+    let (id, action) = match run.world().state(story.node) {
+        ContainerState::Exited(_) => ("card-start", Action::Start(story.node)),
+        ContainerState::Paused => ("card-resume", Action::Resume(story.node)),
         // A node that is cut off is reconnected on the stage instead.
         _ => return None,
     };
-    let who = [("who", run.name_of(story.of).into())];
+    let who = [("who", run.name_of(story.node).into())];
     Some(Button::new(text(session.page.lang, id, &who), Message::Act(action)))
 }
 
@@ -43,16 +43,16 @@ pub(crate) enum StoryProgress {
     /// The story as far as it is known, and its latest chapter.
     Chapter(Story, Chapter),
     /// The story has ended.
-    Whole(Story),
+    Ended(Story),
 }
 
 /// How far a story has come at the cursor; None before anything was known of it.
-pub(crate) fn reach(run: &Run, place: usize) -> Option<StoryProgress> {
+pub(crate) fn story_progress(run: &Run, place: usize) -> Option<StoryProgress> {
     let (now, story) = (run.world().now(), run.stories().all().nth(place)?);
     let known = story.until(now)?;
     match known.chapters.last() {
-        Some(&last) if goes_on(story, now) => Some(StoryProgress::Chapter(known, last)),
-        _ => Some(StoryProgress::Whole(known)),
+        Some(&last) if continues_after(story, now) => Some(StoryProgress::Chapter(known, last)),
+        _ => Some(StoryProgress::Ended(known)),
     }
 }
 
@@ -60,41 +60,41 @@ pub(crate) fn reach(run: &Run, place: usize) -> Option<StoryProgress> {
 pub(crate) fn current(session: &Session) -> Option<(String, Rich)> {
     let NarrationItem::Chapter(place, nth) = session.side_card()? else { return None };
     let run = session.run.as_ref()?;
-    let [title, says] = if let Some(it) = run.operations().get(place) {
+    let [title, description] = if let Some(it) = run.operations().get(place) {
         operation_text::chapter(session.page.lang, run, it, it.chapters.get(nth)?.1)
     } else {
         let story = run.stories().all().nth(place)?.until(run.world().now())?;
         let chapter = story.chapters.get(nth)?;
-        let told = with_teller(session, run, |teller| teller.chapter(&story, chapter));
-        [told.title, told.says]
+        let told = with_narrator(session, run, |narrator| narrator.chapter(&story, chapter));
+        [told.title, told.description]
     };
-    Some((title, paragraph(session, &says)))
+    Some((title, paragraph(session, &description)))
 }
 
 /// Formats a chapter's text. It is empty while a repeated chapter plays too quickly to read; pausing shows it.
 fn paragraph(session: &Session, text: &str) -> Rich {
-    let is_brisk = session.playback.playing && session.playback.director.is_brisk();
+    let is_brisk = session.playback.playing && session.playback.auto_speed.is_fast();
     Rich::of_narration(session.page.lang, if is_brisk { "" } else { text })
 }
 
 /// Who has voted; empty unless a chapter of this kind is part of an election.
-pub(crate) fn voters_in(teller: &Teller<'_>, story: &Story, kind: ChapterKind) -> Vec<Voter> {
-    use ChapterKind::{Asks, Promoted, Refusal, Vote};
+pub(crate) fn voters_in(narrator: &Narrator<'_>, story: &Story, kind: ChapterKind) -> Vec<Voter> {
+    use ChapterKind::{VoteRequest, Promoted, VoteDenied, Vote};
     let election =
-        story.elections.last().filter(|_| matches!(kind, Asks | Vote | Refusal(_) | Promoted));
-    election.map(|election| voters(teller, election)).unwrap_or_default()
+        story.elections.last().filter(|_| matches!(kind, VoteRequest | Vote | VoteDenied(_) | Promoted));
+    election.map(|election| voters(narrator, election)).unwrap_or_default()
 }
 
-fn voters(teller: &Teller<'_>, election: &ToldElection) -> Vec<Voter> {
-    let said = teller.ballots(election).into_iter().zip(&election.masters);
-    said.map(|((name, says), ix)| Voter { name, says, vote: vote(election, *ix) }).collect()
+fn voters(narrator: &Narrator<'_>, election: &StoryElection) -> Vec<Voter> {
+    let said = narrator.ballots(election).into_iter().zip(&election.masters);
+    said.map(|((name, description), ix)| Voter { name, description, vote: vote(election, *ix) }).collect()
 }
 
-fn vote(election: &ToldElection, master: ContainerIx) -> Vote {
-    let ballot = election.ballots.iter().rev().find(|ballot| ballot.by == master);
+fn vote(election: &StoryElection, master: ContainerIx) -> Vote {
+    let ballot = election.ballots.iter().rev().find(|ballot| ballot.voter == master);
     match ballot {
-        _ if election.away.contains(&master) => Vote::Away,
-        None => Vote::Asked,
+        _ if election.unavailable.contains(&master) => Vote::Unavailable,
+        None => Vote::Requested,
         Some(ballot) if ballot.denial.is_some() => Vote::No,
         Some(_) => Vote::Yes,
     }

@@ -5,8 +5,8 @@ use crate::simulation::run::Run;
 use slotlab_common::i18n::{Arg, Lang, text};
 
 /// Describes the running servers and whether they form a cluster, while time waits for the learner at the run's zero.
-pub fn says(session: &Session) -> Option<String> {
-    let run = session.run.as_ref().filter(|_| session.waits)?;
+pub fn description(session: &Session) -> Option<String> {
+    let run = session.run.as_ref().filter(|_| session.simulation.awaits_first_action)?;
     (run.world().now() == run.zero()).then(|| describe_cluster(session.page.lang, run))
 }
 
@@ -21,7 +21,7 @@ pub(crate) fn describe_cluster(lang: Lang, run: &Run) -> String {
     let whole = 0 < nodes().count() && !has_node_without_cluster(run);
     let replicas = nodes().filter(|node| node.cluster().me().is_replica()).count();
     let (up, all) = (nodes().count(), run.shown_servers().len());
-    let some_down = run.world().spec().containers.iter().any(|container| container.down);
+    let some_down = run.world().spec().containers.iter().any(|container| container.starts_stopped);
     let (id, masters) = match (whole, up) {
         _ if some_down => ("begins-down", up),
         (_, 0) => ("begins-empty", 0),

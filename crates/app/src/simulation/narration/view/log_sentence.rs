@@ -1,29 +1,29 @@
 //! Formats a log entry as one plain sentence, for the log panel, the caption and the timeline's marks.
 
 use crate::simulation::application::view::wording;
-use crate::simulation::partition::Cut;
+use crate::simulation::partition::NetworkPartition;
 use crate::simulation::run::Run;
 use slotlab_client_tools::client::ClientConfig;
 use slotlab_common::i18n::{self, Arg, Lang, text, word};
 use slotlab_client_tools::key_set::display_name;
-use slotlab_common::model::Fact;
+use slotlab_common::model::ServerEvent;
 use slotlab_common::model::action::ScriptMode;
 use slotlab_common::model::key_workload::Traffic;
 use slotlab_common::model::new_address::NewAddress;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Slot;
 use slotlab_ui_protocol::msg::partition::{CutDirection, PartitionEffect, Scope};
-use slotlab_engine::script::{keys_added, load_report, write_told};
-use slotlab_engine::sim::{Action, ClockChange, Entry, EntryKind, Life, Place, Rule, Who};
+use slotlab_engine::script::{keys_added, load_report, describe_write};
+use slotlab_engine::sim::{Action, ClockChange, Entry, EntryKind, ContainerEvent, Place, Rule, EntrySource};
 
 /// The sentence for an entry. `None` for raw output of a terminal or a server, which is not reworded.
 pub fn of(lang: Lang, run: &Run, entry: &Entry) -> Option<String> {
     let who = match entry.source {
-        Who::Container(ix) => run.name_of(ix),
-        Who::Person | Who::Client(_) => String::new(),
+        EntrySource::Container(ix) => run.name_of(ix),
+        EntrySource::User | EntrySource::Client(_) => String::new(),
     };
     match &entry.kind {
-        EntryKind::Fact(Fact::SlotsMoved { to, first, count, .. }) => {
+        EntryKind::Server(ServerEvent::SlotsMoved { to, first, count, .. }) => {
             let last = range_end(run, entry, *first, *count);
             let args = [
                 ("who", who.into()),
@@ -38,12 +38,12 @@ pub fn of(lang: Lang, run: &Run, entry: &Entry) -> Option<String> {
                 &args,
             ))
         }
-        EntryKind::Fact(fact) => Some(i18n::fact(lang, &who, fact, &|id| run.node_name(id))),
+        EntryKind::Server(fact) => Some(i18n::server_event(lang, &who, fact, &|id| run.node_name(id))),
         EntryKind::KeysAdded { written, total } => Some(keys_added(lang, *written, *total)),
-        EntryKind::Life(life) => Some(of_life(lang, &who, *life)),
+        EntryKind::Container(life) => Some(of_container_event(lang, &who, *life)),
         EntryKind::Action(action) => of_action(lang, run, action),
         EntryKind::Load(report) => Some(load_report(lang, report)),
-        EntryKind::Write(write) => Some(write_told(lang, write)),
+        EntryKind::Write(write) => Some(describe_write(lang, write)),
         EntryKind::Logged(_)
         | EntryKind::Output(_)
         | EntryKind::Reply(_)
@@ -54,36 +54,36 @@ pub fn of(lang: Lang, run: &Run, entry: &Entry) -> Option<String> {
 
 /// The last of `count` slots from `first` on, if they are certain to be one range.
 fn range_end(run: &Run, entry: &Entry, first: Slot, count: u32) -> Option<Slot> {
-    let services = run.timeline().services();
+    let services = run.timeline().availability();
     let (_, service) = services[..services.partition_point(|(at, _)| *at <= entry.at)].last()?;
     let span = service.spans.iter().find(|span| span.first == first && span.count() == count)?;
     let has_more = service.spans.iter().any(|it| it.owner == span.owner && first < it.first);
     (1 < count && !has_more).then_some(span.last)
 }
 
-fn of_life(lang: Lang, who: &str, life: Life) -> String {
+fn of_container_event(lang: Lang, who: &str, life: ContainerEvent) -> String {
     let (id, count) = match life {
-        Life::Created => ("life-created", 0),
-        Life::Starting => ("life-starting", 0),
-        Life::Started => ("life-started", 0),
-        Life::Ready => ("life-ready", 0),
-        Life::Exited(137) => ("life-killed", 137),
-        Life::Exited(code) => ("life-exited", u64::from(code.unsigned_abs())),
-        Life::PowerLost => ("life-power-lost", 0),
-        Life::RestartPlanned { in_ms } => ("life-restart-planned", in_ms),
-        Life::NewAddressAssigned { ip, in_ms } => {
+        ContainerEvent::Created => ("life-created", 0),
+        ContainerEvent::Starting => ("life-starting", 0),
+        ContainerEvent::Started => ("life-started", 0),
+        ContainerEvent::Ready => ("life-ready", 0),
+        ContainerEvent::Exited(137) => ("life-killed", 137),
+        ContainerEvent::Exited(code) => ("life-exited", u64::from(code.unsigned_abs())),
+        ContainerEvent::PowerLost => ("life-power-lost", 0),
+        ContainerEvent::RestartPlanned { delay_ms } => ("life-restart-planned", delay_ms),
+        ContainerEvent::NewAddressAssigned { ip, delay_ms } => {
             let args =
-                [("who", who.into()), ("ip", ip.to_string().into()), ("count", in_ms.into())];
+                [("who", who.into()), ("ip", ip.to_string().into()), ("count", delay_ms.into())];
             return text(lang, "life-new-address-assigned", &args);
         }
-        Life::NoNetworkToJoin => ("life-no-network", 0),
-        Life::AddressInUse => ("life-address-in-use", 0),
-        Life::PortAllocated { port } => ("life-port-allocated", u64::from(port)),
-        Life::LostItsNetwork => ("life-lost-network", 0),
-        Life::Paused => ("life-paused", 0),
-        Life::Resumed => ("life-resumed", 0),
-        Life::Removed => ("life-removed", 0),
-        Life::DiskLost => ("life-disk-lost", 0),
+        ContainerEvent::NoNetworkToJoin => ("life-no-network", 0),
+        ContainerEvent::AddressInUse => ("life-address-in-use", 0),
+        ContainerEvent::PortAllocated { port } => ("life-port-allocated", u64::from(port)),
+        ContainerEvent::NetworkLost => ("life-lost-network", 0),
+        ContainerEvent::Paused => ("life-paused", 0),
+        ContainerEvent::Resumed => ("life-resumed", 0),
+        ContainerEvent::Removed => ("life-removed", 0),
+        ContainerEvent::DiskLost => ("life-disk-lost", 0),
     };
     text(lang, id, &[("who", who.into()), ("count", count.into())])
 }
@@ -124,12 +124,12 @@ pub(crate) fn of_action(lang: Lang, run: &Run, action: &Action) -> Option<String
         Action::LoseDisk(ix) => on("did-lose-disk", *ix),
         Action::LosePower(all) => {
             let names: Vec<String> =
-                run.world().all_on(all).into_iter().map(|ix| run.name_of(ix)).collect();
+                run.world().with_namespace_peers(all).into_iter().map(|ix| run.name_of(ix)).collect();
             Some(text(lang, "did-lose-power", &[("who", names.join(", ").into())]))
         }
         Action::Clock { node, change } => Some(of_clock(lang, &run.name_of(*node), *change)),
         Action::AddServer { .. } => Some(word(lang, "did-add-server")),
-        Action::Lift(rule) => Some(of_lift(lang, run, rule)),
+        Action::RemoveRule(rule) => Some(of_rule_removal(lang, run, rule)),
         Action::NewAddress(fault) => Some(of_new_address(lang, run, fault)),
         Action::StartApplication { spec, .. } => {
             Some(of_application(lang, &ClientConfig::of(spec)))
@@ -172,7 +172,7 @@ pub(crate) fn of_action(lang: Lang, run: &Run, action: &Action) -> Option<String
         | Action::CloseClient(_)
         | Action::Dial { .. }
         | Action::Bytes { .. }
-        | Action::Took { .. } => None,
+        | Action::BytesAccepted { .. } => None,
     }
 }
 
@@ -189,12 +189,12 @@ fn of_traffic(lang: Lang, traffic: Option<&Traffic>) -> String {
     }
 }
 
-fn of_lift(lang: Lang, run: &Run, rule: &Rule) -> String {
-    match Cut::latest(std::iter::once(rule)).and_then(|cut| cut.harm) {
-        Some(PartitionEffect::Slow | PartitionEffect::Lose) => {
-            text(lang, "did-lift-harm", &[("who", behind(run, rule).into())])
+fn of_rule_removal(lang: Lang, run: &Run, rule: &Rule) -> String {
+    match NetworkPartition::latest(std::iter::once(rule)).and_then(|cut| cut.effect) {
+        Some(PartitionEffect::Delay | PartitionEffect::PacketLoss) => {
+            text(lang, "did-lift-harm", &[("who", cut_off_names(run, rule).into())])
         }
-        Some(PartitionEffect::Stop) | None => word(lang, "did-lift"),
+        Some(PartitionEffect::Block) | None => word(lang, "did-lift"),
     }
 }
 
@@ -206,36 +206,36 @@ fn of_clock(lang: Lang, who: &str, change: ClockChange) -> String {
             ("did-clock-slow", u64::from(drift.unsigned_abs()) / 10_000)
         }
         ClockChange::Drift(drift) => ("did-clock-fast", u64::from(drift.unsigned_abs()) / 10_000),
-        ClockChange::Right => ("did-clock-right", 0),
+        ClockChange::Reset => ("did-clock-right", 0),
     };
     text(lang, id, &[("who", who.into()), ("by", by.into())])
 }
 
 fn of_rule(lang: Lang, run: &Run, rule: &Rule) -> String {
-    if let Some(cut) = Cut::latest(std::iter::once(rule)).filter(|cut| !cut.behind.is_empty()) {
-        if let (Scope::Pair, [one, other]) = (cut.scope, &cut.behind[..]) {
-            let harm = match cut.harm {
-                Some(PartitionEffect::Slow) => "slow",
-                Some(PartitionEffect::Lose) => "lossy",
-                Some(PartitionEffect::Stop) | None => "stop",
+    if let Some(cut) = NetworkPartition::latest(std::iter::once(rule)).filter(|cut| !cut.cut_off.is_empty()) {
+        if let (Scope::Pair, [one, other]) = (cut.scope, &cut.cut_off[..]) {
+            let harm = match cut.effect {
+                Some(PartitionEffect::Delay) => "slow",
+                Some(PartitionEffect::PacketLoss) => "lossy",
+                Some(PartitionEffect::Block) | None => "stop",
             };
-            let link = cut.way.between(&run.name_of(*one), &run.name_of(*other));
+            let link = cut.direction.between(&run.name_of(*one), &run.name_of(*other));
             return text(lang, "did-link", &[("harm", harm.into()), ("link", link.into())]);
         }
-        let id = match cut.harm {
-            Some(PartitionEffect::Slow) => "did-slow-line",
-            Some(PartitionEffect::Lose) => "did-lossy-line",
-            Some(PartitionEffect::Stop) | None => "did-cut-off",
+        let id = match cut.effect {
+            Some(PartitionEffect::Delay) => "did-slow-line",
+            Some(PartitionEffect::PacketLoss) => "did-lossy-line",
+            Some(PartitionEffect::Block) | None => "did-cut-off",
         };
-        let way = match cut.way {
+        let way = match cut.direction {
             CutDirection::Both => "both",
             CutDirection::Out => "out",
             CutDirection::In => "in",
         };
-        return text(lang, id, &[("who", behind(run, rule).into()), ("way", way.into())]);
+        return text(lang, id, &[("who", cut_off_names(run, rule).into()), ("way", way.into())]);
     }
     match &rule.from {
-        slotlab_engine::sim::Group::These(places) => {
+        slotlab_engine::sim::PlaceSet::Only(places) => {
             let name = |place: &Place| match place {
                 Place::Host => word(lang, "client"),
                 Place::Container(ix) => run.name_of(*ix),
@@ -243,14 +243,14 @@ fn of_rule(lang: Lang, run: &Run, rule: &Rule) -> String {
             let names: Vec<String> = places.iter().map(name).collect();
             text(lang, "did-cut-off", &[("who", names.join(", ").into()), ("way", "both".into())])
         }
-        slotlab_engine::sim::Group::Everyone | slotlab_engine::sim::Group::AllBut(_) => word(lang, "did-rule"),
+        slotlab_engine::sim::PlaceSet::Everyone | slotlab_engine::sim::PlaceSet::AllBut(_) => word(lang, "did-rule"),
     }
 }
 
 /// The names of the nodes that a partition rule cuts off.
-fn behind(run: &Run, rule: &Rule) -> String {
-    let cut = Cut::latest(std::iter::once(rule));
-    let behind = cut.map(|cut| cut.behind).unwrap_or_default();
+fn cut_off_names(run: &Run, rule: &Rule) -> String {
+    let cut = NetworkPartition::latest(std::iter::once(rule));
+    let behind = cut.map(|cut| cut.cut_off).unwrap_or_default();
     let names: Vec<String> = behind.into_iter().map(|ix| run.name_of(ix)).collect();
     names.join(", ")
 }

@@ -15,7 +15,7 @@ const MAX_CHARS: usize = 40;
 pub(crate) fn note(lang: Lang, run: &Run, is_copy: bool) -> Option<Rich> {
     let lost = LostWrites::recent(run)?;
     let id =
-        if lost.is_takeover && lost.is_held { "hint-lost-in-takeover" } else { "hint-was-lost" };
+        if lost.is_takeover && lost.is_still_stored { "hint-lost-in-takeover" } else { "hint-was-lost" };
     Some(rich::text(lang, id, &args(run, &lost, if is_copy { 1 } else { MAX_NAMED })))
 }
 

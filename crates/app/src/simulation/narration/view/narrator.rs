@@ -1,17 +1,17 @@
-//! Creates the `Teller`, which formats a session's failure stories as text.
+//! Creates the `Narrator`, which formats a session's failure stories as text.
 
 use crate::Session;
 use crate::simulation::run::Run;
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_engine::story::tell::Teller;
+use slotlab_engine::story::tell::Narrator;
 
-/// Calls `tell` with a `Teller` for the session's language and the time at the cursor.
-pub(crate) fn with_teller<T>(
+/// Calls `tell` with a `Narrator` for the session's language and the time at the cursor.
+pub(crate) fn with_narrator<T>(
     session: &Session,
     run: &Run,
-    tell: impl FnOnce(&Teller<'_>) -> T,
+    tell: impl FnOnce(&Narrator<'_>) -> T,
 ) -> T {
     let name = |ix: ContainerIx| run.name_of(ix);
     let (lang, zero, now) = (session.page.lang, run.zero(), run.world().now());
-    tell(&Teller { lang, zero, now, name: &name })
+    tell(&Narrator { lang, zero, now, name: &name })
 }

@@ -1,6 +1,6 @@
 //! Builds the names of the chapters and the summary for a node join or a slot migration.
 
-use crate::numbers::grouped;
+use crate::numbers::with_separators;
 use crate::simulation::narration::operation_text::chapter;
 use crate::simulation::run::Run;
 use crate::simulation::run::operations::migration::Migration;
@@ -9,7 +9,7 @@ use crate::simulation::run::operations::{Kind, Operation, Phase};
 use crate::simulation::run::view::open_slots::why_not_fixable;
 use slotlab_common::i18n::{Lang, StoryPiece, text, word};
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_ui_protocol::view::part::StoryPart;
+use slotlab_ui_protocol::view::part::StoryPhase;
 use slotlab_ui_protocol::view::story_card::{FigureRow, StoryCard};
 
 /// The most pairs of masters that a summary lists.
@@ -18,16 +18,16 @@ const MAX_TRANSFERS: usize = 8;
 const MAX_OWNERS: usize = 8;
 
 /// The symbol and the short name of a chapter.
-pub(crate) fn label(lang: Lang, phase: Phase) -> (StoryPart, String) {
+pub(crate) fn label(lang: Lang, phase: Phase) -> (StoryPhase, String) {
     let (part, id) = match phase {
-        Phase::Handshake => (StoryPart::Handover, "phase-handshake"),
-        Phase::Known => (StoryPart::Migrated, "phase-gossip"),
-        Phase::JoinedAsMaster | Phase::JoinedAsReplica(_) => (StoryPart::Served, "phase-joined"),
-        Phase::SlotsOpen => (StoryPart::Handover, "phase-migrating"),
-        Phase::NewOwner => (StoryPart::Migrated, "phase-new-owner"),
-        Phase::Moved => (StoryPart::Served, "phase-moved"),
-        Phase::MoveUnconfirmed => (StoryPart::Migrated, "phase-unconfirmed"),
-        Phase::JoinFailed | Phase::MoveStopped => (StoryPart::Silence, "phase-stopped"),
+        Phase::Handshake => (StoryPhase::Handover, "phase-handshake"),
+        Phase::Known => (StoryPhase::Migrated, "phase-gossip"),
+        Phase::JoinedAsMaster | Phase::JoinedAsReplica(_) => (StoryPhase::Served, "phase-joined"),
+        Phase::SlotsOpen => (StoryPhase::Handover, "phase-migrating"),
+        Phase::NewOwner => (StoryPhase::Migrated, "phase-new-owner"),
+        Phase::Moved => (StoryPhase::Served, "phase-moved"),
+        Phase::MoveUnconfirmed => (StoryPhase::Migrated, "phase-unconfirmed"),
+        Phase::JoinFailed | Phase::MoveStopped => (StoryPhase::Silence, "phase-stopped"),
     };
     (part, word(lang, id))
 }
@@ -36,44 +36,44 @@ pub(crate) fn label(lang: Lang, phase: Phase) -> (StoryPart, String) {
 pub(crate) fn summary(lang: Lang, run: &Run, story: usize) -> Option<StoryCard> {
     let operation = run.operations().get(story)?;
     let (_, phase) = operation.end().filter(|(at, _)| !run.has_failure_since(*at))?;
-    let [title, says] = chapter(lang, run, operation, phase);
-    let says = match &operation.kind {
+    let [title, description] = chapter(lang, run, operation, phase);
+    let description = match &operation.kind {
         Kind::Migration(it) if !it.transfers.is_empty() => {
-            format!("{says} {}", owners(lang, run, it))
+            format!("{description} {}", owners(lang, run, it))
         }
-        Kind::Migration(_) | Kind::Join(_) => says,
+        Kind::Migration(_) | Kind::Join(_) => description,
     };
     let figures = match &operation.kind {
-        Kind::Join(join) => vec![(word(lang, "join-known-by"), grouped(join.known_by))],
+        Kind::Join(join) => vec![(word(lang, "join-known-by"), with_separators(join.known_by))],
         Kind::Migration(migration) => figures(lang, run, migration),
     };
-    let stuck = warning(lang, run, operation).unwrap_or_default();
-    let mut lines = vec![title.clone(), says.clone(), stuck.clone()];
+    let stuck_reason = warning(lang, run, operation).unwrap_or_default();
+    let mut lines = vec![title.clone(), description.clone(), stuck_reason.clone()];
     lines.extend(figures.iter().map(|(label, value)| format!("{label}: {value}")));
     lines.retain(|line| !line.is_empty());
     Some(StoryCard {
         story,
         title,
-        began: vec![StoryPiece { text: says, at: None }],
+        began: vec![StoryPiece { text: description, at: None }],
         rows: figures.into_iter().map(|(label, value)| plain_row(label, value)).collect(),
         reason: String::new(),
         returned: Vec::new(),
-        stuck,
-        help: None,
-        plain: lines.join("\n"),
+        stuck_reason,
+        restore_button: None,
+        plain_text: lines.join("\n"),
         key: None,
     })
 }
 
 /// A row of the summary card that has no moment to seek to.
 pub(crate) fn plain_row(label: String, value: String) -> FigureRow {
-    FigureRow { label, value, at: None, moment: String::new(), is_here: false, why: String::new() }
+    FigureRow { label, value, at: None, moment: String::new(), is_current: false, explanation: String::new() }
 }
 
 fn owners(lang: Lang, run: &Run, migration: &Migration) -> String {
     let listed = migration.owners.iter().take(MAX_OWNERS);
     let mut counts: Vec<String> =
-        listed.map(|(ix, count)| format!("{}: {}", run.name_of(*ix), grouped(*count))).collect();
+        listed.map(|(ix, count)| format!("{}: {}", run.name_of(*ix), with_separators(*count))).collect();
     counts.extend((MAX_OWNERS < migration.owners.len()).then(|| "…".to_owned()));
     text(lang, "move-owners", &[("counts", counts.join(" · ").into())])
 }
@@ -89,7 +89,7 @@ fn figures(lang: Lang, run: &Run, migration: &Migration) -> Vec<(String, String)
     rows.extend(migration.keys.map(|keys| (word(lang, "move-keys"), keys)));
     let open = usize::from(migration.open.len());
     rows.extend((0 < open).then(|| (word(lang, "move-left-open"), open)));
-    rows.into_iter().map(|(label, count)| (label, grouped(count))).collect()
+    rows.into_iter().map(|(label, count)| (label, with_separators(count))).collect()
 }
 
 /// A warning about what a finished operation has left to do: an open slot, or a master without slots or replicas.
@@ -104,7 +104,7 @@ pub(crate) fn warning(lang: Lang, run: &Run, operation: &Operation) -> Option<St
     };
     masters.dedup();
     let cluster = |ix: &ContainerIx| world.node(*ix).map(|node| node.cluster());
-    masters.retain(|ix| cluster(ix).is_some_and(|it| !it.is_replica() && 1 < it.known()));
+    masters.retain(|ix| cluster(ix).is_some_and(|it| !it.is_replica() && 1 < it.known_count()));
     if let Some(ix) =
         masters.iter().find(|ix| cluster(ix).is_some_and(|it| it.me().slots().is_empty()))
     {
@@ -125,9 +125,9 @@ fn open_slot(lang: Lang, run: &Run, migration: &Migration) -> Option<String> {
         let mut open = node.cluster().all_migrating().chain(node.cluster().all_importing());
         Some((ix, open.find(|(slot, _)| migration.open.contains(*slot))?))
     })?;
-    let says = text(lang, "move-still-open", &[("slot", slot.to_string().into())]);
+    let description = text(lang, "move-still-open", &[("slot", slot.to_string().into())]);
     if let Some(reason) = why_not_fixable(lang, run, ix) {
-        return Some(format!("{says} {reason}"));
+        return Some(format!("{description} {reason}"));
     }
-    Some(says)
+    Some(description)
 }

@@ -2,14 +2,14 @@
 
 use crate::Session;
 use crate::simulation::run::Run;
-use slotlab_engine::diagnosis::{Cause, Diagnosis, Waiting, Wording};
+use slotlab_engine::diagnosis::{Cause, Diagnosis, SelfRecovery, DiagnosisFormatter};
 use slotlab_what_if::hosts::Host;
 use slotlab_common::i18n::{Lang, text};
 use slotlab_common::primitives::Millis;
 use slotlab_ui_protocol::msg::Message;
 use slotlab_ui_protocol::view::button::Button;
-use slotlab_engine::story::present::{events, has_failure, still_down};
-use slotlab_engine::story::tell::Teller;
+use slotlab_engine::story::present::{event_summary, has_failure, ongoing_outage_text};
+use slotlab_engine::story::tell::Narrator;
 use slotlab_engine::story::{Fault, Story};
 
 const MAX_CAUSES: usize = 3;
@@ -17,27 +17,27 @@ const MAX_CAUSES: usize = 3;
 /// Why the cluster is down at the cursor. None if it is up, or recovers by itself.
 pub(crate) fn cause(lang: Lang, run: &Run) -> Option<String> {
     let diagnosis = run.diagnosis();
-    (diagnosis.is_down && lasts(run, &diagnosis)).then(|| sentences(lang, run, &diagnosis))
+    (diagnosis.is_down && is_lasting(run, &diagnosis)).then(|| sentences(lang, run, &diagnosis))
 }
 
-pub(crate) fn lasts(run: &Run, diagnosis: &Diagnosis) -> bool {
-    diagnosis.waiting != Waiting::Yes && has_failure(run.stories(), diagnosis, run.world().now())
+pub(crate) fn is_lasting(run: &Run, diagnosis: &Diagnosis) -> bool {
+    diagnosis.self_recovery != SelfRecovery::Yes && has_failure(run.stories(), diagnosis, run.world().now())
 }
 
 #[inline(never)]
 pub(crate) fn sentences(lang: Lang, run: &Run, diagnosis: &Diagnosis) -> String {
-    let wording = Wording { lang, name: &|ix| run.name_of(ix) };
+    let wording = DiagnosisFormatter { lang, name: &|ix| run.name_of(ix) };
     let causes = diagnosis.causes().take(MAX_CAUSES).map(|it| cause_text(wording, run, it));
     // Do not predict recovery while nodes are starting. The diagnosis can only tell once they are up.
     let is_starting = diagnosis.causes().all(|it| matches!(it, Cause::Restarting { .. }));
     causes
-        .chain((!is_starting).then(|| wording.waiting(diagnosis.waiting)))
+        .chain((!is_starting).then(|| wording.self_recovery(diagnosis.self_recovery)))
         .collect::<Vec<_>>()
         .join(" ")
 }
 
 /// Describes a cause. If one of several hosts had the nodes that are missing, that comes first.
-pub(crate) fn cause_text(wording: Wording<'_>, run: &Run, cause: &Cause) -> String {
+pub(crate) fn cause_text(wording: DiagnosisFormatter<'_>, run: &Run, cause: &Cause) -> String {
     let is_loss = matches!(cause, Cause::NoReplica { .. } | Cause::NoMajority { .. });
     let (nodes, hosts) = (cause.nodes(), if is_loss { run.hosts() } else { Vec::new() });
     let has_all = |host: &&Host| nodes.iter().all(|it| host.servers.contains(it));
@@ -49,21 +49,21 @@ pub(crate) fn cause_text(wording: Wording<'_>, run: &Run, cause: &Cause) -> Stri
 }
 
 /// Says that the cluster is still down, since when and why. This can be so even after the current story has ended.
-pub(crate) fn status(teller: &Teller<'_>, run: &Run) -> Option<String> {
-    let cause = cause(teller.lang, run)?;
-    let since = still_down(teller, run.stories(), run.world());
+pub(crate) fn status(narrator: &Narrator<'_>, run: &Run) -> Option<String> {
+    let cause = cause(narrator.lang, run)?;
+    let since = ongoing_outage_text(narrator, run.stories(), run.world());
     Some(since.map_or(String::new(), |it| it + " ") + &cause)
 }
 
 /// The sentence that a manual failover was aborted. Empty for any other story.
-pub(crate) fn aborted(teller: &Teller<'_>, story: &Story) -> String {
-    if story.fault == Fault::Handover { teller.stuck(story) } else { String::new() }
+pub(crate) fn aborted_sentence(narrator: &Narrator<'_>, story: &Story) -> String {
+    if story.fault == Fault::ManualFailover { narrator.stuck_sentence(story) } else { String::new() }
 }
 
 /// Formats a story as text, followed by the [`status`] if the teller's time is the cursor's.
-pub(crate) fn summary(teller: &Teller<'_>, run: &Run, story: &Story) -> String {
-    let status = status(teller, run).filter(|_| teller.now == run.world().now());
-    events(teller, story) + &status.map_or(String::new(), |it| format!(" {it}"))
+pub(crate) fn summary(narrator: &Narrator<'_>, run: &Run, story: &Story) -> String {
+    let status = status(narrator, run).filter(|_| narrator.now == run.world().now());
+    event_summary(narrator, story) + &status.map_or(String::new(), |it| format!(" {it}"))
 }
 
 /// The button for the best remedy that worked on copies without data loss. It must be a single action, since a [`Message`]

@@ -1,6 +1,6 @@
 //! Builds the playback buttons, the clock, and the line below the clock that describes the speed.
 
-pub use slotlab_ui_protocol::view::transport::{Transport, speed};
+pub use slotlab_ui_protocol::view::transport::{Transport, speed_text};
 
 use super::time_format;
 use crate::Session;
@@ -12,20 +12,20 @@ use crate::formats::part_view::Control;
 
 /// The state of the playback buttons.
 pub fn draw(session: &Session) -> Transport {
-    Transport { playing: session.playback.playing, tempo: session.playback.tempo }
+    Transport { playing: session.playback.playing, speed: session.playback.speed }
 }
 
 /// The clock's text, and the line below it, such as `40,000× slower`.
 pub fn clock(session: &Session) -> (String, String) {
     let Some(run) = &session.run else { return (String::new(), String::new()) };
     let (lang, now) = (session.page.lang, run.world().now());
-    if let Some(begin) = session.class.at.as_ref().and_then(|at| at.begin())
-        && !session.class.allows(Control::Timeline)
+    if let Some(begin) = session.lessons.active.as_ref().and_then(|at| at.part_start())
+        && !session.lessons.allows(Control::Timeline)
     {
         return lesson_clock(session, run, begin.at);
     }
     let untouched = !session.playback.playing && now == run.zero();
-    let below = match magnified(session) {
+    let below = match slowdown(session) {
         _ if untouched => word(lang, "time-waits"),
         Some(_) if session.is_in_first_tour() => word(lang, "time-slow-motion"),
         // One simulated millisecond lasts `seconds` real seconds.
@@ -47,7 +47,7 @@ fn lesson_clock(session: &Session, run: &Run, begin: Time) -> (String, String) {
     let tenths = now.0.saturating_sub(failure.unwrap_or(begin).0) / 100_000;
     let below = match failure {
         _ if session.is_paused() => "time-stands",
-        _ if magnified(session).is_some() && !session.playback.director.is_brisk() => {
+        _ if slowdown(session).is_some() && !session.playback.auto_speed.is_fast() => {
             "time-slow-motion"
         }
         Some(_) => "play-since-failure",
@@ -66,10 +66,10 @@ pub fn is_past(session: &Session) -> bool {
 }
 
 /// How many wall seconds a virtual millisecond lasts, if it lasts a second or longer.
-fn magnified(session: &Session) -> Option<u64> {
-    let seconds = match session.playback.tempo {
+fn slowdown(session: &Session) -> Option<u64> {
+    let seconds = match session.playback.speed {
         _ if !session.playback.playing => return None,
-        PlaybackSpeed::Auto => session.playback.director.magnified()? / 1000,
+        PlaybackSpeed::Auto => session.playback.auto_speed.slowdown()? / 1000,
         PlaybackSpeed::Fixed(index) => {
             u64::from(FIXED_SPEEDS[index].wall_part / FIXED_SPEEDS[index].virtual_part.max(1))
                 / 1000

@@ -14,8 +14,8 @@ const SPAN_US: u64 = 200;
 pub fn draw(session: &Session) -> Option<Loupe> {
     let run = session.run.as_ref().filter(|_| !session.is_in_first_tour())?;
     let now = run.world().now();
-    let beat = session.playback.director.beat()?;
-    let near = beat.pace == Pace::Packets && now.micros_since(beat.at) < SPAN_US && beat.at <= now;
+    let step = session.playback.auto_speed.step()?;
+    let near = step.pace == Pace::Packets && now.micros_since(step.at) < SPAN_US && step.at <= now;
     if !near {
         return None;
     }
@@ -24,11 +24,11 @@ pub fn draw(session: &Session) -> Option<Loupe> {
     let since = now.micros_since(run.zero());
     let from = run.zero().plus_micros(since / SPAN_US * SPAN_US);
     let share = |at: Time| at.micros_since(from) as f64 / SPAN_US as f64;
-    let seen = run.beats().iter().rev().take_while(|beat| from <= beat.at);
+    let seen = run.narration_steps().iter().rev().take_while(|step| from <= step.at);
     Some(Loupe {
-        from: time_format::fine(run.zero(), from),
-        to: time_format::fine(run.zero(), from.plus_micros(SPAN_US)),
-        head: share(now),
-        marks: seen.map(|beat| share(beat.at)).collect(),
+        from: time_format::precise_seconds(run.zero(), from),
+        to: time_format::precise_seconds(run.zero(), from.plus_micros(SPAN_US)),
+        playhead: share(now),
+        marks: seen.map(|step| share(step.at)).collect(),
     })
 }

@@ -3,14 +3,14 @@
 //! Times count from the run's zero ([`Run::zero`](crate::simulation::run::Run::zero)), and earlier ones are
 //! negative.
 
-use slotlab_common::i18n::{Lang, since, text};
+use slotlab_common::i18n::{Lang, signed_offset, text};
 use slotlab_common::primitives::Time;
 
 pub use slotlab_common::i18n::{moment, seconds};
 
 /// Seconds with a tenth of a millisecond: `16.7840`.
-pub fn fine(zero: Time, at: Time) -> String {
-    let (sign, micros) = since(zero, at);
+pub fn precise_seconds(zero: Time, at: Time) -> String {
+    let (sign, micros) = signed_offset(zero, at);
     format!("{sign}{}.{:04}", micros / 1_000_000, micros / 100 % 10_000)
 }
 
@@ -20,7 +20,7 @@ pub fn row(lang: Lang, zero: Time, all: &[Time]) -> Vec<String> {
     let told = |&at: &Time| {
         let close =
             all.iter().any(|&other| other != at && seconds(zero, other) == seconds(zero, at));
-        let n = if close { fine(zero, at) } else { seconds(zero, at) };
+        let n = if close { precise_seconds(zero, at) } else { seconds(zero, at) };
         text(lang, "story-seconds", &[("n", n.into())])
     };
     all.iter().map(told).collect()

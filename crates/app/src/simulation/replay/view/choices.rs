@@ -3,7 +3,7 @@
 use crate::simulation::application::view::wording;
 use crate::simulation::replay::change::Change;
 use crate::simulation::replay::change::{FULL_COVERAGE, yes_or_no};
-use crate::simulation::replay::script::is_behind;
+use crate::simulation::replay::script::is_behind_partition;
 use crate::simulation::replay::server_config;
 use crate::simulation::run::Run;
 use crate::simulation::run::incident::Incident;
@@ -103,7 +103,7 @@ impl Choices<'_> {
     /// The value in the original and in the replay.
     pub(super) fn settings(&self) -> [String; 2] {
         let own = match (self.change, self.client()) {
-            (Change::NodeTimeout(_), _) => wording::setting(self.lang, node_timeout(self.original)),
+            (Change::NodeTimeout(_), _) => wording::configured_time(self.lang, node_timeout(self.original)),
             (Change::Server(_), _) => server_version::label(self.profile()),
             (Change::FullCoverage(_), _) => {
                 let is_on = server_config(self.original).is_some_and(|it| it.require_full_coverage);
@@ -111,7 +111,7 @@ impl Choices<'_> {
             }
             (_, None) => word(self.lang, "replay-no-application"),
             (Change::Client(_), Some(own)) => wording::client(self.lang, &own),
-            (Change::OtherSide, Some(_)) => self.side(is_behind(self.original, self.incident)),
+            (Change::OtherSide, Some(_)) => self.side(is_behind_partition(self.original, self.incident)),
         };
         [own, self.name(self.change)]
     }
@@ -124,10 +124,10 @@ impl Choices<'_> {
                 wording::changed_options(self.lang, config).join(", ")
             }
             Change::Client(config) => wording::client(self.lang, config),
-            Change::NodeTimeout(timeout) => wording::setting(self.lang, *timeout),
+            Change::NodeTimeout(timeout) => wording::configured_time(self.lang, *timeout),
             Change::Server(profile) => server_version::label(*profile),
             Change::FullCoverage(is_on) => format!("{FULL_COVERAGE} {}", yes_or_no(*is_on)),
-            Change::OtherSide => self.side(!is_behind(self.original, self.incident)),
+            Change::OtherSide => self.side(!is_behind_partition(self.original, self.incident)),
         }
     }
 

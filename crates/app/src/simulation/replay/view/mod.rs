@@ -11,7 +11,7 @@ use crate::simulation::run::Run;
 use crate::simulation::run::incident::{ApplicationImpact, Downtime, cluster_downtime};
 use slotlab_common::i18n::{Lang, moment, text, word};
 use slotlab_common::primitives::Time;
-use slotlab_ui_protocol::msg::application::ReplayMsg;
+use slotlab_ui_protocol::msg::application::ReplayMessage;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::replay::{ComparedRun, DowntimeRow, ReplayView};
 use slotlab_ui_protocol::view::writes::WriteFlag;
@@ -40,10 +40,10 @@ pub(crate) fn draw(session: &Session, comparison: &Comparison) -> Option<ReplayV
             rows: rows.unwrap_or_else(|| pending_rows(lang, has_application)),
         }
     };
-    let action = |id, msg: ReplayMsg| Button::new(word(lang, id), msg);
-    let mut actions = vec![action("replay-keep", ReplayMsg::Keep)];
+    let action = |id, msg: ReplayMessage| Button::new(word(lang, id), msg);
+    let mut actions = vec![action("replay-keep", ReplayMessage::ContinueInReplay)];
     if session.screen().has_site_links && compare_options(original, incident, change).is_some() {
-        actions.push(action("replay-compare", ReplayMsg::Compare));
+        actions.push(action("replay-compare", ReplayMessage::Compare));
     }
     let fault = [
         ("node", original.name_of(incident.node).into()),
@@ -69,8 +69,8 @@ fn fault_name(fault: Fault) -> &'static str {
         Fault::Stopped => "stopped",
         Fault::Paused => "frozen",
         Fault::CutOff => "isolated",
-        Fault::Handover => "manual",
-        Fault::Unreached | Fault::Unheard => "unreachable",
+        Fault::ManualFailover => "manual",
+        Fault::Unreachable | Fault::Unresponsive => "unreachable",
     }
 }
 

@@ -82,13 +82,13 @@ fn checksums(world: &World) -> Vec<u16> {
     let mut all = Vec::new();
     for (_, node) in world.nodes() {
         let cluster = node.cluster();
-        if cluster.is_replica() || cluster.assigned() == 0 || is_replaced(world, node) {
+        if cluster.is_replica() || cluster.assigned_count() == 0 || is_replaced(world, node) {
             continue;
         }
         for (key, _) in node.keyspace().entries() {
             let checksum = checksum(hash_tag(key));
             let source = cluster.importing(Slot::of_checksum(checksum));
-            let source = source.and_then(|it| world.node(world.had_id(cluster.peer(it).id())?));
+            let source = source.and_then(|it| world.node(world.container_of_any_id(cluster.peer(it).id())?));
             if source.is_none_or(|source| source.keyspace().get(key).is_none()) {
                 all.push(checksum);
             }

@@ -25,16 +25,16 @@ impl Join {
         world: &World,
         program: &Program,
     ) -> Option<Phase> {
-        let Some(own) = world.node(ix).map(|node| node.cluster()).filter(|it| 1 < it.known())
+        let Some(own) = world.node(ix).map(|node| node.cluster()).filter(|it| 1 < it.known_count())
         else {
             return Some(Phase::JoinFailed);
         };
-        let cut_off = world.service().cut_off;
+        let cut_off = world.availability().cut_off;
         let members = || {
             let others =
                 world.nodes().filter(|(other, _)| *other != ix && !cut_off.contains(other));
             let awake = others.filter(|(other, _)| world.state(*other) != ContainerState::Paused);
-            awake.map(|(_, node)| node.cluster()).filter(|cluster| 0 < cluster.assigned())
+            awake.map(|(_, node)| node.cluster()).filter(|cluster| 0 < cluster.assigned_count())
         };
         self.known_by = members().filter(|it| it.find(&own.myself()).is_some()).count();
         if phase == Phase::Handshake {
@@ -44,7 +44,7 @@ impl Join {
                 .then_some(Phase::Known);
         }
         let waits = program.is_running() && world.now() < self.known_since + ROLE_TIMEOUT;
-        match own.my_master().and_then(|id| world.had_id(id)) {
+        match own.my_master().and_then(|id| world.container_of_any_id(id)) {
             Some(master) => Some(Phase::JoinedAsReplica(master)),
             None => (!waits).then_some(Phase::JoinedAsMaster),
         }

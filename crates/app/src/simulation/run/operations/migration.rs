@@ -43,7 +43,7 @@ impl Migration {
         let jobs = world.nodes().flat_map(|(_, node)| node.slot_migrations());
         let atomic = jobs
             .filter(|job| !before.jobs.contains(&job.id))
-            .find_map(|job| world.had_id(job.source).zip(world.had_id(job.target)));
+            .find_map(|job| world.container_of_any_id(job.source).zip(world.container_of_any_id(job.target)));
         let (source, target) = atomic
             .or_else(|| sample.transfers(before).first().map(|it| (it.from, it.to)))
             .or_else(|| endpoints(world, &newly_open(before, sample)))?;
@@ -151,7 +151,7 @@ fn endpoints(world: &World, open: &SlotSet) -> Option<(ContainerIx, ContainerIx)
     let slot = open.iter().next()?;
     world.nodes().filter(|(_, node)| !node.cluster().is_replica()).find_map(|(ix, node)| {
         let cluster = node.cluster();
-        let container = |peer| world.had_id(cluster.peer(peer).id());
+        let container = |peer| world.container_of_any_id(cluster.peer(peer).id());
         let outgoing = cluster.migrating(slot).and_then(container).map(|to| (ix, to));
         outgoing.or_else(|| Some((container(cluster.importing(slot)?)?, ix)))
     })
@@ -169,7 +169,7 @@ fn keys(world: &World, transfer: &Transfer) -> Option<usize> {
 }
 
 fn slots_per_owner(world: &World) -> Vec<(ContainerIx, usize)> {
-    let service = world.service();
+    let service = world.availability();
     let spans = |ix| service.spans.iter().filter(move |span| span.owner == Some(ix));
     let count = |ix| (ix, spans(ix).map(|span| span.count() as usize).sum());
     world.container_ixs().map(count).filter(|(_, count)| 0 < *count).collect()

@@ -67,7 +67,7 @@ pub(crate) struct Operation {
 }
 
 impl Operation {
-    pub(crate) fn began(&self) -> Time {
+    pub(crate) fn started_at(&self) -> Time {
         self.chapters[0].0
     }
 
@@ -97,9 +97,9 @@ pub(crate) struct Operations {
     /// The plan of a program that has started and not yet moved a slot.
     plan: Option<Vec<Transfer>>,
     /// Since when a node has known an owner for every slot.
-    formed: Option<Time>,
+    formed_at: Option<Time>,
     /// How many log entries were read.
-    entries: usize,
+    entries_read: usize,
     /// Whether this is a copy from the parent branch that has not yet been rewound to the fork point.
     is_inherited: bool,
 }
@@ -120,7 +120,7 @@ impl Operations {
 
     pub(crate) fn is_migrating(&self, at: Time) -> bool {
         let mut migrations = self.all.iter().filter(|it| matches!(it.kind, Kind::Migration(_)));
-        migrations.any(|it| it.began() <= at && it.end().is_none_or(|(end, _)| at < end))
+        migrations.any(|it| it.started_at() <= at && it.end().is_none_or(|(end, _)| at < end))
     }
 
     pub(crate) fn for_new_branch(&self) -> Operations {
@@ -134,19 +134,19 @@ impl Operations {
             let branch =
                 timeline.branch_views().find(|branch| branch.id == timeline.current_branch());
             let start =
-                branch.and_then(|branch| branch.parted).map_or(timeline.now(), |(_, at)| at);
+                branch.and_then(|branch| branch.forked_from).map_or(timeline.now(), |(_, at)| at);
             self.rewind(start.min(timeline.now()));
-            self.entries = log.partition_point(|entry| entry.at < start);
+            self.entries_read = log.partition_point(|entry| entry.at < start);
         }
         if timeline.horizon() <= timeline.now() {
-            self.observe(timeline.world(), log.get(self.entries..).unwrap_or_default());
-            self.entries = log.len();
+            self.observe(timeline.world(), log.get(self.entries_read..).unwrap_or_default());
+            self.entries_read = log.len();
         }
     }
 
     #[inline(never)]
     fn rewind(&mut self, to: Time) {
-        self.formed = self.formed.filter(|since| *since <= to);
+        self.formed_at = self.formed_at.filter(|since| *since <= to);
         for operation in &mut self.all {
             operation.chapters.retain(|(at, phase)| *at < to || *at == to && !phase.is_last());
             operation.program.exit = operation.program.exit.filter(|(at, _)| *at < to);
@@ -170,7 +170,7 @@ impl Operations {
         let started = entries.iter().rev().take_while(|entry| entry.at == world.now());
         let plan = started.filter_map(|entry| entry.action()).find_map(|it| plan::of(world, it));
         self.plan = plan.or(self.plan.take()).filter(|_| running_manager(world).is_some());
-        self.formed = sample.has_cluster.then(|| self.formed.unwrap_or(world.now()));
+        self.formed_at = sample.has_cluster.then(|| self.formed_at.unwrap_or(world.now()));
         for operation in self.all.iter_mut().filter(|operation| operation.end().is_none()) {
             operation.advance(world, &sample, entries);
         }
@@ -185,7 +185,7 @@ impl Operations {
             let program = Program::of(world, before, sample, entries);
             self.all.push(Operation { node, kind, chapters, program, baseline });
         };
-        if self.formed.is_some_and(|since| since + CREATION <= world.now()) {
+        if self.formed_at.is_some_and(|since| since + CREATION <= world.now()) {
             for node in sample.newcomers(before) {
                 push(node, Kind::Join(Join::default()), Phase::Handshake, None);
             }

@@ -23,7 +23,7 @@ pub(super) fn of(world: &World, action: &Action) -> Option<Vec<Transfer>> {
     let options = args::parse(argv).ok()?;
     let command = options.cluster.as_ref()?;
     let address = command.args.join(":").replace("localhost", "127.0.0.1").parse().ok()?;
-    let (_, entry) = world.nodes().find(|(ix, _)| world.door_from(*at, *ix) == address)?;
+    let (_, entry) = world.nodes().find(|(ix, _)| world.entry_address(*at, *ix) == address)?;
     // The order in which redis-cli loads the nodes breaks ties.
     let mut ids: Vec<NodeId> = entry.cluster().peers().map(|(_, peer)| peer.id()).collect();
     ids.arrange_by(|id| *id != entry.cluster().myself());

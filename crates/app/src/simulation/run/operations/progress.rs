@@ -7,7 +7,7 @@ use slotlab_common::primitives::Time;
 use slotlab_engine::sim::World;
 
 pub(crate) struct MoveProgress<'a> {
-    pub(crate) began: Time,
+    pub(crate) started_at: Time,
     /// Its last chapter, once it has ended.
     pub(crate) end: Option<(Time, Phase)>,
     pub(crate) moved: Vec<Transfer>,
@@ -24,7 +24,7 @@ impl MoveProgress<'_> {
         operations: &'a Operations,
         world: &World,
     ) -> Option<MoveProgress<'a>> {
-        let operation = operations.all.iter().rfind(|it| it.began() <= world.now())?;
+        let operation = operations.all.iter().rfind(|it| it.started_at() <= world.now())?;
         let (Kind::Migration(migration), Some(baseline)) = (&operation.kind, &operation.baseline)
         else {
             return None;
@@ -44,7 +44,7 @@ impl MoveProgress<'_> {
         };
         let moved_keys =
             if end.is_some() { migration.moved_keys } else { moved_key_count(world, &moved) };
-        Some(MoveProgress { began: operation.began(), end, moved, moved_keys, planned, baseline })
+        Some(MoveProgress { started_at: operation.started_at(), end, moved, moved_keys, planned, baseline })
     }
 
     pub(crate) fn is_active(&self) -> bool {

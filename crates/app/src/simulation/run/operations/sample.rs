@@ -5,7 +5,7 @@ use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::node::Node;
 use slotlab_common::primitives::{NodeId, Slot, SlotSet, Time};
 use slotlab_engine::sim::key_census::migrated_keys;
-use slotlab_engine::sim::{Action, ClientId, Entry, EntryKind, Who, World};
+use slotlab_engine::sim::{Action, ClientId, Entry, EntryKind, EntrySource, World};
 
 #[derive(Clone, PartialEq, Debug)]
 pub(super) struct NodeSample {
@@ -51,18 +51,18 @@ impl Sample {
                 is_up: true,
                 is_master,
                 is_replaced: is_replaced(world, node),
-                is_alone: cluster.known() == 1,
+                is_alone: cluster.known_count() == 1,
                 slots: SlotSet::clone(cluster.me().slots()),
                 open: open.filter(|_| is_master).map(|(slot, _)| slot).collect(),
             });
             for job in node.slot_migrations() {
                 sample.jobs.push(job.id);
             }
-            sample.has_cluster |= cluster.assigned() == Slot::COUNT;
+            sample.has_cluster |= cluster.assigned_count() == Slot::COUNT;
         }
         let earlier = before.iter().flat_map(|before| &before.nodes);
         for node in earlier.filter(|node| world.node(node.ix).is_none()) {
-            let saved = node.is_up.then(|| world.last_belief(node.ix)).flatten();
+            let saved = node.is_up.then(|| world.last_myself_line(node.ix)).flatten();
             let slots = saved.map_or_else(|| node.slots.clone(), |line| line.slots);
             sample.nodes.push(NodeSample { is_up: false, slots, ..node.clone() });
         }
@@ -118,7 +118,7 @@ impl Sample {
 pub(super) fn is_replaced(world: &World, node: &Node) -> bool {
     let (cluster, me) = (node.cluster(), node.cluster().me());
     let ids = me.replicas().map(|it| cluster.peer(it).id());
-    let mut replicas = ids.filter_map(|id| world.node(world.had_id(id)?));
+    let mut replicas = ids.filter_map(|id| world.node(world.container_of_any_id(id)?));
     replicas.any(|it| me.slots().without(it.cluster().me().slots()).len() < me.slots().len())
 }
 
@@ -134,7 +134,7 @@ fn running_tools(world: &World) -> Vec<Tool> {
     let programs = world.clients().filter(|it| it.is_program && it.prompt.is_none());
     let tools = programs.filter_map(|it| {
         let may_be_script = world.is_script(it.id);
-        (may_be_script || !it.writes && !it.listens && it.address.is_none())
+        (may_be_script || !it.is_writing && !it.is_listening && it.address.is_none())
             .then_some(Tool { client: it.id, may_be_script })
     });
     tools.collect()
@@ -171,7 +171,7 @@ impl Program {
     ) -> Program {
         // A container's job can start and end between two samples.
         let jobs = entries.iter().filter_map(|entry| match (&entry.kind, entry.source) {
-            (EntryKind::Ended(_), Who::Client(client)) => {
+            (EntryKind::Ended(_), EntrySource::Client(client)) => {
                 Some(Tool { client, may_be_script: true })
             }
             _ => None,
@@ -202,8 +202,8 @@ impl Program {
         let logged =
             entries.iter().find_map(|entry| {
                 let (client, exit) = match (&entry.kind, &entry.source) {
-                    (EntryKind::Ended(0), Who::Client(client)) => (client, Exit::Success),
-                    (EntryKind::Ended(_), Who::Client(client))
+                    (EntryKind::Ended(0), EntrySource::Client(client)) => (client, Exit::Success),
+                    (EntryKind::Ended(_), EntrySource::Client(client))
                     | (
                         EntryKind::Action(Action::Interrupt(client) | Action::CloseClient(client)),
                         _,
@@ -235,7 +235,7 @@ pub(crate) fn open_transfers(world: &World) -> Vec<Transfer> {
         let container = |peer| {
             // After a failover, the other end is the master that has replaced it.
             let master = cluster.peer(peer).master().map(|it| cluster.peer(it).id());
-            world.had_id(
+            world.container_of_any_id(
                 master.filter(|id| *id != cluster.myself()).unwrap_or(cluster.peer(peer).id()),
             )
         };

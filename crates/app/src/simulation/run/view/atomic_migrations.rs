@@ -21,7 +21,7 @@ pub(crate) fn all(run: &Run) -> Vec<AtomicMigration<'_>> {
     let world = run.world();
     let mut all: Vec<AtomicMigration<'_>> = Vec::new();
     for job in world.nodes().flat_map(|(_, node)| node.slot_migrations()) {
-        let Some((source, target)) = world.had_id(job.source).zip(world.had_id(job.target)) else {
+        let Some((source, target)) = world.container_of_any_id(job.source).zip(world.container_of_any_id(job.target)) else {
             continue;
         };
         let at = all.iter().position(|known| known.job.id == job.id).unwrap_or_else(|| {

@@ -1,10 +1,10 @@
 //! Determines which servers cannot reach each other under the network rules. `stage::view::network_rules` draws them.
 
 use super::server_state::{Members, ProcessState};
-use crate::simulation::partition::Cut;
+use crate::simulation::partition::NetworkPartition;
 use crate::simulation::run::Run;
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_engine::sim::{Place, Rule, Verdict};
+use slotlab_engine::sim::{Place, Rule, RuleEffect};
 
 /// The network rules and the servers that they apply to, for reachability queries.
 #[derive(Clone, PartialEq, Debug, Default)]
@@ -24,12 +24,12 @@ impl BlockedLinks {
         BlockedLinks { rules, servers }
     }
     /// The latest partition line, which the user can heal, if there is one.
-    pub fn line(&self) -> Option<Cut> {
-        Cut::latest(self.rules.iter())
+    pub fn latest_partition(&self) -> Option<NetworkPartition> {
+        NetworkPartition::latest(self.rules.iter())
     }
     /// Whether a rule lets nothing through somewhere.
     pub(crate) fn stops_traffic(&self) -> bool {
-        self.rules.iter().any(|rule| rule_effect(rule) == Some(WallKind::Stops))
+        self.rules.iter().any(|rule| rule_effect(rule) == Some(WallKind::Drop))
     }
     /// Whether no write can get from a master to its replica, even if neither has noticed yet.
     pub(crate) fn stops_replication(
@@ -58,7 +58,7 @@ impl BlockedLinks {
             rule.port.is_none() && (there || back)
         };
         let first = self.rules.iter().find(matches);
-        matches!(first.and_then(rule_effect), Some(WallKind::Stops))
+        matches!(first.and_then(rule_effect), Some(WallKind::Drop))
     }
 }
 
@@ -66,29 +66,29 @@ impl BlockedLinks {
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum WallKind {
     /// Nothing gets through.
-    Stops,
+    Drop,
     /// Packets are delayed by this many milliseconds.
-    Slows(u64),
+    Delay(u64),
     /// Packets are lost at this rate, per mille.
-    Loses(u16),
+    Loss(u16),
 }
 
 impl WallKind {
     /// The delay in milliseconds, or the loss in percent.
     pub(crate) fn amount(self) -> u64 {
         match self {
-            WallKind::Stops => 0,
-            WallKind::Slows(millis) => millis,
-            WallKind::Loses(per_mille) => u64::from(per_mille) / 10,
+            WallKind::Drop => 0,
+            WallKind::Delay(millis) => millis,
+            WallKind::Loss(per_mille) => u64::from(per_mille) / 10,
         }
     }
 }
 
 pub(crate) fn rule_effect(rule: &Rule) -> Option<WallKind> {
     match rule.verdict {
-        Verdict::Drop | Verdict::Reject | Verdict::Reset => Some(WallKind::Stops),
-        Verdict::Slow(micros) => Some(WallKind::Slows(micros / 1000)),
-        Verdict::Lossy(per_mille) => Some(WallKind::Loses(per_mille)),
-        Verdict::Pass => None,
+        RuleEffect::Drop | RuleEffect::Reject | RuleEffect::Reset => Some(WallKind::Drop),
+        RuleEffect::Slow(micros) => Some(WallKind::Delay(micros / 1000)),
+        RuleEffect::Lossy(per_mille) => Some(WallKind::Loss(per_mille)),
+        RuleEffect::Pass => None,
     }
 }

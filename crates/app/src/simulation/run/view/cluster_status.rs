@@ -12,7 +12,7 @@ use slotlab_common::model::spec::{Container, ContainerIx, Program};
 use slotlab_common::primitives::Slot;
 use slotlab_common::primitives::order::Arrange;
 use slotlab_engine::sim::key_census::Viewpoint;
-use slotlab_engine::sim::service::{Service, SlotAnswer};
+use slotlab_engine::sim::service::{SlotAvailability, SlotStatus};
 use slotlab_engine::sim::{ContainerState, World};
 
 /// The content of the status pill.
@@ -30,7 +30,7 @@ pub struct PillState {
 /// The state at the cursor of a run.
 pub fn of(lang: Lang, run: &Run) -> PillState {
     let name = |ix: ContainerIx| run.name_of(ix);
-    let service = run.world().service();
+    let service = run.world().availability();
     if is_forming(run, &service) {
         let detail = running(lang, run.world(), run.shown_servers());
         return PillState { tone: "pill idle", title: word(lang, "state-forming"), detail };
@@ -55,7 +55,7 @@ pub(crate) fn for_client(
         return plain;
     }
     let id = if *obstacle == Obstacle::Partition { "state-split" } else { "state-stale-map" };
-    let is_read_only = service.count(SlotAnswer::is_read_only) == missing;
+    let is_read_only = service.count(SlotStatus::is_read_only) == missing;
     let detail = if is_read_only {
         plain.title
     } else {
@@ -67,16 +67,16 @@ pub(crate) fn for_client(
 fn describe(
     lang: Lang,
     world: &World,
-    service: &Service,
+    service: &SlotAvailability,
     servers: &[ContainerIx],
     name: &dyn Fn(ContainerIx) -> String,
 ) -> PillState {
     let state = |tone, title: String, detail: String| PillState { tone, title, detail };
     let count = |id: &str, count: u32| text(lang, id, &[("count", u64::from(count).into())]);
     let (served, held) = (service.up(), service.up() - service.served());
-    let silent = service.count(|answer| matches!(answer, SlotAnswer::Silent(_))) - held;
-    let refused = service.count(|answer| matches!(answer, SlotAnswer::Refused(_)));
-    let unowned = service.count(|answer| answer == SlotAnswer::Unowned);
+    let silent = service.count(|answer| matches!(answer, SlotStatus::Silent(_))) - held;
+    let refused = service.count(|answer| matches!(answer, SlotStatus::Refused(_)));
+    let unowned = service.count(|answer| answer == SlotStatus::Unowned);
     let all = u32::from(Slot::COUNT);
     if unowned == all {
         let detail = match pending_job(world) {
@@ -85,8 +85,8 @@ fn describe(
         };
         return state("pill idle", word(lang, "state-no-cluster"), detail);
     }
-    let lacks = |answer: SlotAnswer| !answer.is_up();
-    if served < all && service.count(SlotAnswer::is_read_only) == all - served {
+    let lacks = |answer: SlotStatus| !answer.is_up();
+    if served < all && service.count(SlotStatus::is_read_only) == all - served {
         return state(
             "pill warn",
             count("state-read-only", refused),
@@ -97,7 +97,7 @@ fn describe(
         return state("pill down", word(lang, "state-down"), word(lang, "state-none-served"));
     }
     if served == all && 0 < held {
-        let who = describe_owners(lang, service, |answer| answer == SlotAnswer::HELD, name);
+        let who = describe_owners(lang, service, |answer| answer == SlotStatus::HELD, name);
         return state("pill held", word(lang, "state-held"), who);
     }
     if served == all {
@@ -127,7 +127,7 @@ fn has_unsynced_replica(run: &Run) -> bool {
     world.nodes().any(|(ix, node)| {
         node.cluster().is_replica()
             && has_never_synced(world, ix)
-            && run.stories().all().all(|it| it.of != ix)
+            && run.stories().all().all(|it| it.node != ix)
     })
 }
 
@@ -146,7 +146,7 @@ fn is_down(world: &World, ix: ContainerIx) -> bool {
         ContainerState::Exited(_) => true,
         ContainerState::Starting => world.node_id(ix).is_some(),
         // It was already down in the pasted listing.
-        ContainerState::Created => world.spec().container(ix).is_some_and(|own| own.down),
+        ContainerState::Created => world.spec().container(ix).is_some_and(|own| own.starts_stopped),
         _ => false,
     }
 }
@@ -154,11 +154,11 @@ fn is_down(world: &World, ix: ContainerIx) -> bool {
 /// Names the owner of the slots whose answer matches `is`, or gives the number of owners if there are several.
 fn describe_owners(
     lang: Lang,
-    service: &Service,
-    is: fn(SlotAnswer) -> bool,
+    service: &SlotAvailability,
+    is: fn(SlotStatus) -> bool,
     name: &dyn Fn(ContainerIx) -> String,
 ) -> String {
-    let spans = service.spans.iter().filter(|span| is(span.answer));
+    let spans = service.spans.iter().filter(|span| is(span.status));
     let mut owners: Vec<ContainerIx> = spans.filter_map(|span| span.owner).collect();
     owners.arrange(Ord::cmp);
     owners.dedup();

@@ -23,12 +23,12 @@ pub(crate) struct Advice {
 
 pub(crate) fn advice(session: &Session) -> Option<Advice> {
     let is_own = session
-        .shelf
-        .get(session.shelf.open().lab)
-        .is_some_and(|it| it.ready.is_empty() && it.lesson.is_none());
+        .labs
+        .get(session.labs.open().lab)
+        .is_some_and(|it| it.built_in_name.is_empty() && it.lesson.is_none());
     let had_cluster = |run: &Run| {
-        let services = run.timeline().services_of(run.timeline().current_branch());
-        !run.built().is_fresh()
+        let services = run.timeline().availability_of(run.timeline().current_branch());
+        !run.initial_spec().is_fresh()
             || services.iter().any(|(_, it)| it.served() == u32::from(Slot::COUNT))
     };
     let is_shown = session.screen().has_site_links && session.navigation.topic == Topic::Failover;
@@ -45,7 +45,7 @@ pub(crate) fn in_files(session: &Session) -> Vec<Button> {
     let choice = |Button { label, message, commands, .. }| {
         let is_useful = match &message {
             Some(Message::Project(ProjectMessage::Files(FileChange::New(path)))) => {
-                session.bench.files().get(path).is_none()
+                session.editor.files().get(path).is_none()
             }
             Some(Message::Project(ProjectMessage::Boot)) => !commands.is_empty(),
             _ => true,
@@ -57,9 +57,9 @@ pub(crate) fn in_files(session: &Session) -> Vec<Button> {
 
 #[inline(never)]
 fn next(session: &Session) -> Option<Advice> {
-    let (lang, bench) = (session.page.lang, &session.bench);
+    let (lang, editor) = (session.page.lang, &session.editor);
     let run = session.run.as_ref().filter(|run| !run.shown_servers().is_empty());
-    let has_compose = bench.files().compose_file().is_some();
+    let has_compose = editor.files().compose_file().is_some();
     if has_compose && let Some(advice) = file_problem(session) {
         return Some(advice);
     }
@@ -71,7 +71,7 @@ fn next(session: &Session) -> Option<Advice> {
             "next-boot",
             Button::new(word(lang, "boot-changed"), Message::Project(ProjectMessage::Boot)),
         ),
-        None if has_compose && bench.reading().spec.is_none() => return None,
+        None if has_compose && editor.parsed().spec.is_none() => return None,
         None if has_compose => (
             "next-up",
             Button {
@@ -86,21 +86,21 @@ fn next(session: &Session) -> Option<Advice> {
 
 fn file_problem(session: &Session) -> Option<Advice> {
     let (lang, files, reading) =
-        (session.page.lang, session.bench.files(), session.bench.reading());
+        (session.page.lang, session.editor.files(), session.editor.parsed());
     let configs = reading.configs.values().map(String::as_str);
     let mut needed = files.compose_file().map(|(path, _)| path).into_iter().chain(configs);
     if let Some(path) = needed.find(|path| files.get(path).is_some_and(|it| it.trim().is_empty())) {
-        let says = text(lang, "next-fill", &[("name", path.into())]);
-        return Some(Advice { text: says, buttons: vec![file_button(lang, "next-open", path)] });
+        let description = text(lang, "next-fill", &[("name", path.into())]);
+        return Some(Advice { text: description, buttons: vec![file_button(lang, "next-open", path)] });
     }
     missing_files(session).or_else(|| {
         let error = reading.diagnostics.iter().find(|it| it.severity() == Severity::Error);
         let diagnostic = error
             .or(reading.diagnostics.iter().find(|it| it.code == DiagnosticCode::ClusterDisabled))?;
         let told = diagnostic.localize(lang);
-        let says = format!("{} {}", told.says, told.more.join(" "));
+        let description = format!("{} {}", told.description, told.details.join(" "));
         Some(Advice {
-            text: says,
+            text: description,
             buttons: vec![file_button(lang, "next-open", &diagnostic.at.file)],
         })
     })
@@ -116,9 +116,9 @@ pub(crate) fn missing_sentence(lang: Lang, paths: &[String]) -> String {
 }
 
 fn missing_files(session: &Session) -> Option<Advice> {
-    let (lang, paths) = (session.page.lang, session.bench.missing_confs());
+    let (lang, paths) = (session.page.lang, session.editor.missing_confs());
     let first = paths.first()?;
-    let button = match session.bench.missing_conf_copies() {
+    let button = match session.editor.missing_conf_copies() {
         Some(mut copies) => {
             copies.ports.dedup();
             let ports = match &copies.ports[..] {
@@ -140,14 +140,14 @@ fn missing_files(session: &Session) -> Option<Advice> {
         }
         None => file_button(lang, "file-make", first),
     };
-    let says = format!("{} {}", missing_sentence(lang, &paths), word(lang, "next-conf-effect"));
-    Some(Advice { text: says, buttons: vec![button] })
+    let description = format!("{} {}", missing_sentence(lang, &paths), word(lang, "next-conf-effect"));
+    Some(Advice { text: description, buttons: vec![button] })
 }
 
 fn without_cluster(session: &Session, run: &Run) -> Option<Advice> {
     let (lang, world) = (session.page.lang, run.world());
     let nodes: Vec<_> = world.nodes().filter(|(_, node)| node.config().cluster_enabled).collect();
-    let assigned = nodes.iter().map(|(_, node)| node.cluster().assigned()).max().unwrap_or(0);
+    let assigned = nodes.iter().map(|(_, node)| node.cluster().assigned_count()).max().unwrap_or(0);
     let with = |id, name: &str, button: Option<Button>| {
         let args = [
             ("name", name.into()),
@@ -183,10 +183,10 @@ fn without_cluster(session: &Session, run: &Run) -> Option<Advice> {
             None => with("next-too-few", "", None),
         };
     }
-    if nodes.iter().any(|(_, node)| 1 < node.cluster().known()) || 0 < assigned {
+    if nodes.iter().any(|(_, node)| 1 < node.cluster().known_count()) || 0 < assigned {
         return with("next-unassigned", "", None);
     }
-    let servers = address::for_a_cluster(world.spec()).join(" ");
+    let servers = address::cluster_addresses(world.spec()).join(" ");
     let replicas = usize::from(2 * MIN_MASTERS <= nodes.len());
     let line =
         format!("redis-cli --cluster create {servers} --cluster-replicas {replicas} --cluster-yes");
@@ -195,20 +195,20 @@ fn without_cluster(session: &Session, run: &Run) -> Option<Advice> {
 
 /// Whether the servers were started from other files, by Boot or from the console.
 fn is_outdated(session: &Session, run: &Run) -> bool {
-    if !run.built().containers.is_empty() {
+    if !run.initial_spec().containers.is_empty() {
         return session.is_changed();
     }
     let settings = |spec: &Spec| -> Vec<_> {
         spec.servers().map(|(_, it)| (it.config.port, it.config.cluster_enabled)).collect()
     };
     let running = settings(run.world().spec());
-    session.bench.reading().spec.iter().flat_map(settings).any(|it| !running.contains(&it))
+    session.editor.parsed().spec.iter().flat_map(settings).any(|it| !running.contains(&it))
 }
 
 fn command(lang: Lang, id: &str, line: String) -> Button {
     Button {
         commands: vec![line.clone()],
-        ..Button::new(word(lang, id), Message::Console(ConsoleMessage::Say(line)))
+        ..Button::new(word(lang, id), Message::Console(ConsoleMessage::RunLine(line)))
     }
 }
 

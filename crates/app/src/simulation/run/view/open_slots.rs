@@ -8,7 +8,7 @@ use slotlab_common::i18n::{Lang, text};
 use slotlab_common::model::message::Flags;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::sim::Place;
-use slotlab_engine::sim::service::{Silence, SlotAnswer};
+use slotlab_engine::sim::service::{NoReplyReason, SlotStatus};
 
 /// A message that names the unreachable masters, if any would stop `--cluster fix` run from the host against `entry`.
 #[inline(never)]
@@ -16,8 +16,8 @@ pub(crate) fn why_not_fixable(lang: Lang, run: &Run, entry: ContainerIx) -> Opti
     let world = run.world();
     let cluster = world.node(entry)?.cluster();
     let is_silent = |ix| {
-        let answer = world.answer_from(Place::Host, ix);
-        matches!(answer, SlotAnswer::Silent(why) if why != Silence::Held)
+        let answer = world.slot_status_from(Place::Host, ix);
+        matches!(answer, SlotStatus::Silent(why) if why != NoReplyReason::Held)
     };
     let peers = cluster.peers().map(|(_, peer)| peer);
     let needed = peers.filter(|it| it.flags().has(Flags::MASTER) || it.id() == cluster.myself());

@@ -6,13 +6,13 @@ use crate::simulation::run::Run;
 use crate::simulation::run::log_index::until;
 use slotlab_common::model::message::Flags;
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_common::model::{Epoch, Fact};
+use slotlab_common::model::{Epoch, ServerEvent};
 use slotlab_engine::node::Node;
 use slotlab_engine::node::cluster::PeerIx;
 use slotlab_common::primitives::order::Gather;
 use slotlab_common::primitives::{NodeId, SlotSet, Time};
-use slotlab_engine::sim::service::{Silence, SlotAnswer};
-use slotlab_engine::sim::{ContainerState, EntryKind, Group, Place, Verdict, World};
+use slotlab_engine::sim::service::{NoReplyReason, SlotStatus};
+use slotlab_engine::sim::{ContainerState, EntryKind, PlaceSet, Place, RuleEffect, World};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -34,19 +34,19 @@ pub struct Member<'a> {
     /// Its process.
     pub state: ProcessState,
     /// Whether network rules cut it off from all other nodes.
-    pub isolated: bool,
+    pub is_isolated: bool,
     /// Its node table entry for itself, while it runs.
-    pub me: Option<PeerBelief>,
+    pub own_entry: Option<NodeTableEntry>,
     /// Its entries for the nodes that it flags as PFAIL or FAIL.
-    pub doubts: Vec<PeerBelief>,
+    pub failing_peers: Vec<NodeTableEntry>,
     /// Its whole node table.
-    pub belief: Belief<'a>,
+    pub node_table: NodeTable<'a>,
     /// While it does not respond: the newest entry that the other nodes have for it. Set by [`Members::new`].
-    pub theirs: Option<PeerBelief>,
+    pub entry_from_peers: Option<NodeTableEntry>,
     /// Whether it is a replica whose link to its master is up.
-    pub linked: bool,
+    pub is_link_up: bool,
     /// While it is down: its last entry for itself, as saved in its files.
-    pub last: Option<PeerBelief>,
+    pub saved_entry: Option<NodeTableEntry>,
     /// Its attempt to become master, if there is one.
     pub candidate: Option<Candidate>,
 }
@@ -54,14 +54,14 @@ pub struct Member<'a> {
 /// A server's node table. A thousand nodes have a million entries, of which the page shows a few, so they are read in
 /// place instead of being copied.
 #[derive(Clone, Debug, Default)]
-pub enum Belief<'a> {
+pub enum NodeTable<'a> {
     /// No table, because the server is not running.
     #[default]
     None,
     /// The live table of a running node.
-    Of(/** The node. */ &'a Node, /** The current time. */ Time),
+    Live(/** The node. */ &'a Node, /** The current time. */ Time),
     /// An explicit list of entries.
-    Told(Vec<PeerBelief>),
+    Entries(Vec<NodeTableEntry>),
 }
 
 /// Whether a process runs.
@@ -79,7 +79,7 @@ pub enum ProcessState {
 
 /// One entry of a node table: how one node sees another, or itself.
 #[derive(Clone, PartialEq, Debug)]
-pub struct PeerBelief {
+pub struct NodeTableEntry {
     /// The ID of the node that the entry describes.
     pub id: NodeId,
     /// Its flags.
@@ -107,53 +107,53 @@ pub struct Candidate {
 
 impl Member<'_> {
     /// Whether its process answers.
-    pub fn answers(&self) -> bool {
+    pub fn is_responsive(&self) -> bool {
         self.state == ProcessState::Up
     }
     /// Its node table entry for a node.
-    pub fn line(&self, id: NodeId) -> Option<PeerBelief> {
-        match &self.belief {
-            Belief::None => None,
-            Belief::Of(node, now) => line(node, *now, node.cluster().find(&id)?),
-            Belief::Told(lines) => lines.iter().find(|line| line.id == id).cloned(),
+    pub fn entry_for(&self, id: NodeId) -> Option<NodeTableEntry> {
+        match &self.node_table {
+            NodeTable::None => None,
+            NodeTable::Live(node, now) => table_entry(node, *now, node.cluster().find(&id)?),
+            NodeTable::Entries(lines) => lines.iter().find(|line| line.id == id).cloned(),
         }
     }
     /// Its node table entry for itself.
-    pub fn myself(&self) -> Option<&PeerBelief> {
-        self.me.as_ref()
+    pub fn own_entry(&self) -> Option<&NodeTableEntry> {
+        self.own_entry.as_ref()
     }
     /// All its node table entries; empty while it is not running.
-    pub fn lines(&self) -> Vec<PeerBelief> {
-        match &self.belief {
-            Belief::None => Vec::new(),
-            Belief::Of(node, now) => {
-                node.cluster().peers().filter_map(|(ix, _)| line(node, *now, ix)).collect()
+    pub fn entries(&self) -> Vec<NodeTableEntry> {
+        match &self.node_table {
+            NodeTable::None => Vec::new(),
+            NodeTable::Live(node, now) => {
+                node.cluster().peers().filter_map(|(ix, _)| table_entry(node, *now, ix)).collect()
             }
-            Belief::Told(lines) => lines.clone(),
+            NodeTable::Entries(lines) => lines.clone(),
         }
     }
     /// Whether it knows any other node.
     pub(crate) fn has_met(&self) -> bool {
-        match &self.belief {
-            Belief::None => false,
-            Belief::Of(node, _) => {
+        match &self.node_table {
+            NodeTable::None => false,
+            NodeTable::Live(node, _) => {
                 node.cluster().peers().filter(|(_, peer)| !peer.in_handshake()).nth(1).is_some()
             }
-            Belief::Told(lines) => 1 < lines.len(),
+            NodeTable::Entries(lines) => 1 < lines.len(),
         }
     }
     /// Whether it has received CLUSTER MEET and its first handshake is under way.
     pub(crate) fn is_joining(&self) -> bool {
-        self.is_alone() && matches!(self.belief, Belief::Of(node, _) if 1 < node.cluster().known())
+        self.is_alone() && matches!(self.node_table, NodeTable::Live(node, _) if 1 < node.cluster().known_count())
     }
     /// Whether it runs, and knows only itself.
     pub fn is_alone(&self) -> bool {
-        !matches!(self.belief, Belief::None) && !self.has_met()
+        !matches!(self.node_table, NodeTable::None) && !self.has_met()
     }
 }
 
 /// A node's table entry for a peer; `None` during the handshake.
-fn line(node: &Node, now: Time, ix: PeerIx) -> Option<PeerBelief> {
+fn table_entry(node: &Node, now: Time, ix: PeerIx) -> Option<NodeTableEntry> {
     let cluster = node.cluster();
     let peer = cluster.peer(ix);
     let reports = || {
@@ -161,7 +161,7 @@ fn line(node: &Node, now: Time, ix: PeerIx) -> Option<PeerBelief> {
         let timeout = node.config().cluster_node_timeout;
         cluster.failure_reports(now, ix, timeout) as u32 + own
     };
-    (!peer.in_handshake()).then(|| PeerBelief {
+    (!peer.in_handshake()).then(|| NodeTableEntry {
         id: peer.id(),
         flags: peer.flags(),
         reports: if is_flagged_failing(peer.flags()) { reports() } else { 0 },
@@ -181,19 +181,19 @@ pub struct Members<'a>(pub Vec<Member<'a>>, BTreeSet<NodeId>, BTreeMap<NodeId, u
 
 /// The failure flags that the other nodes hold for a member.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub struct Opinions {
+pub struct FailureFlags {
     /// The number of nodes that flag it as PFAIL.
     pub pfail: u32,
     /// The index of the master that flags it as PFAIL, if exactly one does.
-    pub only: Option<usize>,
+    pub sole_reporter: Option<usize>,
     /// The number of nodes that flag it as FAIL.
     pub fail: u32,
     /// The number of observers that have an entry for it.
-    pub of: u32,
+    pub observers: u32,
     /// The most failure reports from masters with slots that any one node has collected. Only these count towards FAIL.
-    pub masters: u32,
+    pub master_reports: u32,
     /// The number of such masters that must agree for FAIL.
-    pub needed: u32,
+    pub quorum: u32,
 }
 
 impl<'a> Members<'a> {
@@ -209,55 +209,55 @@ impl<'a> Members<'a> {
     }
     /// Indexes these servers, and fills in `theirs` for each one that does not respond.
     pub fn new(members: Vec<Member<'a>>) -> Members<'a> {
-        let doubted = members.iter().flat_map(|member| member.doubts.iter().map(|line| line.id));
+        let doubted = members.iter().flat_map(|member| member.failing_peers.iter().map(|line| line.id));
         let doubted = doubted.gather();
         let places = members.iter().enumerate().rev();
         let places = places.filter_map(|(place, member)| Some((member.id?, place))).gather();
         let mut members = Members(members, doubted, places);
         for place in 0..members.0.len() {
-            if !members.0[place].answers() {
-                members.0[place].theirs = members.newest_peer_entry(place);
+            if !members.0[place].is_responsive() {
+                members.0[place].entry_from_peers = members.newest_peer_entry(place);
             }
         }
         members
     }
     /// Whether any server flags this node as PFAIL or FAIL.
-    pub(crate) fn is_doubted(&self, id: NodeId) -> bool {
+    pub(crate) fn is_flagged_failing(&self, id: NodeId) -> bool {
         self.1.contains(&id)
     }
     /// The entry with the highest config epoch that a responding server has for this one.
-    fn newest_peer_entry(&self, place: usize) -> Option<PeerBelief> {
+    fn newest_peer_entry(&self, place: usize) -> Option<NodeTableEntry> {
         let about = &self.0[place];
-        let others = self.0.iter().filter(|other| other.answers() && other.ix != about.ix);
-        others.filter_map(|other| other.line(about.id?)).max_by_key(|line| line.config_epoch)
+        let others = self.0.iter().filter(|other| other.is_responsive() && other.ix != about.ix);
+        others.filter_map(|other| other.entry_for(about.id?)).max_by_key(|line| line.config_epoch)
     }
     /// The member in this container.
     pub fn get(&self, ix: ContainerIx) -> Option<&Member<'a>> {
         self.0.iter().find(|member| member.ix == ix)
     }
     /// The index of the member with this ID.
-    pub fn place(&self, id: NodeId) -> Option<usize> {
+    pub fn index_of(&self, id: NodeId) -> Option<usize> {
         self.2.get(&id).copied()
     }
     /// A node's name, or the first digits of its ID if it is not a member.
     pub fn name(&self, id: NodeId) -> String {
-        match self.place(id) {
+        match self.index_of(id) {
             Some(place) => self.0[place].name.clone(),
             None => id.to_string()[..8].to_owned(),
         }
     }
     /// The most current entry for a member. That is its own while it is up or loading; a frozen node's own is stale.
     /// Otherwise it is the running nodes' entry with the highest config epoch, or else the one in its own files.
-    pub fn line<'m>(&self, about: &'m Member<'a>) -> Option<&'m PeerBelief> {
+    pub fn current_entry<'m>(&self, about: &'m Member<'a>) -> Option<&'m NodeTableEntry> {
         if matches!(about.state, ProcessState::Up | ProcessState::Loading)
-            && let Some(own) = about.myself()
+            && let Some(own) = about.own_entry()
         {
             return Some(own);
         }
-        let theirs = about.theirs.as_ref();
+        let theirs = about.entry_from_peers.as_ref();
         // If a replica died before announcing its role, the others see it as a master without slots.
-        let unheard = |line: &&PeerBelief| line.slots.is_empty() && !line.flags.has(Flags::REPLICA);
-        let last = about.last.as_ref();
+        let unheard = |line: &&NodeTableEntry| line.slots.is_empty() && !line.flags.has(Flags::REPLICA);
+        let last = about.saved_entry.as_ref();
         match (theirs, last) {
             (Some(line), Some(last)) if unheard(&line) && last.flags.has(Flags::REPLICA) => {
                 Some(last)
@@ -267,7 +267,7 @@ impl<'a> Members<'a> {
     }
     /// The index of a member's master, according to the member's most current entry.
     pub fn master_of(&self, about: &Member) -> Option<usize> {
-        self.place(self.line(about)?.master?)
+        self.index_of(self.current_entry(about)?.master?)
     }
 }
 
@@ -276,7 +276,7 @@ fn member<'a>(run: &'a Run, name: &str, ix: ContainerIx) -> Member<'a> {
     let spec = world.spec();
     let container = spec.container(ix).map(|c| c.name.clone()).unwrap_or_default();
     let node = world.node(ix);
-    let of = |ix| node.and_then(|node| line(node, world.now(), ix));
+    let of = |ix| node.and_then(|node| table_entry(node, world.now(), ix));
     Member {
         ix,
         container,
@@ -285,13 +285,13 @@ fn member<'a>(run: &'a Run, name: &str, ix: ContainerIx) -> Member<'a> {
         cluster_ok: node.map(|n| n.cluster().state_ok()),
         id: node.map(|n| n.cluster().myself()).or(run.last_id(ix)),
         state: state(world, ix),
-        isolated: is_isolated(world, ix),
-        me: of(PeerIx::MYSELF),
-        doubts: node.into_iter().flat_map(|node| node.cluster().missed()).filter_map(of).collect(),
-        belief: node.map_or(Belief::None, |node| Belief::Of(node, world.now())),
-        theirs: None,
-        linked: node.is_some_and(|node| node.replication().link_is_up()),
-        last: world.last_belief(ix).filter(|_| node.is_none()).map(|line| PeerBelief {
+        is_isolated: is_isolated(world, ix),
+        own_entry: of(PeerIx::MYSELF),
+        failing_peers: node.into_iter().flat_map(|node| node.cluster().failing_peers()).filter_map(of).collect(),
+        node_table: node.map_or(NodeTable::None, |node| NodeTable::Live(node, world.now())),
+        entry_from_peers: None,
+        is_link_up: node.is_some_and(|node| node.replication().link_is_up()),
+        saved_entry: world.last_myself_line(ix).filter(|_| node.is_none()).map(|line| NodeTableEntry {
             id: line.id,
             flags: line.flags,
             reports: 0,
@@ -307,7 +307,7 @@ fn state(world: &World, ix: ContainerIx) -> ProcessState {
     match world.state(ix) {
         // The server is working through a backlog or waiting for its disk.
         ContainerState::Asleep(_)
-            if world.answer_beside(ix) != SlotAnswer::Silent(Silence::Busy) =>
+            if world.local_slot_status(ix) != SlotStatus::Silent(NoReplyReason::Busy) =>
         {
             ProcessState::Up
         }
@@ -324,9 +324,9 @@ fn state(world: &World, ix: ContainerIx) -> ProcessState {
 /// Whether a rule drops all traffic between this container and the rest.
 fn is_isolated(world: &World, ix: ContainerIx) -> bool {
     let here = Place::Container(ix);
-    let alone = |group: &Group| matches!(group, Group::These(places) if *places == [here]);
+    let alone = |group: &PlaceSet| matches!(group, PlaceSet::Only(places) if *places == [here]);
     world.rules().any(|rule| {
-        rule.verdict == Verdict::Drop && (alone(&rule.from) || alone(&rule.to)) && rule.both_ways
+        rule.verdict == RuleEffect::Drop && (alone(&rule.from) || alone(&rule.to)) && rule.both_ways
     })
 }
 
@@ -334,25 +334,25 @@ fn is_isolated(world: &World, ix: ContainerIx) -> bool {
 fn candidate(run: &Run, ix: ContainerIx) -> Option<Candidate> {
     let log = run.log();
     let mine = until(run.index().of(ix), log.len());
-    let timeout = run.world().node(ix)?.config().voting_time().micros();
+    let timeout = run.world().node(ix)?.config().election_timeout().micros();
     let mut heard = None;
     for &place in mine.iter().rev().take(64) {
         match &log[place].kind {
-            EntryKind::Fact(Fact::VoteReceived { votes, .. }) => heard = heard.or(Some(*votes)),
+            EntryKind::Server(ServerEvent::VoteReceived { votes, .. }) => heard = heard.or(Some(*votes)),
             // A candidate gives up if it has too few votes by then. In Redis: `auth_timeout`.
-            EntryKind::Fact(Fact::ElectionStarted { .. })
+            EntryKind::Server(ServerEvent::ElectionStarted { .. })
                 if timeout < run.world().now().micros_since(log[place].at) =>
             {
                 return None;
             }
-            EntryKind::Fact(Fact::ElectionStarted { epoch, needed }) => {
+            EntryKind::Server(ServerEvent::ElectionStarted { epoch, needed }) => {
                 let votes = heard.unwrap_or(0);
                 return Some(Candidate { epoch: epoch.0, votes, needed: *needed });
             }
-            EntryKind::Fact(
-                Fact::ElectionWon { .. } | Fact::Promoted { .. } | Fact::BecameReplica { .. },
+            EntryKind::Server(
+                ServerEvent::ElectionWon { .. } | ServerEvent::Promoted { .. } | ServerEvent::BecameReplica { .. },
             )
-            | EntryKind::Life(_) => return None,
+            | EntryKind::Container(_) => return None,
             _ => {}
         }
     }

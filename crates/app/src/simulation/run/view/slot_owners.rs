@@ -4,7 +4,7 @@ use super::server_state::Members;
 use crate as app;
 use slotlab_engine::node::Node;
 use slotlab_common::primitives::order::Arrange;
-use slotlab_engine::sim::service::{Service, SlotAnswer};
+use slotlab_engine::sim::service::{SlotAvailability, SlotStatus};
 
 /// A range of consecutive slots with the same owner and the same answer to clients.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -16,7 +16,7 @@ pub struct OwnedSlots {
     /// The owner's index among the members; `None` if the slots are unassigned.
     pub owner: Option<usize>,
     /// The answer that a client gets for these slots.
-    pub answer: SlotAnswer,
+    pub answer: SlotStatus,
 }
 
 impl OwnedSlots {
@@ -31,13 +31,13 @@ impl OwnedSlots {
 }
 
 /// All slot ranges in order, from slot 0.
-pub(crate) fn runs(members: &Members, service: &Service) -> Vec<OwnedSlots> {
+pub(crate) fn slot_ranges(members: &Members, service: &SlotAvailability) -> Vec<OwnedSlots> {
     let place = |ix| members.0.iter().position(|member| member.ix == ix);
     let run = |span: &slotlab_engine::sim::service::SlotSpan| OwnedSlots {
         first: span.first.number(),
         last: span.last.number(),
         owner: span.owner.and_then(place),
-        answer: span.answer,
+        answer: span.status,
     };
     service.spans.iter().map(run).collect()
 }
@@ -64,7 +64,7 @@ pub(crate) fn migrating_ranges(
     for (from, member) in members.0.iter().enumerate() {
         let Some(cluster) = run.world().node(member.ix).map(Node::cluster) else { continue };
         for (slot, to) in cluster.all_migrating() {
-            let Some(to) = members.place(cluster.peer(to).id()) else { continue };
+            let Some(to) = members.index_of(cluster.peer(to).id()) else { continue };
             let slot = slot.number();
             match ranges.last_mut() {
                 Some(last) if (last.from, last.to, last.last + 1) == (from, to, slot) => {
@@ -90,13 +90,13 @@ pub(crate) fn migrating_ranges(
 pub(crate) fn shard_numbers(
     run: &app::simulation::run::Run,
     members: &Members,
-    service: &Service,
+    service: &SlotAvailability,
 ) -> Vec<Option<usize>> {
-    let (seats, now) = (run.shown_seats(), run.world().now());
+    let (seats, now) = (run.shown_placement(), run.world().now());
     if seats.are_settled() {
         (0..members.0.len()).map(|place| seats.shard(place, now)).collect()
     } else {
-        shards(members, &runs(members, service))
+        shards(members, &slot_ranges(members, service))
     }
 }
 

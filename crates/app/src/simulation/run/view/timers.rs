@@ -3,7 +3,7 @@
 use super::server_state::{Member, Members};
 use crate::simulation::run::Run;
 use crate::simulation::run::log_index::until;
-use slotlab_common::model::Fact;
+use slotlab_common::model::ServerEvent;
 use slotlab_common::model::message::Flags;
 use slotlab_common::primitives::{Millis, Time};
 use slotlab_engine::sim::EntryKind;
@@ -33,7 +33,7 @@ pub(crate) enum TimerKind {
 
 /// The timer of a member. A master's is that of its oldest unanswered ping to one of `peers`, until that peer is FAIL.
 pub(crate) fn of(run: &Run, members: &Members, node: usize, peers: &[usize]) -> Option<Timer> {
-    let member = members.0.get(node).filter(|it| it.answers())?;
+    let member = members.0.get(node).filter(|it| it.is_responsive())?;
     if run.world().node(member.ix)?.cluster().me().owns_slots() {
         ping(run, members, member, peers)
     } else {
@@ -43,12 +43,12 @@ pub(crate) fn of(run: &Run, members: &Members, node: usize, peers: &[usize]) -> 
 
 fn ping(run: &Run, members: &Members, member: &Member, peers: &[usize]) -> Option<Timer> {
     let (world, node) = (run.world(), run.world().node(member.ix)?);
-    let clock = Time(world.now().0.saturating_add_signed(world.clock_error(member.ix)));
+    let clock = Time(world.now().0.saturating_add_signed(world.clock_offset(member.ix)));
     let silence = |index: &usize| {
         let peer = node.cluster().peer(node.cluster().find(&members.0[*index].id?)?);
         // Any data from the peer counts as a reply, as in Redis.
         let since = peer.ping_sent().ms().max(peer.data_received().ms());
-        let is_awaited = peer.is_awaited() && !peer.flags().has(Flags::FAIL);
+        let is_awaited = peer.is_ping_pending() && !peer.flags().has(Flags::FAIL);
         is_awaited.then(|| (Millis(clock.unix_ms().saturating_sub(since)), *index))
     };
     let (elapsed, peer) = peers.iter().filter_map(silence).max()?;
@@ -65,18 +65,18 @@ fn election(run: &Run, member: &Member) -> Option<Timer> {
     let (mut later_rank, mut later_delay) = (None, 0);
     for &index in until(run.index().of(member.ix), log.len()).iter().rev().take(RECENT_ENTRIES) {
         match &log[index].kind {
-            EntryKind::Fact(Fact::RankUpdated { rank, added }) => {
+            EntryKind::Server(ServerEvent::RankUpdated { rank, added }) => {
                 (later_rank, later_delay) = (later_rank.or(Some(*rank)), later_delay + added);
             }
-            EntryKind::Fact(Fact::ElectionScheduled { delay, rank, .. }) => {
+            EntryKind::Server(ServerEvent::ElectionScheduled { delay, rank, .. }) => {
                 let (elapsed, total) = (now.since(log[index].at), Millis(delay + later_delay));
                 let kind = TimerKind::Election { rank: later_rank.unwrap_or(*rank) };
                 let is_pending =
                     elapsed.0 <= total.0 + CRON_INTERVAL.0 && has_failed_master(run, member);
                 return is_pending.then(|| Timer { kind, elapsed: elapsed.min(total), total });
             }
-            EntryKind::Fact(Fact::ElectionStarted { .. } | Fact::Promoted { .. })
-            | EntryKind::Life(_) => {
+            EntryKind::Server(ServerEvent::ElectionStarted { .. } | ServerEvent::Promoted { .. })
+            | EntryKind::Container(_) => {
                 break;
             }
             _ => {}

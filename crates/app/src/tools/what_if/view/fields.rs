@@ -5,7 +5,7 @@ use slotlab_client_tools::client::config::changed_options;
 use slotlab_client_tools::client::{ClientConfig, ClientOption, Library, OptionValue, Preset};
 use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::what_if::WhatIfMsg;
+use slotlab_ui_protocol::msg::what_if::WhatIfMessage;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::what_if::{Field, TextArea, WhatIfView};
 use slotlab_what_if::analysis::output::search::goal_label;
@@ -89,7 +89,7 @@ pub(super) fn text_area(lang: Lang, name: &str, label: &str, value: &str) -> Tex
 pub(super) fn choice(label: String, name: &str, value: &str, on: bool) -> Button {
     Button {
         is_on: on,
-        ..Button::new(label, Message::WhatIf(WhatIfMsg::Choose(name.into(), value.into())))
+        ..Button::new(label, Message::WhatIf(WhatIfMessage::Choose(name.into(), value.into())))
     }
 }
 
@@ -225,7 +225,7 @@ impl Form<'_> {
                 (case.id(), format!("{}: {}", scope(lang, case.scope), case_title(lang, &case)))
             };
             let default = Case::find(cluster, "").map(|case| case.id()).unwrap_or_default();
-            let mut cases = Case::singles(cluster);
+            let mut cases = Case::single_failures(cluster);
             if cluster.client.is_some() || self.varies_client() {
                 cases.extend(Case::of_each_node(cluster, Fault::Freeze));
             }

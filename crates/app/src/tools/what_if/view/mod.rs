@@ -15,13 +15,13 @@ use crate::links;
 use crate::links::length_warning;
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_ui_protocol::msg::what_if::WhatIfMsg;
+use slotlab_ui_protocol::msg::what_if::WhatIfMessage;
 use slotlab_ui_protocol::msg::{Message, PageMessage, ShareMessage};
 use slotlab_ui_protocol::page::{Dialog, Topic};
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::diagram::{Diagram, Shape, Table, Target};
 use slotlab_ui_protocol::view::what_if::{Field, WhatIfView};
-use slotlab_engine::timeline::link::LONGEST_LINK;
+use slotlab_engine::timeline::link::MAX_LINK_LEN;
 use crate::tools::what_if::plot::{Dot, Plot, RADIUS, circle};
 use slotlab_what_if::analysis::output::{self, case_title};
 use slotlab_what_if::analysis::{Analysis, Cluster, Comparison, Fault, Host, Placement, Search};
@@ -44,7 +44,7 @@ pub(crate) fn draw(session: &Session) -> Option<WhatIfView> {
 
 /// The selected case, if the topic is open.
 pub(crate) fn preview(session: &Session) -> Option<Preview> {
-    let (state, lang) = (&session.what_if, session.page.lang);
+    let (state, lang) = (&session.tools.what_if, session.page.lang);
     let report = state.report().filter(|_| session.navigation.topic == Topic::WhatIf)?;
     let index = state.shown_case().filter(|_| report.error().is_none())?;
     let (case, tally) = (&report.cases[index], &report.tallies[index]);
@@ -70,12 +70,12 @@ pub(crate) fn preview(session: &Session) -> Option<Preview> {
 /// The hosts of the analysis, if the topic is open and its options change those of the lab.
 pub(crate) fn declared_hosts(session: &Session) -> Option<Vec<Host>> {
     let run = session.run.as_ref().filter(|_| session.navigation.topic == Topic::WhatIf)?;
-    session.what_if.options.hosts(run).ok().filter(|hosts| *hosts != run.hosts())
+    session.tools.what_if.options.hosts(run).ok().filter(|hosts| *hosts != run.hosts())
 }
 
 /// While a run from an analysis is being watched: its title, and the link back to the topic.
 pub(crate) fn watching(session: &Session) -> Option<(String, Button)> {
-    let (lang, watching) = (session.page.lang, session.what_if.watching.as_ref()?);
+    let (lang, watching) = (session.page.lang, session.tools.what_if.watching.as_ref()?);
     let title = text(lang, "what-if-watching", &[("title", watching.title.as_str().into())]);
     Some((title, link(lang, "what-if-back", Message::Topic(Topic::WhatIf))))
 }
@@ -84,7 +84,7 @@ fn link(lang: Lang, id: &str, msg: Message) -> Button {
     Button::new(word(lang, id), msg)
 }
 
-fn button(lang: Lang, id: &str, msg: WhatIfMsg) -> Button {
+fn button(lang: Lang, id: &str, msg: WhatIfMessage) -> Button {
     link(lang, id, Message::WhatIf(msg))
 }
 
@@ -100,9 +100,9 @@ const fn label(tool: Tool) -> &'static str {
 /// Builds the topic's text column. Not inlined, so that it stays out of the code that the first lab needs.
 #[inline(never)]
 fn column(session: &Session) -> WhatIfView {
-    let (state, lang) = (&session.what_if, session.page.lang);
+    let (state, lang) = (&session.tools.what_if, session.page.lang);
     let (open, cluster) = (state.options.tool(), capture(session.run.as_ref()));
-    let files = session.bench.files();
+    let files = session.editor.files();
     let is_current = state.task().is_some_and(|task| {
         task.is_for(&cluster, &state.options) && task.is_for_script(state.script(files), files)
     });
@@ -111,13 +111,13 @@ fn column(session: &Session) -> WhatIfView {
         ..button(
             lang,
             label(tool),
-            WhatIfMsg::Choose(
+            WhatIfMessage::Choose(
                 "tool".into(),
                 if tool == Tool::Report { "" } else { tool.name() }.into(),
             ),
         )
     };
-    let is_collapsible = !session.class.allows_all();
+    let is_collapsible = !session.lessons.allows_all();
     let mut view = WhatIfView { is_collapsible, ..WhatIfView::default() };
     // A replay leads to Compare, with the two settings that it has tried.
     let listed = Tool::ALL.into_iter().filter(|it| *it != Tool::Compare || *it == open);
@@ -141,7 +141,7 @@ fn column(session: &Session) -> WhatIfView {
         ToolAnalysis::Rehearse(it) => rehearsal::add(&mut view, session, it),
     });
     if open != Tool::Search && analysed.is_some() {
-        view.buttons.push(button(lang, "what-if-share-results", WhatIfMsg::Share));
+        view.buttons.push(button(lang, "what-if-share-results", WhatIfMessage::Share));
     }
     if let Some(cluster) = analysed.or(assumed) {
         add_assumptions(&mut view, session, cluster);
@@ -174,7 +174,7 @@ fn add_assumptions(view: &mut WhatIfView, session: &Session, cluster: &Cluster) 
 
 /// Adds notes on the options that this page's links omit, and those that the link that opened it omitted.
 fn add_link_notes(view: &mut WhatIfView, session: &Session) {
-    let (state, lang) = (&session.what_if, session.page.lang);
+    let (state, lang) = (&session.tools.what_if, session.page.lang);
     let note = |id, names: Vec<&str>| {
         (!names.is_empty()).then(|| text(lang, id, &[("names", names.join(", ").into())]))
     };
@@ -188,7 +188,7 @@ fn add_link_notes(view: &mut WhatIfView, session: &Session) {
 
 /// The width of the card's text, as in `www/css/layout.css` and `www/css/card.css`.
 fn column_width(session: &Session) -> f64 {
-    let (stage, window) = (session.page.stage.0, session.page.window.0);
+    let (stage, window) = (session.page.stage_size.0, session.page.window_size.0);
     let width = if window - stage < 100.0 { stage - 24.0 } else { window - stage - 84.0 };
     width.clamp(260.0, 760.0).floor()
 }
@@ -216,8 +216,8 @@ fn add_comparison<'a>(
             ..Diagram::default()
         });
         view.buttons = vec![
-            button(lang, "what-if-save-csv", WhatIfMsg::SaveCsv),
-            button(lang, "what-if-save-svg", WhatIfMsg::SaveSvg),
+            button(lang, "what-if-save-csv", WhatIfMessage::SaveCsv),
+            button(lang, "what-if-save-svg", WhatIfMessage::SaveSvg),
         ];
     }
     &comparison.cluster
@@ -229,7 +229,7 @@ fn target(Dot { at, is_bad, label, row, seed, is_pause }: Dot) -> Target {
         Shape::Path("hit".into(), circle(at, RADIUS + 2.5)),
         Shape::Path(class.into(), circle(at, RADIUS)),
     ];
-    let msg = Message::WhatIf(WhatIfMsg::WatchDot { row, seed, is_pause });
+    let msg = Message::WhatIf(WhatIfMessage::WatchDot { row, seed, is_pause });
     Target { class: String::new(), label, shapes, msg, is_pressed: false, node: None, drag: None }
 }
 
@@ -240,13 +240,13 @@ fn add_search<'a>(view: &mut WhatIfView, session: &Session, search: &'a Search) 
             (output::search::headline(lang, search), output::search::intro(lang, search));
         view.story = output::search::story(lang, search);
     }
-    if let Some(run) = session.what_if.task().and_then(|task| task.link.as_ref()) {
+    if let Some(run) = session.tools.what_if.task().and_then(|task| task.link.as_ref()) {
         view.buttons
-            .push(Button { is_on: true, ..button(lang, "what-if-watch", WhatIfMsg::WatchHit) });
+            .push(Button { is_on: true, ..button(lang, "what-if-watch", WhatIfMessage::WatchHit) });
         let address = format!("{}{run}", links::prefix(&session.page));
-        view.notes.extend(length_warning(lang, &address).filter(|_| run.len() <= LONGEST_LINK));
+        view.notes.extend(length_warning(lang, &address).filter(|_| run.len() <= MAX_LINK_LEN));
         let copy = link(lang, "what-if-copy-link", Message::Share(ShareMessage::Copy(address)));
-        view.buttons.extend((run.len() <= LONGEST_LINK).then_some(copy));
+        view.buttons.extend((run.len() <= MAX_LINK_LEN).then_some(copy));
     }
     &search.cluster
 }

@@ -6,7 +6,7 @@ use crate::Session;
 use crate::tools::what_if::scripts::{EXAMPLES, SCRIPT, ScriptChoice};
 use slotlab_common::i18n::{text, word};
 use slotlab_common::model::files::split_encoding;
-use slotlab_ui_protocol::msg::what_if::WhatIfMsg;
+use slotlab_ui_protocol::msg::what_if::WhatIfMessage;
 use slotlab_ui_protocol::msg::{Message, ShareMessage};
 use slotlab_ui_protocol::view::what_if::{Field, WhatIfView};
 use slotlab_what_if::analysis::output::headline::Headline;
@@ -14,9 +14,9 @@ use slotlab_what_if::analysis::output::rehearsal::{assumptions, headline, intro,
 use slotlab_what_if::analysis::{Analysis, Cluster, Rehearsal};
 
 pub(super) fn add_form(view: &mut WhatIfView, session: &Session) {
-    let (state, lang) = (&session.what_if, session.page.lang);
+    let (state, lang) = (&session.tools.what_if, session.page.lang);
     let chosen = ScriptChoice::of(&state.options);
-    let script = split_encoding(state.script(session.bench.files())).1;
+    let script = split_encoding(state.script(session.editor.files())).1;
     let mut area = text_area(lang, SCRIPT, "what-if-field-script", script);
     area.is_read_only = matches!(chosen, ScriptChoice::File(_));
     view.fields.splice(..0, [menu(session, chosen), hint(session, chosen), Field::TextArea(area)]);
@@ -27,7 +27,7 @@ pub(super) fn add_form(view: &mut WhatIfView, session: &Session) {
 
 fn menu(session: &Session, chosen: ScriptChoice<'_>) -> Field {
     let lang = session.page.lang;
-    let paths = session.bench.files().iter().map(|(path, _)| path);
+    let paths = session.editor.files().iter().map(|(path, _)| path);
     let mut all = vec![ScriptChoice::Own];
     all.extend(EXAMPLES.iter().map(ScriptChoice::Example));
     all.extend(
@@ -52,19 +52,19 @@ fn menu(session: &Session, chosen: ScriptChoice<'_>) -> Field {
 }
 
 fn hint(session: &Session, chosen: ScriptChoice<'_>) -> Field {
-    let (lang, files, mut buttons) = (session.page.lang, session.bench.files(), Vec::new());
+    let (lang, files, mut buttons) = (session.page.lang, session.editor.files(), Vec::new());
     let id = match chosen {
         ScriptChoice::Own => "what-if-hint-saved",
         ScriptChoice::File(path) if files.get(path).is_none() => "what-if-hint-no-file",
         ScriptChoice::File(_) => "what-if-hint-file",
         ScriptChoice::Example(example) if example.fits(files) => "what-if-hint-saved",
         ScriptChoice::Example(_) => {
-            buttons.push(button(lang, "what-if-open-example", WhatIfMsg::OpenExampleProject));
+            buttons.push(button(lang, "what-if-open-example", WhatIfMessage::OpenExampleProject));
             "what-if-hint-example"
         }
     };
-    if chosen != ScriptChoice::Own && session.what_if.scripts.edited(chosen).is_some() {
-        buttons.push(button(lang, "what-if-restore-example", WhatIfMsg::RestoreExample));
+    if chosen != ScriptChoice::Own && session.tools.what_if.scripts.edited(chosen).is_some() {
+        buttons.push(button(lang, "what-if-restore-example", WhatIfMessage::RestoreExample));
     }
     let is_true = session.screen().is_saved || id != "what-if-hint-saved";
     Field::Hint(if is_true { word(lang, id) } else { String::new() }, buttons)
@@ -75,7 +75,7 @@ pub(super) fn add<'a>(
     session: &Session,
     rehearsal: &'a Rehearsal,
 ) -> &'a Cluster {
-    let (state, lang) = (&session.what_if, session.page.lang);
+    let (state, lang) = (&session.tools.what_if, session.page.lang);
     // The indices of the rows change with every output.
     if view.progress.is_some() || rehearsal.undisturbed.runs() == 0 {
         return &rehearsal.cluster;
@@ -94,6 +94,6 @@ pub(super) fn add<'a>(
             Message::Share(ShareMessage::Copy(rehearsal.to_text(lang))),
         ));
     }
-    view.buttons.push(button(lang, "what-if-save-csv", WhatIfMsg::SaveCsv));
+    view.buttons.push(button(lang, "what-if-save-csv", WhatIfMessage::SaveCsv));
     &rehearsal.cluster
 }

@@ -3,7 +3,7 @@
 use super::{button, link, rows};
 use crate::Session;
 use slotlab_common::i18n::{Lang, text, word};
-use slotlab_ui_protocol::msg::what_if::WhatIfMsg;
+use slotlab_ui_protocol::msg::what_if::WhatIfMessage;
 use slotlab_ui_protocol::msg::{Message, ShareMessage, UndoMessage};
 use slotlab_ui_protocol::page::Topic;
 use slotlab_ui_protocol::view::button::Button;
@@ -37,20 +37,20 @@ pub(super) fn add<'a>(
     view.groups = rows::groups(session, tables, &|index| case_title(lang, &report.cases[index]));
     // The fix would be the answer to an exercise.
     let is_exercise = !session.screen().follows_run;
-    let is_abandoned = !report.is_done() && !session.what_if.is_running();
+    let is_abandoned = !report.is_done() && !session.tools.what_if.is_running();
     if is_current && !is_exercise && !is_abandoned {
         add_fix(view, lang, report, session.screen().has_site_links);
-        view.run.extend(session.what_if.advised_options().map(|options| Button {
+        view.run.extend(session.tools.what_if.advised_options().map(|options| Button {
             is_on: true,
-            ..button(lang, "what-if-use-advice", WhatIfMsg::Choose(CLIENT_OPTION.into(), options))
+            ..button(lang, "what-if-use-advice", WhatIfMessage::Choose(CLIENT_OPTION.into(), options))
         }));
     }
     let now = session.run.as_ref().map(|run| (run.instance_id(), run.user_actions()));
     let applied = session
-        .what_if
+        .tools.what_if
         .applied
         .as_ref()
-        .filter(|it| Some(it.run) == now && session.past.undone.is_empty());
+        .filter(|it| Some(it.run) == now && session.undo.history.undone.is_empty());
     if let Some(fix) = applied.and_then(|it| it.texts.get(lang as usize)).cloned() {
         (view.applied_warnings, view.applied_script) = (fix.warnings, fix.script);
         view.applied = Some(FixCard {
@@ -68,7 +68,7 @@ pub(super) fn add<'a>(
         ));
     }
     view.buttons.extend(
-        (0 < report.progress().0).then(|| button(lang, "what-if-save-csv", WhatIfMsg::SaveCsv)),
+        (0 < report.progress().0).then(|| button(lang, "what-if-save-csv", WhatIfMessage::SaveCsv)),
     );
     &report.cluster
 }
@@ -79,7 +79,7 @@ fn add_fix(view: &mut WhatIfView, lang: Lang, report: &Report, has_builder: bool
         view.run.push(button(
             lang,
             "what-if-find-fix",
-            WhatIfMsg::Choose("fix".into(), "1".into()),
+            WhatIfMessage::Choose("fix".into(), "1".into()),
         ));
     }
     let Some(FixText { title, steps, result, warnings, script }) =
@@ -89,8 +89,8 @@ fn add_fix(view: &mut WhatIfView, lang: Lang, report: &Report, has_builder: bool
     };
     let buttons = match &report.fix {
         FixState::Found(..) if report.is_done() => vec![
-            Button { is_on: true, ..button(lang, "what-if-apply", WhatIfMsg::ApplyFix) },
-            button(lang, "what-if-watch-fix", WhatIfMsg::WatchFix),
+            Button { is_on: true, ..button(lang, "what-if-apply", WhatIfMessage::ApplyFix) },
+            button(lang, "what-if-watch-fix", WhatIfMessage::WatchFix),
         ],
         FixState::NotFound(_) if has_builder => {
             vec![link(lang, "what-if-build", Message::Topic(Topic::Build))]

@@ -3,7 +3,7 @@
 use crate::Session;
 use slotlab_common::i18n::{Lang, text};
 use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::what_if::WhatIfMsg;
+use slotlab_ui_protocol::msg::what_if::WhatIfMessage;
 use slotlab_ui_protocol::view::what_if::{CaseGroup, CaseRow};
 use slotlab_what_if::analysis::output::table::{Row, Table};
 use slotlab_what_if::analysis::{Verdict, output};
@@ -20,13 +20,13 @@ pub(super) fn groups(
     tables: Vec<Table>,
     run_title: &dyn Fn(usize) -> String,
 ) -> Vec<CaseGroup> {
-    let (lang, selected) = (session.page.lang, session.what_if.selected);
+    let (lang, selected) = (session.page.lang, session.tools.what_if.selected);
     let group = |Table { title, rows }| {
         let hidden: usize = rows.iter().skip(MAX_ROWS).map(|row| row.targets.len()).sum();
         let more =
             (0 < hidden).then(|| text(lang, "what-if-more-cases", &[("count", hidden.into())]));
         let rows = rows.into_iter().take(MAX_ROWS).map(|it| row(lang, it, selected, run_title));
-        CaseGroup { title, rows: rows.collect(), more: more.unwrap_or_default() }
+        CaseGroup { title, rows: rows.collect(), omitted_note: more.unwrap_or_default() }
     };
     tables.into_iter().map(group).collect()
 }
@@ -58,13 +58,13 @@ fn row(
     (view.downtime, view.lost_writes) = (row.downtime, output::lost_writes(lang, tally));
     view.loses_writes = tally.lost_writes().is_some_and(|(_, most)| 0 < most);
     view.client_downtime = output::client::downtime(lang, tally);
-    view.client_remarks = output::client::diagnostics(lang, tally);
+    view.client_notes = output::client::diagnostics(lang, tally);
     view.client_fails = tally.has_unrecovered_client();
     if tally.verdict() != Verdict::StaysUp {
         let share = output::slots_down(lang, tally);
         view.slots_down = text(lang, "what-if-share-of-slots", &[("share", share.into())]);
     }
     let name = text(lang, "what-if-watch-case", &[("case", run_title(row.index).into())]);
-    view.watch = Some((name, Message::WhatIf(WhatIfMsg::WatchCase(row.index))));
+    view.watch = Some((name, Message::WhatIf(WhatIfMessage::WatchCase(row.index))));
     view
 }

@@ -5,11 +5,11 @@ use crate::Session;
 use crate::simulation::narration::view::outage;
 use crate::tools::what_if::error::TaskError;
 use crate::tools::what_if::options::{Tool, ToolAnalysis};
-use crate::tools::what_if::source::may_pass;
+use crate::tools::what_if::source::is_transient;
 use crate::tools::what_if::task::{Task, TaskState};
 use slotlab_common::i18n::{text, word};
 use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::what_if::WhatIfMsg;
+use slotlab_ui_protocol::msg::what_if::WhatIfMessage;
 use slotlab_ui_protocol::page::Topic;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::what_if::WhatIfView;
@@ -17,7 +17,7 @@ use slotlab_what_if::analysis::{Analysis, Error, output};
 use std::time::Duration;
 
 /// A running analysis shows its time estimate only if that is longer than this.
-const MAX_SILENT: Duration = Duration::from_secs(10);
+const MIN_SHOWN_ESTIMATE: Duration = Duration::from_secs(10);
 
 /// `unusable` is why the open cluster cannot be analysed now.
 pub(super) fn add(
@@ -26,7 +26,7 @@ pub(super) fn add(
     unusable: Option<&Error>,
     is_current: bool,
 ) {
-    let (state, lang) = (&session.what_if, session.page.lang);
+    let (state, lang) = (&session.tools.what_if, session.page.lang);
     let (task, tool) = (state.task(), state.options.tool());
     let analysis = state.analysis().map(ToolAnalysis::get);
     let (done, total) = analysis.map_or((0, 0), Analysis::progress);
@@ -44,15 +44,15 @@ pub(super) fn add(
         Some(_) if !is_current => (word(lang, "what-if-outdated"), true),
         Some(TaskState::Waiting) => (text(lang, "what-if-large", &args), false),
         Some(TaskState::Cancelled) => (text(lang, "what-if-cancelled", &args), true),
-        _ if is_running && MAX_SILENT < estimate => (text(lang, "what-if-large", &args), false),
+        _ if is_running && MIN_SHOWN_ESTIMATE < estimate => (text(lang, "what-if-large", &args), false),
         _ if is_running => (word(lang, "what-if-running"), false),
         _ => (String::new(), false),
     };
     view.progress = is_running.then(|| (done, total, text(lang, "what-if-progress", &args)));
     let on = !is_current || task_state != Some(TaskState::Started);
-    let start = |id| Button { is_on: on, ..button(lang, id, WhatIfMsg::Run) };
+    let start = |id| Button { is_on: on, ..button(lang, id, WhatIfMessage::Run) };
     view.run = vec![match tool {
-        _ if is_running => button(lang, "what-if-cancel", WhatIfMsg::Cancel),
+        _ if is_running => button(lang, "what-if-cancel", WhatIfMessage::Cancel),
         Tool::Search => start("what-if-search"),
         _ if done == 0 => start("what-if-run"),
         _ => start("what-if-run-again"),
@@ -73,7 +73,7 @@ fn add_error(view: &mut WhatIfView, session: &Session, error: &TaskError) {
         view.title = word(lang, "what-if-title-no-verdict");
     }
     let (TaskError::Analysis(error), Some(run)) = (error, &session.run) else { return };
-    let is_listed = run.is_as_pasted() && !slotlab_client_tools::paste::gaps(run.built()).is_empty();
+    let is_listed = run.is_as_pasted() && !slotlab_client_tools::paste::gaps(run.initial_spec()).is_empty();
     let cause = if is_listed {
         Some(outage::sentences(lang, run, &run.diagnosis()))
     } else {
@@ -85,7 +85,7 @@ fn add_error(view: &mut WhatIfView, session: &Session, error: &TaskError) {
             view.status = if is_listed { cause } else { format!("{} {cause}", view.status) };
             link(lang, "open-diagnosis", Message::Topic(Topic::Failover))
         }
-        None if may_pass(run, error) => button(lang, "what-if-wait", WhatIfMsg::Wait),
+        None if is_transient(run, error) => button(lang, "what-if-wait", WhatIfMessage::Wait),
         None => return,
     };
     view.run.iter_mut().for_each(|run| run.is_on = false);

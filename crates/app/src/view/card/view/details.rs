@@ -5,7 +5,7 @@ use super::source::{Draft, Source};
 use crate::simulation::run::operations::Kind;
 use crate::view::summary_card;
 use slotlab_common::i18n::word;
-use slotlab_ui_protocol::msg::application::ApplicationMsg;
+use slotlab_ui_protocol::msg::application::ApplicationMessage;
 use slotlab_ui_protocol::msg::{Message, PlaybackMessage, ShareMessage};
 use slotlab_ui_protocol::view::bar::{ControlTab, Section};
 use slotlab_ui_protocol::view::button::Button;
@@ -55,11 +55,11 @@ fn actions(source: &Source<'_>, figures: &StoryCard) -> Vec<Button> {
         );
     }
     actions.push(
-        source.button("card-copy", Message::Share(ShareMessage::Copy(figures.plain.clone()))),
+        source.button("card-copy", Message::Share(ShareMessage::Copy(figures.plain_text.clone()))),
     );
     let is_failure = source.run.operations().get(figures.story).is_none();
     if is_failure && screen.offers(ControlTab::Keys, Section::Links) {
-        let message = Message::Application(ApplicationMsg::Show(true));
+        let message = Message::Application(ApplicationMessage::Show(true));
         actions.push(Button::new(word(source.lang, "card-client"), message));
     }
     actions

@@ -3,7 +3,7 @@
 use super::sentences::join;
 use super::source::{Draft, Source, action};
 use crate::controls::diagnosis::view::remedy_commands;
-use slotlab_engine::diagnosis::{Cause, Wording};
+use slotlab_engine::diagnosis::{Cause, DiagnosisFormatter};
 use slotlab_common::i18n::{text, word};
 use slotlab_ui_protocol::msg::{Message, PageMessage, ShareMessage};
 use slotlab_ui_protocol::page::Dialog;
@@ -20,9 +20,9 @@ pub(super) fn draw(source: &Source<'_>) -> Option<Draft> {
 fn open(source: &Source<'_>) -> Option<Draft> {
     let (run, lang, view) = (source.run, source.lang, source.view.diagnosis.as_ref()?);
     let (card, diagnosis) = (view.card.as_ref()?, run.diagnosis());
-    let title = Wording { lang, name: &|ix| run.name_of(ix) }.title(diagnosis.causes().next()?);
-    let says = join([card.findings.first()?.cause.clone(), card.waiting.clone()]);
-    let mut draft = Draft::new(CardKind::Diagnosis, title, Rich::of(&says));
+    let title = DiagnosisFormatter { lang, name: &|ix| run.name_of(ix) }.title(diagnosis.causes().next()?);
+    let description = join([card.findings.first()?.cause.clone(), card.waiting.clone()]);
+    let mut draft = Draft::new(CardKind::Diagnosis, title, Rich::of(&description));
     // Votes explain nothing while no server runs.
     if run.world().nodes().next().is_none() {
         draft.card.title = word(lang, "card-all-down");
@@ -59,7 +59,7 @@ fn open(source: &Source<'_>) -> Option<Draft> {
 pub(super) fn shared_network(source: &Source<'_>) -> Option<Draft> {
     let (run, lang) = (source.run, source.lang);
     run.world().nodes().find(|(ix, _)| run.world().has_lost_network(*ix))?;
-    let (diagnosis, wording) = (run.diagnosis(), Wording { lang, name: &|ix| run.name_of(ix) });
+    let (diagnosis, wording) = (run.diagnosis(), DiagnosisFormatter { lang, name: &|ix| run.name_of(ix) });
     let cause = diagnosis.causes().find(|it| matches!(it, Cause::SharedNetwork { .. }))?;
     Some(Draft::new(CardKind::Diagnosis, wording.title(cause), Rich::of(&wording.cause(cause))))
 }

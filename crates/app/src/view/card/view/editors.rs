@@ -35,12 +35,12 @@ fn editor(title: String, text: &str, block: Option<Block>) -> Draft {
 #[inline(never)]
 fn partition(source: &Source<'_>, note: &PartitionNote) -> Draft {
     let mut draft = editor(note.title.clone(), "", Some(Block::PartitionEditor));
-    if let [apply, cancel] = &note.acts[..] {
+    if let [apply, cancel] = &note.actions[..] {
         let (commands, reason) = (source.view.partition_commands.clone(), note.text.clone());
         draft.add(Button { commands, reason, ..button_of(apply) }, ActionStyle::Main);
         draft.add(button_of(cancel), ActionStyle::Plain);
     }
-    draft.card.notes.extend((!note.past.is_empty()).then(|| Rich::of(&note.past)));
+    draft.card.notes.extend((!note.past_warning.is_empty()).then(|| Rich::of(&note.past_warning)));
     draft
 }
 
@@ -67,7 +67,7 @@ fn move_form(source: &Source<'_>, form: &MoveFormView) -> Draft {
 #[inline(never)]
 fn choice(source: &Source<'_>, choice: &Choice) -> Draft {
     let Choice { title, text, buttons } = choice.clone();
-    if source.session.nodes_panel.held.is_some() {
+    if source.session.controls.nodes.held.is_some() {
         return editor(title, &text, Some(Block::Choices(buttons)));
     }
     // The sentence about ASK is the point of this card, so it must not move into Details.

@@ -3,25 +3,25 @@
 use super::results::headline;
 use super::sentences::{join, split_off};
 use super::source::{Draft, Source, button_of};
-use crate::numbers::{count_args, grouped};
+use crate::numbers::{count_args, with_separators};
 use crate::simulation::application::view::panel::replay_button;
 use crate::simulation::client_side;
 use crate::simulation::narration::lost_writes::LostWrites;
-use crate::simulation::narration::view::narrator::with_teller;
+use crate::simulation::narration::view::narrator::with_narrator;
 use crate::simulation::narration::view::{chapter_text, lost_writes};
 use crate::view::card::subject::{Status, known_story};
 use crate::view::playground::next_message;
 use slotlab_common::i18n::{text, word};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::partition::PartitionMsg;
+use slotlab_ui_protocol::msg::partition::PartitionMessage;
 use slotlab_ui_protocol::view::bar::{ControlTab, Section};
 use slotlab_ui_protocol::view::card::{ActionStyle, Block, CardKind};
 use slotlab_ui_protocol::view::rich::{self, Rich, RichPiece};
 use slotlab_engine::sim::ContainerState;
 use slotlab_engine::sim::history::{ClientKind, Outcome};
-use slotlab_engine::story::tell::Teller;
-use slotlab_engine::story::{ChapterKind, Fault, Measure, Story, StoryOutcome};
+use slotlab_engine::story::tell::Narrator;
+use slotlab_engine::story::{ChapterKind, Fault, Metric, Story, StoryOutcome};
 
 pub(super) fn chapter(
     source: &Source<'_>,
@@ -30,27 +30,27 @@ pub(super) fn chapter(
     status: Status,
 ) -> Option<Draft> {
     let mut story = known_story(source.run, index)?;
-    if story.chapters.get(nth)?.kind == ChapterKind::Silence {
+    if story.chapters.get(nth)?.kind == ChapterKind::Unresponsive {
         story.fault = present_fault(source, &story);
     }
     let chapter = story.chapters.get(nth)?;
-    let mut draft = with_teller(source.session, source.run, |teller| {
-        let told = teller.chapter(&story, chapter);
+    let mut draft = with_narrator(source.session, source.run, |narrator| {
+        let told = narrator.chapter(&story, chapter);
         let mut draft =
-            Draft::new(CardKind::Chapter, told.title, Rich::of_narration(source.lang, &told.says));
-        let voters = chapter_text::voters_in(teller, &story, chapter.kind);
+            Draft::new(CardKind::Chapter, told.title, Rich::of_narration(source.lang, &told.description));
+        let voters = chapter_text::voters_in(narrator, &story, chapter.kind);
         draft.card.block = (!voters.is_empty()).then_some(Block::Voters(voters));
         draft
     });
-    if status != Status::Ended && story.fault != Fault::Unreached {
+    if status != Status::Ended && story.fault != Fault::Unreachable {
         draft.add(source.button("pace-next", next_message(source.session)), ActionStyle::Main);
-    } else if story.outcome != StoryOutcome::Spare {
+    } else if story.outcome != StoryOutcome::NoSlots {
         add_replay(source, &mut draft);
     }
-    if chapter.kind == ChapterKind::Silence {
+    if chapter.kind == ChapterKind::Unresponsive {
         describe_unaware_master(source, &story, &mut draft);
     }
-    if chapter.kind == ChapterKind::Agreed && !story.slots.is_empty() {
+    if chapter.kind == ChapterKind::MarkedFail && !story.slots.is_empty() {
         explain_full_coverage(source, &story, &mut draft);
     }
     describe_restart(source, &story, chapter.kind, &mut draft);
@@ -63,10 +63,10 @@ pub(super) fn chapter(
 /// Says why the healthy masters stop serving, in place of the details of the agreement.
 fn explain_full_coverage(source: &Source<'_>, story: &Story, draft: &mut Draft) {
     let world = source.run.world();
-    let others = world.service().owners().into_iter().filter(|it| *it != story.of);
+    let others = world.availability().owners().into_iter().filter(|it| *it != story.node);
     if others.filter_map(|it| world.node(it)).any(|it| it.config().require_full_coverage) {
         draft.paragraphs.push(split_off(&mut draft.card.text, 1));
-        let args = [("of", source.run.name_of(story.of).into())];
+        let args = [("of", source.run.name_of(story.node).into())];
         draft.card.text.0.push(RichPiece::Text(" ".into()));
         draft.card.text.0.extend(rich::text(source.lang, "card-full-coverage", &args).0);
     }
@@ -74,8 +74,8 @@ fn explain_full_coverage(source: &Source<'_>, story: &Story, draft: &mut Draft) 
 
 /// The node's current fault. An unreachable node can also be frozen or killed later, which starts no new story.
 fn present_fault(source: &Source<'_>, story: &Story) -> Fault {
-    match (story.fault, source.run.world().state(story.of)) {
-        (Fault::Died | Fault::Stopped | Fault::Handover, _) => story.fault,
+    match (story.fault, source.run.world().state(story.node)) {
+        (Fault::Died | Fault::Stopped | Fault::ManualFailover, _) => story.fault,
         (_, ContainerState::Paused) => Fault::Paused,
         (_, ContainerState::Exited(0)) => Fault::Stopped,
         (_, ContainerState::Exited(_)) => Fault::Died,
@@ -86,18 +86,18 @@ fn present_fault(source: &Source<'_>, story: &Story) -> Fault {
 /// Describes a node whose process has restarted but does not serve yet. Without its files it is a new node, and the old
 /// one stays missing.
 fn describe_restart(source: &Source<'_>, story: &Story, kind: ChapterKind, draft: &mut Draft) {
-    let (world, is_first) = (source.run.world(), kind == ChapterKind::Silence);
-    let is_awaited = is_first || matches!(kind, ChapterKind::Suspected | ChapterKind::Agreed);
-    let id = match world.node(story.of).map(|it| it.cluster()) {
+    let (world, is_first) = (source.run.world(), kind == ChapterKind::Unresponsive);
+    let is_awaited = is_first || matches!(kind, ChapterKind::Suspected | ChapterKind::MarkedFail);
+    let id = match world.node(story.node).map(|it| it.cluster()) {
         _ if !matches!(story.fault, Fault::Died | Fault::Stopped) => return,
-        None if is_awaited && world.state(story.of) == ContainerState::Starting => "card-starting",
-        Some(it) if is_first && it.known() == 1 && it.me().slots().is_empty() => {
+        None if is_awaited && world.state(story.node) == ContainerState::Starting => "card-starting",
+        Some(it) if is_first && it.known_count() == 1 && it.me().slots().is_empty() => {
             "card-restarted-empty"
         }
         Some(_) if is_first => "card-restarted",
         _ => return,
     };
-    let args = [("of", source.run.name_of(story.of).into())];
+    let args = [("of", source.run.name_of(story.node).into())];
     draft.card.title = text(source.lang, id, &args);
     draft.card.text = rich::text(source.lang, &format!("{id}.says"), &args);
 }
@@ -106,10 +106,10 @@ fn describe_restart(source: &Source<'_>, story: &Story, kind: ChapterKind, draft
 /// timeout ends.
 fn describe_unaware_master(source: &Source<'_>, story: &Story, draft: &mut Draft) {
     let (run, lang) = (source.run, source.lang);
-    let Some(cut) = client_side::partition(run).filter(|it| it.behind == [story.of]) else {
+    let Some(cut) = client_side::partition(run).filter(|it| it.cut_off == [story.node]) else {
         return;
     };
-    let (Some(master), Some(replica)) = (run.world().node(story.of), run.replica_of(story.of))
+    let (Some(master), Some(replica)) = (run.world().node(story.node), run.replica_of(story.node))
     else {
         return;
     };
@@ -120,20 +120,20 @@ fn describe_unaware_master(source: &Source<'_>, story: &Story, draft: &mut Draft
     let recent =
         run.world().history().operations().rev().take_while(|it| story.began <= it.started_at);
     let confirmed: Vec<_> = recent
-        .filter(|it| it.node() == Some(story.of) && it.outcome == Outcome::Acknowledged)
+        .filter(|it| it.node() == Some(story.node) && it.outcome == Outcome::Acknowledged)
         .filter(|it| 0 < it.times_applied())
         .collect();
     let own = confirmed.iter().find(|it| it.kind != ClientKind::Application);
-    let is_behind = client_side::is_behind(run, &cut, source.session.foreground());
+    let is_behind = client_side::is_behind_partition(run, &cut, source.session.foreground());
     let id = match own {
         Some(_) => "card-still-writes.written",
-        None if is_behind && confirmed.is_empty() && source.session.figure.is_none() => {
+        None if is_behind && confirmed.is_empty() && source.session.embed.figure.is_none() => {
             "card-still-writes.says"
         }
         None => "card-still-writes.others",
     };
     let args = [
-        ("of", run.name_of(story.of).into()),
+        ("of", run.name_of(story.node).into()),
         ("replica", run.name_of(replica).into()),
         ("write", own.map(|it| lost_writes::command(it)).unwrap_or_default().into()),
     ];
@@ -144,15 +144,15 @@ fn describe_unaware_master(source: &Source<'_>, story: &Story, draft: &mut Draft
 #[inline(never)]
 pub(super) fn outcome(source: &Source<'_>, index: usize) -> Option<Draft> {
     let story = known_story(source.run, index)?;
-    let mut draft = with_teller(source.session, source.run, |teller| match story.outcome {
-        StoryOutcome::TookOver { by, .. } => took_over(source, teller, &story, by),
+    let mut draft = with_narrator(source.session, source.run, |narrator| match story.outcome {
+        StoryOutcome::TookOver { by, .. } => took_over(source, narrator, &story, by),
         _ => {
-            let returned = teller.returned(&story).into_iter().map(|it| it.text).collect();
-            let says = join([teller.stuck(&story), returned]);
+            let returned = narrator.return_sentence(&story).into_iter().map(|it| it.text).collect();
+            let description = join([narrator.stuck_sentence(&story), returned]);
             Draft::new(
                 CardKind::Summary,
-                teller.title(&story),
-                Rich::of_narration(source.lang, &says),
+                narrator.title(&story),
+                Rich::of_narration(source.lang, &description),
             )
         }
     });
@@ -160,7 +160,7 @@ pub(super) fn outcome(source: &Source<'_>, index: usize) -> Option<Draft> {
     // In a lesson, finding the remedy may be the task.
     let offers_help = source.session.screen().follows_run;
     if let Some(help) =
-        chapter_text::help(source.session, source.run, &story).filter(|_| offers_help)
+        chapter_text::help_button(source.session, source.run, &story).filter(|_| offers_help)
     {
         draft.add(help, ActionStyle::Plain);
     }
@@ -175,7 +175,7 @@ fn describe_total_outage(source: &Source<'_>, story: &Story, draft: &mut Draft) 
     let (run, world) = (source.run, source.run.world());
     let stopped = |node: &ContainerIx| {
         run.stories().all().any(|it| {
-            it.of == *node
+            it.node == *node
                 && it.began == story.began
                 && matches!(it.fault, Fault::Died | Fault::Stopped)
         })
@@ -195,11 +195,11 @@ fn describe_total_outage(source: &Source<'_>, story: &Story, draft: &mut Draft) 
     }
 }
 
-fn took_over(source: &Source<'_>, teller: &Teller<'_>, story: &Story, by: ContainerIx) -> Draft {
+fn took_over(source: &Source<'_>, narrator: &Narrator<'_>, story: &Story, by: ContainerIx) -> Draft {
     let (run, lang) = (source.run, source.lang);
-    let mut args = teller.parts(story);
-    let duration = story.settled().unwrap_or(teller.now).micros_since(story.began);
-    args.push(("span", teller.span(duration).into()));
+    let mut args = narrator.common_args(story);
+    let duration = story.settled_at().unwrap_or(narrator.now).micros_since(story.began);
+    args.push(("span", narrator.duration(duration).into()));
     let census = run.key_census();
     let ranges = story.slots.iter().map(|(first, last)| census.range(*first, *last));
     let [served, unavailable, lost] = ranges
@@ -212,24 +212,24 @@ fn took_over(source: &Source<'_>, teller: &Teller<'_>, story: &Story, by: Contai
             text(
                 lang,
                 "card-keys-counted",
-                &counts.map(|(name, it)| (name, grouped(it as usize).into())),
+                &counts.map(|(name, it)| (name, with_separators(it as usize).into())),
             )
         }
     };
-    let is_alone = run.replica_of(by).is_none() && story.fault != Fault::Handover;
-    let says = join([keys].into_iter().chain(is_alone.then(|| word(lang, "card-no-replica"))));
+    let is_alone = run.replica_of(by).is_none() && story.fault != Fault::ManualFailover;
+    let description = join([keys].into_iter().chain(is_alone.then(|| word(lang, "card-no-replica"))));
     let mut draft = Draft::new(
         CardKind::Summary,
         text(lang, "card-replaced", &args),
-        Rich::of_narration(lang, &says),
+        Rich::of_narration(lang, &description),
     );
     let (mut timings, mut elapsed) = (Vec::<(String, String)>::new(), 0);
-    for number in story.numbers(teller.now) {
-        let id = match number.measure {
-            Measure::Noticed if 0 < number.value => "card-time-noticed",
-            Measure::Agreed => "card-agreed",
-            Measure::Elected if story.voters().is_empty() => "card-took-over",
-            Measure::Elected => "card-time-voted",
+    for number in story.measurements(narrator.now) {
+        let id = match number.metric {
+            Metric::DetectionTime if 0 < number.value => "card-time-noticed",
+            Metric::AgreementTime => "card-agreed",
+            Metric::ElectionTime if story.voters().is_empty() => "card-took-over",
+            Metric::ElectionTime => "card-time-voted",
             _ => continue,
         };
         let sign = if timings.is_empty() { "" } else { "+" };
@@ -237,7 +237,7 @@ fn took_over(source: &Source<'_>, teller: &Teller<'_>, story: &Story, by: Contai
         let rounded = |micros: u64| (micros + 50_000) / 100_000 * 100_000;
         let span = rounded(elapsed + number.value) - rounded(elapsed);
         elapsed += number.value;
-        let span = teller.span(if number.value < 100_000 { number.value } else { span });
+        let span = narrator.duration(if number.value < 100_000 { number.value } else { span });
         timings.push((text(lang, id, &args), format!("{sign}{span}")));
     }
     draft.card.block = Some(Block::Timings(timings));
@@ -251,16 +251,16 @@ pub(super) fn lost_writes(source: &Source<'_>) -> Option<Draft> {
     let (run, lang, lost) = (source.run, source.lang, LostWrites::recent(source.run)?);
     let args = lost_writes::args(run, &lost, MAX_NAMED);
     let id = if lost.is_takeover { "card-write-lost.takeover" } else { "card-write-lost.other" };
-    let mut says = rich::text(lang, id, &args);
+    let mut description = rich::text(lang, id, &args);
     let is_replica = run.world().node(lost.last.node).is_some_and(|it| it.cluster().is_replica());
-    if lost.is_takeover && is_replica && !lost.is_held {
-        says.0.push(RichPiece::Text(format!(" {}", text(lang, "card-write-lost.dropped", &args))));
+    if lost.is_takeover && is_replica && !lost.is_still_stored {
+        description.0.push(RichPiece::Text(format!(" {}", text(lang, "card-write-lost.dropped", &args))));
     }
-    let mut draft = Draft::new(CardKind::LostWrites, text(lang, "card-write-lost", &args), says);
+    let mut draft = Draft::new(CardKind::LostWrites, text(lang, "card-write-lost", &args), description);
     if MAX_NAMED < lost.writes.len() {
         draft.paragraphs.extend(source.view.hints.lost_writes.clone());
     }
-    let is_cause = |it: &Story| it.of == lost.last.node && it.began <= lost.last.at;
+    let is_cause = |it: &Story| it.node == lost.last.node && it.began <= lost.last.at;
     draft.story =
         run.stories().all().enumerate().filter(|(_, it)| is_cause(it)).map(|it| it.0).next_back();
     if draft.story.is_some() {
@@ -305,7 +305,7 @@ pub(super) fn add_partition_controls(source: &Source<'_>, draft: &mut Draft) {
     // The Failures tab has Restore all for this.
     if source.view.partition.is_some() && !source.session.has_tab(ControlTab::Failures) {
         draft.add(
-            source.button("line-heal", Message::Partition(PartitionMsg::Heal)),
+            source.button("line-heal", Message::Partition(PartitionMessage::Heal)),
             ActionStyle::Plain,
         );
     }

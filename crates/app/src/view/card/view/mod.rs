@@ -50,7 +50,7 @@ pub(crate) fn draw(
         return Some(finish(session, view, draft));
     };
     let source = Source { session, run, members, view, lang, shows_details };
-    if session.figure.is_some() {
+    if session.embed.figure.is_some() {
         let latest = subject::newest(session, run).into_iter().find_map(|it| describe(&source, it));
         return diagnosis::shared_network(&source).or(latest).map(|it| it.card);
     }
@@ -98,7 +98,7 @@ pub(crate) fn draw(
 fn choose(source: &Source<'_>, latest: Draft) -> (Draft, Vec<Draft>) {
     let (latest, advice) = results::or_advice(source, latest);
     let diagnosis = diagnosis::draw(source);
-    let is_requested = diagnosis.is_some() && source.session.diagnosis.is_requested;
+    let is_requested = diagnosis.is_some() && source.session.controls.diagnosis.is_requested;
     let tour = tour::draw(source, &latest).filter(|_| !is_requested);
     let mut ranked = tour.into_iter().chain(diagnosis).chain([latest]).chain(advice);
     let mut first = ranked.next().unwrap_or_default();
@@ -139,8 +139,8 @@ fn add_continue_action(session: &Session, draft: &mut Draft) {
     if !session.is_paused() || draft.card.actions.iter().any(|it| it.style.is_main()) {
         return;
     }
-    let is_stepping = playback.pace == NarrationPace::Step && playback.tempo == PlaybackSpeed::Auto;
-    let button = if is_stepping && !playback.director.has_stood() {
+    let is_stepping = playback.pace == NarrationPace::Step && playback.speed == PlaybackSpeed::Auto;
+    let button = if is_stepping && !playback.auto_speed.has_min_time_passed() {
         Button::new(word(lang, "pace-next"), Message::Playback(PlaybackMessage::Continue))
     } else if draft.status == Status::Running || session.is_busy() || has_just_acted(session) {
         Button::new(word(lang, "toast-play"), Message::Playback(PlaybackMessage::TogglePlay))
@@ -153,15 +153,15 @@ fn add_continue_action(session: &Session, draft: &mut Draft) {
 /// Whether no time has passed since the last change.
 fn has_just_acted(session: &Session) -> bool {
     let is_now = |run: &Run| {
-        run.timeline().actions_played().last().map(|it| it.0) == Some(run.world().now())
+        run.timeline().applied_actions().last().map(|it| it.0) == Some(run.world().now())
     };
-    session.past.needs_time() && session.run.iter().any(is_now)
+    session.undo.history.needs_time() && session.run.iter().any(is_now)
 }
 
 fn finish(session: &Session, view: &View, draft: Draft) -> Card {
-    let Draft { mut card, has_live_counts, spoken, .. } = draft;
+    let Draft { mut card, has_live_counts, aria_label, .. } = draft;
     card.actions.truncate(MAX_ACTIONS);
-    let (branch, confirmation) = undo::view::beside_run(session, &view.undo);
+    let (branch, confirmation) = undo::view::action_feedback(session, &view.undo);
     card.notes.extend(
         branch
             .as_deref()
@@ -175,11 +175,11 @@ fn finish(session: &Session, view: &View, draft: Draft) -> Card {
     // A repeated chapter is shown too briefly for a screen reader to read its text.
     let is_brisk = card.kind == CardKind::Chapter
         && session.playback.playing
-        && session.playback.director.is_brisk();
-    let [title, says] = spoken.unwrap_or_else(|| [card.title.clone(), card.text.to_text()]);
+        && session.playback.auto_speed.is_fast();
+    let [title, description] = aria_label.unwrap_or_else(|| [card.title.clone(), card.text.to_text()]);
     let mut parts = vec![sentences::with_full_stop(&title)];
     if !has_live_counts && !is_brisk {
-        parts.push(says);
+        parts.push(description);
         match &card.block {
             Some(Block::Remedy(it)) => parts.push(format!("{}: {}.", it.title, it.label)),
             Some(Block::Paragraph(it)) => parts.push(it.clone()),

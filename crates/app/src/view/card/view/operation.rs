@@ -16,10 +16,10 @@ pub(super) fn draw(source: &Source<'_>, story: usize, chapter: usize) -> Option<
     let Source { session, run, members, lang, .. } = *source;
     let operation = run.operations().get(story)?;
     let phase = operation.chapters.get(chapter)?.1;
-    let [title, says] = operation_text::chapter(lang, run, operation, phase);
+    let [title, description] = operation_text::chapter(lang, run, operation, phase);
     let warning =
         phase.is_last().then(|| warning(lang, run, operation)).flatten().unwrap_or_default();
-    let is_latest = run.move_progress().is_some_and(|it| it.began == operation.began());
+    let is_latest = run.move_progress().is_some_and(|it| it.started_at == operation.started_at());
     let is_move = matches!(operation.kind, Kind::Migration(_));
     let progress = (is_move && is_latest && phase != Phase::MoveUnconfirmed)
         .then(|| nodes::view::migration(session, members))
@@ -27,7 +27,7 @@ pub(super) fn draw(source: &Source<'_>, story: usize, chapter: usize) -> Option<
     let mut draft = if let Some(progress) = progress {
         let counts = Rich::of_narration(lang, &join([progress.progress, warning]));
         let mut draft = Draft::new(CardKind::Move, progress.title, counts);
-        draft.paragraphs.push(Rich::of_narration(lang, &says));
+        draft.paragraphs.push(Rich::of_narration(lang, &description));
         draft.card.block = progress.comparison.map(Block::Comparison);
         draft.has_live_counts = progress.is_active;
         if let Some(button) = progress.next_step {
@@ -40,7 +40,7 @@ pub(super) fn draw(source: &Source<'_>, story: usize, chapter: usize) -> Option<
             (false, true) => CardKind::Summary,
             (false, false) => CardKind::Chapter,
         };
-        Draft::new(kind, title, Rich::of_narration(lang, &join([says, warning])))
+        Draft::new(kind, title, Rich::of_narration(lang, &join([description, warning])))
     };
     if draft.card.kind == CardKind::Chapter {
         draft.add(source.button("pace-next", next_message(session)), ActionStyle::Main);

@@ -5,7 +5,7 @@ use super::source::{Draft, Source};
 use crate::simulation::requests::hops::Hop;
 use crate::simulation::requests::wording::RequestText;
 use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::requests::RequestsMsg;
+use slotlab_ui_protocol::msg::requests::RequestsMessage;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::card::{Block, CardKind};
 use slotlab_ui_protocol::view::rich::Rich;
@@ -16,16 +16,16 @@ pub(super) fn draw(source: &Source<'_>) -> Option<Draft> {
     let (request, position) =
         (RequestText::of(source.lang, source.run, requests)?, requests.position());
     let result = request.result();
-    let [title, says] =
+    let [title, description] =
         position.and_then(|it| request.at_hop(it.0)).unwrap_or_else(|| result.clone());
-    let mut draft = Draft::new(CardKind::Request, title, Rich::of(&says));
+    let mut draft = Draft::new(CardKind::Request, title, Rich::of(&description));
     // A screen reader hears the result at once, and a hop only when the user selects it.
-    draft.spoken = position.is_some_and(|(_, plays)| plays).then_some(result);
+    draft.aria_label = position.is_some_and(|(_, plays)| plays).then_some(result);
     let row = |(index, hop): (usize, &Hop)| {
         let message = if position == Some((index, false)) {
-            RequestsMsg::Present
+            RequestsMessage::ShowLatest
         } else {
-            RequestsMsg::Hop(index)
+            RequestsMessage::Hop(index)
         };
         let button = Button::new(request.phrase(hop, ""), Message::from(message));
         (Button { is_on: position.is_some_and(|it| it.0 == index), ..button }, request.tone(hop))

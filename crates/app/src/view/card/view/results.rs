@@ -15,8 +15,8 @@ use crate::simulation::run::view::server_state::Members;
 use crate::{Notice, Session};
 use slotlab_common::i18n::{text, word};
 use slotlab_client_tools::key_set::KeySet;
-use slotlab_common::model::Fact;
-use slotlab_common::model::fact::ReplicaWhy;
+use slotlab_common::model::ServerEvent;
+use slotlab_common::model::fact::ReplicaReason;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_ui_protocol::msg::{Message, PageMessage, PlaybackMessage};
 use slotlab_ui_protocol::page::Panels;
@@ -25,7 +25,7 @@ use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::card::{ActionStyle, CardKind};
 use slotlab_ui_protocol::view::keys_panel::KeysMessage;
 use slotlab_ui_protocol::view::rich::{self, Rich};
-use slotlab_engine::sim::Who;
+use slotlab_engine::sim::EntrySource;
 
 /// The most important fact about the keys, in two sentences.
 pub(super) fn headline(source: &Source<'_>) -> [String; 2] {
@@ -71,13 +71,13 @@ pub(super) fn traffic(source: &Source<'_>) -> Draft {
 #[inline(never)]
 pub(super) fn removal(source: &Source<'_>, node: ContainerIx) -> Draft {
     let args = [("who", source.run.name_of(node).into())];
-    let says = rich::text(source.lang, "nodes-removed", &args);
-    Draft::new(CardKind::Change, text(source.lang, "nodes-you-removed", &args), says)
+    let description = rich::text(source.lang, "nodes-removed", &args);
+    Draft::new(CardKind::Change, text(source.lang, "nodes-you-removed", &args), description)
 }
 
 #[inline(never)]
 pub(super) fn remedy(source: &Source<'_>) -> Option<Draft> {
-    let (lang, (_, titles)) = (source.lang, source.session.card_state.applied_remedy.as_ref()?);
+    let (lang, (_, titles)) = (source.lang, source.session.controls.card.applied_remedy.as_ref()?);
     let title = text(lang, "card-remedy", &[("remedy", titles[lang as usize].as_str().into())]);
     let id = if source.run.diagnosis().is_healthy() {
         "card-remedy.healthy"
@@ -91,19 +91,19 @@ pub(super) fn remedy(source: &Source<'_>) -> Option<Draft> {
 #[inline(never)]
 pub(super) fn replica_move(source: &Source<'_>, index: usize) -> Option<Draft> {
     let (run, lang, entry) = (source.run, source.lang, &source.run.log()[index]);
-    let (Who::Container(replica), Some(Fact::BecameReplica { master, why })) =
-        (entry.source, entry.fact())
+    let (EntrySource::Container(replica), Some(ServerEvent::BecameReplica { master, why })) =
+        (entry.source, entry.server_event())
     else {
         return None;
     };
     let args = [
         ("who", run.name_of(replica).into()),
-        ("master", run.name_of(run.world().had_id(*master)?).into()),
+        ("master", run.name_of(run.world().container_of_any_id(*master)?).into()),
     ];
     let id =
-        if *why == ReplicaWhy::Migrated { "card-replica-migrated" } else { "card-replica-moved" };
+        if *why == ReplicaReason::Migrated { "card-replica-migrated" } else { "card-replica-moved" };
     let alone =
-        run.world().service().owners().into_iter().filter(|it| run.replica_of(*it).is_none());
+        run.world().availability().owners().into_iter().filter(|it| run.replica_of(*it).is_none());
     let alone: Vec<_> = alone.map(|it| run.name_of(it)).collect();
     let warning = alone.first().map(|first| {
         text(
@@ -112,8 +112,8 @@ pub(super) fn replica_move(source: &Source<'_>, index: usize) -> Option<Draft> {
             &[("who", first.as_str().into()), ("others", (alone.len() - 1).into())],
         )
     });
-    let says = join([text(lang, &format!("{id}.says"), &args)].into_iter().chain(warning));
-    Some(Draft::new(CardKind::Change, text(lang, id, &args), Rich::of(&says)))
+    let description = join([text(lang, &format!("{id}.says"), &args)].into_iter().chain(warning));
+    Some(Draft::new(CardKind::Change, text(lang, id, &args), Rich::of(&description)))
 }
 
 #[inline(never)]
@@ -142,7 +142,7 @@ pub(super) fn removed_keys(source: &Source<'_>) -> Option<Rich> {
 
 pub(super) fn action(source: &Source<'_>, index: usize) -> Option<Draft> {
     let title = log_sentence::of(source.lang, source.run, &source.run.log()[index])?;
-    let has_cluster = !source.run.world().service().owners().is_empty();
+    let has_cluster = !source.run.world().availability().owners().is_empty();
     let state = match source.run.key_census().total().total() {
         0 if has_cluster && has_node_without_cluster(source.run) => {
             with_full_stop(&source.view.top.state)
@@ -157,7 +157,7 @@ pub(super) fn action(source: &Source<'_>, index: usize) -> Option<Draft> {
 pub(super) fn start(source: &Source<'_>) -> Draft {
     let Source { session, run, view, lang, .. } = *source;
     let [lead, rest] = headline(source);
-    let is_serving = 0 < run.world().service().served();
+    let is_serving = 0 < run.world().availability().served();
     if !is_serving || lead.is_empty() {
         return Draft::new(
             CardKind::Start,
@@ -202,7 +202,7 @@ pub(super) fn refusal(source: &Source<'_>) -> Option<Draft> {
     let is_covered = panel_placement(session) != PanelPlacement::Column
         || session.page.dialog.is_some()
         || session.page.open != Panels::default()
-        || session.drawing.is_some();
+        || session.controls.partition_draft.is_some();
     let text = source.view.notice.as_ref().filter(|_| is_refusal && !is_covered)?;
     let mut draft =
         Draft::new(CardKind::Refusal, word(source.lang, "card-refusal"), Rich::of(text));
@@ -227,7 +227,7 @@ pub(super) fn or_advice(source: &Source<'_>, mut latest: Draft) -> (Draft, Optio
     let Some(advice) = node_actions::advice(source.session, source.members) else {
         return (latest, None);
     };
-    let has_cluster = 0 < source.run.world().service().served();
+    let has_cluster = 0 < source.run.world().availability().served();
     let title = word(source.lang, if has_cluster { "card-new-server" } else { "card-set-up" });
     let mut advice = of_advice(title, advice);
     if has_cluster {
@@ -251,7 +251,7 @@ fn of_advice(title: String, advice: Advice) -> Draft {
     let mut draft = Draft::new(CardKind::Start, title, Rich::of(&advice.text));
     for (index, button) in advice.buttons.into_iter().enumerate() {
         let commands = button.commands.iter().map(|it| format!("`{it}`"));
-        let explanation = Rich::marked(&join(commands.chain([button.description.clone()])));
+        let explanation = Rich::from_markup(&join(commands.chain([button.description.clone()])));
         draft.paragraphs.extend(Some(explanation).filter(|it| !it.0.is_empty()));
         draft.add(button, if index == 0 { ActionStyle::Main } else { ActionStyle::Plain });
     }

@@ -49,7 +49,7 @@ mod tests {
 
     #[test]
     fn numbers_and_code_end_no_sentence() {
-        let mut text = Rich::marked("It took 8.7 s. Did `set a. b` work? It did. Good.");
+        let mut text = Rich::from_markup("It took 8.7 s. Did `set a. b` work? It did. Good.");
         assert_eq!(
             split(text.clone()),
             ["It took 8.7 s.", "Did set a. b work?", "It did.", "Good."]

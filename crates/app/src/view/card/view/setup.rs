@@ -3,7 +3,7 @@
 
 use super::source::{Draft, Source};
 use slotlab_common::i18n::word;
-use slotlab_ui_protocol::msg::builder::{BuildMsg, CreateStepsMsg};
+use slotlab_ui_protocol::msg::builder::{BuildMessage, CreateStepsMessage};
 use slotlab_ui_protocol::msg::{Message, PageMessage};
 use slotlab_ui_protocol::page::Panel;
 use slotlab_ui_protocol::view::button::Button;
@@ -18,19 +18,19 @@ pub(super) fn open_button(source: &Source<'_>) -> Option<Button> {
 }
 
 pub(super) fn draw(source: &Source<'_>) -> Option<Draft> {
-    source.session.card_state.shows_setup.then(|| card(source))?
+    source.session.controls.card.shows_setup.then(|| card(source))?
 }
 
 #[inline(never)]
 fn card(source: &Source<'_>) -> Option<Draft> {
-    let (lang, spec) = (source.lang, source.run.built());
+    let (lang, spec) = (source.lang, source.run.initial_spec());
     let service = spec.container(source.run.create_service()?)?.service.as_str();
     let args = [("servers", spec.servers().count().into()), ("service", service.into())];
-    let says = rich::text(lang, "card-setup.says", &args);
-    let mut draft = Draft::new(CardKind::Editor, word(lang, "card-setup.title"), says);
-    let steps = Message::Build(BuildMsg::Steps(CreateStepsMsg::OfLab(String::new())));
+    let description = rich::text(lang, "card-setup.says", &args);
+    let mut draft = Draft::new(CardKind::Editor, word(lang, "card-setup.title"), description);
+    let steps = Message::Build(BuildMessage::Steps(CreateStepsMessage::OpenForLab(String::new())));
     draft.card.block = Some(Block::Choices(vec![
-        source.button("card-setup.file", Message::Page(PageMessage::Show(Panel::Files))),
+        source.button("card-setup.file", Message::Page(PageMessage::ShowPanel(Panel::Files))),
         source.button("card-setup.log", Message::Card(CardMessage::ShowCreateLog)),
         source.button("card-setup.steps", steps),
     ]));

@@ -39,7 +39,7 @@ pub(super) struct Draft {
     /// Whether the text has counts that change while time runs.
     pub(super) has_live_counts: bool,
     /// The title and the text that a screen reader hears, if they differ from those that are shown.
-    pub(super) spoken: Option<[String; 2]>,
+    pub(super) aria_label: Option<[String; 2]>,
 }
 
 impl Default for Draft {
@@ -57,7 +57,7 @@ impl Draft {
             story: None,
             paragraphs: Vec::new(),
             has_live_counts: false,
-            spoken: None,
+            aria_label: None,
         }
     }
 

@@ -17,13 +17,13 @@ use crate::formats::part_view::{Control, Pace};
 /// The card for the open step. `None` if any information about the run would give away an answer.
 #[inline(never)]
 pub(super) fn draw(source: &Source<'_>, candidates: &[Candidate]) -> Option<Draft> {
-    let (session, class) = (source.session, &source.session.class);
+    let (session, class) = (source.session, &source.session.lessons);
     let mut news = candidates.iter().filter(|it| is_event(source, it));
     let event = news.find_map(|it| describe(source, *it));
     let is_exercise =
-        class.at.iter().any(|at| matches!(at.stage, PartPhase::Work | PartPhase::Solved));
+        class.active.iter().any(|at| matches!(at.phase, PartPhase::Working | PartPhase::Solved));
     let has_details = is_exercise && !class.withholds_explanations();
-    if has_details && (source.shows_details || session.diagnosis.is_requested) {
+    if has_details && (source.shows_details || session.controls.diagnosis.is_requested) {
         let start = || Some(super::results::start(source));
         let mut draft = diagnosis::draw(source).or(event).or_else(start)?;
         draft.card.actions.clear();
@@ -32,7 +32,7 @@ pub(super) fn draw(source: &Source<'_>, candidates: &[Candidate]) -> Option<Draf
     }
     // A solved step's own result takes the place of the event, unless that has a comparison.
     let has_result = session.lesson_state().part().is_some_and(|it| it.rule.is_some())
-        && class.at.iter().any(|at| at.stage == PartPhase::Solved);
+        && class.active.iter().any(|at| at.phase == PartPhase::Solved);
     let compares = |it: &Draft| {
         matches!(it.card.block, Some(Block::Comparison(_))) && session.sections().has(Section::ModN)
     };
@@ -50,11 +50,11 @@ pub(super) fn draw(source: &Source<'_>, candidates: &[Candidate]) -> Option<Draf
 /// Whether the step may report this subject. The step's own setup is not reported, except for a partition that still
 /// exists.
 fn is_event(source: &Source<'_>, candidate: &Candidate) -> bool {
-    let class = &source.session.class;
-    let Some(at) = &class.at else { return false };
-    let is_acting = matches!(at.stage, PartPhase::Watch(_) | PartPhase::Work | PartPhase::Solved);
-    let is_new = at.begin().is_some_and(|begin| begin.at < candidate.at);
-    let is_watching = matches!(at.stage, PartPhase::Watch(_));
+    let class = &source.session.lessons;
+    let Some(at) = &class.active else { return false };
+    let is_acting = matches!(at.phase, PartPhase::Watching(_) | PartPhase::Working | PartPhase::Solved);
+    let is_new = at.part_start().is_some_and(|begin| begin.at < candidate.at);
+    let is_watching = matches!(at.phase, PartPhase::Watching(_));
     let is_reported = match candidate.subject {
         Subject::Partition => return is_acting && source.session.screen().has_node_menu,
         Subject::Chapter { .. } => !class.hides_replicas(),
@@ -68,7 +68,7 @@ fn is_event(source: &Source<'_>, candidate: &Candidate) -> bool {
         // The ring and the Requests view draw a pin's request themselves.
         Subject::Request => {
             let (session, view) = (source.session, source.session.navigation.view());
-            session.pins.selected().is_some()
+            session.controls.pins.selected().is_some()
                 && !matches!(view, StageKind::Ring | StageKind::Requests)
         }
         Subject::Removal(_) | Subject::Action(_) | Subject::Remedy | Subject::ReplicaMove(_) => {
@@ -77,14 +77,14 @@ fn is_event(source: &Source<'_>, candidate: &Candidate) -> bool {
         }
         Subject::Start | Subject::Changes => false,
     };
-    is_acting && is_new && is_reported && !class.is_asking() && !shows_board(source.session)
+    is_acting && is_new && is_reported && !class.awaits_answer() && !shows_board(source.session)
 }
 
 /// Shortens an event's card to what the step's pace narrates and the task needs, because the step's own text comes
 /// first.
 fn shortened(source: &Source<'_>, mut draft: Draft) -> Draft {
-    let (session, pace) = (source.session, source.session.class.pace());
-    let is_working = session.class.at.iter().any(|at| at.stage == PartPhase::Work);
+    let (session, pace) = (source.session, source.session.lessons.pace());
+    let is_working = session.lessons.active.iter().any(|at| at.phase == PartPhase::Working);
     draft.shorten();
     let card = &mut draft.card;
     let is_told = match card.kind {
@@ -98,7 +98,7 @@ fn shortened(source: &Source<'_>, mut draft: Draft) -> Draft {
     card.block.take_if(|block| match block {
         Block::Voters(_) => !is_told,
         Block::Comparison(_) => !session.sections().has(Section::ModN),
-        Block::ClientSide if session.class.allows(Control::Pins) => true,
+        Block::ClientSide if session.lessons.allows(Control::Pins) => true,
         Block::ClientSide => {
             !allows(session, Section::CutNetwork) || !session.screen().has_node_menu
         }

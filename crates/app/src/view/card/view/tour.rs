@@ -19,21 +19,21 @@ use slotlab_ui_protocol::view::steps::{Step, StepStatus, StepsView};
 pub(super) fn draw(source: &Source<'_>, latest: &Draft) -> Option<Draft> {
     let session = source.session;
     let tour = &first_steps::draw(session, source.members)?;
-    if !session.screen().has_text || session.what_if.watching.is_some() {
+    if !session.screen().has_text || session.tools.what_if.watching.is_some() {
         return None;
     }
-    let current = tour.steps.iter().find(|it| it.stands == StepStatus::Current);
+    let current = tour.steps.iter().find(|it| it.status == StepStatus::Current);
     let mut draft = match session.lab_tour() {
         Some(_) => of_lab(source, tour, current, latest),
         None => first_tour(source, tour, current, latest),
     }
-    .or_else(|| session.card_state.is_tour_requested.then(|| step(source, tour, current)))?;
+    .or_else(|| session.controls.card.is_tour_requested.then(|| step(source, tour, current)))?;
     draft.card.is_tour = true;
     if !tour.done {
-        draft.card.label.clone_from(&tour.nth);
+        draft.card.label.clone_from(&tour.position);
         // Offer the course here, because a learner who left the tour for the course comes back to this card.
         let has_offer = draft.card.actions.iter().any(|it| it.style == ActionStyle::Course);
-        if !has_offer && session.class.progress.course_position().is_some() {
+        if !has_offer && session.lessons.progress.course_position().is_some() {
             add_course_offer(source, &mut draft);
         }
         return Some(draft);
@@ -60,7 +60,7 @@ fn first_tour(
     current: Option<&Step>,
     latest: &Draft,
 ) -> Option<Draft> {
-    let run = source.session.guest.is_none().then_some(source.run)?;
+    let run = source.session.sharing.shared_run.is_none().then_some(source.run)?;
     let is_failure = latest.story.is_some_and(|it| run.operations().get(it).is_none());
     let has_failed_writes = actions::progress(run).is_some_and(|it| !it.failed.is_empty());
     match (TourStep::of(run)?, latest.card.kind) {
@@ -82,8 +82,8 @@ fn first_tour(
             let mut draft = step(source, tour, current);
             draft.card.title.clone_from(&latest.card.title);
             draft.card.block.clone_from(&latest.card.block);
-            draft.spoken =
-                latest.spoken.clone().map(|[title, _]| [title, draft.card.text.to_text()]);
+            draft.aria_label =
+                latest.aria_label.clone().map(|[title, _]| [title, draft.card.text.to_text()]);
             draft.paragraphs.push(latest.card.text.clone());
             Some(draft)
         }
@@ -109,9 +109,9 @@ fn of_lab(
     let is_expected = match latest.card.kind {
         CardKind::Start => true,
         CardKind::Request => !tour.done,
-        CardKind::Change => tour.goes_on,
+        CardKind::Change => tour.mentions_next_step,
         CardKind::Summary if tour.done => latest.status != Status::Ended,
-        CardKind::Chapter | CardKind::Summary => tour.goes_on && is_failure,
+        CardKind::Chapter | CardKind::Summary => tour.mentions_next_step && is_failure,
         _ => false,
     };
     if latest.status == Status::Running {
@@ -122,15 +122,15 @@ fn of_lab(
 
 fn step(source: &Source<'_>, tour: &StepsView, current: Option<&Step>) -> Draft {
     let title = current.map_or_else(|| word(source.lang, "steps-finished"), |it| it.title.clone());
-    let mut draft = Draft::new(CardKind::TourStep, title, tour.says.clone());
+    let mut draft = Draft::new(CardKind::TourStep, title, tour.description.clone());
     let Some(current) = current else { return draft };
-    draft.card.block = (!current.says.is_empty()).then(|| Block::Paragraph(current.says.clone()));
+    draft.card.block = (!current.description.is_empty()).then(|| Block::Paragraph(current.description.clone()));
     if source.session.lab_tour().is_none() && TourStep::of(source.run) == Some(TourStep::AddKeys) {
         add_keys_button(source).into_iter().for_each(|it| draft.add(it, ActionStyle::Main));
     } else {
         draft.card.actions.extend(current.button.clone().map(step_action));
     }
-    if !tour.news {
+    if !tour.is_new_result {
         add_course_offer(source, &mut draft);
     }
     draft

@@ -3,11 +3,11 @@
 
 use super::{Teacher, set};
 use crate::browser::Browser;
-use slotlab_app::classroom::{ClassroomMsg, GradebookMsg};
+use slotlab_app::classroom::{ClassroomMessage, GradebookMessage};
 use slotlab_common::model::files::{Upload, zip};
 use slotlab_common::primitives::{Rng, Seed};
 use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::roster::{RosterChoice, RosterMsg};
+use slotlab_ui_protocol::msg::roster::{RosterChoice, RosterMessage};
 
 fn case(names: &[&str]) -> Vec<Upload> {
     let read = |name| std::fs::read(format!("../../tests/cases/moodle/{name}")).expect("it exists");
@@ -16,18 +16,18 @@ fn case(names: &[&str]) -> Vec<Upload> {
 
 fn graded(drops: &[&[&str]]) -> Teacher {
     let mut teacher = Teacher::of(Browser::new());
-    teacher.classroom(ClassroomMsg::Files(case(&["assignment.txt"])));
-    drops.iter().for_each(|names| teacher.classroom(ClassroomMsg::Files(case(names))));
+    teacher.classroom(ClassroomMessage::Files(case(&["assignment.txt"])));
+    drops.iter().for_each(|names| teacher.classroom(ClassroomMessage::Files(case(names))));
     teacher
 }
 
-pub(super) fn roster_message(msg: RosterMsg) -> ClassroomMsg {
-    ClassroomMsg::Gradebook(GradebookMsg::RosterTable(msg))
+pub(super) fn roster_message(msg: RosterMessage) -> ClassroomMessage {
+    ClassroomMessage::Gradebook(GradebookMessage::RosterTable(msg))
 }
 
 /// The students' scores in this column of the file for upload; None if no file is saved.
 pub(super) fn uploaded(teacher: &mut Teacher, column: &str) -> Option<Vec<String>> {
-    teacher.send(Message::Desk(roster_message(RosterMsg::Download)));
+    teacher.send(Message::Classroom(roster_message(RosterMessage::Download)));
     let (_, text) = teacher.0.files.pop_first()?;
     let mut reader = csv::Reader::from_reader(text.as_bytes());
     let header = reader.headers().expect("a header");
@@ -63,11 +63,11 @@ fn moodle_downloads_give_the_same_scores_in_any_order() {
     let [zip, sheet] = ["submissions.zip", "worksheet.csv"];
     check(&mut graded(&[&[zip, sheet]]), "Grade");
     let mut teacher = graded(&[]);
-    teacher.classroom(roster_message(RosterMsg::Files(case(&[sheet]))));
+    teacher.classroom(roster_message(RosterMessage::Files(case(&[sheet]))));
     check(&mut teacher, "Grade");
     let mut teacher = graded(&[&[sheet]]);
     check(&mut teacher, "Grade");
-    teacher.classroom(ClassroomMsg::Files(case(&[zip])));
+    teacher.classroom(ClassroomMessage::Files(case(&[zip])));
     check(&mut teacher, "Grade");
 }
 
@@ -80,15 +80,15 @@ fn a_zip_is_graded_without_a_roster_and_with_every_moodle_export() {
         rows,
         ["Alpha One 100", "Beta Two 0", "Delta Four 50", "Écho Five 100", "나다 가 17"]
     );
-    teacher.classroom(ClassroomMsg::Files(case(&["grade-export.csv"])));
-    teacher.classroom(roster_message(RosterMsg::Choose(RosterChoice::Points("10".into()))));
+    teacher.classroom(ClassroomMessage::Files(case(&["grade-export.csv"])));
+    teacher.classroom(roster_message(RosterMessage::Choose(RosterChoice::Points("10".into()))));
     check(&mut teacher, "Week 2");
     for (sheet, column) in [
         ("worksheet-anonymous.csv", "Grade"),
         ("worksheet-german.csv", "Bewertung"),
         ("worksheet.csv", "Grade"),
     ] {
-        teacher.classroom(ClassroomMsg::Files(case(&[sheet])));
+        teacher.classroom(ClassroomMessage::Files(case(&[sheet])));
         check(&mut teacher, column);
     }
 }
@@ -109,13 +109,13 @@ fn an_anonymous_zip_asks_only_who_did_the_shared_work() {
         file.path = format!("Participant_{}", file.path.split_once('_').expect("a number").1);
     }
     let mut teacher = graded(&[&["worksheet-anonymous.csv"]]);
-    teacher.classroom(ClassroomMsg::Files(files));
+    teacher.classroom(ClassroomMessage::Files(files));
     assert_eq!((teacher.open_prompts().len(), uploaded(&mut teacher, "Grade")), (1, None));
     assert_eq!(teacher.view().gradebook.rows[0].total, None);
     teacher.answer_prompt("Alpha One", "Participant 101");
     check(&mut teacher, "Grade");
     teacher.answer_prompt("Participant 101", "Undo");
-    teacher.classroom(ClassroomMsg::Files(case(&["worksheet-german.csv"])));
+    teacher.classroom(ClassroomMessage::Files(case(&["worksheet-german.csv"])));
     check(&mut teacher, "Bewertung");
 }
 
@@ -202,8 +202,8 @@ fn seeded_classes_get_their_scores_in_every_shape() {
         let mut drops =
             [Upload::read("all.zip", &zip(&files)), Upload::read("a.csv", roster.as_bytes())];
         drops.rotate_left(rng.below(2) as usize);
-        teacher.classroom(ClassroomMsg::Gradebook(GradebookMsg::Delete));
-        drops.into_iter().for_each(|files| teacher.classroom(ClassroomMsg::Files(files)));
+        teacher.classroom(ClassroomMessage::Gradebook(GradebookMessage::Delete));
+        drops.into_iter().for_each(|files| teacher.classroom(ClassroomMessage::Files(files)));
         let rows = teacher.view().gradebook.rows;
         let found = rows.iter().map(|it| (it.total, it.notes.contains("Submitted a copy")));
         let expected =

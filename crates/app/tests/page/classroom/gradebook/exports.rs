@@ -4,11 +4,11 @@ use super::downloads::roster_message;
 use super::{Teacher, assigned, digest, file, hand, set};
 use crate::browser::Browser;
 use crate::view;
-use slotlab_app::classroom::{ClassroomMsg, GradebookMsg, HandOutMsg};
+use slotlab_app::classroom::{ClassroomMessage, GradebookMessage, HandOutMessage};
 use slotlab_common::model::files::Upload;
-use slotlab_ui_protocol::msg::feedback::FeedbackMsg;
-use slotlab_ui_protocol::msg::roster::{RosterChoice, RosterMsg, ScoreSource};
-use slotlab_ui_protocol::msg::storage::StorageMsg;
+use slotlab_ui_protocol::msg::feedback::FeedbackMessage;
+use slotlab_ui_protocol::msg::roster::{RosterChoice, RosterMessage, ScoreSource};
+use slotlab_ui_protocol::msg::storage::StorageMessage;
 use slotlab_ui_protocol::msg::{Message, PageMessage};
 use slotlab_ui_protocol::page::Dialog;
 
@@ -17,11 +17,11 @@ const DOWNLOADED: u64 = 1_799_218_830_000;
 
 fn add(teacher: &mut Teacher, path: &str, text: &str, modified: Option<u64>) {
     let upload = Upload { path: path.into(), text: Ok(text.into()), modified };
-    teacher.classroom(ClassroomMsg::Files(vec![upload]));
+    teacher.classroom(ClassroomMessage::Files(vec![upload]));
 }
 
 fn upload(teacher: &mut Teacher) -> String {
-    teacher.download(Message::Desk(roster_message(RosterMsg::Download)))
+    teacher.download(Message::Classroom(roster_message(RosterMessage::Download)))
 }
 
 #[test]
@@ -90,7 +90,7 @@ fn a_worksheet_gets_a_date_that_moodle_can_read() {
 fn a_translated_worksheet_of_unknown_age_is_asked_for_again() {
     let date = "수요일, 6 1월 2027, 5:55 AM";
     let mut teacher = regraded(date, None);
-    let obstacle = view::of(&teacher.1).roster.export.expect("a roster").obstacle;
+    let obstacle = view::of(&teacher.1).roster.export.expect("a roster").export_error;
     assert!(obstacle.is_some_and(|it| it.contains("as a file")));
     add(&mut teacher, "grades.csv", &worksheet(date), Some(DOWNLOADED));
     assert_eq!(grade_dates(&mut Teacher::of(teacher.0.window()))[1], "2027-01-06T06:59:30Z");
@@ -100,19 +100,19 @@ fn a_translated_worksheet_of_unknown_age_is_asked_for_again() {
 fn each_grade_file_comes_with_a_backup_of_its_gradebook_unless_storage_is_persistent() {
     let mut teacher = Teacher::new();
     teacher.paste(&set("Zed", &[true]));
-    teacher.classroom(ClassroomMsg::Gradebook(GradebookMsg::New));
+    teacher.classroom(ClassroomMessage::Gradebook(GradebookMessage::New));
     teacher.paste(&set("Ada", &[true, false]));
-    teacher.classroom(ClassroomMsg::Gradebook(GradebookMsg::Roster("Ada".into())));
+    teacher.classroom(ClassroomMessage::Gradebook(GradebookMessage::Roster("Ada".into())));
     for save in [
-        Message::Desk(roster_message(RosterMsg::Download)),
-        Message::Desk(ClassroomMsg::Gradebook(GradebookMsg::Download("a".into()))),
-        Message::Desk(ClassroomMsg::Save("a".into())),
-        Message::Feedback(FeedbackMsg::SaveLinks),
+        Message::Classroom(roster_message(RosterMessage::Download)),
+        Message::Classroom(ClassroomMessage::Gradebook(GradebookMessage::Download("a".into()))),
+        Message::Classroom(ClassroomMessage::Save("a".into())),
+        Message::Feedback(FeedbackMessage::SaveLinks),
     ] {
-        teacher.send(Message::Storage(StorageMsg::Persistent(true)));
+        teacher.send(Message::Storage(StorageMessage::Persistent(true)));
         teacher.deliver(save.clone());
         assert_eq!(std::mem::take(&mut teacher.0.files).len(), 1, "{save:?}");
-        teacher.send(Message::Storage(StorageMsg::Persistent(false)));
+        teacher.send(Message::Storage(StorageMessage::Persistent(false)));
         teacher.deliver(save.clone());
         let files = std::mem::take(&mut teacher.0.files);
         assert_eq!(files.len(), 2, "{save:?}");
@@ -120,8 +120,8 @@ fn each_grade_file_comes_with_a_backup_of_its_gradebook_unless_storage_is_persis
         assert!(!backup.contains("Zed") && !backup.contains("Start 3"), "it has other data");
         let mut emptied = Teacher::of(Browser::new());
         emptied.paste(backup);
-        emptied.send(PageMessage::Dialog(Some(Dialog::Desk)));
-        assert_eq!((emptied.rows(), emptied.1.desk.drawer.exercises.len()), (teacher.rows(), 2));
+        emptied.send(PageMessage::Dialog(Some(Dialog::Classroom)));
+        assert_eq!((emptied.rows(), emptied.1.classroom.teacher_storage.exercises.len()), (teacher.rows(), 2));
     }
 }
 
@@ -136,19 +136,19 @@ fn work_on_an_unknown_exercise_gives_no_average() {
 fn a_comment_is_not_sent_with_a_later_assignment() {
     let mut teacher = Teacher::new();
     for n in [1, 2] {
-        teacher.classroom(ClassroomMsg::HandOut(HandOutMsg::Assignment(n - 1)));
-        teacher.classroom(ClassroomMsg::HandOut(HandOutMsg::Toggle(digest(&file(n as u16)))));
+        teacher.classroom(ClassroomMessage::HandOut(HandOutMessage::Assignment(n - 1)));
+        teacher.classroom(ClassroomMessage::HandOut(HandOutMessage::Toggle(digest(&file(n as u16)))));
         teacher.paste(&assigned(&teacher.view().handout, hand("Ada", n as u16, true)));
         if n == 1 {
-            teacher.deliver(Message::Feedback(FeedbackMsg::Edit(0)));
-            teacher.deliver(Message::Feedback(FeedbackMsg::Comment("See me".into())));
-            teacher.send(PageMessage::Dialog(Some(Dialog::Desk)));
+            teacher.deliver(Message::Feedback(FeedbackMessage::Edit(0)));
+            teacher.deliver(Message::Feedback(FeedbackMessage::Comment("See me".into())));
+            teacher.send(PageMessage::Dialog(Some(Dialog::Classroom)));
         }
     }
-    teacher.classroom(ClassroomMsg::Gradebook(GradebookMsg::Roster("Ada".into())));
+    teacher.classroom(ClassroomMessage::Gradebook(GradebookMessage::Roster("Ada".into())));
     for (index, is_sent) in [(0, true), (1, false)] {
         let source = RosterChoice::Source(ScoreSource::Assignment(index));
-        teacher.classroom(roster_message(RosterMsg::Choose(source)));
+        teacher.classroom(roster_message(RosterMessage::Choose(source)));
         assert_eq!(upload(&mut teacher).contains("See me"), is_sent);
     }
 }

@@ -5,17 +5,17 @@ use crate::browser::Browser;
 use crate::classroom::hand_ins::{BACK, does, hand_in, student};
 use crate::view;
 use serde_json::json;
-use slotlab_app::classroom::{ClassroomMsg, GradebookMsg};
-use slotlab_app::lessons::ClassMsg;
+use slotlab_app::classroom::{ClassroomMessage, GradebookMessage};
+use slotlab_app::lessons::LessonsMessage;
 use slotlab_common::i18n::Lang;
 use slotlab_common::primitives::Slot;
-use slotlab_ui_protocol::msg::feedback::FeedbackMsg;
-use slotlab_ui_protocol::msg::storage::StorageMsg;
+use slotlab_ui_protocol::msg::feedback::FeedbackMessage;
+use slotlab_ui_protocol::msg::storage::StorageMessage;
 use slotlab_ui_protocol::msg::{Message, PageMessage, ProjectMessage};
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::feedback::{FeedbackReport, FeedbackView};
 use slotlab_app::formats::AnswerValue::{Typed, Why};
-use slotlab_app::formats::{ExerciseAttempt, Handout, Homework, RecordedAnswer};
+use slotlab_app::formats::{ExerciseAttempt, Handout, Assignment, RecordedAnswer};
 use slotlab_engine::timeline::link::{pack, unpack};
 
 const INDIVIDUAL: &str = include_str!("../../samples/individual.md");
@@ -33,7 +33,7 @@ impl Page {
     }
     fn act(&mut self, msg: impl Into<Message>) {
         self.send(msg);
-        while self.1.desk.is_busy() || self.1.opening.is_some() {
+        while self.1.classroom.is_busy() || self.1.opening.is_some() {
             self.send(Message::Frame { elapsed: 0 });
         }
     }
@@ -44,7 +44,7 @@ impl Page {
         self.feedback().report.expect("it is shown")
     }
     fn link_of(&mut self, row: usize) -> String {
-        self.act(FeedbackMsg::Edit(row));
+        self.act(FeedbackMessage::Edit(row));
         self.report().editor.and_then(|it| it.link).expect("all is graded")
     }
     fn wrong_answers(&self) -> Vec<String> {
@@ -59,16 +59,16 @@ impl Page {
 /// task.
 fn hashing(name: &str, guess: usize, hints: usize, lines: &[&str]) -> ExerciseAttempt {
     let (mut browser, mut session) = student("#exercise=hashing", name, Lang::En);
-    let predict = [ClassMsg::Guess(guess), ClassMsg::Lock, ClassMsg::End, ClassMsg::Next];
-    for step in [&predict[..], &predict, &vec![ClassMsg::Hint; hints]].concat() {
-        browser.send(&mut session, Message::Class(step));
+    let predict = [LessonsMessage::SelectPrediction(guess), LessonsMessage::ConfirmPrediction, LessonsMessage::SkipToEnd, LessonsMessage::Next];
+    for step in [&predict[..], &predict, &vec![LessonsMessage::Hint; hints]].concat() {
+        browser.send(&mut session, Message::Lessons(step));
     }
     does(&mut browser, &mut session, lines);
     attempt_of(Teacher(browser, session))
 }
 
 fn attempt_of(mut page: Page) -> ExerciseAttempt {
-    page.send(Message::Class(ClassMsg::HandIn));
+    page.send(Message::Lessons(LessonsMessage::HandIn));
     ExerciseAttempt::read(&view::of(&page.1).hand_in.expect("it is shown").code).expect("a hand-in")
 }
 
@@ -92,13 +92,13 @@ fn wrong_answers_count_each_student_once_and_lead_to_their_part() {
     assert_eq!(opened, [true, false, false]);
     assert_eq!(Teacher::of(teacher.0.window()).wrong_answers(), expected, "it needs no replay");
 
-    let csv = teacher.download(FeedbackMsg::SaveWrongAnswers.into()).replace('"', "");
+    let csv = teacher.download(FeedbackMessage::SaveWrongAnswers.into()).replace('"', "");
     assert!(csv.contains("1,3,From a key to its slot,Part 2: A name with braces,Which text is hashed for the key {}:cart?,Only cart,Ada"), "{csv}");
     let row = teacher.feedback().class.expect("hand-ins").wrong_answers.remove(1);
     teacher.send(row.present.expect("a button").message.expect("it is enabled"));
-    assert!(teacher.1.class.presented().is_some());
+    assert!(teacher.1.lessons.presented().is_some());
     assert_eq!(
-        teacher.1.class.open_lesson().map(|(it, at)| (&*it.id, at.part)),
+        teacher.1.lessons.open_lesson().map(|(it, at)| (&*it.id, at.part)),
         Some(("hashing", 2))
     );
 }
@@ -107,7 +107,7 @@ fn wrong_answers_count_each_student_once_and_lead_to_their_part() {
 fn wrong_answers_belong_to_the_students_whom_the_teacher_chose() {
     let mut teacher = Teacher::new();
     let roster = "Name,Email\nMin Kim,m@example.org\nMin Kim,n@example.org";
-    teacher.classroom(ClassroomMsg::Gradebook(GradebookMsg::Roster(roster.into())));
+    teacher.classroom(ClassroomMessage::Gradebook(GradebookMessage::Roster(roster.into())));
     for (line, owner) in [("$ mset a 1 b 2", "m@example.org"), ("$ mset x 1 y 2", "n@example.org")]
     {
         teacher.paste(&hashing("Min Kim", 0, 0, &[line]).to_text());
@@ -121,31 +121,31 @@ fn wrong_answers_belong_to_the_students_whom_the_teacher_chose() {
 #[test]
 fn comments_and_overrides_reach_the_backup_and_the_student() {
     let mut teacher = Teacher::new();
-    teacher.classroom(ClassroomMsg::Gradebook(GradebookMsg::Roster(
+    teacher.classroom(ClassroomMessage::Gradebook(GradebookMessage::Roster(
         "Name,Email\nAda,a@example.org\nBob,b@example.org".into(),
     )));
     teacher.paste(&set("Ada", &[true, false]));
-    teacher.act(FeedbackMsg::Edit(0));
+    teacher.act(FeedbackMessage::Edit(0));
     for invalid in ["150", "-1", "7.5", "ten"] {
-        teacher.act(FeedbackMsg::Score(1, "15".into()));
-        teacher.act(FeedbackMsg::Score(1, invalid.into()));
+        teacher.act(FeedbackMessage::Score(1, "15".into()));
+        teacher.act(FeedbackMessage::Score(1, invalid.into()));
         assert!(teacher.report().exercises[1].override_error.is_some(), "{invalid}");
         assert_eq!(teacher.report().summary, "Score: 50 / 100");
     }
-    teacher.act(FeedbackMsg::Score(1, "60".into()));
-    teacher.act(FeedbackMsg::Comment("=Close.\n다시 해 보세요".into()));
+    teacher.act(FeedbackMessage::Score(1, "60".into()));
+    teacher.act(FeedbackMessage::Comment("=Close.\n다시 해 보세요".into()));
     let mut other = Teacher::of(Browser::new());
-    other.paste(&teacher.download(Message::Storage(StorageMsg::Export)));
-    other.act(Message::Page(PageMessage::Dialog(Some(Dialog::Desk))));
+    other.paste(&teacher.download(Message::Storage(StorageMessage::Export)));
+    other.act(Message::Page(PageMessage::Dialog(Some(Dialog::Classroom))));
     assert_eq!(
         other.rows()[0],
         "Ada,100,60,80,Start 2: Score set by the teacher (automatic score: 0). Comment: =Close. 다시 해 보세요"
     );
-    let (csv, link) = (other.download(FeedbackMsg::SaveLinks.into()), other.link_of(0));
+    let (csv, link) = (other.download(FeedbackMessage::SaveLinks.into()), other.link_of(0));
     assert!(csv.contains(r#""a@example.org","80","'=Close."#) && csv.contains(&link), "{csv}");
 
     let mut ada = Page::at(&link);
-    ada.act(FeedbackMsg::Comment("Perfect".into()));
+    ada.act(FeedbackMessage::Comment("Perfect".into()));
     let report = ada.report();
     assert_eq!(
         (&*report.summary, &*report.comment, report.editor),
@@ -179,7 +179,7 @@ fn the_link_stops_the_run_at_the_first_mistake_and_survives_a_reload() {
         ada.1 = ada.0.reload(ada.1);
         ada.act(Message::Frame { elapsed: 0 });
     }
-    ada.act(FeedbackMsg::Return);
+    ada.act(FeedbackMessage::Return);
     assert_eq!(ada.report().title, "Feedback for Ada");
     ada.act(Message::Page(PageMessage::Dialog(None)));
     ada.act(Message::Project(ProjectMessage::OpenLab("tutorial-6".into())));
@@ -193,7 +193,7 @@ fn a_watched_hand_in_has_its_task_and_the_rule_that_it_broke() {
     teacher.paste(
         &hand_in("Ada", Lang::En, &["$ redis-cli -p 7004 cluster failover takeover"], 1).to_text(),
     );
-    teacher.act(Message::Desk(ClassroomMsg::Watch(
+    teacher.act(Message::Classroom(ClassroomMessage::Watch(
         teacher.view().rows[0].link.clone().expect("a run"),
     )));
     let task = teacher.feedback().watched.expect("the task");
@@ -204,13 +204,13 @@ fn a_watched_hand_in_has_its_task_and_the_rule_that_it_broke() {
 #[test]
 fn individual_answers_are_grouped_by_question_and_returned_with_the_students_values() {
     let mut teacher = Teacher::new();
-    let mut homework = Homework::new("Keys", vec![Handout::File(INDIVIDUAL.into())]);
+    let mut homework = Assignment::new("Keys", vec![Handout::File(INDIVIDUAL.into())]);
     homework.id = 7;
     teacher.paste(&homework.to_link());
     let mut key = String::new();
     for (name, answer) in [("Bob", "20000"), ("Ada", "16384")] {
         let (mut browser, mut session) = student(INDIVIDUAL, name, Lang::En);
-        let text = &session.class.open_lesson().expect("it is open").0.text;
+        let text = &session.lessons.open_lesson().expect("it is open").0.text;
         key =
             text.split("$ set ").nth(1).and_then(|it| it.split(' ').next()).expect("a key").into();
         browser.send(&mut session, Message::Answer(0, answer.into()));
@@ -222,7 +222,7 @@ fn individual_answers_are_grouped_by_question_and_returned_with_the_students_val
     teacher.paste(&hashing("Ada", 0, 0, &[]).to_text());
     assert_eq!(teacher.wrong_answers().len(), 2);
     assert_eq!(teacher.rows()[0].matches("Done outside the assignment").count(), 1);
-    teacher.act(FeedbackMsg::Assignment(Some(0)));
+    teacher.act(FeedbackMessage::Assignment(Some(0)));
     assert_eq!(teacher.wrong_answers(), ["Ada+Bob of 2: 16384"]);
 
     let link = teacher.link_of(0);
@@ -235,7 +235,7 @@ fn individual_answers_are_grouped_by_question_and_returned_with_the_students_val
     let task = format!("{:?}", ada.report().exercises[0].tasks[0]);
     assert!(task.contains(&format!("in slot {}.", Slot::of(key.as_bytes()).number())), "{task}");
     assert!(task.contains(&format!("{{{key}}}:a hash to? Answered “16384”.")), "{task}");
-    ada.act(FeedbackMsg::ShowMistake(0, 0));
+    ada.act(FeedbackMessage::ShowMistake(0, 0));
     assert!(ada.feedback().watched.is_some());
 }
 
@@ -243,10 +243,10 @@ fn individual_answers_are_grouped_by_question_and_returned_with_the_students_val
 fn links_wait_for_a_missing_exercise_and_leave_out_work_that_is_too_large() {
     let mut teacher = Teacher::of(Browser::new());
     teacher.paste(&set("Ada", &[true, true]));
-    teacher.act(FeedbackMsg::SaveLinks);
+    teacher.act(FeedbackMessage::SaveLinks);
     assert!(
         teacher.0.files.is_empty()
-            && teacher.feedback().class.is_some_and(|it| it.obstacle.is_some())
+            && teacher.feedback().class.is_some_and(|it| it.export_error.is_some())
     );
     let noise: Vec<_> =
         (0..5_000).map(|n| slotlab_app::formats::seed_of(&n.to_string(), "noise").to_string()).collect();
@@ -278,7 +278,7 @@ fn a_version_1_link_opens_and_a_bad_one_says_why() {
     {
         let work = json!({"exercise": exercise, "hand_in": super::hand("A", 1, true).to_text()});
         let mut page = Page::at(&link(json!({"title": "T", "graded": 50, "work": work})));
-        page.act(FeedbackMsg::ShowMistake(0, 9));
+        page.act(FeedbackMessage::ShowMistake(0, 9));
         assert!(page.report().exercises[0].notes[0].contains("cannot replay"));
     }
 }
@@ -304,7 +304,7 @@ fn a_read_across_slots_is_a_mistake_and_different_errors_are_not_one() {
 fn a_wrong_answer_is_listed_with_the_question_that_its_student_got() {
     let (browser, session) = student(&Handout::File(INDIVIDUAL.into()).to_link(), "Ada", Lang::En);
     let asked =
-        session.class.open_lesson().expect("it is open").0.questions(0)[0].text.replace('`', "");
+        session.lessons.open_lesson().expect("it is open").0.questions(0)[0].text.replace('`', "");
     let mut ada = attempt_of(Teacher(browser, session));
     ada.log.answers.push(RecordedAnswer::new(0, Typed(0, "20000".into())));
     let mut teacher = Teacher::new();
@@ -316,7 +316,7 @@ fn a_wrong_answer_is_listed_with_the_question_that_its_student_got() {
 #[test]
 fn a_returning_teacher_is_offered_the_assignment_and_not_one_of_its_exercises() {
     let mut teacher = Teacher::new();
-    teacher.paste(&Homework::new("Week", vec![Handout::Known("hashing".into())]).to_link());
+    teacher.paste(&Assignment::new("Week", vec![Handout::BuiltIn("hashing".into())]).to_link());
     let mut later = Teacher::of(teacher.0.window());
     later.paste(&hashing("Ada", 0, 0, &[]).to_text());
     assert!(later.view().assignment.is_some());
@@ -328,8 +328,8 @@ fn feedback_has_no_score_and_no_verdict_while_a_hand_in_is_graded() {
     let mut teacher = Teacher::of(Browser::new());
     teacher.paste(&read("own-exercise.md"));
     teacher.paste(&read("assignment.txt"));
-    teacher.send(Message::Desk(ClassroomMsg::Take(read("handin.txt"))));
-    teacher.send(FeedbackMsg::Edit(0));
+    teacher.send(Message::Classroom(ClassroomMessage::ImportText(read("handin.txt"))));
+    teacher.send(FeedbackMessage::Edit(0));
     let report = teacher.report();
     assert!(report.exercises.iter().any(|it| it.score == "grading…"), "{report:?}");
     assert_eq!(report.summary, "grading…");

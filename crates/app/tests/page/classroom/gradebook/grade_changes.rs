@@ -4,14 +4,14 @@ mod random;
 
 use super::{Teacher, digest, file, set};
 use crate::view;
-use slotlab_app::classroom::{ClassroomMsg, ExerciseEditorMsg, GradebookMsg};
-use slotlab_ui_protocol::msg::feedback::FeedbackMsg;
+use slotlab_app::classroom::{ClassroomMessage, ExerciseEditorMessage, GradebookMessage};
+use slotlab_ui_protocol::msg::feedback::FeedbackMessage;
 use slotlab_ui_protocol::msg::{BrowserMessage, Message};
 
 impl Teacher {
     /// Sends a message and waits for the replays, but answers no question.
-    fn ask(&mut self, msg: ClassroomMsg) {
-        self.send(Message::Desk(msg));
+    fn ask(&mut self, msg: ClassroomMessage) {
+        self.send(Message::Classroom(msg));
         self.finish_replays();
     }
     /// The rows of the question, as `student, grade: before > after`.
@@ -35,10 +35,10 @@ fn graded() -> Teacher {
 }
 
 fn break_exercise_1(teacher: &mut Teacher) {
-    teacher.ask(ClassroomMsg::Choose(digest(&file(1))));
-    let text = ExerciseEditorMsg::Text(file(1).replace("!= gone", "== gone"));
-    for msg in [ExerciseEditorMsg::Open, text, ExerciseEditorMsg::Save] {
-        teacher.ask(ClassroomMsg::Editor(msg));
+    teacher.ask(ClassroomMessage::Choose(digest(&file(1))));
+    let text = ExerciseEditorMessage::Text(file(1).replace("!= gone", "== gone"));
+    for msg in [ExerciseEditorMessage::Open, text, ExerciseEditorMessage::Save] {
+        teacher.ask(ClassroomMessage::Editor(msg));
     }
 }
 
@@ -51,17 +51,17 @@ fn a_corrected_check_is_saved_only_once_the_lower_grades_are_confirmed() {
     assert_eq!(teacher.saved_rows(), ["Ada,100,100,100,"]);
     assert_eq!(teacher.lowered(), BROKEN);
     assert_eq!(teacher.view().gradebook.csv, "", "nothing can be exported meanwhile");
-    teacher.ask(ClassroomMsg::CancelChange);
+    teacher.ask(ClassroomMessage::CancelChange);
     assert_eq!(teacher.rows(), ["Ada,100,100,100,"]);
     assert!(teacher.view().editor.is_some_and(|it| it.0.contains("== gone")), "the text is kept");
-    teacher.classroom(ClassroomMsg::Editor(ExerciseEditorMsg::Save));
+    teacher.classroom(ClassroomMessage::Editor(ExerciseEditorMessage::Save));
     assert_eq!(teacher.saved_rows(), ["Ada,0,100,50,"]);
 }
 
 #[test]
 fn the_question_covers_closed_gradebooks_and_returns_after_a_reload() {
     let mut teacher = graded();
-    teacher.classroom(ClassroomMsg::Gradebook(GradebookMsg::New));
+    teacher.classroom(ClassroomMessage::Gradebook(GradebookMessage::New));
     break_exercise_1(&mut teacher);
     assert_eq!(teacher.lowered(), BROKEN);
     teacher.1 = teacher.0.reload(teacher.1);
@@ -75,7 +75,7 @@ fn a_confirmation_covers_only_the_grades_that_were_shown() {
     let mut teacher = graded();
     break_exercise_1(&mut teacher);
     let confirm = view::of(&teacher.1).grade_changes.expect("a question").confirm;
-    teacher.ask(ClassroomMsg::Gradebook(GradebookMsg::Delete));
+    teacher.ask(ClassroomMessage::Gradebook(GradebookMessage::Delete));
     teacher.send(confirm);
     assert_eq!(teacher.saved_rows(), ["Ada,100,100,100,"]);
 }
@@ -83,13 +83,13 @@ fn a_confirmation_covers_only_the_grades_that_were_shown() {
 #[test]
 fn a_lower_override_is_asked_about_once_it_is_typed() {
     let mut teacher = graded();
-    teacher.deliver(Message::Feedback(FeedbackMsg::Edit(0)));
+    teacher.deliver(Message::Feedback(FeedbackMessage::Edit(0)));
     for text in ["8", "85"] {
-        teacher.deliver(Message::Feedback(FeedbackMsg::Score(0, text.into())));
+        teacher.deliver(Message::Feedback(FeedbackMessage::Score(0, text.into())));
         assert_eq!(teacher.saved_rows(), ["Ada,100,100,100,"]);
         assert!(teacher.lowered().is_empty());
     }
-    teacher.ask(ClassroomMsg::EndTyping);
+    teacher.ask(ClassroomMessage::EndTyping);
     assert_eq!(teacher.lowered(), ["Ada, Start 1: 100 > 85", "Ada, Average: 100 > 93"]);
 }
 
@@ -97,9 +97,9 @@ fn a_lower_override_is_asked_about_once_it_is_typed() {
 fn a_roster_that_renames_students_and_better_work_ask_nothing() {
     let mut teacher = Teacher::new();
     teacher.paste(&set("ada lovelace", &[true, false]));
-    teacher.ask(ClassroomMsg::Gradebook(GradebookMsg::Roster("\"Lovelace, Ada\"\t1001".into())));
-    teacher.ask(ClassroomMsg::Take(set("Bob", &[false, false])));
-    teacher.ask(ClassroomMsg::Take(set("ada lovelace", &[true, true])));
+    teacher.ask(ClassroomMessage::Gradebook(GradebookMessage::Roster("\"Lovelace, Ada\"\t1001".into())));
+    teacher.ask(ClassroomMessage::ImportText(set("Bob", &[false, false])));
+    teacher.ask(ClassroomMessage::ImportText(set("ada lovelace", &[true, true])));
     assert!(teacher.lowered().is_empty());
     assert!(teacher.saved_rows()[0].contains("100,100,100"));
 }
@@ -112,7 +112,7 @@ fn what_another_tab_saves_during_the_question_is_kept() {
     second.paste(&set("Bob", &[false, true]));
     first.0.always.clone_from(&second.0.always);
     for (key, value) in second.0.always {
-        first.send(BrowserMessage::Elsewhere { key, value: Some(value) });
+        first.send(BrowserMessage::StorageChanged { key, value: Some(value) });
     }
     first.settle();
     assert_eq!(first.saved_rows(), ["Ada,0,100,50,", "Bob,100,100,100,"]);

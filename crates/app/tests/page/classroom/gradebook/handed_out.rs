@@ -2,46 +2,46 @@
 
 use super::{Teacher, assigned, digest, file, hand};
 use crate::browser::Browser;
-use slotlab_app::classroom::draft::{AuthorMsg, DraftCheck};
-use slotlab_app::classroom::{ClassroomMsg, HandOutMsg};
-use slotlab_ui_protocol::msg::storage::StorageMsg;
+use slotlab_app::classroom::draft::{AuthorMessage, DraftCheck};
+use slotlab_app::classroom::{ClassroomMessage, HandOutMessage};
+use slotlab_ui_protocol::msg::storage::StorageMessage;
 use slotlab_ui_protocol::msg::{Message, PageMessage};
 use slotlab_ui_protocol::page::Dialog;
-use slotlab_ui_protocol::view::classes::ClassesMsg;
+use slotlab_ui_protocol::view::classes::ClassesMessage;
 use slotlab_ui_protocol::view::presentation::{PresentationMessage, Subject};
-use slotlab_app::formats::Homework;
+use slotlab_app::formats::Assignment;
 
-fn read(link: &str) -> Homework {
-    Homework::read(link).expect("a link").expect("it is valid")
+fn read(link: &str) -> Assignment {
+    Assignment::read(link).expect("a link").expect("it is valid")
 }
 
-fn change(teacher: &mut Teacher, msg: HandOutMsg) {
-    teacher.classroom(ClassroomMsg::HandOut(msg));
+fn change(teacher: &mut Teacher, msg: HandOutMessage) {
+    teacher.classroom(ClassroomMessage::HandOut(msg));
 }
 
 /// A teacher whose first assignment has exercise 1, and its link.
 fn week_1() -> (Teacher, String) {
     let mut teacher = Teacher::new();
-    change(&mut teacher, HandOutMsg::Title("Week 1".into()));
-    change(&mut teacher, HandOutMsg::Toggle(digest(&file(1))));
+    change(&mut teacher, HandOutMessage::Title("Week 1".into()));
+    change(&mut teacher, HandOutMessage::Toggle(digest(&file(1))));
     let link = teacher.view().handout;
     (teacher, link)
 }
 
 fn titles(teacher: &mut Teacher) -> Vec<String> {
-    change(teacher, HandOutMsg::Assignment(0));
+    change(teacher, HandOutMessage::Assignment(0));
     teacher.view().assignment.expect("a form").saved
 }
 
 fn homework(teacher: &mut Teacher) -> String {
-    teacher.deliver(Message::Classes(ClassesMsg::Homework("class-slots".into())));
+    teacher.deliver(Message::Classes(ClassesMessage::Homework("class-slots".into())));
     teacher.view().handout
 }
 
 /// The messages that make an exercise of the present moment and hand it out.
 pub(super) fn new_exercise() -> [Message; 4] {
-    let check = DraftCheck { says: "Four".into(), ask: "masters == 4".into(), stays: false };
-    [AuthorMsg::Open, AuthorMsg::Title("Grow".into()), AuthorMsg::Add(check), AuthorMsg::HandOut]
+    let check = DraftCheck { description: "Four".into(), condition: "masters == 4".into(), is_invariant: false };
+    [AuthorMessage::Open, AuthorMessage::Title("Grow".into()), AuthorMessage::Add(check), AuthorMessage::HandOut]
         .map(Message::Author)
 }
 
@@ -65,7 +65,7 @@ fn a_new_exercise_gets_its_own_assignment_even_before_the_lessons_have_loaded() 
 #[test]
 fn every_way_of_handing_out_fixes_the_assignment_in_later_tabs_too() {
     let ways: [fn(&mut Teacher, &str); 4] = [
-        |teacher, _| change(teacher, HandOutMsg::Shared),
+        |teacher, _| change(teacher, HandOutMessage::Shared),
         |teacher, _| {
             let start = PresentationMessage::Start(Subject::Assignment(0));
             teacher.deliver(Message::Presentation(start));
@@ -77,10 +77,10 @@ fn every_way_of_handing_out_fixes_the_assignment_in_later_tabs_too() {
         let (mut teacher, link) = week_1();
         way(&mut teacher, &link);
         let mut later = Teacher::of(teacher.0.window());
-        change(&mut later, HandOutMsg::Assignment(0));
-        change(&mut later, HandOutMsg::Toggle(digest(&file(2))));
-        change(&mut later, HandOutMsg::Toggle(digest(&file(1))));
-        change(&mut later, HandOutMsg::WithholdSolutions(!read(&link).withholds_solutions));
+        change(&mut later, HandOutMessage::Assignment(0));
+        change(&mut later, HandOutMessage::Toggle(digest(&file(2))));
+        change(&mut later, HandOutMessage::Toggle(digest(&file(1))));
+        change(&mut later, HandOutMessage::WithholdSolutions(!read(&link).withholds_solutions));
         assert_eq!(later.view().handout, link, "way {nth}");
     }
 }
@@ -93,13 +93,13 @@ fn a_new_assignment_withholds_solutions() {
 #[test]
 fn a_copy_of_a_fixed_assignment_can_be_changed_and_deleted() {
     let (mut teacher, link) = week_1();
-    change(&mut teacher, HandOutMsg::Shared);
-    change(&mut teacher, HandOutMsg::Duplicate);
-    change(&mut teacher, HandOutMsg::Toggle(digest(&file(2))));
+    change(&mut teacher, HandOutMessage::Shared);
+    change(&mut teacher, HandOutMessage::Duplicate);
+    change(&mut teacher, HandOutMessage::Toggle(digest(&file(2))));
     let copy = read(&teacher.view().handout);
     assert_eq!((&*copy.title, copy.exercises.len()), ("Week 1 (copy)", 2));
     assert_ne!(copy.id, read(&link).id);
-    change(&mut teacher, HandOutMsg::Delete);
+    change(&mut teacher, HandOutMessage::Delete);
     assert_eq!(titles(&mut teacher), ["Week 1"]);
     assert_eq!(teacher.view().handout, link);
 }
@@ -113,9 +113,9 @@ fn an_assignment_from_an_earlier_version_counts_as_handed_out() {
         let mut browser = Browser::new();
         browser.always.insert("saved.gradebook.7.1".into(), stored.into());
         let mut teacher = Teacher::of(browser);
-        change(&mut teacher, HandOutMsg::Assignment(0));
+        change(&mut teacher, HandOutMessage::Assignment(0));
         let link = teacher.view().handout;
-        change(&mut teacher, HandOutMsg::Toggle("crossslot".into()));
+        change(&mut teacher, HandOutMessage::Toggle("crossslot".into()));
         assert_eq!(teacher.view().handout, link);
     }
 }
@@ -124,7 +124,7 @@ fn an_assignment_from_an_earlier_version_counts_as_handed_out() {
 fn the_link_that_the_students_got_removes_an_exercise_that_joined_later() {
     for (is_handed_in, rows) in [(false, "Ada,100,100,"), (true, "Ada,100,0,50,")] {
         let (mut teacher, sent) = week_1();
-        change(&mut teacher, HandOutMsg::Toggle(digest(&file(2))));
+        change(&mut teacher, HandOutMessage::Toggle(digest(&file(2))));
         teacher.paste(&assigned(&sent, hand("Ada", 1, true)));
         if is_handed_in {
             // So she got the longer link.
@@ -139,12 +139,12 @@ fn the_link_that_the_students_got_removes_an_exercise_that_joined_later() {
 #[test]
 fn a_backup_of_an_earlier_draft_adds_no_second_assignment() {
     let (mut teacher, _) = week_1();
-    let backup = teacher.download(Message::Storage(StorageMsg::Export));
-    change(&mut teacher, HandOutMsg::Title("First week".into()));
-    change(&mut teacher, HandOutMsg::Toggle(digest(&file(2))));
+    let backup = teacher.download(Message::Storage(StorageMessage::Export));
+    change(&mut teacher, HandOutMessage::Title("First week".into()));
+    change(&mut teacher, HandOutMessage::Toggle(digest(&file(2))));
     let link = teacher.view().handout;
     teacher.paste(&backup);
-    teacher.send(PageMessage::Dialog(Some(Dialog::Desk)));
+    teacher.send(PageMessage::Dialog(Some(Dialog::Classroom)));
     assert_eq!(titles(&mut teacher), ["First week"]);
     assert_eq!(teacher.view().handout, link);
 }
@@ -166,7 +166,7 @@ fn a_version_4_gradebook_keeps_its_drafts() {
     let mut teacher = Teacher::of(browser);
     assert!(teacher.rows()[0].starts_with("Student C,1001,100,100,Comment: Late"));
     for (index, is_fixed) in [(0, true), (1, false)] {
-        change(&mut teacher, HandOutMsg::Assignment(index));
+        change(&mut teacher, HandOutMessage::Assignment(index));
         assert_eq!(teacher.view().assignment.expect("a form").is_fixed, is_fixed);
     }
 }

@@ -4,14 +4,14 @@
 use super::downloads::roster_message;
 use super::{Teacher, set};
 use crate::view;
-use slotlab_app::classroom::{ClassroomMsg, GradebookMsg};
+use slotlab_app::classroom::{ClassroomMessage, GradebookMessage};
 use slotlab_common::model::files::Upload;
 use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::roster::RosterMsg;
+use slotlab_ui_protocol::msg::roster::RosterMessage;
 use slotlab_ui_protocol::msg::submitters::SubmittersMessage;
 
 fn add(teacher: &mut Teacher, path: &str, text: &str) {
-    teacher.classroom(ClassroomMsg::Files(Upload::read(path, text.as_bytes())));
+    teacher.classroom(ClassroomMessage::Files(Upload::read(path, text.as_bytes())));
 }
 
 /// Ann and Bob have this grade in Canvas, and Ann's work earns 5.
@@ -27,7 +27,7 @@ fn class(grade: &str) -> Teacher {
 
 /// What the file writes for Ann and Bob. `None` if it lacks their row, so that Canvas keeps the grade.
 fn grades(teacher: &mut Teacher) -> [Option<u32>; 2] {
-    let csv = teacher.download(Message::Desk(roster_message(RosterMsg::Download)));
+    let csv = teacher.download(Message::Classroom(roster_message(RosterMessage::Download)));
     ["Ann", "Bob"].map(|name| {
         let row = csv.lines().find(|it| it.starts_with(name))?;
         Some(row.rsplit(',').next()?.parse().expect("a whole number"))
@@ -36,7 +36,7 @@ fn grades(teacher: &mut Teacher) -> [Option<u32>; 2] {
 
 /// The text beside "Save file for upload".
 fn summary(teacher: &Teacher) -> String {
-    view::of(&teacher.1).roster.export.expect("a roster").writes
+    view::of(&teacher.1).roster.export.expect("a roster").target_summary
 }
 
 #[test]
@@ -60,7 +60,7 @@ fn a_different_grade_is_kept_until_the_teacher_replaces_it() {
 fn unread_work_has_no_score_until_it_is_read() {
     let (mut teacher, link) = (class(""), set("Bob", &[false, true]));
     add(&mut teacher, "bob_12_text.html", &link[..link.len() - 12]);
-    teacher.classroom(ClassroomMsg::Gradebook(GradebookMsg::DismissProblems));
+    teacher.classroom(ClassroomMessage::Gradebook(GradebookMessage::DismissProblems));
     let mut teacher = Teacher::of(teacher.0.window());
     assert_eq!(grades(&mut teacher), [Some(5), None]);
     let book = teacher.view().gradebook;
@@ -97,7 +97,7 @@ fn a_group_s_work_counts_for_no_student_and_stops_the_upload_until_it_is_removed
     let mut teacher = class("");
     add(&mut teacher, "teamb_12_text.html", &set("Dee", &[true, true]));
     let export = view::of(&teacher.1).roster.export.expect("a roster");
-    assert!(export.obstacle.expect("a reason").starts_with("Group submissions cannot"));
+    assert!(export.export_error.expect("a reason").starts_with("Group submissions cannot"));
     assert!(teacher.view().gradebook.rows[1].handed_in_as.is_empty());
     teacher.deliver(Message::Submitters(SubmittersMessage::RemoveRow(2)));
     assert_eq!(grades(&mut teacher), [Some(5), None]);
@@ -108,7 +108,7 @@ fn a_damaged_link_beside_a_good_one_holds_back_the_grade_until_it_is_resent() {
     let (mut teacher, link) = (class(""), set("Bob", &[false, true]));
     add(&mut teacher, "bob_12_90_a.txt", &set("Bob", &[false, false]));
     add(&mut teacher, "bob_12_91_b.txt", &link[..link.len() - 12]);
-    teacher.classroom(ClassroomMsg::Gradebook(GradebookMsg::DismissProblems));
+    teacher.classroom(ClassroomMessage::Gradebook(GradebookMessage::DismissProblems));
     assert!(teacher.view().gradebook.problems.is_empty());
     assert_eq!(grades(&mut teacher), [Some(5), None]);
     teacher.paste(&link);

@@ -5,13 +5,13 @@ mod upload;
 use super::{Teacher, digest, file, hand, set};
 use crate::browser::Browser;
 use crate::view;
-use slotlab_app::classroom::{ClassroomMsg, GradebookMsg, HandOutMsg};
+use slotlab_app::classroom::{ClassroomMessage, GradebookMessage, HandOutMessage};
 use slotlab_common::model::files::{Upload, UploadBatch, UploadError, zip};
-use slotlab_ui_protocol::msg::roster::{RosterChoice, RosterMsg};
+use slotlab_ui_protocol::msg::roster::{RosterChoice, RosterMessage};
 use slotlab_ui_protocol::msg::{Message, ProjectMessage};
 use slotlab_ui_protocol::view::roster::RosterView;
 use slotlab_ui_protocol::workbook;
-use slotlab_app::formats::{AnswerLog, ExerciseAttempt, Handout, Homework};
+use slotlab_app::formats::{AnswerLog, ExerciseAttempt, Handout, Assignment};
 
 const MOODLE: &str = include_str!("../../rosters/moodle.csv");
 const CANVAS: &str = include_str!("../../rosters/canvas.csv");
@@ -26,8 +26,8 @@ fn uploads(path: &str, bytes: &[u8]) -> Vec<Upload> {
     batch.finish()
 }
 
-fn message(msg: RosterMsg) -> ClassroomMsg {
-    ClassroomMsg::Gradebook(GradebookMsg::RosterTable(msg))
+fn message(msg: RosterMessage) -> ClassroomMessage {
+    ClassroomMessage::Gradebook(GradebookMessage::RosterTable(msg))
 }
 
 impl Teacher {
@@ -37,12 +37,12 @@ impl Teacher {
         teacher
     }
     fn load_roster(&mut self, text: &str) {
-        self.classroom(message(RosterMsg::Files(uploads("roster.csv", text.as_bytes()))));
+        self.classroom(message(RosterMessage::Files(uploads("roster.csv", text.as_bytes()))));
     }
     /// An assignment without an id, for which any hand-in counts.
     fn paste_assignment(&mut self, title: &str, numbers: &[u16]) {
         let files = numbers.iter().map(|it| Handout::File(file(*it))).collect();
-        self.paste(&Homework::new(title, files).to_link());
+        self.paste(&Assignment::new(title, files).to_link());
     }
     fn roster(&self) -> RosterView {
         view::of(&self.1).roster
@@ -57,14 +57,14 @@ impl Teacher {
         let mut selects = [roster.selects, export.questions, export.selects].into_iter().flatten();
         let options = selects.find(|it| it.label == label).expect(label).options;
         let (_, choice) = options.into_iter().find(|it| it.0.contains(option)).expect(option);
-        self.classroom(message(RosterMsg::Choose(choice)));
+        self.classroom(message(RosterMessage::Choose(choice)));
     }
     fn upload(&mut self) -> Vec<String> {
-        let text = self.download(Message::Desk(message(RosterMsg::Download)));
+        let text = self.download(Message::Classroom(message(RosterMessage::Download)));
         text.trim_start_matches('\u{feff}').lines().map(str::to_owned).collect()
     }
     fn obstacle(&self) -> String {
-        self.roster().export.expect("a roster").obstacle.unwrap_or_default()
+        self.roster().export.expect("a roster").export_error.unwrap_or_default()
     }
 }
 
@@ -172,7 +172,7 @@ fn moodle_gets_its_own_rows_back_with_the_chosen_score() {
     for (source, score) in [("Assignment 1", "2.5"), ("Start 3", "5")] {
         teacher.select("Score to export", source);
         teacher.select("Score column", "Week 1");
-        teacher.classroom(message(RosterMsg::Choose(RosterChoice::Points("5".into()))));
+        teacher.classroom(message(RosterMessage::Choose(RosterChoice::Points("5".into()))));
         assert!(teacher.upload()[1].contains(&format!("a@example.org,{score},1798585000")));
     }
     teacher.select("Feedback column", "ID number");
@@ -222,7 +222,7 @@ fn a_dropped_workbook_becomes_the_roster_but_replaces_none() {
     for (path, bytes) in
         [("a.xlsx", &WORKBOOK[..900]), ("a.xls", b"\xd0\xcf\x11\xe0\0\0\0\0"), ("a.csv", b"")]
     {
-        teacher.classroom(message(RosterMsg::Files(uploads(path, bytes))));
+        teacher.classroom(message(RosterMessage::Files(uploads(path, bytes))));
         assert_eq!((&*teacher.students(), teacher.roster().errors.len()), (students, 1), "{path}");
     }
     let refused = Upload { path: "a.xlsx".into(), text: Err(UploadError::NotText), modified: None };
@@ -315,7 +315,7 @@ fn an_individual_hand_in_counts_for_the_assignment_that_drew_its_values() {
         let mut teacher = Teacher::of(Browser::new());
         for (id, files) in [(7, vec![individual.clone(), file(2)]), (8, vec![individual.clone()])] {
             let mut homework =
-                Homework::new(format!("Week {id}"), files.into_iter().map(Handout::File).collect());
+                Assignment::new(format!("Week {id}"), files.into_iter().map(Handout::File).collect());
             homework.id = id;
             teacher.paste(&homework.to_link());
         }
@@ -400,8 +400,8 @@ fn a_formula_without_letters_is_escaped_too() {
 fn the_chosen_score_stays_when_an_earlier_assignment_is_removed() {
     let mut teacher = Teacher::with_roster("Name,ID\nAda,1001");
     let toggle = |teacher: &mut Teacher, index, number| {
-        teacher.classroom(ClassroomMsg::HandOut(HandOutMsg::Assignment(index)));
-        teacher.classroom(ClassroomMsg::HandOut(HandOutMsg::Toggle(digest(&file(number)))));
+        teacher.classroom(ClassroomMessage::HandOut(HandOutMessage::Assignment(index)));
+        teacher.classroom(ClassroomMessage::HandOut(HandOutMessage::Toggle(digest(&file(number)))));
     };
     (1..=3).for_each(|number| teacher.paste_assignment("", &[number]));
     teacher.paste(&set("Ada", &[false, true, false]));

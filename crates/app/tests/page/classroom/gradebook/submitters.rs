@@ -4,11 +4,11 @@
 use super::downloads::{roster_message, uploaded};
 use super::{Teacher, file, hand, set};
 use crate::browser::Browser;
-use slotlab_app::classroom::{ClassroomMsg, GradebookMsg};
+use slotlab_app::classroom::{ClassroomMessage, GradebookMessage};
 use slotlab_common::model::files::Upload;
-use slotlab_ui_protocol::msg::feedback::FeedbackMsg;
-use slotlab_ui_protocol::msg::roster::{RosterChoice, RosterMsg, ScoreSource};
-use slotlab_ui_protocol::msg::storage::StorageMsg;
+use slotlab_ui_protocol::msg::feedback::FeedbackMessage;
+use slotlab_ui_protocol::msg::roster::{RosterChoice, RosterMessage, ScoreSource};
+use slotlab_ui_protocol::msg::storage::StorageMessage;
 use slotlab_ui_protocol::msg::submitters::SubmittersMessage;
 use slotlab_ui_protocol::msg::{Message, PageMessage};
 use slotlab_ui_protocol::page::Dialog;
@@ -46,7 +46,7 @@ fn solved(typed: &str) -> String {
 }
 
 fn add(teacher: &mut Teacher, files: &[Upload]) {
-    teacher.classroom(ClassroomMsg::Files(files.into()));
+    teacher.classroom(ClassroomMessage::Files(files.into()));
 }
 
 fn class(files: &[Upload]) -> Teacher {
@@ -59,7 +59,7 @@ fn class(files: &[Upload]) -> Teacher {
 fn scores(teacher: &mut Teacher) -> String {
     // A worksheet with other participant numbers does not say which score it is for.
     teacher
-        .classroom(roster_message(RosterMsg::Choose(RosterChoice::Source(ScoreSource::Average))));
+        .classroom(roster_message(RosterMessage::Choose(RosterChoice::Source(ScoreSource::Average))));
     uploaded(teacher, "Grade").map_or("asks".into(), |all| all.join(" "))
 }
 
@@ -99,7 +99,7 @@ fn evidence_decides_in_either_order_and_without_it_the_teacher_is_asked() {
     ] {
         for _ in 0..files.len() {
             files.rotate_left(1);
-            teacher.classroom(ClassroomMsg::Gradebook(GradebookMsg::Delete));
+            teacher.classroom(ClassroomMessage::Gradebook(GradebookMessage::Delete));
             add(&mut teacher, &[&[worksheet(101, &[0, 1, 2, 3])], &files[..]].concat());
             assert_eq!(scores(&mut teacher), expected, "{files:?} {:?}", teacher.open_prompts());
         }
@@ -113,14 +113,14 @@ fn a_choice_survives_a_fresh_roster_a_reload_and_a_backup_until_it_is_undone() {
     teacher.answer_prompt("Shadow", "n@example.org");
     assert_eq!(scores(&mut teacher), "0 0 0 10");
     add(&mut teacher, &[worksheet(201, &[3, 2, 1, 0])]);
-    assert!(teacher.view().gradebook.account.contains("sheet.csv replaced the roster"));
+    assert!(teacher.view().gradebook.input_summary.contains("sheet.csv replaced the roster"));
     assert_eq!(scores(&mut Teacher::of(teacher.0.window())), "10 0 0 0");
 
-    let backup = teacher.download(Message::Storage(StorageMsg::Export));
+    let backup = teacher.download(Message::Storage(StorageMessage::Export));
     teacher.answer_prompt("Shadow", "Undo");
     for (mut page, expected) in [(Teacher::of(Browser::new()), "10 0 0 0"), (teacher, "asks")] {
         page.paste(&backup);
-        page.send(PageMessage::Dialog(Some(Dialog::Desk)));
+        page.send(PageMessage::Dialog(Some(Dialog::Classroom)));
         assert_eq!(scores(&mut page), expected);
     }
 }
@@ -139,12 +139,12 @@ fn the_pasted_links_of_namesakes_are_matched_one_by_one() {
 fn work_comments_and_overrides_follow_a_namesake_to_other_participant_numbers() {
     let mut teacher = class(&[folder("Min Kim_103", &solved("Min Kim"))]);
     let edits = [
-        FeedbackMsg::Edit(3),
-        FeedbackMsg::Comment("Ill".into()),
-        FeedbackMsg::Score(0, "40".into()),
+        FeedbackMessage::Edit(3),
+        FeedbackMessage::Comment("Ill".into()),
+        FeedbackMessage::Score(0, "40".into()),
     ];
     edits.into_iter().for_each(|msg| teacher.send(msg));
-    teacher.send(PageMessage::Dialog(Some(Dialog::Desk)));
+    teacher.send(PageMessage::Dialog(Some(Dialog::Classroom)));
     add(&mut teacher, &[worksheet(103, &[0, 3, 2])]);
     assert_eq!(scores(&mut teacher), "0 4 10");
     assert!(teacher.view().gradebook.rows[1].notes.contains("Ill"));
@@ -176,7 +176,7 @@ fn removing_a_row_spares_the_author_and_the_namesake_and_can_be_undone() {
         teacher.deliver(Message::Submitters(SubmittersMessage::RemoveRow(row)));
         assert_eq!(scores(&mut teacher), "0 0 10 0");
         assert!(teacher.rows()[row].ends_with("Nothing handed in."));
-        teacher.classroom(ClassroomMsg::Restore);
+        teacher.classroom(ClassroomMessage::Restore);
         assert_eq!(teacher.rows(), before);
     }
 }
@@ -205,7 +205,7 @@ fn a_worksheet_tells_who_was_late_and_whose_file_is_missing() {
     );
     let sheet = sheet.replace("Maximum Grade", "Maximum Grade,Feedback comments");
     add(&mut teacher, &[upload("a.csv", &sheet.replace(",10", ",10,"))]);
-    teacher.send(Message::Desk(roster_message(RosterMsg::Download)));
+    teacher.send(Message::Classroom(roster_message(RosterMessage::Download)));
     let (_, saved) = teacher.0.files.pop_first().expect("the file");
     assert!(saved.lines().nth(3).is_some_and(|it| it.contains("send its whole link")), "{saved}");
 }

@@ -3,7 +3,7 @@
 use super::Student;
 use crate::classroom::hand_ins::does;
 use slotlab_app::classroom::grading::Grading;
-use slotlab_app::lessons::ClassMsg;
+use slotlab_app::lessons::LessonsMessage;
 use slotlab_app::formats::{ExerciseAttempt, Handout, parse_exercise};
 
 const FILE: &str = "../../xtask/src/measure/design-hand-ins.txt";
@@ -25,12 +25,12 @@ const DESIGNS: [(&str, bool); 12] = [
 ];
 
 fn record(design: &str) -> String {
-    let mut ada = Student::new(&Handout::Known("challenge-bad-day".into()).to_link(), "Ada");
+    let mut ada = Student::new(&Handout::BuiltIn("challenge-bad-day".into()).to_link(), "Ada");
     does(&mut ada.browser, &mut ada.session, &[&format!("design {design}")]);
-    ada.press([ClassMsg::Next]);
+    ada.press([LessonsMessage::Next]);
     does(&mut ada.browser, &mut ada.session, &["lose-power host-1 host-2"]);
-    ada.press([ClassMsg::Do(slotlab_app::formats::LessonLine::Wait(10_000_000))]);
-    ada.hand_in().hand.to_text() + "\n"
+    ada.press([LessonsMessage::RunLine(slotlab_app::formats::LessonLine::Wait(10_000_000))]);
+    ada.hand_in().hand_in.to_text() + "\n"
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use super::FILE;
 use slotlab_app::formats::hand_in::HandInError;
 use slotlab_app::formats::{AnswerLog, AnswerValue, ExerciseAttempt, ExpectedAnswer, HandIn, Lesson, RecordedAnswer, fill, parse_exercise};
-use slotlab_what_if::checks::Evaluated;
+use slotlab_what_if::checks::CheckValue;
 
 /// The value of `x`, or the error.
 fn x(values: &str) -> String {
@@ -60,7 +60,7 @@ fn values_depend_on_the_name_but_not_on_its_encoding_or_on_the_checks() {
     let task = |file: &str, name: &str| {
         let lesson =
             parse_exercise(file).and_then(|it| it.for_student(name, "")).expect("it parses");
-        (lesson.parts[1].begin.clone(), lesson.seed_for(name))
+        (lesson.parts[1].setup.clone(), lesson.seed_for(name))
     };
     for (one, other) in [
         ("Ada Lovelace", " ada  LOVELACE"),
@@ -86,13 +86,13 @@ fn the_digest_has_values_and_answers_but_no_wording() {
 
 #[test]
 fn answers_are_compared_by_their_type() {
-    let text = |it: &str| Evaluated::Text(it.into());
+    let text = |it: &str| CheckValue::Text(it.into());
     for (value, right, wrong, invalid) in [
-        (Evaluated::Number(5461), "(integer) 5,461", "5460", "54,61"),
-        (Evaluated::Span(2_540_000), "2500ms", "2.6 s", "2.5"),
-        (Evaluated::Span(1), "1us", "0s", "18446744073709.999999s"),
-        (Evaluated::Number(343), "343개", "342번", "개"),
-        (Evaluated::Truth(false), "No", "yes", "maybe"),
+        (CheckValue::Number(5461), "(integer) 5,461", "5460", "54,61"),
+        (CheckValue::Duration(2_540_000), "2500ms", "2.6 s", "2.5"),
+        (CheckValue::Duration(1), "1us", "0s", "18446744073709.999999s"),
+        (CheckValue::Number(343), "343개", "342번", "개"),
+        (CheckValue::Bool(false), "No", "yes", "maybe"),
         (text("7002"), "127.0.0.1:7002", "17002", " "),
         (text("7002"), "10.20.1.12:7002@17002", "order:7002", ""),
         (text("7002"), "redis-7002", "redis-7001", ""),
@@ -125,6 +125,6 @@ fn only_recorded_answers_need_version_3_and_they_are_plain_text() {
     assert_eq!(HandIn::read(&attempt.to_text()), Ok(hand));
     for text in ["\u{1b}[2J".to_owned(), "a".repeat(501)] {
         attempt.log.answers = vec![RecordedAnswer::new(0, AnswerValue::Typed(0, text))];
-        assert_eq!(ExerciseAttempt::read(&attempt.to_text()), Err(HandInError::Impossible));
+        assert_eq!(ExerciseAttempt::read(&attempt.to_text()), Err(HandInError::Invalid));
     }
 }

@@ -6,7 +6,7 @@ use crate::classroom::hand_ins::stage;
 use slotlab_app::classroom::grading::Grading;
 use slotlab_app::classroom::view::command_line::results::grader;
 use slotlab_app::classroom::view::gradebook::wrong_answers_csv;
-use slotlab_app::lessons::{ClassMsg, PartPhase};
+use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::files::Upload;
 use slotlab_app::formats::AnswerValue::Typed;
@@ -37,7 +37,7 @@ fn each_spelling_has_its_verdict_and_what_is_free_does_not_depend_on_the_right_a
         let (head, rows) = section.split_once('\n').expect("it has answers");
         let head: Vec<&str> = head.split(" | ").collect();
         let book = format!("=== q{nth}\n{}", file(head[0], &head[1..]));
-        ada.press([ClassMsg::Book(Lang::En, Some(book)), ClassMsg::Enter(format!("q{nth}"))]);
+        ada.press([LessonsMessage::Fetched(Lang::En, Some(book)), LessonsMessage::Enter(format!("q{nth}"))]);
         for (verdict, answers) in rows.lines().map(|it| it.split_once(": ").expect("a verdict")) {
             for answer in answers.split(" | ") {
                 let text = with_ids(&ada, answer);
@@ -49,11 +49,11 @@ fn each_spelling_has_its_verdict_and_what_is_free_does_not_depend_on_the_right_a
                 };
                 failures.extend((!fits).then(|| format!("{answer}: {own} / {other}")));
                 if own == "Correct." || other == "Correct." {
-                    ada.press([ClassMsg::Part(0)]);
+                    ada.press([LessonsMessage::GoToPart(0)]);
                 }
             }
         }
-        ada.press([ClassMsg::Leave]);
+        ada.press([LessonsMessage::Leave]);
     }
     assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
@@ -139,9 +139,9 @@ fn wrong_answers_are_grouped_by_the_node_that_they_name() {
 
 #[test]
 fn slots_can_be_divided_with_brace_ranges() {
-    let mut ada = Student::new(&Handout::Known("exercise-slot-ranges".into()).to_link(), "Ada");
-    ada.press([ClassMsg::Next]);
-    let lesson = ada.session.class.open_lesson().expect("it is open").0.text.clone();
+    let mut ada = Student::new(&Handout::BuiltIn("exercise-slot-ranges".into()).to_link(), "Ada");
+    ada.press([LessonsMessage::Next]);
+    let lesson = ada.session.lessons.open_lesson().expect("it is open").0.text.clone();
     let solution = lesson.lines().filter_map(|it| it.strip_prefix("$ ")?.split_once("range "));
     for (command, ends) in solution.take(3) {
         ada.run(&format!("{command} {{{}}}", ends.replace(' ', "..")));

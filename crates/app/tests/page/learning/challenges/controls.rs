@@ -4,11 +4,11 @@
 use crate::parallel;
 use crate::tab::Tab;
 use serde_json::{Value, json};
-use slotlab_app::lessons::{ClassMsg, PartPhase};
+use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_ui_protocol::msg::{Message, PageMessage, PlaybackMessage, SelectionMessage};
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::nodes_panel::NodesMessage;
-use slotlab_app::formats::loose_line;
+use slotlab_app::formats::parse_article_line;
 
 /// The first object in a tree for which a condition holds.
 fn find<'a>(value: &'a Value, holds: &dyn Fn(&Value) -> bool) -> Option<&'a Value> {
@@ -31,7 +31,7 @@ fn button(tab: &Tab, label: &str) -> Option<Message> {
 fn step(tab: &mut Tab, line: &str, id: &str) {
     let (verb, rest) = line.split_once(' ').unwrap_or((line, ""));
     match verb {
-        "menu" => tab.send(SelectionMessage::Menu(tab.node(rest))),
+        "menu" => tab.send(SelectionMessage::OpenMenu(tab.node(rest))),
         "press" => {
             tab.send(button(tab, rest).unwrap_or_else(|| panic!("{id}: {line}")));
             tab.send(SelectionMessage::CloseMenu);
@@ -44,11 +44,11 @@ fn step(tab: &mut Tab, line: &str, id: &str) {
         // Seconds of wall time, without pressing Play.
         "idle" => tab.browser.wait(&mut tab.session, rest.parse().expect(line)),
         "play" => tab.send(PlaybackMessage::TogglePlay),
-        "submit" => tab.send(Message::Class(ClassMsg::Do(loose_line(line)))),
+        "submit" => tab.send(Message::Lessons(LessonsMessage::RunLine(parse_article_line(line)))),
         "score" => {
-            let at = tab.session.class.at.as_ref().expect(id);
+            let at = tab.session.lessons.active.as_ref().expect(id);
             assert_eq!(
-                at.stage,
+                at.phase,
                 PartPhase::Solved,
                 "{id}: {:?}",
                 tab.view().class.map(|it| it.body)
@@ -58,10 +58,10 @@ fn step(tab: &mut Tab, line: &str, id: &str) {
             assert!(best["work"].is_object(), "{id}: too large to share or to grade");
         }
         "unsolved" => {
-            let at = tab.session.class.at.as_ref().expect(id);
+            let at = tab.session.lessons.active.as_ref().expect(id);
             assert_eq!(
-                (at.stage, &json!(at)["best"]["0"]),
-                (PartPhase::Work, &Value::Null),
+                (at.phase, &json!(at)["best"]["0"]),
+                (PartPhase::Working, &Value::Null),
                 "{id}"
             );
         }
@@ -79,7 +79,7 @@ fn the_panels_reach_par_without_haste() {
     parallel::map(&routes, |(id, lines)| {
         let mut tab = Tab::new();
         tab.send(PageMessage::Dialog(Some(Dialog::Lessons)));
-        tab.send(Message::Class(ClassMsg::Enter((*id).into())));
+        tab.send(Message::Lessons(LessonsMessage::Enter((*id).into())));
         lines.lines().for_each(|line| step(&mut tab, line, id));
     });
 }

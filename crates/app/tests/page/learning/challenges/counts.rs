@@ -1,7 +1,7 @@
 //! The checks that goals and scores are made of. `counts.txt` has lines to play, each followed by a check that holds.
 
 use slotlab_what_if::checks::Expression;
-use slotlab_app::formats::{Lesson, loose_line};
+use slotlab_app::formats::{Lesson, parse_article_line};
 use slotlab_app::verify::ExerciseRun;
 
 #[test]
@@ -18,7 +18,7 @@ fn every_route_to_an_effect_is_counted_alike() {
         );
         let mut run = ExerciseRun::start(&Lesson::parse("own", &file).expect(case), "Ada")
             .expect("it starts");
-        let lines: Vec<_> = lines.lines().chain(["wait 1 s"]).map(loose_line).collect();
+        let lines: Vec<_> = lines.lines().chain(["wait 1 s"]).map(parse_article_line).collect();
         let result = run.play(&lines);
         if result.is_err() || run.unmet() != ["Never"] {
             errors.push(format!("{case}\n{result:?} {:?}", run.unmet()));
@@ -59,7 +59,7 @@ fn a_malformed_computed_pattern_is_not_zero() {
         - C => paired_keys(\"a\", value(\"p\")) == 0\n```\n";
     let mut run =
         ExerciseRun::start(&Lesson::parse("own", file).expect(file), "Ada").expect("it starts");
-    assert_eq!(run.play(&["$ set p a:9..1", "wait 1 s"].map(loose_line)), Ok(false));
+    assert_eq!(run.play(&["$ set p a:9..1", "wait 1 s"].map(parse_article_line)), Ok(false));
     assert_eq!(run.unmet(), ["A", "B", "C"]);
-    assert_eq!(run.play(&["$ set p a:1..9", "wait 1 s"].map(loose_line)), Ok(true));
+    assert_eq!(run.play(&["$ set p a:1..9", "wait 1 s"].map(parse_article_line)), Ok(true));
 }

@@ -3,45 +3,45 @@
 use super::{SHORT, Tab, course, library, steps};
 use crate::view;
 use slotlab_app::classroom::gradebook::Grader;
-use slotlab_app::lessons::{ClassMsg, PartPhase};
+use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::files::Upload;
-use slotlab_ui_protocol::msg::class::AssignmentMsg;
-use slotlab_ui_protocol::msg::classroom::{ClassroomMsg, HandOutMsg};
+use slotlab_ui_protocol::msg::class::AssignmentMessage;
+use slotlab_ui_protocol::msg::classroom::{ClassroomMessage, HandOutMessage};
 use slotlab_ui_protocol::msg::{Message, PageMessage, ShareMessage};
 use slotlab_ui_protocol::page::Dialog;
-use slotlab_app::formats::{Course, Handout, Homework, LessonLine, Piece, Task};
+use slotlab_app::formats::{Course, Handout, Assignment, LessonLine, ContentBlock, Task};
 
 /// Assigns the course, does `work` in each step as a student, and returns the link and each step's exercise.
 fn go_through(tab: &mut Tab, work: fn(&mut Tab)) -> (String, Vec<String>) {
-    tab.send(PageMessage::Dialog(Some(Dialog::Desk)));
-    (0..2).for_each(|_| tab.send(Message::Desk(ClassroomMsg::HandOut(HandOutMsg::Course))));
+    tab.send(PageMessage::Dialog(Some(Dialog::Classroom)));
+    (0..2).for_each(|_| tab.send(Message::Classroom(ClassroomMessage::HandOut(HandOutMessage::Course))));
     let classroom = view::of(&tab.session).desk.expect("the teacher's dialog");
     assert_eq!(classroom.assignment.map(|form| form.saved.len()), Some(1));
     tab.send(ShareMessage::Open(classroom.handout.clone()));
-    tab.class(ClassMsg::Accept("Ada".into()));
-    tab.class(ClassMsg::Assignment(AssignmentMsg::Begin(0)));
+    tab.class(LessonsMessage::Accept("Ada".into()));
+    tab.class(LessonsMessage::Assignment(AssignmentMessage::Begin(0)));
     let mut visited = Vec::new();
     while view::of(&tab.session).hand_in.is_none() {
-        visited.push(tab.session.class.at.as_ref().expect("a step").id.clone());
+        visited.push(tab.session.lessons.active.as_ref().expect("a step").id.clone());
         assert!(visited.len() < 2 * steps().len(), "{visited:?}");
         work(tab);
         let panel = view::of(&tab.session).class.expect("a step");
-        let mut buttons = panel.main.into_iter().chain(panel.side).filter_map(|it| it.message);
+        let mut buttons = panel.main_button.into_iter().chain(panel.secondary_buttons).filter_map(|it| it.message);
         let leads_on =
-            |it: &Message| matches!(it, Message::Class(ClassMsg::Next | ClassMsg::Assignment(_)));
+            |it: &Message| matches!(it, Message::Lessons(LessonsMessage::Next | LessonsMessage::Assignment(_)));
         tab.send(buttons.find(leads_on).unwrap_or_else(|| panic!("no way on: {visited:?}")));
     }
-    assert!(tab.session.class.progress.0.is_empty(), "the next visitor may be another student");
+    assert!(tab.session.lessons.progress.0.is_empty(), "the next visitor may be another student");
     visited.dedup();
-    let homework = Homework::read(&classroom.handout).expect("a link").expect("an assignment");
+    let homework = Assignment::read(&classroom.handout).expect("a link").expect("an assignment");
     assert!(homework.withholds_solutions && homework.has_points);
-    assert_eq!(Vec::from_iter(visited.iter().cloned().map(Handout::Known)), homework.exercises);
+    assert_eq!(Vec::from_iter(visited.iter().cloned().map(Handout::BuiltIn)), homework.exercises);
     (classroom.handout, visited)
 }
 
 fn solve(tab: &mut Tab) {
-    for (index, answer) in tab.session.class.expected_answers().to_vec().iter().enumerate() {
+    for (index, answer) in tab.session.lessons.expected_answers().to_vec().iter().enumerate() {
         tab.send(Message::Answer(index, answer.to_string()));
     }
     if tab.phase() != PartPhase::Solved {
@@ -59,16 +59,16 @@ fn hand_in(tab: &mut Tab) -> String {
 
 /// Chooses the first answer, opens every hint and presses every button in the text.
 fn click_through(tab: &mut Tab) {
-    let (lesson, at) = tab.session.class.open_lesson().expect("a step");
+    let (lesson, at) = tab.session.lessons.open_lesson().expect("a step");
     let part = lesson.parts[at.part].clone();
     if !matches!(part.task, Task::Exercise(_)) {
         return tab.answer();
     }
-    (0..3).for_each(|_| tab.class(ClassMsg::Hint));
-    for piece in part.before {
-        if let Piece::Do(lines) = piece {
-            lines.into_iter().for_each(|line| tab.class(ClassMsg::Do(line)));
-            tab.class(ClassMsg::Do(LessonLine::Wait(20_000_000)));
+    (0..3).for_each(|_| tab.class(LessonsMessage::Hint));
+    for piece in part.above_task {
+        if let ContentBlock::Do(lines) = piece {
+            lines.into_iter().for_each(|line| tab.class(LessonsMessage::RunLine(line)));
+            tab.class(LessonsMessage::RunLine(LessonLine::Wait(20_000_000)));
         }
     }
 }
@@ -110,9 +110,9 @@ fn only_the_steps_of_the_course_are_graded() {
     let course = Course::parse(SHORT, &library(Lang::En)).expect("a course");
     let grader = graded(&course, hand_in(&mut Tab::with_course(SHORT)));
     let graded_parts = |excerpt| {
-        let grade = grader.marks_of(excerpt).0.remove(0).came.expect("a grade");
-        assert!(grade.is_solved() && !grade.is_borrowed, "{grade:?}");
-        grade.guesses.iter().map(|it| it.part).chain(grade.tasks.iter().map(|it| it.part)).collect()
+        let grade = grader.results_of(excerpt).0.remove(0).result.expect("a grade");
+        assert!(grade.is_solved() && !grade.has_borrowed_seed, "{grade:?}");
+        grade.predictions.iter().map(|it| it.part).chain(grade.tasks.iter().map(|it| it.part)).collect()
     };
     let parts: Vec<Vec<usize>> = course.excerpts.iter().map(graded_parts).collect();
     assert_eq!(parts, [vec![1], vec![0], vec![0, 1]]);

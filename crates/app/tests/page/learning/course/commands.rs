@@ -3,7 +3,7 @@
 use super::{Tab, steps};
 use crate::view;
 use slotlab_app::labs::editor::FileChange;
-use slotlab_app::lessons::ClassMsg;
+use slotlab_app::lessons::LessonsMessage;
 use slotlab_ui_protocol::msg::{ConsoleMessage, OperationMessage, ProjectMessage};
 use slotlab_ui_protocol::page::ConsoleTab;
 use slotlab_app::formats::LessonLine;
@@ -20,13 +20,13 @@ fn every_real_command_runs_on_the_cluster_of_its_step() {
     for step in steps() {
         let (commands, mut tab) = (commands(&step), Tab::at(&step));
         tab.session.page.console = ConsoleTab::Cli;
-        let wait = |tab: &mut Tab| tab.class(ClassMsg::Do(LessonLine::Wait(20_000_000)));
+        let wait = |tab: &mut Tab| tab.class(LessonsMessage::RunLine(LessonLine::Wait(20_000_000)));
         if commands.iter().any(|it| it.contains("add-node")) {
             tab.send(OperationMessage::AddServer);
             wait(&mut tab);
         }
         for line in &commands {
-            tab.send(ConsoleMessage::Say(line.clone()));
+            tab.send(ConsoleMessage::RunLine(line.clone()));
             wait(&mut tab);
             let lines = view::of(&tab.session).console.lines;
             // A long output pushes the typed line out of the console.
@@ -59,10 +59,10 @@ fn a_broken_design_is_explained_by_its_own_cause() {
 #[test]
 fn a_search_finds_a_lesson_by_its_title_and_a_step_by_its_details() {
     let mut tab = Tab::at("course");
-    tab.class(ClassMsg::Search("Restart without downtime".into()));
+    tab.class(LessonsMessage::Search("Restart without downtime".into()));
     assert_eq!(view::found(&tab.session)[0], "rolling");
-    tab.class(ClassMsg::Search("maxmemory".into()));
-    assert!(format!("{:?}", tab.learn().found).contains("Store every customer"));
+    tab.class(LessonsMessage::Search("maxmemory".into()));
+    assert!(format!("{:?}", tab.learn().search_results).contains("Store every customer"));
 }
 
 #[test]
@@ -70,6 +70,6 @@ fn a_progress_file_that_is_cut_short_is_called_damaged() {
     let mut tab = Tab::at("course");
     let file = slotlab_client_tools::compose::Files::new()
         .with("progress.json", "{\n  \"slotlab\": \"progress\",\n  \"vers");
-    tab.send(ProjectMessage::Files(FileChange::Take(file)));
+    tab.send(ProjectMessage::Files(FileChange::Import(file)));
     assert!(tab.learn().status.contains("progress file is damaged"));
 }

@@ -3,10 +3,10 @@
 use super::{Tab, steps};
 use crate::tab::assert_has;
 use crate::view;
-use slotlab_app::lessons::ClassMsg;
+use slotlab_app::lessons::LessonsMessage;
 use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::msg::course::CourseMsg;
-use slotlab_ui_protocol::msg::storage::StorageMsg;
+use slotlab_ui_protocol::msg::course::CourseMessage;
+use slotlab_ui_protocol::msg::storage::StorageMessage;
 use slotlab_ui_protocol::msg::{Message, PageMessage};
 use slotlab_ui_protocol::view::learn::{LearnLink, LinkState};
 
@@ -15,7 +15,7 @@ fn step(tab: &Tab, chapter: usize, step: usize) -> LearnLink {
 }
 
 fn predict(tab: &mut Tab, choice: usize) {
-    for msg in [ClassMsg::Guess(choice), ClassMsg::Lock, ClassMsg::End] {
+    for msg in [LessonsMessage::SelectPrediction(choice), LessonsMessage::ConfirmPrediction, LessonsMessage::SkipToEnd] {
         tab.class(msg);
     }
 }
@@ -46,14 +46,14 @@ fn a_wrong_prediction_is_marked_until_it_is_made_correctly_but_a_wrong_try_is_no
     let mut tab = Tab::at("course=shop-hashing.tag");
     tab.run(&["submit write"]);
     assert!(tab.controls().mistake.is_some());
-    tab.send(CourseMsg::Step(3, 2));
+    tab.send(CourseMessage::Step(3, 2));
     predict(&mut tab, 1);
     assert_eq!(step(&tab, 1, 2).note, "");
     assert_has(&step(&tab, 3, 2).note, "you expected “MOVED");
     let mut korean = Tab::open(tab.browser.window(), "course");
     korean.send(PageMessage::Lang(Lang::Ko));
     assert_has(&korean.learn().chapters[3].steps[2].note, "다시 보세요");
-    tab.class(ClassMsg::Part(3));
+    tab.class(LessonsMessage::GoToPart(3));
     predict(&mut tab, 2);
     assert_eq!(step(&tab, 3, 2).note, "");
 }
@@ -97,8 +97,8 @@ fn every_lesson_that_the_search_finds_is_listed() {
         assert!(listed.contains(&format!("\"{id}\"")), "{id}");
     }
     let mut found = |words: &str| {
-        tab.class(ClassMsg::Search(words.into()));
-        let all = tab.learn().found.expect("a search");
+        tab.class(LessonsMessage::Search(words.into()));
+        let all = tab.learn().search_results.expect("a search");
         all.iter().map(|it| it.label.to_text()).collect::<Vec<_>>()
     };
     assert_has(
@@ -127,17 +127,17 @@ fn the_end_keeps_the_design_after_the_tab_is_closed() {
     assert_eq!(ending(&tab).design, None);
     tab.dispatch(ending(&tab).main.message.expect("the way to the design"));
     tab.answer();
-    (0..2).for_each(|_| tab.class(ClassMsg::Next));
+    (0..2).for_each(|_| tab.class(LessonsMessage::Next));
     let end = ending(&tab);
     assert_eq!(end.title, "You built this cluster");
-    tab.send(Message::Storage(StorageMsg::Export));
+    tab.send(Message::Storage(StorageMessage::Export));
     let mut elsewhere = Tab::at("");
     elsewhere.import(&tab.browser.files["slotlab-backup.json"]);
-    elsewhere.send(CourseMsg::Ending);
+    elsewhere.send(CourseMessage::Ending);
     assert_eq!(ending(&elsewhere), end);
     let mut tab = Tab::open(tab.browser.window(), "course=end");
     tab.dispatch(end.main.message.expect("Play with my design"));
-    assert!(tab.session.page.dialog.is_none() && tab.session.class.at.is_none());
+    assert!(tab.session.page.dialog.is_none() && tab.session.lessons.active.is_none());
     tab.browser.wait(&mut tab.session, 2);
     assert_eq!(slotlab_app::view::of(&tab.session).data.totals.served, 300);
     assert_eq!(tab.session.run.expect("the design runs").servers().len(), 6);

@@ -5,11 +5,11 @@ use super::{Tab, course, library, pairs};
 use crate::browser::{Browser, lessons};
 use crate::labs::stored::scores;
 use crate::view;
-use slotlab_app::lessons::{ClassMsg, PartPhase};
+use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::msg::class::AssignmentMsg;
-use slotlab_ui_protocol::msg::classroom::{ClassroomMsg, HandOutMsg};
-use slotlab_ui_protocol::msg::course::CourseMsg;
+use slotlab_ui_protocol::msg::class::AssignmentMessage;
+use slotlab_ui_protocol::msg::classroom::{ClassroomMessage, HandOutMessage};
+use slotlab_ui_protocol::msg::course::CourseMessage;
 use slotlab_ui_protocol::msg::{BrowserMessage, Message, Navigation, ShareMessage};
 use slotlab_ui_protocol::page::NarrationPace;
 use slotlab_app::formats::bundle;
@@ -30,7 +30,7 @@ fn later_build(mut browser: Browser, query: &str) -> Tab {
         book += &format!("\n=== {id}\n{}", parts.join("\n## "));
     }
     let mut tab = Tab { session: browser.load(), browser };
-    tab.class(ClassMsg::Book(Lang::En, Some(book)));
+    tab.class(LessonsMessage::Fetched(Lang::En, Some(book)));
     tab.send(Message::Navigate(Navigation::Start(pairs(query), NarrationPace::stored(None))));
     tab
 }
@@ -84,9 +84,9 @@ fn progress_in_the_course_stays_with_its_steps() {
     migrated.import(&read("progress.json"));
     for browser in [stored(), migrated.browser.window()] {
         let mut tab = later_build(browser, "");
-        let open = |key| Vec::from_iter(tab.session.class.progress.0[key].unsolved.clone());
+        let open = |key| Vec::from_iter(tab.session.lessons.progress.0[key].unsolved.clone());
         assert_eq!(["course/1", "course/2"].map(open), [vec![0, 1, 2], vec![0, 2]]);
-        tab.send(CourseMsg::Continue);
+        tab.send(CourseMessage::Continue);
         assert_eq!(title(&tab), "Keep three keys together");
         assert_eq!(first_edition(&tab.browser), [(4, 4), (3, 4)], "steps that left stay done");
     }
@@ -99,7 +99,7 @@ fn progress_in_a_lesson_stays_with_its_parts() {
         tab.import(&std::fs::read_to_string(file).expect(file));
         let tab = later_build(tab.browser.window(), "lesson=moved");
         assert_eq!(title(&tab), "One connection, three masters");
-        assert_eq!(tab.session.class.progress.0["moved"].unsolved, [0, 1].into());
+        assert_eq!(tab.session.lessons.progress.0["moved"].unsolved, [0, 1].into());
         let tab = later_build(tab.browser.window(), "lesson=moved&step=1");
         assert_eq!(
             (&*title(&tab), &*tab.address()),
@@ -138,8 +138,8 @@ fn hand_ins_and_saved_gradebooks_keep_their_grades() {
 fn an_assignment_keeps_its_steps_and_its_open_work() {
     let begin = |tab: &mut Tab, link, nth| {
         tab.send(ShareMessage::Open(link));
-        tab.class(ClassMsg::Accept("Ada".into()));
-        tab.class(ClassMsg::Assignment(AssignmentMsg::Begin(nth)));
+        tab.class(LessonsMessage::Accept("Ada".into()));
+        tab.class(LessonsMessage::Assignment(AssignmentMessage::Begin(nth)));
     };
     for (link, nth, second) in [
         (read("course-assignment.txt"), 6, "Finish the migration"),
@@ -148,7 +148,7 @@ fn an_assignment_keeps_its_steps_and_its_open_work() {
         let mut tab = Tab::at("");
         begin(&mut tab, link.clone(), nth);
         tab.answer();
-        tab.class(ClassMsg::Next);
+        tab.class(LessonsMessage::Next);
         tab.answer();
         tab.send(BrowserMessage::Leave);
         let mut reopened = later_build(tab.browser.window(), "");
@@ -159,7 +159,7 @@ fn an_assignment_keeps_its_steps_and_its_open_work() {
     }
     let mut tab = later_build(Browser::new(), "");
     tab.gradebook(&[]);
-    tab.send(Message::Desk(ClassroomMsg::HandOut(HandOutMsg::Course)));
+    tab.send(Message::Classroom(ClassroomMessage::HandOut(HandOutMessage::Course)));
     let link = view::of(&tab.session).desk.expect("it is open").handout;
     begin(&mut tab, link, 0);
     assert_eq!(title(&tab), "New", "a new assignment has the new steps");

@@ -3,14 +3,14 @@
 use super::{Tab, pairs, steps};
 use crate::browser::Browser;
 use crate::view;
-use slotlab_app::lessons::{ClassMsg, PartPhase};
+use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_app::simulation::ids::LabId;
-use slotlab_ui_protocol::msg::course::CourseMsg;
-use slotlab_ui_protocol::msg::lesson::LessonMsg;
+use slotlab_ui_protocol::msg::course::CourseMessage;
+use slotlab_ui_protocol::msg::lesson::LessonScreenMessage;
 use slotlab_ui_protocol::msg::speed::{PlaybackSpeed, REAL_TIME};
 use slotlab_ui_protocol::msg::{BrowserMessage, ConsoleMessage, Message, Navigation, PlaybackMessage};
 use slotlab_ui_protocol::page::{NarrationPace, Topic};
-use slotlab_app::formats::{LessonLine, Piece, Task};
+use slotlab_app::formats::{LessonLine, ContentBlock, Task};
 
 /// A lab and an address.
 type HistoryEntry = (u64, String);
@@ -18,8 +18,8 @@ type HistoryEntry = (u64, String);
 impl Tab {
     fn screen(&mut self) -> String {
         // Animations are not restored.
-        self.session.page.still = true;
-        self.class(ClassMsg::Search(String::new()));
+        self.session.page.prefers_reduced_motion = true;
+        self.class(LessonsMessage::Search(String::new()));
         let mut view = view::of(&self.session);
         // Transient events are not restored either: while time runs, the narration may still be catching up.
         if view.transport.playing {
@@ -93,15 +93,15 @@ impl Tab {
 
     /// The state of the open step, without the progress that later steps change.
     fn work(&self) -> String {
-        let at = self.session.class.at.as_ref().expect("a step is open");
+        let at = self.session.lessons.active.as_ref().expect("a step is open");
         let run = self.session.run.as_ref().expect("a run");
-        let cluster = (run.world().now(), run.timeline().actions_played());
-        format!("{:?}", (self.address(), at.stage, at.why, at.hints, cluster))
+        let cluster = (run.world().now(), run.timeline().applied_actions());
+        format!("{:?}", (self.address(), at.phase, at.follow_up_answer, at.hints, cluster))
     }
 
     /// Runs only frames until the step is solved, so a paused clock fails unless the step offers Play.
     fn wait_until_solved(&mut self) {
-        self.session.playback.tempo = PlaybackSpeed::Fixed(REAL_TIME);
+        self.session.playback.speed = PlaybackSpeed::Fixed(REAL_TIME);
         if self.controls().awaits_play {
             self.send(PlaybackMessage::TogglePlay);
         }
@@ -110,31 +110,31 @@ impl Tab {
             self.phase() == PartPhase::Solved
         });
         assert!(is_solved, "{}", self.address());
-        self.session.playback.tempo = PlaybackSpeed::Auto;
+        self.session.playback.speed = PlaybackSpeed::Auto;
     }
 
     /// Does the open step with interruptions.
     fn answer_interrupted(&mut self, previous: &HistoryEntry) {
-        let (lesson, at) = self.session.class.open_lesson().expect("a step is open");
+        let (lesson, at) = self.session.lessons.open_lesson().expect("a step is open");
         let part = lesson.parts[at.part].clone();
-        self.class(ClassMsg::Guess(1));
+        self.class(LessonsMessage::SelectPrediction(1));
         self.assert_restored(previous, "at the start");
         match &part.task {
             Task::Read => {}
             Task::Predict(_) => {
-                self.class(ClassMsg::Lock);
+                self.class(LessonsMessage::ConfirmPrediction);
                 self.browser.wait(&mut self.session, 1);
                 let mut reloaded = self.assert_restored(previous, "midway");
-                reloaded.class(ClassMsg::End);
-                self.class(ClassMsg::End);
-                assert!(matches!(reloaded.phase(), PartPhase::Seen(it) if it.happened.is_some()));
+                reloaded.class(LessonsMessage::SkipToEnd);
+                self.class(LessonsMessage::SkipToEnd);
+                assert!(matches!(reloaded.phase(), PartPhase::Watched(it) if it.outcome.is_some()));
             }
             Task::Exercise(exercise) => {
                 let last =
                     exercise.solution.iter().rposition(|it| !matches!(it, LessonLine::Wait(_)));
                 for line in &exercise.solution[..=last.expect("a solution")] {
-                    self.class(ClassMsg::Do(LessonLine::Wait(400_000)));
-                    self.class(ClassMsg::Do(line.clone()));
+                    self.class(LessonsMessage::RunLine(LessonLine::Wait(400_000)));
+                    self.class(LessonsMessage::RunLine(line.clone()));
                     // The backend adds a frame to every action.
                     self.send(Message::Frame { elapsed: 0 });
                 }
@@ -143,14 +143,14 @@ impl Tab {
             }
         }
         let has_follow_up =
-            part.before.iter().chain(&part.after).any(|it| matches!(it, Piece::Why(_)));
+            part.above_task.iter().chain(&part.after_task).any(|it| matches!(it, ContentBlock::Why(_)));
         if has_follow_up {
-            self.class(ClassMsg::ToWhy);
-            self.send(LessonMsg::SelectAnswer(1));
+            self.class(LessonsMessage::ScrollToFollowUp);
+            self.send(LessonScreenMessage::SelectAnswer(1));
         }
         self.assert_restored(previous, "at the end");
         if has_follow_up {
-            self.class(ClassMsg::Why(1));
+            self.class(LessonsMessage::AnswerFollowUp(1));
         }
     }
 }
@@ -159,8 +159,8 @@ impl Tab {
 fn every_step_survives_a_reload_and_back_and_forward() {
     // Nothing is stored, so the speed is Auto.
     let mut tab = Tab::open(Browser { always: [].into(), ..Browser::new() }, "");
-    let mut previous = (tab.session.shelf.open().lab.0, String::new());
-    tab.send(CourseMsg::Continue);
+    let mut previous = (tab.session.labs.open().lab.0, String::new());
+    tab.send(CourseMessage::Continue);
     let mut finished = Vec::new();
     for step in steps() {
         assert_eq!(tab.entry().1, step);
@@ -170,7 +170,7 @@ fn every_step_survives_a_reload_and_back_and_forward() {
             finished.push((tab.entry(), tab.work()));
         }
         let (expected, entry) = (tab.screen(), tab.entry());
-        tab.class(ClassMsg::Next);
+        tab.class(LessonsMessage::Next);
         let next = tab.entry();
         tab.pop_state(&entry);
         tab.assert_screen(&expected, "after Next and Back");
@@ -187,15 +187,15 @@ fn every_step_survives_a_reload_and_back_and_forward() {
 #[test]
 fn every_part_of_a_library_lesson_survives_a_reload_and_back_and_forward() {
     let mut tab = Tab::open(Browser { always: [].into(), ..Browser::new() }, "");
-    let mut previous = (tab.session.shelf.open().lab.0, String::new());
-    tab.send(CourseMsg::Lesson("ask".into(), None));
-    let parts = tab.session.class.open_lesson().expect("a lesson").0.parts.len();
+    let mut previous = (tab.session.labs.open().lab.0, String::new());
+    tab.send(CourseMessage::Lesson("ask".into(), None));
+    let parts = tab.session.lessons.open_lesson().expect("a lesson").0.parts.len();
     let mut finished = Vec::new();
     for _ in 0..parts {
         tab.answer_interrupted(&previous);
         previous = tab.entry();
         finished.push((tab.entry(), tab.work()));
-        tab.class(ClassMsg::Next);
+        tab.class(LessonsMessage::Next);
     }
     for (entry, work) in finished.iter().rev() {
         tab.pop_state(entry);
@@ -210,13 +210,13 @@ fn back_in_a_library_lesson_leaves_no_second_copy_of_unfinished_work() {
     tab.answer();
     for line in ["set a 1", "set b 2"] {
         tab.pop_state(&first);
-        tab.class(ClassMsg::Next);
-        assert_eq!(tab.phase(), PartPhase::Work);
-        tab.send(ConsoleMessage::Say(line.into()));
-        tab.class(ClassMsg::Leave);
+        tab.class(LessonsMessage::Next);
+        assert_eq!(tab.phase(), PartPhase::Working);
+        tab.send(ConsoleMessage::RunLine(line.into()));
+        tab.class(LessonsMessage::Leave);
     }
-    tab.class(ClassMsg::Enter("ask".into()));
-    assert!(tab.session.shelf.used().is_empty());
+    tab.class(LessonsMessage::Enter("ask".into()));
+    assert!(tab.session.labs.used_labs().is_empty());
 }
 
 #[test]
@@ -224,7 +224,7 @@ fn a_step_whose_snapshot_is_damaged_starts_again() {
     let mut tab = Tab::at("lesson=ask");
     let (first, start) = (tab.entry(), tab.phase());
     tab.answer();
-    tab.class(ClassMsg::Next);
+    tab.class(LessonsMessage::Next);
     let snapshot = tab.browser.noted.iter_mut().find(|it| it.0.starts_with("part."));
     *snapshot.expect("a snapshot").1 = "x".repeat(1_000_000);
     let mut tab = tab.reloaded();
@@ -237,11 +237,11 @@ fn a_step_whose_snapshot_is_damaged_starts_again() {
 fn a_paused_step_keeps_its_play_button_and_an_open_report_stays_open() {
     let mut tab = Tab::at("course=8.1");
     let previous = tab.entry();
-    tab.class(ClassMsg::Next);
-    tab.class(ClassMsg::Do(LessonLine::Do("what-if".into())));
+    tab.class(LessonsMessage::Next);
+    tab.class(LessonsMessage::RunLine(LessonLine::Directive("what-if".into())));
     assert_eq!(view::of(&tab.reloaded().session).navigation.topic, Topic::WhatIf);
-    tab.class(ClassMsg::Next);
-    tab.send(ConsoleMessage::Say("set a 1".into()));
+    tab.class(LessonsMessage::Next);
+    tab.send(ConsoleMessage::RunLine("set a 1".into()));
     tab.send(PlaybackMessage::TogglePlay);
     tab.assert_restored(&previous, "paused");
     assert!(view::of(&tab.session).lesson.time_button.is_some());
@@ -250,24 +250,24 @@ fn a_paused_step_keeps_its_play_button_and_an_open_report_stays_open() {
 #[test]
 fn a_topic_in_the_address_stays_open_when_the_step_is_restored() {
     let mut tab = Tab::at("course=1.4");
-    tab.send(ConsoleMessage::Say("set a 1".into()));
+    tab.send(ConsoleMessage::RunLine("set a 1".into()));
     tab.send(BrowserMessage::Leave);
     let mut session = tab.browser.start(None);
     session.update(Message::Navigate(Navigation::Start(pairs("topic=hash"), NarrationPace::Quick)));
     tab.browser.send(&mut session, Message::Frame { elapsed: 0 });
     tab.browser.settle(&mut session);
-    assert!(session.class.open_lesson().is_some());
+    assert!(session.lessons.open_lesson().is_some());
     assert_eq!(view::of(&session).navigation.topic, Topic::Hash);
 }
 
 #[test]
 fn finished_steps_do_not_push_the_own_run_out_of_memory() {
     let mut tab = Tab::at("");
-    tab.send(ConsoleMessage::Say("set a 1".into()));
-    let own = tab.session.shelf.open().lab.0;
+    tab.send(ConsoleMessage::RunLine("set a 1".into()));
+    let own = tab.session.labs.open().lab.0;
     for chapter in 1..=5 {
         tab.pop_state(&(own, format!("course={chapter}")));
     }
-    tab.session.update(Message::Class(ClassMsg::Leave));
-    assert_eq!((tab.session.shelf.open().lab.0, tab.session.is_opening()), (own, false));
+    tab.session.update(Message::Lessons(LessonsMessage::Leave));
+    assert_eq!((tab.session.labs.open().lab.0, tab.session.is_opening()), (own, false));
 }

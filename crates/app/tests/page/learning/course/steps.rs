@@ -5,10 +5,10 @@ use super::{Tab, steps};
 use crate::tab::assert_has;
 use crate::view;
 use slotlab_app::lessons::view::lesson_panel::TaskView;
-use slotlab_app::lessons::{ClassMsg, PartPhase};
+use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_app::inspect;
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_ui_protocol::msg::course::CourseMsg;
+use slotlab_ui_protocol::msg::course::CourseMessage;
 use slotlab_ui_protocol::msg::{BrowserMessage, Message, Navigation, OperationMessage, PlaybackMessage, UndoMessage};
 use slotlab_ui_protocol::page::StageKind;
 use slotlab_ui_protocol::view::failures_panel::FailuresMessage;
@@ -18,24 +18,24 @@ use slotlab_ui_protocol::view::lesson_input::LessonInputMessage;
 use slotlab_ui_protocol::view::nodes_panel::{NodesMessage, Role};
 use slotlab_ui_protocol::view::pins::PinsMessage;
 use slotlab_engine::sim::Action;
-use slotlab_app::formats::loose_line;
+use slotlab_app::formats::parse_article_line;
 
 impl Tab {
     /// Opens a part in its whole lesson. The course's address of a replaced step leads to its replacement.
     fn at_part(step: &str) -> Tab {
         let (id, name) = step.split_once('.').expect("a lesson and a part");
         let mut tab = Tab::at(&format!("lesson={id}"));
-        let text = tab.session.class.named(id).expect("the lesson").text.clone();
+        let text = tab.session.lessons.named(id).expect("the lesson").text.clone();
         let earlier =
             text.split("\n## ").skip(1).take_while(|it| !it.contains(&format!("{{#{name}}}")));
-        earlier.for_each(|_| tab.class(ClassMsg::Next));
+        earlier.for_each(|_| tab.class(LessonsMessage::Next));
         tab
     }
     pub(super) fn controls(&self) -> LessonControlsView {
         slotlab_app::view::of(&self.session).lesson_controls.expect("a step is open")
     }
     pub(super) fn run(&mut self, lines: &[&str]) {
-        lines.iter().for_each(|line| self.class(ClassMsg::Do(loose_line(line))));
+        lines.iter().for_each(|line| self.class(LessonsMessage::RunLine(parse_article_line(line))));
     }
     fn server(&self, name: &str) -> ContainerIx {
         let run = self.session.run.as_ref().expect("it runs");
@@ -69,19 +69,19 @@ fn every_step_has_a_rule_and_keeps_its_result() {
         let mut tab = Tab::at(&step);
         forms += usize::from(slotlab_app::view::of(&tab.session).lesson_input.is_some());
         assert!(tab.controls().summary.is_none() && tab.controls().score.is_none(), "{step}");
-        if let Some(TaskView::Work { goals, .. }) = view::of(&tab.session).class.map(|it| it.body) {
-            assert!(goals.iter().all(|it| it.miss.is_empty()), "{step}");
+        if let Some(TaskView::Exercise { goals, .. }) = view::of(&tab.session).class.map(|it| it.body) {
+            assert!(goals.iter().all(|it| it.current_value.is_empty()), "{step}");
         }
         tab.answer();
         assert!(tab.controls().summary.is_some(), "{step}");
         let result = tab.result();
         assert!(!result.contains('?'), "{step}: {result}");
-        tab.class(ClassMsg::Next);
+        tab.class(LessonsMessage::Next);
         if tab.session.page.dialog.is_none() {
             tab.send(
                 view::of(&tab.session)
                     .class
-                    .and_then(|it| it.back)
+                    .and_then(|it| it.back_button)
                     .expect("Previous")
                     .message
                     .expect("it is enabled"),
@@ -103,8 +103,8 @@ fn further_play_changes_no_figure_of_a_result_and_a_restart_removes_it() {
     assert_has(&result, "8192 slots now, and with them 151 of the 303 keys");
     tab.run(&["move-slots 0-99 to 7003"]);
     assert_eq!(tab.result(), result);
-    tab.class(ClassMsg::Part(0));
-    assert_eq!((tab.phase(), tab.controls().summary), (PartPhase::Work, None));
+    tab.class(LessonsMessage::GoToPart(0));
+    assert_eq!((tab.phase(), tab.controls().summary), (PartPhase::Working, None));
 }
 
 #[test]
@@ -112,7 +112,7 @@ fn the_last_step_breaks_the_learners_own_design_however_slowly_they_press() {
     let mut tab = Tab::at("course=shop-design.bad-day");
     tab.run(&["design 7001 7005>7002 | 7002 7006>7003 | 7003 7004>7001 7007>7001", "test"]);
     tab.finish_test();
-    tab.class(ClassMsg::Next);
+    tab.class(LessonsMessage::Next);
     assert_eq!(tab.session.run.as_ref().expect("it runs").servers().len(), 7);
     tab.kill("7001");
     tab.idle(30);
@@ -191,7 +191,7 @@ fn wait_reports_an_uncopied_payment_while_time_waits_for_play() {
         "7001 SET order:pen, 7001 OK, 7004 no copy, 7001 WAIT, 7001 0 replicas have it"
     );
     tab.idle(30);
-    assert!(tab.controls().awaits_play && tab.phase() == PartPhase::Work);
+    assert!(tab.controls().awaits_play && tab.phase() == PartPhase::Working);
     tab.send(PlaybackMessage::TogglePlay);
     tab.idle(30);
     assert_eq!(tab.phase(), PartPhase::Solved);
@@ -203,7 +203,7 @@ fn topology_refresh_repeats_the_failure_instead_of_restarting_the_client_after_i
     tab.kill("7002");
     for is_on in [false, true] {
         tab.run(&["wait 30 s"]);
-        assert_eq!(tab.phase(), PartPhase::Work);
+        assert_eq!(tab.phase(), PartPhase::Working);
         tab.dispatch(Message::Keys(KeysMessage::TopologyRefresh(is_on)));
     }
     tab.run(&["wait 15 s"]);
@@ -222,7 +222,7 @@ fn a_step_is_not_solved_by_what_only_resembles_its_rule() {
     ] {
         let mut tab = Tab::at_part(step);
         tab.run(&lines);
-        assert_eq!(tab.phase(), PartPhase::Work, "{step}");
+        assert_eq!(tab.phase(), PartPhase::Working, "{step}");
     }
 }
 
@@ -232,8 +232,8 @@ fn a_tour_that_was_left_for_the_course_offers_to_continue_it() {
     tab.dispatch(Message::Keys(KeysMessage::AddPattern("user:1..300".into())));
     tab.kill("7001");
     tab.idle(2);
-    tab.send(CourseMsg::Step(1, 1));
-    tab.class(ClassMsg::Leave);
+    tab.send(CourseMessage::Step(1, 1));
+    tab.class(LessonsMessage::Leave);
     let card = slotlab_app::view::of(&tab.reopen().session).main_card.expect("a card");
     let labels: Vec<_> = card.actions.iter().map(|it| it.button.label.as_str()).collect();
     assert!(
@@ -290,7 +290,7 @@ fn the_timeout_field_returns_to_the_value_in_force() {
 fn a_quick_failover_without_the_hat_does_not_solve_the_step() {
     let mut tab = Tab::at("course=shop-failover.timeout");
     tab.run(&["submit kill seconds=3", "start 7002", "wait 12 s", "kill 7002", "wait 10 s"]);
-    assert_eq!(tab.phase(), PartPhase::Work);
+    assert_eq!(tab.phase(), PartPhase::Working);
 }
 
 #[test]

@@ -5,11 +5,11 @@ use super::Tab;
 use crate::browser::Browser;
 use crate::labs::stored::{assert_value, scores, with_storage};
 use crate::tab::assert_has;
-use slotlab_app::labs::store::LabStoreMsg;
-use slotlab_app::lessons::ClassMsg;
+use slotlab_app::labs::store::LabStoreMessage;
+use slotlab_app::lessons::LessonsMessage;
 use slotlab_app::view;
 use slotlab_common::model::files::Upload;
-use slotlab_ui_protocol::msg::class::AssignmentMsg;
+use slotlab_ui_protocol::msg::class::AssignmentMessage;
 use slotlab_ui_protocol::msg::{Message, ProjectMessage, ShareMessage};
 use slotlab_app::formats::{Handout, parse_exercise};
 
@@ -111,21 +111,21 @@ impl Release {
 
         let (student, checksum) = self.unfinished;
         let mut tab = self.open(browser.window(), "assignment.txt");
-        tab.class(ClassMsg::Accept(student.into()));
-        tab.class(ClassMsg::Assignment(AssignmentMsg::Begin(0)));
+        tab.class(LessonsMessage::Accept(student.into()));
+        tab.class(LessonsMessage::Assignment(AssignmentMessage::Begin(0)));
         let screen = format!("{:?}", view::of(&tab.session));
         assert_has(&screen, checksum);
         assert_has(&screen, "1 try left");
 
         let mut tab = Tab::open(browser.window(), "");
-        tab.class(ClassMsg::Leave);
+        tab.class(LessonsMessage::Leave);
         let csv = without_ids(&tab.gradebook(&[]));
         assert_eq!(scores(&csv), scores(&self.read("gradebook.csv")));
-        assert_eq!(tab.session.desk.drawer.exercises[0].title, self.exercise);
-        let (labs, lang) = (tab.session.shelf.used(), tab.session.page.lang);
+        assert_eq!(tab.session.classroom.teacher_storage.exercises[0].title, self.exercise);
+        let (labs, lang) = (tab.session.labs.used_labs(), tab.session.page.lang);
         let lab =
             labs.iter().find(|it| it.1.title(lang) == "Six nodes, one laptop").expect("a lab").0;
-        tab.send(Message::Shelf(LabStoreMsg::Go(lab)));
+        tab.send(Message::LabStore(LabStoreMessage::Open(lab)));
         let (Tab { browser, session }, (key, value)) = (tab, self.saved_entry);
         assert_value(&crate::tab::Tab { browser, session }, key, value);
     }
@@ -137,7 +137,7 @@ fn runs_open_at_their_moments_with_their_keys() {
         for &(names, millis, entry) in release.runs {
             for name in names {
                 let Tab { browser, session } = release.open(Browser::new(), name);
-                assert_eq!(session.guest.as_ref().expect(name).same, Some(true), "{name}");
+                assert_eq!(session.sharing.shared_run.as_ref().expect(name).matches_fingerprint, Some(true), "{name}");
                 let run = session.run.as_ref().expect(name);
                 assert_eq!(run.world().now().micros_since(run.zero()) / 1000, millis, "{name}");
                 if let Some((key, value)) = entry {

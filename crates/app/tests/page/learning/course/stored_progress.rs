@@ -4,7 +4,7 @@ use super::Tab;
 use crate::browser::Browser;
 use crate::labs::stored::with_storage;
 use crate::view;
-use slotlab_app::lessons::ClassMsg;
+use slotlab_app::lessons::LessonsMessage;
 use slotlab_ui_protocol::msg::ShareMessage;
 use slotlab_ui_protocol::view::learn::{LearnChapter, LinkState};
 
@@ -44,7 +44,7 @@ fn every_release_shows_the_chapters_and_lessons_that_were_finished() {
             assert!(tab.learn().chapters[chapters].is_current, "{file}");
             let states = ["moved", "crossslot"].map(|id| view::lesson_state(&mut tab.session, id));
             assert_eq!(states, lessons.map(Some), "{file}");
-            let is_done = tab.session.class.progress.of("one-server").is_some_and(|it| it.done);
+            let is_done = tab.session.lessons.progress.of("one-server").is_some_and(|it| it.done);
             assert_eq!(is_done, release == "c3ae1202", "{file}");
         }
     }
@@ -71,6 +71,6 @@ fn a_learner_who_was_sent_back_to_the_start_continues_after_the_finished_chapter
     let mut tab = opened("c3ae1202/progress.json");
     tab.import(r#"{"slotlab":"progress","version":3,"lessons":{},"steps":{"course-servers.fill":{"done":false,"date":1798863459383}}}"#);
     let mut tab = Tab::open(tab.browser.window(), "");
-    tab.class(ClassMsg::Leave);
+    tab.class(LessonsMessage::Leave);
     tab.press_offer("Continue chapter 2");
 }

@@ -3,12 +3,12 @@
 use crate::classroom::hand_ins::student;
 use crate::lessons::does;
 use crate::tab::{Tab, assert_has};
-use slotlab_app::lessons::ClassMsg;
+use slotlab_app::lessons::LessonsMessage;
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::msg::Message;
 use slotlab_ui_protocol::view::curve::Point;
 use slotlab_ui_protocol::view::diagram::Shape;
-use slotlab_app::formats::loose_line;
+use slotlab_app::formats::parse_article_line;
 
 pub(super) const LAPTOP: (f64, f64) = (848.0, 620.0);
 pub(super) const PHONE: (f64, f64) = (390.0, 346.0);
@@ -19,7 +19,7 @@ fn open(lab: &str, part: &str) -> Tab {
         "---\ntitle: Pictures\nlab: {lab}\nseed: 1\n---\n## One\n{part}## Two\n```check\n- Done => promotions == 9\n```\n"
     );
     let (browser, mut session) = student(&text, "Ada", Lang::En);
-    session.page.stage = LAPTOP;
+    session.page.stage_size = LAPTOP;
     Tab { browser, session }
 }
 
@@ -33,8 +33,8 @@ fn prediction(before: &str, lines: &[&str], after: &str) -> String {
 }
 
 fn answer(tab: &mut Tab) {
-    tab.send(Message::Class(ClassMsg::Lock));
-    tab.send(Message::Class(ClassMsg::End));
+    tab.send(Message::Lessons(LessonsMessage::ConfirmPrediction));
+    tab.send(Message::Lessons(LessonsMessage::SkipToEnd));
     // The hops play once.
     tab.browser.wait(&mut tab.session, 5);
 }
@@ -67,7 +67,7 @@ fn everything(tab: &mut Tab) -> String {
             .into_iter()
             .chain(it.targets.into_iter().map(|it| it.label))
             .collect(),
-        None => [tab.labels(), view.stage.discs.into_iter().map(|it| it.spoken).collect()].concat(),
+        None => [tab.labels(), view.stage.discs.into_iter().map(|it| it.aria_label).collect()].concat(),
     };
     all.extend(tab.rows());
     all.join("\n")
@@ -86,7 +86,7 @@ fn the_hashing_steps_show_their_results_after_the_answer() {
     assert_hidden(&mut tab, &["10778", "7005"]);
     answer(&mut tab);
     for size in [LAPTOP, PHONE] {
-        tab.session.page.stage = size;
+        tab.session.page.stage_size = size;
         assert_has(&drawn(&tab), "user:1\nslot 10778");
         assert_has(&everything(&mut tab), "Master: 7002");
     }
@@ -128,7 +128,7 @@ fn pairs_are_hidden_until_the_answer_in_every_picture() {
         let mut tab = open("three-hosts", &prediction(&before, &["wait 1 s"], "hide: none"));
         assert_has(&everything(&mut tab), "host-2b");
         assert_hidden(&mut tab, &["of host"]);
-        assert!(tab.view().stage.rails.is_empty());
+        assert!(tab.view().stage.replication_lines.is_empty());
         answer(&mut tab);
         assert_has(&everything(&mut tab), "of host-1a");
     }
@@ -140,13 +140,13 @@ fn votes_stay_on_the_ring_and_no_node_moves() {
         "tutorial-6",
         &prediction("keys: user:1", &["kill 7002", "wait 20 s"], "highlight: 7005"),
     );
-    let seats = tab.view().stage.seats;
+    let seats = tab.view().stage.positions;
     assert_has(&tab.labels().join("\n"), "user:1\nslot 10778");
     assert_hidden(&mut tab, &["vote", "highlighted"]);
     answer(&mut tab);
     let stage = tab.view().stage;
-    assert_eq!(stage.seats, seats);
-    assert_has(&stage.spoken, "7003 voted for 7005");
+    assert_eq!(stage.positions, seats);
+    assert_has(&stage.aria_label, "7003 voted for 7005");
     assert_eq!(tab.labels().iter().filter(|it| it.contains("vote")).count(), 2);
     let highlighted = stage.discs.iter().filter(|it| it.class.contains("highlighted"));
     assert_eq!(highlighted.map(|it| &it.name).collect::<Vec<_>>(), ["7005"]);
@@ -174,7 +174,7 @@ fn a_lost_write_is_marked_on_its_dead_master_and_no_node_moves() {
     ];
     for size in [LAPTOP, PHONE] {
         let mut tab = open("tutorial-6", &prediction("view: requests\nfollow: user:1", &lines, ""));
-        tab.session.page.stage = size;
+        tab.session.page.stage_size = size;
         let places = nodes(&tab);
         answer(&mut tab);
         assert_has(&drawn(&tab), "\"new\"\nlost");
@@ -204,7 +204,7 @@ fn only_declared_nodes_are_controls() {
 fn a_node_that_never_ran_is_not_called_a_replica() {
     let tab = open("tutorial-6\nstart: boot", "Text.\n");
     let discs = tab.view().stage.discs;
-    assert_eq!(discs.iter().find(|it| it.name == "7001").expect("7001").spoken, "7001, down");
+    assert_eq!(discs.iter().find(|it| it.name == "7001").expect("7001").aria_label, "7001, down");
 }
 
 #[test]
@@ -225,7 +225,7 @@ fn every_picture_fits_above_a_prompt() {
             &format!("```view\nview: {view}\nfollow: a\ncontrols: prompt\n```\n"),
         );
         for (size, caption) in [((848.0, 420.0), 56.0), ((390.0, 278.0), 26.0)] {
-            tab.session.page.stage = size;
+            tab.session.page.stage_size = size;
             let (width, height) = tab.diagram().size;
             assert!(width <= size.0 && height + caption <= size.1, "{view}: {width} × {height}");
         }
@@ -261,9 +261,9 @@ fn masters_stay_in_place_when_the_last_slot_is_assigned() {
         "",
     );
     let mut tab = open("by-hand", &format!("{begin}{task}"));
-    let seats = tab.view().stage.seats;
+    let seats = tab.view().stage.positions;
     answer(&mut tab);
-    assert_eq!(tab.view().stage.seats, seats);
+    assert_eq!(tab.view().stage.positions, seats);
 }
 
 /// A part of a built-in lesson, counted from 1.
@@ -272,16 +272,16 @@ fn built_in(id: &str, part: usize) -> Tab {
     let mut tab = Tab { browser, session };
     for _ in 1..part {
         answer(&mut tab);
-        tab.send(Message::Class(ClassMsg::Next));
+        tab.send(Message::Lessons(LessonsMessage::Next));
     }
-    assert_eq!(tab.session.class.at.as_ref().map(|at| at.part + 1), Some(part));
-    tab.session.page.stage = LAPTOP;
+    assert_eq!(tab.session.lessons.active.as_ref().map(|at| at.part + 1), Some(part));
+    tab.session.page.stage_size = LAPTOP;
     tab
 }
 
 fn assert_drawn_and_listed(tab: &mut Tab, fact: &str) {
     for size in [LAPTOP, PHONE] {
-        tab.session.page.stage = size;
+        tab.session.page.stage_size = size;
         let all = if tab.view().diagram.is_some() { drawn(tab) } else { tab.labels().join("\n") };
         assert_has(&all, fact);
     }
@@ -342,7 +342,7 @@ fn the_ring_has_its_keys_unless_they_could_answer_a_question() {
 }
 
 fn run_line(tab: &mut Tab, line: &str) {
-    does(&mut tab.browser, &mut tab.session, &[loose_line(line)], line);
+    does(&mut tab.browser, &mut tab.session, &[parse_article_line(line)], line);
 }
 
 #[test]
@@ -400,7 +400,7 @@ fn a_dropped_key_is_drawn_without_the_command_of_the_setup() {
 #[test]
 fn two_masters_on_one_host_have_their_own_rows_on_a_phone() {
     let mut tab = built_in("machines", 3);
-    tab.session.page.stage = PHONE;
+    tab.session.page.stage_size = PHONE;
     let places = nodes(&tab);
     let y = |name: &str| places.iter().find(|it| it.1 == name).expect("it is drawn").0.y;
     assert!(y("host-2a") + 40.0 < y("host-2b"));
@@ -409,7 +409,7 @@ fn two_masters_on_one_host_have_their_own_rows_on_a_phone() {
 /// A lesson on a phone of 390 x 664, where a task leaves the stage this height.
 fn on_low_phone(lang: Lang, id: &str, height: f64) -> Tab {
     let (browser, mut session) = crate::lessons::begin(lang, id);
-    session.page.stage = (PHONE.0, height);
+    session.page.stage_size = (PHONE.0, height);
     Tab { browser, session }
 }
 
@@ -418,7 +418,7 @@ fn on_a_low_phone_the_ring_has_its_slot_boundaries() {
     for lang in Lang::ALL {
         let mut tab = on_low_phone(lang, "challenge-big-tenant", 264.0);
         for height in [239.0, 264.0] {
-            tab.session.page.stage.1 = height;
+            tab.session.page.stage_size.1 = height;
             let labels = tab.labels();
             assert!(
                 ["5461", "10923"].iter().all(|it| labels.contains(&(*it).into())),
@@ -458,7 +458,7 @@ fn by_default_the_picture_hides_the_answer_to_a_typed_question() {
         "```begin\n$ set user:1 paid\n```\n```answer\n- Which slot? => slot(\"user:1\")\n```\n";
     assert_hidden(&mut open("tutorial-6", slot), &["10778"]);
     let replica = "```answer\n- Which replica? => replica_of(\"7001\")\n```\n";
-    assert!(open("tutorial-6", replica).view().stage.rails.is_empty());
+    assert!(open("tutorial-6", replica).view().stage.replication_lines.is_empty());
     let shown = open("tutorial-6", &format!("```view\nhide: none\n```\n{replica}"));
-    assert_eq!(shown.view().stage.rails.len(), 3);
+    assert_eq!(shown.view().stage.replication_lines.len(), 3);
 }

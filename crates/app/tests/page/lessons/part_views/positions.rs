@@ -5,7 +5,7 @@ use crate::lessons::{begin, does};
 use crate::parallel;
 use crate::view;
 use slotlab_app::Session;
-use slotlab_app::lessons::ClassMsg;
+use slotlab_app::lessons::LessonsMessage;
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::msg::Message;
 use slotlab_ui_protocol::view::curve::Point;
@@ -28,7 +28,7 @@ fn position(target: Target) -> Option<(String, Point)> {
 
 fn record(session: &mut Session, part: &str, positions: &mut Positions) {
     for size in [LAPTOP, PHONE] {
-        session.page.stage = size;
+        session.page.stage_size = size;
         let view = view::of(session);
         let picture = view.diagram.as_ref().map(|_| view.navigation.view);
         let nodes: Vec<_> = match view.diagram {
@@ -53,8 +53,8 @@ fn play(lesson: &Lesson) -> Positions {
         match &part.task {
             Task::Read => {}
             Task::Predict(_) => {
-                for msg in [ClassMsg::Lock, ClassMsg::End] {
-                    browser.send(&mut session, Message::Class(msg));
+                for msg in [LessonsMessage::ConfirmPrediction, LessonsMessage::SkipToEnd] {
+                    browser.send(&mut session, Message::Lessons(msg));
                     // The hops of a request play in this time.
                     for _ in 0..4 {
                         browser.wait(&mut session, 1);
@@ -69,7 +69,7 @@ fn play(lesson: &Lesson) -> Positions {
                 }
             }
         }
-        browser.send(&mut session, Message::Class(ClassMsg::Next));
+        browser.send(&mut session, Message::Lessons(LessonsMessage::Next));
     }
     positions
 }

@@ -4,15 +4,15 @@ use crate::browser::Browser;
 use crate::parallel;
 use slotlab_app::Session;
 use slotlab_app::lessons::view::lesson_panel::presentation;
-use slotlab_app::lessons::{ClassMsg, PartPhase};
+use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_app::view;
 use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::msg::classroom::{ClassroomMsg, ExerciseEditorMsg, HandOutMsg};
+use slotlab_ui_protocol::msg::classroom::{ClassroomMessage, ExerciseEditorMessage, HandOutMessage};
 use slotlab_ui_protocol::msg::{ConsoleMessage, Message, Navigation, PageMessage};
 use slotlab_ui_protocol::page::{Dialog, NarrationPace};
-use slotlab_ui_protocol::view::classes::{ClassesMsg, ClassesView};
+use slotlab_ui_protocol::view::classes::{ClassesMessage, ClassesView};
 use slotlab_ui_protocol::view::presentation::{PresentationMessage, PresentationView, SlideContent, Subject, TextSlide, TimerAction, VoteView};
-use slotlab_app::formats::Homework;
+use slotlab_app::formats::Assignment;
 
 struct Teacher {
     browser: Browser,
@@ -34,7 +34,7 @@ impl Teacher {
         teacher
     }
     fn start(&mut self, id: &str) {
-        self.send(PageMessage::Dialog(Some(Dialog::Desk)));
+        self.send(PageMessage::Dialog(Some(Dialog::Classroom)));
         self.control(PresentationMessage::Start(Subject::Class(id.into())));
     }
     fn send(&mut self, message: impl Into<Message>) {
@@ -45,8 +45,8 @@ impl Teacher {
         self.send(Message::Presentation(message));
     }
     fn turn(&mut self, forward: bool) {
-        self.send(presentation::turn(&self.session, forward).expect("a presentation"));
-        assert_eq!(self.session.class.trouble, None);
+        self.send(presentation::remote_message(&self.session, forward).expect("a presentation"));
+        assert_eq!(self.session.lessons.script_error, None);
     }
     fn until(&mut self, holds: impl Fn(&SlideContent) -> bool) {
         for _ in 0..200 {
@@ -65,7 +65,7 @@ impl Teacher {
         view::of(&self.session).presentation.expect("a presentation")
     }
     fn phase(&self) -> PartPhase {
-        self.session.class.at.as_ref().expect("a lesson").stage
+        self.session.lessons.active.as_ref().expect("a lesson").phase
     }
     fn text(&self) -> TextSlide {
         let SlideContent::Text(text) = self.view().content else { panic!("{:?}", self.view()) };
@@ -80,7 +80,7 @@ impl Teacher {
         let page = view::of(&self.session);
         (
             page.presentation.expect("a presentation").slide,
-            page.class.and_then(|it| it.main).map(|it| it.label),
+            page.class.and_then(|it| it.main_button).map(|it| it.label),
         )
     }
     /// Presses Next up to the last slide, and returns every screen as text. Each task must get solved.
@@ -96,7 +96,7 @@ impl Teacher {
                 "unsolved: {}",
                 shown.slides[shown.slide - 1]
             );
-            unsolved = (shown.content == SlideContent::Task && self.phase() == PartPhase::Work)
+            unsolved = (shown.content == SlideContent::Task && self.phase() == PartPhase::Working)
                 .then_some(shown.slide);
             screens += &format!("{shown:?}{class:?}");
             if shown.slide + 1 == shown.slides.len() {
@@ -106,10 +106,10 @@ impl Teacher {
         }
         panic!("Next does not lead on from {:?}", self.place());
     }
-    fn homework(&self) -> Homework {
+    fn homework(&self) -> Assignment {
         let link = self.text().link.expect("a link");
         assert!(link.code.is_ok());
-        Homework::read(&link.address).expect("an assignment").expect("a whole link")
+        Assignment::read(&link.address).expect("an assignment").expect("a whole link")
     }
 }
 
@@ -144,16 +144,16 @@ fn next_alone_leads_through_each_class_to_its_homework() {
 #[test]
 fn the_whole_course_is_presented_without_changing_the_teachers_lab_or_progress() {
     let mut teacher = Teacher::open(Browser::new());
-    teacher.send(ConsoleMessage::Say("set mine 1".into()));
+    teacher.send(ConsoleMessage::RunLine("set mine 1".into()));
     let own = |it: &Teacher| {
-        (it.session.recording().expect("a run").actions, it.session.class.progress.clone())
+        (it.session.recording().expect("a run").actions, it.session.lessons.progress.clone())
     };
     let before = own(&teacher);
     teacher.start("course");
     let history = teacher.browser.steps.len();
     teacher.walk();
     assert_eq!(teacher.browser.steps.len(), history, "one entry in the browser's history");
-    teacher.send(Message::Class(ClassMsg::Leave));
+    teacher.send(Message::Lessons(LessonsMessage::Leave));
     teacher.browser.settle(&mut teacher.session);
     assert_eq!(view::of(&teacher.session).presentation, None);
     assert_eq!(own(&teacher), before);
@@ -162,15 +162,15 @@ fn the_whole_course_is_presented_without_changing_the_teachers_lab_or_progress()
 #[test]
 fn an_assignment_is_presented_with_its_graded_questions_and_ends_with_its_link() {
     let mut teacher = Teacher::open(Browser::new());
-    teacher.send(PageMessage::Dialog(Some(Dialog::Desk)));
-    let toggle = |id: &str| HandOutMsg::Toggle(id.into());
+    teacher.send(PageMessage::Dialog(Some(Dialog::Classroom)));
+    let toggle = |id: &str| HandOutMessage::Toggle(id.into());
     for msg in [
-        HandOutMsg::Assignment(0),
+        HandOutMessage::Assignment(0),
         toggle("exercise-hash-tags"),
         toggle("exercise-missing-slots"),
-        HandOutMsg::WithholdSolutions(true),
+        HandOutMessage::WithholdSolutions(true),
     ] {
-        teacher.send(Message::Desk(ClassroomMsg::HandOut(msg)));
+        teacher.send(Message::Classroom(ClassroomMessage::HandOut(msg)));
     }
     let link = view::of(&teacher.session).desk.expect("the dialog").link;
     teacher.control(PresentationMessage::Start(Subject::Assignment(0)));
@@ -208,7 +208,7 @@ fn both_votes_survive_a_reload_a_closed_tab_and_another_language_but_not_a_new_s
     teacher.go_to("Two at the same moment");
     // The second count is typed during the discussion.
     for (choice, hands) in [(0, 12), (1, 5), (2, 20)] {
-        teacher.send(Message::Class(ClassMsg::Hands(choice, hands)));
+        teacher.send(Message::Lessons(LessonsMessage::SetVoteCount(choice, hands)));
         teacher.turn(true);
     }
     let has_verdict = |it: &SlideContent| matches!(it, SlideContent::Vote(it) if it.choices.iter().any(|it| it.verdict.is_some()));
@@ -278,7 +278,7 @@ fn a_timer_follows_the_real_clock_through_a_pause_and_a_reload() {
     press(&mut teacher, TimerAction::Run, 1000);
     teacher.turn(false);
     press(&mut teacher, TimerAction::Leave, 1010);
-    teacher.send(Message::Class(ClassMsg::Next));
+    teacher.send(Message::Lessons(LessonsMessage::Next));
     let mut teacher = Teacher::open(teacher.browser);
     assert_eq!((left(&teacher, 1040), left(&teacher, 9000)), (whole - 10, 0));
     press(&mut teacher, TimerAction::AddMinute, 9000);
@@ -290,7 +290,7 @@ fn a_solution_works_after_a_wrong_try_and_with_long_pauses() {
     let mut teacher = Teacher::presenting("course", Lang::En);
     teacher.go_to("Lose a payment");
     let slide = teacher.view().slide;
-    teacher.send(Message::Class(ClassMsg::Do(slotlab_app::formats::LessonLine::Do(
+    teacher.send(Message::Lessons(LessonsMessage::RunLine(slotlab_app::formats::LessonLine::Directive(
         "kill 7001 7002".into(),
     ))));
     while teacher.phase() != PartPhase::Solved {
@@ -307,7 +307,7 @@ fn a_stored_presentation_resumes_unless_its_steps_have_changed() {
         let mut browser = Browser::new();
         browser.always.insert("presentation".into(), text);
         let mut teacher = Teacher::open(browser);
-        teacher.send(PageMessage::Dialog(Some(Dialog::Desk)));
+        teacher.send(PageMessage::Dialog(Some(Dialog::Classroom)));
         teacher.control(PresentationMessage::Resume);
         teacher
     };
@@ -319,27 +319,27 @@ fn a_stored_presentation_resumes_unless_its_steps_have_changed() {
 #[test]
 fn an_own_class_shows_a_lone_question_hides_a_skipped_answer_and_continues_from_its_card() {
     let mut teacher = Teacher::open(Browser::new());
-    teacher.send(PageMessage::Dialog(Some(Dialog::Desk)));
-    let edit = |id: &str, msg| Message::Classes(ClassesMsg::Editor(id.into(), msg));
-    teacher.send(edit("class-slots", ExerciseEditorMsg::Copy));
+    teacher.send(PageMessage::Dialog(Some(Dialog::Classroom)));
+    let edit = |id: &str, msg| Message::Classes(ClassesMessage::Editor(id.into(), msg));
+    teacher.send(edit("class-slots", ExerciseEditorMessage::Copy));
     let Some(ClassesView::Editor(editor)) = view::of(&teacher.session).classes else {
         panic!("no editor")
     };
     let file = "# Mine\n## Talk\nquestion: Why three?\nminutes: 2\n## Vote\nminutes: 5\n\
         steps: two-masters.together, challenge-bad-neighbours.solve\n";
-    teacher.send(edit(&editor.id, ExerciseEditorMsg::Text(file.into())));
+    teacher.send(edit(&editor.id, ExerciseEditorMessage::Text(file.into())));
     teacher.start(&editor.id);
     teacher.turn(true);
     assert_eq!(teacher.text().paragraphs[0].to_text(), "Why three?");
     teacher.turn(true);
     teacher.turn(true);
     let discussion = teacher.view();
-    teacher.send(Message::Class(ClassMsg::Next));
+    teacher.send(Message::Lessons(LessonsMessage::Next));
     teacher.turn(false);
     assert_eq!(teacher.view(), discussion);
 
     let continues = |it: &mut Teacher| {
-        it.send(PageMessage::Dialog(Some(Dialog::Desk)));
+        it.send(PageMessage::Dialog(Some(Dialog::Classroom)));
         let Some(ClassesView::List(list)) = view::of(&it.session).classes else {
             panic!("no cards")
         };
@@ -360,7 +360,7 @@ fn a_released_presentation_resumes_with_its_votes() {
         (include_str!("../../../../../../tests/stored/d2e998d6/local-storage.json"), [23, 8]),
     ] {
         let mut teacher = Teacher::open(crate::labs::stored::with_storage(storage));
-        teacher.send(PageMessage::Dialog(Some(Dialog::Desk)));
+        teacher.send(PageMessage::Dialog(Some(Dialog::Classroom)));
         teacher.control(PresentationMessage::Resume);
         let hands = teacher.vote().choices.into_iter().flat_map(|choice| choice.counts);
         assert_eq!(Vec::from_iter(hands.filter(|count| 0 < *count)), votes);

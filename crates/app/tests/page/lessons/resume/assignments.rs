@@ -4,12 +4,12 @@ use super::Frame;
 use crate::learning::course::Tab;
 use crate::view;
 use serde_json::{Value, json};
-use slotlab_app::lessons::{ClassMsg, PartPhase};
-use slotlab_ui_protocol::msg::class::AssignmentMsg;
-use slotlab_ui_protocol::msg::classroom::{ClassroomMsg, HandOutMsg};
+use slotlab_app::lessons::{LessonsMessage, PartPhase};
+use slotlab_ui_protocol::msg::class::AssignmentMessage;
+use slotlab_ui_protocol::msg::classroom::{ClassroomMessage, HandOutMessage};
 use slotlab_ui_protocol::msg::{ConsoleMessage, Message, PageMessage, PlaybackMessage, ShareMessage};
 use slotlab_ui_protocol::page::Dialog;
-use slotlab_app::formats::{Handout, Homework, LessonLine, Submission, Task};
+use slotlab_app::formats::{Handout, Assignment, LessonLine, Submission, Task};
 
 const LIMIT: usize = 4095;
 /// Four points: two goals and two questions.
@@ -34,14 +34,14 @@ $ set b 2
 "#;
 
 fn assignment(id: u32) -> String {
-    let mut homework = Homework::new("Week 2", vec![Handout::File(EXERCISE.into())]);
+    let mut homework = Assignment::new("Week 2", vec![Handout::File(EXERCISE.into())]);
     (homework.id, homework.has_points, homework.withholds_solutions) = (id, true, true);
     homework.to_link()
 }
 
 fn teacher() -> Tab {
     let mut tab = Tab::at("");
-    tab.send(PageMessage::Dialog(Some(Dialog::Desk)));
+    tab.send(PageMessage::Dialog(Some(Dialog::Classroom)));
     tab
 }
 
@@ -64,23 +64,23 @@ impl Frame {
         self.send(Message::Answer(question, text.into()));
     }
     pub(super) fn run(&mut self, line: &str) {
-        self.send(ConsoleMessage::Say(line.into()));
-        self.send(PlaybackMessage::Nudge(500_000));
+        self.send(ConsoleMessage::RunLine(line.into()));
+        self.send(PlaybackMessage::SeekBy(500_000));
     }
     fn solve_part(&mut self) {
-        let (lesson, at) = self.session.class.open_lesson().expect("it has begun");
+        let (lesson, at) = self.session.lessons.open_lesson().expect("it has begun");
         let Task::Exercise(task) = lesson.parts[at.part].task.clone() else {
             return self.finish_part();
         };
-        for (index, answer) in self.session.class.expected_answers().to_vec().iter().enumerate() {
+        for (index, answer) in self.session.lessons.expected_answers().to_vec().iter().enumerate() {
             self.answer(index, &answer.to_string());
         }
         for line in task.solution {
-            self.class([line, LessonLine::Wait(400_000)].map(ClassMsg::Do));
+            self.class([line, LessonLine::Wait(400_000)].map(LessonsMessage::RunLine));
         }
         // The test of a design takes frames.
         for _ in 0..2000 {
-            if self.place().1 == PartPhase::Work {
+            if self.place().1 == PartPhase::Working {
                 self.send(Message::Frame { elapsed: 0 });
             }
         }
@@ -176,27 +176,27 @@ fn work_on_anything_else_is_neither_resumed_nor_saved() {
     let mut frame = half_done(LIMIT);
     let retake = Frame::launch(&assignment(8), LIMIT, frame.text("state"), "");
     assert!(retake.events("save").is_empty() && retake.session.open_attempt().is_none());
-    let (saves, place) = (frame.events("save").len(), frame.session.class.at.clone());
+    let (saves, place) = (frame.events("save").len(), frame.session.lessons.active.clone());
     for link in ["#exercise=moved".into(), assignment(8)] {
         frame.send(ShareMessage::Open(link));
         assert_eq!(frame.session.page.dialog, None);
     }
     assert_eq!(frame.events("save").len(), saves);
-    assert_eq!(frame.session.class.at, place);
+    assert_eq!(frame.session.lessons.active, place);
 }
 
 #[test]
 fn a_released_package_of_one_exercise_resumes_without_solutions() {
     let mut tab = teacher();
-    tab.send(Message::Desk(ClassroomMsg::Take("#exercise=exercise-hash-tags".into())));
-    let exercise = tab.session.desk.chosen.as_ref().expect("it is chosen");
-    let mut alone = Homework::new(&exercise.title, vec![Handout::Known(exercise.key().into())]);
+    tab.send(Message::Classroom(ClassroomMessage::ImportText("#exercise=exercise-hash-tags".into())));
+    let exercise = tab.session.classroom.chosen.as_ref().expect("it is chosen");
+    let mut alone = Assignment::new(&exercise.title, vec![Handout::BuiltIn(exercise.key().into())]);
     alone.withholds_solutions = true;
     let link = alone.to_link();
     let released = include_str!("../../../../../../tests/stored/c3ae1202/scorm-suspend-data.txt");
     for (state, score) in [("", Value::Null), (released, json!(50))] {
         let mut frame = Frame::launch(&link, LIMIT, state, "");
-        frame.class([ClassMsg::Hint, ClassMsg::Hint, ClassMsg::Hint]);
+        frame.class([LessonsMessage::Hint, LessonsMessage::Hint, LessonsMessage::Hint]);
         assert_eq!((frame.place().2, frame.last("score")), (2, &score));
     }
 }
@@ -204,16 +204,16 @@ fn a_released_package_of_one_exercise_resumes_without_solutions() {
 #[test]
 fn the_course_reaches_100_across_browsers_within_the_limit() {
     let mut tab = teacher();
-    tab.send(Message::Desk(ClassroomMsg::HandOut(HandOutMsg::Course)));
+    tab.send(Message::Classroom(ClassroomMessage::HandOut(HandOutMessage::Course)));
     let link = view::of(&tab.session).desk.expect("the dialog").handout;
-    let count = Homework::read(&link).expect("a link").expect("the course").exercises.len();
+    let count = Assignment::read(&link).expect("a link").expect("the course").exercises.len();
     let mut frame = Frame::launch(&link, LIMIT, "", "");
     for nth in 0..count {
-        frame.class([ClassMsg::Assignment(AssignmentMsg::Begin(nth))]);
-        let parts = frame.session.class.open_lesson().expect("it has begun").0.parts.len();
+        frame.class([LessonsMessage::Assignment(AssignmentMessage::Begin(nth))]);
+        let parts = frame.session.lessons.open_lesson().expect("it has begun").0.parts.len();
         frame.solve_part();
         while frame.place().0 + 1 < parts {
-            frame.class([ClassMsg::Next]);
+            frame.class([LessonsMessage::Next]);
             frame.solve_part();
         }
         assert!(frame.text("state").len() <= LIMIT);
@@ -226,7 +226,7 @@ fn the_course_reaches_100_across_browsers_within_the_limit() {
     }
     assert_eq!((frame.last("score"), frame.last("solved")), (&json!(100), frame.last("of")));
     let kept = Submission::read(frame.text("state")).expect("a hand-in").hand_ins;
-    let replayable = kept.iter().flat_map(|it| &it.works).filter(|it| !it.acts.is_empty()).count();
+    let replayable = kept.iter().flat_map(|it| &it.parts).filter(|it| !it.actions.is_empty()).count();
     let omitted = frame.last("omitted").as_array().expect("a list").len();
     assert!(0 < omitted && omitted < replayable, "{omitted} omitted, {replayable} kept");
 }

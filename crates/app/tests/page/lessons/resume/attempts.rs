@@ -3,9 +3,9 @@
 use super::Frame;
 use crate::learning::course::Tab;
 use serde_json::json;
-use slotlab_app::lessons::ClassMsg;
-use slotlab_ui_protocol::msg::class::AssignmentMsg;
-use slotlab_app::formats::{Handout, Homework};
+use slotlab_app::lessons::LessonsMessage;
+use slotlab_ui_protocol::msg::class::AssignmentMessage;
+use slotlab_app::formats::{Handout, Assignment};
 use std::collections::BTreeSet;
 
 fn assignment() -> String {
@@ -15,7 +15,7 @@ fn assignment() -> String {
         let header = format!("---\ntitle: {title}\nlab: three-masters\n---");
         Handout::File(format!("{header}\n{values}\n## Slot\n{answer}\n"))
     };
-    let mut homework = Homework::new("Quiz", vec![file("One", 1), file("Two", 2)]);
+    let mut homework = Assignment::new("Quiz", vec![file("One", 1), file("Two", 2)]);
     (homework.id, homework.has_points) = (7, true);
     homework.to_link()
 }
@@ -30,8 +30,8 @@ fn launch(attempt: &str, state: &str, local: &str) -> Frame {
 impl Frame {
     /// Opens an exercise, and returns the right answer to its question.
     fn right_answer(&mut self, exercise: usize) -> String {
-        self.class([ClassMsg::Assignment(AssignmentMsg::Begin(exercise))]);
-        self.session.class.expected_answers()[0].to_string()
+        self.class([LessonsMessage::Assignment(AssignmentMessage::Begin(exercise))]);
+        self.session.lessons.expected_answers()[0].to_string()
     }
 }
 

@@ -4,10 +4,10 @@ use super::Frame;
 use crate::learning::course::Tab;
 use crate::view;
 use serde_json::{Value, json};
-use slotlab_app::lessons::{ClassMsg, PartPhase};
+use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::class::AssignmentMsg;
-use slotlab_app::formats::{HandIn, Handout, Homework, Submission};
+use slotlab_ui_protocol::msg::class::AssignmentMessage;
+use slotlab_app::formats::{HandIn, Handout, Assignment, Submission};
 
 const TWO_PARTS: &str = r#"---
 title: Two parts
@@ -46,7 +46,7 @@ tries: 1
 
 fn assignment(has_points: bool) -> String {
     let files = [TWO_PARTS, CHOICE].map(|it| Handout::File(it.into()));
-    let mut homework = Homework::new("Week 3", files.to_vec());
+    let mut homework = Assignment::new("Week 3", files.to_vec());
     (homework.id, homework.has_points) = (9, has_points);
     homework.to_link()
 }
@@ -56,8 +56,8 @@ impl Frame {
         self.session.update(Message::DraftAnswer(0, text.into()));
         self.send(Message::Frame { elapsed: 0 });
     }
-    fn assignment(&mut self, msg: AssignmentMsg) {
-        self.class([ClassMsg::Assignment(msg)]);
+    fn assignment(&mut self, msg: AssignmentMessage) {
+        self.class([LessonsMessage::Assignment(msg)]);
     }
 }
 
@@ -65,12 +65,12 @@ impl Frame {
 fn entered(has_points: bool, [first, second, third]: [&str; 3]) -> Frame {
     let request = json!({ "id": 1, "do": "resume", "name": "Ada" });
     let mut frame = Frame::at(&assignment(has_points), &request);
-    frame.assignment(AssignmentMsg::Begin(0));
+    frame.assignment(AssignmentMessage::Begin(0));
     frame.run("set a 1");
     frame.enter(first);
-    frame.class([ClassMsg::Next]);
+    frame.class([LessonsMessage::Next]);
     frame.enter(second);
-    frame.assignment(AssignmentMsg::Begin(1));
+    frame.assignment(AssignmentMessage::Begin(1));
     frame.enter(third);
     frame
 }
@@ -86,7 +86,7 @@ fn answer_count(hand_in: &str) -> usize {
 
 #[test]
 fn hand_in_checks_the_entered_answers_of_every_part_and_exercise() {
-    let buttons = [ClassMsg::HandIn, ClassMsg::Next, ClassMsg::Assignment(AssignmentMsg::HandIn)];
+    let buttons = [LessonsMessage::HandIn, LessonsMessage::Next, LessonsMessage::Assignment(AssignmentMessage::HandIn)];
     for (button, has_points) in buttons.into_iter().zip([true, false, true]) {
         let mut frame = entered(has_points, ["x", "12182", "y"]);
         assert_eq!(answer_count(&frame.saved()), 0, "moving on uses no try");
@@ -102,13 +102,13 @@ fn hand_in_checks_the_entered_answers_of_every_part_and_exercise() {
 #[test]
 fn leaving_an_exercise_for_another_file_keeps_its_points() {
     let request = json!({ "id": 1, "do": "resume", "name": "Ada" });
-    for steps in [vec![], vec![ClassMsg::Next]] {
+    for steps in [vec![], vec![LessonsMessage::Next]] {
         let mut frame = Frame::at(&assignment(true), &request);
-        frame.assignment(AssignmentMsg::Begin(0));
+        frame.assignment(AssignmentMessage::Begin(0));
         frame.run("set a 1");
         frame.class(steps);
         let before = frame.last("score").clone();
-        frame.assignment(AssignmentMsg::Begin(1));
+        frame.assignment(AssignmentMessage::Begin(1));
         assert_eq!([&before, frame.last("score")], [17, 17]);
     }
 }
@@ -116,7 +116,7 @@ fn leaving_an_exercise_for_another_file_keeps_its_points() {
 #[test]
 fn the_host_hears_of_answers_that_were_checked_outside_the_open_exercise() {
     let mut frame = entered(true, ["x", "12182", ""]);
-    frame.assignment(AssignmentMsg::HandIn);
+    frame.assignment(AssignmentMessage::HandIn);
     assert_eq!(frame.last("score"), 50);
 }
 
@@ -124,7 +124,7 @@ fn the_host_hears_of_answers_that_were_checked_outside_the_open_exercise() {
 fn a_wrong_answer_uses_one_try_and_an_unreadable_one_none() {
     let mut frame = entered(true, ["wrong", "a large number", "z"]);
     for _ in 0..2 {
-        frame.assignment(AssignmentMsg::HandIn);
+        frame.assignment(AssignmentMessage::HandIn);
         let dialog = view::of(&frame.session).hand_in.expect("the dialog");
         assert_eq!(answer_count(&dialog.code), 2);
         assert!(matches!(&dialog.warnings[..], [only] if only.contains("“Count”")), "{dialog:?}");
@@ -157,16 +157,16 @@ fn a_single_exercise_is_handed_in_with_its_entered_answers() {
     let link = Handout::File(CHOICE.into()).to_link();
     let mut frame = Frame::at(&link, &json!({ "id": 1, "do": "begin", "name": "Ada" }));
     frame.enter("y");
-    frame.class([ClassMsg::HandIn]);
+    frame.class([LessonsMessage::HandIn]);
     let dialog = view::of(&frame.session).hand_in.expect("the dialog");
-    assert!(dialog.tasks.iter().all(|it| it.back.is_none()), "{dialog:?}");
+    assert!(dialog.tasks.iter().all(|it| it.return_message.is_none()), "{dialog:?}");
     assert_eq!(Tab::at("").average_with(&format!("{link}\n\n{}", dialog.code)), Some(100));
 }
 
 #[test]
 fn a_selected_prediction_is_handed_in() {
     let mut frame = Frame::resume("two-masters", "");
-    frame.class([ClassMsg::Guess(1), ClassMsg::HandIn]);
+    frame.class([LessonsMessage::SelectPrediction(1), LessonsMessage::HandIn]);
     let dialog = view::of(&frame.session).hand_in.expect("the dialog");
     assert_eq!(HandIn::read(&dialog.code).expect("a hand-in").guesses, [(0, 1)]);
 }

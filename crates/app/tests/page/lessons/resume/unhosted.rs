@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use slotlab_app::api::ArticleConnection;
 use slotlab_app::Session;
 use slotlab_app::effects::BrowserState;
-use slotlab_app::lessons::ClassMsg;
+use slotlab_app::lessons::LessonsMessage;
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::article::Article;
 use slotlab_ui_protocol::msg::{BrowserMessage, ConsoleMessage, Message};
@@ -18,17 +18,17 @@ const LINK: &str = "#exercise=exercise-hash-tags";
 fn open(browser: &mut Browser, request: &Value) -> Frame {
     browser.loads += 1;
     let kept = BrowserState {
-        always: browser.always.clone(),
-        noted: browser.noted.clone(),
+        local_storage: browser.always.clone(),
+        session_storage: browser.noted.clone(),
         link: Some(LINK.into()),
         article: Article::read(&[("embed".to_owned(), String::new())]),
-        luck: browser.loads * 1000,
+        tab_id: browser.loads * 1000,
         ..BrowserState::default()
     };
     let session = Session::start(&kept, Page::default());
     let mut frame = Frame { session, door: ArticleConnection::default(), told: Vec::new() };
     frame.door.receive(&request.to_string(), &mut frame.session);
-    frame.class([ClassMsg::Book(Lang::En, Some(lessons("en")))]);
+    frame.class([LessonsMessage::Fetched(Lang::En, Some(lessons("en")))]);
     frame
 }
 
@@ -46,7 +46,7 @@ fn a_reload_continues_the_work_of_that_name_only() {
     assert_eq!(visit(&mut browser, ("begin", "Ada"), "wrong"), 1);
     assert_eq!(visit(&mut browser, ("begin", "Ada"), ""), 1);
     let offer = view::of(&open(&mut browser, &json!({})).session).offer.expect("the dialog");
-    assert_eq!((&*offer.name, offer.continues), ("Ada", true));
+    assert_eq!((&*offer.name, offer.has_saved_work), ("Ada", true));
     assert_eq!(visit(&mut browser, ("begin", "Bob"), ""), 0);
 }
 
@@ -64,15 +64,15 @@ fn work_that_the_host_stores_is_neither_read_from_the_browser_nor_written_to_it(
 fn the_visitors_labs_are_neither_shown_nor_changed() {
     let mut browser = Browser::new();
     let mut playground = browser.load();
-    browser.send(&mut playground, ConsoleMessage::Say("set mine 1".into()));
+    browser.send(&mut playground, ConsoleMessage::RunLine("set mine 1".into()));
     browser.send(&mut playground, BrowserMessage::Leave);
     let before = (browser.always.clone(), browser.noted.clone());
 
     let mut frame = open(&mut browser, &json!({ "id": 1, "do": "begin", "name": "Ada" }));
     for (key, value) in before.0.clone() {
-        frame.send(BrowserMessage::Elsewhere { key, value: Some(value) });
+        frame.send(BrowserMessage::StorageChanged { key, value: Some(value) });
     }
-    assert_eq!(frame.session.shelf.used().len(), 0);
+    assert_eq!(frame.session.labs.used_labs().len(), 0);
     browser.send(&mut frame.session, BrowserMessage::Leave);
     browser.always.retain(|key, _| !key.starts_with("saved.attempt."));
     browser.noted.remove("frame-student");

@@ -18,7 +18,7 @@ pub(crate) fn nearest<'a>(stage: &'a Stage, label: &Label) -> &'a Disc {
 
 /// The labels, without those of boundaries and network rules.
 fn node_labels(stage: &Stage) -> impl Iterator<Item = &Label> {
-    let is_of_rule = |label| stage.walls.iter().any(|wall| wall.labels.contains(label));
+    let is_of_rule = |label| stage.partition_lines.iter().any(|wall| wall.labels.contains(label));
     stage.labels.iter().filter(move |it| it.lines[0].tone != "mut" && !is_of_rule(*it))
 }
 
@@ -34,8 +34,8 @@ fn check(cluster: &Cluster, size: (f64, f64), lang: Lang) -> Vec<String> {
         let has_count = lines.iter().any(|it| it.contains("slots") || it.contains("슬롯"));
         let shard = node % cluster.masters;
         let checks = [
-            (label.area.distance(ring.center) < ring.radius + ring.band / 2.0, "is on the ring"),
-            (label.tail.is_none() && near % cluster.masters != shard, "is beside another shard"),
+            (label.area.distance(ring.center) < ring.radius + ring.band_width / 2.0, "is on the ring"),
+            (label.leader_line.is_none() && near % cluster.masters != shard, "is beside another shard"),
             (has_count && counted.contains(&shard), "is the shard's second count"),
             (says("role-master") && cluster.masters <= node, "is beside a replica"),
             (says("role-replica") && node < cluster.masters, "is beside a master"),
@@ -78,7 +78,7 @@ fn more_shards_have_small_replicas_and_then_become_ticks() {
             let cluster =
                 Cluster { masters, replicas: 1, long_names: false, trouble: Trouble::None };
             let stage = draw(&cluster, size, Lang::En, &[]);
-            let names = stage.discs.iter().filter(|it| it.face.is_some()).count();
+            let names = stage.discs.iter().filter(|it| it.typeface.is_some()).count();
             let per_shard = usize::from(masters <= named) + usize::from(masters <= small);
             assert_eq!(names, per_shard * masters, "{masters} at {size:?}");
             let figures = node_labels(&stage).filter(|it| it.lines[0].text.contains("slots"));

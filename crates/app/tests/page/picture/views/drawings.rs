@@ -1,8 +1,8 @@
 //! Lines, arrows and marks show what happens, and cover no name.
 
 use crate::tab::{Tab, assert_has};
-use slotlab_ui_protocol::msg::hashing::HashMsg;
-use slotlab_ui_protocol::msg::paste::PasteMsg;
+use slotlab_ui_protocol::msg::hashing::HashMessage;
+use slotlab_ui_protocol::msg::paste::PasteMessage;
 use slotlab_ui_protocol::msg::{BrowserMessage, Message, Navigation, OperationMessage, ProjectMessage};
 use slotlab_ui_protocol::page::StageKind;
 use slotlab_ui_protocol::view::curve::Point;
@@ -19,13 +19,13 @@ fn trace(path: &str) -> Vec<Vec<Point>> {
         let Some((from, rest)) = text.split_once('Q') else {
             let corners: Vec<Point> = text.split('L').map(point).collect();
             let along = |it: &[Point]| {
-                (0..=50).map(|n| it[0].toward(it[1], f64::from(n) / 50.0)).collect::<Vec<_>>()
+                (0..=50).map(|n| it[0].lerp(it[1], f64::from(n) / 50.0)).collect::<Vec<_>>()
             };
             return corners.windows(2).flat_map(along).collect();
         };
         let numbers: Vec<&str> = rest.split([' ', ',']).collect();
         let [bend, to] = [0, 2].map(|at| point(&numbers[at..at + 2].join(" ")));
-        let along = |share| point(from).toward(bend, share).toward(bend.toward(to, share), share);
+        let along = |share| point(from).lerp(bend, share).lerp(bend.lerp(to, share), share);
         (0..=100).map(|n| along(f64::from(n) / 100.0)).collect()
     };
     path.split('M').skip(1).map(part).collect()
@@ -95,7 +95,7 @@ fn a_request_for_a_vote_is_captioned_as_a_request() {
 #[test]
 fn a_promoted_replica_is_called_new_for_a_minute() {
     let mut tab = Tab::new();
-    tab.session.page.stage = SIZES[0];
+    tab.session.page.stage_size = SIZES[0];
     tab.kill("7001");
     for (millis, is_new) in [(20_000, true), (60_000, false)] {
         tab.navigate(Navigation::View(StageKind::Ring));
@@ -111,10 +111,10 @@ fn pasted() -> Tab {
         format!("{nth:040} 10.120.13.1{nth}:6379@16379 master - 0 0 {nth} connected {slots}\n")
     };
     let mut tab = Tab::new();
-    tab.send(ProjectMessage::Cluster(PasteMsg::Text(
+    tab.send(ProjectMessage::PasteDialog(PasteMessage::Text(
         (1..).zip(["0-99", "100-199", "200-16383"]).map(line).collect(),
     )));
-    tab.send(ProjectMessage::Cluster(PasteMsg::Open));
+    tab.send(ProjectMessage::PasteDialog(PasteMessage::Open));
     tab.play(1);
     tab
 }
@@ -122,7 +122,7 @@ fn pasted() -> Tab {
 #[test]
 fn three_hosts_fit_on_a_phone() {
     let mut tab = pasted();
-    tab.session.page.stage = SIZES[2];
+    tab.session.page.stage_size = SIZES[2];
     let diagram = tab.show(StageKind::Hosts);
     assert_eq!(diagram.drop_zones.len(), 3);
     assert!(diagram.size.0 <= SIZES[2].0, "{:?}", diagram.size);
@@ -144,7 +144,7 @@ fn a_redirection_is_written_in_full_on_a_phone() {
     let mut tab = Tab::new();
     tab.say("get user:1");
     tab.skip(100);
-    tab.session.page.stage = (320.0, 480.0);
+    tab.session.page.stage_size = (320.0, 480.0);
     let text = |shape| if let Shape::Text(_, _, text) = shape { text } else { String::new() };
     let drawn: String = tab.show(StageKind::Requests).shapes.into_iter().map(text).collect();
     assert_has(&drawn, "MOVED 10778127.0.0.1:7002");
@@ -162,12 +162,12 @@ fn hashed_keys_are_named_and_their_marks_cover_no_node() {
     };
     for slot in (0..15_600).step_by(400) {
         let keys = [slot, slot + 691].map(|slot| key_in(slot).expect("a key"));
-        for msg in [HashMsg::Show(keys[0].clone()), HashMsg::Add, HashMsg::Key(1, keys[1].clone())]
+        for msg in [HashMessage::Show(keys[0].clone()), HashMessage::Add, HashMessage::Key(1, keys[1].clone())]
         {
             tab.send(Message::Hash(msg));
         }
         for size in SIZES {
-            tab.session.page.stage = size;
+            tab.session.page.stage_size = size;
             let (view, labels) = (tab.view(), tab.labels());
             assert!(keys.iter().all(|key| labels.contains(key)), "{slot} {size:?}: {labels:?}");
             let marks = trace(&view.hashing.expect("the topic").marks.pointers).concat();

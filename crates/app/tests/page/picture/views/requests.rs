@@ -1,12 +1,12 @@
 //! Tests that the Requests view matches the operation history and the nodes' state, at the playhead and at each hop.
 
 use crate::tab::{Tab, assert_has};
-use slotlab_app::controls::partition_draft::PartitionMsg;
+use slotlab_app::controls::partition_draft::PartitionMessage;
 use slotlab_client_tools::client::ClientConfig;
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::application::{ApplicationSpec, WorkloadKind};
-use slotlab_ui_protocol::msg::builder::BuildMsg;
-use slotlab_ui_protocol::msg::requests::{RequestFilter, RequestsMsg};
+use slotlab_ui_protocol::msg::builder::BuildMessage;
+use slotlab_ui_protocol::msg::requests::{RequestFilter, RequestsMessage};
 use slotlab_ui_protocol::msg::{ConsoleMessage, Message, OperationMessage, PageMessage, PlaybackMessage};
 use slotlab_ui_protocol::page::{Dialog, StageKind};
 use slotlab_ui_protocol::view::diagram::{SearchList, Shape};
@@ -15,11 +15,11 @@ use slotlab_engine::sim::{Action, Place};
 /// With reduced motion, so that no hop is selected unless a test does it.
 fn open() -> Tab {
     let mut tab = Tab::at("view=requests");
-    tab.session.page.still = true;
+    tab.session.page.prefers_reduced_motion = true;
     tab
 }
 
-fn send(tab: &mut Tab, msg: RequestsMsg) {
+fn send(tab: &mut Tab, msg: RequestsMessage) {
     tab.send(msg);
 }
 
@@ -75,7 +75,7 @@ fn assert_complete(tab: &mut Tab) {
     for lang in Lang::ALL {
         for size in [(880.0, 440.0), (850.0, 330.0), (720.0, 400.0), (390.0, 440.0), (320.0, 200.0)]
         {
-            (tab.session.page.lang, tab.session.page.stage) = (lang, size);
+            (tab.session.page.lang, tab.session.page.stage_size) = (lang, size);
             let (diagram, mut numbers) = (tab.diagram(), 0);
             for shape in &diagram.shapes {
                 let Shape::Text(class, at, text) = shape else { continue };
@@ -132,8 +132,8 @@ fn selecting_a_hop_rewinds_the_keys_but_not_the_playhead() {
 fn the_hops_of_a_typed_command_play_in_order_unless_motion_is_reduced() {
     for (is_still, expected) in [(false, vec![0, 1, 2, 3, 4]), (true, vec![4])] {
         let mut tab = open();
-        tab.session.page.still = is_still;
-        tab.send(ConsoleMessage::Say("set user:1 ada".into()));
+        tab.session.page.prefers_reduced_motion = is_still;
+        tab.send(ConsoleMessage::RunLine("set user:1 ada".into()));
         let mut seen = Vec::new();
         for _ in 0..120 {
             tab.send(Message::Frame { elapsed: 50_000 });
@@ -176,8 +176,8 @@ fn a_write_behind_a_partition_is_never_drawn_as_replicated() {
     tab.say("set user:1 old");
     tab.mark(&["7002"]);
     tab.send(OperationMessage::ClientBehind(true));
-    tab.send(Message::Partition(PartitionMsg::Cut));
-    tab.send(ConsoleMessage::Say("set user:1 new".into()));
+    tab.send(Message::Partition(PartitionMessage::Apply));
+    tab.send(ConsoleMessage::RunLine("set user:1 new".into()));
     tab.skip(100);
     assert_eq!(hops(&tab), ["SET to 7002", "Reply", "No copy"]);
     tab.skip(20_000);
@@ -187,13 +187,13 @@ fn a_write_behind_a_partition_is_never_drawn_as_replicated() {
     {
         assert_has(&picture(&tab), part);
     }
-    tab.send(Message::Partition(PartitionMsg::Heal));
+    tab.send(Message::Partition(PartitionMessage::Heal));
     tab.skip(20_000);
     assert_complete(&mut tab);
     assert_eq!(hops(&tab), ["SET to 7002", "Reply", "No copy", "Lost"]);
     assert_has(&picture(&tab), "\"new\"\nlost\nstrike");
     for hop in 0..4 {
-        send(&mut tab, RequestsMsg::Hop(hop));
+        send(&mut tab, RequestsMessage::Hop(hop));
         assert_eq!(selected(&tab), Some(hop));
         assert!(!picture(&tab).contains("hop-line replication"));
     }
@@ -207,7 +207,7 @@ fn a_replica_that_died_later_still_got_the_write() {
     let mut tab = open();
     tab.say("set score 42");
     tab.kill("7004");
-    send(&mut tab, RequestsMsg::Hop(2));
+    send(&mut tab, RequestsMessage::Hop(2));
     assert_eq!(tab.diagram().title, "The write is replicated to 7004.");
     assert_has(&picture(&tab), "7004: score \"42\"");
 }
@@ -229,7 +229,7 @@ fn a_stale_map_is_marked_and_was_current_for_an_earlier_call() {
     click(&mut tab, "Command timed out");
     assert_complete(&mut tab);
     assert_has(&hops(&tab)[0], "Connect to 7002 ×");
-    send(&mut tab, RequestsMsg::Hop(0));
+    send(&mut tab, RequestsMessage::Hop(0));
     assert!(!picture(&tab).contains("stale-entry"));
 }
 
@@ -261,11 +261,11 @@ fn every_hop_of_every_library_s_failed_calls_can_be_selected() {
             start(&mut tab, preset.name(), WorkloadKind::Incr("user:1".into()));
             tab.send(Message::Act(fault(tab.node("7002"))));
             tab.skip(15_000);
-            send(&mut tab, RequestsMsg::ListRequests(RequestFilter::Problems));
+            send(&mut tab, RequestsMessage::ListRequests(RequestFilter::Problems));
             tab.send(list(&tab).rows[0].1.clone().expect("a request"));
             assert_complete(&mut tab);
             for hop in 0..hops(&tab).len() {
-                send(&mut tab, RequestsMsg::Hop(hop));
+                send(&mut tab, RequestsMessage::Hop(hop));
                 assert_has(&tab.diagram().status, "Cluster at");
                 let picture = picture(&tab);
                 assert!(!picture.contains("the map says") || !picture.contains("No slot map"));
@@ -279,17 +279,17 @@ fn any_of_thousands_of_requests_and_keys_is_found() {
     let mut tab = open();
     pipe(&mut tab, (0..2000).map(|n| format!("SET {{a}}:{n} v{n}\n")));
     click(&mut tab, "7003: +1997 keys");
-    send(&mut tab, RequestsMsg::Page(usize::MAX));
+    send(&mut tab, RequestsMessage::Page(usize::MAX));
     assert_has(&list(&tab).summary, "1,951–2,000 of 2,000");
-    send(&mut tab, RequestsMsg::Search(" {A}:1234 ".into()));
+    send(&mut tab, RequestsMessage::Search(" {A}:1234 ".into()));
     assert_eq!(list(&tab).rows[0].0, ["slot 15495", "{a}:1234", "\"v1234\""]);
     press(&mut tab, "Escape");
-    send(&mut tab, RequestsMsg::ListRequests(RequestFilter::Typed));
-    send(&mut tab, RequestsMsg::Search("set v777".into()));
+    send(&mut tab, RequestsMessage::ListRequests(RequestFilter::Typed));
+    send(&mut tab, RequestsMessage::Search("set v777".into()));
     tab.send(list(&tab).rows[0].1.clone().expect("a request"));
-    send(&mut tab, RequestsMsg::Hop(0));
+    send(&mut tab, RequestsMessage::Hop(0));
     assert_has(&picture(&tab), "7003: master, 777 keys");
-    send(&mut tab, RequestsMsg::Follow(u64::MAX));
+    send(&mut tab, RequestsMessage::Follow(u64::MAX));
     assert_has(&picture(&tab), "SET {a}:1999");
     tab.send(PlaybackMessage::Start);
     assert!(hops(&tab).is_empty());
@@ -315,7 +315,7 @@ fn large_clusters_are_folded() {
         ("masters=12&replicas=1&hosts=3", ["+11 shards", "+7 ranges"]),
     ] {
         let mut tab = Tab::at(&format!("topic=build&{layout}"));
-        tab.send(Message::Build(BuildMsg::Create));
+        tab.send(Message::Build(BuildMessage::Create));
         tab.browser.settle(&mut tab.session);
         tab.show(StageKind::Requests);
         start(&mut tab, "jedis", WorkloadKind::Push("user:1".into()));

@@ -3,15 +3,15 @@
 use super::{pass, screens};
 use crate::tab::Tab;
 use slotlab_app::{Session, view};
-use slotlab_ui_protocol::msg::embedding::EmbedMsg;
+use slotlab_ui_protocol::msg::embedding::EmbedMessage;
 use slotlab_ui_protocol::msg::{OperationMessage, PageMessage, ShareMessage};
 use slotlab_ui_protocol::page::Dialog;
 
 /// The element and the frame's address.
 fn snippets(author: &mut Session) -> [String; 2] {
     author.update(PageMessage::Dialog(Some(Dialog::Embed)));
-    let ways = view::of(author).embed.expect("the dialog").ways;
-    let code = |place: &str| ways.iter().find(|it| it.place == place).expect(place).code.clone();
+    let ways = view::of(author).embed.expect("the dialog").snippets;
+    let code = |place: &str| ways.iter().find(|it| it.platform == place).expect(place).code.clone();
     [code("HTML"), code("Notion")]
 }
 
@@ -65,7 +65,7 @@ fn buttons_stay_text_and_a_mistake_in_them_is_named() {
         ("A: GET a; $ ls; redis-cli ping; heal", false),
         (r#""><b>: set a "1""#, false),
     ] {
-        author.update(ShareMessage::Embed(EmbedMsg::Buttons(buttons.into())));
+        author.update(ShareMessage::Embed(EmbedMessage::Buttons(buttons.into())));
         assert_eq!(view::of(&author).embed.expect("the dialog").buttons_error.is_some(), has_error);
     }
     assert!(snippets(&mut author)[0].contains(r#"buttons="&quot;>&lt;b>: set a &quot;1&quot;""#));
@@ -80,7 +80,7 @@ fn the_hashing_topic_offers_the_widget_first() {
         "{element}"
     );
     assert!(address.contains("/hash/?figure=&key=cart%3A42&masters=3"), "{address}");
-    author.update(ShareMessage::Embed(EmbedMsg::Compact(false)));
+    author.update(ShareMessage::Embed(EmbedMessage::Compact(false)));
     assert!(snippets(&mut author)[0].contains(r#"topic="hash""#));
 }
 
@@ -89,9 +89,9 @@ fn the_caption_the_buttons_and_the_height_return_with_their_lab() {
     let mut tab = Tab::at("lab=tutorial-6");
     tab.say("set a 1");
     snippets(&mut tab.session);
-    tab.send(ShareMessage::Embed(EmbedMsg::Task("키를 읽어 보세요.".into())));
-    tab.send(ShareMessage::Embed(EmbedMsg::Buttons("Read: get a".into())));
-    tab.send(ShareMessage::Embed(EmbedMsg::Height(360)));
+    tab.send(ShareMessage::Embed(EmbedMessage::Task("키를 읽어 보세요.".into())));
+    tab.send(ShareMessage::Embed(EmbedMessage::Buttons("Read: get a".into())));
+    tab.send(ShareMessage::Embed(EmbedMessage::Height(360)));
     let mut tab = tab.reopened();
     let [element, _] = snippets(&mut tab.session);
     for part in [

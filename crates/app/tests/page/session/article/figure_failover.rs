@@ -24,7 +24,7 @@ fn count(session: &Session, is_match: impl Fn(&str) -> bool) -> usize {
 }
 
 fn votes(session: &Session) -> usize {
-    slotlab_app::view::of(session).stage.stems.iter().filter(|it| it.hue == "vote-arrow").count()
+    slotlab_app::view::of(session).stage.slot_connectors.iter().filter(|it| it.hue == "vote-arrow").count()
 }
 
 #[test]
@@ -104,10 +104,10 @@ fn the_votes_lead_to_the_replica_that_was_promoted_last() {
         resume 7004; wait 20 s";
     let mut session = open(&format!("lab=tutorial-6&script={script}"));
     finish(&mut session);
-    let spoken = slotlab_app::view::of(&session).stage.spoken;
+    let aria_label = slotlab_app::view::of(&session).stage.aria_label;
     assert!(
-        spoken.contains("7003 voted for 7004. 7005 voted for 7004."),
-        "{spoken} {}",
+        aria_label.contains("7003 voted for 7004. 7005 voted for 7004."),
+        "{aria_label} {}",
         caption(&session)
     );
 }

@@ -5,7 +5,6 @@ use crate::view;
 use serde_json::json;
 use slotlab_app::api::{ArticleConnection, ClusterStatus};
 use slotlab_app::Session;
-use slotlab_app::inspect;
 use slotlab_ui_protocol::msg::figure::FigureMessage;
 use slotlab_ui_protocol::msg::{BrowserMessage, Message};
 use slotlab_ui_protocol::view::figure::FigureView;
@@ -155,7 +154,7 @@ fn the_press_that_loses_the_drawn_write_shows_the_loss_without_the_election() {
         pass(&mut session, 50);
         let packets = view::moment(&session, &view::of(&session)).packets;
         let has_hops = figure(&session).description.contains("SET");
-        assert!(!has_hops || packets.flights.is_empty() && packets.ghosts.is_empty());
+        assert!(!has_hops || packets.flights.is_empty() && packets.arrived.is_empty());
         captions.push(figure(&session).caption.title);
     }
     captions.dedup();
@@ -263,7 +262,7 @@ fn the_result_depends_on_the_order_of_the_presses_and_not_on_their_timing() {
             "{order:?}"
         );
         for session in [&mut patient, &mut hasty] {
-            send(session, FigureMessage::Again);
+            send(session, FigureMessage::Restart);
             assert_eq!((state(session), caption(session)), start, "{order:?}");
         }
     }
@@ -272,7 +271,7 @@ fn the_result_depends_on_the_order_of_the_presses_and_not_on_their_timing() {
 #[test]
 fn a_new_master_gets_a_quarter_of_the_slots_and_again_takes_it_away() {
     let mut session = open(&format!("{GROWTH} | Reset: again"));
-    assert_eq!(figure(&session).again, None);
+    assert_eq!(figure(&session).restart, None);
     assert!(press(&mut session, 0).starts_with("node-4 joined as a master."));
     press(&mut session, 1);
     assert_eq!(state(&session).0.nodes[3].slots, "0-1364 5461-6826 10923-12287");
@@ -326,10 +325,10 @@ fn a_replay_takes_about_as_long_as_the_exported_animation_and_can_be_scrubbed() 
     assert!(is_up(&session) && figure(&session).description.ends_with("300 keys."));
     let (played, end) = (finish(&mut session), state(&session));
     assert!(caption(&session).contains("7005"), "{}", caption(&session));
-    let look = slotlab_ui_protocol::view::reel::PictureOptions { moves: true, ..Default::default() };
+    let look = slotlab_ui_protocol::view::reel::PictureOptions { is_animated: true, ..Default::default() };
     let reel = slotlab_app::view::animation::of_recording(&session.recording().expect("a run").to_json(), look)
         .expect("it opens");
-    let exported: u64 = reel.shots.iter().map(|it| it.lasts).sum();
+    let exported: u64 = reel.frames.iter().map(|it| it.duration_ms).sum();
     assert!((exported * 2 / 3..exported * 4 / 3).contains(&played), "{played} and {exported} ms");
 
     let player = figure(&session).player.expect("a player");
@@ -339,7 +338,7 @@ fn a_replay_takes_about_as_long_as_the_exported_animation_and_can_be_scrubbed() 
         assert_eq!(figure(&session).player.map(|it| it.position), Some(position));
         assert_eq!(is_up(&session), position == 0);
     }
-    send(&mut session, FigureMessage::Again);
+    send(&mut session, FigureMessage::Restart);
     assert!(is_up(&session) && 10_000 < finish(&mut session));
     assert_eq!(state(&session), end);
 }
@@ -390,7 +389,7 @@ fn a_semicolon_inside_a_quoted_argument_does_not_split_a_script() {
         let mut session = open(&format!("script={script}&buttons=Read: get a"));
         press(&mut session, 0);
         assert_eq!(
-            slotlab_app::simulation::console::view::so_far(&session).pop().as_deref(),
+            slotlab_app::simulation::console::view::partial_output(&session).pop().as_deref(),
             Some(value)
         );
     }

@@ -8,7 +8,7 @@ fn an_endless_command_is_interrupted_before_memory_runs_out() {
         [("4294967296 ping", 1), ("redis-cli -p 7001 -r -1 ping", 1), ("4294967296 ping", 6)];
     for (line, terminals) in lines {
         let mut session = article(&[], &[]);
-        (0..terminals).for_each(|_| session.update(ConsoleMessage::Say(line.into())));
+        (0..terminals).for_each(|_| session.update(ConsoleMessage::RunLine(line.into())));
         let later = session.run.as_ref().expect("it runs").world().now() + Millis::from_s(120);
         session.update(PlaybackMessage::Seek(later));
         let notice = slotlab_app::view::notice(&session).unwrap_or_default();
@@ -23,23 +23,23 @@ fn an_endless_command_is_interrupted_before_memory_runs_out() {
 #[test]
 fn after_a_flood_the_prompt_is_where_a_redirection_had_led_it() {
     let mut session = article(&[], &[]);
-    let first = session.asked();
-    session.update(ConsoleMessage::Say("set foo 1".into()));
+    let first = session.console_target();
+    session.update(ConsoleMessage::RunLine("set foo 1".into()));
     pass(&mut session, 3000);
-    let led = session.asked();
-    session.update(ConsoleMessage::Say("4294967296 ping".into()));
+    let led = session.console_target();
+    session.update(ConsoleMessage::RunLine("4294967296 ping".into()));
     let later = session.run.as_ref().expect("it runs").world().now() + Millis::from_s(120);
     session.update(PlaybackMessage::Seek(later));
     assert!(slotlab_app::view::notice(&session).is_some() && led != first);
-    assert_eq!(session.asked(), led);
+    assert_eq!(session.console_target(), led);
 }
 
 #[test]
 fn a_run_that_logs_endlessly_pauses_before_memory_runs_out() {
     let mut session = article(&[], &[]);
-    let door = session.run.as_ref().expect("it runs").servers()[0];
-    let application = Application { every: Millis(1), ..Application::default() };
-    let start = ApplicationSpec::built_in(&application, vec![door]).start(Place::Host);
+    let entry_node = session.run.as_ref().expect("it runs").servers()[0];
+    let application = Application { interval: Millis(1), ..Application::default() };
+    let start = ApplicationSpec::built_in(&application, vec![entry_node]).start(Place::Host);
     (0..6).for_each(|_| session.update(Message::Act(start.clone())));
     let now = |session: &Session| session.run.as_ref().expect("it runs").world().now();
     let start = now(&session);
@@ -67,7 +67,7 @@ fn a_long_reshard_is_no_flood() {
     let line = "redis-cli --cluster rebalance 127.0.0.1:7001 --verbose --cluster-weight";
     let run = session.run.as_ref().expect("it runs");
     let id = run.last_id(run.servers()[0]).expect("it has one");
-    session.update(ConsoleMessage::Say(format!("{line} {id}=0")));
+    session.update(ConsoleMessage::RunLine(format!("{line} {id}=0")));
     let later = session.run.as_ref().expect("it runs").world().now() + Millis::from_s(120);
     session.update(PlaybackMessage::Seek(later));
     let run = session.run.as_ref().expect("it runs");

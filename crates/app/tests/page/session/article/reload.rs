@@ -6,11 +6,11 @@ use base64::engine::general_purpose::STANDARD as BASE64;
 use serde_json::{Value, json};
 use slotlab_app::Session;
 use slotlab_app::effects::BrowserState;
-use slotlab_app::lessons::{ClassMsg, PartPhase};
-use slotlab_app::backend::{Backend, Gauges};
+use slotlab_app::lessons::{LessonsMessage, PartPhase};
+use slotlab_app::backend::{Backend, HostMetrics};
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::article::Article;
-use slotlab_ui_protocol::msg::storage::StorageMsg;
+use slotlab_ui_protocol::msg::storage::StorageMessage;
 use slotlab_ui_protocol::msg::{ConsoleMessage, Message, Navigation, Request};
 use slotlab_ui_protocol::page::{NarrationPace, Page};
 use slotlab_ui_protocol::update::EmbedWork;
@@ -30,10 +30,10 @@ impl Frame {
     }
 
     fn start(options: Vec<(String, String)>, note: Option<(String, String)>) -> Frame {
-        let (article, noted) = (Article::read(&options), note.into_iter().collect());
-        let kept = BrowserState { article, noted, ..BrowserState::default() };
+        let (article, session_storage) = (Article::read(&options), note.into_iter().collect());
+        let kept = BrowserState { article, session_storage, ..BrowserState::default() };
         let session = Session::start(&kept, Page::default());
-        let (backend, _) = Backend::new(session, Gauges { wall: || 0, memory: || 0 });
+        let (backend, _) = Backend::new(session, HostMetrics { wall_clock_us: || 0, memory_bytes: || 0 });
         let start = Navigation::Start(options.clone(), NarrationPace::default());
         let mut frame = Frame { options, backend, work: EmbedWork::Nothing, replies: Vec::new() };
         frame.send(Request::Message(Message::Navigate(start)));
@@ -98,7 +98,7 @@ fn the_readers_lab_is_restored_without_running_the_authors_script_on_it_again() 
     let mut frame = Frame::open(&[("script", "incr visits"), ("keys", "user:1..30")]);
     frame.press(Message::Frame { elapsed: 0 });
     assert_eq!(frame.work, EmbedWork::Nothing, "a reload plays the author's script again");
-    frame.press(Message::Console(ConsoleMessage::Say("incr visits".into())));
+    frame.press(Message::Console(ConsoleMessage::RunLine("incr visits".into())));
     for count in 3..5 {
         frame = frame.reload(EmbedWork::SAVED_KEY);
         assert_eq!(frame.run("incr visits"), format!("(integer) {count}"));
@@ -111,16 +111,16 @@ fn the_readers_lab_is_restored_without_running_the_authors_script_on_it_again() 
 fn a_project_is_restored_whole_unless_its_author_has_changed_it() {
     let mut frame = Frame::open(&[("src", "")]);
     frame.load("first");
-    frame.press(Message::Console(ConsoleMessage::Say("set mine 1".into())));
+    frame.press(Message::Console(ConsoleMessage::RunLine("set mine 1".into())));
     for (password, mine) in [("first", "\"1\""), ("second", "(nil)")] {
         let mut later = frame.reload(EmbedWork::SAVED_KEY);
         later.load(password);
         assert_eq!(later.run("get mine"), mine);
         assert_eq!(later.run("config get masterauth"), format!("2) \"{password}\""));
-        assert_eq!(later.backend.session().bench.files(), &{
+        assert_eq!(later.backend.session().editor.files(), &{
             let mut fresh = Frame::open(&[("src", "")]);
             fresh.load(password);
-            fresh.backend.session().bench.files().clone()
+            fresh.backend.session().editor.files().clone()
         });
     }
     assert_eq!(frame.reload(EmbedWork::RESUMED_KEY).run("get mine"), "\"1\"");
@@ -130,7 +130,7 @@ fn a_project_is_restored_whole_unless_its_author_has_changed_it() {
 fn a_lab_that_the_pages_script_prepares_is_only_restored_in_its_frame() {
     let mut frame = Frame::open(&[]);
     frame.run("incr visits");
-    frame.press(Message::Console(ConsoleMessage::Say("incr visits".into())));
+    frame.press(Message::Console(ConsoleMessage::RunLine("incr visits".into())));
     let mut later = frame.reload(EmbedWork::RESUMED_KEY);
     assert_eq!(later.run("get visits"), "\"2\"");
     for frame in [frame, later] {
@@ -168,23 +168,23 @@ fn the_lab_includes_a_request_exactly_when_it_has_been_answered() {
 
 #[test]
 fn a_lesson_continues_where_it_was() {
-    let book = || Message::Class(ClassMsg::Book(Lang::En, Some(lessons("en"))));
+    let book = || Message::Lessons(LessonsMessage::Fetched(Lang::En, Some(lessons("en"))));
     let mut frame = Frame::open(&[("lesson", "two-masters")]);
     frame.press(book());
-    for msg in [ClassMsg::Guess(1), ClassMsg::Lock, ClassMsg::End, ClassMsg::Next, ClassMsg::Hint] {
-        frame.press(Message::Class(msg));
+    for msg in [LessonsMessage::SelectPrediction(1), LessonsMessage::ConfirmPrediction, LessonsMessage::SkipToEnd, LessonsMessage::Next, LessonsMessage::Hint] {
+        frame.press(Message::Lessons(msg));
     }
     let mut later = frame.reload(EmbedWork::SAVED_KEY);
     later.press(book());
-    let at = later.backend.session().class.at.as_ref().expect("the lesson is open");
-    assert_eq!((at.part, at.stage, at.hints), (1, PartPhase::Work, 1));
+    let at = later.backend.session().lessons.active.as_ref().expect("the lesson is open");
+    assert_eq!((at.part, at.phase, at.hints), (1, PartPhase::Working, 1));
 }
 
 #[test]
 fn the_reader_is_told_only_while_the_lab_cannot_be_saved() {
     let mut frame = Frame::open(&[]);
     for is_saved in [false, true] {
-        frame.press(Message::Storage(StorageMsg::FrameSaved(is_saved)));
+        frame.press(Message::Storage(StorageMessage::FrameSaved(is_saved)));
         assert_eq!(crate::view::of(frame.backend.session()).notice.is_none(), is_saved);
     }
 }

@@ -9,12 +9,12 @@ use serde_json::{Value, json};
 use slotlab_app::api::ArticleConnection;
 use slotlab_app::Session;
 use slotlab_app::effects::{BrowserState, Effect};
-use slotlab_app::labs::sharing::embed_options::EmbedMsg;
+use slotlab_app::labs::sharing::embed_options::EmbedMessage;
 use slotlab_client_tools::compose::labs;
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::article::Article;
 use slotlab_ui_protocol::links::{options, split_fragment};
-use slotlab_ui_protocol::msg::builder::{BuildMsg, CreateStepsMsg};
+use slotlab_ui_protocol::msg::builder::{BuildMessage, CreateStepsMessage};
 use slotlab_ui_protocol::msg::{ConsoleMessage, Message, Navigation, PageMessage, ShareMessage};
 use slotlab_ui_protocol::page::{Dialog, NarrationPace, Page, Topic};
 use slotlab_engine::timeline::link::unpack;
@@ -65,7 +65,7 @@ fn snippets(author: &mut Session) -> (String, String) {
     super::choose_playground(author);
     let embed = view::of(author).embed.expect("it is open");
     author.update(PageMessage::Dialog(None));
-    (embed.preview.expect("it fits"), embed.ways[0].code.clone())
+    (embed.preview.expect("it fits"), embed.snippets[0].code.clone())
 }
 
 #[test]
@@ -91,8 +91,8 @@ fn the_embed_dialog_limits_the_tabs_and_keeps_the_last() {
     );
 }
 
-fn steps(session: &mut Session, msg: CreateStepsMsg) {
-    session.update(Message::Build(BuildMsg::Steps(msg)));
+fn steps(session: &mut Session, msg: CreateStepsMessage) {
+    session.update(Message::Build(BuildMessage::Steps(msg)));
 }
 
 fn load<'a>(address: &str, files: impl Iterator<Item = (&'a str, &'a str)>) -> Session {
@@ -134,13 +134,13 @@ fn a_snippet_opens_the_topic_the_view_and_the_key() {
         let reader = open(&snippets(&mut open(query)).0);
         assert_eq!(view::of(&reader).navigation.query, query);
         assert_eq!(slotlab_app::view::notice(&reader), None);
-        assert!(reader.article.is_some_and(|article| !article.ring_alone), "{query}");
+        assert!(reader.embed.article.is_some_and(|article| !article.is_ring_only), "{query}");
     }
 }
 
 #[test]
 fn a_snippet_has_all_compared_keys_and_the_selected_one() {
-    use slotlab_ui_protocol::msg::hashing::HashMsg::{Add, Key, Select};
+    use slotlab_ui_protocol::msg::hashing::HashMessage::{Add, Key, Select};
     let mut author = open("?topic=hash&key=a");
     for msg in [Add, Key(1, "{가} \"b\", c\\".into()), Add, Select(1)] {
         author.update(Message::Hash(msg));
@@ -157,16 +157,16 @@ fn a_snippet_has_all_compared_keys_and_the_selected_one() {
 
 #[test]
 fn a_snippet_and_a_link_open_the_same_step_of_the_same_create() {
-    use CreateStepsMsg::{Again, Go, OfLab, OfLayout, OnThreeHosts, Paste};
+    use CreateStepsMessage::{Rerun, GoToStep, OpenForLab, OpenForLayout, OnThreeHosts, Paste};
     for messages in [
-        vec![OfLayout, Go(1)],
-        vec![OfLab(String::new()), Go(3)],
-        vec![OfLab(String::new()), Go(3), Again, Again],
-        vec![OfLab(String::new()), OnThreeHosts],
-        vec![Paste(OUTPUT.into()), Go(2)],
+        vec![OpenForLayout, GoToStep(1)],
+        vec![OpenForLab(String::new()), GoToStep(3)],
+        vec![OpenForLab(String::new()), GoToStep(3), Rerun, Rerun],
+        vec![OpenForLab(String::new()), OnThreeHosts],
+        vec![Paste(OUTPUT.into()), GoToStep(2)],
     ] {
         let mut author = open("?topic=build&masters=5");
-        author.update(ConsoleMessage::Say("set a 1".into()));
+        author.update(ConsoleMessage::RunLine("set a 1".into()));
         pass(&mut author, 500);
         messages.iter().for_each(|msg| steps(&mut author, msg.clone()));
         let (picture, frame) = (view::of(&author).diagram, snippets(&mut author).0);
@@ -182,7 +182,7 @@ fn a_snippet_and_a_link_open_the_same_step_of_the_same_create() {
 #[test]
 fn a_pasted_command_is_not_shared_with_its_output() {
     let mut author = open("?");
-    steps(&mut author, CreateStepsMsg::Paste(OUTPUT.into()));
+    steps(&mut author, CreateStepsMessage::Paste(OUTPUT.into()));
     let frame = snippets(&mut author).0;
     let packed = frame.split('&').find_map(|it| it.strip_prefix("create=")).expect("the output");
     let shared = String::from_utf8(unpack(packed).expect("it unpacks")).expect("UTF-8");
@@ -212,11 +212,11 @@ fn src_may_be_the_output_of_a_create() {
 
 #[test]
 fn an_unknown_step_or_create_is_reported() {
-    for (option, says) in
+    for (option, description) in
         [("step=afinity", "affinity"), ("create=1.AAAA", "Share"), ("create=lab,-1", "Share")]
     {
         let notice = slotlab_app::view::notice(&open(&format!("?embed&topic=build&{option}")));
-        assert!(notice.as_ref().is_some_and(|it| it.contains(says)), "{option}: {notice:?}");
+        assert!(notice.as_ref().is_some_and(|it| it.contains(description)), "{option}: {notice:?}");
     }
 }
 
@@ -226,8 +226,8 @@ fn the_element_has_a_height_only_if_one_is_chosen_and_a_replay_has_no_topic() {
     let element = snippets(&mut author).1;
     assert!(element.contains(r#"seed="7" topic="hash" data-key="a""#), "{element}");
     assert!(!element.contains("height"), "{element}");
-    author.update(ShareMessage::Embed(EmbedMsg::Height(360)));
-    author.update(ShareMessage::Embed(EmbedMsg::Beginning));
+    author.update(ShareMessage::Embed(EmbedMessage::Height(360)));
+    author.update(ShareMessage::Embed(EmbedMessage::StartAtBeginning));
     let element = snippets(&mut author).1;
     assert!(element.contains(r#"height="360""#) && !element.contains("topic"), "{element}");
 }
@@ -247,11 +247,11 @@ fn only_a_snippet_of_the_ring_waits_behind_a_picture_of_the_ring() {
         let mut author = open(query);
         let start = if is_ring { r#"start="click""# } else { r#"start="seen""# };
         assert!(snippets(&mut author).1.contains(start), "{query}");
-        author.update(ConsoleMessage::Say("set a 1".into()));
+        author.update(ConsoleMessage::RunLine("set a 1".into()));
         pass(&mut author, 500);
         if query.contains("build") {
             // A command leaves the builder.
-            steps(&mut author, CreateStepsMsg::OfLayout);
+            steps(&mut author, CreateStepsMessage::OpenForLayout);
         }
         let element = snippets(&mut author).1;
         assert!(element.contains(start), "{element}");
@@ -284,13 +284,13 @@ fn the_steps_of_a_lab_without_a_create_have_its_node_ids() {
 #[test]
 fn share_says_that_a_pasted_output_reaches_the_web_server() {
     for (msg, is_sent) in
-        [(CreateStepsMsg::Paste(OUTPUT.into()), true), (CreateStepsMsg::OfLayout, false)]
+        [(CreateStepsMessage::Paste(OUTPUT.into()), true), (CreateStepsMessage::OpenForLayout, false)]
     {
         let mut author = open("?topic=build");
         steps(&mut author, msg);
         author.update(PageMessage::Dialog(Some(Dialog::Share)));
         assert_eq!(
-            view::of(&author).share.expect("it is open").says.contains("web server"),
+            view::of(&author).share.expect("it is open").note.contains("web server"),
             is_sent
         );
     }

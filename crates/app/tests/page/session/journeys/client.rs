@@ -39,7 +39,7 @@ pub(super) fn check_first_reply(tab: &Tab, before: &World, findings: &mut Findin
     let words: Vec<_> = reply.text.split(" → ").collect();
     let is_same = |error: &String| {
         let target =
-            words.get(1).map(|name| run.world().front_door(tab.node(name)).port().to_string());
+            words.get(1).map(|name| run.world().local_address(tab.node(name)).port().to_string());
         error.starts_with(words[0]) && target.is_none_or(|port| error.ends_with(&port))
     };
     let holds = sent.nodes == reply.nodes
@@ -84,7 +84,7 @@ pub(super) fn check_timers(run: &Run, view: &View, cluster: &Cluster, findings: 
         else {
             continue;
         };
-        let now = run.world().now().0.saturating_add_signed(run.world().clock_error(disc.ix));
+        let now = run.world().now().0.saturating_add_signed(run.world().clock_offset(disc.ix));
         let now = slotlab_common::primitives::Time(now).unix_ms();
         let pings = cluster
             .tables

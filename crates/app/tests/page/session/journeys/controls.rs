@@ -61,7 +61,7 @@ impl Control {
             }
             Control::Expire(ms) => {
                 let at = tab.world().now().unix_ms() + ms;
-                vec![Message::Console(ConsoleMessage::Say(format!(
+                vec![Message::Console(ConsoleMessage::RunLine(format!(
                     "set {EXPIRING_PREFIX}{at} 1 pxat {at}"
                 )))]
             }
@@ -104,7 +104,7 @@ fn fault(tab: &Tab, kind: FaultKind, node: ContainerIx) -> Message {
         FaultKind::Kill => Message::Act(Action::KillProcess(node)),
         FaultKind::Freeze => Message::Act(Action::Pause(node)),
         FaultKind::CutOff => Message::Failures(FailuresMessage::CutOff(node)),
-        FaultKind::LoseHost => Message::Act(Action::LosePower(tab.world().servers_beside(node))),
+        FaultKind::LoseHost => Message::Act(Action::LosePower(tab.world().servers_on_host(node))),
         FaultKind::WipeDisk => Message::Operation(OperationMessage::LoseDisk(node)),
         other => panic!("no journey has {other:?}"),
     }

@@ -96,15 +96,15 @@ fn marks(view: &View, writes: &[Write], findings: &mut Findings) {
     }
 }
 
-fn summary(run: &Run, card: &StoryCard, spoken: &str, writes: &[Write], findings: &mut Findings) {
-    let (table, copied) = (Counts::in_table(card), Counts::in_text(&card.plain));
+fn summary(run: &Run, card: &StoryCard, aria_label: &str, writes: &[Write], findings: &mut Findings) {
+    let (table, copied) = (Counts::in_table(card), Counts::in_text(&card.plain_text));
     findings.require(copied == table, "summary: copied text against table", copied, table);
     // Rewound into its failure, a summary keeps the final counts while the caption tells the chapter.
-    if run.world().now() < run.timeline().horizon() && spoken != card.plain {
+    if run.world().now() < run.timeline().horizon() && aria_label != card.plain_text {
         return;
     }
-    let spoken = Counts::in_text(spoken);
-    findings.require(spoken == table, "summary: spoken text against table", spoken, table);
+    let aria_label = Counts::in_text(aria_label);
+    findings.require(aria_label == table, "summary: spoken text against table", aria_label, table);
     // Commands cannot tell which of several faults made a write fail, so then the totals are upper bounds.
     let faults =
         run.log().iter().filter(|it| matches!(&it.kind, EntryKind::Action(it) if is_fault(it)));

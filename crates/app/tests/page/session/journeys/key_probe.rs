@@ -81,7 +81,7 @@ fn readable(world: &World, cluster: &Cluster, names: &BTreeSet<String>) -> BTree
     let mut found = BTreeSet::new();
     for (owner, names) in by_owner {
         let gets: Vec<_> = names.iter().map(|name| format!("GET {name}")).collect();
-        let replies = cluster.ask_from_host(world.door_from(Place::Host, owner), &gets);
+        let replies = cluster.ask_from_host(world.entry_address(Place::Host, owner), &gets);
         let read = names.into_iter().zip(replies).filter(|(name, it)| is_found(cluster, name, it));
         found.extend(read.map(|(name, _)| name.clone()));
     }

@@ -131,7 +131,7 @@ fn a_replacement_is_reported_without_full_coverage_too() {
         stories.read_branch(tab.session.run.as_ref().expect("it runs").timeline());
         let is_replica = tab.world().node(tab.node("7001")).expect("a node").cluster().is_replica();
         match (&stories.all().last().expect("a failure").outcome, is_replica) {
-            (StoryOutcome::TookOver { .. }, true) | (StoryOutcome::CameBack { .. }, false) => {}
+            (StoryOutcome::TookOver { .. }, true) | (StoryOutcome::Recovered { .. }, false) => {}
             other => panic!("resumed after {chapters} chapters: {other:?}"),
         }
         replaced.push(is_replica);
@@ -167,7 +167,7 @@ fn a_starting_container_counts_as_down() {
 #[test]
 fn a_resumed_node_is_not_shown_as_paused() {
     let journey = check(&[Pause(5), Summary, Resume(5)]);
-    assert!(journey.tab.view().stage.discs.iter().all(|disc| !disc.spoken.contains("frozen")));
+    assert!(journey.tab.view().stage.discs.iter().all(|disc| !disc.aria_label.contains("frozen")));
 }
 
 #[test]

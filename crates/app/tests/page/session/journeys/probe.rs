@@ -1,11 +1,11 @@
 //! The state of a cluster, as commands to a copy of its world find it.
 //!
-//! Nothing here may use `World::service` or a node's fields: the page is computed from those.
+//! Nothing here may use `World::availability` or a node's fields: the page is computed from those.
 
-use slotlab_common::model::action::{Rule, Verdict};
+use slotlab_common::model::action::{Rule, RuleEffect};
 use slotlab_common::model::spec::{ContainerIx, Latency};
 use slotlab_common::primitives::{Reply, Slot};
-use slotlab_engine::sim::entry::{Log, OutsideReply};
+use slotlab_engine::sim::entry::{Log, ExternalReply};
 use slotlab_engine::sim::{Action, ContainerState, Entry, Place, World};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -135,7 +135,7 @@ impl Cluster {
         commands: &[String],
     ) -> Vec<Reply> {
         let mut world = self.copy.clone();
-        let to = world.door_from(place, server);
+        let to = world.entry_address(place, server);
         let argv = ["-h".into(), to.ip().to_string(), "-p".into(), to.port().to_string()].into();
         let job = Action::RunJob { at: place, argv, stdin: Some(commands.join("\n") + "\n") };
         let Some(client) = world.apply(&job, &mut ()).ok().and_then(|it| it.client) else {
@@ -174,7 +174,7 @@ impl Cluster {
 
     fn set(&self, server: ContainerIx, key: &str) -> Answer {
         let (mut world, mut replies) = (self.copy.clone(), Replies(Vec::new()));
-        let dial = Action::Dial { to: world.door_from(Place::Host, server) };
+        let dial = Action::Dial { to: world.entry_address(Place::Host, server) };
         let client = world.apply(&dial, &mut ()).expect("it can dial").client.expect("a client");
         let bytes = format!("PING\r\nSET {key} 1\r\n").into();
         if world.apply(&Action::Bytes { client, bytes }, &mut replies).is_ok() {
@@ -218,7 +218,7 @@ struct Replies(Vec<Reply>);
 
 impl Log for Replies {
     fn entry(&mut self, _: Entry) {}
-    fn answer(&mut self, answer: OutsideReply<'_>) {
+    fn answer(&mut self, answer: ExternalReply<'_>) {
         self.0.push(answer.reply.clone());
     }
 }
@@ -228,8 +228,8 @@ fn without_latency(world: &World) -> World {
     let mut actions = vec![Action::Latency(Latency { base_us: 0, jitter_us: 0 })];
     // Later rules come first, so these shadow the original ones.
     for rule in world.rules() {
-        let delays = matches!(rule.verdict, Verdict::Slow(_) | Verdict::Lossy(_));
-        let verdict = if delays { Verdict::Pass } else { rule.verdict };
+        let delays = matches!(rule.verdict, RuleEffect::Slow(_) | RuleEffect::Lossy(_));
+        let verdict = if delays { RuleEffect::Pass } else { rule.verdict };
         actions.insert(0, Action::Rule(Rule { verdict, ..rule.clone() }));
     }
     let mut copy = world.clone();

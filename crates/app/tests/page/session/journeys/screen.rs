@@ -42,12 +42,12 @@ pub(super) fn check_counts(view: &View, findings: &mut Findings) {
 pub(super) fn check_side(tab: &Tab, view: &View, findings: &mut Findings) {
     let session = &tab.session;
     let ([_, behind], Some(cut), None, None) =
-        (&view.hints.sides[..], session.active_partition(), &session.drawing, &view.class)
+        (&view.hints.sides[..], session.active_partition(), &session.controls.partition_draft, &view.class)
     else {
         return;
     };
     let (place, _) = drawn_client(session).expect("it runs");
-    let is_behind = matches!(place, Place::Container(ix) if cut.behind.contains(&ix));
+    let is_behind = matches!(place, Place::Container(ix) if cut.cut_off.contains(&ix));
     findings.require(behind.is_on == is_behind, "side", (&behind.label, behind.is_on), place);
 }
 
@@ -161,7 +161,7 @@ fn appearance(tab: &Tab) -> String {
 pub(super) fn check_reopened(tab: &mut Tab, step: Step, findings: &mut Findings) {
     let view = tab.view();
     let is_own_run = view.replay.is_none() && view.hints.watching.is_none();
-    if !is_own_run || view.figure.is_some() || tab.session.drawing.is_some() {
+    if !is_own_run || view.figure.is_some() || tab.session.controls.partition_draft.is_some() {
         return;
     }
     // The address of the Learn page does not name the topic that it covers.
@@ -190,7 +190,7 @@ pub(super) fn check_reopened(tab: &mut Tab, step: Step, findings: &mut Findings)
 
 /// After the builder's Create, either the form is still open or the cluster has the masters that its field showed.
 pub(super) fn check_created(tab: &Tab, masters: &str, findings: &mut Findings) {
-    let owners = tab.world().service().owners().len();
+    let owners = tab.world().availability().owners().len();
     let error = tab.view().builder.map(|it| format!("{it:?}"));
     findings.require(error.is_some() || masters.parse() == Ok(owners), "form", masters, owners);
 }

@@ -4,10 +4,10 @@ use super::findings::{Findings, number_before};
 use super::probe::{ALL_SLOTS, Answer, Cluster};
 use crate::view::View;
 use slotlab_app::simulation::run::Run;
-use slotlab_common::model::Fact;
+use slotlab_common::model::ServerEvent;
 use slotlab_ui_protocol::view::disc::Disc;
 use slotlab_ui_protocol::view::marks::DisruptionKind;
-use slotlab_engine::sim::{ContainerState, Entry, Verdict, Who};
+use slotlab_engine::sim::{ContainerState, Entry, RuleEffect, EntrySource};
 
 pub(super) fn check(run: &Run, view: &View, cluster: &Cluster, findings: &mut Findings) {
     if !view.data.is_own_view {
@@ -53,7 +53,7 @@ fn role_labels(run: &Run, view: &View, cluster: &Cluster, findings: &mut Finding
         let Some(ix) = named.or(nearest).map(|it| it.ix) else { continue };
         let Some(own) = cluster.myself(ix).filter(|_| !cluster.is_busy(ix)) else { continue };
         let is_promotion = |it: &Entry| {
-            it.source == Who::Container(ix) && matches!(it.fact(), Some(Fact::Promoted { .. }))
+            it.source == EntrySource::Container(ix) && matches!(it.server_event(), Some(ServerEvent::Promoted { .. }))
         };
         let holds = words.iter().all(|word| match *word {
             "replica" => own.has("slave"),
@@ -97,29 +97,29 @@ fn nodes_down(run: &Run, view: &View, cluster: &Cluster, findings: &mut Findings
 
 fn has_tag(disc: &Disc, tag: &str) -> bool {
     // The text of PFAIL can go on with "FAIL once they exchange reports".
-    disc.spoken.split(", ").any(|part| part.starts_with(tag) && !part.starts_with("FAIL once"))
+    disc.aria_label.split(", ").any(|part| part.starts_with(tag) && !part.starts_with("FAIL once"))
 }
 
 fn role(run: &Run, disc: &Disc, cluster: &Cluster, findings: &mut Findings) {
-    let (own, spoken) = (cluster.myself(disc.ix), &disc.spoken);
+    let (own, aria_label) = (cluster.myself(disc.ix), &disc.aria_label);
     let is_silent = ["down", "frozen", "loading"].iter().any(|tag| has_tag(disc, tag));
-    findings.require(is_silent == own.is_none(), "badge: process", spoken, own);
+    findings.require(is_silent == own.is_none(), "badge: process", aria_label, own);
     let Some(own) = own else { return };
     let as_replica = [disc.class.contains("replica"), has_tag(disc, "Replica")];
     findings.require(
         as_replica == [own.has("slave"); 2],
         "badge: role",
-        (&disc.class, spoken),
+        (&disc.class, aria_label),
         own,
     );
     if let Some(master) = cluster.server_with(&own.master).map(|ix| run.name_of(ix)) {
-        findings.require(spoken.contains(&format!("of {master}")), "badge: master", spoken, master);
+        findings.require(aria_label.contains(&format!("of {master}")), "badge: master", aria_label, master);
     }
     let slots = cluster.owners.iter().filter(|owner| **owner == Some(disc.ix)).count();
     findings.require(
-        number_before(spoken, "slot").unwrap_or(0) == slots,
+        number_before(aria_label, "slot").unwrap_or(0) == slots,
         "badge: slots",
-        spoken,
+        aria_label,
         slots,
     );
 }
@@ -134,7 +134,7 @@ fn suspicion(run: &Run, disc: &Disc, cluster: &Cluster, findings: &mut Findings)
         let count = lines.iter().filter(|line| line.has(flag)).count();
         let is_agreed = 1 < count && count == lines.len() && run.world().rules().next().is_none();
         let holds = if has_tag(disc, tag) { 0 < count } else { !is_agreed };
-        findings.require(holds, "badge: FAIL and PFAIL", &disc.spoken, &flags);
+        findings.require(holds, "badge: FAIL and PFAIL", &disc.aria_label, &flags);
     }
 }
 
@@ -145,12 +145,12 @@ fn outage(run: &Run, view: &View, cluster: &Cluster, findings: &mut Findings) {
         return;
     }
     let found = match cluster.slots(Answer::Ok) {
-        0 => Some(DisruptionKind::All),
+        0 => Some(DisruptionKind::FullOutage),
         ALL_SLOTS => None,
-        _ => Some(DisruptionKind::Some),
+        _ => Some(DisruptionKind::PartialOutage),
     };
-    let window = timeline.windows.iter().rfind(|it| (it.from..=it.to).contains(&timeline.x(now)));
-    let shown = window.map(|window| window.lack).filter(|kind| *kind != DisruptionKind::Wall);
+    let window = timeline.disruptions.iter().rfind(|it| (it.from..=it.to).contains(&timeline.x(now)));
+    let shown = window.map(|window| window.kind).filter(|kind| *kind != DisruptionKind::Partition);
     findings.require(shown == found, "timeline: outage", shown, &cluster.answers);
 }
 
@@ -160,7 +160,7 @@ fn what_if(run: &Run, view: &View, cluster: &Cluster, findings: &mut Findings) {
     if unserved == 0 {
         let is_settling = report.buttons.iter().any(|it| it.label == "Let 10 seconds pass");
         // The probe's network loses nothing. What if keeps the losses, and may find too few writes for a verdict.
-        let is_lossy = run.world().rules().any(|rule| matches!(rule.verdict, Verdict::Lossy(_)));
+        let is_lossy = run.world().rules().any(|rule| matches!(rule.verdict, RuleEffect::Lossy(_)));
         let is_refused = is_lossy && status.starts_with("Even without a fault");
         let works =
             (is_settling || is_refused || !report.groups.is_empty()) && !status.contains("is down");

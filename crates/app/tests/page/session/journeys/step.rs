@@ -5,15 +5,14 @@ use super::offers;
 use crate::session::article::figures;
 use crate::tab::Tab;
 use crate::view;
-use slotlab_app::lessons::ClassMsg;
-use slotlab_app::inspect;
+use slotlab_app::lessons::LessonsMessage;
 use slotlab_common::model::action::ClockChange;
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_ui_protocol::msg::application::{ApplicationMsg, ReplayMsg};
-use slotlab_ui_protocol::msg::builder::{BuildMsg, LayoutField};
-use slotlab_ui_protocol::msg::partition::{CutDirection, PartitionEffect, PartitionMsg};
+use slotlab_ui_protocol::msg::application::{ApplicationMessage, ReplayMessage};
+use slotlab_ui_protocol::msg::builder::{BuildMessage, LayoutField};
+use slotlab_ui_protocol::msg::partition::{CutDirection, PartitionEffect, PartitionMessage};
 use slotlab_ui_protocol::msg::speed::{PlaybackSpeed, REAL_TIME};
-use slotlab_ui_protocol::msg::what_if::WhatIfMsg;
+use slotlab_ui_protocol::msg::what_if::WhatIfMessage;
 use slotlab_ui_protocol::msg::{ConsoleMessage, Message, OperationMessage, PlaybackMessage, ProjectMessage, UndoMessage};
 use slotlab_ui_protocol::page::{NarrationPace, Topic};
 use slotlab_ui_protocol::view::bar::{BarMessage, ControlTab};
@@ -148,16 +147,16 @@ impl Step {
     fn messages(self, tab: &Tab, serial: usize) -> Vec<Message> {
         let act =
             |action: fn(ContainerIx) -> Action, at| vec![Message::Act(action(server(tab, at)))];
-        let way = |node, way| partition(tab, &[node], Message::Partition(PartitionMsg::Way(way)));
+        let way = |node, way| partition(tab, &[node], Message::Partition(PartitionMessage::Direction(way)));
         let harm =
-            |node, harm| partition(tab, &[node], Message::Partition(PartitionMsg::Harm(harm)));
+            |node, harm| partition(tab, &[node], Message::Partition(PartitionMessage::Effect(harm)));
         let jump = |node| Action::Clock { node, change: ClockChange::Jump(20_000) };
         match self {
             Step::Lab(name) => vec![Message::Project(ProjectMessage::OpenLab(name.into()))],
-            Step::Version(name) => vec![Message::Project(ProjectMessage::Server(name.into()))],
-            Step::Lesson(id) => vec![Message::Class(ClassMsg::Enter(id.into()))],
+            Step::Version(name) => vec![Message::Project(ProjectMessage::SetServerVersion(name.into()))],
+            Step::Lesson(id) => vec![Message::Lessons(LessonsMessage::Enter(id.into()))],
             Step::Create(masters) => {
-                [BuildMsg::Set(LayoutField::Masters, masters.into()), BuildMsg::Create]
+                [BuildMessage::Set(LayoutField::Masters, masters.into()), BuildMessage::Create]
                     .map(Message::Build)
                     .into()
             }
@@ -167,18 +166,18 @@ impl Step {
                 vec![Message::Operation(OperationMessage::Application(is_on))]
             }
             Step::Client(name) => {
-                vec![ApplicationMsg::Start(name.into()).into(), ApplicationMsg::Show(false).into()]
+                vec![ApplicationMessage::Start(name.into()).into(), ApplicationMessage::Show(false).into()]
             }
             Step::Replay(change) => {
-                vec![ReplayMsg::Change(change.into()).into(), ReplayMsg::Stage(true).into()]
+                vec![ReplayMessage::Change(change.into()).into(), ReplayMessage::ShowOnStage(true).into()]
             }
             Step::Set(tag) => {
-                vec![Message::Console(ConsoleMessage::Say(format!("set {{{tag}}}{serial} 99")))]
+                vec![Message::Console(ConsoleMessage::RunLine(format!("set {{{tag}}}{serial} 99")))]
             }
             Step::Push(list) => {
-                vec![Message::Console(ConsoleMessage::Say(format!("rpush {list} {serial}")))]
+                vec![Message::Console(ConsoleMessage::RunLine(format!("rpush {list} {serial}")))]
             }
-            Step::Type(line) => vec![Message::Console(ConsoleMessage::Say(line.into()))],
+            Step::Type(line) => vec![Message::Console(ConsoleMessage::RunLine(line.into()))],
             Step::KillProcess(node) => act(Action::KillProcess, node),
             Step::KillContainer(node) => act(Action::Kill, node),
             Step::Crash(node) => act(Action::Crash, node),
@@ -206,31 +205,31 @@ impl Step {
             }
             Step::DropOutgoing(node) => way(node, CutDirection::Out),
             Step::DropIncoming(node) => way(node, CutDirection::In),
-            Step::Slow(node) => harm(node, PartitionEffect::Slow),
-            Step::Lossy(node) => harm(node, PartitionEffect::Lose),
+            Step::Slow(node) => harm(node, PartitionEffect::Delay),
+            Step::Lossy(node) => harm(node, PartitionEffect::PacketLoss),
             Step::ClientBehind(is_behind) => {
                 vec![Message::Operation(OperationMessage::ClientBehind(is_behind))]
             }
             Step::Start(node) => act(Action::Start, node),
             Step::Resume(node) => act(Action::Resume, node),
-            Step::Heal => vec![Message::Partition(PartitionMsg::Heal)],
+            Step::Heal => vec![Message::Partition(PartitionMessage::Heal)],
             Step::Wait(_) | Step::UntilSlotsMove | Step::Use(_) => Vec::new(),
             Step::Next | Step::Summary => {
                 vec![
-                    Message::Playback(PlaybackMessage::Tempo(PlaybackSpeed::Auto)),
+                    Message::Playback(PlaybackMessage::SetSpeed(PlaybackSpeed::Auto)),
                     Message::Playback(PlaybackMessage::Pace(NarrationPace::Step)),
                     Message::Playback(PlaybackMessage::Continue),
                 ]
             }
             Step::Back => vec![Message::Playback(PlaybackMessage::Back)],
-            Step::Rewind(ms) => vec![Message::Playback(PlaybackMessage::Nudge(-1000 * ms))],
+            Step::Rewind(ms) => vec![Message::Playback(PlaybackMessage::SeekBy(-1000 * ms))],
             Step::Now => vec![Message::Playback(PlaybackMessage::Now)],
             Step::Undo => vec![Message::Undo(UndoMessage::Undo)],
             Step::Redo => vec![Message::Undo(UndoMessage::Redo)],
             Step::HashTopic => vec![Message::Topic(Topic::Hash)],
             Step::BuildTopic => vec![Message::Topic(Topic::Build)],
             Step::FailoverTopic => vec![Message::Topic(Topic::Failover)],
-            Step::WhatIf => vec![Message::Topic(Topic::WhatIf), Message::WhatIf(WhatIfMsg::Run)],
+            Step::WhatIf => vec![Message::Topic(Topic::WhatIf), Message::WhatIf(WhatIfMessage::Run)],
         }
     }
 }
@@ -260,14 +259,14 @@ fn failover(node: ContainerIx, option: &str) -> Message {
 }
 
 fn partition(tab: &Tab, nodes: &[Node], option: Message) -> Vec<Message> {
-    let around = PartitionMsg::Around(nodes.iter().map(|node| server(tab, *node)).collect());
+    let around = PartitionMessage::MarkEnclosed(nodes.iter().map(|node| server(tab, *node)).collect());
     let [draw, around, cut] =
-        [PartitionMsg::Draw, around, PartitionMsg::Cut].map(Message::Partition);
+        [PartitionMessage::Draw, around, PartitionMessage::Apply].map(Message::Partition);
     vec![draw, around, option, cut]
 }
 
 fn play(tab: &mut Tab, ms: u64) {
-    tab.send(PlaybackMessage::Tempo(PlaybackSpeed::Fixed(REAL_TIME)));
+    tab.send(PlaybackMessage::SetSpeed(PlaybackSpeed::Fixed(REAL_TIME)));
     if !tab.session.playback.playing {
         tab.send(PlaybackMessage::TogglePlay);
     }
@@ -275,10 +274,10 @@ fn play(tab: &mut Tab, ms: u64) {
 }
 
 fn play_until_slots_move(tab: &mut Tab) {
-    let before = tab.world().service().spans;
+    let before = tab.world().availability().spans;
     for _ in 0..MAX_FRAMES {
         play(tab, FRAME_MS);
-        if tab.world().service().spans != before {
+        if tab.world().availability().spans != before {
             return;
         }
     }

@@ -7,7 +7,7 @@ use super::probe::{Cluster, slot_of};
 use slotlab_app::simulation::run::Run;
 use slotlab_common::primitives::{Reply, Time};
 use slotlab_ui_protocol::view::writes::WriteResult;
-use slotlab_engine::sim::{Action, Entry, EntryKind, Who, WriteOutcome};
+use slotlab_engine::sim::{Action, Entry, EntryKind, EntrySource, WriteOutcome};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 
@@ -43,7 +43,7 @@ pub(super) fn observe(run: &Run, cluster: &Cluster, ever_lost: &mut EverLost) ->
     let mut stored = BTreeMap::new();
     for write in writes
         .iter_mut()
-        .filter(|it| matches!(it.fates[..], [WriteResult::Fine | WriteResult::Redirected]))
+        .filter(|it| matches!(it.fates[..], [WriteResult::Acknowledged | WriteResult::Redirected]))
     {
         let id = (write.key.clone(), write.sent_at);
         match stored.entry(write.key.clone()).or_insert_with(|| read(cluster, &write.key)) {
@@ -62,14 +62,14 @@ pub(super) fn observe(run: &Run, cluster: &Cluster, ever_lost: &mut EverLost) ->
 /// The application logs each reply. Its own reports of lost writes are ignored.
 fn of_application(entry: &Entry) -> Option<Write> {
     let EntryKind::Write(write) = &entry.kind else { return None };
-    let fate = match write.came {
-        WriteOutcome::Fine => WriteResult::Fine,
+    let fate = match write.outcome {
+        WriteOutcome::Acknowledged => WriteResult::Acknowledged,
         WriteOutcome::Redirected { .. } => WriteResult::Redirected,
         WriteOutcome::Refused(_) => WriteResult::Refused,
         WriteOutcome::NoAnswer => WriteResult::Unanswered,
         WriteOutcome::Lost => return None,
     };
-    let (key, value) = (write.key.clone(), write.nth.to_string());
+    let (key, value) = (write.key.clone(), write.sequence.to_string());
     Some(Write {
         key,
         value,
@@ -88,7 +88,7 @@ fn interrupted(run: &Run, log: &[Entry]) -> Option<Write> {
     let is_end =
         |entry: &Entry| matches!(entry.kind, EntryKind::Action(Action::StartApplication { .. }));
     let end = log[1..].iter().position(is_end).map(|index| index + 1);
-    if end.is_none() && run.world().clients().any(|client| client.writes) {
+    if end.is_none() && run.world().clients().any(|client| client.is_writing) {
         return None;
     }
     let last = log[..end.unwrap_or(log.len())].iter().rfind(|it| of_application(it).is_some());
@@ -110,7 +110,7 @@ fn typed(log: &[Entry]) -> Option<Write> {
     for entry in &log[1..] {
         match &entry.kind {
             EntryKind::Action(Action::Type { client: next, .. }) if next == client => break,
-            EntryKind::Output(output) if entry.source == Who::Client(*client) => {
+            EntryKind::Output(output) if entry.source == EntrySource::Client(*client) => {
                 printed += &String::from_utf8_lossy(&output.bytes);
             }
             _ => {}
@@ -120,7 +120,7 @@ fn typed(log: &[Entry]) -> Option<Write> {
     let is_acknowledged = has("OK") || has("(integer)");
     let fates = match () {
         () if is_acknowledged && has("-> Redirected") => vec![WriteResult::Redirected],
-        () if is_acknowledged => vec![WriteResult::Fine],
+        () if is_acknowledged => vec![WriteResult::Acknowledged],
         () if has("(error)") || has("Could not connect") => vec![WriteResult::Refused],
         // The output does not tell whether the connection broke before the command was sent.
         () if has("Error") => vec![WriteResult::Refused, WriteResult::Unanswered],

@@ -3,12 +3,12 @@
 use crate::tab::{Tab, assert_has};
 use crate::view;
 use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::msg::partition::{PartitionMsg, Scope};
+use slotlab_ui_protocol::msg::partition::{PartitionMessage, Scope};
 use slotlab_ui_protocol::msg::{Message, OperationMessage, PlaybackMessage, ProjectMessage};
 use slotlab_ui_protocol::page::StageKind;
 use slotlab_engine::sim::Action;
 use slotlab_engine::story::ChapterKind;
-use slotlab_engine::story::tell::Teller;
+use slotlab_engine::story::tell::Narrator;
 
 fn lab(name: &str) -> Tab {
     let mut tab = Tab::new();
@@ -27,10 +27,10 @@ fn paused() -> Tab {
 fn chapter(tab: &Tab, kind: ChapterKind) -> String {
     let run = tab.session.run.as_ref().expect("it runs");
     let story = run.stories().all().next().expect("a failure");
-    let chapter = story.first(|it| it == kind).expect("such a chapter");
+    let chapter = story.first_chapter(|it| it == kind).expect("such a chapter");
     let name = |ix| run.name_of(ix);
-    let teller = Teller { lang: Lang::En, zero: run.zero(), now: chapter.at, name: &name };
-    teller.chapter(&story.until(chapter.at).expect("it is known"), chapter).says
+    let narrator = Narrator { lang: Lang::En, zero: run.zero(), now: chapter.at, name: &name };
+    narrator.chapter(&story.until(chapter.at).expect("it is known"), chapter).description
 }
 
 /// The explanation of the summary's row whose label has this text.
@@ -42,7 +42,7 @@ fn why(tab: &mut Tab, story: usize, label: &str) -> String {
     tab.session.playback_handler().open_card(story);
     tab.send(PlaybackMessage::Seek(row(tab).at.expect("a moment")));
     tab.session.playback_handler().open_card(story);
-    row(tab).why
+    row(tab).explanation
 }
 
 fn tour(tab: &Tab) -> String {
@@ -56,15 +56,15 @@ fn the_chapter_on_fail_agrees_with_the_badge_and_the_header() {
     tab.skip(20_000);
     tab.send(PlaybackMessage::Chapter(0, 2));
     let view = tab.view();
-    let says = view::full_text(&tab.session);
-    assert_has(&says, "marks 7001 as FAIL");
+    let description = view::full_text(&tab.session);
+    assert_has(&description, "marks 7001 as FAIL");
     let run = tab.session.run.as_ref().expect("it runs");
-    let first = run.name_of(run.stories().all().next().expect("a failure").chapters[2].who);
+    let first = run.name_of(run.stories().all().next().expect("a failure").chapters[2].node);
     let badge = format!("FAIL: {first}’s view");
     let labels = tab.labels();
     assert!(labels.contains(&badge) && !labels.concat().contains("PFAIL"), "{labels:?}");
     assert_ne!(view.top.state, "Cluster down");
-    assert!(!says.contains("whole cluster"), "{says}");
+    assert!(!description.contains("whole cluster"), "{description}");
     assert_has(&tab.show(StageKind::Hosts).targets[0].label, &badge);
 
     tab.skip(50);
@@ -87,7 +87,7 @@ fn slots_that_were_dragged_while_paused_have_not_moved_yet() {
     let mut tab = paused();
     tab.send(OperationMessage::MoveSlots { first: 4100, last: 4599, to: tab.node("7002") });
     let toast = tab.view().undo.toast.expect("it is said");
-    assert_eq!(toast.says, "You started moving slots 4100–4599 to 7002. Time is paused.");
+    assert_eq!(toast.text, "You started moving slots 4100–4599 to 7002. Time is paused.");
 }
 
 #[test]
@@ -99,7 +99,7 @@ fn an_outage_names_its_cause_and_promises_no_end() {
         tab.kill("7003");
         tab.skip(15_000);
         let rows = view::figures(&tab.session).rows;
-        assert!(rows.iter().all(|it| !it.label.contains("Unavailable") || it.why.is_empty()));
+        assert!(rows.iter().all(|it| !it.label.contains("Unavailable") || it.explanation.is_empty()));
         assert_has(&format!("{:?}", tab.view().diagnosis), cause);
     }
 }
@@ -114,14 +114,14 @@ fn a_failover_on_request_promises_nothing_of_a_frozen_master() {
         tab.skip(2000);
         tab
     };
-    let says = chapter(&after("cluster failover"), ChapterKind::Handover);
-    assert!(!says.contains("7001 is up"), "{says}");
+    let description = chapter(&after("cluster failover"), ChapterKind::ManualFailover);
+    assert!(!description.contains("7001 is up"), "{description}");
 
     let mut forced = after("cluster failover force");
     assert_has(&why(&mut forced, 0, "got the votes"), "at once");
     forced.skip(20_000);
-    let says = chapter(&forced, ChapterKind::Agreed);
-    assert!(!says.contains("may ask") && !says.contains("rejects"), "{says}");
+    let description = chapter(&forced, ChapterKind::MarkedFail);
+    assert!(!description.contains("may ask") && !description.contains("rejects"), "{description}");
 }
 
 #[test]
@@ -131,8 +131,8 @@ fn no_election_is_foretold_for_a_master_without_a_replica() {
     tab.skip(30_000);
     tab.send(Message::Act(Action::Start(tab.node("node-1"))));
     tab.skip(5000);
-    let says = chapter(&tab, ChapterKind::Returned);
-    assert!(!says.contains("may still be elected"), "{says}");
+    let description = chapter(&tab, ChapterKind::Returned);
+    assert!(!description.contains("may still be elected"), "{description}");
 }
 
 #[test]
@@ -142,7 +142,7 @@ fn a_master_whose_disk_was_wiped_is_not_back() {
     tab.skip(30_000);
     let run = tab.session.run.as_ref().expect("it runs");
     let story = run.stories().all().next().expect("a failure");
-    assert_eq!(story.first(|kind| kind == ChapterKind::Returned), None);
+    assert_eq!(story.first_chapter(|kind| kind == ChapterKind::Returned), None);
 }
 
 #[test]
@@ -170,8 +170,8 @@ fn a_tour_does_not_report_an_outage_that_is_over() {
 fn a_cut_between_two_nodes_rules_out_a_failover_only_without_other_faults() {
     let mut tab = Tab::new();
     tab.mark(&["7001", "7002"]);
-    tab.send(Message::Partition(PartitionMsg::Scope(Scope::Pair)));
-    tab.send(Message::Partition(PartitionMsg::Cut));
+    tab.send(Message::Partition(PartitionMessage::Scope(Scope::Pair)));
+    tab.send(Message::Partition(PartitionMessage::Apply));
     let note = |tab: &Tab| tab.view().partition.expect("a note").text;
     assert_has(&note(&tab), "there is no failover");
     tab.kill("7001");

@@ -27,10 +27,10 @@ fn a_restart_that_would_leave_the_cluster_down_is_not_offered() {
     let mut tab = without_majority(75);
     inspect::try_remedies(&mut tab.session);
     let card = summary(&mut tab, 0);
-    assert_has(&card.stuck, "Still down since");
-    assert_has(&card.plain, "data is too old");
-    assert_eq!(card.help, None);
-    tab.send(SelectionMessage::Menu(tab.node("7005")));
+    assert_has(&card.stuck_reason, "Still down since");
+    assert_has(&card.plain_text, "data is too old");
+    assert_eq!(card.restore_button, None);
+    tab.send(SelectionMessage::OpenMenu(tab.node("7005")));
     let buttons = view::menu_buttons(&tab.session);
     assert!(buttons.iter().any(|it| it.label == "Without a vote" && it.message.is_some()));
 }
@@ -40,13 +40,13 @@ fn force_without_a_majority_is_a_request_that_times_out() {
     let mut tab = without_majority(15);
     tab.say("redis-cli -p 7005 cluster failover force");
     tab.skip(10_000);
-    assert_has(&summary(&mut tab, 1).plain, "changed no role");
+    assert_has(&summary(&mut tab, 1).plain_text, "changed no role");
     assert!(tab.view().timeline.marks.iter().any(|it| it.text.contains("Requested")));
     tab.send(Message::Act(Action::Start(tab.node("7001"))));
     tab.skip(30_000);
     let run = tab.session.run.as_ref().expect("it runs");
     let chapters = &run.stories().all().nth(1).expect("a story").chapters;
-    let election = chapters.iter().rposition(|it| it.kind == slotlab_engine::story::ChapterKind::Asks);
+    let election = chapters.iter().rposition(|it| it.kind == slotlab_engine::story::ChapterKind::VoteRequest);
     tab.send(PlaybackMessage::Chapter(1, election.expect("an election")));
     assert_has(&view::full_text(&tab.session), "Its master 7002 is FAIL");
 }
@@ -60,12 +60,12 @@ fn a_finished_failover_does_not_hide_an_outage_with_another_cause() {
         let mut tab = Tab::new();
         tab.kill("7001");
         tab.skip(15_000);
-        assert_eq!(summary(&mut tab, 0).stuck, "");
+        assert_eq!(summary(&mut tab, 0).stuck_reason, "");
         tab.say(&format!("redis-cli -p 7002 {command}"));
         tab.skip(5000);
         let card = summary(&mut tab, 0);
-        assert_has(&card.plain, "Still down since");
-        assert_has(&card.stuck, cause);
+        assert_has(&card.plain_text, "Still down since");
+        assert_has(&card.stuck_reason, cause);
     }
 }
 

@@ -128,7 +128,7 @@ fn an_export_tells_of_sets_that_were_cancelled_or_refused() {
 #[test]
 fn a_hot_key_gets_half_of_the_requests_only_beside_other_keys() {
     let mut tab = Tab::new();
-    tab.session.page.stage = (880.0, 515.0);
+    tab.session.page.stage_size = (880.0, 515.0);
     for (key, is_half) in [("score", false), ("user:1", true)] {
         written(&mut tab, key);
         tab.send(Message::Act(traffic(Some("score"), false)));

@@ -2,7 +2,7 @@
 
 use super::{FAILS, choose, column, finish, follow, open, pasted, press, run, send, type_in};
 use crate::tab::assert_has;
-use slotlab_ui_protocol::msg::what_if::WhatIfMsg;
+use slotlab_ui_protocol::msg::what_if::WhatIfMessage;
 
 #[test]
 fn a_stuck_client_is_fixed_with_the_advised_options() {
@@ -33,6 +33,6 @@ fn an_address_compares_clients_and_a_wrong_option_gets_the_known_ones() {
 fn a_duplicate_is_found_and_watched() {
     let mut tab = open("&tool=search&goal=duplicate-write&client=lettuce:6.8");
     assert_has(&run(&mut tab).story.last().expect("a story").1, "applied twice");
-    send(&mut tab, WhatIfMsg::WatchHit);
+    send(&mut tab, WhatIfMessage::WatchHit);
     assert!(tab.view().what_if.is_none());
 }

@@ -8,7 +8,7 @@ use slotlab_engine::export;
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::fault::{FAULTS, FaultKind};
 use slotlab_common::primitives::Millis;
-use slotlab_ui_protocol::msg::what_if::WhatIfMsg;
+use slotlab_ui_protocol::msg::what_if::WhatIfMessage;
 use slotlab_ui_protocol::msg::{ConsoleMessage, Message, OperationMessage, ProjectMessage, SelectionMessage};
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_engine::script::{ScriptRequest, live};
@@ -17,7 +17,7 @@ use slotlab_what_if::analysis::{Analysis, Cluster, Error, Report, Search, Verdic
 
 fn explanation(tab: &mut Tab, group: &str, target: &str) -> String {
     let index = row(&finish(tab), group, target).index;
-    send(tab, WhatIfMsg::Select(index));
+    send(tab, WhatIfMessage::Select(index));
     row(&finish(tab), group, target).explanation.clone().expect("it is selected")
 }
 
@@ -69,7 +69,7 @@ fn the_report_and_the_comparison_work_after_the_tour() {
     assert_eq!(row(&view, FAILS, "7004").reason, "no replica left");
     assert_eq!(row(&view, FAILS, "redis-master-1").verdict, "Stays down");
 
-    send(&mut tab, WhatIfMsg::WatchCase(row(&view, FAILS, "7002").index));
+    send(&mut tab, WhatIfMessage::WatchCase(row(&view, FAILS, "7002").index));
     tab.play(3);
     assert!(tab.view().hints.watching.is_some() && !tab.world().is_up(tab.node("7002")));
 
@@ -105,7 +105,7 @@ fn a_report_is_right_or_withheld_from_the_first_moment_at_which_the_cluster_serv
                 Report::new(cluster, 0..1, false).expect("a report").without_isolation();
             report.run();
             tab.skip(15_000);
-            if matches!(report.error(), Some(Error::Differs(_))) {
+            if matches!(report.error(), Some(Error::InputMismatch(_))) {
                 let settled = Cluster::capture(tab.world(), &[]).expect("it is up");
                 report = Report::new(settled, 0..1, false).expect("a report").without_isolation();
                 report.run();
@@ -157,7 +157,7 @@ fn directives_are_the_actions_of_the_menu() {
         let Some(Message::Act(action)) = menu_entry(&mut tab, "7001", label).message else {
             panic!()
         };
-        assert_eq!(live(tab.world(), directive), Ok(ScriptRequest::Act(vec![action])));
+        assert_eq!(live(tab.world(), directive), Ok(ScriptRequest::Apply(vec![action])));
     }
 }
 
@@ -196,7 +196,7 @@ fn every_fault_of_the_page_is_a_directive_with_the_same_action() {
     let mut tab = Tab::new();
     tab.skip(10_000);
     let actions = |tab: &Tab, line: &str| match live(tab.world(), line) {
-        Ok(ScriptRequest::Act(actions)) => actions,
+        Ok(ScriptRequest::Apply(actions)) => actions,
         _ => panic!("{line} is no action"),
     };
     for (word, released) in [

@@ -4,7 +4,7 @@ use super::{cases, column, follow, open, press, report, send, text_area, three_z
 use crate::browser::Browser;
 use crate::tab::{Tab, assert_has};
 use slotlab_app::labs::sharing::view::share_dialog;
-use slotlab_ui_protocol::msg::what_if::WhatIfMsg;
+use slotlab_ui_protocol::msg::what_if::WhatIfMessage;
 use slotlab_ui_protocol::msg::{Message, ProjectMessage};
 use slotlab_engine::sim::Action;
 use slotlab_engine::timeline::Recording;
@@ -47,7 +47,7 @@ fn an_assumed_password_is_in_no_link_and_survives_a_reload() {
     let mut tab = reloaded(tab);
     assert_eq!(text_area(&tab, "conf").value, conf);
     assert_has(&cases(&mut tab).settings, "requirepass ***");
-    send(&mut tab, WhatIfMsg::Share);
+    send(&mut tab, WhatIfMessage::Share);
     let link = share_dialog::share(&tab.session).and_then(|share| share.link).expect("a link");
     assert!(link.contains("requirepass%20password-1") && !link.contains("hunter2"), "{link}");
 
@@ -66,9 +66,9 @@ fn the_results_of_a_lab_with_a_password_are_shared_without_it() {
         }
         tab.skip(1000);
         report(&mut tab);
-        send(&mut tab, WhatIfMsg::Choose("conf".into(), conf.into()));
+        send(&mut tab, WhatIfMessage::Choose("conf".into(), conf.into()));
         let title = cases(&mut tab).title;
-        tab.session.update(Message::WhatIf(WhatIfMsg::Share));
+        tab.session.update(Message::WhatIf(WhatIfMessage::Share));
         let link = share_dialog::share(&tab.session).and_then(|share| share.link).expect("a link");
         let (query, run) = link.split_at(link.find('#').expect("a run"));
         let content = Recording::read(run).expect("it opens").to_json() + query;
@@ -86,7 +86,7 @@ fn the_results_of_a_lab_with_a_password_are_shared_without_it() {
 fn above_the_size_limit_a_fix_is_looked_for_only_on_request() {
     let mut tab = Tab::new();
     tab.send(ProjectMessage::OpenLab("three-masters".into()));
-    let [source, target] = [0, 1].map(|it| tab.world().service().spans[it].owner.expect("served"));
+    let [source, target] = [0, 1].map(|it| tab.world().availability().spans[it].owner.expect("served"));
     for (node, state, peer) in [(target, "importing", source), (source, "migrating", target)] {
         let peer = tab.world().node_id(peer).expect("it runs");
         for slot in 0..=100 {

@@ -4,7 +4,7 @@ use super::{choose, column, follow, frame, press, run, send, text_area, type_in}
 use crate::tab::{Tab, assert_has};
 use slotlab_client_tools::compose::Files;
 use slotlab_ui_protocol::msg::lab::FileChange;
-use slotlab_ui_protocol::msg::what_if::WhatIfMsg;
+use slotlab_ui_protocol::msg::what_if::WhatIfMessage;
 use slotlab_ui_protocol::msg::{BrowserMessage, Message, ProjectMessage, ShareMessage};
 use slotlab_ui_protocol::page::Topic;
 
@@ -27,7 +27,7 @@ fn a_rehearsal_waits_for_run_and_each_row_can_be_watched() {
     let exposed = view.groups.iter().find(|it| it.title.starts_with("At line 1")).expect("a table");
     assert!(exposed.rows[0].fails && !view.groups[0].rows[0].fails);
     for (group, row) in [(&view.groups[0], 0), (exposed, 0), (exposed, 1)] {
-        send(&mut tab, WhatIfMsg::WatchCase(group.rows[row].index));
+        send(&mut tab, WhatIfMessage::WatchCase(group.rows[row].index));
         assert_has(&tab.view().hints.watching.expect("a run").0, &group.title);
         tab.send(Message::Topic(Topic::WhatIf));
         assert_eq!((&column(&tab).title, column(&tab).is_warning), (&view.title, false));
@@ -46,7 +46,7 @@ fn a_cancelled_rehearsal_has_no_verdict() {
     let mut tab = open(STOP_REPLICA);
     type_in(&mut tab, "seeds", "");
     choose(&mut tab, "Without failures");
-    send(&mut tab, WhatIfMsg::Run);
+    send(&mut tab, WhatIfMessage::Run);
     frame(&mut tab);
     let view = column(&tab);
     assert_eq!(view.progress.expect("it runs").2, "1 of 5 runs");
@@ -72,7 +72,7 @@ fn a_run_that_cannot_be_recorded_says_so() {
     );
     choose(&mut tab, "Without failures");
     let view = run(&mut tab);
-    send(&mut tab, WhatIfMsg::WatchCase(view.groups[0].rows[0].index));
+    send(&mut tab, WhatIfMessage::WatchCase(view.groups[0].rows[0].index));
     assert_has(&format!("{:?}", tab.session.notice), "cannot be watched");
     assert!(!tab.view().navigation.query.contains("hunter2"));
 }
@@ -92,7 +92,7 @@ fn typed_scripts_outlast_examples_addresses_and_the_tab() {
     assert_has(&text_area(&tab, "script").value, "del-node");
     choose(&mut tab, "My script");
     assert_eq!(text_area(&tab, "script").value, own);
-    tab.send(BrowserMessage::Elsewhere {
+    tab.send(BrowserMessage::StorageChanged {
         key: "what-if-script".into(),
         value: Some("sleep 9".into()),
     });
@@ -102,7 +102,7 @@ fn typed_scripts_outlast_examples_addresses_and_the_tab() {
 #[test]
 fn a_file_of_the_lab_is_rehearsed_and_an_edit_outdates_its_results() {
     let mut tab = open("");
-    tab.send(ProjectMessage::Files(FileChange::Take(Files::new().with("stop.sh", STOP_REPLICA))));
+    tab.send(ProjectMessage::Files(FileChange::Import(Files::new().with("stop.sh", STOP_REPLICA))));
     choose(&mut tab, "File: stop.sh");
     choose(&mut tab, "Without failures");
     assert!(text_area(&tab, "script").is_read_only);

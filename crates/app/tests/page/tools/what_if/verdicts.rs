@@ -7,8 +7,8 @@ use super::{
 use crate::layout::Layout;
 use crate::tab::{Tab, assert_has};
 use slotlab_common::model::Profile;
-use slotlab_ui_protocol::msg::builder::BuildMsg;
-use slotlab_ui_protocol::msg::what_if::WhatIfMsg;
+use slotlab_ui_protocol::msg::builder::BuildMessage;
+use slotlab_ui_protocol::msg::what_if::WhatIfMessage;
 use slotlab_ui_protocol::msg::{Message, OperationMessage, ProjectMessage};
 use slotlab_ui_protocol::view::what_if::WhatIfView;
 use slotlab_engine::sim::Action;
@@ -44,9 +44,9 @@ fn every_built_in_cluster_gets_a_report_at_once() {
 fn a_built_or_pasted_cluster_gets_a_report_at_once_on_every_version() {
     for profile in Profile::ALL {
         let mut built = Tab::at(&format!("topic=build&server={}", profile.name()));
-        built.send(Message::Build(BuildMsg::Create));
+        built.send(Message::Build(BuildMessage::Create));
         let mut listed = pasted(&Layout::parse("m0 r1 | m1 r2 | m2 r0").listing());
-        listed.send(ProjectMessage::Server(profile.name().into()));
+        listed.send(ProjectMessage::SetServerVersion(profile.name().into()));
         for view in [report(&mut built), report(&mut listed)] {
             assert_reported(&view);
             assert_has(&view.settings, &profile.to_string());
@@ -65,7 +65,7 @@ fn equal_cases_of_a_large_cluster_share_a_row() {
     assert!(rows.len() < 6 && rows.iter().all(|row| !row.fails), "{rows:?}");
     let replicas = &rows[rows.len() - 1];
     assert_has(&replicas.target, "and 48 more");
-    send(&mut tab, WhatIfMsg::Select(replicas.index));
+    send(&mut tab, WhatIfMessage::Select(replicas.index));
     let selected = column(&tab).groups.remove(0).rows.pop().and_then(|row| row.explanation);
     assert!(50 <= selected.expect("it is selected").matches(", ").count(), "it names them all");
 }
@@ -156,7 +156,7 @@ fn each_further_fault_has_its_table_and_its_preview() {
     let view = cases(&mut tab);
     for (table, label) in [("restarts", "restarts"), ("frozen", "frozen"), ("address", "new IP")] {
         let group = view.groups.iter().find(|it| it.title.ends_with(table)).expect(table);
-        send(&mut tab, WhatIfMsg::Select(group.rows[0].index));
+        send(&mut tab, WhatIfMessage::Select(group.rows[0].index));
         assert!(tab.diagram().targets.iter().any(|node| node.label.ends_with(label)), "{label}");
     }
 }
@@ -177,7 +177,7 @@ fn guessed_hosts_are_named_and_can_be_declared() {
         "worker=10.0.0.1, 10.0.0.2\r\n\n b=10.0.0.3,10.0.0.6\nc=10.0.0.4,10.0.0.5",
     );
     type_in(&mut tab, "zone", "east=b,c");
-    send(&mut tab, WhatIfMsg::Run);
+    send(&mut tab, WhatIfMessage::Run);
     let view = cases(&mut tab);
     assert!(!view.title.contains("placement unknown") && !view.offers_hosts);
     assert_eq!(["worker", "b", "east"].map(|it| row(&view, FAILS, it).fails), [true, false, true]);

@@ -4,8 +4,8 @@
 //! This file validates the arguments and produces the error replies; the cluster subsystem makes the changes. In Redis:
 //! `clusterCommand`. Spec: commands 3, failover 6.
 
-use super::known;
-use slotlab_keyspace::arguments::{int, is, text};
+use super::require_node;
+use slotlab_keyspace::arguments::{int, is_keyword, text};
 use slotlab_keyspace::{CommandError, CommandResult};
 use slotlab_common::model::Epoch;
 use slotlab_common::model::fact::ManualMode;
@@ -19,7 +19,7 @@ use std::net::IpAddr;
 
 pub(super) fn meet(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
     if 5 < call.argv.len() {
-        return Err(too_many(call));
+        return Err(too_many_args(call));
     }
     let (host, port) = (&call.argv[2], &call.argv[3]);
     let bad_port = |what: &str, word: &Bytes| {
@@ -54,12 +54,12 @@ fn log_request(node: &Node, call: &mut Call<'_>, what: std::fmt::Arguments<'_>) 
 
 /// The error for too many arguments. `FAILOVER`, `MEET` and `RESET` check this themselves, since their arity is only a
 /// minimum.
-fn too_many(call: &Call<'_>) -> CommandError {
+fn too_many_args(call: &Call<'_>) -> CommandError {
     CommandError::UnknownOrArity { sub: text(&call.argv[1]), of: "CLUSTER" }
 }
 
 pub(super) fn forget(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
-    let peer = match known(node, &call.argv[2]) {
+    let peer = match require_node(node, &call.argv[2]) {
         Err(_)
             if slotlab_common::primitives::NodeId::from_hex(&call.argv[2])
                 .is_some_and(|id| node.cluster.was_forgotten(&id)) =>
@@ -83,8 +83,8 @@ pub(super) fn forget(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
 pub(super) fn replicate_or_leave(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
     match &call.argv[2..] {
         [_] => return replicate(node, call),
-        [no, one] if is(no, "no") && is(one, "one") => {}
-        _ => return Err(too_many(call)),
+        [no, one] if is_keyword(no, "no") && is_keyword(one, "one") => {}
+        _ => return Err(too_many_args(call)),
     }
     if node.cluster.is_replica() {
         call.out.log.write(
@@ -97,7 +97,7 @@ pub(super) fn replicate_or_leave(node: &mut Node, call: &mut Call<'_>) -> Comman
 }
 
 pub(super) fn replicate(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
-    let master = known(node, &call.argv[2])?;
+    let master = require_node(node, &call.argv[2])?;
     if master == PeerIx::MYSELF {
         return Err(CommandError::text("ERR Can't replicate myself"));
     }
@@ -118,10 +118,10 @@ pub(super) fn replicate(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
 pub(super) fn failover(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
     let mode = match &call.argv[2..] {
         [] => ManualMode::Default,
-        [word] if is(word, "force") => ManualMode::Force,
-        [word] if is(word, "takeover") => ManualMode::Takeover,
+        [word] if is_keyword(word, "force") => ManualMode::Force,
+        [word] if is_keyword(word, "takeover") => ManualMode::Takeover,
         [_] => return Err(CommandError::Syntax),
-        _ => return Err(too_many(call)),
+        _ => return Err(too_many_args(call)),
     };
     let me = node.cluster.me();
     if !me.is_replica() {
@@ -143,10 +143,10 @@ pub(super) fn failover(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
 pub(super) fn reset(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
     let hard = match &call.argv[2..] {
         [] => false,
-        [word] if is(word, "hard") => true,
-        [word] if is(word, "soft") => false,
+        [word] if is_keyword(word, "hard") => true,
+        [word] if is_keyword(word, "soft") => false,
         [_] => return Err(CommandError::Syntax),
-        _ => return Err(too_many(call)),
+        _ => return Err(too_many_args(call)),
     };
     if !node.cluster.is_replica() && !node.keyspace.is_empty() {
         return Err(CommandError::text(
@@ -163,7 +163,7 @@ pub(super) fn set_epoch(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
     let Ok(epoch) = u64::try_from(number) else {
         return Err(CommandError::text(format!("ERR Invalid config epoch specified: {number}")));
     };
-    if 1 < node.cluster.known() {
+    if 1 < node.cluster.known_count() {
         return Err(CommandError::text(
             "ERR The user can assign a config epoch only when the node does not know any other \
              node.",

@@ -3,7 +3,7 @@
 //! All of it is this node's view. In Redis: cluster.c `clusterCommand`, `clusterReplyMultiBulkSlots`,
 //! `addShardReplyForClusterShards`. Spec: commands 2.
 
-use super::known;
+use super::require_node;
 use slotlab_keyspace::arguments::int;
 use slotlab_keyspace::{CommandError, CommandResult};
 use slotlab_common::model::config::EndpointType;
@@ -59,13 +59,13 @@ pub(super) fn getkeysinslot(node: &mut Node, call: &mut Call<'_>) -> CommandResu
 }
 
 pub(super) fn reports(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
-    let peer = known(node, &call.argv[2])?;
+    let peer = require_node(node, &call.argv[2])?;
     let timeout = node.config.cluster_node_timeout;
     Ok(Reply::Int(node.cluster.failure_reports(call.now, peer, timeout) as i64))
 }
 
 pub(super) fn replicas(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
-    let master = known(node, &call.argv[2])?;
+    let master = require_node(node, &call.argv[2])?;
     let master = node.cluster.peer(master);
     if master.is_replica() {
         return Err(CommandError::text("ERR The specified node is not a master"));
@@ -81,7 +81,7 @@ pub(super) fn info(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
         failed.map(|(_, peer)| u32::from(peer.slots().len())).sum::<u32>()
     };
     let (pfail, fail) = (slots_of(Flags::PFAIL), slots_of(Flags::FAIL));
-    let assigned = u32::from(cluster.assigned());
+    let assigned = u32::from(cluster.assigned_count());
     let mut text = String::new();
     let mut line = |name: &str, value: &dyn std::fmt::Display| {
         let _ = write!(text, "{name}:{value}\r\n");
@@ -91,7 +91,7 @@ pub(super) fn info(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
     line("cluster_slots_ok", &(assigned - pfail - fail));
     line("cluster_slots_pfail", &pfail);
     line("cluster_slots_fail", &fail);
-    line("cluster_known_nodes", &cluster.known());
+    line("cluster_known_nodes", &cluster.known_count());
     line("cluster_size", &cluster.size());
     line("cluster_current_epoch", &cluster.current_epoch());
     line("cluster_my_epoch", &cluster.shown_epoch(PeerIx::MYSELF));
@@ -126,10 +126,10 @@ pub(super) fn slots(node: &mut Node, _: &mut Call<'_>) -> CommandResult {
     let mut rows: Vec<(Slot, Reply)> = Vec::new();
     for (ix, peer) in node.cluster.peers() {
         for (first, last) in peer.slots().ranges() {
-            let mut row = vec![number(first.number()), number(last.number()), place(node, ix)];
+            let mut row = vec![number(first.number()), number(last.number()), node_entry(node, ix)];
             for replica in peer.replicas() {
                 if is_listed(node, replica, node.cluster.peer(replica)) {
-                    row.push(place(node, replica));
+                    row.push(node_entry(node, replica));
                 }
             }
             rows.push((first, Reply::Array(row)));
@@ -144,7 +144,7 @@ fn number(number: u16) -> Reply {
 }
 
 /// A node's entry in `CLUSTER SLOTS`: endpoint, port, ID, and a map of its other addresses.
-fn place(node: &Node, ix: PeerIx) -> Reply {
+fn node_entry(node: &Node, ix: PeerIx) -> Reply {
     let peer = node.cluster.peer(ix);
     let kind = node.config.preferred_endpoint_type;
     let shown = endpoint(&node.cluster, &node.config, ix);
@@ -189,7 +189,7 @@ pub(super) fn shards(node: &mut Node, _: &mut Call<'_>) -> CommandResult {
         }
         shards[at]
             .2
-            .extend(std::iter::once(ix).chain(master.replicas()).map(|ix| member(node, ix)));
+            .extend(std::iter::once(ix).chain(master.replicas()).map(|ix| shard_node_entry(node, ix)));
     }
     let reply = |(id, slots, members): (NodeId, SlotSet, Vec<Reply>)| {
         let bounds = slots.ranges().into_iter().flat_map(|(first, last)| [first, last]);
@@ -205,7 +205,7 @@ pub(super) fn shards(node: &mut Node, _: &mut Call<'_>) -> CommandResult {
 }
 
 /// A node in CLUSTER SHARDS.
-fn member(node: &Node, ix: PeerIx) -> Reply {
+fn shard_node_entry(node: &Node, ix: PeerIx) -> Reply {
     let peer = node.cluster.peer(ix);
     let offset = offset_of(node, ix, peer);
     let health = if peer.has_failed() {

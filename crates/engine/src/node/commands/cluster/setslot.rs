@@ -2,8 +2,8 @@
 //!
 //! In Redis: `clusterCommand`. In Valkey: `clusterCommandSetSlot`.
 
-use super::{find, known, slot};
-use slotlab_keyspace::arguments::{is, lower, text};
+use super::{find, require_node, slot};
+use slotlab_keyspace::arguments::{is_keyword, lower, text};
 use slotlab_keyspace::{CommandError, CommandResult};
 use crate::node::Node;
 use crate::node::cluster::PeerIx;
@@ -95,7 +95,7 @@ fn start(node: &mut Node, call: &mut Call<'_>) -> Result<Outcome, CommandError> 
         .argv
         .iter()
         .skip(4)
-        .position(|word| is(word, "timeout"))
+        .position(|word| is_keyword(word, "timeout"))
         .map_or(call.argv.len(), |at| at + 4);
     let ms = match &call.argv[end..] {
         [] => DEFAULT_TIMEOUT,
@@ -159,7 +159,7 @@ fn must_be_master(node: &Node, ix: PeerIx) -> Result<PeerIx, CommandError> {
 }
 
 fn new_owner(node: &Node, slot: Slot, id: &[u8]) -> Result<PeerIx, CommandError> {
-    let to = must_be_master(node, known(node, id)?)?;
+    let to = must_be_master(node, require_node(node, id)?)?;
     let mine = node.cluster.owner(slot) == Some(PeerIx::MYSELF);
     if mine && to != PeerIx::MYSELF && node.keyspace.has_keys_in(slot) {
         return Err(CommandError::text(format!(

@@ -1,7 +1,7 @@
 //! CLUSTER SLOT-STATS, with the one metric that is always on: `key-count`.
 
 use super::slot;
-use slotlab_keyspace::arguments::{int, is, text};
+use slotlab_keyspace::arguments::{int, is_keyword, text};
 use slotlab_keyspace::{CommandError, CommandResult};
 use crate::node::Node;
 use crate::node::commands::Call;
@@ -15,7 +15,7 @@ pub(super) fn slot_stats(node: &mut Node, call: &mut Call<'_>) -> CommandResult 
     let mut rows: Vec<(Slot, usize)> =
         served.iter().map(|slot| (slot, node.keyspace.count_in_slot(slot))).collect();
     match &call.argv[2..] {
-        [word, first, last] if is(word, "slotsrange") => {
+        [word, first, last] if is_keyword(word, "slotsrange") => {
             let (first, last) = (slot(first)?, slot(last)?);
             if last < first {
                 return Err(CommandError::text(format!(
@@ -24,8 +24,8 @@ pub(super) fn slot_stats(node: &mut Node, call: &mut Call<'_>) -> CommandResult 
             }
             rows.retain(|(slot, _)| (first..=last).contains(slot));
         }
-        [word, metric, options @ ..] if is(word, "orderby") => {
-            if !is(metric, "key-count") {
+        [word, metric, options @ ..] if is_keyword(word, "orderby") => {
+            if !is_keyword(metric, "key-count") {
                 return Err(CommandError::text("ERR Unrecognized sort metric for ORDERBY."));
             }
             let (limit, ascending) = read_order(options)?;
@@ -49,7 +49,7 @@ fn read_order(mut words: &[Bytes]) -> Result<(usize, bool), CommandError> {
     while !words.is_empty() {
         let is_repeated;
         (is_repeated, words) = match words {
-            [word, number, rest @ ..] if is(word, "limit") => {
+            [word, number, rest @ ..] if is_keyword(word, "limit") => {
                 let number =
                     int(number).ok().filter(|number| (1..=Slot::COUNT.into()).contains(number));
                 let number = number.ok_or_else(|| {
@@ -59,8 +59,8 @@ fn read_order(mut words: &[Bytes]) -> Result<(usize, bool), CommandError> {
                 })?;
                 (limit.replace(number as usize).is_some(), rest)
             }
-            [word, rest @ ..] if is(word, "asc") || is(word, "desc") => {
-                (ascending.replace(is(word, "asc")).is_some(), rest)
+            [word, rest @ ..] if is_keyword(word, "asc") || is_keyword(word, "desc") => {
+                (ascending.replace(is_keyword(word, "asc")).is_some(), rest)
             }
             _ => return Err(CommandError::Syntax),
         };

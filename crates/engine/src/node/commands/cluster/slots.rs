@@ -17,7 +17,7 @@ enum SlotAction {
 }
 
 /// Collects the slots of `ranges`, or fails if one is repeated or cannot be assigned or unassigned.
-fn checked(node: &Node, ranges: &[(Slot, Slot)], way: SlotAction) -> Result<SlotSet, CommandError> {
+fn collect_slots(node: &Node, ranges: &[(Slot, Slot)], way: SlotAction) -> Result<SlotSet, CommandError> {
     let mut set = SlotSet::EMPTY;
     for &(first, last) in ranges {
         for slot in (first.number()..=last.number()).filter_map(Slot::new) {
@@ -59,25 +59,25 @@ fn ranges(name: &str, words: &[Bytes]) -> Result<Vec<(Slot, Slot)>, CommandError
 }
 
 pub(super) fn addslots(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
-    let slots = checked(node, &single(&call.argv[2..])?, SlotAction::Add)?;
+    let slots = collect_slots(node, &single(&call.argv[2..])?, SlotAction::Add)?;
     node.cluster.add_slots(&slots);
     Ok(Reply::OK)
 }
 
 pub(super) fn addslotsrange(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
-    let slots = checked(node, &ranges(call.command.name, &call.argv[2..])?, SlotAction::Add)?;
+    let slots = collect_slots(node, &ranges(call.command.name, &call.argv[2..])?, SlotAction::Add)?;
     node.cluster.add_slots(&slots);
     Ok(Reply::OK)
 }
 
 pub(super) fn delslots(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
-    let slots = checked(node, &single(&call.argv[2..])?, SlotAction::Delete)?;
+    let slots = collect_slots(node, &single(&call.argv[2..])?, SlotAction::Delete)?;
     node.cluster.del_slots(&slots);
     Ok(Reply::OK)
 }
 
 pub(super) fn delslotsrange(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
-    let slots = checked(node, &ranges(call.command.name, &call.argv[2..])?, SlotAction::Delete)?;
+    let slots = collect_slots(node, &ranges(call.command.name, &call.argv[2..])?, SlotAction::Delete)?;
     node.cluster.del_slots(&slots);
     Ok(Reply::OK)
 }

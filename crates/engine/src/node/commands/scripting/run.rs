@@ -12,7 +12,7 @@ use crate::node::commands::acl_log::{Context, check_and_log};
 use crate::node::commands::index::look_up;
 use crate::node::commands::monitor::MonitorSource;
 use crate::node::commands::users::Denial;
-use crate::node::commands::{Call, Command, FEW_REPLICAS, Outcome};
+use crate::node::commands::{Call, Command, NO_REPLICAS_ERROR, Outcome};
 use crate::node::memory::OOM;
 use crate::node::route::{Query, Route};
 use slotlab_common::primitives::{Argv, Reply};
@@ -71,7 +71,7 @@ pub(super) fn run(
 ) -> Result<Reply, ScriptFailure> {
     let argv = call.argv.clone();
     let (keys, arguments) = argv[3..].split_at(key_count);
-    node.clients.kept.declared = keys.to_vec();
+    node.clients.tracked_keys.declared = keys.to_vec();
     let mut run = Run { node, call, keys, arguments, locals: Vec::new(), has_written: false };
     Ok(run.block(script)?.map_or(Reply::Nil, Value::into_reply))
 }
@@ -167,7 +167,7 @@ impl Run<'_, '_> {
         );
         let command = look_up(self.node.profile, &argv)
             .map_err(|_| "ERR Unknown Redis command called from script")?;
-        if !command.takes(argv.len()) {
+        if !command.accepts_arg_count(argv.len()) {
             return Err("ERR Wrong number of args calling Redis command from script".into());
         }
         if command.flags.has(CommandFlags::NOSCRIPT) {
@@ -178,9 +178,9 @@ impl Run<'_, '_> {
         self.has_written |= command.flags.has(CommandFlags::WRITE);
         self.check_route(command, &argv)?;
         let Call { now, conn, .. } = *self.call;
-        let (may_block, shown, out) = (false, MonitorSource::ByScript, &mut *self.call.out);
-        match self.node.run(&mut Call { now, conn, argv, command, may_block, shown, out }) {
-            Outcome::Reply(reply) => Ok(as_seen_by_lua(reply)),
+        let (may_block, monitor_source, out) = (false, MonitorSource::ByScript, &mut *self.call.out);
+        match self.node.run(&mut Call { now, conn, argv, command, may_block, monitor_source, out }) {
+            Outcome::Reply(reply) => Ok(to_lua_value(reply)),
             Outcome::Silent | Outcome::Blocked => Ok(Reply::Nil),
         }
     }
@@ -212,7 +212,7 @@ impl Run<'_, '_> {
             return Err(CommandError::ReadOnlyReplica.to_string());
         }
         if node.has_too_few_replicas() {
-            return Err(FEW_REPLICAS.into());
+            return Err(NO_REPLICAS_ERROR.into());
         }
         if flags.has(CommandFlags::DENYOOM) && node.was_out_of_memory() {
             return Err(OOM.into());
@@ -226,7 +226,7 @@ impl Run<'_, '_> {
         }
         let client = self.node.clients.get(self.call.conn);
         let query = Query {
-            keys: command.keys.places(argv).into_iter().filter_map(|at| argv.get(at)).collect(),
+            keys: command.keys.indices(argv).into_iter().filter_map(|at| argv.get(at)).collect(),
             writes: command.flags.has(CommandFlags::WRITE),
             is_write_command: command.flags.has(CommandFlags::WRITE),
             asking: client.is_some_and(|client| client.asking),
@@ -246,7 +246,7 @@ impl Run<'_, '_> {
 }
 
 /// Converts a reply to the types that Lua has: no maps, no sets and only one kind of null.
-fn as_seen_by_lua(reply: Reply) -> Reply {
+fn to_lua_value(reply: Reply) -> Reply {
     let all = |parts: Vec<Reply>| Reply::Array(parts.into_iter().map(as_seen_by_lua).collect());
     match reply {
         Reply::NilArray => Reply::Nil,
@@ -257,7 +257,7 @@ fn as_seen_by_lua(reply: Reply) -> Reply {
             let [old, _] = *forms;
             as_seen_by_lua(old)
         }
-        Reply::Said(_, reply) => as_seen_by_lua(*reply),
+        Reply::WithProtocol(_, reply) => as_seen_by_lua(*reply),
         Reply::Simple(_) | Reply::Error(_) | Reply::Int(_) | Reply::Bulk(_) | Reply::Nil => reply,
     }
 }

@@ -57,7 +57,7 @@ pub(super) enum Operator {
 
 /// Parses a script. `None` if it uses anything outside the supported subset.
 pub(super) fn parse(source: &[u8]) -> Option<Vec<Statement>> {
-    let mut parser = Parser { rest: source, line: 1, locals: Vec::new(), depth: 0, returns: false };
+    let mut parser = Parser { rest: source, line: 1, locals: Vec::new(), depth: 0, in_return: false };
     let block = parser.block()?;
     parser.skip_space();
     parser.rest.is_empty().then_some(block)
@@ -70,7 +70,7 @@ struct Parser<'a> {
     depth: usize,
     /// Whether a `return` statement is being parsed. Lists are allowed only there, because nested lists in locals could
     /// double in size with every line.
-    returns: bool,
+    in_return: bool,
 }
 
 impl<'a> Parser<'a> {
@@ -90,8 +90,8 @@ impl<'a> Parser<'a> {
     }
 
     fn statement(&mut self) -> Option<Statement> {
-        self.returns = self.eat("return");
-        if self.returns {
+        self.in_return = self.eat("return");
+        if self.in_return {
             let is_bare = self.is_at_end_of_block() || self.rest.starts_with(b";");
             return Some(Statement::Return(if is_bare { Expression::Nil } else { self.value()? }));
         }
@@ -170,7 +170,7 @@ impl<'a> Parser<'a> {
             _ if self.eat("not") => Expression::Not(Box::new(self.nested(Parser::operand)?)),
             _ if self.eat("KEYS") => Expression::Key(self.index()?),
             _ if self.eat("ARGV") => Expression::Argument(self.index()?),
-            _ if self.returns && self.eat("{") => Expression::List(self.values("}")?),
+            _ if self.in_return && self.eat("{") => Expression::List(self.values("}")?),
             _ if self.eat("(") => {
                 let inner = self.value()?;
                 self.expect(")")?;

@@ -9,7 +9,7 @@ use slotlab_common::model::key_workload::AddKeys;
 use slotlab_common::primitives::{Argv, Slot};
 use crate::sim::World;
 use crate::sim::client::ClientKind;
-use crate::sim::entry::{EntryKind, Log, Trace, Who};
+use crate::sim::entry::{EntryKind, Log, Trace, EntrySource};
 use crate::sim::history::{self, Outcome};
 use crate::sim::ids::ClientId;
 use slotlab_client_tools::workload::keys::KeyProcess;
@@ -75,7 +75,7 @@ impl World {
     pub(super) fn key_process_mut(&mut self, client: ClientId) -> Option<&mut KeyProcess> {
         match &mut self.application_mut(client)?.process {
             Process::Keys(process) => Some(process),
-            Process::Writing(_) => None,
+            Process::Writer(_) => None,
         }
     }
 
@@ -116,7 +116,7 @@ impl World {
         process.cancel();
         let Some(progress) = process.progress().cloned() else { return };
         let event = EntryKind::KeysAdded { written: progress.written, total: progress.total };
-        self.note(Who::Client(client), event, &mut Trace::of(None, log));
+        self.log_entry(EntrySource::Client(client), event, &mut Trace::of(None, log));
         self.clients.key_writers.result = Some(progress);
         self.clients.key_writers.is_refused = false;
         self.clients.key_writers.running.retain(|it| *it != client);

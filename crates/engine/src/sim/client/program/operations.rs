@@ -37,8 +37,8 @@ impl ProgramKind {
     }
 
     /// The command of `--cluster call`.
-    fn called(&self) -> Option<&[String]> {
-        if let Process::Manager(manager) = self.cli()? { manager.called() } else { None }
+    fn call_command(&self) -> Option<&[String]> {
+        if let Process::Manager(manager) = self.cli()? { manager.call_command() } else { None }
     }
 
     /// Whether an answer belongs to the user's own command. `--cluster call` sends it to every node, so `MOVED` and
@@ -46,7 +46,7 @@ impl ProgramKind {
     fn is_own_answer(&self, answer: &CliAnswer) -> bool {
         let is_failure = |it: &str| !it.starts_with("MOVED") && !it.starts_with("READONLY");
         matches!(self.cli(), Some(Process::Session(_)))
-            || self.called().is_some()
+            || self.call_command().is_some()
                 && matches!(answer, CliAnswer::Reply(it) if it.as_error().is_some_and(is_failure))
     }
 
@@ -72,7 +72,7 @@ impl ProgramKind {
 impl ClientProgram {
     /// Whether it shows its prompt on a terminal. The only line that `--cluster` reads is a password.
     pub(in crate::sim) fn awaits_command(&self) -> bool {
-        matches!(&self.waiting, Some(Request::ReadLine { prompt }) if !prompt.is_empty())
+        matches!(&self.pending_request, Some(Request::ReadLine { prompt }) if !prompt.is_empty())
             && self.run.client_kind() != ClientKind::ClusterManager
     }
 }
@@ -83,7 +83,7 @@ impl World {
         let Some(ClientProgram { run, operations, links, .. }) = self.program_mut(client) else {
             return;
         };
-        let request = if let StepOutcome::Ask(request) = then { Some(request) } else { None };
+        let request = if let StepOutcome::Request(request) = then { Some(request) } else { None };
         let (sender, command) = ((client, run.client_kind()), request.and_then(|_| run.command()));
         let ended = operations.current.take_if(|(_, current)| {
             let goes_on = |(argv, is_retry): &(Argv, bool)| {
@@ -113,7 +113,7 @@ impl World {
         let Some((link, argv)) = call else { return };
         let current = current.filter(|_| command.is_some_and(|(command, _)| command == *argv));
         let Some(program) = self.program_mut(client) else { return };
-        let is_called = program.run.called().is_some_and(|words| {
+        let is_called = program.run.call_command().is_some_and(|words| {
             words.iter().map(String::as_bytes).eq(argv.iter().map(|it| &it[..]))
         });
         // Most `--cluster` commands are skipped, because one reshard would push everything else out of the history.
@@ -143,7 +143,7 @@ impl World {
         if self.clients.parents.contains_key(&client) {
             let Some(program) = self.program_mut(client) else { return };
             let is_command = program.run.is_own_answer(answer);
-            self.observe_answer(client, answer, is_command);
+            self.observe_response(client, answer, is_command);
         }
         let Some(program) = self.program_mut(client) else { return };
         let operations = &mut program.operations;
@@ -191,7 +191,7 @@ impl World {
         let mut servers = self.spec.servers();
         let found = servers.find(|(ix, server)| {
             server.config.port == address.port() && has_ip(*ix)
-                || self.door_from(place, *ix) == address
+                || self.entry_address(place, *ix) == address
         });
         found.map(|(ix, _)| ix)
     }

@@ -1,7 +1,7 @@
 //! Runs a container's shell script. [`slotlab_client_tools::shell`] interprets it, and this file performs its `redis-cli` calls,
 //! sleeps and network probes.
 //!
-//! Servers that the script starts are modelled as separate containers (`Container::inside`) that are already running. A
+//! Servers that the script starts are modelled as separate containers (`Container::parent`) that are already running. A
 //! script that starts one therefore continues at once, or blocks forever if it would wait for the server.
 
 use slotlab_client_tools::cli::io::{CliAnswer, CliEnv, CliStep, LinkId, Output, OutputPart, OutputStream, Request, StepOutcome};
@@ -10,7 +10,7 @@ use slotlab_client_tools::manager::Process;
 use slotlab_common::model::Profile;
 use slotlab_common::model::action::Place;
 use slotlab_common::model::spec::{ContainerIx, Program};
-use slotlab_common::model::start::Start;
+use slotlab_common::model::start::StartCommand;
 use slotlab_client_tools::pins;
 use slotlab_common::primitives::{Millis, Time};
 use slotlab_client_tools::shell::{Pause, ScriptRun, Syscall, SyscallResult};
@@ -26,7 +26,7 @@ const ECHO: i32 = 7;
 /// The error for a connection to a closed port.
 const REFUSED: &str = "Connection refused";
 /// The sleep interval of a script that blocks forever.
-const FOR_EVER: Millis = Millis(7 * 24 * 3_600_000);
+const FOREVER: Millis = Millis(7 * 24 * 3_600_000);
 
 /// A running script.
 #[derive(Clone, Debug)]
@@ -35,7 +35,7 @@ pub(super) struct ContainerScript {
     /// The `redis-cli` that the script is running, if any.
     cli: Option<Cli>,
     /// The system call that the script is blocked on, unless it is running `redis-cli`.
-    asked: Option<Syscall>,
+    pending_syscall: Option<Syscall>,
     /// The version of its `redis-cli`.
     profile: Profile,
     pins: CreatePins,
@@ -48,14 +48,14 @@ struct Cli {
     input: Bytes,
     /// Whether its standard output and its standard error are shown. Otherwise they are captured in `kept`.
     shown: [bool; 2],
-    kept: [String; 2],
+    captured: [String; 2],
 }
 
 impl ContainerScript {
-    pub(super) fn new(start: Start, world: &World, at: Place) -> ContainerScript {
+    pub(super) fn new(start: StartCommand, world: &World, at: Place) -> ContainerScript {
         let profile = world.spec.tool_profile(at);
         let pins = pins::for_cli(&world.spec, world.pins.as_ref(), &[]);
-        ContainerScript { run: ScriptRun::new(start), cli: None, asked: None, profile, pins }
+        ContainerScript { run: ScriptRun::new(start), cli: None, pending_syscall: None, profile, pins }
     }
     /// The `redis-cli` that the script is running, if any.
     pub(super) fn cli(&self) -> Option<&Process> {
@@ -63,60 +63,60 @@ impl ContainerScript {
     }
 
     pub(super) fn start(&mut self, now: Time) -> CliStep {
-        self.go_on(now, Vec::new())
+        self.advance(now, Vec::new())
     }
     pub(super) fn resume(&mut self, now: Time, answer: CliAnswer) -> CliStep {
         if let Some(cli) = &mut self.cli {
             let step = cli.process.resume(now, answer);
-            let mut printed = Vec::new();
-            return match self.follow(now, step, &mut printed) {
-                Some(then) => CliStep { printed, then },
-                None => self.go_on(now, printed),
+            let mut output = Vec::new();
+            return match self.drive_cli(now, step, &mut output) {
+                Some(outcome) => CliStep { output, outcome },
+                None => self.advance(now, output),
             };
         }
         let said = match answer {
-            CliAnswer::Resolved(address) => SyscallResult::Found(address),
+            CliAnswer::Resolved(address) => SyscallResult::Resolved(address),
             // A host that refuses the connection is reachable.
-            CliAnswer::NotConnected(why) if matches!(self.asked, Some(Syscall::Reach(_))) => {
+            CliAnswer::NotConnected(why) if matches!(self.pending_syscall, Some(Syscall::Ping(_))) => {
                 SyscallResult::Done(why == REFUSED)
             }
             CliAnswer::NotConnected(_) => SyscallResult::Done(false),
             _ => SyscallResult::Done(true),
         };
-        if let Some(Syscall::Forever | Syscall::Serve { .. }) = self.asked {
+        if let Some(Syscall::BlockForever | Syscall::Serve { .. }) = self.pending_syscall {
             return CliStep {
-                printed: Vec::new(),
-                then: StepOutcome::Ask(Request::Sleep(FOR_EVER)),
+                output: Vec::new(),
+                outcome: StepOutcome::Request(Request::Sleep(FOREVER)),
             };
         }
-        self.asked = None;
+        self.pending_syscall = None;
         self.run.answer(said);
-        self.go_on(now, Vec::new())
+        self.advance(now, Vec::new())
     }
 
     /// Runs the script until it exits or needs the world to perform a request.
-    fn go_on(&mut self, now: Time, mut printed: Vec<Output>) -> CliStep {
+    fn advance(&mut self, now: Time, mut output: Vec<Output>) -> CliStep {
         loop {
             let pause = self.run.resume();
-            printed.extend(self.run.take_printed());
+            output.extend(self.run.take_printed());
             let ask = match pause {
-                Pause::Ask(ask) => ask,
-                Pause::Ended(code) => return CliStep { printed, then: StepOutcome::Exit(code) },
-                Pause::Spent => return CliStep { printed, then: StepOutcome::Exit(1) },
+                Pause::Syscall(ask) => ask,
+                Pause::Ended(code) => return CliStep { output, outcome: StepOutcome::Exit(code) },
+                Pause::LimitExceeded => return CliStep { output, outcome: StepOutcome::Exit(1) },
             };
             let request = match &ask {
-                Syscall::Cli { argv, input, password, shown } => {
+                Syscall::Cli { argv, input, password, to_terminal: shown } => {
                     let process = Process::of_version(
                         self.profile,
                         &with_password(argv, password.as_deref()),
                         CliEnv::default(),
                     )
                     .with_pins(|| self.pins.clone());
-                    let (input, kept) = (input.clone().into(), Default::default());
-                    let cli = self.cli.insert(Cli { process, input, shown: *shown, kept });
+                    let (input, captured) = (input.clone().into(), Default::default());
+                    let cli = self.cli.insert(Cli { process, input, shown: *shown, captured });
                     let step = cli.process.start(now);
-                    match self.follow(now, step, &mut printed) {
-                        Some(then) => return CliStep { printed, then },
+                    match self.drive_cli(now, step, &mut output) {
+                        Some(outcome) => return CliStep { output, outcome },
                         None => continue,
                     }
                 }
@@ -128,30 +128,30 @@ impl ContainerScript {
                     self.run.answer(SyscallResult::Done(true));
                     continue;
                 }
-                Syscall::Serve { .. } | Syscall::Forever => Request::Sleep(FOR_EVER),
+                Syscall::Serve { .. } | Syscall::BlockForever => Request::Sleep(FOREVER),
                 Syscall::Sleep(span) => Request::Sleep(*span),
                 Syscall::Resolve(host) => Request::Resolve { host: host.clone() },
                 Syscall::Now => {
-                    self.run.answer(SyscallResult::At(now));
+                    self.run.answer(SyscallResult::Time(now));
                     continue;
                 }
-                Syscall::Reach(host) => {
+                Syscall::Ping(host) => {
                     Request::Connect { link: PROBE_LINK, host: host.clone(), port: ECHO }
                 }
-                Syscall::Knock { host, port } => Request::Connect {
+                Syscall::ProbePort { host, port } => Request::Connect {
                     link: PROBE_LINK,
                     host: host.clone(),
                     port: i32::from(*port),
                 },
             };
-            self.asked = Some(ask);
-            return CliStep { printed, then: StepOutcome::Ask(request) };
+            self.pending_syscall = Some(ask);
+            return CliStep { output, outcome: StepOutcome::Request(request) };
         }
     }
 
     /// Runs `redis-cli` until it needs the world, and returns its request. `None` once it has exited, so that the
     /// script can continue.
-    fn follow(
+    fn drive_cli(
         &mut self,
         now: Time,
         mut step: CliStep,
@@ -159,33 +159,33 @@ impl ContainerScript {
     ) -> Option<StepOutcome> {
         loop {
             let cli = self.cli.as_mut()?;
-            for output in step.printed {
+            for output in step.output {
                 let at = usize::from(output.stream == OutputStream::Stderr);
                 if cli.shown[at] {
                     printed.push(output)
                 } else {
-                    cli.kept[at] += &String::from_utf8_lossy(&output.bytes)
+                    cli.captured[at] += &String::from_utf8_lossy(&output.bytes)
                 }
             }
-            let answer = match step.then {
+            let answer = match step.outcome {
                 StepOutcome::Exit(code) => {
-                    let [out, err] = std::mem::take(&mut cli.kept);
+                    let [out, err] = std::mem::take(&mut cli.captured);
                     self.cli = None;
                     let err = vec![OutputPart::Text(err)];
                     self.run.answer(SyscallResult::Ended { code, out, err });
                     return None;
                 }
-                StepOutcome::Ask(Request::ReadLine { .. }) if !cli.input.is_empty() => {
+                StepOutcome::Request(Request::ReadLine { .. }) if !cli.input.is_empty() => {
                     let end = cli.input.iter().position(|&byte| byte == b'\n');
                     let line = cli.input.split_to(end.unwrap_or(cli.input.len()));
                     _ = cli.input.split_to(cli.input.len().min(1));
                     CliAnswer::Line(Some(line))
                 }
-                StepOutcome::Ask(Request::ReadBytes { most }) if !cli.input.is_empty() => {
-                    CliAnswer::Line(Some(cli.input.split_to(most.min(cli.input.len()))))
+                StepOutcome::Request(Request::ReadBytes { max_bytes }) if !cli.input.is_empty() => {
+                    CliAnswer::Line(Some(cli.input.split_to(max_bytes.min(cli.input.len()))))
                 }
                 // The world handles all other requests, including reads past the end of the input.
-                StepOutcome::Ask(request) => return Some(StepOutcome::Ask(request)),
+                StepOutcome::Request(request) => return Some(StepOutcome::Request(request)),
             };
             step = cli.process.resume(now, answer);
         }
@@ -197,7 +197,7 @@ impl World {
     pub(in crate::sim) fn start_shell(
         &mut self,
         ix: ContainerIx,
-        start: Start,
+        start: StartCommand,
         log: &mut dyn Log,
     ) -> ClientId {
         let run = super::ProgramKind::Shell(Box::new(ContainerScript::new(
@@ -222,17 +222,17 @@ impl World {
         ix: ContainerIx,
         argv: &[String],
         stdin: Option<&str>,
-    ) -> Start {
-        let beside = self.spec.containers.iter().filter(|own| own.inside == Some(ix));
+    ) -> StartCommand {
+        let beside = self.spec.containers.iter().filter(|own| own.parent == Some(ix));
         let own = self.spec.containers[usize::from(ix.0)].clone();
         let start = std::iter::once(&own).chain(beside).find_map(|own| match &own.program {
             Program::Shell(start) => Some((**start).clone()),
             _ => None,
         });
-        let mut start = start.unwrap_or_else(|| Start {
+        let mut start = start.unwrap_or_else(|| StartCommand {
             folder: "/data".into(),
             variables: own.variables,
-            ..Start::default()
+            ..StartCommand::default()
         });
         let namespace = self.spec.namespaces.get(usize::from(own.namespace.0));
         let addresses = namespace.iter().flat_map(|space| &space.addresses);

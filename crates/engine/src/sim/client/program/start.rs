@@ -7,7 +7,7 @@ use slotlab_client_tools::cli::io::CliEnv;
 use slotlab_client_tools::manager::Process;
 use slotlab_common::model::action::Place;
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_common::model::start::Start;
+use slotlab_common::model::start::StartCommand;
 use slotlab_client_tools::pins;
 use crate::sim::World;
 use crate::sim::entry::Log;
@@ -67,12 +67,12 @@ impl World {
     pub(in crate::sim) fn start_load(
         &mut self,
         at: Place,
-        door: ContainerIx,
+        entry_node: ContainerIx,
         load: &Load,
         entry: EntryId,
         log: &mut dyn Log,
     ) -> ClientId {
-        let workload = Workload::new(load, self.clients.next_id(), self.front_door(door));
+        let workload = Workload::new(load, self.clients.next_id(), self.local_address(entry_node));
         let run = ProgramKind::Workload(Box::new(workload));
         self.start_program(at, Command { run, stdin: None, owner: None }, Some(entry), log)
     }
@@ -106,7 +106,7 @@ impl World {
     /// Starts `nc -z` or `ping` for a script that probes a host or port.
     pub(in crate::sim) fn start_probe(&mut self, at: Place, argv: Vec<String>, log: &mut dyn Log) {
         let run = ProgramKind::Shell(Box::new(ContainerScript::new(
-            Start { argv, ..Start::default() },
+            StartCommand { argv, ..StartCommand::default() },
             self,
             at,
         )));

@@ -12,8 +12,8 @@ impl ClientProgram {
         }
     }
     /// Whether the server has closed the connection while the program waits for input, so that it has not noticed yet.
-    pub(in crate::sim) fn is_cut(&self) -> bool {
-        let waits = matches!(self.waiting, Some(Request::ReadLine { .. }));
+    pub(in crate::sim) fn is_disconnected(&self) -> bool {
+        let waits = matches!(self.pending_request, Some(Request::ReadLine { .. }));
         waits && self.links.values().any(|link| !link.open)
     }
     pub(super) fn read_line(&mut self) -> Option<CliAnswer> {
@@ -37,7 +37,7 @@ impl ClientProgram {
         match (self.stdin.is_empty(), self.stdin_ended) {
             (true, false) => None,
             (true, true) => {
-                self.read_the_end = true;
+                self.has_read_eof = true;
                 Some(CliAnswer::Line(None))
             }
             (false, piped) => {

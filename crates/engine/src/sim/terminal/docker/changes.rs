@@ -2,10 +2,10 @@
 //! recreates, and which changes are not simulated.
 
 use super::args::Invocation;
-use slotlab_client_tools::compose::{Caller, Diagnostic, DiagnosticCode, Files, Reading};
+use slotlab_client_tools::compose::{Caller, Diagnostic, DiagnosticCode, Files, LoadedProject};
 use slotlab_common::model::Profile;
 use slotlab_common::model::spec::{ContainerIx, Program};
-use crate::sim::terminal::baseline::Source;
+use crate::sim::terminal::baseline::ProjectSource;
 use crate::sim::terminal::unmodelled::Unmodelled;
 use crate::sim::{ClientId, World};
 
@@ -27,7 +27,7 @@ pub(super) fn is_limit(code: DiagnosticCode) -> bool {
 
 impl World {
     /// Ends a procedure that has added something to its project that is not simulated.
-    pub(super) fn check_new_diagnostics(&mut self, client: ClientId, reading: &Reading) {
+    pub(super) fn check_new_diagnostics(&mut self, client: ClientId, reading: &LoadedProject) {
         if let Some(limit) = self.new_limit(client, reading) {
             self.note_unsupported(client, &limit);
         }
@@ -37,7 +37,7 @@ impl World {
     pub(in crate::sim::terminal) fn new_limit(
         &self,
         client: ClientId,
-        reading: &Reading,
+        reading: &LoadedProject,
     ) -> Option<String> {
         let baseline = self.procedure_of(client)?.baseline.as_ref();
         let is_new_limit = |diagnostic: &&Diagnostic| {
@@ -59,7 +59,7 @@ impl World {
         client: ClientId,
         call: &Invocation,
         (caller, files): (&Caller, Files),
-        reading: &Reading,
+        reading: &LoadedProject,
         chosen: &[ContainerIx],
     ) -> Vec<ContainerIx> {
         self.check_new_diagnostics(client, reading);
@@ -67,10 +67,10 @@ impl World {
         let Some(spec) = self.procedure_of(client).and(reading.spec.as_ref()) else {
             return redefined;
         };
-        let new = Source::new(caller.clone(), files);
+        let new = ProjectSource::new(caller.clone(), files);
         for &ix in chosen {
             let container = &spec.containers[usize::from(ix.0)];
-            if call.has("no-recreate") && self.deployed(spec, ix).is_some() {
+            if call.has("no-recreate") && self.find_deployed(spec, ix).is_some() {
                 continue;
             }
             let Some(procedure) = self.running_procedure(client) else { break };

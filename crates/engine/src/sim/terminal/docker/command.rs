@@ -5,7 +5,7 @@
 
 use super::args::{DockerTool, Invocation};
 use super::template::Template;
-use super::{container, no_such};
+use super::{container, unknown_name_error};
 use slotlab_common::model::Spec;
 use slotlab_common::model::spec::ContainerIx;
 use crate::sim::terminal::Failure;
@@ -31,11 +31,11 @@ pub struct LifecycleCommand {
     /// The operation.
     pub verb: Verb,
     /// The tool that was invoked, which determines the output.
-    pub by: DockerTool,
+    pub tool: DockerTool,
     /// The target containers.
-    pub to: Vec<ContainerIx>,
+    pub targets: Vec<ContainerIx>,
     /// Whether the targets are the whole project, whose network is then created or removed too.
-    pub whole: bool,
+    pub is_whole_project: bool,
     /// Names that match no container. Docker reports them and continues with the rest.
     pub unknown: Vec<String>,
 }
@@ -44,13 +44,13 @@ pub struct LifecycleCommand {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ContainerTable {
     /// The tool that was invoked, which determines the columns.
-    pub by: DockerTool,
+    pub tool: DockerTool,
     /// Whether to include stopped containers (`-a`).
     pub all: bool,
     /// Whether to print only the IDs (`-q`).
     pub quiet: bool,
     /// The containers to list.
-    pub of: Vec<ContainerIx>,
+    pub containers: Vec<ContainerIx>,
     /// The `--format` template for each container. `None` for the default table.
     pub format: Option<Template>,
 }
@@ -59,9 +59,9 @@ pub struct ContainerTable {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Logs {
     /// The tool that was invoked, which determines the format.
-    pub by: DockerTool,
+    pub tool: DockerTool,
     /// The containers whose logs are printed.
-    pub of: Vec<ContainerIx>,
+    pub containers: Vec<ContainerIx>,
     /// Whether to keep printing new lines (`-f`).
     pub follow: bool,
     /// The maximum number of lines per container (`--tail`).
@@ -100,21 +100,21 @@ impl Invocation {
         };
         let command = LifecycleCommand {
             verb,
-            by: self.tool,
-            to: Vec::new(),
-            whole: self.names.is_empty(),
+            tool: self.tool,
+            targets: Vec::new(),
+            is_whole_project: self.names.is_empty(),
             unknown: Vec::new(),
         };
         Some(match self.tool {
             DockerTool::Compose => {
-                self.services(spec, scope).map(|to| LifecycleCommand { to, ..command })
+                self.services(spec, scope).map(|targets| LifecycleCommand { targets, ..command })
             }
-            DockerTool::Docker if command.whole => Err(Failure::Error(format!(
+            DockerTool::Docker if command.is_whole_project => Err(Failure::Error(format!(
                 "\"docker {}\" requires at least 1 argument.\n",
                 self.verb
             ))),
             DockerTool::Docker => Ok(LifecycleCommand {
-                to: self.names.iter().filter_map(|name| container(spec, name)).collect(),
+                targets: self.names.iter().filter_map(|name| container(spec, name)).collect(),
                 unknown: self
                     .names
                     .iter()
@@ -136,22 +136,22 @@ impl Invocation {
                 .ok_or_else(|| self.unsupported(&format!("--format {text}")))
         };
         let format = asked.filter(|format| *format != "table").map(read).transpose()?;
-        let of = self.services(spec, scope)?;
+        let containers = self.services(spec, scope)?;
         Ok(ContainerTable {
-            by: self.tool,
+            tool: self.tool,
             all: self.has("all"),
             quiet: self.has("quiet"),
-            of,
+            containers,
             format,
         })
     }
 
     /// Interprets the line as `logs`.
     pub fn logs(&self, spec: &Spec, scope: &[ContainerIx]) -> Result<Logs, Failure> {
-        let of = match (self.tool, self.names.as_slice()) {
+        let containers = match (self.tool, self.names.as_slice()) {
             (DockerTool::Compose, _) => self.services(spec, scope)?,
             (DockerTool::Docker, [name]) => {
-                vec![container(spec, name).ok_or_else(|| Failure::Error(no_such(name)))?]
+                vec![container(spec, name).ok_or_else(|| Failure::Error(unknown_name_error(name)))?]
             }
             (DockerTool::Docker, _) => {
                 return Err(Failure::Error(
@@ -160,8 +160,8 @@ impl Invocation {
             }
         };
         Ok(Logs {
-            by: self.tool,
-            of,
+            tool: self.tool,
+            containers,
             follow: self.has("follow"),
             tail: self.value("tail").and_then(|count| count.parse().ok()),
         })
@@ -175,7 +175,7 @@ impl Invocation {
     ) -> Result<ContainerIx, Failure> {
         let name = self.names.first().map_or("", String::as_str);
         if self.tool == DockerTool::Docker {
-            return container(spec, name).ok_or_else(|| Failure::Error(no_such(name)));
+            return container(spec, name).ok_or_else(|| Failure::Error(unknown_name_error(name)));
         }
         let index: usize = self.value("index").and_then(|index| index.parse().ok()).unwrap_or(1);
         let all = of_services(&[name.to_owned()], spec, scope)?;

@@ -24,7 +24,7 @@ impl World {
         let (mut found, mut err) = (Vec::new(), String::new());
         for name in &call.names {
             let container = self
-                .existing(name)
+                .find_existing(name)
                 .ok()
                 .filter(|_| call.verb == "inspect")
                 .map(|ix| self.container_json(ix));
@@ -84,7 +84,7 @@ impl World {
                 "no public port '{port}' published for {}",
                 call.names[0]
             ))),
-            _ => Ok(Outcome::prints(&out)),
+            _ => Ok(Outcome::with_output(&out)),
         }
     }
 

@@ -5,7 +5,7 @@
 
 use super::args::DockerTool;
 use super::command::{LifecycleCommand, Verb};
-use super::{id, no_such};
+use super::{id, unknown_name_error};
 use slotlab_client_tools::compose::print::daemon_error;
 use slotlab_common::model::spec::ContainerIx;
 use crate::sim::{Action, ContainerState, World};
@@ -15,17 +15,17 @@ use std::collections::BTreeSet;
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct LifecyclePlan {
     /// The tool that was invoked, which determines the output.
-    pub by: DockerTool,
+    pub tool: DockerTool,
     /// The heading of the progress table, such as `Stopping`.
     pub title: &'static str,
     /// One step per container, in order.
     pub steps: Vec<LifecycleStep>,
     /// The project's networks that are created before the steps.
-    pub made: Vec<String>,
+    pub created_networks: Vec<String>,
     /// The volumes and networks that are removed after the steps, such as `Network config_default`.
     pub removed: Vec<String>,
     /// Docker's error messages, one per line.
-    pub refused: String,
+    pub errors: String,
 }
 
 /// The operation on one container.
@@ -34,11 +34,11 @@ pub struct LifecycleStep {
     /// The container.
     pub ix: ContainerIx,
     /// The status while the step is in progress, such as `Stopping`.
-    pub doing: &'static str,
+    pub active_status: &'static str,
     /// The status once the step is complete, such as `Stopped`.
-    pub done: &'static str,
+    pub done_status: &'static str,
     /// When the step counts as complete.
-    pub when: StepCompletion,
+    pub completion: StepCompletion,
 }
 
 /// The event that completes a step.
@@ -62,32 +62,32 @@ pub fn plan(world: &World, command: &LifecycleCommand) -> (LifecyclePlan, Vec<Ac
         Verb::Restart => "Restarting",
         Verb::Up | Verb::Start | Verb::Pause | Verb::Unpause | Verb::Down(_) => "Running",
     };
-    let refused = command.unknown.iter().map(|name| match command.verb {
+    let errors = command.unknown.iter().map(|name| match command.verb {
         Verb::Kill => {
             daemon_error(&format!("Cannot kill container: {name}: No such container: {name}"))
                 + "\n"
         }
-        _ => no_such(name),
+        _ => unknown_name_error(name),
     });
-    let (made, removed) = project_resources(world, command);
-    let refused = refused.collect::<String>();
+    let (created_networks, removed) = project_resources(world, command);
+    let errors = errors.collect::<String>();
     let mut plan =
-        LifecyclePlan { by: command.by, title, steps: Vec::new(), made, removed, refused };
+        LifecyclePlan { tool: command.tool, title, steps: Vec::new(), created_networks, removed, errors };
     let mut actions = Vec::new();
-    for &ix in &command.to {
-        match decide(world, ix, command) {
+    for &ix in &command.targets {
+        match plan_step(world, ix, command) {
             Ok((step, action)) => {
                 plan.steps.push(step);
                 actions.extend(action);
             }
-            Err(Some(why)) => plan.refused += &(daemon_error(&why) + "\n"),
+            Err(Some(why)) => plan.errors += &(daemon_error(&why) + "\n"),
             // Compose silently skips containers that the command does not apply to.
             Err(None) => {}
         }
     }
     if matches!(command.verb, Verb::Down(_)) && plan.steps.is_empty() {
         let project = &world.spec().project;
-        plan.refused = format!("Warning: No resource found to remove for project \"{project}\".\n");
+        plan.errors = format!("Warning: No resource found to remove for project \"{project}\".\n");
         plan.removed.clear();
     }
     (plan, actions)
@@ -107,7 +107,7 @@ fn project_resources(world: &World, command: &LifecycleCommand) -> (Vec<String>,
         || world.container_ixs().all(|ix| world.state(ix) == ContainerState::Absent);
     match command.verb {
         Verb::Up if none_is_there() => (networks(), Vec::new()),
-        Verb::Down(volumes) if command.whole => {
+        Verb::Down(volumes) if command.is_whole_project => {
             let named = spec.containers.iter().filter_map(|own| own.volume());
             let named: BTreeSet<&str> = named.filter(|_| volumes).collect();
             let project = &spec.project;
@@ -120,7 +120,7 @@ fn project_resources(world: &World, command: &LifecycleCommand) -> (Vec<String>,
 
 /// The step for one container, with its action if one is needed. The error is Docker's message, or `None` to skip
 /// silently.
-fn decide(
+fn plan_step(
     world: &World,
     ix: ContainerIx,
     command: &LifecycleCommand,
@@ -128,10 +128,10 @@ fn decide(
     use ContainerState as S;
     let state = world.state(ix);
     let up = !matches!(state, S::Absent | S::Created | S::Exited(_));
-    let step = |doing, done, when| LifecycleStep { ix, doing, done, when };
-    let already = |done| Ok((step("", done, StepCompletion::Now), None));
+    let step = |active_status, done_status, completion| LifecycleStep { ix, active_status, done_status, completion };
+    let already = |done_status| Ok((step("", done_status, StepCompletion::Now), None));
     let id = id(world.spec(), ix);
-    let refuse = |why: String| match command.by {
+    let refuse = |why: String| match command.tool {
         DockerTool::Docker => Err(Some(why)),
         DockerTool::Compose => Err(None),
     };
@@ -139,20 +139,20 @@ fn decide(
     match (command.verb, up) {
         (Verb::Down(volumes), _) if there => {
             let action = Action::Remove { node: ix, volumes };
-            let doing = if up { "Stopping" } else { "Removing" };
-            Ok((step(doing, "Removed", StepCompletion::Removed), Some(action)))
+            let active_status = if up { "Stopping" } else { "Removing" };
+            Ok((step(active_status, "Removed", StepCompletion::Removed), Some(action)))
         }
         (Verb::Down(_), _) => Err(None),
         (Verb::Up, false) => {
             Ok((step("Starting", "Started", StepCompletion::Started), Some(Action::Start(ix))))
         }
         // A removed container can only be created again with `up`.
-        _ if !there => match command.by {
+        _ if !there => match command.tool {
             DockerTool::Docker => Err(Some(no_such_container(world, ix))),
             DockerTool::Compose => Err(None),
         },
         (Verb::Up, true) => already("Running"),
-        (Verb::Start, true) => match command.by {
+        (Verb::Start, true) => match command.tool {
             DockerTool::Docker => already("Started"),
             DockerTool::Compose => Err(None),
         },

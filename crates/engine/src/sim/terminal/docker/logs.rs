@@ -42,14 +42,14 @@ impl World {
     ) -> Result<Outcome, Failure> {
         let mut logs = call.logs(&self.spec, scope)?;
         if call.tool == DockerTool::Docker {
-            self.existing(&call.names[0])?;
+            self.find_existing(&call.names[0])?;
         }
-        logs.of.retain(|ix| self.state(*ix) != ContainerState::Absent);
+        logs.containers.retain(|ix| self.state(*ix) != ContainerState::Absent);
         let tail = logs.tail.unwrap_or(usize::MAX);
-        let mut records = logs.of.iter().map(|ix| &self.runtime(*ix).record);
+        let mut records = logs.containers.iter().map(|ix| &self.runtime(*ix).record);
         let is_truncated = records.any(|it| it.is_truncated && it.lines().len() <= tail);
         let is_named = call.tool == DockerTool::Compose && !call.has("no-log-prefix");
-        let out = self.merged_logs(&logs.of, is_named, |lines| {
+        let out = self.merged_logs(&logs.containers, is_named, |lines| {
             lines.drain(..lines.len().saturating_sub(tail));
             for (at, line) in lines.iter_mut().filter(|_| call.has("timestamps")) {
                 let time = print::timestamped_log_line(*at, 0, "").trim_end().replace(' ', "T");
@@ -60,7 +60,7 @@ impl World {
         if is_truncated {
             err.push(OutputPart::Note(Note::new("shell-note-log-limit", &[])));
         }
-        if logs.follow && logs.of.iter().any(|ix| self.is_up(*ix)) {
+        if logs.follow && logs.containers.iter().any(|ix| self.is_up(*ix)) {
             err.push(OutputPart::Note(Note::new("shell-note-follow", &[])));
         }
         Ok(Outcome::Ended(SyscallResult::Ended { code: 0, out, err }))

@@ -52,14 +52,14 @@ pub fn container(spec: &Spec, name: &str) -> Option<ContainerIx> {
 }
 
 /// The daemon's error message for an unknown container name.
-pub fn no_such(name: &str) -> String {
+pub fn unknown_name_error(name: &str) -> String {
     daemon_error(&format!("No such container: {name}")) + "\n"
 }
 
 /// The containers that Docker knows: not the programs inside of them, nor the host's own processes.
 pub fn containers(spec: &Spec) -> Vec<ContainerIx> {
     let all = (0..).map(ContainerIx).zip(&spec.containers);
-    all.filter(|(_, own)| own.inside.is_none() && !own.name.contains(':'))
+    all.filter(|(_, own)| own.parent.is_none() && !own.name.contains(':'))
         .map(|(ix, _)| ix)
         .collect()
 }
@@ -67,7 +67,7 @@ pub fn containers(spec: &Spec) -> Vec<ContainerIx> {
 impl World {
     /// Whether Docker is available. It is not if the servers are plain processes on one machine.
     pub fn has_docker(&self) -> bool {
-        !self.spec.is_plain() || self.spec.containers.is_empty()
+        !self.spec.is_host_only() || self.spec.containers.is_empty()
     }
 
     /// Whether every container belongs to the project in the shell's working directory.
@@ -101,12 +101,12 @@ impl World {
         {
             let command = command?;
             if ["start", "restart"].contains(&call.verb) {
-                self.reload_configs(&command.to, cx);
+                self.reload_configs(&command.targets, cx);
             }
             return Ok(self.start_lifecycle_command(&command, log));
         }
         match (call.tool, call.verb) {
-            (_, "version") => Ok(Outcome::prints(call.version())),
+            (_, "version") => Ok(Outcome::with_output(call.version())),
             (_, "help") => Ok(Outcome::note(Note::new("shell-there-is", &[]))),
             (_, "ps") => self.docker_ps(&call, &scope),
             (_, "logs") => self.docker_logs(&call, &scope),
@@ -129,10 +129,10 @@ impl World {
     }
 
     /// Finds an existing container by name or ID, or returns Docker's error.
-    fn existing(&self, name: &str) -> Result<ContainerIx, Failure> {
+    fn find_existing(&self, name: &str) -> Result<ContainerIx, Failure> {
         let found =
             container(&self.spec, name).filter(|ix| self.state(*ix) != ContainerState::Absent);
-        found.ok_or_else(|| Failure::Error(no_such(name)))
+        found.ok_or_else(|| Failure::Error(unknown_name_error(name)))
     }
 
     fn docker_exec(
@@ -153,7 +153,7 @@ impl World {
             (_, DockerTool::Compose) => {
                 Some(format!("service \"{}\" is not running", call.names[0]))
             }
-            (ContainerState::Absent, _) => Some(no_such(&call.names[0])),
+            (ContainerState::Absent, _) => Some(unknown_name_error(&call.names[0])),
             _ => Some(daemon_error(&format!("container {} is not running", id(&self.spec, ix)))),
         };
         match refusal {
@@ -172,12 +172,12 @@ impl World {
             .files()
             .get(&super::files::absolute(&cx.call.folder, from))
             .ok_or_else(unsupported)?;
-        let ix = self.existing(name)?;
+        let ix = self.find_existing(name)?;
         self.copy_to_container(ix, from, to, text);
         if !format!("{}/", super::files::absolute("/", to)).starts_with("/tmp/") {
             self.note_unmodelled(Unmodelled::File(to.into()));
         }
-        Ok(Outcome::prints(""))
+        Ok(Outcome::with_output(""))
     }
 
     /// `docker rm`, `docker compose rm` and `docker container prune`.
@@ -193,7 +193,7 @@ impl World {
             true if call.names.is_empty() => {
                 return Err(Failure::Error("\"docker rm\" requires at least 1 argument.".into()));
             }
-            true => call.names.iter().map(|name| (name.clone(), self.existing(name))).collect(),
+            true => call.names.iter().map(|name| (name.clone(), self.find_existing(name))).collect(),
             false => {
                 let all = call.services(&self.spec, scope)?.into_iter();
                 let all = all.filter(|ix| {
@@ -219,7 +219,7 @@ impl World {
                     out += &format!("{name}\n");
                 }
                 Err(_) if kills => {}
-                Err(_) => err += &no_such(&name),
+                Err(_) => err += &unknown_name_error(&name),
             }
         }
         Ok(Outcome::with_errors(out, err))
@@ -230,7 +230,7 @@ impl World {
 fn spawn(call: &Invocation, cx: &Context, ix: ContainerIx, argv: Vec<String>) -> Spawn {
     let (reads, tty) = match call.tool {
         DockerTool::Docker => (call.has("interactive"), call.has("tty")),
-        DockerTool::Compose => (true, !call.has("no-TTY") && cx.call.shown[0]),
+        DockerTool::Compose => (true, !call.has("no-TTY") && cx.call.to_terminal[0]),
     };
     Spawn {
         at: Place::Container(ix),

@@ -7,7 +7,7 @@ use super::{containers, long_id};
 use slotlab_client_tools::cli::Note;
 use slotlab_client_tools::compose::print::daemon_error;
 use slotlab_common::model::Spec;
-use slotlab_common::model::action::{Action, Group, Rule, Verdict};
+use slotlab_common::model::action::{Action, PlaceSet, Rule, RuleEffect};
 use slotlab_common::model::spec::{ContainerIx, Network};
 use slotlab_client_tools::pins::addresses;
 use slotlab_common::primitives::order::Arrange;
@@ -22,7 +22,7 @@ const MAX_NETWORKS: usize = 30;
 const POOL_OVERLAPS: &str =
     "invalid pool request: Pool overlaps with other one on this address space";
 
-fn refused(why: &str) -> Failure {
+fn daemon_failure(why: &str) -> Failure {
     Failure::Error(daemon_error(why))
 }
 
@@ -94,10 +94,10 @@ impl World {
             .filter(|own| *own == ix || self.namespace_owner(*own) == Some(ix))
             .collect();
         Rule {
-            from: Group::of(side.clone()),
-            to: Group::all_but(side),
+            from: PlaceSet::of(side.clone()),
+            to: PlaceSet::all_but(side),
             port: None,
-            verdict: Verdict::Drop,
+            verdict: RuleEffect::Drop,
             both_ways: true,
         }
     }
@@ -118,8 +118,8 @@ impl World {
             ("network connect" | "network disconnect", [network, name]) => {
                 let network = self
                     .find_network(network)
-                    .ok_or_else(|| refused(&format!("network {network} not found")))?;
-                let ix = self.existing(name)?;
+                    .ok_or_else(|| daemon_failure(&format!("network {network} not found")))?;
+                let ix = self.find_existing(name)?;
                 let networks = self.networks().filter(|own| self.members(own).contains(&ix));
                 let is_only_one = networks.map(|own| &own.name).eq([&network.name]);
                 let action = match (call.verb, self.is_disconnected(ix)) {
@@ -127,16 +127,16 @@ impl World {
                         if !self.members(network).contains(&ix) || self.is_disconnected(ix) =>
                     {
                         let id = super::container_id(&self.spec, ix);
-                        return Err(refused(&format!(
+                        return Err(daemon_failure(&format!(
                             "container {id} is not connected to network {}",
                             network.name
                         )));
                     }
                     _ if !is_only_one => return Err(call.unsupported(&call.names.join(" "))),
                     ("network disconnect", _) => Action::Rule(self.disconnection(ix)),
-                    (_, true) => Action::Lift(self.disconnection(ix)),
+                    (_, true) => Action::RemoveRule(self.disconnection(ix)),
                     (_, false) => {
-                        return Err(refused(&format!(
+                        return Err(daemon_failure(&format!(
                             "endpoint with name {name} already exists in network {}",
                             network.name
                         )));
@@ -144,7 +144,7 @@ impl World {
                 };
                 // Neither action can be refused, as was just checked.
                 _ = self.apply_for_script(&action, log);
-                Ok(Outcome::prints(""))
+                Ok(Outcome::with_output(""))
             }
             _ => Err(Failure::Error(format!("See '{} --help'.", call.title()))),
         }
@@ -178,7 +178,7 @@ impl World {
             if field == "ID" { "NETWORK ID".to_owned() } else { field.to_uppercase() }
         });
         let lines: Vec<String> = std::iter::once(head).chain(all.iter().map(line)).collect();
-        Ok(Outcome::prints(&if template.table {
+        Ok(Outcome::with_output(&if template.table {
             table(&lines)
         } else {
             lines[1..].join("\n") + "\n"
@@ -190,7 +190,7 @@ impl World {
             return Err(call.unsupported(&format!("--driver {driver}")));
         }
         if self.find_network(name).is_some_and(|own| own.name == name) {
-            return Err(refused(&format!("network with name {name} already exists")));
+            return Err(daemon_failure(&format!("network with name {name} already exists")));
         }
         let overlaps = |own: &Network, (first, last): (u32, u32)| {
             let (start, end) = range(own.subnet, own.prefix);
@@ -222,13 +222,13 @@ impl World {
                     .as_ref()
                     .and_then(|it| addresses::subnet(&it.addresses, &self.spec.networks));
                 pinned.or(free).ok_or_else(|| {
-                    refused("all predefined address pools have been fully subnetted")
+                    daemon_failure("all predefined address pools have been fully subnetted")
                 })?
             }
         };
         let (first, last) = range(subnet, prefix);
         if self.networks().any(|own| overlaps(own, (first, last))) {
-            return Err(refused(POOL_OVERLAPS));
+            return Err(daemon_failure(POOL_OVERLAPS));
         }
         let gateway = Ipv4Addr::from_bits(first + 1);
         if let Some(own) = call.value("gateway").filter(|own| *own != gateway.to_string()) {
@@ -243,24 +243,24 @@ impl World {
         }
         self.replace_spec(spec);
         Arc::make_mut(&mut self.terminal).networks.insert(name.to_owned());
-        Ok(Outcome::prints(&(long_id("network", name) + "\n")))
+        Ok(Outcome::with_output(&(long_id("network", name) + "\n")))
     }
 
     fn remove_networks(&mut self, names: &[String]) -> Result<Outcome, Failure> {
         for name in names {
             let network = self
                 .find_network(name)
-                .ok_or_else(|| refused(&format!("network {name} not found")))?
+                .ok_or_else(|| daemon_failure(&format!("network {name} not found")))?
                 .clone();
             if self.members(&network).iter().any(|ix| self.is_up(*ix)) {
                 let id = long_id("network", &network.name);
-                return Err(refused(&format!(
+                return Err(daemon_failure(&format!(
                     "error while removing network: network {} id {id} has active endpoints",
                     network.name
                 )));
             }
             Arc::make_mut(&mut self.terminal).networks.remove(&network.name);
         }
-        Ok(Outcome::prints(&(names.join("\n") + "\n")))
+        Ok(Outcome::with_output(&(names.join("\n") + "\n")))
     }
 }

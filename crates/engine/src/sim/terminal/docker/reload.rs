@@ -1,7 +1,7 @@
 //! Makes a restarting server pick up the current contents of its mounted configuration file.
 
 use super::Context;
-use slotlab_client_tools::compose::{self, Reading};
+use slotlab_client_tools::compose::{self, LoadedProject};
 use slotlab_common::model::Spec;
 use slotlab_common::model::spec::{ContainerIx, Program, Server};
 use slotlab_client_tools::shell::ShellSession;
@@ -12,7 +12,7 @@ use std::sync::Arc;
 
 impl World {
     /// The server in container `ix` with its configuration file reread. `None` if that changes nothing.
-    pub fn reloaded_server(&self, ix: ContainerIx, reading: &Reading) -> Option<Server> {
+    pub fn reloaded_server(&self, ix: ContainerIx, reading: &LoadedProject) -> Option<Server> {
         let (found, new) = self.server_in(ix, reading)?;
         (reading.configs.contains_key(&found) && Some(&new) != self.server(ix)).then_some(new)
     }
@@ -22,24 +22,24 @@ impl World {
     pub(in crate::sim::terminal) fn server_in(
         &self,
         ix: ContainerIx,
-        reading: &Reading,
+        reading: &LoadedProject,
     ) -> Option<(ContainerIx, Server)> {
         let (name, old) = (&self.spec.container(ix)?.name, self.server(ix)?);
         let spec = reading.spec.as_ref()?;
         let has_name = |ix| spec.container(ix).is_some_and(|own| own.name == *name);
         let (found, new) = spec.servers().find(|(ix, _)| has_name(*ix))?;
-        let Server { config, fatal, aborts, .. } = new.clone();
+        let Server { config, config_error, startup_error, .. } = new.clone();
         // A restart keeps the container's image and address.
         let mut config = config.with_profile(old.config.profile());
         self.address_changes(ix).iter().for_each(|change| change.apply(&mut config));
-        Some((found, Server { config, fatal, aborts, ..old.clone() }))
+        Some((found, Server { config, config_error, startup_error, ..old.clone() }))
     }
 
     /// Rereads the configuration of the containers that `docker start` or `docker restart` targets.
     pub(super) fn reload_configs(&mut self, targets: &[ContainerIx], cx: &Context) {
         let mut spec = Spec::clone(&self.spec);
         for (ix, reading) in
-            self.readings(targets, Some(cx.client), (&cx.session, &cx.data_files[..]))
+            self.read_projects(targets, Some(cx.client), (&cx.session, &cx.data_files[..]))
         {
             self.check_new_diagnostics(cx.client, &reading);
             if self.procedure_of(cx.client).is_some() {
@@ -77,7 +77,7 @@ impl World {
         if !self.terminal.has_edits && !self.terminal.copied.iter().any(is_edited) {
             return;
         }
-        let Some((_, reading)) = self.readings(&[ix], client, files).pop() else { return };
+        let Some((_, reading)) = self.read_projects(&[ix], client, files).pop() else { return };
         self.terminal_mut().has_edits = true;
         // Only a procedure knows the Compose file that the container was created from.
         let server = match client {
@@ -101,15 +101,15 @@ impl World {
     }
 
     /// Reads the project as each of these containers would see it when `client` restarts it.
-    pub(in crate::sim::terminal) fn readings(
+    pub(in crate::sim::terminal) fn read_projects(
         &self,
         targets: &[ContainerIx],
         client: Option<ClientId>,
         (session, data_files): (&ShellSession, &[DataFile]),
-    ) -> Vec<(ContainerIx, Arc<Reading>)> {
+    ) -> Vec<(ContainerIx, Arc<LoadedProject>)> {
         let (mut readings, mut last) = (Vec::new(), None);
         for &ix in targets.iter().filter(|_| self.has_project_files()) {
-            let outer = self.spec.container(ix).and_then(|it| it.inside).unwrap_or(ix);
+            let outer = self.spec.container(ix).and_then(|it| it.parent).unwrap_or(ix);
             let origin = self.origin(outer, session);
             let source = client
                 .and_then(|it| self.procedure_of(it)?.source(&self.spec.container(outer)?.name));
@@ -126,7 +126,7 @@ impl World {
                     };
                     let reading = match client {
                         Some(client) => self.read_for_client(client, caller, &files),
-                        None => compose::read_beside(caller, &files, &self.spec),
+                        None => compose::read_joining(caller, &files, &self.spec),
                     };
                     last.insert((key, Arc::new(reading)))
                 }

@@ -4,7 +4,7 @@
 use super::args::{DockerTool, Invocation};
 use super::changes::is_limit;
 use super::json::{Json, object};
-use super::task::{Deployment, Then};
+use super::task::{Deployment, Completion};
 use super::up::{notes, one_off, yaml};
 use super::{Context, container_id};
 use slotlab_client_tools::cli::Note;
@@ -34,7 +34,7 @@ struct SingleService {
 }
 
 impl SingleService {
-    fn deployment(self, joins: Option<ContainerIx>, then: Then) -> Deployment {
+    fn deployment(self, joins: Option<ContainerIx>, on_done: Completion) -> Deployment {
         let (spec, origin) = (Arc::new(self.spec), Arc::new(self.origin));
         Deployment {
             spec,
@@ -43,7 +43,7 @@ impl SingleService {
             origin,
             joins,
             notes: self.notes,
-            then,
+            on_done,
         }
     }
 }
@@ -112,7 +112,7 @@ impl World {
             )));
         }
         if let Some(ix) = self
-            .existing(&name)
+            .find_existing(&name)
             .ok()
             .filter(|ix| self.spec.containers[usize::from(ix.0)].name == name)
         {
@@ -125,7 +125,7 @@ impl World {
         let mut fields = service_fields(call, cx, &name, image, command);
         let network = call.value("network").or(call.value("net")).unwrap_or("bridge");
         let joins =
-            network.strip_prefix("container:").map(|other| self.existing(other)).transpose()?;
+            network.strip_prefix("container:").map(|other| self.find_existing(other)).transpose()?;
         let mut networks = Vec::new();
         if joins.is_some() || ["host", "none", "bridge", "default"].contains(&network) {
             fields.push(("network_mode", if joins.is_some() { "none" } else { network }.into()));
@@ -155,7 +155,7 @@ impl World {
         mut deployment: Deployment,
         log: &mut dyn Log,
     ) -> Outcome {
-        if matches!(deployment.then, Then::Id) {
+        if matches!(deployment.on_done, Completion::Id) {
             if !call.has("detach") {
                 deployment.notes.push(Note::new("shell-note-background", &[]));
             }
@@ -196,7 +196,7 @@ impl World {
         let Program::Server(server) = &own.program else {
             return Err(Failure::NotSimulated(cx.call.argv.join(" ")));
         };
-        if let Some(text) = server.fatal.clone() {
+        if let Some(text) = server.config_error.clone() {
             return Err(Failure::Error(text));
         }
         let has_logfile = server.config.get("logfile").is_some_and(|path| !path.is_empty());
@@ -205,21 +205,21 @@ impl World {
             server.config.get("daemonize").is_some_and(|value| value == "yes"),
         );
         (own.service, own.name) = (port.to_string(), format!("127.0.0.1:{port}"));
-        if self.deployed(&single.spec, ContainerIx(0)).is_some_and(|old| self.is_up(old))
+        if self.find_deployed(&single.spec, ContainerIx(0)).is_some_and(|old| self.is_up(old))
             || self.article_host().is_some() && self.is_published(port)
         {
             return Err(Failure::Error(format!(
                 "Could not create server TCP listening socket *:{port}: bind: Address already in use"
             )));
         }
-        let mut then = Then::Nothing;
+        let mut then = Completion::Nothing;
         if !detaches
             && !cx.call.background
             && !cx.call.argv.iter().any(|word| word == "--daemonize")
         {
             single.notes.push(Note::new("shell-note-background", &[]));
             if self.article_host().is_some() && !has_logfile {
-                then = Then::Logs(DockerTool::Docker);
+                then = Completion::Logs(DockerTool::Docker);
             }
         }
         Ok(self.deploy(single.deployment(None, then), log))
@@ -261,7 +261,7 @@ impl World {
         };
         let files = self.with_server_choice(files, &caller);
         let images = compose::service_images(&caller, &files);
-        let loaded = self.read_beside(&caller, &files);
+        let loaded = self.read_added_project(&caller, &files);
         if loaded.diagnostics.iter().any(|it| is_limit(it.code)) {
             self.note_unsupported(cx.client, &cx.call.argv.join(" "));
         }

@@ -30,20 +30,20 @@ impl World {
         filters.extend(call.values("status").into_iter().map(|status| ("status", status)));
         table.all |= filters.iter().any(|(key, _)| *key == "status");
         for (key, value) in &filters {
-            passes(self, ContainerIx(0), key, value)
+            matches_filter(self, ContainerIx(0), key, value)
                 .ok_or_else(|| call.unsupported(&format!("--filter {key}={value}")))?;
             // Values of one key are alternatives.
             let alternatives = || filters.iter().filter(|(other, _)| other == key);
-            table.of.retain(|ix| {
-                alternatives().any(|(key, value)| passes(self, *ix, key, value) == Some(true))
+            table.containers.retain(|ix| {
+                alternatives().any(|(key, value)| matches_filter(self, *ix, key, value) == Some(true))
             });
         }
-        Ok(Outcome::prints(&rows(self, &table, table.of.clone())))
+        Ok(Outcome::with_output(&rows(self, &table, table.containers.clone())))
     }
 }
 
 /// Whether a container passes a filter; None if the filter is not simulated.
-fn passes(world: &World, ix: ContainerIx, key: &str, value: &str) -> Option<bool> {
+fn matches_filter(world: &World, ix: ContainerIx, key: &str, value: &str) -> Option<bool> {
     let cell = |field: &str| cell(world, ix, field);
     Some(match (key, value.split_once('=')) {
         ("name", _) => {
@@ -73,7 +73,7 @@ fn passes(world: &World, ix: ContainerIx, key: &str, value: &str) -> Option<bool
 
 /// Formats the table. If it names no containers, lists all of them.
 pub fn list(world: &World, list: &ContainerTable) -> String {
-    rows(world, list, if list.of.is_empty() { containers(world.spec()) } else { list.of.clone() })
+    rows(world, list, if list.containers.is_empty() { containers(world.spec()) } else { list.containers.clone() })
 }
 
 fn rows(world: &World, list: &ContainerTable, mut all: Vec<ContainerIx>) -> String {
@@ -82,7 +82,7 @@ fn rows(world: &World, list: &ContainerTable, mut all: Vec<ContainerIx>) -> Stri
         ContainerState::Created | ContainerState::Exited(_) => list.all,
         _ => true,
     });
-    match list.by {
+    match list.tool {
         // The newest first.
         DockerTool::Docker => all.reverse(),
         DockerTool::Compose => all.arrange_by(|ix| cell(world, *ix, "Name")),
@@ -90,7 +90,7 @@ fn rows(world: &World, list: &ContainerTable, mut all: Vec<ContainerIx>) -> Stri
     if list.quiet {
         return all.iter().map(|ix| id(world.spec(), *ix) + "\n").collect();
     }
-    let columns = columns(list.by);
+    let columns = columns(list.tool);
     let head = |field: &str| {
         columns
             .iter()
@@ -121,7 +121,7 @@ pub(super) fn cell(world: &World, ix: ContainerIx, field: &str) -> String {
         ("Command", _) => "\"docker-entrypoint.s…\"".to_owned(),
         ("RunningFor", _) => format!(
             "{} ago",
-            span(world.runtime(ix).record.created.unwrap_or(spec.start), world.now())
+            format_age(world.runtime(ix).record.created.unwrap_or(spec.start), world.now())
         ),
         ("Status", _) => status(world, ix),
         ("State", _) => state(world, ix).to_owned(),
@@ -151,11 +151,11 @@ fn status(world: &World, ix: ContainerIx) -> String {
     let (now, runtime) = (world.now(), world.runtime(ix));
     let (ended, last_code) = runtime.record.exited.unwrap_or((now, 0));
     match (state(world, ix), world.state(ix)) {
-        (_, ContainerState::Exited(code)) => format!("Exited ({code}) {} ago", span(ended, now)),
-        ("restarting", _) => format!("Restarting ({last_code}) {} ago", span(ended, now)),
+        (_, ContainerState::Exited(code)) => format!("Exited ({code}) {} ago", format_age(ended, now)),
+        ("restarting", _) => format!("Restarting ({last_code}) {} ago", format_age(ended, now)),
         ("created", _) => "Created".into(),
-        ("paused", _) => format!("Up {} (Paused)", span(runtime.started_at, now)),
-        _ => format!("Up {}", span(runtime.started_at, now)),
+        ("paused", _) => format!("Up {} (Paused)", format_age(runtime.started_at, now)),
+        _ => format!("Up {}", format_age(runtime.started_at, now)),
     }
 }
 
@@ -198,7 +198,7 @@ fn ports(world: &World, ix: ContainerIx) -> String {
 }
 
 /// How long ago something was, as Docker rounds it.
-fn span(from: Time, to: Time) -> String {
+fn format_age(from: Time, to: Time) -> String {
     let seconds = to.micros_since(from) / 1_000_000;
     let (minutes, hours) = (seconds / 60, (seconds + 1800) / 3600);
     match (seconds, minutes, hours) {

@@ -9,11 +9,11 @@ use slotlab_client_tools::cli::{Note, OutputPart};
 use slotlab_client_tools::compose::print::{self, RowProgress, UpRow};
 use slotlab_common::model::Spec;
 use slotlab_common::model::action::{Action, Place};
-use slotlab_common::model::spec::{ContainerIx, Program, Until};
+use slotlab_common::model::spec::{ContainerIx, Program, DependencyCondition};
 use slotlab_common::primitives::{Millis, Time};
 use slotlab_client_tools::recording::check::{MAX_CONTAINERS, MAX_SERVERS};
 use slotlab_client_tools::shell::SyscallResult;
-use crate::sim::docker::refusal;
+use crate::sim::docker::start_error;
 use crate::sim::entry::Log;
 use crate::sim::terminal::{Failure, Origin, Outcome, Spawn, error_line, note_parts};
 use crate::sim::{ContainerState, World};
@@ -34,7 +34,7 @@ pub(in crate::sim::terminal) struct DockerTask {
     began: Time,
     /// Notes that are printed before the command's own output.
     notes: Vec<Note>,
-    then: Then,
+    on_done: Completion,
 }
 
 #[derive(Clone, Debug)]
@@ -49,7 +49,7 @@ struct Step {
 
 /// What the command does once all its steps are complete.
 #[derive(Clone, Debug)]
-pub(super) enum Then {
+pub(super) enum Completion {
     /// Prints what was done.
     Report,
     /// Prints the id of the last container.
@@ -78,7 +78,7 @@ pub(super) struct Deployment {
     /// The container whose network is shared, from `--network container:NAME`.
     pub(super) joins: Option<ContainerIx>,
     pub(super) notes: Vec<Note>,
-    pub(super) then: Then,
+    pub(super) on_done: Completion,
 }
 
 impl World {
@@ -87,11 +87,11 @@ impl World {
         command: &LifecycleCommand,
         log: &mut dyn Log,
     ) -> Outcome {
-        let task = self.task(command, Vec::new(), Then::Report);
+        let task = self.task(command, Vec::new(), Completion::Report);
         self.poll_task(task, log)
     }
 
-    fn task(&self, command: &LifecycleCommand, notes: Vec<Note>, then: Then) -> DockerTask {
+    fn task(&self, command: &LifecycleCommand, notes: Vec<Note>, on_done: Completion) -> DockerTask {
         let (plan, actions) = plan(self, command);
         let step = |step: &LifecycleStep| {
             let action = actions.iter().find(|action| action.container() == Some(step.ix)).cloned();
@@ -102,43 +102,43 @@ impl World {
             plan,
             began: self.now,
             notes,
-            then,
+            on_done,
         }
     }
 
     /// Stops the containers that are to be replaced, then starts all chosen ones.
     pub(super) fn deploy(&mut self, deployment: Deployment, log: &mut dyn Log) -> Outcome {
         let new =
-            deployment.chosen.iter().filter(|ix| self.deployed(&deployment.spec, **ix).is_none());
+            deployment.chosen.iter().filter(|ix| self.find_deployed(&deployment.spec, **ix).is_none());
         let added = new.count()
-            + deployment.spec.containers.iter().filter(|own| own.inside.is_some()).count();
+            + deployment.spec.containers.iter().filter(|own| own.parent.is_some()).count();
         if MAX_CONTAINERS < self.containers.len() + added
             || MAX_SERVERS < self.spec.servers().count() + added
         {
             let note = Note::new("shell-note-containers", &[("limit", &MAX_SERVERS.to_string())]);
             return Failure::Notes(vec![note]).into();
         }
-        let to = deployment
+        let targets = deployment
             .replaced
             .iter()
-            .filter_map(|ix| self.deployed(&deployment.spec, *ix))
+            .filter_map(|ix| self.find_deployed(&deployment.spec, *ix))
             .collect();
         let command = LifecycleCommand {
             verb: Verb::Stop,
-            by: DockerTool::Compose,
-            to,
-            whole: false,
+            tool: DockerTool::Compose,
+            targets,
+            is_whole_project: false,
             unknown: Vec::new(),
         };
-        let task = self.task(&command, Vec::new(), Then::Deploy(Box::new(deployment)));
+        let task = self.task(&command, Vec::new(), Completion::Deploy(Box::new(deployment)));
         self.poll_task(task, log)
     }
 
     fn start_deployment(&mut self, deployment: Deployment, log: &mut dyn Log) -> Outcome {
-        let Deployment { spec, chosen, replaced, origin, joins, notes, then } = deployment;
-        for old in replaced.iter().filter_map(|ix| self.deployed(&spec, *ix)).collect::<Vec<_>>() {
+        let Deployment { spec, chosen, replaced, origin, joins, notes, on_done } = deployment;
+        for old in replaced.iter().filter_map(|ix| self.find_deployed(&spec, *ix)).collect::<Vec<_>>() {
             // Compose gives the new container the volumes of the old one, so its data stays.
-            self.runtime_mut(old).forget();
+            self.runtime_mut(old).reset();
             self.forget_shell(Place::Container(old));
         }
         let is_new = |network: &&slotlab_common::model::spec::Network| {
@@ -151,19 +151,19 @@ impl World {
             .map(|own| format!("Network {}", own.name))
             .collect();
         let before = self.procedure().map(|_| self.servers_before_deployment());
-        let to = self.install(&spec, &chosen);
-        for &ix in &to {
+        let targets = self.install(&spec, &chosen);
+        for &ix in &targets {
             Arc::make_mut(&mut self.terminal).origins.insert(ix, origin.clone());
             let home = joins.map(|owner| self.spec.containers[usize::from(owner.0)].namespace);
-            for program in self.inside(ix).into_iter().chain([ix]) {
+            for program in self.inner_programs(ix).into_iter().chain([ix]) {
                 let own = &mut Arc::make_mut(&mut self.spec).containers[usize::from(program.0)];
                 own.namespace = home.unwrap_or(own.namespace);
             }
         }
         if let Some(before) = before {
-            self.check_deployment(&before, &to);
+            self.check_deployment(&before, &targets);
         }
-        if let (Then::Created, &[ix]) = (&then, &to[..]) {
+        if let (Completion::Created, &[ix]) = (&on_done, &targets[..]) {
             self.create(ix, log);
             self.runtime_mut(ix).stopped = true;
             let out = container_id(&self.spec, ix) + "\n";
@@ -171,13 +171,13 @@ impl World {
         }
         let command = LifecycleCommand {
             verb: Verb::Up,
-            by: DockerTool::Compose,
-            to,
-            whole: false,
+            tool: DockerTool::Compose,
+            targets,
+            is_whole_project: false,
             unknown: Vec::new(),
         };
-        let mut task = self.task(&command, notes, then);
-        task.plan.made = made;
+        let mut task = self.task(&command, notes, on_done);
+        task.plan.created_networks = made;
         self.poll_task(task, log)
     }
 
@@ -189,8 +189,8 @@ impl World {
     ) -> Outcome {
         for nth in 0..task.steps.len() {
             let ix = task.steps[nth].step.ix;
-            let starts = task.steps[nth].step.when == StepCompletion::Started
-                && task.plan.by == DockerTool::Compose;
+            let starts = task.steps[nth].step.completion == StepCompletion::Started
+                && task.plan.tool == DockerTool::Compose;
             if task.steps[nth].action.is_some()
                 && (!starts || self.dependencies_are_met(ix, &task.steps))
             {
@@ -211,7 +211,7 @@ impl World {
             }
         }
         let error = task.steps.iter().find_map(|step| self.step_error(step, task.began));
-        let is_attached = matches!(task.then, Then::Logs(_)) && self.now < task.began + ATTACH_TIME;
+        let is_attached = matches!(task.on_done, Completion::Logs(_)) && self.now < task.began + ATTACH_TIME;
         let is_awaited = |Step { step, done_at, .. }: &Step| {
             let program = &self.spec.containers[usize::from(step.ix.0)].program;
             let is_job = matches!(program, Program::Cli { .. } | Program::Shell(_));
@@ -231,13 +231,13 @@ impl World {
     ) -> Outcome {
         let last = task.steps.last().map(|step| step.step.ix);
         let (mut out, mut err) = (String::new(), note_parts(std::mem::take(&mut task.notes)));
-        match (std::mem::replace(&mut task.then, Then::Nothing), last, &error) {
-            (Then::Deploy(deployment), _, None) => return self.start_deployment(*deployment, log),
-            (Then::Run(spawn), Some(ix), None) => {
+        match (std::mem::replace(&mut task.on_done, Completion::Nothing), last, &error) {
+            (Completion::Deploy(deployment), _, None) => return self.start_deployment(*deployment, log),
+            (Completion::Run(spawn), Some(ix), None) => {
                 return Outcome::Spawn(Spawn { at: Place::Container(ix), ..*spawn });
             }
-            (Then::Id, Some(ix), _) => out = container_id(&self.spec, ix) + "\n",
-            (Then::Logs(by), _, _) => {
+            (Completion::Id, Some(ix), _) => out = container_id(&self.spec, ix) + "\n",
+            (Completion::Logs(by), _, _) => {
                 if by == DockerTool::Compose {
                     out = self.progress_table(&task);
                     err.push(OutputPart::Note(Note::new("shell-note-attached", &[])));
@@ -247,10 +247,10 @@ impl World {
                     lines.retain(|(at, _)| task.began <= *at)
                 });
             }
-            (Then::Report, _, _) if task.plan.by == DockerTool::Compose => {
+            (Completion::Report, _, _) if task.plan.tool == DockerTool::Compose => {
                 err.push(OutputPart::Text(self.progress_table(&task)));
             }
-            (Then::Report, _, _) => {
+            (Completion::Report, _, _) => {
                 let done = task.steps.iter().filter(|step| step.done_at.is_some());
                 out = done
                     .map(|step| {
@@ -260,8 +260,8 @@ impl World {
             }
             _ => {}
         }
-        let failed = error.is_some() || task.plan.refused.starts_with("Error");
-        err.push(OutputPart::Text(task.plan.refused));
+        let failed = error.is_some() || task.plan.errors.starts_with("Error");
+        err.push(OutputPart::Text(task.plan.errors));
         err.extend(error.unwrap_or_default());
         Outcome::Ended(SyscallResult::Ended { code: failed.into(), out, err })
     }
@@ -270,13 +270,13 @@ impl World {
     fn dependencies_are_met(&mut self, ix: ContainerIx, steps: &[Step]) -> bool {
         let dependencies = self.spec.containers[usize::from(ix.0)].depends_on.clone();
         dependencies.iter().all(|dependency| {
-            let on = dependency.on;
+            let on = dependency.container;
             let Some(step) = steps.iter().find(|step| step.step.ix == on) else { return true };
-            if step.done_at.is_some() && matches!(dependency.until, Until::Healthy { .. }) {
+            if step.done_at.is_some() && matches!(dependency.condition, DependencyCondition::Healthy { .. }) {
                 // A health check passes once the server serves. Other programs have none that is simulated.
                 let has_server =
-                    self.inside(on).into_iter().chain([on]).any(|own| self.server(own).is_some());
-                self.runtime_mut(on).healthy = self.serves(on) || !has_server;
+                    self.inner_programs(on).into_iter().chain([on]).any(|own| self.server(own).is_some());
+                self.runtime_mut(on).healthy = self.is_serving(on) || !has_server;
             }
             step.done_at.is_some() && self.is_met(*dependency)
         })
@@ -284,7 +284,7 @@ impl World {
 
     fn is_done(&self, step: &Step) -> bool {
         let (runtime, state) = (self.runtime(step.step.ix), self.state(step.step.ix));
-        match step.step.when {
+        match step.step.completion {
             StepCompletion::Now => true,
             StepCompletion::Ended => !self.is_up(step.step.ix),
             StepCompletion::Removed => state == ContainerState::Absent,
@@ -294,7 +294,7 @@ impl World {
                     !matches!(state, ContainerState::Starting | ContainerState::Loading);
                 let has_restarted = step.incarnation + 1 < runtime.incarnation;
                 step.incarnation < runtime.incarnation
-                    && runtime.record.refusal.is_none()
+                    && runtime.record.start_failure.is_none()
                     && (has_started || has_restarted)
             }
         }
@@ -308,33 +308,33 @@ impl World {
         }
         if step.action.is_none()
             && step.incarnation < runtime.incarnation
-            && runtime.record.refusal.is_some()
+            && runtime.record.start_failure.is_some()
         {
-            let life = runtime.record.refusal?;
-            let is_port = matches!(life, crate::sim::Life::PortAllocated { .. });
-            let mut error = vec![error_line(&refusal(life)?)];
+            let life = runtime.record.start_failure?;
+            let is_port = matches!(life, crate::sim::ContainerEvent::PortAllocated { .. });
+            let mut error = vec![error_line(&start_error(life)?)];
             error.extend(is_port.then(|| OutputPart::Note(Note::new("shell-note-port", &[]))));
             return Some(error);
         }
         let own = &self.spec.containers[usize::from(ix.0)];
         let failed =
             own.depends_on.iter().filter(|_| step.action.is_some()).find_map(|dependency| {
-                let other = &self.spec.containers[usize::from(dependency.on.0)];
+                let other = &self.spec.containers[usize::from(dependency.container.0)];
                 let (_, code) = self
-                    .runtime(dependency.on)
+                    .runtime(dependency.container)
                     .record
                     .exited
-                    .filter(|(at, _)| began < *at && !self.is_up(dependency.on))?;
-                match dependency.until {
-                    Until::Completed if code != 0 => Some(format!(
+                    .filter(|(at, _)| began < *at && !self.is_up(dependency.container))?;
+                match dependency.condition {
+                    DependencyCondition::Completed if code != 0 => Some(format!(
                         "service \"{}\" didn't complete successfully: exit {code}",
                         other.service
                     )),
-                    Until::Healthy { .. } => Some(format!(
+                    DependencyCondition::Healthy { .. } => Some(format!(
                         "dependency failed to start: container {} exited ({code})",
                         other.name
                     )),
-                    Until::Started | Until::Completed => None,
+                    DependencyCondition::Started | DependencyCondition::Completed => None,
                 }
             });
         let waiting = || OutputPart::Note(Note::new("shell-note-waiting", &[("name", &own.name)]));
@@ -347,19 +347,19 @@ impl World {
 
     fn progress_table(&self, task: &DockerTask) -> String {
         let done = |what: &String, status: &str| UpRow {
-            what: what.clone(),
+            resource: what.clone(),
             status: status.into(),
             progress: RowProgress::Done,
-            ms: 100,
+            elapsed_ms: 100,
         };
         let container = |Step { step, done_at, .. }: &Step| UpRow {
-            what: format!("Container {}", self.spec.containers[usize::from(step.ix.0)].name),
-            status: if done_at.is_some() { step.done } else { step.doing }.into(),
+            resource: format!("Container {}", self.spec.containers[usize::from(step.ix.0)].name),
+            status: if done_at.is_some() { step.done_status } else { step.active_status }.into(),
             progress: if done_at.is_some() { RowProgress::Done } else { RowProgress::Working },
-            ms: done_at.unwrap_or(self.now).micros_since(task.began) / 1000,
+            elapsed_ms: done_at.unwrap_or(self.now).micros_since(task.began) / 1000,
         };
         let mut rows: Vec<UpRow> =
-            task.plan.made.iter().map(|what| done(what, "Created")).collect();
+            task.plan.created_networks.iter().map(|what| done(what, "Created")).collect();
         rows.extend(task.steps.iter().map(container));
         rows.extend(task.plan.removed.iter().map(|what| done(what, "Removed")));
         if rows.is_empty() {

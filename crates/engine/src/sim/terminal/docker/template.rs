@@ -44,8 +44,8 @@ impl Template {
     }
 
     /// Renders the template. `says` returns the value of each field.
-    pub fn fill(&self, says: impl Fn(&str) -> String) -> String {
-        self.try_fill(says).unwrap_or_default()
+    pub fn fill(&self, description: impl Fn(&str) -> String) -> String {
+        self.try_fill(description).unwrap_or_default()
     }
 
     fn try_fill(&self, says: impl Fn(&str) -> String) -> Option<String> {

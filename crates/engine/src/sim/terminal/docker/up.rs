@@ -3,10 +3,10 @@
 use super::args::{DockerTool, Invocation};
 use super::changes::is_limit;
 use super::json::{Json, object};
-use super::task::{Deployment, Then};
+use super::task::{Deployment, Completion};
 use super::{Context, containers, long_id};
 use slotlab_client_tools::cli::Note;
-use slotlab_client_tools::compose::{self, Caller, Diagnostic, DiagnosticCode, Files, Reading, Severity};
+use slotlab_client_tools::compose::{self, Caller, Diagnostic, DiagnosticCode, Files, LoadedProject, Severity};
 use slotlab_common::model::Spec;
 use slotlab_common::model::action::Action;
 use slotlab_common::model::spec::{ContainerIx, Program, Restart};
@@ -22,7 +22,7 @@ pub(super) fn yaml(value: &Json) -> String {
 }
 
 /// The notes about a project's errors and unsimulated features.
-pub(super) fn notes(reading: &Reading, shows: impl Fn(&Diagnostic) -> bool) -> Vec<Note> {
+pub(super) fn notes(reading: &LoadedProject, shows: impl Fn(&Diagnostic) -> bool) -> Vec<Note> {
     let note = |diagnostic: &Diagnostic| {
         let file = diagnostic.at.file.trim_start_matches(compose::HOST_FOLDER);
         let place = match diagnostic.at.line {
@@ -92,7 +92,7 @@ impl World {
         cx: &Context,
         services: String,
         all_profiles: bool,
-    ) -> Option<(Origin, Files, Reading)> {
+    ) -> Option<(Origin, Files, LoadedProject)> {
         let services = services + &self.image_services();
         let options = if services.is_empty() { services } else { format!("services:\n{services}") };
         let files = self.project_files(&cx.session, &cx.data_files, &options);
@@ -157,7 +157,7 @@ impl World {
         }
         let mut files = files.clone();
         files.remove(compose::lab::LAB_FILE);
-        if let Some(spec) = self.read_beside(caller, &files).spec {
+        if let Some(spec) = self.read_added_project(caller, &files).spec {
             caller.variables.entry("COMPOSE_PROJECT_NAME".into()).or_insert(spec.project);
         }
     }
@@ -179,7 +179,7 @@ impl World {
             .map(|ix| spec.containers[usize::from(ix.0)].service.clone() + "\n")
             .collect();
         services.dedup();
-        Ok(Outcome::prints(&if call.has("quiet") { String::new() } else { services.concat() }))
+        Ok(Outcome::with_output(&if call.has("quiet") { String::new() } else { services.concat() }))
     }
 
     pub(super) fn compose_up_now(
@@ -199,7 +199,7 @@ impl World {
         let options = if call.verb == "run" {
             self.one_off_service(call, cx)
         } else {
-            scales.iter().map(scaled).collect()
+            scales.iter().map(scale_line).collect()
         };
         let Some((origin, files, reading)) =
             self.read_project(call, cx, options, !named.is_empty())
@@ -218,7 +218,7 @@ impl World {
         self.check_subnets(&spec)?;
         let chosen = choose(&spec, &named, !call.has("no-deps"));
         let logs = call.is_attached_up() && self.article_host().is_some();
-        let mut then = if logs { Then::Logs(DockerTool::Compose) } else { Then::Report };
+        let mut on_done = if logs { Completion::Logs(DockerTool::Compose) } else { Completion::Report };
         if let (Some(&ix), "run") = (chosen.last(), call.verb) {
             let argv = compose::service_start(&origin.caller, &files, named[0])
                 .map(|start| start.argv)
@@ -228,17 +228,17 @@ impl World {
                 .iter_mut()
                 .filter(|own| own.owner == Some(ix))
                 .for_each(|own| own.names.clear());
-            then = one_off(call, cx, &mut spec, ix, argv);
+            on_done = one_off(call, cx, &mut spec, ix, argv);
         }
         self.remove_surplus(call, scope, &spec, log);
-        if call.verb == "up" && self.creates_again(&spec, &chosen) {
+        if call.verb == "up" && self.recreates_cluster(&spec, &chosen) {
             notes.push(Note::new("shell-note-create-again", &[]));
         }
         let redefined = self.redefined(cx.client, call, (&origin.caller, files), &reading, &chosen);
-        let replaced = self.to_replace(call, &redefined, &origin, &spec, &chosen);
+        let replaced = self.containers_to_replace(call, &redefined, &origin, &spec, &chosen);
         let (spec, origin) = (Arc::new(spec), Arc::new(origin));
         Ok(self
-            .deploy(Deployment { spec, chosen, replaced, origin, joins: None, notes, then }, log))
+            .deploy(Deployment { spec, chosen, replaced, origin, joins: None, notes, on_done }, log))
     }
 
     /// Removes the containers left over by scaling down, and orphans if `--remove-orphans` is given.
@@ -266,18 +266,18 @@ impl World {
     }
 
     /// Whether a container that has created the cluster is about to try that again.
-    fn creates_again(&self, spec: &Spec, chosen: &[ContainerIx]) -> bool {
+    fn recreates_cluster(&self, spec: &Spec, chosen: &[ContainerIx]) -> bool {
         let creates = |ix: &ContainerIx| match &spec.containers[usize::from(ix.0)].program {
             Program::Cli { argv, .. } => argv.windows(2).any(|two| two == ["--cluster", "create"]),
             Program::Server(_) | Program::Shell(_) | Program::Other { .. } => false,
         };
         let has_ended =
-            |ix: &ContainerIx| self.deployed(spec, *ix).is_some_and(|old| !self.is_up(old));
-        chosen.iter().any(|ix| creates(ix) && has_ended(ix)) && !self.service().owners().is_empty()
+            |ix: &ContainerIx| self.find_deployed(spec, *ix).is_some_and(|old| !self.is_up(old));
+        chosen.iter().any(|ix| creates(ix) && has_ended(ix)) && !self.availability().owners().is_empty()
     }
 
     /// The chosen containers whose definition has changed, and those that share the network of one of them.
-    fn to_replace(
+    fn containers_to_replace(
         &self,
         call: &Invocation,
         redefined: &[ContainerIx],
@@ -289,7 +289,7 @@ impl World {
             call.has("force-recreate")
                 || redefined.contains(&ix)
                 || self.is_outdated(spec, ix)
-                || self.deployed(spec, ix).is_some_and(|old| self.is_retagged(old, &origin.images))
+                || self.find_deployed(spec, ix).is_some_and(|old| self.is_retagged(old, &origin.images))
         };
         let owner = |ix: ContainerIx| {
             spec.namespaces.get(usize::from(spec.container(ix)?.namespace.0))?.owner
@@ -335,7 +335,7 @@ impl World {
 
     /// The first of the names that no container has.
     pub(super) fn unused_name(&self, mut names: impl Iterator<Item = String>) -> String {
-        names.find(|name| self.existing(name).is_err()).unwrap_or_default()
+        names.find(|name| self.find_existing(name).is_err()).unwrap_or_default()
     }
 }
 
@@ -350,13 +350,13 @@ fn scales(call: &Invocation) -> Vec<(&str, &str)> {
 }
 
 /// The line of a compose file that scales a service.
-fn scaled(&(service, count): &(&str, &str)) -> String {
+fn scale_line(&(service, count): &(&str, &str)) -> String {
     let (service, count) = (yaml(&service.into()), yaml(&count.into()));
     format!("  {service}: {{scale: {count}, deploy: {{replicas: {count}}}}}\n")
 }
 
 /// Refuses a service that the project does not have.
-fn check_services(named: &[&str], reading: &Reading, spec: &Spec) -> Result<(), Failure> {
+fn check_services(named: &[&str], reading: &LoadedProject, spec: &Spec) -> Result<(), Failure> {
     let is_unknown = |name: &&&str| {
         reading
             .diagnostics
@@ -385,7 +385,7 @@ fn choose(spec: &Spec, services: &[&str], with_dependencies: bool) -> Vec<Contai
     let mut at = 0;
     while let Some(ix) = chosen.get(at).filter(|_| with_dependencies) {
         let before =
-            spec.containers[usize::from(ix.0)].depends_on.iter().map(|dependency| dependency.on);
+            spec.containers[usize::from(ix.0)].depends_on.iter().map(|dependency| dependency.container);
         let new: Vec<ContainerIx> = before.filter(|on| !chosen.contains(on)).collect();
         chosen.extend(new);
         at += 1;
@@ -402,20 +402,20 @@ pub(super) fn one_off(
     spec: &mut Spec,
     ix: ContainerIx,
     argv: Vec<String>,
-) -> Then {
+) -> Completion {
     if call.verb == "create" {
-        return Then::Created;
+        return Completion::Created;
     }
     let has_server = spec
         .servers()
-        .any(|(own, _)| own == ix || spec.containers[usize::from(own.0)].inside == Some(ix));
+        .any(|(own, _)| own == ix || spec.containers[usize::from(own.0)].parent == Some(ix));
     if call.has("detach") || has_server || argv.is_empty() {
-        return Then::Id;
+        return Completion::Id;
     }
     let image = spec.tool_profile(crate::sim::Place::Container(ix)).image().into();
     let own = &mut spec.containers[usize::from(ix.0)];
     (own.program, own.restart) = (Program::Other { image }, Restart::No);
-    Then::Run(Box::new(Spawn {
+    Completion::Run(Box::new(Spawn {
         ends_container: Some(call.has("rm")),
         ..super::spawn(call, cx, ix, argv)
     }))

@@ -36,7 +36,7 @@ fn exposure(
     cases: &BTreeMap<usize, Tally>,
 ) -> String {
     let sentence = |(case, tally): (&usize, &Tally)| {
-        let cause = causes(tally).first().map(|it| cause_label(lang, rehearsal.named(), it));
+        let cause = causes(tally).first().map(|it| cause_label(lang, rehearsal.cluster_with_names(), it));
         let args = [
             ("case", case_title(lang, &rehearsal.cases[*case]).into()),
             ("cause", cause.unwrap_or_default().into()),
@@ -64,7 +64,7 @@ fn how_to_start(lang: Lang, fixed: &Cluster, node: &NewNode) -> String {
     };
     let args = [
         ("node", fixed.name(node.ix).into()),
-        ("model", fixed.name(node.model).into()),
+        ("model", fixed.name(node.template).into()),
         ("host", node.host.name.as_str().into()),
         ("address", node.address().unwrap_or_default().into()),
         ("port", node.port.to_string().into()),

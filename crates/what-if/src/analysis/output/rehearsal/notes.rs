@@ -5,8 +5,8 @@ use slotlab_common::primitives::order::Arrange;
 use crate::redact::Secrets;
 use crate::analysis::output::list;
 use crate::analysis::rehearsal::changes::Line;
-use crate::analysis::rehearsal::restart::Harm;
-use crate::analysis::rehearsal::run::Undisturbed;
+use crate::analysis::rehearsal::restart::RestartFailure;
+use crate::analysis::rehearsal::run::UndisturbedRun;
 use crate::analysis::{Analysis, Rehearsal};
 
 /// The maximum number of script lines that one sentence names.
@@ -29,7 +29,7 @@ pub(super) fn with_lines(lang: Lang, id: &str, numbers: &[u32]) -> String {
 }
 
 /// Sentences on what went wrong in the undisturbed run, and at which lines.
-pub(super) fn observations(lang: Lang, first: &Undisturbed, secrets: &Secrets) -> Vec<String> {
+pub(super) fn observations(lang: Lang, first: &UndisturbedRun, secrets: &Secrets) -> Vec<String> {
     let mut details = restart_notes(lang, first, secrets);
     let about = |id, ix, error: &str| {
         text(
@@ -62,17 +62,17 @@ pub(super) fn observations(lang: Lang, first: &Undisturbed, secrets: &Secrets) -
     details
 }
 
-fn restart_notes(lang: Lang, first: &Undisturbed, secrets: &Secrets) -> Vec<String> {
+fn restart_notes(lang: Lang, first: &UndisturbedRun, secrets: &Secrets) -> Vec<String> {
     let (restarts, mut notes) = (&first.restarts, Vec::new());
-    if let Some((node, harms)) = &restarts.harm {
-        let sentence = |harm: &Harm| {
+    if let Some((node, harms)) = &restarts.first_failure {
+        let sentence = |harm: &RestartFailure| {
             let (id, what) = match harm {
-                Harm::DoesNotStart(error) => ("what-if-restart.start", error.as_str()),
-                Harm::Login(user) => ("what-if-restart.login", user.as_str()),
-                Harm::Down => ("what-if-restart.down", ""),
-                Harm::Rejected(error) => ("what-if-restart.rejected", error.as_str()),
-                Harm::DataLost => ("what-if-restart.data", ""),
-                Harm::Unsynced(ix) => ("what-if-restart.sync", first.cluster.name(*ix)),
+                RestartFailure::DoesNotStart(error) => ("what-if-restart.start", error.as_str()),
+                RestartFailure::Login(user) => ("what-if-restart.login", user.as_str()),
+                RestartFailure::Down => ("what-if-restart.down", ""),
+                RestartFailure::Rejected(error) => ("what-if-restart.rejected", error.as_str()),
+                RestartFailure::DataLost => ("what-if-restart.data", ""),
+                RestartFailure::Unsynced(ix) => ("what-if-restart.sync", first.cluster.name(*ix)),
             };
             text(lang, id, &[("what", secrets.mask(what).into())])
         };
@@ -96,17 +96,17 @@ fn restart_notes(lang: Lang, first: &Undisturbed, secrets: &Secrets) -> Vec<Stri
             &[("names", list(lang, &unsaved, MAX_LINES).into())],
         ));
     }
-    notes.extend(restarts.has_earlier_harm.then(|| word(lang, "what-if-restart.earlier")));
+    notes.extend(restarts.has_earlier_failure.then(|| word(lang, "what-if-restart.earlier")));
     notes
 }
 
 /// For a pass, what was tried and assumed. For a failure, the next step.
 pub(super) fn conclusion(lang: Lang, rehearsal: &Rehearsal) -> Vec<String> {
-    let Some(first) = rehearsal.first.as_ref().filter(|_| rehearsal.is_done()) else {
+    let Some(first) = rehearsal.first_run.as_ref().filter(|_| rehearsal.is_done()) else {
         return Vec::new();
     };
     if !rehearsal.passes() {
-        let is_unsaved = first.restarts.harm.is_some() && !first.restarts.unsaved.is_empty();
+        let is_unsaved = first.restarts.first_failure.is_some() && !first.restarts.unsaved.is_empty();
         return vec![word(
             lang,
             if is_unsaved { "what-if-script-next.save" } else { "what-if-script-next" },

@@ -18,7 +18,7 @@ use slotlab_ui_protocol::view::diagram::Diagram;
 /// None where the preview is shown instead: in other views, as a table, and for very many nodes.
 #[inline(never)]
 pub(crate) fn draw(session: &Session, preview: &Diagram) -> Option<DesignView> {
-    let (builder, frame) = (&session.builder, frame(session));
+    let (builder, frame) = (&session.tools.builder, frame(session));
     let (lang, design) = (frame.lang, builder.design());
     // The builder has `steps` while it shows `--cluster create` step by step.
     let shows_hosts = session.stage_kind() == StageKind::Hosts && builder.steps().is_none();

@@ -1,6 +1,6 @@
 //! Draws a step of `--cluster create` for a lesson's own cluster, with the names and hosts of its nodes.
 
-use super::planned::Planned;
+use super::planned::PlanDiagram;
 use super::step_picture;
 use crate::picture::diagrams::view::canvas::{Frame, NodeMark, empty};
 use crate::picture::diagrams::view::grid::{GridHost, Link};
@@ -30,7 +30,7 @@ pub(crate) fn draw(
         return empty(word(frame.lang, "create-no-picture"), String::new());
     };
     let (plan, step) = (&steps.transcript.plan, Step::ALL[part.create_step]);
-    let mut planned = Planned::new(frame, plan, None);
+    let mut planned = PlanDiagram::new(frame, plan, None);
     for (name, node) in planned.names.iter_mut().zip(&plan.nodes) {
         server(run, node).into_iter().for_each(|ix| *name = run.name_of(ix));
     }
@@ -59,7 +59,7 @@ pub(crate) fn draw(
 
 /// The server with the node's port; among several, the one with its id or address.
 fn server(run: &Run, node: &PlannedNode) -> Option<ContainerIx> {
-    let spec = run.built();
+    let spec = run.initial_spec();
     let on_port = spec.servers().filter(|(_, it)| it.config.port.to_string() == node.port);
     let on_port: Vec<ContainerIx> = on_port.map(|(ix, _)| ix).collect();
     on_port.iter().copied().find(|ix| {
@@ -69,10 +69,10 @@ fn server(run: &Run, node: &PlannedNode) -> Option<ContainerIx> {
     })
 }
 
-fn ring(planned: &Planned<'_>, part: &PartView, named: &[NamedSlot], is_filling: bool) -> Diagram {
+fn ring(planned: &PlanDiagram<'_>, part: &PartView, named: &[NamedSlot], is_filling: bool) -> Diagram {
     let (frame, pairs) = (planned.frame, planned.plan.result());
     // Until the learner types the create command, only the lesson knows which nodes it will include.
-    let nodes: Vec<usize> = if is_filling || part.only.is_empty() {
+    let nodes: Vec<usize> = if is_filling || part.visible_nodes.is_empty() {
         planned.masters.clone()
     } else {
         (0..pairs.len()).filter(|node| part.includes(&planned.names[*node])).collect()
@@ -80,8 +80,8 @@ fn ring(planned: &Planned<'_>, part: &PartView, named: &[NamedSlot], is_filling:
     let no_slots = word(frame.lang, "hosts-no-slots");
     let mark = |node: usize| {
         let mark = planned.mark(&pairs, node);
-        let spoken = format!("{}: {no_slots}", mark.name);
-        if is_filling { mark } else { NodeMark { role: "none", hue: hue(None), spoken, ..mark } }
+        let aria_label = format!("{}: {no_slots}", mark.name);
+        if is_filling { mark } else { NodeMark { role: "none", hue: hue(None), aria_label, ..mark } }
     };
     let masters: Vec<NodeMark> = nodes.into_iter().map(mark).collect();
     let ranges = if is_filling { planned.ranges() } else { Vec::new() };
@@ -99,7 +99,7 @@ fn ring(planned: &Planned<'_>, part: &PartView, named: &[NamedSlot], is_filling:
 }
 
 fn on_hosts(
-    planned: &Planned<'_>,
+    planned: &PlanDiagram<'_>,
     run: &Run,
     part: &PartView,
     pairs: &Pairs,

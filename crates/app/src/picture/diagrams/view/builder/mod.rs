@@ -18,7 +18,7 @@ use slotlab_common::i18n::{text, word};
 use slotlab_ui_protocol::page::{StageKind, Topic};
 use slotlab_ui_protocol::view::builder::BuildView;
 use slotlab_ui_protocol::view::diagram::Diagram;
-use planned::Planned;
+use planned::PlanDiagram;
 
 /// The text column and the stage; None in another topic.
 pub(crate) fn draw(session: &Session) -> Option<(BuildView, Diagram)> {
@@ -28,7 +28,7 @@ pub(crate) fn draw(session: &Session) -> Option<(BuildView, Diagram)> {
 /// Not inlined, so that it stays out of the code that the first lab needs.
 #[inline(never)]
 fn column(session: &Session) -> BuildView {
-    let (lang, builder) = (session.page.lang, &session.builder);
+    let (lang, builder) = (session.page.lang, &session.tools.builder);
     match &builder.screen {
         Screen::Form => BuildView::Form(form::draw(lang, builder)),
         Screen::Steps(steps) => BuildView::Steps(step_text::draw(session, steps)),
@@ -46,10 +46,10 @@ fn column(session: &Session) -> BuildView {
 
 #[inline(never)]
 fn stage(session: &Session) -> Diagram {
-    let (builder, frame) = (&session.builder, frame(session));
+    let (builder, frame) = (&session.tools.builder, frame(session));
     let own = builder.plan();
     let plan = builder.steps().map_or(&*own, |steps| &steps.transcript.plan);
-    let planned = Planned::new(frame, plan, builder.selected);
+    let planned = PlanDiagram::new(frame, plan, builder.selected);
     match (session.stage_kind(), builder.steps()) {
         _ if is_bar(session) => slot_map::bar(frame, &planned.ranges(), &planned.marks_by_shard()),
         (StageKind::Hosts, Some(steps)) => step_picture::draw(&planned, steps, steps.step),

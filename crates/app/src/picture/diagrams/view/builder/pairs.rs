@@ -1,7 +1,7 @@
 //! Draws two sets of master-replica pairs side by side: create's draft and result, or before and after one swap.
 
-use super::planned::Planned;
-use crate::numbers::grouped;
+use super::planned::PlanDiagram;
+use crate::numbers::with_separators;
 use crate::picture::diagrams::view::canvas::{MARGIN, MAX_DETAILED_NODES, arrow, at, label, line, rounded};
 use crate::text_width::{Typeface, fit};
 use crate::tools::builder::plan::Pairs;
@@ -10,7 +10,7 @@ use slotlab_ui_protocol::view::curve::Point;
 use slotlab_ui_protocol::view::diagram::{Diagram, Table};
 
 /// The space between the two panels.
-const BETWEEN: f64 = 24.0;
+const PANEL_GAP: f64 = 24.0;
 const HEADER: f64 = 28.0;
 /// The most replicas that are drawn for a large cluster. Those that changed masters come first.
 const MAX_REPLICAS: usize = 12;
@@ -29,7 +29,7 @@ struct Panel {
 }
 
 impl Panel {
-    fn new(planned: &Planned<'_>, [(_, before), (_, after)]: [Side<'_>; 2]) -> Panel {
+    fn new(planned: &PlanDiagram<'_>, [(_, before), (_, after)]: [Side<'_>; 2]) -> Panel {
         let frame = planned.frame;
         let mut replicas: Vec<usize> =
             (0..before.len()).filter(|node| before[*node].or(after[*node]).is_some()).collect();
@@ -50,7 +50,7 @@ impl Panel {
         let node_width = (0..before.len())
             .map(|node| planned.mark(before, node).width(disc))
             .fold(0.0, f64::max);
-        let width = ((frame.width - MARGIN - BETWEEN) / 2.0).clamp(2.0 * node_width + 32.0, 520.0);
+        let width = ((frame.width - MARGIN - PANEL_GAP) / 2.0).clamp(2.0 * node_width + 32.0, 520.0);
         let count = masters.len().max(replicas.len()) as f64;
         let has_notes = 1 < planned.plan.groups().len();
         let is_horizontal =
@@ -82,7 +82,7 @@ impl Panel {
 }
 
 /// `focus`: the master whose pairs are emphasized.
-pub(super) fn draw(planned: &Planned<'_>, sides: [Side<'_>; 2], focus: Option<usize>) -> Diagram {
+pub(super) fn draw(planned: &PlanDiagram<'_>, sides: [Side<'_>; 2], focus: Option<usize>) -> Diagram {
     let lang = planned.frame.lang;
     if planned.frame.is_text {
         return Diagram { tables: vec![table(planned, sides)], ..Diagram::default() };
@@ -90,21 +90,21 @@ pub(super) fn draw(planned: &Planned<'_>, sides: [Side<'_>; 2], focus: Option<us
     let panel = Panel::new(planned, sides);
     let (width, height) = panel.size;
     let mut diagram = Diagram {
-        size: (MARGIN + 2.0 * width + BETWEEN + 1.0, height + 28.0),
+        size: (MARGIN + 2.0 * width + PANEL_GAP + 1.0, height + 28.0),
         ..Diagram::default()
     };
-    let middle = MARGIN + width + BETWEEN / 2.0;
+    let middle = MARGIN + width + PANEL_GAP / 2.0;
     diagram.shapes.push(arrow(
         "wire",
         at(middle - 8.0, height / 2.0),
         at(middle + 8.0, height / 2.0),
     ));
     for (nth, (title, pairs)) in sides.into_iter().enumerate() {
-        let left = MARGIN + (width + BETWEEN) * nth as f64;
+        let left = MARGIN + (width + PANEL_GAP) * nth as f64;
         let score = text(
             lang,
             "create-score",
-            &[("score", grouped(planned.plan.score(pairs) as usize).into())],
+            &[("score", with_separators(planned.plan.score(pairs) as usize).into())],
         );
         diagram.shapes.extend([
             rounded("machine", at(left, 1.0), panel.size, 10.0),
@@ -131,14 +131,14 @@ pub(super) fn draw(planned: &Planned<'_>, sides: [Side<'_>; 2], focus: Option<us
             if 1 < planned.plan.groups().len() {
                 mark.note = fit(&planned.plan.nodes[node].host, Typeface::Small, 84.0);
             }
-            mark.spoken = format!("{}, {}", word(lang, title), mark.spoken);
+            mark.aria_label = format!("{}, {}", word(lang, title), mark.aria_label);
             diagram.targets.push(mark.target(center, panel.disc));
         }
     }
     diagram
 }
 
-fn table(planned: &Planned<'_>, [(first, before), (second, after)]: [Side<'_>; 2]) -> Table {
+fn table(planned: &PlanDiagram<'_>, [(first, before), (second, after)]: [Side<'_>; 2]) -> Table {
     let address = |node: Option<usize>| {
         node.map_or_else(|| "–".into(), |node| planned.plan.nodes[node].address())
     };

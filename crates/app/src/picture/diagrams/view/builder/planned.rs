@@ -11,9 +11,9 @@ use crate::tools::builder::plan::{Pairs, Plan};
 use slotlab_common::i18n::{text, word};
 use slotlab_common::primitives::order::Arrange;
 use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::builder::BuildMsg;
+use slotlab_ui_protocol::msg::builder::BuildMessage;
 
-pub(super) struct Planned<'a> {
+pub(super) struct PlanDiagram<'a> {
     /// The diagram's language and size, and whether it is the picture of a lesson.
     pub(super) frame: Frame,
     pub(super) plan: &'a Plan,
@@ -23,10 +23,10 @@ pub(super) struct Planned<'a> {
     pub(super) selected: Option<usize>,
 }
 
-impl<'a> Planned<'a> {
-    pub(super) fn new(frame: Frame, plan: &'a Plan, selected: Option<usize>) -> Planned<'a> {
+impl<'a> PlanDiagram<'a> {
+    pub(super) fn new(frame: Frame, plan: &'a Plan, selected: Option<usize>) -> PlanDiagram<'a> {
         let selected = selected.filter(|node| *node < plan.nodes.len());
-        Planned { frame, plan, names: plan.names(), masters: plan.masters(), selected }
+        PlanDiagram { frame, plan, names: plan.names(), masters: plan.masters(), selected }
     }
 
     pub(super) fn shard(&self, pairs: &Pairs, node: usize) -> Option<usize> {
@@ -35,7 +35,7 @@ impl<'a> Planned<'a> {
 
     pub(super) fn mark(&self, pairs: &Pairs, node: usize) -> NodeMark {
         let (lang, planned) = (self.frame.lang, &self.plan.nodes[node]);
-        let (role, says) = match (planned.slots, pairs[node]) {
+        let (role, description) = match (planned.slots, pairs[node]) {
             (Some((first, last)), _) => (
                 "master",
                 text(lang, "build-master-of", &[("slots", format!("{first}–{last}").into())]),
@@ -52,8 +52,8 @@ impl<'a> Planned<'a> {
             hue: hue(self.shard(pairs, node)),
             state: "",
             note: String::new(),
-            spoken: format!("{}: {says}", self.names[node]),
-            msg: Message::Build(BuildMsg::Select(node)),
+            aria_label: format!("{}: {description}", self.names[node]),
+            msg: Message::Build(BuildMessage::Select(node)),
             is_selected: self.selected == Some(node),
             // Only in a lesson do the planned nodes belong to the open run.
             is_live: self.frame.is_lesson,

@@ -1,7 +1,7 @@
 //! The preview of a layout in the views Hosts, Slots and Ring.
 
-use super::planned::Planned;
-use crate::numbers::grouped;
+use super::planned::PlanDiagram;
+use crate::numbers::with_separators;
 use crate::picture::diagrams::view::canvas::{at, label, line};
 use crate::picture::diagrams::view::grid::{GridHost, Link};
 use crate::picture::diagrams::view::hosts::{host_menu, node_menu};
@@ -15,12 +15,12 @@ use slotlab_what_if::design::project::{host_address, host_name};
 use slotlab_common::i18n::{text, word};
 use slotlab_common::primitives::Slot;
 use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::builder::BuildMsg;
+use slotlab_ui_protocol::msg::builder::BuildMessage;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::curve::angle_of;
 use slotlab_ui_protocol::view::diagram::{Diagram, Shape};
 
-pub(super) fn hosts(planned: &Planned<'_>, layout: &ClusterLayout, design: &Design) -> Diagram {
+pub(super) fn hosts(planned: &PlanDiagram<'_>, layout: &ClusterLayout, design: &Design) -> Diagram {
     let lang = planned.frame.lang;
     let mut grid = planned.grid(&planned.plan.result(), Link::Replicating);
     let host = |host| GridHost {
@@ -53,13 +53,13 @@ pub(super) fn hosts(planned: &Planned<'_>, layout: &ClusterLayout, design: &Desi
     if layout.is_edited() {
         diagram
             .buttons
-            .push(Button::new(word(lang, "build-reset"), Message::Build(BuildMsg::ResetMoves)));
+            .push(Button::new(word(lang, "build-reset"), Message::Build(BuildMessage::ResetMoves)));
     }
     diagram
 }
 
 /// Why a node has its role.
-fn reason(planned: &Planned<'_>, layout: &ClusterLayout, node: usize) -> String {
+fn reason(planned: &PlanDiagram<'_>, layout: &ClusterLayout, node: usize) -> String {
     let own = &planned.plan.nodes[node];
     let name = |node: Option<usize>| node.map_or("", |node| &planned.names[node]);
     let is_moved = |node: usize| layout.host_of(node) != layout.first_host(node);
@@ -89,7 +89,7 @@ fn reason(planned: &Planned<'_>, layout: &ClusterLayout, node: usize) -> String 
     text(planned.frame.lang, id, &args)
 }
 
-pub(super) fn slots(planned: &Planned<'_>, selected: Option<Slot>) -> Diagram {
+pub(super) fn slots(planned: &PlanDiagram<'_>, selected: Option<Slot>) -> Diagram {
     SlotMap {
         ranges: planned.ranges(),
         selected: selected.map_or(0, Slot::number),
@@ -98,7 +98,7 @@ pub(super) fn slots(planned: &Planned<'_>, selected: Option<Slot>) -> Diagram {
     .draw(planned.frame)
 }
 
-pub(super) fn ring(planned: &Planned<'_>) -> Diagram {
+pub(super) fn ring(planned: &PlanDiagram<'_>) -> Diagram {
     let (frame, pairs) = (planned.frame, planned.plan.result());
     let title = word(frame.lang, "view-ring");
     if frame.is_text {
@@ -112,7 +112,7 @@ pub(super) fn ring(planned: &Planned<'_>) -> Diagram {
             (None, Some(master)) if planned.masters.contains(&master) => {
                 FutureRole::ReplicaOf(master)
             }
-            (None, _) => FutureRole::Alone,
+            (None, _) => FutureRole::Unassigned,
         };
     let roles: Vec<FutureRole> = pairs.iter().enumerate().map(role).collect();
     let layout = Layout::new(frame.width, frame.height, &roles, &[]);
@@ -120,22 +120,22 @@ pub(super) fn ring(planned: &Planned<'_>) -> Diagram {
         (layout.ring, Diagram { title, size: (frame.width, frame.height), ..Diagram::default() });
     diagram.shapes.extend(arcs(planned, &layout));
     diagram.shapes.push(label("mid sec", ring.center, word(frame.lang, "state-preview")));
-    for node in (0..pairs.len()).filter(|node| layout.host[*node] == *node) {
-        let (seat, mark) = (layout.seats[node], planned.mark(&pairs, node));
+    for node in (0..pairs.len()).filter(|node| layout.representative[*node] == *node) {
+        let (seat, mark) = (layout.positions[node], planned.mark(&pairs, node));
         diagram
             .shapes
-            .extend(pairs[node].map(|master| line("wire", seat.at, layout.seats[master].at)));
+            .extend(pairs[node].map(|master| line("wire", seat.center, layout.positions[master].center)));
         // Omit the node if its name would overlap its neighbours'.
         if mark.width(0.0) <= 2.0 * seat.radius + 16.0 {
-            diagram.targets.push(mark.target(seat.at, 2.0 * seat.radius));
+            diagram.targets.push(mark.target(seat.center, 2.0 * seat.radius));
         }
     }
     diagram.status =
-        planned.selected.map(|node| planned.mark(&pairs, node).spoken).unwrap_or_default();
+        planned.selected.map(|node| planned.mark(&pairs, node).aria_label).unwrap_or_default();
     diagram
 }
 
-fn arcs(planned: &Planned<'_>, layout: &Layout) -> Vec<Shape> {
+fn arcs(planned: &PlanDiagram<'_>, layout: &Layout) -> Vec<Shape> {
     let arc = |range: SlotRange| {
         let path = geometry::arc(
             layout.ring.center,
@@ -149,7 +149,7 @@ fn arcs(planned: &Planned<'_>, layout: &Layout) -> Vec<Shape> {
 }
 
 /// The ring as `--cluster create` divides it: only the masters, each with its range and its number of slots.
-pub(super) fn allocation(planned: &Planned<'_>) -> Diagram {
+pub(super) fn allocation(planned: &PlanDiagram<'_>) -> Diagram {
     let (frame, ranges) = (planned.frame, planned.ranges());
     let roles: Vec<_> =
         ranges.iter().map(|it| FutureRole::Master { first: it.first, last: it.last }).collect();
@@ -160,9 +160,9 @@ pub(super) fn allocation(planned: &Planned<'_>) -> Diagram {
         ..Diagram::default()
     };
     let unpaired = vec![None; planned.plan.nodes.len()];
-    for ((range, master), seat) in ranges.iter().zip(&planned.masters).zip(&layout.seats) {
-        let inside = seat.at.step_to(layout.ring.center, seat.radius + 42.0);
-        let count = [("count", grouped(usize::from(range.last - range.first) + 1).into())];
+    for ((range, master), seat) in ranges.iter().zip(&planned.masters).zip(&layout.positions) {
+        let inside = seat.center.step_to(layout.ring.center, seat.radius + 42.0);
+        let count = [("count", with_separators(usize::from(range.last - range.first) + 1).into())];
         diagram.shapes.extend([
             label("mid b", inside, format!("{}–{}", range.first, range.last)),
             label(
@@ -171,7 +171,7 @@ pub(super) fn allocation(planned: &Planned<'_>) -> Diagram {
                 text(frame.lang, "slots-count", &count),
             ),
         ]);
-        diagram.targets.push(planned.mark(&unpaired, *master).target(seat.at, 2.0 * seat.radius));
+        diagram.targets.push(planned.mark(&unpaired, *master).target(seat.center, 2.0 * seat.radius));
     }
     diagram
 }

@@ -1,9 +1,9 @@
 //! The picture beside each step of `--cluster create`.
 
 use super::pairs;
-use super::planned::Planned;
+use super::planned::PlanDiagram;
 use super::preview;
-use crate::numbers::grouped;
+use crate::numbers::with_separators;
 use crate::picture::diagrams::view::canvas::{MAX_DETAILED_NODES, empty};
 use crate::picture::diagrams::view::grid::{Grid, Link};
 use crate::tools::builder::steps::{CreateSteps, Step};
@@ -13,7 +13,7 @@ use slotlab_ui_protocol::view::diagram::Diagram;
 /// More masters leave no room for their ranges inside the ring.
 const MAX_RING_MASTERS: usize = 6;
 
-pub(super) fn draw(planned: &Planned<'_>, steps: &CreateSteps, step: Step) -> Diagram {
+pub(super) fn draw(planned: &PlanDiagram<'_>, steps: &CreateSteps, step: Step) -> Diagram {
     let (frame, plan) = (planned.frame, planned.plan);
     let title = word(frame.lang, step.label());
     if plan.nodes.is_empty() || !steps.is_reached() {
@@ -34,7 +34,7 @@ pub(super) fn draw(planned: &Planned<'_>, steps: &CreateSteps, step: Step) -> Di
             let mut grid = planned.grid(&result, Link::Planned);
             for (index, node) in grid.nodes.iter_mut().enumerate() {
                 node.detail = text(frame.lang, "create-epoch", &[("epoch", (index + 1).into())]);
-                node.mark.spoken += &format!(", {}", node.detail);
+                node.mark.aria_label += &format!(", {}", node.detail);
             }
             grid.draw(frame)
         }
@@ -50,12 +50,12 @@ pub(super) fn draw(planned: &Planned<'_>, steps: &CreateSteps, step: Step) -> Di
     let hint = if MAX_DETAILED_NODES < pairs.len() { "create-hint-large" } else { "create-hint" };
     let status = planned
         .selected
-        .map_or_else(|| word(frame.lang, hint), |node| planned.mark(&pairs, node).spoken);
+        .map_or_else(|| word(frame.lang, hint), |node| planned.mark(&pairs, node).aria_label);
     Diagram { title, status, ..diagram }
 }
 
 /// A row for each round in which create takes one node from every host.
-fn rounds(planned: &Planned<'_>) -> Grid {
+fn rounds(planned: &PlanDiagram<'_>) -> Grid {
     let (lang, groups) = (planned.frame.lang, planned.plan.groups());
     let mut grid = planned.grid(&vec![None; planned.plan.nodes.len()], Link::Planned);
     for group in groups {
@@ -68,10 +68,10 @@ fn rounds(planned: &Planned<'_>) -> Grid {
 }
 
 /// A grid of only the masters, each with its slot range and number of slots.
-fn slots(planned: &Planned<'_>) -> Grid {
+fn slots(planned: &PlanDiagram<'_>) -> Grid {
     let mut grid = planned.grid(&vec![None; planned.plan.nodes.len()], Link::Planned);
     for (node, own) in grid.nodes.iter_mut().zip(&planned.plan.nodes) {
-        let count = own.slots.map(|(first, last)| grouped((last - first + 1) as usize));
+        let count = own.slots.map(|(first, last)| with_separators((last - first + 1) as usize));
         let note =
             |count: String| text(planned.frame.lang, "slots-count", &[("count", count.into())]);
         node.mark.note = count.map(note).unwrap_or_default();
@@ -80,7 +80,7 @@ fn slots(planned: &Planned<'_>) -> Grid {
     grid
 }
 
-fn affinity(planned: &Planned<'_>, steps: &CreateSteps) -> Diagram {
+fn affinity(planned: &PlanDiagram<'_>, steps: &CreateSteps) -> Diagram {
     let plan = planned.plan;
     match steps.swap.and_then(|index| plan.around_swap(index)) {
         Some((_, before, after)) => {

@@ -1,7 +1,7 @@
 //! The explanation and the output lines of each step of `--cluster create`.
 
 use crate::Session;
-use crate::numbers::grouped;
+use crate::numbers::with_separators;
 use crate::simulation::explanation::view::lesson_link;
 use crate::tools::builder::plan::Plan;
 use crate::tools::builder::steps::{CreateSteps, Source, Step};
@@ -10,7 +10,7 @@ use slotlab_common::i18n::{Arg, Lang, text, word};
 use slotlab_client_tools::manager::affinity::SAME_HOST_AS_MASTER;
 use slotlab_common::primitives::Slot;
 use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::builder::{BuildMsg, CreateStepsMsg};
+use slotlab_ui_protocol::msg::builder::{BuildMessage, CreateStepsMessage};
 use slotlab_ui_protocol::view::builder::{CreateStepView, OutputLine};
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::rich;
@@ -26,7 +26,7 @@ struct Texts {
 }
 
 pub(super) fn draw(session: &Session, steps: &CreateSteps) -> CreateStepView {
-    let (lang, builder) = (session.page.lang, &session.builder);
+    let (lang, builder) = (session.page.lang, &session.tools.builder);
     let Texts { title, mut paragraphs, mut args } = texts(steps, builder.selected);
     let unknown = steps.transcript.lines.iter().filter(|line| line.step.is_none()).count();
     args.push(("unknown", unknown.into()));
@@ -126,7 +126,7 @@ fn remainder(plan: &Plan, names: &[String], args: &mut Vec<(&'static str, Arg)>)
     };
     let larger: Vec<usize> = masters.iter().copied().filter(is_larger).collect();
     args.extend([
-        ("each", grouped(each).into()),
+        ("each", with_separators(each).into()),
         ("exact", format!("{:.2}", all as f64 / masters.len() as f64).into()),
         ("left", (all % masters.len()).into()),
         ("larger", list(names, &larger)),
@@ -142,12 +142,12 @@ fn affinity(
 ) -> (&'static str, Vec<&'static str>) {
     let plan = &steps.transcript.plan;
     let (number, name) =
-        (|it: u64| Arg::from(grouped(it as usize)), |node: usize| Arg::from(names[node].as_str()));
+        (|it: u64| Arg::from(with_separators(it as usize)), |node: usize| Arg::from(names[node].as_str()));
     let (tried, kept) = plan.swaps.as_ref().map_or((0, 0), |swaps| (swaps.tried, swaps.kept));
     args.extend([
-        ("tried", grouped(tried).into()),
+        ("tried", with_separators(tried).into()),
         ("tries", tried.into()),
-        ("kept", grouped(kept).into()),
+        ("kept", with_separators(kept).into()),
         ("penalty", number(SAME_HOST_AS_MASTER)),
     ]);
     if let Some((index, (swap, pairs, _))) =
@@ -158,8 +158,8 @@ fn affinity(
             ("one", name(swap.replicas[0])),
             ("other", name(swap.replicas[1])),
         ]);
-        args.extend([("before", number(swap.before)), ("after", number(swap.after))]);
-        let outcome = match swap.after.cmp(&swap.before) {
+        args.extend([("before", number(swap.score_before)), ("after", number(swap.score_after))]);
+        let outcome = match swap.score_after.cmp(&swap.score_before) {
             _ if pairs[swap.replicas[0]] == pairs[swap.replicas[1]] => "create-swap.same",
             std::cmp::Ordering::Less => "create-swap.better",
             std::cmp::Ordering::Equal => "create-swap.equal",
@@ -194,7 +194,7 @@ fn affinity(
 }
 
 fn buttons(lang: Lang, steps: &CreateSteps) -> Vec<Button> {
-    let button = |id: &str, msg: BuildMsg| Button::new(word(lang, id), Message::Build(msg));
+    let button = |id: &str, msg: BuildMessage| Button::new(word(lang, id), Message::Build(msg));
     let plan = &steps.transcript.plan;
     let mut buttons = Vec::new();
     if steps.step == Step::Affinity && plan.draft().iter().any(Option::is_some) {
@@ -204,19 +204,19 @@ fn buttons(lang: Lang, steps: &CreateSteps) -> Vec<Button> {
             Some(index) if index + 1 < swaps => "create-next-swap",
             Some(_) => "create-show-result",
         };
-        buttons.extend((0 < swaps).then(|| button(id, BuildMsg::Steps(CreateStepsMsg::Swap))));
+        buttons.extend((0 < swaps).then(|| button(id, BuildMessage::Steps(CreateStepsMessage::Swap))));
         buttons.extend(
             (0 < swaps && steps.can_run_again())
-                .then(|| button("create-again", BuildMsg::Steps(CreateStepsMsg::Again))),
+                .then(|| button("create-again", BuildMessage::Steps(CreateStepsMessage::Rerun))),
         );
         buttons.extend(
             (plan.groups().len() < 3).then(|| {
-                button("create-three-hosts", BuildMsg::Steps(CreateStepsMsg::OnThreeHosts))
+                button("create-three-hosts", BuildMessage::Steps(CreateStepsMessage::OnThreeHosts))
             }),
         );
     }
     if steps.step == Step::Check && steps.source == Source::Layout {
-        buttons.push(Button { is_on: true, ..button("build-create", BuildMsg::Create) });
+        buttons.push(Button { is_on: true, ..button("build-create", BuildMessage::Create) });
     }
     buttons
 }

@@ -12,7 +12,7 @@ use slotlab_ui_protocol::view::curve::Point;
 use slotlab_ui_protocol::view::diagram::Shape;
 
 /// The hops between the client and a node, with their indexes.
-pub(super) fn between<'a>(scene: &'a Scene, node: Option<ContainerIx>) -> Vec<(usize, &'a Hop)> {
+pub(super) fn hops_between<'a>(scene: &'a Scene, node: Option<ContainerIx>) -> Vec<(usize, &'a Hop)> {
     scene
         .hops
         .iter()
@@ -21,7 +21,7 @@ pub(super) fn between<'a>(scene: &'a Scene, node: Option<ContainerIx>) -> Vec<(u
         .collect()
 }
 
-fn is_bad(hop: &Hop) -> bool {
+fn is_failure(hop: &Hop) -> bool {
     use HopKind::{Ask, Moved, Replicate, Reply};
     !hop.kind.is_request() && !matches!(hop.kind, Moved | Ask | Reply | Replicate)
 }
@@ -43,7 +43,7 @@ pub(super) fn labels(scene: &Scene, hop: &Hop) -> (Style, String, String) {
         main
     };
     (
-        (STRONG_CODE.0, if is_bad(hop) { "bad" } else { "" }),
+        (STRONG_CODE.0, if is_failure(hop) { "bad" } else { "" }),
         main,
         captions::phrase(scene, hop, ".note"),
     )
@@ -71,12 +71,12 @@ pub(super) fn arrow(out: &mut Drawing, (index, hop): (usize, &Hop), from: Point,
         HopKind::Replicate => "replication",
         _ => "",
     };
-    let failure = if is_bad(hop) { "failure" } else { "" };
+    let failure = if is_failure(hop) { "failure" } else { "" };
     out.shapes.push(line(&format!("hop-line {pattern} {failure}"), from, to.step_to(from, 8.0)));
     if hop.kind != HopKind::NoReply {
         out.shapes.push(head(&format!("hop-ink {failure}"), from, to.step_to(from, 1.0), 10.0));
     }
-    badge(out, from, (index + 1).to_string(), is_bad(hop));
+    badge(out, from, (index + 1).to_string(), is_failure(hop));
 }
 
 /// The ends of a straight line between two neighbouring cards.
@@ -113,7 +113,7 @@ pub(super) fn link(
 }
 
 /// Draws the hops that are not between the client and a node, and the migration of the followed slot.
-pub(super) fn others(scene: &Scene, out: &mut Drawing, client: Rect) {
+pub(super) fn other_hops(scene: &Scene, out: &mut Drawing, client: Rect) {
     let migration = scene
         .migration()
         .and_then(|(source, target)| Some((out.card(source)?, out.card(target)?, target)));
@@ -140,7 +140,7 @@ pub(super) fn others(scene: &Scene, out: &mut Drawing, client: Rect) {
             (HopKind::Lost, _) => at(card.right() - 6.0, card.y + 4.0),
             _ => at(card.center().x, card.bottom()),
         };
-        badge(out, center, (index + 1).to_string(), is_bad(hop));
+        badge(out, center, (index + 1).to_string(), is_failure(hop));
     }
 }
 

@@ -97,9 +97,9 @@ pub(super) fn caption(scene: &Scene) -> (String, String) {
     let is_final = operation.ended_at.is_some() && scene.shown_hops().len() == scene.hops.len();
     let summary =
         summary(scene, operation).filter(|_| (is_present || is_final) && hop.kind != HopKind::Lost);
-    let (title, says) =
+    let (title, description) =
         summary.unwrap_or_else(|| (phrase(scene, hop, ""), phrase(scene, hop, ".says")));
-    let mut sentences = vec![says];
+    let mut sentences = vec![description];
     let stale = slot_map::rows(scene).into_iter().find(|row| row.is_followed && row.is_stale);
     if let Some((row, owner)) = stale.zip(scene.owner()) {
         sentences.push(scene.text(
@@ -108,7 +108,7 @@ pub(super) fn caption(scene: &Scene) -> (String, String) {
         ));
     }
     if MAX_RECORDED_ATTEMPTS <= operation.attempts.len() {
-        sentences.push(scene.counted("requests-attempt-limit", MAX_RECORDED_ATTEMPTS));
+        sentences.push(scene.text_with_count("requests-attempt-limit", MAX_RECORDED_ATTEMPTS));
     }
     if scene.cluster.frame.is_lesson {
         return (title, sentences.join(" "));
@@ -119,8 +119,8 @@ pub(super) fn caption(scene: &Scene) -> (String, String) {
     }
     let sent = scene.hops.iter().filter(|hop| matches!(hop.kind, HopKind::Send | HopKind::Connect));
     let omitted = operation.attempts.len() - sent.map(|hop| hop.count).sum::<usize>();
-    sentences.extend((0 < omitted).then(|| scene.counted("requests-omitted", omitted)));
-    sentences.extend((!is_present).then(|| scene.timed("requests-rewound", scene.world.now())));
+    sentences.extend((0 < omitted).then(|| scene.text_with_count("requests-omitted", omitted)));
+    sentences.extend((!is_present).then(|| scene.text_with_time("requests-rewound", scene.world.now())));
     (title, sentences.join(" "))
 }
 
@@ -166,7 +166,7 @@ pub(super) fn outcome(scene: &Scene, world: &World, operation: &Operation) -> (S
     if let Some(reason) = wait_reason(world, operation) {
         let id = if reason == WaitReason::Queued { "requests-queued" } else { "requests-waiting" };
         return (
-            scene.counted(id, (world.now().since(operation.started_at).0 / 1000) as usize),
+            scene.text_with_count(id, (world.now().since(operation.started_at).0 / 1000) as usize),
             false,
         );
     }
@@ -180,7 +180,7 @@ pub(super) fn outcome(scene: &Scene, world: &World, operation: &Operation) -> (S
         Outcome::Cancelled => ("requests-cancelled", false),
         _ => ("requests-failed", true),
     };
-    (scene.counted(id, operation.times_applied()), is_bad)
+    (scene.text_with_count(id, operation.times_applied()), is_bad)
 }
 
 /// The client library's error or the reply, as the caller received it. Empty while the call is pending.

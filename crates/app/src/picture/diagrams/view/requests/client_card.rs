@@ -13,7 +13,7 @@ use crate::simulation::requests::index::is_typed;
 use crate::simulation::requests::text;
 use crate::text_width::{Typeface, width};
 use slotlab_client_tools::client::Library;
-use slotlab_ui_protocol::msg::requests::RequestsMsg;
+use slotlab_ui_protocol::msg::requests::RequestsMessage;
 use slotlab_engine::sim::history::{ClientKind, Operation, Outcome};
 use crate::formats::part_view::Detail;
 
@@ -28,7 +28,7 @@ struct Call {
     number: u64,
     command: String,
     outcome: String,
-    is_bad: bool,
+    is_failure: bool,
     result: String,
     has_failed: bool,
     may_split: bool,
@@ -36,12 +36,12 @@ struct Call {
 
 impl Call {
     fn new(scene: &Scene, operation: &Operation) -> Call {
-        let (outcome, is_bad) = captions::outcome(scene, scene.world, operation);
+        let (outcome, is_failure) = captions::outcome(scene, scene.world, operation);
         Call {
             number: operation.id.number(),
             command: text::command(&operation.command),
             outcome,
-            is_bad,
+            is_failure,
             result: captions::result(scene, operation),
             may_split: scene.cluster.frame.is_lesson,
             has_failed: operation.outcome != Outcome::Acknowledged,
@@ -63,23 +63,23 @@ impl Call {
 
     fn draw(&self, out: &mut Drawing, mut area: Rect) {
         let name = format!("{}: {} {}", self.command, self.outcome, self.result);
-        out.button(area.inset(-4.0, 0.0), name, RequestsMsg::Follow(self.number));
-        let style = if self.is_bad { WARNING } else { HEADING };
+        out.button(area.inset(-4.0, 0.0), name, RequestsMessage::Follow(self.number));
+        let style = if self.is_failure { WARNING } else { HEADING };
         if self.is_split(area.w) {
-            out.left(CODE, area.take(20.0), &self.command);
-            out.left(style, area.take(LINE), &self.outcome);
+            out.left(CODE, area.split_top(20.0), &self.command);
+            out.left(style, area.split_top(LINE), &self.outcome);
         } else {
-            out.pair(area.take(20.0), (CODE, &self.command), (style, &self.outcome));
+            out.pair(area.split_top(20.0), (CODE, &self.command), (style, &self.outcome));
         }
         for part in self.lines(area.w) {
-            out.left(if self.has_failed { ERROR } else { STRONG_CODE }, area.take(LINE), part);
+            out.left(if self.has_failed { ERROR } else { STRONG_CODE }, area.split_top(LINE), part);
         }
     }
 }
 
 /// The calls to list: the application's last failed call, if it was recent, and the followed call.
 fn calls(scene: &Scene) -> Vec<Call> {
-    let Some((then, now)) = scene.operation_then().zip(scene.operation) else { return Vec::new() };
+    let Some((then, now)) = scene.operation_at_hop().zip(scene.operation) else { return Vec::new() };
     let earlier = scene.state.index.calls(scene.world.history()).find(|it| {
         let went_wrong = matches!(it.outcome, Outcome::Rejected | Outcome::Unknown)
             || it.is_duplicated()
@@ -92,11 +92,11 @@ fn calls(scene: &Scene) -> Vec<Call> {
     let is_answered = scene.shown_hops().iter().any(|hop| hop.kind == HopKind::Reply);
     if is_answered && then.outcome == Outcome::Waiting && now.outcome == Outcome::Acknowledged {
         let id = if then.is_duplicated() { "requests-duplicated" } else { "requests-succeeded" };
-        let outcome = scene.counted(id, then.times_applied());
-        call = Call { outcome, is_bad: then.is_duplicated(), ..Call::new(scene, now) };
+        let outcome = scene.text_with_count(id, then.times_applied());
+        call = Call { outcome, is_failure: then.is_duplicated(), ..Call::new(scene, now) };
     }
     earlier
-        .filter(|_| !call.is_bad)
+        .filter(|_| !call.is_failure)
         .map(|it| Call::new(scene, it))
         .into_iter()
         .chain([call])
@@ -135,53 +135,53 @@ pub(super) fn hash(scene: &Scene) -> Option<(String, String)> {
     ))
 }
 
-fn rule(out: &mut Drawing, card: Rect, y: f64) {
+fn divider(out: &mut Drawing, card: Rect, y: f64) {
     out.shapes.push(line("rule", at(card.x, y), at(card.right(), y)));
 }
 
 /// Draws the tall card, which goes beside the shards.
-pub(super) fn tall(scene: &Scene, out: &mut Drawing, area: Rect) {
+pub(super) fn draw_tall(scene: &Scene, out: &mut Drawing, area: Rect) {
     out.rect("client-card", area, 12.0);
     let (mut body, is_roomy) = (area.inset(14.0, 2.0), 300.0 <= area.h);
     let ((kind, name), calls) = (title(scene), calls(scene));
     out.pair(
-        body.take(if is_roomy { 38.0 } else { 26.0 }),
+        body.split_top(if is_roomy { 38.0 } else { 26.0 }),
         ((Typeface::Title, ""), &kind),
         (NOTE, &name),
     );
-    rule(out, area, body.y);
+    divider(out, area, body.y);
     let height: f64 = calls.iter().map(|call| call.height(body.w)).sum();
     body.h -= height + 8.0;
     let mut foot = Rect { y: body.bottom() + 4.0, h: height, ..body };
     if !calls.is_empty() {
-        rule(out, area, body.bottom());
+        divider(out, area, body.bottom());
     }
-    calls.iter().for_each(|call| call.draw(out, foot.take(call.height(body.w))));
-    body.take(if is_roomy { 8.0 } else { 2.0 });
+    calls.iter().for_each(|call| call.draw(out, foot.split_top(call.height(body.w))));
+    body.split_top(if is_roomy { 8.0 } else { 2.0 });
     let rows = slot_map::rows(scene);
     match hash(scene) {
         Some((key, slot)) if is_roomy || rows.is_empty() => {
-            out.left((Typeface::MonoBold, ""), body.take(18.0), &key);
-            out.left(NOTE, body.take(18.0), &slot);
-            body.take(8.0);
+            out.left((Typeface::MonoBold, ""), body.split_top(18.0), &key);
+            out.left(NOTE, body.split_top(18.0), &slot);
+            body.split_top(8.0);
         }
-        Some((key, slot)) => out.pair(body.take(20.0), (STRONG_CODE, &key), (NOTE, &slot)),
+        Some((key, slot)) => out.pair(body.split_top(20.0), (STRONG_CODE, &key), (NOTE, &slot)),
         None => {}
     }
     let [first, second] = slot_map::notes(scene);
     if rows.is_empty() {
-        out.left(HEADING, body.take(20.0), &first);
+        out.left(HEADING, body.split_top(20.0), &first);
         return wrapped(&second, NOTE.0, body.w)
             .into_iter()
-            .for_each(|it| out.left(NOTE, body.take(LINE), it));
+            .for_each(|it| out.left(NOTE, body.split_top(LINE), it));
     }
     map_table(scene, out, rows, &mut body);
     let room = (body.h / LINE) as usize;
-    [first, second].iter().skip(2 - room.min(2)).for_each(|it| out.left(NOTE, body.take(LINE), it));
+    [first, second].iter().skip(2 - room.min(2)).for_each(|it| out.left(NOTE, body.split_top(LINE), it));
 }
 
 fn map_table(scene: &Scene, out: &mut Drawing, mut rows: Vec<MapRow>, body: &mut Rect) {
-    let (header, left) = (body.take(18.0), body.x + 86.0);
+    let (header, left) = (body.split_top(18.0), body.x + 86.0);
     let [cached, _, owner] = columns(header.starting_at(left));
     out.left(HEADING, header, &scene.word("requests-column-slots"));
     out.centered(HEADING, cached.inset(-16.0, 0.0), &scene.word("requests-cached"));
@@ -191,12 +191,12 @@ fn map_table(scene: &Scene, out: &mut Drawing, mut rows: Vec<MapRow>, body: &mut
     let rest = slot_map::fold(scene, &mut rows, max);
     let pitch = ((body.h - 3.0 * LINE) / rows.len() as f64).clamp(MAP_ROW, 34.0);
     for row in &rows {
-        let area = body.take(pitch);
+        let area = body.split_top(pitch);
         highlight(out, row, area.inset(-5.0, 0.5));
         out.left(if row.is_followed { STRONG_CODE } else { (CODE.0, "sec") }, area, &row.slots);
         entries(scene, out, row, area.starting_at(left));
     }
-    rest.iter().for_each(|it| out.left(HEADING, body.take(LINE), it));
+    rest.iter().for_each(|it| out.left(HEADING, body.split_top(LINE), it));
 }
 
 fn highlight(out: &mut Drawing, row: &MapRow, area: Rect) {
@@ -232,10 +232,10 @@ fn entries(scene: &Scene, out: &mut Drawing, row: &MapRow, area: Rect) {
 }
 
 /// Draws the flat card, which goes above the shards, and returns its area.
-pub(super) fn flat(scene: &Scene, out: &mut Drawing, area: Rect) -> Rect {
+pub(super) fn draw_flat(scene: &Scene, out: &mut Drawing, area: Rect) -> Rect {
     let (layer, mut body) = (out.shapes.len(), area.inset(10.0, 2.0));
     let ((kind, name), (key, slot)) = (title(scene), hash(scene).unwrap_or_default());
-    let header = body.take(24.0);
+    let header = body.split_top(24.0);
     let name = if name.is_empty() || scene.cluster.frame.is_lesson && scene.client.is_none() {
         kind
     } else {
@@ -246,23 +246,23 @@ pub(super) fn flat(scene: &Scene, out: &mut Drawing, area: Rect) -> Rect {
     let (mut rows, [first, second]) = (slot_map::rows(scene), slot_map::notes(scene));
     let is_lesson = scene.cluster.frame.is_lesson;
     if rows.is_empty() && !is_lesson {
-        out.left(HEADING, body.take(LINE), &first);
+        out.left(HEADING, body.split_top(LINE), &first);
     } else if !rows.is_empty() {
         let rest = slot_map::fold(scene, &mut rows, ((body.w / 104.0) as usize).min(MAX_RANGES));
-        let (cells, w) = (body.take(42.0), body.w / rows.len() as f64);
+        let (cells, w) = (body.split_top(42.0), body.w / rows.len() as f64);
         for (index, row) in rows.iter().enumerate() {
             let mut cell = Rect { x: cells.x + index as f64 * w, w, ..cells }.inset(2.0, 0.0);
             out.rect("key-row", cell, 6.0);
             highlight(out, row, cell);
             out.centered(
                 if row.is_followed { STRONG_CODE } else { CODE },
-                cell.take(19.0),
+                cell.split_top(19.0),
                 &row.slots,
             );
-            entries(scene, out, row, cell.take(20.0).inset(4.0, 0.0));
+            entries(scene, out, row, cell.split_top(20.0).inset(4.0, 0.0));
         }
         let legend = format!("{} / {}", scene.word("requests-cached"), scene.word("requests-true"));
-        out.pair(body.take(18.0), (NOTE, &legend), (NOTE, &rest.unwrap_or(second)));
+        out.pair(body.split_top(18.0), (NOTE, &legend), (NOTE, &rest.unwrap_or(second)));
     }
     // Space for a result is kept from the first hop on, so that the nodes stay in place.
     let result = scene.operation.filter(|_| !is_lesson).map(|it| Call::new(scene, it));
@@ -270,7 +270,7 @@ pub(super) fn flat(scene: &Scene, out: &mut Drawing, area: Rect) -> Rect {
     // A lesson has less room, and the arrows and the caption say the same.
     for call in calls(scene).into_iter().filter(|_| !is_lesson) {
         let height = call.height(body.w);
-        call.draw(out, body.take(height));
+        call.draw(out, body.split_top(height));
     }
     let card = Rect { h: body.y.max(reserved) + 10.0 - area.y, ..area };
     out.shapes.insert(layer, card.shape("client-card", 12.0));

@@ -4,7 +4,7 @@
 use crate::picture::diagrams::view::canvas::{at, button, label, rounded};
 use crate::text_width::{Typeface, fit, width};
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_ui_protocol::msg::requests::RequestsMsg;
+use slotlab_ui_protocol::msg::requests::RequestsMessage;
 use slotlab_ui_protocol::view::curve::Point;
 use slotlab_ui_protocol::view::diagram::{Shape, Target};
 
@@ -30,7 +30,7 @@ impl Rect {
         Rect { x: self.x + x, y: self.y + y, w: self.w - 2.0 * x, h: self.h - 2.0 * y }
     }
     /// Splits a row of height `h` off the top, and returns it.
-    pub(super) fn take(&mut self, h: f64) -> Rect {
+    pub(super) fn split_top(&mut self, h: f64) -> Rect {
         let row = Rect { h, ..*self };
         (self.y, self.h) = (self.y + h, self.h - h);
         row
@@ -107,7 +107,7 @@ impl Drawing {
     }
 
     /// Makes an area a button.
-    pub(super) fn button(&mut self, area: Rect, name: String, msg: RequestsMsg) {
+    pub(super) fn button(&mut self, area: Rect, name: String, msg: RequestsMessage) {
         self.targets.push(button("", name, vec![area.shape("hit", 6.0)], msg.into()));
     }
 }

@@ -26,11 +26,11 @@ const APPLICATION_CARD: f64 = 96.0;
 /// layout.
 pub(super) fn draw(scene: &Scene, out: &mut Drawing) -> Option<f64> {
     let (frame, shards) = (scene.cluster.frame, shards(scene));
-    if !(1..=MAX_OPEN).contains(&shards.len()) || !arrows::between(scene, None).is_empty() {
+    if !(1..=MAX_OPEN).contains(&shards.len()) || !arrows::hops_between(scene, None).is_empty() {
         return None;
     }
     let area = Rect { x: MARGIN, y: 3.0, w: frame.width - MARGIN - 4.0, h: frame.height - 7.0 };
-    let draw = if frame.width < super::MIN_HORIZONTAL { narrow } else { wide };
+    let draw = if frame.width < super::MIN_HORIZONTAL { draw_narrow } else { draw_wide };
     Some(draw(scene, out, &shards, area)? + 4.0)
 }
 
@@ -68,11 +68,11 @@ fn is_paired(shard: &Shard) -> bool {
 
 /// Whether every arrow of the request ends at one of these nodes.
 fn holds_request(scene: &Scene, nodes: &[ContainerIx]) -> bool {
-    shards::addressed(scene).iter().all(|node| nodes.contains(node))
+    shards::contacted_nodes(scene).iter().all(|node| nodes.contains(node))
 }
 
 /// Draws the client on the left and the shards stacked on the right. Returns the bottom edge.
-fn wide(scene: &Scene, out: &mut Drawing, shards: &[Shard], mut area: Rect) -> Option<f64> {
+fn draw_wide(scene: &Scene, out: &mut Drawing, shards: &[Shard], mut area: Rect) -> Option<f64> {
     holds_request(scene, &shards.iter().flat_map(cards).collect::<Vec<_>>()).then_some(())?;
     let (count, has_pair) = (shards.len() as f64, shards.iter().any(is_paired));
     let least = |small: f64| {
@@ -84,7 +84,7 @@ fn wide(scene: &Scene, out: &mut Drawing, shards: &[Shard], mut area: Rect) -> O
     area.h = area.h.clamp(least(small), count * MAX_SHARD);
     let client_width = if scene.client.is_some() { 238.0 } else { 176.0 };
     let client = Rect { w: client_width, ..area };
-    client_card::tall(scene, out, client);
+    client_card::draw_tall(scene, out, client);
     let mut column = area.starting_at(area.right() - 0.48 * area.w);
     let w = if shards.iter().any(|shard| !shard.replicas.is_empty()) {
         (column.w - 20.0 - LINK) * if has_pair { 0.5 } else { 0.64 }
@@ -93,12 +93,12 @@ fn wide(scene: &Scene, out: &mut Drawing, shards: &[Shard], mut area: Rect) -> O
     };
     let (layer, mut bands) = (out.shapes.len(), Vec::new());
     for shard in shards {
-        let band = column.take(match (has_pair, is_paired(shard)) {
+        let band = column.split_top(match (has_pair, is_paired(shard)) {
             (true, true) => area.h - (count - 1.0) * (small + GAP),
             (true, false) => small,
             (false, _) => (area.h + GAP) / count - GAP,
         });
-        column.take(GAP);
+        column.split_top(GAP);
         wide_shard(scene, out, shard, (band, w), client);
         bands.push((shard, band));
     }
@@ -122,7 +122,7 @@ fn wide(scene: &Scene, out: &mut Drawing, shards: &[Shard], mut area: Rect) -> O
             out.right((HEADING.0, ""), Rect { w: w - 30.0, ..row }, &title)
         }
     }
-    arrows::others(scene, out, client);
+    arrows::other_hops(scene, out, client);
     Some(area.bottom())
 }
 
@@ -137,7 +137,7 @@ fn wide_shard(
     let (mut body, title) = (band.inset(10.0, 0.0), shard.title(scene));
     if !title.is_empty() {
         out.background.push(band.shape(&format!("shard-band {}", scene.hue(shard.master)), 12.0));
-        out.left(HEADING, body.take(TITLE).inset(3.0, 0.0), &title);
+        out.left(HEADING, body.split_top(TITLE).inset(3.0, 0.0), &title);
         body.h -= PADDING;
     }
     let (mut card, mut right) = (Rect { w, ..body }, body.starting_at(body.x + w + LINK));
@@ -153,10 +153,10 @@ fn wide_shard(
         }
         node_card::card(scene, out, partner, right);
         // Arrows to the second card pass below the first.
-        let count = |node| arrows::between(scene, Some(node)).len() as f64;
+        let count = |node| arrows::hops_between(scene, Some(node)).len() as f64;
         if 0.0 < count(partner) {
             card.h = (right.h - 34.0 * count(partner).max(2.0) - 6.0).max(SMALL_CARD);
-            right.take(card.h + 6.0);
+            right.split_top(card.h + 6.0);
             horizontal::draw_arrows(scene, out, Some(partner), client, right);
         }
     } else {
@@ -183,7 +183,7 @@ fn narrow_cards(scene: &Scene, shards: &[Shard]) -> Vec<ContainerIx> {
         return masters.collect();
     }
     let highlighted = masters.filter(|node| scene.cluster.part.highlights(&scene.name(*node)));
-    for node in shards::addressed(scene).into_iter().chain(highlighted) {
+    for node in shards::contacted_nodes(scene).into_iter().chain(highlighted) {
         if preferred.len() < MAX_OPEN && !preferred.contains(&node) {
             preferred.push(node);
         }
@@ -202,22 +202,22 @@ fn has_keys_in_one_slot(scene: &Scene, nodes: &[ContainerIx]) -> bool {
 }
 
 /// Draws the client on top and the cards side by side below it. Returns the bottom edge.
-fn narrow(scene: &Scene, out: &mut Drawing, shards: &[Shard], mut area: Rect) -> Option<f64> {
+fn draw_narrow(scene: &Scene, out: &mut Drawing, shards: &[Shard], mut area: Rect) -> Option<f64> {
     let nodes = narrow_cards(scene, shards);
     holds_request(scene, &nodes).then_some(())?;
-    let client = client_card::flat(scene, out, area);
+    let client = client_card::draw_flat(scene, out, area);
     // The card alternates between an application and redis-cli, which has no slot map.
     let has_map = scene.world.applications().next().is_some() && !scene.hides(Detail::Slots);
-    area.take(if has_map { client.h.max(APPLICATION_CARD) } else { client.h });
-    area.take((area.h - SMALL_CARD - KEY_ROW - LINE).clamp(58.0, 100.0));
+    area.split_top(if has_map { client.h.max(APPLICATION_CARD) } else { client.h });
+    area.split_top((area.h - SMALL_CARD - KEY_ROW - LINE).clamp(58.0, 100.0));
     let (partition, migration) = (arrows::partition_label(scene), arrows::migration_labels(scene));
     // On a low stage a slot's second key takes the place of the footer.
     let has_footer = SMALL_CARD + KEY_ROW + LINE <= area.h
         || partition.is_some()
         || !has_keys_in_one_slot(scene, &nodes);
     let (least, footer) = if has_footer { (SMALL_CARD, LINE) } else { (SMALL_CARD + KEY_ROW, 0.0) };
-    let row = area.take((area.h - LINE).clamp(least, SMALL_CARD + 5.0 * KEY_ROW));
-    let (footer, gap) = (area.take(footer), if nodes.len() < MAX_OPEN { 24.0 } else { 6.0 });
+    let row = area.split_top((area.h - LINE).clamp(least, SMALL_CARD + 5.0 * KEY_ROW));
+    let (footer, gap) = (area.split_top(footer), if nodes.len() < MAX_OPEN { 24.0 } else { 6.0 });
     let pitch = (row.w + gap) / nodes.len() as f64;
     let footer = Rect { y: footer.y + 4.0, ..footer };
     for (nth, &node) in nodes.iter().enumerate() {
@@ -244,6 +244,6 @@ fn narrow(scene: &Scene, out: &mut Drawing, shards: &[Shard], mut area: Rect) ->
         (None, None) => {}
     }
     arrows::enclose_unreachable(scene, out);
-    arrows::others(scene, out, client);
+    arrows::other_hops(scene, out, client);
     Some(area.y)
 }

@@ -80,7 +80,7 @@ impl<'a> Layout<'a> {
     }
 
     fn card_height(&self, group: &NodeGroup) -> f64 {
-        let arrows = arrows::between(self.scene, Some(group.node)).len() as f64;
+        let arrows = arrows::hops_between(self.scene, Some(group.node)).len() as f64;
         let full = node_card::full_height(self.scene, group.node).max(arrows.max(2.0) * 65.0);
         let allowed = HEADER + 4.0 + KEY_ROW * f64::from(1 + self.extra_rows);
         allowed.min(full).max(arrows * ARROW)
@@ -103,7 +103,7 @@ impl<'a> Layout<'a> {
 
     /// The height of the arrows to an address that belongs to no node.
     fn unknown_height(&self) -> f64 {
-        NOTED_ARROW * arrows::between(self.scene, None).len() as f64
+        NOTED_ARROW * arrows::hops_between(self.scene, None).len() as f64
     }
 
     fn height(&self) -> f64 {
@@ -120,23 +120,23 @@ impl<'a> Layout<'a> {
         let mut migration = scene.migration().zip(arrows::migration_labels(scene));
         for shard in &self.shards {
             let Some(height) = self.shard_height(shard) else { continue };
-            let band = column.take(height);
+            let band = column.split_top(height);
             self.draw_shard(out, shard, band);
             bands.push((shard, band));
             match migration
                 .take_if(|((source, target), _)| [*source, *target].contains(&shard.master))
             {
                 Some((_, (title, progress))) => {
-                    let (row, x) = (column.take(STACK), band.x + self.card_width(band) - 18.0);
+                    let (row, x) = (column.split_top(STACK), band.x + self.card_width(band) - 18.0);
                     out.right((HEADING.0, ""), Rect { x: x - 192.0, w: 180.0, ..row }, &title);
                     out.left(NOTE, row.starting_at(x + 14.0), &progress);
                 }
-                None => _ = column.take(GAP),
+                None => _ = column.split_top(GAP),
             }
         }
         if self.folding == Folding::Count {
             let folded: Vec<&Shard> = self.shards.iter().filter(|it| !it.is_open()).collect();
-            node_card::shard_count(scene, out, &folded, column.take(LINE));
+            node_card::shard_count(scene, out, &folded, column.split_top(LINE));
         }
         bands
     }
@@ -153,7 +153,7 @@ impl<'a> Layout<'a> {
             return node_card::shard_line(scene, out, shard, band);
         }
         let mut body = band.inset(10.0, 0.0);
-        out.left(HEADING, body.take(TITLE).inset(3.0, 0.0), &shard.title(scene));
+        out.left(HEADING, body.split_top(TITLE).inset(3.0, 0.0), &shard.title(scene));
         let beside = |out: &mut Drawing,
                       node,
                       partner: Option<ContainerIx>,
@@ -176,13 +176,13 @@ impl<'a> Layout<'a> {
             }
         };
         if !shard.is_open() {
-            let row = body.take(HEADER + 2.0);
+            let row = body.split_top(HEADER + 2.0);
             node_card::small_card(scene, out, shard.master, Rect { w, ..row });
             beside(out, shard.master, None, &shard.replicas, row);
         }
         for group in &shard.groups {
             let row =
-                Rect { h: self.card_height(group), ..body.take(self.group_height(group) + STACK) };
+                Rect { h: self.card_height(group), ..body.split_top(self.group_height(group) + STACK) };
             node_card::card(scene, out, group.node, Rect { w, ..row });
             beside(out, group.node, group.partner, &group.others, row);
         }
@@ -196,15 +196,15 @@ pub(super) fn draw(scene: &Scene, out: &mut Drawing) -> f64 {
     let mut area =
         Rect { x: (frame.width + MARGIN - 4.0 - w) / 2.0, y: 3.0, w, h: frame.height - 12.0 };
     let partition = arrows::partition_label(scene);
-    partition.iter().for_each(|it| out.left(WARNING, area.take(20.0), it));
+    partition.iter().for_each(|it| out.left(WARNING, area.split_top(20.0), it));
     let layout = Layout::new(scene, area.h.max(MIN_HEIGHT));
     area.h = layout.height().max(area.h.clamp(MIN_HEIGHT, 350.0));
     let client_width =
         if scene.client.is_some() { (0.31 * w).max(236.0) } else { (0.24 * w).max(190.0) };
     let client = Rect { w: client_width, ..area };
-    client_card::tall(scene, out, client);
+    client_card::draw_tall(scene, out, client);
     let mut column = area.starting_at(area.right() - 0.48 * w);
-    let unknown = column.take(layout.unknown_height());
+    let unknown = column.split_top(layout.unknown_height());
     if 0.0 < unknown.h {
         out.rect("key-row absent", unknown.inset(0.0, 4.0), 12.0);
         out.centered(NOTE, unknown, &scene.word("requests-no-node"));
@@ -219,7 +219,7 @@ pub(super) fn draw(scene: &Scene, out: &mut Drawing) -> f64 {
     for (node, card) in out.cards.clone() {
         draw_arrows(scene, out, Some(node), client, card);
     }
-    arrows::others(scene, out, client);
+    arrows::other_hops(scene, out, client);
     area.bottom() + 4.0
 }
 
@@ -230,7 +230,7 @@ pub(super) fn draw_arrows(
     client: Rect,
     card: Rect,
 ) {
-    let hops = arrows::between(scene, node);
+    let hops = arrows::hops_between(scene, node);
     let pitch = card.h / hops.len().max(if node.is_some() { 2 } else { 1 }) as f64;
     for (nth, &(index, hop)) in
         hops.iter().enumerate().filter(|(_, it)| it.0 < scene.shown_hops().len())

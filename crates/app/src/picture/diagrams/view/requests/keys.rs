@@ -37,7 +37,7 @@ pub(super) fn summary(
         Value::Text(it) => text::quoted(&it.bytes),
         other => scene.text(
             "requests-items",
-            &[("type", other.type_name().into()), ("count", other.parts().into())],
+            &[("type", other.type_name().into()), ("count", other.element_count().into())],
         ),
     })
 }
@@ -101,7 +101,7 @@ pub(super) fn lost_value(scene: &Scene, node: ContainerIx) -> Option<String> {
         });
         writes.max_by_key(|write| write.id)
     };
-    let write = scene.operation_then().filter(|it| it.is_write()).or_else(last_write)?;
+    let write = scene.operation_at_hop().filter(|it| it.is_write()).or_else(last_write)?;
     let loss = write.loss().filter(|loss| loss.node == node)?;
     // A master that loses only this slot deletes the key, but keeps its record of the write.
     let lacks_key = |ix| scene.keyspace(ix).is_some_and(|it| it.get(key).is_none());

@@ -3,12 +3,12 @@
 
 use super::scene::Scene;
 use super::{captions, keys};
-use crate::numbers::grouped;
+use crate::numbers::with_separators;
 use crate::simulation::requests::list::{List, PAGE_ROWS, Row, Subject};
 use crate::simulation::requests::text;
 use slotlab_common::primitives::Slot;
 use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::requests::{RequestFilter, RequestsMsg};
+use slotlab_ui_protocol::msg::requests::{RequestFilter, RequestsMessage};
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::diagram::SearchList;
 
@@ -24,14 +24,14 @@ pub(super) fn draw(scene: &Scene, list: &List) -> SearchList {
         Subject::Requests(chosen) => {
             let choice = |(filter, id)| Button {
                 is_on: filter == *chosen,
-                ..scene.choice(id, RequestsMsg::ListRequests(filter))
+                ..scene.choice(id, RequestsMessage::ListRequests(filter))
             };
             view.filters = FILTERS.map(choice).into();
             ("requests-list", String::new(), String::new())
         }
         Subject::Keys(node) => ("requests-key-list", scene.name(*node), String::new()),
         Subject::Value(node, key) => {
-            view.filters = vec![scene.choice("requests-all-keys", RequestsMsg::ListKeys(*node))];
+            view.filters = vec![scene.choice("requests-all-keys", RequestsMessage::ListKeys(*node))];
             ("requests-value", scene.name(*node), text::argument(key))
         }
     };
@@ -43,7 +43,7 @@ pub(super) fn draw(scene: &Scene, list: &List) -> SearchList {
     view.summary = summary(scene, list);
     if 0 < list.last_page() {
         let page = |(id, page): (&str, usize)| {
-            let msg = (page != list.page).then(|| RequestsMsg::Page(page).into());
+            let msg = (page != list.page).then(|| RequestsMessage::Page(page).into());
             Button { label: scene.word(id), message: msg, ..Button::default() }
         };
         let (previous, next) = (list.page.saturating_sub(1), list.last_page().min(list.page + 1));
@@ -61,9 +61,9 @@ pub(super) fn draw(scene: &Scene, list: &List) -> SearchList {
 fn summary(scene: &Scene, list: &List) -> String {
     let (first, total) = (list.page * PAGE_ROWS, list.rows.len());
     let args = [
-        ("first", grouped(first + 1).into()),
-        ("last", grouped(total.min(first + PAGE_ROWS)).into()),
-        ("total", grouped(total).into()),
+        ("first", with_separators(first + 1).into()),
+        ("last", with_separators(total.min(first + PAGE_ROWS)).into()),
+        ("total", with_separators(total).into()),
         ("time", scene.time(list.world.now()).into()),
     ];
     let rows = scene.text(if total == 0 { "requests-none-found" } else { "requests-rows" }, &args);
@@ -81,12 +81,12 @@ fn row(scene: &Scene, list: &List, row: &Row) -> Option<([String; 3], Option<Mes
             let outcome = if result.is_empty() { outcome } else { format!("{outcome}: {result}") };
             let cells =
                 [scene.time(operation.started_at), text::command(&operation.command), outcome];
-            (cells, Some(RequestsMsg::Follow(*number).into()))
+            (cells, Some(RequestsMessage::Follow(*number).into()))
         }
         Row::Key(node, key) => {
             let slot = scene.text("requests-slot", &[("slot", Slot::of(key).to_string().into())]);
             let cells = [slot, text::argument(key), keys::summary(scene, &list.world, *node, key)?];
-            (cells, Some(RequestsMsg::ShowValue(*node, key.to_vec()).into()))
+            (cells, Some(RequestsMessage::ShowValue(*node, key.to_vec()).into()))
         }
         Row::Item(name, item) => ([name.clone(), item.clone(), String::new()], None),
     })

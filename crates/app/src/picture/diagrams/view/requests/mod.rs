@@ -23,7 +23,7 @@ use super::live::LiveCluster;
 use crate::simulation::requests::Requests;
 use crate::simulation::requests::hops::Hop;
 use crate::simulation::requests::index::is_typed;
-use slotlab_ui_protocol::msg::requests::{RequestFilter, RequestsMsg};
+use slotlab_ui_protocol::msg::requests::{RequestFilter, RequestsMessage};
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::diagram::{Diagram, Shape, StepStrip};
 use crate::formats::part_view::Control;
@@ -47,19 +47,19 @@ pub(super) fn draw(cluster: &LiveCluster, state: &Requests) -> Diagram {
         diagram.size = (frame.width, fixed.unwrap_or_else(|| draw(&scene, &mut drawing)));
         (diagram.shapes, diagram.targets) = drawing.finish();
     }
-    diagram.shapes.push(Shape::Steps(Box::new(strip(&scene))));
+    diagram.shapes.push(Shape::Steps(Box::new(step_strip(&scene))));
     diagram
         .shapes
         .extend(state.list.as_ref().map(|list| Shape::List(Box::new(lists::draw(&scene, list)))));
     diagram
 }
 
-fn strip(scene: &Scene) -> StepStrip {
+fn step_strip(scene: &Scene) -> StepStrip {
     let position = scene.state.position();
     let is_playing = position.is_some_and(|(_, is_playing)| is_playing);
     let step = |(index, hop): (usize, &Hop)| Button {
         is_on: index + 1 == scene.shown_hops().len(),
-        ..Button::new(captions::name(scene, hop), RequestsMsg::Hop(index))
+        ..Button::new(captions::name(scene, hop), RequestsMessage::Hop(index))
     };
     let label = match position {
         Some((_, true)) => "requests-pause",
@@ -70,7 +70,7 @@ fn strip(scene: &Scene) -> StepStrip {
     let mut strip = StepStrip { steps, ..StepStrip::default() };
     strip.play = scene
         .operation
-        .map(|_| Button { is_on: is_playing, ..scene.choice(label, RequestsMsg::TogglePlay) });
+        .map(|_| Button { is_on: is_playing, ..scene.choice(label, RequestsMessage::TogglePlay) });
     strip.is_announced =
         position.is_some() || !scene.state.clock.is_running || scene.operation.is_none_or(is_typed);
     // In a lesson the prompt takes the place of the hops.
@@ -84,10 +84,10 @@ fn buttons(scene: &Scene) -> Vec<Button> {
     let has_application = scene.state.index.calls(scene.world.history()).next().is_some();
     let mut buttons = Vec::new();
     if scene.state.position().is_some() {
-        buttons.push(scene.choice("requests-present", RequestsMsg::Present));
+        buttons.push(scene.choice("requests-present", RequestsMessage::ShowLatest));
     } else if has_application && scene.operation.is_some_and(is_typed) {
-        buttons.push(scene.choice("requests-application", RequestsMsg::FollowApplication));
+        buttons.push(scene.choice("requests-application", RequestsMessage::FollowApplication));
     }
-    buttons.push(scene.choice("requests-history", RequestsMsg::ListRequests(RequestFilter::All)));
+    buttons.push(scene.choice("requests-history", RequestsMessage::ListRequests(RequestFilter::All)));
     buttons
 }

@@ -5,14 +5,14 @@ use super::keys::{self, KeyRow, MAX_KEYS};
 use super::scene::Scene;
 use super::shards::Shard;
 use crate::picture::diagrams::view::canvas::{NodeMark, at, described, line};
-use crate::picture::stage::view::node_facts::{self, NEW_MASTER};
+use crate::picture::stage::view::node_facts::{self, NEW_MASTER_DURATION};
 use crate::simulation::requests::text;
 use crate::text_width::{Typeface, fit, width};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Time;
-use slotlab_ui_protocol::msg::requests::RequestsMsg;
+use slotlab_ui_protocol::msg::requests::RequestsMessage;
 use slotlab_ui_protocol::msg::{Message, SelectionMessage};
-use slotlab_engine::sim::service::{Silence, SlotAnswer};
+use slotlab_engine::sim::service::{NoReplyReason, SlotStatus};
 use crate::formats::part_view::Detail;
 
 /// The heights of a card's header and of a key, in pixels.
@@ -23,15 +23,15 @@ const MAX_DISCS: usize = 2;
 /// When a node was promoted, unless that is long ago or it has restarted or changed its role since.
 fn promoted_at(scene: &Scene, node: ContainerIx) -> Option<Time> {
     node_facts::promoted_at(scene.cluster.run, node, scene.world.now()).filter(|at| {
-        scene.world.now() < *at + NEW_MASTER || scene.state.index.since.is_some_and(|it| it < *at)
+        scene.world.now() < *at + NEW_MASTER_DURATION || scene.state.index.since.is_some_and(|it| it < *at)
     })
 }
 
 /// The message ID of the condition that keeps a node from working, and the CSS class for its disc.
-fn trouble(scene: &Scene, node: ContainerIx) -> Option<(&'static str, &'static str)> {
-    match scene.world.answer_beside(node) {
-        SlotAnswer::Silent(Silence::Gone) => Some(("tag-off", "off")),
-        SlotAnswer::Silent(Silence::Loading) => Some(("tag-loading", "paused")),
+fn fault_message(scene: &Scene, node: ContainerIx) -> Option<(&'static str, &'static str)> {
+    match scene.world.local_slot_status(node) {
+        SlotStatus::Silent(NoReplyReason::NotRunning) => Some(("tag-off", "off")),
+        SlotStatus::Silent(NoReplyReason::Loading) => Some(("tag-loading", "paused")),
         _ if scene.is_frozen(node) => Some(("tag-paused", "paused")),
         _ if scene.service.cut_off.contains(&node) => Some(("cut-off", "cutoff")),
         _ => None,
@@ -51,11 +51,11 @@ pub(super) fn describe(scene: &Scene, node: ContainerIx) -> (String, String, boo
         None if promoted.is_some() => "requests-new-master",
         None => "role-master",
     });
-    if let Some((id, _)) = trouble(scene, node) {
+    if let Some((id, _)) = fault_message(scene, node) {
         return (role, scene.word(id), true);
     }
     if claim.is_some()
-        && let answer @ SlotAnswer::Refused(_) = scene.world.answer_beside(node)
+        && let answer @ SlotStatus::Refused(_) = scene.world.local_slot_status(node)
     {
         let id = if answer.is_read_only() { "master-read-only" } else { "picture-rejects" };
         return (role, scene.word(id), true);
@@ -69,12 +69,12 @@ pub(super) fn describe(scene: &Scene, node: ContainerIx) -> (String, String, boo
     });
     // A lesson shows no clock, so omit the time of the promotion.
     let promoted = promoted.filter(|_| !scene.cluster.frame.is_lesson);
-    let note = open_slot.or_else(|| promoted.map(|at| scene.timed("requests-since", at)));
+    let note = open_slot.or_else(|| promoted.map(|at| scene.text_with_time("requests-since", at)));
     (role, note.unwrap_or_else(|| key_count(scene, node)), false)
 }
 
 fn key_count(scene: &Scene, node: ContainerIx) -> String {
-    scene.keyspace(node).map(|it| scene.counted("requests-key-count", it.len())).unwrap_or_default()
+    scene.keyspace(node).map(|it| scene.text_with_count("requests-key-count", it.len())).unwrap_or_default()
 }
 
 /// Shortens a name to fit. It keeps the end, because that is where container names differ.
@@ -90,9 +90,9 @@ fn disc(scene: &Scene, out: &mut Drawing, node: ContainerIx, row: Rect, size: f6
         name: short_name(&name, (0.4 * row.w).clamp(44.0, 110.0)),
         role: if scene.role(node).0.is_some() { "replica" } else { "master" },
         hue: scene.hue(node),
-        state: trouble(scene, node).map_or("", |(_, class)| class),
+        state: fault_message(scene, node).map_or("", |(_, class)| class),
         note: String::new(),
-        spoken: format!("{name}: {role}, {note}"),
+        aria_label: format!("{name}: {role}, {note}"),
         msg: Message::Selection(SelectionMessage::Pick(node)),
         is_selected: scene.cluster.selected.is_some()
             && scene.cluster.selected == scene.cluster.index(node),
@@ -113,7 +113,7 @@ pub(super) fn full_height(scene: &Scene, node: ContainerIx) -> f64 {
 }
 
 pub(super) fn card(scene: &Scene, out: &mut Drawing, node: ContainerIx, area: Rect) {
-    let is_down = scene.world.answer_beside(node) == SlotAnswer::Silent(Silence::Gone);
+    let is_down = scene.world.local_slot_status(node) == SlotStatus::Silent(NoReplyReason::NotRunning);
     let state = if is_down {
         "down"
     } else if scene.is_frozen(node) {
@@ -125,10 +125,10 @@ pub(super) fn card(scene: &Scene, out: &mut Drawing, node: ContainerIx, area: Re
     out.cards.push((node, area));
     let is_narrow = area.w < 130.0 || scene.cluster.frame.is_lesson && area.w < 180.0;
     let mut body = area.inset(if is_narrow { 5.0 } else { 12.0 }, 2.0);
-    let mut header = disc(scene, out, node, body.take(HEADER), 39.0).inset(0.0, 7.0);
+    let mut header = disc(scene, out, node, body.split_top(HEADER), 39.0).inset(0.0, 7.0);
     header.w += if is_narrow { 3.0 } else { 8.0 };
     let (role, note, is_bad) = describe(scene, node);
-    out.left(STRONG, header.take(17.0), &role);
+    out.left(STRONG, header.split_top(17.0), &role);
     if body.h < KEY_ROW - 4.0 {
         return out.left(if is_bad { WARNING } else { NOTE }, header, &note);
     }
@@ -144,13 +144,13 @@ pub(super) fn card(scene: &Scene, out: &mut Drawing, node: ContainerIx, area: Re
 /// client.
 fn down_rows(scene: &Scene, out: &mut Drawing, node: ContainerIx, mut body: Rect) {
     if let Some(value) = keys::lost_value(scene, node) {
-        return lost_row(scene, out, node, &value, body.take(KEY_ROW));
+        return lost_row(scene, out, node, &value, body.split_top(KEY_ROW));
     }
     let is_plain =
         scene.cluster.frame.is_lesson && (scene.client.is_none() || scene.state.is_question_open);
     let id = if is_plain { "picture-keys-unavailable" } else { "requests-no-process" };
     for part in wrapped(&scene.word(id), NOTE.0, body.w + 8.0) {
-        out.centered(NOTE, body.take(14.0).inset(-8.0, 0.0), part);
+        out.centered(NOTE, body.split_top(14.0).inset(-8.0, 0.0), part);
     }
 }
 
@@ -187,7 +187,7 @@ fn key_rows(scene: &Scene, out: &mut Drawing, node: ContainerIx, mut body: Rect)
         && 1 < room
         && Some(&rows[0].key) == scene.key.as_ref();
     for cells in rows.chunks(columns) {
-        let area = body.take(if is_large { 2.0 * KEY_ROW } else { KEY_ROW });
+        let area = body.split_top(if is_large { 2.0 * KEY_ROW } else { KEY_ROW });
         let pitch = (area.w + 6.0) / columns as f64;
         for (nth, row) in cells.iter().enumerate() {
             key_row(
@@ -200,13 +200,13 @@ fn key_rows(scene: &Scene, out: &mut Drawing, node: ContainerIx, mut body: Rect)
         }
     }
     if let Some(value) = lost.filter(|_| KEY_ROW <= body.h) {
-        lost_row(scene, out, node, &value, body.take(KEY_ROW));
+        lost_row(scene, out, node, &value, body.split_top(KEY_ROW));
     }
     let hidden = Some(hidden(&rows)).filter(|count| 0 < *count && !is_lesson)?;
     if body.h < KEY_ROW {
         return Some(hidden);
     }
-    more_keys(scene, out, node, body.take(KEY_ROW).inset(6.0, 0.0), (hidden, None));
+    more_keys(scene, out, node, body.split_top(KEY_ROW).inset(6.0, 0.0), (hidden, None));
     None
 }
 
@@ -218,14 +218,14 @@ fn more_keys(
     row: Rect,
     (count, warning): (usize, Option<&str>),
 ) {
-    let more = scene.counted("requests-more-keys", count);
+    let more = scene.text_with_count("requests-more-keys", count);
     out.left(
         if warning.is_some() { WARNING } else { (NOTE.0, "sec underlined") },
         row,
         warning.unwrap_or(&more),
     );
     let area = Rect { y: row.bottom() - KEY_ROW, h: KEY_ROW, ..row };
-    out.button(area, format!("{}: {more}", scene.name(node)), RequestsMsg::ListKeys(node));
+    out.button(area, format!("{}: {more}", scene.name(node)), RequestsMessage::ListKeys(node));
 }
 
 fn key_row(scene: &Scene, out: &mut Drawing, node: ContainerIx, row: &KeyRow, area: Rect) {
@@ -244,7 +244,7 @@ fn key_row(scene: &Scene, out: &mut Drawing, node: ContainerIx, row: &KeyRow, ar
     let style = if is_followed && row.exists { STRONG_CODE } else { CODE };
     let mut inner = frame.inset(6.0, 2.0);
     if KEY_ROW < area.h {
-        out.centered((CODE.0, "sec"), inner.take(20.0), &key);
+        out.centered((CODE.0, "sec"), inner.split_top(20.0), &key);
         let is_short = 1.6 * width(&value, CODE.0) <= inner.w;
         let large = (CODE.0, if is_short { "b large" } else { "b" });
         out.centered(if row.exists { large } else { NOTE }, inner, &value);
@@ -261,7 +261,7 @@ fn key_row(scene: &Scene, out: &mut Drawing, node: ContainerIx, row: &KeyRow, ar
         if row.differs {
             name = format!("{name}, {}", scene.word("requests-differs"));
         }
-        out.button(frame.inset(0.0, -2.0), name, RequestsMsg::ShowValue(node, row.key.to_vec()));
+        out.button(frame.inset(0.0, -2.0), name, RequestsMessage::ShowValue(node, row.key.to_vec()));
     }
 }
 
@@ -270,7 +270,7 @@ pub(super) fn small_card(scene: &Scene, out: &mut Drawing, node: ContainerIx, ar
     out.rect("node-card idle", area, 12.0);
     let mut rest = disc(scene, out, node, area.inset(8.0, 1.0), 39.0);
     let (role, note, is_bad) = describe(scene, node);
-    let (header, rows) = (rest.take(21.0), keys::rows(scene, node, 1));
+    let (header, rows) = (rest.split_top(21.0), keys::rows(scene, node, 1));
     let hidden = scene.keyspace(node).map_or(0, |it| it.len()).saturating_sub(1);
     if 0 < hidden {
         more_keys(scene, out, node, header, (hidden, is_bad.then_some(&*note)));
@@ -278,8 +278,8 @@ pub(super) fn small_card(scene: &Scene, out: &mut Drawing, node: ContainerIx, ar
         out.pair(header, (NOTE, &role), (WARNING, if is_bad { &note } else { "" }));
     }
     match rows.first() {
-        Some(row) => key_row(scene, out, node, row, rest.take(KEY_ROW)),
-        None => out.left(NOTE, rest.take(18.0), &key_count(scene, node)),
+        Some(row) => key_row(scene, out, node, row, rest.split_top(KEY_ROW)),
+        None => out.left(NOTE, rest.split_top(18.0), &key_count(scene, node)),
     }
 }
 
@@ -304,7 +304,7 @@ pub(super) fn discs(scene: &Scene, out: &mut Drawing, nodes: &[ContainerIx], mut
         let mut rest = disc(scene, out, node, row, if row.h < HEADER { 18.0 } else { 39.0 });
         if HEADER <= row.h {
             rest = rest.inset(0.0, (row.h - 32.0) / 2.0);
-            out.left(NOTE, rest.take(16.0), &role);
+            out.left(NOTE, rest.split_top(16.0), &role);
         }
         out.left(if is_bad || differs { WARNING } else { NOTE }, rest, &note);
     }
@@ -313,7 +313,7 @@ pub(super) fn discs(scene: &Scene, out: &mut Drawing, nodes: &[ContainerIx], mut
 /// Draws a collapsed shard on one line.
 pub(super) fn shard_line(scene: &Scene, out: &mut Drawing, shard: &Shard, row: Rect) {
     let rest = disc(scene, out, shard.master, row.inset(10.0, 0.0), 18.0);
-    let troubled = shard.nodes().find_map(|it| Some((it, trouble(scene, it)?.0)));
+    let troubled = shard.nodes().find_map(|it| Some((it, fault_message(scene, it)?.0)));
     let (title, count) = (shard.title(scene), key_count(scene, shard.master));
     let note = match troubled {
         Some((node, id)) => format!("{} {}", scene.name(node), scene.word(id)),
@@ -333,20 +333,20 @@ pub(super) fn shard_line(scene: &Scene, out: &mut Drawing, shard: &Shard, row: R
     let note = if fits || troubled.is_some() { note } else { count };
     out.pair(rest, (HEADING, &title), (if troubled.is_some() { WARNING } else { NOTE }, &note));
     if scene.keyspace(shard.master).is_some_and(|it| !it.is_empty()) {
-        out.button(rest, format!("{title}: {note}"), RequestsMsg::ListKeys(shard.master));
+        out.button(rest, format!("{title}: {note}"), RequestsMessage::ListKeys(shard.master));
     }
 }
 
 /// Draws one row with the number of collapsed shards.
 pub(super) fn shard_count(scene: &Scene, out: &mut Drawing, folded: &[&Shard], row: Rect) {
     let troubled =
-        folded.iter().flat_map(|it| it.nodes()).filter(|it| trouble(scene, *it).is_some()).count();
+        folded.iter().flat_map(|it| it.nodes()).filter(|it| fault_message(scene, *it).is_some()).count();
     let warning =
-        if troubled == 0 { String::new() } else { scene.counted("requests-unavailable", troubled) };
+        if troubled == 0 { String::new() } else { scene.text_with_count("requests-unavailable", troubled) };
     out.rect("shard-band sh-none", row, 10.0);
     out.pair(
         row.inset(12.0, 0.0),
-        (HEADING, &scene.counted("requests-more-shards", folded.len())),
+        (HEADING, &scene.text_with_count("requests-more-shards", folded.len())),
         (WARNING, &warning),
     );
 }

@@ -12,11 +12,11 @@ use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::node::Node;
 use slotlab_engine::node::keyspace::Keyspace;
 use slotlab_common::primitives::{Slot, Time};
-use slotlab_ui_protocol::msg::requests::RequestsMsg;
+use slotlab_ui_protocol::msg::requests::RequestsMessage;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_engine::sim::history::Operation;
-use slotlab_engine::sim::service::{Silence, SlotAnswer};
-use slotlab_engine::sim::{Place, Service, World};
+use slotlab_engine::sim::service::{NoReplyReason, SlotStatus};
+use slotlab_engine::sim::{Place, SlotAvailability, World};
 use crate::formats::part_view::Detail;
 use bytes::Bytes;
 
@@ -25,7 +25,7 @@ pub(super) struct Scene<'a> {
     pub(super) cluster: &'a LiveCluster<'a>,
     pub(super) state: &'a Requests,
     pub(super) world: &'a World,
-    pub(super) service: Service,
+    pub(super) service: SlotAvailability,
     /// The followed request as it is at the playhead, with all its hops.
     pub(super) operation: Option<&'a Operation>,
     pub(super) hops: Vec<Hop>,
@@ -33,7 +33,7 @@ pub(super) struct Scene<'a> {
     pub(super) slot: Option<Slot>,
     /// The client, if it is a running application.
     pub(super) client: Option<ClientState>,
-    cuts: BlockedLinks,
+    blocked_links: BlockedLinks,
 }
 
 impl<'a> Scene<'a> {
@@ -49,7 +49,7 @@ impl<'a> Scene<'a> {
             state,
             world,
             service: if state.position().is_some() {
-                world.service()
+                world.availability()
             } else {
                 cluster.service.clone()
             },
@@ -59,7 +59,7 @@ impl<'a> Scene<'a> {
             key,
             client: operation
                 .map_or_else(|| world.applications().next(), |it| world.application(it.client)),
-            cuts: BlockedLinks::new(world.rules().cloned().collect(), run.shown_servers().to_vec()),
+            blocked_links: BlockedLinks::new(world.rules().cloned().collect(), run.shown_servers().to_vec()),
         }
     }
 
@@ -69,7 +69,7 @@ impl<'a> Scene<'a> {
     }
 
     /// The followed request as it was at the drawn moment.
-    pub(super) fn operation_then(&self) -> Option<&'a Operation> {
+    pub(super) fn operation_at_hop(&self) -> Option<&'a Operation> {
         self.world.history().get(self.operation?.id)
     }
 
@@ -109,7 +109,7 @@ impl<'a> Scene<'a> {
     pub(super) fn migration(&self) -> Option<(ContainerIx, ContainerIx)> {
         let source = self.owner()?;
         let cluster = self.world.node(source)?.cluster();
-        Some((source, self.world.had_id(cluster.peer(cluster.migrating(self.slot?)?).id())?))
+        Some((source, self.world.container_of_any_id(cluster.peer(cluster.migrating(self.slot?)?).id())?))
     }
 
     pub(super) fn keyspace(&self, node: ContainerIx) -> Option<&'a Keyspace> {
@@ -124,8 +124,8 @@ impl<'a> Scene<'a> {
 
     pub(super) fn is_frozen(&self, node: ContainerIx) -> bool {
         matches!(
-            self.world.answer_beside(node),
-            SlotAnswer::Silent(Silence::Paused | Silence::Busy)
+            self.world.local_slot_status(node),
+            SlotStatus::Silent(NoReplyReason::Paused | NoReplyReason::Busy)
         )
     }
 
@@ -133,15 +133,15 @@ impl<'a> Scene<'a> {
     pub(super) fn is_unreachable(&self, node: ContainerIx) -> bool {
         let place = self.operation.and_then(|it| self.cluster.run.places.get(&it.client)).copied();
         let place = self.client.as_ref().map(|it| it.place).or(place).unwrap_or(Place::Host);
-        !self.cuts.rules.is_empty()
-            && self.world.answer_from(place, node) == SlotAnswer::Silent(Silence::Cut)
+        !self.blocked_links.rules.is_empty()
+            && self.world.slot_status_from(place, node) == SlotStatus::Silent(NoReplyReason::Partitioned)
     }
 
     /// Whether network rules separate two nodes.
     pub(super) fn is_blocked(&self, a: ContainerIx, b: ContainerIx) -> bool {
         let places = || self.cluster.index(a).zip(self.cluster.index(b));
-        !self.cuts.rules.is_empty()
-            && places().is_some_and(|(a, b)| self.cuts.blocks(a, b) || self.cuts.blocks(b, a))
+        !self.blocked_links.rules.is_empty()
+            && places().is_some_and(|(a, b)| self.blocked_links.blocks(a, b) || self.blocked_links.blocks(b, a))
     }
 
     /// Whether one of the two nodes is replicating from the other over a working link.
@@ -183,16 +183,16 @@ impl<'a> Scene<'a> {
     }
 
     /// Formats the message `id` with the argument `count`.
-    pub(super) fn counted(&self, id: &str, count: usize) -> String {
+    pub(super) fn text_with_count(&self, id: &str, count: usize) -> String {
         self.text(id, &[("count", count.into())])
     }
 
     /// Formats the message `id` with the argument `time`.
-    pub(super) fn timed(&self, id: &str, at: Time) -> String {
+    pub(super) fn text_with_time(&self, id: &str, at: Time) -> String {
         self.text(id, &[("time", self.time(at).into())])
     }
 
-    pub(super) fn choice(&self, id: &str, msg: RequestsMsg) -> Button {
+    pub(super) fn choice(&self, id: &str, msg: RequestsMessage) -> Button {
         Button::new(self.word(id), msg)
     }
 }

@@ -109,7 +109,7 @@ pub(super) fn range(first: Slot, last: Slot) -> String {
 }
 
 /// The nodes at which the client's arrows end, in the order of the hops.
-pub(super) fn addressed(scene: &Scene) -> Vec<ContainerIx> {
+pub(super) fn contacted_nodes(scene: &Scene) -> Vec<ContainerIx> {
     let mut nodes = Vec::new();
     for node in scene.hops.iter().filter(|hop| hop.kind.has_arrow()).filter_map(|hop| hop.node) {
         if !nodes.contains(&node) {
@@ -138,7 +138,7 @@ pub(super) fn of(scene: &Scene, idle: usize) -> Vec<Shard> {
         });
         shards.arrange_by(|shard| shard.initial_slot(scene).unwrap_or(Slot::COUNT));
     }
-    let (addressed, migration) = (addressed(scene), scene.migration());
+    let (addressed, migration) = (contacted_nodes(scene), scene.migration());
     let involved: Vec<ContainerIx> =
         addressed.iter().copied().chain(scene.owner()).chain(migration.map(|it| it.1)).collect();
     let is_small = shards.len() <= MAX_OPEN;

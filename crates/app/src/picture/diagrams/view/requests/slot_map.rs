@@ -67,7 +67,7 @@ pub(super) fn notes(scene: &Scene) -> [String; 2] {
             let loaded = match client.loaded_at {
                 None => scene.word("requests-not-loaded"),
                 Some(_) if client.loads == 1 => scene.word("requests-loaded-once"),
-                Some(at) => scene.timed("requests-loaded", at),
+                Some(at) => scene.text_with_time("requests-loaded", at),
             };
             if scene.state.is_question_open {
                 return [loaded, String::new()];
@@ -76,9 +76,9 @@ pub(super) fn notes(scene: &Scene) -> [String; 2] {
             let next = client.next_reload.map(|at| {
                 if scene.cluster.frame.is_lesson {
                     let seconds = at.0.saturating_sub(scene.world.now().0).div_ceil(1_000_000);
-                    scene.counted("requests-reload-in", seconds as usize)
+                    scene.text_with_count("requests-reload-in", seconds as usize)
                 } else {
-                    scene.timed("requests-next-reload", at)
+                    scene.text_with_time("requests-next-reload", at)
                 }
             });
             return [loaded, next.unwrap_or_else(|| scene.word("requests-no-reload"))];

@@ -81,7 +81,7 @@ fn nodes(scene: &Scene) -> Table {
         let hidden = scene.keyspace(node).map_or(0, |it| it.len())
             - shown.iter().filter(|it| it.exists).count();
         let mut keys: Vec<String> = shown.iter().map(key).collect();
-        keys.extend((0 < hidden).then(|| scene.counted("requests-more-keys", hidden)));
+        keys.extend((0 < hidden).then(|| scene.text_with_count("requests-more-keys", hidden)));
         keys.extend(
             keys::lost_value(scene, node).map(|it| format!("{it} {}", scene.word("requests-lost"))),
         );

@@ -23,16 +23,16 @@ pub(super) fn draw(scene: &Scene, out: &mut Drawing) -> f64 {
     let frame = scene.cluster.frame;
     let mut area =
         Rect { x: MARGIN, y: 2.0, w: frame.width - MARGIN - 5.0, h: frame.height - 24.0 };
-    arrows::partition_label(scene).iter().for_each(|it| out.left(WARNING, area.take(18.0), it));
-    let client = client_card::flat(scene, out, area);
-    area.take(client.h);
-    let (mut shards, addressed) = (shards::of(scene, 2), shards::addressed(scene));
+    arrows::partition_label(scene).iter().for_each(|it| out.left(WARNING, area.split_top(18.0), it));
+    let client = client_card::draw_flat(scene, out, area);
+    area.split_top(client.h);
+    let (mut shards, addressed) = (shards::of(scene, 2), shards::contacted_nodes(scene));
     // None stands for an address that belongs to no node.
-    let has_unknown = !arrows::between(scene, None).is_empty();
+    let has_unknown = !arrows::hops_between(scene, None).is_empty();
     let ends = shards.iter().flat_map(|it| &it.groups).map(|it| Some(it.node));
     let ends: Vec<_> = ends.chain(has_unknown.then_some(None)).collect();
-    let most = ends.iter().map(|it| arrows::between(scene, *it).len()).max();
-    area.take(
+    let most = ends.iter().map(|it| arrows::hops_between(scene, *it).len()).max();
+    area.split_top(
         most.filter(|it| 0 < *it).map_or(10.0, |it| 15.0 + TEXT_LINE * (2 * it.max(2) + 1) as f64),
     );
     // Without the height for two cards, a partner below its node is drawn as a disc.
@@ -61,23 +61,23 @@ pub(super) fn draw(scene: &Scene, out: &mut Drawing) -> f64 {
             .fold(HEADER, f64::max);
         let h = full.min(HEADER + 4.0 + KEY_ROW * key_rows);
         let bottom = draw_row(scene, out, row, Rect { h, ..area }, client);
-        area.take(bottom + 6.0 - area.y);
+        area.split_top(bottom + 6.0 - area.y);
     }
     if let Some((title, progress)) = arrows::migration_labels(scene) {
-        out.pair(area.take(20.0), (HEADING, &title), (NOTE, &progress));
+        out.pair(area.split_top(20.0), (HEADING, &title), (NOTE, &progress));
     }
     let folded: Vec<&Shard> = shards.iter().filter(|it| !it.is_open()).collect();
     // The shards that the request does not touch give way first: to a count, and then altogether.
     let lines = ((frame.height - 12.0 - area.y) / (LINE + 2.0)).max(0.0) as usize;
     if shards.len() <= MAX_LISTED && folded.len() <= lines {
         for shard in &folded {
-            node_card::shard_line(scene, out, shard, area.take(LINE + 2.0));
+            node_card::shard_line(scene, out, shard, area.split_top(LINE + 2.0));
         }
     } else if 0 < lines {
-        node_card::shard_count(scene, out, &folded, area.take(LINE));
+        node_card::shard_count(scene, out, &folded, area.split_top(LINE));
     }
     arrows::enclose_unreachable(scene, out);
-    arrows::others(scene, out, client);
+    arrows::other_hops(scene, out, client);
     area.y + 2.0
 }
 
@@ -140,7 +140,7 @@ pub(super) fn draw_arrows(
     client: Rect,
     card: Rect,
 ) {
-    let hops = arrows::between(scene, node);
+    let hops = arrows::hops_between(scene, node);
     let inset = |pair: usize| 10.0 + 21.0 * pair as f64;
     // With a retry, the last label reaches down to the numbers of the replies.
     let margin = if 2 < hops.len() { 12.0 } else { 5.0 };
@@ -155,7 +155,7 @@ pub(super) fn draw_arrows(
         let x = if is_request { card.x + inset(nth / 2) } else { card.right() - inset(nth / 2) };
         arrows::arrow(out, (index, hop), at(x, client.bottom()), at(x, card.y));
         let write = if is_request { Drawing::left } else { Drawing::right };
-        lines.iter().for_each(|(style, text)| write(out, *style, labels.take(TEXT_LINE), text));
+        lines.iter().for_each(|(style, text)| write(out, *style, labels.split_top(TEXT_LINE), text));
     }
 }
 
@@ -168,7 +168,7 @@ fn arrow_texts(
     room: usize,
 ) -> Vec<Vec<(Style, String)>> {
     let labels: Vec<_> =
-        arrows::between(scene, node).iter().map(|it| arrows::labels(scene, it.1)).collect();
+        arrows::hops_between(scene, node).iter().map(|it| arrows::labels(scene, it.1)).collect();
     let wrap = |max: usize| -> Vec<Vec<(Style, String)>> {
         let of = |(style, main, _): &(Style, String, String)| {
             lines(main, style.0, w, max).into_iter().map(|it| (*style, it.to_owned())).collect()

@@ -1,27 +1,27 @@
 //! Draws the hops of one request: numbered arrows between the client and the nodes, and from a master to its replicas.
 
 use super::Source;
-use super::side_label::{self, aside};
+use super::side_label::{self, offset_right};
 use crate::picture::diagrams::view::canvas::{arrow_path, at, label, line, pill};
 use crate::picture::stage::view::geometry::Point;
 use crate::picture::stage::view::label_layout::{Area, LabelLayout, meets_ring};
-use crate::picture::stage::view::layout::{Ring, Seat};
+use crate::picture::stage::view::layout::{Ring, DiscPosition};
 use crate::simulation::requests::hops::{Hop, HopKind};
 use crate::simulation::requests::wording::RequestText;
 use crate::text_width::{Typeface, fit, width};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::order::Arrange;
-use slotlab_ui_protocol::view::data::{ClientDrawing, DrawnHop, Travel};
+use slotlab_ui_protocol::view::data::{ClientDrawing, DrawnHop, HopAnimation};
 use slotlab_ui_protocol::view::diagram::Shape;
 
 /// The diameter of a hop's number, in pixels.
 const BADGE: f64 = 17.0;
 /// The distance between two arrows to the same node, in pixels.
-const LANE: f64 = 9.0;
+const ARROW_SPACING: f64 = 9.0;
 /// A shorter gap between two discs gets a curved arrow beside it. In pixels.
 const MIN_STRAIGHT: f64 = 44.0;
 /// The least gaps between an arrow and its label, in pixels: the usual one, and one that passes a disc.
-const NEAR: f64 = 4.0;
+const LABEL_GAPS: f64 = 4.0;
 const BEYOND_DISC: f64 = 36.0;
 
 type Line = (Point, Point);
@@ -57,7 +57,7 @@ pub(super) fn draw(source: &Source<'_>, drawing: &mut ClientDrawing, layout: &mu
             // The label that travels stays inside the stage.
             let (margin, width) = (size(&texts[1]).0 / 2.0 + 7.0, source.scene.size.0);
             let inside = |it: Point| at(it.x.min(width - margin).max(margin), it.y);
-            drawing.travel = Some(Travel {
+            drawing.hop_animation = Some(HopAnimation {
                 id: (request.operation.id.number(), index),
                 shapes: token(index, &texts[1], tone),
                 paths: lines.into_iter().map(|(from, to)| (inside(from), inside(to))).collect(),
@@ -66,7 +66,7 @@ pub(super) fn draw(source: &Source<'_>, drawing: &mut ClientDrawing, layout: &mu
             });
         }
         let label = placed.iter().flat_map(|(area, text)| {
-            backing(source, *area).into_iter().chain(numbered(index, text, tone, *area, "halo"))
+            label_background(source, *area).into_iter().chain(numbered(index, text, tone, *area, "halo"))
         });
         let label = label.collect();
         let [text, _] = texts;
@@ -79,7 +79,7 @@ pub(super) fn draw(source: &Source<'_>, drawing: &mut ClientDrawing, layout: &mu
         });
     }
     drawing.hops.truncate(requests.position().map_or(hops.len(), |it| it.0 + 1));
-    drawing.spoken = request.sentences();
+    drawing.aria_label = request.sentences();
 }
 
 /// A long and a short text. They name the node if its disc does not.
@@ -88,7 +88,7 @@ fn texts(source: &Source<'_>, request: &RequestText<'_>, index: usize) -> [Strin
     let [long, short] = request.labels(index).map(|it| fit(&it, Typeface::SmallBold, 150.0));
     let target = hop.replicas.first().copied().or(hop.node.filter(|_| hop.kind.is_request()));
     let is_unnamed = |node: &ContainerIx| {
-        source.seat(*node).is_some_and(|it| {
+        source.position(*node).is_some_and(|it| {
             2.0 * it.radius < width(&source.run.name_of(*node), Typeface::MonoSmall)
         })
     };
@@ -106,11 +106,11 @@ fn arrows(
 ) -> Arrows {
     let (hop, mut all) = (&request.hops[index], Arrows::default());
     let class = format!("hop {}", request.tone(hop).class());
-    let seat = hop.node.and_then(|it| source.seat(it));
+    let seat = hop.node.and_then(|it| source.position(it));
     match (hop.kind, seat) {
         (HopKind::Replicate | HopKind::NotReplicated, Some(master)) => {
             for (node, replica) in
-                hop.replicas.iter().filter_map(|it| Some((*it, source.seat(*it)?)))
+                hop.replicas.iter().filter_map(|it| Some((*it, source.position(*it)?)))
             {
                 all.nodes.push(node);
                 all.add_copy(
@@ -125,16 +125,16 @@ fn arrows(
         (HopKind::Lost | HopKind::LateWrite, Some(seat)) => {
             all.shapes.push(pill(
                 &format!("{class} reply"),
-                seat.at,
+                seat.center,
                 2.0 * seat.radius + 9.0,
                 2.0 * seat.radius + 9.0,
             ));
             all.lines
-                .push(across(source.center, seat.at.step_to(source.center, seat.radius + 4.0)));
+                .push(perpendicular(source.center, seat.center.step_to(source.center, seat.radius + 4.0)));
         }
         (_, Some(seat)) => all.add_exchange(source, request, index, seat),
         // It concerns the client alone, or a node that is not drawn.
-        (_, None) => all.lines.push(across(
+        (_, None) => all.lines.push(perpendicular(
             at(source.center.x, source.center.y + 999.0),
             at(source.center.x, source.center.y - source.radius),
         )),
@@ -144,9 +144,9 @@ fn arrows(
 }
 
 /// A short line through `point`, whose right side faces `toward`.
-fn across(toward: Point, point: Point) -> Line {
+fn perpendicular(toward: Point, point: Point) -> Line {
     let way = (point, toward);
-    (aside(point, way, 30.0), aside(point, way, -30.0))
+    (offset_right(point, way, 30.0), offset_right(point, way, -30.0))
 }
 
 fn cross(point: Point) -> Shape {
@@ -160,7 +160,7 @@ impl Arrows {
         source: &Source<'_>,
         request: &RequestText<'_>,
         index: usize,
-        seat: Seat,
+        seat: DiscPosition,
     ) {
         let (hop, center) = (&request.hops[index], source.center);
         let is_reply = |it: &Hop| it.kind.is_response() || it.kind == HopKind::WaitReply;
@@ -168,21 +168,21 @@ impl Arrows {
         let is_parallel = |it: &&Hop| {
             it.node == hop.node && if is_reply(hop) { is_reply(it) } else { is_sent(it) }
         };
-        let offset = LANE * (0.7 + request.hops[..index].iter().filter(is_parallel).count() as f64);
+        let offset = ARROW_SPACING * (0.7 + request.hops[..index].iter().filter(is_parallel).count() as f64);
         let has_reply =
             request.operation.attempts.get(hop.attempt).is_some_and(|it| it.reply().is_some());
         let is_blocked = !has_reply
             && hop.node.is_some_and(|it| source.is_blocked(it))
             && hop.kind != HopKind::Wait
             && hop.kind != HopKind::WaitReply;
-        let near = center.step_to(seat.at, source.radius + 3.0);
+        let near = center.step_to(seat.center, source.radius + 3.0);
         let far = if is_blocked || hop.kind == HopKind::Unsent {
-            center.step_to(seat.at, source.blocked_at())
+            center.step_to(seat.center, source.blocked_at())
         } else {
-            seat.at.step_to(center, seat.radius + 5.0)
+            seat.center.step_to(center, seat.radius + 5.0)
         };
         let way = if is_reply(hop) { (far, near) } else { (near, far) };
-        let (from, to) = (aside(way.0, way, offset), aside(way.1, way, offset));
+        let (from, to) = (offset_right(way.0, way, offset), offset_right(way.1, way, offset));
         let class = format!(
             "hop {} {}",
             if is_reply(hop) { "reply" } else { "" },
@@ -205,30 +205,30 @@ impl Arrows {
         &mut self,
         source: &Source<'_>,
         class: &str,
-        [master, replica]: [Seat; 2],
+        [master, replica]: [DiscPosition; 2],
         has_arrived: bool,
         layout: &LabelLayout,
     ) {
-        let (way, (width, height)) = ((master.at, replica.at), source.scene.size);
-        let middle = master.at.toward(replica.at, 0.5);
+        let (way, (width, height)) = ((master.center, replica.center), source.scene.size);
+        let middle = master.center.lerp(replica.center, 0.5);
         let is_straight =
-            MIN_STRAIGHT <= master.at.distance(replica.at) - master.radius - replica.radius;
+            MIN_STRAIGHT <= master.center.distance(replica.center) - master.radius - replica.radius;
         let bulge = if is_straight { 0.0 } else { master.radius.max(replica.radius) + 30.0 };
         let is_inside = |it: Point| (0.0..width).contains(&it.x) && (0.0..height).contains(&it.y);
         let room = |side: f64| {
-            let point = aside(middle, way, side * 36.0);
+            let point = offset_right(middle, way, side * 36.0);
             let is_clear =
-                [master.at, replica.at].iter().all(|it| !layout.crosses_text((*it, point)));
+                [master.center, replica.center].iter().all(|it| !layout.crosses_text((*it, point)));
             (is_inside(point), is_clear, point.distance(source.center) as u32)
         };
         let side = if room(1.0) < room(-1.0) { -1.0 } else { 1.0 };
-        let bend = aside(middle, way, side * bulge);
+        let bend = offset_right(middle, way, side * bulge);
         let (from, to) = (
-            master.at.step_to(bend, master.radius + 2.0),
-            replica.at.step_to(bend, replica.radius + 3.0),
+            master.center.step_to(bend, master.radius + 2.0),
+            replica.center.step_to(bend, replica.radius + 3.0),
         );
-        let bend = if is_straight { from.toward(to, 0.5) } else { bend };
-        let top = from.toward(to, 0.5).toward(bend, 0.5);
+        let bend = if is_straight { from.lerp(to, 0.5) } else { bend };
+        let top = from.lerp(to, 0.5).lerp(bend, 0.5);
         if has_arrived {
             let tip = arrow_path(to.step_to(bend, 7.0), to);
             self.shapes.push(Shape::Path(
@@ -236,11 +236,11 @@ impl Arrows {
                 format!("M{}Q{} {}{tip}", from.svg(), bend.svg(), to.svg()),
             ));
         } else {
-            let half = format!("M{}Q{} {}", from.svg(), from.toward(bend, 0.5).svg(), top.svg());
+            let half = format!("M{}Q{} {}", from.svg(), from.lerp(bend, 0.5).svg(), top.svg());
             self.shapes.extend([Shape::Path(class.into(), half), pill("ping-end", top, 8.0, 8.0)]);
         }
         let shift = |it: Point| at(it.x + top.x - middle.x, it.y + top.y - middle.y);
-        self.lines.push((shift(master.at), shift(if has_arrived { replica.at } else { middle })));
+        self.lines.push((shift(master.center), shift(if has_arrived { replica.center } else { middle })));
     }
 }
 
@@ -261,7 +261,7 @@ fn place(
 ) -> Option<(Area, String)> {
     let find = |text: &str, side: f64, gap: f64, is_clear: bool| {
         let (width, height) = size(text);
-        let spots = side_label::spots(line, side, gap, (width, height)).into_iter();
+        let spots = side_label::label_positions(line, side, gap, (width, height)).into_iter();
         let mut areas = spots.map(|it| Area {
             x: it.at.x - width / 2.0,
             y: it.at.y - height / 2.0,
@@ -273,27 +273,27 @@ fn place(
         Some((areas.find(fits)?, text.to_owned()))
     };
     let attempts = [
-        (&long[..], 1.0, NEAR, true),
-        (short, 1.0, NEAR, true),
-        (short, 1.0, NEAR, false),
-        (short, -1.0, NEAR, true),
-        (short, -1.0, NEAR, false),
+        (&long[..], 1.0, LABEL_GAPS, true),
+        (short, 1.0, LABEL_GAPS, true),
+        (short, 1.0, LABEL_GAPS, false),
+        (short, -1.0, LABEL_GAPS, true),
+        (short, -1.0, LABEL_GAPS, false),
         (short, 1.0, BEYOND_DISC, false),
         (short, -1.0, BEYOND_DISC, false),
-        ("", 1.0, NEAR, false),
-        ("", -1.0, NEAR, false),
+        ("", 1.0, LABEL_GAPS, false),
+        ("", -1.0, LABEL_GAPS, false),
     ];
     let placed = attempts
         .into_iter()
         .find_map(|(text, side, gap, is_clear)| find(text, side, gap, is_clear))?;
-    layout.keep(placed.0);
+    layout.reserve(placed.0);
     Some(placed)
 }
 
 /// A background for a label that lies on the ring's band, where it could not be read otherwise.
-fn backing(source: &Source<'_>, area: Area) -> Option<Shape> {
-    let Ring { center, radius, band, .. } = source.scene.layout.ring;
-    let is_on_band = meets_ring(&area, (center, radius - band / 2.0, radius + band / 2.0));
+fn label_background(source: &Source<'_>, area: Area) -> Option<Shape> {
+    let Ring { center, radius, band_width, .. } = source.scene.layout.ring;
+    let is_on_band = meets_ring(&area, (center, radius - band_width / 2.0, radius + band_width / 2.0));
     is_on_band.then(|| pill("hop-backing", area.middle(), area.width + 6.0, area.height + 4.0))
 }
 

@@ -3,7 +3,7 @@
 use super::Source;
 use crate::picture::stage::view::drawing::Stage;
 use crate::picture::stage::view::geometry;
-use crate::picture::stage::view::label_layout::{Anchor, LabelLayout, LabelLine, LabelSpot, LabelWords};
+use crate::picture::stage::view::label_layout::{Anchor, LabelLayout, LabelLine, LabelPosition, LabelText};
 use crate::picture::stage::view::node_angles::angle_of;
 use crate::simulation::current_client::cached_map::{ComparedRange, compare};
 use crate::simulation::current_client::replies;
@@ -13,7 +13,7 @@ use slotlab_common::i18n::{text, word};
 use slotlab_ui_protocol::view::diagram::Shape;
 
 /// How far the map and its marks reach beyond the client's disc, in pixels.
-pub(super) const REACH: f64 = 10.0;
+pub(super) const MAP_EXTENT: f64 = 10.0;
 /// The least length of a stale or a narrow range, in pixels.
 const MIN_LENGTH: f64 = 6.0;
 /// A map with more ranges has no room to widen the narrow ones.
@@ -25,7 +25,7 @@ pub(super) fn draw(source: &Source<'_>, stage: &mut Stage, layout: &mut LabelLay
     let ranges = compare(&source.client.map, source.scene.service);
     let is_dead = |range: &ComparedRange<'_>| {
         let node = range.cached.and_then(|it| it.node);
-        !node.is_some_and(|it| replies(source.run.world().answer_from(source.client.place, it)))
+        !node.is_some_and(|it| replies(source.run.world().slot_status_from(source.client.place, it)))
     };
     let mut paths: Vec<(String, String)> = Vec::new();
     let mut add = |class: String, path: String| match paths.iter_mut().find(|it| it.0 == class) {
@@ -91,17 +91,17 @@ fn name_stale_range(
         cached.node.map_or_else(|| cached.address.to_string(), |it| source.run.name_of(it)).into(),
     )];
     let lines = [word(lang, "client-stale-map"), text(lang, "client-stale-map.rest", &args)];
-    stage.client.says += &format!(" {}", text(lang, "client-stale-map.says", &args));
+    stage.client.tooltip += &format!(" {}", text(lang, "client-stale-map.says", &args));
     let spot = |distance: f64, turn: f64| {
         let angle = from.midpoint(to) + turn;
         let at = source
             .center
             .polar(angle, source.radius + distance + 22.0 * angle.to_radians().sin().abs());
-        LabelSpot { at, anchor: Anchor::Middle, down: 0.5 }
+        LabelPosition { at, anchor: Anchor::Middle, anchor_y: 0.5 }
     };
     let turns = [0.0, 20.0, -20.0, 40.0, -40.0, 60.0, -60.0, 90.0, -90.0];
     let spots: Vec<_> =
         turns.into_iter().flat_map(|turn| [21.0, 30.0, 42.0].map(|it| spot(it, turn))).collect();
-    let words = LabelWords::new(lines.map(|it| LabelLine::new(it, Typeface::Small, tone)).into());
+    let words = LabelText::new(lines.map(|it| LabelLine::new(it, Typeface::Small, tone)).into());
     stage.labels.extend(layout.place(&words, &spots));
 }

@@ -10,7 +10,7 @@ use super::drawing::Stage;
 use super::geometry::Point;
 use super::label_layout::{Area, LabelLayout};
 use super::last_command;
-use super::layout::{Layout, Seat, is_narrow};
+use super::layout::{Layout, DiscPosition, is_narrow};
 use super::lesson_ring::RingOptions;
 use super::scene::Scene;
 use crate::Session;
@@ -20,22 +20,22 @@ use slotlab_client_tools::client::Library;
 use slotlab_common::i18n::{text, word};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_ui_protocol::view::data::ClientDrawing;
-use slotlab_engine::sim::service::{Silence, SlotAnswer};
+use slotlab_engine::sim::service::{NoReplyReason, SlotStatus};
 use crate::formats::part_view::Detail;
 
 /// The client's disc.
-pub(super) fn sign(
+pub(super) fn client_disc(
     session: &Session,
     client: &CurrentClient,
     layout: &Layout,
     options: &RingOptions<'_>,
 ) -> ClientSign {
-    let (lang, size) = (session.page.lang, session.page.stage);
+    let (lang, size) = (session.page.lang, session.page.stage_size);
     // On a narrow stage, the facts of a lesson need the room more than an idle client does.
     let is_idle = client.streams.is_empty()
         && session.run.as_ref().and_then(|run| session.navigation.requests.drawn(run)).is_none();
-    let gives_way = options.part.is_some_and(|it| it.fact.is_some()) && is_idle && is_narrow(size);
-    let is_unused = session.figure.as_ref().is_some_and(|it| !it.sends_commands()) && is_idle;
+    let gives_way = options.part.is_some_and(|it| it.node_label.is_some()) && is_idle && is_narrow(size);
+    let is_unused = session.embed.figure.as_ref().is_some_and(|it| !it.sends_commands()) && is_idle;
     let name = match client.program {
         _ if options.is_center_taken || gives_way || is_unused => {
             return client_sign::draw(size, layout, "");
@@ -52,7 +52,7 @@ pub(super) fn sign(
     let id =
         if client.map.is_empty() { "client-application.says" } else { "client-application.mapped" };
     ClientSign {
-        says: text(lang, id, &[("name", name.as_str().into())]),
+        tooltip: text(lang, id, &[("name", name.as_str().into())]),
         ..client_sign::draw(size, layout, &name)
     }
 }
@@ -81,16 +81,16 @@ impl Source<'_> {
     }
 
     /// `None` for a node that a lesson leaves out.
-    fn seat(&self, node: ContainerIx) -> Option<Seat> {
+    fn position(&self, node: ContainerIx) -> Option<DiscPosition> {
         let layout = self.scene.layout;
-        layout.seats.get(layout.host[self.index(node)?]).copied()
+        layout.positions.get(layout.representative[self.index(node)?]).copied()
     }
 
     /// Whether the network keeps the client from the node.
     fn is_blocked(&self, node: ContainerIx) -> bool {
         matches!(
-            self.run.world().answer_from(self.client.place, node),
-            SlotAnswer::Silent(Silence::Cut | Silence::NoPort)
+            self.run.world().slot_status_from(self.client.place, node),
+            SlotStatus::Silent(NoReplyReason::Partitioned | NoReplyReason::Unroutable)
         )
     }
 
@@ -107,20 +107,20 @@ pub(super) fn draw(
     stage: &mut Stage,
     layout: &mut LabelLayout,
 ) -> ClientDrawing {
-    let hides = |detail| session.class.part_view().is_some_and(|it| it.hides(detail));
+    let hides = |detail| session.lessons.part_view().is_some_and(|it| it.hides(detail));
     if scene.client.name.is_empty() || hides(Detail::Result) {
         return ClientDrawing::default();
     }
     let (center, has_map) = (scene.client.at, !client.map.is_empty() && !hides(Detail::Slots));
-    let radius = client_sign::radius(scene.client) + if has_map { map::REACH } else { 0.0 };
+    let radius = client_sign::radius(scene.client) + if has_map { map::MAP_EXTENT } else { 0.0 };
     let source = Source { session, run, scene, client, center, radius };
-    layout.keep(Area { x: center.x, y: center.y, width: 0.0, height: 0.0 }.grown(radius - 2.0));
+    layout.reserve(Area { x: center.x, y: center.y, width: 0.0, height: 0.0 }.expanded(radius - 2.0));
     let mut drawing = ClientDrawing::default();
     if session.navigation.requests.drawn(run).is_some() {
         hops::draw(&source, &mut drawing, layout);
     } else if !client.streams.is_empty() {
         drawing.streams = streams::draw(&source, stage, layout);
-        drawing.is_flowing = session.playback.playing && !session.page.still;
+        drawing.is_flowing = session.playback.playing && !session.page.prefers_reduced_motion;
     }
     if has_map {
         drawing.map = map::draw(&source, stage, layout);

@@ -1,27 +1,27 @@
 //! Finds room for a label beside a line.
 
 use crate::picture::stage::view::geometry::Point;
-use crate::picture::stage::view::label_layout::{Anchor, LabelSpot};
+use crate::picture::stage::view::label_layout::{Anchor, LabelPosition};
 
 /// The point that is `by` pixels to the right of the way from `from` to `to`, measured from `at`.
-pub(super) fn aside(at: Point, (from, to): (Point, Point), by: f64) -> Point {
+pub(super) fn offset_right(at: Point, (from, to): (Point, Point), by: f64) -> Point {
     let length = from.distance(to).max(0.1);
     Point { x: at.x - (to.y - from.y) / length * by, y: at.y + (to.x - from.x) / length * by }
 }
 
 /// Positions for a label of this size to the right of a line, or to its left if `side` is -1. The nearest come first.
-pub(super) fn spots(
+pub(super) fn label_positions(
     line: (Point, Point),
     side: f64,
     gap: f64,
     (width, height): (f64, f64),
-) -> Vec<LabelSpot> {
-    let normal = aside(Point::default(), line, 1.0);
+) -> Vec<LabelPosition> {
+    let normal = offset_right(Point::default(), line, 1.0);
     let reach = gap + (normal.x.abs() * width + normal.y.abs() * height) / 2.0;
-    let spot = |(farther, share): (f64, f64)| LabelSpot {
-        at: aside(line.0.toward(line.1, share), line, side * (reach + farther)),
+    let spot = |(farther, share): (f64, f64)| LabelPosition {
+        at: offset_right(line.0.lerp(line.1, share), line, side * (reach + farther)),
         anchor: Anchor::Middle,
-        down: 0.5,
+        anchor_y: 0.5,
     };
     let shares = [0.5, 0.62, 0.38, 0.75, 0.25, 0.88, 0.12];
     [0.0, 8.0, 18.0, 30.0]

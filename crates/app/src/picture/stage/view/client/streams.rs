@@ -2,7 +2,7 @@
 
 use super::{Source, side_label};
 use crate::picture::stage::view::drawing::Stage;
-use crate::picture::stage::view::label_layout::{Area, LabelLayout, LabelLine, LabelWords};
+use crate::picture::stage::view::label_layout::{Area, LabelLayout, LabelLine, LabelText};
 use crate::simulation::current_client::streams::{Stream, percent};
 use crate::simulation::run::view::slot_owners::hue;
 use crate::text_width::{Typeface, width};
@@ -15,7 +15,7 @@ use std::cmp::Reverse;
 
 /// With more shards, only the failing and the busiest streams are drawn, and this many at most.
 const MAX_STREAMS: usize = 6;
-const BUSIEST: usize = 3;
+const BUSIEST_COUNT: usize = 3;
 /// The least width of a stream, in pixels.
 const MIN_WIDTH: f64 = 4.0;
 
@@ -31,12 +31,12 @@ pub(super) fn draw(
     let width_of =
         |count: u32| (full_width * f64::from(count) / f64::from(total)).round().max(MIN_WIDTH);
     let (mut bands, mut failing) = (Vec::new(), Vec::new());
-    for stream in chosen(source) {
-        let Some(seat) = source.seat(stream.node) else { continue };
+    for stream in shown_streams(source) {
+        let Some(seat) = source.position(stream.node) else { continue };
         let (is_blocked, center) =
             (stream.is_failing() && source.is_blocked(stream.node), source.center);
-        let length = if is_blocked { source.blocked_at() } else { center.distance(seat.at) };
-        let degrees = (seat.at.y - center.y).atan2(seat.at.x - center.x).to_degrees();
+        let length = if is_blocked { source.blocked_at() } else { center.distance(seat.center) };
+        let degrees = (seat.center.y - center.y).atan2(seat.center.x - center.x).to_degrees();
         let parts =
             [(stream.served, false), (stream.failed, true)].into_iter().filter(|it| 0 < it.0);
         let whole: f64 = parts.clone().map(|it| width_of(it.0)).sum();
@@ -59,13 +59,13 @@ pub(super) fn draw(
             edge += width;
         }
         let line = (
-            center.step_to(seat.at, source.radius),
-            center.step_to(seat.at, length.min(source.scene.layout.ring.radius)),
+            center.step_to(seat.center, source.radius),
+            center.step_to(seat.center, length.min(source.scene.layout.ring.radius)),
         );
         for side in [-0.5, 0.0, 0.5] {
             layout.avoid(
-                side_label::aside(line.0, line, side * whole),
-                side_label::aside(line.1, line, side * whole),
+                side_label::offset_right(line.0, line, side * whole),
+                side_label::offset_right(line.1, line, side * whole),
             );
         }
         failing.extend(
@@ -91,24 +91,24 @@ fn label_failures(
         // The long form reads as the total, so it needs the other streams to be served. It also needs a clear place.
         let free = layout.clone();
         let mut place = |id: &str, fits: &dyn Fn(&Area) -> bool| {
-            let says = text(source.scene.lang, id, &args);
-            let size = (width(&says, Typeface::SmallBold), Typeface::SmallBold.height());
-            let spots = [1.0, -1.0].map(|it| side_label::spots(line, it, whole / 2.0 + 4.0, size));
-            let words = LabelWords::new(vec![LabelLine::new(says, Typeface::SmallBold, "bad")]);
+            let description = text(source.scene.lang, id, &args);
+            let size = (width(&description, Typeface::SmallBold), Typeface::SmallBold.height());
+            let spots = [1.0, -1.0].map(|it| side_label::label_positions(line, it, whole / 2.0 + 4.0, size));
+            let words = LabelText::new(vec![LabelLine::new(description, Typeface::SmallBold, "bad")]);
             layout.place_where(&words, &spots.concat(), fits)
         };
         let label = place("stream-fails.long", &|it| is_only && free.is_clear(it));
         stage.labels.extend(label.or_else(|| place("stream-fails", &|_| true)));
-        stage.client.says += &format!(" {}", text(source.scene.lang, "stream-fails.says", &args));
+        stage.client.tooltip += &format!(" {}", text(source.scene.lang, "stream-fails.says", &args));
     }
 }
 
-fn chosen(source: &Source<'_>) -> Vec<Stream> {
+fn shown_streams(source: &Source<'_>) -> Vec<Stream> {
     let mut streams = source.client.streams.clone();
     if MAX_STREAMS < source.scene.service.owners().len() {
         streams.arrange_by(|it| (!it.is_failing(), Reverse(it.attempts())));
         let failing = streams.iter().filter(|it| it.is_failing()).count();
-        streams.truncate((failing + BUSIEST).min(MAX_STREAMS));
+        streams.truncate((failing + BUSIEST_COUNT).min(MAX_STREAMS));
         streams.arrange_by(|it| it.node);
     }
     streams

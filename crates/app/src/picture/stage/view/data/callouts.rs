@@ -2,15 +2,15 @@
 
 use super::columns::Columns;
 use super::source::{Source, slot};
-use super::wording::counted;
+use super::wording::text_with_count;
 use crate::controls::pins::view::RingLabel;
-use crate::numbers::grouped;
+use crate::numbers::with_separators;
 use crate::picture::diagrams::view::canvas::{at, label, line, pill};
 use crate::picture::stage::view::geometry::Point;
-use crate::picture::stage::view::label_layout::{Anchor, Area, Label, LabelLayout, LabelLine, LabelSpot, LabelWords, square};
+use crate::picture::stage::view::label_layout::{Anchor, Area, Label, LabelLayout, LabelLine, LabelPosition, LabelText, square};
 use crate::picture::stage::view::layout::is_narrow;
 use crate::picture::stage::view::node_angles::angle_of;
-use crate::picture::stage::view::ring::{KeyTick, across, outside_slot};
+use crate::picture::stage::view::ring::{KeyTick, radial_line, outside_slot};
 use crate::simulation::requests::text::argument;
 use crate::text_width::{Typeface, fit, width};
 use slotlab_common::i18n::{text, word};
@@ -27,8 +27,8 @@ const SELECTION: f64 = 7.0;
 pub(super) fn number_spikes(columns: &Columns, ring: &mut DataRing, layout: &mut LabelLayout) {
     for (bin, spike) in columns.spikes.iter().zip(ring.columns.iter().filter(|it| it.is_spike)) {
         let number = match (spike.keys.total() as usize, bin.count(KeyMark::Preview) as usize) {
-            (0, typed) => format!("+{}", grouped(typed)),
-            (keys, _) => grouped(keys),
+            (0, typed) => format!("+{}", with_separators(typed)),
+            (keys, _) => with_separators(keys),
         };
         let (width, height) =
             ((width(&number, Typeface::SmallBold) + 8.0).max(BADGE_HEIGHT), BADGE_HEIGHT);
@@ -37,7 +37,7 @@ pub(super) fn number_spikes(columns: &Columns, ring: &mut DataRing, layout: &mut
             Area { x: center.x - width / 2.0, y: center.y - height / 2.0, width, height }
         });
         let Some(area) = areas.into_iter().find(|area| layout.is_free(area)) else { continue };
-        layout.keep(area);
+        layout.reserve(area);
         let (center, state) = (area.middle(), if spike.keys.served == 0 { "" } else { "served" });
         ring.foreground.extend([
             pill(&format!("spike-badge {state} {}", spike.hue), center, width, height),
@@ -52,14 +52,14 @@ pub(super) fn selected_tick(source: &Source<'_>) -> Option<KeyTick> {
     let key = source.run.find_key(source.selected.or(pinned)?)?.status;
     let (name, slot, ring) =
         (str::from_utf8(&key.name).ok()?, key.slot.number(), source.scene.layout.ring);
-    let (angle, half) = (angle_of(slot), ring.band / 2.0);
+    let (angle, half) = (angle_of(slot), ring.band_width / 2.0);
     let args = [("key", argument(&key.name).into()), ("slot", u64::from(slot).into())];
     Some(KeyTick {
         name: name.into(),
         slot,
-        path: across(&ring, angle, 2.0 - half, half),
-        says: text(source.lang, "key-says", &args),
-        tip_at: source.scene.tip_at(ring.center.polar(angle, ring.radius), half),
+        path: radial_line(&ring, angle, 2.0 - half, half),
+        tooltip: text(source.lang, "key-says", &args),
+        tip_at: source.scene.tooltip_at(ring.center.polar(angle, ring.radius), half),
     })
 }
 
@@ -80,8 +80,8 @@ pub(super) fn draw(
     if ring.scale == KeyScale::Named {
         // With this few dots, names may be placed between them.
         let geometry = source.scene.layout.ring;
-        layout.avoid_ring(ring.center, ring.radii.1, geometry.radius + geometry.band / 2.0);
-        ring.dots.iter().for_each(|dot| layout.keep(square(dot.at, 5.0)));
+        layout.avoid_ring(ring.center, ring.radii.1, geometry.radius + geometry.band_width / 2.0);
+        ring.dots.iter().for_each(|dot| layout.reserve(square(dot.at, 5.0)));
     }
     let mut callouts = Callouts { source, is_figure, ring, layout, labels: Vec::new() };
     let mut marked = Vec::new();
@@ -107,7 +107,7 @@ pub(super) fn draw(
         KeyScale::Stacks => {}
         KeyScale::Bars(full) => {
             let scale =
-                LabelLine::new(counted(source.lang, "data-scale", full), Typeface::Small, "sec");
+                LabelLine::new(text_with_count(source.lang, "data-scale", full), Typeface::Small, "sec");
             let DataRing { center, radii: (inner, _), .. } = *callouts.ring;
             let has_room = callouts.layout.is_free(&square(center.polar(180.0, inner - 18.0), 8.0));
             callouts.place(
@@ -171,7 +171,7 @@ impl Callouts<'_> {
         let target = dot.or(column.map(|it| it.tip)).unwrap_or(at_slot);
         let is_spike = column.is_some_and(|it| it.is_spike);
         if !is_spike {
-            self.layout.keep(square(target, SELECTION));
+            self.layout.reserve(square(target, SELECTION));
             let size = 2.0 * SELECTION;
             self.ring.foreground.push(pill(&format!("key-selection {tone}"), target, size, size));
         }
@@ -227,7 +227,7 @@ impl Callouts<'_> {
     }
 
     /// A grid around the free point that is nearest to `target`, sorted by distance.
-    fn spots_near(&self, target: Point) -> Vec<LabelSpot> {
+    fn positions_near(&self, target: Point) -> Vec<LabelPosition> {
         let center = self.ring.center;
         let edge = center.step_to(target, (self.ring.radii.0 - 8.0).min(center.distance(target)));
         let mut steps: Vec<(i32, i32)> =
@@ -237,7 +237,7 @@ impl Callouts<'_> {
             .into_iter()
             .map(|(x, y)| at(edge.x + 12.0 * f64::from(x), edge.y + 7.0 * f64::from(y)));
         let inside = points.filter(|it| it.distance(center) < self.ring.radii.1);
-        inside.map(|at| LabelSpot { at, anchor: Anchor::Middle, down: 0.5 }).collect()
+        inside.map(|at| LabelPosition { at, anchor: Anchor::Middle, anchor_y: 0.5 }).collect()
     }
 
     /// Places text outside the ring, about `turn` degrees from `target`. A button needs room for its arrow.
@@ -255,9 +255,9 @@ impl Callouts<'_> {
             |area: &Area| Area { width: area.width + if is_button { 16.0 } else { 0.0 }, ..*area };
         let free = self.layout.clone();
         let fits = |area: &Area| free.is_free(&with_arrow(area));
-        let words = LabelWords::new(lines.to_vec()).off_ring();
+        let words = LabelText::new(lines.to_vec()).off_ring();
         let Some(placed) = self.layout.place_where(&words, &spots, &fits) else { return false };
-        self.layout.keep(with_arrow(&placed.area));
+        self.layout.reserve(with_arrow(&placed.area));
         self.add(target, gap, placed);
         true
     }
@@ -266,9 +266,9 @@ impl Callouts<'_> {
     fn place_whole(&mut self, target: Point, gap: f64, lines: &[LabelLine]) -> bool {
         let (center, radius) = (self.ring.center, self.ring.radii.1);
         let sides = [0.0, 90.0, 180.0, 270.0].map(|it| center.polar(it, radius / 2.0));
-        let mut spots: Vec<_> = sides.into_iter().flat_map(|it| self.spots_near(it)).collect();
+        let mut spots: Vec<_> = sides.into_iter().flat_map(|it| self.positions_near(it)).collect();
         spots.arrange_by(|it| it.at.distance(target) as u32);
-        let words = LabelWords::new(lines.to_vec());
+        let words = LabelText::new(lines.to_vec());
         let Some(placed) = self
             .layout
             .place(&words.off_ring(), &spots)
@@ -282,7 +282,7 @@ impl Callouts<'_> {
 
     /// Adds a label with a line that ends `gap` before `target`.
     fn add(&mut self, target: Point, gap: f64, label: Label) {
-        let end = label.area.grown(1.0).nearest(target);
+        let end = label.area.expanded(1.0).nearest(target);
         if gap + 3.0 < end.distance(target) {
             let class = format!("key-callout {}", label.lines[0].tone);
             self.ring.foreground.push(line(&class, target.step_to(end, gap), end));
@@ -294,11 +294,11 @@ impl Callouts<'_> {
     /// Places text near `target`, with a line that ends `gap` before it. Required text may cover keys.
     /// Other text keeps two lines, because a tag alone would read as the name of a key.
     fn place(&mut self, target: Point, gap: f64, lines: Vec<LabelLine>, is_required: bool) {
-        let spots = self.spots_near(target);
-        let variants = std::iter::successors(Some(LabelWords::new(lines)), LabelWords::shorter);
+        let spots = self.positions_near(target);
+        let variants = std::iter::successors(Some(LabelText::new(lines)), LabelText::shorter);
         let variants: Vec<_> = variants.filter(|it| is_required || 1 < it.lines().len()).collect();
         let covering = variants.last().filter(|_| is_required).cloned();
-        let mut attempts = variants.iter().map(LabelWords::off_ring).chain(covering);
+        let mut attempts = variants.iter().map(LabelText::off_ring).chain(covering);
         if let Some(placed) = attempts.find_map(|words| self.layout.place(&words, &spots)) {
             self.add(target, gap, placed);
         }

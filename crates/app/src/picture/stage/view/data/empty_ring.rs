@@ -1,7 +1,7 @@
 //! What the ring says before it has keys: that every key hashes to one of its slots. A button adds the first keys.
 
 use super::source::Source;
-use super::wording::counted;
+use super::wording::text_with_count;
 use crate::Session;
 use crate::controls::keys::{DEFAULT_PATTERN, actions};
 use crate::lessons::view::first_steps;
@@ -35,7 +35,7 @@ pub(super) fn draw(
     });
     // Once something has happened, a figure is about that.
     let has_subject =
-        session.figure.iter().any(|it| it.is_replay || !source.run.beats().is_empty());
+        session.embed.figure.iter().any(|it| it.is_replay || !source.run.narration_steps().is_empty());
     if !is_empty && adding.is_none() || !ring.client.hops.is_empty() || has_subject {
         return;
     }
@@ -45,7 +45,7 @@ pub(super) fn draw(
     }
     let title = word(lang, "ring-title");
     let detail = adding
-        .map_or_else(|| word(lang, "ring-says"), |it| counted(lang, "add-keys-running", it.total));
+        .map_or_else(|| word(lang, "ring-says"), |it| text_with_count(lang, "add-keys-running", it.total));
     let fitting = |&(large, small): &(f64, f64)| {
         // The estimate is for the widest font.
         let width = 0.9
@@ -60,7 +60,7 @@ pub(super) fn draw(
             height,
         });
         let fits = |area: &Area| {
-            layout.is_free(area) && (small == 0.0 || area.reach(center) < ring.radii.1 * 0.95)
+            layout.is_free(area) && (small == 0.0 || area.max_distance(center) < ring.radii.1 * 0.95)
         };
         Some((areas.into_iter().find(fits)?, large, small))
     };
@@ -69,7 +69,7 @@ pub(super) fn draw(
     else {
         return;
     };
-    layout.keep(area);
+    layout.reserve(area);
     let line = |top: f64, size: f64, class: &str, text: String| {
         label(&format!("{class} t{size} mid halo"), at(center.x, top + size * 1.05), text)
     };
@@ -80,7 +80,7 @@ pub(super) fn draw(
 }
 
 fn add_button(source: &Source<'_>, y: f64, layout: &mut LabelLayout) -> Option<AddButton> {
-    let label = counted(source.lang, "data-add", KeySet::parse(DEFAULT_PATTERN).ok()?.count());
+    let label = text_with_count(source.lang, "data-add", KeySet::parse(DEFAULT_PATTERN).ok()?.count());
     let width = width(&label, Typeface::Title) + 24.0;
     let area = Area {
         x: source.scene.layout.ring.center.x - width / 2.0,
@@ -89,7 +89,7 @@ fn add_button(source: &Source<'_>, y: f64, layout: &mut LabelLayout) -> Option<A
         height: BUTTON_HEIGHT,
     };
     layout.is_free(&area).then(|| {
-        layout.keep(area);
+        layout.reserve(area);
         AddButton { label, pattern: DEFAULT_PATTERN.into(), area }
     })
 }
@@ -99,7 +99,7 @@ fn offers_keys(session: &Session, source: &Source<'_>) -> bool {
     let screen = session.screen();
     screen.follows_run
         && screen.offers(ControlTab::Keys, Section::AddKeys)
-        && session.drawing.is_none()
-        && source.runs.iter().all(|run| run.answer.is_up())
+        && session.controls.partition_draft.is_none()
+        && source.slot_ranges.iter().all(|run| run.answer.is_up())
         && first_steps::draw(session, source.scene.members).is_none()
 }

@@ -2,13 +2,13 @@
 
 use super::callouts::fullest_spike;
 use super::source::Source;
-use crate::numbers::{count_args, grouped};
+use crate::numbers::{count_args, with_separators};
 use crate::simulation::current_client::streams::percent;
 use crate::simulation::run::view::server_state::Member;
 use slotlab_common::i18n::{Arg, text};
 use slotlab_common::primitives::Slot;
 use slotlab_ui_protocol::view::data::{DataRing, Headline, KeyScale};
-use slotlab_engine::sim::service::SlotAnswer;
+use slotlab_engine::sim::service::SlotStatus;
 
 type Sentence = (&'static str, Vec<(&'static str, Arg)>);
 
@@ -52,7 +52,7 @@ fn unavailable(source: &Source<'_>) -> Sentence {
         (0, missing) => ("data-headline-missing", count_args(missing).into()),
         (lost, _) => {
             let mut args = Vec::from(count_args(keys.unavailable));
-            args.extend([("lostCount", lost.into()), ("lost", grouped(lost).into())]);
+            args.extend([("lostCount", lost.into()), ("lost", with_separators(lost).into())]);
             ("data-headline-unavailable-and-lost", args)
         }
     }
@@ -64,15 +64,15 @@ fn still_flagged(source: &Source<'_>) -> Option<Sentence> {
     let flagged_by = |(index, observer): (usize, &Member)| {
         let cluster = source.run.world().node(observer.ix)?.cluster();
         let peers =
-            observer.doubts.iter().filter_map(|it| Some(cluster.peer(cluster.find(&it.id)?)));
+            observer.failing_peers.iter().filter_map(|it| Some(cluster.peer(cluster.find(&it.id)?)));
         peers
             .filter(|it| it.has_failed() && it.owns_slots())
             .filter(|it| it.fail_time().ms() < it.pong_received().ms())
             .filter_map(|peer| members.iter().position(|it| it.id == Some(peer.id())))
-            .find(|it| members[*it].answers() && !source.scene.is_cut(index, *it))
+            .find(|it| members[*it].is_responsive() && !source.scene.is_link_blocked(index, *it))
     };
     let mut refusing =
-        members.iter().enumerate().filter(|(_, it)| it.answers() && it.cluster_ok == Some(false));
+        members.iter().enumerate().filter(|(_, it)| it.is_responsive() && it.cluster_ok == Some(false));
     let master = &members[refusing.find_map(flagged_by)?];
     Some(("data-headline-flagged", vec![("node", master.name.as_str().into())]))
 }
@@ -87,14 +87,14 @@ fn failed_requests(source: &Source<'_>) -> Option<Sentence> {
 /// The unavailable keys of slots that are served, such as those written to a master that was then replaced.
 fn missing_from_owner(source: &Source<'_>) -> u32 {
     let service = source.client.viewpoint().map_or(source.scene.service, |it| &it.service);
-    let served = service.spans.iter().filter(|span| span.answer == SlotAnswer::Served);
+    let served = service.spans.iter().filter(|span| span.status == SlotStatus::Served);
     served.map(|span| source.census.range(span.first, span.last).unavailable).sum()
 }
 
 fn despite_failure(source: &Source<'_>) -> Option<Sentence> {
     let members = source.scene.members.0.iter().zip(&source.nodes);
     let mut down =
-        members.filter(|(member, node)| !member.answers() && Some(0) < node.keys.or(node.had));
+        members.filter(|(member, node)| !member.is_responsive() && Some(0) < node.keys.or(node.keys_at_exit));
     down.next().map(|(_, node)| ("data-headline-served", vec![("node", node.name.as_str().into())]))
 }
 
@@ -135,8 +135,8 @@ fn spread(source: &Source<'_>) -> Option<Sentence> {
     let (least, most) = (*counts.iter().min()? as usize, *counts.iter().max()? as usize);
     let args = vec![
         ("masters", counts.len().into()),
-        ("least", grouped(least).into()),
-        ("most", grouped(most).into()),
+        ("least", with_separators(least).into()),
+        ("most", with_separators(most).into()),
     ];
     (0 < least && least < most).then_some(("data-headline-spread", args))
 }

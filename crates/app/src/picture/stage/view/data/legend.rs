@@ -2,7 +2,7 @@
 
 use super::marks;
 use super::source::Source;
-use crate::numbers::grouped;
+use crate::numbers::with_separators;
 use crate::picture::diagrams::view::canvas::{at, label};
 use crate::picture::stage::view::label_layout::{Area, LabelLayout};
 use crate::simulation::requests::index::is_typed;
@@ -38,7 +38,7 @@ pub(super) fn draw(source: &Source<'_>, ring: &DataRing, layout: &mut LabelLayou
             .map(|(mark, id)| {
                 let state = word(source.lang, &format!("{id}{suffix}"));
                 let args = |it: u32| {
-                    [("number", grouped(it as usize).into()), ("state", state.as_str().into())]
+                    [("number", with_separators(it as usize).into()), ("state", state.as_str().into())]
                 };
                 count(*mark).map_or_else(
                     || state.clone(),
@@ -68,7 +68,7 @@ pub(super) fn draw(source: &Source<'_>, ring: &DataRing, layout: &mut LabelLayou
     else {
         return Vec::new();
     };
-    layout.keep(area);
+    layout.reserve(area);
     let entry = |(index, (&(mark, _), text)): (usize, (&(KeyMark, &str), String))| {
         let (x, y) = (area.x, area.y + row * (index as f64 + 0.5));
         let path = match ring.scale {

@@ -26,7 +26,7 @@ pub(super) fn bar(mark: KeyMark, from: Point, to: Point, width: f64) -> String {
     let length = from.distance(to).max(0.1);
     let (x, y) = ((to.y - from.y) / length * width / 2.0, (from.x - to.x) / length * width / 2.0);
     let sides = |share: f64| {
-        let at = from.toward(to, share);
+        let at = from.lerp(to, share);
         [1.0, -1.0].map(|side| Point { x: at.x + side * x, y: at.y + side * y }.svg())
     };
     if mark == KeyMark::Moved {

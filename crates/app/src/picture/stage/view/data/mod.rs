@@ -44,7 +44,7 @@ pub(super) fn draw(
     involved: &[ContainerIx],
 ) -> (Stage, LabelLayout, DataView) {
     let source = Source::new(session, run, scene, current, &options.named);
-    let (mut stage, mut layout) = drawing::unlabelled(scene, &source.runs, current.place, involved);
+    let (mut stage, mut layout) = drawing::unlabelled(scene, &source.slot_ranges, current.place, involved);
     options.apply(scene, &mut stage);
     let timers = if options.hides_keys { Vec::new() } else { waiting::timers(run, scene) };
     let mut waits = waiting::arcs(scene, &timers);
@@ -52,7 +52,7 @@ pub(super) fn draw(
         |node| timers.iter().find(|it| it.0 == node).map(|it| waiting::label(scene, it.1));
     let labels = LabelSource {
         scene,
-        runs: &source.runs,
+        slot_ranges: &source.slot_ranges,
         part: options.part,
         hides_counts: options.hides_keys,
         is_figure: options.is_figure,
@@ -72,7 +72,7 @@ pub(super) fn draw(
         ring.background.extend(shards::hollow_arcs(&source));
         ring.background.extend(shards::planned_slots(&source, &mut stage, &mut layout));
         ring::label_slots(&labels, &mut stage, &mut layout);
-        if session.sections().has(Section::MoveSlots) && scene.drawing.is_none() {
+        if session.sections().has(Section::MoveSlots) && scene.partition_draft.is_none() {
             ring.boundaries = shards::boundaries(&source);
         }
     }
@@ -82,8 +82,8 @@ pub(super) fn draw(
     }
     // The captions of packets may cover keys, except in a figure, whose own caption says the same.
     if !options.is_figure {
-        let Ring { center, radius, band, .. } = stage.ring;
-        layout.avoid_ring(center, radius - band / 2.0, radius + band / 2.0);
+        let Ring { center, radius, band_width, .. } = stage.ring;
+        layout.avoid_ring(center, radius - band_width / 2.0, radius + band_width / 2.0);
     }
 
     let mut data = DataView { is_own_view: current.own_view.is_some(), ..DataView::default() };
@@ -107,15 +107,15 @@ fn draw_inside(
     stage: &mut Stage,
     layout: &mut LabelLayout,
 ) -> DataRing {
-    let Ring { center, radius, band, .. } = stage.ring;
+    let Ring { center, radius, band_width, .. } = stage.ring;
     let columns = if options.hides_keys { Columns::EMPTY } else { Columns::of(source) };
     let mut ring = DataRing { client, ..plot::draw(source, &columns) };
     if options.is_center_taken {
         let (width, height) = CENTER_TEXT;
-        layout.keep(Area { x: center.x - width / 2.0, y: center.y - height / 2.0, width, height });
+        layout.reserve(Area { x: center.x - width / 2.0, y: center.y - height / 2.0, width, height });
     }
     callouts::number_spikes(&columns, &mut ring, layout);
-    layout.avoid_ring(center, ring.radii.0, radius + band / 2.0);
+    layout.avoid_ring(center, ring.radii.0, radius + band_width / 2.0);
     for named in &options.named {
         if options.hides_keys || !source.pins.iter().any(|pin| named.has_only(&pin.key)) {
             named.draw(source.scene, stage, layout);
@@ -133,9 +133,9 @@ fn draw_inside(
     let total = source.census.total();
     for disc in stage.discs.iter_mut().filter(|_| 0 < total.total()) {
         if let Some(keys) = wording::node_keys(source.lang, source.census.node(disc.ix)) {
-            disc.spoken += &format!(", {keys}");
+            disc.aria_label += &format!(", {keys}");
         }
     }
-    let spoken = wording::spoken(source.lang, total, session.has_tab(ControlTab::Keys));
-    DataRing { spoken, transfers: shards::transfers(source), ..ring }
+    let aria_label = wording::aria_label(source.lang, total, session.has_tab(ControlTab::Keys));
+    DataRing { aria_label, transfers: shards::transfers(source), ..ring }
 }

@@ -121,8 +121,8 @@ impl Plot<'_> {
     }
 
     fn bars(&mut self, columns: &Columns, bars: Bars) {
-        let Bars { full, inner, per_key } = bars;
-        (self.ring.scale, self.ring.radii.0) = (KeyScale::Bars(full), inner);
+        let Bars { max_keys, inner, per_key } = bars;
+        (self.ring.scale, self.ring.radii.0) = (KeyScale::Bars(max_keys), inner);
         let circle = geometry::arc(self.ring.center, inner, 0.0, 360.0);
         self.ring.background.push(Shape::Path("key-scale".into(), circle));
         for bin in &columns.bins {

@@ -3,7 +3,7 @@
 use super::source::Source;
 use crate::picture::stage::view::drawing::Stage;
 use crate::picture::stage::view::geometry::{self, Chord};
-use crate::picture::stage::view::label_layout::{LabelLayout, LabelLine, LabelWords, around};
+use crate::picture::stage::view::label_layout::{LabelLayout, LabelLine, LabelText, around};
 use crate::picture::stage::view::node_angles::angle_of;
 use crate::picture::stage::view::ring;
 use crate::simulation::run::view::slot_owners::OwnedSlots;
@@ -11,7 +11,7 @@ use crate::text_width::Typeface;
 use slotlab_common::i18n::text;
 use slotlab_ui_protocol::view::data::{Boundary, Transfer};
 use slotlab_ui_protocol::view::diagram::Shape;
-use slotlab_engine::sim::service::SlotAnswer;
+use slotlab_engine::sim::service::SlotStatus;
 
 /// More boundaries would be too close to be dragged.
 const MAX_BOUNDARIES: usize = 32;
@@ -19,15 +19,15 @@ const MAX_BOUNDARIES: usize = 32;
 /// Whether a running master rejects reads as well as writes.
 fn is_refused(range: &OwnedSlots) -> bool {
     range.owner.is_some()
-        && matches!(range.answer, SlotAnswer::Refused(_))
+        && matches!(range.answer, SlotStatus::Refused(_))
         && !range.answer.is_read_only()
 }
 
 /// Covers the inside of each refused arc.
 pub(super) fn hollow_arcs(source: &Source<'_>) -> Option<Shape> {
     let (ring, mut path) = (source.scene.layout.ring, String::new());
-    let half = ring.band / 2.0 - 1.5;
-    for (range, (from, to)) in source.runs.iter().zip(ring::spans(&source.runs)) {
+    let half = ring.band_width / 2.0 - 1.5;
+    for (range, (from, to)) in source.slot_ranges.iter().zip(ring::spans(&source.slot_ranges)) {
         if is_refused(range) {
             path += &geometry::band(ring.center, ring.radius, half, (from + 0.1, to - 0.1));
         }
@@ -37,18 +37,18 @@ pub(super) fn hollow_arcs(source: &Source<'_>) -> Option<Shape> {
 
 /// The boundaries between two masters that answer.
 pub(super) fn boundaries(source: &Source<'_>) -> Vec<Boundary> {
-    let (ranges, ring) = (&source.runs, source.scene.layout.ring);
+    let (ranges, ring) = (&source.slot_ranges, source.scene.layout.ring);
     let name = |range: &OwnedSlots| {
         let member = &source.scene.members.0[range.owner?];
-        member.answers().then_some(member.name.as_str())
+        member.is_responsive().then_some(member.name.as_str())
     };
     let boundary = |(before, after): (&OwnedSlots, &OwnedSlots)| {
         let args = [("before", name(before)?.into()), ("after", name(after)?.into())];
-        let half = ring.band / 2.0;
+        let half = ring.band_width / 2.0;
         (before.owner != after.owner).then(|| Boundary {
             slot: after.first,
             limits: (-(before.len() as i16), after.len() as i16),
-            path: ring::across(&ring, angle_of(after.first), -half, half),
+            path: ring::radial_line(&ring, angle_of(after.first), -half, half),
             label: text(source.lang, "boundary", &args),
         })
     };
@@ -61,7 +61,7 @@ pub(super) fn boundaries(source: &Source<'_>) -> Vec<Boundary> {
 pub(super) fn transfers(source: &Source<'_>) -> Vec<Transfer> {
     let (members, layout) = (source.scene.members, source.scene.layout);
     let transfer = |from: usize, to: usize, count: u64, is_migration: bool| {
-        let (start, end) = (layout.seats[from].at, layout.seats[to].at);
+        let (start, end) = (layout.positions[from].center, layout.positions[to].center);
         (start != end).then(|| Transfer {
             from: members.0[from].ix,
             to: members.0[to].ix,
@@ -103,7 +103,7 @@ pub(super) fn planned_slots(
         return Vec::new();
     };
     let (ring, mut shapes) = (stage.ring, Vec::new());
-    let radius = ring.radius + ring.band / 2.0 + 6.0;
+    let radius = ring.radius + ring.band_width / 2.0 + 6.0;
     for transfer in planned {
         let remaining =
             moved.iter().fold(transfer.slots, |left, it| left.without(&it.slots)).ranges();
@@ -114,7 +114,7 @@ pub(super) fn planned_slots(
         };
         let Some((_, end)) = angles().next() else { continue };
         if shapes.is_empty() {
-            let words = LabelWords::new(vec![LabelLine::new(
+            let words = LabelText::new(vec![LabelLine::new(
                 text(source.lang, "data-next", &[]),
                 Typeface::Small,
                 "sec",

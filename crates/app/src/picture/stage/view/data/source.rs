@@ -29,7 +29,7 @@ pub(super) struct Source<'a> {
     pub(super) client: &'a CurrentClient,
     named: &'a [NamedSlot],
     pub(super) shares: Option<Shares>,
-    pub(super) runs: Vec<OwnedSlots>,
+    pub(super) slot_ranges: Vec<OwnedSlots>,
     pub(super) census: Arc<KeyCensus>,
     pub(super) has_unknown_keys: bool,
     pub(super) moved: MovedKeys,
@@ -56,11 +56,11 @@ impl<'a> Source<'a> {
                 ix: member.ix,
                 name: member.name.clone(),
                 keys: keys.dbsize.map(u64::from),
-                had: keys.had.map(u64::from),
+                keys_at_exit: keys.dbsize_at_exit.map(u64::from),
                 share: shares.as_ref().and_then(|it| it.of_nodes(&[member.ix])),
             }
         };
-        let begin = session.class.at.as_ref().and_then(|at| at.begin());
+        let begin = session.lessons.active.as_ref().and_then(|at| at.part_start());
         let is_setup = begin.is_some_and(|begin| census.moves().all(|(_, it)| it.at <= begin.at));
         Source {
             lang: scene.lang,
@@ -68,18 +68,18 @@ impl<'a> Source<'a> {
             scene,
             client,
             named,
-            runs: slot_owners::runs(scene.members, scene.service),
+            slot_ranges: slot_owners::slot_ranges(scene.members, scene.service),
             nodes: scene.members.0.iter().map(node).collect(),
             census,
             shares,
             has_unknown_keys: run.has_unknown_keys(),
             moved: if is_setup { MovedKeys::default() } else { run.moved_keys() },
-            preview: match session.lesson_input.preview() {
-                [] if session.shows_tab(ControlTab::Keys) => session.keys_panel.preview(),
+            preview: match session.learning.input.preview() {
+                [] if session.shows_tab(ControlTab::Keys) => session.controls.keys.preview(),
                 typed => typed,
             },
             pins: ring_labels(session, run, scene.members),
-            selected: session.lesson_input.key().or(session.keys_panel.selected()),
+            selected: session.learning.input.key().or(session.controls.keys.selected()),
             hot_key: traffic::traffic(run.world()).and_then(|it| it.hot_key.as_deref()),
         }
     }
@@ -89,7 +89,7 @@ impl<'a> Source<'a> {
     }
 
     pub(super) fn area(&self) -> KeyArea {
-        KeyArea::new(self.scene.layout.ring.radius, self.scene.layout.ring.band)
+        KeyArea::new(self.scene.layout.ring.radius, self.scene.layout.ring.band_width)
     }
 
     /// Whether a lesson or "Hash a key" has already named this key on the ring.
@@ -102,7 +102,7 @@ impl<'a> Source<'a> {
     }
 
     pub(super) fn owner(&self, slot: u16) -> Option<usize> {
-        self.runs.get(self.runs.partition_point(|run| run.last < slot))?.owner
+        self.slot_ranges.get(self.slot_ranges.partition_point(|run| run.last < slot))?.owner
     }
 
     pub(super) fn hue(&self, node: Option<usize>) -> &'static str {

@@ -5,31 +5,31 @@ use slotlab_common::i18n::{Lang, text};
 use slotlab_engine::sim::key_census::status::{KeyCounts, NodeKeys};
 
 /// A message with `$count` for its plural form and `$number` for its text.
-pub(crate) fn counted(lang: Lang, id: &str, count: impl Into<u32>) -> String {
+pub(crate) fn text_with_count(lang: Lang, id: &str, count: impl Into<u32>) -> String {
     text(lang, id, &count_args(count.into()))
 }
 
 /// "95 keys" or "had 95 keys"; None if the node never ran.
 pub(crate) fn node_keys(lang: Lang, keys: NodeKeys) -> Option<String> {
-    let had = || keys.had.map(|count| counted(lang, "data-had", count));
-    keys.dbsize.map(|count| counted(lang, "data-keys", count)).or_else(had)
+    let had = || keys.dbsize_at_exit.map(|count| text_with_count(lang, "data-had", count));
+    keys.dbsize.map(|count| text_with_count(lang, "data-keys", count)).or_else(had)
 }
 
 /// "95 unavailable" and "3 lost", as far as there are such keys.
 pub(crate) fn problems(lang: Lang, keys: KeyCounts) -> Vec<String> {
     let all = [("data-unavailable", keys.unavailable), ("data-lost", keys.lost)].into_iter();
-    all.filter(|(_, count)| 0 < *count).map(|(id, count)| counted(lang, id, count)).collect()
+    all.filter(|(_, count)| 0 < *count).map(|(id, count)| text_with_count(lang, id, count)).collect()
 }
 
 /// The status text for the keys; empty if there are none. `is_own` means that other clients get more of them.
 pub(super) fn status(lang: Lang, keys: KeyCounts, is_own: bool) -> String {
-    let lost = (0 < keys.lost).then(|| counted(lang, "data-lost", keys.lost));
+    let lost = (0 < keys.lost).then(|| text_with_count(lang, "data-lost", keys.lost));
     let first = match (keys.served, keys.unavailable) {
         (0, 0) => {
-            return lost.map(|_| counted(lang, "data-keys-lost", keys.lost)).unwrap_or_default();
+            return lost.map(|_| text_with_count(lang, "data-keys-lost", keys.lost)).unwrap_or_default();
         }
-        (served, 0) => counted(lang, "data-served", served),
-        (_, count) => counted(
+        (served, 0) => text_with_count(lang, "data-served", served),
+        (_, count) => text_with_count(
             lang,
             if is_own { "data-keys-unavailable.own" } else { "data-keys-unavailable" },
             count,
@@ -40,11 +40,11 @@ pub(super) fn status(lang: Lang, keys: KeyCounts, is_own: bool) -> String {
 
 /// "205 keys served, 95 unavailable".
 pub(crate) fn all_states(lang: Lang, keys: KeyCounts) -> String {
-    [vec![counted(lang, "data-served", keys.served)], problems(lang, keys)].concat().join(", ")
+    [vec![text_with_count(lang, "data-served", keys.served)], problems(lang, keys)].concat().join(", ")
 }
 
 /// The screen reader text for the keys. `can_list` is false in an embed, which has no panel to list them.
-pub(super) fn spoken(lang: Lang, keys: KeyCounts, can_list: bool) -> String {
+pub(super) fn aria_label(lang: Lang, keys: KeyCounts, can_list: bool) -> String {
     let states = all_states(lang, keys);
     if can_list { text(lang, "data-spoken", &[("states", states.into())]) } else { states }
 }

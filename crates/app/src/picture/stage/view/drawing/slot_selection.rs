@@ -11,14 +11,14 @@ use crate::picture::stage::view::node_angles::angle_of;
 use crate::picture::stage::view::scene::Scene;
 use slotlab_common::i18n::{Arg, text, word};
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_ui_protocol::msg::slot_selection::SlotsMsg;
+use slotlab_ui_protocol::msg::slot_selection::SlotsMessage;
 use slotlab_ui_protocol::msg::{Message, OperationMessage};
 
 /// The height of a card with some masters, in pixels; with many it scrolls.
 const HEIGHT: f64 = 300.0;
 
 pub(super) fn draw(scene: &Scene<'_>) -> Option<SlotSelectionView> {
-    let selection = scene.hand?;
+    let selection = scene.slot_selection?;
     let ring = &scene.layout.ring;
     let (first, last) = selection.slots;
     let (from, to) = (angle_of(first), angle_of(last + 1));
@@ -26,12 +26,12 @@ pub(super) fn draw(scene: &Scene<'_>) -> Option<SlotSelectionView> {
     let middle = (from + to) / 2.0;
     let least = (6.0 / ring.radius).to_degrees();
     let (from, to) = (from.min(middle - least), to.max(middle + least));
-    let half = ring.band / 2.0 + 4.0;
+    let half = ring.band_width / 2.0 + 4.0;
     let at = ring.center.polar(middle, ring.radius);
     Some(SlotSelectionView {
         path: geometry::band(ring.center, ring.radius, half, (from, to)),
-        says: says(scene, selection),
-        card: (!selection.carried).then(|| card(scene, selection, at)),
+        drag_label: description(scene, selection),
+        card: (!selection.is_dragging).then(|| card(scene, selection, at)),
     })
 }
 
@@ -50,16 +50,16 @@ fn name(scene: &Scene<'_>, ix: ContainerIx) -> String {
     scene.members.get(ix).map(|member| member.name.clone()).unwrap_or_default()
 }
 
-fn says(scene: &Scene<'_>, selection: &SlotSelection) -> String {
+fn description(scene: &Scene<'_>, selection: &SlotSelection) -> String {
     let what = title(scene, selection);
-    match selection.over {
+    match selection.drop_target {
         Some(to) => format!("{what} → {}", name(scene, to)),
-        None if selection.takers.is_empty() => why_not(scene, selection),
+        None if selection.targets.is_empty() => refusal_reason(scene, selection),
         None => text(scene.lang, "hand-drop", &[("what", what.into())]),
     }
 }
 
-fn why_not(scene: &Scene<'_>, selection: &SlotSelection) -> String {
+fn refusal_reason(scene: &Scene<'_>, selection: &SlotSelection) -> String {
     match selection.owner {
         Some(_) => word(scene.lang, "hand-no-taker"),
         None => word(scene.lang, "hand-no-owner"),
@@ -73,27 +73,27 @@ fn card(scene: &Scene<'_>, selection: &SlotSelection, at: Point) -> MoveCard {
     let args = [
         ("owner", Arg::from(owner)),
         ("slot", u64::from(first).into()),
-        ("first", u64::from(selection.run.0).into()),
-        ("last", u64::from(selection.run.1).into()),
+        ("first", u64::from(selection.owner_range.0).into()),
+        ("last", u64::from(selection.owner_range.1).into()),
     ];
     let sub = if selection.key.is_some() { "hand-key-of" } else { "hand-part-of" };
-    let all = selection.slots == selection.run;
+    let all = selection.slots == selection.owner_range;
     let much = |chosen: bool, count: u16| {
         let label = text(lang, "hand-count", &[("count", u64::from(count).into())]);
-        (label, chosen == all, Message::Slots(SlotsMsg::All(chosen)))
+        (label, chosen == all, Message::Slots(SlotsMessage::SelectWholeRange(chosen)))
     };
-    let whole = selection.run.1 - selection.run.0 + 1;
+    let whole = selection.owner_range.1 - selection.owner_range.0 + 1;
     MoveCard {
         title: title(scene, selection),
         key: selection.key.clone(),
-        sub: if selection.owner.is_some() { text(lang, sub, &args) } else { String::new() },
-        says: if selection.takers.is_empty() {
-            why_not(scene, selection)
+        subtitle: if selection.owner.is_some() { text(lang, sub, &args) } else { String::new() },
+        description: if selection.targets.is_empty() {
+            refusal_reason(scene, selection)
         } else {
             word(lang, "hand-says")
         },
-        takers: selection
-            .takers
+        targets: selection
+            .targets
             .iter()
             .map(|&to| {
                 (
@@ -102,11 +102,11 @@ fn card(scene: &Scene<'_>, selection: &SlotSelection, at: Point) -> MoveCard {
                 )
             })
             .collect(),
-        much: if selection.is_part() && !selection.takers.is_empty() {
+        range_choices: if selection.is_partial() && !selection.targets.is_empty() {
             vec![much(false, DEFAULT_SELECTION_SIZE), much(true, whole)]
         } else {
             Vec::new()
         },
-        at: node_menu::beside(scene.size, at, scene.layout.ring.band, HEIGHT),
+        at: node_menu::position_beside(scene.size, at, scene.layout.ring.band_width, HEIGHT),
     }
 }

@@ -5,13 +5,13 @@
 
 pub(crate) use slotlab_ui_protocol::view::packets::PacketCaption;
 
-use super::{VisiblePacket, way};
-use crate::picture::stage::view::label_layout::{LabelLine, LabelWords, around};
+use super::{VisiblePacket, route};
+use crate::picture::stage::view::label_layout::{LabelLine, LabelText, around};
 use crate::picture::stage::view::packet_routes::PacketRouter;
 use crate::text_width::Typeface;
 
 /// Provides the texts for a packet.
-pub(crate) trait Speech {
+pub(crate) trait PacketTexts {
     /// The packet's kind, sender and receiver.
     fn title(&self, packet: &VisiblePacket) -> String;
     /// An explanation of the packet's kind.
@@ -27,7 +27,7 @@ const MAX_CAPTIONS: usize = 6;
 pub(super) fn place_captions(
     (flying, arrived): (&[VisiblePacket], &[VisiblePacket]),
     router: PacketRouter<'_>,
-    speech: &dyn Speech,
+    speech: &dyn PacketTexts,
 ) -> Vec<PacketCaption> {
     let flying = flying.iter().map(|packet| (packet, false));
     let packets = flying.chain(arrived.iter().map(|packet| (packet, true)));
@@ -36,31 +36,31 @@ pub(super) fn place_captions(
     if important.is_empty() {
         return Vec::new();
     }
-    let PacketRouter { center, desk: stage_labels, .. } = router;
+    let PacketRouter { center, labels: stage_labels, .. } = router;
     let mut layout = stage_labels.clone();
     for (packet, _) in &important {
-        let way = way(packet, router);
+        let way = route(packet, router);
         let at = |nth: u32| way.at(f64::from(nth) / 6.0);
         (0..6).for_each(|nth| layout.avoid(at(nth), at(nth + 1)));
     }
     let mut all: Vec<PacketCaption> = Vec::new();
-    for (packet, past) in important {
+    for (packet, has_arrived) in important {
         let key = (packet.ends.0, packet.glyph);
         if all.len() == MAX_CAPTIONS || all.iter().any(|said| said.key == key) {
             continue;
         }
-        let Some([says, more]) = speech.words(packet, past) else { continue };
+        let Some([description, more]) = speech.words(packet, has_arrived) else { continue };
         let lines = vec![
-            LabelLine::new(says, Typeface::Bold, ""),
+            LabelLine::new(description, Typeface::Bold, ""),
             LabelLine::new(more, Typeface::Small, "sec"),
         ];
-        let words = LabelWords::new(lines).beside(packet.from.0).without_overlap();
+        let words = LabelText::new(lines).beside(packet.from.0).without_overlap();
         // Close to the disc, or beyond what is drawn around it.
         let (at, radius) = packet.from;
         let spots = [around(at, radius, center), around(at, radius + 14.0, center)].concat();
         let label =
             layout.place(&words, &spots).or_else(|| layout.place(&words.shorter()?, &spots));
-        all.extend(label.map(|label| PacketCaption { key, label, past }));
+        all.extend(label.map(|label| PacketCaption { key, label, has_arrived }));
     }
     all
 }

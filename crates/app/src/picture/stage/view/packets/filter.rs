@@ -4,11 +4,11 @@
 use crate::Session;
 use crate::picture::stage::view::node_facts::promoted_at;
 use crate::simulation::run::story_steps::Pace;
-use crate::simulation::run::{GHOST_US, Run};
+use crate::simulation::run::{FADE_OUT_US, Run};
 use slotlab_common::model::message::MessageKind;
 use slotlab_common::primitives::Time;
 use slotlab_engine::sim::client::application::traffic;
-use slotlab_engine::sim::{PacketKind, PacketNote, Place};
+use slotlab_engine::sim::{PacketKind, PacketInfo, Place};
 use crate::formats::part_view;
 
 /// More recent requests than this count as a bulk write.
@@ -26,27 +26,27 @@ pub(crate) struct PacketFilter<'a> {
 
 impl<'a> PacketFilter<'a> {
     pub(crate) fn new(session: &Session, run: &'a Run, has_vote_arrows: bool) -> PacketFilter<'a> {
-        let director = &session.playback.director;
+        let auto_speed = &session.playback.auto_speed;
         let recent =
-            run.arrived().rev().take_while(|(at, _)| session.playback.wall < at + GHOST_US);
+            run.arrived_packets().rev().take_while(|(at, _)| session.playback.wall_us < at + FADE_OUT_US);
         let mut requests =
             recent.filter(|(_, it)| it.kind == PacketKind::Request && !is_between_servers(run, it));
         PacketFilter {
             run,
-            figure: session.figure.as_ref().map(|_| FigureFilter {
-                untold: run.beats().get(director.told()).map(|it| it.at),
+            figure: session.embed.figure.as_ref().map(|_| FigureFilter {
+                first_uncaptioned_at: run.narration_steps().get(auto_speed.steps_shown()).map(|it| it.at),
                 has_vote_arrows,
             }),
-            shows_all: session.class.part_view().is_some_and(|part| !part.has_data)
-                && session.class.pace() == Some(part_view::Pace::Slow),
-            is_narrated: !director.is_done()
-                && director.beat().is_some_and(|it| it.pace == Pace::Packets),
+            shows_all: session.lessons.part_view().is_some_and(|part| !part.has_data)
+                && session.lessons.pace() == Some(part_view::Pace::Slow),
+            is_narrated: !auto_speed.is_done()
+                && auto_speed.step().is_some_and(|it| it.pace == Pace::Packets),
             is_busy: traffic::traffic(run.world()).is_some()
                 || requests.nth(MAX_REQUESTS).is_some(),
         }
     }
 
-    pub(crate) fn shows(&self, note: &PacketNote) -> bool {
+    pub(crate) fn shows(&self, note: &PacketInfo) -> bool {
         match note.kind {
             _ if !is_between_servers(self.run, note) => false,
             _ if self.figure.as_ref().is_some_and(|it| it.hides(self.run, note)) => false,
@@ -65,19 +65,19 @@ impl<'a> PacketFilter<'a> {
 /// A figure draws only the packets that its caption is about.
 struct FigureFilter {
     /// The time of the first event whose caption is yet to be shown.
-    untold: Option<Time>,
+    first_uncaptioned_at: Option<Time>,
     has_vote_arrows: bool,
 }
 
 impl FigureFilter {
-    fn hides(&self, run: &Run, note: &PacketNote) -> bool {
+    fn hides(&self, run: &Run, note: &PacketInfo) -> bool {
         let (Place::Container(from), Place::Container(to)) = (note.from, note.to) else {
             return false;
         };
         let is_to_voter =
             run.world().node(to).is_some_and(|it| !it.cluster().me().slots().is_empty());
         match note.kind {
-            _ if self.untold.is_some_and(|it| it <= note.sent_at) => true,
+            _ if self.first_uncaptioned_at.is_some_and(|it| it <= note.sent_at) => true,
             PacketKind::Bus(MessageKind::Ping) => true,
             // Only the PONG that announces a promotion is news.
             PacketKind::Bus(MessageKind::Pong) => {
@@ -92,7 +92,7 @@ impl FigureFilter {
     }
 }
 
-fn is_between_servers(run: &Run, note: &PacketNote) -> bool {
+fn is_between_servers(run: &Run, note: &PacketInfo) -> bool {
     [note.from, note.to]
         .iter()
         .all(|it| matches!(it, Place::Container(ix) if run.shown_servers().contains(ix)))

@@ -6,7 +6,7 @@
 pub(crate) mod captions;
 pub(crate) mod filter;
 
-pub(crate) use slotlab_ui_protocol::view::packets::{Flight, Ghost, Glyph, Packets, Traffic};
+pub(crate) use slotlab_ui_protocol::view::packets::{Flight, ArrivedPacket, Glyph, Packets, Traffic};
 
 use super::geometry::Point;
 use super::packet_path::PacketPath;
@@ -14,7 +14,7 @@ use super::packet_routes::PacketRouter;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::order::Arrange;
 use slotlab_engine::sim::Place;
-use captions::Speech;
+use captions::PacketTexts;
 
 /// The data needed to draw one packet.
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -26,19 +26,19 @@ pub(crate) struct VisiblePacket {
     /// The sender and the receiver.
     pub ends: (Place, Place),
     /// The node that the message is about, if any.
-    pub about: Option<ContainerIx>,
+    pub subject: Option<ContainerIx>,
     /// The sender's position, and the radius of its disc.
     pub from: (Point, f64),
     /// The receiver's position, and the radius of its disc.
     pub to: (Point, f64),
     /// The fraction of its path that it has travelled, from 0 to 1.
-    pub done: f64,
+    pub progress: f64,
     /// It carries an error.
-    pub bad: bool,
+    pub is_error: bool,
     /// Whether the network dropped it before it arrived.
-    pub held: bool,
+    pub is_dropped: bool,
     /// The time at which it arrives or is dropped, in microseconds.
-    pub ended: u64,
+    pub ends_at: u64,
 }
 
 /// The maximum number of packets drawn in flight. More would be unreadable.
@@ -53,7 +53,7 @@ pub(crate) fn draw(
     mut arrived: Vec<VisiblePacket>,
     router: PacketRouter<'_>,
     still: bool,
-    speech: &dyn Speech,
+    speech: &dyn PacketTexts,
 ) -> Packets {
     for (packets, most) in [(&mut flying, MAX_IN_FLIGHT), (&mut arrived, MAX_GHOSTS)] {
         packets.arrange_by(|packet| (packet.glyph.rank(), std::cmp::Reverse(packet.id)));
@@ -63,79 +63,79 @@ pub(crate) fn draw(
         .iter()
         .map(|packet| if still { arrow(packet, router) } else { flight(packet, router) })
         .collect();
-    let mut ghosts: Vec<Ghost> = arrived.iter().map(|packet| ghost(packet, router)).collect();
+    let mut ghosts: Vec<ArrivedPacket> = arrived.iter().map(|packet| ghost(packet, router)).collect();
     for (flight, packet) in flights.iter_mut().zip(&flying) {
         flight.title = speech.title(packet);
-        flight.means = speech.means(packet);
+        flight.explanation = speech.means(packet);
     }
     for (ghost, packet) in ghosts.iter_mut().zip(&arrived) {
         ghost.title = speech.title(packet);
     }
-    let said = captions::place_captions((&flying, &arrived), router, speech);
-    Packets { flights, ghosts, said, resting: false }
+    let captions = captions::place_captions((&flying, &arrived), router, speech);
+    Packets { flights, arrived: ghosts, captions, is_paused: false }
 }
 
 /// The path of a packet, from the edge of one disc to the other.
-pub(crate) fn way(packet: &VisiblePacket, router: PacketRouter<'_>) -> PacketPath {
+pub(crate) fn route(packet: &VisiblePacket, router: PacketRouter<'_>) -> PacketPath {
     let clear = if packet.glyph.is_routine() { 5.0 } else { 12.0 };
-    router.way(packet.from.0, packet.to.0).trimmed(packet.from.1 + clear, packet.to.1 + clear)
+    router.route(packet.from.0, packet.to.0).trimmed(packet.from.1 + clear, packet.to.1 + clear)
 }
 
-fn turn(glyph: Glyph, way: &PacketPath, share: f64) -> f64 {
-    if glyph.points() { way.turn(share) } else { 0.0 }
+fn rotation(glyph: Glyph, way: &PacketPath, share: f64) -> f64 {
+    if glyph.is_directional() { way.direction(share) } else { 0.0 }
 }
 
 fn flight(packet: &VisiblePacket, router: PacketRouter<'_>) -> Flight {
-    let way = way(packet, router);
-    let at = way.at(packet.done);
-    let (behind, ahead) = way.split(packet.done);
+    let way = route(packet, router);
+    let at = way.at(packet.progress);
+    let (path_behind, path_ahead) = way.split(packet.progress);
     Flight {
         id: packet.id,
         glyph: packet.glyph,
         at,
-        turn: turn(packet.glyph, &way, packet.done),
-        behind,
-        ahead,
-        tip: None,
+        rotation: rotation(packet.glyph, &way, packet.progress),
+        path_behind,
+        path_ahead,
+        arrowhead: None,
         title: String::new(),
-        means: String::new(),
-        acts: Vec::new(),
+        explanation: String::new(),
+        actions: Vec::new(),
         menu_at: (0.0, 0.0),
     }
 }
 
 fn arrow(packet: &VisiblePacket, router: PacketRouter<'_>) -> Flight {
-    let way = way(packet, router);
-    let tip = format!("{} rotate({:.0})", way.at(1.0).translate(), way.turn(1.0));
+    let way = route(packet, router);
+    let tip = format!("{} rotate({:.0})", way.at(1.0).translate(), way.direction(1.0));
     let at = way.at(0.5);
     Flight {
         id: packet.id,
         glyph: packet.glyph,
         at,
-        turn: turn(packet.glyph, &way, 0.5),
-        behind: way.path(),
-        ahead: String::new(),
-        tip: Some(tip),
+        rotation: rotation(packet.glyph, &way, 0.5),
+        path_behind: way.path(),
+        path_ahead: String::new(),
+        arrowhead: Some(tip),
         title: String::new(),
-        means: String::new(),
-        acts: Vec::new(),
+        explanation: String::new(),
+        actions: Vec::new(),
         menu_at: (0.0, 0.0),
     }
 }
 
-fn ghost(packet: &VisiblePacket, router: PacketRouter<'_>) -> Ghost {
-    let way = way(packet, router);
+fn ghost(packet: &VisiblePacket, router: PacketRouter<'_>) -> ArrivedPacket {
+    let way = route(packet, router);
     // A packet that a partition dropped ends at the wall.
-    let share = if packet.held { router.stop(&way).unwrap_or(packet.done) } else { 1.0 };
+    let share = if packet.is_dropped { router.first_crossing(&way).unwrap_or(packet.progress) } else { 1.0 };
     let at = way.at(share);
-    Ghost {
-        key: (packet.id, packet.ended),
+    ArrivedPacket {
+        key: (packet.id, packet.ends_at),
         glyph: packet.glyph,
         at,
-        turn: turn(packet.glyph, &way, share),
-        trail: if packet.held { way.split(share).0 } else { way.path() },
-        held: packet.held,
-        trail_class: match (packet.glyph.is_important(), packet.bad) {
+        rotation: rotation(packet.glyph, &way, share),
+        trail: if packet.is_dropped { way.split(share).0 } else { way.path() },
+        is_dropped: packet.is_dropped,
+        trail_class: match (packet.glyph.is_important(), packet.is_error) {
             (true, _) => "trail loud",
             (false, true) => "trail error",
             (false, false) => "trail",
@@ -154,7 +154,7 @@ mod tests {
     /// Simple captions for the tests.
     struct Plain;
 
-    impl Speech for Plain {
+    impl PacketTexts for Plain {
         fn title(&self, _: &VisiblePacket) -> String {
             String::new()
         }
@@ -162,7 +162,7 @@ mod tests {
             String::new()
         }
         fn words(&self, packet: &VisiblePacket, _: bool) -> Option<[String; 2]> {
-            packet.glyph.words().map(|[says, more, _]| [says.to_owned(), more.to_owned()])
+            packet.glyph.caption_ids().map(|[says, more, _]| [says.to_owned(), more.to_owned()])
         }
     }
 
@@ -177,13 +177,13 @@ mod tests {
             id,
             glyph,
             ends: HERE,
-            about: None,
+            subject: None,
             from: at(0.0),
             to: at(100.0),
-            done: 0.5,
-            bad: false,
-            held: false,
-            ended: 0,
+            progress: 0.5,
+            is_error: false,
+            is_dropped: false,
+            ends_at: 0,
         };
         let mut flying: Vec<VisiblePacket> = (0..100).map(|id| packet(id, Glyph::Ping)).collect();
         flying.push(packet(100, Glyph::AuthAck));
@@ -191,7 +191,7 @@ mod tests {
         let drawn = draw(
             flying,
             Vec::new(),
-            PacketRouter { center, walls: &[], desk: &layout() },
+            PacketRouter { center, walls: &[], labels: &layout() },
             false,
             &Plain,
         );
@@ -202,31 +202,31 @@ mod tests {
     #[test]
     fn with_reduced_motion_a_packet_is_a_static_arrow() {
         let at = |x| (Point { x, y: 0.0 }, 10.0);
-        let packet = |done| VisiblePacket {
+        let packet = |progress| VisiblePacket {
             id: 1,
             glyph: Glyph::AuthAck,
             ends: HERE,
-            about: None,
+            subject: None,
             from: at(0.0),
             to: at(100.0),
-            done,
-            bad: false,
-            held: false,
-            ended: 0,
+            progress,
+            is_error: false,
+            is_dropped: false,
+            ends_at: 0,
         };
         let center = Point { x: 50.0, y: 50.0 };
-        let stand = |done| {
+        let stand = |progress| {
             draw(
-                vec![packet(done)],
+                vec![packet(progress)],
                 Vec::new(),
-                PacketRouter { center, walls: &[], desk: &layout() },
+                PacketRouter { center, walls: &[], labels: &layout() },
                 true,
                 &Plain,
             )
         };
         let early = stand(0.1);
         assert_eq!(early, stand(0.9));
-        assert!(early.flights[0].tip.is_some());
+        assert!(early.flights[0].arrowhead.is_some());
     }
 
     #[test]
@@ -236,25 +236,25 @@ mod tests {
             id,
             glyph: Glyph::AuthRequest,
             ends: HERE,
-            about: None,
+            subject: None,
             from: sender,
             to: (Point { x: 100.0 * id as f64, y: 500.0 }, 30.0),
-            done: 0.5,
-            bad: false,
-            held: false,
-            ended: 0,
+            progress: 0.5,
+            is_error: false,
+            is_dropped: false,
+            ends_at: 0,
         };
         let center = Point { x: 300.0, y: 350.0 };
         let (flying, arrived) = ((0..3).map(request).collect(), (3..6).map(request).collect());
         let drawn = draw(
             flying,
             arrived,
-            PacketRouter { center, walls: &[], desk: &layout() },
+            PacketRouter { center, walls: &[], labels: &layout() },
             false,
             &Plain,
         );
-        assert_eq!(drawn.said.len(), 1, "{:?}", drawn.said);
-        assert!(drawn.said[0].label.area.distance(sender.0) < 50.0);
-        assert!(!drawn.said[0].past, "some have not heard it yet");
+        assert_eq!(drawn.captions.len(), 1, "{:?}", drawn.captions);
+        assert!(drawn.captions[0].label.area.distance(sender.0) < 50.0);
+        assert!(!drawn.captions[0].has_arrived, "some have not heard it yet");
     }
 }

@@ -22,16 +22,16 @@ const FIRST_BRANCH_Y: f64 = 84.0;
 /// The distance between two branch lines, in pixels.
 const BRANCH_SPACING: f64 = 26.0;
 /// The maximum number of other branches that are drawn.
-pub const MAX: usize = 3;
+pub const MAX_BRANCHES: usize = 3;
 /// The minimum length of a branch line, in pixels.
 const MIN_BRANCH_LENGTH: f64 = 12.0;
 
 /// The other branches that are drawn: the last ones made, in the order they were made.
-pub fn drawn(run: &Run) -> Vec<BranchView> {
+pub fn drawn_branches(run: &Run) -> Vec<BranchView> {
     let here = run.timeline().current_branch();
     let mut others: Vec<BranchView> =
         run.branch_views().filter(|branch| branch.id != here).collect();
-    others.drain(..others.len().saturating_sub(MAX));
+    others.drain(..others.len().saturating_sub(MAX_BRANCHES));
     others
 }
 
@@ -46,13 +46,13 @@ pub fn label(session: &Session, run: &Run) -> BranchesLabel {
     };
     let names = Names::new(session.page.lang, run);
     let choice = |branch: &BranchView| BranchChoice {
-        lane: branch.id,
+        branch: branch.id,
         name: names.of_branch(branch.id),
         until: seconds(run.zero(), branch.horizon),
-        is_here: branch.id == current,
+        is_current: branch.id == current,
     };
     let mut all: Vec<BranchChoice> = branches.iter().map(choice).collect();
-    all.arrange_by(|choice| run.number_of(choice.lane));
+    all.arrange_by(|choice| run.number_of(choice.branch));
     BranchesLabel {
         text: text(session.page.lang, "run-number", &[("number", run.number_of(current).into())]),
         all,
@@ -63,15 +63,15 @@ pub fn label(session: &Session, run: &Run) -> BranchesLabel {
 /// Lays out the other branches on the track.
 pub fn draw(view: &TimelineView, session: &Session, run: &Run) -> Vec<OtherBranch> {
     let names = LazyCell::new(|| Names::new(session.page.lang, run));
-    let branches = drawn(run).into_iter().enumerate();
+    let branches = drawn_branches(run).into_iter().enumerate();
     branches
         .filter_map(|(row, branch)| {
-            other(view, session, run, row, &branch, names.of_branch(branch.id))
+            draw_branch(view, session, run, row, &branch, names.of_branch(branch.id))
         })
         .collect()
 }
 
-fn other(
+fn draw_branch(
     view: &TimelineView,
     session: &Session,
     run: &Run,
@@ -79,33 +79,33 @@ fn other(
     branch: &BranchView,
     name: String,
 ) -> Option<OtherBranch> {
-    let parted = run.timeline().parting(run.timeline().current_branch(), branch.id)?;
+    let parted = run.timeline().fork_time(run.timeline().current_branch(), branch.id)?;
     let y = FIRST_BRANCH_Y + BRANCH_SPACING * row as f64;
     let ends = (view.x(parted), view.x(branch.horizon).max(view.x(parted) + MIN_BRANCH_LENGTH));
     let marks =
         marks::marks(view, session.page.lang, run, run.all_branch_data.get(branch.id.0)?, parted);
-    let services = run.timeline().services_of(branch.id);
-    let mut windows = marks::windows(view, services, branch.horizon);
-    windows.retain_mut(|window| {
+    let services = run.timeline().availability_of(branch.id);
+    let mut disruptions = marks::disruptions(view, services, branch.horizon);
+    disruptions.retain_mut(|window| {
         window.from = window.from.max(ends.0);
         window.from < window.to
     });
     let args = [("name", Arg::from(name.as_str())), ("at", seconds(run.zero(), parted).into())];
-    let spoken = text(session.page.lang, "run-spoken", &args);
-    let NameLabel { name, at: name_at, anchor, reach } = place_name(name, ends, &marks, view.width);
-    let parts = view.shows(parted);
+    let aria_label = text(session.page.lang, "run-spoken", &args);
+    let NameLabel { name, at: name_x, anchor, extent: click_range } = place_name(name, ends, &marks, view.width);
+    let is_fork_visible = view.shows(parted);
     Some(OtherBranch {
         id: branch.id,
         y,
         ends,
-        parts,
-        windows,
+        is_fork_visible,
+        disruptions,
         marks,
-        reach,
+        click_range,
         name,
-        name_at,
+        name_x,
         anchor,
-        spoken,
+        aria_label,
     })
 }
 
@@ -114,7 +114,7 @@ struct NameLabel {
     name: String,
     at: f64,
     anchor: &'static str,
-    reach: (f64, f64),
+    extent: (f64, f64),
 }
 
 /// The margin around a name and around a mark, in pixels.
@@ -137,11 +137,11 @@ fn place_name(name: String, (from, to): (f64, f64), marks: &[TrackMark], width: 
     let widest = places.iter().max_by(|a, b| room(a).total_cmp(&room(b)));
     let place = places.iter().find(|place| wanted <= room(place)).or(widest).unwrap_or(&behind);
     let (name, wide) = fit(name, room(place));
-    let reach = (from.min(place.0), to.max(place.0 + wide));
+    let extent = (from.min(place.0), to.max(place.0 + wide));
     if *place == before {
-        NameLabel { name, at: place.1, anchor: "end", reach: (place.1 - wide, to) }
+        NameLabel { name, at: place.1, anchor: "end", extent: (place.1 - wide, to) }
     } else {
-        NameLabel { name, at: place.0, anchor: "", reach }
+        NameLabel { name, at: place.0, anchor: "", extent }
     }
 }
 

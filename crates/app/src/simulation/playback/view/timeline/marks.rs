@@ -15,7 +15,7 @@ use crate::simulation::run::branch_state::BranchData;
 use slotlab_common::i18n::{Arg, Lang, text};
 use slotlab_common::primitives::order::Arrange;
 use slotlab_common::primitives::{Slot, Time};
-use slotlab_engine::sim::Service;
+use slotlab_engine::sim::SlotAvailability;
 
 /// The minimum distance between two marks, in pixels.
 const MIN_MARK_DISTANCE: f64 = 20.0;
@@ -30,14 +30,14 @@ pub(super) fn marks(
 ) -> Vec<TrackMark> {
     let mark = |at, (part, name): (_, String), of| {
         let args = [("name", Arg::from(name)), ("at", seconds(run.zero(), at).into())];
-        TrackMark { x: view.x(at), at, part, of, text: text(lang, "chapter-go", &args) }
+        TrackMark { x: view.x(at), at, phase: part, chapter: of, text: text(lang, "chapter-go", &args) }
     };
     let mut all: Vec<TrackMark> = Vec::new();
-    for (story, told) in data.stories.told() {
+    for (story, told) in data.stories.visible() {
         for (place, chapter) in told.chapters.iter().enumerate() {
             let part = chapter_symbols::of(chapter.kind, told.fault);
             let of = (story, place);
-            let goes_on = all.last().is_some_and(|last| last.of.0 == story && last.part == part);
+            let goes_on = all.last().is_some_and(|last| last.chapter.0 == story && last.phase == part);
             if !goes_on && since <= chapter.at && view.shows(chapter.at) {
                 all.push(mark(chapter.at, (part, part.name(lang)), of));
             }
@@ -50,7 +50,7 @@ pub(super) fn marks(
             }
         }
     }
-    all.arrange_by(|mark| (data.operations.get(mark.of.0).is_some(), mark.part.rank(), mark.at));
+    all.arrange_by(|mark| (data.operations.get(mark.chapter.0).is_some(), mark.phase.rank(), mark.at));
     let mut kept: Vec<TrackMark> = Vec::new();
     for mark in all {
         match kept.iter_mut().find(|other| (other.x - mark.x).abs() < MIN_MARK_DISTANCE) {
@@ -65,9 +65,9 @@ pub(super) fn marks(
 
 /// The periods of reduced service after the cluster first served all slots. `until` is the end of the branch's
 /// simulated time.
-pub(super) fn windows(
+pub(super) fn disruptions(
     view: &TimelineView,
-    services: &[(Time, Service)],
+    services: &[(Time, SlotAvailability)],
     until: Time,
 ) -> Vec<DisruptionSpan> {
     let whole = services.iter().position(|(_, service)| service.served() == u32::from(Slot::COUNT));
@@ -75,23 +75,23 @@ pub(super) fn windows(
     let ends = samples.iter().skip(1).map(|(at, _)| *at).chain([until]);
     let mut windows: Vec<DisruptionSpan> = Vec::new();
     for ((from, service), to) in samples.iter().zip(ends) {
-        let Some(lack) = lack(service) else { continue };
+        let Some(kind) = disruption_kind(service) else { continue };
         let (from, to) = (view.x(*from), view.x(to));
         match windows.last_mut() {
-            Some(last) if last.lack == lack && from - last.to < 1.0 => last.to = to,
-            _ if from < to => windows.push(DisruptionSpan { from, to, lack }),
+            Some(last) if last.kind == kind && from - last.to < 1.0 => last.to = to,
+            _ if from < to => windows.push(DisruptionSpan { from, to, kind }),
             _ => {}
         }
     }
     windows
 }
 
-fn lack(service: &Service) -> Option<DisruptionKind> {
+fn disruption_kind(service: &SlotAvailability) -> Option<DisruptionKind> {
     match service.served() {
-        0 => Some(DisruptionKind::All),
+        0 => Some(DisruptionKind::FullOutage),
         all if all == u32::from(Slot::COUNT) => {
-            (!service.cut_off.is_empty()).then_some(DisruptionKind::Wall)
+            (!service.cut_off.is_empty()).then_some(DisruptionKind::Partition)
         }
-        _ => Some(DisruptionKind::Some),
+        _ => Some(DisruptionKind::PartialOutage),
     }
 }

@@ -20,37 +20,37 @@ use slotlab_common::primitives::Time;
 pub fn draw(session: &Session) -> TimelineView {
     let Some(run) = &session.run else { return TimelineView::default() };
     let lang = session.page.lang;
-    let (start, span) = session.lens.window(run);
-    let is_near = session.lens.is_near();
+    let (start, span) = session.simulation.zoom.window(run);
+    let is_zoomed = session.simulation.zoom.is_zoomed_in();
     let mut view = TimelineView {
-        width: session.page.track,
+        width: session.page.track_width,
         start,
         span,
         label: branches::label(session, run),
-        is_near,
-        lens: word(lang, if is_near { "lens-all" } else { "lens-near" }),
+        is_zoomed,
+        zoom_label: word(lang, if is_zoomed { "lens-all" } else { "lens-near" }),
         ..TimelineView::default()
     };
     let horizon = run.timeline().horizon();
     view.ticks = ticks(&view, run);
-    (view.seen, view.until) = (view.x(horizon), horizon);
+    (view.latest_x, view.until) = (view.x(horizon), horizon);
     // While a pre-simulated prediction plays, show nothing beyond the cursor, which would reveal the outcome.
     let (services, until) = if session.is_watching_prediction() {
-        (run.timeline().services(), run.world().now())
+        (run.timeline().availability(), run.world().now())
     } else {
-        (run.timeline().services_of(run.timeline().current_branch()), horizon)
+        (run.timeline().availability_of(run.timeline().current_branch()), horizon)
     };
-    view.windows = marks::windows(&view, services, until);
+    view.disruptions = marks::disruptions(&view, services, until);
     view.marks = marks::marks(&view, lang, run, run.branch_data(), run.start());
     view.marks.retain(|mark| mark.at <= until);
     view.writes = writes::draw(&view, session, run);
-    view.lanes = branches::draw(&view, session, run);
-    let quiet = view.marks.is_empty() && view.writes.ticks.is_empty() && !is_near;
+    view.branches = branches::draw(&view, session, run);
+    let quiet = view.marks.is_empty() && view.writes.ticks.is_empty() && !is_zoomed;
     if quiet
         && run.index().key_workloads().is_empty()
         && is_clear(&view, run, &word(lang, "timeline-empty"))
     {
-        view.empty = word(lang, "timeline-empty");
+        view.placeholder = word(lang, "timeline-empty");
         view.ticks.truncate(1);
     }
     view

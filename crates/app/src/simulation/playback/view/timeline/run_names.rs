@@ -6,11 +6,11 @@ use std::collections::BTreeMap;
 use crate::simulation::narration::view::log_sentence;
 use crate::simulation::playback::view::time_format::seconds;
 use crate::simulation::run::Run;
-use crate::simulation::run::log_importance::{Weight, weight};
+use crate::simulation::run::log_importance::{Importance, importance};
 use slotlab_common::i18n::{Arg, Lang, text};
 use slotlab_common::primitives::Time;
 use slotlab_common::primitives::order::Gather;
-use slotlab_engine::sim::{Entry, EntryKind, Who};
+use slotlab_engine::sim::{Entry, EntryKind, EntrySource};
 use slotlab_engine::timeline::{BranchId, BranchView};
 
 /// The names of all runs, since one may depend on the others.
@@ -56,26 +56,26 @@ impl<'a> Names<'a> {
 /// before those that it shares.
 fn action(lang: Lang, run: &Run, branch: &BranchView) -> Option<(String, Time)> {
     let log = run.timeline().log_of(branch.id);
-    first_action(lang, run, &log[shared(run, branch)..]).or_else(|| first_action(lang, run, log))
+    first_action(lang, run, &log[shared_entry_count(run, branch)..]).or_else(|| first_action(lang, run, log))
 }
 
 fn first_action(lang: Lang, run: &Run, entries: &[Entry]) -> Option<(String, Time)> {
     let is_user_action =
-        |entry: &&Entry| entry.source == Who::Person && matches!(entry.kind, EntryKind::Action(_));
+        |entry: &&Entry| entry.source == EntrySource::User && matches!(entry.kind, EntryKind::Action(_));
     let all = entries.iter().filter(is_user_action);
-    let mut actions = all.clone().filter(|entry| Weight::Major <= weight(entry)).chain(all);
+    let mut actions = all.clone().filter(|entry| Importance::Major <= importance(entry)).chain(all);
     actions.find_map(|entry| Some((log_sentence::of(lang, run, entry)?, entry.at)))
 }
 
 /// The number of log entries that a branch shares with its parent. For the root branch, the number before its first
 /// child diverges.
-fn shared(run: &Run, branch: &BranchView) -> usize {
+fn shared_entry_count(run: &Run, branch: &BranchView) -> usize {
     let log = run.timeline().log_of(branch.id);
     let until = |at| log.partition_point(|entry| entry.at < at);
-    let Some((from, at)) = branch.parted else {
+    let Some((from, at)) = branch.forked_from else {
         let left = run
             .branch_views()
-            .find_map(|other| other.parted.filter(|(from, _)| *from == branch.id));
+            .find_map(|other| other.forked_from.filter(|(from, _)| *from == branch.id));
         return left.map_or(0, |(_, at)| until(at));
     };
     let (before, place) = (run.timeline().log_of(from), until(at));

@@ -21,7 +21,7 @@ fn result_of(write: &Operation) -> Option<WriteResult> {
     Some(match write.outcome {
         Outcome::Acknowledged if write.lost_at().is_some() => WriteResult::Lost,
         Outcome::Acknowledged if write.was_redirected() => WriteResult::Redirected,
-        Outcome::Acknowledged => WriteResult::Fine,
+        Outcome::Acknowledged => WriteResult::Acknowledged,
         Outcome::Rejected => WriteResult::Refused,
         Outcome::Unknown => WriteResult::Unanswered,
         _ => return None,

@@ -7,17 +7,17 @@ use super::super::downloads::roster_message;
 use super::super::handed_out::new_exercise;
 use super::super::{Teacher, assigned, digest, file, hand};
 use crate::view;
-use slotlab_app::classroom::{ClassroomMsg, GradebookMsg, HandOutMsg};
+use slotlab_app::classroom::{ClassroomMessage, GradebookMessage, HandOutMessage};
 use slotlab_app::effects::Effect;
 use slotlab_common::model::files::Upload;
 use slotlab_common::primitives::{Rng, Seed};
-use slotlab_ui_protocol::msg::feedback::FeedbackMsg;
-use slotlab_ui_protocol::msg::roster::RosterMsg;
-use slotlab_ui_protocol::msg::storage::StorageMsg;
+use slotlab_ui_protocol::msg::feedback::FeedbackMessage;
+use slotlab_ui_protocol::msg::roster::RosterMessage;
+use slotlab_ui_protocol::msg::storage::StorageMessage;
 use slotlab_ui_protocol::msg::submitters::SubmittersMessage;
 use slotlab_ui_protocol::msg::{BrowserMessage, Message, PageMessage};
 use slotlab_ui_protocol::page::Dialog;
-use slotlab_ui_protocol::view::classes::ClassesMsg;
+use slotlab_ui_protocol::view::classes::ClassesMessage;
 use slotlab_ui_protocol::view::teacher::TeacherTab;
 use slotlab_app::formats::seed_of;
 use std::collections::BTreeMap;
@@ -115,20 +115,20 @@ impl Sequence {
         session.update(msg.into());
         for effect in session.take_effects() {
             match effect {
-                Effect::Lessons(_) => self.lessons.push(effect),
+                Effect::FetchLessons(_) => self.lessons.push(effect),
                 effect => browser.carry_out(session, effect),
             }
         }
     }
 
-    fn desk(&mut self, msg: ClassroomMsg) {
-        self.send(Message::Desk(msg));
+    fn desk(&mut self, msg: ClassroomMessage) {
+        self.send(Message::Classroom(msg));
     }
 
     /// Takes a step, and returns the rows of the question that it confirmed.
     #[expect(clippy::too_many_lines, reason = "a table: what each step does")]
     fn take(&mut self, step: Step) -> Vec<String> {
-        self.send(PageMessage::Dialog(Some(Dialog::Desk)));
+        self.send(PageMessage::Dialog(Some(Dialog::Classroom)));
         let key = |n: usize| {
             ["two-masters".into(), digest(&file(1)), digest(&file(2)), digest(&file(3))][n % 4]
                 .clone()
@@ -139,67 +139,67 @@ impl Sequence {
             Step::HandIn(n) => self.hand_in(n),
             Step::Copy(n) => {
                 let path = format!("{}_{}_text.html", NAMES[n % 3].to_lowercase(), 11 + n % 3);
-                self.desk(ClassroomMsg::Files(Upload::read(
+                self.desk(ClassroomMessage::Files(Upload::read(
                     &path,
                     pick(&self.hand_ins, n / 3).as_bytes(),
                 )));
             }
             Step::Tick(n) => {
-                self.desk(ClassroomMsg::HandOut(HandOutMsg::Toggle(key(n))));
+                self.desk(ClassroomMessage::HandOut(HandOutMessage::Toggle(key(n))));
                 self.links.extend(self.teacher.view().link.filter(|it| it.contains("#assignment")));
             }
-            Step::Assignment(n) => self.desk(ClassroomMsg::HandOut(HandOutMsg::Assignment(n % 3))),
-            Step::DeleteAssignment => self.desk(ClassroomMsg::HandOut(HandOutMsg::Delete)),
+            Step::Assignment(n) => self.desk(ClassroomMessage::HandOut(HandOutMessage::Assignment(n % 3))),
+            Step::DeleteAssignment => self.desk(ClassroomMessage::HandOut(HandOutMessage::Delete)),
             Step::Homework => {
-                self.send(Message::Classes(ClassesMsg::Homework("class-slots".into())))
+                self.send(Message::Classes(ClassesMessage::Homework("class-slots".into())))
             }
-            Step::PasteLink(n) => self.desk(ClassroomMsg::Take(pick(&self.links, n))),
+            Step::PasteLink(n) => self.desk(ClassroomMessage::ImportText(pick(&self.links, n))),
             Step::NewExercise => new_exercise().into_iter().for_each(|msg| self.send(msg)),
             Step::Correct(n) => {
                 let check = ["== gone", "!= gone and 1 == 1"][n / 3 % 2];
-                self.desk(ClassroomMsg::Take(file(1 + n as u16 % 3).replace("!= gone", check)));
+                self.desk(ClassroomMessage::ImportText(file(1 + n as u16 % 3).replace("!= gone", check)));
             }
             Step::RemoveExercise(n) => {
-                self.desk(ClassroomMsg::Choose(key(n)));
-                self.desk([ClassroomMsg::Remove, ClassroomMsg::Clear][n / 4 % 2].clone());
+                self.desk(ClassroomMessage::Choose(key(n)));
+                self.desk([ClassroomMessage::Remove, ClassroomMessage::Clear][n / 4 % 2].clone());
             }
             Step::RemoveRow(n) => {
                 self.send(Message::Submitters(SubmittersMessage::RemoveRow(n % 3)))
             }
-            Step::Restore => self.desk(ClassroomMsg::Restore),
+            Step::Restore => self.desk(ClassroomMessage::Restore),
             Step::Roster(n) => {
                 let roster = [
                     "Student,ID,SIS User ID,A (9)\nAda,11,,\nBob,12,,\nCy,13,,",
                     "Ada\nBob",
                     "Bob\nCy",
                 ][n % 3];
-                self.desk(roster_message(RosterMsg::Files(Upload::read(
+                self.desk(roster_message(RosterMessage::Files(Upload::read(
                     "a.csv",
                     roster.as_bytes(),
                 ))));
             }
             Step::Answer(n) => self.answer(n),
             Step::Override(n) => {
-                self.send(Message::Feedback(FeedbackMsg::Edit(n % 3)));
-                self.send(Message::Feedback(FeedbackMsg::Score(
+                self.send(Message::Feedback(FeedbackMessage::Edit(n % 3)));
+                self.send(Message::Feedback(FeedbackMessage::Score(
                     n / 3 % 2,
                     ["", "40", "90"][n / 6 % 3].into(),
                 )));
             }
             Step::Export => {
-                self.send(Message::Storage(StorageMsg::Export));
+                self.send(Message::Storage(StorageMessage::Export));
                 self.backup = self.teacher.0.files.pop_first().expect("a backup").1;
             }
-            Step::Import => self.desk(ClassroomMsg::Take(self.backup.clone())),
+            Step::Import => self.desk(ClassroomMessage::ImportText(self.backup.clone())),
             Step::Gradebook(n) => {
                 let first = self.teacher.view().gradebook.books.first().map_or(0, |it| it.0);
                 let all = [
-                    GradebookMsg::New,
-                    GradebookMsg::Open(first),
-                    GradebookMsg::Delete,
-                    GradebookMsg::Restore,
+                    GradebookMessage::New,
+                    GradebookMessage::Open(first),
+                    GradebookMessage::Delete,
+                    GradebookMessage::Restore,
                 ];
-                self.desk(ClassroomMsg::Gradebook(all[n % 4].clone()));
+                self.desk(ClassroomMessage::Gradebook(all[n % 4].clone()));
             }
             Step::Reload => {
                 self.send(BrowserMessage::Leave);
@@ -217,12 +217,12 @@ impl Sequence {
         if exercise == 0 {
             work.exercise = digest(include_str!("../../../../../../../www/lessons/en/two-masters.md"));
             work.seed = seed_of(name, &work.exercise);
-            (work.works[0].part, work.works[0].at) = (1, 20_000_000);
+            (work.parts[0].part, work.parts[0].at) = (1, 20_000_000);
         }
         let link = self.links.get(n / 64 % (self.links.len() + 1));
         let text = link.map_or_else(|| work.to_text(), |link| assigned(link, work.clone()));
         self.hand_ins.push(text.clone());
-        self.desk(ClassroomMsg::Take(text));
+        self.desk(ClassroomMessage::ImportText(text));
     }
 
     /// Presses a button of a question about a hand-in. Only Bobby is matched to another name, and that is Bob.
@@ -249,7 +249,7 @@ impl Sequence {
             self.teacher.settle();
             return lowered;
         }
-        self.teacher.ask(ClassroomMsg::CancelChange);
+        self.teacher.ask(ClassroomMessage::CancelChange);
         Vec::new()
     }
 
@@ -262,7 +262,7 @@ impl Sequence {
     fn saved_grades(&self) -> Grades {
         let (mut reader, mut grades) = (Teacher::of(self.teacher.0.window()), Grades::new());
         for (id, ..) in reader.view().gradebook.books {
-            reader.send(Message::Desk(ClassroomMsg::Gradebook(GradebookMsg::Open(id))));
+            reader.send(Message::Classroom(ClassroomMessage::Gradebook(GradebookMessage::Open(id))));
             let mut book = reader.view().gradebook;
             if book.rows.iter().any(|it| it.total.is_none()) {
                 reader.finish_replays();

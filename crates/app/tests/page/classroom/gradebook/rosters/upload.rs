@@ -1,9 +1,9 @@
 //! The file for upload: its column, its scale, its feedback, and the cells that only pass through.
 
-use super::{CANVAS, ClassroomMsg, MOODLE, Teacher, hand, message, set, uploads};
+use super::{CANVAS, ClassroomMessage, MOODLE, Teacher, hand, message, set, uploads};
 use slotlab_common::model::files::zip;
 use slotlab_ui_protocol::msg::ProjectMessage;
-use slotlab_ui_protocol::msg::roster::{RosterChoice, RosterMsg};
+use slotlab_ui_protocol::msg::roster::{RosterChoice, RosterMessage};
 
 const ENGLISH: &str = "Identifier,Full name,Status,Grade,Maximum Grade,Grade can be changed,\
     Last modified (submission),Last modified (grade),Feedback comments";
@@ -22,7 +22,7 @@ fn worksheet(scale: &str, feedback: &str) -> String {
 
 impl Teacher {
     fn type_points(&mut self, points: &str) {
-        self.classroom(message(RosterMsg::Choose(RosterChoice::Points(points.into()))));
+        self.classroom(message(RosterMessage::Choose(RosterChoice::Points(points.into()))));
     }
     /// The labels of the questions above the button.
     fn asked(&self) -> String {
@@ -151,7 +151,7 @@ fn a_locked_row_stays_as_it_is_and_is_named() {
     let roster = worksheet("10.00", "").replace("Yes", "No");
     let mut teacher = graded(&roster);
     assert_eq!(teacher.upload().join("\n"), roster);
-    assert!(teacher.roster().export.expect("a roster").writes.ends_with("as it is: Alpha One."));
+    assert!(teacher.roster().export.expect("a roster").target_summary.ends_with("as it is: Alpha One."));
 }
 
 #[test]
@@ -176,7 +176,7 @@ fn participant_numbers_tell_which_week_a_worksheet_is_for() {
     let submit = |teacher: &mut Teacher, week: u16, number: u16, is_solved| {
         teacher.paste_assignment(&format!("Week {week}"), &[week]);
         let path = format!("Alpha One_{number}_assignsubmission_onlinetext/onlinetext.html");
-        teacher.classroom(ClassroomMsg::Files(uploads(
+        teacher.classroom(ClassroomMessage::Files(uploads(
             &path,
             hand("Alpha One", week, is_solved).to_text().as_bytes(),
         )));
