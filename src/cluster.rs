@@ -5,7 +5,7 @@ use slotlab_common::model::ContainerIx;
 use slotlab_common::model::action::{ClientId, PlaceSet};
 use slotlab_engine::node::Node;
 use slotlab_common::primitives::{Millis, Slot, Time};
-use slotlab_engine::sim::service::{NoReplyReason, SlotStatus};
+use slotlab_engine::sim::availability::{NoReplyReason, SlotStatus};
 use slotlab_engine::sim::{Action, ContainerState, Entry, World};
 use std::collections::BTreeMap;
 use std::fmt;

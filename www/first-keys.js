@@ -38,7 +38,7 @@ function pathOf(program, index, center) {
 }
 
 /**
- * Draws the program's parsed keys. xtask/src/build/first/draw.mjs has marked the ring and each master's count.
+ * Draws the program's parsed keys. xtask/src/build/prerender/draw.mjs has marked the ring and each master's count.
  * @param {SVGSVGElement} stage @param {Program} program @param {SlotRange[]} owners
  * @param {Map<string, number>} counts The keys of each master.
  * @param {(count: number) => string} keysText

@@ -1,6 +1,6 @@
 // Before anything is painted: the theme and the first screen.
 //
-// A published page holds its first screens as the program drew them when the page was built (xtask/src/build/first/).
+// A published page holds its first screens as the program drew them when the page was built (xtask/src/build/prerender/).
 // One is shown only to those who will see that very screen; all others wait before a logo.
 
 /**

@@ -1,7 +1,7 @@
 // Where typed keys would go on a first screen, and where added ones are. crates/hash-widget parses and hashes them with
 // the engine's code, and the sentences are those of `preview_text` in crates/app/src/controls/keys/view/add.rs.
 //
-// The build ships the locale messages whose ids appear here in single quotes (xtask/src/build/first/mod.rs).
+// The build ships the locale messages whose ids appear here in single quotes (xtask/src/build/prerender/mod.rs).
 
 import { addedTexts, drawKeys } from './first-keys.js';
 

@@ -1,4 +1,4 @@
-// Installs the service worker (xtask/src/build/keeper/), and updates at once when a link may need a newer version.
+// Installs the service worker (xtask/src/build/service_worker/), and updates at once when a link may need a newer version.
 
 /** @typedef {'checking' | 'downloading' | 'ready' | 'newest' | 'unreachable' | 'failed'} State */
 

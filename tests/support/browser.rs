@@ -5,9 +5,9 @@
 use slotlab_app::Session;
 use slotlab_app::effects::{BrowserState, Effect, HistoryUpdate};
 use slotlab_app::lessons::LessonsMessage;
-use slotlab_ui_protocol::msg::speed::{PlaybackSpeed, REAL_TIME};
-use slotlab_ui_protocol::msg::storage::StorageMessage;
-use slotlab_ui_protocol::msg::{BrowserMessage, Message};
+use slotlab_ui_protocol::messages::speed::{PlaybackSpeed, REAL_TIME};
+use slotlab_ui_protocol::messages::storage::StorageMessage;
+use slotlab_ui_protocol::messages::{BrowserMessage, Message};
 use slotlab_ui_protocol::page::Page;
 use slotlab_ui_protocol::storage::StorageBackend;
 use std::collections::BTreeMap;

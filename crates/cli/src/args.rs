@@ -13,7 +13,7 @@ use clap_complete::Shell;
 use slotlab_common::i18n::Lang;
 use slotlab_common::primitives::Seed;
 use slotlab_ui_protocol::page::Theme;
-use slotlab_ui_protocol::view::reel::PictureOptions;
+use slotlab_ui_protocol::view::animation::PictureOptions;
 use slotlab_ui_stage::still::PictureFormat;
 use std::ffi::OsString;
 use std::net::{IpAddr, Ipv4Addr};

@@ -13,7 +13,7 @@ use slotlab_common::model::Spec;
 use slotlab_common::primitives::{Seed, Time};
 use slotlab_what_if::redact::redact;
 use slotlab_engine::script::{fingerprint, line, recording_error, summaries as stories_told};
-use slotlab_engine::sim::service::AvailabilitySamples;
+use slotlab_engine::sim::availability::AvailabilitySamples;
 use slotlab_engine::sim::{Action, ActionResult, Entry, Log, Refusal, World};
 use slotlab_engine::story::Stories;
 use slotlab_engine::timeline::check::MAX_ACTIONS;

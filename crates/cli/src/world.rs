@@ -27,7 +27,7 @@ use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::resp::Protocol;
 use slotlab_common::primitives::{Argv, Reply, Seed, Time};
 use slotlab_engine::script::{PacketWait, line};
-use slotlab_engine::sim::service::AvailabilitySamples;
+use slotlab_engine::sim::availability::AvailabilitySamples;
 use slotlab_engine::sim::{Action, ClientId, ActionResult, Entry, EntryKind, Log, ExternalReply, Refusal, World};
 use slotlab_engine::story::Stories;
 use slotlab_engine::timeline::Recording;

@@ -6,7 +6,7 @@
 
 use super::lab::Lab;
 use slotlab_common::model::ServerEvent;
-use slotlab_common::model::fact::Denial;
+use slotlab_common::model::server_event::Denial;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::{NodeId, Time};
 use std::collections::BTreeMap;

@@ -7,7 +7,7 @@
 pub mod article;
 pub mod effect;
 pub mod links;
-pub mod msg;
+pub mod messages;
 mod packed;
 pub mod page;
 pub mod scorm;

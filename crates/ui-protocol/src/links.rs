@@ -2,8 +2,8 @@
 
 use super::view::challenges::CHALLENGE;
 use slotlab_common::model::history::URL_PREFIX;
-use crate::msg::class::{ASSIGNMENT, EXERCISE, HAND_IN};
-use crate::msg::feedback::FEEDBACK;
+use crate::messages::lessons::{ASSIGNMENT, EXERCISE, HAND_IN};
+use crate::messages::feedback::FEEDBACK;
 
 /// The prefixes that mark each kind of link.
 pub const LINK_PREFIXES: [&str; 6] = [URL_PREFIX, EXERCISE, ASSIGNMENT, HAND_IN, FEEDBACK, CHALLENGE];

@@ -10,10 +10,8 @@ use slotlab_ui_kit::resume;
 use slotlab_ui_kit::view_parts::Parts;
 use slotlab_ui_kit::{browser, keyboard, transfer};
 use slotlab_ui_protocol::effect::{BrowserState, Effect};
-use slotlab_ui_protocol::msg::storage::StorageMessage;
-use slotlab_ui_protocol::msg::{
-    BrowserMessage, ConsoleMessage, Message, Navigation, Request, ShareMessage,
-};
+use slotlab_ui_protocol::messages::storage::StorageMessage;
+use slotlab_ui_protocol::messages::{BrowserMessage, ConsoleMessage, Message, Navigation, Request, ShareMessage};
 use slotlab_ui_protocol::page::NarrationPace;
 use slotlab_ui_protocol::update::{EmbedWork, Update};
 use slotlab_ui_protocol::view::bar::{ControlTab, Section};

@@ -11,14 +11,14 @@ use slotlab_app::backend::{Backend, HostMetrics};
 use slotlab_client_tools::compose::Files;
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::Hello;
-use slotlab_ui_protocol::msg::{ConsoleMessage, Message, OperationMessage, PageMessage, SelectionMessage};
+use slotlab_ui_protocol::messages::{ConsoleMessage, Message, OperationMessage, PageMessage, SelectionMessage};
 use slotlab_ui_protocol::page::Page;
 use slotlab_ui_protocol::view::console::ConsoleLine;
 use slotlab_engine::sim::Action;
 use slotlab_ui::layout::{Screen, ScreenProps};
 use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_kit::view_parts::Parts;
-use slotlab_ui_panels::rail::{FilesPanel, FilesPanelProps};
+use slotlab_ui_panels::files_panel::{FilesPanel, FilesPanelProps};
 
 /// The first page a learner sees, as the server would send it.
 fn html(hello: Hello) -> String {

@@ -7,7 +7,7 @@ use slotlab_app::view::{self, View, keymap};
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::{Config, Spec};
 use slotlab_common::primitives::{Millis, Rng, Seed, Time};
-use slotlab_ui_protocol::msg::{ConsoleMessage, Message, PageMessage, ShareMessage};
+use slotlab_ui_protocol::messages::{ConsoleMessage, Message, PageMessage, ShareMessage};
 use slotlab_ui_protocol::page::{Dialog, Page};
 use slotlab_engine::sim::{Action, World};
 use slotlab_engine::timeline::{Recording, Timeline};

@@ -3,9 +3,9 @@
 use slotlab_app::Session;
 use slotlab_app::effects::BrowserState;
 use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::msg::{ConsoleMessage, Message};
+use slotlab_ui_protocol::messages::{ConsoleMessage, Message};
 use slotlab_ui_protocol::page::{Page, Theme};
-use slotlab_ui_protocol::view::reel::PictureOptions;
+use slotlab_ui_protocol::view::animation::PictureOptions;
 use slotlab_engine::sim::Action;
 use slotlab_ui_stage::still;
 

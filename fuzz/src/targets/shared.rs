@@ -6,7 +6,7 @@ use slotlab_app::api::{ApiRequest, ArticleConnection};
 use slotlab_app::Session;
 use slotlab_app::effects::BrowserState;
 use slotlab_common::primitives::Millis;
-use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::page::Page;
 use slotlab_engine::sim::World;
 use slotlab_app::formats::{self as teach, HandIn};

@@ -10,10 +10,10 @@ mod bind;
 mod compile;
 mod embed_scripts;
 mod files;
-mod first;
+mod prerender;
 mod hash_widget;
 mod hashed_names;
-mod keeper;
+mod service_worker;
 mod link_preview;
 pub(crate) mod manual;
 mod reorder;
@@ -104,16 +104,16 @@ pub(crate) fn dist(home: Option<&str>) -> Result<()> {
     // Pack before the engine is split: a page opened from disk cannot fetch further parts.
     let single =
         progress::step("Packing the page into one file", || single::build_single_file(&next))?;
-    first::write_screens(&next, &output_dir(RELEASE))?;
+    prerender::write_screens(&next, &output_dir(RELEASE))?;
     split::engine(&next, &output_dir(RELEASE))?;
     reorder::all(&next)?;
     texts::list_files(&next)?;
-    keeper::add_manifest(&next)?;
+    service_worker::add_manifest(&next)?;
     hashed_names::hash(&next)?;
     hash_widget::write(&output_dir(RELEASE), &next)?;
     hashed_names::hash(&next.join(hash_widget::FOLDER))?;
     shrink::texts(&next)?;
-    keeper::write(&next)?;
+    service_worker::write(&next)?;
     files::replace(&next, &project::dist())?;
     sizes::print(&project::dist())?;
     if setup::have_node() {
@@ -152,7 +152,7 @@ pub(crate) fn trace(arguments: Vec<OsString>) -> Result<()> {
     let folder = project::target().join("page-traced");
     compile_and_assemble(&folder)?;
     texts::join_styles(&folder)?;
-    first::write_screens(&folder, &output_dir(RELEASE))?;
+    prerender::write_screens(&folder, &output_dir(RELEASE))?;
     split::trace::write_list(&folder, &output_dir(RELEASE))
 }
 

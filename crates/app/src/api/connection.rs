@@ -24,7 +24,7 @@ use crate::simulation::console;
 use crate::simulation::run::view::server_state::Members;
 use crate::{Session, view};
 use slotlab_common::primitives::{Millis, Time};
-use slotlab_ui_protocol::msg::{ConsoleMessage, Message, PageMessage, PlaybackMessage, UndoMessage};
+use slotlab_ui_protocol::messages::{ConsoleMessage, Message, PageMessage, PlaybackMessage, UndoMessage};
 use slotlab_ui_protocol::page::Theme;
 use slotlab_ui_protocol::update::EmbedWork;
 use slotlab_engine::script::ScriptRequest;

@@ -9,7 +9,7 @@ use crate::labs::opening::is_compose;
 use slotlab_client_tools::compose::Files;
 use slotlab_common::model::history::MAX_FILES;
 use slotlab_common::primitives::quote::for_shell;
-use slotlab_ui_protocol::msg::lab::EMPTY_LAB;
+use slotlab_ui_protocol::messages::lab::EMPTY_LAB;
 use slotlab_client_tools::shell::prompt::Pattern;
 
 /// The maximum number of clusters in an article. `embed/blocks.js` has the same limit.

@@ -4,7 +4,7 @@
 //! author's later actions should make it true, or the exercise may be impossible. The suggested checks are in
 //! `classroom::view::draft`.
 
-pub use slotlab_ui_protocol::msg::author::{AuthorMessage, DraftCheck};
+pub use slotlab_ui_protocol::messages::author::{AuthorMessage, DraftCheck};
 
 use crate::effects::{Effect, Effects};
 use crate::labs::sharing::recording::SharedMoment;

@@ -14,7 +14,7 @@ use slotlab_common::model::files::Upload;
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::teacher::TeacherTab;
 use crate::formats::{Lesson, CUSTOM_ID, parse_exercise};
-use slotlab_ui_protocol::msg::classroom::{ClassroomMessage, GradebookMessage};
+use slotlab_ui_protocol::messages::classroom::{ClassroomMessage, GradebookMessage};
 
 /// Handles the teacher's messages. Its methods for one part of the dialog are in that part's file.
 pub(crate) struct ClassroomHandler<'a> {

@@ -31,9 +31,7 @@ mod staged;
 pub mod teacher_storage;
 pub mod view;
 
-pub use slotlab_ui_protocol::msg::classroom::{
-    ClassroomMessage, ExerciseEditorMessage, GradebookMessage, HandOutMessage,
-};
+pub use slotlab_ui_protocol::messages::classroom::{ClassroomMessage, ExerciseEditorMessage, GradebookMessage, HandOutMessage};
 
 pub(crate) use own_exercises::ExerciseNotice;
 

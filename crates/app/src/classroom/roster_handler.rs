@@ -5,7 +5,7 @@ use super::roster_upload::{FeedbackTarget, choose, upload_csv, worksheet_with_ha
 use crate::effects::Effect;
 use crate::links;
 use slotlab_common::model::files::Upload;
-use slotlab_ui_protocol::msg::roster::RosterMessage;
+use slotlab_ui_protocol::messages::roster::RosterMessage;
 
 impl ClassroomHandler<'_> {
     #[inline(never)]

@@ -16,7 +16,7 @@ use crate::classroom::feedback::feedback_for;
 use crate::classroom::gradebook::{ExportedScore, Grader, RosterFile, ScoreTable, StudentScores, exercise_key};
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_common::model::files::Upload;
-use slotlab_ui_protocol::msg::roster::{ColumnRole, RosterChoice, ScoreSource};
+use slotlab_ui_protocol::messages::roster::{ColumnRole, RosterChoice, ScoreSource};
 use source::{ExportSource, chosen, default_source, sources};
 use wording::target_error;
 

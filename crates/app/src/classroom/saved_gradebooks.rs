@@ -6,7 +6,7 @@ use crate::classroom::handler::ClassroomHandler;
 use crate::effects::Effect;
 use crate::labs::storage::RecordKind;
 use slotlab_common::primitives::order::Arrange;
-use slotlab_ui_protocol::msg::submitters::SubmittersMessage;
+use slotlab_ui_protocol::messages::submitters::SubmittersMessage;
 
 pub(super) fn record_id(book: &Gradebook) -> String {
     format!("{:x}", book.id)

@@ -11,10 +11,10 @@ use crate::simulation::playback::state::Interaction;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Slot;
 use slotlab_common::primitives::order::Gather;
-use slotlab_ui_protocol::msg::OperationMessage;
+use slotlab_ui_protocol::messages::OperationMessage;
 use slotlab_engine::sim::{Action, PlaceSet, Rule};
-use slotlab_ui_protocol::msg::partition::PartitionMessage;
-use slotlab_ui_protocol::msg::slot_selection::SlotsMessage;
+use slotlab_ui_protocol::messages::partition::PartitionMessage;
+use slotlab_ui_protocol::messages::slot_selection::SlotsMessage;
 
 /// The open context menu of a server.
 #[derive(Clone, PartialEq, Eq, Debug)]

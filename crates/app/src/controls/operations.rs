@@ -14,7 +14,7 @@ use crate::simulation::client_side::{self, applications};
 use crate::simulation::console::terminal::Foreground;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::node::Node;
-use slotlab_ui_protocol::msg::keys::NodeKeysMessage;
+use slotlab_ui_protocol::messages::keys::NodeKeysMessage;
 use slotlab_ui_protocol::page::InspectorTab;
 use slotlab_engine::sim::{Action, Place};
 

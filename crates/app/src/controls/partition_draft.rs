@@ -3,13 +3,13 @@
 //! Playback is suspended during drawing. The finished partition is stored only as a network rule, so it can be changed,
 //! moved and healed like one that was created in any other way.
 
-pub use slotlab_ui_protocol::msg::partition::PartitionMessage;
+pub use slotlab_ui_protocol::messages::partition::PartitionMessage;
 
 use super::slot_selection;
 use crate::simulation::partition::{NetworkPartition, CutDirection, PartitionEffect, Scope};
 use crate::simulation::run::Run;
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_ui_protocol::msg::{Message, SelectionMessage};
+use slotlab_ui_protocol::messages::{Message, SelectionMessage};
 use std::collections::BTreeSet;
 
 /// A partition that is being drawn and has not been applied yet.

@@ -3,7 +3,7 @@
 //! The user drags them to the target or picks the target in a card. Playback is suspended meanwhile. The migration
 //! itself is in `slot_migration`.
 
-pub use slotlab_ui_protocol::msg::slot_selection::SlotsMessage;
+pub use slotlab_ui_protocol::messages::slot_selection::SlotsMessage;
 
 use crate::simulation::run::Run;
 use slotlab_common::model::spec::ContainerIx;

@@ -3,7 +3,7 @@
 //! `#assignment=1.` and then JSON, packed like a run link. Each exercise is a built-in lesson's name or a whole file.
 //! Version 2 has an id or withholds solutions. Version 3 gives points.
 
-pub use slotlab_ui_protocol::msg::class::ASSIGNMENT;
+pub use slotlab_ui_protocol::messages::lessons::ASSIGNMENT;
 
 use super::Handout;
 use super::handout::without_solutions;

@@ -3,7 +3,7 @@
 //! One file serves all languages: `[[id]]` stands for a message of the locale files, which gets the drawn values as its
 //! arguments. `app::learning::flow::practice` runs an exercise to get one [`Drill`].
 
-pub use slotlab_ui_protocol::msg::drill::Topic;
+pub use slotlab_ui_protocol::messages::drill::Topic;
 
 use super::Lesson;
 use slotlab_common::i18n::{Arg, Lang, text, word};

@@ -5,7 +5,7 @@
 use super::handout::without_solutions;
 use super::points::Points;
 use super::{Lesson, CUSTOM_ID};
-use slotlab_ui_protocol::msg::feedback::{FEEDBACK, MAX_COMMENT_CHARS};
+use slotlab_ui_protocol::messages::feedback::{FEEDBACK, MAX_COMMENT_CHARS};
 use slotlab_engine::timeline::RecordingError;
 use slotlab_engine::timeline::link::{MAX_LINK_LEN, pack_version, unpack_version};
 use serde::{Deserialize, Serialize};

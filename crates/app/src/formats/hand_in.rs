@@ -5,7 +5,7 @@
 //! checksum detects a lost or changed character. Invariant: parsing handles any input, and its result is bounded in
 //! size.
 
-pub use slotlab_ui_protocol::msg::class::HAND_IN;
+pub use slotlab_ui_protocol::messages::lessons::HAND_IN;
 
 use slotlab_common::model::Spec;
 use slotlab_common::primitives::Seed;

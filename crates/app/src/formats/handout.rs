@@ -1,6 +1,6 @@
 //! Encodes an exercise as a link and parses it back. The link holds the name of a built-in lesson, or the whole file.
 
-pub use slotlab_ui_protocol::msg::class::EXERCISE;
+pub use slotlab_ui_protocol::messages::lessons::EXERCISE;
 
 use super::whitespace::{trimmed, with_plain_spaces};
 use super::Lesson;

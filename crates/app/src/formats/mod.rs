@@ -47,7 +47,7 @@ mod tasks;
 pub(crate) mod values;
 pub(crate) mod whitespace;
 
-pub use slotlab_ui_protocol::msg::class::LessonLine;
+pub use slotlab_ui_protocol::messages::lessons::LessonLine;
 
 pub use answer_log::{AnswerLog, AnswerValue, RecordedAnswer};
 pub use assignment::Assignment;

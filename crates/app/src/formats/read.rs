@@ -1,6 +1,6 @@
 //! Parses a lesson's Markdown file, its front matter and its blocks, into a `Lesson`.
 
-use slotlab_what_if::checks::ask::Expression;
+use slotlab_what_if::checks::expression::Expression;
 use super::blocks::{BlockKind, LessonBlock, Lines, blocks};
 use super::challenge::{Challenge, Mechanism};
 use super::digest::digest;

@@ -1,6 +1,6 @@
 //! Parses the `predict`, `check`, `mistake` and `why` blocks.
 
-use slotlab_what_if::checks::ask::Expression;
+use slotlab_what_if::checks::expression::Expression;
 use super::blocks::Lines;
 use slotlab_what_if::checks::error::LessonError;
 use super::fill::fill;

@@ -9,7 +9,7 @@ mod functions;
 use super::blocks::{BlockKind, blocks};
 use super::digest::seed_of;
 use slotlab_what_if::checks::error::LessonError;
-use slotlab_what_if::checks::evaluated::CheckValue;
+use slotlab_what_if::checks::check_value::CheckValue;
 use super::student_name::canonical_name;
 use slotlab_what_if::checks::tokens::{ExpressionToken, tokens};
 use slotlab_common::primitives::{Rng, Seed};

@@ -2,7 +2,7 @@
 //!
 //! Invariant: edited text is always kept, even if the file cannot be parsed.
 
-pub use slotlab_ui_protocol::msg::lab::FileChange;
+pub use slotlab_ui_protocol::messages::lab::FileChange;
 
 pub(crate) use crate::simulation::run::seed::SEED;
 

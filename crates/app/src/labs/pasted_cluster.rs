@@ -1,7 +1,7 @@
 //! State of the dialog for pasting a cluster's description: what was recognised in the text, and the lab generated from
 //! it.
 
-pub use slotlab_ui_protocol::msg::paste::PasteMessage;
+pub use slotlab_ui_protocol::messages::paste::PasteMessage;
 
 use slotlab_common::i18n::Lang;
 use slotlab_client_tools::paste::lab::PastedProject;

@@ -5,11 +5,11 @@
 //!
 //! Invariants: opening, booting or reloading never loses or replaces a lab, and two windows never write the same lab.
 
-pub use slotlab_ui_protocol::msg::lab_store::LabStoreMessage;
+pub use slotlab_ui_protocol::messages::lab_store::LabStoreMessage;
 
 use super::editor::Editor;
 use crate::effects::{BrowserState, Effects};
-use crate::labs::sharing::guest::SharedRun;
+use crate::labs::sharing::shared_run::SharedRun;
 use crate::labs::storage::lab_format::{Lab, SavedRun};
 use crate::labs::storage::part_snapshots::PartSnapshots;
 use crate::labs::undo::history::UndoHistory;

@@ -7,7 +7,7 @@ use super::saved_progress::{ProgressKey, SavedLesson, chapter_key};
 use super::{LessonProgress, Lessons, PartPhase, Progress};
 use crate::simulation::ids::LabId;
 use slotlab_common::primitives::order::Arrange;
-use slotlab_ui_protocol::msg::course::CourseMessage;
+use slotlab_ui_protocol::messages::course::CourseMessage;
 use crate::formats::course::{CourseStep, step_name};
 use crate::formats::{Lesson, Part, ContentBlock, Task};
 

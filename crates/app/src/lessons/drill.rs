@@ -1,6 +1,6 @@
 //! State and message handling for drills: an endless series of generated multiple-choice questions.
 
-pub use slotlab_ui_protocol::msg::drill::DrillMessage;
+pub use slotlab_ui_protocol::messages::drill::DrillMessage;
 
 use slotlab_common::primitives::Seed;
 use crate::formats::drill::{Drill, Topic};

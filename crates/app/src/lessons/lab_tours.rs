@@ -10,7 +10,7 @@ use crate::simulation::run::log_index::until;
 use slotlab_client_tools::compose::DiagnosticCode;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::{Slot, Time};
-use slotlab_engine::sim::service::{SlotAvailability, SlotStatus};
+use slotlab_engine::sim::availability::{SlotAvailability, SlotStatus};
 use slotlab_engine::sim::{Action, EntryKind};
 use slotlab_engine::story::{ChapterKind, Fault, FailoverObstacle, Story, StoryOutcome};
 

@@ -35,7 +35,7 @@ pub(crate) mod screen;
 mod settling;
 pub mod view;
 
-pub use slotlab_ui_protocol::msg::class::LessonsMessage;
+pub use slotlab_ui_protocol::messages::lessons::LessonsMessage;
 
 pub use attempt::StudentAttempt;
 pub use presentation::Presented;

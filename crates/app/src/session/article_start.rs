@@ -9,7 +9,7 @@ use crate::{Notice, Session};
 use slotlab_common::i18n::text;
 use slotlab_common::primitives::Time;
 use slotlab_ui_protocol::article::Article;
-use slotlab_ui_protocol::msg::builder::CreateStepsMessage;
+use slotlab_ui_protocol::messages::builder::CreateStepsMessage;
 use slotlab_ui_protocol::page::Topic;
 use crate::formats::LessonLine;
 

@@ -3,7 +3,7 @@
 use crate::Session;
 use crate::controls::playground::CardState;
 use crate::simulation::run::Run;
-use slotlab_ui_protocol::msg::{ConsoleMessage, Message, OperationMessage, PageMessage, PlaybackMessage, ProjectMessage, ShareMessage};
+use slotlab_ui_protocol::messages::{ConsoleMessage, Message, OperationMessage, PageMessage, PlaybackMessage, ProjectMessage, ShareMessage};
 use slotlab_ui_protocol::page::ConsoleTab;
 use slotlab_ui_protocol::view::card::CardMessage;
 use slotlab_ui_protocol::view::diagnosis::DiagnosisMessage;

@@ -12,7 +12,7 @@ use crate::simulation::run::Run;
 use slotlab_engine::diagnosis::{Cause, SelfRecovery};
 use slotlab_common::i18n::Lang;
 use slotlab_common::primitives::Millis;
-use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::page::Topic;
 use slotlab_ui_protocol::view::bar::ControlTab;
 use slotlab_ui_protocol::view::card::CARD_ID;

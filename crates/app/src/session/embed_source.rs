@@ -6,7 +6,7 @@ use crate::{Notice, Session};
 use slotlab_client_tools::compose::Files;
 use slotlab_client_tools::compose::server_choice;
 use slotlab_ui_protocol::article::Article;
-use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::page::Topic;
 
 /// A file that has been read and validated.

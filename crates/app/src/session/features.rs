@@ -22,8 +22,8 @@ use crate::tools::what_if::source::finish_creation;
 use slotlab_client_tools::compose::Files;
 use slotlab_common::i18n::word;
 use slotlab_common::primitives::Millis;
-use slotlab_ui_protocol::msg::PlaybackMessage;
-use slotlab_ui_protocol::msg::what_if::WhatIfMessage;
+use slotlab_ui_protocol::messages::PlaybackMessage;
+use slotlab_ui_protocol::messages::what_if::WhatIfMessage;
 use slotlab_ui_protocol::page::{Dialog, Topic};
 
 /// Builds a `Context` from the session's fields. It is a macro because a method would borrow the whole session.

@@ -28,10 +28,10 @@ use slotlab_common::model::Profile;
 use slotlab_common::model::files::Upload;
 use slotlab_common::primitives::Millis;
 use slotlab_ui_protocol::links::has_link;
-use slotlab_ui_protocol::msg::builder::{BuildMessage, CreateStepsMessage, HostMessage};
-use slotlab_ui_protocol::msg::feedback::FEEDBACK;
-use slotlab_ui_protocol::msg::why::CREATE_LINES;
-use slotlab_ui_protocol::msg::{Message, PageMessage};
+use slotlab_ui_protocol::messages::builder::{BuildMessage, CreateStepsMessage, HostMessage};
+use slotlab_ui_protocol::messages::feedback::FEEDBACK;
+use slotlab_ui_protocol::messages::why::CREATE_LINES;
+use slotlab_ui_protocol::messages::{Message, PageMessage};
 use slotlab_ui_protocol::page::StageKind;
 use slotlab_ui_protocol::page::{Dialog, Panel, Topic};
 use slotlab_ui_protocol::view::challenges::CHALLENGE;
@@ -41,8 +41,8 @@ use crate::formats::hand_in::HAND_IN;
 use crate::formats::{Handout, Assignment};
 use slotlab_engine::timeline::Recording;
 use slotlab_client_tools::{compose, paste};
-use slotlab_ui_protocol::msg::lab::FileChange;
-use slotlab_ui_protocol::msg::paste::PasteMessage;
+use slotlab_ui_protocol::messages::lab::FileChange;
+use slotlab_ui_protocol::messages::paste::PasteMessage;
 
 /// The most servers that are started within one frame. Larger pasted clusters start over several frames.
 const MAX_SERVERS_PER_FRAME: usize = 100;

@@ -10,12 +10,12 @@ use crate::learning::flow::design;
 use crate::picture::navigation::default_view;
 use crate::simulation::ids::{LabId, RunRef};
 use crate::tools::builder::Builder;
-use slotlab_ui_protocol::msg::builder::{BuildMessage, CreateStepsMessage};
-use slotlab_ui_protocol::msg::hashing::HashMessage;
-use slotlab_ui_protocol::msg::lab_store::LabStoreMessage;
-use slotlab_ui_protocol::msg::what_if::WhatIfMessage;
-use slotlab_ui_protocol::msg::why::Question;
-use slotlab_ui_protocol::msg::{BrowserMessage, Message, Navigation, UndoMessage};
+use slotlab_ui_protocol::messages::builder::{BuildMessage, CreateStepsMessage};
+use slotlab_ui_protocol::messages::hashing::HashMessage;
+use slotlab_ui_protocol::messages::lab_store::LabStoreMessage;
+use slotlab_ui_protocol::messages::what_if::WhatIfMessage;
+use slotlab_ui_protocol::messages::why::Question;
+use slotlab_ui_protocol::messages::{BrowserMessage, Message, Navigation, UndoMessage};
 use slotlab_ui_protocol::page::{StageKind, Topic};
 
 /// The origin of a change to the page's state.

@@ -9,7 +9,7 @@ use crate::simulation::run::Run;
 use crate::simulation::run::branch_switch::RunMark;
 use slotlab_common::primitives::Millis;
 use slotlab_ui_protocol::article::Article;
-use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::view::bar::ControlTab;
 use slotlab_ui_protocol::view::card::CARD_ID;
 use slotlab_ui_protocol::view::keys_panel::{KeysMessage, TrafficMode};

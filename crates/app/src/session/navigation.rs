@@ -5,7 +5,7 @@ use crate::Session;
 use crate::effects::HistoryUpdate;
 use crate::learning::flow::{course_steps, screen};
 use slotlab_common::primitives::Slot;
-use slotlab_ui_protocol::msg::Navigation;
+use slotlab_ui_protocol::messages::Navigation;
 use slotlab_engine::sim::EntryId;
 
 pub(super) fn update(session: &mut Session, msg: Navigation) {

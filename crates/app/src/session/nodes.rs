@@ -18,13 +18,13 @@ use crate::simulation::run::host_access::is_reachable;
 use crate::simulation::run::operations::sample::{Transfer, open_transfers, running_manager};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::{Millis, Slot};
-use slotlab_ui_protocol::msg::slot_selection::SlotsMessage;
-use slotlab_ui_protocol::msg::speed::PlaybackSpeed;
-use slotlab_ui_protocol::msg::{Message, SelectionMessage};
+use slotlab_ui_protocol::messages::slot_selection::SlotsMessage;
+use slotlab_ui_protocol::messages::speed::PlaybackSpeed;
+use slotlab_ui_protocol::messages::{Message, SelectionMessage};
 use slotlab_ui_protocol::view::bar::ControlTab;
 use slotlab_ui_protocol::view::card::CARD_ID;
 use slotlab_ui_protocol::view::nodes_panel::{NodesMessage, Role};
-use slotlab_engine::sim::service::{NoReplyReason, SlotStatus};
+use slotlab_engine::sim::availability::{NoReplyReason, SlotStatus};
 use slotlab_engine::sim::{Action, ClientId, World};
 use crate::formats::part_view::Control;
 

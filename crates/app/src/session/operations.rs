@@ -5,8 +5,8 @@ use crate::Session;
 use crate::controls::handler::ControlsRequest;
 use crate::effects::Effect;
 use crate::simulation::client_side;
-use slotlab_ui_protocol::msg::partition::PartitionMessage;
-use slotlab_ui_protocol::msg::{OperationMessage, SelectionMessage};
+use slotlab_ui_protocol::messages::partition::PartitionMessage;
+use slotlab_ui_protocol::messages::{OperationMessage, SelectionMessage};
 use slotlab_ui_protocol::page::Panel;
 use slotlab_ui_protocol::view::navigation::SideTab;
 

@@ -3,7 +3,7 @@
 use crate::Session;
 use crate::effects::Effect;
 use crate::simulation::console::input;
-use slotlab_ui_protocol::msg::{ConsoleMessage, PageMessage};
+use slotlab_ui_protocol::messages::{ConsoleMessage, PageMessage};
 use slotlab_ui_protocol::page::{Panel, Topic};
 use slotlab_ui_protocol::view::navigation::SideTab;
 

@@ -3,7 +3,7 @@
 use crate::Session;
 use crate::simulation::console::queue::CommandQueue;
 use crate::simulation::playback::handler::PlaybackHandler;
-use slotlab_ui_protocol::msg::PlaybackMessage;
+use slotlab_ui_protocol::messages::PlaybackMessage;
 
 impl Session {
     pub(super) fn on_playback(&mut self, msg: PlaybackMessage) {

@@ -5,7 +5,7 @@ use crate::Session;
 use crate::effects::Effect;
 use crate::labs::editor::FileChange;
 use crate::labs::opening::Opening;
-use slotlab_ui_protocol::msg::{BrowserMessage, ProjectMessage, ShareMessage};
+use slotlab_ui_protocol::messages::{BrowserMessage, ProjectMessage, ShareMessage};
 use slotlab_ui_protocol::page::Dialog;
 
 impl Session {

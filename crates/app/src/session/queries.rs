@@ -32,7 +32,7 @@ use crate::simulation::run::incident::Incident;
 use slotlab_client_tools::client::ClientConfig;
 use slotlab_common::model::Profile;
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_ui_protocol::msg::speed::PlaybackSpeed;
+use slotlab_ui_protocol::messages::speed::PlaybackSpeed;
 use slotlab_ui_protocol::page::{NarrationPace, StageKind, Topic};
 use slotlab_ui_protocol::view::bar::{ControlTab, Sections};
 use slotlab_ui_protocol::view::navigation::SideTab;

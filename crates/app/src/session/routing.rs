@@ -8,10 +8,10 @@ use crate::learning::flow::{challenges, controls, design, input as lesson_input}
 use crate::learning::flow::{course_steps, feedback, screen};
 use crate::simulation::explanation;
 use crate::simulation::run::pending_branches;
-use slotlab_ui_protocol::msg::builder::{BuildMessage, CreateStepsMessage};
-use slotlab_ui_protocol::msg::hashing::HashMessage;
-use slotlab_ui_protocol::msg::why::Question;
-use slotlab_ui_protocol::msg::{Message, OperationMessage, PlaybackMessage, UndoMessage};
+use slotlab_ui_protocol::messages::builder::{BuildMessage, CreateStepsMessage};
+use slotlab_ui_protocol::messages::hashing::HashMessage;
+use slotlab_ui_protocol::messages::why::Question;
+use slotlab_ui_protocol::messages::{Message, OperationMessage, PlaybackMessage, UndoMessage};
 use slotlab_ui_protocol::page::{StageKind, Topic};
 use slotlab_ui_protocol::view::navigation::SideTab;
 

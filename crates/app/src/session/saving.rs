@@ -19,7 +19,7 @@ use crate::simulation::ids::{LabId, RunRef};
 use crate::{Notice, Session};
 use slotlab_client_tools::compose::labs::LABS;
 use slotlab_common::i18n::text;
-use slotlab_ui_protocol::msg::storage::StorageMessage;
+use slotlab_ui_protocol::messages::storage::StorageMessage;
 use slotlab_ui_protocol::storage::StorageWrite;
 
 impl Session {
@@ -375,7 +375,7 @@ impl Session {
         self.storage.has_unsaved() || self.embed.article.is_none() && self.has_unsaved_run()
     }
 
-    /// The effects that [`BrowserMessage::Leave`](slotlab_ui_protocol::msg::BrowserMessage::Leave) would produce at this moment.
+    /// The effects that [`BrowserMessage::Leave`](slotlab_ui_protocol::messages::BrowserMessage::Leave) would produce at this moment.
     pub fn last_effects(&mut self) -> Vec<Effect> {
         let before = self.effects.0.len();
         self.storage.is_preview = true;

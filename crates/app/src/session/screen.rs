@@ -3,9 +3,9 @@
 use crate::Session;
 use crate::lessons::PartPhase;
 use slotlab_common::i18n::{Lang, text};
-use slotlab_ui_protocol::msg::class::{AssignmentMessage, LessonsMessage};
-use slotlab_ui_protocol::msg::lesson::LessonScreenMessage;
-use slotlab_ui_protocol::msg::{Message, PageMessage, ProjectMessage, ShareMessage};
+use slotlab_ui_protocol::messages::lessons::{AssignmentMessage, LessonsMessage};
+use slotlab_ui_protocol::messages::lesson_screen::LessonScreenMessage;
+use slotlab_ui_protocol::messages::{Message, PageMessage, ProjectMessage, ShareMessage};
 use slotlab_ui_protocol::page::{Dialog, StageKind, Topic};
 use slotlab_ui_protocol::view::bar::{ControlTab, PanelPlacement, Section, Tabs};
 use slotlab_ui_protocol::view::screen::ScreenOptions;

@@ -9,8 +9,8 @@ use crate::labs::undo::user_action::UserAction;
 use crate::simulation::ids::{LabId, RunRef};
 use crate::simulation::run::branch_switch::RunMark;
 use slotlab_client_tools::compose::labs::LABS;
-use slotlab_ui_protocol::msg::lesson::LessonScreenMessage;
-use slotlab_ui_protocol::msg::{BrowserMessage, Message, Navigation, PlaybackMessage, UndoMessage};
+use slotlab_ui_protocol::messages::lesson_screen::LessonScreenMessage;
+use slotlab_ui_protocol::messages::{BrowserMessage, Message, Navigation, PlaybackMessage, UndoMessage};
 use slotlab_engine::timeline::BranchId;
 
 impl Session {

@@ -3,7 +3,7 @@
 //! A partition has no state besides its rule, so any rule of the right shape can be read back as a partition, however
 //! it was created. Partitions that are still being drawn are in `partition_draft`.
 
-pub use slotlab_ui_protocol::msg::partition::{CutDirection, PartitionEffect, Scope};
+pub use slotlab_ui_protocol::messages::partition::{CutDirection, PartitionEffect, Scope};
 
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::sim::{PlaceSet, Place, Rule};

@@ -4,7 +4,7 @@ use slotlab_client_tools::compose::server_choice::{self, ServerChoice};
 use slotlab_client_tools::compose::{Caller, Files};
 use slotlab_common::i18n::{Lang, text};
 use slotlab_common::model::Profile;
-use slotlab_ui_protocol::msg::{Message, ProjectMessage};
+use slotlab_ui_protocol::messages::{Message, ProjectMessage};
 use slotlab_ui_protocol::view::button::Button;
 
 /// The display name of a version, such as `Redis 8.8`.

@@ -7,7 +7,7 @@ use crate::labs::store::LabStore;
 use crate::lessons::{LessonsMessage, PartPhase, StudentAttempt};
 use crate::simulation::console::failure::{Failure, failures};
 use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::page::Page;
 use crate::formats::condition::Condition;
 use crate::formats::{Exercise, HandIn, Lesson, LessonLine, CUSTOM_ID, TEST_LINE, Task};

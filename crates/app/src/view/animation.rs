@@ -4,9 +4,7 @@
 //! The recording is played in an off-screen session, whose playback director sets the length of each chapter.
 //! The module `still` in `crates/ui/stage` draws the frames.
 
-pub(crate) use slotlab_ui_protocol::view::reel::{
-    PictureFrame, PictureFrames, PictureOptions, STAGE_SIZE,
-};
+pub(crate) use slotlab_ui_protocol::view::animation::{PictureFrame, PictureFrames, PictureOptions, STAGE_SIZE};
 
 use crate::effects::BrowserState;
 use crate::session::figure::skip_to_end;
@@ -15,10 +13,10 @@ use crate::simulation::narration::view::chapter_text;
 use crate::view::summary_card;
 use crate::{Session, view};
 use slotlab_ui_protocol::article::Article;
-use slotlab_ui_protocol::msg::{BrowserMessage, Message, PlaybackMessage};
+use slotlab_ui_protocol::messages::{BrowserMessage, Message, PlaybackMessage};
 use slotlab_ui_protocol::page::{Page, Theme};
 use slotlab_ui_protocol::view::figure::STILL_SIZES;
-use slotlab_ui_protocol::view::reel::Still;
+use slotlab_ui_protocol::view::animation::Still;
 use crate::formats::part_view::parse_pins;
 
 /// The time between frames, in wall-clock microseconds. The session would treat a longer frame as a stalled page.

@@ -12,7 +12,7 @@ use crate::session::block_command::is_redis;
 use crate::simulation::console::shell::command::is_shell_command;
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_ui_protocol::article::{Article, Control};
-use slotlab_ui_protocol::msg::{Message, ShareMessage};
+use slotlab_ui_protocol::messages::{Message, ShareMessage};
 use slotlab_ui_protocol::page::{Dialog, Theme, Topic};
 use slotlab_ui_protocol::view::bar::ControlTab;
 use slotlab_ui_protocol::view::button::Button;

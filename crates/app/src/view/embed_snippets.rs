@@ -16,7 +16,7 @@ use slotlab_ui_protocol::links::with_short_query;
 use slotlab_ui_protocol::page::{StageKind, Topic};
 use slotlab_ui_protocol::view::bar::ControlTab;
 use slotlab_ui_protocol::view::figure::STILL_SIZES;
-use slotlab_ui_protocol::view::reel::STAGE_SIZE;
+use slotlab_ui_protocol::view::animation::STAGE_SIZE;
 use slotlab_ui_protocol::view::stage::Stage;
 
 /// The kind of content that a platform accepts.

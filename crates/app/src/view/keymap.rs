@@ -12,10 +12,10 @@ use crate::labs::store::LabStoreMessage;
 use crate::lessons::view::lesson_panel::{presentation, screen};
 use crate::simulation::playback::view::timeline::branches;
 use crate::{Session, lessons};
-use slotlab_ui_protocol::msg::builder::{BuildMessage, CreateStepsMessage};
-use slotlab_ui_protocol::msg::hashing::HashMessage;
-use slotlab_ui_protocol::msg::partition::PartitionMessage;
-use slotlab_ui_protocol::msg::{Message, Navigation, PageMessage, PlaybackMessage, SelectionMessage, ShareMessage};
+use slotlab_ui_protocol::messages::builder::{BuildMessage, CreateStepsMessage};
+use slotlab_ui_protocol::messages::hashing::HashMessage;
+use slotlab_ui_protocol::messages::partition::PartitionMessage;
+use slotlab_ui_protocol::messages::{Message, Navigation, PageMessage, PlaybackMessage, SelectionMessage, ShareMessage};
 use slotlab_ui_protocol::page::{Dialog, Panel, StageKind, Topic};
 
 /// The shortcuts that are active in the current state.

@@ -3,7 +3,7 @@
 use crate::Session;
 use crate::address::TEACHERS;
 use crate::picture::navigation::panel_layout;
-use slotlab_ui_protocol::msg::speed::PlaybackSpeed;
+use slotlab_ui_protocol::messages::speed::PlaybackSpeed;
 use slotlab_ui_protocol::page::{Dialog, Topic};
 use slotlab_ui_protocol::view::navigation::NavigationView;
 

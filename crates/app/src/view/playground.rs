@@ -3,8 +3,8 @@
 use crate::Session;
 use crate::session::screen::{are_controls_collapsed, panel_placement};
 use crate::simulation::run::Run;
-use slotlab_ui_protocol::msg::speed::PlaybackSpeed;
-use slotlab_ui_protocol::msg::{Message, PlaybackMessage};
+use slotlab_ui_protocol::messages::speed::PlaybackSpeed;
+use slotlab_ui_protocol::messages::{Message, PlaybackMessage};
 use slotlab_ui_protocol::page::Page;
 use slotlab_ui_protocol::view::bar::BarView;
 

@@ -17,7 +17,7 @@ use crate::simulation::run::Run;
 use crate::simulation::run::story_steps::cursor_for_time;
 use slotlab_common::i18n::{Arg, Lang, text, word};
 use slotlab_common::primitives::{Slot, Time};
-use slotlab_engine::story::tell::Narrator;
+use slotlab_engine::story::narrator::Narrator;
 use slotlab_engine::story::{Fault, Metric, StoryMeasurement, Story, StoryOutcome};
 
 /// Builds the summary card, if one is open.

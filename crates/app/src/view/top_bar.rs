@@ -1,6 +1,6 @@
 //! The top bar: the state of the cluster.
 
-pub use slotlab_ui_protocol::view::top::TopBar;
+pub use slotlab_ui_protocol::view::top_bar::TopBar;
 
 use crate::Session;
 use crate::picture::stage::view::data::wording::text_with_count;

@@ -177,7 +177,7 @@ fn a_sentence_names_nodes_as_people_do() {
 
 /// The variant names of a fact enum or of one of its reasons, read from the source so that no list can go out of date.
 fn variants(name: &str) -> Vec<String> {
-    let source = ["../../crates/common/src/model/fact.rs", "../../crates/common/src/model/config/limits.rs"]
+    let source = ["../../crates/common/src/model/server_event.rs", "../../crates/common/src/model/config/limits.rs"]
         .map(|path| fs::read_to_string(path).expect("the facts"))
         .concat();
     let (_, rest) = source.split_once(&format!("pub enum {name} {{")).expect("the enum");

@@ -9,7 +9,7 @@ use slotlab_app::classroom::view::command_line::roster;
 use slotlab_app::classroom::view::gradebook::roster_errors;
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::files::Upload;
-use slotlab_ui_protocol::msg::roster::{ColumnRole, RosterChoice};
+use slotlab_ui_protocol::messages::roster::{ColumnRole, RosterChoice};
 use std::path::PathBuf;
 
 /// How the roster is read and written.

@@ -13,7 +13,7 @@ use slotlab_app::effects::BrowserState;
 use slotlab_app::article::header::BlockOptions;
 use slotlab_client_tools::compose;
 use slotlab_ui_protocol::article::Article;
-use slotlab_ui_protocol::msg::{Message, Navigation};
+use slotlab_ui_protocol::messages::{Message, Navigation};
 use slotlab_ui_protocol::page::{NarrationPace, Page};
 use std::io::ErrorKind;
 use std::path::Path;

@@ -7,8 +7,8 @@ use super::site::{Markup, Site};
 use super::{TestOptions, stills};
 use slotlab_app::{Session, view};
 use slotlab_app::inspect;
-use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::figure::FigureMessage;
+use slotlab_ui_protocol::messages::Message;
+use slotlab_ui_protocol::messages::figure::FigureMessage;
 use std::ops::RangeInclusive;
 
 /// The attributes that an element takes besides the options of a block.

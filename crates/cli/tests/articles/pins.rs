@@ -7,7 +7,7 @@ use slotlab_app::api::ArticleConnection;
 use slotlab_app::Session;
 use slotlab_app::effects::BrowserState;
 use slotlab_ui_protocol::article::Article;
-use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::page::Page;
 
 const FAILOVER: &str = include_str!("pins/failover.md");

@@ -8,7 +8,7 @@ use slotlab_app::api::ArticleConnection;
 use slotlab_app::Session;
 use slotlab_app::effects::BrowserState;
 use slotlab_ui_protocol::article::Article;
-use slotlab_ui_protocol::msg::{Message, Navigation};
+use slotlab_ui_protocol::messages::{Message, Navigation};
 use slotlab_ui_protocol::page::{NarrationPace, Page};
 
 const COMPOSE: &str = "services:\n  a:\n    image: redis:7.0\n    command: redis-server /a.conf\n    \

@@ -7,7 +7,7 @@ use super::connection::{LINK, OnFailure};
 use super::format::{as_received, format};
 use super::io::{CliAnswer, Request};
 use super::state::{BulkProgress, CliPhase, SessionState};
-use super::tape::{Flow, Stop, ReplayLog};
+use crate::cli::replay_log::{Flow, Stop, ReplayLog};
 use crate::cli::args::ReplyFormat;
 use slotlab_common::primitives::quote::split;
 use slotlab_common::primitives::{Argv, Millis, Reply};

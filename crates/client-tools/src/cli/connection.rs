@@ -5,7 +5,7 @@
 
 use crate::cli::args::Options;
 use crate::cli::io::{CliAnswer, LinkId, Request};
-use crate::cli::tape::{Flow, ReplayLog};
+use crate::cli::replay_log::{Flow, ReplayLog};
 use slotlab_common::primitives::resp::Protocol;
 use slotlab_common::primitives::{Argv, Reply};
 

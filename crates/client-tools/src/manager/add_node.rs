@@ -3,7 +3,7 @@
 //! In Redis: `clusterManagerCommandAddNode`.
 
 use crate::cli::io::Request;
-use crate::cli::tape::Flow;
+use crate::cli::replay_log::Flow;
 use crate::manager::apply::meet;
 use crate::manager::attempt::{Attempt, Halt, outcome};
 use crate::manager::check::{NodeListing, check};

@@ -5,7 +5,7 @@
 //! `clusterManagerAddSlots`.
 
 use crate::cli::io::{CliAnswer, Request};
-use crate::cli::tape::Flow;
+use crate::cli::replay_log::Flow;
 use crate::manager::node::ManagedNode;
 use crate::manager::shell::{Failure, ManagerIo};
 use slotlab_common::primitives::{Argv, Millis, Slot};

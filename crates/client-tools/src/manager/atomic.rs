@@ -3,7 +3,7 @@
 use super::node::ManagedNode;
 use super::shell::{Failure, ManagerIo};
 use crate::cli::Request;
-use crate::cli::tape::Flow;
+use crate::cli::replay_log::Flow;
 use slotlab_common::primitives::{Millis, Reply, SlotSet};
 
 pub(super) const OPTION: &str = "--cluster-use-atomic-slot-migration";

@@ -2,7 +2,7 @@
 //!
 //! In Redis: the `goto cleanup` of the `clusterManagerFix*` functions.
 
-use crate::cli::tape::{Flow, Stop};
+use crate::cli::replay_log::{Flow, Stop};
 use crate::manager::cluster::ManagedCluster;
 use crate::manager::node::ManagedNode;
 use crate::manager::shell::ManagerIo;

@@ -3,7 +3,7 @@
 //! In Redis: `clusterManagerCommandBackup`, `clusterManagerNodeGetJSON`, `getRDB`, `sendSync`.
 
 use crate::cli::io::{CliAnswer, Request};
-use crate::cli::tape::Flow;
+use crate::cli::replay_log::Flow;
 use crate::manager::check::{NodeListing, check};
 use crate::manager::load::load_cluster;
 use crate::manager::node::{ManagedNode, bracketed};

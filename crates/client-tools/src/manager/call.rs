@@ -4,7 +4,7 @@
 
 use crate::cli::args::ReplyFormat;
 use crate::cli::format::{as_received, format};
-use crate::cli::tape::Flow;
+use crate::cli::replay_log::Flow;
 use crate::manager::load::load_cluster;
 use crate::manager::shell::ManagerIo;
 use slotlab_common::primitives::resp::Protocol;

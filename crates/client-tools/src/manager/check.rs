@@ -12,7 +12,7 @@ use super::node::ManagedNode;
 use super::shell::ManagerIo;
 use super::siphash_dict::order_after_replacing;
 use super::{fix_coverage, fix_open, owners};
-use crate::cli::tape::Flow;
+use crate::cli::replay_log::Flow;
 use slotlab_common::primitives::Slot;
 
 /// Whether the check begins with a list of nodes.

@@ -10,7 +10,7 @@ use super::{
 };
 use crate::cli::args::{Options, PASSWORD_WARNING, atoi};
 use crate::cli::io::{CliAnswer, Request};
-use crate::cli::tape::Flow;
+use crate::cli::replay_log::Flow;
 use std::sync::Arc;
 
 /// The text of `redis-cli --cluster help`.

@@ -3,7 +3,7 @@
 //! In Redis: `clusterManagerCommandCreate`.
 
 use crate::cli::io::LinkId;
-use crate::cli::tape::Flow;
+use crate::cli::replay_log::Flow;
 use crate::manager::apply;
 use crate::manager::check::{NodeListing, check};
 use crate::manager::join::wait_until_joined;

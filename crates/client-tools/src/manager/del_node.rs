@@ -3,7 +3,7 @@
 //! In Redis: `clusterManagerCommandDeleteNode`.
 
 use super::node::ManagedNode;
-use crate::cli::tape::Flow;
+use crate::cli::replay_log::Flow;
 use crate::manager::attempt::{Attempt, outcome};
 use crate::manager::cluster::ManagedCluster;
 use crate::manager::load::load_cluster;

@@ -15,7 +15,7 @@ use super::node::bracketed;
 use super::prompt::confirm;
 use super::shell::ManagerIo;
 use super::siphash_dict::order_after_replacing;
-use crate::cli::tape::Flow;
+use crate::cli::replay_log::Flow;
 use slotlab_common::primitives::order::Gather;
 use slotlab_common::primitives::{Reply, Slot, SlotSet};
 use std::collections::BTreeMap;

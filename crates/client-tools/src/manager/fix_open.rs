@@ -13,7 +13,7 @@ use super::attempt::{Attempt, Halt, outcome};
 use super::cluster::{ManagedCluster, Move};
 use super::move_slot::{MoveStyle, move_slot};
 use super::shell::ManagerIo;
-use crate::cli::tape::Flow;
+use crate::cli::replay_log::Flow;
 use slotlab_common::primitives::{NodeId, Slot};
 use std::sync::Arc;
 

@@ -4,7 +4,7 @@
 
 use crate::cli::args::{ClusterOptions, atoi};
 use crate::cli::io::{CliAnswer, LinkId, Request};
-use crate::cli::tape::Flow;
+use crate::cli::replay_log::Flow;
 use crate::manager::attempt::{Attempt, Halt, outcome};
 use crate::manager::check::{NodeListing, check};
 use crate::manager::cluster::ManagedCluster;

@@ -2,7 +2,7 @@
 //!
 //! In Redis: `clusterManagerCommandInfo`, `clusterManagerShowClusterInfo`.
 
-use crate::cli::tape::Flow;
+use crate::cli::replay_log::Flow;
 use crate::manager::cluster::ManagedCluster;
 use crate::manager::load::load_cluster;
 use crate::manager::node::ManagedNode;

@@ -4,7 +4,7 @@
 //! `clusterManagerGetConfigSignature`, `clusterManagerGetLinkStatus`.
 
 use crate::cli::io::Request;
-use crate::cli::tape::Flow;
+use crate::cli::replay_log::Flow;
 use crate::manager::node::ManagedNode;
 use crate::manager::shell::ManagerIo;
 use crate::manager::siphash_dict::order_after_replacing;

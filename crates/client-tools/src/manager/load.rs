@@ -7,7 +7,7 @@
 use crate::cli::args::atoi;
 use crate::cli::io::LinkId;
 use crate::cli::pins::OTHER_NODES;
-use crate::cli::tape::Flow;
+use crate::cli::replay_log::Flow;
 use crate::manager::cluster::ManagedCluster;
 use crate::manager::node::ManagedNode;
 use crate::manager::shell::{Failure, ManagerIo, info_number};

@@ -7,7 +7,7 @@ use super::cluster::{ManagedCluster, Move};
 use super::node::ManagedNode;
 use super::shell::{Failure, ManagerIo};
 use crate::cli::args::Options;
-use crate::cli::tape::Flow;
+use crate::cli::replay_log::Flow;
 use slotlab_common::primitives::{Argv, Reply, Slot};
 use bytes::Bytes;
 

@@ -48,7 +48,7 @@ pub use process::Process;
 
 use crate::cli::args::{EarlyExit, Options, parse};
 use crate::cli::io::{CliAnswer, CliEnv, CliStep};
-use crate::cli::tape::{Stop, ReplayLog};
+use crate::cli::replay_log::{Stop, ReplayLog};
 use slotlab_common::primitives::Time;
 use shell::{Job, ManagerIo};
 use std::sync::Arc;

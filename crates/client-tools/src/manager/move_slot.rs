@@ -9,7 +9,7 @@ use super::cluster::{ManagedCluster, Move};
 use super::migrate::migrate_keys;
 use super::node::ManagedNode;
 use super::shell::{Failure, ManagerIo};
-use crate::cli::tape::Flow;
+use crate::cli::replay_log::Flow;
 use slotlab_common::primitives::Slot;
 use std::sync::Arc;
 

@@ -8,7 +8,7 @@ use super::cluster::{ManagedCluster, Move};
 use super::findings::{CheckFindings, Fix};
 use super::move_slot::{MoveStyle, move_slot};
 use super::shell::ManagerIo;
-use crate::cli::tape::Flow;
+use crate::cli::replay_log::Flow;
 use slotlab_common::primitives::Slot;
 
 /// Searches for slots with several owners, stopping at the first that cannot be repaired.

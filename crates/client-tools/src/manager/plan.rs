@@ -2,7 +2,7 @@
 //!
 //! In Redis: the middle of `clusterManagerCommandCreate`.
 
-use crate::cli::tape::Flow;
+use crate::cli::replay_log::Flow;
 use crate::manager::affinity::{self, Placement};
 use crate::manager::allocate::{group_by_host, interleave, slot_ranges};
 use crate::manager::assign::{Pair, assign};

@@ -3,7 +3,7 @@
 //! Colours depend only on TERM, not on whether the output is a terminal. The newline is inside the coloured text, so
 //! the reset comes at the start of the next line. In Redis: `clusterManagerLog`.
 
-use crate::cli::tape::ReplayLog;
+use crate::cli::replay_log::ReplayLog;
 
 /// The level of a log line, which determines its colour.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

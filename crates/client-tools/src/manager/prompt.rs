@@ -7,7 +7,7 @@
 //! In Redis: `confirmWithYes`, the prompts of `clusterManagerCommandReshard`.
 
 use crate::cli::io::{CliAnswer, Request};
-use crate::cli::tape::Flow;
+use crate::cli::replay_log::Flow;
 use crate::manager::shell::ManagerIo;
 use bytes::Bytes;
 

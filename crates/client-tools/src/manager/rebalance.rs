@@ -10,7 +10,7 @@ use super::move_slot::{MoveStyle, move_slot};
 use super::reshard_plan::plan;
 use super::shell::ManagerIo;
 use crate::cli::args::atof;
-use crate::cli::tape::Flow;
+use crate::cli::replay_log::Flow;
 use slotlab_common::primitives::Slot;
 use slotlab_common::primitives::order::Arrange;
 use std::sync::Arc;

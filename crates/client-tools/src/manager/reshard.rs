@@ -11,7 +11,7 @@ use super::prompt::{Stdin, is_yes};
 use super::reshard_plan::plan;
 use super::shell::ManagerIo;
 use crate::cli::args::atoi;
-use crate::cli::tape::Flow;
+use crate::cli::replay_log::Flow;
 use slotlab_common::primitives::Slot;
 use slotlab_common::primitives::SlotSet;
 use std::sync::Arc;

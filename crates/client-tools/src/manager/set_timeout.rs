@@ -3,7 +3,7 @@
 //! In Redis: `clusterManagerCommandSetTimeout`.
 
 use crate::cli::args::atoi;
-use crate::cli::tape::Flow;
+use crate::cli::replay_log::Flow;
 use crate::manager::load::load_cluster;
 use crate::manager::node::ManagedNode;
 use crate::manager::shell::{Failure, ManagerIo};

@@ -1,13 +1,13 @@
 //! The I/O helpers of every `redis-cli --cluster` procedure: connecting, sending commands and printing.
 //!
-//! A procedure is replayed from its start after every answer ([`crate::cli::tape`]), so long-running parts go into
+//! A procedure is replayed from its start after every answer ([`crate::cli::replay_log`]), so long-running parts go into
 //! [`ManagerIo::run_cached`] or [`ManagerIo::for_each_cached`], which cache their results.
 //!
 //! In Redis: `clusterManagerNodeConnect`, `clusterManagerCheckRedisReply`, `clusterManagerLog`.
 
 use crate::cli::args::Options;
 use crate::cli::io::{CliAnswer, Request};
-use crate::cli::tape::{Flow, Stop, ReplayLog};
+use crate::cli::replay_log::{Flow, Stop, ReplayLog};
 use crate::manager::node::ManagedNode;
 use crate::manager::print::{PrintLevel, log};
 use slotlab_common::primitives::{Argv, Reply};

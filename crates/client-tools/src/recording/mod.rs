@@ -6,9 +6,9 @@
 pub mod check;
 pub mod link;
 mod revisions;
-pub mod setting;
+pub mod context;
 
-pub use setting::RecordingContext;
+pub use context::RecordingContext;
 
 use slotlab_common::model::Spec;
 use slotlab_common::model::action::Action;

@@ -5,7 +5,7 @@
 use super::budget::check;
 use super::limit::Limit;
 use super::state::ShellState;
-use super::tape::ShellFlow;
+use crate::shell::replay_log::ShellFlow;
 
 /// The limit on commas and assignments, each of which adds a level of recursion.
 const MAX_PARTS: usize = 100;

@@ -2,7 +2,7 @@
 
 use super::budget::{check_bytes, check_words, checked_width};
 use super::syntax::{Word, WordPart};
-use super::tape::ShellFlow;
+use crate::shell::replay_log::ShellFlow;
 
 /// Expands the braces in a word, such as `n{1..3}` or `{a,b}`.
 pub(super) fn braces(word: &Word) -> ShellFlow<Vec<Word>> {

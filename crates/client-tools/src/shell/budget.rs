@@ -1,7 +1,7 @@
 //! Limits on a script's work, output and nesting, so that no script can exhaust the memory or the stack.
 
 use super::limit::Limit;
-use super::tape::{ShellFlow, ShellStop};
+use crate::shell::replay_log::{ShellFlow, ShellStop};
 
 /// A step is a command, a word or 64 bytes of text. A loop over all 16,384 slots gets 24 for each round.
 pub(super) const MAX_STEPS: u64 = 400_000;

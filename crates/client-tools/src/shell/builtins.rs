@@ -3,7 +3,7 @@
 use super::parse::is_name;
 use super::print;
 use super::run::Shell;
-use super::tape::{ShellFlow, ShellStop, Syscall};
+use crate::shell::replay_log::{ShellFlow, ShellStop, Syscall};
 use std::sync::Arc;
 
 impl Shell<'_> {

@@ -4,7 +4,7 @@
 //! than `now` are not simulated, and are treated like an unknown program.
 
 use super::run::Shell;
-use super::tape::{ShellFlow, Syscall, SyscallResult};
+use crate::shell::replay_log::{ShellFlow, Syscall, SyscallResult};
 use super::tools::split;
 use slotlab_common::primitives::Time;
 use std::fmt::Write;

@@ -2,7 +2,7 @@
 
 use super::run::Shell;
 use super::session::is_incomplete;
-use super::tape::ShellFlow;
+use crate::shell::replay_log::ShellFlow;
 use crate::cli::Note;
 
 /// Programs that the caller runs in a terminal. In a container's script, the shell handles them itself.

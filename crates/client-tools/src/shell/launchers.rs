@@ -2,7 +2,7 @@
 
 use super::program_name::{is_replaced, program};
 use super::run::Shell;
-use super::tape::{ShellFlow, Syscall};
+use crate::shell::replay_log::{ShellFlow, Syscall};
 
 /// Where supervisord looks for its configuration.
 const SUPERVISOR_FILES: [&str; 3] =

@@ -2,7 +2,7 @@
 
 use super::pattern::Glob;
 use super::run::Shell;
-use super::tape::ShellFlow;
+use crate::shell::replay_log::ShellFlow;
 use super::tools::split;
 use crate::cli::Note;
 use slotlab_common::primitives::order::Gather;

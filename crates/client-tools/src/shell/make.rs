@@ -3,7 +3,7 @@
 //! Conditionals, pattern rules, and functions other than `shell` are refused as "not simulated".
 
 use super::run::Shell;
-use super::tape::{ShellFlow, ShellStop};
+use crate::shell::replay_log::{ShellFlow, ShellStop};
 use std::collections::{BTreeMap, BTreeSet};
 
 const FILE_NAMES: [&str; 3] = ["GNUmakefile", "makefile", "Makefile"];

@@ -37,7 +37,7 @@ mod sed;
 mod session;
 mod state;
 mod syntax;
-mod tape;
+mod replay_log;
 mod test;
 mod text;
 mod tools;
@@ -48,11 +48,11 @@ pub use parse::outline::outline;
 pub use program_name::program;
 pub use session::{ProgramCall, ShellSession, is_incomplete, literal_command};
 pub use syntax::Outline;
-pub use tape::{Syscall, SyscallResult};
+pub use replay_log::{Syscall, SyscallResult};
 pub use tools::is_program;
 pub use {
     observation::{Observation, Position},
-    tape::SideEffects,
+    replay_log::SideEffects,
 };
 
 use crate::cli::Output;
@@ -60,7 +60,7 @@ use slotlab_common::model::start::StartCommand;
 use state::ShellState;
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use tape::{ShellStop, ShellReplayLog};
+use replay_log::{ShellStop, ShellReplayLog};
 
 /// The prompt for the next line of an incomplete command, which bash calls `PS2`.
 pub const CONTINUATION_PROMPT: &str = "> ";

@@ -1,7 +1,7 @@
 //! `set`, `shopt` and `trap`. A script gets no signals, so only the traps `EXIT` and `ERR` run.
 
 use super::run::Shell;
-use super::tape::{ShellFlow, ShellStop};
+use crate::shell::replay_log::{ShellFlow, ShellStop};
 use std::sync::Arc;
 
 impl Shell<'_> {

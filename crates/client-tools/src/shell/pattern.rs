@@ -1,7 +1,7 @@
 //! Matches shell glob patterns: `*`, `?` and `[a-z]`, with backslash escapes.
 
 use super::budget::{MAX_TEXT_BYTES, MAX_WORK, TOO_MUCH_WORK};
-use super::tape::ShellFlow;
+use crate::shell::replay_log::ShellFlow;
 use std::cell::Cell;
 
 /// The number of character comparisons that count as one step of a script.

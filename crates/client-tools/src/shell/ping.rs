@@ -3,7 +3,7 @@
 //! Reachability is tested like a connection attempt: a host that refuses the connection counts as reachable.
 
 use super::run::Shell;
-use super::tape::{ShellFlow, Syscall, SyscallResult};
+use crate::shell::replay_log::{ShellFlow, Syscall, SyscallResult};
 use super::tools::split;
 use slotlab_common::primitives::Millis;
 

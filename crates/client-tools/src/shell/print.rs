@@ -2,7 +2,7 @@
 
 use super::budget::{check_bytes, checked_width};
 use super::syntax::unescaped;
-use super::tape::ShellFlow;
+use crate::shell::replay_log::ShellFlow;
 
 /// The output of `echo`. In `sh` it always interprets backslash escapes, and in bash only with `-e`.
 pub(super) fn echo(mut words: &[String], bash: bool) -> String {

@@ -6,7 +6,7 @@ use super::run::Shell;
 use super::session::ProgramCall;
 use super::state::{OutputTarget, ShellOptions};
 use super::syntax::CommandList;
-use super::tape::{ShellFlow, ShellStop, Syscall, SyscallResult};
+use crate::shell::replay_log::{ShellFlow, ShellStop, Syscall, SyscallResult};
 use crate::cli::Note;
 use slotlab_common::model::variables::Variables;
 use std::sync::Arc;

@@ -9,7 +9,7 @@ mod compile;
 pub(super) use compile::{class, escape};
 
 use super::budget::{MAX_TEXT_BYTES, MAX_WORK, TOO_MUCH_WORK};
-use super::tape::ShellFlow;
+use crate::shell::replay_log::ShellFlow;
 
 /// The number of examined characters that count as one step of a script.
 pub(super) const WORK_PER_STEP: usize = 512;

@@ -13,7 +13,7 @@ use super::limit::Limit;
 use super::pattern::Glob;
 use super::state::ShellState;
 use super::syntax::{AndOrList, CommandKind, CommandList, Connector, Pipeline, ShellCommand};
-use super::tape::{ShellFlow, ShellStop, ShellReplayLog, Syscall, SyscallResult};
+use crate::shell::replay_log::{ShellFlow, ShellStop, ShellReplayLog, Syscall, SyscallResult};
 use slotlab_common::model::start::StartCommand;
 use std::sync::Arc;
 

@@ -5,7 +5,7 @@ use super::regex::Regex;
 use super::run::Shell;
 use super::state::Variable;
 use super::syntax::Word;
-use super::tape::{ShellFlow, ShellStop};
+use crate::shell::replay_log::{ShellFlow, ShellStop};
 use std::sync::Arc;
 
 impl Shell<'_> {

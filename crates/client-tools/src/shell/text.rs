@@ -19,7 +19,7 @@ use super::limit::Limit;
 use super::regex::WORK_PER_STEP;
 use super::run::Shell;
 use super::state::OutputTarget;
-use super::tape::{ShellFlow, Syscall};
+use crate::shell::replay_log::{ShellFlow, Syscall};
 use super::{awk, sed};
 use tool::{Tool, ToolError};
 

@@ -1,7 +1,7 @@
 //! Simulates the utilities that cluster projects call for files, DNS, ports and time. Text utilities are in `text`.
 
 use super::run::Shell;
-use super::tape::{ShellFlow, Syscall, SyscallResult};
+use crate::shell::replay_log::{ShellFlow, Syscall, SyscallResult};
 use slotlab_common::primitives::Millis;
 
 /// The names of all simulated utilities.

@@ -3,7 +3,7 @@
 use super::budget::YES_LINES;
 use super::limit::Limit;
 use super::run::Shell;
-use super::tape::Syscall;
+use crate::shell::replay_log::Syscall;
 use crate::cli::{Note, Output, OutputPart, OutputStream};
 use slotlab_common::primitives::glob::matches;
 use std::sync::Arc;

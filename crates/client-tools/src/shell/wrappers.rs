@@ -2,7 +2,7 @@
 
 use super::parse;
 use super::run::Shell;
-use super::tape::{ShellFlow, ShellStop};
+use crate::shell::replay_log::{ShellFlow, ShellStop};
 use super::tools::parse_seconds;
 
 impl Shell<'_> {

@@ -10,13 +10,13 @@
 
 mod bundle;
 mod clock;
-mod fact;
+mod server_event;
 mod particle;
 mod upload;
 
 pub use bundle::{built_in, set_fetcher, ids, loaded_first};
 pub use clock::{moment, seconds, signed_offset};
-pub use fact::{server_event, denial_reason};
+pub use server_event::{server_event, denial_reason};
 pub use upload::upload_error;
 
 use crate::primitives::{Time, summary};

@@ -9,7 +9,7 @@ mod errors;
 mod events;
 mod limits;
 mod setting;
-mod shape;
+mod value_type;
 pub mod table;
 mod unsimulated;
 mod versions;
@@ -19,7 +19,7 @@ pub use allowed::Allowed;
 pub use errors::ConfigError;
 pub use events::Events;
 pub use limits::{ClientClass, OutputLimit, OutputLimits, parse_memory};
-pub use shape::{ValueType, strict_integer};
+pub use value_type::{ValueType, strict_integer};
 pub use table::{ConfigDirective, DIRECTIVES, Mutability};
 
 use super::profile::Profile;

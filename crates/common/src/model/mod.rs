@@ -18,7 +18,7 @@ mod add_server;
 pub mod application;
 pub mod bulk_limits;
 pub mod config;
-pub mod fact;
+pub mod server_event;
 pub mod fault;
 pub mod files;
 pub mod history;
@@ -42,7 +42,7 @@ pub mod workload;
 pub mod writer;
 
 pub use config::Config;
-pub use fact::ServerEvent;
+pub use server_event::ServerEvent;
 pub use interned::{Card, CardNo, Cards};
 pub use message::{Epoch, Message};
 pub use profile::Profile;

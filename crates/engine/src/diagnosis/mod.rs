@@ -16,14 +16,14 @@ mod recovery;
 mod replication;
 mod slots;
 mod survey;
-mod wording;
+mod formatter;
 
 pub use cause::Cause;
 pub use evidence::{Evidence, Statement};
 pub use nodes::{flagged_peers, has_never_synced, is_served, master_of, replicas_of, running_node};
 pub use slots::broken_migrations;
 pub use survey::ClusterSurvey;
-pub use wording::DiagnosisFormatter;
+pub use formatter::DiagnosisFormatter;
 
 use crate::sim::World;
 use serde::{Deserialize, Serialize};

@@ -5,7 +5,7 @@ use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::model::variables::listed::ListedServer;
 use crate::node::Node;
 use slotlab_common::primitives::NodeId;
-use crate::sim::service::{NoReplyReason, SlotStatus, SlotSpan};
+use crate::sim::availability::{NoReplyReason, SlotStatus, SlotSpan};
 use crate::sim::{ContainerState, World};
 
 /// PFAIL or FAIL.

@@ -7,7 +7,7 @@ use super::{Cause, CheckResults, ClusterSurvey, SelfRecovery};
 use slotlab_common::model::spec::ContainerIx;
 use crate::node::clients::PausePurpose;
 use slotlab_common::primitives::Slot;
-use crate::sim::service::{NoReplyReason, SlotStatus};
+use crate::sim::availability::{NoReplyReason, SlotStatus};
 
 pub(super) fn check(survey: &ClusterSurvey<'_>, found: &mut CheckResults) {
     let (world, masters) = (survey.world, survey.available_masters());

@@ -4,7 +4,7 @@ use super::nodes::{container_with_id, running_node, select};
 use super::{Cause, CheckResults, ClusterSurvey, SelfRecovery};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::{Slot, SlotSet};
-use crate::sim::service::SlotStatus;
+use crate::sim::availability::SlotStatus;
 use crate::sim::{SlotAvailability, World};
 
 impl ClusterSurvey<'_> {

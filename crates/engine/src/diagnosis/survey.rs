@@ -9,7 +9,7 @@ use crate::node::Node;
 use crate::node::cluster::Peer;
 use crate::node::io::Port;
 use slotlab_common::primitives::NodeId;
-use crate::sim::service::{NoReplyReason, SlotStatus};
+use crate::sim::availability::{NoReplyReason, SlotStatus};
 use crate::sim::{SlotAvailability, World};
 
 /// The true state of a cluster at one moment.

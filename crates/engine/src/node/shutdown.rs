@@ -6,7 +6,7 @@
 //!
 //! In Redis: `prepareForShutdown`, `isReadyToShutdown`, `finishShutdown`. Spec: replication 9.
 
-use slotlab_common::model::fact::ManualMode;
+use slotlab_common::model::server_event::ManualMode;
 use slotlab_common::model::stream::ClientData;
 use crate::node::Node;
 use crate::node::clients::{PauseKind, PausePurpose};

@@ -6,7 +6,7 @@ use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::{Millis, Seed};
 use crate::script::ScriptError;
 use crate::script::load::bounded_count;
-use crate::script::words::{DirectiveArgs, container};
+use crate::script::directive_args::{DirectiveArgs, container};
 use crate::sim::{Action, Application, Place, World};
 
 struct Arguments {

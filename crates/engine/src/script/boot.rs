@@ -5,7 +5,7 @@ use slotlab_client_tools::compose::{self, Diagnostic, DiagnosticCode, LoadedProj
 use slotlab_common::model::Profile;
 use slotlab_common::model::{Config, Spec};
 use slotlab_common::primitives::{Seed, Time};
-use crate::script::words::DirectiveArgs;
+use crate::script::directive_args::DirectiveArgs;
 use crate::script::{Runner, ScriptError};
 use crate::sim::{Action, Place, World};
 use crate::timeline::Timeline;

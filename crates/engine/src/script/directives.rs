@@ -1,7 +1,7 @@
 //! The table of script directives: each one's name, syntax, help text and handler.
 
 use slotlab_common::model::fault::FaultKind;
-use crate::script::words::DirectiveArgs;
+use crate::script::directive_args::DirectiveArgs;
 use crate::script::{Runner, ScriptError, application, faults, packet_wait, show, story, terminal};
 use crate::sim::{Action, World};
 

@@ -6,7 +6,7 @@ use slotlab_common::model::spec::{ContainerIx, Latency};
 use crate::node::io::Port;
 use crate::script::ScriptError;
 use crate::script::recording_error::refusal;
-use crate::script::words::{DirectiveArgs, container};
+use crate::script::directive_args::{DirectiveArgs, container};
 use crate::sim::{Action, ClockChange, ContainerState, PlaceSet, Place, Rule, RuleEffect, World};
 
 type Actions = Result<Vec<Action>, ScriptError>;

@@ -4,7 +4,7 @@ use slotlab_common::i18n::Lang;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::{Millis, Seed};
 use crate::script::log_lines::load_report;
-use crate::script::words::DirectiveArgs;
+use crate::script::directive_args::DirectiveArgs;
 use crate::script::{Runner, ScriptError};
 use crate::sim::{Action, ClientId, EntryKind, Load, Report, EntrySource};
 

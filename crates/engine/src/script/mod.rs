@@ -48,7 +48,7 @@ mod recording_error;
 mod show;
 mod story;
 mod terminal;
-mod words;
+mod directive_args;
 
 pub use application::parse_application;
 pub use blocks::{Block, blocks, rewritten};
@@ -67,7 +67,7 @@ use crate::sim::{Action, ClientId, EntryId, Refusal, World};
 use crate::timeline::Timeline;
 use directives::DirectiveHandler;
 use std::collections::BTreeMap;
-use words::DirectiveArgs;
+use directive_args::DirectiveArgs;
 
 /// An error message in English, such as why a directive failed.
 pub type ScriptError = String;

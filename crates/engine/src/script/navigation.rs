@@ -2,7 +2,7 @@
 
 use slotlab_common::primitives::Millis;
 use crate::script::log_lines::line;
-use crate::script::words::{DirectiveArgs, parse_duration_us};
+use crate::script::directive_args::{DirectiveArgs, parse_duration_us};
 use crate::script::{Runner, ScriptError};
 use crate::timeline::BranchId;
 

@@ -1,7 +1,7 @@
 //! Directives that wait for a packet in flight.
 
 use slotlab_common::primitives::Millis;
-use crate::script::words::DirectiveArgs;
+use crate::script::directive_args::DirectiveArgs;
 use crate::script::{Runner, ScriptError, show};
 use crate::sim::{Action, World};
 

@@ -4,7 +4,7 @@ use slotlab_common::primitives::Reply;
 use slotlab_common::primitives::order::Arrange;
 use crate::script::fingerprint::fingerprint;
 use crate::script::log_lines::line;
-use crate::script::words::DirectiveArgs;
+use crate::script::directive_args::DirectiveArgs;
 use crate::script::{Runner, ScriptError};
 use crate::sim::{ContainerState, Entry, EntryKind, PacketInfo, Place, EntrySource, World, find_cause};
 

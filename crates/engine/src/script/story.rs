@@ -4,11 +4,11 @@ use crate::diagnosis::{Diagnosis, SelfRecovery, DiagnosisFormatter};
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Time;
-use crate::script::words::DirectiveArgs;
+use crate::script::directive_args::DirectiveArgs;
 use crate::script::{Runner, ScriptError};
 use crate::sim::World;
-use crate::sim::service::{NoReplyReason, SlotStatus, SlotSpan};
-use crate::story::tell::{Audience, Narrator};
+use crate::sim::availability::{NoReplyReason, SlotStatus, SlotSpan};
+use crate::story::narrator::{Audience, Narrator};
 use crate::story::{Stories, Story, StoryOutcome, present};
 
 impl Runner {

@@ -1,7 +1,7 @@
 //! Directives that run `redis-cli`.
 
 use slotlab_common::primitives::Millis;
-use crate::script::words::{DirectiveArgs, container};
+use crate::script::directive_args::{DirectiveArgs, container};
 use crate::script::{Runner, ScriptError};
 use crate::sim::{Action, ClientId, EntryKind, Place, EntrySource, World};
 

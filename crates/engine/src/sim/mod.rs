@@ -33,7 +33,7 @@ mod deployment;
 pub mod docker;
 pub mod entry;
 mod event_queue;
-mod flight;
+mod send;
 mod health;
 pub mod history;
 mod ids;
@@ -58,7 +58,7 @@ mod round;
 mod route;
 mod runtime;
 mod serve;
-pub mod service;
+pub mod availability;
 mod socket_buffers;
 pub mod terminal;
 mod timing;
@@ -75,7 +75,7 @@ pub use entry::{
 };
 pub use ids::{ClientId, ActionResult, EntryId, PacketId};
 pub use log_cause::find_cause;
-pub use service::SlotAvailability;
+pub use availability::SlotAvailability;
 pub use slotlab_client_tools::workload;
 pub use workload::{Application, Load, Report, Write, WriteOutcome};
 

@@ -1,10 +1,10 @@
 //! Formats the chapters of a failure's story, and the masters' votes, as localized text.
 
 use super::reason::Tense;
-use super::tell::{Audience, Narrator};
+use crate::story::narrator::{Audience, Narrator};
 use super::{Ballot, Chapter, ChapterKind, Fault, FailoverObstacle, Story, StoryOutcome, StoryElection};
 use slotlab_common::i18n::{self, text, word};
-use slotlab_common::model::fact::Denial;
+use slotlab_common::model::server_event::Denial;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::order::Arrange;
 

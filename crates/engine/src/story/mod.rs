@@ -14,7 +14,7 @@
 mod attribution;
 mod chapters;
 mod election_order;
-mod numbers;
+mod measurements;
 mod outages;
 mod outcome;
 pub mod present;
@@ -22,7 +22,7 @@ mod reader;
 mod reason;
 mod server_states;
 mod summary;
-pub mod tell;
+pub mod narrator;
 mod transitions;
 mod truncate;
 mod vote;
@@ -30,11 +30,11 @@ mod writes;
 
 pub use chapters::ChapterText;
 pub use election_order::{ElectionDelay, ElectionReason, OtherReplica};
-pub use numbers::{Metric, StoryMeasurement};
+pub use measurements::{Metric, StoryMeasurement};
 pub use reader::Stories;
 pub use writes::Writes;
 
-use slotlab_common::model::fact::Denial;
+use slotlab_common::model::server_event::Denial;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::order::Arrange;
 use slotlab_common::primitives::{Millis, Slot, Time};

@@ -3,7 +3,7 @@
 use super::reader::EntryRef;
 use super::{ChapterKind, Outage, Story, StoryOutcome};
 use slotlab_common::primitives::Time;
-use crate::sim::service::{SlotAvailability, SlotStatus, SlotSpan};
+use crate::sim::availability::{SlotAvailability, SlotStatus, SlotSpan};
 
 impl Story {
     /// Updates the story's outages from a new sample of slot availability. `is_temporary` means that service now would

@@ -1,7 +1,7 @@
 //! Combines the stories of past failures with the diagnosis of the current state, to report whether and since when the
 //! cluster is down.
 
-use super::tell::{Audience, Narrator};
+use crate::story::narrator::{Audience, Narrator};
 use super::{Stories, Story};
 use crate::diagnosis::{Cause, Diagnosis};
 use slotlab_common::primitives::{Slot, Time};

@@ -6,8 +6,8 @@
 use super::server_states::{ServerStates, Suspicion};
 use super::{ChapterKind, Fault, Story, StoryOutcome};
 use slotlab_common::model::action::ActionCategory;
-use slotlab_common::model::fact::NoFailoverReason;
-use slotlab_common::model::fact::ReplicaReason;
+use slotlab_common::model::server_event::NoFailoverReason;
+use slotlab_common::model::server_event::ReplicaReason;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::model::{Config, ServerEvent};
 use slotlab_common::primitives::{Millis, NodeId, Slot, Time};

@@ -1,10 +1,10 @@
 //! Explains in localized text why a particular replica was elected, and which masters refused it their vote.
 
 use super::election_order::{ElectionDelay, ElectionReason};
-use super::tell::Narrator;
+use crate::story::narrator::Narrator;
 use super::{Ballot, Story, StoryElection};
 use slotlab_common::i18n::Arg;
-use slotlab_common::model::fact::Denial;
+use slotlab_common::model::server_event::Denial;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::order::Arrange;
 

@@ -1,7 +1,7 @@
 //! Summarizes a failure in a few localized sentences: what happened, which replica took over or why none can, and the
 //! effect on clients.
 
-use super::tell::{Audience, MAX_RANGES, StoryPiece, Narrator, ranges};
+use crate::story::narrator::{Audience, MAX_RANGES, StoryPiece, Narrator, ranges};
 use super::{Chapter, ChapterKind, Fault, FailoverObstacle, Metric, StoryMeasurement, Story, StoryOutcome};
 use slotlab_common::i18n::Arg;
 use slotlab_common::model::spec::ContainerIx;

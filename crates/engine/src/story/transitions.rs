@@ -4,12 +4,12 @@ use super::reader::{EntryRef, Stories};
 use super::server_states::Suspicion;
 use super::{Chapter, ChapterKind, Fault, FailoverObstacle, Outage, Story, StoryOutcome, Writes};
 use slotlab_common::model::Config;
-use slotlab_common::model::fact::ManualMode;
+use slotlab_common::model::server_event::ManualMode;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::order::Arrange;
 use slotlab_common::primitives::{Millis, Slot, Time};
 use crate::sim::SlotAvailability;
-use crate::sim::service::{NoReplyReason, SlotStatus};
+use crate::sim::availability::{NoReplyReason, SlotStatus};
 use std::sync::Arc;
 
 /// An application that wrote within this many microseconds before a failure is assumed to keep writing during it.

@@ -5,7 +5,7 @@ use super::election_order::ElectionDelay;
 use super::reader::{EntryRef, Stories};
 use super::{Ballot, ChapterKind, StoryElection};
 use slotlab_common::model::ServerEvent;
-use slotlab_common::model::fact::Denial;
+use slotlab_common::model::server_event::Denial;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::NodeId;
 use crate::sim::World;

@@ -7,7 +7,7 @@
 use slotlab_common::primitives::Time;
 use crate::sim::client::application::keys::is_adding_keys;
 use crate::sim::history::History;
-use crate::sim::service::AvailabilitySamples;
+use crate::sim::availability::AvailabilitySamples;
 use crate::sim::{Action, Entry, World};
 use crate::timeline::BranchId;
 use crate::timeline::new_entries::{RecordedReply, NewEntries};

@@ -7,7 +7,7 @@
 //! Invariant: a branch keeps its number. The caller decides when branches are replayed.
 
 use slotlab_common::primitives::Time;
-use crate::sim::service::AvailabilitySamples;
+use crate::sim::availability::AvailabilitySamples;
 use crate::sim::{Action, Entry, EntryId};
 use crate::timeline::branch::{BranchPoint, BranchState};
 use crate::timeline::link::{pack_version, unpack_version};

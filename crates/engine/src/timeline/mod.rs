@@ -12,11 +12,11 @@ mod branch;
 pub mod branches;
 mod export;
 mod new_entries;
-mod past;
+mod find_world;
 
 pub use slotlab_common::model::history::BranchId;
 pub use slotlab_common::model::recording_error::RecordingError;
-pub use slotlab_client_tools::recording::{Recording, RecordingContext, check, link, setting};
+pub use slotlab_client_tools::recording::{Recording, RecordingContext, check, link, context};
 pub use branches::Branches;
 pub use new_entries::RecordedReply;
 

@@ -2,7 +2,7 @@
 //!
 //! In Redis: t_hash.c.
 
-use super::picks::{SampleArgs, pick_one};
+use crate::commands::sampling::{SampleArgs, pick_one};
 use super::sets::scan_reply;
 use super::strings::add_decimals;
 use crate::arguments::{command, int, number_word};

@@ -2,7 +2,7 @@
 //!
 //! In Redis: t_set.c. `SPOP` is propagated as the equivalent `SREM`.
 
-use super::picks::{SampleArgs, pick_one};
+use crate::commands::sampling::{SampleArgs, pick_one};
 use crate::arguments::{command, int, is_keyword, lower, number_word, text};
 use slotlab_common::primitives::{Argv, Reply};
 use crate::row::{

@@ -16,7 +16,7 @@ use super::peer_ix::PeerIx;
 use super::stamp::Stamp;
 use super::{BusContext, Cluster};
 use slotlab_context::io::Outbox;
-use slotlab_common::model::fact::NoFailoverReason;
+use slotlab_common::model::server_event::NoFailoverReason;
 use slotlab_common::model::message::Header;
 use slotlab_common::model::{Epoch, ServerEvent};
 use slotlab_common::primitives::Millis;

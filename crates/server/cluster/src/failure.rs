@@ -13,7 +13,7 @@ use super::roster::{FailureReport, Peer};
 use super::stamp::Stamp;
 use super::{BusContext, Cluster};
 use slotlab_common::model::ServerEvent;
-use slotlab_common::model::fact::FailClearedReason;
+use slotlab_common::model::server_event::FailClearedReason;
 use slotlab_common::model::message::{Body, Flags};
 use slotlab_common::primitives::{Millis, NodeId, Time};
 

@@ -12,7 +12,7 @@ use super::stamp::Stamp;
 use super::{BusContext, Cluster};
 use slotlab_context::io::{ConnId, Outbox};
 use slotlab_common::model::ServerEvent;
-use slotlab_common::model::fact::ManualMode;
+use slotlab_common::model::server_event::ManualMode;
 use slotlab_common::model::message::{Body, Header, MessageKind};
 use slotlab_common::primitives::{Millis, Time};
 

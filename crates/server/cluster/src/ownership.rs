@@ -9,7 +9,7 @@
 use super::peer_ix::PeerIx;
 use super::{BusContext, Cluster, ClusterEffect};
 use slotlab_context::io::Outbox;
-use slotlab_common::model::fact::{ReplicaReason, Role};
+use slotlab_common::model::server_event::{ReplicaReason, Role};
 use slotlab_common::model::message::Header;
 use slotlab_common::model::{Epoch, ServerEvent};
 use slotlab_common::primitives::{NodeId, Slot, SlotSet};

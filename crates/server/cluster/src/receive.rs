@@ -9,7 +9,7 @@ use super::peer_ix::PeerIx;
 use super::stamp::Stamp;
 use super::{BusContext, Cluster, ClusterEffect};
 use slotlab_context::io::{ConnId, Outbox};
-use slotlab_common::model::fact::Role;
+use slotlab_common::model::server_event::Role;
 use slotlab_common::model::message::{Body, Flags, Gossip, Header, MessageKind};
 use slotlab_common::model::{ServerEvent, Message};
 

@@ -6,7 +6,7 @@ use super::peer_ix::PeerIx;
 use super::{BusContext, Cluster};
 use slotlab_context::log::Level::Notice;
 use slotlab_common::model::ServerEvent;
-use slotlab_common::model::fact::{ReplicaReason, Role};
+use slotlab_common::model::server_event::{ReplicaReason, Role};
 use slotlab_common::model::message::Header;
 use slotlab_common::primitives::NodeId;
 

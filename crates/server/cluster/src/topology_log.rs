@@ -5,7 +5,7 @@ use super::peer_ix::PeerIx;
 use slotlab_context::io::Outbox;
 use slotlab_context::log::Level::{Notice, Warning};
 use slotlab_common::model::ServerEvent;
-use slotlab_common::model::fact::ReplicaReason;
+use slotlab_common::model::server_event::ReplicaReason;
 use slotlab_common::primitives::NodeId;
 
 const ID_LEN: usize = 40;

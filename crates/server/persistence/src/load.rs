@@ -8,7 +8,7 @@ use slotlab_context::io::Outbox;
 use slotlab_context::log::Level::{Notice, Warning};
 use slotlab_keyspace::Keyspace;
 use slotlab_common::model::ServerEvent;
-use slotlab_common::model::fact::DiskKind;
+use slotlab_common::model::server_event::DiskKind;
 use slotlab_common::primitives::{Millis, Time};
 
 /// The data loaded at startup.

@@ -7,7 +7,7 @@ use super::link::ConnectReason;
 use super::{Replication, SyncContext};
 use slotlab_context::io::Outbox;
 use slotlab_context::log::Level::{Notice, Warning};
-use slotlab_common::model::fact::FullSyncReason;
+use slotlab_common::model::server_event::FullSyncReason;
 use slotlab_common::primitives::ReplId;
 
 pub(super) const DISCARDED: &str = "Discarding previously cached master state.";

@@ -8,7 +8,7 @@ use super::{Replication, SyncContext};
 use slotlab_context::io::ConnId;
 use slotlab_context::log::Level::Notice;
 use slotlab_common::model::ServerEvent;
-use slotlab_common::model::fact::FullSyncReason;
+use slotlab_common::model::server_event::FullSyncReason;
 use slotlab_common::model::stream::{ClientData, ReplData};
 use slotlab_common::primitives::{Argv, ReplId, Reply, Time};
 use bytes::Bytes;

@@ -1,6 +1,6 @@
 //! The view data of the dialog that turns the current moment of a run into an exercise.
 
-use crate::msg::author::DraftCheck;
+use crate::messages::author::DraftCheck;
 use serde::{Deserialize, Serialize};
 
 /// The draft of an exercise.

@@ -1,6 +1,6 @@
 //! The text column of the topic "Build a cluster".
 
-use crate::msg::builder::LayoutField;
+use crate::messages::builder::LayoutField;
 use crate::view::button::Button;
 use crate::view::rich::Rich;
 use serde::{Deserialize, Serialize};

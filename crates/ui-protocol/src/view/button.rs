@@ -1,6 +1,6 @@
 //! A button that can send any message.
 
-use crate::msg::Message;
+use crate::messages::Message;
 use serde::{Deserialize, Serialize};
 
 /// A button, a link or a choice, wherever the page shows it.

@@ -1,7 +1,7 @@
 //! The view data of the main card beside the stage, which explains the current event or result and offers the next
 //! actions.
 
-pub use crate::msg::card::CardMessage;
+pub use crate::messages::card::CardMessage;
 
 use super::button::Button;
 use super::diagnosis::RemedyRow;

@@ -1,6 +1,6 @@
 //! The view data for sharing and receiving challenges, and for the scores shown beside an open challenge.
 
-pub use crate::msg::challenges::ChallengesMessage;
+pub use crate::messages::challenges::ChallengesMessage;
 
 use super::button::Button;
 use crate::view::share::Share;

@@ -1,6 +1,6 @@
 //! The teacher's tab Teach: the list of classes, a class's plan, and its editor.
 
-pub use crate::msg::classes::ClassesMessage;
+pub use crate::messages::classes::ClassesMessage;
 
 use super::button::Button;
 use crate::view::rich::Rich;

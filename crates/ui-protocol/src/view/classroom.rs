@@ -1,7 +1,7 @@
 //! The view data of the teacher's dialog: the exercise to hand out, and the grades of the class.
 
 use slotlab_common::i18n::{Arg, Lang, text};
-use crate::msg::Message;
+use crate::messages::Message;
 use crate::view::gradebook::GradebookView;
 use crate::view::grades::{GradeRow, PredictionBars};
 use crate::view::qr::QrCodeView;

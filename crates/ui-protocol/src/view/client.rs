@@ -1,6 +1,6 @@
 //! The view data of the client sign: the disc in the centre of the ring, where commands start and replies arrive.
 
-use crate::view::curve::Point;
+use crate::view::point::Point;
 use serde::{Deserialize, Serialize};
 
 /// The client sign.

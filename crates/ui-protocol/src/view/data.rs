@@ -2,7 +2,7 @@
 
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::token::{self, Token};
-use crate::view::curve::Point;
+use crate::view::point::Point;
 use crate::view::diagram::Shape;
 use crate::view::labels::Area;
 use serde::{Deserialize, Serialize};

@@ -1,7 +1,7 @@
 //! The view and the messages of the design editor, which lessons and the builder share.
 
 use crate::view::button::Button;
-use crate::view::curve::Point;
+use crate::view::point::Point;
 use serde::{Deserialize, Serialize};
 
 /// An item that can be dragged in the design editor.

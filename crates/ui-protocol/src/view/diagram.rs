@@ -1,8 +1,8 @@
 //! A picture for the stage other than the ring, as shapes in pixels, and its text equivalent.
 
-use crate::msg::Message;
+use crate::messages::Message;
 use crate::view::button::Button;
-use crate::view::curve::Point;
+use crate::view::point::Point;
 use serde::{Deserialize, Serialize};
 
 /// The slots in one row of the view Slots.

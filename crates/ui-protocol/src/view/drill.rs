@@ -1,6 +1,6 @@
 //! The view data of a practice drill: one multiple-choice question and its result.
 
-use crate::msg::Message;
+use crate::messages::Message;
 use crate::view::rich::Rich;
 use serde::{Deserialize, Serialize};
 

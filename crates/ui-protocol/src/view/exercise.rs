@@ -1,6 +1,6 @@
 //! The view data of a student's dialogs for starting an exercise that was handed out, and for handing it in.
 
-use crate::msg::Message;
+use crate::messages::Message;
 use crate::view::button::Button;
 use serde::{Deserialize, Serialize};
 

@@ -1,6 +1,6 @@
 //! The view data of the Failures panel, which injects faults and lists the active ones.
 
-pub use crate::msg::failures_panel::{FailuresMessage, FaultKind};
+pub use crate::messages::failures_panel::{FailuresMessage, FaultKind};
 
 use super::button::Button;
 use serde::{Deserialize, Serialize};

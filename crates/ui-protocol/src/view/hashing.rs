@@ -1,6 +1,6 @@
 //! The topic "Hash a key": the steps from a key to its master, and the distribution of a key list.
 
-use super::curve::Point;
+use crate::view::point::Point;
 use slotlab_common::primitives::token::{self, Token};
 use serde::{Deserialize, Serialize};
 

@@ -5,7 +5,7 @@
 use super::data::KeyScale;
 use slotlab_common::primitives::Slot;
 use slotlab_common::primitives::order::Arrange;
-use crate::view::curve::angle_of;
+use crate::view::point::angle_of;
 
 /// With more keys than this, not counting those of crowded slots, the keys are drawn as bars.
 pub const MAX_DOTS: u32 = 600;

@@ -1,6 +1,6 @@
 //! The table of keyboard shortcuts that are active in the current state.
 
-use crate::msg::Message;
+use crate::messages::Message;
 use serde::{Deserialize, Serialize};
 
 /// The active shortcuts: each key, as `KeyboardEvent.key` names it, with its message.

@@ -1,6 +1,6 @@
 //! The view data of the inspector's Keys tab: the keys of a node.
 
-use crate::msg::Message;
+use crate::messages::Message;
 use serde::{Deserialize, Serialize};
 
 /// The tab of keys.

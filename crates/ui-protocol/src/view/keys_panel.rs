@@ -1,6 +1,6 @@
 //! The view data of the Keys panel, which adds and finds keys and controls the traffic.
 
-pub use crate::msg::keys_panel::{KeysMessage, TrafficMode};
+pub use crate::messages::keys_panel::{KeysMessage, TrafficMode};
 
 use super::button::Button;
 use serde::{Deserialize, Serialize};

@@ -1,6 +1,6 @@
 //! The list of labs.
 
-use crate::msg::lab_store::{LabId, RunRef};
+use crate::messages::lab_store::{LabId, RunRef};
 use slotlab_common::primitives::token::{self, Token};
 use serde::{Deserialize, Serialize};
 

@@ -1,7 +1,7 @@
 //! Text labels on the stage, and the geometry of the rectangles that they occupy.
 
 use slotlab_common::primitives::token::{self, Token};
-use crate::view::curve::Point;
+use crate::view::point::Point;
 use crate::view::width::Typeface;
 use serde::{Deserialize, Serialize};
 

@@ -2,7 +2,7 @@
 
 use super::button::Button;
 use super::design::SavedDesignView;
-use crate::msg::Message;
+use crate::messages::Message;
 use crate::view::rich::Rich;
 use serde::{Deserialize, Serialize};
 

@@ -1,7 +1,7 @@
-//! The view data that the lesson screen needs besides a [`LessonPartView`](super::class::LessonPartView).
+//! The view data that the lesson screen needs besides a [`LessonPartView`](crate::view::lesson_part::LessonPartView).
 
 use super::button::Button;
-use super::class::MomentLink;
+use crate::view::lesson_part::MomentLink;
 use super::rich::Rich;
 use serde::{Deserialize, Serialize};
 

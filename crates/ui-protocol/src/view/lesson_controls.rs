@@ -1,6 +1,6 @@
 //! The view data and messages of the controls in a lesson's task: score, mistakes, summary and clock.
 
-use crate::msg::Message;
+use crate::messages::Message;
 use crate::view::rich::Rich;
 use serde::{Deserialize, Serialize};
 

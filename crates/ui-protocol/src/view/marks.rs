@@ -1,7 +1,7 @@
 //! The marks on a line of the timeline, and the periods of outage or partition.
 
 use slotlab_common::primitives::Time;
-use crate::view::part::StoryPhase;
+use crate::view::phase::StoryPhase;
 use serde::{Deserialize, Serialize};
 
 /// A mark: a chapter, or the first of several that belong together.

@@ -2,7 +2,7 @@
 
 use super::button::Button;
 use slotlab_common::model::spec::ContainerIx;
-use crate::msg::Message;
+use crate::messages::Message;
 use serde::{Deserialize, Serialize};
 
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]

@@ -1,6 +1,6 @@
 //! The Nodes control: adding and removing nodes, and moving slots and replicas.
 
-pub use crate::msg::nodes_panel::*;
+pub use crate::messages::nodes_panel::*;
 
 use super::button::Button;
 use slotlab_common::model::spec::ContainerIx;

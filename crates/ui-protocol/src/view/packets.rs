@@ -3,7 +3,7 @@
 use slotlab_common::model::action::Place;
 use slotlab_common::primitives::token::{self, Token};
 use crate::view::button::Button;
-use crate::view::curve::Point;
+use crate::view::point::Point;
 use crate::view::labels::Label;
 use serde::{Deserialize, Serialize};
 use std::mem::take;

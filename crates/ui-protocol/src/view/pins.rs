@@ -1,6 +1,6 @@
 //! The strip of pinned keys.
 
-pub use crate::msg::pins::PinsMessage;
+pub use crate::messages::pins::PinsMessage;
 
 use super::button::Button;
 use slotlab_common::model::spec::ContainerIx;

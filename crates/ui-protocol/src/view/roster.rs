@@ -1,6 +1,6 @@
 //! A gradebook's roster: how it was read, and how it is exported with scores.
 
-use crate::msg::roster::RosterChoice;
+use crate::messages::roster::RosterChoice;
 use serde::{Deserialize, Serialize};
 
 /// The roster's preview. Without a roster it has only errors, if any.

@@ -1,6 +1,6 @@
 //! The view data for sharing a run, and for opening one that another person shared.
 
-use crate::msg::Message;
+use crate::messages::Message;
 use serde::{Deserialize, Serialize};
 
 /// The dialog in which a moment is shared.

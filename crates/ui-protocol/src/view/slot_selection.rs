@@ -1,7 +1,7 @@
 //! The view data of the slots that the user has selected on the ring to move, and the card that asks for their target.
 
-use crate::msg::Message;
-use crate::msg::slot_selection::SlotsMessage;
+use crate::messages::Message;
+use crate::messages::slot_selection::SlotsMessage;
 use serde::{Deserialize, Serialize};
 
 /// The selected slots.

@@ -2,14 +2,14 @@
 
 use slotlab_common::model::spec::ContainerIx;
 use crate::view::client::ClientSign;
-use crate::view::curve::Point;
-use crate::view::curve::angle_of;
+use crate::view::point::Point;
+use crate::view::point::angle_of;
 use crate::view::disc::Disc;
 use crate::view::labels::Label;
-use crate::view::rails::{ReplicationLine, SlotConnector};
+use crate::view::connectors::{ReplicationLine, SlotConnector};
 use crate::view::ring::{Arc, CurvedText, KeyTick, MigrationArc};
 use crate::view::slot_selection::{SlotHandle, SlotSelectionView};
-use crate::view::wall::PartitionLine;
+use crate::view::partition_line::PartitionLine;
 use serde::{Deserialize, Serialize};
 
 /// The drawing of the ring with its nodes, links and labels.

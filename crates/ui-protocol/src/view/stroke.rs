@@ -1,7 +1,7 @@
 //! Determines which nodes a freehand line across the stage cuts off, for drawing a partition.
 
 use slotlab_common::model::spec::ContainerIx;
-use crate::view::curve::Point;
+use crate::view::point::Point;
 use crate::view::stage::{NodePlacement, Stage};
 
 /// The nodes behind a freehand line: those inside it if it is closed, and otherwise those on the side with fewer nodes.

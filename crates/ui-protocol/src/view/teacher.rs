@@ -1,9 +1,9 @@
 //! The questions and lists of the teacher's dialog.
 
-pub use crate::msg::teacher_tab::TeacherTab;
+pub use crate::messages::teacher_tab::TeacherTab;
 
 use super::button::Button;
-use crate::msg::Message;
+use crate::messages::Message;
 use serde::{Deserialize, Serialize};
 
 /// The question whether to save a change that lowers grades.

@@ -3,7 +3,7 @@
 //! A term's name and its two sentences are in `terms.ftl` as `term-<id>` and `.says`.
 
 use slotlab_common::i18n::{Lang, text, word};
-use crate::msg::Message;
+use crate::messages::Message;
 use crate::page::OpenTerm;
 use serde::{Deserialize, Serialize};
 

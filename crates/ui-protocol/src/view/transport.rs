@@ -1,7 +1,7 @@
 //! The view data of the playback controls.
 
 use slotlab_common::i18n::{Lang, word};
-use crate::msg::speed::{FIXED_SPEEDS, PlaybackSpeed};
+use crate::messages::speed::{FIXED_SPEEDS, PlaybackSpeed};
 use serde::{Deserialize, Serialize};
 
 /// The buttons and the speed.

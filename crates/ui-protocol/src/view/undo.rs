@@ -1,6 +1,6 @@
 //! The view data of the Undo and Redo buttons, and of the toast about the last action.
 
-use crate::msg::Message;
+use crate::messages::Message;
 use slotlab_common::primitives::token::{self, Token};
 use serde::{Deserialize, Serialize};
 

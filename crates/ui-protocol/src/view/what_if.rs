@@ -1,6 +1,6 @@
 //! The text column of the topic "What if".
 
-use crate::msg::Message;
+use crate::messages::Message;
 use crate::view::button::Button;
 use crate::view::diagram::{Diagram, Table};
 use serde::{Deserialize, Serialize};

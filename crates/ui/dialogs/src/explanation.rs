@@ -6,7 +6,7 @@ use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::focus::use_focus;
 use slotlab_ui_kit::term::RichText;
 use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::msg::{Message, PageMessage};
+use slotlab_ui_protocol::messages::{Message, PageMessage};
 use slotlab_ui_protocol::view::explanation::Explanation;
 use slotlab_ui_protocol::view::rich::Rich;
 use yew::prelude::*;

@@ -8,9 +8,9 @@ use slotlab_ui_kit::input;
 use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_kit::task_feedback::{button_row, task_card};
 use slotlab_common::i18n::{Lang, word};
-use slotlab_ui_protocol::msg::classroom::ClassroomMessage;
-use slotlab_ui_protocol::msg::feedback::{FeedbackMessage, MAX_COMMENT_CHARS};
-use slotlab_ui_protocol::msg::{Message, ShareMessage};
+use slotlab_ui_protocol::messages::classroom::ClassroomMessage;
+use slotlab_ui_protocol::messages::feedback::{FeedbackMessage, MAX_COMMENT_CHARS};
+use slotlab_ui_protocol::messages::{Message, ShareMessage};
 use slotlab_ui_protocol::view::feedback::{
     ExerciseFeedback, FeedbackEditor, FeedbackReport, FeedbackView,
 };

@@ -9,7 +9,7 @@ use slotlab_ui_kit::input;
 use slotlab_ui_kit::keyboard::SHORTCUTS;
 use slotlab_ui_kit::term::Term;
 use slotlab_common::i18n::{Lang, word};
-use slotlab_ui_protocol::msg::{Message, PageMessage};
+use slotlab_ui_protocol::messages::{Message, PageMessage};
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::terms;
 use yew::prelude::*;

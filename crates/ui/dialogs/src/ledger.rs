@@ -6,7 +6,7 @@ use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::focus::use_focus;
 use slotlab_ui_kit::input;
 use slotlab_common::i18n::{Lang, word};
-use slotlab_ui_protocol::msg::{Message, PageMessage};
+use slotlab_ui_protocol::messages::{Message, PageMessage};
 use slotlab_ui_protocol::page::LedgerFilter;
 use slotlab_ui_protocol::view::ledger;
 use slotlab_ui_protocol::view::ledger::{ClaimArea, StateFilter};

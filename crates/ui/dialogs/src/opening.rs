@@ -3,7 +3,7 @@
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::focus::{trap_focus, use_focus};
 use slotlab_common::i18n::{Lang, word};
-use slotlab_ui_protocol::msg::{Message, ShareMessage};
+use slotlab_ui_protocol::messages::{Message, ShareMessage};
 use slotlab_ui_protocol::view::share::OpeningView;
 use yew::prelude::*;
 

@@ -1,12 +1,12 @@
 //! The dialog that builds a lab from the pasted output of a real cluster.
 
-use slotlab_ui_kit::choose::ChooseFiles;
+use slotlab_ui_kit::file_chooser::ChooseFiles;
 use slotlab_ui_kit::dialog::DialogFrame;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::focus::use_focus;
 use slotlab_common::i18n::{Lang, word};
-use slotlab_ui_protocol::msg::paste::PasteMessage;
-use slotlab_ui_protocol::msg::{Message, ProjectMessage};
+use slotlab_ui_protocol::messages::paste::PasteMessage;
+use slotlab_ui_protocol::messages::{Message, ProjectMessage};
 use slotlab_ui_protocol::view::paste::Paste;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;

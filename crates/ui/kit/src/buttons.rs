@@ -2,7 +2,7 @@
 
 use crate::dispatch::use_dispatch;
 use crate::input::{filter_messages, on_press, value};
-use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::view::button::Button;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;

@@ -5,8 +5,8 @@
 
 use crate::browser;
 use js_sys::Promise;
-use slotlab_ui_protocol::msg::class::LessonsMessage;
-use slotlab_ui_protocol::msg::{BrowserMessage, Message, Request};
+use slotlab_ui_protocol::messages::lessons::LessonsMessage;
+use slotlab_ui_protocol::messages::{BrowserMessage, Message, Request};
 use slotlab_ui_protocol::update::Update;
 use slotlab_ui_protocol::{FrameCadence, Hello, WireFormat};
 use std::collections::VecDeque;

@@ -13,7 +13,7 @@ use crate::shared::Shared;
 use crate::{buttons, input};
 use gestures::{Gestures, item_id, use_gestures};
 use slotlab_common::i18n::{Lang, text, word};
-use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::view::design::{
     Board, DesignMessage, DesignView, Editing, Item, PlaybackView, SettingField, Target,
 };

@@ -5,7 +5,7 @@ use crate::focus::trap_focus;
 use crate::icon::{Icon, IconView};
 use crate::manual::ManualPage;
 use slotlab_common::i18n::{Lang, word};
-use slotlab_ui_protocol::msg::{Message, PageMessage};
+use slotlab_ui_protocol::messages::{Message, PageMessage};
 use yew::prelude::*;
 
 /// Properties of [`DialogFrame`].

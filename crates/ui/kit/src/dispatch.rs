@@ -1,6 +1,6 @@
 //! The hook through which a component sends messages to the engine.
 
-use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::messages::Message;
 use yew::Callback;
 
 /// The callback of the nearest `ContextProvider<Callback<Message>>`: the root component's, unless a component wraps it

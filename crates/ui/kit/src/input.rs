@@ -1,6 +1,6 @@
 //! Helpers that turn browser events into messages.
 
-use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::view::button::Button;
 use wasm_bindgen::JsCast;
 use web_sys::{Event, EventTarget, HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};

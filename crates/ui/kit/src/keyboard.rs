@@ -5,7 +5,7 @@
 //! does.
 
 use crate::browser;
-use slotlab_ui_protocol::msg::{ConsoleMessage, Message, Request, UndoMessage};
+use slotlab_ui_protocol::messages::{ConsoleMessage, Message, Request, UndoMessage};
 use slotlab_ui_protocol::view::actions;
 use slotlab_ui_protocol::view::keymap::Keymap;
 use web_sys::KeyboardEvent;

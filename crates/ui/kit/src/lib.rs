@@ -5,7 +5,7 @@
 pub mod action_button;
 pub mod browser;
 pub mod buttons;
-pub mod choose;
+pub mod file_chooser;
 pub mod command_preview;
 pub mod connection;
 pub mod copy_status;

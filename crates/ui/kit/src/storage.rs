@@ -1,8 +1,8 @@
 //! Asks the browser not to evict this site's saved data.
 
 use js_sys::{Function, Promise, Reflect};
-use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::storage::StorageMessage;
+use slotlab_ui_protocol::messages::Message;
+use slotlab_ui_protocol::messages::storage::StorageMessage;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use yew::Callback;

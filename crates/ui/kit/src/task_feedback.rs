@@ -4,7 +4,7 @@ use crate::icon::{Icon, IconView};
 use crate::input::on_press;
 use crate::term::RichText;
 use slotlab_common::i18n::{Lang, word};
-use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::feedback::TaskFeedback;
 use slotlab_ui_protocol::view::rich::Rich;

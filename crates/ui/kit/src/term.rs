@@ -11,7 +11,7 @@ use crate::shared::Shared;
 use crate::term_card::TermCardView;
 use gloo_timers::callback::Timeout;
 use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::msg::{Message, PageMessage};
+use slotlab_ui_protocol::messages::{Message, PageMessage};
 use slotlab_ui_protocol::page::OpenTerm;
 use slotlab_ui_protocol::view::rich::{Rich, RichPiece};
 use slotlab_ui_protocol::view::terms;

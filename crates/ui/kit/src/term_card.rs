@@ -2,7 +2,7 @@
 
 use crate::dispatch::use_dispatch;
 use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::msg::{Message, PageMessage};
+use slotlab_ui_protocol::messages::{Message, PageMessage};
 use slotlab_ui_protocol::view::popup_position::{ScreenRect, popup_position};
 use slotlab_ui_protocol::view::terms::TermCard;
 use wasm_bindgen::closure::Closure;

@@ -14,7 +14,7 @@ use slotlab_ui_kit::input::{filter_messages, value};
 use slotlab_ui_kit::shared::Shared;
 use slotlab_common::i18n::{Lang, word};
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_ui_protocol::msg::{ConsoleMessage, Message, PageMessage, PlaybackMessage};
+use slotlab_ui_protocol::messages::{ConsoleMessage, Message, PageMessage, PlaybackMessage};
 use slotlab_ui_protocol::page::{ConsoleTab, Panel};
 use slotlab_ui_protocol::view::console::Console;
 use slotlab_ui_protocol::view::screen::ScreenOptions;

@@ -2,7 +2,7 @@
 
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_common::i18n::{Lang, word};
-use slotlab_ui_protocol::msg::{ConsoleMessage, Message, PageMessage};
+use slotlab_ui_protocol::messages::{ConsoleMessage, Message, PageMessage};
 use slotlab_ui_protocol::page::{ConsoleTab, Panel};
 use slotlab_ui_protocol::view::screen::ScreenOptions;
 use yew::prelude::*;

@@ -1,12 +1,12 @@
 //! The panel with a list of keys: how they are distributed, and how many move when a master joins.
 
-use slotlab_ui_kit::choose::ChooseFiles;
+use slotlab_ui_kit::file_chooser::ChooseFiles;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input::value;
 use slotlab_common::i18n::{Lang, word};
-use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::hashing::HashMessage;
+use slotlab_ui_protocol::messages::Message;
+use slotlab_ui_protocol::messages::hashing::HashMessage;
 use slotlab_ui_protocol::view::hashing::{
     FullSlot, Growth, KeyListView, MasterShare, MasterTag, MovedKeys,
 };

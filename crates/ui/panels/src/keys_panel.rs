@@ -7,7 +7,7 @@ use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::input::value;
 use slotlab_ui_kit::shared::Shared;
 use slotlab_common::i18n::{Lang, word};
-use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::view::bar::{Section, Sections};
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::keys_panel::{AddKeysView, KeysMessage, KeysPanelView, TrafficView};

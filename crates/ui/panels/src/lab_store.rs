@@ -5,16 +5,16 @@
 
 use crate::name_field::NameField;
 use gloo_timers::callback::Timeout;
-use slotlab_ui_kit::choose::ChooseFiles;
+use slotlab_ui_kit::file_chooser::ChooseFiles;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::focus::{trap_focus, use_focus};
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::manual::ManualPage;
 use slotlab_ui_kit::shared::Shared;
 use slotlab_common::i18n::{Lang, text, word};
-use slotlab_ui_protocol::msg::lab_store::LabStoreMessage;
-use slotlab_ui_protocol::msg::storage::StorageMessage;
-use slotlab_ui_protocol::msg::{Message, PageMessage, ProjectMessage};
+use slotlab_ui_protocol::messages::lab_store::LabStoreMessage;
+use slotlab_ui_protocol::messages::storage::StorageMessage;
+use slotlab_ui_protocol::messages::{Message, PageMessage, ProjectMessage};
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::lab_store::{BuiltInLabRow, LabListing, LabMenu, OwnLabRow};
 use yew::prelude::*;

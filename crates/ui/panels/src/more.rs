@@ -4,7 +4,7 @@ use slotlab_ui_kit::buttons::DropDown;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::Icon;
 use slotlab_common::i18n::{Lang, word};
-use slotlab_ui_protocol::msg::{Message, PageMessage};
+use slotlab_ui_protocol::messages::{Message, PageMessage};
 use slotlab_ui_protocol::page::Theme;
 use slotlab_ui_protocol::view::button::Button;
 use yew::prelude::*;

@@ -1,9 +1,9 @@
 //! The Node panel's Keys tab: lists a node's keys and shows the value of the selected one.
 
 use slotlab_common::i18n::{Lang, word};
-use slotlab_ui_protocol::msg::hashing::HashMessage;
-use slotlab_ui_protocol::msg::keys::NodeKeysMessage;
-use slotlab_ui_protocol::msg::{Message, OperationMessage};
+use slotlab_ui_protocol::messages::hashing::HashMessage;
+use slotlab_ui_protocol::messages::keys::NodeKeysMessage;
+use slotlab_ui_protocol::messages::{Message, OperationMessage};
 use slotlab_ui_protocol::view::keys::{KeyRow, KeysListing, ValueView};
 use yew::prelude::*;
 

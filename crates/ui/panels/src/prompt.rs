@@ -15,14 +15,12 @@ use slotlab_ui_kit::input::value;
 use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_kit::transfer;
 use slotlab_common::i18n::{Lang, word};
-use slotlab_ui_protocol::msg::console::{PromptKey, edit};
-use slotlab_ui_protocol::msg::why::error_of;
-use slotlab_ui_protocol::msg::{
-    ConsoleMessage, Message, PageMessage, PlaybackMessage, ProjectMessage,
-};
+use slotlab_ui_protocol::messages::console::{PromptKey, edit};
+use slotlab_ui_protocol::messages::why::error_of;
+use slotlab_ui_protocol::messages::{ConsoleMessage, Message, PageMessage, PlaybackMessage, ProjectMessage};
 use slotlab_ui_protocol::page::{ConsoleTab, Panel};
 use slotlab_ui_protocol::view::console::{Console, PromptSuggestion, PromptView};
-use slotlab_ui_protocol::view::remark::TIP_CLASS;
+use slotlab_ui_protocol::view::tip::TIP_CLASS;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::HtmlInputElement;

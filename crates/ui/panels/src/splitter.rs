@@ -2,7 +2,7 @@
 
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_common::i18n::{Lang, word};
-use slotlab_ui_protocol::msg::{ConsoleMessage, Message};
+use slotlab_ui_protocol::messages::{ConsoleMessage, Message};
 use web_sys::{Element, PointerEvent};
 use yew::prelude::*;
 

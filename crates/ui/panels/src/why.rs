@@ -3,10 +3,10 @@
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::term::Glossary;
 use slotlab_common::i18n::word;
-use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::why::{Question, has_explanation};
+use slotlab_ui_protocol::messages::Message;
+use slotlab_ui_protocol::messages::why::{Question, has_explanation};
 use slotlab_ui_protocol::view::console::ConsoleLine;
-use slotlab_ui_protocol::view::remark::TIP_CLASS;
+use slotlab_ui_protocol::view::tip::TIP_CLASS;
 use yew::prelude::*;
 
 /// The number of characters of the line in the button's label, so that a screen reader can distinguish the buttons.

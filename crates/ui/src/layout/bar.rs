@@ -5,7 +5,7 @@ use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::tab_keys::next_tab;
 use slotlab_common::i18n::{Lang, word};
-use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::view::bar::{BarMessage, ControlTab, Tabs};
 use yew::prelude::*;
 

@@ -13,7 +13,7 @@ use slotlab_ui_panels::key_list::KeyListPanel;
 use slotlab_ui_panels::keys_panel::KeysPanel;
 use slotlab_ui_panels::nodes_panel::NodesPanel;
 use slotlab_ui_panels::pin_strip::PinStrip;
-use slotlab_ui_panels::rail::FilesPanel;
+use slotlab_ui_panels::files_panel::FilesPanel;
 use slotlab_common::i18n::word;
 use slotlab_ui_protocol::page::{Panel, Topic};
 use slotlab_ui_protocol::view::bar::{ControlTab, PanelPlacement};

@@ -11,7 +11,7 @@ use slotlab_ui_kit::term::RichText;
 use slotlab_ui_kit::view_parts::Parts;
 use slotlab_ui_panels::{failures_panel, nodes_panel};
 use slotlab_common::i18n::{Lang, word};
-use slotlab_ui_protocol::msg::{Message, PageMessage, SelectionMessage};
+use slotlab_ui_protocol::messages::{Message, PageMessage, SelectionMessage};
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::card::{
     ActionStyle, Block, CARD_ID, Card, CardAction, CardKind, CardMessage,

@@ -10,12 +10,12 @@ use slotlab_ui_panels::lab_store::LabButton;
 use slotlab_ui_panels::more::server;
 use slotlab_ui_panels::more_menu::{MoreMenu, more_entry};
 use slotlab_common::i18n::word;
-use slotlab_ui_protocol::msg::class::{AssignmentMessage, LessonsMessage};
-use slotlab_ui_protocol::msg::lesson::LessonScreenMessage;
-use slotlab_ui_protocol::msg::{Message, Navigation, PageMessage, PlaybackMessage};
+use slotlab_ui_protocol::messages::lessons::{AssignmentMessage, LessonsMessage};
+use slotlab_ui_protocol::messages::lesson_screen::LessonScreenMessage;
+use slotlab_ui_protocol::messages::{Message, Navigation, PageMessage, PlaybackMessage};
 use slotlab_ui_protocol::page::{Dialog, Topic};
 use slotlab_ui_protocol::view::bar::BarMessage;
-use slotlab_ui_protocol::view::class::{LessonPartView, PartMark};
+use slotlab_ui_protocol::view::lesson_part::{LessonPartView, PartMark};
 use slotlab_ui_protocol::view::outline::Outline;
 use yew::prelude::*;
 

@@ -6,8 +6,8 @@ mod slide;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::view_parts::Parts;
-use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::class::LessonsMessage;
+use slotlab_ui_protocol::messages::Message;
+use slotlab_ui_protocol::messages::lessons::LessonsMessage;
 use slotlab_ui_protocol::view::presentation::{
     PresentationMessage, PresentationView, SlideContent,
 };

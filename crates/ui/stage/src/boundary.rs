@@ -4,8 +4,8 @@
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::non_empty::non_empty;
 use slotlab_ui_kit::shared::Shared;
-use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::slot_selection::SlotsMessage;
+use slotlab_ui_protocol::messages::Message;
+use slotlab_ui_protocol::messages::slot_selection::SlotsMessage;
 use slotlab_common::primitives::Slot;
 use slotlab_ui_protocol::view::data::{Boundary, DataView};
 use slotlab_ui_protocol::view::nodes_panel::NodesMessage;

@@ -1,11 +1,11 @@
 //! Draws one node on the stage as a disc that acts as a button.
 
 use crate::long_press;
-use crate::pointed::{TooltipTarget, ActiveTarget, TipTrigger};
+use crate::tooltip_target::{TooltipTarget, ActiveTarget, TipTrigger};
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::focus::step_among;
 use slotlab_ui_kit::term::has_moved;
-use slotlab_ui_protocol::msg::{ConsoleMessage, Message, SelectionMessage};
+use slotlab_ui_protocol::messages::{ConsoleMessage, Message, SelectionMessage};
 use slotlab_ui_protocol::view::disc::{Disc, DiscMark};
 use slotlab_ui_protocol::view::width::{Typeface, width};
 use web_sys::{KeyboardEvent, PointerEvent};

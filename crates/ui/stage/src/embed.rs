@@ -12,11 +12,11 @@ use slotlab_ui_kit::input::on_press;
 use slotlab_ui_kit::input::value;
 use slotlab_ui_kit::shared::Shared;
 use slotlab_common::i18n::{Lang, text, word};
-use slotlab_ui_protocol::msg::embedding::EmbedMessage;
-use slotlab_ui_protocol::msg::{Message, ShareMessage};
+use slotlab_ui_protocol::messages::embedding::EmbedMessage;
+use slotlab_ui_protocol::messages::{Message, ShareMessage};
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::embed::EmbedView;
-use slotlab_ui_protocol::view::reel::PictureFrames;
+use slotlab_ui_protocol::view::animation::PictureFrames;
 use yew::prelude::*;
 
 /// Properties of [`EmbedDialog`].

@@ -17,7 +17,7 @@ mod packet_menu;
 mod packets;
 mod picture_export;
 mod place;
-mod pointed;
+mod tooltip_target;
 mod snippet_picker;
 pub mod stage;
 pub mod still;

@@ -9,7 +9,7 @@ use slotlab_ui_kit::focus::on_focus_leave;
 use slotlab_ui_kit::keyboard;
 use slotlab_ui_kit::popup::place_popup;
 use slotlab_common::i18n::{Lang, word};
-use slotlab_ui_protocol::msg::{Message, SelectionMessage};
+use slotlab_ui_protocol::messages::{Message, SelectionMessage};
 use slotlab_ui_protocol::view::node_menu::{MenuItem, NodeMenu};
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, KeyboardEvent};

@@ -4,11 +4,11 @@
 //! focused. A "ghost" is the fading mark of a packet that has arrived.
 
 use crate::label::label;
-use crate::pointed::{TooltipTarget, ActiveTarget, TipTrigger};
+use crate::tooltip_target::{TooltipTarget, ActiveTarget, TipTrigger};
 use slotlab_ui_kit::focus::step_among;
 use slotlab_ui_kit::glyph::{GlyphView, LOST};
 use slotlab_ui_kit::shared::Shared;
-use slotlab_ui_protocol::view::curve::Point;
+use slotlab_ui_protocol::view::point::Point;
 use slotlab_ui_protocol::view::packets::{Flight, ArrivedPacket, Packets};
 use yew::prelude::*;
 

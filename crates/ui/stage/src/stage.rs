@@ -7,22 +7,22 @@ use crate::drag::{DragLabel, ReplicaHint, ReplicaTargets, SlotCard, use_ring_dra
 use crate::label::label;
 use crate::packet_menu::PacketMenu;
 use crate::packets::{PacketShapes, PacketPaths};
-use crate::pointed::{WithTooltip, TooltipTarget, ActiveTarget, use_tip};
+use crate::tooltip_target::{WithTooltip, TooltipTarget, ActiveTarget, use_tip};
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::non_empty::non_empty;
 use slotlab_ui_kit::partition::LineLayer;
 use slotlab_ui_kit::shared::Shared;
 use slotlab_common::i18n::{Lang, word};
-use slotlab_ui_protocol::msg::{ConsoleMessage, Message, SelectionMessage};
+use slotlab_ui_protocol::messages::{ConsoleMessage, Message, SelectionMessage};
 use slotlab_ui_protocol::view::client::ClientSign;
 use slotlab_ui_protocol::view::data::DataView;
 use slotlab_ui_protocol::view::nodes_panel::NodeDragView;
 use slotlab_ui_protocol::view::packets::Packets;
-use slotlab_ui_protocol::view::rails::{ReplicationLine, SlotConnector};
+use slotlab_ui_protocol::view::connectors::{ReplicationLine, SlotConnector};
 use slotlab_ui_protocol::view::ring::{Arc, ArcService, CurvedText, KeyTick};
 use slotlab_ui_protocol::view::slot_selection::SlotHandle;
 use slotlab_ui_protocol::view::stage::Stage;
-use slotlab_ui_protocol::view::wall::PartitionLine;
+use slotlab_ui_protocol::view::partition_line::PartitionLine;
 use yew::prelude::*;
 
 /// Properties of [`StageView`].

@@ -9,10 +9,10 @@ use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::non_empty::non_empty;
 use slotlab_ui_kit::view_parts::Parts;
 use slotlab_common::i18n::{Lang, word};
-use slotlab_ui_protocol::msg::author::AuthorMessage;
-use slotlab_ui_protocol::msg::class::{AssignmentMessage, LessonsMessage};
-use slotlab_ui_protocol::msg::lesson::LessonScreenMessage;
-use slotlab_ui_protocol::msg::{Message, PageMessage};
+use slotlab_ui_protocol::messages::author::AuthorMessage;
+use slotlab_ui_protocol::messages::lessons::{AssignmentMessage, LessonsMessage};
+use slotlab_ui_protocol::messages::lesson_screen::LessonScreenMessage;
+use slotlab_ui_protocol::messages::{Message, PageMessage};
 use slotlab_ui_protocol::page::Dialog;
 use yew::prelude::*;
 

@@ -5,7 +5,7 @@ use crate::writes;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::non_empty::non_empty;
 use slotlab_ui_kit::shared::Shared;
-use slotlab_ui_protocol::msg::{Message, PlaybackMessage};
+use slotlab_ui_protocol::messages::{Message, PlaybackMessage};
 use slotlab_ui_protocol::view::action_marks::ActionMark;
 use slotlab_ui_protocol::view::branches::{OtherBranch, CURRENT_BRANCH_Y};
 use slotlab_ui_protocol::view::marks::{DisruptionKind, DisruptionSpan, TrackMark};

@@ -8,7 +8,7 @@ use slotlab_ui_kit::result_row::{ResultMark, result_row};
 use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_protocol::effect::Effect;
 use slotlab_common::i18n::{Lang, word};
-use slotlab_ui_protocol::msg::{Message, PageMessage, ShareMessage};
+use slotlab_ui_protocol::messages::{Message, PageMessage, ShareMessage};
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::diagnosis::{

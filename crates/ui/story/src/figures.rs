@@ -1,7 +1,7 @@
 //! The summary figures of a failure or an operation. Each time is a link that seeks to that moment.
 
 use slotlab_common::i18n::{Lang, StoryPiece, word};
-use slotlab_ui_protocol::msg::{ConsoleMessage, Message, PlaybackMessage};
+use slotlab_ui_protocol::messages::{ConsoleMessage, Message, PlaybackMessage};
 use slotlab_common::primitives::Time;
 use slotlab_ui_protocol::view::story_card::{FigureRow, StoryCard};
 use yew::prelude::*;

@@ -3,7 +3,7 @@
 
 use slotlab_ui_kit::buttons::{button, segment};
 use slotlab_common::i18n::{Lang, word};
-use slotlab_ui_protocol::msg::{Message, PlaybackMessage};
+use slotlab_ui_protocol::messages::{Message, PlaybackMessage};
 use slotlab_ui_protocol::page::NarrationPace;
 use slotlab_ui_protocol::view::button::Button;
 use yew::prelude::*;

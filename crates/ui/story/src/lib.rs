@@ -7,7 +7,7 @@ pub mod banners;
 mod branches;
 mod builder;
 mod challenge_links;
-pub mod class;
+pub mod lesson;
 pub mod create_steps;
 pub mod diagnosis;
 pub mod figures;

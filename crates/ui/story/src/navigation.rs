@@ -6,7 +6,7 @@ use slotlab_ui_kit::non_empty::non_empty;
 use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_kit::transfer;
 use slotlab_common::i18n::{Lang, word};
-use slotlab_ui_protocol::msg::{Message, Navigation};
+use slotlab_ui_protocol::messages::{Message, Navigation};
 use slotlab_ui_protocol::page::{StageKind, Topic};
 use slotlab_ui_protocol::view::navigation::NavigationView;
 use yew::prelude::*;

@@ -2,7 +2,7 @@
 //!
 //! They differ in shape first and in colour second. Each is drawn around the origin, within a radius of 8 units.
 
-use slotlab_ui_protocol::view::part::StoryPhase;
+use slotlab_ui_protocol::view::phase::StoryPhase;
 use yew::prelude::*;
 
 const CROSS: &str = "M-2.8-2.8 2.8 2.8M2.8-2.8-2.8 2.8";

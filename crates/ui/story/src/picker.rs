@@ -3,7 +3,7 @@
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::focus::{focus_child, focused_child, on_focus_leave};
 use slotlab_ui_kit::icon::{Icon, IconView};
-use slotlab_ui_protocol::msg::{Message, PlaybackMessage};
+use slotlab_ui_protocol::messages::{Message, PlaybackMessage};
 use web_sys::{HtmlElement, KeyboardEvent};
 use yew::prelude::*;
 

@@ -2,7 +2,7 @@
 
 use crate::picker::{Picker, PickerItem};
 use slotlab_common::i18n::{Lang, text, word};
-use slotlab_ui_protocol::msg::{Message, PlaybackMessage};
+use slotlab_ui_protocol::messages::{Message, PlaybackMessage};
 use slotlab_ui_protocol::view::branches::BranchesLabel;
 use yew::prelude::*;
 

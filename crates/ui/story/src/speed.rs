@@ -2,8 +2,8 @@
 
 use crate::picker::{Picker, PickerItem};
 use slotlab_common::i18n::{Lang, text, word};
-use slotlab_ui_protocol::msg::speed::{FIXED_SPEEDS, PlaybackSpeed, Speed};
-use slotlab_ui_protocol::msg::{Message, PlaybackMessage};
+use slotlab_ui_protocol::messages::speed::{FIXED_SPEEDS, PlaybackSpeed, Speed};
+use slotlab_ui_protocol::messages::{Message, PlaybackMessage};
 use slotlab_ui_protocol::view::transport;
 use yew::prelude::*;
 

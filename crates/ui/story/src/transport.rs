@@ -3,7 +3,7 @@
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_common::i18n::{Lang, word};
-use slotlab_ui_protocol::msg::{Message, PlaybackMessage};
+use slotlab_ui_protocol::messages::{Message, PlaybackMessage};
 use yew::prelude::*;
 
 /// Properties of [`Transport`].

@@ -9,7 +9,7 @@ use slotlab_engine::diagnosis::{ClusterSurvey, running_node};
 use slotlab_common::model::message::Flags;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::sim::World;
-use slotlab_engine::sim::service::SlotStatus;
+use slotlab_engine::sim::availability::SlotStatus;
 use serde::{Deserialize, Serialize};
 
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]

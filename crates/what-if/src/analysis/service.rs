@@ -5,7 +5,7 @@ pub(super) use slotlab_engine::diagnosis::{broken_migrations, is_served};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::{Millis, Slot, Time};
 use slotlab_engine::sim::World;
-use slotlab_engine::sim::service::{SlotAvailability, SlotSpan};
+use slotlab_engine::sim::availability::{SlotAvailability, SlotSpan};
 
 /// Writes that a master delays for longer count as downtime, since clients time out.
 const MAX_DELAY: Millis = Millis(1000);

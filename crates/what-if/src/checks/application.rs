@@ -1,11 +1,11 @@
 //! The values that a lesson's checks can read about the simulated application: its downtime, its cached slot map and
 //! the outcomes of its calls.
 
-use super::check_context::{CheckContext, number, slot_arg};
-use super::evaluated::CheckValue;
+use crate::checks::context::{CheckContext, number, slot_arg};
+use crate::checks::check_value::CheckValue;
 use slotlab_engine::sim::Action;
 use slotlab_engine::sim::history::{ApplicationOutage, ClientKind, Operation};
-use slotlab_engine::sim::service::SlotStatus;
+use slotlab_engine::sim::availability::SlotStatus;
 
 impl<'a> CheckContext<'a> {
     /// The outages of this part, as far as they are known at `now`. The history may reach further.

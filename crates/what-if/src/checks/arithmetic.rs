@@ -1,8 +1,8 @@
 //! Arithmetic in a lesson's checks. An operator is represented as a predicate with two operands.
 
-use super::ask::NO_VALUE;
-use super::check_context::text;
-use super::evaluated::CheckValue;
+use crate::checks::expression::NO_VALUE;
+use crate::checks::context::text;
+use crate::checks::check_value::CheckValue;
 use super::table::ExpressionType::{Number, Duration, Text};
 use super::table::{ExpressionType, CheckFunction, function};
 

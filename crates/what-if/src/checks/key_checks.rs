@@ -1,11 +1,11 @@
 //! The checks about the names of keys, and about each master's share of the traffic.
 
-use super::ask::NO_VALUE;
-use super::ask::predicate::ExpressionType::{Number, Text};
-use super::ask::predicate::{CheckFunction, with_data_result, with_node_arg, with_pattern_args, present_only, function};
-use super::check_context::{CheckContext, number, text};
+use crate::checks::expression::NO_VALUE;
+use crate::checks::expression::function::ExpressionType::{Number, Text};
+use crate::checks::expression::function::{CheckFunction, with_data_result, with_node_arg, with_pattern_args, present_only, function};
+use crate::checks::context::{CheckContext, number, text};
 use super::key_pattern::key_set;
-use super::evaluated::CheckValue;
+use crate::checks::check_value::CheckValue;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Slot;
 use slotlab_common::primitives::slot::hash_tag;

@@ -5,11 +5,11 @@
 
 mod application;
 mod arithmetic;
-pub mod ask;
-pub mod check_context;
-mod check_parser;
+pub mod expression;
+pub mod context;
+mod parser;
 pub mod error;
-pub mod evaluated;
+pub mod check_value;
 mod key_checks;
 pub mod key_pattern;
 mod operations;
@@ -20,9 +20,9 @@ pub mod table;
 pub mod tokens;
 pub mod topology;
 
-pub use ask::Expression;
-pub use check_context::CheckContext;
+pub use expression::Expression;
+pub use context::CheckContext;
 pub use error::LessonError;
-pub use evaluated::CheckValue;
+pub use check_value::CheckValue;
 pub use table::{ACTION_NAMES, ANSWERS, ExpressionType, CheckFunction, TABLE};
 pub use topology::NameKind;

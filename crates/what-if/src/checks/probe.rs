@@ -1,8 +1,8 @@
 //! The lesson check `reply`: a server's current reply to a command. The command is sent in a copy of the world, so it
 //! changes nothing.
 
-use super::check_context::{CheckContext, text};
-use super::evaluated::CheckValue;
+use crate::checks::context::{CheckContext, text};
+use crate::checks::check_value::CheckValue;
 use slotlab_client_tools::cli::args::ReplyFormat;
 use slotlab_client_tools::cli::format::{as_received, format};
 use slotlab_common::model::ContainerIx;

@@ -5,11 +5,11 @@ mod keys;
 mod requests;
 mod servers;
 
-pub use super::ask::predicate::{ExpressionType, CheckFunction};
+pub use crate::checks::expression::function::{ExpressionType, CheckFunction};
 
-pub(super) use super::ask::predicate::function;
-use super::ask::predicate::{with_result_name, with_data_result, with_history, with_node_arg, one_of, present_only};
-use super::check_context::CheckContext;
+pub(super) use crate::checks::expression::function::function;
+use crate::checks::expression::function::{with_result_name, with_data_result, with_history, with_node_arg, one_of, present_only};
+use crate::checks::context::CheckContext;
 use super::topology::NameKind;
 use crate::analysis::Scope;
 

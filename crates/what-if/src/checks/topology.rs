@@ -1,8 +1,8 @@
 //! The lesson checks on the cluster's topology: which masters have replicas, which nodes know each other, and their
 //! hosts and addresses.
 
-use super::check_context::{CheckContext, number, text};
-use super::evaluated::CheckValue;
+use crate::checks::context::{CheckContext, number, text};
+use crate::checks::check_value::CheckValue;
 use crate::hosts::{Host, is_placed_by_network};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::node::Node;

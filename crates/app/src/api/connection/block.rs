@@ -7,7 +7,7 @@ mod activity;
 pub(super) mod delay;
 pub(super) mod execution;
 mod join;
-mod later_log;
+mod expected_log;
 mod pause;
 
 use crate::Session;

@@ -3,8 +3,8 @@
 use crate::effects::Effect;
 use crate::session::figure;
 use crate::{Session, view};
-use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::figure::FigureMessage;
+use slotlab_ui_protocol::messages::Message;
+use slotlab_ui_protocol::messages::figure::FigureMessage;
 use slotlab_ui_protocol::view::figure::{BUTTON_IDS, PLAY_ID};
 use serde::{Deserialize, Serialize};
 

@@ -3,8 +3,8 @@
 use super::acceptance::{Acceptance, merge_acceptances};
 use super::scoring::Scoring;
 use super::{GradebookEntry, Grader, ScoreTable, StudentScores};
-use slotlab_ui_protocol::msg::outside_work::AcceptWork;
-use slotlab_ui_protocol::msg::roster::ScoreSource;
+use slotlab_ui_protocol::messages::outside_work::AcceptWork;
+use slotlab_ui_protocol::messages::roster::ScoreSource;
 use crate::formats::points::percent;
 
 /// One student's hand-in from outside an assignment, or all hand-ins for an assignment that is missing.

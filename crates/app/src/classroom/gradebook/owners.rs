@@ -10,7 +10,7 @@ use super::receipt::{Decision, Identity, OwnerChoice, Receipt, Sender, Subject};
 use super::senders::{ResolvedReceipt, MatchedReceipt, find_senders};
 use super::{GradebookEntry, Grader, student_key};
 use slotlab_common::primitives::order::{Arrange, Gather};
-use slotlab_ui_protocol::msg::submitters::OwnerAnswer;
+use slotlab_ui_protocol::messages::submitters::OwnerAnswer;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, PoisonError};
 

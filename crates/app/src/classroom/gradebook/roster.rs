@@ -29,7 +29,7 @@ pub(crate) use system::RosterSystem;
 pub(crate) use target::{AVERAGE_TITLE, TargetError};
 
 use slotlab_common::primitives::order::Gather;
-use slotlab_ui_protocol::msg::roster::{ColumnRole, ScoreSource};
+use slotlab_ui_protocol::messages::roster::{ColumnRole, ScoreSource};
 use columns::RosterColumns;
 use matching::StudentIndex;
 use serde::{Deserialize, Serialize};

@@ -5,7 +5,7 @@ use super::roster::is_too_large;
 use super::{ClassRoster, Grader, InputOutcome, MAX_ROSTER_BYTES, RosterOptions};
 use slotlab_common::model::files::{Upload, UploadError};
 use slotlab_common::primitives::order::Gather;
-use slotlab_ui_protocol::msg::roster::{ColumnRole, RosterChoice};
+use slotlab_ui_protocol::messages::roster::{ColumnRole, RosterChoice};
 use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex, PoisonError};
 

@@ -5,7 +5,7 @@ use crate::classroom::gradebook::scoring::Scoring;
 use crate::classroom::gradebook::{Grader, ScoreTable, exercise_key};
 use crate::classroom::labels::{assignment_titles, titles};
 use slotlab_common::i18n::{Lang, word};
-use slotlab_ui_protocol::msg::roster::ScoreSource;
+use slotlab_ui_protocol::messages::roster::ScoreSource;
 
 /// A score that can be exported: the mean of some columns of the gradebook.
 #[derive(Clone)]

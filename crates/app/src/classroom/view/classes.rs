@@ -7,7 +7,7 @@ use crate::classroom::classes::{ImportOutcome, file, own_exercises};
 use crate::lessons::presentation::saved::Source;
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_common::primitives::order::Arrange;
-use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::classes::{ClassCard, ClassEditor, ClassList, ClassesMessage, ClassesView};

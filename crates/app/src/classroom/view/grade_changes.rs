@@ -6,7 +6,7 @@ use crate::classroom::change_review::GradeQuestion;
 use crate::classroom::gradebook::{GradeKind, LoweredGrade};
 use crate::classroom::labels::assignment_title;
 use slotlab_common::i18n::{Lang, text, word};
-use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::view::teacher::{GradeChangeRow, GradeChangesView};
 use crate::formats::points::rounded;
 

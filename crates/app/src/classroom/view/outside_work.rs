@@ -6,7 +6,7 @@ use crate::classroom::gradebook::scoring::{CountedEntry, Scoring};
 use crate::classroom::gradebook::{GradebookEntry, Grader, ScoreTable, StudentScores};
 use crate::classroom::labels::{assignment_titles, names, title};
 use slotlab_common::i18n::{Lang, text, word};
-use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::teacher::Prompt;
 use crate::formats::points::{Points, points_text};

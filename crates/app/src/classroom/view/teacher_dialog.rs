@@ -14,7 +14,7 @@ use crate::links;
 use crate::links::length_warning;
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_common::primitives::order::Arrange;
-use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::author::AuthorView;
 use slotlab_ui_protocol::view::classroom::HandOutView;

@@ -13,7 +13,7 @@ use crate::effects::{BrowserState, Effect};
 use crate::warnings::SkipReason;
 use slotlab_common::model::files::Upload;
 use slotlab_common::primitives::from_json;
-use slotlab_ui_protocol::msg::hashing::HashMessage;
+use slotlab_ui_protocol::messages::hashing::HashMessage;
 use key_list::KeyList;
 
 const MAX_FIELDS: usize = 5;

@@ -2,7 +2,7 @@
 
 use super::Hashing;
 use crate::context::Context;
-use slotlab_ui_protocol::msg::hashing::HashMessage;
+use slotlab_ui_protocol::messages::hashing::HashMessage;
 use std::sync::Arc;
 
 #[derive(Clone, PartialEq, Debug)]

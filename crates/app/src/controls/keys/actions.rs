@@ -14,7 +14,7 @@ use slotlab_common::primitives::Argv;
 use slotlab_common::primitives::order::Arrange;
 use slotlab_common::primitives::quote::for_shell;
 use slotlab_engine::sim::client::application::keys;
-use slotlab_engine::sim::service::{NoReplyReason, SlotStatus};
+use slotlab_engine::sim::availability::{NoReplyReason, SlotStatus};
 use slotlab_engine::sim::{Action, Place, World};
 use slotlab_what_if::checks::key_pattern::key_set_message;
 use slotlab_what_if::analysis::credentials;

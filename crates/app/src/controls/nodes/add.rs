@@ -6,7 +6,7 @@ use crate::controls::cluster_commands::{self, is_running, wait_until};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::node::Node;
 use slotlab_ui_protocol::view::nodes_panel::Role;
-use slotlab_engine::sim::service::SlotStatus;
+use slotlab_engine::sim::availability::SlotStatus;
 use slotlab_engine::sim::{Action, ClientId, Place};
 
 /// Adds a server and joins it to the cluster. Both actions are recorded in one step, so that a reload, a link or Redo

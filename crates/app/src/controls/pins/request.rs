@@ -11,7 +11,7 @@ use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::quote::for_shell;
 use slotlab_common::primitives::{Millis, Slot};
 use slotlab_engine::sim::history::{ClientKind, Outcome};
-use slotlab_engine::sim::service::SlotStatus;
+use slotlab_engine::sim::availability::SlotStatus;
 use slotlab_engine::sim::{Action, ClientId, Place, World};
 use crate::formats::data_line::Words;
 

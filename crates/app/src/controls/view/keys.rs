@@ -8,7 +8,7 @@ use slotlab_common::model::message::Flags;
 use slotlab_engine::node::Node;
 use slotlab_engine::node::keyspace::Value;
 use slotlab_common::primitives::Slot;
-use slotlab_ui_protocol::msg::{Message, OperationMessage};
+use slotlab_ui_protocol::messages::{Message, OperationMessage};
 use slotlab_ui_protocol::view::keys::{KeyRow, KeysListing, ValueView};
 
 /// The maximum number of keys, and of elements of a value, that are listed.

@@ -4,7 +4,7 @@ use crate::Session;
 use crate::simulation::run::view::server_state::{Member, Members, ProcessState};
 use slotlab_common::i18n::{Arg, Lang, text};
 use slotlab_common::model::message::Flags;
-use slotlab_ui_protocol::view::curve::Point;
+use slotlab_ui_protocol::view::point::Point;
 use slotlab_ui_protocol::view::disc::Disc;
 use slotlab_ui_protocol::view::node_menu::NodeMenu;
 

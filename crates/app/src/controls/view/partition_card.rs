@@ -17,7 +17,7 @@ use crate::simulation::run::view::blocked_links::BlockedLinks;
 use crate::simulation::run::view::server_state::Members;
 use slotlab_common::i18n::{Arg, Lang, text, word};
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::view::bar::ControlTab;
 use slotlab_ui_protocol::view::disc::Disc;
 use slotlab_ui_protocol::view::stage::Stage;

@@ -12,7 +12,7 @@ use crate::simulation::run::view::server_state::{Member, Members, NodeTableEntry
 use slotlab_common::i18n::{Arg, Lang, text, word};
 use slotlab_common::model::message::Flags;
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_engine::sim::service::{NoReplyReason, SlotStatus};
+use slotlab_engine::sim::availability::{NoReplyReason, SlotStatus};
 
 /// A master with slots, with the number of slot-owning masters that it knows and the number that it can reach.
 struct Voter<'a> {

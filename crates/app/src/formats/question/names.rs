@@ -6,7 +6,7 @@
 
 use super::NONE;
 use super::words::{Meaning, UnclearAnswer, Word, check_affirmative, has, single, split};
-use slotlab_what_if::checks::check_context::CheckContext;
+use slotlab_what_if::checks::context::CheckContext;
 use slotlab_what_if::checks::topology::NameKind;
 use slotlab_what_if::analysis::survival::hosts_of;
 use serde::{Deserialize, Serialize};

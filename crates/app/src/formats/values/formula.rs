@@ -4,7 +4,7 @@
 use super::{DrawnValues, MAX_VALUE_BYTES, ValueStatement, functions};
 use slotlab_common::primitives::Rng;
 use slotlab_what_if::checks::error::LessonError;
-use slotlab_what_if::checks::evaluated::CheckValue::{self, Number, Duration, Text, Bool};
+use slotlab_what_if::checks::check_value::CheckValue::{self, Number, Duration, Text, Bool};
 use slotlab_what_if::checks::tokens::ExpressionToken;
 use std::mem::discriminant;
 

@@ -2,7 +2,7 @@
 //!
 //! `app::view::embed_snippets` turns them into code to paste.
 
-pub use slotlab_ui_protocol::msg::embedding::{EmbedMessage, LoadWhen};
+pub use slotlab_ui_protocol::messages::embedding::{EmbedMessage, LoadWhen};
 
 use super::article_script::REPLAY;
 use slotlab_common::i18n::Lang;

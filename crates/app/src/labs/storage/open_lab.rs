@@ -1,7 +1,7 @@
 //! The open lab and its run, converted to and from their stored form.
 
 use super::lab_format::{Lab, SavedRun};
-use crate::labs::sharing::guest::SharedRun;
+use crate::labs::sharing::shared_run::SharedRun;
 use crate::simulation::ids::RunRef;
 use crate::simulation::run::Run;
 use slotlab_engine::timeline::Branches;

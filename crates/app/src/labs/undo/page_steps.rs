@@ -4,7 +4,7 @@ use crate::controls::hashing::snapshot::HashSnapshot;
 use crate::tools::builder::layout::ClusterLayout;
 use crate::tools::what_if::snapshot::WhatIfSnapshot;
 use slotlab_what_if::design::Design;
-use slotlab_ui_protocol::msg::builder::{CreateStepsMessage, LayoutField};
+use slotlab_ui_protocol::messages::builder::{CreateStepsMessage, LayoutField};
 use slotlab_ui_protocol::page::{StageKind, Topic};
 
 /// The topic and view that are open.

@@ -12,7 +12,7 @@ use crate::simulation::run::Run;
 use crate::simulation::run::action_impact::changes;
 use crate::simulation::run::log_importance::{Importance, importance};
 use slotlab_common::i18n::{Arg, Lang, text, word};
-use slotlab_ui_protocol::msg::{Message, PlaybackMessage, UndoMessage};
+use slotlab_ui_protocol::messages::{Message, PlaybackMessage, UndoMessage};
 use slotlab_engine::sim::{Action, Entry, EntryKind};
 
 /// Undo and redo of a session.

@@ -11,7 +11,7 @@ use crate::simulation::playback::view::time_format::seconds;
 use slotlab_client_tools::compose::labs::{LABS, BuiltInLab};
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_common::primitives::Time;
-use slotlab_ui_protocol::msg::lab::EMPTY_LAB;
+use slotlab_ui_protocol::messages::lab::EMPTY_LAB;
 
 /// Builds the lab menu. The lists are only included while they are shown.
 pub fn draw(session: &Session) -> LabMenu {

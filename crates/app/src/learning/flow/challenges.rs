@@ -7,7 +7,7 @@ use crate::learning::challenges::received::{Received, SavedLink};
 use crate::learning::challenges::{Revision, current_mistake};
 use crate::lessons::course_progress::{ChallengeScreen, Destination};
 use crate::lessons::saved_progress::results::SavedChallenge;
-use slotlab_ui_protocol::msg::course::CourseMessage;
+use slotlab_ui_protocol::messages::course::CourseMessage;
 use slotlab_ui_protocol::page::{Dialog, StageKind};
 use slotlab_ui_protocol::view::challenges::ChallengesMessage;
 use crate::formats::{Handout, CUSTOM_ID};

@@ -11,13 +11,13 @@ use crate::lessons::assignment::{AssignedExercise, FRAME_STUDENT_KEY, LINK_KEY, 
 use crate::lessons::attempt::StudentAttempt;
 use slotlab_client_tools::compose::Files;
 use slotlab_common::model::files::Upload;
-use slotlab_ui_protocol::msg::class::AssignmentMessage;
+use slotlab_ui_protocol::messages::lessons::AssignmentMessage;
 use slotlab_ui_protocol::page::Dialog;
 use crate::formats::assignment::AssignmentError;
 use crate::formats::hand_in::name;
 use crate::formats::{AnswerLog, HandIn, Handout, Assignment, Lesson, LessonLine, CUSTOM_ID, Task, PartWork};
-use slotlab_ui_protocol::msg::author::AuthorMessage;
-use slotlab_ui_protocol::msg::classroom::ClassroomMessage;
+use slotlab_ui_protocol::messages::author::AuthorMessage;
+use slotlab_ui_protocol::messages::classroom::ClassroomMessage;
 
 impl Session {
     /// Offers the exercise from a link or a file in a dialog that first asks for the student's name.

@@ -6,7 +6,7 @@ use crate::lessons::course_progress::{ChallengeScreen, Destination};
 use crate::lessons::handler::REPLY_US;
 use crate::{Notice, Session};
 use slotlab_common::i18n::word;
-use slotlab_ui_protocol::msg::course::CourseMessage;
+use slotlab_ui_protocol::messages::course::CourseMessage;
 use slotlab_ui_protocol::page::Dialog;
 use crate::formats::course::{CourseStep, LessonRef, index_of};
 use crate::formats::{Lesson, LessonLine, Task, editions};

@@ -9,8 +9,8 @@ use crate::classroom::labels::titles;
 use crate::effects::Effect;
 use crate::labs::sharing::article_script::REPLY_TIMEOUT_US;
 use crate::links;
-use slotlab_ui_protocol::msg::PlaybackMessage;
-use slotlab_ui_protocol::msg::feedback::{FeedbackMessage, MAX_COMMENT_CHARS};
+use slotlab_ui_protocol::messages::PlaybackMessage;
+use slotlab_ui_protocol::messages::feedback::{FeedbackMessage, MAX_COMMENT_CHARS};
 use slotlab_ui_protocol::page::{Dialog, Topic};
 use crate::formats::feedback_link::{ExerciseResult, StudentFeedback};
 

@@ -15,12 +15,12 @@ use crate::simulation::run::operations::sample::running_manager;
 use crate::{Session, effects};
 use slotlab_client_tools::compose::labs::LABS;
 use slotlab_common::primitives::Seed;
-use slotlab_ui_protocol::msg::speed::PlaybackSpeed;
+use slotlab_ui_protocol::messages::speed::PlaybackSpeed;
 use slotlab_ui_protocol::page::{Dialog, StageKind};
 use crate::formats::{AnswerValue, Handout, Lesson, LessonLine, CUSTOM_ID, Task};
 use slotlab_what_if::checks::CheckContext;
 use slotlab_engine::timeline::RecordingContext;
-use slotlab_ui_protocol::msg::class::LessonsMessage;
+use slotlab_ui_protocol::messages::lessons::LessonsMessage;
 
 /// Wall-clock microseconds after the last narrated event, after which the rest of a prediction is skipped.
 const SKIP_REST_AFTER_US: u64 = 2_500_000;

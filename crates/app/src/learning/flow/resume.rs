@@ -4,8 +4,8 @@ use crate::Session;
 use crate::classroom::score_replay::regraded;
 use crate::lessons::resume::state;
 use crate::lessons::{LessonsMessage, StudentAttempt};
-use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::class::AssignmentMessage;
+use slotlab_ui_protocol::messages::Message;
+use slotlab_ui_protocol::messages::lessons::AssignmentMessage;
 use crate::formats::Lesson;
 use crate::formats::hand_in::HandInError;
 

@@ -9,8 +9,8 @@ use crate::simulation::run::replay::replay_at_once;
 use crate::{Notice, Session};
 use slotlab_what_if::design::Design;
 use slotlab_common::i18n::text;
-use slotlab_ui_protocol::msg::lesson::LessonScreenMessage;
-use slotlab_ui_protocol::msg::speed::PlaybackSpeed;
+use slotlab_ui_protocol::messages::lesson_screen::LessonScreenMessage;
+use slotlab_ui_protocol::messages::speed::PlaybackSpeed;
 use slotlab_ui_protocol::page::Panels;
 
 #[inline(never)]

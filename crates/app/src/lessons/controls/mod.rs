@@ -3,7 +3,7 @@
 pub(crate) mod view;
 
 use crate::controls::keys::KeysPanel;
-use slotlab_ui_protocol::msg::speed::PlaybackSpeed;
+use slotlab_ui_protocol::messages::speed::PlaybackSpeed;
 use slotlab_ui_protocol::view::bar::ControlTab;
 
 #[derive(Debug, Default)]

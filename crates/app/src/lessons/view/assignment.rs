@@ -7,13 +7,13 @@ use crate::lessons::LessonsMessage;
 use crate::lessons::assignment::{AssignedExercise, OpenAssignment, UnavailableExercise};
 use crate::links;
 use slotlab_common::i18n::{Arg, Lang, text, word};
-use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::class::AssignmentMessage;
+use slotlab_ui_protocol::messages::Message;
+use slotlab_ui_protocol::messages::lessons::AssignmentMessage;
 use crate::formats::Submission;
 use crate::formats::assignment::{AssignmentError, MAX_EXERCISES, MAX_POINTS_EXERCISES};
 use crate::formats::points::points_text;
 use slotlab_ui_protocol::view::button::Button;
-use slotlab_ui_protocol::view::class::AssignmentNav;
+use slotlab_ui_protocol::view::lesson_part::AssignmentNav;
 use slotlab_ui_protocol::view::exercise::{ExerciseList, ExerciseOffer, ExerciseRow, HandInView};
 
 /// The dialog of an assignment; None if it is about a single exercise.

@@ -5,7 +5,7 @@ pub use slotlab_ui_protocol::view::drill::{DrillChoice, DrillView};
 use crate::Session;
 use crate::lessons::drill::DrillMessage;
 use slotlab_common::i18n::{Arg, text, word};
-use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::rich;
 use slotlab_ui_protocol::view::rich::Rich;

@@ -9,7 +9,7 @@ use crate::Session;
 use crate::lessons::{LessonsMessage, StudentAttempt};
 use crate::links;
 use slotlab_common::i18n::{Arg, text, word};
-use slotlab_ui_protocol::msg::{Message, PageMessage};
+use slotlab_ui_protocol::messages::{Message, PageMessage};
 use slotlab_ui_protocol::page::Dialog;
 use crate::formats::points::points_text;
 use crate::formats::{Part, Submission, Task};

@@ -5,8 +5,8 @@ use crate::address::query;
 use crate::lessons::LessonsMessage;
 use crate::lessons::course_progress::{ChallengeScreen, Destination};
 use slotlab_common::i18n::{text, word};
-use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::course::CourseMessage;
+use slotlab_ui_protocol::messages::Message;
+use slotlab_ui_protocol::messages::course::CourseMessage;
 use slotlab_ui_protocol::view::button::Button;
 use crate::formats::editions;
 

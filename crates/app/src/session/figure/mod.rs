@@ -16,7 +16,7 @@ use crate::simulation::run::Run;
 use crate::{Notice, Session, address};
 use slotlab_common::i18n::word;
 use slotlab_common::primitives::{Millis, Time};
-use slotlab_ui_protocol::msg::figure::FigureMessage;
+use slotlab_ui_protocol::messages::figure::FigureMessage;
 use slotlab_ui_protocol::page::{NarrationPace, Panels};
 
 /// How long a replay shows its first moment, in wall microseconds.

@@ -16,7 +16,7 @@ use crate::{Notice, Session};
 use slotlab_common::i18n::{text, word};
 use slotlab_common::model::fault::FaultKind;
 use slotlab_common::primitives::{Millis, Time};
-use slotlab_ui_protocol::msg::OperationMessage;
+use slotlab_ui_protocol::messages::OperationMessage;
 use slotlab_ui_protocol::page::Topic;
 use slotlab_engine::script::{Directive, ScriptRequest};
 use slotlab_engine::sim::{Action, EntryKind};

@@ -3,7 +3,7 @@
 //! `Foreground` determines which program gets the line, and `shell` interprets shell lines. While playback is paused,
 //! a command advances the simulation just until its reply arrives. The console is drawn in `view`.
 
-pub use slotlab_ui_protocol::msg::console::{HEIGHT, PromptKey};
+pub use slotlab_ui_protocol::messages::console::{HEIGHT, PromptKey};
 
 use super::shell;
 use super::shell::command::{is_shell_command, starts_redis_cli};
@@ -18,7 +18,7 @@ use crate::simulation::console::fallback_node::FallbackNode;
 use crate::simulation::console::line_editor::LineEditor;
 use crate::simulation::console::prompt::Prompt;
 use crate::simulation::console::queue::CommandQueue;
-use crate::simulation::console::remarks::Tips;
+use crate::simulation::console::tips::Tips;
 use crate::simulation::run::Run;
 use crate::simulation::run::log_index::until;
 use slotlab_client_tools::compose::Files;

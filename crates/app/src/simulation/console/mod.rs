@@ -9,7 +9,7 @@ pub mod line_editor;
 pub(crate) mod pasted_lines;
 pub(crate) mod prompt;
 pub(crate) mod queue;
-pub(crate) mod remarks;
+pub(crate) mod tips;
 pub mod shell;
 mod submission;
 pub(crate) mod terminal;

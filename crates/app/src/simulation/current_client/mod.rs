@@ -14,7 +14,7 @@ use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::node::Node;
 use slotlab_engine::sim::client::application::traffic::traffic_client;
 use slotlab_engine::sim::key_census::Viewpoint;
-use slotlab_engine::sim::service::{NoReplyReason, SlotStatus, SlotSpan};
+use slotlab_engine::sim::availability::{NoReplyReason, SlotStatus, SlotSpan};
 use slotlab_engine::sim::{Place, SlotAvailability, World};
 use cached_map::ComparedRange;
 use streams::Stream;

@@ -1,7 +1,7 @@
 //! Maps the chapters of a failure to the phases shown in the chapter row, each with a symbol and a word. All chapters
 //! of an election form one phase.
 
-pub use slotlab_ui_protocol::view::part::StoryPhase;
+pub use slotlab_ui_protocol::view::phase::StoryPhase;
 
 use slotlab_engine::story::{ChapterKind, Fault};
 

@@ -8,7 +8,7 @@ use crate::simulation::playback::state::Playback;
 use crate::simulation::run::Run;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Time;
-use slotlab_ui_protocol::msg::speed::PlaybackSpeed;
+use slotlab_ui_protocol::messages::speed::PlaybackSpeed;
 use slotlab_engine::story::{ChapterKind, Story, StoryOutcome};
 
 /// Identifies a story independently of its index in a branch: its node and its start time.

@@ -16,7 +16,7 @@ use crate::simulation::run::story_steps::{NarrationStep, cursor_for_step};
 use slotlab_client_tools::client::Library;
 use slotlab_common::model::action::ActionCategory;
 use slotlab_common::primitives::{Millis, Time};
-use slotlab_ui_protocol::msg::speed::{FIXED_SPEEDS, PlaybackSpeed};
+use slotlab_ui_protocol::messages::speed::{FIXED_SPEEDS, PlaybackSpeed};
 use slotlab_ui_protocol::page::NarrationPace;
 use slotlab_engine::sim::Action;
 use slotlab_engine::sim::client::application::keys::is_adding_keys;

@@ -9,7 +9,7 @@ use crate::simulation::run::story_steps::NarrationStep;
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::page::NarrationPace;
 use slotlab_engine::story::ChapterKind;
-use slotlab_engine::story::tell::Narrator;
+use slotlab_engine::story::narrator::Narrator;
 use crate::formats::part_view::Pace;
 
 /// The time to read one letter, in microseconds: about 230 English words a minute.

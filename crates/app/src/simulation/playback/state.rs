@@ -4,7 +4,7 @@ use super::auto_speed::AutoSpeed;
 use super::lookahead::Lookahead;
 use crate::simulation::narration::seen::SeenChapters;
 use slotlab_common::primitives::Time;
-use slotlab_ui_protocol::msg::speed::PlaybackSpeed;
+use slotlab_ui_protocol::messages::speed::PlaybackSpeed;
 use slotlab_ui_protocol::page::NarrationPace;
 use crate::formats::part_view::Pace;
 

@@ -3,7 +3,7 @@
 //! During playback the visible window follows the playhead, a page at a time. Invariant: the window lies within the
 //! run.
 
-pub use slotlab_ui_protocol::msg::zoom::Zoom;
+pub use slotlab_ui_protocol::messages::zoom::Zoom;
 
 use crate::simulation::run::Run;
 use slotlab_common::primitives::Time;

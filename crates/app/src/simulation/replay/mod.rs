@@ -14,7 +14,7 @@ use crate::simulation::run::Run;
 use crate::simulation::run::incident::Incident;
 use slotlab_common::model::Config;
 use slotlab_common::primitives::Time;
-use slotlab_ui_protocol::msg::application::ReplayMessage;
+use slotlab_ui_protocol::messages::application::ReplayMessage;
 use slotlab_engine::sim::Action;
 use slotlab_engine::story::Fault;
 use slotlab_engine::timeline::BranchId;

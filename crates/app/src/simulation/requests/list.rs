@@ -7,7 +7,7 @@ use super::text;
 use crate::simulation::run::Run;
 use slotlab_common::i18n::seconds;
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_ui_protocol::msg::requests::RequestFilter;
+use slotlab_ui_protocol::messages::requests::RequestFilter;
 use slotlab_engine::sim::World;
 use slotlab_engine::sim::history::{Operation, Outcome};
 use bytes::Bytes;

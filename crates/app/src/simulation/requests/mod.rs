@@ -14,7 +14,7 @@ pub(crate) mod wording;
 
 use crate::simulation::run::Run;
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_ui_protocol::msg::requests::RequestsMessage;
+use slotlab_ui_protocol::messages::requests::RequestsMessage;
 use slotlab_engine::sim::World;
 use slotlab_engine::sim::history::Operation;
 use slotlab_engine::timeline::HistoryMark;

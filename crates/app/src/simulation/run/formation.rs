@@ -2,7 +2,7 @@
 
 use super::Run;
 use slotlab_common::model::spec::{Container, ContainerIx, Program};
-use slotlab_engine::sim::service::{SlotAvailability, SlotStatus};
+use slotlab_engine::sim::availability::{SlotAvailability, SlotStatus};
 
 /// Whether a new cluster's slots have owners that still wait for each other.
 pub(super) fn is_forming(run: &Run, service: &SlotAvailability) -> bool {

@@ -1,7 +1,7 @@
 //! The addresses and `redis-cli` options with which a user on the host machine reaches a server.
 
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_engine::sim::service::{NoReplyReason, SlotStatus};
+use slotlab_engine::sim::availability::{NoReplyReason, SlotStatus};
 use slotlab_engine::sim::{Place, World};
 use slotlab_what_if::analysis::credentials;
 use std::net::SocketAddrV4;

@@ -9,7 +9,7 @@ use slotlab_what_if::hosts::{Host, Placement, free_name, group, is_placed_by_net
 use slotlab_common::model::Spec;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_client_tools::paste::Listing;
-use slotlab_ui_protocol::msg::builder::HostMessage;
+use slotlab_ui_protocol::messages::builder::HostMessage;
 use slotlab_engine::script::{ScriptError, ScriptRequest, live};
 use slotlab_engine::sim::Action;
 

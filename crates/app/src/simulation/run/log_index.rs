@@ -7,7 +7,7 @@
 use super::log_importance::{Importance, importance};
 use crate::simulation::console::terminal::is_manager;
 use slotlab_common::model::action::ScriptMode;
-use slotlab_common::model::fact::ReplicaReason;
+use slotlab_common::model::server_event::ReplicaReason;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::model::{ServerEvent, Spec};
 use slotlab_engine::sim::docker::{ComposeUp, start_error};

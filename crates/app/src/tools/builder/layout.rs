@@ -4,7 +4,7 @@
 use slotlab_what_if::design::Role;
 use slotlab_what_if::hosts::zone_name;
 use slotlab_common::model::Profile;
-use slotlab_ui_protocol::msg::builder::LayoutField;
+use slotlab_ui_protocol::messages::builder::LayoutField;
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 

@@ -21,7 +21,7 @@ use slotlab_client_tools::compose::{self, Files};
 use slotlab_what_if::design::Design;
 use slotlab_common::i18n::Lang;
 use slotlab_common::primitives::Seed;
-use slotlab_ui_protocol::msg::builder::{BuildMessage, CreateStepsMessage, LayoutField};
+use slotlab_ui_protocol::messages::builder::{BuildMessage, CreateStepsMessage, LayoutField};
 use slotlab_ui_protocol::view::design::{Item, Target};
 use layout::{ClusterLayout, LayoutError};
 use plan::Plan;

@@ -5,7 +5,7 @@
 use super::plan::{Plan, PlannedNode};
 use slotlab_client_tools::paste::without_colours;
 use slotlab_common::primitives::{NodeId, Slot};
-use slotlab_ui_protocol::msg::why::CREATE_LINES;
+use slotlab_ui_protocol::messages::why::CREATE_LINES;
 
 pub(crate) const MAX_LINES: usize = 5_000;
 pub(crate) const MAX_NODES: usize = 300;

@@ -24,7 +24,7 @@ use slotlab_client_tools::client::config::changed_options;
 use slotlab_client_tools::compose::Files;
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_common::primitives::{Millis, from_json};
-use slotlab_ui_protocol::msg::what_if::WhatIfMessage;
+use slotlab_ui_protocol::messages::what_if::WhatIfMessage;
 use slotlab_what_if::redact::Secrets;
 use slotlab_engine::sim::{Action, World};
 use slotlab_engine::timeline::Recording;

@@ -4,7 +4,7 @@ use slotlab_what_if::analysis::output::compare::{headline, label, needless_failo
 use slotlab_what_if::analysis::output::{case_title, client, downtime, lost_writes, seconds};
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_common::primitives::Millis;
-use slotlab_ui_protocol::view::curve::Point;
+use slotlab_ui_protocol::view::point::Point;
 use slotlab_ui_protocol::view::diagram::Shape;
 use slotlab_what_if::analysis::Comparison;
 use slotlab_what_if::analysis::compare::Row;

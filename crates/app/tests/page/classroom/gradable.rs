@@ -9,7 +9,7 @@ use slotlab_app::Session;
 use slotlab_app::classroom::grading::{Grade, TaskResult};
 use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::msg::{Message, PlaybackMessage, ProjectMessage, UndoMessage};
+use slotlab_ui_protocol::messages::{Message, PlaybackMessage, ProjectMessage, UndoMessage};
 use slotlab_engine::sim::{Action, Place};
 use slotlab_app::formats::hand_in::MAX_PART_US;
 use slotlab_app::formats::{HandIn, Lesson, LessonLine, PartError, bundle, parse_exercise};

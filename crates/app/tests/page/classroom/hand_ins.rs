@@ -15,7 +15,7 @@ use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_app::{Session, classroom};
 use slotlab_client_tools::compose::Files;
 use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::msg::{BrowserMessage, ConsoleMessage, Message, PageMessage, PlaybackMessage, ProjectMessage};
+use slotlab_ui_protocol::messages::{BrowserMessage, ConsoleMessage, Message, PageMessage, PlaybackMessage, ProjectMessage};
 use slotlab_ui_protocol as protocol;
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_engine::sim::Action;

@@ -9,10 +9,10 @@ use slotlab_app::classroom::view::teacher_dialog::ClassroomView;
 use slotlab_app::classroom::{ClassroomMessage, ExerciseEditorMessage, HandOutMessage};
 use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::msg::class::AssignmentMessage;
-use slotlab_ui_protocol::msg::{Message, PageMessage, ProjectMessage};
+use slotlab_ui_protocol::messages::lessons::AssignmentMessage;
+use slotlab_ui_protocol::messages::{Message, PageMessage, ProjectMessage};
 use slotlab_ui_protocol::page::Dialog;
-use slotlab_ui_protocol::view::class::BlockView;
+use slotlab_ui_protocol::view::lesson_part::BlockView;
 use slotlab_ui_protocol::view::teacher::TeacherTab;
 use slotlab_app::formats::{HandIn, Handout, Assignment, Lesson, parse_exercise};
 

@@ -11,7 +11,7 @@ pub(crate) mod teacher_dialog;
 
 use crate::browser::Browser;
 use slotlab_app::Session;
-use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::messages::Message;
 
 /// Waits for the replays, and confirms any lower grades.
 pub(crate) fn confirm_grades(browser: &mut Browser, session: &mut Session) {

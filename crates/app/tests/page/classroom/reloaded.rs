@@ -8,7 +8,7 @@ use slotlab_app::classroom::ClassroomMessage;
 use slotlab_app::classroom::draft::{AuthorMessage, DraftCheck};
 use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::msg::{ConsoleMessage, Message, PageMessage, PlaybackMessage, ProjectMessage};
+use slotlab_ui_protocol::messages::{ConsoleMessage, Message, PageMessage, PlaybackMessage, ProjectMessage};
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_engine::sim::Action;
 

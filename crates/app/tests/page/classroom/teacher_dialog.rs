@@ -3,7 +3,7 @@
 use crate::learning::course::Tab;
 use slotlab_app::classroom::view::teacher_dialog::ClassroomView;
 use slotlab_app::classroom::{ClassroomMessage, ExerciseEditorMessage, HandOutMessage};
-use slotlab_ui_protocol::msg::{BrowserMessage, Message, PageMessage, ProjectMessage};
+use slotlab_ui_protocol::messages::{BrowserMessage, Message, PageMessage, ProjectMessage};
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::teacher::TeacherTab;
 

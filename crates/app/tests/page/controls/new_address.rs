@@ -5,7 +5,7 @@ use crate::view;
 use slotlab_client_tools::compose::Files;
 use slotlab_engine::export;
 use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::msg::{ConsoleMessage, SelectionMessage};
+use slotlab_ui_protocol::messages::{ConsoleMessage, SelectionMessage};
 use slotlab_engine::script::fingerprint;
 
 #[test]

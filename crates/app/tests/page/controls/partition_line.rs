@@ -11,7 +11,7 @@ use slotlab_app::picture::stage::view::packet_routes::PacketRouter;
 use slotlab_app::simulation::partition::{PartitionEffect, Scope};
 use slotlab_client_tools::compose::Files;
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_ui_protocol::msg::{BrowserMessage, Message, OperationMessage, PlaybackMessage, SelectionMessage, UndoMessage};
+use slotlab_ui_protocol::messages::{BrowserMessage, Message, OperationMessage, PlaybackMessage, SelectionMessage, UndoMessage};
 use slotlab_ui_protocol::page::Page;
 use slotlab_engine::sim::{Action, Place};
 

@@ -2,7 +2,7 @@
 
 use crate::tab::{Tab, assert_has};
 use crate::view;
-use slotlab_ui_protocol::msg::{Message, Navigation, PageMessage, ProjectMessage, UndoMessage};
+use slotlab_ui_protocol::messages::{Message, Navigation, PageMessage, ProjectMessage, UndoMessage};
 use slotlab_ui_protocol::page::{Dialog, NarrationPace};
 use slotlab_ui_protocol::view::failures_panel::FailuresMessage;
 use slotlab_ui_protocol::view::keys_panel::KeysMessage;

@@ -11,7 +11,7 @@ use slotlab_app::simulation::console::view::ConsoleLine;
 use slotlab_client_tools::compose::labs;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Slot;
-use slotlab_ui_protocol::msg::{ConsoleMessage, Message, OperationMessage, PlaybackMessage, UndoMessage};
+use slotlab_ui_protocol::messages::{ConsoleMessage, Message, OperationMessage, PlaybackMessage, UndoMessage};
 use slotlab_ui_protocol::page::Page;
 use slotlab_ui_protocol::view::nodes_panel::NodesMessage;
 use slotlab_engine::sim::{Action, Entry, EntryKind};

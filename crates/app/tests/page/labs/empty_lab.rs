@@ -2,8 +2,8 @@
 
 use crate::tab::{Tab, assert_has};
 use crate::view;
-use slotlab_ui_protocol::msg::ProjectMessage;
-use slotlab_ui_protocol::msg::lab::EMPTY_LAB;
+use slotlab_ui_protocol::messages::ProjectMessage;
+use slotlab_ui_protocol::messages::lab::EMPTY_LAB;
 
 const COMPOSE: &str = include_str!("../../../../../www/labs/tutorial-6/docker-compose.yml");
 const CONF: &str =

@@ -5,7 +5,7 @@ use slotlab_app::effects::BrowserState;
 use slotlab_client_tools::compose::Files;
 use slotlab_common::i18n::Lang;
 use slotlab_engine::export;
-use slotlab_ui_protocol::msg::{ConsoleMessage, Message};
+use slotlab_ui_protocol::messages::{ConsoleMessage, Message};
 use slotlab_ui_protocol::page::Page;
 
 /// Lines typed in the page are exported as the lines that one would type with real servers.

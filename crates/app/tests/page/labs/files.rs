@@ -4,7 +4,7 @@ use crate::view;
 use slotlab_app::Session;
 use slotlab_app::labs::editor::{FileChange, Editor};
 use slotlab_client_tools::compose::Files;
-use slotlab_ui_protocol::msg::{Message, ProjectMessage, ShareMessage, UndoMessage};
+use slotlab_ui_protocol::messages::{Message, ProjectMessage, ShareMessage, UndoMessage};
 use slotlab_ui_protocol::page::Page;
 
 fn session() -> Session {

@@ -9,7 +9,7 @@ use slotlab_app::labs::view::lab_list::LabListing;
 use slotlab_client_tools::compose::Files;
 use slotlab_common::i18n::Lang;
 use slotlab_common::primitives::{Rng, Seed};
-use slotlab_ui_protocol::msg::{BrowserMessage, ConsoleMessage, Message, PageMessage, ProjectMessage, UndoMessage};
+use slotlab_ui_protocol::messages::{BrowserMessage, ConsoleMessage, Message, PageMessage, ProjectMessage, UndoMessage};
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_engine::sim::Action;
 use slotlab_app::formats::{Handout, parse_exercise};

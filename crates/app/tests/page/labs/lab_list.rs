@@ -7,7 +7,7 @@ use slotlab_app::simulation::ids::{LabId, RunRef};
 use slotlab_app::{Notice, Session};
 use slotlab_client_tools::compose::Files;
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_ui_protocol::msg::{BrowserMessage, Message, PageMessage, PlaybackMessage, ProjectMessage, SelectionMessage, UndoMessage};
+use slotlab_ui_protocol::messages::{BrowserMessage, Message, PageMessage, PlaybackMessage, ProjectMessage, SelectionMessage, UndoMessage};
 use slotlab_engine::sim::Action;
 
 /// Virtual microseconds since the clock's zero.

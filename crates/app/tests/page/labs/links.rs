@@ -9,7 +9,7 @@ use slotlab_common::i18n::Lang;
 use slotlab_common::model::spec::{ContainerIx, Latency};
 use slotlab_common::model::{Config, Spec};
 use slotlab_common::primitives::{Millis, Rng, Seed, Time};
-use slotlab_ui_protocol::msg::{Message, ProjectMessage, ShareMessage};
+use slotlab_ui_protocol::messages::{Message, ProjectMessage, ShareMessage};
 use slotlab_ui_protocol::page::Page;
 use slotlab_engine::script::{self, fingerprint};
 use slotlab_engine::sim::{Action, ClientId, PlaceSet, PacketId, Place, Refusal, Rule, RuleEffect, World};

@@ -6,7 +6,7 @@ use slotlab_app::effects::BrowserState;
 use slotlab_app::lessons::LessonsMessage;
 use slotlab_app::backend::{Backend, HostMetrics};
 use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::msg::{Message, Navigation, Request, ShareMessage};
+use slotlab_ui_protocol::messages::{Message, Navigation, Request, ShareMessage};
 use slotlab_ui_protocol::page::{NarrationPace, Page};
 use slotlab_app::formats::{Handout, Assignment};
 use slotlab_engine::timeline::Recording;

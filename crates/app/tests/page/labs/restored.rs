@@ -11,7 +11,7 @@ use slotlab_app::lessons::LessonsMessage;
 use slotlab_app::simulation::ids::LabId;
 use slotlab_app::simulation::playback::view::timeline::TimelineView;
 use slotlab_client_tools::compose::Files;
-use slotlab_ui_protocol::msg::{BrowserMessage, ConsoleMessage, Message, PageMessage, PlaybackMessage, ProjectMessage, UndoMessage};
+use slotlab_ui_protocol::messages::{BrowserMessage, ConsoleMessage, Message, PageMessage, PlaybackMessage, ProjectMessage, UndoMessage};
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::learn::LinkState;
 use slotlab_engine::sim::Action;

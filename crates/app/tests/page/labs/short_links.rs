@@ -10,7 +10,7 @@ use slotlab_client_tools::compose::labs::LABS;
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::{Profile, Spec};
 use slotlab_common::primitives::Seed;
-use slotlab_ui_protocol::msg::{ConsoleMessage, Message, PageMessage, ProjectMessage};
+use slotlab_ui_protocol::messages::{ConsoleMessage, Message, PageMessage, ProjectMessage};
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::storage::checksum;
 use slotlab_engine::script::recording_error;

@@ -15,7 +15,7 @@ use slotlab_common::model::ContainerIx;
 use slotlab_common::model::action::ScriptMode;
 use slotlab_common::model::application::{ApplicationSpec, ClientChoice};
 use slotlab_common::primitives::Millis;
-use slotlab_ui_protocol::msg::{Message, PageMessage, ProjectMessage};
+use slotlab_ui_protocol::messages::{Message, PageMessage, ProjectMessage};
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_engine::sim::{Action, Place};
 use slotlab_app::formats::{HandIn, Handout, Assignment, parse_exercise};

@@ -5,10 +5,10 @@ use super::stored::{assert_value, scores, with_storage};
 use crate::browser::Browser;
 use crate::tab::{Tab, assert_has};
 use slotlab_client_tools::compose::Files;
-use slotlab_ui_protocol::msg::classroom::ClassroomMessage;
-use slotlab_ui_protocol::msg::lab::FileChange;
-use slotlab_ui_protocol::msg::lab_store::LabStoreMessage;
-use slotlab_ui_protocol::msg::{Message, PageMessage, ProjectMessage, UndoMessage};
+use slotlab_ui_protocol::messages::classroom::ClassroomMessage;
+use slotlab_ui_protocol::messages::lab::FileChange;
+use slotlab_ui_protocol::messages::lab_store::LabStoreMessage;
+use slotlab_ui_protocol::messages::{Message, PageMessage, ProjectMessage, UndoMessage};
 use slotlab_ui_protocol::page::Dialog;
 
 fn read(name: &str) -> String {

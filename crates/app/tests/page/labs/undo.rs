@@ -5,8 +5,8 @@ use slotlab_app::Session;
 use slotlab_app::labs::editor::Editor;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Time;
-use slotlab_ui_protocol::msg::speed::{PlaybackSpeed, REAL_TIME};
-use slotlab_ui_protocol::msg::{ConsoleMessage, Message, OperationMessage, PlaybackMessage, SelectionMessage, UndoMessage};
+use slotlab_ui_protocol::messages::speed::{PlaybackSpeed, REAL_TIME};
+use slotlab_ui_protocol::messages::{ConsoleMessage, Message, OperationMessage, PlaybackMessage, SelectionMessage, UndoMessage};
 use slotlab_ui_protocol::page::{ConsoleTab, Page};
 use slotlab_engine::sim::{Action, ContainerState};
 

@@ -5,7 +5,7 @@ use slotlab_app::Session;
 use slotlab_app::labs::editor::Editor;
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::files::{Upload, UploadBatch, UploadError, decode_text, zip};
-use slotlab_ui_protocol::msg::{Message, PageMessage, ProjectMessage};
+use slotlab_ui_protocol::messages::{Message, PageMessage, ProjectMessage};
 use slotlab_ui_protocol::page::{Dialog, Page};
 
 const COMPOSE: &str = "services:\n  mine:\n    image: redis:7.0\n";

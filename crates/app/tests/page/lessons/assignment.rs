@@ -12,8 +12,8 @@ use slotlab_app::lessons::view::hand_in::ExerciseOffer;
 use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_client_tools::compose::Files;
 use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::msg::class::AssignmentMessage;
-use slotlab_ui_protocol::msg::{BrowserMessage, Message, PageMessage, ProjectMessage};
+use slotlab_ui_protocol::messages::lessons::AssignmentMessage;
+use slotlab_ui_protocol::messages::{BrowserMessage, Message, PageMessage, ProjectMessage};
 use slotlab_ui_protocol::page::Page;
 use slotlab_app::formats::{Handout, Assignment, Submission, parse_exercise};
 

@@ -9,7 +9,7 @@ use crate::view;
 use slotlab_app::Session;
 use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::msg::{BrowserMessage, Message};
+use slotlab_ui_protocol::messages::{BrowserMessage, Message};
 use std::collections::BTreeSet;
 
 fn begin(browser: &mut Browser, exercise: &str, name: &str) -> Session {

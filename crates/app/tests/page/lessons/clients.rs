@@ -10,7 +10,7 @@ use slotlab_app::classroom::grading::Grading;
 use slotlab_app::lessons::view::lesson_panel::BlockView;
 use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::msg::{Message, PageMessage, ShareMessage};
+use slotlab_ui_protocol::messages::{Message, PageMessage, ShareMessage};
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_app::formats::{HandIn, Lesson, Task};
 

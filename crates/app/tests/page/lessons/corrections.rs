@@ -14,7 +14,7 @@ use slotlab_app::effects::BrowserState;
 use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::article::Article;
-use slotlab_ui_protocol::msg::{BrowserMessage, Message, PageMessage};
+use slotlab_ui_protocol::messages::{BrowserMessage, Message, PageMessage};
 use slotlab_ui_protocol::page::{Dialog, Page};
 use slotlab_app::formats::{HandIn, Lesson, bundle, hand_in};
 

@@ -7,7 +7,7 @@ use slotlab_app::effects::Effect;
 use slotlab_app::lessons::view::lesson_panel::BlockView;
 use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::view::terms::{TERMS, Term};
 use slotlab_app::formats::{HandIn, Lesson, Part, ContentBlock, Task, fill};
 

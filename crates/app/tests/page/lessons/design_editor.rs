@@ -2,9 +2,9 @@
 
 use crate::tab::{Tab, assert_has};
 use slotlab_app::lessons::PartPhase;
-use slotlab_ui_protocol::msg::builder::BuildMessage;
-use slotlab_ui_protocol::msg::class::LessonsMessage;
-use slotlab_ui_protocol::msg::{Message, PageMessage, UndoMessage};
+use slotlab_ui_protocol::messages::builder::BuildMessage;
+use slotlab_ui_protocol::messages::lessons::LessonsMessage;
+use slotlab_ui_protocol::messages::{Message, PageMessage, UndoMessage};
 use slotlab_ui_protocol::view::builder::BuildView;
 use slotlab_ui_protocol::view::design::{Board, DesignMessage, DesignView, Item, Target, TestView};
 

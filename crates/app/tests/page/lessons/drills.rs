@@ -7,7 +7,7 @@ use slotlab_app::labs::editor::Editor;
 use slotlab_app::lessons::drill::DrillMessage;
 use slotlab_common::i18n::Lang;
 use slotlab_common::primitives::{Seed, Slot};
-use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::page::Page;
 use slotlab_app::formats::drill::{Drill, Topic, templates};
 use std::collections::BTreeSet;

@@ -9,7 +9,7 @@ use slotlab_app::simulation::run::view::server_state::Members;
 use slotlab_client_tools::compose::labs::LABS;
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_ui_protocol::msg::{ConsoleMessage, Message, PageMessage, PlaybackMessage, ProjectMessage};
+use slotlab_ui_protocol::messages::{ConsoleMessage, Message, PageMessage, PlaybackMessage, ProjectMessage};
 use slotlab_ui_protocol::view::card::CardAction;
 use slotlab_engine::sim::{Action, PlaceSet};
 

@@ -36,7 +36,7 @@ use slotlab_app::Session;
 use slotlab_app::lessons::view::lesson_panel::{LessonPartView, BlockView, TaskView};
 use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::msg::{ConsoleMessage, Message, PageMessage};
+use slotlab_ui_protocol::messages::{ConsoleMessage, Message, PageMessage};
 use slotlab_app::formats::{Exercise, Lesson, LessonLine, ContentBlock, Task, bundle};
 
 /// The lessons that are the same for everybody. `individual` tests the others.

@@ -9,7 +9,7 @@ use crate::view;
 use slotlab_app::Session;
 use slotlab_app::lessons::LessonsMessage;
 use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::msg::{BrowserMessage, Message, PlaybackMessage};
+use slotlab_ui_protocol::messages::{BrowserMessage, Message, PlaybackMessage};
 use slotlab_ui_protocol::page::StageKind;
 use slotlab_app::formats::Lesson;
 

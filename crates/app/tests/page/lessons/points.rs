@@ -11,9 +11,9 @@ use slotlab_app::classroom::{ClassroomMessage, GradebookMessage, HandOutMessage}
 use slotlab_app::lessons::LessonsMessage;
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::files::Upload;
-use slotlab_ui_protocol::msg::class::AssignmentMessage;
-use slotlab_ui_protocol::msg::feedback::FeedbackMessage;
-use slotlab_ui_protocol::msg::{Message, PageMessage, ShareMessage};
+use slotlab_ui_protocol::messages::lessons::AssignmentMessage;
+use slotlab_ui_protocol::messages::feedback::FeedbackMessage;
+use slotlab_ui_protocol::messages::{Message, PageMessage, ShareMessage};
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::teacher::Prompt;
 use slotlab_app::formats::{Handout, Assignment, Lesson, LessonLine, Task, bundle, parse_article_line, parse_exercise};

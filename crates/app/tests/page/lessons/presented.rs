@@ -10,7 +10,7 @@ use slotlab_app::classroom::ClassroomMessage;
 use slotlab_app::lessons::view::lesson_panel::{LessonPartView, PollChoice, TaskView, presentation};
 use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::msg::{Message, PageMessage};
+use slotlab_ui_protocol::messages::{Message, PageMessage};
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_app::formats::{Lesson, CUSTOM_ID, bundle};
 

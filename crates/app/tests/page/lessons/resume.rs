@@ -13,7 +13,7 @@ use slotlab_app::effects::{BrowserState, Effect};
 use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::article::Article;
-use slotlab_ui_protocol::msg::{ConsoleMessage, Message, PageMessage, PlaybackMessage, ShareMessage};
+use slotlab_ui_protocol::messages::{ConsoleMessage, Message, PageMessage, PlaybackMessage, ShareMessage};
 use slotlab_ui_protocol::page::{Dialog, Page};
 use slotlab_app::formats::{HandIn, Task};
 

@@ -8,8 +8,8 @@ use slotlab_app::Session;
 use slotlab_app::lessons::view::lesson_panel::TaskView;
 use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::msg::lesson::LessonScreenMessage;
-use slotlab_ui_protocol::msg::{ConsoleMessage, Message, PageMessage, PlaybackMessage};
+use slotlab_ui_protocol::messages::lesson_screen::LessonScreenMessage;
+use slotlab_ui_protocol::messages::{ConsoleMessage, Message, PageMessage, PlaybackMessage};
 use slotlab_what_if::checks::{ExpressionType, CheckFunction, TABLE};
 
 pub(super) fn exercise(lang: Lang, checks: &str) -> (Browser, Session) {

@@ -4,7 +4,7 @@ use crate::browser::Browser;
 use crate::view;
 use slotlab_app::lessons::LessonsMessage;
 use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::msg::{Message, PageMessage};
+use slotlab_ui_protocol::messages::{Message, PageMessage};
 use slotlab_ui_protocol::page::Dialog;
 
 /// A function from a query to the lessons that it finds.

@@ -6,7 +6,7 @@ use crate::view;
 use slotlab_app::Session;
 use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::msg::{Message, PageMessage, PlaybackMessage};
+use slotlab_ui_protocol::messages::{Message, PageMessage, PlaybackMessage};
 use slotlab_ui_protocol::page::Dialog;
 
 pub(crate) const THREE_KEYS: &str = "---

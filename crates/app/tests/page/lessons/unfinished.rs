@@ -6,7 +6,7 @@ use crate::classroom::hand_ins::does;
 use slotlab_app::Session;
 use slotlab_app::labs::store::LabStoreMessage;
 use slotlab_app::lessons::{LessonsMessage, PartPhase};
-use slotlab_ui_protocol::msg::{BrowserMessage, Message, PageMessage};
+use slotlab_ui_protocol::messages::{BrowserMessage, Message, PageMessage};
 use slotlab_ui_protocol::page::Dialog;
 
 fn enter(browser: &mut Browser, session: &mut Session, lesson: &str) {

@@ -10,7 +10,7 @@ use slotlab_common::i18n::Lang;
 use slotlab_common::primitives::Slot;
 use slotlab_ui_protocol::article::Article;
 use slotlab_ui_protocol::effect::BrowserState;
-use slotlab_ui_protocol::msg::{Message, Navigation, OperationMessage, PlaybackMessage};
+use slotlab_ui_protocol::messages::{Message, Navigation, OperationMessage, PlaybackMessage};
 use slotlab_ui_protocol::page::{NarrationPace, Page, StageKind};
 use slotlab_ui_protocol::view::data::{DataRing, KeyMark, KeyScale, KeyTarget, KeyTotals};
 use slotlab_ui_protocol::view::diagram::Shape;
@@ -120,7 +120,7 @@ fn the_lowest_master_has_room_for_a_long_name_and_its_count_on_a_phone() {
 #[test]
 fn the_dots_stay_while_a_key_is_hashed() {
     let mut tab = with_keys("user:1..300");
-    tab.send(Message::Hash(slotlab_ui_protocol::msg::hashing::HashMessage::Show("score".into())));
+    tab.send(Message::Hash(slotlab_ui_protocol::messages::hashing::HashMessage::Show("score".into())));
     assert_eq!(drawn(&tab, KeyMark::Served), 300);
     assert_has(&texts(&tab), "score\nslot 5176");
 }

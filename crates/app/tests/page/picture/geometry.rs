@@ -23,9 +23,9 @@ use slotlab_common::model::Epoch;
 use slotlab_common::model::message::Flags;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::{NodeId, Slot, SlotSet};
-use slotlab_ui_protocol::msg::{Message, PlaybackMessage};
+use slotlab_ui_protocol::messages::{Message, PlaybackMessage};
 use slotlab_ui_protocol::page::Page;
-use slotlab_engine::sim::service::{SlotAvailability, NoReplyReason, SlotStatus, SlotSpan};
+use slotlab_engine::sim::availability::{SlotAvailability, NoReplyReason, SlotStatus, SlotSpan};
 use slotlab_engine::sim::{Action, PlaceSet, Rule, RuleEffect};
 use std::sync::Arc;
 

@@ -3,7 +3,7 @@
 use crate::controls::pins::pin;
 use crate::tab::{Tab, assert_has};
 use slotlab_app::lessons::LessonsMessage;
-use slotlab_ui_protocol::msg::{Message, ProjectMessage};
+use slotlab_ui_protocol::messages::{Message, ProjectMessage};
 use slotlab_ui_protocol::page::StageKind;
 use slotlab_ui_protocol::view::bar::{BarMessage, ControlTab};
 use slotlab_ui_protocol::view::nodes_panel::{NodesMessage, Role};

@@ -11,7 +11,7 @@ use slotlab_app::picture::stage::view::node::Disc;
 use slotlab_app::simulation::partition::{CutDirection, PartitionEffect};
 use slotlab_client_tools::compose::Files;
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_ui_protocol::msg::{ConsoleMessage, Message, OperationMessage, PageMessage, PlaybackMessage, SelectionMessage};
+use slotlab_ui_protocol::messages::{ConsoleMessage, Message, OperationMessage, PageMessage, PlaybackMessage, SelectionMessage};
 use slotlab_ui_protocol::page::Page;
 use slotlab_engine::sim::{Action, Place};
 

@@ -5,8 +5,8 @@ mod requests;
 
 use crate::tab::{Tab, assert_has};
 use slotlab_app::lessons::LessonsMessage;
-use slotlab_ui_protocol::msg::builder::{BuildMessage, HostMessage};
-use slotlab_ui_protocol::msg::{BrowserMessage, Message, Navigation, OperationMessage, PageMessage, ProjectMessage, SelectionMessage};
+use slotlab_ui_protocol::messages::builder::{BuildMessage, HostMessage};
+use slotlab_ui_protocol::messages::{BrowserMessage, Message, Navigation, OperationMessage, PageMessage, ProjectMessage, SelectionMessage};
 use slotlab_ui_protocol::page::{Dialog, Panel, StageKind, Topic};
 use slotlab_ui_protocol::view::diagram::Shape;
 use slotlab_ui_protocol::view::navigation::{PanelLayout, SideTab};
@@ -153,7 +153,7 @@ fn in_a_pasted_cluster_one_address_is_one_host_until_the_user_corrects_it() {
     tab.send(ProjectMessage::Paste(
         line(1, "0-5460") + &line(2, "5461-10922") + &line(3, "10923-16383"),
     ));
-    tab.send(ProjectMessage::PasteDialog(slotlab_ui_protocol::msg::paste::PasteMessage::Open));
+    tab.send(ProjectMessage::PasteDialog(slotlab_ui_protocol::messages::paste::PasteMessage::Open));
     assert_eq!(hosts(&mut tab), ["10.0.1.1", "10.0.1.2", "10.0.1.3"]);
     tab.send(Message::Host(HostMessage::Move(1, 0)));
     tab.send(Message::Host(HostMessage::Zone(0, "zone-a".into())));

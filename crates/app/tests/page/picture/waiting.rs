@@ -41,7 +41,7 @@ fn a_masters_timer_is_full_when_it_suspects_the_node() {
         let mut tab = Tab::new();
         tab.session.page.stage_size = (880.0, 560.0);
         let change = ClockChange::Jump(clock_error);
-        tab.send(slotlab_ui_protocol::msg::Message::Act(Action::Clock {
+        tab.send(slotlab_ui_protocol::messages::Message::Act(Action::Clock {
             node: tab.node("7001"),
             change,
         }));

@@ -24,7 +24,7 @@ use slotlab_common::model::application::ApplicationSpec;
 use slotlab_engine::node::commands;
 use slotlab_common::primitives::Millis;
 use slotlab_ui_protocol::article::{Article, Control};
-use slotlab_ui_protocol::msg::{BrowserMessage, ConsoleMessage, Message, PageMessage, PlaybackMessage, ShareMessage};
+use slotlab_ui_protocol::messages::{BrowserMessage, ConsoleMessage, Message, PageMessage, PlaybackMessage, ShareMessage};
 use slotlab_ui_protocol::page::{Dialog, Page, Panel};
 use slotlab_engine::script::{DIRECTIVES, Directive};
 use slotlab_engine::sim::{Action, Application, PlaceSet, Place};

@@ -4,7 +4,7 @@
 use crate::tab::{Tab, assert_has};
 use slotlab_app::inspect;
 use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::msg::{Message, PageMessage, PlaybackMessage, ShareMessage, UndoMessage};
+use slotlab_ui_protocol::messages::{Message, PageMessage, PlaybackMessage, ShareMessage, UndoMessage};
 use slotlab_ui_protocol::view::bar::{BarMessage, ControlTab};
 use slotlab_ui_protocol::view::card::{Block, Card, CardKind, CardMessage};
 use slotlab_ui_protocol::view::failures_panel::FailuresMessage;

@@ -3,7 +3,7 @@
 use super::article::figures::{open, press};
 use crate::tab::{Tab, assert_has};
 use crate::view;
-use slotlab_ui_protocol::msg::{Message, PageMessage, PlaybackMessage, ProjectMessage};
+use slotlab_ui_protocol::messages::{Message, PageMessage, PlaybackMessage, ProjectMessage};
 use slotlab_ui_protocol::page::{ConsoleTab, Dialog};
 use slotlab_ui_protocol::view::bar::{BarMessage, ControlTab};
 use slotlab_ui_protocol::view::failures_panel::FailuresMessage;

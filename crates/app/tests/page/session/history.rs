@@ -1,10 +1,10 @@
 //! Undo and the browser's Back reverse changes of topic, view and a topic's settings.
 
 use crate::tab::{Tab, assert_has};
-use slotlab_ui_protocol::msg::builder::{BuildMessage, CreateStepsMessage, LayoutField};
-use slotlab_ui_protocol::msg::hashing::HashMessage;
-use slotlab_ui_protocol::msg::what_if::WhatIfMessage;
-use slotlab_ui_protocol::msg::{Message, Navigation, ProjectMessage, UndoMessage};
+use slotlab_ui_protocol::messages::builder::{BuildMessage, CreateStepsMessage, LayoutField};
+use slotlab_ui_protocol::messages::hashing::HashMessage;
+use slotlab_ui_protocol::messages::what_if::WhatIfMessage;
+use slotlab_ui_protocol::messages::{Message, Navigation, ProjectMessage, UndoMessage};
 use slotlab_ui_protocol::page::{NarrationPace, StageKind, Topic};
 
 fn shown(tab: &Tab) -> (String, bool) {

@@ -6,7 +6,7 @@ use crate::tab::{Tab, assert_has};
 use crate::view;
 use slotlab_app::lessons::first_steps::TourProgress;
 use slotlab_app::simulation::narration::current_story::NarrationItem;
-use slotlab_ui_protocol::msg::{Message, Navigation, PageMessage, PlaybackMessage, ProjectMessage};
+use slotlab_ui_protocol::messages::{Message, Navigation, PageMessage, PlaybackMessage, ProjectMessage};
 use slotlab_ui_protocol::page::NarrationPace;
 use slotlab_ui_protocol::view::button::Button;
 

@@ -5,7 +5,7 @@ use slotlab_app::view;
 use slotlab_app::{Notice, Session};
 use slotlab_app::backend::Backend;
 use slotlab_app::backend::HostMetrics;
-use slotlab_ui_protocol::msg::{BrowserMessage, ConsoleMessage, Message, PageMessage, PlaybackMessage, ProjectMessage, Request, SelectionMessage, ShareMessage, UndoMessage};
+use slotlab_ui_protocol::messages::{BrowserMessage, ConsoleMessage, Message, PageMessage, PlaybackMessage, ProjectMessage, Request, SelectionMessage, ShareMessage, UndoMessage};
 use slotlab_ui_protocol::page::{Dialog, Panel};
 use slotlab_ui_protocol::update::Update;
 use slotlab_ui_protocol::{FrameCadence, Hello, UnloadEffects, UnloadUpdate, pack, unpack};

@@ -7,7 +7,7 @@ use crate::tab::{Tab, assert_has};
 use crate::view;
 use slotlab_app::lessons::LessonsMessage;
 use slotlab_app::inspect;
-use slotlab_ui_protocol::msg::{Message, PageMessage, PlaybackMessage};
+use slotlab_ui_protocol::messages::{Message, PageMessage, PlaybackMessage};
 use slotlab_ui_protocol::view::bar::{BarMessage, ControlTab};
 use slotlab_ui_protocol::view::card::CardKind;
 use slotlab_ui_protocol::view::failures_panel::FailuresMessage;

@@ -4,7 +4,7 @@ use crate::view::{self, View};
 use slotlab_app::Session;
 use slotlab_app::labs::editor::Editor;
 use slotlab_app::simulation::narration::chapter_symbols::StoryPhase;
-use slotlab_ui_protocol::msg::{ConsoleMessage, Message, PlaybackMessage, UndoMessage};
+use slotlab_ui_protocol::messages::{ConsoleMessage, Message, PlaybackMessage, UndoMessage};
 use slotlab_ui_protocol::page::{ConsoleTab, Page};
 use slotlab_engine::sim::Action;
 use slotlab_engine::timeline::BranchId;

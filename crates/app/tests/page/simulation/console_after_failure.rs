@@ -10,7 +10,7 @@ use slotlab_app::simulation::console::input::PromptKey;
 use slotlab_client_tools::compose::Files;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Time;
-use slotlab_ui_protocol::msg::{ConsoleMessage, Message, PageMessage, PlaybackMessage, ProjectMessage, UndoMessage};
+use slotlab_ui_protocol::messages::{ConsoleMessage, Message, PageMessage, PlaybackMessage, ProjectMessage, UndoMessage};
 use slotlab_ui_protocol::page::{Page, Panel};
 use slotlab_engine::sim::Action;
 

@@ -4,7 +4,7 @@ use crate::view;
 use slotlab_app::Session;
 use slotlab_app::labs::editor::Editor;
 use slotlab_client_tools::compose::Files;
-use slotlab_ui_protocol::msg::{BrowserMessage, ConsoleMessage, Message, PageMessage, PlaybackMessage};
+use slotlab_ui_protocol::messages::{BrowserMessage, ConsoleMessage, Message, PageMessage, PlaybackMessage};
 use slotlab_ui_protocol::page::{ConsoleTab, Page};
 use slotlab_engine::sim::Action;
 

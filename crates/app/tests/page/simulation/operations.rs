@@ -2,9 +2,9 @@
 
 use crate::tab::{Tab, assert_has};
 use crate::view;
-use slotlab_ui_protocol::msg::console::PromptKey;
-use slotlab_ui_protocol::msg::speed::PlaybackSpeed;
-use slotlab_ui_protocol::msg::{ConsoleMessage, Message, OperationMessage, PlaybackMessage, ProjectMessage, UndoMessage};
+use slotlab_ui_protocol::messages::console::PromptKey;
+use slotlab_ui_protocol::messages::speed::PlaybackSpeed;
+use slotlab_ui_protocol::messages::{ConsoleMessage, Message, OperationMessage, PlaybackMessage, ProjectMessage, UndoMessage};
 use slotlab_ui_protocol::page::NarrationPace;
 use slotlab_ui_protocol::view::card::CardKind;
 use slotlab_ui_protocol::view::diagnosis::DiagnosisMessage;

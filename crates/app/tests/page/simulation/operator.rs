@@ -4,7 +4,7 @@ use crate::view;
 use slotlab_app::Session;
 use slotlab_app::labs::editor::Editor;
 use slotlab_app::simulation::console::view::TextStyle;
-use slotlab_ui_protocol::msg::{ConsoleMessage, PlaybackMessage};
+use slotlab_ui_protocol::messages::{ConsoleMessage, PlaybackMessage};
 use slotlab_ui_protocol::page::{ConsoleTab, Page};
 
 /// The tutorial's cluster, a while after it was made.

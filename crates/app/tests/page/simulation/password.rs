@@ -5,7 +5,7 @@ use crate::view;
 use slotlab_app::Session;
 use slotlab_app::labs::editor::Editor;
 use slotlab_client_tools::compose::Files;
-use slotlab_ui_protocol::msg::{ConsoleMessage, PageMessage};
+use slotlab_ui_protocol::messages::{ConsoleMessage, PageMessage};
 
 const FILE: &str = include_str!("../../../../../tests/testdata/compose/inner-names/docker-compose.yml");
 

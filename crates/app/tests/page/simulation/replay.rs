@@ -3,8 +3,8 @@
 use crate::tab::{Tab, assert_has};
 use slotlab_app::controls::partition_draft::PartitionMessage;
 use slotlab_common::model::Profile;
-use slotlab_ui_protocol::msg::application::{ApplicationMessage, ReplayMessage};
-use slotlab_ui_protocol::msg::{Message, Navigation, PlaybackMessage, ProjectMessage, UndoMessage};
+use slotlab_ui_protocol::messages::application::{ApplicationMessage, ReplayMessage};
+use slotlab_ui_protocol::messages::{Message, Navigation, PlaybackMessage, ProjectMessage, UndoMessage};
 use slotlab_ui_protocol::page::NarrationPace;
 use slotlab_ui_protocol::view::replay::ReplayView;
 use slotlab_engine::script::fingerprint;

@@ -5,7 +5,7 @@ use slotlab_app::Session;
 use slotlab_app::labs::editor::Editor;
 use slotlab_app::simulation::console::input::PromptKey;
 use slotlab_client_tools::compose::Files;
-use slotlab_ui_protocol::msg::{ConsoleMessage, Message, OperationMessage, PlaybackMessage, ShareMessage, UndoMessage};
+use slotlab_ui_protocol::messages::{ConsoleMessage, Message, OperationMessage, PlaybackMessage, ShareMessage, UndoMessage};
 use slotlab_ui_protocol::page::{ConsoleTab, Page};
 use slotlab_engine::sim::{Action, PlaceSet};
 
@@ -37,7 +37,7 @@ fn three_alone() -> Session {
 pub(crate) fn shown(session: &Session) -> Vec<String> {
     let lines = view::of(session).console.lines;
     let printed =
-        lines.iter().filter(|it| it.class != slotlab_ui_protocol::view::remark::TIP_CLASS);
+        lines.iter().filter(|it| it.class != slotlab_ui_protocol::view::tip::TIP_CLASS);
     printed.map(|line| format!("{}{}", line.prompt, line.text())).collect()
 }
 

@@ -9,10 +9,10 @@ use slotlab_client_tools::compose::Files;
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::ContainerIx;
 use slotlab_common::primitives::{Rng, Seed};
-use slotlab_ui_protocol::msg::{ConsoleMessage, Message, PageMessage, PlaybackMessage};
+use slotlab_ui_protocol::messages::{ConsoleMessage, Message, PageMessage, PlaybackMessage};
 use slotlab_ui_protocol::page::Page;
 use slotlab_engine::sim::{Action, PlaceSet, Rule, RuleEffect};
-use slotlab_engine::story::tell::Narrator;
+use slotlab_engine::story::narrator::Narrator;
 use std::collections::BTreeSet;
 
 /// The tutorial's six servers, `seconds` after `docker compose up`.

@@ -10,7 +10,7 @@ use slotlab_app::labs::editor::Editor;
 use slotlab_app::view::summary_card::StoryCard;
 use slotlab_app::inspect;
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_ui_protocol::msg::{ConsoleMessage, Message, PlaybackMessage, UndoMessage};
+use slotlab_ui_protocol::messages::{ConsoleMessage, Message, PlaybackMessage, UndoMessage};
 use slotlab_ui_protocol::page::Page;
 use slotlab_engine::sim::{Action, PlaceSet};
 

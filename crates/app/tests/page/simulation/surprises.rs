@@ -3,10 +3,10 @@
 use crate::tab::{Tab, assert_has};
 use slotlab_app::lessons::LessonsMessage;
 use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::msg::why::Question;
-use slotlab_ui_protocol::msg::{ConsoleMessage, Message, PageMessage};
+use slotlab_ui_protocol::messages::why::Question;
+use slotlab_ui_protocol::messages::{ConsoleMessage, Message, PageMessage};
 use slotlab_ui_protocol::page::ConsoleTab;
-use slotlab_ui_protocol::view::remark::TIP_CLASS;
+use slotlab_ui_protocol::view::tip::TIP_CLASS;
 use slotlab_app::formats::LessonLine;
 
 /// Types the lines as a user does.

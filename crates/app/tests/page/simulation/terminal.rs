@@ -7,8 +7,8 @@
 use crate::tab::Tab;
 use slotlab_app::labs::editor::FileChange;
 use slotlab_common::model::files::Upload;
-use slotlab_ui_protocol::msg::console::PromptKey;
-use slotlab_ui_protocol::msg::{ConsoleMessage, ProjectMessage};
+use slotlab_ui_protocol::messages::console::PromptKey;
+use slotlab_ui_protocol::messages::{ConsoleMessage, ProjectMessage};
 use slotlab_ui_protocol::page::ConsoleTab;
 use slotlab_engine::sim::EntryKind;
 use std::path::{Path, PathBuf};

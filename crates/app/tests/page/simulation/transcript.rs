@@ -6,7 +6,7 @@ use slotlab_app::simulation::console::view::transcript;
 use slotlab_app::simulation::run::replay::Replay;
 use slotlab_client_tools::compose::Files;
 use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::msg::{ConsoleMessage, Message, PlaybackMessage};
+use slotlab_ui_protocol::messages::{ConsoleMessage, Message, PlaybackMessage};
 use slotlab_ui_protocol::page::Page;
 use slotlab_engine::sim::{Action, Place};
 

@@ -9,8 +9,8 @@ use slotlab_app::lessons::LessonsMessage;
 use slotlab_client_tools::compose::Files;
 use slotlab_common::model::Profile::{self, Redis70, Redis74, Redis88, Valkey91};
 use slotlab_ui_protocol::article::Article;
-use slotlab_ui_protocol::msg::builder::{BuildMessage, CreateStepsMessage};
-use slotlab_ui_protocol::msg::{ConsoleMessage, Message, Navigation, PageMessage, ProjectMessage, ShareMessage, UndoMessage};
+use slotlab_ui_protocol::messages::builder::{BuildMessage, CreateStepsMessage};
+use slotlab_ui_protocol::messages::{ConsoleMessage, Message, Navigation, PageMessage, ProjectMessage, ShareMessage, UndoMessage};
 use slotlab_ui_protocol::page::{NarrationPace, Page, StageKind};
 use slotlab_engine::script::fingerprint;
 

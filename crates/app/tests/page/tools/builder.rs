@@ -4,8 +4,8 @@ use crate::tab::{Tab, assert_has};
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::files::Upload;
 use slotlab_common::primitives::{Rng, Seed};
-use slotlab_ui_protocol::msg::builder::{BuildMessage, CreateStepsMessage, HostMessage, LayoutField};
-use slotlab_ui_protocol::msg::{Message, PageMessage, ProjectMessage, UndoMessage};
+use slotlab_ui_protocol::messages::builder::{BuildMessage, CreateStepsMessage, HostMessage, LayoutField};
+use slotlab_ui_protocol::messages::{Message, PageMessage, ProjectMessage, UndoMessage};
 use slotlab_ui_protocol::page::{StageKind, Topic};
 use slotlab_ui_protocol::view::builder::{BuildView, CreateStepView, LayoutForm};
 
@@ -260,7 +260,7 @@ fn one_card_leads_to_the_compose_file_the_create_log_and_its_steps_and_back() {
     let lines = tab.view().console.lines;
     let line = lines.iter().find(|it| it.text().starts_with("Master[0]")).expect("the log");
     assert!(lines.iter().all(|it| !it.text().contains("Ready to accept")));
-    tab.send(Message::Why(Some(slotlab_ui_protocol::msg::why::Question::Line(line.text(), line.at))));
+    tab.send(Message::Why(Some(slotlab_ui_protocol::messages::why::Question::Line(line.text(), line.at))));
     let picture = format!("{:?}", tab.view().diagram);
     assert!(
         picture.matches("planned-arc").count() == 3 && picture.contains("5461–10922"),

@@ -4,7 +4,7 @@
 
 use super::PlannedContainer;
 use super::job::{CreateJob, MAX_NODES, address};
-use super::reach::Routes;
+use crate::compose::build::routes::Routes;
 use crate::cli::pins::{is_reachable_by_swaps, pin_pairs};
 use crate::compose::diagnostic_code::DiagnosticCode;
 use crate::compose::diagnostics::Diagnostics;

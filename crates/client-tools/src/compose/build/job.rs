@@ -3,7 +3,7 @@
 
 use super::dry_run::CliCall;
 use super::launch::{Launch, command_place};
-use super::reach::Routes;
+use crate::compose::build::routes::Routes;
 use super::{PlannedContainer, start_condition};
 use crate::compose::diagnostic_code::DiagnosticCode;
 use crate::compose::diagnostics::Diagnostics;

@@ -8,7 +8,7 @@ use slotlab_common::primitives::order::Arrange;
 use crate::shell::braces::braces;
 use crate::shell::budget::check_bytes;
 use crate::shell::syntax::{ParameterOp, Word, WordPart};
-use crate::shell::tape::{ShellFlow, ShellStop};
+use crate::shell::replay_log::{ShellFlow, ShellStop};
 use crate::shell::{arithmetic, pattern};
 use std::sync::Arc;
 

@@ -9,7 +9,7 @@ use crate::cli::{Note, Output, OutputPart, OutputStream};
 use crate::shell::budget::{COPIED_BYTES_PER_STEP, check_bytes};
 use crate::shell::state::OutputTarget;
 use crate::shell::syntax::{CommandKind, CommandList, Redirect, RedirectKind, Word, WordPart};
-use crate::shell::tape::{ShellFlow, ShellStop};
+use crate::shell::replay_log::{ShellFlow, ShellStop};
 use std::sync::Arc;
 
 /// The most notes that wait for the next output, so that a loop cannot pile them up.

@@ -4,9 +4,7 @@
 //! The hidden directives for Redis's own tests are omitted. In Redis: `static_configs` (config.c).
 
 use super::setting::{ConfigField, ConfigField::Text, field};
-use super::shape::ValueType::{
-    self, Addresses, Hostname, List, MemoryOrPercent, OneOf, OutputLimits, SavePoints,
-};
+use crate::model::config::value_type::ValueType::{self, Addresses, Hostname, List, MemoryOrPercent, OneOf, OutputLimits, SavePoints};
 
 pub(super) const BOOL: ValueType = ValueType::Bool;
 pub(super) const TEXT: ValueType = ValueType::Text;

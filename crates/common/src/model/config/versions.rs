@@ -2,7 +2,7 @@
 
 use super::setting::ConfigField::Text;
 use super::setting::field;
-use super::shape::ValueType::{self, OneOf};
+use crate::model::config::value_type::ValueType::{self, OneOf};
 use super::table::{BOOL, I32, I64, MEMORY, PORT, TEXT, int, row};
 use super::{Config, ConfigDirective, DIRECTIVES};
 use crate::model::profile::Profile;

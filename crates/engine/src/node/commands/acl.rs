@@ -4,7 +4,7 @@
 //! simulated: selectors, and writing the ACL file.
 
 use super::acl_log::too_many_args;
-use super::facts::MetadataTable;
+use crate::node::commands::metadata::MetadataTable;
 use super::index::look_up;
 use super::table::node;
 use super::unsimulated::not_simulated;

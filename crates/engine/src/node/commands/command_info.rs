@@ -5,7 +5,7 @@
 //! order. In Redis: `commandCommand` and related functions (server.c).
 
 use super::command_keys::{getkeys, getkeysandflags};
-use super::facts::{self, MetadataTable};
+use crate::node::commands::metadata::{self, MetadataTable};
 use super::table::node;
 use super::versions;
 use super::{Call, Command, Outcome, find};
@@ -37,7 +37,7 @@ pub(super) const SUBCOMMANDS: &[Command] = &[
 /// The rows of a version's commands and subcommands.
 fn all_rows(profile: Profile) -> impl Iterator<Item = &'static Command> {
     let is_kept = move |row: &&Command| versions::rows(profile).all(|later| later.name != row.name);
-    facts::all_rows().filter(is_kept).chain(versions::rows(profile))
+    metadata::all_rows().filter(is_kept).chain(versions::rows(profile))
 }
 
 /// The rows of a version's top-level commands.

@@ -3,7 +3,7 @@
 //! Key specifications are tried first. If they are inconclusive, the command's own key positions are used, as for
 //! redirection. In Redis: `getKeysSubcommandImpl` (server.c), `getKeysFromCommandWithSpecs` (db.c).
 
-use super::facts::MetadataTable;
+use crate::node::commands::metadata::MetadataTable;
 use super::index::look_up;
 use super::key_specs::{KeySpec, flags};
 use super::{Call, Command, Outcome};

@@ -25,7 +25,7 @@ mod config;
 mod connection;
 mod containers;
 mod debug;
-mod facts;
+mod metadata;
 mod functions;
 mod help;
 mod index;

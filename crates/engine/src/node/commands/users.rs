@@ -4,7 +4,7 @@
 //! `ACLDescribeSelectorCommandRules` (acl.c 7.0.15).
 
 use super::command_keys::keys_and_flags;
-use super::facts::{MetadataTable, all_rows};
+use crate::node::commands::metadata::{MetadataTable, all_rows};
 use super::{Command, find};
 use slotlab_keyspace::arguments::is_keyword;
 use slotlab_keyspace::row::CommandFlags;

@@ -3,7 +3,7 @@
 use super::unsimulated::unsimulated;
 use super::{Command, client_details, cluster, waits};
 use slotlab_keyspace::KeyPositions;
-use slotlab_keyspace::commands::later;
+use slotlab_keyspace::commands::versions;
 use slotlab_keyspace::row::{CommandFlags, GROW, READ, WRITE, key};
 use slotlab_common::model::Profile;
 use crate::node::slot_migration;
@@ -21,7 +21,7 @@ macro_rules! without_keys {
 type Tables = &'static [&'static [Command]];
 
 static REDIS_7_4: Tables = &[
-    later::redis_7_4(),
+    versions::redis_7_4(),
     client_details::REDIS_7_4,
     cluster::REDIS_7_4,
     waits::COMMANDS,
@@ -36,7 +36,7 @@ static REDIS_8_8_AND_VALKEY: Tables = &[
 ];
 
 static REDIS_8_8: Tables = &[
-    later::redis_8_8(),
+    versions::redis_8_8(),
     slot_migration::PULL_COMMANDS,
     on_one_key!(GROW; "ardel" "ardelrange" "arinsert" "armset" "arring" "arseek" "arset" "increx" "vadd" "vrem" "vsetattr" "xackdel" "xcfgset" "xdelex" "xidmprecord" "xnack"),
     on_one_key!(READ; "arcount" "arget" "argetrange" "argrep" "arinfo" "arlastitems" "arlen" "armget" "arnext" "arop" "arscan" "digest" "vcard" "vdim" "vemb" "vgetattr" "vinfo" "vismember" "vlinks" "vrandmember" "vrange" "vsim"),
@@ -44,7 +44,7 @@ static REDIS_8_8: Tables = &[
 ];
 
 static VALKEY_9_1: Tables = &[
-    later::valkey_9_1(),
+    versions::valkey_9_1(),
     client_details::VALKEY_9_1,
     cluster::VALKEY_9_1,
     slot_migration::PUSH_COMMANDS,

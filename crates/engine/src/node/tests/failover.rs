@@ -2,7 +2,7 @@
 
 use super::TestCluster;
 use slotlab_common::model::ServerEvent;
-use slotlab_common::model::fact::Denial;
+use slotlab_common::model::server_event::Denial;
 use slotlab_common::model::message::Flags;
 
 fn failed_over(ring: &TestCluster) -> bool {

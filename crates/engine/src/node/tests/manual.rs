@@ -2,7 +2,7 @@
 
 use super::TestCluster;
 use slotlab_common::model::ServerEvent;
-use slotlab_common::model::fact::ManualMode;
+use slotlab_common::model::server_event::ManualMode;
 
 fn fail_over(ring: &mut TestCluster, ix: usize, mode: ManualMode) {
     ring.with_node(ix, |node, now, out| {

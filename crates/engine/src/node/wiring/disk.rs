@@ -3,7 +3,7 @@
 //! In Redis: `main`, `serverCron` (server.c). Spec: replication 9, bus 9.
 
 use slotlab_common::model::ServerEvent;
-use slotlab_common::model::fact::Role;
+use slotlab_common::model::server_event::Role;
 use crate::node::Node;
 use crate::node::cluster::Cluster;
 use crate::node::io::Outbox;

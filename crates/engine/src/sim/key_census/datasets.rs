@@ -10,7 +10,7 @@ use crate::node::Node;
 use crate::node::dataset::SavedSnapshot;
 use slotlab_common::primitives::Slot;
 use crate::sim::World;
-use crate::sim::service::SlotStatus;
+use crate::sim::availability::SlotStatus;
 use slotlab_persistence::data_files::data_files;
 use std::collections::BTreeMap;
 

@@ -18,7 +18,7 @@ use slotlab_common::model::action::Place;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::order::Gather;
 use slotlab_common::primitives::{Slot, SlotSet};
-use crate::sim::service::SlotAvailability;
+use crate::sim::availability::SlotAvailability;
 use bytes::Bytes;
 use datasets::{Dataset, Routes, Storage, datasets, node_keys};
 use slot_keys::{SlotCensus, SlotKeys, Validity};

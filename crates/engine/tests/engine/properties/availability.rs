@@ -1,7 +1,7 @@
 //! Checks that the availability that the world reports matches what a client on the host actually gets.
 
 use slotlab_common::primitives::{Millis, Reply, Slot};
-use slotlab_engine::sim::service::{AvailabilitySamples, SlotAvailability, SlotStatus};
+use slotlab_engine::sim::availability::{AvailabilitySamples, SlotAvailability, SlotStatus};
 use slotlab_engine::sim::{self, Action, ClientId, Entry, Log, World};
 
 /// How long the client waits for a reply. Packets of an external client have no latency.

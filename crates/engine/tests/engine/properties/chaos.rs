@@ -6,7 +6,7 @@ use slotlab_common::model::spec::Latency;
 use slotlab_common::model::{Config, ContainerIx, Profile};
 use slotlab_common::primitives::{Millis, Rng, Seed, Time};
 use slotlab_engine::script::line;
-use slotlab_engine::sim::service::AvailabilitySamples;
+use slotlab_engine::sim::availability::AvailabilitySamples;
 use slotlab_engine::sim::{Action, ContainerState, Entry, PlaceSet, Place, Rule, RuleEffect, World};
 
 const START: Time = Time::from_unix_s(1_726_896_960);

@@ -5,7 +5,7 @@
 use super::Election;
 use slotlab_context::io::Outbox;
 use slotlab_context::log::Level;
-use slotlab_common::model::fact::NoFailoverReason;
+use slotlab_common::model::server_event::NoFailoverReason;
 use slotlab_common::model::{Epoch, ServerEvent};
 use crate::peer_ix::PeerIx;
 use crate::stamp::Stamp;

@@ -6,7 +6,7 @@
 //! Invariant: `offset` never goes back within one history.
 //! In Redis: `replid`, `replid2`, `second_replid_offset`, `master_repl_offset`. Spec: replication 1, 6.
 
-use slotlab_common::model::fact::FullSyncReason;
+use slotlab_common::model::server_event::FullSyncReason;
 use slotlab_common::primitives::{ReplId, Rng};
 
 /// A position in a replication stream: the replication ID, the offset and the previous ID.

@@ -10,11 +10,11 @@
 
 #![warn(clippy::wildcard_enum_match_arm)]
 
-mod facts;
+mod events;
 mod start;
 mod versions;
 
-pub use facts::log_event;
+pub use events::log_event;
 
 use slotlab_common::model::{Config, Profile};
 use slotlab_common::primitives::Time;

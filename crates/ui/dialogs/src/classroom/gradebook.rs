@@ -4,10 +4,10 @@ use super::send;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input;
 use slotlab_common::i18n::{Lang, word};
-use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::classroom::{ClassroomMessage, GradebookMessage};
-use slotlab_ui_protocol::msg::feedback::FeedbackMessage;
-use slotlab_ui_protocol::msg::submitters::SubmittersMessage;
+use slotlab_ui_protocol::messages::Message;
+use slotlab_ui_protocol::messages::classroom::{ClassroomMessage, GradebookMessage};
+use slotlab_ui_protocol::messages::feedback::FeedbackMessage;
+use slotlab_ui_protocol::messages::submitters::SubmittersMessage;
 use slotlab_ui_protocol::view::gradebook::{GradebookView, StudentRow};
 use yew::prelude::*;
 

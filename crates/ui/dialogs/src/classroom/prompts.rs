@@ -3,7 +3,7 @@
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::{browser, input};
 use slotlab_common::i18n::{Lang, text, word};
-use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::teacher::Prompt;
 use yew::prelude::*;

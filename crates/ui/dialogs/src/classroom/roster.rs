@@ -1,13 +1,13 @@
 //! The roster: its file or text, a preview in which the columns are corrected, and its export with scores.
 
-use slotlab_ui_kit::choose::ChooseFiles;
+use slotlab_ui_kit::file_chooser::ChooseFiles;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::input;
 use slotlab_ui_kit::shared::Shared;
 use slotlab_common::i18n::{Lang, word};
-use slotlab_ui_protocol::msg::classroom::{ClassroomMessage, GradebookMessage};
-use slotlab_ui_protocol::msg::roster::{RosterChoice, RosterMessage};
-use slotlab_ui_protocol::msg::{Message, ProjectMessage};
+use slotlab_ui_protocol::messages::classroom::{ClassroomMessage, GradebookMessage};
+use slotlab_ui_protocol::messages::roster::{RosterChoice, RosterMessage};
+use slotlab_ui_protocol::messages::{Message, ProjectMessage};
 use slotlab_ui_protocol::view::roster::{RosterExportView, RosterSelect, RosterView};
 use yew::prelude::*;
 

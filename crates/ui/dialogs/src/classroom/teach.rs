@@ -2,14 +2,14 @@
 
 use super::{class_plan, file_editor};
 use slotlab_ui_kit::action_button::ActionButton;
-use slotlab_ui_kit::choose::ChooseFiles;
+use slotlab_ui_kit::file_chooser::ChooseFiles;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::input;
 use slotlab_ui_kit::manual::ManualPage;
 use slotlab_ui_kit::shared::Shared;
 use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::classroom::ExerciseEditorMessage;
+use slotlab_ui_protocol::messages::Message;
+use slotlab_ui_protocol::messages::classroom::ExerciseEditorMessage;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::classes::{
     ClassCard, ClassEditor, ClassList, ClassesMessage, ClassesView,

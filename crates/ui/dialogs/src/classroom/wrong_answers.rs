@@ -5,8 +5,8 @@ use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::input;
 use slotlab_ui_kit::input::on_press;
 use slotlab_common::i18n::{Lang, text, word};
-use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::feedback::FeedbackMessage;
+use slotlab_ui_protocol::messages::Message;
+use slotlab_ui_protocol::messages::feedback::FeedbackMessage;
 use slotlab_ui_protocol::view::feedback::WrongAnswerRow;
 use yew::prelude::*;
 

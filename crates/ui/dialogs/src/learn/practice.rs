@@ -3,8 +3,8 @@
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::term::RichText;
 use slotlab_common::i18n::{Lang, word};
-use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::drill::DrillMessage;
+use slotlab_ui_protocol::messages::Message;
+use slotlab_ui_protocol::messages::drill::DrillMessage;
 use slotlab_ui_protocol::view::drill::{DrillChoice, DrillView};
 use yew::prelude::*;
 

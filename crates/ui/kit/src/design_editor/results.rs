@@ -5,7 +5,7 @@ use crate::dispatch::use_dispatch;
 use crate::focus::step_among;
 use crate::result_row::{ResultMark, result_row};
 use slotlab_common::i18n::word;
-use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::view::design::{DesignMessage, ResultRow};
 use yew::prelude::*;
 

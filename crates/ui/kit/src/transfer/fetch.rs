@@ -2,8 +2,8 @@
 
 use crate::connection::download_text;
 use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::class::LessonsMessage;
+use slotlab_ui_protocol::messages::Message;
+use slotlab_ui_protocol::messages::lessons::LessonsMessage;
 use wasm_bindgen_futures::spawn_local;
 use yew::Callback;
 

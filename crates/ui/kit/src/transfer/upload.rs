@@ -2,7 +2,7 @@
 
 use js_sys::{Array, Function, Promise, Reflect, Uint8Array};
 use slotlab_common::model::files::{UploadBatch, UploadError, is_ignored, set_cp949_decoder};
-use slotlab_ui_protocol::msg::{Message, ProjectMessage};
+use slotlab_ui_protocol::messages::{Message, ProjectMessage};
 use slotlab_ui_protocol::{unpack, workbook};
 use std::collections::VecDeque;
 use wasm_bindgen::prelude::wasm_bindgen;

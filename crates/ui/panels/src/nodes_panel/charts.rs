@@ -1,7 +1,7 @@
 //! The bars and the table of the Nodes panel. Lengths are SVG attributes, because the page allows no inline style.
 
 use slotlab_common::i18n::{Lang, word};
-use slotlab_ui_protocol::msg::{Message, SelectionMessage};
+use slotlab_ui_protocol::messages::{Message, SelectionMessage};
 use slotlab_ui_protocol::view::nodes_panel::{
     Column, Comparison, MasterRow, MastersView, NodesMessage,
 };

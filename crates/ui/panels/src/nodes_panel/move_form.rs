@@ -3,7 +3,7 @@
 use slotlab_ui_kit::input::value;
 use slotlab_common::i18n::{Lang, word};
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::view::nodes_panel::{MoveFormView, NodesMessage};
 use yew::prelude::*;
 

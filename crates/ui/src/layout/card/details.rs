@@ -5,7 +5,7 @@ use slotlab_ui_kit::partition::PartitionNoteView;
 use slotlab_ui_kit::term::RichText;
 use slotlab_ui_kit::view_parts::Parts;
 use slotlab_ui_panels::{failures_panel, nodes_panel};
-use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::view::card::{Block, Card, Details};
 use slotlab_ui_protocol::view::rich::Rich;
 use slotlab_ui_story::{application, diagnosis, figures, hints};

@@ -3,8 +3,8 @@
 
 use slotlab_ui_kit::browser;
 use slotlab_ui_kit::dispatch::use_dispatch;
-use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::lesson::LessonScreenMessage;
+use slotlab_ui_protocol::messages::Message;
+use slotlab_ui_protocol::messages::lesson_screen::LessonScreenMessage;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{Element, HtmlElement, HtmlInputElement};

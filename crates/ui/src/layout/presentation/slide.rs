@@ -6,9 +6,9 @@ use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::input::on_press;
 use slotlab_ui_kit::term::RichText;
 use slotlab_common::i18n::{Lang, word};
-use slotlab_ui_protocol::msg::{Message, ShareMessage};
+use slotlab_ui_protocol::messages::{Message, ShareMessage};
 use slotlab_ui_protocol::view::button::Button;
-use slotlab_ui_protocol::view::class::LessonPartView;
+use slotlab_ui_protocol::view::lesson_part::LessonPartView;
 use slotlab_ui_protocol::view::presentation::{
     Countdown, PresentationMessage, SlideLink, TextSlide, TimerAction, TimerView,
 };

@@ -1,7 +1,7 @@
 //! Draws what the client sends: its streams below the nodes, and the hops of a request above them.
 
 use crate::diagram::shape;
-use slotlab_ui_protocol::view::curve::Point;
+use slotlab_ui_protocol::view::point::Point;
 use slotlab_ui_protocol::view::data::{ClientDrawing, StreamBand, HopAnimation};
 use yew::prelude::*;
 

@@ -2,7 +2,7 @@
 
 use slotlab_ui_kit::browser::point_on;
 use slotlab_common::i18n::{Lang, word};
-use slotlab_ui_protocol::msg::{Message, Navigation};
+use slotlab_ui_protocol::messages::{Message, Navigation};
 use slotlab_common::primitives::Slot;
 use slotlab_ui_protocol::view::diagram::{SLOTS_PER_ROW, SlotGrid};
 use yew::prelude::*;

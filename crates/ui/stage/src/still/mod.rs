@@ -20,7 +20,7 @@ use slotlab_ui_protocol::page::Theme;
 use slotlab_ui_protocol::view::data::DataView;
 use slotlab_ui_protocol::view::diagram::Diagram;
 use slotlab_ui_protocol::view::packets::Packets;
-use slotlab_ui_protocol::view::reel::{PictureFrame, PictureFrames, STAGE_SIZE, Still};
+use slotlab_ui_protocol::view::animation::{PictureFrame, PictureFrames, STAGE_SIZE, Still};
 use slotlab_ui_protocol::view::stage::Stage;
 use std::collections::BTreeSet;
 use yew::prelude::*;

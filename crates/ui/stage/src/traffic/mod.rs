@@ -11,7 +11,7 @@ use slotlab_ui_kit::glyph::{LOST, shape};
 use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_kit::view_parts::Parts;
 use slotlab_ui_protocol::page::Theme;
-use slotlab_ui_protocol::view::curve::Point;
+use slotlab_ui_protocol::view::point::Point;
 use slotlab_ui_protocol::view::outline::Outline;
 use slotlab_ui_protocol::view::packets::{FADE_OUT_US, ArrivedPacket, IMPORTANT_FADE_OUT_US, Traffic};
 use slotlab_ui_protocol::view::stage::Stage;

@@ -6,8 +6,8 @@ use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input::filter_messages;
 use slotlab_ui_kit::result_row::{ResultMark, result_row};
 use slotlab_common::i18n::{Lang, word};
-use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::what_if::WhatIfMessage;
+use slotlab_ui_protocol::messages::Message;
+use slotlab_ui_protocol::messages::what_if::WhatIfMessage;
 use slotlab_ui_protocol::view::what_if::{CaseGroup, CaseRow};
 use yew::prelude::*;
 

@@ -2,8 +2,8 @@
 
 use slotlab_ui_kit::buttons::{DropDown, button};
 use slotlab_ui_kit::input::{filter_messages, value};
-use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::what_if::WhatIfMessage;
+use slotlab_ui_protocol::messages::Message;
+use slotlab_ui_protocol::messages::what_if::WhatIfMessage;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::what_if::{Field, TextArea};
 use yew::prelude::*;

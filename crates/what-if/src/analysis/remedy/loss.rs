@@ -11,7 +11,7 @@ use slotlab_common::primitives::{Slot, SlotSet};
 use slotlab_engine::sim::access::insert_probe;
 use slotlab_engine::sim::key_census::KeyCensus;
 use slotlab_engine::sim::key_census::status::KeyCounts;
-use slotlab_engine::sim::service::SlotSpan;
+use slotlab_engine::sim::availability::SlotSpan;
 use slotlab_engine::sim::{SlotAvailability, World};
 use crate::analysis::data::{has_key, keys_in};
 

@@ -10,7 +10,7 @@ use crate::hosts::network_owner;
 use slotlab_common::model::message::Flags;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::{Millis, NodeId, Slot, SlotSet};
-use slotlab_engine::sim::service::SlotStatus;
+use slotlab_engine::sim::availability::SlotStatus;
 use slotlab_engine::sim::{Action, Place, World};
 use crate::analysis::clients::{cli_options, command, credentials};
 use std::collections::BTreeMap;

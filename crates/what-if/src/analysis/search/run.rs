@@ -4,7 +4,7 @@ use super::goal::Goal;
 use super::schedule::{self, Schedule, SearchFault, Step};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::{Millis, Rng, Time};
-use slotlab_engine::sim::service::AvailabilitySamples;
+use slotlab_engine::sim::availability::AvailabilitySamples;
 use slotlab_engine::sim::{Action, ClientId, ContainerState, World};
 use crate::checks::{CheckContext, Expression};
 use slotlab_engine::timeline::Recording;

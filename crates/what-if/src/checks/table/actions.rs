@@ -2,16 +2,16 @@
 //! counts the same from a menu, the prompt or a script.
 
 use slotlab_common::model::ServerEvent;
-use slotlab_common::model::fact::ReplicaReason;
+use slotlab_common::model::server_event::ReplicaReason;
 use slotlab_common::model::message::Flags;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::node::Node;
 use slotlab_common::primitives::Time;
 use slotlab_engine::sim::history::{ClientKind, Operation, Outcome};
 use slotlab_engine::sim::{Action, ClockChange, Entry, EntrySource};
-use crate::checks::ask::predicate::ExpressionType::Number;
-use crate::checks::ask::predicate::{CheckFunction, with_history, present_only, function};
-use crate::checks::check_context::{CheckContext, number};
+use crate::checks::expression::function::ExpressionType::Number;
+use crate::checks::expression::function::{CheckFunction, with_history, present_only, function};
+use crate::checks::context::{CheckContext, number};
 use std::collections::BTreeSet;
 
 pub(super) const ROWS: &[CheckFunction] = &[

@@ -3,10 +3,10 @@
 use slotlab_common::primitives::order::Gather;
 use slotlab_common::primitives::{Reply, Time};
 use slotlab_engine::sim::history::{Attempt, Operation, Outcome};
-use crate::checks::ask::predicate::ExpressionType::{Number, KeyOrSlot, Duration, Text};
-use crate::checks::ask::predicate::{CheckFunction, with_history, present_only, function};
-use crate::checks::check_context::{CheckContext, number, slot_arg};
-use crate::checks::evaluated::CheckValue;
+use crate::checks::expression::function::ExpressionType::{Number, KeyOrSlot, Duration, Text};
+use crate::checks::expression::function::{CheckFunction, with_history, present_only, function};
+use crate::checks::context::{CheckContext, number, slot_arg};
+use crate::checks::check_value::CheckValue;
 use crate::checks::replies::is_command;
 use bytes::Bytes;
 use std::collections::BTreeMap;

@@ -4,11 +4,11 @@
 use slotlab_engine::diagnosis::{Diagnosis, SelfRecovery};
 use slotlab_common::model::ServerEvent;
 use slotlab_engine::sim::EntrySource;
-use crate::checks::ask::NO_VALUE;
-use crate::checks::ask::predicate::ExpressionType::{Number, Text, Bool};
-use crate::checks::ask::predicate::{CheckFunction, with_node_arg, present_only, function};
-use crate::checks::check_context::{CheckContext, number, text};
-use crate::checks::evaluated::CheckValue;
+use crate::checks::expression::NO_VALUE;
+use crate::checks::expression::function::ExpressionType::{Number, Text, Bool};
+use crate::checks::expression::function::{CheckFunction, with_node_arg, present_only, function};
+use crate::checks::context::{CheckContext, number, text};
+use crate::checks::check_value::CheckValue;
 
 pub(super) const ROWS: &[CheckFunction] = &[
     present_only(function(

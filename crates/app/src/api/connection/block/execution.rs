@@ -3,7 +3,7 @@
 
 use super::activity::Activity;
 use super::join::has_join_since;
-use super::later_log::{ExpectedLog, confirmed_exits};
+use crate::api::connection::block::expected_log::{ExpectedLog, confirmed_exits};
 use super::{BlockCommand, BlockReply, is_fault};
 use crate::Session;
 use crate::session::block_command::{connection_error, enforce_log_limit, enter, is_stopped_with_its_client, is_unknown_node, lost_server, skip_narration, type_command, unconnected_server};
@@ -19,7 +19,7 @@ use crate::article::skipped::unpacked_folder;
 use crate::article::wait::{MAX_WAIT_S, is_change, sleep_us, without_comment};
 use slotlab_common::i18n;
 use slotlab_common::primitives::{Millis, Time};
-use slotlab_ui_protocol::msg::{ConsoleMessage, Message};
+use slotlab_ui_protocol::messages::{ConsoleMessage, Message};
 use slotlab_engine::sim::ClientId;
 use std::ops::Range;
 

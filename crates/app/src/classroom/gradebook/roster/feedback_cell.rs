@@ -3,7 +3,7 @@
 //! The cell can come back in the next download, with or without its tags. Slotlab's result and link are then replaced.
 //! Invariant: nothing that the teacher wrote is removed.
 
-use slotlab_ui_protocol::msg::feedback::FEEDBACK;
+use slotlab_ui_protocol::messages::feedback::FEEDBACK;
 
 pub(crate) const RESULT_START: &str = "Slotlab: ";
 const RESULT_END: &str = ".)";

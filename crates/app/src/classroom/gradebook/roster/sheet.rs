@@ -3,7 +3,7 @@
 
 use super::composition::composed;
 use super::vocabulary;
-use slotlab_ui_protocol::msg::feedback::FEEDBACK;
+use slotlab_ui_protocol::messages::feedback::FEEDBACK;
 
 /// The largest roster. It is saved with the gradebook in the browser's storage.
 pub(crate) const MAX_ROSTER_BYTES: usize = 2 << 20;

@@ -7,7 +7,7 @@ use crate::classroom::view::gradebook::kept_grades::conflict_sentence;
 use crate::classroom::view::gradebook::roster_messages::upload_summary;
 use slotlab_common::i18n::{Lang, word};
 use slotlab_common::model::files::Upload;
-use slotlab_ui_protocol::msg::roster::ColumnRole;
+use slotlab_ui_protocol::messages::roster::ColumnRole;
 
 /// Takes the roster from the files that were just added. Returns `false` if they contain no roster, or several.
 pub fn adopt(grader: &mut Grader, uploads: &[Upload]) -> bool {

@@ -5,7 +5,7 @@ use crate::classroom::owner_prompts::sentence;
 use crate::classroom::roster_upload::UploadPlan;
 use crate::classroom::view::gradebook::kept_grades::unknown_lists;
 use slotlab_common::i18n::{Lang, text};
-use slotlab_ui_protocol::msg::submitters::OwnerAnswer;
+use slotlab_ui_protocol::messages::submitters::OwnerAnswer;
 
 /// Whether a learning system named a file or folder in this path after its submitter.
 pub fn names_submitter(path: &str) -> bool {

@@ -6,7 +6,7 @@ use crate::classroom::gradebook::{CommonMistake, Grader, exercise_key};
 use crate::classroom::labels::assignment_titles;
 use crate::classroom::labels::names;
 use slotlab_common::i18n::{Lang, text, word};
-use slotlab_ui_protocol::msg::feedback::FeedbackMessage;
+use slotlab_ui_protocol::messages::feedback::FeedbackMessage;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::feedback::ClassFeedback;
 

@@ -10,7 +10,7 @@ use crate::classroom::roster_upload::UploadPlan;
 use crate::classroom::roster_upload::wording::column_label;
 use crate::links;
 use slotlab_common::i18n::{Lang, text, word};
-use slotlab_ui_protocol::msg::roster::{ColumnRole, RosterChoice};
+use slotlab_ui_protocol::messages::roster::{ColumnRole, RosterChoice};
 use slotlab_ui_protocol::page::Page;
 use slotlab_ui_protocol::view::roster::{RosterExportView, RosterSelect, RosterView};
 

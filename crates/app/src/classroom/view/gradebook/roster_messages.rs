@@ -7,7 +7,7 @@ use crate::classroom::roster_upload::cells::CellOutcome;
 use crate::classroom::roster_upload::wording::{column_label, list};
 use slotlab_common::i18n::{Lang, text, upload_error, word};
 use slotlab_common::model::files::UploadError;
-use slotlab_ui_protocol::msg::roster::ColumnRole;
+use slotlab_ui_protocol::messages::roster::ColumnRole;
 
 /// Why the roster's file or its columns cannot be used.
 pub fn roster_errors(lang: Lang, grader: &Grader) -> Vec<String> {

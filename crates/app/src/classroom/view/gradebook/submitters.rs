@@ -6,8 +6,8 @@ use crate::classroom::gradebook::{Grader, OwnerQuestion, Owners, ScoreTable, stu
 use crate::classroom::owner_prompts::{row_names, sentence};
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_common::primitives::order::Arrange;
-use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::submitters::{OwnerAnswer, SubmittersMessage};
+use slotlab_ui_protocol::messages::Message;
+use slotlab_ui_protocol::messages::submitters::{OwnerAnswer, SubmittersMessage};
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::teacher::Prompt;
 use std::collections::{BTreeMap, BTreeSet};

@@ -3,7 +3,7 @@
 
 use crate::Session;
 use crate::controls::nodes::cluster::Blocker;
-use crate::controls::nodes::view::verbs::layout_actions;
+use crate::controls::nodes::view::layout_buttons::layout_actions;
 use crate::controls::view::node_actions::{NodeActionBuilder, allows, is_unlimited};
 use crate::controls::view::node_menu;
 use crate::numbers::with_separators;
@@ -11,7 +11,7 @@ use crate::simulation::run::Run;
 use crate::simulation::run::view::server_state::{Member, Members, ProcessState};
 use slotlab_common::i18n::{text, word};
 use slotlab_common::model::fault::FAULTS;
-use slotlab_ui_protocol::msg::{ConsoleMessage, Message, PageMessage};
+use slotlab_ui_protocol::messages::{ConsoleMessage, Message, PageMessage};
 use slotlab_ui_protocol::page::Panel;
 use slotlab_ui_protocol::view::bar::{ControlTab, Section};
 use slotlab_ui_protocol::view::button::Button;

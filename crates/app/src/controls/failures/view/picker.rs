@@ -5,7 +5,7 @@ use crate::simulation::run::Run;
 use crate::simulation::run::view::server_state::{Member, Members, ProcessState};
 use slotlab_what_if::hosts::Host;
 use slotlab_common::i18n::{Lang, text, word};
-use slotlab_ui_protocol::msg::{Message, SelectionMessage};
+use slotlab_ui_protocol::messages::{Message, SelectionMessage};
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::failures_panel::{FailuresMessage, FaultKind, FaultTarget};
 

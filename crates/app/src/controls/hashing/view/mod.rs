@@ -14,7 +14,7 @@ use slotlab_common::primitives::Slot;
 use slotlab_ui_protocol::page::Topic;
 use slotlab_ui_protocol::view::hashing::{HashView, KeyListView, MasterTag};
 use slotlab_ui_protocol::view::stage::Stage;
-use slotlab_engine::sim::service::SlotSpan;
+use slotlab_engine::sim::availability::SlotSpan;
 
 /// Builds the hashing steps and, if it is open, the key list. Both are `None` in any other topic.
 pub(crate) fn draw(

@@ -14,7 +14,7 @@ use crate::controls::hashing::view::Owners;
 use crate::numbers::count_args;
 use crate::simulation::run::view::server_state::Members;
 use slotlab_common::i18n::{Lang, text};
-use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::view::bar::ControlTab;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::card::{Card, CardKind};

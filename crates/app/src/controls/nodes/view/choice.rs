@@ -1,7 +1,7 @@
 //! The buttons of a step that waits for the user: a master for a replica, or the next key of open slots.
 
 use super::drag;
-use super::verbs::{LayoutButtons, button};
+use crate::controls::nodes::view::layout_buttons::{LayoutButtons, button};
 use crate::controls::cluster_commands::{self, cli, comment, in_shell};
 use crate::controls::nodes::cluster::Blocker;
 use crate::controls::{drain, open_slots};
@@ -11,7 +11,7 @@ use crate::simulation::run::host_access::is_reachable;
 use crate::simulation::run::operations::sample::{Transfer, open_transfers, running_manager};
 use slotlab_common::i18n::{Lang, text};
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::view::nodes_panel::{Choice, NodesMessage};
 use slotlab_engine::sim::World;
 

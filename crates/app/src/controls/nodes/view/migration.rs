@@ -2,7 +2,7 @@
 //! move.
 
 use super::percent;
-use super::verbs::LayoutButtons;
+use crate::controls::nodes::view::layout_buttons::LayoutButtons;
 use crate::controls::drain::{has_slots, replicas};
 use crate::numbers::with_separators;
 use crate::simulation::run::Run;

@@ -6,7 +6,7 @@ pub(crate) mod drag;
 mod masters;
 mod migration;
 mod move_form;
-pub(crate) mod verbs;
+pub(crate) mod layout_buttons;
 
 use super::cluster::{self, Blocker};
 use super::request::Request;
@@ -18,12 +18,12 @@ use crate::simulation::run::view::server_state::Members;
 use crate::simulation::run::view::slot_owners;
 use slotlab_common::i18n::{text, word};
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_ui_protocol::msg::{Message, OperationMessage};
+use slotlab_ui_protocol::messages::{Message, OperationMessage};
 use slotlab_ui_protocol::page::Topic;
 use slotlab_ui_protocol::view::bar::ControlTab;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::nodes_panel::{MastersView, MigrationView, NodesMessage, NodesPanelView, Role};
-use verbs::{LayoutButtons, button};
+use layout_buttons::{LayoutButtons, button};
 
 pub(crate) fn draw(session: &Session, members: &Members) -> Option<NodesPanelView> {
     session.shows_tab(ControlTab::Nodes).then(|| panel(session, members))

@@ -1,7 +1,7 @@
 //! Builds the view of the "Move slots…" form, with its summary and the equivalent commands.
 
 use super::choice::{finish_commands, set_slots};
-use super::verbs::{LayoutButtons, button};
+use crate::controls::nodes::view::layout_buttons::{LayoutButtons, button};
 use crate::controls::nodes::cluster;
 use crate::controls::nodes::form::{FormError, MoveForm, error_text};
 use crate::controls::slot_migration::reshard_command;
@@ -9,7 +9,7 @@ use crate::numbers::with_separators;
 use crate::simulation::run::Run;
 use crate::simulation::run::operations::sample::Transfer;
 use slotlab_common::i18n::{Lang, text};
-use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::view::nodes_panel::{MoveFormView, NodesMessage};
 use slotlab_engine::sim::World;
 

@@ -7,7 +7,7 @@ use crate::simulation::partition::{NetworkPartition, CutDirection, PartitionEffe
 use crate::simulation::run::view::server_state::ProcessState;
 use slotlab_common::i18n::word;
 use slotlab_common::model::fault::{CLOCK_JUMP_MS, REPLICATION_DELAY_US};
-use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::failures_panel::{FailuresMessage, FaultKind};
 use slotlab_engine::sim::{Rule, RuleEffect};

@@ -17,7 +17,7 @@ use slotlab_common::model::ServerEvent;
 use slotlab_common::model::message::Flags;
 use slotlab_engine::node::cluster::Cluster;
 use slotlab_common::primitives::Slot;
-use slotlab_ui_protocol::msg::{ConsoleMessage, Message};
+use slotlab_ui_protocol::messages::{ConsoleMessage, Message};
 use slotlab_ui_protocol::view::bar::ControlTab;
 use slotlab_ui_protocol::view::button::Button;
 

@@ -21,7 +21,7 @@ use crate::simulation::run::view::next_step::{self, Advice};
 use crate::simulation::run::view::server_state::{Member, Members, ProcessState};
 use slotlab_common::i18n::{Arg, Lang, text};
 use slotlab_common::model::spec::{ContainerIx, Restart};
-use slotlab_ui_protocol::msg::{ConsoleMessage, Message, OperationMessage};
+use slotlab_ui_protocol::messages::{ConsoleMessage, Message, OperationMessage};
 use slotlab_ui_protocol::view::bar::Section;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_engine::sim::terminal::docker::containers;

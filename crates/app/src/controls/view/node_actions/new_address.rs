@@ -3,7 +3,7 @@
 use super::NodeActionBuilder;
 use slotlab_common::model::fault::FaultKind;
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_engine::script::refusal;
 use slotlab_engine::sim::Action;

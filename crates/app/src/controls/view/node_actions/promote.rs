@@ -4,7 +4,7 @@ use super::NodeActionBuilder;
 use crate::controls::cluster_commands::cli;
 use crate::simulation::run::view::server_state::Member;
 use slotlab_common::i18n::word;
-use slotlab_ui_protocol::msg::{ConsoleMessage, Message};
+use slotlab_ui_protocol::messages::{ConsoleMessage, Message};
 use slotlab_ui_protocol::view::node_menu::MenuItem;
 
 impl NodeActionBuilder<'_> {

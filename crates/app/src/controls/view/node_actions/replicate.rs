@@ -3,7 +3,7 @@
 use super::NodeActionBuilder;
 use crate::controls::cluster_commands::replicate;
 use crate::simulation::run::view::server_state::Member;
-use slotlab_ui_protocol::msg::{ConsoleMessage, Message};
+use slotlab_ui_protocol::messages::{ConsoleMessage, Message};
 use slotlab_ui_protocol::view::button::Button;
 
 /// A larger cluster gets no buttons, since they would fill the menu.

@@ -9,7 +9,7 @@ use crate::lessons::presentation::press::{Press, Reveal, is_wait};
 use crate::lessons::presentation::saved::Cursor;
 use crate::lessons::{LessonsMessage, PartPhase};
 use slotlab_common::primitives::Time;
-use slotlab_ui_protocol::msg::PlaybackMessage;
+use slotlab_ui_protocol::messages::PlaybackMessage;
 use slotlab_ui_protocol::page::Topic;
 use crate::formats::LessonLine;
 

@@ -3,8 +3,8 @@
 use crate::Session;
 use crate::lessons::design;
 use slotlab_common::i18n::{text, word};
-use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::course::CourseMessage;
+use slotlab_ui_protocol::messages::Message;
+use slotlab_ui_protocol::messages::course::CourseMessage;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::challenges::ChallengesMessage;
 use slotlab_ui_protocol::view::design::DesignMessage;

@@ -6,7 +6,7 @@ use crate::lessons::view::lesson_panel::interpolate;
 use crate::lessons::view::steps;
 use crate::numbers::with_separators;
 use slotlab_common::i18n::{text, word};
-use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::view::lesson_controls::{ChallengeHeading, ScoreView};
 use slotlab_ui_protocol::view::rich::Rich;
 use crate::formats::score::Score;

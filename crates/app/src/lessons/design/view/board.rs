@@ -5,7 +5,7 @@ use crate::simulation::run::view::slot_owners::hue;
 use slotlab_what_if::design::project::host_name;
 use slotlab_what_if::design::{Design, DesignNode, Role};
 use slotlab_common::i18n::{Lang, text, word};
-use slotlab_ui_protocol::view::curve::Point;
+use slotlab_ui_protocol::view::point::Point;
 use slotlab_ui_protocol::view::design::{Board, BoardHost, BoardNode, LabelSide};
 
 /// The space of a node without a label, in pixels.

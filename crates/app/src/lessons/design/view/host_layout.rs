@@ -1,6 +1,6 @@
 //! Places nodes on their hosts: a column for each host, and the nodes of a shard level with each other.
 
-use slotlab_ui_protocol::view::curve::Point;
+use slotlab_ui_protocol::view::point::Point;
 use slotlab_ui_protocol::view::design::LabelSide;
 
 /// The minimum host width for labels beside the nodes, in pixels.

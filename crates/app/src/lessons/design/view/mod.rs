@@ -2,7 +2,7 @@
 
 pub(crate) mod board;
 pub(crate) mod host_layout;
-mod played;
+mod failure_playback;
 
 use super::DesignTask;
 use crate::Session;
@@ -70,7 +70,7 @@ fn of_task(session: &Session, task: &DesignTask) -> Option<DesignView> {
             view.caption =
                 if test.solution.is_none() { word(lang, "board-unmet") } else { String::new() };
         }
-        played::add(&mut view, lang, run, test, width);
+        failure_playback::add(&mut view, lang, run, test, width);
     }
     if let Some(error) = &task.error {
         (view.title, view.caption) = (error.text(lang), String::new());

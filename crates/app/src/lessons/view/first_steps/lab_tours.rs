@@ -13,10 +13,10 @@ use crate::simulation::run::host_access::address;
 use slotlab_common::i18n::{Arg, Lang, text, word};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Slot;
-use slotlab_ui_protocol::msg::{ConsoleMessage, Message, ProjectMessage};
+use slotlab_ui_protocol::messages::{ConsoleMessage, Message, ProjectMessage};
 use slotlab_ui_protocol::view::rich;
 use slotlab_engine::sim::Action;
-use slotlab_engine::sim::service::SlotStatus;
+use slotlab_engine::sim::availability::SlotStatus;
 
 /// The command for the step that writes a key. Its slot, 5176, belongs to the first master in a cluster of three.
 const WRITE: &str = "set score 42";

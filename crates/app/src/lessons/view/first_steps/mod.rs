@@ -13,10 +13,10 @@ use crate::simulation::run::Run;
 use crate::simulation::run::view::server_state::Members;
 use slotlab_common::i18n::{Arg, Lang, text, word};
 use slotlab_client_tools::key_set::KeySet;
-use slotlab_ui_protocol::msg::{Message, PlaybackMessage};
+use slotlab_ui_protocol::messages::{Message, PlaybackMessage};
 use slotlab_ui_protocol::view::rich::{self, Rich};
 use slotlab_engine::sim::Action;
-use slotlab_engine::sim::service::SlotStatus;
+use slotlab_engine::sim::availability::SlotStatus;
 use std::cmp::Ordering;
 
 const TITLES: [&str; 3] = ["step-add", "step-kill", "step-see"];

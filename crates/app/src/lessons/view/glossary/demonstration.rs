@@ -8,7 +8,7 @@ use slotlab_common::i18n::{Arg, Lang, text, word};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::node::Node;
 use slotlab_common::primitives::Slot;
-use slotlab_ui_protocol::msg::{ConsoleMessage, Message, OperationMessage};
+use slotlab_ui_protocol::messages::{ConsoleMessage, Message, OperationMessage};
 use slotlab_engine::sim::{Action, ContainerState, Place};
 
 /// An action that demonstrates a term.

@@ -13,7 +13,7 @@ use crate::simulation::narration::view::narrator::with_narrator;
 use crate::simulation::playback::view::time_format::seconds;
 use slotlab_common::i18n::{text, word};
 use slotlab_common::model::ServerEvent;
-use slotlab_ui_protocol::msg::{Message, PlaybackMessage};
+use slotlab_ui_protocol::messages::{Message, PlaybackMessage};
 use slotlab_engine::sim::Entry;
 pub(crate) use demonstration::Demonstration;
 use occurrences::{is_server_event, is_output_with};

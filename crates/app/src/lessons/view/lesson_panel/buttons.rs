@@ -4,7 +4,7 @@ use super::{Button, PanelBuilder, checks};
 use crate::lessons::view::{assignment, steps};
 use crate::lessons::{LessonsMessage, PartPhase};
 use slotlab_common::i18n::text;
-use slotlab_ui_protocol::msg::{Message, PageMessage};
+use slotlab_ui_protocol::messages::{Message, PageMessage};
 use slotlab_ui_protocol::page::Dialog;
 use crate::formats::{Exercise, ContentBlock, Task};
 

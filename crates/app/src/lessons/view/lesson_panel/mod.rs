@@ -13,7 +13,7 @@ mod questions;
 pub(crate) mod screen;
 
 use slotlab_ui_protocol::view::button::Button;
-pub use slotlab_ui_protocol::view::class::{CheckView, LessonPartView, Hint, PartMark, TaskView};
+pub use slotlab_ui_protocol::view::lesson_part::{CheckView, LessonPartView, Hint, PartMark, TaskView};
 
 pub use moments::MomentLink;
 pub use presentation::PollChoice;
@@ -22,7 +22,7 @@ pub use prose::BlockView;
 use crate::Session;
 use crate::lessons::{ActiveLesson, LessonsMessage, PartPhase, ValuesAt};
 use slotlab_common::i18n::{Arg, Lang, text, word};
-use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::view::rich::Rich;
 use crate::formats::node_line::NodeLine;
 use crate::formats::part_view::Detail;

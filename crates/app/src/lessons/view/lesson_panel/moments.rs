@@ -1,6 +1,6 @@
 //! Builds the list of moments that explains the outcome of a prediction. Each moment is a link that seeks to its time.
 
-pub use slotlab_ui_protocol::view::class::MomentLink;
+pub use slotlab_ui_protocol::view::lesson_part::MomentLink;
 
 use super::{BlockView, Rich, TaskView};
 use crate::Session;
@@ -12,7 +12,7 @@ use crate::simulation::narration::view::outage;
 use crate::simulation::playback::view::time_format::row;
 use slotlab_engine::diagnosis::DiagnosisFormatter;
 use slotlab_common::primitives::Time;
-use slotlab_ui_protocol::msg::{Message, PlaybackMessage};
+use slotlab_ui_protocol::messages::{Message, PlaybackMessage};
 
 /// Returns the moments of a prediction's run, and the reason why the cluster stays down, if it does.
 pub(super) fn draw(session: &Session, seeing: &PredictionRun) -> (Vec<MomentLink>, String) {

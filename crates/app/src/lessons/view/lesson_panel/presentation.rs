@@ -1,7 +1,7 @@
 //! Adapts the lesson panel for presenting. It shows one item at a time, so that large text fits and nothing is revealed
 //! early.
 
-pub use slotlab_ui_protocol::view::class::PollChoice;
+pub use slotlab_ui_protocol::view::lesson_part::PollChoice;
 
 use super::{Button, LessonPartView, PanelBuilder, BlockView, TaskView, moments, prose};
 use crate::Session;
@@ -17,8 +17,8 @@ use slotlab_what_if::design::Design;
 use slotlab_common::i18n::{Arg, Lang, text};
 use slotlab_client_tools::key_set::display_name;
 use slotlab_common::model::key_workload::Traffic;
-use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::lesson::LessonScreenMessage;
+use slotlab_ui_protocol::messages::Message;
+use slotlab_ui_protocol::messages::lesson_screen::LessonScreenMessage;
 use slotlab_ui_protocol::view::rich::{Rich, RichPiece};
 use crate::formats::data_line::DataLine;
 use crate::formats::{Exercise, LessonLine, Prediction, TEST_LINE, Task, design_blocks};

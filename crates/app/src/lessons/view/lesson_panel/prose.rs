@@ -1,6 +1,6 @@
 //! Renders a lesson's paragraphs, buttons, output blocks and follow-up questions, filling in values from the run.
 
-pub use slotlab_ui_protocol::view::class::BlockView;
+pub use slotlab_ui_protocol::view::lesson_part::BlockView;
 
 use crate::Session;
 use crate::lessons::input::view::submit_label;
@@ -9,7 +9,7 @@ use crate::lessons::query::LessonState;
 use crate::lessons::{LessonsMessage, ValuesAt};
 use crate::simulation::console::view::partial_output;
 use slotlab_common::i18n::text;
-use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::view::rich::Rich;
 use slotlab_engine::sim::{Action, EntryKind};
 use crate::formats::part_view::Control;

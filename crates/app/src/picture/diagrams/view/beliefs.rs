@@ -8,7 +8,7 @@ use crate::simulation::run::view::server_state::NodeTableEntry;
 use crate::text_width::{Typeface, fit};
 use slotlab_common::i18n::{text, word};
 use slotlab_common::model::message::Flags;
-use slotlab_ui_protocol::view::curve::Point;
+use slotlab_ui_protocol::view::point::Point;
 use slotlab_ui_protocol::view::diagram::{Diagram, Shape, Table};
 
 const HEADER_HEIGHT: f64 = 28.0;

@@ -2,8 +2,8 @@
 
 use crate::text_width::{Typeface, fit, width};
 use slotlab_common::i18n::{Lang, word};
-use slotlab_ui_protocol::msg::{Message, SelectionMessage};
-use slotlab_ui_protocol::view::curve::Point;
+use slotlab_ui_protocol::messages::{Message, SelectionMessage};
+use slotlab_ui_protocol::view::point::Point;
 use slotlab_ui_protocol::view::diagram::{Diagram, Shape, Table, Target};
 
 /// With more nodes, a view shows groups instead of single nodes.

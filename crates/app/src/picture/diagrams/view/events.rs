@@ -4,7 +4,7 @@
 use crate::simulation::run::Run;
 use crate::simulation::run::log_importance::{Importance, importance};
 use slotlab_common::model::ServerEvent;
-use slotlab_common::model::fact::Denial;
+use slotlab_common::model::server_event::Denial;
 use slotlab_common::model::message::MessageKind;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::NodeId;

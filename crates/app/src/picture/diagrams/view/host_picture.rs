@@ -6,7 +6,7 @@ use super::grid::{Grid, GridHost, GridNode, Link};
 use crate::lessons::design::view::host_layout::{HostLayout, Place, is_compact};
 use crate::text_width::{Typeface, fit, width};
 use slotlab_common::i18n::{Lang, text, word};
-use slotlab_ui_protocol::view::curve::Point;
+use slotlab_ui_protocol::view::point::Point;
 use slotlab_ui_protocol::view::design::LabelSide;
 use slotlab_ui_protocol::view::diagram::{Diagram, Shape, Target};
 

@@ -10,8 +10,8 @@ use crate::tools::what_if::view::Preview;
 use slotlab_what_if::hosts::{Host, zone_name};
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_common::primitives::order::Arrange;
-use slotlab_ui_protocol::msg::builder::HostMessage;
-use slotlab_ui_protocol::msg::{Message, SelectionMessage};
+use slotlab_ui_protocol::messages::builder::HostMessage;
+use slotlab_ui_protocol::messages::{Message, SelectionMessage};
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::diagram::Diagram;
 

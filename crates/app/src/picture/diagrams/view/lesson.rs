@@ -11,10 +11,10 @@ use crate::simulation::run::Run;
 use crate::simulation::run::forecast::FutureRole;
 use crate::simulation::run::view::server_state::Members;
 use slotlab_common::i18n::word;
-use slotlab_ui_protocol::msg::{Message, SelectionMessage};
+use slotlab_ui_protocol::messages::{Message, SelectionMessage};
 use slotlab_ui_protocol::page::{StageKind, Topic};
 use slotlab_ui_protocol::view::diagram::{Diagram, SLOTS_PER_ROW, Target};
-use slotlab_engine::sim::service::SlotStatus;
+use slotlab_engine::sim::availability::SlotStatus;
 use crate::formats::part_view::{Control, Detail, LessonPicture, PartView};
 
 /// The stage size, in pixels, above which the diagram is scaled up.

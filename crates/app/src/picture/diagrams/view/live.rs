@@ -16,7 +16,7 @@ use slotlab_common::i18n::word;
 use slotlab_common::model::message::Flags;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Slot;
-use slotlab_ui_protocol::msg::{Message, SelectionMessage};
+use slotlab_ui_protocol::messages::{Message, SelectionMessage};
 use slotlab_ui_protocol::view::diagram::Table;
 use slotlab_engine::sim::SlotAvailability;
 use slotlab_engine::sim::key_census::KeyCensus;

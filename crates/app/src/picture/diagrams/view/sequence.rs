@@ -15,7 +15,7 @@ use slotlab_common::model::message::MessageKind;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Time;
 use slotlab_common::primitives::order::Arrange;
-use slotlab_ui_protocol::msg::{Message, Navigation, PlaybackMessage};
+use slotlab_ui_protocol::messages::{Message, Navigation, PlaybackMessage};
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::diagram::{Diagram, Shape, Target};
 use slotlab_engine::sim::{EntryId, PacketKind, Place};

@@ -10,7 +10,7 @@ use crate::picture::stage::view::slot_labels::NamedSlot;
 use crate::text_width::Typeface;
 use slotlab_common::i18n::{text, word};
 use slotlab_common::primitives::Slot;
-use slotlab_ui_protocol::view::curve::angle_of;
+use slotlab_ui_protocol::view::point::angle_of;
 use slotlab_ui_protocol::view::diagram::{Diagram, Shape, Target};
 use slotlab_ui_protocol::view::labels::{Anchor, Area, Label, LabelLine};
 use slotlab_ui_protocol::view::stage::Ring;

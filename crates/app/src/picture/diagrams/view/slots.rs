@@ -4,8 +4,8 @@ use super::live::LiveCluster;
 use super::slot_map::SlotMap;
 use slotlab_common::i18n::text;
 use slotlab_common::primitives::Slot;
-use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::hashing::HashMessage;
+use slotlab_ui_protocol::messages::Message;
+use slotlab_ui_protocol::messages::hashing::HashMessage;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::diagram::Diagram;
 

@@ -2,7 +2,7 @@
 //!
 //! Every rule is drawn, regardless of its origin. An outline crosses no node, and it shows which direction is open.
 
-pub use slotlab_ui_protocol::view::wall::{Arrow, PartitionLine};
+pub use slotlab_ui_protocol::view::partition_line::{Arrow, PartitionLine};
 
 use super::client_sign;
 use super::contour;

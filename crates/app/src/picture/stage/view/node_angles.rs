@@ -2,7 +2,7 @@
 //!
 //! Angles are in degrees, 0 at the top, clockwise, as slots run.
 
-pub use slotlab_ui_protocol::view::curve::angle_of;
+pub use slotlab_ui_protocol::view::point::angle_of;
 
 use super::geometry::Point;
 use crate::simulation::run::forecast::FutureRole;

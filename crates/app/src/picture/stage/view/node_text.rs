@@ -11,7 +11,7 @@ use crate::simulation::run::view::slot_owners::OwnedSlots;
 use crate::text_width::Typeface;
 use slotlab_common::i18n::{text, word};
 use slotlab_common::primitives::Slot;
-use slotlab_engine::sim::service::{NoReplyReason, SlotStatus};
+use slotlab_engine::sim::availability::{NoReplyReason, SlotStatus};
 use crate::formats::part_view::{Detail, PartView};
 
 /// Up to this many shards, a wide stage names the roles and numbers the slot boundaries.

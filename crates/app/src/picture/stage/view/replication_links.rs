@@ -1,7 +1,7 @@
 //! Draws the permanent lines on the stage: from replicas to masters, from the client to unreachable masters, and from
 //! displaced masters to their slots.
 
-pub use slotlab_ui_protocol::view::rails::{ReplicationLine, SlotConnector};
+pub use slotlab_ui_protocol::view::connectors::{ReplicationLine, SlotConnector};
 
 use super::client_sign;
 use super::geometry::Point;
@@ -12,7 +12,7 @@ use crate::simulation::run::view::server_state::Member;
 use crate::simulation::run::view::slot_owners::OwnedSlots;
 use slotlab_common::i18n::{Arg, text};
 use slotlab_common::primitives::order::Arrange;
-use slotlab_engine::sim::service::{NoReplyReason, SlotStatus};
+use slotlab_engine::sim::availability::{NoReplyReason, SlotStatus};
 
 /// The replication line from each replica to its master.
 pub(crate) fn replica_lines(scene: &Scene<'_>) -> Vec<ReplicationLine> {

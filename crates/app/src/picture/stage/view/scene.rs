@@ -14,7 +14,7 @@ use crate::simulation::run::view::server_state::{Members, FailureFlags};
 use crate::simulation::run::view::slot_owners::MigratingRange;
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_engine::sim::service::SlotAvailability;
+use slotlab_engine::sim::availability::SlotAvailability;
 
 /// The inputs for drawing the stage.
 #[derive(Clone, Copy, Debug)]

@@ -10,7 +10,7 @@ use crate::simulation::run::log_index::until;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::node::io::Port;
 use slotlab_common::primitives::Time;
-use slotlab_engine::sim::service::{NoReplyReason, SlotStatus};
+use slotlab_engine::sim::availability::{NoReplyReason, SlotStatus};
 use slotlab_engine::sim::{Action, ClientId, EntryKind, ContainerEvent, Place, RuleEffect};
 
 /// The reason why a client in `at` gets no answer from a server, and will get none unless something changes.

@@ -15,7 +15,7 @@ use slotlab_common::primitives::quote::for_shell;
 use slotlab_common::primitives::{Slot, Time};
 use slotlab_engine::sim::client::UNKNOWN_HOST;
 use slotlab_engine::sim::history::{Operation, Outcome, Response};
-use slotlab_engine::sim::service::{NoReplyReason, SlotStatus};
+use slotlab_engine::sim::availability::{NoReplyReason, SlotStatus};
 use slotlab_engine::sim::{Action, ClientId, ContainerState, EntryKind, Place, EntrySource};
 
 /// A suggestion for the empty prompt.

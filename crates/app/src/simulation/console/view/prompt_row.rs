@@ -15,7 +15,7 @@ use crate::simulation::run::Run;
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_common::model::spec::Program;
 use slotlab_common::primitives::quote;
-use slotlab_engine::sim::service::NoReplyReason;
+use slotlab_engine::sim::availability::NoReplyReason;
 
 /// The prompt row of a session.
 pub(super) fn draw(session: &Session) -> PromptView {

@@ -6,7 +6,7 @@ use super::{
     ConsoleLine, MAX_LINES, container_names, container_progress, tail_start, line, shell_output,
 };
 use crate::Session;
-use crate::simulation::console::remarks::{Tip, Tips};
+use crate::simulation::console::tips::{Tip, Tips};
 use crate::simulation::console::shell::ShellReply;
 use crate::simulation::console::shell::pipe_filters::Filter;
 use crate::simulation::explanation::view::surprise;
@@ -19,7 +19,7 @@ use slotlab_client_tools::cli::OutputPart;
 use slotlab_client_tools::cli::args::ReplyFormat;
 use slotlab_client_tools::cli::format::{as_received, format};
 use slotlab_ui_protocol::page::Page;
-use slotlab_ui_protocol::view::remark::TIP_CLASS;
+use slotlab_ui_protocol::view::tip::TIP_CLASS;
 use slotlab_engine::sim::{Action, ClientId, Entry, EntryId, EntryKind, EntrySource};
 use slotlab_engine::timeline::RecordedReply;
 

@@ -13,14 +13,14 @@ use slotlab_engine::node::Node;
 use slotlab_engine::node::commands::keys_of;
 use slotlab_engine::node::slot_migration::MigrationJob;
 use slotlab_common::primitives::{Argv, Slot, Time, quote};
-use slotlab_ui_protocol::msg::hashing::HashMessage;
-use slotlab_ui_protocol::msg::{Message, Navigation};
+use slotlab_ui_protocol::messages::hashing::HashMessage;
+use slotlab_ui_protocol::messages::{Message, Navigation};
 use slotlab_ui_protocol::page::StageKind;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::explanation::Explanation;
 use slotlab_ui_protocol::view::rich::{self, Rich};
 use slotlab_engine::sim::entry::Cause;
-use slotlab_engine::sim::service::SlotStatus;
+use slotlab_engine::sim::availability::SlotStatus;
 use slotlab_engine::sim::{EntryKind, Place, SlotAvailability, EntrySource};
 
 /// The maximum number of a command's keys whose slots are explained.

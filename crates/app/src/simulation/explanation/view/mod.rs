@@ -7,9 +7,9 @@ pub(crate) mod surprise;
 use crate::Session;
 use crate::simulation::run::Run;
 use slotlab_common::i18n::text;
-use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::class::LessonsMessage;
-use slotlab_ui_protocol::msg::why::{Question, error_of, node_line};
+use slotlab_ui_protocol::messages::Message;
+use slotlab_ui_protocol::messages::lessons::LessonsMessage;
+use slotlab_ui_protocol::messages::why::{Question, error_of, node_line};
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::explanation::Explanation;
 

@@ -6,7 +6,7 @@ use slotlab_common::i18n::{Arg, Lang, text, word};
 use slotlab_common::model::message::Flags;
 use slotlab_common::model::topology::{NodeLine, SlotDirection};
 use slotlab_common::primitives::Time;
-use slotlab_ui_protocol::msg::{Message, Navigation};
+use slotlab_ui_protocol::messages::{Message, Navigation};
 use slotlab_ui_protocol::page::StageKind;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::explanation::Explanation;

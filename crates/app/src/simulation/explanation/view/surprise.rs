@@ -1,6 +1,6 @@
 //! Words a [`Surprise`]: one sentence below the reply, and its cause and remedy behind "Why?".
 
-use crate::simulation::console::remarks::Tip;
+use crate::simulation::console::tips::Tip;
 use crate::simulation::console::shell::address;
 use crate::simulation::explanation::surprise::{Scope, Surprise};
 use crate::simulation::run::Run;

@@ -10,13 +10,13 @@ use crate::simulation::run::Run;
 use slotlab_engine::diagnosis::SelfRecovery;
 use slotlab_common::i18n::text;
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::view::bar::ControlTab;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::narration::{Vote, Voter};
 use slotlab_ui_protocol::view::rich::Rich;
 use slotlab_engine::sim::{Action, ContainerState};
-use slotlab_engine::story::tell::Narrator;
+use slotlab_engine::story::narrator::Narrator;
 use slotlab_engine::story::{Chapter, ChapterKind, Story, StoryOutcome, StoryElection};
 
 /// The button that helps with a failure: a tested remedy or, without the Failures tab, the one that brings back a

@@ -12,7 +12,7 @@ use slotlab_common::model::key_workload::Traffic;
 use slotlab_common::model::new_address::NewAddress;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Slot;
-use slotlab_ui_protocol::msg::partition::{CutDirection, PartitionEffect, Scope};
+use slotlab_ui_protocol::messages::partition::{CutDirection, PartitionEffect, Scope};
 use slotlab_engine::script::{keys_added, load_report, describe_write};
 use slotlab_engine::sim::{Action, ClockChange, Entry, EntryKind, ContainerEvent, Place, Rule, EntrySource};
 

@@ -3,7 +3,7 @@
 use crate::Session;
 use crate::simulation::run::Run;
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_engine::story::tell::Narrator;
+use slotlab_engine::story::narrator::Narrator;
 
 /// Calls `tell` with a `Narrator` for the session's language and the time at the cursor.
 pub(crate) fn with_narrator<T>(

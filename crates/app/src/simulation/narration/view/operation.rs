@@ -9,7 +9,7 @@ use crate::simulation::run::operations::{Kind, Operation, Phase};
 use crate::simulation::run::view::open_slots::why_not_fixable;
 use slotlab_common::i18n::{Lang, StoryPiece, text, word};
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_ui_protocol::view::part::StoryPhase;
+use slotlab_ui_protocol::view::phase::StoryPhase;
 use slotlab_ui_protocol::view::story_card::{FigureRow, StoryCard};
 
 /// The most pairs of masters that a summary lists.

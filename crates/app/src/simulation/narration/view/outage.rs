@@ -6,10 +6,10 @@ use slotlab_engine::diagnosis::{Cause, Diagnosis, SelfRecovery, DiagnosisFormatt
 use slotlab_what_if::hosts::Host;
 use slotlab_common::i18n::{Lang, text};
 use slotlab_common::primitives::Millis;
-use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_engine::story::present::{event_summary, has_failure, ongoing_outage_text};
-use slotlab_engine::story::tell::Narrator;
+use slotlab_engine::story::narrator::Narrator;
 use slotlab_engine::story::{Fault, Story};
 
 const MAX_CAUSES: usize = 3;

@@ -7,7 +7,7 @@ use crate::Session;
 use crate::simulation::run::Run;
 use slotlab_common::i18n::{text, word};
 use slotlab_common::primitives::{Millis, Time};
-use slotlab_ui_protocol::msg::speed::{FIXED_SPEEDS, PlaybackSpeed};
+use slotlab_ui_protocol::messages::speed::{FIXED_SPEEDS, PlaybackSpeed};
 use crate::formats::part_view::Control;
 
 /// The state of the playback buttons.

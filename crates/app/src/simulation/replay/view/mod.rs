@@ -11,7 +11,7 @@ use crate::simulation::run::Run;
 use crate::simulation::run::incident::{ApplicationImpact, Downtime, cluster_downtime};
 use slotlab_common::i18n::{Lang, moment, text, word};
 use slotlab_common::primitives::Time;
-use slotlab_ui_protocol::msg::application::ReplayMessage;
+use slotlab_ui_protocol::messages::application::ReplayMessage;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::replay::{ComparedRun, DowntimeRow, ReplayView};
 use slotlab_ui_protocol::view::writes::WriteFlag;

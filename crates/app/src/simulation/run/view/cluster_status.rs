@@ -12,7 +12,7 @@ use slotlab_common::model::spec::{Container, ContainerIx, Program};
 use slotlab_common::primitives::Slot;
 use slotlab_common::primitives::order::Arrange;
 use slotlab_engine::sim::key_census::Viewpoint;
-use slotlab_engine::sim::service::{SlotAvailability, SlotStatus};
+use slotlab_engine::sim::availability::{SlotAvailability, SlotStatus};
 use slotlab_engine::sim::{ContainerState, World};
 
 /// The content of the status pill.

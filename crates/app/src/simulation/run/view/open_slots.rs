@@ -8,7 +8,7 @@ use slotlab_common::i18n::{Lang, text};
 use slotlab_common::model::message::Flags;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::sim::Place;
-use slotlab_engine::sim::service::{NoReplyReason, SlotStatus};
+use slotlab_engine::sim::availability::{NoReplyReason, SlotStatus};
 
 /// A message that names the unreachable masters, if any would stop `--cluster fix` run from the host against `entry`.
 #[inline(never)]

@@ -11,7 +11,7 @@ use slotlab_engine::node::Node;
 use slotlab_engine::node::cluster::PeerIx;
 use slotlab_common::primitives::order::Gather;
 use slotlab_common::primitives::{NodeId, SlotSet, Time};
-use slotlab_engine::sim::service::{NoReplyReason, SlotStatus};
+use slotlab_engine::sim::availability::{NoReplyReason, SlotStatus};
 use slotlab_engine::sim::{ContainerState, EntryKind, PlaceSet, Place, RuleEffect, World};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;

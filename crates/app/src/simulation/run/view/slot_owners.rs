@@ -4,7 +4,7 @@ use super::server_state::Members;
 use crate as app;
 use slotlab_engine::node::Node;
 use slotlab_common::primitives::order::Arrange;
-use slotlab_engine::sim::service::{SlotAvailability, SlotStatus};
+use slotlab_engine::sim::availability::{SlotAvailability, SlotStatus};
 
 /// A range of consecutive slots with the same owner and the same answer to clients.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -33,7 +33,7 @@ impl OwnedSlots {
 /// All slot ranges in order, from slot 0.
 pub(crate) fn slot_ranges(members: &Members, service: &SlotAvailability) -> Vec<OwnedSlots> {
     let place = |ix| members.0.iter().position(|member| member.ix == ix);
-    let run = |span: &slotlab_engine::sim::service::SlotSpan| OwnedSlots {
+    let run = |span: &slotlab_engine::sim::availability::SlotSpan| OwnedSlots {
         first: span.first.number(),
         last: span.last.number(),
         owner: span.owner.and_then(place),

@@ -4,8 +4,8 @@ use crate::tools::what_if::options::{ASSUMPTIONS, DEFAULT_CHECK, DEFAULT_DIRECTI
 use slotlab_client_tools::client::config::changed_options;
 use slotlab_client_tools::client::{ClientConfig, ClientOption, Library, OptionValue, Preset};
 use slotlab_common::i18n::{Lang, word};
-use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::what_if::WhatIfMessage;
+use slotlab_ui_protocol::messages::Message;
+use slotlab_ui_protocol::messages::what_if::WhatIfMessage;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::what_if::{Field, TextArea, WhatIfView};
 use slotlab_what_if::analysis::output::search::goal_label;

@@ -3,8 +3,8 @@
 use super::{button, link, rows};
 use crate::Session;
 use slotlab_common::i18n::{Lang, text, word};
-use slotlab_ui_protocol::msg::what_if::WhatIfMessage;
-use slotlab_ui_protocol::msg::{Message, ShareMessage, UndoMessage};
+use slotlab_ui_protocol::messages::what_if::WhatIfMessage;
+use slotlab_ui_protocol::messages::{Message, ShareMessage, UndoMessage};
 use slotlab_ui_protocol::page::Topic;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::what_if::{FixCard, WhatIfView};

@@ -2,8 +2,8 @@
 
 use crate::Session;
 use slotlab_common::i18n::{Lang, text};
-use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::what_if::WhatIfMessage;
+use slotlab_ui_protocol::messages::Message;
+use slotlab_ui_protocol::messages::what_if::WhatIfMessage;
 use slotlab_ui_protocol::view::what_if::{CaseGroup, CaseRow};
 use slotlab_what_if::analysis::output::table::{Row, Table};
 use slotlab_what_if::analysis::{Verdict, output};

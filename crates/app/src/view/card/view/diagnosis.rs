@@ -5,7 +5,7 @@ use super::source::{Draft, Source, action};
 use crate::controls::diagnosis::view::remedy_commands;
 use slotlab_engine::diagnosis::{Cause, DiagnosisFormatter};
 use slotlab_common::i18n::{text, word};
-use slotlab_ui_protocol::msg::{Message, PageMessage, ShareMessage};
+use slotlab_ui_protocol::messages::{Message, PageMessage, ShareMessage};
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::card::{ActionStyle, Block, CardAction, CardKind, CardMessage};

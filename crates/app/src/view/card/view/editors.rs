@@ -3,7 +3,7 @@
 use super::source::{Draft, Source, button_of};
 use crate::controls::nodes;
 use slotlab_common::i18n::word;
-use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::card::{ActionStyle, Block, CardKind, CardMessage};
 use slotlab_ui_protocol::view::nodes_panel::{Choice, MoveFormView, NodesMessage};

@@ -13,14 +13,14 @@ use crate::view::card::subject::{Status, known_story};
 use crate::view::playground::next_message;
 use slotlab_common::i18n::{text, word};
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::partition::PartitionMessage;
+use slotlab_ui_protocol::messages::Message;
+use slotlab_ui_protocol::messages::partition::PartitionMessage;
 use slotlab_ui_protocol::view::bar::{ControlTab, Section};
 use slotlab_ui_protocol::view::card::{ActionStyle, Block, CardKind};
 use slotlab_ui_protocol::view::rich::{self, Rich, RichPiece};
 use slotlab_engine::sim::ContainerState;
 use slotlab_engine::sim::history::{ClientKind, Outcome};
-use slotlab_engine::story::tell::Narrator;
+use slotlab_engine::story::narrator::Narrator;
 use slotlab_engine::story::{ChapterKind, Fault, Metric, Story, StoryOutcome};
 
 pub(super) fn chapter(

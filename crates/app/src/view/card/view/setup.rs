@@ -3,8 +3,8 @@
 
 use super::source::{Draft, Source};
 use slotlab_common::i18n::word;
-use slotlab_ui_protocol::msg::builder::{BuildMessage, CreateStepsMessage};
-use slotlab_ui_protocol::msg::{Message, PageMessage};
+use slotlab_ui_protocol::messages::builder::{BuildMessage, CreateStepsMessage};
+use slotlab_ui_protocol::messages::{Message, PageMessage};
 use slotlab_ui_protocol::page::Panel;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::card::{ActionStyle, Block, CardKind, CardMessage};

@@ -7,7 +7,7 @@ use crate::simulation::run::view::server_state::Members;
 use crate::view::View;
 use crate::view::card::subject::Status;
 use slotlab_common::i18n::{Lang, word};
-use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::card::{ActionStyle, Card, CardAction, CardKind};
 use slotlab_ui_protocol::view::rich::Rich;

@@ -7,7 +7,7 @@ use crate::learning::flow::design::shows_board;
 use crate::lessons::PartPhase;
 use crate::simulation::narration::current_story::NarrationItem;
 use crate::view::card::subject::{Candidate, Subject};
-use slotlab_ui_protocol::msg::{Message, PlaybackMessage};
+use slotlab_ui_protocol::messages::{Message, PlaybackMessage};
 use slotlab_ui_protocol::page::StageKind;
 use slotlab_ui_protocol::view::bar::Section;
 use slotlab_ui_protocol::view::card::{ActionStyle, Block, CardKind, CardPlacement};

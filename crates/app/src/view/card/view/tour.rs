@@ -9,7 +9,7 @@ use crate::lessons::view::first_steps;
 use crate::view::card::subject::Status;
 use crate::view::playground::next_message;
 use slotlab_common::i18n::word;
-use slotlab_ui_protocol::msg::{Message, PageMessage};
+use slotlab_ui_protocol::messages::{Message, PageMessage};
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::card::{ActionStyle, Block, CardAction, CardKind};

@@ -6,8 +6,8 @@ use crate::browser::Browser;
 use slotlab_app::classroom::{ClassroomMessage, GradebookMessage};
 use slotlab_common::model::files::{Upload, zip};
 use slotlab_common::primitives::{Rng, Seed};
-use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::roster::{RosterChoice, RosterMessage};
+use slotlab_ui_protocol::messages::Message;
+use slotlab_ui_protocol::messages::roster::{RosterChoice, RosterMessage};
 
 fn case(names: &[&str]) -> Vec<Upload> {
     let read = |name| std::fs::read(format!("../../tests/cases/moodle/{name}")).expect("it exists");

@@ -6,10 +6,10 @@ use crate::browser::Browser;
 use crate::view;
 use slotlab_app::classroom::{ClassroomMessage, GradebookMessage, HandOutMessage};
 use slotlab_common::model::files::Upload;
-use slotlab_ui_protocol::msg::feedback::FeedbackMessage;
-use slotlab_ui_protocol::msg::roster::{RosterChoice, RosterMessage, ScoreSource};
-use slotlab_ui_protocol::msg::storage::StorageMessage;
-use slotlab_ui_protocol::msg::{Message, PageMessage};
+use slotlab_ui_protocol::messages::feedback::FeedbackMessage;
+use slotlab_ui_protocol::messages::roster::{RosterChoice, RosterMessage, ScoreSource};
+use slotlab_ui_protocol::messages::storage::StorageMessage;
+use slotlab_ui_protocol::messages::{Message, PageMessage};
 use slotlab_ui_protocol::page::Dialog;
 
 /// 2027-01-06 07:00:30 UTC.

@@ -5,8 +5,8 @@ mod random;
 use super::{Teacher, digest, file, set};
 use crate::view;
 use slotlab_app::classroom::{ClassroomMessage, ExerciseEditorMessage, GradebookMessage};
-use slotlab_ui_protocol::msg::feedback::FeedbackMessage;
-use slotlab_ui_protocol::msg::{BrowserMessage, Message};
+use slotlab_ui_protocol::messages::feedback::FeedbackMessage;
+use slotlab_ui_protocol::messages::{BrowserMessage, Message};
 
 impl Teacher {
     /// Sends a message and waits for the replays, but answers no question.

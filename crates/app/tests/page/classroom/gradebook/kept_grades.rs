@@ -6,9 +6,9 @@ use super::{Teacher, set};
 use crate::view;
 use slotlab_app::classroom::{ClassroomMessage, GradebookMessage};
 use slotlab_common::model::files::Upload;
-use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::roster::RosterMessage;
-use slotlab_ui_protocol::msg::submitters::SubmittersMessage;
+use slotlab_ui_protocol::messages::Message;
+use slotlab_ui_protocol::messages::roster::RosterMessage;
+use slotlab_ui_protocol::messages::submitters::SubmittersMessage;
 
 fn add(teacher: &mut Teacher, path: &str, text: &str) {
     teacher.classroom(ClassroomMessage::Files(Upload::read(path, text.as_bytes())));

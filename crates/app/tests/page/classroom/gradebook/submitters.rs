@@ -6,11 +6,11 @@ use super::{Teacher, file, hand, set};
 use crate::browser::Browser;
 use slotlab_app::classroom::{ClassroomMessage, GradebookMessage};
 use slotlab_common::model::files::Upload;
-use slotlab_ui_protocol::msg::feedback::FeedbackMessage;
-use slotlab_ui_protocol::msg::roster::{RosterChoice, RosterMessage, ScoreSource};
-use slotlab_ui_protocol::msg::storage::StorageMessage;
-use slotlab_ui_protocol::msg::submitters::SubmittersMessage;
-use slotlab_ui_protocol::msg::{Message, PageMessage};
+use slotlab_ui_protocol::messages::feedback::FeedbackMessage;
+use slotlab_ui_protocol::messages::roster::{RosterChoice, RosterMessage, ScoreSource};
+use slotlab_ui_protocol::messages::storage::StorageMessage;
+use slotlab_ui_protocol::messages::submitters::SubmittersMessage;
+use slotlab_ui_protocol::messages::{Message, PageMessage};
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_app::formats::HandIn;
 

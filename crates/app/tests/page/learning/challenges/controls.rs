@@ -5,7 +5,7 @@ use crate::parallel;
 use crate::tab::Tab;
 use serde_json::{Value, json};
 use slotlab_app::lessons::{LessonsMessage, PartPhase};
-use slotlab_ui_protocol::msg::{Message, PageMessage, PlaybackMessage, SelectionMessage};
+use slotlab_ui_protocol::messages::{Message, PageMessage, PlaybackMessage, SelectionMessage};
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::nodes_panel::NodesMessage;
 use slotlab_app::formats::parse_article_line;

@@ -6,9 +6,9 @@ use slotlab_app::classroom::gradebook::Grader;
 use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::files::Upload;
-use slotlab_ui_protocol::msg::class::AssignmentMessage;
-use slotlab_ui_protocol::msg::classroom::{ClassroomMessage, HandOutMessage};
-use slotlab_ui_protocol::msg::{Message, PageMessage, ShareMessage};
+use slotlab_ui_protocol::messages::lessons::AssignmentMessage;
+use slotlab_ui_protocol::messages::classroom::{ClassroomMessage, HandOutMessage};
+use slotlab_ui_protocol::messages::{Message, PageMessage, ShareMessage};
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_app::formats::{Course, Handout, Assignment, LessonLine, ContentBlock, Task};
 

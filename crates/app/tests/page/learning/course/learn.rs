@@ -5,9 +5,9 @@ use crate::tab::assert_has;
 use crate::view;
 use slotlab_app::lessons::LessonsMessage;
 use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::msg::course::CourseMessage;
-use slotlab_ui_protocol::msg::storage::StorageMessage;
-use slotlab_ui_protocol::msg::{Message, PageMessage};
+use slotlab_ui_protocol::messages::course::CourseMessage;
+use slotlab_ui_protocol::messages::storage::StorageMessage;
+use slotlab_ui_protocol::messages::{Message, PageMessage};
 use slotlab_ui_protocol::view::learn::{LearnLink, LinkState};
 
 fn step(tab: &Tab, chapter: usize, step: usize) -> LearnLink {

@@ -7,10 +7,10 @@ use crate::labs::stored::scores;
 use crate::view;
 use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::msg::class::AssignmentMessage;
-use slotlab_ui_protocol::msg::classroom::{ClassroomMessage, HandOutMessage};
-use slotlab_ui_protocol::msg::course::CourseMessage;
-use slotlab_ui_protocol::msg::{BrowserMessage, Message, Navigation, ShareMessage};
+use slotlab_ui_protocol::messages::lessons::AssignmentMessage;
+use slotlab_ui_protocol::messages::classroom::{ClassroomMessage, HandOutMessage};
+use slotlab_ui_protocol::messages::course::CourseMessage;
+use slotlab_ui_protocol::messages::{BrowserMessage, Message, Navigation, ShareMessage};
 use slotlab_ui_protocol::page::NarrationPace;
 use slotlab_app::formats::bundle;
 

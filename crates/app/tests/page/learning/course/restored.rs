@@ -5,10 +5,10 @@ use crate::browser::Browser;
 use crate::view;
 use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_app::simulation::ids::LabId;
-use slotlab_ui_protocol::msg::course::CourseMessage;
-use slotlab_ui_protocol::msg::lesson::LessonScreenMessage;
-use slotlab_ui_protocol::msg::speed::{PlaybackSpeed, REAL_TIME};
-use slotlab_ui_protocol::msg::{BrowserMessage, ConsoleMessage, Message, Navigation, PlaybackMessage};
+use slotlab_ui_protocol::messages::course::CourseMessage;
+use slotlab_ui_protocol::messages::lesson_screen::LessonScreenMessage;
+use slotlab_ui_protocol::messages::speed::{PlaybackSpeed, REAL_TIME};
+use slotlab_ui_protocol::messages::{BrowserMessage, ConsoleMessage, Message, Navigation, PlaybackMessage};
 use slotlab_ui_protocol::page::{NarrationPace, Topic};
 use slotlab_app::formats::{LessonLine, ContentBlock, Task};
 

@@ -10,10 +10,10 @@ use slotlab_app::labs::store::LabStoreMessage;
 use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_client_tools::compose::Files;
 use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::msg::class::AssignmentMessage;
-use slotlab_ui_protocol::msg::classroom::ClassroomMessage;
-use slotlab_ui_protocol::msg::lab::FileChange;
-use slotlab_ui_protocol::msg::{Message, Navigation, PageMessage, ProjectMessage, ShareMessage};
+use slotlab_ui_protocol::messages::lessons::AssignmentMessage;
+use slotlab_ui_protocol::messages::classroom::ClassroomMessage;
+use slotlab_ui_protocol::messages::lab::FileChange;
+use slotlab_ui_protocol::messages::{Message, Navigation, PageMessage, ProjectMessage, ShareMessage};
 use slotlab_ui_protocol::page::{Dialog, NarrationPace};
 use slotlab_app::formats::{Handout, Assignment, LessonLine, parse_exercise};
 

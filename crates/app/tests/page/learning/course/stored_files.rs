@@ -9,8 +9,8 @@ use slotlab_app::labs::store::LabStoreMessage;
 use slotlab_app::lessons::LessonsMessage;
 use slotlab_app::view;
 use slotlab_common::model::files::Upload;
-use slotlab_ui_protocol::msg::class::AssignmentMessage;
-use slotlab_ui_protocol::msg::{Message, ProjectMessage, ShareMessage};
+use slotlab_ui_protocol::messages::lessons::AssignmentMessage;
+use slotlab_ui_protocol::messages::{Message, ProjectMessage, ShareMessage};
 use slotlab_app::formats::{Handout, parse_exercise};
 
 /// The gradebook without the column that tells namesakes apart, which the releases lacked.

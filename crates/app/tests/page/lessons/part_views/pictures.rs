@@ -5,8 +5,8 @@ use crate::lessons::does;
 use crate::tab::{Tab, assert_has};
 use slotlab_app::lessons::LessonsMessage;
 use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::view::curve::Point;
+use slotlab_ui_protocol::messages::Message;
+use slotlab_ui_protocol::view::point::Point;
 use slotlab_ui_protocol::view::diagram::Shape;
 use slotlab_app::formats::parse_article_line;
 

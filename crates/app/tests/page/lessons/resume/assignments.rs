@@ -5,9 +5,9 @@ use crate::learning::course::Tab;
 use crate::view;
 use serde_json::{Value, json};
 use slotlab_app::lessons::{LessonsMessage, PartPhase};
-use slotlab_ui_protocol::msg::class::AssignmentMessage;
-use slotlab_ui_protocol::msg::classroom::{ClassroomMessage, HandOutMessage};
-use slotlab_ui_protocol::msg::{ConsoleMessage, Message, PageMessage, PlaybackMessage, ShareMessage};
+use slotlab_ui_protocol::messages::lessons::AssignmentMessage;
+use slotlab_ui_protocol::messages::classroom::{ClassroomMessage, HandOutMessage};
+use slotlab_ui_protocol::messages::{ConsoleMessage, Message, PageMessage, PlaybackMessage, ShareMessage};
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_app::formats::{Handout, Assignment, LessonLine, Submission, Task};
 

@@ -4,7 +4,7 @@ use super::Frame;
 use crate::learning::course::Tab;
 use serde_json::json;
 use slotlab_app::lessons::LessonsMessage;
-use slotlab_ui_protocol::msg::class::AssignmentMessage;
+use slotlab_ui_protocol::messages::lessons::AssignmentMessage;
 use slotlab_app::formats::{Handout, Assignment};
 use std::collections::BTreeSet;
 

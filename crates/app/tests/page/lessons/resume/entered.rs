@@ -5,8 +5,8 @@ use crate::learning::course::Tab;
 use crate::view;
 use serde_json::{Value, json};
 use slotlab_app::lessons::{LessonsMessage, PartPhase};
-use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::class::AssignmentMessage;
+use slotlab_ui_protocol::messages::Message;
+use slotlab_ui_protocol::messages::lessons::AssignmentMessage;
 use slotlab_app::formats::{HandIn, Handout, Assignment, Submission};
 
 const TWO_PARTS: &str = r#"---

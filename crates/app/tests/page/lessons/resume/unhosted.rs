@@ -10,7 +10,7 @@ use slotlab_app::effects::BrowserState;
 use slotlab_app::lessons::LessonsMessage;
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::article::Article;
-use slotlab_ui_protocol::msg::{BrowserMessage, ConsoleMessage, Message};
+use slotlab_ui_protocol::messages::{BrowserMessage, ConsoleMessage, Message};
 use slotlab_ui_protocol::page::Page;
 
 const LINK: &str = "#exercise=exercise-hash-tags";

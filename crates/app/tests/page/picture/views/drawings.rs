@@ -1,11 +1,11 @@
 //! Lines, arrows and marks show what happens, and cover no name.
 
 use crate::tab::{Tab, assert_has};
-use slotlab_ui_protocol::msg::hashing::HashMessage;
-use slotlab_ui_protocol::msg::paste::PasteMessage;
-use slotlab_ui_protocol::msg::{BrowserMessage, Message, Navigation, OperationMessage, ProjectMessage};
+use slotlab_ui_protocol::messages::hashing::HashMessage;
+use slotlab_ui_protocol::messages::paste::PasteMessage;
+use slotlab_ui_protocol::messages::{BrowserMessage, Message, Navigation, OperationMessage, ProjectMessage};
 use slotlab_ui_protocol::page::StageKind;
-use slotlab_ui_protocol::view::curve::Point;
+use slotlab_ui_protocol::view::point::Point;
 use slotlab_ui_protocol::view::diagram::{Diagram, Shape};
 use slotlab_engine::sim::Action;
 

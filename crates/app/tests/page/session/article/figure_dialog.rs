@@ -3,8 +3,8 @@
 use super::{pass, screens};
 use crate::tab::Tab;
 use slotlab_app::{Session, view};
-use slotlab_ui_protocol::msg::embedding::EmbedMessage;
-use slotlab_ui_protocol::msg::{OperationMessage, PageMessage, ShareMessage};
+use slotlab_ui_protocol::messages::embedding::EmbedMessage;
+use slotlab_ui_protocol::messages::{OperationMessage, PageMessage, ShareMessage};
 use slotlab_ui_protocol::page::Dialog;
 
 /// The element and the frame's address.

@@ -6,8 +6,8 @@ use crate::view;
 use serde_json::json;
 use slotlab_app::api::ArticleConnection;
 use slotlab_app::Session;
-use slotlab_ui_protocol::msg::BrowserMessage;
-use slotlab_ui_protocol::msg::figure::FigureMessage;
+use slotlab_ui_protocol::messages::BrowserMessage;
+use slotlab_ui_protocol::messages::figure::FigureMessage;
 use slotlab_ui_protocol::view::packets::Glyph;
 
 const SIZES: [(f64, f64); 3] = [(680.0, 380.0), (388.0, 364.0), (356.0, 364.0)];

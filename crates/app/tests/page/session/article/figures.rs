@@ -5,8 +5,8 @@ use crate::view;
 use serde_json::json;
 use slotlab_app::api::{ArticleConnection, ClusterStatus};
 use slotlab_app::Session;
-use slotlab_ui_protocol::msg::figure::FigureMessage;
-use slotlab_ui_protocol::msg::{BrowserMessage, Message};
+use slotlab_ui_protocol::messages::figure::FigureMessage;
+use slotlab_ui_protocol::messages::{BrowserMessage, Message};
 use slotlab_ui_protocol::view::figure::FigureView;
 
 pub(super) const LOST_WRITE: &str = "lab=tutorial-6&pin=order:pen&script=set order:pen unpaid&task=Press them.&buttons=\
@@ -325,7 +325,7 @@ fn a_replay_takes_about_as_long_as_the_exported_animation_and_can_be_scrubbed() 
     assert!(is_up(&session) && figure(&session).description.ends_with("300 keys."));
     let (played, end) = (finish(&mut session), state(&session));
     assert!(caption(&session).contains("7005"), "{}", caption(&session));
-    let look = slotlab_ui_protocol::view::reel::PictureOptions { is_animated: true, ..Default::default() };
+    let look = slotlab_ui_protocol::view::animation::PictureOptions { is_animated: true, ..Default::default() };
     let reel = slotlab_app::view::animation::of_recording(&session.recording().expect("a run").to_json(), look)
         .expect("it opens");
     let exported: u64 = reel.frames.iter().map(|it| it.duration_ms).sum();

@@ -3,7 +3,7 @@
 use super::pass;
 use super::screens::open;
 use slotlab_app::{Session, view};
-use slotlab_ui_protocol::msg::{BrowserMessage, Message};
+use slotlab_ui_protocol::messages::{BrowserMessage, Message};
 use slotlab_ui_protocol::view::bar::ControlTab::{Failures, Keys, Nodes};
 use slotlab_ui_protocol::view::bar::{BarMessage, ControlTab, Section};
 

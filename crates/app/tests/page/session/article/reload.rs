@@ -10,8 +10,8 @@ use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_app::backend::{Backend, HostMetrics};
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::article::Article;
-use slotlab_ui_protocol::msg::storage::StorageMessage;
-use slotlab_ui_protocol::msg::{ConsoleMessage, Message, Navigation, Request};
+use slotlab_ui_protocol::messages::storage::StorageMessage;
+use slotlab_ui_protocol::messages::{ConsoleMessage, Message, Navigation, Request};
 use slotlab_ui_protocol::page::{NarrationPace, Page};
 use slotlab_ui_protocol::update::EmbedWork;
 

@@ -14,8 +14,8 @@ use slotlab_client_tools::compose::labs;
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::article::Article;
 use slotlab_ui_protocol::links::{options, split_fragment};
-use slotlab_ui_protocol::msg::builder::{BuildMessage, CreateStepsMessage};
-use slotlab_ui_protocol::msg::{ConsoleMessage, Message, Navigation, PageMessage, ShareMessage};
+use slotlab_ui_protocol::messages::builder::{BuildMessage, CreateStepsMessage};
+use slotlab_ui_protocol::messages::{ConsoleMessage, Message, Navigation, PageMessage, ShareMessage};
 use slotlab_ui_protocol::page::{Dialog, NarrationPace, Page, Topic};
 use slotlab_engine::timeline::link::unpack;
 
@@ -140,7 +140,7 @@ fn a_snippet_opens_the_topic_the_view_and_the_key() {
 
 #[test]
 fn a_snippet_has_all_compared_keys_and_the_selected_one() {
-    use slotlab_ui_protocol::msg::hashing::HashMessage::{Add, Key, Select};
+    use slotlab_ui_protocol::messages::hashing::HashMessage::{Add, Key, Select};
     let mut author = open("?topic=hash&key=a");
     for msg in [Add, Key(1, "{가} \"b\", c\\".into()), Add, Select(1)] {
         author.update(Message::Hash(msg));

@@ -3,7 +3,7 @@
 use crate::tab::Tab;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::sim::Action;
-use slotlab_ui_protocol::msg::{ConsoleMessage, Message, OperationMessage};
+use slotlab_ui_protocol::messages::{ConsoleMessage, Message, OperationMessage};
 use slotlab_ui_protocol::view::failures_panel::{FailuresMessage, FaultKind};
 use slotlab_ui_protocol::view::keys_panel::{KeysMessage, TrafficMode};
 use slotlab_ui_protocol::view::nodes_panel::{NodesMessage, Role};

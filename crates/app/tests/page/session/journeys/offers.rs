@@ -2,8 +2,8 @@
 
 use crate::view::View;
 use serde_json::{Value, from_value, json};
-use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::figure::FigureMessage;
+use slotlab_ui_protocol::messages::Message;
+use slotlab_ui_protocol::messages::figure::FigureMessage;
 
 pub(super) struct Offer {
     pub(super) label: String,

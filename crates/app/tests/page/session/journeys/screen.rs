@@ -10,7 +10,7 @@ use crate::view::View;
 use slotlab_app::simulation::run::Run;
 use slotlab_app::inspect::drawn_client;
 use slotlab_common::primitives::Reply;
-use slotlab_ui_protocol::msg::{Message, Navigation, PageMessage, PlaybackMessage};
+use slotlab_ui_protocol::messages::{Message, Navigation, PageMessage, PlaybackMessage};
 use slotlab_ui_protocol::page::{Dialog, NarrationPace, Topic};
 use slotlab_ui_protocol::view::card::CardKind;
 use slotlab_ui_protocol::view::diagram::Shape;

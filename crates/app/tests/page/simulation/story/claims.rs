@@ -3,12 +3,12 @@
 use crate::tab::{Tab, assert_has};
 use crate::view;
 use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::msg::partition::{PartitionMessage, Scope};
-use slotlab_ui_protocol::msg::{Message, OperationMessage, PlaybackMessage, ProjectMessage};
+use slotlab_ui_protocol::messages::partition::{PartitionMessage, Scope};
+use slotlab_ui_protocol::messages::{Message, OperationMessage, PlaybackMessage, ProjectMessage};
 use slotlab_ui_protocol::page::StageKind;
 use slotlab_engine::sim::Action;
 use slotlab_engine::story::ChapterKind;
-use slotlab_engine::story::tell::Narrator;
+use slotlab_engine::story::narrator::Narrator;
 
 fn lab(name: &str) -> Tab {
     let mut tab = Tab::new();

@@ -4,7 +4,7 @@ use crate::tab::{Tab, assert_has};
 use crate::view;
 use slotlab_app::view::summary_card::StoryCard;
 use slotlab_app::inspect;
-use slotlab_ui_protocol::msg::{Message, PlaybackMessage, SelectionMessage};
+use slotlab_ui_protocol::messages::{Message, PlaybackMessage, SelectionMessage};
 use slotlab_ui_protocol::page::Topic;
 use slotlab_ui_protocol::view::card::CardKind;
 use slotlab_engine::sim::Action;

@@ -6,7 +6,7 @@ use slotlab_client_tools::compose::Files;
 use slotlab_engine::export;
 use slotlab_common::i18n::Lang;
 use slotlab_client_tools::key_set::KeySet;
-use slotlab_ui_protocol::msg::{Message, ProjectMessage, UndoMessage};
+use slotlab_ui_protocol::messages::{Message, ProjectMessage, UndoMessage};
 use slotlab_ui_protocol::view::keys_panel::KeysMessage;
 use slotlab_engine::sim::Action;
 use slotlab_engine::sim::client::application::keys::add_progress;

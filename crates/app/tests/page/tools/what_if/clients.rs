@@ -2,7 +2,7 @@
 
 use super::{FAILS, choose, column, finish, follow, open, pasted, press, run, send, type_in};
 use crate::tab::assert_has;
-use slotlab_ui_protocol::msg::what_if::WhatIfMessage;
+use slotlab_ui_protocol::messages::what_if::WhatIfMessage;
 
 #[test]
 fn a_stuck_client_is_fixed_with_the_advised_options() {

@@ -4,8 +4,8 @@ use super::{cases, column, follow, open, press, report, send, text_area, three_z
 use crate::browser::Browser;
 use crate::tab::{Tab, assert_has};
 use slotlab_app::labs::sharing::view::share_dialog;
-use slotlab_ui_protocol::msg::what_if::WhatIfMessage;
-use slotlab_ui_protocol::msg::{Message, ProjectMessage};
+use slotlab_ui_protocol::messages::what_if::WhatIfMessage;
+use slotlab_ui_protocol::messages::{Message, ProjectMessage};
 use slotlab_engine::sim::Action;
 use slotlab_engine::timeline::Recording;
 

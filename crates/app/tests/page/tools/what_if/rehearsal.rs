@@ -3,9 +3,9 @@
 use super::{choose, column, follow, frame, press, run, send, text_area, type_in};
 use crate::tab::{Tab, assert_has};
 use slotlab_client_tools::compose::Files;
-use slotlab_ui_protocol::msg::lab::FileChange;
-use slotlab_ui_protocol::msg::what_if::WhatIfMessage;
-use slotlab_ui_protocol::msg::{BrowserMessage, Message, ProjectMessage, ShareMessage};
+use slotlab_ui_protocol::messages::lab::FileChange;
+use slotlab_ui_protocol::messages::what_if::WhatIfMessage;
+use slotlab_ui_protocol::messages::{BrowserMessage, Message, ProjectMessage, ShareMessage};
 use slotlab_ui_protocol::page::Topic;
 
 const STOP_REPLICA: &str = "docker compose stop host-1b\nsleep 2\ndocker compose start host-1b\n";

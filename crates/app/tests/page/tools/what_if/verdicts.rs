@@ -7,9 +7,9 @@ use super::{
 use crate::layout::Layout;
 use crate::tab::{Tab, assert_has};
 use slotlab_common::model::Profile;
-use slotlab_ui_protocol::msg::builder::BuildMessage;
-use slotlab_ui_protocol::msg::what_if::WhatIfMessage;
-use slotlab_ui_protocol::msg::{Message, OperationMessage, ProjectMessage};
+use slotlab_ui_protocol::messages::builder::BuildMessage;
+use slotlab_ui_protocol::messages::what_if::WhatIfMessage;
+use slotlab_ui_protocol::messages::{Message, OperationMessage, ProjectMessage};
 use slotlab_ui_protocol::view::what_if::WhatIfView;
 use slotlab_engine::sim::Action;
 

@@ -8,7 +8,7 @@ use super::require_node;
 use slotlab_keyspace::arguments::{int, is_keyword, text};
 use slotlab_keyspace::{CommandError, CommandResult};
 use slotlab_common::model::Epoch;
-use slotlab_common::model::fact::ManualMode;
+use slotlab_common::model::server_event::ManualMode;
 use crate::node::Node;
 use crate::node::cluster::PeerIx;
 use crate::node::commands::Call;

@@ -5,7 +5,7 @@ use crate::simulation::server_version;
 use crate::tools::builder::layout::{FIELDS, LayoutError, MAX_NODES};
 use crate::tools::builder::{BuildError, Builder, project};
 use slotlab_common::i18n::{Lang, text, word};
-use slotlab_ui_protocol::msg::builder::LayoutField;
+use slotlab_ui_protocol::messages::builder::LayoutField;
 use slotlab_ui_protocol::view::builder::{LayoutForm, NumberField};
 
 pub(super) fn draw(lang: Lang, builder: &Builder) -> LayoutForm {

@@ -6,7 +6,7 @@ use crate::picture::diagrams::view::canvas::{MARGIN, MAX_DETAILED_NODES, arrow, 
 use crate::text_width::{Typeface, fit};
 use crate::tools::builder::plan::Pairs;
 use slotlab_common::i18n::{text, word};
-use slotlab_ui_protocol::view::curve::Point;
+use slotlab_ui_protocol::view::point::Point;
 use slotlab_ui_protocol::view::diagram::{Diagram, Table};
 
 /// The space between the two panels.

@@ -10,8 +10,8 @@ use crate::simulation::run::view::slot_owners::hue;
 use crate::tools::builder::plan::{Pairs, Plan};
 use slotlab_common::i18n::{text, word};
 use slotlab_common::primitives::order::Arrange;
-use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::builder::BuildMessage;
+use slotlab_ui_protocol::messages::Message;
+use slotlab_ui_protocol::messages::builder::BuildMessage;
 
 pub(super) struct PlanDiagram<'a> {
     /// The diagram's language and size, and whether it is the picture of a lesson.

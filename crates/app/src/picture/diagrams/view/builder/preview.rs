@@ -14,10 +14,10 @@ use slotlab_what_if::design::Design;
 use slotlab_what_if::design::project::{host_address, host_name};
 use slotlab_common::i18n::{text, word};
 use slotlab_common::primitives::Slot;
-use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::builder::BuildMessage;
+use slotlab_ui_protocol::messages::Message;
+use slotlab_ui_protocol::messages::builder::BuildMessage;
 use slotlab_ui_protocol::view::button::Button;
-use slotlab_ui_protocol::view::curve::angle_of;
+use slotlab_ui_protocol::view::point::angle_of;
 use slotlab_ui_protocol::view::diagram::{Diagram, Shape};
 
 pub(super) fn hosts(planned: &PlanDiagram<'_>, layout: &ClusterLayout, design: &Design) -> Diagram {

@@ -8,7 +8,7 @@ use crate::picture::diagrams::view::canvas::{at, label, line, pill};
 use crate::simulation::requests::hops::{Hop, HopKind};
 use crate::simulation::requests::text;
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_ui_protocol::view::curve::Point;
+use slotlab_ui_protocol::view::point::Point;
 use slotlab_ui_protocol::view::diagram::Shape;
 
 /// The hops between the client and a node, with their indexes.

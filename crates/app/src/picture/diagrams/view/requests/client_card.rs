@@ -13,7 +13,7 @@ use crate::simulation::requests::index::is_typed;
 use crate::simulation::requests::text;
 use crate::text_width::{Typeface, width};
 use slotlab_client_tools::client::Library;
-use slotlab_ui_protocol::msg::requests::RequestsMessage;
+use slotlab_ui_protocol::messages::requests::RequestsMessage;
 use slotlab_engine::sim::history::{ClientKind, Operation, Outcome};
 use crate::formats::part_view::Detail;
 

@@ -4,8 +4,8 @@
 use crate::picture::diagrams::view::canvas::{at, button, label, rounded};
 use crate::text_width::{Typeface, fit, width};
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_ui_protocol::msg::requests::RequestsMessage;
-use slotlab_ui_protocol::view::curve::Point;
+use slotlab_ui_protocol::messages::requests::RequestsMessage;
+use slotlab_ui_protocol::view::point::Point;
 use slotlab_ui_protocol::view::diagram::{Shape, Target};
 
 #[derive(Clone, Copy, Debug)]

@@ -7,8 +7,8 @@ use crate::numbers::with_separators;
 use crate::simulation::requests::list::{List, PAGE_ROWS, Row, Subject};
 use crate::simulation::requests::text;
 use slotlab_common::primitives::Slot;
-use slotlab_ui_protocol::msg::Message;
-use slotlab_ui_protocol::msg::requests::{RequestFilter, RequestsMessage};
+use slotlab_ui_protocol::messages::Message;
+use slotlab_ui_protocol::messages::requests::{RequestFilter, RequestsMessage};
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::diagram::SearchList;
 

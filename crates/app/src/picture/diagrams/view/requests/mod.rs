@@ -23,7 +23,7 @@ use super::live::LiveCluster;
 use crate::simulation::requests::Requests;
 use crate::simulation::requests::hops::Hop;
 use crate::simulation::requests::index::is_typed;
-use slotlab_ui_protocol::msg::requests::{RequestFilter, RequestsMessage};
+use slotlab_ui_protocol::messages::requests::{RequestFilter, RequestsMessage};
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::diagram::{Diagram, Shape, StepStrip};
 use crate::formats::part_view::Control;

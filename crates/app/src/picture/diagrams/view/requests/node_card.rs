@@ -10,9 +10,9 @@ use crate::simulation::requests::text;
 use crate::text_width::{Typeface, fit, width};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Time;
-use slotlab_ui_protocol::msg::requests::RequestsMessage;
-use slotlab_ui_protocol::msg::{Message, SelectionMessage};
-use slotlab_engine::sim::service::{NoReplyReason, SlotStatus};
+use slotlab_ui_protocol::messages::requests::RequestsMessage;
+use slotlab_ui_protocol::messages::{Message, SelectionMessage};
+use slotlab_engine::sim::availability::{NoReplyReason, SlotStatus};
 use crate::formats::part_view::Detail;
 
 /// The heights of a card's header and of a key, in pixels.

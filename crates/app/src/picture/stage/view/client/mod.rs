@@ -20,7 +20,7 @@ use slotlab_client_tools::client::Library;
 use slotlab_common::i18n::{text, word};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_ui_protocol::view::data::ClientDrawing;
-use slotlab_engine::sim::service::{NoReplyReason, SlotStatus};
+use slotlab_engine::sim::availability::{NoReplyReason, SlotStatus};
 use crate::formats::part_view::Detail;
 
 /// The client's disc.

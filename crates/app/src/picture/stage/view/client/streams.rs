@@ -9,7 +9,7 @@ use crate::text_width::{Typeface, width};
 use slotlab_common::i18n::text;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::order::Arrange;
-use slotlab_ui_protocol::view::curve::Point;
+use slotlab_ui_protocol::view::point::Point;
 use slotlab_ui_protocol::view::data::StreamBand;
 use std::cmp::Reverse;
 

@@ -8,7 +8,7 @@ use crate::simulation::run::view::server_state::Member;
 use slotlab_common::i18n::{Arg, text};
 use slotlab_common::primitives::Slot;
 use slotlab_ui_protocol::view::data::{DataRing, Headline, KeyScale};
-use slotlab_engine::sim::service::SlotStatus;
+use slotlab_engine::sim::availability::SlotStatus;
 
 type Sentence = (&'static str, Vec<(&'static str, Arg)>);
 

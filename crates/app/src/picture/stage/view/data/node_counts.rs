@@ -7,7 +7,7 @@ use crate::picture::stage::view::lesson_ring::RingOptions;
 use crate::picture::stage::view::node_facts::{NEW_MASTER_DURATION, promoted_at};
 use crate::picture::stage::view::node_text::NodeDetails;
 use slotlab_common::i18n::word;
-use slotlab_engine::sim::service::{NoReplyReason, SlotStatus};
+use slotlab_engine::sim::availability::{NoReplyReason, SlotStatus};
 
 /// Up to this many keys, a figure with a client is about its requests and not about how the keys are spread.
 const MAX_FOLLOWED_KEYS: u32 = 3;

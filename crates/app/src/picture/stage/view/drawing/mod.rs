@@ -18,7 +18,7 @@ use crate::simulation::run::view::slot_owners::OwnedSlots;
 use slotlab_common::i18n::{text, word};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::sim::Place;
-use slotlab_engine::sim::service::SlotStatus;
+use slotlab_engine::sim::availability::SlotStatus;
 
 /// Arcs, nodes, links and network rules, with no other text than that of the rules.
 /// The client runs at `client`, and the nodes that are `involved` in its request keep their discs.

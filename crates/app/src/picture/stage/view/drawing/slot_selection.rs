@@ -11,8 +11,8 @@ use crate::picture::stage::view::node_angles::angle_of;
 use crate::picture::stage::view::scene::Scene;
 use slotlab_common::i18n::{Arg, text, word};
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_ui_protocol::msg::slot_selection::SlotsMessage;
-use slotlab_ui_protocol::msg::{Message, OperationMessage};
+use slotlab_ui_protocol::messages::slot_selection::SlotsMessage;
+use slotlab_ui_protocol::messages::{Message, OperationMessage};
 
 /// The height of a card with some masters, in pixels; with many it scrolls.
 const HEIGHT: f64 = 300.0;

@@ -11,11 +11,11 @@ use slotlab_app::classroom::{ClassroomMessage, GradebookMessage, HandOutMessage}
 use slotlab_app::effects::Effect;
 use slotlab_common::model::files::Upload;
 use slotlab_common::primitives::{Rng, Seed};
-use slotlab_ui_protocol::msg::feedback::FeedbackMessage;
-use slotlab_ui_protocol::msg::roster::RosterMessage;
-use slotlab_ui_protocol::msg::storage::StorageMessage;
-use slotlab_ui_protocol::msg::submitters::SubmittersMessage;
-use slotlab_ui_protocol::msg::{BrowserMessage, Message, PageMessage};
+use slotlab_ui_protocol::messages::feedback::FeedbackMessage;
+use slotlab_ui_protocol::messages::roster::RosterMessage;
+use slotlab_ui_protocol::messages::storage::StorageMessage;
+use slotlab_ui_protocol::messages::submitters::SubmittersMessage;
+use slotlab_ui_protocol::messages::{BrowserMessage, Message, PageMessage};
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::classes::ClassesMessage;
 use slotlab_ui_protocol::view::teacher::TeacherTab;

@@ -2,8 +2,8 @@
 
 use super::{CANVAS, ClassroomMessage, MOODLE, Teacher, hand, message, set, uploads};
 use slotlab_common::model::files::zip;
-use slotlab_ui_protocol::msg::ProjectMessage;
-use slotlab_ui_protocol::msg::roster::{RosterChoice, RosterMessage};
+use slotlab_ui_protocol::messages::ProjectMessage;
+use slotlab_ui_protocol::messages::roster::{RosterChoice, RosterMessage};
 
 const ENGLISH: &str = "Identifier,Full name,Status,Grade,Maximum Grade,Grade can be changed,\
     Last modified (submission),Last modified (grade),Feedback comments";

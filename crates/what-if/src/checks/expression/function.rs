@@ -1,8 +1,8 @@
 //! Defines the built-in functions of the check language, in which lessons state conditions on the cluster, and the
 //! types of their arguments and results.
 
-use crate::checks::check_context::CheckContext;
-use crate::checks::evaluated::CheckValue;
+use crate::checks::context::CheckContext;
+use crate::checks::check_value::CheckValue;
 use crate::checks::topology::NameKind;
 
 /// The type of a value in a check expression.

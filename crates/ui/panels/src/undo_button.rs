@@ -4,7 +4,7 @@ use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::shared::Shared;
 use slotlab_common::i18n::{Lang, word};
-use slotlab_ui_protocol::msg::{Message, UndoMessage};
+use slotlab_ui_protocol::messages::{Message, UndoMessage};
 use slotlab_ui_protocol::view::undo::Undo;
 use yew::prelude::*;
 

@@ -6,7 +6,7 @@
 
 use super::{Arg, Lang, text};
 use crate::model::ServerEvent;
-use crate::model::fact::Denial;
+use crate::model::server_event::Denial;
 use crate::primitives::NodeId;
 use serde_json::{Map, Value};
 

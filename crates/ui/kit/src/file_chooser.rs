@@ -2,7 +2,7 @@
 
 use crate::dispatch::use_dispatch;
 use crate::transfer;
-use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::messages::Message;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

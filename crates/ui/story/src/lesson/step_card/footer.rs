@@ -5,10 +5,10 @@ use slotlab_ui_kit::design_editor::TestButton;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input::filter_messages;
 use slotlab_common::i18n::word;
-use slotlab_ui_protocol::msg::class::LessonsMessage;
-use slotlab_ui_protocol::msg::{Message, PlaybackMessage};
+use slotlab_ui_protocol::messages::lessons::LessonsMessage;
+use slotlab_ui_protocol::messages::{Message, PlaybackMessage};
 use slotlab_ui_protocol::view::button::Button;
-use slotlab_ui_protocol::view::class::TaskView;
+use slotlab_ui_protocol::view::lesson_part::TaskView;
 use yew::prelude::*;
 
 /// The main button comes first, so that Tab leads to it from the answers.

@@ -1,7 +1,7 @@
 //! The view data of the permanent lines on the stage: replication links, and lines from a master to its slots.
 
 use slotlab_common::primitives::token::{self, Token};
-use crate::view::curve::Point;
+use crate::view::point::Point;
 use serde::{Deserialize, Serialize};
 
 /// A replication link, drawn as a double line.

@@ -1,6 +1,6 @@
 //! The messages of the teacher's tab Teach.
 
-use crate::msg::classroom::ExerciseEditorMessage;
+use crate::messages::classroom::ExerciseEditorMessage;
 use serde::{Deserialize, Serialize};
 
 /// What a teacher does with classes. Each string is the id of a class.

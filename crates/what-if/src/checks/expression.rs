@@ -9,14 +9,14 @@
 //! ```
 //! Invariant: an expression is type-checked when the file is parsed, so evaluating it never fails.
 
-pub(super) mod predicate;
+pub(super) mod function;
 
-use self::predicate::{ExpressionType, CheckFunction};
-use super::check_context::CheckContext;
+use self::function::{ExpressionType, CheckFunction};
+use crate::checks::context::CheckContext;
 use super::topology::NameKind;
 use slotlab_common::primitives::Slot;
 use slotlab_engine::sim::access::lacks_writes;
-use crate::checks::evaluated::CheckValue;
+use crate::checks::check_value::CheckValue;
 use std::cmp::Ordering;
 
 /// The placeholder result of an undefined calculation, such as a division by zero.

@@ -5,7 +5,7 @@ use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::manual::ManualPage;
 use slotlab_ui_kit::term::RichText;
 use slotlab_common::i18n::{Lang, word};
-use slotlab_ui_protocol::msg::Message;
+use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::lesson_controls::{
     LessonControlsMessage, LessonControlsView, ScoreView, StepSummary,

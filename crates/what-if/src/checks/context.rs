@@ -2,16 +2,16 @@
 //! functions.
 
 use slotlab_common::model::ServerEvent;
-use slotlab_common::model::fact::ManualMode;
+use slotlab_common::model::server_event::ManualMode;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::node::Node;
 use slotlab_engine::node::keyspace::Value as Stored;
 use slotlab_engine::node::slot_migration::JobState;
 use slotlab_common::primitives::slot::hash_tag;
 use slotlab_common::primitives::{Slot, SlotSet, Time};
-use slotlab_engine::sim::service::{SlotAvailability, SlotStatus, SlotSpan};
+use slotlab_engine::sim::availability::{SlotAvailability, SlotStatus, SlotSpan};
 use slotlab_engine::sim::{Action, Entry, EntryKind, EntrySource, World};
-use crate::checks::evaluated::CheckValue;
+use crate::checks::check_value::CheckValue;
 use crate::analysis::{Scope, survival};
 
 /// The context for evaluating a check: the world at one moment, and the run's history since the lesson's part began.

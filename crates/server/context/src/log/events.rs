@@ -6,7 +6,7 @@
 use super::Level::{Debug, Notice, Verbose, Warning};
 use super::ServerLog;
 use slotlab_common::model::ServerEvent;
-use slotlab_common::model::fact::{NoFailoverReason, FailClearedReason, Denial, ManualMode, ReplicaReason};
+use slotlab_common::model::server_event::{NoFailoverReason, FailClearedReason, Denial, ManualMode, ReplicaReason};
 
 /// Writes the log line for a fact. The match has no wildcard arm, so that every new fact must decide whether it is
 /// logged.

@@ -1,7 +1,7 @@
 //! The view data of one part of a lesson: its text, its question or task, and the outcome.
 
 use super::button::Button;
-use crate::msg::Message;
+use crate::messages::Message;
 use slotlab_common::primitives::Time;
 use crate::view::rich::Rich;
 use serde::{Deserialize, Serialize};

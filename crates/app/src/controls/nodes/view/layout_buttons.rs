@@ -12,7 +12,7 @@ use crate::simulation::run::host_access::is_reachable;
 use crate::simulation::run::view::server_state::Member;
 use slotlab_common::i18n::word;
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_ui_protocol::msg::{Message, OperationMessage};
+use slotlab_ui_protocol::messages::{Message, OperationMessage};
 use slotlab_ui_protocol::view::bar::{ControlTab, Section};
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::nodes_panel::{NodesMessage, Role};

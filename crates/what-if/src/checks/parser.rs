@@ -1,10 +1,10 @@
 //! Parses a check and verifies its types, so that evaluating it never fails.
 
 use super::arithmetic::{self, ABS, TO_NUMBER};
-use super::ask::Expression;
+use crate::checks::expression::Expression;
 use super::key_pattern::key_set;
 use super::error::LessonError;
-use super::evaluated::CheckValue;
+use crate::checks::check_value::CheckValue;
 use super::table::{ACTION_NAMES, ANSWERS, ExpressionType, CheckFunction, TABLE};
 use super::tokens::{ExpressionToken, tokens};
 use std::cmp::Ordering;

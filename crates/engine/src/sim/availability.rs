@@ -201,7 +201,7 @@ struct Claim {
 
 impl World {
     /// The owner of every slot, and what a write to it from the host would get now. The
-    /// [`availability`](super::service) module gives the assumptions.
+    /// [`availability`](crate::sim::availability) module gives the assumptions.
     pub fn availability(&self) -> SlotAvailability {
         let owned = owned_ranges(&self.claims());
         let mut known = vec![None; self.containers.len()];

@@ -1,7 +1,7 @@
 //! The view data of the lines that show partitions and other network rules on the stage.
 
 use slotlab_common::primitives::token::{self, Token};
-use crate::view::curve::Point;
+use crate::view::point::Point;
 use crate::view::labels::Label;
 use serde::{Deserialize, Serialize};
 

@@ -1,6 +1,6 @@
 //! The system calls of a script, and the replay log that lets it be suspended, cloned and resumed.
 //!
-//! As in [`crate::cli::tape`], a script runs from its start until it makes a system call without a recorded result, and
+//! As in [`crate::cli::replay_log`], a script runs from its start until it makes a system call without a recorded result, and
 //! runs again once that result is recorded. To keep replays short, lists and loops save a checkpoint of the whole state
 //! after their commands, from which the next run continues. The log therefore holds one checkpoint per nesting level,
 //! however long the script runs.

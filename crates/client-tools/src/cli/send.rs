@@ -8,7 +8,7 @@ use super::format::{as_received, delimited, format};
 use super::help::local_help;
 use super::io::{CliAnswer, Request};
 use super::state::{CliPhase, PendingCommand, Redirected, SessionState};
-use super::tape::{Flow, Stop, ReplayLog};
+use crate::cli::replay_log::{Flow, Stop, ReplayLog};
 use slotlab_common::primitives::resp::Protocol;
 use slotlab_common::primitives::{Argv, Millis, Reply, Time};
 use std::sync::Arc;
