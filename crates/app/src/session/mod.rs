@@ -33,5 +33,7 @@ mod saving;
 pub(crate) mod screen;
 mod sharing;
 pub(crate) mod start;
+pub mod state;
 mod teacher;
 mod undo;
+mod update;
