@@ -95,8 +95,8 @@ impl Browser {
             Effect::SetPreference { ref key, ref value } => {
                 if !self.set(key, value) {
                     session.update(BrowserMessage::SaveFailed {
-                        wish: effect,
-                        full: self.quota.is_some(),
+                        effect: effect,
+                        is_full: self.quota.is_some(),
                     });
                     // The page's backend also calls this after every response.
                     session.last_effects();
@@ -105,8 +105,8 @@ impl Browser {
             Effect::Store(ref write) => {
                 if !write.apply(self) {
                     session.update(BrowserMessage::SaveFailed {
-                        wish: effect,
-                        full: self.quota.is_some(),
+                        effect: effect,
+                        is_full: self.quota.is_some(),
                     });
                     session.last_effects();
                 } else if write.confirm {

@@ -209,20 +209,20 @@ fn read_grade(flags: Flags<'_>) -> Result<Subcommand, String> {
 }
 
 fn read_picture(path: PathBuf, flags: Flags<'_>) -> Result<Subcommand, String> {
-    let (mut look, mut format) = (PictureOptions::default(), PictureFormat::Svg);
+    let (mut options, mut format) = (PictureOptions::default(), PictureFormat::Svg);
     for name in flags.switches(&["moves", "png", "gif", "light", "korean"]) {
         match name {
-            "moves" => look.is_animated = true,
+            "moves" => options.is_animated = true,
             "png" => format = PictureFormat::Png,
-            "gif" => (format, look.is_animated) = (PictureFormat::Gif, true),
-            "light" => look.theme = Theme::Light,
-            _ => look.lang = Lang::Ko,
+            "gif" => (format, options.is_animated) = (PictureFormat::Gif, true),
+            "light" => options.theme = Theme::Light,
+            _ => options.lang = Lang::Ko,
         }
     }
-    if look.is_animated && format == PictureFormat::Png {
+    if options.is_animated && format == PictureFormat::Png {
         return Err("a PNG cannot be animated: use --gif, or --moves alone for SVG".into());
     }
-    Ok(Subcommand::Picture { path, look, format })
+    Ok(Subcommand::Picture { path, options, format })
 }
 
 fn read_serve(flags: Flags<'_>) -> Result<ServeOptions, String> {

@@ -12,7 +12,7 @@ use slotlab_common::i18n::Lang;
 use slotlab_common::model::Spec;
 use slotlab_common::primitives::{Seed, Time};
 use slotlab_what_if::redact::redact;
-use slotlab_engine::script::{fingerprint, line, recording_error, summaries as stories_told};
+use slotlab_engine::script::{fingerprint, line, recording_error, summaries};
 use slotlab_engine::sim::availability::AvailabilitySamples;
 use slotlab_engine::sim::{Action, ActionResult, Entry, Log, Refusal, World};
 use slotlab_engine::story::Stories;
@@ -163,7 +163,7 @@ pub(crate) fn replay(path: &Path, print: fn(&str) -> Result<(), String>) -> Resu
     }
     let mut stories = Stories::default();
     stories.read(&world, &log, &service_history.list);
-    said += &stories_told(&world, &stories, Lang::En, false);
+    said += &summaries(&world, &stories, Lang::En, false);
     _ = writeln!(said, "{}", fingerprint_text(&world));
     print(&said)?;
     match (recording.fingerprint, fingerprint(&world, &[])) {

@@ -280,9 +280,9 @@ impl ArticleConnection {
         let Some(save) = SaveEvent::of(session, self.resumed.as_ref()) else { return };
         // Recording the work may have changed its points.
         self.saved_revision = session.work_revision();
-        let (solved, of) = (save.solved, save.total);
-        if self.reported_tasks.replace((solved, of)) != Some((solved, of)) {
-            self.send(&ApiEvent::Work { solved, of, hand_in: save.hand_in.clone() });
+        let (solved, total) = (save.solved, save.total);
+        if self.reported_tasks.replace((solved, total)) != Some((solved, total)) {
+            self.send(&ApiEvent::Work { solved, total, hand_in: save.hand_in.clone() });
         }
         self.send(&save);
     }

@@ -29,9 +29,9 @@ impl ControlsHandler<'_> {
     /// new server cannot serve anything yet. The actions that join it to the cluster are offered beside the stage.
     pub(crate) fn add_server(&mut self) {
         let Some(run) = &self.cx.run else { return };
-        let like = self.selected.or(run.shown_servers().first().copied());
-        let Some(like) = like else { return };
-        if self.cx.act(Action::AddServer { like }).is_some() {
+        let template = self.selected.or(run.shown_servers().first().copied());
+        let Some(template) = template else { return };
+        if self.cx.act(Action::AddServer { template }).is_some() {
             // Scroll to the top, where the actions for the new server appear.
             self.cx.effects.push(Effect::ResetTextScroll);
             *self.selected =

@@ -89,7 +89,7 @@ pub(super) fn without_solutions(file: &str) -> String {
 fn unpack_file(packed: &str) -> Result<String, RecordingError> {
     let (_, file) = unpack_version(packed, VERSION)?;
     if MAX_FILE_BYTES < file.len() {
-        return Err(RecordingError::TooLarge { most: MAX_FILE_BYTES });
+        return Err(RecordingError::TooLarge { max: MAX_FILE_BYTES });
     }
     String::from_utf8(file).map_err(|_| RecordingError::Damaged)
 }

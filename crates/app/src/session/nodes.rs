@@ -334,7 +334,7 @@ fn open_form(session: &mut Session, master: ContainerIx) {
         show_panel(session);
         session.effects.push(Effect::Select("move-first"));
     } else if let Some(at) = form.and_then(|form| form.first.parse().ok()) {
-        session.controls_handler().handle_slots(SlotsMessage::Select { at, key: None, carried: false });
+        session.controls_handler().handle_slots(SlotsMessage::Select { at, key: None, is_dragged: false });
     }
 }
 

@@ -277,16 +277,16 @@ impl Session {
             return;
         }
         let Some(lab) = self.labs.get(run_ref.lab) else { return };
-        let told = lab.runs.iter().find(|run| run.number == run_ref.run).or(lab.runs.last());
-        let Some(told) = told else {
+        let saved_run = lab.runs.iter().find(|run| run.number == run_ref.run).or(lab.runs.last());
+        let Some(saved_run) = saved_run else {
             let files = lab.files.clone();
             self.leave_run();
             self.editor = self.editor.replaced_by(Editor::new(files));
             return self.start_formed_cluster(run_ref);
         };
-        let (run_ref, told) = (RunRef { run: told.number, ..run_ref }, Box::new(told.clone()));
-        self.opening = Some(match Recording::read(&told.link) {
-            Ok(recording) => Opening::replaying(recording, RecordingOrigin::Saved { run_ref, told }),
+        let (run_ref, saved_run) = (RunRef { run: saved_run.number, ..run_ref }, Box::new(saved_run.clone()));
+        self.opening = Some(match Recording::read(&saved_run.link) {
+            Ok(recording) => Opening::replaying(recording, RecordingOrigin::Saved { run_ref, saved_run }),
             Err(error) => Opening::Failed(error),
         });
     }

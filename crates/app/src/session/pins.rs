@@ -41,7 +41,7 @@ pub(super) fn update(session: &mut Session, msg: PinsMessage) {
         PinsMessage::Move(key) => {
             session.navigation.set_view(StageKind::Ring);
             let (at, key) = (Slot::of(&key).number(), Some(argument(&key)));
-            session.route(Message::Slots(SlotsMessage::Select { at, key, carried: false }));
+            session.route(Message::Slots(SlotsMessage::Select { at, key, is_dragged: false }));
         }
         PinsMessage::Unpin(key) => {
             session.controls.pins.unpin(&key);

@@ -262,7 +262,7 @@ pub(super) fn advance(session: &mut Session) {
         let is_start =
             |entry: &&Entry| matches!(entry.action(), Some(Action::StartApplication { .. }));
         let start = run.timeline().whole_log().iter().rfind(is_start).cloned();
-        let back = Transition::SwitchBranch { life: run.instance_id(), to: branch.original, aside: true };
+        let back = Transition::SwitchBranch { run_instance_id: run.instance_id(), to: branch.original, hides_previous: true };
         session.simulation.replays.skipped = Some((run.timeline().current_branch(), branch.script.skipped));
         session.record_undo_step(
             start.map_or(UserAction::OpenedLab, |entry| UserAction::RunAction(Box::new(entry))),

@@ -188,15 +188,15 @@ impl Session {
     }
 
     /// Handles a write that the browser refused because storage is full or blocked.
-    pub(super) fn on_save_failed(&mut self, effect: &Effect, full: bool) {
+    pub(super) fn on_save_failed(&mut self, effect: &Effect, is_full: bool) {
         let (Effect::Store(StorageWrite { key, .. }) | Effect::SetPreference { key, .. }) = effect else {
             return;
         };
         // Only a record is marked as unsaved, and is worth freeing space for. A preference is not.
         if self.storage.text(key).is_some() {
             self.storage.set_saved(key, false);
-            self.storage.is_forbidden = !full;
-            if full && self.free_space(key) {
+            self.storage.is_forbidden = !is_full;
+            if is_full && self.free_space(key) {
                 return self.records().retry_unsaved();
             }
         }
@@ -204,7 +204,7 @@ impl Session {
         if self.embed.article.is_none()
             && !std::mem::replace(&mut self.labs.is_save_failure_reported, true)
         {
-            self.notice = Some(Notice::SaveFailed { full });
+            self.notice = Some(Notice::SaveFailed { is_full });
         }
     }
 

@@ -33,8 +33,8 @@ impl Session {
     pub(super) fn record_run_change(&mut self, before: Option<RunMark>) {
         let (Some(mark), Some(run)) = (before, &self.run) else { return };
         let Some((entry, parted)) = run.change_since(&mark) else { return };
-        let life = run.instance_id();
-        let back = |to| Transition::SwitchBranch { life, to, aside: true };
+        let run_instance_id = run.instance_id();
+        let back = |to| Transition::SwitchBranch { run_instance_id, to, hides_previous: true };
         let way = parted.map_or(Transition::RevertSince(mark), back);
         let entry = entry.map(|entry| UserAction::RunAction(Box::new(entry.clone())));
         let begun = self.controls.migration.as_mut().and_then(SlotMigration::take_start);
@@ -89,7 +89,7 @@ impl Session {
 
     /// Records a switch between branches as an undo step; otherwise undo would revert an action in a branch that is not
     /// on the screen. Consecutive switches are merged into one step.
-    fn record_branch_switch(&mut self, to: BranchId, from: BranchId, life: u64) {
+    fn record_branch_switch(&mut self, to: BranchId, from: BranchId, run_instance_id: u64) {
         let before = match self.undo.history.done.last() {
             Some(UndoStep { action: UserAction::SwitchedBranch(_), transition: Transition::SwitchBranch { to, .. } })
                 if self.undo.history.can_extend() =>
@@ -105,7 +105,7 @@ impl Session {
         if from != to {
             self.record_undo_step(
                 UserAction::SwitchedBranch(to),
-                Transition::SwitchBranch { life, to: from, aside: false },
+                Transition::SwitchBranch { run_instance_id, to: from, hides_previous: false },
             );
         }
         // The toast was about the other branch.
@@ -129,10 +129,10 @@ impl Session {
         }
         let Some(UndoStep { action, transition }) = self.undo.history.done.pop() else { return };
         let ran = self.playback.playing;
-        let Some((transition, stays)) = self.apply_transition(transition) else { return self.undo.history.done.clear() };
+        let Some((transition, is_behind)) = self.apply_transition(transition) else { return self.undo.history.done.clear() };
         self.playback.play_if(ran);
         self.undo.history.undone.push(UndoStep { action, transition });
-        self.undo.history.toast = Some((UndoToast::Undone { stays }, self.labs.date()));
+        self.undo.history.toast = Some((UndoToast::Undone { is_behind }, self.labs.date()));
         self.refresh_after_history_change();
     }
 
@@ -168,17 +168,17 @@ impl Session {
                 let run = self.run.as_mut().filter(|run| run.instance_id() == mark.run_instance_id())?;
                 let (run_instance_id, to) = (run.instance_id(), run.timeline().current_branch());
                 let arrived = run.undo_since(&mark);
-                (Transition::SwitchBranch { run_instance_id, to, aside: true }, !arrived)
+                (Transition::SwitchBranch { run_instance_id, to, hides_previous: true }, !arrived)
             }
-            Transition::SwitchBranch { run_instance_id, to, hides_previous: aside } => {
+            Transition::SwitchBranch { run_instance_id, to, hides_previous } => {
                 let run = self.run.as_mut().filter(|run| run.instance_id() == run_instance_id)?;
                 let here = run.timeline().current_branch();
-                if !aside && !run.undone_branches.contains(&to) {
+                if !hides_previous && !run.undone_branches.contains(&to) {
                     run.switch(to);
-                    return Some((Transition::SwitchBranch { run_instance_id, to: here, aside }, false));
+                    return Some((Transition::SwitchBranch { run_instance_id, to: here, hides_previous }, false));
                 }
-                let (arrived, aside) = run.switch_at_current_time(to, aside);
-                (Transition::SwitchBranch { run_instance_id, to: here, aside }, !arrived)
+                let (arrived, hides_previous) = run.switch_at_current_time(to, hides_previous);
+                (Transition::SwitchBranch { run_instance_id, to: here, hides_previous }, !arrived)
             }
             Transition::OpenRun(spot) => {
                 self.go_back_to(spot);

@@ -2,7 +2,7 @@
 
 use super::{bar, card, diagnosis, failures, figure, history, keys, nodes, pins, replay};
 use crate::Session;
-use crate::labs::undo::history::RunMark;
+use crate::simulation::run::branch_switch::RunMark;
 use crate::learning::flow::{challenges, controls, design, feedback, input as lesson_input};
 use slotlab_ui_protocol::messages::{Message, OperationMessage, PlaybackMessage};
 use slotlab_ui_protocol::view::navigation::SideTab;

@@ -21,7 +21,7 @@ const END_MARKER: &str = "slotlab-end-of-input";
 /// All of standard input.
 pub(super) fn read_stdin(tape: &mut ReplayLog) -> Flow<Vec<u8>> {
     let mut input = Vec::new();
-    while let CliAnswer::Line(Some(bytes)) = tape.request(Request::ReadBytes { most: READ_SIZE })? {
+    while let CliAnswer::Line(Some(bytes)) = tape.request(Request::ReadBytes { max_bytes: READ_SIZE })? {
         input.extend_from_slice(&bytes);
     }
     Ok(input)

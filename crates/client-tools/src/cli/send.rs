@@ -19,7 +19,7 @@ impl PendingCommand {
         PendingCommand { words, repeat, remaining: repeat, typed_at, redirected: None }
     }
     fn done(&self, ok: bool) -> Flow<CliPhase> {
-        Ok(CliPhase::Done { ok, since: self.typed_at })
+        Ok(CliPhase::Done { ok, typed_at: self.typed_at })
     }
     /// The word at `at`, in lower case.
     fn word(&self, at: usize) -> Vec<u8> {

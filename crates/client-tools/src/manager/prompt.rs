@@ -63,8 +63,8 @@ pub fn confirm(shell: &mut ManagerIo, question: &str) -> Flow<bool> {
     is_yes(shell, &format!("{question} (type 'yes' to accept): "))
 }
 
-fn read(shell: &mut ManagerIo, most: usize) -> Flow<Option<Bytes>> {
-    match shell.replay_log.request(Request::ReadBytes { most })? {
+fn read(shell: &mut ManagerIo, max_bytes: usize) -> Flow<Option<Bytes>> {
+    match shell.replay_log.request(Request::ReadBytes { max_bytes })? {
         CliAnswer::Line(bytes) => Ok(bytes.filter(|bytes| !bytes.is_empty())),
         _ => Ok(None),
     }

@@ -35,14 +35,14 @@ impl Recording {
         let added = self.actions.iter().filter(adds).count();
         let count = self.spec.containers.len() + added;
         if MAX_CONTAINERS < count {
-            return Err(RecordingError::TooManyContainers { count, most: MAX_CONTAINERS });
+            return Err(RecordingError::TooManyContainers { count, max: MAX_CONTAINERS });
         }
         let servers = self.spec.servers().count() + added;
         if MAX_SERVERS < servers {
-            return Err(RecordingError::TooManyContainers { count: servers, most: MAX_SERVERS });
+            return Err(RecordingError::TooManyContainers { count: servers, max: MAX_SERVERS });
         }
         if MAX_ACTIONS < self.actions.len() {
-            return Err(RecordingError::TooManyActions { most: MAX_ACTIONS });
+            return Err(RecordingError::TooManyActions { max: MAX_ACTIONS });
         }
         if MAX_DURATION_US < self.at.max(self.clock_origin) {
             return Err(RecordingError::TooLong { days: MAX_DAYS });

@@ -42,7 +42,7 @@ impl RecordingContext {
     pub(super) fn check(&self) -> Result<(), RecordingError> {
         let bytes: usize = self.files.iter().map(|(path, text)| path.len() + text.len()).sum();
         if MAX_BYTES < bytes {
-            return Err(RecordingError::TooLarge { most: MAX_BYTES });
+            return Err(RecordingError::TooLarge { max: MAX_BYTES });
         }
         let names = [&self.name, &self.built_in_lab, &self.lang].into_iter().chain(&self.panels);
         let fits = self.files.iter().count() <= MAX_FILES

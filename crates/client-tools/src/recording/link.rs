@@ -92,7 +92,7 @@ impl Recording {
     /// Parses and validates a link (the URL, or its end from `#run=` on) or the contents of a file.
     pub fn read(text: &str) -> Result<Recording, RecordingError> {
         if MAX_JSON_BYTES < text.len() {
-            return Err(RecordingError::TooLarge { most: MAX_JSON_BYTES });
+            return Err(RecordingError::TooLarge { max: MAX_JSON_BYTES });
         }
         let text = text.trim_start_matches('\u{feff}').trim();
         let recording = match text.find(URL_PREFIX) {
@@ -135,7 +135,7 @@ pub fn pack_version(version: u32, json: &str) -> String {
 pub fn unpack_version(text: &str, newest: u32) -> Result<(u32, Vec<u8>), RecordingError> {
     let (version, packed) = split_version(text).ok_or(RecordingError::Damaged)?;
     if newest < version {
-        return Err(RecordingError::NewerVersion { form: version.to_string() });
+        return Err(RecordingError::NewerVersion { version: version.to_string() });
     }
     Ok((version, unpack_lines(packed)?))
 }
@@ -163,7 +163,7 @@ fn decode_payload(text: &str) -> Result<Vec<u8>, RecordingError> {
     let letters = text.split(|c| !letter(c)).next().unwrap_or_default();
     let packed = BASE64_URL_SAFE_NO_PAD.decode(letters).map_err(|_| RecordingError::Damaged)?;
     decompress_to_vec_zlib_with_limit(&packed, MAX_JSON_BYTES).map_err(|failed| match failed.status {
-        TINFLStatus::HasMoreOutput => RecordingError::TooLarge { most: MAX_JSON_BYTES },
+        TINFLStatus::HasMoreOutput => RecordingError::TooLarge { max: MAX_JSON_BYTES },
         _ => RecordingError::Damaged,
     })
 }
@@ -231,7 +231,7 @@ fn parse_error(json: &[u8], why: &serde_json::Error) -> RecordingError {
 
 fn check_version(version: Option<u32>) -> Result<(), RecordingError> {
     let newer = version.filter(|version| RECORDING_VERSION < *version);
-    newer.map_or(Ok(()), |version| Err(RecordingError::NewerVersion { form: version.to_string() }))
+    newer.map_or(Ok(()), |version| Err(RecordingError::NewerVersion { version: version.to_string() }))
 }
 
 /// Deserializes at most one action more than `MAX_ACTIONS`, which is enough to show that there are too many.

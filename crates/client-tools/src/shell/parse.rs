@@ -452,8 +452,8 @@ impl Parser<'_> {
                     }
                     ">&" | "<&" if is_stream => RedirectKind::Duplicate(word),
                     _ => {
-                        let both = sign.starts_with('&') || sign == ">&";
-                        RedirectKind::Output { word, append: sign.ends_with(">>"), both }
+                        let both_streams = sign.starts_with('&') || sign == ">&";
+                        RedirectKind::Output { word, append: sign.ends_with(">>"), both_streams }
                     }
                 }
             }

@@ -384,14 +384,14 @@ impl Shell<'_> {
 
     fn redis_cli(&mut self, words: &[String]) -> ShellFlow<()> {
         let is_shown = |target: &OutputTarget| matches!(target, OutputTarget::Inherited { .. });
-        let shown = [is_shown(&self.state.stdout), is_shown(&self.state.stderr)];
+        let to_terminal = [is_shown(&self.state.stdout), is_shown(&self.state.stderr)];
         let password = self.state.environment().remove("REDISCLI_AUTH");
         // `yes yes | redis-cli --cluster ...` only answers questions.
         let is_cut_short =
             self.state.has_endless_input() && words.iter().all(|it| it != "--cluster");
         let input =
             if is_cut_short { self.take_input() } else { self.state.input.clone() }.to_string();
-        let ask = Syscall::Cli { argv: words.to_vec(), input, password, shown };
+        let ask = Syscall::Cli { argv: words.to_vec(), input, password, to_terminal };
         if let SyscallResult::Ended { code, stdout, stderr } = self.syscall(ask)? {
             self.print_stdout(&stdout)?;
             self.write_stderr_parts(&stderr)?;

@@ -256,8 +256,8 @@ impl<'a> Search<'a> {
                     step += len as isize;
                 }
                 Instruction::Save(slot) => {
-                    let before = self.slots[slot].replace(at);
-                    self.stack.push(Backtrack::Restore { slot, before });
+                    let previous = self.slots[slot].replace(at);
+                    self.stack.push(Backtrack::Restore { slot, previous });
                 }
                 Instruction::Split(first, second) => {
                     if !self.visit(pc, at, work)? {

@@ -86,7 +86,7 @@ pub enum SyscallResult {
 impl SyscallResult {
     /// The result of a program that succeeded with this output.
     pub fn success(out: &str) -> SyscallResult {
-        SyscallResult::Ended { code: 0, out: out.into(), err: Vec::new() }
+        SyscallResult::Ended { code: 0, stdout: out.into(), stderr: Vec::new() }
     }
 }
 
@@ -231,8 +231,8 @@ impl ShellReplayLog {
         }
     }
 
-    fn checkpoint(&mut self, place: &mut RunningBlock, at: usize, state: &ShellState) {
-        let point = ReplayEntry::Checkpoint { of: place.block_id, at, state: Box::new(state.clone()) };
+    fn checkpoint(&mut self, place: &mut RunningBlock, item_index: usize, state: &ShellState) {
+        let point = ReplayEntry::Checkpoint { block_id: place.block_id, item_index, state: Box::new(state.clone()) };
         self.entries.splice(place.log_start..self.cursor, [point]);
         self.cursor = place.log_start + 1;
         (place.checkpoint_end, place.steps) = (self.cursor, state.steps);

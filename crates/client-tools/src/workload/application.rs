@@ -219,8 +219,8 @@ impl ApplicationProcess {
         };
         let (outcome, error) = match result {
             CallResult::Ok { moved_redirects: 0, ask_redirects: 0, .. } => (WriteOutcome::Acknowledged, None),
-            CallResult::Ok { moved_redirects: moved, ask_redirects: asked, .. } => {
-                (WriteOutcome::Redirected { moved, asked }, None)
+            CallResult::Ok { moved_redirects, ask_redirects, .. } => {
+                (WriteOutcome::Redirected { moved_redirects, ask_redirects }, None)
             }
             CallResult::Rejected(error) => (WriteOutcome::Refused(error.clone()), Some(error)),
             CallResult::Unknown(error) => (WriteOutcome::NoAnswer, error),

@@ -176,22 +176,22 @@ impl Workload {
         }
         self.pushed += 1;
         if self.pushed == self.load.writes {
-            let (acknowledged, unsure) = self.ledger.counts();
-            let (refused, detours) = (self.refused, self.client.retry_stats);
-            self.reports.push(Report::Written { acknowledged, unsure, refused, detours });
+            let (acknowledged, unacknowledged) = self.ledger.counts();
+            let (refused, retry_stats) = (self.refused, self.client.retry_stats);
+            self.reports.push(Report::Written { acknowledged, unacknowledged, refused, retry_stats });
         }
         Stage::Sleep
     }
 
-    fn read(&mut self, now: Time, place: usize, tries: u32, findings: Findings) -> Stage {
-        let Some((key, _)) = self.ledger.list(place) else {
+    fn read(&mut self, now: Time, list_index: usize, tries: u32, findings: Findings) -> Stage {
+        let Some((key, _)) = self.ledger.list(list_index) else {
             self.reports.push(Report::Checked(findings));
             return Stage::Wait;
         };
         let name = self.name(key);
         let command = Argv::from(format!("LRANGE {name} 0 -1").as_str());
         self.client.call(now, command, Slot::of(name.as_bytes()), 0);
-        Stage::Read { place, tries, findings }
+        Stage::Read { list_index, tries, findings }
     }
 
     fn name(&self, key: u32) -> String {

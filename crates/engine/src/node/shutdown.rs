@@ -111,10 +111,10 @@ impl Node {
         &mut self,
         now: Time,
         flags: ShutdownFlags,
-        asked_by: Option<ConnId>,
+        requester: Option<ConnId>,
         out: &mut Outbox,
     ) {
-        match asked_by.filter(|_| self.profile.rules().logs_requests) {
+        match requester.filter(|_| self.profile.rules().logs_requests) {
             Some(conn) => out.log.write(
                 Notice,
                 format_args!(
@@ -129,7 +129,7 @@ impl Node {
             return self.finish_shutdown(now, flags, out);
         }
         let until = now + timeout;
-        self.shutdown = Some(Shutdown::Waiting { until, flags, asked_by });
+        self.shutdown = Some(Shutdown::Waiting { until, flags, requester });
         self.clients.pause(PausePurpose::Shutdown, PauseKind::Writes, Time(u64::MAX));
         self.append_control_command(now, GETACK, out);
         out.log.write(Notice, "Waiting for replicas before shutting down.");

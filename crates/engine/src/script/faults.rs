@@ -99,12 +99,12 @@ const MAX_DRIFT: i32 = 50;
 
 /// Adds a server configured like the named one, or by default like the first.
 pub(super) fn add(world: &World, words: &mut DirectiveArgs) -> Actions {
-    let like = match words.next() {
+    let template = match words.next() {
         Some(name) => container(world, &name)?,
         None => world.spec().servers().next().map(|(ix, _)| ix).ok_or("there is no server")?,
     };
     words.expect_end()?;
-    Ok(vec![Action::AddServer { like }])
+    Ok(vec![Action::AddServer { template }])
 }
 
 pub(super) fn clock_ahead(world: &World, words: &mut DirectiveArgs) -> Actions {

@@ -33,9 +33,9 @@ impl Runner {
             load.seed = Seed(words.number()?);
         }
         let at = self.place(words)?;
-        let door = self.entry_node(words)?;
+        let entry_node = self.entry_node(words)?;
         words.expect_end()?;
-        let done = self.timeline_mut()?.act(Action::StartLoad { at, door, load });
+        let done = self.timeline_mut()?.act(Action::StartLoad { at, entry_node, load });
         self.load = done.map_err(|refusal| refusal.to_string())?.client;
         Ok("ok\n".into())
     }

@@ -292,8 +292,8 @@ impl World {
         self.log_entry(EntrySource::Container(ix), kind, &mut Trace::after(entry, log));
         let pid = self.pid(ix);
         let Some(process) = self.process_mut(pid) else { return };
-        if let Mode::Frozen { asleep: Some((until, within)) } = process.mode {
-            process.mode = Mode::Asleep { until, within };
+        if let Mode::Frozen { asleep: Some((until, blocked_in)) } = process.mode {
+            process.mode = Mode::Asleep { until, blocked_in };
         } else {
             self.resume_process(pid, true, log);
         }

@@ -257,12 +257,12 @@ impl World {
                 Restart::OnFailure(most) => code != 0 && runtime.restart_count < most,
             };
         if again {
-            let in_ms = (FIRST_BACKOFF_MS << runtime.restart_count.min(10)).min(MAX_BACKOFF_MS);
+            let delay_ms = (FIRST_BACKOFF_MS << runtime.restart_count.min(10)).min(MAX_BACKOFF_MS);
             runtime.restart_count += 1;
             runtime.state = RuntimeState::Starting;
             let pid = runtime.pid(ix);
-            self.log_container_event(ix, ContainerEvent::RestartPlanned { in_ms }, &mut Trace::after(exited, log));
-            self.event_queue.add(self.now + Millis(in_ms), Event::Start(pid));
+            self.log_container_event(ix, ContainerEvent::RestartPlanned { delay_ms }, &mut Trace::after(exited, log));
+            self.event_queue.add(self.now + Millis(delay_ms), Event::Start(pid));
         }
     }
 

@@ -64,7 +64,7 @@ impl World {
     fn register_arrival(
         &mut self,
         to: ConnId,
-        (packet, kind, sent_at, because): (PacketId, PacketKind, Time, Option<EntryId>),
+        (packet, kind, sent_at, caused_by): (PacketId, PacketKind, Time, Option<EntryId>),
         log: &mut dyn Log,
     ) -> Option<(EndpointOwner, Cause)> {
         let Some(connection) = self.connections.get(to) else {
@@ -75,7 +75,7 @@ impl World {
         if connection.is_nagled(to.other()) {
             self.on_opener_received(to, sent_at, log);
         }
-        Some((holder, Cause::Packet { packet, kind, from, sent_at, because }))
+        Some((holder, Cause::Packet { packet, kind, from, sent_at, caused_by }))
     }
 
     #[inline(never)]
@@ -139,7 +139,7 @@ impl World {
     pub(in crate::sim) fn connect_failed(
         &mut self,
         conn: ConnId,
-        why: &'static str,
+        reason: &'static str,
         trace: &mut Trace<'_>,
     ) {
         let Some(connection) = self.connections.get(conn) else { return };
@@ -148,10 +148,10 @@ impl World {
         match opener {
             EndpointOwner::Unowned => {}
             EndpointOwner::Client(client) => {
-                self.handle_client_event(client, conn, ClientEvent::Failed(why), trace)
+                self.handle_client_event(client, conn, ClientEvent::Failed(reason), trace)
             }
             EndpointOwner::Process(pid) => {
-                self.send_input(pid, Input::ConnectFailed { conn, why }, trace);
+                self.send_input(pid, Input::ConnectFailed { conn, reason }, trace);
             }
         }
     }

@@ -102,13 +102,13 @@ impl World {
                 self.lose_disk(ix, because, log);
             }
             // Every method changes at least one address.
-            let (ip, in_ms) = (changes[0].new, NewAddress::DELAY.0);
+            let (ip, delay_ms) = (changes[0].new, NewAddress::DELAY.0);
             Arc::make_mut(&mut self.address_changes).entry(ix).or_default().extend(changes);
             let runtime = self.runtime_mut(ix);
             runtime.incarnation += 1;
             (runtime.state, runtime.restarting, runtime.removing) =
                 (RuntimeState::Starting, false, None);
-            let event = ContainerEvent::NewAddressAssigned { ip, in_ms };
+            let event = ContainerEvent::NewAddressAssigned { ip, delay_ms };
             self.log_container_event(ix, event, &mut Trace::after(because, log));
             self.event_queue.add(self.now + NewAddress::DELAY, Event::Start(self.pid(ix)));
         }

@@ -222,11 +222,11 @@ impl World {
         true
     }
 
-    pub(in crate::sim) fn sleep_until(&mut self, pid: Pid, until: Time, within: BlockedIn) {
+    pub(in crate::sim) fn sleep_until(&mut self, pid: Pid, until: Time, blocked_in: BlockedIn) {
         if let Some(process) = self.process_mut(pid) {
-            process.mode = Mode::Asleep { until, within };
+            process.mode = Mode::Asleep { until, blocked_in };
             self.event_queue.add(until, Event::Wake(pid));
-            self.availability_revision += u64::from(within == BlockedIn::Command);
+            self.availability_revision += u64::from(blocked_in == BlockedIn::Command);
         }
     }
 

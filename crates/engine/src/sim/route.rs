@@ -62,7 +62,7 @@ impl World {
         let mine = self.namespace(here.namespace);
         let inside = |own: Ipv4Addr| {
             let local = source.unwrap_or(own);
-            NetworkRoute::Reachable { there: here, at: to, local, seen: local, crosses_namespaces: false }
+            NetworkRoute::Reachable { namespace: here, address: to, local, peer_ip: local, crosses_namespaces: false }
         };
         if to.ip().is_loopback() || to.ip().is_unspecified() {
             return match self.published_on_host(here, to) {
@@ -104,10 +104,10 @@ impl World {
             }
             let local = *to.ip();
             return NetworkRoute::Reachable {
-                there: host,
-                at: to,
+                namespace: host,
+                address: to,
                 local,
-                seen: local,
+                peer_ip: local,
                 crosses_namespaces: false,
             };
         }
@@ -144,14 +144,14 @@ impl World {
     fn route_to_host(&self, to: SocketAddrV4, own: Ipv4Addr) -> NetworkRoute {
         let host = NamespaceRef { namespace: self.network.host, generation: 0 };
         match self.published_on_host(host, to) {
-            Some(NetworkRoute::Reachable { namespace: there, address: at, peer_ip: seen, .. }) => {
-                NetworkRoute::Reachable { there, at, local: own, seen, crosses_namespaces: true }
+            Some(NetworkRoute::Reachable { namespace, address, peer_ip, .. }) => {
+                NetworkRoute::Reachable { namespace, address, local: own, peer_ip, crosses_namespaces: true }
             }
             _ => NetworkRoute::Reachable {
-                there: host,
-                at: to,
+                namespace: host,
+                address: to,
                 local: own,
-                seen: own,
+                peer_ip: own,
                 crosses_namespaces: true,
             },
         }
@@ -169,14 +169,14 @@ impl World {
     fn route_to_namespace(
         &self,
         ix: NamespaceIx,
-        at: SocketAddrV4,
+        address: SocketAddrV4,
         local: Ipv4Addr,
-        seen: Ipv4Addr,
+        peer_ip: Ipv4Addr,
     ) -> NetworkRoute {
         let state = self.network.namespace(ix);
-        let there = NamespaceRef { namespace: ix, generation: state.generation };
+        let namespace = NamespaceRef { namespace: ix, generation: state.generation };
         if state.up {
-            NetworkRoute::Reachable { there, at, local, seen, crosses_namespaces: true }
+            NetworkRoute::Reachable { namespace, address, local, peer_ip, crosses_namespaces: true }
         } else {
             NetworkRoute::Unreachable
         }

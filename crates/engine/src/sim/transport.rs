@@ -286,7 +286,7 @@ impl World {
         }
         let held = RetransmitQueue { since: self.now, attempt: 0, one_way, queue: [waiting].into() };
         self.network.retransmit_queues.insert(to, held);
-        self.event_queue.add(self.now.plus_micros(first), Event::Retransmit { to, round: 0 });
+        self.event_queue.add(self.now.plus_micros(first), Event::Retransmit { to, attempt: 0 });
     }
 
     /// Starts retransmission for a partly written packet, if the network drops this connection's traffic.
@@ -309,7 +309,7 @@ impl World {
         let held = RetransmitQueue { since: self.now, attempt: 0, one_way, queue: [].into() };
         self.network.retransmit_queues.insert(to, held);
         let at = self.now.plus_micros(FIRST_RETRANSMISSION_US);
-        self.event_queue.add(at, Event::Retransmit { to, round: 0 });
+        self.event_queue.add(at, Event::Retransmit { to, attempt: 0 });
     }
 
     /// Retransmits dropped data. If it gets through, all queued packets follow.
@@ -367,7 +367,7 @@ impl World {
         }
         let wait = (first << (round + 1)).min(MAX_RETRANSMISSION_US);
         let at = self.now.plus_micros(wait);
-        self.event_queue.add(at, Event::Retransmit { to, round: round + 1 });
+        self.event_queue.add(at, Event::Retransmit { to, attempt: round + 1 });
     }
 
     fn give_up(&mut self, to: ConnId, opens: bool, log: &mut dyn Log) {

@@ -23,24 +23,24 @@ impl Story {
         if !matches!(self.outcome, StoryOutcome::Open | StoryOutcome::Stuck { .. }) || self.is_complete {
             return None;
         }
-        let why = match self.fault {
+        let obstacle = match self.fault {
             Fault::ManualFailover => return None,
             Fault::Unreachable if servers.is_active(self.node) => Some(FailoverObstacle::NotDetected),
             _ if servers.is_active(self.node) && servers.get(self.node).has_stale_addresses => {
                 Some(FailoverObstacle::NoMajority {
                     needed: self.masters / 2 + 1,
-                    of: self.masters,
-                    left: 1,
+                    total: self.masters,
+                    available: 1,
                 })
             }
             _ if servers.is_active(self.node) || servers.get(self.node).will_restart => None,
             _ => find_obstacle(at, self.node, servers, service, world),
         };
-        match (why, &self.outcome) {
+        match (obstacle, &self.outcome) {
             (None, StoryOutcome::Open) => None,
             (None, _) => Some(StoryOutcome::Open),
-            (Some(why), StoryOutcome::Stuck { obstacle: known, .. }) if why == *known => None,
-            (Some(why), _) => Some(StoryOutcome::Stuck { why, since: at }),
+            (Some(obstacle), StoryOutcome::Stuck { obstacle: known, .. }) if obstacle == *known => None,
+            (Some(obstacle), _) => Some(StoryOutcome::Stuck { obstacle, since: at }),
         }
     }
 
@@ -71,9 +71,9 @@ fn find_obstacle(
     }
     let masters = service.owners();
     let needed = masters.len() as u32 / 2 + 1;
-    let left = masters.iter().filter(|&&master| servers.is_active(master)).count() as u32;
-    if left < needed {
-        return Some(FailoverObstacle::NoMajority { needed, of: masters.len() as u32, left });
+    let available = masters.iter().filter(|&&master| servers.is_active(master)).count() as u32;
+    if available < needed {
+        return Some(FailoverObstacle::NoMajority { needed, total: masters.len() as u32, available });
     }
     let (able, gone): (Vec<_>, Vec<_>) =
         replicas.into_iter().partition(|&ix| servers.is_active(ix));

@@ -216,7 +216,7 @@ impl Stories {
         let Some(story) = self.open_story(of) else { return };
         if story.fault == Fault::ManualFailover {
             story.set_outcome(
-                StoryOutcome::Stuck { why: FailoverObstacle::TimedOut, since: cause.at },
+                StoryOutcome::Stuck { obstacle: FailoverObstacle::TimedOut, since: cause.at },
                 cause.at,
             );
             story.is_complete = true;

@@ -58,7 +58,7 @@ impl Clients {
     pub fn wait_for_keys(&mut self, conn: ConnId, KeyWait { operation: wants, keys, until }: KeyWait) {
         self.blocked_count += 1;
         let place = self.blocked_count;
-        self.block(conn, Blocked::Keys { wants, keys, until, place });
+        self.block(conn, Blocked::Keys { operation: wants, keys, until, seq: place });
     }
 
     /// The clients blocked on `key`, each with its `place` in [`Blocked::Keys`], longest wait

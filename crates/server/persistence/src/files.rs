@@ -176,15 +176,15 @@ impl Persistence {
     }
 
     /// Rewrites the AOF in a child process. `restarts` is true if the AOF was off until this rewrite.
-    pub fn rewrite_aof(&mut self, restarts: bool, cx: &mut DiskContext<'_>) {
-        let before = self.aof.generation != 0;
+    pub fn rewrite_aof(&mut self, is_restart: bool, cx: &mut DiskContext<'_>) {
+        let had_aof = self.aof.generation != 0;
         let next = AofFiles {
             generation: self.aof.generation + 1,
             base_keys: cx.others.keys.len() as u64,
             created_at: cx.now,
             has_appends: false,
         };
-        if restarts {
+        if is_restart {
             let text = format!("Creating AOF incr file {TEMP_INCR_FILE} on background rewrite");
             cx.out.log.write(Notice, text);
         } else if cx.config.appendonly {
@@ -203,7 +203,7 @@ impl Persistence {
         let file = format!("Successfully created the temporary AOF base file {}", temp_aof_name(pid));
         cx.out.log.write_as(LogWriter::Child(pid), Notice, file);
         log_fork_cow(&mut cx.out.log, pid, "AOF rewrite");
-        self.children.running = Some(Child::Rewrite { pid, before, restarts });
+        self.children.running = Some(Child::Rewrite { pid, had_aof, is_restart });
     }
 
     /// After a full synchronization the append-only file starts again from the new dataset.

@@ -68,7 +68,7 @@ impl Replication {
             let cached = std::mem::replace(&mut up.resumable, false);
             cx.out.log.write(Notice, format_args!("Full resync from master: {id}:{offset}"));
             let transfer = Transfer::Announced { id, offset, cached };
-            up.link = MasterLink::Transfer { conn, heard: cx.now, transfer };
+            up.link = MasterLink::Transfer { conn, last_received: cx.now, transfer };
         }
     }
 
@@ -167,7 +167,7 @@ impl Replication {
         self.backlog = Some(Backlog::begin(history.offset));
         let Some(up) = &mut self.upstream else { return };
         let Some(conn) = up.link.conn() else { return };
-        up.link = MasterLink::Connected { conn, heard: cx.now };
+        up.link = MasterLink::Connected { conn, last_received: cx.now };
         up.resumable = true;
         up.down_since = None;
         self.up_since = Some(cx.now);

@@ -205,9 +205,9 @@ impl Replication {
         self.await_reply(cx.now, conn, asked);
     }
 
-    fn await_reply(&mut self, now: Time, conn: ConnId, asked: HandshakeStep) {
+    fn await_reply(&mut self, now: Time, conn: ConnId, step: HandshakeStep) {
         if let Some(up) = &mut self.upstream {
-            up.link = MasterLink::Handshake { conn, asked, heard: now };
+            up.link = MasterLink::Handshake { conn, step, last_received: now };
         }
     }
 
@@ -269,7 +269,7 @@ impl Replication {
         cx.out.log.write(Notice, text);
         self.begin_backlog();
         let Some(up) = &mut self.upstream else { return };
-        up.link = MasterLink::Connected { conn, heard: cx.now };
+        up.link = MasterLink::Connected { conn, last_received: cx.now };
         up.down_since = None;
         self.up_since = Some(cx.now);
         self.stats.link_up(cx.now);

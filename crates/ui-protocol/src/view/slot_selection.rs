@@ -46,7 +46,7 @@ pub struct SlotHandle {
 
 impl SlotHandle {
     /// The message that selects the slots, for dragging if `carried` is set, and otherwise to open the card.
-    pub fn select_message(self, carried: bool) -> Message {
-        Message::Slots(SlotsMessage::Select { at: self.slot, key: self.key, carried })
+    pub fn select_message(self, is_dragged: bool) -> Message {
+        Message::Slots(SlotsMessage::Select { at: self.slot, key: self.key, is_dragged })
     }
 }

@@ -110,8 +110,8 @@ pub fn store(effect: Effect) -> Option<Message> {
         }
         effect => (!done).then(|| {
             Message::Browser(BrowserMessage::SaveFailed {
-                wish: effect,
-                full: local_storage().is_some(),
+                effect: effect,
+                is_full: local_storage().is_some(),
             })
         }),
     }

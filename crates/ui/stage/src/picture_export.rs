@@ -57,8 +57,8 @@ pub(super) fn use_picture_export(
     let (now, dispatch) = ((*state).clone(), use_dispatch());
     let ask = Callback::from(move |export| {
         let (format, message) = match export {
-            Export::Picture(format, moves) => {
-                (format, Message::Share(ShareMessage::ExportPicture { moves }))
+            Export::Picture(format, is_animated) => {
+                (format, Message::Share(ShareMessage::ExportPicture { is_animated }))
             }
             Export::Still => (PictureFormat::Svg, Message::Share(ShareMessage::SaveStill)),
         };

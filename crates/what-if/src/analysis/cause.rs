@@ -162,7 +162,7 @@ pub(super) fn blocking_causes(world: &World, impact: &Impact) -> Vec<Cause> {
     let no_majority = if masters.iter().copied().all(runs_unreached) {
         Cause::ClientsCutOff
     } else {
-        Cause::NoMajority { left: masters.len() - lost.len(), masters: masters.len() }
+        Cause::NoMajority { remaining: masters.len() - lost.len(), masters: masters.len() }
     };
     let mut causes = Vec::from_iter((!survey.has_majority()).then_some(no_majority));
     for &master in lost.iter().filter(|ix| owners.contains(ix)) {

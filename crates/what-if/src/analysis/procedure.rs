@@ -98,7 +98,7 @@ impl Script {
         {
             return Err(ScriptError::NotSimulated {
                 line: 1,
-                what: first.trim().chars().take(80).collect(),
+                feature: first.trim().chars().take(80).collect(),
             });
         }
         match check_syntax(&text) {
@@ -210,7 +210,7 @@ impl Script {
                 let output = message.map(|it| it.english_text()).unwrap_or_default();
                 Err(ScriptError::Failed { line, code, output })
             }
-            ProcedureEnd::NotSimulated(what) => Err(ScriptError::NotSimulated { line, what }),
+            ProcedureEnd::NotSimulated(feature) => Err(ScriptError::NotSimulated { line, feature }),
             ProcedureEnd::WaitsForInput => Err(ScriptError::WaitsForInput { line }),
             _ => Err(ScriptError::NeverEnds { line }),
         });

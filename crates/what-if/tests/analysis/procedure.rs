@@ -206,5 +206,5 @@ fn a_script_can_generate_the_configuration_of_its_project() {
 fn docker_is_not_simulated_beside_plain_servers() {
     let mut world = World::new(&loopback(7001, 1, &[]).expect("a spec"), Seed(1));
     let end = start("docker restart a || true").1.run(&mut world);
-    assert_eq!(end, Err(ScriptError::NotSimulated { line: 1, what: "docker".into() }));
+    assert_eq!(end, Err(ScriptError::NotSimulated { line: 1, feature: "docker".into() }));
 }

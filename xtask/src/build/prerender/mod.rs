@@ -15,7 +15,7 @@ use crate::{progress, project};
 /// Writes the prerendered screens into the page in `folder`. `built` is Cargo's output directory.
 pub(super) fn write_screens(folder: &Path, built: &Path) -> Result<()> {
     let drawn = progress::step("Drawing the first screens", || {
-        visit::run_script("first/draw.mjs", folder)
+        visit::run_script("prerender/draw.mjs", folder)
     })?;
     let Some(screens) = drawn else { return Ok(()) };
     let end = screens + &key_preview(folder, built)? + "</body>";

@@ -12,8 +12,8 @@ use slotlab_engine::sim::{Action, ClientId, Place};
 /// Adds a server and joins it to the cluster. Both actions are recorded in one step, so that a reload, a link or Redo
 /// never has the server without its `add-node`.
 pub(crate) fn add(cx: &mut Context<'_>, role: Role) -> Option<ClientId> {
-    let like = cluster::contact_node(cx.run.as_ref()?.world(), role)?;
-    cx.act(Action::AddServer { like })?;
+    let template = cluster::contact_node(cx.run.as_ref()?.world(), role)?;
+    cx.act(Action::AddServer { template })?;
     let node = *cx.run.as_ref()?.shown_servers().last()?;
     if !wait_until(cx, |world| !matches!(world.local_slot_status(node), SlotStatus::Silent(_))) {
         return None;

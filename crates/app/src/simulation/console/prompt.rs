@@ -72,11 +72,11 @@ impl Prompt<'_> {
     pub(crate) fn suggestion(self) -> Option<Suggestion> {
         let run = self.run.as_ref()?;
         match suggest::suggestion(run, self.foreground()?, self.follows_redirects) {
-            Some(Suggestion::Fallback { silent, reason: why, since, to, line }) => {
+            Some(Suggestion::Fallback { silent, reason, since, to, line }) => {
                 let known = suggest::last_key_owner(run)
                     .or_else(|| self.fallback_node.fallback_for(run, silent));
                 let to = known.unwrap_or(to);
-                Some(Suggestion::Fallback { silent, why, since, to, line })
+                Some(Suggestion::Fallback { silent, reason, since, to, line })
             }
             // In a lesson, a suggested command would be unrelated to the task, or give away its answer.
             _ if self.in_lesson && self.is_at_command() && !suggest::was_connection_closed(run) => {

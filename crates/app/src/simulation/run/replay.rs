@@ -67,9 +67,9 @@ impl Replay {
         }
         let all = run.replay_actions(&self.actions, &mut self.played, &mut events);
         let all = all.map_err(|refusal| {
-            let who = self.actions[self.played - 1].1.container();
-            let who = who.map(|ix| run.name_of(ix)).unwrap_or_default();
-            RecordingError::Refused { nth: self.played, who, refusal }
+            let container = self.actions[self.played - 1].1.container();
+            let container = container.map(|ix| run.name_of(ix)).unwrap_or_default();
+            RecordingError::Refused { nth: self.played, container, refusal }
         })?;
         if !all || !run.advance_towards(self.end, &mut events) {
             return Ok(None);

@@ -211,10 +211,10 @@ fn the_event_budget_ends_one_part_and_the_next_is_graded() {
     let (mut browser, mut session) = student(RESTORE, "Ada", Lang::En);
     browser.send(&mut session, Message::Lessons(LessonsMessage::Next));
     does(&mut browser, &mut session, &["$ set b 1"]);
-    let like = session.run.as_ref().expect("it runs").servers()[0];
+    let template = session.run.as_ref().expect("it runs").servers()[0];
     let mut hand = hand_in(&mut browser, &mut session, RESTORE).1.hand_in;
     let work = hand.work_mut(0);
-    (work.actions, work.at) = (vec![(0, Action::AddServer { like }); 40], MAX_PART_US);
+    (work.actions, work.at) = (vec![(0, Action::AddServer { template }); 40], MAX_PART_US);
     let grade = grade_for(&parse_exercise(RESTORE).expect("it is one"), hand).expect("graded");
     assert_eq!(grade.tasks[0].refusal(), Some(PartError::TooManyEvents));
     assert_eq!(solved(&grade), [false, true]);

@@ -50,7 +50,7 @@ fn slots_cannot_be_selected_while_a_partition_is_drawn() {
     let (mut session, servers) = tutorial();
     session.update(Message::Partition(PartitionMessage::DrawWithKeyboard));
     let press =
-        Message::Slots(slot_selection::SlotsMessage::Select { at: 100, key: None, carried: false });
+        Message::Slots(slot_selection::SlotsMessage::Select { at: 100, key: None, is_dragged: false });
     session.update(press.clone());
     assert!(session.controls.slot_selection.is_none(), "the card of the slots opened");
     assert_eq!(behind(&session), [servers[0]], "7001 has slot 100");

@@ -125,7 +125,7 @@ fn a_key_is_carried_and_its_old_master_answers_ask_then_moved() {
     session.update(Message::Slots(SlotsMessage::Select {
         at: slot,
         key: Some("score".into()),
-        carried: true,
+        is_dragged: true,
     }));
     let third = server(&session, 2);
     session.update(Message::Slots(SlotsMessage::DragOver(Some(third))));
@@ -154,7 +154,7 @@ fn a_key_is_carried_and_its_old_master_answers_ask_then_moved() {
 #[test]
 fn slots_can_be_moved_without_a_pointer() {
     let mut session = lab();
-    session.update(Message::Slots(SlotsMessage::Select { at: 0, key: None, carried: false }));
+    session.update(Message::Slots(SlotsMessage::Select { at: 0, key: None, is_dragged: false }));
     let card = |session: &Session| {
         view::of(session).stage.slot_selection.and_then(|hand| hand.card).expect("a card is open")
     };
@@ -188,7 +188,7 @@ fn slots_can_be_moved_without_a_pointer() {
 fn slots_of_a_silent_master_cannot_be_moved_and_the_reason_is_shown() {
     let mut session = lab();
     session.update(Message::Act(Action::KillProcess(server(&session, 0))));
-    session.update(Message::Slots(SlotsMessage::Select { at: 100, key: None, carried: true }));
+    session.update(Message::Slots(SlotsMessage::Select { at: 100, key: None, is_dragged: true }));
     let hand = view::of(&session).stage.slot_selection.expect("in hand");
     assert_eq!(hand.drag_label, "No node serves these slots, so they cannot be moved.");
     session.update(Message::Slots(SlotsMessage::DragOver(Some(server(&session, 1)))));
@@ -202,7 +202,7 @@ fn a_moved_boundary_gives_the_slots_that_it_passes_to_the_neighbour() {
     let boundaries = slotlab_app::view::of(&session).data.ring.expect("a ring").boundaries;
     assert_eq!(boundaries.iter().map(|it| it.slot).collect::<Vec<_>>(), [0, 5461, 10923]);
     let shift = |session: &mut Session, at, offset| {
-        session.update(Message::Slots(SlotsMessage::Select { at, key: None, carried: true }));
+        session.update(Message::Slots(SlotsMessage::Select { at, key: None, is_dragged: true }));
         for offset in [-7, offset] {
             session.update(Message::Nodes(NodesMessage::ShiftBoundary(offset)));
         }

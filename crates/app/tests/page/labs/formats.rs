@@ -39,7 +39,7 @@ fn a_newer_recording_is_refused_whether_or_not_it_parses() {
     let has_sample =
         |version: &u32| Path::new(&format!("../../tests/samples/recording-{version}.json")).exists();
     let next = (2..).find(|it| !has_sample(it)).expect("a version");
-    let newer = Err(RecordingError::NewerVersion { form: next.to_string() });
+    let newer = Err(RecordingError::NewerVersion { version: next.to_string() });
     let with = |fields: &str| RECORDING.replacen('{', &format!("{{{fields},"), 1);
     let json = with(&format!(r#""version":{next},"profile":"valkey""#));
     assert_eq!(Recording::read(&json), newer);

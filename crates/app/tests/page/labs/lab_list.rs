@@ -250,7 +250,7 @@ fn unavailable_storage_is_reported_once_and_the_page_works() {
     let kill_one = kill(&session, 0);
     browser.send(&mut session, kill_one);
     browser.wait(&mut session, 2);
-    assert_eq!(session.notice, Some(Notice::SaveFailed { full: false }));
+    assert_eq!(session.notice, Some(Notice::SaveFailed { is_full: false }));
     browser.send(&mut session, PageMessage::Dismiss);
     let kill_two = kill(&session, 4);
     browser.send(&mut session, kill_two);

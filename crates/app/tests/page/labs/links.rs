@@ -106,9 +106,9 @@ fn a_replay_that_differs_is_reported() {
 fn the_learners_files_and_run_outlive_what_cannot_be_opened() {
     let before = Session::new(Editor::tutorial(), Page::default());
     let session = open(recording(vec![(0, Action::Kill(ContainerIx(9)))]).to_link());
-    let who = String::new();
+    let container = String::new();
     let refusal = Refusal::NoSuchContainer(ContainerIx(9));
-    assert_eq!(error(&session), Some(&RecordingError::Refused { nth: 1, who, refusal }));
+    assert_eq!(error(&session), Some(&RecordingError::Refused { nth: 1, container, refusal }));
     assert_eq!(session.editor.files(), before.editor.files());
     assert_eq!(session.run.as_ref().map(|run| run.servers().len()), Some(6));
 }
@@ -151,7 +151,7 @@ fn a_link_that_lacks_any_character_is_reported_as_damaged() {
 
 #[test]
 fn a_link_of_another_version_is_reported() {
-    check("#run=4.abc", &RecordingError::NewerVersion { form: "4".into() });
+    check("#run=4.abc", &RecordingError::NewerVersion { version: "4".into() });
 }
 
 #[test]
@@ -176,20 +176,20 @@ fn link_of(bytes: &[u8]) -> String {
 fn a_bomb_is_not_unpacked() {
     let bomb = link_of(&vec![b' '; MAX_JSON_BYTES + 1]);
     assert!(bomb.len() < 100_000, "it is small: {}", bomb.len());
-    check(&bomb, &RecordingError::TooLarge { most: MAX_JSON_BYTES });
-    check(&"x".repeat(MAX_JSON_BYTES + 1), &RecordingError::TooLarge { most: MAX_JSON_BYTES });
+    check(&bomb, &RecordingError::TooLarge { max: MAX_JSON_BYTES });
+    check(&"x".repeat(MAX_JSON_BYTES + 1), &RecordingError::TooLarge { max: MAX_JSON_BYTES });
 }
 
 #[test]
 fn each_limit_is_kept() {
     let many = Recording { spec: spec(MAX_SERVERS as u16 + 1), ..recording(vec![]) };
-    let (count, most) = (MAX_SERVERS + 1, MAX_SERVERS);
-    check(&many.to_link(), &RecordingError::TooManyContainers { count, most });
+    let (count, max) = (MAX_SERVERS + 1, MAX_SERVERS);
+    check(&many.to_link(), &RecordingError::TooManyContainers { count, max });
     let full = Recording { spec: spec(MAX_SERVERS as u16), ..recording(vec![]) };
     assert!(Recording::read(&full.to_link()).is_ok());
 
     let busy = recording(vec![(0, Action::Heal); MAX_ACTIONS + 1]);
-    check(&busy.to_link(), &RecordingError::TooManyActions { most: MAX_ACTIONS });
+    check(&busy.to_link(), &RecordingError::TooManyActions { max: MAX_ACTIONS });
     assert!(Recording::read(&recording(vec![(0, Action::Heal); MAX_ACTIONS]).to_link()).is_ok());
 
     let week = MAX_DAYS * 24 * 60 * 60 * 1_000_000;
@@ -242,7 +242,7 @@ fn a_refused_action_is_reported_with_its_number() {
     let refusal = Refusal::NoSuchClient(ClientId(4));
     assert_eq!(
         error(&session),
-        Some(&RecordingError::Refused { nth: 2, who: String::new(), refusal })
+        Some(&RecordingError::Refused { nth: 2, container: String::new(), refusal })
     );
 }
 
@@ -358,7 +358,7 @@ fn files_in_a_link_are_bounded_and_stay_in_their_project() {
     let many = (0..=MAX_FILES).fold(Files::new(), |files, n| files.with(&format!("{n}"), ""));
     check(&with(many).to_link(), &RecordingError::InvalidValue("setting".into()));
     let large = Files::new().with("a", "x".repeat(MAX_BYTES));
-    check(&with(large).to_link(), &RecordingError::TooLarge { most: MAX_BYTES });
+    check(&with(large).to_link(), &RecordingError::TooLarge { max: MAX_BYTES });
     let text = with(own_files()).to_json().replace("lab.json", "../../lab.json");
     let read = Recording::read(&text).expect("it can be read");
     let files = read.context.expect("it has files").files;

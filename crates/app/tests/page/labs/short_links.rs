@@ -74,7 +74,7 @@ fn every_built_in_lab_has_a_published_revision() {
 fn an_unknown_lab_or_revision_was_made_by_a_newer_slotlab() {
     for (name, revision) in [("tutorial-6", 999), ("valkey-6", 1)] {
         let error = Recording::read(&link_to(name, revision)).expect_err("it is unknown");
-        assert_eq!(error, RecordingError::NewerVersion { form: format!("{name}@{revision}") });
+        assert_eq!(error, RecordingError::NewerVersion { version: format!("{name}@{revision}") });
         assert!(recording_error(Lang::En, &error).0.contains("made by a newer Slotlab"));
     }
 }

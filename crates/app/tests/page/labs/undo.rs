@@ -218,7 +218,7 @@ fn actions_on_an_added_server_can_be_undone_from_an_earlier_moment() {
     let (mut session, first) = lab();
     let before = session.run.as_ref().expect("it runs").world().now();
     pass(&mut session, 1);
-    session.update(Message::Act(Action::AddServer { like: first }));
+    session.update(Message::Act(Action::AddServer { template: first }));
     pass(&mut session, 5);
     session.update(Message::Act(Action::KillProcess(first)));
     session.update(PlaybackMessage::Seek(before));

@@ -106,8 +106,8 @@ fn masters_sit_on_their_slots_in_a_cluster_that_was_made_in_the_console() {
 fn a_server_that_joins_gets_a_place_of_its_own_and_keeps_all_hues_when_it_gets_slots() {
     let mut session = tutorial();
     let before = stage(&session);
-    let like = server(&session, 0);
-    session.update(Message::Act(Action::AddServer { like }));
+    let template = server(&session, 0);
+    session.update(Message::Act(Action::AddServer { template }));
     seek(&mut session, 17);
     let after = stage(&session);
     assert_eq!(after.positions.len(), 7);

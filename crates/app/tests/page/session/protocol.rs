@@ -171,8 +171,8 @@ fn a_browser_without_room_is_not_asked_for_ever() {
                 tell(
                     &mut engine,
                     &message(Message::Browser(BrowserMessage::SaveFailed {
-                        wish: effect,
-                        full: true,
+                        effect: effect,
+                        is_full: true,
                     })),
                 )
                 .effects,
@@ -181,7 +181,7 @@ fn a_browser_without_room_is_not_asked_for_ever() {
         }
         assert!(refusals < 20, "each refusal brings a new wish");
     }
-    assert_eq!(engine.session().notice, Some(Notice::SaveFailed { full: true }));
+    assert_eq!(engine.session().notice, Some(Notice::SaveFailed { is_full: true }));
     tell(&mut engine, &message(Message::Undo(UndoMessage::Undo)));
     assert_eq!(view::of(engine.session()).top.state, "Cluster ok", "undo works for the visit");
 }

@@ -171,8 +171,8 @@ impl ClusterClient {
         if let Some(node) = call.node.filter(|_| call.mode != CallMode::Blocking) {
             return self.ended_calls.push((id, Ok((node, reply))));
         }
-        let CallCounters { moved_redirects: moved, ask_redirects: asked, .. } = call.counts;
-        self.report(id, CallResult::Ok { reply, moved, asked });
+        let CallCounters { moved_redirects, ask_redirects, .. } = call.counts;
+        self.report(id, CallResult::Ok { reply, moved_redirects, ask_redirects });
     }
 
     pub(super) fn fail(&mut self, id: CallId, error: String) {

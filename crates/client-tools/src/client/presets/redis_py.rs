@@ -77,7 +77,7 @@ const POLICY_5: Policy = Policy {
     on_refused: RETRY_5,
     on_closed: RETRY_5,
     on_error: &[
-        (&["TRYAGAIN"], Reaction::REDIRECT.with_delay(Delay::AfterImmediate { free: 8, pause: 50 })),
+        (&["TRYAGAIN"], Reaction::REDIRECT.with_delay(Delay::AfterImmediate { immediate_attempts: 8, pause: 50 })),
         (&["CLUSTERDOWN"], ON_CLUSTER_DOWN),
     ],
     messages: &MESSAGES,

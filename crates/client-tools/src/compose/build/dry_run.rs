@@ -108,7 +108,7 @@ pub(super) fn dry_run_restart(mut start: StartCommand) -> SecondStart {
     let again = answer_syscalls(&mut ScriptRun::new(start).into_dry_run(), &resolve);
     let mut is_repeated = found.servers.windows(2).any(|two| two[0] == two[1]);
     if found.foreground.is_some() {
-        run.answer(SyscallResult::Ended { code: 137, out: String::new(), err: Vec::new() });
+        run.answer(SyscallResult::Ended { code: 137, stdout: String::new(), stderr: Vec::new() });
         is_repeated |= answer_syscalls(&mut run, &resolve).foreground.is_some();
     }
     let reset = found.calls.iter().find_map(|call| {

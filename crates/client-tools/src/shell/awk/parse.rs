@@ -280,7 +280,7 @@ impl Parser<'_> {
         }
         let operand = self.primary()?;
         Some(match operand.is_assignable().then(|| self.increment()).flatten() {
-            Some(by) => Expr::Increment { target: Box::new(operand), by, is_prefix: false },
+            Some(amount) => Expr::Increment { target: Box::new(operand), amount, is_prefix: false },
             None => operand,
         })
     }
@@ -292,9 +292,9 @@ impl Parser<'_> {
     fn primary(&mut self) -> Option<Expr> {
         self.descend()?;
         let primary = match self.increment() {
-            Some(by) => {
+            Some(amount) => {
                 let target = Box::new(self.primary().filter(Expr::is_assignable)?);
-                Expr::Increment { target, by, is_prefix: true }
+                Expr::Increment { target, amount, is_prefix: true }
             }
             None => match self.rest.split_off_first()? {
                 Token::Number(number) => Expr::Number(*number),

@@ -237,7 +237,7 @@ impl Lexer {
                 word.add('$', true);
                 return Ok(());
             }
-            WordPart::Variable { name, index: None, how: ParameterOp::Plain, quoted }
+            WordPart::Variable { name, index: None, op: ParameterOp::Plain, quoted }
         };
         self.depth -= 1;
         word.0.push(part);
@@ -311,7 +311,7 @@ impl Lexer {
         } else {
             None
         };
-        let how = match (length, indirect) {
+        let op = match (length, indirect) {
             (true, _) => ParameterOp::Length,
             (_, true) => ParameterOp::Indirect,
             _ => self.operator(quoted)?,
@@ -319,7 +319,7 @@ impl Lexer {
         if name.is_empty() || !self.eat("}") {
             return Err(SyntaxError);
         }
-        Ok(WordPart::Variable { name, index, how, quoted })
+        Ok(WordPart::Variable { name, index, op, quoted })
     }
 
     /// Reads a word inside `${...}`. It is quoted if the expansion is.
@@ -339,18 +339,18 @@ impl Lexer {
 
     fn operator(&mut self, quoted: bool) -> Result<ParameterOp, SyntaxError> {
         let closes = |letter| letter == '}';
-        let empty = [":-", ":=", ":?", ":+"].iter().any(|sign| self.starts_with(sign));
-        self.position += usize::from(empty);
-        let Some(sign) = self.peek() else { return Err(SyntaxError) };
-        self.position += usize::from(sign != '}');
-        Ok(match sign {
+        let empty_is_unset = [":-", ":=", ":?", ":+"].iter().any(|operator| self.starts_with(operator));
+        self.position += usize::from(empty_is_unset);
+        let Some(operator) = self.peek() else { return Err(SyntaxError) };
+        self.position += usize::from(operator != '}');
+        Ok(match operator {
             '}' => ParameterOp::Plain,
             '-' | '=' | '?' | '+' => {
-                ParameterOp::Fallback { sign, empty, word: self.braced_word(quoted, &closes)? }
+                ParameterOp::Fallback { operator, empty_is_unset, word: self.braced_word(quoted, &closes)? }
             }
             '#' | '%' => {
-                let long = self.eat(&sign.to_string());
-                ParameterOp::Trim { back: sign == '%', long, pattern: self.word(&closes)? }
+                let is_longest = self.eat(&operator.to_string());
+                ParameterOp::Trim { is_suffix: operator == '%', is_longest, pattern: self.word(&closes)? }
             }
             '/' => {
                 let all = self.eat("/");
@@ -364,7 +364,7 @@ impl Lexer {
                 ParameterOp::Slice { from, length }
             }
             '^' | ',' => {
-                ParameterOp::Case { upper: sign == '^', all: self.eat(&sign.to_string()) }
+                ParameterOp::Case { upper: operator == '^', all: self.eat(&operator.to_string()) }
             }
             _ => return Err(SyntaxError),
         })

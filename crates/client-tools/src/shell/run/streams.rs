@@ -280,8 +280,8 @@ impl Shell<'_> {
         }
         Ok(Some(match path.as_str() {
             "/dev/null" => OutputTarget::Discard,
-            "/dev/stdout" | "/proc/1/fd/1" | "/dev/tty" => OutputTarget::Inherited { error: false },
-            "/dev/stderr" | "/proc/1/fd/2" => OutputTarget::Inherited { error: true },
+            "/dev/stdout" | "/proc/1/fd/1" | "/dev/tty" => OutputTarget::Inherited { is_stderr: false },
+            "/dev/stderr" | "/proc/1/fd/2" => OutputTarget::Inherited { is_stderr: true },
             _ => {
                 self.state.write(&path, "", append);
                 OutputTarget::File(self.state.absolute_path(&path))

@@ -148,5 +148,5 @@ fn show(entry: &Entry, now: Time) -> Reply {
 
 /// The error for an `ACL` subcommand with too many arguments.
 pub(super) fn too_many_args(call: &Call<'_>) -> CommandError {
-    CommandError::UnknownOrArity { sub: text(&call.argv[1]), of: "ACL" }
+    CommandError::UnknownOrArity { sub: text(&call.argv[1]), container: "ACL" }
 }

@@ -312,7 +312,7 @@ fn unblock(node: &mut Node, call: &mut Call<'_>) -> Outcome {
             return CommandError::text("ERR CLIENT UNBLOCK reason should be TIMEOUT or ERROR")
                 .into();
         }
-        _ => return CommandError::UnknownOrArity { sub: text(&call.argv[1]), of: "CLIENT" }.into(),
+        _ => return CommandError::UnknownOrArity { sub: text(&call.argv[1]), container: "CLIENT" }.into(),
     };
     let id = match int(&call.argv[2]) {
         Ok(id) => id,

@@ -63,7 +63,7 @@ pub(super) fn debug(node: &mut Node, call: &mut Call<'_>) -> Outcome {
             CommandError::text(format!("ERR DEBUG {} is not simulated", name.to_ascii_uppercase()))
                 .into()
         }
-        _ => CommandError::UnknownOrArity { sub: text(&call.argv[1]), of: "DEBUG" }.into(),
+        _ => CommandError::UnknownOrArity { sub: text(&call.argv[1]), container: "DEBUG" }.into(),
     }
 }
 

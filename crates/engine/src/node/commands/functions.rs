@@ -73,7 +73,7 @@ fn flush(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
         [_] => {
             return Err(CommandError::text("ERR FUNCTION FLUSH only supports SYNC|ASYNC option"));
         }
-        _ => return Err(CommandError::UnknownOrArity { sub: text(&argv[1]), of: "FUNCTION" }),
+        _ => return Err(CommandError::UnknownOrArity { sub: text(&argv[1]), container: "FUNCTION" }),
     }
     db.count_change();
     Ok(Reply::OK)

@@ -73,7 +73,7 @@ pub(super) fn look_up(profile: Profile, argv: &[Bytes]) -> Result<&'static Comma
         .subcommands
         .iter()
         .find(|row| row.short_name() == sub)
-        .ok_or_else(|| CommandError::UnknownSubcommand { sub: truncate_name(&argv[1]), of: command.name })
+        .ok_or_else(|| CommandError::UnknownSubcommand { sub: truncate_name(&argv[1]), container: command.name })
 }
 
 /// Names in errors are cut at 128 bytes.

@@ -136,7 +136,7 @@ fn get(node: &mut Node, call: &mut Call<'_>) -> Outcome {
             Ok(_) | Err(_) => return invalid().into(),
         },
         _ => {
-            return CommandError::UnknownOrArity { sub: text(&call.argv[1]), of: "SLOWLOG" }.into();
+            return CommandError::UnknownOrArity { sub: text(&call.argv[1]), container: "SLOWLOG" }.into();
         }
     };
     let row = |entry: &Entry| {

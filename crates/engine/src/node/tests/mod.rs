@@ -298,7 +298,7 @@ impl TestCluster {
                 from,
                 life,
                 2 * LATENCY_US,
-                Input::ConnectFailed { conn, why: "Connection refused" },
+                Input::ConnectFailed { conn, reason: "Connection refused" },
             ),
         }
     }

@@ -266,8 +266,8 @@ impl World {
                 self.record_no_reply(socket.unanswered);
                 self.close(socket.conn, trace.caused_by(), trace.log);
             }
-            ClientEffect::Timer(turn, after) => {
-                self.event_queue.add(self.now + after, Event::WakeProgram { client, turn });
+            ClientEffect::Timer(wake_seq, after) => {
+                self.event_queue.add(self.now + after, Event::WakeProgram { client, wake_seq });
             }
             ClientEffect::Routed(call, address) => {
                 self.sample_request(client, call, &address);

@@ -270,8 +270,8 @@ impl World {
             }
             Request::Sleep(span) => {
                 let at = self.now + *span;
-                let turn = self.program_mut(client)?.wake_seq;
-                self.event_queue.add(at, Event::WakeProgram { client, turn });
+                let wake_seq = self.program_mut(client)?.wake_seq;
+                self.event_queue.add(at, Event::WakeProgram { client, wake_seq });
                 None
             }
             Request::Resolve { host } => {
@@ -292,8 +292,8 @@ impl World {
             Request::ReadBytes { max_bytes } => {
                 let program = self.program_mut(client)?;
                 if program.has_read_eof {
-                    let (at, turn) = (self.now + READ_AT_EOF_DELAY, self.program_mut(client)?.wake_seq);
-                    self.event_queue.add(at, Event::WakeProgram { client, turn });
+                    let (at, wake_seq) = (self.now + READ_AT_EOF_DELAY, self.program_mut(client)?.wake_seq);
+                    self.event_queue.add(at, Event::WakeProgram { client, wake_seq });
                     return None;
                 }
                 program.read_bytes(*max_bytes)

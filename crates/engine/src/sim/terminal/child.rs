@@ -47,6 +47,6 @@ impl Child {
         }
         let [out, err] = self.captured;
         let err = Output { stream: OutputStream::Stderr, bytes: err.into(), notes: self.notes };
-        SyscallResult::Ended { code, out: String::from_utf8_lossy(&out).into(), err: err.parts() }
+        SyscallResult::Ended { code, stdout: String::from_utf8_lossy(&out).into(), stderr: err.parts() }
     }
 }

@@ -222,8 +222,8 @@ impl World {
             && !matches!(job.waiting, Waiting::Timer(_) | Waiting::Task(_))
         {
             job.wake_seq += 1;
-            let turn = job.wake_seq;
-            self.event_queue.add(at.max(self.now), Event::WakeProgram { client, turn });
+            let wake_seq = job.wake_seq;
+            self.event_queue.add(at.max(self.now), Event::WakeProgram { client, wake_seq });
         }
     }
 
@@ -325,8 +325,8 @@ impl World {
         let Some(job) = self.job_mut(client) else { return };
         let at = job.deadline().map_or(now + span, |at| at.clamp(now, now + span));
         (job.waiting, job.wake_seq) = (waiting, job.wake_seq + 1);
-        let turn = job.wake_seq;
-        self.event_queue.add(at, Event::WakeProgram { client, turn });
+        let wake_seq = job.wake_seq;
+        self.event_queue.add(at, Event::WakeProgram { client, wake_seq });
     }
 
     pub(in crate::sim) fn wake_script(&mut self, client: ClientId, turn: u32, log: &mut dyn Log) {

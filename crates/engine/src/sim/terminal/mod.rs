@@ -116,7 +116,7 @@ pub enum Failure {
 
 impl From<Failure> for Outcome {
     fn from(failure: Failure) -> Outcome {
-        let (code, err) = match failure {
+        let (code, stderr) = match failure {
             Failure::Error(text) => (1, vec![error_line(&text)]),
             Failure::Notes(notes) if notes.is_empty() => (1, vec![error_line("")]),
             Failure::Notes(notes) => (1, note_parts(notes)),
@@ -124,7 +124,7 @@ impl From<Failure> for Outcome {
                 (127, vec![OutputPart::Note(Note::not_simulated(&what))])
             }
         };
-        Outcome::Ended(SyscallResult::Ended { code, out: String::new(), err })
+        Outcome::Ended(SyscallResult::Ended { code, stdout: String::new(), stderr })
     }
 }
 
@@ -135,14 +135,14 @@ impl Outcome {
 
     /// A successful result that only shows a note.
     fn note(note: Note) -> Outcome {
-        let err = vec![OutputPart::Note(note)];
-        Outcome::Ended(SyscallResult::Ended { code: 0, out: String::new(), err })
+        let stderr = vec![OutputPart::Note(note)];
+        Outcome::Ended(SyscallResult::Ended { code: 0, stdout: String::new(), stderr })
     }
 
     /// A result with exit code 1 if `err` is not empty, otherwise 0.
-    fn with_errors(out: String, err: String) -> Outcome {
+    fn with_errors(stdout: String, err: String) -> Outcome {
         let code = i32::from(!err.is_empty());
-        Outcome::Ended(SyscallResult::Ended { code, out, err: vec![OutputPart::Text(err)] })
+        Outcome::Ended(SyscallResult::Ended { code, stdout, stderr: vec![OutputPart::Text(err)] })
     }
 }
 

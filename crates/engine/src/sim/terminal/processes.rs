@@ -117,8 +117,8 @@ impl World {
             missing.map(|pid| format!("bash: kill: ({pid}) - No such process\n")).collect();
         Ok(Outcome::Ended(SyscallResult::Ended {
             code: i32::from(found.is_empty() || !err.is_empty()),
-            out: String::new(),
-            err: vec![OutputPart::Text(err)],
+            stdout: String::new(),
+            stderr: vec![OutputPart::Text(err)],
         }))
     }
 }
@@ -126,9 +126,9 @@ impl World {
 /// What `pgrep` or `pidof` prints.
 fn list_pids(name: &str, found: &[&ServerProcess]) -> Outcome {
     let pids: Vec<String> = found.iter().map(|own| own.pid.to_string()).collect();
-    let out = pids.join(if name == "pidof" { " " } else { "\n" })
+    let stdout = pids.join(if name == "pidof" { " " } else { "\n" })
         + if pids.is_empty() { "" } else { "\n" };
-    Outcome::Ended(SyscallResult::Ended { code: i32::from(pids.is_empty()), out, err: Vec::new() })
+    Outcome::Ended(SyscallResult::Ended { code: i32::from(pids.is_empty()), stdout, stderr: Vec::new() })
 }
 
 /// Whether a title has the parts of a pattern such as `redis-server.*:7001`.

@@ -158,10 +158,10 @@ impl Run {
         self.log.clear();
         let (keys, seed) = (200, rng.below(1000));
         let load = Load { writes, keys, interval: Millis(every), seed: Seed(seed) };
-        let door = ContainerIx(rng.below(MASTERS * 2) as u16);
-        let via = self.world.name(door).to_owned();
+        let entry_node = ContainerIx(rng.below(MASTERS * 2) as u16);
+        let via = self.world.name(entry_node).to_owned();
         let line = format!("load {writes} keys {keys} every {every}ms seed {seed} via {via}");
-        let action = Action::StartLoad { at: Place::Host, door, load };
+        let action = Action::StartLoad { at: Place::Host, entry_node, load };
         self.act(&action, line)?.ok_or_else(|| "a load is a client".into())
     }
 

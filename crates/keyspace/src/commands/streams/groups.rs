@@ -61,7 +61,7 @@ fn entries_read(number: i64) -> Result<Option<i64>, CommandError> {
 }
 
 fn subcommand_syntax_error(argv: &Argv) -> CommandError {
-    CommandError::UnknownOrArity { sub: text(&argv[1]), of: "XGROUP" }
+    CommandError::UnknownOrArity { sub: text(&argv[1]), container: "XGROUP" }
 }
 
 fn stream_must_exist() -> CommandError {

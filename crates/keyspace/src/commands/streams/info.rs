@@ -72,7 +72,7 @@ fn stream(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
             0 => usize::MAX,
             count => usize::try_from(count).unwrap_or(DEFAULT_COUNT),
         },
-        _ => return Err(CommandError::UnknownOrArity { sub: text(&argv[1]), of: "XINFO" }),
+        _ => return Err(CommandError::UnknownOrArity { sub: text(&argv[1]), container: "XINFO" }),
     };
     Ok(full(stream, most))
 }

@@ -63,12 +63,12 @@ fn element(rest: &mut &str) -> Option<MarkupNode> {
         }
         pairs = more;
     }
-    let mut inside = Vec::new();
+    let mut children = Vec::new();
     if !closed {
-        inside = items(rest);
+        children = items(rest);
         *rest = rest.split_once('>').map_or("", |(_, after)| after);
     }
-    let item = MarkupNode::Element { name: name.to_owned(), attributes, inside };
+    let item = MarkupNode::Element { name: name.to_owned(), attributes, children };
     let unseen = name == "title" || item.classes().any(|class| INVISIBLE_CLASSES.contains(&class));
     (!unseen).then_some(item)
 }

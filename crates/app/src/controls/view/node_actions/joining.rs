@@ -130,9 +130,9 @@ fn join_state(run: &Run, members: &Members, member: &Member) -> Option<JoinState
         line.flags.has(Flags::MASTER) && (!line.flags.has(Flags::FAIL) || !line.slots.is_empty())
     };
     let masters = member.entries().iter().filter(master).count();
-    let (slots, due) = (me.slots.len(), Slot::COUNT / u16::try_from(masters).ok()?);
+    let (slots, fair_share) = (me.slots.len(), Slot::COUNT / u16::try_from(masters).ok()?);
     // `rebalance` ignores an imbalance of up to two percent.
-    if u32::from(due) * 100 <= u32::from(slots) * 102 {
+    if u32::from(fair_share) * 100 <= u32::from(slots) * 102 {
         return None;
     }
     let mut clusters = run.world().nodes().map(|(_, node)| node.cluster());
@@ -140,7 +140,7 @@ fn join_state(run: &Run, members: &Members, member: &Member) -> Option<JoinState
     Some(match (is_known(members, me), run.busy()) {
         (false, _) => JoinState::Meeting,
         (true, None) if clusters.any(open) => JoinState::OpenSlot,
-        (true, _) => JoinState::TooFewSlots { slots, due },
+        (true, _) => JoinState::TooFewSlots { slots, fair_share },
     })
 }
 

@@ -206,13 +206,13 @@ impl PanelBuilder<'_> {
             }
             (Task::Predict(predict), PartPhase::Watching(seeing)) => TaskView::Watch {
                 question: self.rich(&predict.question),
-                guess: self.choice(seeing.guess, "lesson-no-guess"),
+                prediction: self.choice(seeing.guess, "lesson-no-guess"),
             },
             (Task::Predict(_), PartPhase::Watched(seeing)) => {
                 let (moments, cause) = moments::draw(self.session, &seeing);
                 TaskView::Outcome {
-                    guess: self.choice(seeing.guess, "lesson-no-guess"),
-                    happened: self.choice(seeing.outcome, "lesson-other"),
+                    prediction: self.choice(seeing.guess, "lesson-no-guess"),
+                    outcome: self.choice(seeing.outcome, "lesson-other"),
                     moments,
                     cause,
                 }

@@ -176,8 +176,8 @@ impl PanelBuilder<'_> {
         TaskView::Poll {
             question: self.rich(&predict.question),
             choices: choices.collect(),
-            counts: matches!(self.active.phase, PartPhase::Predicting { .. }),
-            other: seen.is_some_and(|seen| seen.outcome.is_none()),
+            can_count: matches!(self.active.phase, PartPhase::Predicting { .. }),
+            is_other_outcome: seen.is_some_and(|seen| seen.outcome.is_none()),
             moments: told,
             // A step that explains its result needs no diagnosis.
             cause: if presented.reveals_shown == reveals.len() { cause } else { String::new() },

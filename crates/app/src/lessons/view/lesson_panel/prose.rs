@@ -80,7 +80,7 @@ impl Prose<'_> {
         BlockView::FollowUp {
             question: self.rich(&why.question),
             choices: choices.map(|(nth, text)| (self.rich(text), selected == Some(nth))).collect(),
-            says: answer.map(|answer| match why.choices.get(why.correct_index) {
+            feedback: answer.map(|answer| match why.choices.get(why.correct_index) {
                 Some(right) if answer != why.correct_index => {
                     let args = [("answer", right.trim_end_matches('.').into())];
                     let right = text(self.session.page.lang, "lesson-right", &args);

@@ -208,9 +208,9 @@ pub fn parse(line: &str, spec: &Spec, at: Place) -> Option<PipedCommand> {
 /// Adjusts a command for its place in a pipeline: piped input or output leaves `redis-cli` without a terminal.
 fn piped(command: ConsoleCommand, input: Option<String>, output: bool) -> ConsoleCommand {
     match command {
-        ConsoleCommand::Cli { place: at, argv, stdin, has_tty: terminal } => {
-            let terminal = terminal && input.is_none() && !output;
-            ConsoleCommand::Cli { at, argv, stdin: input.or(stdin), terminal }
+        ConsoleCommand::Cli { place, argv, stdin, has_tty } => {
+            let has_tty = has_tty && input.is_none() && !output;
+            ConsoleCommand::Cli { place, argv, stdin: input.or(stdin), has_tty }
         }
         other => other,
     }
@@ -229,15 +229,15 @@ fn echo_output(words: &[String]) -> Option<String> {
 }
 
 /// Parses one command from its words.
-pub fn of_words(words: &[String], spec: &Spec, at: Place) -> ConsoleCommand {
+pub fn of_words(words: &[String], spec: &Spec, place: Place) -> ConsoleCommand {
     let words = without_wrapper(words);
     let Some((name, rest)) = words.split_first() else {
         return ConsoleCommand::Output(String::new());
     };
-    let inside = matches!(at, Place::Container(_));
+    let inside = matches!(place, Place::Container(_));
     match name.rsplit('/').next().unwrap_or(name) {
         "redis-cli" | "valkey-cli" => {
-            ConsoleCommand::Cli { at, argv: rest.to_vec(), stdin: None, terminal: true }
+            ConsoleCommand::Cli { place, argv: rest.to_vec(), stdin: None, has_tty: true }
         }
         "docker" | "docker-compose" if !inside => {
             docker(words, spec).unwrap_or_else(|failure| match failure {
@@ -249,19 +249,19 @@ pub fn of_words(words: &[String], spec: &Spec, at: Place) -> ConsoleCommand {
         "exit" | "logout" => ConsoleCommand::Leave,
         "clear" | "reset" => ConsoleCommand::Clear,
         "help" | "man" | "?" => ConsoleCommand::Help,
-        "redis-server" => redis_server(rest, spec.tool_profile(at)),
-        "cat" => cat(rest, at),
-        "ls" => ls(at, spec),
-        "hostname" => hostname(at, spec),
+        "redis-server" => redis_server(rest, spec.tool_profile(place)),
+        "cat" => cat(rest, place),
+        "ls" => ls(place, spec),
+        "hostname" => hostname(place, spec),
         "echo" => ConsoleCommand::Output(rest.join(" ") + "\n"),
         "pwd" => ConsoleCommand::Output(if inside { "/data\n" } else { "/home/slotlab\n" }.into()),
-        "sh" | "bash" => script(rest, spec, at),
+        "sh" | "bash" => script(rest, spec, place),
         // Programs of the image run there as in a script.
         own if inside && is_program(own) => {
             let quoted = words.iter().map(|word| format!("'{}'", word.replace('\'', r"'\''")));
             let line: Vec<String> = quoted.collect();
             let argv = vec!["sh".to_owned(), "-c".to_owned(), line.join(" ")];
-            ConsoleCommand::Cli { at, argv, stdin: None, terminal: false }
+            ConsoleCommand::Cli { place, argv, stdin: None, has_tty: false }
         }
         _ if is_redis(name) => ConsoleCommand::Unknown(Unknown::Redis(words.join(" "))),
         _ => ConsoleCommand::Unknown(Unknown::Program(name.clone())),
@@ -291,8 +291,8 @@ fn docker(words: &[String], spec: &Spec) -> Result<ConsoleCommand, Failure> {
 /// Parses a command that `docker exec` runs in a container.
 fn in_container(ix: ContainerIx, words: &[String], spec: &Spec, tty: bool) -> ConsoleCommand {
     match of_words(words, spec, Place::Container(ix)) {
-        ConsoleCommand::Cli { place: at, argv, stdin, has_tty: terminal } => {
-            ConsoleCommand::Cli { at, argv, stdin, terminal: terminal && tty }
+        ConsoleCommand::Cli { place, argv, stdin, has_tty } => {
+            ConsoleCommand::Cli { place, argv, stdin, has_tty: has_tty && tty }
         }
         // Without a terminal a shell reads the end of its input at once.
         ConsoleCommand::Enter(_) if !tty => ConsoleCommand::Output(String::new()),
@@ -311,17 +311,17 @@ fn in_container(ix: ContainerIx, words: &[String], spec: &Spec, tty: bool) -> Co
 const SCRIPT_CHARS: [char; 8] = ['|', ';', '&', '$', '`', '\n', '<', '>'];
 
 /// `sh -c "redis-cli ..."`, or a shell in a container.
-fn script(words: &[String], spec: &Spec, at: Place) -> ConsoleCommand {
-    match (words, at) {
+fn script(words: &[String], spec: &Spec, place: Place) -> ConsoleCommand {
+    match (words, place) {
         // More than one program is a script, which runs in the container as any other.
         ([flag, script, ..], Place::Container(_))
             if flag.starts_with('-') && flag.ends_with('c') && script.contains(SCRIPT_CHARS) =>
         {
             let argv = ["sh", "-c", script].map(str::to_owned).into();
-            ConsoleCommand::Cli { at, argv, stdin: None, terminal: false }
+            ConsoleCommand::Cli { place, argv, stdin: None, has_tty: false }
         }
         ([flag, script, ..], _) if flag.starts_with('-') && flag.ends_with('c') => {
-            parse(script, spec, at).map_or(ConsoleCommand::Output(String::new()), |line| line.command)
+            parse(script, spec, place).map_or(ConsoleCommand::Output(String::new()), |line| line.command)
         }
         (_, Place::Container(ix)) => ConsoleCommand::Enter(ix),
         (_, Place::Host) => ConsoleCommand::Output(String::new()),

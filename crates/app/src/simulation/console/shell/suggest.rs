@@ -135,15 +135,15 @@ fn place_of(run: &Run, client: ClientId) -> Place {
 
 /// Suggests a fallback node, if `silent` does not answer a prompt in `at` but another node does.
 fn suggest_fallback(run: &Run, at: Place, silent: ContainerIx) -> Option<Suggestion> {
-    let why = availability::silence_reason(run, at, silent)?;
+    let reason = availability::silence_reason(run, at, silent)?;
     let served = |ix: &&ContainerIx| run.world().slot_status(**ix) == SlotStatus::Served;
     let to = run.shown_servers().iter().find(served).copied().or_else(|| default_server(run))?;
-    let since = availability::unavailable_since(run, at, silent, why);
+    let since = availability::unavailable_since(run, at, silent, reason);
     let line = last_typed(run).filter(|(line, failed)| *failed && !redirects_back(run, line, silent));
     let line = line.map(|(line, _)| line.to_owned());
     availability::silence_reason_for_new_cli(run, to).is_none().then_some(Suggestion::Fallback {
         silent,
-        why,
+        reason,
         since,
         to,
         line,

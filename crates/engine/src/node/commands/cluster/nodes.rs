@@ -55,7 +55,7 @@ fn log_request(node: &Node, call: &mut Call<'_>, what: std::fmt::Arguments<'_>) 
 /// The error for too many arguments. `FAILOVER`, `MEET` and `RESET` check this themselves, since their arity is only a
 /// minimum.
 fn too_many_args(call: &Call<'_>) -> CommandError {
-    CommandError::UnknownOrArity { sub: text(&call.argv[1]), of: "CLUSTER" }
+    CommandError::UnknownOrArity { sub: text(&call.argv[1]), container: "CLUSTER" }
 }
 
 pub(super) fn forget(node: &mut Node, call: &mut Call<'_>) -> CommandResult {

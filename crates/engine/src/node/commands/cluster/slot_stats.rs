@@ -34,7 +34,7 @@ pub(super) fn slot_stats(node: &mut Node, call: &mut Call<'_>) -> CommandResult 
             });
             rows.truncate(limit);
         }
-        _ => return Err(CommandError::UnknownOrArity { sub: text(&call.argv[1]), of: "CLUSTER" }),
+        _ => return Err(CommandError::UnknownOrArity { sub: text(&call.argv[1]), container: "CLUSTER" }),
     }
     let row = |(slot, keys): (Slot, usize)| {
         let metrics = Reply::Map(vec![(Reply::bulk("key-count"), Reply::Int(keys as i64))]);

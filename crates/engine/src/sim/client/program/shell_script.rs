@@ -169,10 +169,10 @@ impl ContainerScript {
             }
             let answer = match step.outcome {
                 StepOutcome::Exit(code) => {
-                    let [out, err] = std::mem::take(&mut cli.captured);
+                    let [stdout, stderr] = std::mem::take(&mut cli.captured);
                     self.cli = None;
-                    let err = vec![OutputPart::Text(err)];
-                    self.run.answer(SyscallResult::Ended { code, out, err });
+                    let stderr = vec![OutputPart::Text(stderr)];
+                    self.run.answer(SyscallResult::Ended { code, stdout, stderr });
                     return None;
                 }
                 StepOutcome::Request(Request::ReadLine { .. }) if !cli.input.is_empty() => {

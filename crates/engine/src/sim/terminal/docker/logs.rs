@@ -49,20 +49,20 @@ impl World {
         let mut records = logs.containers.iter().map(|ix| &self.runtime(*ix).record);
         let is_truncated = records.any(|it| it.is_truncated && it.lines().len() <= tail);
         let is_named = call.tool == DockerTool::Compose && !call.has("no-log-prefix");
-        let out = self.merged_logs(&logs.containers, is_named, |lines| {
+        let stdout = self.merged_logs(&logs.containers, is_named, |lines| {
             lines.drain(..lines.len().saturating_sub(tail));
             for (at, line) in lines.iter_mut().filter(|_| call.has("timestamps")) {
                 let time = print::timestamped_log_line(*at, 0, "").trim_end().replace(' ', "T");
                 *line = format!("{time}.{:06}000Z {line}", at.0 % 1_000_000);
             }
         });
-        let mut err = Vec::new();
+        let mut stderr = Vec::new();
         if is_truncated {
-            err.push(OutputPart::Note(Note::new("shell-note-log-limit", &[])));
+            stderr.push(OutputPart::Note(Note::new("shell-note-log-limit", &[])));
         }
         if logs.follow && logs.containers.iter().any(|ix| self.is_up(*ix)) {
-            err.push(OutputPart::Note(Note::new("shell-note-follow", &[])));
+            stderr.push(OutputPart::Note(Note::new("shell-note-follow", &[])));
         }
-        Ok(Outcome::Ended(SyscallResult::Ended { code: 0, out, err }))
+        Ok(Outcome::Ended(SyscallResult::Ended { code: 0, stdout, stderr }))
     }
 }

@@ -166,8 +166,8 @@ impl World {
         if let (Completion::Created, &[ix]) = (&on_done, &targets[..]) {
             self.create(ix, log);
             self.runtime_mut(ix).stopped = true;
-            let out = container_id(&self.spec, ix) + "\n";
-            return Outcome::Ended(SyscallResult::Ended { code: 0, out, err: note_parts(notes) });
+            let stdout = container_id(&self.spec, ix) + "\n";
+            return Outcome::Ended(SyscallResult::Ended { code: 0, stdout, stderr: note_parts(notes) });
         }
         let command = LifecycleCommand {
             verb: Verb::Up,
@@ -230,29 +230,29 @@ impl World {
         log: &mut dyn Log,
     ) -> Outcome {
         let last = task.steps.last().map(|step| step.step.ix);
-        let (mut out, mut err) = (String::new(), note_parts(std::mem::take(&mut task.notes)));
+        let (mut stdout, mut stderr) = (String::new(), note_parts(std::mem::take(&mut task.notes)));
         match (std::mem::replace(&mut task.on_done, Completion::Nothing), last, &error) {
             (Completion::Deploy(deployment), _, None) => return self.start_deployment(*deployment, log),
             (Completion::Run(spawn), Some(ix), None) => {
                 return Outcome::Spawn(Spawn { at: Place::Container(ix), ..*spawn });
             }
-            (Completion::Id, Some(ix), _) => out = container_id(&self.spec, ix) + "\n",
+            (Completion::Id, Some(ix), _) => stdout = container_id(&self.spec, ix) + "\n",
             (Completion::Logs(by), _, _) => {
                 if by == DockerTool::Compose {
-                    out = self.progress_table(&task);
-                    err.push(OutputPart::Note(Note::new("shell-note-attached", &[])));
+                    stdout = self.progress_table(&task);
+                    stderr.push(OutputPart::Note(Note::new("shell-note-attached", &[])));
                 }
                 let of: Vec<ContainerIx> = task.steps.iter().map(|it| it.step.ix).collect();
-                out += &self.merged_logs(&of, by == DockerTool::Compose, |lines| {
+                stdout += &self.merged_logs(&of, by == DockerTool::Compose, |lines| {
                     lines.retain(|(at, _)| task.began <= *at)
                 });
             }
             (Completion::Report, _, _) if task.plan.tool == DockerTool::Compose => {
-                err.push(OutputPart::Text(self.progress_table(&task)));
+                stderr.push(OutputPart::Text(self.progress_table(&task)));
             }
             (Completion::Report, _, _) => {
                 let done = task.steps.iter().filter(|step| step.done_at.is_some());
-                out = done
+                stdout = done
                     .map(|step| {
                         self.spec.containers[usize::from(step.step.ix.0)].name.clone() + "\n"
                     })
@@ -261,9 +261,9 @@ impl World {
             _ => {}
         }
         let failed = error.is_some() || task.plan.errors.starts_with("Error");
-        err.push(OutputPart::Text(task.plan.errors));
-        err.extend(error.unwrap_or_default());
-        Outcome::Ended(SyscallResult::Ended { code: failed.into(), out, err })
+        stderr.push(OutputPart::Text(task.plan.errors));
+        stderr.extend(error.unwrap_or_default());
+        Outcome::Ended(SyscallResult::Ended { code: failed.into(), stdout, stderr })
     }
 
     /// Whether Compose would start a container now.
