@@ -95,7 +95,7 @@ impl Browser {
             Effect::SetPreference { ref key, ref value } => {
                 if !self.set(key, value) {
                     session.update(BrowserMessage::SaveFailed {
-                        effect: effect,
+                        effect,
                         is_full: self.quota.is_some(),
                     });
                     // The page's backend also calls this after every response.
@@ -105,7 +105,7 @@ impl Browser {
             Effect::Store(ref write) => {
                 if !write.apply(self) {
                     session.update(BrowserMessage::SaveFailed {
-                        effect: effect,
+                        effect,
                         is_full: self.quota.is_some(),
                     });
                     session.last_effects();

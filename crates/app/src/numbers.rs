@@ -11,6 +11,6 @@ pub(crate) fn count_args(count: u32) -> [(&'static str, Arg); 2] {
 pub(crate) fn with_separators(number: usize) -> String {
     match number / 1000 {
         0 => number.to_string(),
-        thousands => format!("{},{:03}", grouped(thousands), number % 1000),
+        thousands => format!("{},{:03}", with_separators(thousands), number % 1000),
     }
 }

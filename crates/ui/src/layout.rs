@@ -105,7 +105,7 @@ pub(super) fn layout(props: &ScreenProps, dispatch: &Callback<Message>) -> Html 
         },
         parts.bar.is_first_screen.then_some("first-screen"),
         parts.bar.shows_timeline.then_some("shows-timeline"),
-        (*parts.class)
+        (*parts.lesson_part)
             .as_ref()
             .filter(|_| body::shows_step(parts))
             .map(|it| step::classes(parts, it)),
@@ -171,7 +171,7 @@ fn dialog(ScreenProps { parts, .. }: &ScreenProps) -> Html {
         Some(Dialog::Embed) => match &*parts.embed {
             Some(embed) => {
                 html! {
-                    <EmbedDialog embed={embed.clone()} frames={&parts.reel} {lang} />
+                    <EmbedDialog embed={embed.clone()} frames={&parts.animation} {lang} />
                 }
             }
             None => html! {},
@@ -196,7 +196,7 @@ fn dialog(ScreenProps { parts, .. }: &ScreenProps) -> Html {
             }
             None => html! { <FeedbackDialog feedback={&parts.feedback} {lang} /> },
         },
-        Some(Dialog::Classroom) => match &*parts.desk {
+        Some(Dialog::Classroom) => match &*parts.classroom {
             Some(classroom) => {
                 html! {
                     <ClassroomDialog classroom={classroom.clone()} classes={&parts.classes} hand_out={&parts.hand_out}

@@ -64,7 +64,7 @@ fn the_first_screen_is_alive_without_a_click() {
     )));
     let view = view::of(&session);
     assert_eq!(names(&view), ["7001", "7002", "7003", "7004", "7005", "7006"]);
-    assert_eq!(view.top.state, "Cluster ok");
+    assert_eq!(view.top_bar.state, "Cluster ok");
     let printed: Vec<String> = view.console.lines.iter().map(ConsoleLine::text).collect();
     assert!(printed.iter().any(|line| line == "[OK] All 16384 slots covered."), "{printed:?}");
 }

@@ -81,7 +81,7 @@ fn the_rail_says_whose_run_it_is_and_leads_back() {
         }
         assert!(!shown.console.lines.is_empty());
         session.update(guest.return_message.expect("there is a lab of one's own"));
-        assert!(view::of(&session).guest.is_none());
+        assert!(view::of(&session).shared_run.is_none());
     }
 }
 

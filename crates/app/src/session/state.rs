@@ -146,7 +146,7 @@ pub struct ConsoleState {
     /// The last log entry that was cleared from the console's screen.
     pub cleared_until: Option<EntryId>,
     /// The tips on surprising replies.
-    pub(crate) tips: console::remarks::Tips,
+    pub(crate) tips: console::tips::Tips,
 }
 
 /// The panels and menus with which the user changes the cluster.

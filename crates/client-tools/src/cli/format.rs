@@ -69,8 +69,8 @@ fn line(write: fn(&Reply, &mut Vec<u8>), reply: &Reply, out: &mut Vec<u8>) {
 
 fn format_standard(reply: &Reply, prefix: &str, out: &mut Vec<u8>) {
     match reply {
-        Reply::ByProtocol(forms) => standard(&forms[1], prefix, out),
-        Reply::WithProtocol(_, reply) => standard(reply, prefix, out),
+        Reply::ByProtocol(forms) => format_standard(&forms[1], prefix, out),
+        Reply::WithProtocol(_, reply) => format_standard(reply, prefix, out),
         Reply::Error(text) => labelled("(error) ", text, out),
         Reply::Simple(text) | Reply::Verbatim(text) => labelled("", text, out),
         Reply::Int(number) => labelled("(integer) ", number.to_string().as_bytes(), out),

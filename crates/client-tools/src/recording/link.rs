@@ -199,7 +199,7 @@ fn from_json(json: &[u8]) -> Result<Recording, RecordingError> {
         at,
         fingerprint,
         clock_origin,
-        context: mut context,
+        mut context,
     } = read;
     check_version(version)?;
     let spec = match (spec, lab, &switched) {

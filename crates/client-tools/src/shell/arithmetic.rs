@@ -117,14 +117,14 @@ impl Reader<'_> {
             *self.depth -= 1;
             return Some(test);
         }
-        let yes = self.choice()?;
-        let no = if self.eat(":") { self.choice()? } else { return None };
+        let yes = self.conditional()?;
+        let no = if self.eat(":") { self.conditional()? } else { return None };
         *self.depth -= 1;
         Some(if test == 0 { no } else { yes })
     }
     fn binary(&mut self, level: usize) -> Option<i64> {
         let Some(signs) = LEVELS.get(level) else { return self.unary() };
-        let mut left = self.level(level + 1)?;
+        let mut left = self.binary(level + 1)?;
         loop {
             self.skip_spaces();
             let rest = &self.text[self.position..];
@@ -138,7 +138,7 @@ impl Reader<'_> {
             };
             let Some(sign) = signs.iter().find(fits) else { return Some(left) };
             self.position += sign.len();
-            left = apply(sign, left, self.level(level + 1)?)?;
+            left = apply(sign, left, self.binary(level + 1)?)?;
         }
     }
     fn unary(&mut self) -> Option<i64> {

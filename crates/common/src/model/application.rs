@@ -97,7 +97,7 @@ impl ApplicationSpec {
         let WorkloadKind::Lists { keys, seed } = self.workload else { return None };
         let ClientChoice::BuiltIn { timeout } = self.client else { return None };
         let is_plain = self.count.is_none() && self.wait == 0 && self.credentials.is_empty();
-        is_plain.then_some(Application { interval: self.interval, keys, timeout: timeout, seed })
+        is_plain.then_some(Application { interval: self.interval, keys, timeout, seed })
     }
 
     /// Fails if a number is outside its limits.

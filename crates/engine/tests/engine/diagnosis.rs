@@ -1,7 +1,7 @@
 //! Tests the diagnosis of outages: that each cause is found, that the nodes' replies show its evidence, and that
 //! running on confirms whether waiting helps.
 
-use slotlab_engine::diagnosis::Waiting::{No, Uncertain, Yes};
+use slotlab_engine::diagnosis::SelfRecovery::{No, Uncertain, Yes};
 use slotlab_engine::diagnosis::{Cause, Diagnosis, Evidence, Statement, SelfRecovery, DiagnosisFormatter};
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::NodeLine;

@@ -22,5 +22,5 @@ fn subtree_size(keys: &[[u8; 16]], depth: usize) -> usize {
         return chain + 1;
     }
     let branches = keys.chunk_by(|a, b| a[parts] == b[parts]);
-    chain + 1 + branches.map(|keys| below(keys, parts + 1)).sum::<usize>()
+    chain + 1 + branches.map(|keys| subtree_size(keys, parts + 1)).sum::<usize>()
 }

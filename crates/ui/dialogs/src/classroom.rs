@@ -60,7 +60,7 @@ pub struct ClassroomDialogProps {
 /// The dialog. Its open tab takes the focus.
 #[component]
 pub fn ClassroomDialog(props: &ClassroomDialogProps) -> Html {
-    let ClassroomDialogProps { classroom: classroom, classes, lang, .. } = props;
+    let ClassroomDialogProps { classroom, classes, lang, .. } = props;
     let dispatch = use_dispatch();
     let tab = classroom.tab;
     let (first, panel) = (use_node_ref(), use_node_ref());

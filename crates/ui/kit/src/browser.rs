@@ -110,7 +110,7 @@ pub fn store(effect: Effect) -> Option<Message> {
         }
         effect => (!done).then(|| {
             Message::Browser(BrowserMessage::SaveFailed {
-                effect: effect,
+                effect,
                 is_full: local_storage().is_some(),
             })
         }),

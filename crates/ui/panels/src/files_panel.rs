@@ -56,12 +56,12 @@ pub fn FilesPanel(props: &FilesPanelProps) -> Html {
         <aside class="rail" tabindex="-1" aria-label={say("lab")} ref={frame}>
             <div class="tabs">
                 <ConsoleTabs open={None::<ConsoleTab>} screen={*screen} lang={*lang} />
-                <FileTools rail={panel.clone()} lang={*lang} />
+                <FileTools panel={panel.clone()} lang={*lang} />
                 <button class="ib" aria-label={say("rail-toggle")} title={say("rail-toggle")}
                     onclick={dispatch.reform(|_| Message::Page(PageMessage::TogglePanel(Panel::Files)))}><IconView icon={Icon::Cross} /></button>
             </div>
             { shared_run_view(shared_run, *lang, &dispatch) }
-            <FileTabs rail={panel.clone()} lang={*lang} />
+            <FileTabs panel={panel.clone()} lang={*lang} />
             <Editor panel={panel.clone()} lang={*lang} />
             { diagnostics_view(panel, *lang, &dispatch) }
             if !offers.in_files.is_empty() {

@@ -68,7 +68,7 @@ pub(super) fn view(props: &ScreenProps) -> Html {
                 if parts.builder.is_some() { <StepBar builder={&parts.builder} {lang} /> }
             </div>
             if !has_panels_in_column { { side_panels(props) } }
-            <FilesPanel open={parts.outline.open.has(Panel::Files)} panel={&parts.rail} shared_run={&parts.guest} offers={&parts.offers} {screen} {lang} />
+            <FilesPanel open={parts.outline.open.has(Panel::Files)} panel={&parts.files_panel} shared_run={&parts.shared_run} offers={&parts.offers} {screen} {lang} />
             if screen.has_prompt || parts.console.open { <ConsoleView console={&parts.console} {screen} {lang} /> }
         </>
     }
@@ -95,7 +95,7 @@ fn side_panels(ScreenProps { parts, .. }: &ScreenProps) -> Html {
 
 /// Whether a lesson's step replaces the card.
 pub(super) fn shows_step(parts: &Parts) -> bool {
-    parts.class.is_some()
+    parts.lesson_part.is_some()
         && parts.navigation.topic == Topic::Failover
         && parts.application.is_none()
 }

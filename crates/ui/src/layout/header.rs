@@ -21,7 +21,7 @@ use yew::prelude::*;
 
 pub(super) fn view(parts: &Parts, dispatch: &Callback<Message>) -> Html {
     let (lang, navigation) = (parts.outline.lang, &parts.navigation);
-    let (location, action) = match (&*parts.presentation, &*parts.class) {
+    let (location, action) = match (&*parts.presentation, &*parts.lesson_part) {
         (Some(it), _) => (presentation::position(it), Some(presentation::end_button(it, dispatch))),
         (None, Some(class)) => (
             position(parts, class, dispatch),
@@ -31,12 +31,12 @@ pub(super) fn view(parts: &Parts, dispatch: &Callback<Message>) -> Html {
             let servers =
                 if navigation.topic == Topic::Build { &navigation.servers[..] } else { &[] };
             let location =
-                html! { <><LabButton labs={&parts.shelf} {lang} />{ server(servers, lang) }</> };
+                html! { <><LabButton labs={&parts.labs} {lang} />{ server(servers, lang) }</> };
             (location, None)
         }
     };
     let clock = html! { if has_clock(parts) { <HeaderClock parts={parts.clone()} /> } };
-    html! { <Header top={&parts.top} undo={&parts.undo} diagnosis={&parts.diagnosis} options={*parts.screen} {location} {action} {clock} {lang} /> }
+    html! { <Header top={&parts.top_bar} undo={&parts.undo} diagnosis={&parts.diagnosis} options={*parts.screen} {location} {action} {clock} {lang} /> }
 }
 
 /// Whether the screen has a row with Play and the clock.
@@ -112,7 +112,7 @@ pub(super) fn More(ScreenProps { parts, .. }: &ScreenProps) -> Html {
     let Outline { lang, theme, .. } = *parts.outline;
     html! {
         <MoreMenu options={*parts.screen} navigation={&parts.navigation} speed={parts.transport.speed} {lang} {theme}>
-            <>{ for parts.class.iter().map(|class| step_entries(parts, class, &dispatch)) }</>
+            <>{ for parts.lesson_part.iter().map(|class| step_entries(parts, class, &dispatch)) }</>
         </MoreMenu>
     }
 }

@@ -28,7 +28,7 @@ pub(super) fn has_text_slide(parts: &Parts) -> bool {
 pub(super) fn Presentation(PresentationProps { parts }: &PresentationProps) -> Html {
     let dispatch = use_dispatch();
     use_effect(remote::fit_text);
-    let text = (*parts.presentation).as_ref().zip((*parts.class).as_ref());
+    let text = (*parts.presentation).as_ref().zip((*parts.lesson_part).as_ref());
     html! {
         <>
             <remote::Remote />

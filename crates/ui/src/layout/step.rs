@@ -44,14 +44,14 @@ pub(super) fn Step(ScreenProps { parts, .. }: &ScreenProps) -> Html {
     let (lang, run_card) = (parts.outline.lang, (*parts.main_card).as_ref());
     let event = run_card.filter(|it| it.placement == CardPlacement::InStep);
     // While a prediction plays, scroll to each new event, which is shown after the question.
-    let is_watching = parts.class.iter().any(|it| matches!(it.body, TaskView::Watch { .. }));
+    let is_watching = parts.lesson_part.iter().any(|it| matches!(it.body, TaskView::Watch { .. }));
     let news = event.filter(|_| is_watching).map(|it| it.title.clone());
     use_effect_with(news, |news| {
         if news.is_some() {
             browser::scroll_to(card::EVENT_ID, false);
         }
     });
-    let Some(class) = (*parts.class).clone() else { return Html::from("") };
+    let Some(class) = (*parts.lesson_part).clone() else { return Html::from("") };
     let event = event.map(|it| card::event(it, parts, &dispatch)).unwrap_or_default();
     let has_details = run_card.is_some_and(|it| it.has_details_link);
     let details_link = html! { if has_details { { card::details_link(false, lang, &dispatch) } } };
@@ -69,7 +69,7 @@ pub(super) fn Step(ScreenProps { parts, .. }: &ScreenProps) -> Html {
 #[component]
 pub(super) fn StepTime(ScreenProps { parts, .. }: &ScreenProps) -> Html {
     let dispatch = use_dispatch();
-    let Some(class) = &*parts.class else { return Html::from("") };
+    let Some(class) = &*parts.lesson_part else { return Html::from("") };
     let (lang, moment) = (parts.outline.lang, &parts.moment);
     let has_clock = parts.lesson_controls.iter().any(|it| it.has_clock);
     // Here Next advances one second and pauses if no chapter is ahead.

@@ -75,16 +75,16 @@ pub fn StageView(props: &StageViewProps) -> Html {
             onpointerdown={drag.down} onpointermove={drag.on_move} onpointerup={drag.up}
             onpointercancel={drag.cancel}>
             <rect class="ground" width="100%" height="100%" onclick={fold} />
-            <ArcLayer {stage} on_point={&on_point} on_grip={&drag.press} />
+            <ArcLayer {stage} on_hover={&on_point} on_slot_press={&drag.press} />
             <KeyLayer {data} can_find={can_find_key} covered={stage.drawing} />
-            <LinkLayer {stage} on_point={&on_point} on_grip={&drag.press} />
+            <LinkLayer {stage} on_hover={&on_point} on_slot_press={&drag.press} />
             <Boundaries {data} focused={focused.clone()} on_slot_press={drag.press} />
             <PacketPaths {packets} />
             { for stage.discs.iter().map(|disc| {
                 html! { <DiscView key={disc.ix.0} disc={disc.clone()} on_hover={&on_point} /> }
             }) }
             <ReplicaTargets {stage} drag={node_drag} at={drag.at} />
-            <PacketShapes {packets} on_point={&on_point} {on_open} />
+            <PacketShapes {packets} on_hover={&on_point} {on_open} />
             // Hidden from screen readers, because tooltips and ARIA labels have the same text.
             <g class="labels" aria-hidden="true"><KeyLabels {data} /><Labels {stage} /></g>
             if stage.drawing {

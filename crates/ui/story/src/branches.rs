@@ -156,7 +156,7 @@ struct OtherBranchProps {
 
 /// Another branch, drawn as one button with a thin line and small marks.
 #[component]
-fn OtherBranchView(OtherBranchProps { branch: branch, width }: &OtherBranchProps) -> Html {
+fn OtherBranchView(OtherBranchProps { branch, width }: &OtherBranchProps) -> Html {
     let dispatch = use_dispatch();
     let at = |x: f64| track_percent(x, *width);
     let (onclick, onkeydown) =

@@ -78,7 +78,7 @@ impl Expression {
     /// duration which already exceeds its limit, so that waiting cannot help.
     pub fn failing_comparison(&self, seen: &CheckContext<'_>) -> Option<(&'static str, CheckValue, bool)> {
         match self {
-            Expression::Logical(a, true, b) => if a.holds(seen) { b } else { a }.miss(seen),
+            Expression::Logical(a, true, b) => if a.holds(seen) { b } else { a }.failing_comparison(seen),
             Expression::Compare(a, _, b) if !self.holds(seen) => {
                 let Expression::Call(word, _) = **a else { return None };
                 let value = a.value(seen);
@@ -158,7 +158,7 @@ impl Expression {
             Expression::Not(inner) | Expression::Within(inner, _) => vec![inner],
             Expression::Logical(a, _, b) | Expression::Compare(a, _, b) => vec![a, b],
         };
-        [self].into_iter().chain(children.into_iter().flat_map(Expression::terms)).collect()
+        [self].into_iter().chain(children.into_iter().flat_map(Expression::subexpressions)).collect()
     }
 
     /// The nodes, hosts and zones that it names in quotes.

@@ -297,7 +297,7 @@ impl Session {
 
     /// Closes the lesson and returns to the lab that was open before it.
     pub(crate) fn leave_lesson(&mut self) {
-        let Some(LessonVisit { return_to: mut return_to, attempt, .. }) = self.lesson_visit().cloned() else {
+        let Some(LessonVisit { mut return_to, attempt, .. }) = self.lesson_visit().cloned() else {
             return;
         };
         lab::close(self);
@@ -366,7 +366,7 @@ impl Session {
     fn open_at_bookmark(&mut self) -> bool {
         let bookmark = self.lesson_visit().and_then(|it| it.bookmark.clone());
         let Some(bookmark) = bookmark else { return false };
-        let Bookmark { digest, active: mut active, console_node, screen } = *bookmark;
+        let Bookmark { digest, mut active, console_node, screen } = *bookmark;
         let is_current = self.lessons.named(&active.id).is_some_and(|lesson| lesson.digest == digest);
         let run = self.run.as_ref().filter(|run| is_current && run.instance_id() == active.run_instance_id);
         let Some(run) = run else { return false };

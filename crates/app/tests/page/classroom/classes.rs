@@ -103,7 +103,7 @@ impl Teacher {
     /// The first card's homework.
     fn homework(&mut self) -> Assignment {
         self.press("Homework");
-        let link = self.0.view().desk.expect("the dialog").handout;
+        let link = self.0.view().classroom.expect("the dialog").handout;
         assert!(link.starts_with("#assignment=3."), "{link}");
         self.0.send(Message::TeacherTab(TeacherTab::Teach));
         Assignment::read(&link).expect("a link").expect("an assignment")

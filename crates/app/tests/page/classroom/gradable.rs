@@ -60,7 +60,7 @@ pub(crate) fn built_in(id: &str) -> Lesson {
 }
 
 fn warning(session: &Session) -> String {
-    view::of(session).class.expect("an exercise is open").warnings.concat()
+    view::of(session).lesson_part.expect("an exercise is open").warnings.concat()
 }
 
 /// Opens the hand-in, and returns which tasks it shows as solved and its grade.

@@ -100,7 +100,7 @@ impl Teacher {
         self.classroom(ClassroomMessage::Editor(ExerciseEditorMessage::Save));
     }
     fn view(&self) -> ClassroomView {
-        view::of(&self.1).desk.expect("it is open")
+        view::of(&self.1).classroom.expect("it is open")
     }
     /// The CSV without quotes and header.
     fn rows(&self) -> Vec<String> {
@@ -112,11 +112,11 @@ impl Teacher {
         self.settle();
     }
     fn open_prompts(&self) -> Vec<String> {
-        let prompts = slotlab_app::view::of(&self.1).desk.expect("it is open").prompts;
+        let prompts = slotlab_app::view::of(&self.1).classroom.expect("it is open").prompts;
         prompts.into_iter().filter(|it| !it.is_settled).map(|it| it.text).collect()
     }
     fn answer_prompt(&mut self, about: &str, choice: &str) {
-        let prompts = slotlab_app::view::of(&self.1).desk.expect("it is open").prompts;
+        let prompts = slotlab_app::view::of(&self.1).classroom.expect("it is open").prompts;
         let choices = prompts.into_iter().find(|it| it.text.contains(about)).expect(about).choices;
         let button = choices.into_iter().find(|it| it.label.contains(choice)).expect(choice);
         self.deliver(button.message.expect("it is enabled"));
@@ -324,7 +324,7 @@ fn watching_a_run_leaves_no_lab_and_no_name() {
     teacher.classroom(ClassroomMessage::Watch(teacher.view().rows[0].link.clone().expect("a run")));
     teacher.0.settle(&mut teacher.1);
     teacher.0.wait(&mut teacher.1, 2);
-    assert_eq!(view::of(&teacher.1).shelf.name, "Ada: Start 1");
+    assert_eq!(view::of(&teacher.1).labs.name, "Ada: Start 1");
     teacher.send(PageMessage::Dialog(Some(Dialog::Classroom)));
     teacher.classroom(ClassroomMessage::Gradebook(GradebookMessage::Delete));
     teacher.send(BrowserMessage::Leave);

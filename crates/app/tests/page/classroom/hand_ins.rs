@@ -248,7 +248,7 @@ fn pasted_hand_ins_are_graded_in_the_background_and_can_be_watched() {
     browser.send(&mut session, PageMessage::Dialog(Some(Dialog::Classroom)));
     browser
         .send(&mut session, Message::Classroom(classroom::ClassroomMessage::ImportText("Ada: I did it!".into())));
-    let says = |session: &Session| view::of(session).desk.expect("it is open").summary;
+    let says = |session: &Session| view::of(session).classroom.expect("it is open").summary;
     assert!(says(&session).starts_with("There is no hand-in"), "{}", says(&session));
     let chat = format!("Ada\n{}\nGrace\n{} thanks\n handin=1.lost", hands[0], hands[1]);
     browser.send(&mut session, Message::Classroom(classroom::ClassroomMessage::ImportText(chat)));
@@ -259,7 +259,7 @@ fn pasted_hand_ins_are_graded_in_the_background_and_can_be_watched() {
         browser.send(&mut session, Message::Frame { elapsed: 0 });
     }
     assert_eq!(says(&session), "Bring it back: 2 of 3 solved");
-    let table = view::of(&session).desk.expect("it is open");
+    let table = view::of(&session).classroom.expect("it is open");
     let names: Vec<&str> = table.rows.iter().map(|row| row.name.as_str()).collect();
     assert_eq!(names, ["Ada", "Grace", "handin=1.lost"], "sorted by name");
     assert_eq!(table.bars[0].choices[1], ("None".into(), 2, 2));
@@ -272,17 +272,17 @@ fn pasted_hand_ins_are_graded_in_the_background_and_can_be_watched() {
     }
     let guest = session.sharing.shared_run.as_ref().expect("it is somebody's");
     assert!(guest.previous_lab == Some(own) && session.labs.get(own).is_some());
-    assert_eq!(view::of(&session).shelf.name, "Ada: Bring it back");
-    let greeting = view::of(&session).guest.and_then(|guest| guest.greeting);
+    assert_eq!(view::of(&session).labs.name, "Ada: Bring it back");
+    let greeting = view::of(&session).shared_run.and_then(|guest| guest.greeting);
     let greeting = greeting.unwrap_or_default();
     assert!(
         greeting.starts_with("What Ada did, from 0 to ") && greeting.ends_with(" s: start 7001"),
         "{greeting}"
     );
     assert!(view::tour(&session).is_none(), "the first minute's steps are not hers");
-    assert_eq!(view::of(&session).top.state, "Cluster down", "it begins where the exercise did");
+    assert_eq!(view::of(&session).top_bar.state, "Cluster down", "it begins where the exercise did");
     play(&mut browser, &mut session, 30);
-    assert_eq!(view::of(&session).top.state, "Cluster ok");
+    assert_eq!(view::of(&session).top_bar.state, "Cluster ok");
 }
 
 #[test]
@@ -357,7 +357,7 @@ fn a_moment_becomes_an_exercise_that_can_be_handed_out() {
     browser.send(&mut session, Message::Author(AuthorMessage::Open));
     assert_eq!(lights(&session), [true, true], "{:?}", author(&session));
     browser.send(&mut session, Message::Author(AuthorMessage::HandOut));
-    let link = view::of(&session).desk.and_then(|classroom| classroom.link).expect("it has a link");
+    let link = view::of(&session).classroom.and_then(|classroom| classroom.link).expect("it has a link");
 
     let (mut browser, mut session) = student(&link, "Ada", Lang::Ko);
     crate::learning::challenge_format::begin(&mut browser, &mut session);
@@ -404,7 +404,7 @@ fn a_teacher_can_try_their_own_link_and_return() {
         .for_each(|msg| browser.send(&mut session, msg));
 
     let mut other = browser.window();
-    let mut session = other.load_at(view::of(&session).desk.map(|classroom| classroom.handout));
+    let mut session = other.load_at(view::of(&session).classroom.map(|classroom| classroom.handout));
     other.send(&mut session, Message::Lessons(LessonsMessage::Accept("Ann".into())));
     crate::learning::challenge_format::begin(&mut other, &mut session);
     assert_eq!(stage(&session), PartPhase::Working);

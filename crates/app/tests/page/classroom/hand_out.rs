@@ -50,7 +50,7 @@ impl Tab {
         while self.1.classroom.is_busy() {
             self.send(Message::Frame { elapsed: 0 });
         }
-        view::of(&self.1).desk.expect("it is open")
+        view::of(&self.1).classroom.expect("it is open")
     }
     /// Changes the assignment, and returns its link.
     fn change(&mut self, msg: HandOutMessage) -> String {
@@ -124,7 +124,7 @@ fn the_solution_of_a_built_in_lesson_is_withheld_too() {
         {
             ada.send(Message::Lessons(step));
         }
-        let main = view::of(&ada.1).class.and_then(|it| it.main_button).expect("a button");
+        let main = view::of(&ada.1).lesson_part.and_then(|it| it.main_button).expect("a button");
         assert_eq!(
             main.message.expect("it is enabled") != Message::Lessons(LessonsMessage::Hint),
             withholds
@@ -217,10 +217,10 @@ fn braces_in_a_draft_are_text_and_a_key_in_it_gets_a_check() {
     author.send(Message::Author(AuthorMessage::Add(author.suggestion("The key {user}:1 exists"))));
     assert_eq!(author.draft_error(), "");
     author.send(Message::Author(AuthorMessage::HandOut));
-    let link = view::of(&author.1).desk.expect("it is open").handout;
+    let link = view::of(&author.1).classroom.expect("it is open").handout;
 
     let mut ada = Tab::student(&link, "Ada", Lang::En);
-    let before = view::of(&ada.1).class.expect("it is open").before;
+    let before = view::of(&ada.1).lesson_part.expect("it is open").before;
     let [BlockView::Text(first), BlockView::Text(second)] = &before[..] else {
         panic!("{before:?}")
     };
@@ -304,7 +304,7 @@ fn the_summary_lists_the_exercises_in_the_order_that_students_get() {
     let mut teacher = Tab::teacher(Browser::new());
     teacher.0.wait(&mut teacher.1, 1);
     teacher.send(Message::TeacherTab(TeacherTab::HandOut));
-    let steps = view::of(&teacher.1).desk.expect("it is open").groups[0].exercises[0].0.clone();
+    let steps = view::of(&teacher.1).classroom.expect("it is open").groups[0].exercises[0].0.clone();
     teacher.assign("challenge-checkout");
     teacher.change(HandOutMessage::Toggle(steps));
     let link = teacher.change(HandOutMessage::Toggle("crossslot".into()));
@@ -312,6 +312,6 @@ fn the_summary_lists_the_exercises_in_the_order_that_students_get() {
     let list = slotlab_app::lessons::view::hand_in::offer(&session);
     let rows = list.and_then(|it| it.list).expect("a list").exercises;
     let titles: Vec<_> = rows.iter().zip(1..).map(|(it, n)| format!("{n}. {}", it.title)).collect();
-    let form = view::of(&teacher.1).desk.and_then(|it| it.assignment).expect("it is open");
+    let form = view::of(&teacher.1).classroom.and_then(|it| it.assignment).expect("it is open");
     assert_eq!((titles.len(), form.summary), (3, titles.join(" · ")));
 }

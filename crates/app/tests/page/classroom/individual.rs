@@ -186,7 +186,7 @@ fn the_solution_has_the_answers_unless_it_is_withheld() {
         ada.press([BEGIN]);
         ada.reload();
         ada.press([LessonsMessage::Hint, LessonsMessage::Hint]);
-        let task = format!("{:?}", view::of(&ada.session).class.expect("it is open").body);
+        let task = format!("{:?}", view::of(&ada.session).lesson_part.expect("it is open").body);
         assert!(task.contains(&ada.values().0), "the hint names the key: {task}");
         assert_eq!(task.contains(&format!("\"{}\"", ada.slot())), !is_withheld);
         assert_eq!(status(&ada.session, 0), "2 tries left.");
@@ -225,7 +225,7 @@ fn self_study_has_unlimited_tries_and_new_values_the_next_time() {
     let reworded = format!("=== key\n{}", FILE.replace("Find it", "Locate it"));
     ada.press([LessonsMessage::Fetched(Lang::En, Some(reworded)), LessonsMessage::Leave]);
     ada.press([LessonsMessage::Enter("key".into())]);
-    assert_eq!(view::of(&ada.session).class.expect("it is open").title, "Locate it");
+    assert_eq!(view::of(&ada.session).lesson_part.expect("it is open").title, "Locate it");
     assert_eq!(ada.values(), first, "an unfinished part keeps its values");
     ada.answer_both();
     assert_eq!(stage(&ada.session), PartPhase::Solved);

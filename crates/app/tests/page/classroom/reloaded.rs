@@ -38,9 +38,9 @@ fn a_lesson_looks_the_same_after_a_reload_at_any_point() {
                 }
                 _ => LessonsMessage::Next,
             };
-            let before = view::of(&session).class;
+            let before = view::of(&session).lesson_part;
             session = reload(&mut browser, session);
-            assert_eq!(view::of(&session).class, before, "{id}");
+            assert_eq!(view::of(&session).lesson_part, before, "{id}");
             browser.send(&mut session, Message::Lessons(step));
         }
         browser.send(&mut session, Message::Lessons(LessonsMessage::GoToPart(0)));
@@ -137,14 +137,14 @@ fn a_students_run_leads_back_to_the_class_and_to_ones_own_lab_after_a_reload() {
     for _ in 0..2 {
         session = reload(&mut browser, session);
         browser.send(&mut session, PageMessage::Dialog(Some(Dialog::Classroom)));
-        let link = view::of(&session).desk.expect("it is open").rows[0].link.clone();
+        let link = view::of(&session).classroom.expect("it is open").rows[0].link.clone();
         browser
             .send(&mut session, Message::Classroom(ClassroomMessage::Watch(link.expect("it was played"))));
         browser.settle(&mut session);
-        let before = view::of(&session).guest.expect("it is Ada's");
+        let before = view::of(&session).shared_run.expect("it is Ada's");
         assert!(before.is_hand_in && before.greeting.is_some());
         session = reload(&mut browser, session);
-        assert_eq!(view::of(&session).guest, Some(before));
+        assert_eq!(view::of(&session).shared_run, Some(before));
         assert_eq!(session.sharing.shared_run.as_ref().and_then(|guest| guest.previous_lab), Some(own));
     }
 }
@@ -165,7 +165,7 @@ fn removed_hand_ins_can_be_restored() {
         let mut session = reload(&mut browser, session);
         browser.send(&mut session, PageMessage::Dialog(Some(Dialog::Classroom)));
         let taken =
-            view::of(&session).desk.and_then(|classroom| classroom.removal_notice).expect("it says what");
+            view::of(&session).classroom.and_then(|classroom| classroom.removal_notice).expect("it says what");
         assert!(taken.contains("Bring it back (1 hand-in)"), "{taken}");
         browser.send(&mut session, Message::Classroom(ClassroomMessage::Restore));
         assert_eq!(reload(&mut browser, session).classroom.results.solved(), 1, "{away:?}");

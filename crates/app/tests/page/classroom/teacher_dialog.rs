@@ -12,7 +12,7 @@ const EXPORT: &str = include_str!("../../../../../tests/cases/moodle/grade-expor
 const HAND_IN: &str = include_str!("../../../../../tests/stored/741d0831/handin-crossslot-long.txt");
 
 fn open_tab(window: &Tab) -> Option<TeacherTab> {
-    slotlab_app::view::of(&window.session).desk.map(|it| it.tab)
+    slotlab_app::view::of(&window.session).classroom.map(|it| it.tab)
 }
 
 fn select(window: &mut Tab, tab: TeacherTab) {
@@ -21,7 +21,7 @@ fn select(window: &mut Tab, tab: TeacherTab) {
 }
 
 fn view(window: &Tab) -> ClassroomView {
-    slotlab_app::view::of(&window.session).desk.expect("it is open")
+    slotlab_app::view::of(&window.session).classroom.expect("it is open")
 }
 
 fn reloaded(mut window: Tab) -> Tab {

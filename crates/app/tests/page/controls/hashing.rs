@@ -226,7 +226,7 @@ fn a_lesson_opens_in_its_own_topic() {
     tab.send(PageMessage::Dialog(Some(Dialog::Lessons)));
     tab.send(Message::Lessons(LessonsMessage::Enter("crossslot".into())));
     let view = view::of(&tab.1);
-    assert!(view.class.is_some() && view.hashing.is_none());
+    assert!(view.lesson_part.is_some() && view.hashing.is_none());
 }
 
 #[test]

@@ -21,8 +21,8 @@ fn is_drawn(tab: &Tab, name: &str) -> bool {
 #[track_caller]
 fn assert_gone(tab: &mut Tab, name: &str) {
     assert!(!is_drawn(tab, name));
-    assert_eq!(tab.view().top.state, "Cluster ok");
-    assert!(!tab.view().top.detail.contains("node"), "{}", tab.view().top.detail);
+    assert_eq!(tab.view().top_bar.state, "Cluster ok");
+    assert!(!tab.view().top_bar.detail.contains("node"), "{}", tab.view().top_bar.detail);
     let count = run(tab).shown_servers().len();
     assert_eq!(tab.world().nodes().count(), count);
     assert!(tab.world().nodes().all(|(_, it)| it.cluster().known_count() == count));

@@ -178,7 +178,7 @@ fn two_servers_can_be_parted_from_each_other_alone() {
         "{}",
         note.text
     );
-    assert_eq!(view.top.state, "Cluster ok", "there is no failover");
+    assert_eq!(view.top_bar.state, "Cluster ok", "there is no failover");
     session.update(Message::Partition(PartitionMessage::Heal));
     assert!(session.active_partition().is_none());
 }

@@ -23,7 +23,7 @@ const SMALL: &str = "---\ntitle: One\nseed: 4\n---\n\n## Part\n\nDo it.\n\n```ch
 
 fn list(session: &mut Session) -> LabListing {
     session.labs.is_list_open = true;
-    view::of(session).shelf.list.expect("it is open")
+    view::of(session).labs.list.expect("it is open")
 }
 
 /// Why the exercise in a link or a file cannot be opened.
@@ -170,11 +170,11 @@ fn a_run_too_long_to_save_says_so_until_its_lab_is_deleted() {
     let mut session = browser.load_at(Some(long.to_link()));
     browser.settle(&mut session);
     let lab = session.labs.open().lab;
-    assert!(view::of(&session).shelf.unsaved);
+    assert!(view::of(&session).labs.unsaved);
     browser.send(&mut session, ProjectMessage::OpenLab("three-masters".into()));
     assert!(list(&mut session).storage.contains("actions is not saved"));
     browser.send(&mut session, Message::LabStore(LabStoreMessage::Delete(lab)));
-    assert!(!view::of(&session).shelf.unsaved);
+    assert!(!view::of(&session).labs.unsaved);
 }
 
 #[test]

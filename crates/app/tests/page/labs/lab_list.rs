@@ -233,7 +233,7 @@ fn a_deleted_lab_can_be_brought_back_after_the_page_was_closed() {
     let mut session = browser.window().load();
     assert_eq!(titles(&session), Vec::<String>::new());
     session.update(Message::LabStore(LabStoreMessage::List(true)));
-    let gone = view::of(&session).shelf.list.expect("it is open").deleted;
+    let gone = view::of(&session).labs.list.expect("it is open").deleted;
     assert_eq!(gone.iter().map(|lab| lab.title.as_str()).collect::<Vec<_>>(), ["Friday"]);
     browser.send(&mut session, Message::LabStore(LabStoreMessage::Restore(lab)));
     assert_eq!(titles(&session), ["Friday"]);

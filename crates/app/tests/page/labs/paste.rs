@@ -41,14 +41,14 @@ fn what_is_pasted_is_recognised_while_it_is_typed_and_opens_as_a_lab_of_ones_own
     session.update(ProjectMessage::PasteDialog(PasteMessage::Open));
     let view = view::of(&session);
     assert_eq!(
-        (view.pasted, view.notice, view.shelf.name.as_str()),
+        (view.pasted, view.notice, view.labs.name.as_str()),
         (None, None, "Pasted cluster")
     );
     assert_eq!(view.stage.discs.len(), 6, "who is down is shown as well");
     let run = session.run.as_ref().expect("it runs");
     assert_eq!(run.world().nodes().count(), 4);
     assert!(session.simulation.awaits_first_action, "time waits for the learner");
-    assert!(!format!("{:?}", view.top).contains("Creating the cluster"), "{:?}", view.top);
+    assert!(!format!("{:?}", view.top_bar).contains("Creating the cluster"), "{:?}", view.top_bar);
     assert!(
         format!("{:?}", view.caption).contains("4 of 6 servers are running"),
         "{:?}",
@@ -115,7 +115,7 @@ fn a_master_that_is_killed_at_once_is_replaced_as_it_would_be_in_production() {
         let copies = world.nodes().filter(|(_, node)| node.replication().link_is_up()).count();
         assert_eq!(copies, masters);
         let view = view::of(&session);
-        assert!(format!("{:?}", view.top).contains("1 node down"), "{:?}", view.top);
+        assert!(format!("{:?}", view.top_bar).contains("1 node down"), "{:?}", view.top_bar);
         let failed = view.stage.discs.iter().find(|disc| disc.class.contains("fail"));
         assert_eq!(
             failed.map(|disc| disc.name.clone()),

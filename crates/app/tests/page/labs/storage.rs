@@ -25,7 +25,7 @@ pub(crate) fn released() -> Browser {
 
 fn list(session: &mut Session) -> LabListing {
     session.labs.is_list_open = true;
-    view::of(session).shelf.list.expect("it is open")
+    view::of(session).labs.list.expect("it is open")
 }
 
 fn assert_released_data(session: &mut Session) {
@@ -138,11 +138,11 @@ fn a_full_browser_keeps_saved_runs_and_says_what_is_not_saved() {
     let saved = browser.always.clone();
     browser.quota = Some(saved.values().map(String::len).sum::<usize>() + 2_000);
     append(&mut browser, &mut session, "too much");
-    assert!(view::of(&session).shelf.unsaved);
+    assert!(view::of(&session).labs.unsaved);
     assert_eq!(browser.always, saved);
     assert!(export(&mut browser, &mut session).contains("too much"));
     browser.send(&mut session, Message::LabStore(LabStoreMessage::Delete(first)));
-    assert!(!view::of(&session).shelf.unsaved, "a deleted lab makes space");
+    assert!(!view::of(&session).labs.unsaved, "a deleted lab makes space");
     assert_eq!(notes(&browser.window().load()), "too much\n");
 }
 
@@ -210,7 +210,7 @@ fn two_tabs_reloads_closes_and_a_full_quota_lose_nothing_that_was_shown_as_saved
                 0..=4 => {
                     let line = format!("<{step}>");
                     append(browser, session, &line);
-                    let is_saved = !view::of(session).shelf.unsaved;
+                    let is_saved = !view::of(session).labs.unsaved;
                     *(if is_saved { &mut confirmed } else { &mut refused }) += 1;
                     saved.extend(is_saved.then_some(line));
                 }

@@ -129,7 +129,7 @@ fn assert_gradebook(tab: &mut Tab) {
     while tab.session.classroom.is_busy() {
         tab.send(Message::Frame { elapsed: 0 });
     }
-    let csv = tab.view().desk.expect("it is open").gradebook.csv;
+    let csv = tab.view().classroom.expect("it is open").gradebook.csv;
     assert_eq!(scores(&csv), scores(&read("gradebook.csv")));
 }
 
@@ -148,7 +148,7 @@ fn assert_saved_data(browser: &Browser) {
     let mut tab = Tab::of(browser.window());
     tab.browser.settle(&mut tab.session);
     tab.session.labs.is_list_open = true;
-    assert_eq!(tab.view().shelf.list.expect("it is open").unreadable, []);
+    assert_eq!(tab.view().labs.list.expect("it is open").unreadable, []);
     for (name, key, value) in
         [("10 nodes on 3 hosts", "order:1", "paid"), ("three-hosts", "city", "busan")]
     {
@@ -182,6 +182,6 @@ fn the_backup_imports_the_same_data() {
         Files::new().with("backup.json", read("backup.json")),
     )));
     tab.session.labs.is_list_open = true;
-    assert_has(&tab.view().shelf.list.expect("it is open").storage, "Imported 5 items");
+    assert_has(&tab.view().labs.list.expect("it is open").storage, "Imported 5 items");
     assert_saved_data(&tab.browser);
 }

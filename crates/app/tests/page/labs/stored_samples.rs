@@ -176,7 +176,7 @@ fn every_recording_opens_as_a_file_and_says_whether_it_is_the_same() {
 fn every_exercise_link_can_be_started() {
     for (name, link) in samples(|name| name.contains("exercise") && name.ends_with(".txt")) {
         let (_, session) = student(link.trim(), "Ada", Lang::En);
-        let shown = format!("{:?}", view::of(&session).class);
+        let shown = format!("{:?}", view::of(&session).lesson_part);
         assert!(
             ["7001 runs again", "Store it", "Cool a master", "Make room on a master"]
                 .iter()
@@ -205,7 +205,7 @@ fn every_hand_in_is_listed_with_its_student() {
         while tab.session.classroom.is_busy() {
             tab.send(Message::Frame { elapsed: 0 });
         }
-        assert!(tab.view().desk.expect("it is open").gradebook.csv.contains(student), "{name}");
+        assert!(tab.view().classroom.expect("it is open").gradebook.csv.contains(student), "{name}");
     }
 }
 

@@ -93,7 +93,7 @@ fn the_gradebook_has_its_score_and_knows_its_hand_in_again() {
         while tab.session.classroom.is_busy() {
             tab.send(Message::Frame { elapsed: 0 });
         }
-        let csv = tab.view().desk.expect("it is open").gradebook.csv;
+        let csv = tab.view().classroom.expect("it is open").gradebook.csv;
         assert_eq!(scores(&csv), scores(&read("gradebook.csv")));
         assert_eq!(tab.session.classroom.count(), 1);
     }

@@ -274,7 +274,7 @@ fn a_teacher_copies_edits_assigns_and_grades_a_challenge() {
             browser.send(&mut session, Message::Frame { elapsed: 0 });
         }
         let file = session.classroom.chosen.as_ref().expect("one is chosen").text.clone();
-        (view::of(&session).desk.expect("it is open"), file)
+        (view::of(&session).classroom.expect("it is open"), file)
     };
     send(ClassroomMessage::ImportText(FILE.into()));
     let (_, copy) = send(ClassroomMessage::Editor(ExerciseEditorMessage::Copy));

@@ -94,7 +94,7 @@ fn the_twelve_challenges_are_listed_once_by_chapter() {
         format!("{:?}", Vec::from_iter(tab.learn().chapters.into_iter().flat_map(|it| it.lessons)));
     assert!(library.contains("exercise-hash-tags") && !library.contains("challenge-"));
     tab.send(PageMessage::Dialog(Some(Dialog::Classroom)));
-    assert_has(&format!("{:?}", view::of(&tab.session).desk), "challenge-pile-up");
+    assert_has(&format!("{:?}", view::of(&tab.session).classroom), "challenge-pile-up");
 }
 
 #[test]
@@ -267,7 +267,7 @@ fn a_teachers_own_challenge_travels_in_the_link() {
 fn exploring_after_a_solution_keeps_its_explanation() {
     let mut tab = Tab::at("lesson=challenge-half-moved");
     tab.answer();
-    let explanation = |tab: &Tab| view::of(&tab.session).class.expect("it is open").after;
+    let explanation = |tab: &Tab| view::of(&tab.session).lesson_part.expect("it is open").after;
     let before = explanation(&tab);
     tab.class(LessonsMessage::RunLine(LessonLine::Directive("finish-move".into())));
     assert_eq!(tab.phase(), PartPhase::Working);

@@ -96,7 +96,7 @@ impl Student {
         .collect()
     }
     fn panel(&self) -> slotlab_app::lessons::view::lesson_panel::LessonPartView {
-        view::of(&self.session).class.expect("an exercise is open")
+        view::of(&self.session).lesson_part.expect("an exercise is open")
     }
     fn hand_in(&mut self) -> slotlab_app::lessons::view::hand_in::HandInView {
         self.press(AssignmentMessage::HandIn);
@@ -233,7 +233,7 @@ fn a_reload_a_closed_tab_and_the_bare_page_lose_nothing() {
 
     ada.press(AssignmentMessage::Begin(0));
     ada.press(AssignmentMessage::Leave);
-    assert!(view::of(&ada.session).class.is_none());
+    assert!(view::of(&ada.session).lesson_part.is_none());
     let ada = ada.reopen(None);
     assert!(!view::of(&ada.session).outline.has_assignment);
     assert!(ada.reopen(Some(week_one().to_link())).offer().has_saved_work, "the work stays");

@@ -114,12 +114,12 @@ fn the_attempt_that_the_released_page_saved_is_offered_to_continue() {
 fn the_panel_and_the_hand_in_say_when_work_is_not_saved() {
     for (room, reason) in [(Some(0), "storage is full"), (None, "blocks storage")] {
         let (mut browser, mut session) = student(THREE_KEYS, "Ada", Lang::En);
-        assert!(view::of(&session).class.expect("open").warnings.is_empty());
+        assert!(view::of(&session).lesson_part.expect("open").warnings.is_empty());
         browser.quota = room;
         does(&mut browser, &mut session, &["$ set a 1"]);
         browser.send(&mut session, Message::Lessons(LessonsMessage::HandIn));
         let view = view::of(&session);
-        for warnings in [view.class.expect("open").warnings, view.hand_in.expect("shown").warnings]
+        for warnings in [view.lesson_part.expect("open").warnings, view.hand_in.expect("shown").warnings]
         {
             assert!(warnings.concat().contains(reason), "{warnings:?}");
         }
@@ -165,7 +165,7 @@ fn two_tabs_reloads_closes_and_a_full_quota_lose_no_solved_part_that_was_shown_a
                 0..=2 if stage(session) == PartPhase::Working => {
                     does(browser, session, &[["$ set a 1", "$ set b 1", "$ set c 1"][part]]);
                     assert_eq!(stage(session), PartPhase::Solved, "seed {seed}");
-                    let is_saved = view::of(session).class.expect("open").warnings.is_empty();
+                    let is_saved = view::of(session).lesson_part.expect("open").warnings.is_empty();
                     *(if is_saved { &mut confirmed } else { &mut refused }) += 1;
                     saved.extend(is_saved.then_some(part));
                 }

@@ -154,7 +154,7 @@ fn the_last_part_starts_a_library_in_the_learners_own_lab() {
         browser.send(&mut session, msg);
         browser.settle(&mut session);
         browser.wait(&mut session, 1);
-        assert!(view::of(&session).class.is_none(), "{id}");
+        assert!(view::of(&session).lesson_part.is_none(), "{id}");
         assert!(session.lessons.progress.of(id).is_some_and(|it| it.done), "{id}");
         assert_eq!(clients(&session), ["jedis:7.5"], "{id}");
     }

@@ -81,7 +81,7 @@ fn a_kill_while_the_spare_joins_is_explained_and_can_be_undone() {
     tab.play(10);
     tab.kill("7005");
     tab.play(30);
-    assert_has(&format!("{:?}", tab.view().class), "solved: true");
+    assert_has(&format!("{:?}", tab.view().lesson_part), "solved: true");
 }
 
 #[test]

@@ -175,7 +175,7 @@ fn the_gradebook_uses_the_correction_unless_the_teacher_has_a_copy_of_the_earlie
         while session.classroom.is_busy() {
             browser.send(&mut session, Message::Frame { elapsed: 0 });
         }
-        let csv = view::of(&session).desk.expect("it is open").gradebook.csv;
+        let csv = view::of(&session).classroom.expect("it is open").gradebook.csv;
         assert!(csv.contains(&format!("\"Ada\",\"{score}\"")), "{csv}");
     }
 }

@@ -144,7 +144,7 @@ fn the_forgotten_port_is_found_published_and_the_cluster_forms() {
     assert!(says(&session).ends_with("joining the cluster."), "{}", says(&session));
     wait(&mut session, 30);
     assert!(steps(&session).done, "{}", says(&session));
-    assert_eq!(view::of(&session).top.state, "Cluster ok");
+    assert_eq!(view::of(&session).top_bar.state, "Cluster ok");
 }
 
 #[test]

@@ -88,7 +88,7 @@ fn stage(session: &Session) -> PartPhase {
 }
 
 fn screen(session: &Session) -> LessonPartView {
-    view::of(session).class.expect("a lesson is on the screen")
+    view::of(session).lesson_part.expect("a lesson is on the screen")
 }
 
 /// Runs a lesson's lines as if their buttons were pressed, including their waits.
@@ -296,23 +296,23 @@ fn ones_own_lab_stays_as_it_was() {
     browser.send(&mut session, ConsoleMessage::RunLine("set mine 1".into()));
     browser.wait(&mut session, 3);
     let before =
-        (view::of(&session).shelf.name, session.run.as_ref().expect("it runs").world().now());
+        (view::of(&session).labs.name, session.run.as_ref().expect("it runs").world().now());
     browser.send(&mut session, PageMessage::Dialog(Some(slotlab_ui_protocol::page::Dialog::Lessons)));
     let id = all(Lang::En)[0].id.clone();
     browser.send(&mut session, Message::Lessons(LessonsMessage::Enter(id.clone())));
-    assert!(view::of(&session).class.is_some());
+    assert!(view::of(&session).lesson_part.is_some());
     browser.send(&mut session, ConsoleMessage::RunLine("set other 1".into()));
     browser.wait(&mut session, 2);
     // After a reload the lesson is still open, and the way back to the user's own lab still works.
     let mut session = browser.reload(session);
     browser.settle(&mut session);
     browser.wait(&mut session, 1);
-    assert!(view::of(&session).class.is_some(), "the lesson goes on");
+    assert!(view::of(&session).lesson_part.is_some(), "the lesson goes on");
     browser.send(&mut session, Message::Lessons(LessonsMessage::Leave));
     browser.settle(&mut session);
-    assert!(view::of(&session).class.is_none());
+    assert!(view::of(&session).lesson_part.is_none());
     let after =
-        (view::of(&session).shelf.name, session.run.as_ref().expect("it runs").world().now());
+        (view::of(&session).labs.name, session.run.as_ref().expect("it runs").world().now());
     assert_eq!(before, after);
     assert_eq!(session.labs.used_labs().len(), 1, "a lesson's lab is in no list");
 }
@@ -380,6 +380,6 @@ fn a_replica_that_moves_is_one_of_the_moments() {
     for step in [LessonsMessage::ConfirmPrediction, LessonsMessage::SkipToEnd] {
         browser.send(&mut session, Message::Lessons(step));
     }
-    let seen = format!("{:?}", view::of(&session).class.map(|class| class.body));
+    let seen = format!("{:?}", view::of(&session).lesson_part.map(|class| class.body));
     assert!(seen.contains("7004 migrates to 7002"), "{seen}");
 }

@@ -80,10 +80,10 @@ impl Tab {
     /// Grades more text, and returns the first student's average.
     pub(crate) fn average_with(&mut self, text: &str) -> Option<usize> {
         self.as_teacher(ClassroomMessage::ImportText(text.into()));
-        view::of(&self.session).desk.expect("the dialog").gradebook.rows[0].total
+        view::of(&self.session).classroom.expect("the dialog").gradebook.rows[0].total
     }
     fn teacher_prompts(&self) -> Vec<Prompt> {
-        view::of(&self.session).desk.expect("the dialog").prompts
+        view::of(&self.session).classroom.expect("the dialog").prompts
     }
     fn decide(&mut self, choice: usize) {
         let message = self.teacher_prompts()[0].choices[choice].message.clone();
@@ -166,7 +166,7 @@ fn a_hand_in_right_after_closing_the_gap_has_the_settled_score() {
     let task = ada.session.lessons.open_lesson().expect("a lesson").0.parts[0].task.clone();
     let Task::Exercise(task) = task else { panic!("it is an exercise") };
     ada.class(LessonsMessage::RunLine(task.solution[0].clone()));
-    assert_eq!(view::of(&ada.session).class.expect("a task").position, "Student: Ada");
+    assert_eq!(view::of(&ada.session).lesson_part.expect("a task").position, "Student: Ada");
     let (code, shown) = ada.scored_hand_in();
     assert_eq!([shown, score(&graded(Vec::new(), &[&week, &code]), 0)], [Some(50); 2]);
 }
@@ -175,12 +175,12 @@ fn a_hand_in_right_after_closing_the_gap_has_the_settled_score() {
 fn a_wrong_answer_costs_one_point_and_a_restart_costs_none() {
     let lines = ["=1", "$ set b 1", "$ set f 1", "wait 30 s"];
     let mut ada = Tab::student_of(&week(1), &lines);
-    assert_eq!(view::of(&ada.session).class.expect("a task").position, "Student: Ada · 4 of 5 points");
+    assert_eq!(view::of(&ada.session).lesson_part.expect("a task").position, "Student: Ada · 4 of 5 points");
     ada.class(LessonsMessage::GoToPart(0));
     let (code, shown) = ada.scored_hand_in();
     let mut teacher = Tab::at("");
     assert_eq!([shown, teacher.average_with(&format!("{} {code}", week(1)))], [Some(80); 2]);
-    let classroom = view::of(&teacher.session).desk.expect("the dialog");
+    let classroom = view::of(&teacher.session).classroom.expect("the dialog");
     for csv in [classroom.csv, classroom.gradebook.csv] {
         assert!(csv.contains("4 of 5 points") && csv.contains("\"80\""), "{csv}");
     }
@@ -329,7 +329,7 @@ fn the_teacher_is_told_of_zeros_kept_grades_and_local_links() {
         modified: None,
     }]));
     assert!(format!("{:?}", teacher.teacher_prompts()).contains("leaves their grades"));
-    let rows = view::of(&teacher.session).desk.expect("the dialog").gradebook.rows;
+    let rows = view::of(&teacher.session).classroom.expect("the dialog").gradebook.rows;
     let kept = rows.iter().filter(|it| it.notes.contains("keeps the existing grade"));
     assert_eq!(kept.map(|it| &it.name).collect::<Vec<_>>(), ["Ada", "On Paper"]);
     for (address, warns) in [("http://127.0.0.1:8080/", true), ("https://example.org/", false)] {

@@ -29,12 +29,12 @@ fn presented(id: &str) -> (Browser, Session) {
 fn present_from_the_dialog(browser: &mut Browser, session: &mut Session, id: &str) {
     browser.send(session, PageMessage::Dialog(Some(Dialog::Classroom)));
     browser.send(session, Message::Classroom(ClassroomMessage::Choose(id.into())));
-    let classroom = view::of(session).desk.expect("it is open");
+    let classroom = view::of(session).classroom.expect("it is open");
     browser.send(session, classroom.present.expect("a lesson is chosen"));
 }
 
 fn screen(session: &Session) -> LessonPartView {
-    view::of(session).class.expect("a lesson is on the screen")
+    view::of(session).lesson_part.expect("a lesson is on the screen")
 }
 
 fn stage(session: &Session) -> PartPhase {

@@ -34,7 +34,7 @@ lab: tutorial-6
 ";
 
 fn skipped(session: &Session) -> Vec<bool> {
-    let class = view::of(session).class.expect("a lesson is open");
+    let class = view::of(session).lesson_part.expect("a lesson is open");
     class.parts.iter().map(|part| part.is_skipped).collect()
 }
 
@@ -56,7 +56,7 @@ fn a_student_goes_from_the_hand_in_to_each_unsolved_task_and_straight_back() {
         browser.send(&mut session, back);
         assert_eq!((session.page.dialog, stage(&session)), (None, PartPhase::Working));
         does(&mut browser, &mut session, &[line]);
-        let on = view::of(&session).class.and_then(|class| class.main_button).expect("it is solved");
+        let on = view::of(&session).lesson_part.and_then(|class| class.main_button).expect("it is solved");
         browser.send(&mut session, on.message.expect("it is enabled"));
     }
     assert_eq!(ways_back(&session), [None, None, None]);
@@ -80,15 +80,15 @@ fn a_learners_skipped_part_has_no_tick_until_it_is_solved() {
     for step in [LessonsMessage::ConfirmPrediction, LessonsMessage::SkipToEnd] {
         browser.send(&mut session, Message::Lessons(step));
     }
-    let back = view::of(&session).class.and_then(|class| class.main_button).expect("it is at its end");
+    let back = view::of(&session).lesson_part.and_then(|class| class.main_button).expect("it is at its end");
     assert_eq!(back.label, "Back to the exercise");
     browser.send(&mut session, back.message.expect("it is enabled"));
-    let ahead = view::of(&session).class.expect("it is open").parts.remove(2);
+    let ahead = view::of(&session).lesson_part.expect("it is open").parts.remove(2);
     assert!(ahead.is_visited && ahead.message.is_some(), "what was finished keeps its tick");
     let line = "$ redis-cli --cluster call 127.0.0.1:7001 config set cluster-migration-barrier 1";
     does(&mut browser, &mut session, &[line]);
     browser.send(&mut session, PlaybackMessage::SeekBy(20_000_000));
-    let on = view::of(&session).class.and_then(|class| class.main_button).expect("it is solved");
+    let on = view::of(&session).lesson_part.and_then(|class| class.main_button).expect("it is solved");
     assert_eq!(on.label, "All lessons", "nothing is gone through twice");
     // Revisiting a solved part and moving on leaves it solved.
     for step in

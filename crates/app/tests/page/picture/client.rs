@@ -36,7 +36,7 @@ fn drawing(tab: &Tab) -> ClientDrawing {
 }
 
 fn header(tab: &Tab) -> String {
-    let top = tab.view().top;
+    let top = tab.view().top_bar;
     format!("{}: {}", top.state, top.detail)
 }
 

@@ -192,7 +192,7 @@ fn a_crowded_slot_is_a_numbered_spike() {
         (vec![(3808, 40)], 300, 340)
     );
     assert_eq!(
-        (texts(&tab).lines().next(), tab.view().top.detail.as_str()),
+        (texts(&tab).lines().next(), tab.view().top_bar.detail.as_str()),
         (Some("40"), "340 keys served")
     );
     assert_has(&texts(&tab), "{shop}\nall in slot 3808");

@@ -174,7 +174,7 @@ fn the_header_says_that_replicas_have_no_copy_yet() {
     for _ in 0..150 {
         tab.skip(100);
         details
-            .extend(Some(tab.view().top).filter(|it| it.state == "Cluster ok").map(|it| it.detail));
+            .extend(Some(tab.view().top_bar).filter(|it| it.state == "Cluster ok").map(|it| it.detail));
     }
     details.dedup();
     assert_eq!(details[details.len() - 2..], ["replicas not synced yet", "all slots served"]);

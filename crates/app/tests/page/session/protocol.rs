@@ -171,7 +171,7 @@ fn a_browser_without_room_is_not_asked_for_ever() {
                 tell(
                     &mut engine,
                     &message(Message::Browser(BrowserMessage::SaveFailed {
-                        effect: effect,
+                        effect,
                         is_full: true,
                     })),
                 )
@@ -221,7 +221,7 @@ fn marks_that_are_made_within_one_frame_are_shown() {
     let link = Some(hand_in("Ada", slotlab_common::i18n::Lang::En, &[], 1).to_text());
     let (mut engine, _) =
         start(BrowserState { local_storage: browser.always.clone(), link, ..BrowserState::default() });
-    let classroom = tell(&mut engine, &message(FRAME)).changes.desk.unpack().flatten();
+    let classroom = tell(&mut engine, &message(FRAME)).changes.classroom.unpack().flatten();
     assert_eq!(classroom.map(|classroom| classroom.rows.len()), Some(1));
 }
 

@@ -231,7 +231,7 @@ fn a_project_whose_cluster_never_forms_has_had_no_failure() {
     pass(&mut session, 20);
     let view = view::of(&session);
     assert_eq!(view::summary(&session), None);
-    assert!(format!("{:?}", view.top).contains("Creating the cluster"), "{:?}", view.top);
+    assert!(format!("{:?}", view.top_bar).contains("Creating the cluster"), "{:?}", view.top_bar);
     let description = diagnostics(&session);
     let about_it = description.iter().filter(|description| description.contains("127.0.0.1")).count();
     assert_eq!(about_it, 1, "one cause, one remark: {description:#?}");
@@ -246,7 +246,7 @@ fn a_projects_folder_gives_the_lab_its_name_and_a_newer_file_takes_the_place_of_
         .with("work/shop/config/redis.conf", "port 1\n");
     let mut session = visit();
     session.update(ProjectMessage::Files(FileChange::Import(files)));
-    assert_eq!(view::of(&session).shelf.name, "shop");
+    assert_eq!(view::of(&session).labs.name, "shop");
     let newer = Files::new().with("redis.conf", "port 2\n");
     session.update(ProjectMessage::Files(FileChange::Import(newer)));
     let files: Vec<(&str, &str)> = session.editor.files().iter().collect();

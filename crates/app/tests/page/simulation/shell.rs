@@ -368,10 +368,10 @@ fn down_removes_all_and_up_makes_it_anew() {
         say(&mut session, "docker start redis-master-1")[1..],
         ["Error response from daemon: No such container: redis-master-1"]
     );
-    assert_eq!(view::of(&session).top.state, "No cluster yet");
+    assert_eq!(view::of(&session).top_bar.state, "No cluster yet");
     say(&mut session, "docker compose up -d");
     pass(&mut session, 30_000);
-    assert_eq!(view::of(&session).top.state, "Cluster ok", "its entry made a new cluster");
+    assert_eq!(view::of(&session).top_bar.state, "Cluster ok", "its entry made a new cluster");
     assert_eq!(say(&mut session, "redis-cli -c -p 7001 dbsize")[1..], ["(integer) 0"]);
     session.update(UndoMessage::Undo);
     session.update(UndoMessage::Undo);

@@ -34,7 +34,7 @@ fn server(session: &Session, port: &str) -> ContainerIx {
 }
 
 fn state(session: &Session) -> String {
-    let top = view::of(session).top;
+    let top = view::of(session).top_bar;
     format!("{}, {}", top.state, top.detail)
 }
 
@@ -98,7 +98,7 @@ const CONTRADICTIONS: [(&str, &str); 16] = [
 /// each complete story.
 fn screens(session: &Session) -> Vec<String> {
     let view = view::of(session);
-    let state = format!("{}, {}", view.top.state, view.top.detail);
+    let state = format!("{}, {}", view.top_bar.state, view.top_bar.detail);
     let beside = view::full_text(session);
     let labels = view.stage.labels.iter().flat_map(|label| &label.lines);
     let labels: Vec<&str> = labels.map(|line| line.text.as_str()).collect();

@@ -48,11 +48,11 @@ fn every_built_in_lab_starts_on_7_0_and_switches_with_one_control() {
         let mut tab = Tab::new();
         tab.send(ProjectMessage::OpenLab(lab.name.into()));
         assert_eq!((running(&tab), shown(&tab)), (vec![Redis70], "Redis 7.0".into()));
-        let state = tab.view().top.state;
+        let state = tab.view().top_bar.state;
         for &profile in Profile::ALL.iter().rev() {
             tab.send(ProjectMessage::SetServerVersion(profile.name().into()));
             assert_eq!(
-                (running(&tab), tab.view().top.state),
+                (running(&tab), tab.view().top_bar.state),
                 (vec![profile], state.clone()),
                 "{}",
                 lab.name
@@ -161,7 +161,7 @@ fn the_builder_creates_the_version_of_its_address() {
     tab.send(ProjectMessage::SetServerVersion("redis:8.8".into()));
     assert_eq!(running(&tab), [Redis70], "the open lab is not touched");
     tab.send(Message::Build(BuildMessage::Create));
-    assert_eq!((running(&tab), tab.view().top.state), (vec![Redis88], "Cluster ok".into()));
+    assert_eq!((running(&tab), tab.view().top_bar.state), (vec![Redis88], "Cluster ok".into()));
 }
 
 #[test]

@@ -158,7 +158,7 @@ pub static COMMANDS: &[&[Command]] = &[
     functions::COMMANDS,
     lolwut::COMMANDS,
     monitor::COMMANDS,
-    data::picks::rows(),
+    data::sampling::rows(),
 ];
 
 pub use slotlab_keyspace::{CommandError, CommandResult};

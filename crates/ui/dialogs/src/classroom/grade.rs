@@ -16,7 +16,7 @@ use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 pub(super) fn section(props: &ClassroomDialogProps, dispatch: &Callback<Message>) -> Html {
-    let ClassroomDialogProps { classroom: classroom, roster, feedback, .. } = props;
+    let ClassroomDialogProps { classroom, roster, feedback, .. } = props;
     let (lang, prompts) = (props.lang, classroom.prompts.iter());
     let (book, say) = (&classroom.gradebook, |id: &str| word(lang, id));
     let (settled, open): (Vec<_>, Vec<_>) = prompts.cloned().partition(|it| it.is_settled);

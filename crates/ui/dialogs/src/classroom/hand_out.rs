@@ -26,7 +26,7 @@ pub(super) fn section(
     copied: &CopyStatus,
     dispatch: &Callback<Message>,
 ) -> Html {
-    let ClassroomDialogProps { classroom: classroom, hand_out, .. } = props;
+    let ClassroomDialogProps { classroom, hand_out, .. } = props;
     let lang = props.lang;
     let say = |id: &str| word(lang, id);
     html! {

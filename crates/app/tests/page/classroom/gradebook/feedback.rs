@@ -173,7 +173,7 @@ fn the_link_stops_the_run_at_the_first_mistake_and_survives_a_reload() {
         assert!(console.contains("CROSSSLOT") && !console.contains("set after"), "{console}");
         assert!(
             !ada.1.playback.playing
-                && view::of(&ada.1).guest.is_some_and(|it| it.greeting.is_none())
+                && view::of(&ada.1).shared_run.is_some_and(|it| it.greeting.is_none())
         );
         assert_eq!(ada.feedback().watched.expect("the task").checks, task.checks);
         ada.1 = ada.0.reload(ada.1);

@@ -51,7 +51,7 @@ fn step(tab: &mut Tab, line: &str, id: &str) {
                 at.phase,
                 PartPhase::Solved,
                 "{id}: {:?}",
-                tab.view().class.map(|it| it.body)
+                tab.view().lesson_part.map(|it| it.body)
             );
             let best = &json!(at)["best"]["0"];
             assert_eq!(best["score"].to_string(), rest, "{id}");

@@ -16,7 +16,7 @@ use slotlab_app::formats::{Course, Handout, Assignment, LessonLine, ContentBlock
 fn go_through(tab: &mut Tab, work: fn(&mut Tab)) -> (String, Vec<String>) {
     tab.send(PageMessage::Dialog(Some(Dialog::Classroom)));
     (0..2).for_each(|_| tab.send(Message::Classroom(ClassroomMessage::HandOut(HandOutMessage::Course))));
-    let classroom = view::of(&tab.session).desk.expect("the teacher's dialog");
+    let classroom = view::of(&tab.session).classroom.expect("the teacher's dialog");
     assert_eq!(classroom.assignment.map(|form| form.saved.len()), Some(1));
     tab.send(ShareMessage::Open(classroom.handout.clone()));
     tab.class(LessonsMessage::Accept("Ada".into()));
@@ -26,7 +26,7 @@ fn go_through(tab: &mut Tab, work: fn(&mut Tab)) -> (String, Vec<String>) {
         visited.push(tab.session.lessons.active.as_ref().expect("a step").id.clone());
         assert!(visited.len() < 2 * steps().len(), "{visited:?}");
         work(tab);
-        let panel = view::of(&tab.session).class.expect("a step");
+        let panel = view::of(&tab.session).lesson_part.expect("a step");
         let mut buttons = panel.main_button.into_iter().chain(panel.secondary_buttons).filter_map(|it| it.message);
         let leads_on =
             |it: &Message| matches!(it, Message::Lessons(LessonsMessage::Next | LessonsMessage::Assignment(_)));

@@ -52,7 +52,7 @@ fn every_real_command_runs_on_the_cluster_of_its_step() {
 fn a_broken_design_is_explained_by_its_own_cause() {
     let mut tab = Tab::at("course=shop-design.break");
     tab.answer();
-    let after = format!("{:?}", view::of(&tab.session).class.expect("a step").after);
+    let after = format!("{:?}", view::of(&tab.session).lesson_part.expect("a step").after);
     assert!(after.contains("No majority. Replacing a master takes a majority"), "{after}");
 }
 

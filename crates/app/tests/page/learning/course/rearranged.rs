@@ -36,7 +36,7 @@ fn later_build(mut browser: Browser, query: &str) -> Tab {
 }
 
 fn title(tab: &Tab) -> String {
-    view::of(&tab.session).class.expect("a step is open").title
+    view::of(&tab.session).lesson_part.expect("a step is open").title
 }
 
 #[test]
@@ -160,7 +160,7 @@ fn an_assignment_keeps_its_steps_and_its_open_work() {
     let mut tab = later_build(Browser::new(), "");
     tab.gradebook(&[]);
     tab.send(Message::Classroom(ClassroomMessage::HandOut(HandOutMessage::Course)));
-    let link = view::of(&tab.session).desk.expect("it is open").handout;
+    let link = view::of(&tab.session).classroom.expect("it is open").handout;
     begin(&mut tab, link, 0);
     assert_eq!(title(&tab), "New", "a new assignment has the new steps");
 }

@@ -32,7 +32,7 @@ impl Tab {
         let clock = (view.transport.playing, self.session.run.as_ref().map(|it| it.world().now()));
         let ring = view.diagram.is_none().then_some(&view.stage);
         let event = view.main_card.map(|it| (it.placement, it.title));
-        let text = (&view.class, view.lesson, view.course.step, event);
+        let text = (&view.lesson_part, view.lesson, view.course.step, event);
         let picture = design.ok_or((&view.diagram, ring));
         format!("{:?}", (clock, &view.navigation, text, picture))
     }

@@ -57,7 +57,7 @@ impl Tab {
     }
     /// Whether the step is solved, with its result and its rule.
     fn result(&self) -> String {
-        let after = view::of(&self.session).class.expect("a step is open").after;
+        let after = view::of(&self.session).lesson_part.expect("a step is open").after;
         format!("{:?} {after:?} {:?}", self.phase().eq(&PartPhase::Solved), self.controls().summary)
     }
 }
@@ -69,7 +69,7 @@ fn every_step_has_a_rule_and_keeps_its_result() {
         let mut tab = Tab::at(&step);
         forms += usize::from(slotlab_app::view::of(&tab.session).lesson_input.is_some());
         assert!(tab.controls().summary.is_none() && tab.controls().score.is_none(), "{step}");
-        if let Some(TaskView::Exercise { goals, .. }) = view::of(&tab.session).class.map(|it| it.body) {
+        if let Some(TaskView::Exercise { goals, .. }) = view::of(&tab.session).lesson_part.map(|it| it.body) {
             assert!(goals.iter().all(|it| it.current_value.is_empty()), "{step}");
         }
         tab.answer();
@@ -264,7 +264,7 @@ fn only_faults_in_force_count_as_failures() {
         tab.run(lines);
         let pair = if lines[0] == "kill 7004" { "kill 7001" } else { "kill 7002 7005" };
         tab.run(&[pair, "wait 20 s"]);
-        let body = view::of(&tab.session).class.map(|it| it.body);
+        let body = view::of(&tab.session).lesson_part.map(|it| it.body);
         assert_eq!(tab.phase(), PartPhase::Solved, "{lines:?}: {body:?}");
     }
 }

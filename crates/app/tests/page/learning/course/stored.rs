@@ -35,7 +35,7 @@ impl Tab {
         self.send(PageMessage::Dialog(Some(Dialog::Classroom)));
         texts.iter().for_each(|text| self.send(Message::Classroom(ClassroomMessage::ImportText(text.clone()))));
         self.finish_grading();
-        view::of(&self.session).desk.expect("it is open").gradebook.csv
+        view::of(&self.session).classroom.expect("it is open").gradebook.csv
     }
 
     pub(super) fn finish_grading(&mut self) {
@@ -183,7 +183,7 @@ fn the_backup_and_the_progress_file_import_the_same_data() {
     progress.import(&read("progress.json"));
     backup.session.labs.is_list_open = true;
     assert_has(
-        &view::of(&backup.session).shelf.list.expect("it is open").storage,
+        &view::of(&backup.session).labs.list.expect("it is open").storage,
         "Imported 7 items",
     );
     assert_eq!(first_edition(&progress.browser)[..2], [(4, 4), (3, 4)]);

@@ -172,7 +172,7 @@ fn an_assignment_is_presented_with_its_graded_questions_and_ends_with_its_link()
     ] {
         teacher.send(Message::Classroom(ClassroomMessage::HandOut(msg)));
     }
-    let link = view::of(&teacher.session).desk.expect("the dialog").link;
+    let link = view::of(&teacher.session).classroom.expect("the dialog").link;
     teacher.control(PresentationMessage::Start(Subject::Assignment(0)));
     teacher.turn(true);
     let mut teacher = Teacher::open(teacher.browser);

@@ -104,7 +104,7 @@ fn half_done(limit: usize) -> Frame {
 fn graded(state: &str) -> (Option<usize>, bool) {
     let mut tab = teacher();
     let average = tab.average_with(&format!("{}\n\n{state}", assignment(7)));
-    let shown = format!("{:?}", view::of(&tab.session).desk);
+    let shown = format!("{:?}", view::of(&tab.session).classroom);
     (average, shown.contains("not verified"))
 }
 
@@ -205,7 +205,7 @@ fn a_released_package_of_one_exercise_resumes_without_solutions() {
 fn the_course_reaches_100_across_browsers_within_the_limit() {
     let mut tab = teacher();
     tab.send(Message::Classroom(ClassroomMessage::HandOut(HandOutMessage::Course)));
-    let link = view::of(&tab.session).desk.expect("the dialog").handout;
+    let link = view::of(&tab.session).classroom.expect("the dialog").handout;
     let count = Assignment::read(&link).expect("a link").expect("the course").exercises.len();
     let mut frame = Frame::launch(&link, LIMIT, "", "");
     for nth in 0..count {

@@ -121,7 +121,7 @@ pub(super) fn check_own_view(tab: &Tab, view: &View, cluster: &Cluster, findings
             .iter()
             .find(|it| (it.first.index()..=it.last.index()).contains(&slot))
             .and_then(|it| it.node);
-        view.top.state != "Stale map" || cached.is_none_or(|it| reached.contains(&it))
+        view.top_bar.state != "Stale map" || cached.is_none_or(|it| reached.contains(&it))
     };
     let names: Vec<String> =
         FoundKeys::observe(run.world(), run.shown_servers(), cluster).stored.into_iter().collect();
@@ -148,20 +148,20 @@ pub(super) fn check_own_view(tab: &Tab, view: &View, cluster: &Cluster, findings
             findings.require(holds, "own view: dot", dot, is_served);
         }
     }
-    if let Some(count) = number_before(&view.top.detail, "keys unavailable") {
+    if let Some(count) = number_before(&view.top_bar.detail, "keys unavailable") {
         findings.require(
             count as u64 == view.data.totals.unavailable,
             "own view: header",
-            &view.top.detail,
+            &view.top_bar.detail,
             view.data.totals,
         );
     }
     let served = writable_slots(cluster, place, &reached, is_asked);
-    let shown = number_before(&view.top.detail, "slots unavailable");
-    let is_whole = matches!(view.top.state.as_str(), "Cluster ok" | "Writes paused");
+    let shown = number_before(&view.top_bar.detail, "slots unavailable");
+    let is_whole = matches!(view.top_bar.state.as_str(), "Cluster ok" | "Writes paused");
     let holds =
         is_whole == (served == ALL_SLOTS) && shown.is_none_or(|it| it + served == ALL_SLOTS);
-    findings.require(holds, "own view: slots", (&view.top.state, &view.top.detail), served);
+    findings.require(holds, "own view: slots", (&view.top_bar.state, &view.top_bar.detail), served);
 }
 
 /// How many slots a client at `place` can write on the nodes that it reaches.

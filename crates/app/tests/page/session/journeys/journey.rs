@@ -50,7 +50,7 @@ impl Journey {
     /// Also opens the last moment from its link.
     pub(super) fn play_and_share(steps: &[Step]) -> Journey {
         let mut journey = Journey::play(steps);
-        if journey.tab.view().figure.is_none() && journey.tab.view().class.is_none() {
+        if journey.tab.view().figure.is_none() && journey.tab.view().lesson_part.is_none() {
             let has_asked_why = steps.iter().any(|it| it.presses("Why is it down?"));
             card::check_link(&mut journey.tab, has_asked_why, &mut journey.findings);
         }
@@ -118,7 +118,7 @@ impl Journey {
         screen::check_counts(&view, &mut self.findings);
         screen::check_side(&self.tab, &view, &mut self.findings);
         // A lesson may hide the keys, and shows the servers that were removed.
-        if view.class.is_some() {
+        if view.lesson_part.is_some() {
             if !view.data.is_own_view && !view.data.nodes.is_empty() {
                 self.keys.check(run, &view.data, &cluster, &mut self.findings);
             }

@@ -25,7 +25,7 @@ pub(super) fn by_part(view: &View) -> Vec<Vec<Offer>> {
             json!(view.hints.sides),
             json!(view.pins),
             json!((&view.keys_panel, &view.nodes_panel, &view.failures_panel)),
-            json!((&view.class, &view.lesson_controls, &view.lesson_input)),
+            json!((&view.lesson_part, &view.lesson_controls, &view.lesson_input)),
         ],
     };
     parts.iter().map(buttons).filter(|it| !it.is_empty()).collect()

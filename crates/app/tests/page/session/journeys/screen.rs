@@ -29,8 +29,8 @@ pub(super) fn check_counts(view: &View, findings: &mut Findings) {
         (&legend, "served", totals.served),
         (&legend, "unavailable", totals.unavailable),
         (&legend, "lost", totals.lost),
-        (&view.top.detail, "keys unavailable", totals.unavailable),
-        (&view.top.detail, "keys lost", totals.lost),
+        (&view.top_bar.detail, "keys unavailable", totals.unavailable),
+        (&view.top_bar.detail, "keys lost", totals.lost),
     ] {
         let holds = view.data.nodes.is_empty()
             || number_before(text, words).is_none_or(|it| it as u64 == count);
@@ -42,7 +42,7 @@ pub(super) fn check_counts(view: &View, findings: &mut Findings) {
 pub(super) fn check_side(tab: &Tab, view: &View, findings: &mut Findings) {
     let session = &tab.session;
     let ([_, behind], Some(cut), None, None) =
-        (&view.hints.sides[..], session.active_partition(), &session.controls.partition_draft, &view.class)
+        (&view.hints.sides[..], session.active_partition(), &session.controls.partition_draft, &view.lesson_part)
     else {
         return;
     };
@@ -68,7 +68,7 @@ pub(super) fn check_console(before: &View, view: &View, findings: &mut Findings)
     let Some(at) = lines.iter().rposition(|it| it.class == "cmd" && is_request(&it.text())) else {
         return;
     };
-    if view.class.is_none() {
+    if view.lesson_part.is_none() {
         findings.require(now.starts_with(&earlier), "console: history", &now, &earlier);
     }
     let printed: Vec<_> = lines[at..].iter().map(|it| it.text()).collect();
@@ -153,7 +153,7 @@ fn appearance(tab: &Tab) -> String {
     let pins: Vec<_> = view.pins.into_iter().flat_map(|it| it.keys).map(|it| it.name).collect();
     format!(
         "{} | {} | {:?} | {sides:?} | {pins:?}",
-        view.top.state, view.top.detail, view.data.totals
+        view.top_bar.state, view.top_bar.detail, view.data.totals
     )
 }
 
@@ -182,7 +182,7 @@ pub(super) fn check_reopened(tab: &mut Tab, step: Step, findings: &mut Findings)
     tab.send(PageMessage::Dialog(Some(Dialog::Share)));
     let link = tab.view().share.and_then(|it| it.link);
     tab.send(PageMessage::Dialog(None));
-    if let Some(link) = link.filter(|_| view.class.is_none()) {
+    if let Some(link) = link.filter(|_| view.lesson_part.is_none()) {
         other.session = screens::open(&if link.contains('?') { link } else { format!("?{link}") });
         findings.require(appearance(&other) == shown, "link", appearance(&other), shown);
     }

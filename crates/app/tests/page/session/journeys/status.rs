@@ -70,7 +70,7 @@ fn role_labels(run: &Run, view: &View, cluster: &Cluster, findings: &mut Finding
 }
 
 fn header(view: &View, cluster: &Cluster, findings: &mut Findings) {
-    let (state, served) = (view.top.state.as_str(), cluster.served());
+    let (state, served) = (view.top_bar.state.as_str(), cluster.served());
     let is_count =
         |slots| number_before(state, "slot") == Some(slots) && slots + served == ALL_SLOTS;
     let holds = match state {
@@ -85,7 +85,7 @@ fn header(view: &View, cluster: &Cluster, findings: &mut Findings) {
 }
 
 fn nodes_down(run: &Run, view: &View, cluster: &Cluster, findings: &mut Findings) {
-    let detail = view.top.detail.split(" · ").next().unwrap_or_default();
+    let detail = view.top_bar.detail.split(" · ").next().unwrap_or_default();
     let Some(shown) = number_before(detail, "node").filter(|_| detail.ends_with("down")) else {
         return;
     };

@@ -63,12 +63,12 @@ fn the_chapter_on_fail_agrees_with_the_badge_and_the_header() {
     let badge = format!("FAIL: {first}’s view");
     let labels = tab.labels();
     assert!(labels.contains(&badge) && !labels.concat().contains("PFAIL"), "{labels:?}");
-    assert_ne!(view.top.state, "Cluster down");
+    assert_ne!(view.top_bar.state, "Cluster down");
     assert!(!description.contains("whole cluster"), "{description}");
     assert_has(&tab.show(StageKind::Hosts).targets[0].label, &badge);
 
     tab.skip(50);
-    assert_eq!(tab.view().top.state, "Cluster down");
+    assert_eq!(tab.view().top_bar.state, "Cluster down");
     assert!(tab.labels().contains(&"FAIL".to_owned()));
 }
 
@@ -162,7 +162,7 @@ fn a_tour_does_not_report_an_outage_that_is_over() {
     assert_has(&tour(&tab), "the whole cluster is down");
     tab.send(Message::Act(Action::Start(tab.node("node-1"))));
     tab.skip(60_000);
-    assert_eq!(tab.view().top.state, "Cluster ok");
+    assert_eq!(tab.view().top_bar.state, "Cluster ok");
     assert_has(&tour(&tab), "has changed");
 }
 
@@ -184,6 +184,6 @@ fn a_cluster_that_still_serves_reads_is_not_announced_as_down() {
     tab.say("redis-cli --cluster call 127.0.0.1:7001 config set min-replicas-to-write 2");
     tab.skip(2000);
     let view = tab.view();
-    assert_has(&view.top.state, "reject writes");
+    assert_has(&view.top_bar.state, "reject writes");
     assert_eq!(view.caption.urgent, "");
 }

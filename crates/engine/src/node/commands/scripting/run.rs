@@ -247,7 +247,7 @@ impl Run<'_, '_> {
 
 /// Converts a reply to the types that Lua has: no maps, no sets and only one kind of null.
 fn to_lua_value(reply: Reply) -> Reply {
-    let all = |parts: Vec<Reply>| Reply::Array(parts.into_iter().map(as_seen_by_lua).collect());
+    let all = |parts: Vec<Reply>| Reply::Array(parts.into_iter().map(to_lua_value).collect());
     match reply {
         Reply::NilArray => Reply::Nil,
         Reply::Double(text) | Reply::Verbatim(text) => Reply::Bulk(text),
@@ -255,9 +255,9 @@ fn to_lua_value(reply: Reply) -> Reply {
         Reply::Map(pairs) => all(pairs.into_iter().flat_map(|(key, value)| [key, value]).collect()),
         Reply::ByProtocol(forms) => {
             let [old, _] = *forms;
-            as_seen_by_lua(old)
+            to_lua_value(old)
         }
-        Reply::WithProtocol(_, reply) => as_seen_by_lua(*reply),
+        Reply::WithProtocol(_, reply) => to_lua_value(*reply),
         Reply::Simple(_) | Reply::Error(_) | Reply::Int(_) | Reply::Bulk(_) | Reply::Nil => reply,
     }
 }

@@ -228,7 +228,7 @@ impl Sequence {
     /// Presses a button of a question about a hand-in. Only Bobby is matched to another name, and that is Bob.
     fn answer(&mut self, n: usize) {
         self.send(Message::TeacherTab(TeacherTab::Grade));
-        let prompts = view::of(&self.teacher.1).desk.expect("it is open").prompts;
+        let prompts = view::of(&self.teacher.1).classroom.expect("it is open").prompts;
         let choices = prompts.into_iter().flat_map(|prompt| {
             let is_match = prompt.select_label.starts_with("This is");
             let is_bobby = prompt.text.contains("Bobby");
