@@ -245,6 +245,12 @@ fn beside_one_server(more: &str) -> String {
     format!("services:\n  a: {{image: redis}}\n{more}")
 }
 
+/// A server that waits for a job with this command.
+fn after_job(command: &str) -> String {
+    service("redis", "depends_on: {h: {condition: service_completed_successfully}}")
+        + &format!("  h: {{image: busybox, command: {command}}}\n")
+}
+
 /// Compose 5.5.1 refuses each of these.
 #[test]
 fn keys_and_types_that_compose_refuses_are_reported() {
@@ -285,6 +291,8 @@ fn bad_names_hidden_directives_and_files_that_a_folder_lacks_are_reported() {
         (service("redis:7.0", "command: --use-exit-on-panic true"), "must be 'yes'"),
         (service("redis:7.0", "command: --key-load-delay 1 2"), "wrong number"),
         (service("redis", "command: /a.sh, volumes: ['./lost.sh:/a.sh']"), "/a.sh"),
+        (after_job("sh -c 'exit 1'"), "never starts"),
+        (after_job("sleep infinity"), "never starts"),
         (mounting("/c/start.sh"), "/c/start.sh"),
         (mounting("--loadmodule /c/a.so"), "/c/a.so: No such file"),
         (mounting("sh -c 'tune; exec redis-server /c/redis.conf'"), "/c/redis.conf"),
@@ -313,6 +321,7 @@ fn a_working_cluster_passes_beside_unusual_services_that_start() {
             "command: /c/made.conf, volumes: ['./conf:/c'], \
             depends_on: {h: {condition: service_completed_successfully}}",
         ) + "  h: {image: busybox, volumes: ['./conf:/c'], command: touch /c/made.conf}\n",
+        after_job("chown -R 999 /data"),
         waiting("acme/app", "condition: service_healthy"),
         waiting("redis", "condition: service_healthy, required: false"),
     ] {

@@ -22,6 +22,15 @@ pub(super) struct ImageContents {
     pub(super) has_unknown_changes: bool,
 }
 
+impl ImageContents {
+    /// Whether it is an official image of Redis or Valkey, or built from one by steps that are all simulated.
+    pub(super) fn is_official(&self) -> bool {
+        let name =
+            split(&self.name).0.trim_start_matches("docker.io/").trim_start_matches("library/");
+        ["redis", "valkey/valkey"].contains(&name) && !self.has_unknown_changes
+    }
+}
+
 /// The path in the image of Slotlab's replacement startup script.
 const SETUP_SCRIPT_PATH: &str = "/usr/local/bin/image-setup.sh";
 

@@ -45,11 +45,19 @@ pub(super) struct LaunchPlan {
     /// Whether it runs an unknown program. Diagnostics that would depend on that are suppressed.
     pub(super) has_unknown_program: bool,
     pub(super) is_sentinel: bool,
+    /// Whether its script fails or never ends, although nothing of it is simulated later.
+    pub(super) never_succeeds: bool,
 }
 
 impl LaunchPlan {
     fn only(main: Launch) -> LaunchPlan {
-        LaunchPlan { main, additional: Vec::new(), has_unknown_program: false, is_sentinel: false }
+        LaunchPlan {
+            main,
+            additional: Vec::new(),
+            has_unknown_program: false,
+            is_sentinel: false,
+            never_succeeds: false,
+        }
     }
 }
 
@@ -295,7 +303,10 @@ impl StartTemplate {
         let matter = found.calls.iter().any(may_change_state);
         if all().next().is_none() {
             return match found.calls.as_slice() {
-                [] => LaunchPlan { has_unknown_program, ..LaunchPlan::only(Launch::Other) },
+                [] => {
+                    let never_succeeds = found.exit_code != Some(0) && !has_unknown_program;
+                    LaunchPlan { has_unknown_program, never_succeeds, ..LaunchPlan::only(Launch::Other) }
+                }
                 [CliCall { argv, input, slept: sleep, .. }]
                     if !found.needs_shell
                         && found.ends()
@@ -329,7 +340,7 @@ impl StartTemplate {
             }
             None => shell(),
         };
-        LaunchPlan { main, additional, has_unknown_program, is_sentinel: sentinel }
+        LaunchPlan { additional, has_unknown_program, is_sentinel: sentinel, ..LaunchPlan::only(main) }
     }
 
     /// The exit code of a script that fails before it starts its server, if no guess of the dry run has led to that.

@@ -75,6 +75,8 @@ struct PlannedContainer<'a> {
     parent_container: Option<usize>,
     /// Whether it runs something that is not simulated. Diagnostics that would depend on that are suppressed.
     has_unknown_program: bool,
+    /// Whether it has a script that is not simulated, and that certainly fails or never ends.
+    never_succeeds: bool,
     /// Whether it is created but not started.
     is_down: bool,
     /// Its server, if it runs one.
@@ -252,6 +254,7 @@ fn plan<'a>(
                 launch: Launch::Other,
                 parent_container: None,
                 has_unknown_program: false,
+                never_succeeds: false,
                 is_down: false,
                 server: None,
             });
@@ -312,11 +315,10 @@ fn launch_all<'a>(
             diagnostics.add_once(command_place(service), DiagnosticCode::Sentinel, name);
         }
         let (of, number, name) = (it.service_index, it.number, it.name.clone());
-        planned[ix].launch = launched.main;
-        planned[ix].has_unknown_program = launched.has_unknown_program;
+        (planned[ix].launch, planned[ix].has_unknown_program) = (launched.main, launched.has_unknown_program);
+        planned[ix].never_succeeds = launched.never_succeeds;
         for launch in launched.additional {
             let (start_template, name, has_unknown_program) = (start_template.clone(), name.clone(), launched.has_unknown_program);
-            let parent_container = Some(ix);
             planned.push(PlannedContainer {
                 service,
                 service_index: of,
@@ -324,8 +326,9 @@ fn launch_all<'a>(
                 name,
                 start_template,
                 launch,
-                parent_container,
+                parent_container: Some(ix),
                 has_unknown_program,
+                never_succeeds: false,
                 is_down: false,
                 server: None,
             });
@@ -468,10 +471,12 @@ fn start_condition(service: &ComposeService, planned: &[PlannedContainer], befor
         return DependencyCondition::Started;
     };
     let wait = service.depends_on.iter().find(|wait| wait.service.value == other.service.name);
+    // A job that is not simulated is assumed to succeed at once.
+    let is_skipped = other.launch == Launch::Other && !other.never_succeeds;
     match (wait.map(|wait| wait.condition), other.service.health) {
-        (Some(Condition::Healthy), Some(interval)) => DependencyCondition::Healthy { interval },
-        (Some(Condition::Completed), _) => DependencyCondition::Completed,
-        (Some(Condition::Started | Condition::Healthy) | None, _) => DependencyCondition::Started,
+        (Some(Condition::Healthy), Some(interval)) => Until::Healthy { interval },
+        (Some(Condition::Completed), _) if !is_skipped => Until::Completed,
+        _ => Until::Started,
     }
 }
 

@@ -56,11 +56,10 @@ impl<'a> Networks<'a> {
         let bridge =
             NetworkDef { key: BRIDGE.into(), name: Some(BRIDGE.into()), ..NetworkDef::default() };
         let defined = |key: &str| project.networks.iter().find(|def| def.key == key);
-        let others = project.networks.iter().filter(|def| def.key != DEFAULT);
         let needs_bridge = defined(BRIDGE).is_none()
             && services.iter().any(|service| uses_default_bridge(service));
         let defs: Vec<&NetworkDef> = std::iter::once(defined(DEFAULT).unwrap_or(&default))
-            .chain(others)
+            .chain(project.networks.iter().filter(|def| def.key != DEFAULT))
             .chain(needs_bridge.then_some(&bridge))
             .filter(|def| used.contains(def.key.as_str()))
             .collect();

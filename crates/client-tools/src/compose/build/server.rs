@@ -1,9 +1,9 @@
 //! Builds a container's `redis-server`: its configuration from file and flags, its storage and its node ID.
 
+use super::PlannedContainer;
 use super::launch::{Launch, command_place};
 use super::paths::{self, PathContents};
 use super::server_files::ServerFiles;
-use super::{PlannedContainer, start_errors};
 use crate::compose::conf::{IncludeResolver, LoadedConfig, cannot_read};
 use crate::compose::diagnostic::FilePlace;
 use crate::compose::diagnostic_code::DiagnosticCode;
@@ -163,9 +163,8 @@ impl PlannedContainer<'_> {
     /// Whether a custom image or another container may provide a file that the project lacks.
     fn may_have_unseen_file(&self, path: &str) -> bool {
         let image = &self.start_template.image;
-        let is_custom = !image.name.is_empty()
-            && !image.name.contains("bitnami")
-            && !start_errors::is_official_image(self);
+        let is_custom =
+            !image.name.is_empty() && !image.name.contains("bitnami") && !image.is_official();
         paths::may_be_provided(self.service, path)
             || is_custom && paths::covering_mount(self.service, path).is_none()
     }

@@ -8,7 +8,6 @@ use crate::compose::diagnostic::FilePlace;
 use crate::compose::diagnostic_code::DiagnosticCode;
 use crate::compose::diagnostics::Diagnostics;
 use crate::compose::host_paths::{HOME, ROOT_VARIABLE, is_absolute};
-use crate::compose::image_contents::split;
 use crate::compose::model::mounts::MountSource;
 use crate::compose::model::{ComposeService, Project};
 use slotlab_common::model::config::ConfigError;
@@ -229,10 +228,8 @@ pub(super) fn lacks_file(service: &ComposeService, around: &BuildInputs, path: &
 }
 
 /// Whether the container has the server of an official image, with its commands and directives.
-pub(super) fn is_official_image(container: &PlannedContainer) -> bool {
-    let image = &container.start_template.image;
-    let name = split(&image.name).0.trim_start_matches("docker.io/").trim_start_matches("library/");
-    ["redis", "valkey/valkey"].contains(&name) && !image.has_unknown_changes
+fn is_official_image(container: &PlannedContainer) -> bool {
+    container.start_template.image.is_official()
 }
 
 /// Whether the container has only the files of an official image and of its own mounts.
