@@ -212,8 +212,9 @@ fn a_table_of_workers_gives_the_zones() {
 #[test]
 fn skipped_lines_and_tls_are_in_the_headline() {
     let skipped = listing("skipped", &(input("healthy.txt") + "yes\n"));
-    let files =
-        "--tls-cert-file /etc/redis/a --tls-key-file /etc/redis/a --tls-ca-cert-file /etc/redis/a";
+    // The files must exist, but their contents are not read.
+    let files = ["cert", "key", "ca-cert"].map(|it| format!("--tls-{it}-file /etc/redis/lab.json"));
+    let files = files.join(" ");
     let tls = project("tls", &format!("command: {SERVER} --tls-replication yes {files}"), &[]);
     for (flags, part) in [(skipped, "may change this: 7"), (tls, "TLS")] {
         let headline = &verdict(&flags)["headline"];
