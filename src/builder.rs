@@ -143,8 +143,9 @@ impl ClusterBuilder {
         }
         let profile = self.version.as_deref().map_or(Ok(Profile::default()), str::parse);
         let profile = profile.map_err(|error| Error::invalid(error.to_string()))?;
-        let template = slotlab_engine::script::loopback_of(profile, FIRST_PORT, 1, &self.directives)
-            .map_err(Error::invalid)?;
+        let template =
+            slotlab_engine::script::loopback_of(profile, FIRST_PORT, 1, &self.directives)
+                .map_err(Error::invalid)?;
         let (_, server) = template.servers().next().expect("the template has one server");
         server.config.check().map_err(|error| Error::invalid(error.to_string()))?;
         let mut spec = Spec::loopback(template.start, &server.config, addresses);

@@ -3,8 +3,8 @@
 use super::error::{Error, ErrorKind};
 use slotlab_common::model::ContainerIx;
 use slotlab_common::model::action::{ClientId, PlaceSet};
-use slotlab_engine::node::Node;
 use slotlab_common::primitives::{Millis, Slot, Time};
+use slotlab_engine::node::Node;
 use slotlab_engine::sim::availability::{NoReplyReason, SlotStatus};
 use slotlab_engine::sim::{Action, ContainerState, Entry, World};
 use std::collections::BTreeMap;
@@ -223,4 +223,3 @@ fn port(ix: ContainerIx) -> u16 {
 fn is_ready(node: &Node) -> bool {
     node.cluster().state_ok() && (!node.cluster().is_replica() || node.replication().link_is_up())
 }
-

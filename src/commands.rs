@@ -103,7 +103,11 @@ impl Cluster {
 
     fn connect(&mut self, node: u16) -> Result<ClientId, Error> {
         let ix = self.container(node)?;
-        if self.connections.get(&node).is_some_and(|&it| self.world.dial_state(it) == DialState::Closed) {
+        if self
+            .connections
+            .get(&node)
+            .is_some_and(|&it| self.world.dial_state(it) == DialState::Closed)
+        {
             self.disconnect(node);
         }
         Ok(*self.connections.entry(node).or_insert_with(|| self.world.open(ix)))

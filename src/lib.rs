@@ -89,7 +89,9 @@ pub mod primitives {
 
 /// Plain data: a server's settings and version, the containers to simulate, and a parsed `CLUSTER NODES` reply.
 pub mod model {
-    pub use slotlab_common::model::{Config, ContainerIx, Epoch, ServerEvent, Message, NodeLine, Profile, Spec, Topology};
+    pub use slotlab_common::model::{
+        Config, ContainerIx, Epoch, Message, NodeLine, Profile, ServerEvent, Spec, Topology,
+    };
 }
 
 /// One Redis server, as returned by [`World::node`](sim::World::node). Reading it does not affect the simulation.
@@ -100,7 +102,8 @@ pub mod node {
 /// Models of cluster client libraries: a [`Preset`](client::Preset) for each version, and the user's options.
 pub mod client {
     pub use slotlab_client_tools::client::{
-        ClientConfig, ClientError, ClientOption, ClientState, Library, OptionKind, OptionValue, Policy, Preset,
+        ClientConfig, ClientError, ClientOption, ClientState, Library, OptionKind, OptionValue,
+        Policy, Preset,
     };
     pub use slotlab_common::model::application::ApplicationSpec;
 }
@@ -108,13 +111,16 @@ pub mod client {
 /// Reads `docker-compose.yml`, `.env` and `redis.conf` into a specification. [`read`](compose::read) has an example.
 pub mod compose {
     pub use slotlab_client_tools::compose::{
-        Caller, Diagnostic, DiagnosticCode, FilePlace, Files, LoadedProject, Severity, read, read_for,
+        Caller, Diagnostic, DiagnosticCode, FilePlace, Files, LoadedProject, Severity, read,
+        read_for,
     };
 }
 
 /// Formats log entries as text, and runs directives such as `kill 7001`.
 pub mod script {
-    pub use slotlab_engine::script::{DIRECTIVES, Directive, Runner, ScriptError, line, live, sentence};
+    pub use slotlab_engine::script::{
+        DIRECTIVES, Directive, Runner, ScriptError, line, live, sentence,
+    };
 }
 
 /// The languages in which text is produced.

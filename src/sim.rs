@@ -7,6 +7,7 @@
 //! [`World::availability`] and [`World::history`].
 
 pub use slotlab_engine::sim::{
-    Action, Cause, ClientId, ClientView, ClockChange, ContainerState, DialState, ActionResult, Entry, EntryData, EntryId, EntryKind, PlaceSet,
-    ContainerEvent, Log, Place, Refusal, Rule, SlotAvailability, RuleEffect, EntrySource, World,
+    Action, ActionResult, Cause, ClientId, ClientView, ClockChange, ContainerEvent, ContainerState,
+    DialState, Entry, EntryData, EntryId, EntryKind, EntrySource, Log, Place, PlaceSet, Refusal,
+    Rule, RuleEffect, SlotAvailability, World,
 };

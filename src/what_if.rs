@@ -39,6 +39,7 @@
 //! for Korean. `docs/reference/what-if.md` in the repository describes the method and the output.
 
 pub use slotlab_what_if::analysis::{
-    Analysis, Case, Cluster, Comparison, Error, Fault, Host, Job, Output, Placement, Rehearsal, Report, Runner, Scope, Script,
-    ScriptError, Search, Tally, Thresholds, Verdict, check_listing, parse_directives, parse_seeds, start_cluster,
+    Analysis, Case, Cluster, Comparison, Error, Fault, Host, Job, Output, Placement, Rehearsal,
+    Report, Runner, Scope, Script, ScriptError, Search, Tally, Thresholds, Verdict, check_listing,
+    parse_directives, parse_seeds, start_cluster,
 };

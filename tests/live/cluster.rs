@@ -1,7 +1,7 @@
 //! A cluster of real servers with a given layout.
 
-use crate::server::{Server, ask};
 use crate::layout::{FIRST_PORT, Layout};
+use crate::server::{Server, ask};
 use crate::support::parallel;
 use std::collections::BTreeMap;
 use std::thread::sleep;

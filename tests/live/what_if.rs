@@ -4,8 +4,8 @@
 
 use crate::cluster::{RealCluster, TIMEOUT, holds_within};
 use crate::env_vars;
-use crate::server::{ask, say};
 use crate::layout::Layout;
+use crate::server::{ask, say};
 use crate::support::needs::{Need, skipped};
 use crate::support::{parallel, programs};
 use serde_json::Value;

@@ -6,13 +6,13 @@ use crate::env_vars;
 use crate::keyed_cluster::{
     KEYS, KeyedCluster, PASSWORD, Variant, ask, bulk, id, lacks_programs, wait_until,
 };
-use crate::server::say;
 use crate::layout::Layout;
+use crate::server::say;
 use crate::support::{parallel, programs};
 use serde_json::Value;
+use slotlab_client_tools::{compose, paste};
 use slotlab_common::i18n::Lang;
 use slotlab_what_if::analysis::{Analysis, Cluster, Host, Report, start_cluster};
-use slotlab_client_tools::{compose, paste};
 use std::fs;
 use std::process::{Child, Stdio};
 use std::thread::sleep;

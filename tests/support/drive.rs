@@ -1,6 +1,8 @@
 //! Runs the simulated `redis-cli` against a scripted cluster or the engine, and captures its output.
 
-use slotlab_client_tools::cli::{CliAnswer, CliEnv, CliStep, Output, OutputStream, Request, StepOutcome};
+use slotlab_client_tools::cli::{
+    CliAnswer, CliEnv, CliStep, Output, OutputStream, Request, StepOutcome,
+};
 use slotlab_client_tools::manager::Process;
 use slotlab_common::model::Profile;
 use slotlab_common::primitives::Time;
@@ -54,7 +56,8 @@ pub(crate) fn drive_until(
     loop {
         let CliStep { output: printed, outcome } = step;
         printed.iter().for_each(|output| transcript.add(output));
-        if let Some(max_bytes) = max_bytes.filter(|&max_bytes| max_bytes <= transcript.stdout.len()) {
+        if let Some(max_bytes) = max_bytes.filter(|&max_bytes| max_bytes <= transcript.stdout.len())
+        {
             transcript.stdout.truncate(max_bytes);
             return Transcript { code: SIGKILL, ..transcript };
         }

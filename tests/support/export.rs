@@ -1,11 +1,11 @@
 //! An exported run with a command, a crash and a partition.
 
 use slotlab_client_tools::compose::{self, labs};
-use slotlab_engine::export;
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::{Millis, Seed};
-use slotlab_engine::sim::{Action, Entry, PlaceSet, Place, World};
+use slotlab_engine::export;
+use slotlab_engine::sim::{Action, Entry, Place, PlaceSet, World};
 
 /// The exported files of a run of a built-in lab with several kinds of actions.
 pub(crate) fn run() -> Vec<(String, String)> {
@@ -15,8 +15,9 @@ pub(crate) fn run() -> Vec<(String, String)> {
     let mut log: Vec<Entry> = Vec::new();
     let ix = |name: &str| spec.find(name).expect("it is there");
     let (first, second) = (ix("host-1a"), ix("host-2a"));
-    let cut =
-        |a: ContainerIx, b: ContainerIx| Action::partition(PlaceSet::of([a]), PlaceSet::of([b]), false);
+    let cut = |a: ContainerIx, b: ContainerIx| {
+        Action::partition(PlaceSet::of([a]), PlaceSet::of([b]), false)
+    };
     let words = |line: &str| line.split(' ').map(str::to_owned).collect::<Vec<_>>();
     for (seconds, action) in [
         (10, Action::Command { node: first, argv: words("SET name it's") }),

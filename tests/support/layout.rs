@@ -1,9 +1,9 @@
 //! Clusters written as `m0 r1 | m1 r0`: hosts between bars, `m0` the master of shard 0, and `r0` a replica of it.
 
 use slotlab_client_tools::compose;
+use slotlab_client_tools::paste::{self, lab};
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_client_tools::paste::{self, lab};
 use slotlab_common::primitives::NodeId;
 use slotlab_engine::sim::World;
 use slotlab_what_if::analysis::{Cluster, Host, start_cluster};

@@ -79,7 +79,8 @@ fn the_logic_of_a_feature_does_not_see_the_session() {
     let offences = each_line(&APP, |file, line| {
         let module = file.module_path();
         let connects = ["session", "learning/flow"].iter().any(|it| is_within(&module, it));
-        let may = is_view(&module) || connects || is_above_session(&module) || EXEMPT.contains(&&*module);
+        let may =
+            is_view(&module) || connects || is_above_session(&module) || EXEMPT.contains(&&*module);
         (!may && has_word(line, "Session")).then(|| line.trim().to_owned())
     });
     report("take the feature's own state and a Context", &offences);
@@ -123,8 +124,10 @@ fn no_import_cycle_passes_through_two_features() {
 
 #[test]
 fn a_cycle_through_a_child_is_found() {
-    let file =
-        |path: &str, text: &str| File { path: format!("crates/app/src/{path}.rs"), text: text.into() };
+    let file = |path: &str, text: &str| File {
+        path: format!("crates/app/src/{path}.rs"),
+        text: text.into(),
+    };
     let all = [
         file("a/mod", "use child::Child;"),
         file("a/child", "use crate::b::B;"),

@@ -28,11 +28,7 @@ const OUTPUT_SOURCES: [(&str, &str); 10] = [
 ];
 
 /// The folders and file extensions whose comments refer to sections of the protocol documents.
-const COMMENTED: [(&str, &str); 3] = [
-    ("crates", "rs"),
-    ("src", "rs"),
-    ("tests/testdata", "txt"),
-];
+const COMMENTED: [(&str, &str); 3] = [("crates", "rs"), ("src", "rs"), ("tests/testdata", "txt")];
 
 #[test]
 fn every_link_in_a_document_leads_somewhere() {
@@ -245,7 +241,11 @@ fn documents() -> Vec<PathBuf> {
     let top = fs::read_dir(".").expect("the project can be listed").flatten();
     let is_document = |path: &PathBuf| path.extension().is_some_and(|it| it == "md");
     let mut found: Vec<PathBuf> = top.map(|entry| entry.path()).filter(is_document).collect();
-    found.extend(["docs", "tests", "crates/app/tests", "crates/app/benches"].iter().flat_map(|it| files(Path::new(it), "md")));
+    found.extend(
+        ["docs", "tests", "crates/app/tests", "crates/app/benches"]
+            .iter()
+            .flat_map(|it| files(Path::new(it), "md")),
+    );
     // Copies of released articles, without the sites that they link to.
     found.retain(|path| !path.starts_with("tests/articles/released"));
     found

@@ -20,13 +20,13 @@ use crate::view::View;
 use crate::view::animation::{self, PictureFrames};
 use crate::view::{embed_figure, frame};
 use crate::{Session, view};
-use slotlab_engine::export;
 use slotlab_common::i18n::Lang;
+use slotlab_engine::export;
+use slotlab_engine::timeline::RecordingError;
 use slotlab_ui_protocol::messages::{Message, Request, ShareMessage};
 use slotlab_ui_protocol::update::{EmbedWork, Update, ViewChanges};
 use slotlab_ui_protocol::view::animation::PictureOptions;
 use slotlab_ui_protocol::{FrameCadence, Packed, UnloadEffects, UnloadUpdate, pack};
-use slotlab_engine::timeline::RecordingError;
 use slotlab_what_if::analysis::{Job, Output};
 use std::mem::take;
 
@@ -216,9 +216,9 @@ impl Backend {
     /// An update with the frames of a picture to export.
     fn send_frames(&mut self, frames: Option<PictureFrames>) -> Update {
         let mut update = self.build_update(false);
-        update.changes.reel = Packed::of(&frames);
+        update.changes.animation = Packed::of(&frames);
         // Forget that the frames were sent, so that the next view clears them.
-        self.sent.reel = Packed::default();
+        self.sent.animation = Packed::default();
         update
     }
 
@@ -279,8 +279,11 @@ impl Backend {
         self.session.update(Message::Frame { elapsed });
         let (now, events) = read(&self.session);
         let plain = (elapsed / 4..=elapsed * 2).contains(&now.saturating_sub(then));
-        let is_crowd =
-            self.session.run.as_ref().is_some_and(|run| SMALL_CLUSTER_SERVERS < run.shown_servers().len());
+        let is_crowd = self
+            .session
+            .run
+            .as_ref()
+            .is_some_and(|run| SMALL_CLUSTER_SERVERS < run.shown_servers().len());
         if !plain || is_crowd || MAX_GOSSIP_EVENTS < events.saturating_sub(handled) {
             self.animate_until = self.session.playback.wall_us + ANIMATION_LINGER_US;
         }
@@ -303,7 +306,8 @@ impl Backend {
 
     fn cadence(&self) -> FrameCadence {
         let is_trying = self.session.controls.diagnosis.is_trying();
-        let is_waiting = self.session.learning.design.has_timer() || self.session.controls.diagnosis.awaits_download;
+        let is_waiting = self.session.learning.design.has_timer()
+            || self.session.controls.diagnosis.awaits_download;
         if self.has_background_work()
             || 0 < self.view_inputs().pending_branches
             || self.article.as_ref().is_some_and(ArticleConnection::is_busy)
@@ -387,11 +391,11 @@ impl Backend {
         let session = &self.session;
         let view = view::of(session);
         let mut changes = view.pack();
-        changes.reel = Packed::of(&None);
+        changes.animation = Packed::of(&None);
         self.last_build_us = (self.metrics.wall_clock_us)().saturating_sub(began);
         let edited = (session.editor.revision(), session.page.lang);
         if self.files_panel_key.replace(edited) != Some(edited) {
-            changes.rail = Packed::of(&sidebar::draw(session));
+            changes.files_panel = Packed::of(&sidebar::draw(session));
         }
         self.last_view = Some((view, self.view_inputs(), session.playback.wall_us));
         changes
@@ -416,7 +420,9 @@ impl Backend {
                 Effect::CopyOrDownload { name: export::TRANSCRIPT.into(), text: text() }
             }
             // The builder's project has not run.
-            Effect::DownloadArchive { name, mut files } if name != crate::tools::builder::ARCHIVE => {
+            Effect::DownloadArchive { name, mut files }
+                if name != crate::tools::builder::ARCHIVE =>
+            {
                 files.push((export::TRANSCRIPT.into(), text()));
                 Effect::DownloadArchive { name, files }
             }

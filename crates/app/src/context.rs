@@ -6,8 +6,8 @@ use crate::simulation::playback::state::Playback;
 use crate::simulation::run::Run;
 use crate::simulation::run::host_access::login_options;
 use slotlab_common::model::spec::ContainerIx;
+use slotlab_engine::sim::{Action, ActionResult, ClientId, Place};
 use slotlab_ui_protocol::page::Page;
-use slotlab_engine::sim::{Action, ClientId, ActionResult, Place};
 
 /// Borrows of the open run, playback, the page's layout, the notice and the effect queue.
 pub(crate) struct Context<'a> {

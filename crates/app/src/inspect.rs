@@ -13,9 +13,9 @@ use crate::simulation::run::view::server_state::Members;
 use crate::simulation::run::view::slot_owners;
 use crate::view;
 use slotlab_client_tools::client::CachedRange;
+use slotlab_engine::sim::Place;
 use slotlab_ui_protocol::view::card::Card;
 use slotlab_ui_protocol::view::nodes_panel::MigrationView;
-use slotlab_engine::sim::Place;
 
 /// Tries the remedies of the card "Why is it down?" to the end, as `Backend` does over several frames.
 pub fn try_remedies(session: &mut Session) {

@@ -4,8 +4,8 @@
 //! disk, the prefix is a sentence that says what to open and paste.
 
 use slotlab_common::i18n::{Lang, text, word};
-use slotlab_ui_protocol::page::Page;
 use slotlab_engine::timeline::link::MAX_CHAT_LINK;
+use slotlab_ui_protocol::page::Page;
 use std::net::Ipv4Addr;
 
 /// Whether the page was opened from a disk.

@@ -34,4 +34,3 @@ impl Notice {
         matches!(self, Notice::Refused(_) | Notice::NoNextChapter)
     }
 }
-

@@ -77,7 +77,8 @@ impl ServeOptions {
                 let announces = |(name, _): &(String, String)| {
                     name.to_ascii_lowercase().starts_with("cluster-announce-")
                 };
-                self.bind == Ipv4Addr::LOCALHOST && !self.conf.command_line_settings().any(announces)
+                self.bind == Ipv4Addr::LOCALHOST
+                    && !self.conf.command_line_settings().any(announces)
             }
             ClusterSource::Lab(_) | ClusterSource::State(_) => false,
         };

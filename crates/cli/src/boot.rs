@@ -22,10 +22,10 @@ use slotlab_common::model::Profile;
 use slotlab_common::model::spec::{ContainerIx, Program};
 use slotlab_common::model::{Config, Spec};
 use slotlab_common::primitives::{Time, quote};
-use slotlab_what_if::redact::{mask_diagnostics, mask_line};
 use slotlab_engine::script;
 use slotlab_engine::sim::{Action, Place};
 use slotlab_what_if::analysis::Host;
+use slotlab_what_if::redact::{mask_diagnostics, mask_line};
 use std::collections::BTreeMap;
 use std::net::{IpAddr, SocketAddr, SocketAddrV4};
 use std::path::Path;
@@ -105,8 +105,11 @@ pub(crate) fn plan(options: &ServeOptions) -> Result<ServePlan, String> {
 /// Builds the servers of `--nodes`. A directive on the command line applies even if it would be ignored in a
 /// configuration file.
 fn loopback(options: &ServeOptions, port: u16, count: u16) -> Result<Spec, String> {
-    let typed: Vec<(String, String)> =
-        options.conf.command_line_settings().map(|(name, value)| (name.clone(), unquoted(value))).collect();
+    let typed: Vec<(String, String)> = options
+        .conf
+        .command_line_settings()
+        .map(|(name, value)| (name.clone(), unquoted(value)))
+        .collect();
     let mask = |error: String| {
         let masked = typed.iter().find_map(|(name, value)| {
             let reason = error.strip_prefix(&format!("{name} {value}: "))?;

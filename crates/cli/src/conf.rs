@@ -5,10 +5,10 @@
 //! the file that names them.
 
 use crate::text_file;
+use slotlab_client_tools::paste::stored_gaps::has_settings;
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::spec::Server;
 use slotlab_common::model::{Config, Spec};
-use slotlab_client_tools::paste::stored_gaps::has_settings;
 use slotlab_common::primitives::{glob, quote};
 use slotlab_engine::sim::World;
 use slotlab_what_if::analysis::{Cluster, Error, Host, configure};
@@ -145,7 +145,10 @@ impl Conf {
         self.add("user", "default on nopass ~* &* +@all", named_at)?;
         for (line, origin) in lines {
             let ("user", rules) = name_and_value(&line) else {
-                return Err(with_origin(&origin, "each line of an ACL file must begin with \"user\""));
+                return Err(with_origin(
+                    &origin,
+                    "each line of an ACL file must begin with \"user\"",
+                ));
             };
             // In an ACL file, quotes are ordinary characters.
             let mut value = Vec::new();
@@ -160,7 +163,8 @@ impl Conf {
 
     /// The lines of a file that are neither blank nor comments.
     fn lines(&mut self, path: &Path, named_at: &Origin) -> Result<Vec<(String, Origin)>, String> {
-        let error = |reason: String| with_origin(named_at, &format!("{}: {reason}", path.display()));
+        let error =
+            |reason: String| with_origin(named_at, &format!("{}: {reason}", path.display()));
         self.files_read += 1;
         if MAX_FILES < self.files_read {
             return Err(error(format!(

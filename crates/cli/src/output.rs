@@ -56,7 +56,9 @@ pub(crate) fn write_new(mut files: BTreeMap<PathBuf, String>) -> Result<(), Stri
     }
     files.iter().try_for_each(|(path, text)| {
         let folder = path.parent().map_or(Ok(()), fs::create_dir_all);
-        folder.and_then(|()| File::create_new(path)?.write_all(text.as_bytes())).map_err(path_error(path))
+        folder
+            .and_then(|()| File::create_new(path)?.write_all(text.as_bytes()))
+            .map_err(path_error(path))
     })
 }
 

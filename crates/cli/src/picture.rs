@@ -3,8 +3,8 @@
 use crate::record::read_text;
 use resvg::tiny_skia::{Pixmap, Transform};
 use resvg::usvg::{FontdbResolver, Options, Resolvers, Tree, fontdb};
-use slotlab_ui_protocol::view::animation::PictureOptions;
 use slotlab_engine::timeline::link::URL_PREFIX;
+use slotlab_ui_protocol::view::animation::PictureOptions;
 use slotlab_ui_stage::still::{self, PictureFormat, SIZE};
 use std::io::{IsTerminal, Write, stdout};
 use std::path::Path;

@@ -37,7 +37,12 @@ impl Programs {
 
     /// Call this after starting a program, to register that `from` waits for it. `program` is `None` if none was
     /// started.
-    pub(crate) fn after_start(&mut self, from: ClientId, program: Option<ClientId>, trims_newline: bool) {
+    pub(crate) fn after_start(
+        &mut self,
+        from: ClientId,
+        program: Option<ClientId>,
+        trims_newline: bool,
+    ) {
         self.is_starting = false;
         self.waiting.extend(program.map(|program| Waiter { from, program, trims_newline }));
         let waiting = &self.waiting;

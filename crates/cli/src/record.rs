@@ -7,18 +7,18 @@ use slotlab_app::labs::sharing::view::share_dialog::length_warning;
 use slotlab_app::simulation::console::view::transcript;
 use slotlab_app::simulation::run::replay::Replay;
 use slotlab_client_tools::compose::labs::{self, BuiltInLab};
-use slotlab_engine::export;
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::Spec;
 use slotlab_common::primitives::{Seed, Time};
-use slotlab_what_if::redact::redact;
+use slotlab_engine::export;
 use slotlab_engine::script::{fingerprint, line, recording_error, summaries};
 use slotlab_engine::sim::availability::AvailabilitySamples;
 use slotlab_engine::sim::{Action, ActionResult, Entry, Log, Refusal, World};
 use slotlab_engine::story::Stories;
 use slotlab_engine::timeline::check::MAX_ACTIONS;
-use slotlab_engine::timeline::link::{MAX_LINK_LEN, URL_PREFIX, MAX_JSON_BYTES};
+use slotlab_engine::timeline::link::{MAX_JSON_BYTES, MAX_LINK_LEN, URL_PREFIX};
 use slotlab_engine::timeline::{Recording, RecordingError};
+use slotlab_what_if::redact::redact;
 use std::fmt::Write;
 use std::path::Path;
 
@@ -155,7 +155,8 @@ fn error_message(why: &RecordingError) -> String {
 pub(crate) fn replay(path: &Path, print: fn(&str) -> Result<(), String>) -> Result<(), String> {
     let named = |why: String| format!("{}: {why}", name(path));
     let recording = read(path).map_err(named)?;
-    let ReplayState { world, log, service_history } = play(&recording).map_err(|why| named(why.to_string()))?;
+    let ReplayState { world, log, service_history } =
+        play(&recording).map_err(|why| named(why.to_string()))?;
     let mut said = String::new();
     for entry in &log {
         // Writing to a string cannot fail.
@@ -179,7 +180,8 @@ pub(crate) fn replay(path: &Path, print: fn(&str) -> Result<(), String>) -> Resu
 pub(crate) fn export(path: &Path, folder: &Path) -> Result<(), String> {
     let recording = read(path).map_err(|why| format!("{}: {why}", name(path)))?;
     let setting = recording.context.as_deref();
-    let ready = setting.and_then(|setting| labs::find(&setting.built_in_lab)).map(BuiltInLab::files);
+    let ready =
+        setting.and_then(|setting| labs::find(&setting.built_in_lab)).map(BuiltInLab::files);
     let files = ready.or_else(|| Some(setting?.files.clone())).unwrap_or_default();
     let mut replay = Replay::new(recording);
     let run = loop {
@@ -233,7 +235,8 @@ impl ReplayState {
 
 fn play(recording: &Recording) -> Result<ReplayState, Refusal> {
     let world = World::new(&recording.spec, recording.seed);
-    let mut played = ReplayState { world, log: Vec::new(), service_history: AvailabilitySamples::default() };
+    let mut played =
+        ReplayState { world, log: Vec::new(), service_history: AvailabilitySamples::default() };
     let start = recording.spec.start;
     for (since, action) in &recording.actions {
         let at = start.plus_micros(*since).max(played.world.now());

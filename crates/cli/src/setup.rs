@@ -6,7 +6,7 @@ use slotlab_client_tools::compose::{Caller, Files, Severity, server_choice};
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::{Millis, Seed, Slot};
-use slotlab_engine::sim::{Action, ContainerState, ActionResult, Log, Refusal, World};
+use slotlab_engine::sim::{Action, ActionResult, ContainerState, Log, Refusal, World};
 use slotlab_what_if::analysis::Script;
 use std::path::{Path, PathBuf};
 

@@ -168,7 +168,9 @@ fn merge_adjacent(pieces: Vec<RequestPiece>) -> Vec<RequestPiece> {
     let only = pieces.len() == 1;
     for piece in pieces {
         match piece {
-            RequestPiece::Passthrough(bytes) if only => return vec![RequestPiece::Passthrough(bytes)],
+            RequestPiece::Passthrough(bytes) if only => {
+                return vec![RequestPiece::Passthrough(bytes)];
+            }
             RequestPiece::Passthrough(bytes) => through.extend_from_slice(&bytes),
             command @ RequestPiece::Command(_) => {
                 out.extend(take_passthrough(&mut through));
@@ -247,7 +249,9 @@ mod tests {
             for chunk in input.as_bytes().chunks(size) {
                 for piece in splitter.split(Bytes::copy_from_slice(chunk)) {
                     match piece {
-                        RequestPiece::Passthrough(bytes) => seen += &String::from_utf8_lossy(&bytes),
+                        RequestPiece::Passthrough(bytes) => {
+                            seen += &String::from_utf8_lossy(&bytes)
+                        }
                         RequestPiece::Command(argv) => {
                             let words = argv.iter().map(|word| String::from_utf8_lossy(word));
                             seen += &format!("<{}>", words.collect::<Vec<_>>().join(" "));

@@ -6,11 +6,11 @@
 
 use crate::notes::Notes;
 use slotlab_client_tools::compose::{self, Files, Severity};
+use slotlab_client_tools::paste::stored_gaps::outage_assumptions;
+use slotlab_client_tools::paste::{self, Listing, Summary};
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::files::decode_text;
 use slotlab_common::model::{Profile, Spec};
-use slotlab_client_tools::paste::stored_gaps::outage_assumptions;
-use slotlab_client_tools::paste::{self, Listing, Summary};
 use std::fs;
 use std::io::{self, Read};
 

@@ -17,7 +17,9 @@ use slotlab_what_if::analysis::output::rehearsal::headline;
 use slotlab_what_if::analysis::output::report::headline as report_headline;
 use slotlab_what_if::analysis::output::terminal::Stage;
 use slotlab_what_if::analysis::size::is_large_cluster;
-use slotlab_what_if::analysis::{Analysis, Cluster, Comparison, Error, Rehearsal, Report, Search, Thresholds, parse_seeds};
+use slotlab_what_if::analysis::{
+    Analysis, Cluster, Comparison, Error, Rehearsal, Report, Search, Thresholds, parse_seeds,
+};
 use std::collections::BTreeMap;
 use std::fs;
 use std::ops::Range;

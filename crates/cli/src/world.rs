@@ -28,7 +28,9 @@ use slotlab_common::primitives::resp::Protocol;
 use slotlab_common::primitives::{Argv, Reply, Seed, Time};
 use slotlab_engine::script::{PacketWait, line};
 use slotlab_engine::sim::availability::AvailabilitySamples;
-use slotlab_engine::sim::{Action, ClientId, ActionResult, Entry, EntryKind, Log, ExternalReply, Refusal, World};
+use slotlab_engine::sim::{
+    Action, ActionResult, ClientId, Entry, EntryKind, ExternalReply, Log, Refusal, World,
+};
 use slotlab_engine::story::Stories;
 use slotlab_engine::timeline::Recording;
 use std::collections::{BTreeMap, BTreeSet};

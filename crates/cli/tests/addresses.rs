@@ -129,8 +129,8 @@ fn every_reply_that_names_a_node_names_a_local_port() {
     assert!(simulated.printed.contains(&mapping), "{}", simulated.printed);
     assert_eq!(simulated.cli("get a"), format!("MOVED 15495 {host}:{}", port + 2));
     let in_open_slot = (0..).map(|nth| format!("k{nth}"));
-    let mut in_open_slot =
-        in_open_slot.filter(|key| slotlab_common::primitives::Slot::of(key.as_bytes()).number() == 5460);
+    let mut in_open_slot = in_open_slot
+        .filter(|key| slotlab_common::primitives::Slot::of(key.as_bytes()).number() == 5460);
     let asked = simulated.cli(&format!("get {}", in_open_slot.next().expect("there is one")));
     assert_eq!(asked, format!("ASK 5460 {host}:{}", port + 1));
     for view in ["nodes", "slots", "shards"] {

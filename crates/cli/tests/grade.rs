@@ -4,10 +4,12 @@ mod kept_grades;
 mod moodle;
 mod real_moodle;
 
+use slotlab_app::formats::{
+    Assignment, HandIn, Handout, PartWork, Submission, parse_exercise, seed_of,
+};
 use slotlab_common::model::files::zip;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::sim::Action;
-use slotlab_app::formats::{HandIn, Handout, Assignment, Submission, PartWork, parse_exercise, seed_of};
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -250,8 +252,11 @@ fn wrong_answers_and_feedback_links_are_printed() {
 #[test]
 fn nothing_is_uploaded_if_an_assignment_cannot_be_read_whole() {
     let link = |second: &str| {
-        Assignment::new("Week", ["two-masters", second].map(|it| Handout::BuiltIn(it.into())).into())
-            .to_link()
+        Assignment::new(
+            "Week",
+            ["two-masters", second].map(|it| Handout::BuiltIn(it.into())).into(),
+        )
+        .to_link()
     };
     for assignment in [&link("newer-lesson"), &link("hashing")[..60]] {
         let files = [
@@ -270,7 +275,8 @@ fn work_outside_an_assignment_is_noted_when_the_assignment_is_selected() {
     let file = include_str!("../../../crates/app/tests/page/samples/individual.md");
     let mut assignment = Assignment::new("Week", vec![Handout::File(file.into())]);
     assignment.id = 77;
-    let files = [("a.txt", include_bytes!("../../../crates/app/tests/page/samples/handin-3.txt").to_vec())];
+    let files =
+        [("a.txt", include_bytes!("../../../crates/app/tests/page/samples/handin-3.txt").to_vec())];
     let (table, _) =
         grade_in("outside", &files, &["a.txt", "--gradebook", "--exercise", &assignment.to_link()]);
     assert!(table.contains("outside the assignment"), "{table}");

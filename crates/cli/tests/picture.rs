@@ -6,9 +6,9 @@ use resvg::usvg::fontdb::Database;
 use slotlab_app::Session;
 use slotlab_app::effects::BrowserState;
 use slotlab_common::model::spec::ContainerIx;
+use slotlab_engine::sim::Action;
 use slotlab_ui_protocol::messages::{ConsoleMessage, Message, PlaybackMessage};
 use slotlab_ui_protocol::page::Page;
-use slotlab_engine::sim::Action;
 use std::process::{Command, Output};
 
 /// Whether the test is skipped because the machine has no font. Any font will do.

@@ -187,7 +187,8 @@ fn results_name_the_version_and_no_password() {
         );
     }
     let (_, found) = json_of(&format!("search {flags} --faults restart"));
-    let recording = slotlab_engine::timeline::Recording::read(found["link"].as_str().expect("a link"));
+    let recording =
+        slotlab_engine::timeline::Recording::read(found["link"].as_str().expect("a link"));
     assert!(!recording.expect("it opens").to_json().contains("hunter2"));
     assert!(has(&found["result"], "all of the data"), "{found}");
 }

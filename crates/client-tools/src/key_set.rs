@@ -7,8 +7,8 @@ pub use lines::{is_redis_cli_text, key_in, list_lines};
 
 pub use slotlab_common::model::bulk_limits::{MAX_BULK_BYTES, MAX_BULK_KEYS, MAX_KEY_BYTES};
 
-use slotlab_common::primitives::{Slot, quote};
 use pattern::Pattern;
+use slotlab_common::primitives::{Slot, quote};
 use std::collections::BTreeSet;
 use std::fmt;
 

@@ -4,7 +4,6 @@
 //! It is a separate package so that none of it can access a node's internals, and so
 //! that a change to the node does not recompile it.
 
-
 // The programs that talk to a server.
 pub mod cli;
 pub mod client;

@@ -112,7 +112,10 @@ fn outcomes_are_as_frequent_as_in_real_runs() {
     }
     check_rows(&["f05", "f07", "f08", "f09", "f19", "f20", "f38"], &TOLD, 60, |name, row| {
         let failover::Row { quantity, real, simulated, p_value, .. } = row;
-        assert!(0.01 <= *p_value, "{name}: {quantity} is {simulated}, really {real}; p = {p_value}");
+        assert!(
+            0.01 <= *p_value,
+            "{name}: {quantity} is {simulated}, really {real}; p = {p_value}"
+        );
     });
 }
 

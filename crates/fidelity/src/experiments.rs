@@ -9,9 +9,9 @@ use serde_json::Value;
 use slotlab_common::model::config::Allowed;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::model::{Config, ServerEvent};
+use slotlab_common::primitives::{Reply, Slot, Time};
 use slotlab_engine::node::Node;
 use slotlab_engine::node::io::Port;
-use slotlab_common::primitives::{Reply, Slot, Time};
 use slotlab_engine::sim::{Action, PlaceSet, Rule, RuleEffect};
 use std::collections::BTreeMap;
 
@@ -229,9 +229,10 @@ fn perform(lab: &mut Lab, step: &str, start: Time) {
         "isolate" => {
             Action::partition(PlaceSet::of(places.clone()), PlaceSet::all_but(places.clone()), true)
         }
-        "reject" => {
-            Action::Rule(Rule { to: PlaceSet::all_but(places.clone()), ..rule(None, RuleEffect::Reject) })
-        }
+        "reject" => Action::Rule(Rule {
+            to: PlaceSet::all_but(places.clone()),
+            ..rule(None, RuleEffect::Reject)
+        }),
         "cut" => Action::Rule(rule(None, RuleEffect::Drop)),
         "link" => Action::Rule(rule(Some(Port::Client), RuleEffect::Drop)),
         _ => panic!("no such step: {step}"),
@@ -262,8 +263,8 @@ fn wait_for_promotion(lab: &mut Lab) {
 
 fn winner(lab: &Lab, since: Time) -> Option<ContainerIx> {
     let promoted = lab.collector.events.iter().rev();
-    let mut promoted =
-        promoted.filter(|(at, _, fact)| since <= *at && matches!(fact, ServerEvent::Promoted { .. }));
+    let mut promoted = promoted
+        .filter(|(at, _, fact)| since <= *at && matches!(fact, ServerEvent::Promoted { .. }));
     promoted.next().map(|&(_, ix, _)| ix)
 }
 

@@ -113,7 +113,9 @@ pub(crate) fn row(
     }
     let say = |sample: &Sample, all: usize| match sample.spread() {
         None => "never".to_owned(),
-        Some(_) if !is_time && value_counts(sample).len() <= MAX_DISTINCT_VALUES => format_counts(&value_counts(sample)),
+        Some(_) if !is_time && value_counts(sample).len() <= MAX_DISTINCT_VALUES => {
+            format_counts(&value_counts(sample))
+        }
         Some(spread) if sample.len() == all => spread.to_string(),
         Some(spread) => format!("{spread} (in {})", sample.len()),
     };
@@ -185,14 +187,24 @@ fn outcome(
 ) -> Option<Row> {
     let real = experiments::recorded_outcomes(experiment, what);
     let mut simulated: BTreeMap<String, usize> = BTreeMap::new();
-    outcomes.iter().for_each(|(outcome, n)| *simulated.entry(pick(outcome).clone()).or_default() += n);
+    outcomes
+        .iter()
+        .for_each(|(outcome, n)| *simulated.entry(pick(outcome).clone()).or_default() += n);
     if real.is_empty() {
         return None;
     }
     let p_value = statistics::fisher_exact(&real, &simulated);
     let overlap = real.keys().any(|kind| simulated.contains_key(kind));
     let (real, simulated) = (format_counts(&real), format_counts(&simulated));
-    Some(Row { quantity: what, real, simulated, ratio: None, closeness: Closeness::NoMedian, overlap, p_value })
+    Some(Row {
+        quantity: what,
+        real,
+        simulated,
+        ratio: None,
+        closeness: Closeness::NoMedian,
+        overlap,
+        p_value,
+    })
 }
 
 impl Row {
@@ -200,9 +212,15 @@ impl Row {
     pub(crate) fn cells(&self, believed: f64) -> String {
         let ratio = self.ratio.map_or("-".to_owned(), |ratio| format!("{ratio:.2}"));
         let overlap = if self.overlap { "yes" } else { "**no**" };
-        let p =
-            if self.p_value <= believed { format!("**{}**", format_p(self.p_value)) } else { format_p(self.p_value) };
+        let p = if self.p_value <= believed {
+            format!("**{}**", format_p(self.p_value))
+        } else {
+            format_p(self.p_value)
+        };
         let Row { quantity, real, simulated, closeness, .. } = self;
-        format!("| {quantity} | {real} | {simulated} | {ratio} | {} | {overlap} | {p} |", closeness.label())
+        format!(
+            "| {quantity} | {real} | {simulated} | {ratio} | {} | {overlap} | {p} |",
+            closeness.label()
+        )
     }
 }

@@ -4,10 +4,10 @@ use super::recorded::Member;
 use slotlab_common::model::message::MessageKind;
 use slotlab_common::model::spec::{ContainerIx, Latency, RandomDelay};
 use slotlab_common::model::{Config, ServerEvent, Spec};
+use slotlab_common::primitives::{Millis, NodeId, Reply, Rng, Seed, Time};
 use slotlab_engine::node::Node;
 use slotlab_engine::node::log::Line;
-use slotlab_common::primitives::{Millis, NodeId, Reply, Rng, Seed, Time};
-use slotlab_engine::sim::{Action, Entry, EntryKind, Log, PacketEvent, Place, EntrySource, World};
+use slotlab_engine::sim::{Action, Entry, EntryKind, EntrySource, Log, PacketEvent, Place, World};
 use std::collections::BTreeMap;
 
 /// A packet of the bus that was sent.
@@ -45,8 +45,12 @@ pub(crate) struct EventCollector {
 impl Log for EventCollector {
     fn entry(&mut self, entry: Entry) {
         match (entry.source, entry.kind.clone()) {
-            (EntrySource::Container(ix), EntryKind::Server(fact)) => self.events.push((entry.at, ix, fact)),
-            (EntrySource::Container(ix), EntryKind::Logged(line)) => self.logged.push((entry.at, ix, line)),
+            (EntrySource::Container(ix), EntryKind::Server(fact)) => {
+                self.events.push((entry.at, ix, fact))
+            }
+            (EntrySource::Container(ix), EntryKind::Logged(line)) => {
+                self.logged.push((entry.at, ix, line))
+            }
             (_, EntryKind::Reply(reply)) => self.replies.push(reply),
             _ => {}
         }
@@ -71,8 +75,10 @@ impl Log for EventCollector {
             return;
         }
         let gossip = message.gossip().len() as u16;
-        let open =
-            self.unanswered_pings.get_mut(&(to, from)).filter(|open| kind == MessageKind::Pong && 0 < **open);
+        let open = self
+            .unanswered_pings
+            .get_mut(&(to, from))
+            .filter(|open| kind == MessageKind::Pong && 0 < **open);
         let is_reply = open.map(|open| *open -= 1).is_some();
         self.packets.push(SentPacket { at, from, kind, gossip, is_reply });
     }
@@ -95,7 +101,12 @@ pub(crate) struct Lab {
 
 impl Lab {
     /// Builds a cluster in which all nodes know each other, all replicas are in sync and every state is ok.
-    pub(crate) fn build(members: &[Member], config: &Config, wake_up: RandomDelay, seed: u64) -> Lab {
+    pub(crate) fn build(
+        members: &[Member],
+        config: &Config,
+        wake_up: RandomDelay,
+        seed: u64,
+    ) -> Lab {
         let mut lab = Lab::without_meeting(members, config, wake_up, seed, |n| n + 1);
         lab.introduce();
         lab.attach_replicas();

@@ -5,8 +5,8 @@
 use super::experiments;
 use super::recorded::{self, Logs};
 use serde_json::Value;
-use slotlab_engine::node::log::Level;
 use slotlab_common::primitives::Time;
+use slotlab_engine::node::log::Level;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// How often each experiment is played.
@@ -179,7 +179,8 @@ pub(crate) fn compare(logs: &Logs, name: &str, written: &SimulatedLogs, seeds: u
     let (runs, recorded) = &logs.experiments[name];
     let mut found = Differences::default();
     for own in recorded.iter().filter(|own| own.runs == *runs) {
-        let said = |(node, line): &(String, String)| *node == own.node && lines_match(&own.line, line);
+        let said =
+            |(node, line): &(String, String)| *node == own.node && lines_match(&own.line, line);
         if !written.lines.keys().any(said) {
             found.missing.push(format!("{name} {}: {}", own.node, own.line));
         }

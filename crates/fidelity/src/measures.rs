@@ -65,7 +65,10 @@ impl EventsSince<'_> {
         let logged = Time::from_unix_ms(at.unix_ms());
         logged.micros_since(SINCE) as f64 / 1000.0 - self.start.micros_since(SINCE) as f64 / 1000.0
     }
-    fn all(&self, pick: impl Fn(&ServerEvent) -> bool) -> impl Iterator<Item = (Time, ContainerIx)> {
+    fn all(
+        &self,
+        pick: impl Fn(&ServerEvent) -> bool,
+    ) -> impl Iterator<Item = (Time, ContainerIx)> {
         let hits = self.events.iter().filter(move |(_, _, fact)| pick(fact));
         hits.map(|&&(at, ix, _)| (at, ix))
     }
@@ -117,7 +120,10 @@ pub(crate) fn of(lab: &mut Lab, start: Time) -> Measures {
     note("state_ok_first_after_fail", down.and_then(|down| ok.find(|&at| down <= at)));
     note("state_ok_last", facts.last(|fact| matches!(fact, ServerEvent::StateOk)));
     note("clear_fail_first", facts.first(|fact| matches!(fact, ServerEvent::FailCleared { .. })));
-    note("reconfigured_first", facts.first(|fact| matches!(fact, ServerEvent::BecameReplica { .. })));
+    note(
+        "reconfigured_first",
+        facts.first(|fact| matches!(fact, ServerEvent::BecameReplica { .. })),
+    );
     let promoted = facts.all(|fact| matches!(fact, ServerEvent::Promoted { .. }));
     let replicas = promoted.map(|(at, replica)| (at, replica, lab.world.node_id(replica)));
     let seen: Vec<f64> =
@@ -172,8 +178,9 @@ fn slot_move_times(
     id: Option<NodeId>,
 ) -> Vec<f64> {
     let mut firsts = BTreeMap::new();
-    let restarted =
-        |node| facts.all(|fact| matches!(fact, ServerEvent::Started { .. })).any(|(_, ix)| ix == node);
+    let restarted = |node| {
+        facts.all(|fact| matches!(fact, ServerEvent::Started { .. })).any(|(_, ix)| ix == node)
+    };
     for (at, ix, fact) in &facts.events {
         let seen = *at >= promoted
             && !restarted(*ix)

@@ -81,7 +81,9 @@ pub(crate) fn simulated_steps(scenario: &str, seed: u64) -> Vec<Step> {
     let news = lab.collector.packets.iter().filter(|sent| is_unsolicited(sent));
     let ms = |at: Time| at.micros_since(start) as f64 / 1000.0;
     steps(
-        news.map(|sent| (ms(sent.at), kind_name(sent.kind).to_owned(), lab.name(sent.from).to_owned())),
+        news.map(|sent| {
+            (ms(sent.at), kind_name(sent.kind).to_owned(), lab.name(sent.from).to_owned())
+        }),
     )
 }
 

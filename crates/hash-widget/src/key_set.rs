@@ -53,7 +53,9 @@ extern "C" fn skipped_lines() -> usize {
 /// The byte at `index` of the range that the user probably meant to type, or 0 past its end.
 #[unsafe(no_mangle)]
 extern "C" fn intended_range_byte(index: usize) -> u8 {
-    read_key_set(KeySet::intended_range).and_then(|it| it.as_bytes().get(index).copied()).unwrap_or(0)
+    read_key_set(KeySet::intended_range)
+        .and_then(|it| it.as_bytes().get(index).copied())
+        .unwrap_or(0)
 }
 
 fn read_key_set<T: Default>(property: fn(&KeySet) -> T) -> T {

@@ -3,11 +3,11 @@
 //!
 //! The linker drops the rest of the engine. The program has no imports, and only numbers cross its boundary.
 
-#[cfg(any(target_arch = "wasm32", clippy, true))]
+#[cfg(any(target_arch = "wasm32", clippy))]
 mod exports;
-#[cfg(any(target_arch = "wasm32", clippy, true))]
+#[cfg(any(target_arch = "wasm32", clippy))]
 mod key_set;
-#[cfg(any(target_arch = "wasm32", clippy, true))]
+#[cfg(any(target_arch = "wasm32", clippy))]
 mod ring;
 
 fn main() {}

@@ -1,9 +1,9 @@
 //! Helpers for parsing and building command arguments, which this crate calls words.
 
 use super::{CommandError, number};
+use bytes::Bytes;
 use slotlab_common::model::config::strict_integer;
 use slotlab_common::primitives::{Argv, Millis, Time};
-use bytes::Bytes;
 
 /// Whether an argument equals `name`, ignoring ASCII case.
 pub fn is_keyword(word: &[u8], name: &str) -> bool {

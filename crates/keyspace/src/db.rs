@@ -8,10 +8,10 @@
 
 use super::wait::KeyWait;
 use super::{CommandError, Keyspace, Typed, Value};
+use bytes::Bytes;
 use slotlab_common::model::config::Events;
 use slotlab_common::model::profile::{Profile, Rules};
 use slotlab_common::primitives::{Argv, Rng, Time};
-use bytes::Bytes;
 
 /// How a lookup treats an expired key.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -142,8 +142,7 @@ impl<'a> Db<'a> {
                 None => commands.push(command.clone()),
             }
         }
-        let Db { expired_keys, touched, ready, events, flushed, changes, lookups, .. } =
-            self;
+        let Db { expired_keys, touched, ready, events, flushed, changes, lookups, .. } = self;
         Effects { commands, expired_keys, touched, flushed, ready, events, changes, lookups }
     }
 
@@ -221,7 +220,8 @@ impl<'a> Db<'a> {
     }
     /// Whether `key` exists and has not expired. Never deletes it.
     pub fn is_alive(&self, key: &[u8]) -> bool {
-        self.keys.get(key).is_some() && (self.expired_policy == ExpiredKeyPolicy::Keep || !self.is_expired(key))
+        self.keys.get(key).is_some()
+            && (self.expired_policy == ExpiredKeyPolicy::Keep || !self.is_expired(key))
     }
     /// Whether `key` exists for this command. On a master, an expired key is deleted here.
     pub fn has(&mut self, key: &Bytes) -> bool {

@@ -1,8 +1,8 @@
 //! What a keyspace records so that the simulator can count keys. Redis has nothing like it, and no simulated behaviour
 //! depends on it.
 
-use slotlab_common::primitives::Slot;
 use bytes::Bytes;
+use slotlab_common::primitives::Slot;
 
 /// The names and deadlines of one slot's keys, in constant size. Equal summaries stand for equal sets.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]

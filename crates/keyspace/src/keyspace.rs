@@ -10,11 +10,11 @@
 
 use super::Value;
 use crate::key_tracking::{KeyChange, SlotSummary};
+use crate::slot_table::SlotTable;
+use bytes::Bytes;
 use slotlab_common::primitives::Slot;
 use slotlab_common::primitives::order::Arrange;
 use slotlab_common::primitives::write_id::{WriteId, WriteSet};
-use crate::slot_table::SlotTable;
-use bytes::Bytes;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;

@@ -26,7 +26,6 @@ pub mod value;
 pub mod wait;
 mod zset;
 
-
 pub use db::Db;
 pub use digest::Digest;
 pub use error::{CommandError, CommandResult};

@@ -4,9 +4,9 @@
 //! t_string.c, t_list.c, t_set.c, t_hash.c, object.c.
 
 use super::{Stream, Zset};
-use slotlab_common::model::config::strict_integer;
 use bytes::Bytes;
 use indexmap::{IndexMap, IndexSet};
+use slotlab_common::model::config::strict_integer;
 use std::collections::VecDeque;
 use std::hash::{BuildHasherDefault, DefaultHasher};
 use std::sync::Arc;
@@ -117,7 +117,10 @@ impl Value {
     }
     /// The encoding in the version that `rules` describes, which may store small lists and sets as listpacks. A set
     /// that has shrunk counts as small.
-    pub(crate) fn encoding_in(&self, rules: &slotlab_common::model::profile::Rules) -> &'static str {
+    pub(crate) fn encoding_in(
+        &self,
+        rules: &slotlab_common::model::profile::Rules,
+    ) -> &'static str {
         const SET_ENTRIES: usize = 128;
         const LIST_BYTES: usize = 8192;
         let is_small = match self {

@@ -3,8 +3,8 @@
 //! In Redis: the arguments of `blockForKeys` (blocked.c).
 
 use super::StreamId;
-use slotlab_common::primitives::{Argv, Time};
 use bytes::Bytes;
+use slotlab_common::primitives::{Argv, Time};
 
 /// A request to block a client until one of some keys is ready.
 #[derive(Clone, PartialEq, Debug)]

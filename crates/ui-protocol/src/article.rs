@@ -4,9 +4,9 @@
 //! labs, so the frames of an article and the reader's own labs do not affect each other. The messages between the
 //! article and the frame are handled in `api`.
 
-use slotlab_common::i18n::Lang;
 use crate::page::{Page, Theme};
 use serde::{Deserialize, Serialize};
+use slotlab_common::i18n::Lang;
 
 /// The options of an embed.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
@@ -22,7 +22,8 @@ pub struct Article {
     /// The author's instructions for the reader, as plain text.
     pub task: String,
     /// Whether the introductory steps are shown.
-    #[serde(rename = "steps")] pub shows_steps: bool,
+    #[serde(rename = "steps")]
+    pub shows_steps: bool,
     /// A script that is run before the reader takes over.
     pub script: String,
     /// The time to show after the script, unparsed: seconds since the beginning.
@@ -30,9 +31,11 @@ pub struct Article {
     /// The name of the lesson to open.
     pub lesson: String,
     /// Whether only the ring is shown, without the narration beside it.
-    #[serde(rename = "ring_alone")] pub is_ring_only: bool,
+    #[serde(rename = "ring_alone")]
+    pub is_ring_only: bool,
     /// The controls that are left out.
-    #[serde(rename = "without")] pub hidden_controls: Vec<Control>,
+    #[serde(rename = "without")]
+    pub hidden_controls: Vec<Control>,
 }
 
 /// A control that an embed can omit.

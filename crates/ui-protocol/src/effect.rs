@@ -4,10 +4,10 @@
 //! (`ui::browser`). Without a browser, effects can safely be ignored. Any result comes back as a message.
 
 use crate::article::Article;
-use slotlab_common::i18n::Lang;
-use slotlab_common::primitives::token::{self, Token};
 use crate::storage::StorageWrite;
 use serde::{Deserialize, Serialize};
+use slotlab_common::i18n::Lang;
+use slotlab_common::primitives::token::{self, Token};
 use std::collections::BTreeMap;
 
 /// A side effect that the browser carries out for the session.
@@ -82,7 +82,9 @@ impl Effect {
     /// The storage key that this effect writes or removes, if any.
     pub fn key(&self) -> Option<&str> {
         match self {
-            Effect::SetPreference { key, .. } | Effect::RemovePreference(key) | Effect::SetTabValue { key, .. } => Some(key),
+            Effect::SetPreference { key, .. }
+            | Effect::RemovePreference(key)
+            | Effect::SetTabValue { key, .. } => Some(key),
             Effect::Store(write) => Some(&write.key),
             _ => None,
         }
@@ -124,7 +126,9 @@ impl BrowserState {
     /// Applies an effect as the browser would, so that a restarted engine can continue from here even without storage.
     pub fn apply_effect(&mut self, effect: &Effect) {
         match effect {
-            Effect::SetPreference { key, value } => _ = self.local_storage.insert(key.clone(), value.clone()),
+            Effect::SetPreference { key, value } => {
+                _ = self.local_storage.insert(key.clone(), value.clone())
+            }
             Effect::RemovePreference(key) => _ = self.local_storage.remove(key),
             Effect::SetTabValue { key, value: Some(value) } => {
                 _ = self.session_storage.insert(key.clone(), value.clone())

@@ -1,12 +1,13 @@
 //! Recognises the links that the page can open, and the options that stand beside them in a fragment.
 
 use super::view::challenges::CHALLENGE;
-use slotlab_common::model::history::URL_PREFIX;
-use crate::messages::lessons::{ASSIGNMENT, EXERCISE, HAND_IN};
 use crate::messages::feedback::FEEDBACK;
+use crate::messages::lessons::{ASSIGNMENT, EXERCISE, HAND_IN};
+use slotlab_common::model::history::URL_PREFIX;
 
 /// The prefixes that mark each kind of link.
-pub const LINK_PREFIXES: [&str; 6] = [URL_PREFIX, EXERCISE, ASSIGNMENT, HAND_IN, FEEDBACK, CHALLENGE];
+pub const LINK_PREFIXES: [&str; 6] =
+    [URL_PREFIX, EXERCISE, ASSIGNMENT, HAND_IN, FEEDBACK, CHALLENGE];
 
 /// Whether a text contains such a link.
 pub fn has_link(text: &str) -> bool {

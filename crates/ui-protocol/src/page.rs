@@ -1,9 +1,9 @@
 //! The state of the page itself: language, theme, sizes, and the open panels, tabs and dialog.
 
+use serde::{Deserialize, Serialize};
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::token::{self, Token};
-use serde::{Deserialize, Serialize};
 
 /// Light or dark.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
@@ -252,7 +252,8 @@ pub enum Dialog {
     /// The editor that turns the current moment into an exercise.
     Author,
     /// The teacher's dialog, for handing out exercises and grading the class.
-    #[serde(rename = "Desk")] Classroom,
+    #[serde(rename = "Desk")]
+    Classroom,
     /// A cluster to paste.
     Paste,
     /// Questions to practise with.
@@ -422,7 +423,8 @@ impl Page {
     /// The actual height of the console panel. Until its edge is dragged, it leaves the stage its full height, or half
     /// of the space in a short or narrow window.
     pub fn shown_console_height(&self) -> f64 {
-        let (free, is_chosen) = (self.free_height(), 0.5 < (self.console_height - DEFAULT_CONSOLE_HEIGHT).abs());
+        let (free, is_chosen) =
+            (self.free_height(), 0.5 < (self.console_height - DEFAULT_CONSOLE_HEIGHT).abs());
         let most = match free - MIN_STAGE_HEIGHT {
             _ if is_chosen => self.max_console_height(),
             rest if MIN_CONSOLE_HEIGHT <= rest && !self.is_narrow() => rest,
@@ -436,7 +438,8 @@ impl Page {
     }
     /// The height that the stage and the console panel share.
     fn free_height(&self) -> f64 {
-        self.window_size.1 - if self.window_size.1 < COMPACT_HEIGHT { COMPACT_BARS_HEIGHT } else { BARS_HEIGHT }
+        self.window_size.1
+            - if self.window_size.1 < COMPACT_HEIGHT { COMPACT_BARS_HEIGHT } else { BARS_HEIGHT }
     }
     /// Takes the sizes of the window and the stage, and the timeline's width, in pixels.
     pub fn resize(&mut self, window: (f64, f64), stage: (f64, f64), track: f64) {

@@ -5,9 +5,9 @@
 
 mod number_formats;
 
-use slotlab_common::model::files::{Upload, UploadBatch, UploadError};
 use number_formats::NumberFormats;
 use roxmltree::{Document, Node, ParsingOptions};
+use slotlab_common::model::files::{Upload, UploadBatch, UploadError};
 
 /// The most CSV from one workbook. Shared strings and distant cells can make it far larger than the XML.
 const MAX_CSV_BYTES: usize = 16 << 20;

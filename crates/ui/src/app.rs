@@ -11,7 +11,9 @@ use slotlab_ui_kit::view_parts::Parts;
 use slotlab_ui_kit::{browser, keyboard, transfer};
 use slotlab_ui_protocol::effect::{BrowserState, Effect};
 use slotlab_ui_protocol::messages::storage::StorageMessage;
-use slotlab_ui_protocol::messages::{BrowserMessage, ConsoleMessage, Message, Navigation, Request, ShareMessage};
+use slotlab_ui_protocol::messages::{
+    BrowserMessage, ConsoleMessage, Message, Navigation, Request, ShareMessage,
+};
 use slotlab_ui_protocol::page::NarrationPace;
 use slotlab_ui_protocol::update::{EmbedWork, Update};
 use slotlab_ui_protocol::view::bar::{ControlTab, Section};
@@ -373,12 +375,18 @@ impl App {
             Effect::CopyOrDownload { name, text } => transfer::copy_or_download(name, text),
             Effect::DownloadArchive { name, files } => transfer::save_lab(name, files),
             Effect::FetchLessons(lang) => transfer::fetch_lessons(lang, self.dispatch.clone()),
-            Effect::SetPreference { .. } | Effect::RemovePreference(_) | Effect::SetTabValue { .. } | Effect::Store(_) => {
+            Effect::SetPreference { .. }
+            | Effect::RemovePreference(_)
+            | Effect::SetTabValue { .. }
+            | Effect::Store(_) => {
                 if let Some(answer) = browser::store(effect) {
                     // A closing page cannot wait for the engine's reply.
                     if matches!(
                         answer,
-                        Message::Browser(BrowserMessage::SaveFailed { effect: Effect::Store(_), .. })
+                        Message::Browser(BrowserMessage::SaveFailed {
+                            effect: Effect::Store(_),
+                            ..
+                        })
                     ) {
                         self.set_unsaved(true);
                     }

@@ -5,7 +5,9 @@ use crate::port::ArticlePort;
 use slotlab_ui_kit::{browser, transfer};
 use slotlab_ui_protocol::links::{has_link, split_fragment, with_plain_separators};
 use slotlab_ui_protocol::messages::lab_store::LabId;
-use slotlab_ui_protocol::messages::{BrowserMessage, Message, Navigation, ProjectMessage, ShareMessage};
+use slotlab_ui_protocol::messages::{
+    BrowserMessage, Message, Navigation, ProjectMessage, ShareMessage,
+};
 use slotlab_ui_protocol::update::Update;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;

@@ -9,6 +9,7 @@ mod presentation;
 mod step;
 
 use crate::incremental_render::take_after;
+use slotlab_common::i18n::word;
 use slotlab_ui_dialogs::author::AuthorDialog;
 use slotlab_ui_dialogs::classroom::ClassroomDialog;
 use slotlab_ui_dialogs::exercise::{HandInDialog, OfferDialog};
@@ -26,9 +27,8 @@ use slotlab_ui_kit::design_editor::DesignStage;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::term::{self, Glossary};
 use slotlab_ui_kit::view_parts::Parts;
-use slotlab_ui_panels::more::Languages;
 use slotlab_ui_panels::logo::Logo;
-use slotlab_common::i18n::word;
+use slotlab_ui_panels::more::Languages;
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::page::{Dialog, Panels, Topic};
 use slotlab_ui_protocol::view::bar::{PanelPlacement, Section};

@@ -6,12 +6,12 @@
 use crate::incremental_render::take_after;
 use crate::layout::{self, ScreenProps};
 use gloo_timers::callback::Timeout;
+use slotlab_common::i18n::Lang;
 use slotlab_ui_kit::connection;
 use slotlab_ui_kit::non_empty::non_empty;
 use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_kit::view_parts::Parts;
 use slotlab_ui_protocol::WireFormat;
-use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::update::Update;
 use slotlab_ui_protocol::view::outline::Outline;
 use yew::html::ChildrenProps;

@@ -2,23 +2,25 @@
 
 use futures::executor::block_on;
 use slotlab_app::Session;
+use slotlab_app::backend::{Backend, HostMetrics};
 use slotlab_app::controls::view::inspector::TabView;
 use slotlab_app::effects::BrowserState;
 use slotlab_app::labs::editor::Editor;
 use slotlab_app::labs::view::sidebar;
 use slotlab_app::view::{self, View};
-use slotlab_app::backend::{Backend, HostMetrics};
 use slotlab_client_tools::compose::Files;
 use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::Hello;
-use slotlab_ui_protocol::messages::{ConsoleMessage, Message, OperationMessage, PageMessage, SelectionMessage};
-use slotlab_ui_protocol::page::Page;
-use slotlab_ui_protocol::view::console::ConsoleLine;
 use slotlab_engine::sim::Action;
 use slotlab_ui::layout::{Screen, ScreenProps};
 use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_kit::view_parts::Parts;
 use slotlab_ui_panels::files_panel::{FilesPanel, FilesPanelProps};
+use slotlab_ui_protocol::Hello;
+use slotlab_ui_protocol::messages::{
+    ConsoleMessage, Message, OperationMessage, PageMessage, SelectionMessage,
+};
+use slotlab_ui_protocol::page::Page;
+use slotlab_ui_protocol::view::console::ConsoleLine;
 
 /// The first page a learner sees, as the server would send it.
 fn html(hello: Hello) -> String {
@@ -140,8 +142,9 @@ fn the_inspector_shows_the_servers_own_log() {
     let mut session = after(10);
     let second = session.run.as_ref().expect("it runs").servers()[1];
     session.update(Message::Selection(SelectionMessage::Select(second)));
-    session
-        .update(Message::Page(PageMessage::Inspector(slotlab_ui_protocol::page::InspectorTab::Log)));
+    session.update(Message::Page(PageMessage::Inspector(
+        slotlab_ui_protocol::page::InspectorTab::Log,
+    )));
     let inspector = view::of(&session).inspector.expect("one is selected");
     let TabView::Log { lines, text } = inspector.body else { panic!("the log is open") };
     assert!(lines.iter().all(|(_, said)| !said.contains("Ready to accept")), "{lines:?}");
@@ -302,6 +305,9 @@ fn a_long_name_is_drawn_beside_its_disc() {
 }
 
 /// The parts of the view that change on every frame.
-fn moment(session: &Session, view: &slotlab_app::view::View) -> slotlab_ui_protocol::view::moment::Moment {
+fn moment(
+    session: &Session,
+    view: &slotlab_app::view::View,
+) -> slotlab_ui_protocol::view::moment::Moment {
     slotlab_app::view::frame::draw(session, &view.stage, &view.taken, &view.timeline)
 }

@@ -7,10 +7,10 @@ use slotlab_app::view::{self, View, keymap};
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::{Config, Spec};
 use slotlab_common::primitives::{Millis, Rng, Seed, Time};
-use slotlab_ui_protocol::messages::{ConsoleMessage, Message, PageMessage, ShareMessage};
-use slotlab_ui_protocol::page::{Dialog, Page};
 use slotlab_engine::sim::{Action, World};
 use slotlab_engine::timeline::{Recording, Timeline};
+use slotlab_ui_protocol::messages::{ConsoleMessage, Message, PageMessage, ShareMessage};
+use slotlab_ui_protocol::page::{Dialog, Page};
 use std::net::{Ipv4Addr, SocketAddrV4};
 
 /// A session with a known page URL, after `seconds` of the tutorial.
@@ -74,7 +74,7 @@ fn the_rail_says_whose_run_it_is_and_leads_back() {
         };
         let mut session = page(lang, 0);
         let shown = open(&mut session, link);
-        let guest = shown.guest.expect("it is no run of ours");
+        let guest = shown.shared_run.expect("it is no run of ours");
         assert_eq!(guest.replay_check.map(|(same, _)| same), Some(true));
         for words in [guest.title, guest.summary, guest.files] {
             assert!(words.contains(' ') && !words.contains('$'), "{words}");
@@ -102,7 +102,8 @@ fn a_run_too_long_for_a_link_is_offered_as_a_file() {
 
 #[test]
 fn a_lab_without_a_run_cannot_be_shared() {
-    let files = slotlab_client_tools::compose::Files::new().with("docker-compose.yml", "services: {}\n");
+    let files =
+        slotlab_client_tools::compose::Files::new().with("docker-compose.yml", "services: {}\n");
     let mut session = Session::new(Editor::new(files), Page::default());
     session.update(Message::Page(PageMessage::Dialog(Some(Dialog::Share))));
     let share = view::of(&session).share.expect("it is open");

@@ -3,10 +3,10 @@
 use slotlab_app::Session;
 use slotlab_app::effects::BrowserState;
 use slotlab_common::i18n::Lang;
+use slotlab_engine::sim::Action;
 use slotlab_ui_protocol::messages::{ConsoleMessage, Message};
 use slotlab_ui_protocol::page::{Page, Theme};
 use slotlab_ui_protocol::view::animation::PictureOptions;
-use slotlab_engine::sim::Action;
 use slotlab_ui_stage::still;
 
 fn picture(link: &str, look: PictureOptions) -> Result<String, String> {
@@ -58,7 +58,8 @@ fn an_animation_shows_a_whole_failover_and_repeats() {
 
 #[test]
 fn a_picture_that_cannot_be_drawn_is_reported() {
-    let why = picture(&link(false), PictureOptions { is_animated: true, ..PictureOptions::default() });
+    let why =
+        picture(&link(false), PictureOptions { is_animated: true, ..PictureOptions::default() });
     assert!(why.is_err_and(|why| why.contains("nothing failed")));
     assert!(picture("#run=1.AAAA", PictureOptions::default()).is_err());
 }

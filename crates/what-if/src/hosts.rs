@@ -6,15 +6,15 @@
 
 mod declare;
 
-pub use slotlab_client_tools::compose::hosts::Placement;
 pub use declare::move_server;
+pub use slotlab_client_tools::compose::hosts::Placement;
 
+use serde::{Deserialize, Serialize};
 use slotlab_client_tools::compose::Files;
 use slotlab_client_tools::compose::hosts::{self, DeclaredHost};
 use slotlab_common::model::Spec;
 use slotlab_common::model::spec::{ContainerIx, NamespaceIx, Program};
 use slotlab_common::model::variables::Variables;
-use serde::{Deserialize, Serialize};
 
 /// A machine whose servers fail together.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]

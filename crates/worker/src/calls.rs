@@ -6,11 +6,11 @@
 use std::cell::{Cell, RefCell};
 
 use slotlab_app::Session;
+use slotlab_app::backend::Backend;
 use slotlab_app::classroom::grading_job::GradingJob;
-use slotlab_app::backend::{Backend};
+use slotlab_engine::script;
 use slotlab_ui_protocol::messages::{Message, Request};
 use slotlab_ui_protocol::{Hello, WireFormat, pack, unpack};
-use slotlab_engine::script;
 use slotlab_what_if::analysis::{Job, Runner};
 
 use crate::host::{GAUGES, read_buffer, write_buffer};

@@ -62,7 +62,8 @@ pub(crate) fn connect() {
     });
 }
 
-pub(crate) const GAUGES: HostMetrics = HostMetrics { wall_clock_us: || (script::now() * 1000.0) as u64, memory_bytes: memory };
+pub(crate) const GAUGES: HostMetrics =
+    HostMetrics { wall_clock_us: || (script::now() * 1000.0) as u64, memory_bytes: memory };
 
 fn memory() -> u64 {
     #[cfg(target_arch = "wasm32")]

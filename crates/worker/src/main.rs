@@ -5,12 +5,12 @@
 //! fifth of the rebuild time, for a few calls that only pass bytes. `glue.js` is the JavaScript side of those calls. A
 //! native build does nothing.
 
-#[cfg(any(target_arch = "wasm32", clippy, true))]
+#[cfg(any(target_arch = "wasm32", clippy))]
 mod calls;
-#[cfg(any(target_arch = "wasm32", clippy, true))]
+#[cfg(any(target_arch = "wasm32", clippy))]
 mod host;
 
 fn main() {
-    #[cfg(any(target_arch = "wasm32", clippy, true))]
+    #[cfg(any(target_arch = "wasm32", clippy))]
     host::connect();
 }

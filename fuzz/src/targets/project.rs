@@ -2,14 +2,14 @@
 
 use super::run_bounded;
 use slotlab_client_tools::compose::{self, Files};
+use slotlab_client_tools::paste;
+use slotlab_client_tools::shell::{Pause, ScriptRun, Syscall, SyscallResult};
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::Spec;
 use slotlab_common::model::start::StartCommand;
 use slotlab_common::primitives::{Millis, Seed};
-use slotlab_client_tools::shell::{Pause, ScriptRun, Syscall, SyscallResult};
-use slotlab_engine::sim::{Action, Place, World};
 use slotlab_engine::export;
-use slotlab_client_tools::paste;
+use slotlab_engine::sim::{Action, Place, World};
 
 pub(super) const COMPOSE: &str = "docker-compose.yml";
 /// In an input, this marker and a file name start each file after the compose file.
@@ -46,8 +46,12 @@ pub(super) fn conf(input: &[u8]) {
 pub(super) fn shell(input: &[u8]) {
     for shell in ["sh", "bash"] {
         let argv = [shell, "-c", &String::from_utf8_lossy(input)].map(str::to_owned).into();
-        let mut run =
-            ScriptRun::new(StartCommand { argv, folder: "/data".into(), ..StartCommand::default() }).into_dry_run();
+        let mut run = ScriptRun::new(StartCommand {
+            argv,
+            folder: "/data".into(),
+            ..StartCommand::default()
+        })
+        .into_dry_run();
         for _ in 0..8 {
             match run.resume() {
                 Pause::LimitExceeded => return,

@@ -3,10 +3,10 @@
 use super::Inputs;
 use super::project::{COMPOSE, NEXT_FILE};
 use serde_json::json;
-use slotlab_engine::export::zip;
 use slotlab_common::model::config::DIRECTIVES;
 use slotlab_common::model::{Config, Spec};
 use slotlab_common::primitives::{Seed, Time};
+use slotlab_engine::export::zip;
 use slotlab_engine::script::{Runner, blocks};
 use slotlab_engine::timeline::Recording;
 use slotlab_engine::timeline::link::{URL_PREFIX, pack};
@@ -53,7 +53,11 @@ pub(super) fn conf(root: &Path) -> Inputs {
 pub(super) fn scripts(root: &Path) -> Inputs {
     let all = texts(root, "tests/testdata/shell", ".txt").concat().replace("\n> ", "\n");
     let scripts = all.split("\n$ ").filter_map(|case| case.split("\n  ").next());
-    [inputs(scripts), pieces(&texts(root, "crates/engine/tests/engine/random_input", "script.txt"), 1)].concat()
+    [
+        inputs(scripts),
+        pieces(&texts(root, "crates/engine/tests/engine/random_input", "script.txt"), 1),
+    ]
+    .concat()
 }
 
 pub(super) fn typed_lines(root: &Path) -> Inputs {

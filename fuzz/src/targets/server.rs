@@ -4,11 +4,11 @@ use super::{Inputs, seeds};
 use slotlab_common::model::Config;
 use slotlab_common::model::spec::Server;
 use slotlab_common::model::stream::ClientData;
+use slotlab_common::primitives::request::{Limits, RequestParser};
+use slotlab_common::primitives::{Argv, Millis, Reply, Seed, Time};
 use slotlab_engine::node::Node;
 use slotlab_engine::node::io::{ConnId, Effect, Input, Outbox, Port};
 use slotlab_engine::node::persistence::Disk;
-use slotlab_common::primitives::request::{Limits, RequestParser};
-use slotlab_common::primitives::{Argv, Millis, Reply, Seed, Time};
 use std::path::Path;
 
 const CLIENT: ConnId = ConnId(1);

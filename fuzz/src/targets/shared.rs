@@ -2,17 +2,17 @@
 //! sends to an embedded page.
 
 use super::run_bounded;
-use slotlab_app::api::{ApiRequest, ArticleConnection};
 use slotlab_app::Session;
+use slotlab_app::api::{ApiRequest, ArticleConnection};
 use slotlab_app::effects::BrowserState;
-use slotlab_common::primitives::Millis;
-use slotlab_ui_protocol::messages::Message;
-use slotlab_ui_protocol::page::Page;
-use slotlab_engine::sim::World;
-use slotlab_app::formats::{self as teach, HandIn};
 use slotlab_app::formats::hand_in::HAND_IN;
+use slotlab_app::formats::{self as teach, HandIn};
+use slotlab_common::primitives::Millis;
+use slotlab_engine::sim::World;
 use slotlab_engine::timeline::Recording;
 use slotlab_engine::timeline::link::pack;
+use slotlab_ui_protocol::messages::Message;
+use slotlab_ui_protocol::page::Page;
 use std::cell::Cell;
 
 /// How many messages one session handles before it is replaced. Starting one costs as much as hundreds of messages.

@@ -1,8 +1,8 @@
 //! Generates calls with too few or too many arguments, for every command in the command table.
 
 use crate::random_commands;
-use slotlab_engine::node::commands::{COMMANDS, Command};
 use slotlab_common::primitives::{Argv, Rng};
+use slotlab_engine::node::commands::{COMMANDS, Command};
 
 /// A random command with the wrong number of arguments.
 pub(crate) fn wrong_arity(rng: &mut Rng) -> Argv {

@@ -3,11 +3,11 @@
 use crate::support::export::{run, text};
 use crate::support::needs::{Need, skipped};
 use slotlab_client_tools::compose::{self, Files, labs};
-use slotlab_engine::export;
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::{Millis, Seed};
-use slotlab_engine::sim::{Action, PlaceSet, Place, World};
+use slotlab_engine::export;
+use slotlab_engine::sim::{Action, Place, PlaceSet, World};
 use std::fs;
 use std::path::PathBuf;
 use std::process::Command;

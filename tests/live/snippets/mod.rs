@@ -8,8 +8,8 @@ mod caller;
 
 use crate::cluster::{RealCluster, TIMEOUT, holds_within};
 use crate::env_vars;
-use crate::server::{Server, ask, say};
 use crate::layout::Layout;
+use crate::server::{Server, ask, say};
 use crate::support::needs::{Need, skipped};
 use crate::support::{parallel, programs};
 use caller::Caller;

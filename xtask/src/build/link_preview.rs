@@ -55,7 +55,7 @@ fn oembed(home: &str, image: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{with_url_metadata, image, oembed};
+    use super::{image, oembed, with_url_metadata};
 
     #[test]
     fn a_link_has_a_picture_with_its_whole_address() {

@@ -40,7 +40,9 @@ pub(super) fn write_bundles(www: &Path) -> Result<()> {
 /// formats each file from its name and text.
 fn by_language(from: &Path, kind: &str, to: &Path, piece: fn(&str, &str) -> String) -> Result<()> {
     let mut all: BTreeMap<String, String> = BTreeMap::new();
-    for path in files::list_files(from)?.iter().filter(|path| path.extension() == Some(kind.as_ref())) {
+    for path in
+        files::list_files(from)?.iter().filter(|path| path.extension() == Some(kind.as_ref()))
+    {
         let language = path.parent().unwrap_or(path).to_string_lossy().replace(['/', '\\'], "-");
         let name = path.file_stem().unwrap_or_default().to_string_lossy();
         *all.entry(language).or_default() += &piece(&name, &fs::read_to_string(from.join(path))?);

@@ -73,7 +73,8 @@ pub(super) fn folder(package: &Value) -> &Path {
 
 fn dependency(package: &Value) -> Result<Dependency> {
     let mut files = Vec::new();
-    for path in build::list_files(folder(package))?.into_iter().filter(|path| is_license_file(path)) {
+    for path in build::list_files(folder(package))?.into_iter().filter(|path| is_license_file(path))
+    {
         let text = read_text(folder(package).join(&path))?;
         files.push((path, text));
     }

@@ -109,7 +109,15 @@ fn fmt(_: Tier) -> Result<Tally> {
 }
 
 fn clippy(_: Tier) -> Result<Tally> {
-    check(run::cargo(&["clippy", "--quiet", "--workspace", "--all-targets", VERIFY, "--", "-Dwarnings"]))
+    check(run::cargo(&[
+        "clippy",
+        "--quiet",
+        "--workspace",
+        "--all-targets",
+        VERIFY,
+        "--",
+        "-Dwarnings",
+    ]))
 }
 
 fn doc(_: Tier) -> Result<Tally> {

@@ -127,7 +127,10 @@ mod tests {
 
     #[test]
     fn the_library_and_the_engine_tests_do_not_compile_the_application() {
-        let packages = packages(&Build::new(&["--package=slotlab", "--package=slotlab-engine", "--package=slotlab-what-if"], ""));
+        let packages = packages(&Build::new(
+            &["--package=slotlab", "--package=slotlab-engine", "--package=slotlab-what-if"],
+            "",
+        ));
         let has = |name| packages.iter().any(|line| line.split(' ').next() == Some(name));
         let unwanted = ["slotlab-app", "slotlab-ui-protocol", "csv", "qrcodegen", "roxmltree"];
         assert!(has("slotlab-what-if") && !unwanted.into_iter().any(has), "{packages:#?}");

@@ -5,9 +5,9 @@ use crate::{memory_mib, seconds};
 use slotlab_app::labs::editor::Editor;
 use slotlab_app::labs::pasted_cluster::PasteMessage;
 use slotlab_app::{Session, view};
+use slotlab_engine::sim::Action;
 use slotlab_ui_protocol::messages::{ConsoleMessage, Message, PlaybackMessage, ProjectMessage};
 use slotlab_ui_protocol::page::{ConsoleTab, Page};
-use slotlab_engine::sim::Action;
 use std::hint::black_box;
 
 /// A tutorial session after one simulated hour, with a command every second and a killed server every ten minutes.

@@ -3,14 +3,16 @@
 
 use super::{START, best, config, settled};
 use slotlab_client_tools::compose::{self, Files};
-use slotlab_what_if::design::Design;
 use slotlab_client_tools::key_set::KeySet;
 use slotlab_common::model::Spec;
 use slotlab_common::model::writer::Writer;
 use slotlab_common::primitives::{Millis, Seed};
 use slotlab_engine::sim::{Action, Place, World};
 use slotlab_what_if::analysis::failure_test::{FailureKind, FailureSpec, FailureTest, Target};
-use slotlab_what_if::analysis::{Analysis, Cluster, Host, Rehearsal, Report, Script, start_cluster};
+use slotlab_what_if::analysis::{
+    Analysis, Cluster, Host, Rehearsal, Report, Script, start_cluster,
+};
+use slotlab_what_if::design::Design;
 use std::hint::black_box;
 
 const NODE_TIMEOUT: u64 = 5000;
@@ -121,7 +123,10 @@ pub(super) fn sixty_nodes() -> String {
 
 pub(super) fn rolling_restarts() -> String {
     let files = Files::new()
-        .with("docker-compose.yml", include_str!("../../../../www/labs/three-hosts/docker-compose.yml"))
+        .with(
+            "docker-compose.yml",
+            include_str!("../../../../www/labs/three-hosts/docker-compose.yml"),
+        )
         .with("redis.conf", include_str!("../../../../www/labs/three-hosts/redis.conf"))
         .with("lab.json", include_str!("../../../../www/labs/three-hosts/lab.json"));
     let spec = compose::read(&files).spec.expect("a spec");

@@ -19,22 +19,24 @@ use crate::lessons::PartPhase;
 use crate::lessons::resume::WorkRevision;
 use crate::lessons::view::first_steps;
 use crate::lessons::view::first_steps::StepStatus;
-use crate::session::figure::{sync_request, release_time};
+use crate::session::figure::{release_time, sync_request};
 use crate::simulation::console;
 use crate::simulation::run::view::server_state::Members;
 use crate::{Session, view};
-use slotlab_common::primitives::{Millis, Time};
-use slotlab_ui_protocol::messages::{ConsoleMessage, Message, PageMessage, PlaybackMessage, UndoMessage};
-use slotlab_ui_protocol::page::Theme;
-use slotlab_ui_protocol::update::EmbedWork;
-use slotlab_engine::script::ScriptRequest;
-use slotlab_engine::sim::access::lacks_writes;
 use article::{ArticleRequest, BlockRunner, RunBlockRequest};
 use block::RunningCommand;
 use figure::WorkReply;
 use request::{ApiCommand, RunLine};
 use saved_work::{ResumeRequest, ResumedWork, SaveEvent};
 use serde::Serialize;
+use slotlab_common::primitives::{Millis, Time};
+use slotlab_engine::script::ScriptRequest;
+use slotlab_engine::sim::access::lacks_writes;
+use slotlab_ui_protocol::messages::{
+    ConsoleMessage, Message, PageMessage, PlaybackMessage, UndoMessage,
+};
+use slotlab_ui_protocol::page::Theme;
+use slotlab_ui_protocol::update::EmbedWork;
 use std::collections::VecDeque;
 
 /// The maximum length of the request queue.
@@ -270,7 +272,9 @@ impl ArticleConnection {
         if has_changed && self.saved_revision.is_some() {
             self.save(session);
         }
-        if let Some(event) = self.resumed.as_mut().and_then(|it| it.leaving_event(session, has_changed)) {
+        if let Some(event) =
+            self.resumed.as_mut().and_then(|it| it.leaving_event(session, has_changed))
+        {
             self.send(&event);
         }
     }
@@ -315,7 +319,10 @@ fn lesson_event(session: &Session) -> Option<ApiEvent> {
             happened: seen.outcome.map(nth),
         }),
         PartPhase::Solved => Some(ApiEvent::Passed { lesson, part, hints: at.hints }),
-        PartPhase::Reading | PartPhase::Predicting { .. } | PartPhase::Watching(_) | PartPhase::Working => None,
+        PartPhase::Reading
+        | PartPhase::Predicting { .. }
+        | PartPhase::Watching(_)
+        | PartPhase::Working => None,
     }
 }
 

@@ -9,7 +9,10 @@ const PACKET_DIRECTIVES: [&str; 2] = ["drop", "delay"];
 pub(super) fn lines() -> Vec<String> {
     let is_usable = |it: &&Directive| it.is_live() && !PACKET_DIRECTIVES.contains(&it.name);
     let describe = |it: &Directive| {
-        [format!("{} {}", it.name, it.args).trim_end().to_owned(), format!("    {}", it.description)]
+        [
+            format!("{} {}", it.name, it.args).trim_end().to_owned(),
+            format!("    {}", it.description),
+        ]
     };
     DIRECTIVES.iter().filter(is_usable).flat_map(describe).collect()
 }

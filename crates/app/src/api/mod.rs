@@ -123,7 +123,8 @@ pub enum ApiEvent {
         /// The number of solved tasks.
         solved: usize,
         /// The number of tasks.
-        #[serde(rename = "of")] total: usize,
+        #[serde(rename = "of")]
+        total: usize,
         /// The student's actions, to be replayed for grading. It contains no score.
         #[serde(rename = "handIn")]
         hand_in: String,

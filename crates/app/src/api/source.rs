@@ -5,6 +5,7 @@
 //! repeats the request with those added. The session changes only when everything is there and valid.
 
 use crate::Session;
+use crate::formats::{Assignment, Handout, parse_exercise};
 use crate::labs::editor::Editor;
 use crate::labs::incoming_files;
 use crate::labs::opening::is_compose;
@@ -12,17 +13,16 @@ use crate::labs::uploads::project_files;
 use crate::session::embed_source::EmbedSource;
 use crate::tools::builder::address::packed_output;
 use crate::warnings::SkipReason;
-use slotlab_client_tools::compose::{Files, Severity};
-use slotlab_common::i18n::{self, Lang, text, word};
-use slotlab_common::model::files::{Upload, UploadError, normalize_path, decode_text};
-use slotlab_common::model::history::MAX_FILES;
-use slotlab_ui_protocol::storage::checksum;
-use slotlab_engine::script;
-use crate::formats::{Handout, Assignment, parse_exercise};
-use slotlab_engine::timeline::{Recording, RecordingError};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD as BASE64;
 use serde::Deserialize;
+use slotlab_client_tools::compose::{Files, Severity};
+use slotlab_common::i18n::{self, Lang, text, word};
+use slotlab_common::model::files::{Upload, UploadError, decode_text, normalize_path};
+use slotlab_common::model::history::MAX_FILES;
+use slotlab_engine::script;
+use slotlab_engine::timeline::{Recording, RecordingError};
+use slotlab_ui_protocol::storage::checksum;
 
 /// The limits that the article's script enforces while it downloads.
 const MAX_FILE_MB: usize = 1;

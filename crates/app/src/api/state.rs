@@ -5,9 +5,9 @@ use crate::simulation::run::Run;
 use crate::simulation::run::formation::has_cluster;
 use crate::simulation::run::view::cluster_status;
 use crate::simulation::run::view::server_state::{Member, Members};
+use serde::Serialize;
 use slotlab_common::model::message::Flags;
 use slotlab_common::primitives::Slot;
-use serde::Serialize;
 
 /// The state of the cluster.
 #[derive(Clone, PartialEq, Debug, Serialize)]
@@ -19,7 +19,8 @@ pub struct ClusterStatus {
     /// The availability for clients: `ok`, `part` (some slots are served), `down`, or `none` before there is a cluster.
     pub cluster: &'static str,
     /// The availability as a sentence in the page's language.
-    #[serde(rename = "says")] pub description: String,
+    #[serde(rename = "says")]
+    pub description: String,
     /// Its nodes.
     pub nodes: Vec<NodeStatus>,
 }
@@ -34,7 +35,8 @@ pub struct NodeStatus {
     /// Whether its process responds.
     pub up: bool,
     /// The name of its master, if it is a replica.
-    #[serde(rename = "of")] pub master: Option<String>,
+    #[serde(rename = "of")]
+    pub master: Option<String>,
     /// Its slot ranges, such as `0-5460`.
     pub slots: String,
 }

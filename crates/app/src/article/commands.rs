@@ -8,9 +8,11 @@ use super::wait::{Timing, WaitComment, final_comments};
 use super::{ReadError, plain_line};
 use crate::session::block_command::{NOT_CONNECTED, is_redis};
 use crate::simulation::console::shell::command::is_shell_command;
-use slotlab_engine::script::DIRECTIVES;
 use slotlab_client_tools::shell::is_incomplete;
-use slotlab_client_tools::shell::prompt::{Pattern, Prompt, is_comment, split_prompt, without_continuation_prompt};
+use slotlab_client_tools::shell::prompt::{
+    Pattern, Prompt, is_comment, split_prompt, without_continuation_prompt,
+};
+use slotlab_engine::script::DIRECTIVES;
 
 pub(super) const SHELL: &str = "shell";
 pub(super) const MAX_COMMANDS: usize = 2000;

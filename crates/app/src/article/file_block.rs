@@ -4,9 +4,9 @@
 use super::commands::file_command;
 use super::header::split_word;
 use slotlab_client_tools::compose::HOME;
+use slotlab_client_tools::shell::prompt::{is_comment, split_prompt};
 use slotlab_common::model::files::normalize_path;
 use slotlab_common::model::history::MAX_FILES;
-use slotlab_client_tools::shell::prompt::{is_comment, split_prompt};
 
 /// The shortest brace value that is also replaced in the file's text. A shorter one, such as `1`, occurs in unrelated
 /// places.

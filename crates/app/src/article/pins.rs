@@ -11,13 +11,13 @@ mod step;
 use super::Command;
 use crate::Session;
 use crate::session::article_pins;
+use ids::KnownIds;
+use listing::{ListedNode, Role};
 use slotlab_client_tools::cli::pins::{CreatePins, OTHER_NODES};
 use slotlab_common::model::pins::server_name::ServerName;
 use slotlab_common::model::pins::{IdEvent, Pins};
 use slotlab_common::primitives::NodeId;
 use slotlab_engine::sim::World;
-use ids::KnownIds;
-use listing::{ListedNode, Role};
 use std::collections::{BTreeMap, BTreeSet};
 use step::{Step, is_same_server};
 
@@ -64,7 +64,9 @@ fn id_events(
     names.extend(nodes().filter_map(|it| Some((it.id, it.address.as_ref()?))));
     let mut events = Vec::new();
     for &id in &ids.shown {
-        if let Some(container) = world.container_of_any_id(id).and_then(|ix| world.spec().container(ix)) {
+        if let Some(container) =
+            world.container_of_any_id(id).and_then(|ix| world.spec().container(ix))
+        {
             names.remove(&id);
             events.push((
                 ServerName { host: container.name.clone(), port: None },

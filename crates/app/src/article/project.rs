@@ -7,10 +7,10 @@ use super::commands::{Command, MAX_COMMANDS, check_output_limit, link_answers, l
 use super::header::BlockOptions;
 use crate::labs::opening::is_compose;
 use slotlab_client_tools::compose::Files;
+use slotlab_client_tools::shell::prompt::Pattern;
 use slotlab_common::model::history::MAX_FILES;
 use slotlab_common::primitives::quote::for_shell;
 use slotlab_ui_protocol::messages::lab::EMPTY_LAB;
-use slotlab_client_tools::shell::prompt::Pattern;
 
 /// The maximum number of clusters in an article. `embed/blocks.js` has the same limit.
 const MAX_CLUSTERS: usize = 50;

@@ -10,12 +10,12 @@ pub(crate) use comment::WaitComment;
 
 use super::Command;
 use super::compare::{CommandInfo, is_omission, is_prose, log_text, without_trailing_comment};
+use crate::formats::{LessonLine, parse_article_line};
 use crate::session::block_command::is_redis;
+use comment::Meaning;
+use slotlab_client_tools::shell::prompt::{Pattern, is_comment, split_prompt};
 use slotlab_common::primitives::Millis;
 use slotlab_engine::script::DIRECTIVES;
-use slotlab_client_tools::shell::prompt::{Pattern, is_comment, split_prompt};
-use crate::formats::{LessonLine, parse_article_line};
-use comment::Meaning;
 
 /// A command with one of these words starts something that takes time.
 const CHANGE_WORDS: &str = "stop,kill,pkill,killall,pause,unpause,start,restart,up,down,run,rm,connect,disconnect,\
@@ -25,7 +25,8 @@ const CHANGE_WORDS: &str = "stop,kill,pkill,killall,pause,unpause,start,restart,
 /// A command with one of these words also starts something that takes time: a key's expiry.
 const EXPIRY_WORDS: &str = "ex,px,setex,psetex,expire,pexpire";
 /// A comment such as "wait 5 seconds for a reply" describes a command with one of these words.
-const BLOCKING_WORDS: &str = "wait,waitaof,blpop,brpop,blmove,blmpop,bzpopmin,bzpopmax,block,until,while";
+const BLOCKING_WORDS: &str =
+    "wait,waitaof,blpop,brpop,blmove,blmpop,bzpopmin,bzpopmax,block,until,while";
 /// The words after one of these are only data, as in `grep Up`.
 const READERS: &str = "get,mget,hget,hgetall,exists,ttl,keyslot,grep,egrep";
 /// The maximum length of a single wait, in seconds.
@@ -140,7 +141,8 @@ impl PendingWait {
             later.drain(..).for_each(|it| self.add_comment(&it));
         }
         let remark = command.trailing_wait_comment.iter().filter(|_| !is_sleep).map(|it| {
-            let is_next = it.is_instruction || it.is_next_step && has_word(text, comment::STOP_WORDS);
+            let is_next =
+                it.is_instruction || it.is_next_step && has_word(text, comment::STOP_WORDS);
             (it, is_next && is_change(text))
         });
         for (comment, is_later) in command.wait_comments.iter().map(|it| (it, false)).chain(remark)

@@ -3,12 +3,12 @@
 
 use crate::simulation::run::{Run, action_impact};
 use slotlab_client_tools::client::ClientConfig;
+use slotlab_client_tools::workload::keys::spec::describe_traffic;
 use slotlab_common::model::application::{ApplicationSpec, WorkloadKind};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Time;
 use slotlab_engine::sim::history::ClientKind;
-use slotlab_engine::sim::{Action, Entry, PlaceSet, Place};
-use slotlab_client_tools::workload::keys::spec::describe_traffic;
+use slotlab_engine::sim::{Action, Entry, Place, PlaceSet};
 
 const DELETE_KEYS: &str = "delete keys";
 

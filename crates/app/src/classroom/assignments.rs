@@ -8,11 +8,11 @@ use super::gradebook::{Gradebook, Grader, SavedAssignment};
 use super::own_exercises::copy_title;
 use crate::classroom::handler::ClassroomHandler;
 use crate::effects::Effect;
+use crate::formats::assignment::max_exercises;
+use crate::formats::{Assignment, Handout};
 use slotlab_ui_protocol::messages::outside_work::AcceptWork;
 use slotlab_ui_protocol::messages::roster::ScoreSource;
 use slotlab_ui_protocol::storage::checksum;
-use crate::formats::assignment::max_exercises;
-use crate::formats::{Handout, Assignment};
 
 impl SavedAssignment {
     pub(crate) fn max_exercises(&self) -> usize {
@@ -88,10 +88,14 @@ impl ClassroomHandler<'_> {
                 assignment = grader.new_assignment(0);
                 self.cx.effects.push(Effect::Focus("hand-out-title"));
             }
-            HandOutMessage::WithholdSolutions(_) | HandOutMessage::Toggle(_) if grader.is_fixed(index) => {
+            HandOutMessage::WithholdSolutions(_) | HandOutMessage::Toggle(_)
+                if grader.is_fixed(index) =>
+            {
                 return;
             }
-            HandOutMessage::WithholdSolutions(withholds) => assignment.withholds_solutions = withholds,
+            HandOutMessage::WithholdSolutions(withholds) => {
+                assignment.withholds_solutions = withholds
+            }
             HandOutMessage::Toggle(key) => {
                 let before = assignment.exercises.len();
                 assignment.exercises.retain(|other| grader.column(other) != grader.column(&key));

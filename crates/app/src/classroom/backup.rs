@@ -13,8 +13,8 @@ use crate::labs::storage::records::Records;
 use crate::labs::storage::{ReadError, RecordKind, SavedRecord, Storage};
 use crate::lessons::StudentAttempt;
 use crate::lessons::saved_progress::SavedProgress;
-use slotlab_common::primitives::from_json;
 use serde::{Deserialize, Serialize};
+use slotlab_common::primitives::from_json;
 use std::collections::BTreeMap;
 
 /// How the file begins, so that a truncated one is recognised too.

@@ -13,9 +13,9 @@ use super::teacher_storage::RemovedWork;
 use super::{Classroom, ClassroomState};
 use crate::effects::Effect;
 use crate::labs::storage::RecordKind;
+use serde::{Deserialize, Serialize};
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::storage::checksum;
-use serde::{Deserialize, Serialize};
 
 /// The key under which a tab keeps its unsaved change across a reload.
 pub(super) const CHANGE_KEY: &str = "desk-change";
@@ -69,7 +69,9 @@ impl PendingChange {
     }
 
     pub(crate) fn question(&self) -> Option<&GradeQuestion> {
-        let (Review::LowersGrades(question), None) = (&self.review, self.typed_in) else { return None };
+        let (Review::LowersGrades(question), None) = (&self.review, self.typed_in) else {
+            return None;
+        };
         Some(question)
     }
 }
@@ -144,9 +146,11 @@ impl ClassroomHandler<'_> {
 
     fn graders(&mut self) -> Vec<[Grader; 2]> {
         let stored = latest_wordings(self.storage.load());
-        let catalogs = [&stored, &self.classroom.teacher_storage.exercises].map(|own| self.catalog(own));
+        let catalogs =
+            [&stored, &self.classroom.teacher_storage.exercises].map(|own| self.catalog(own));
         let (changed, affected) = (self.saved_gradebooks(), self.affected_gradebooks());
-        let grader = |book, catalog: &Catalog| self.classroom.grader.with_book(book, catalog.clone());
+        let grader =
+            |book, catalog: &Catalog| self.classroom.grader.with_book(book, catalog.clone());
         let pair = |old: Gradebook| {
             let new = changed.iter().find(|it| it.id == old.id).cloned().unwrap_or_default();
             [grader(old, &catalogs[0]), grader(new, &catalogs[1])]
@@ -176,8 +180,11 @@ impl ClassroomHandler<'_> {
         let (state, taken) = self.take_change().before;
         let classroom = &mut *self.classroom;
         classroom.state = ClassroomState { is_active: true, tab: classroom.state.tab, ..state };
-        (classroom.teacher_storage.last_removed, classroom.exercise_notice, classroom.catalog_source) =
-            (taken, None, None);
+        (
+            classroom.teacher_storage.last_removed,
+            classroom.exercise_notice,
+            classroom.catalog_source,
+        ) = (taken, None, None);
         (classroom.grader.report, classroom.grader.roster_file) = (InputReport::default(), None);
         classroom.feedback.invalid_scores.clear();
         self.storage.imported = None;

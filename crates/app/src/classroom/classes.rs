@@ -7,14 +7,14 @@ use super::own_exercises::copy_title;
 use super::teacher_storage::{ClassFile, OwnClass};
 use super::{Classroom, ExerciseEditorMessage, HandOutMessage};
 use crate::effects::Effect;
+use crate::formats::course::parser::{MAX_CLASS_BYTES, class_text};
+use crate::formats::whitespace::trimmed;
+use crate::formats::{Assignment, Course, Lesson, parse_exercise};
 use crate::lessons::Lessons;
+use serde::{Deserialize, Serialize};
 use slotlab_common::model::files::Upload;
 use slotlab_ui_protocol::view::classes::ClassesMessage;
 use slotlab_ui_protocol::view::teacher::TeacherTab;
-use crate::formats::course::parser::{MAX_CLASS_BYTES, class_text};
-use crate::formats::whitespace::trimmed;
-use crate::formats::{Course, Assignment, Lesson, parse_exercise};
-use serde::{Deserialize, Serialize};
 
 /// The state of the tab Teach. It survives a reload.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
@@ -47,7 +47,11 @@ pub(crate) fn file<'a>(class: &'a Lessons, classroom: &'a Classroom, id: &str) -
 
 /// The teacher's exercises, if there is a class that could use them.
 pub(crate) fn own_exercises(classroom: &Classroom) -> Vec<Lesson> {
-    let saved = classroom.teacher_storage.exercises.iter().filter(|_| !classroom.teacher_storage.classes.is_empty());
+    let saved = classroom
+        .teacher_storage
+        .exercises
+        .iter()
+        .filter(|_| !classroom.teacher_storage.classes.is_empty());
     saved.filter_map(|it| parse_exercise(&it.text).ok()).collect()
 }
 
@@ -80,7 +84,8 @@ impl ClassroomHandler<'_> {
             ClassesMessage::Editor(id, msg) => self.edit_class(&id, msg),
             ClassesMessage::FindSteps(search) => self.classroom.state.classes.search = search,
             ClassesMessage::Delete(id) => {
-                if let Some(OwnClass { key, text, .. }) = self.classroom.teacher_storage.class(&id).cloned()
+                if let Some(OwnClass { key, text, .. }) =
+                    self.classroom.teacher_storage.class(&id).cloned()
                 {
                     self.classroom.state.classes.deleted = Some(text);
                     self.cx.effects.push(Effect::Store(self.storage.delete(&[key])));

@@ -7,17 +7,17 @@
 pub use slotlab_ui_protocol::messages::author::{AuthorMessage, DraftCheck};
 
 use crate::effects::{Effect, Effects};
+use crate::formats::parse_exercise;
 use crate::labs::sharing::recording::SharedMoment;
 use crate::lessons::{PartStart, with_check_context};
 use crate::simulation::run::Run;
 use crate::simulation::run::replay::replay_at_once;
-use slotlab_common::primitives::Time;
-use slotlab_what_if::redact::Secrets;
-use slotlab_engine::sim::World;
-use slotlab_what_if::checks::{CheckContext, Expression, LessonError};
-use crate::formats::parse_exercise;
-use slotlab_engine::timeline::Recording;
 use serde::{Deserialize, Serialize};
+use slotlab_common::primitives::Time;
+use slotlab_engine::sim::World;
+use slotlab_engine::timeline::Recording;
+use slotlab_what_if::checks::{CheckContext, Expression, LessonError};
+use slotlab_what_if::redact::Secrets;
 use std::cell::OnceCell;
 
 /// An exercise that a teacher is authoring.
@@ -39,7 +39,8 @@ pub struct ExerciseDraft {
     world: OnceCell<Option<World>>,
     /// The position of the starting moment in the run that `life` identifies.
     begin: PartStart,
-    #[serde(rename = "life")] pub(crate) run_instance_id: u64,
+    #[serde(rename = "life")]
+    pub(crate) run_instance_id: u64,
     /// Whether the draft has been added to the teacher's dialog for handing out.
     pub(crate) is_handed_out: bool,
 }
@@ -95,7 +96,10 @@ impl ExerciseDraft {
                 });
             }
             AuthorMessage::SetDescription(nth, description) => {
-                self.checks.get_mut(nth).into_iter().for_each(|own| own.description.clone_from(&description));
+                self.checks
+                    .get_mut(nth)
+                    .into_iter()
+                    .for_each(|own| own.description.clone_from(&description));
             }
             AuthorMessage::SetCondition(nth, ask) => {
                 self.checks.get_mut(nth).into_iter().for_each(|own| own.condition.clone_from(&ask));
@@ -161,7 +165,8 @@ impl ExerciseDraft {
             self.secrets.replace(text).split_whitespace().collect::<Vec<_>>().join(" ")
         };
         let checks = self.checks.iter().map(|own| {
-            let (mark, description) = (if own.is_invariant { '!' } else { '-' }, escape_braces(&line(&own.description)));
+            let (mark, description) =
+                (if own.is_invariant { '!' } else { '-' }, escape_braces(&line(&own.description)));
             format!("{mark} {description} => {}\n", line(&own.condition))
         });
         let title = line(&self.title);

@@ -7,13 +7,13 @@ pub(crate) mod wording;
 
 use super::gradebook::scoring::{CountedEntry, Scoring};
 use super::gradebook::{GradebookEntry, Grader, ScoreTable, StudentScores};
-use crate::lessons::Lessons;
-use crate::simulation::ids::LabId;
-use slotlab_common::i18n::Lang;
 use crate::formats::CUSTOM_ID;
 use crate::formats::feedback_link::{ExerciseResult, FeedbackError, ReturnedWork, StudentFeedback};
+use crate::lessons::Lessons;
+use crate::simulation::ids::LabId;
 use review::WorkReview;
 use serde::{Deserialize, Serialize};
+use slotlab_common::i18n::Lang;
 use std::collections::BTreeMap;
 
 /// The key under which a tab remembers the watched task across a reload.

@@ -8,13 +8,16 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct Grade {
     /// The hand-in that was graded.
-    #[serde(rename = "hand")] pub hand_in: HandIn,
+    #[serde(rename = "hand")]
+    pub hand_in: HandIn,
     /// The result of each part that has an exercise.
     pub tasks: Vec<TaskResult>,
     /// The result of each prediction question.
-    #[serde(rename = "guesses")] pub predictions: Vec<PredictionResult>,
+    #[serde(rename = "guesses")]
+    pub predictions: Vec<PredictionResult>,
     /// Whether the run's seed belongs to a different student name, which suggests copied work.
-    #[serde(rename = "is_borrowed")] pub has_borrowed_seed: bool,
+    #[serde(rename = "is_borrowed")]
+    pub has_borrowed_seed: bool,
 }
 
 /// The result of replaying one exercise part.
@@ -28,13 +31,17 @@ pub struct TaskResult {
     /// Whether each rule (a condition that must stay true) holds.
     pub rules: Vec<bool>,
     /// A short description of each action that the student took.
-    #[serde(rename = "way")] pub actions: Vec<String>,
+    #[serde(rename = "way")]
+    pub actions: Vec<String>,
     /// The first command that was rejected or action that broke a rule.
-    #[serde(rename = "wrong")] pub mistake: Option<TaskMistake>,
+    #[serde(rename = "wrong")]
+    pub mistake: Option<TaskMistake>,
     /// The simulated time that the part took, in microseconds.
-    #[serde(rename = "took")] pub duration_us: u64,
+    #[serde(rename = "took")]
+    pub duration_us: u64,
     /// Whether the replay reached the same state that the student saw; `None` if that is not known.
-    #[serde(rename = "same")] pub matches_recording: Option<bool>,
+    #[serde(rename = "same")]
+    pub matches_recording: Option<bool>,
     /// A link for watching the replayed run.
     pub link: String,
     /// Why the part could not be graded. With an error, no goal is reached and `way` and `link` are empty.
@@ -48,7 +55,8 @@ pub enum TaskMistake {
     /// A command that was rejected, and its error message.
     Refused(String, String),
     /// An action that broke a rule, and the index of that rule.
-    #[serde(rename = "Broke")] BrokenRule(String, usize),
+    #[serde(rename = "Broke")]
+    BrokenRule(String, usize),
 }
 
 /// A student's prediction together with the actual outcome.
@@ -57,9 +65,11 @@ pub struct PredictionResult {
     /// The index of the part in the lesson.
     pub part: usize,
     /// The index of the choice that the student predicted, if any.
-    #[serde(rename = "guess")] pub predicted: Option<usize>,
+    #[serde(rename = "guess")]
+    pub predicted: Option<usize>,
     /// The index of the choice that came true in this run.
-    #[serde(rename = "happened")] pub outcome: Option<usize>,
+    #[serde(rename = "happened")]
+    pub outcome: Option<usize>,
 }
 
 impl TaskResult {

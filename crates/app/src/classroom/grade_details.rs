@@ -1,10 +1,10 @@
 //! Grades the recorded answers of a hand-in, part by part.
 
 use super::grade::{Grade, TaskResult};
-use crate::lessons::PartStart;
-use crate::simulation::run::Run;
 use crate::formats::points::{AttemptPoints, PartPoints, Points, exercise_score};
 use crate::formats::{AnswerLog, AnswerValue, HandIn, Lesson, RecordedAnswer, Task};
+use crate::lessons::PartStart;
+use crate::simulation::run::Run;
 use serde::{Deserialize, Serialize};
 
 /// The findings of grading besides the score: answers, opened solutions and the times of mistakes.
@@ -14,7 +14,8 @@ pub struct GradeDetails {
     pub variant: String,
     /// See [`AnswerLog::attempt_id`].
     #[serde(default)]
-    #[serde(rename = "draw")] pub(crate) scorm_attempt: String,
+    #[serde(rename = "draw")]
+    pub(crate) scorm_attempt: String,
     /// Every answer, by part and then in the order in which they were given.
     pub answers: Vec<GradedAnswer>,
     /// The parts whose solution was opened.
@@ -44,7 +45,8 @@ pub struct GradedAnswer {
     pub is_right: bool,
     /// The normalized form of a typed answer, so that different spellings compare equal.
     #[serde(default)]
-    #[serde(rename = "named")] pub(crate) normalized: Option<String>,
+    #[serde(rename = "named")]
+    pub(crate) normalized: Option<String>,
     /// The simulated microseconds since the part began.
     pub at: u64,
 }
@@ -110,6 +112,13 @@ impl GradeDetails {
 
     fn add(&mut self, answer: &RecordedAnswer, expected: Option<AnswerValue>, is_right: bool) {
         let RecordedAnswer { part, response, at } = answer.clone();
-        self.answers.push(GradedAnswer { part, response, expected, is_right, normalized: None, at });
+        self.answers.push(GradedAnswer {
+            part,
+            response,
+            expected,
+            is_right,
+            normalized: None,
+            at,
+        });
     }
 }

@@ -9,19 +9,22 @@ pub use super::grade_details::{GradeDetails, GradedAnswer};
 
 use super::action_summary::{describe_action, describe_actions, first_failure_with, first_refusal};
 use crate::Session;
-use crate::labs::store::LabStore;
-use crate::lessons::{PartStart, PartPhase, StudentAttempt, with_check_context};
-use crate::simulation::run::Run;
-use slotlab_common::primitives::Time;
-use slotlab_ui_protocol::page::Page;
-use slotlab_engine::script::fingerprint;
 use crate::formats::hand_in::HandInError;
 use crate::formats::limits::MAX_PART_EVENTS;
 use crate::formats::question::key::AnswerKey;
-use crate::formats::{AnswerLog, AnswerValue, Exercise, ExerciseAttempt, HandIn, Lesson, CUSTOM_ID, PartError, RecordedAnswer, Task, PartWork, seed_of};
-use slotlab_what_if::checks::{CheckContext, Expression};
+use crate::formats::{
+    AnswerLog, AnswerValue, CUSTOM_ID, Exercise, ExerciseAttempt, HandIn, Lesson, PartError,
+    PartWork, RecordedAnswer, Task, seed_of,
+};
+use crate::labs::store::LabStore;
+use crate::lessons::{PartPhase, PartStart, StudentAttempt, with_check_context};
+use crate::simulation::run::Run;
+use slotlab_common::primitives::Time;
+use slotlab_engine::script::fingerprint;
 use slotlab_engine::timeline::{Recording, RecordingContext};
+use slotlab_ui_protocol::page::Page;
 use slotlab_what_if::analysis::failure_test::FailureTest;
+use slotlab_what_if::checks::{CheckContext, Expression};
 
 /// The state of one hand-in's replay.
 #[derive(Debug)]
@@ -70,7 +73,8 @@ impl Grading {
         // An archived version has no hints or solutions, so the current one tells which were opened.
         let details = GradeDetails::new(exercise, &hand_in, &log);
         let exercise = exercise.archived(&hand_in.exercise).as_ref().unwrap_or(exercise).to_own();
-        (session.lessons.custom_exercise, session.lessons.is_headless) = (Some(exercise.clone()), true);
+        (session.lessons.custom_exercise, session.lessons.is_headless) =
+            (Some(exercise.clone()), true);
         // Work that began in an earlier version keeps that version's seed.
         let seed = |digest| exercise.seed.unwrap_or_else(|| seed_of(&hand_in.name, digest));
         let has_borrowed_seed = exercise.seed_for(&hand_in.name) != hand_in.seed
@@ -132,7 +136,12 @@ impl Grading {
         }
         if let Some(why) = own.why_question() {
             let answers = self.log.answers.iter().filter(|it| it.part == part);
-            self.details.add_choices(answers, AnswerValue::Why, why.choices.len(), Some(why.correct_index));
+            self.details.add_choices(
+                answers,
+                AnswerValue::Why,
+                why.choices.len(),
+                Some(why.correct_index),
+            );
         }
         None
     }
@@ -250,8 +259,15 @@ impl Grading {
         work.validate(run.world().spec(), 0)?;
         run.rewind_to_mark(&begin.mark);
         let last_event = run.world().events_handled() + MAX_PART_EVENTS;
-        self.playing =
-            Some(ActiveReplay { work, begin, last_event, played: 0, last_action: None, mistake: None, answers });
+        self.playing = Some(ActiveReplay {
+            work,
+            begin,
+            last_event,
+            played: 0,
+            last_action: None,
+            mistake: None,
+            answers,
+        });
         Ok(())
     }
 
@@ -362,11 +378,16 @@ fn grade_typed(
 fn setting(exercise: &Lesson, student: &str) -> Box<RecordingContext> {
     let mut setting = match exercise.run.as_ref().and_then(|run| run.context.clone()) {
         Some(setting) => setting,
-        None if exercise.server.is_some() || exercise.starts_empty() => Box::new(RecordingContext {
-            files: exercise.lab_files(slotlab_common::i18n::Lang::En).unwrap_or_default(),
+        None if exercise.server.is_some() || exercise.starts_empty() => {
+            Box::new(RecordingContext {
+                files: exercise.lab_files(slotlab_common::i18n::Lang::En).unwrap_or_default(),
+                ..RecordingContext::default()
+            })
+        }
+        None => Box::new(RecordingContext {
+            built_in_lab: exercise.lab.clone(),
             ..RecordingContext::default()
         }),
-        None => Box::new(RecordingContext { built_in_lab: exercise.lab.clone(), ..RecordingContext::default() }),
     };
     // Name the lab after the student, so that a viewer sees whose run it is.
     setting.name = format!("{student}: {}", exercise.title);
@@ -388,10 +409,11 @@ fn first_broken_rule(
     let rules = with_check_context(run, begin, |seen| evaluate_checks(seen, &exercise.rules));
     let broken = rules.iter().position(|holds| !holds)?;
     let log = run.log();
-    let failed = exercise.rules[broken].1.subexpressions().into_iter().find_map(|term| match term {
-        Expression::Answered(code) => first_failure_with(run, log.get(begin.log_len..)?, code),
-        _ => None,
-    });
+    let failed =
+        exercise.rules[broken].1.subexpressions().into_iter().find_map(|term| match term {
+            Expression::Answered(code) => first_failure_with(run, log.get(begin.log_len..)?, code),
+            _ => None,
+        });
     let failed = failed.map(|(command, at)| (command, at.micros_since(begin.at)));
     failed.as_ref().or(last).map(|(did, at)| (TaskMistake::BrokenRule(did.clone(), broken), *at))
 }
@@ -415,8 +437,9 @@ fn evaluate_part(
     goals.extend(own.answers);
     let log = run.log();
     let refused = first_refusal(run, &log[begin.log_len.min(log.len())..]);
-    let refused =
-        refused.map(|(did, description, at)| (TaskMistake::Refused(did, description), at.micros_since(begin.at)));
+    let refused = refused.map(|(did, description, at)| {
+        (TaskMistake::Refused(did, description), at.micros_since(begin.at))
+    });
     // If one action is both, the broken rule explains the grade.
     let (wrong, mistake) = own.mistake.into_iter().chain(refused).min_by_key(|it| it.1).unzip();
     let actions = describe_actions(run, &own.work.actions);

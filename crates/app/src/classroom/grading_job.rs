@@ -2,7 +2,7 @@
 
 use super::grading::{Grade, GradeDetails, Grading};
 use crate::formats::hand_in::HandInError;
-use crate::formats::{ExerciseAttempt, Lesson, CUSTOM_ID};
+use crate::formats::{CUSTOM_ID, ExerciseAttempt, Lesson};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 /// A grading job: everything that another thread needs to grade one hand-in.
@@ -12,7 +12,8 @@ pub struct GradingJob {
     /// The exercise's file.
     pub(crate) exercise: String,
     #[serde(serialize_with = "to_json", deserialize_with = "from_json")]
-    #[serde(rename = "hand")] pub(crate) hand_in: Result<ExerciseAttempt, HandInError>,
+    #[serde(rename = "hand")]
+    pub(crate) hand_in: Result<ExerciseAttempt, HandInError>,
 }
 
 /// Serializes the hand-in as a JSON string. It omits empty fields, which the binary format between workers cannot do.
@@ -34,7 +35,8 @@ fn from_json<'de, D: Deserializer<'de>>(
 pub struct GradingResult {
     pub(crate) number: u64,
     /// The grade, or why the hand-in could not be graded.
-    #[serde(rename = "came")] pub(crate) result: Result<Grade, HandInError>,
+    #[serde(rename = "came")]
+    pub(crate) result: Result<Grade, HandInError>,
     pub(crate) details: GradeDetails,
 }
 
@@ -62,7 +64,8 @@ impl GradingJob {
     }
     pub(crate) fn begin(self) -> Result<Grading, HandInError> {
         let attempt = self.hand_in?;
-        let exercise = Lesson::parse(CUSTOM_ID, &self.exercise).expect("it was read before it was lent");
+        let exercise =
+            Lesson::parse(CUSTOM_ID, &self.exercise).expect("it was read before it was lent");
         // The hand-in may be for an earlier version, whose digest also gave the student their seed.
         Ok(Grading::of(&exercise.with_digest(&attempt.hand_in.exercise), attempt))
     }

@@ -6,15 +6,15 @@ use crate::classroom::saved_exercise::OwnExercise;
 use crate::classroom::{Classroom, STATE_KEY};
 use crate::context::Context;
 use crate::effects::Effect;
+use crate::formats::{CUSTOM_ID, Lesson, parse_exercise};
 use crate::labs::storage::Storage;
 use crate::labs::storage::records::Records;
 use crate::labs::store::LabStore;
 use crate::lessons::Lessons;
 use slotlab_common::model::files::Upload;
+use slotlab_ui_protocol::messages::classroom::{ClassroomMessage, GradebookMessage};
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::teacher::TeacherTab;
-use crate::formats::{Lesson, CUSTOM_ID, parse_exercise};
-use slotlab_ui_protocol::messages::classroom::{ClassroomMessage, GradebookMessage};
 
 /// Handles the teacher's messages. Its methods for one part of the dialog are in that part's file.
 pub(crate) struct ClassroomHandler<'a> {

@@ -31,20 +31,22 @@ mod staged;
 pub mod teacher_storage;
 pub mod view;
 
-pub use slotlab_ui_protocol::messages::classroom::{ClassroomMessage, ExerciseEditorMessage, GradebookMessage, HandOutMessage};
+pub use slotlab_ui_protocol::messages::classroom::{
+    ClassroomMessage, ExerciseEditorMessage, GradebookMessage, HandOutMessage,
+};
 
 pub(crate) use own_exercises::ExerciseNotice;
 
 use crate::effects::BrowserState;
+use crate::formats::Lesson;
 use crate::labs::storage::RecordCopy;
 use crate::simulation::ids::LabId;
-use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::view::teacher::TeacherTab;
-use crate::formats::Lesson;
 use gradebook::{DetailRows, Gradebook, Grader};
 use grading_job::{GradingJob, GradingResult};
 use results::ClassResults;
 use serde::{Deserialize, Serialize};
+use slotlab_common::i18n::Lang;
+use slotlab_ui_protocol::view::teacher::TeacherTab;
 use teacher_storage::{TeacherStorage, read_tab_value};
 
 const STATE_KEY: &str = "desk";
@@ -118,8 +120,9 @@ impl Classroom {
     }
     /// The selected exercise, if it is one of the teacher's own that this browser has saved.
     pub(crate) fn chosen_own(&self) -> Option<&Lesson> {
-        let is_kept =
-            |own: &&Lesson| self.teacher_storage.exercises.iter().any(|kept| kept.digest == own.digest);
+        let is_kept = |own: &&Lesson| {
+            self.teacher_storage.exercises.iter().any(|kept| kept.digest == own.digest)
+        };
         self.chosen.as_ref().filter(is_kept)
     }
     /// Whether hand-ins are being replayed, or their results are not yet shown and saved.

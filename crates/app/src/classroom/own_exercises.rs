@@ -7,11 +7,11 @@ use super::ExerciseEditorMessage;
 use crate::Notice;
 use crate::classroom::handler::ClassroomHandler;
 use crate::effects::Effect;
+use crate::formats::course::own_file_stem;
+use crate::formats::{Lesson, parse_exercise};
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_ui_protocol::storage::checksum;
 use slotlab_ui_protocol::view::teacher::TeacherTab;
-use crate::formats::course::own_file_stem;
-use crate::formats::{Lesson, parse_exercise};
 
 /// The outcome of saving another version of an exercise.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -41,7 +41,9 @@ impl ClassroomHandler<'_> {
                 self.cx.effects.push(Effect::Focus("exercise-edit"));
             }
             (ExerciseEditorMessage::Download, Some((digest, text))) => {
-                self.cx.effects.push(Effect::DownloadText { name: own_file_stem(&digest) + ".md", text });
+                self.cx
+                    .effects
+                    .push(Effect::DownloadText { name: own_file_stem(&digest) + ".md", text });
             }
             _ => {}
         }
@@ -63,7 +65,8 @@ impl ClassroomHandler<'_> {
         let id = checksum(&format!("{} {digests}", self.lab_store.date())) as u32;
         let Some(Ok(copy)) = copied_file(&original.text, &title, id).map(|it| parse_exercise(&it))
         else {
-            *self.cx.notice = Some(Notice::InvalidOption(word(self.cx.page.lang, "editor-copy-failed")));
+            *self.cx.notice =
+                Some(Notice::InvalidOption(word(self.cx.page.lang, "editor-copy-failed")));
             return;
         };
         self.save_exercise(&copy, None);
@@ -96,8 +99,12 @@ impl ClassroomHandler<'_> {
 
     /// The saved exercise of which this is another version: it has the same digest, or the same title and start.
     pub(super) fn earlier_version(&self, new: &Lesson) -> Option<Lesson> {
-        let saved =
-            self.classroom.teacher_storage.exercises.iter().filter_map(|it| parse_exercise(&it.text).ok());
+        let saved = self
+            .classroom
+            .teacher_storage
+            .exercises
+            .iter()
+            .filter_map(|it| parse_exercise(&it.text).ok());
         let is_version = |old: &Lesson| {
             old.digest == new.digest || (old.title == new.title && old.starts_like(new))
         };

@@ -4,8 +4,8 @@ use super::gradebook::{Gradebook, GradebookEntry, Grader, InputReport};
 use super::teacher_storage::RemovedWork;
 use crate::classroom::handler::ClassroomHandler;
 use crate::effects::Effect;
-use slotlab_common::primitives::order::Gather;
 use crate::formats::{ExerciseAttempt, parse_exercise};
+use slotlab_common::primitives::order::Gather;
 use std::collections::BTreeSet;
 
 impl ClassroomHandler<'_> {
@@ -17,7 +17,8 @@ impl ClassroomHandler<'_> {
             None => true,
         });
         if !hand_ins.is_empty() {
-            self.classroom.teacher_storage.last_removed = Some(RemovedWork::of(chosen.as_ref(), hand_ins));
+            self.classroom.teacher_storage.last_removed =
+                Some(RemovedWork::of(chosen.as_ref(), hand_ins));
             self.cx.effects.push(Effect::Focus("desk-restore"));
         }
     }
@@ -45,7 +46,8 @@ impl ClassroomHandler<'_> {
         let Some(exercise) = self.classroom.chosen_own().cloned() else { return };
         let hand_ins =
             self.remove_entries(&|grader, entry| grader.column(&entry.exercise) == exercise.digest);
-        self.classroom.teacher_storage.last_removed = Some(RemovedWork::of(Some(&exercise), hand_ins));
+        self.classroom.teacher_storage.last_removed =
+            Some(RemovedWork::of(Some(&exercise), hand_ins));
         self.classroom.state.editor = None;
         self.stage_exercise(&exercise.digest, None, None);
         self.lessons.forget_custom_exercise(&exercise.digest);
@@ -76,7 +78,9 @@ impl ClassroomHandler<'_> {
     }
 
     pub(super) fn restore_removed(&mut self) {
-        let Some(RemovedWork { text, hand_ins, .. }) = self.classroom.teacher_storage.last_removed.take() else {
+        let Some(RemovedWork { text, hand_ins, .. }) =
+            self.classroom.teacher_storage.last_removed.take()
+        else {
             return;
         };
         if let Some(own) = text.and_then(|text| parse_exercise(&text).ok()) {

@@ -3,10 +3,10 @@
 //! A match is only a hint of copying, not a verdict: it is shown with its reason, and the teacher decides.
 
 use super::grading::Grade;
-use slotlab_common::primitives::order::Gather;
-use slotlab_ui_protocol::storage::checksum;
 use crate::formats::HandIn;
 use crate::formats::hand_in::HandInError;
+use slotlab_common::primitives::order::Gather;
+use slotlab_ui_protocol::storage::checksum;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// One hand-in with its grading result.
@@ -49,8 +49,10 @@ impl ClassResults {
 /// Whether two students handed in the same run: both use the seed that belongs to one of them, or every action is at
 /// the same microsecond.
 fn is_same(mine: &Grade, theirs: &Grade) -> bool {
-    let borrowed = (mine.has_borrowed_seed || theirs.has_borrowed_seed) && mine.hand_in.seed == theirs.hand_in.seed;
-    mine.hand_in.name != theirs.hand_in.name && (borrowed || has_same_actions(&mine.hand_in, &theirs.hand_in))
+    let borrowed = (mine.has_borrowed_seed || theirs.has_borrowed_seed)
+        && mine.hand_in.seed == theirs.hand_in.seed;
+    mine.hand_in.name != theirs.hand_in.name
+        && (borrowed || has_same_actions(&mine.hand_in, &theirs.hand_in))
 }
 
 /// Whether both hand-ins have identical actions and times. Actions taken while paused have the same time for everyone,
@@ -93,7 +95,8 @@ impl SameRuns {
         source: String,
         result: Result<Grade, HandInError>,
     ) {
-        let same_run_as = result.as_ref().map(|grade| self.insert(marks, grade)).unwrap_or_default();
+        let same_run_as =
+            result.as_ref().map(|grade| self.insert(marks, grade)).unwrap_or_default();
         marks.0.push(GradedHandIn { source, result, same_run_as });
     }
     fn insert(&mut self, marks: &ClassResults, grade: &Grade) -> Vec<usize> {
@@ -108,7 +111,8 @@ impl SameRuns {
             self.by_run.entry(run).or_default().push(marks.0.len());
         }
         self.by_seed.entry((seed, grade.has_borrowed_seed)).or_default().push(marks.0.len());
-        let is_like = |nth: &usize| marks.0[*nth].result.as_ref().is_ok_and(|it| is_same(grade, it));
+        let is_like =
+            |nth: &usize| marks.0[*nth].result.as_ref().is_ok_and(|it| is_same(grade, it));
         candidates.into_iter().filter(is_like).collect()
     }
 }

@@ -13,7 +13,9 @@ use super::gradebook::roster::{
 use super::labels::{names, title, titles};
 use super::owner_prompts::{group_export_error, unmatched_export_error};
 use crate::classroom::feedback::feedback_for;
-use crate::classroom::gradebook::{ExportedScore, Grader, RosterFile, ScoreTable, StudentScores, exercise_key};
+use crate::classroom::gradebook::{
+    ExportedScore, Grader, RosterFile, ScoreTable, StudentScores, exercise_key,
+};
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_common::model::files::Upload;
 use slotlab_ui_protocol::messages::roster::{ColumnRole, RosterChoice, ScoreSource};

@@ -48,7 +48,9 @@ impl ClassroomHandler<'_> {
                 self.classroom.refresh();
                 self.cx.effects.push(Effect::ScrollToTop("marks"));
             }
-            GradebookMessage::Download(text) => return self.download_grades("slotlab-gradebook", text),
+            GradebookMessage::Download(text) => {
+                return self.download_grades("slotlab-gradebook", text);
+            }
             GradebookMessage::Backup => return self.download_backup(),
             GradebookMessage::Delete => return self.delete_gradebook(),
             GradebookMessage::Restore => {

@@ -1,10 +1,10 @@
 //! Grades work outside a gradebook: a shared challenge solution, and saved work that a student continues.
 
 use super::grading::Grading;
-use crate::lessons::StudentAttempt;
-use slotlab_common::primitives::order::Gather;
 use crate::formats::hand_in::HandInError;
 use crate::formats::{AnswerLog, ExerciseAttempt, HandIn, Lesson};
+use crate::lessons::StudentAttempt;
+use slotlab_common::primitives::order::Gather;
 
 /// The replay that verifies the score of a shared solution.
 #[derive(Debug)]

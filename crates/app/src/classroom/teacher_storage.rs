@@ -7,11 +7,11 @@ use super::draft::ExerciseDraft;
 use super::saved_exercise::{OwnExercise, latest_wordings};
 use crate::classroom::handler::ClassroomHandler;
 use crate::effects::{BrowserState, Effect};
+use crate::formats::{CUSTOM_ID, Lesson};
 use crate::labs::storage::{RecordKind, SavedRecord};
-use slotlab_common::primitives::from_json;
-use crate::formats::{Lesson, CUSTOM_ID};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
+use slotlab_common::primitives::from_json;
 
 const HAND_INS: &str = "hand-ins";
 const DRAFT: &str = "draft";
@@ -96,7 +96,11 @@ impl ClassroomHandler<'_> {
         for (copy, file) in self.storage.copies(RecordKind::Class).into_iter().zip(files).rev() {
             let is_taken = self.classroom.teacher_storage.class(&copy.id).is_some();
             let id = if is_taken { format!("{:x}", copy.revision) } else { copy.id };
-            self.classroom.teacher_storage.classes.push(OwnClass { id, key: copy.key, text: file.text });
+            self.classroom.teacher_storage.classes.push(OwnClass {
+                id,
+                key: copy.key,
+                text: file.text,
+            });
         }
     }
 

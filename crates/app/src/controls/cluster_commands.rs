@@ -2,7 +2,7 @@
 
 use crate::context::Context;
 use crate::simulation::console::shell::{self, LineEffect};
-use crate::simulation::run::host_access::{login_options, cli_line};
+use crate::simulation::run::host_access::{cli_line, login_options};
 use slotlab_common::i18n::{Lang, text};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::quote::{for_shell, quoted};
@@ -88,7 +88,8 @@ pub(crate) fn migrate(
     let start = format!("migrate {ip} {} \"\" 0 5000{auth} keys", target.port());
     let mut lines = Vec::new();
     for slot in slots {
-        let keys: Vec<String> = keyspace.slot_keys(slot).take(limit).map(|it| quote_word(it)).collect();
+        let keys: Vec<String> =
+            keyspace.slot_keys(slot).take(limit).map(|it| quote_word(it)).collect();
         lines.extend(keys.chunks(KEYS_PER_BATCH).map(|keys| format!("{start} {}", keys.join(" "))));
     }
     Some(lines)
@@ -118,7 +119,8 @@ pub(crate) fn in_shell(world: &World, node: ContainerIx, line: &str) -> String {
 
 /// Runs a command line in the console, and returns its program.
 pub(crate) fn start(cx: &mut Context<'_>, line: String) -> Option<ClientId> {
-    let LineEffect::Act(actions) = shell::evaluate(cx.run.as_ref()?, &line, Place::Host).effect else {
+    let LineEffect::Act(actions) = shell::evaluate(cx.run.as_ref()?, &line, Place::Host).effect
+    else {
         return None;
     };
     cx.act(Action::Shell { at: Place::Host, line })?;

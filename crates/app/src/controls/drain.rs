@@ -15,7 +15,8 @@ pub(crate) fn commands(run: &Run, node: ContainerIx) -> Option<Vec<String>> {
     let others = world.nodes().map(|(ix, _)| ix).filter(|ix| *ix != node && has_slots(world, *ix));
     let mut masters: Vec<_> = others.map(|ix| (replicas(world, ix).count(), ix)).collect();
     let (_, entry) = *masters.first().filter(|_| 1 < cluster.known_count())?;
-    let (manager, entry, id) = (cluster_manager(world, entry), address(world, entry), cluster.myself());
+    let (manager, entry, id) =
+        (cluster_manager(world, entry), address(world, entry), cluster.myself());
     let mut commands = Vec::new();
     if has_slots(world, node) {
         commands.push(format!("{manager} rebalance {entry} --cluster-weight {id}=0"));

@@ -11,8 +11,8 @@ use crate::simulation::playback::state::Interaction;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Slot;
 use slotlab_common::primitives::order::Gather;
-use slotlab_ui_protocol::messages::OperationMessage;
 use slotlab_engine::sim::{Action, PlaceSet, Rule};
+use slotlab_ui_protocol::messages::OperationMessage;
 use slotlab_ui_protocol::messages::partition::PartitionMessage;
 use slotlab_ui_protocol::messages::slot_selection::SlotsMessage;
 
@@ -85,8 +85,10 @@ impl ControlsHandler<'_> {
                 self.end_slot_selection();
                 let run = self.cx.run.as_ref()?;
                 self.cx.playback.suspend(Interaction::SlotSelection);
-                *self.slot_selection =
-                    Some(SlotSelection { is_dragging: is_dragged, ..SlotSelection::select_at(run, at, key) });
+                *self.slot_selection = Some(SlotSelection {
+                    is_dragging: is_dragged,
+                    ..SlotSelection::select_at(run, at, key)
+                });
             }
             SlotsMessage::SelectWholeRange(all) => {
                 if let Some(selection) = &mut self.slot_selection {
@@ -103,7 +105,8 @@ impl ControlsHandler<'_> {
                 }
             }
             SlotsMessage::Drop => {
-                let SlotSelection { slots: (first, last), drop_target, .. } = self.end_slot_selection()?;
+                let SlotSelection { slots: (first, last), drop_target, .. } =
+                    self.end_slot_selection()?;
                 return drop_target.map(|to| OperationMessage::MoveSlots { first, last, to });
             }
             SlotsMessage::Cancel => _ = self.end_slot_selection(),
@@ -137,7 +140,9 @@ impl ControlsHandler<'_> {
                 let owner = |run| slot_selection::owner(run, Slot::new(slot)?);
                 draft.mark(self.cx.run.as_ref().and_then(owner).as_slice());
             }
-            (PartitionMessage::MarkEnclosed(nodes), Some(draft)) => draft.marked = nodes.into_iter().gather(),
+            (PartitionMessage::MarkEnclosed(nodes), Some(draft)) => {
+                draft.marked = nodes.into_iter().gather()
+            }
             (PartitionMessage::Scope(scope), Some(draft)) => draft.scope = scope,
             (PartitionMessage::Direction(direction), Some(draft)) => draft.direction = direction,
             (PartitionMessage::Effect(effect), Some(draft)) => draft.effect = effect,
@@ -149,9 +154,15 @@ impl ControlsHandler<'_> {
                     self.cx.act(Action::Rule(cut.rule()));
                 }
             }
-            (PartitionMessage::Scope(scope), None) => self.modify_partition(|cut| cut.scope = scope),
-            (PartitionMessage::Direction(direction), None) => self.modify_partition(|cut| cut.direction = direction),
-            (PartitionMessage::Effect(effect), None) => self.modify_partition(|cut| cut.effect = Some(effect)),
+            (PartitionMessage::Scope(scope), None) => {
+                self.modify_partition(|cut| cut.scope = scope)
+            }
+            (PartitionMessage::Direction(direction), None) => {
+                self.modify_partition(|cut| cut.direction = direction)
+            }
+            (PartitionMessage::Effect(effect), None) => {
+                self.modify_partition(|cut| cut.effect = Some(effect))
+            }
             (PartitionMessage::Heal, _) => {
                 self.heal();
                 // Another button takes the place of the one just pressed. Move the focus so that Space does not press
@@ -159,10 +170,20 @@ impl ControlsHandler<'_> {
                 self.cx.effects.push(Effect::Focus("stage"));
             }
             (PartitionMessage::Redraw, _) => {
-                let Some(NetworkPartition { cut_off, scope, direction, effect }) = self.latest_cut() else { return };
+                let Some(NetworkPartition { cut_off, scope, direction, effect }) =
+                    self.latest_cut()
+                else {
+                    return;
+                };
                 self.heal();
                 let (marked, effect) = (cut_off.into_iter().gather(), effect.unwrap_or_default());
-                self.start_drawing(PartitionDraft { marked, scope, direction, effect, has_client: false });
+                self.start_drawing(PartitionDraft {
+                    marked,
+                    scope,
+                    direction,
+                    effect,
+                    has_client: false,
+                });
             }
             (
                 PartitionMessage::Mark(_)

@@ -4,7 +4,7 @@ use super::cluster_commands::comment;
 use crate::simulation::run::Run;
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::spec::{ContainerIx, Port};
-use slotlab_engine::sim::{PlaceSet, Place, Rule, RuleEffect, World};
+use slotlab_engine::sim::{Place, PlaceSet, Rule, RuleEffect, World};
 use std::net::{IpAddr, Ipv4Addr};
 
 /// Returns the commands that add or remove `rule`, one per line, or a shell comment that explains why there are none.

@@ -8,8 +8,8 @@ use crate::context::Context;
 use crate::simulation::run::Run;
 use crate::simulation::run::operations::sample::{Transfer, open_transfers};
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_engine::node::Node;
 use slotlab_common::primitives::{Slot, SlotSet};
+use slotlab_engine::node::Node;
 use slotlab_engine::sim::World;
 
 /// Marks the slots as IMPORTING and MIGRATING, where they are not yet.

@@ -14,9 +14,9 @@ use crate::simulation::client_side::{self, applications};
 use crate::simulation::console::terminal::Foreground;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::node::Node;
+use slotlab_engine::sim::{Action, Place};
 use slotlab_ui_protocol::messages::keys::NodeKeysMessage;
 use slotlab_ui_protocol::page::InspectorTab;
-use slotlab_engine::sim::{Action, Place};
 
 impl ControlsHandler<'_> {
     /// Starts to migrate these slots to another master, step by step.
@@ -82,11 +82,12 @@ impl ControlsHandler<'_> {
         let Some(run) = self.cx.run.as_ref().filter(|_| on) else { return };
         let entry_node =
             run.world().nodes().next().map(|(ix, _)| ix).or(run.shown_servers().first().copied());
-        let cut = client_side::partition(run).filter(|cut| client_side::is_behind_partition(run, cut, front));
+        let cut = client_side::partition(run)
+            .filter(|cut| client_side::is_behind_partition(run, cut, front));
         let behind = cut.and_then(|cut| client_side::entry_node(run, &cut, true));
         let Some(entry_node) = behind.or(entry_node) else { return };
-        let start =
-            setup::restarted_at(run, entry_node).start(behind.map_or(Place::Host, Place::Container));
+        let start = setup::restarted_at(run, entry_node)
+            .start(behind.map_or(Place::Host, Place::Container));
         self.cx.act(start);
     }
 

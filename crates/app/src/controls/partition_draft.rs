@@ -6,7 +6,7 @@
 pub use slotlab_ui_protocol::messages::partition::PartitionMessage;
 
 use super::slot_selection;
-use crate::simulation::partition::{NetworkPartition, CutDirection, PartitionEffect, Scope};
+use crate::simulation::partition::{CutDirection, NetworkPartition, PartitionEffect, Scope};
 use crate::simulation::run::Run;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_ui_protocol::messages::{Message, SelectionMessage};
@@ -34,7 +34,12 @@ impl PartitionDraft {
     }
     pub(super) fn cut(&self) -> NetworkPartition {
         let cut_off = self.marked.iter().copied().collect();
-        NetworkPartition { cut_off, scope: self.scope(), direction: self.direction, effect: Some(self.effect) }
+        NetworkPartition {
+            cut_off,
+            scope: self.scope(),
+            direction: self.direction,
+            effect: Some(self.effect),
+        }
     }
     /// Marks `nodes`, or unmarks them if all of them are already marked.
     pub(super) fn mark(&mut self, nodes: &[ContainerIx]) {
@@ -64,14 +69,18 @@ impl PartitionDraft {
             Message::Selection(SelectionMessage::Pick(ix) | SelectionMessage::OpenMenu(ix)) => {
                 PartitionMessage::Mark(*ix)
             }
-            Message::Selection(SelectionMessage::ExpandShard(Some(ix))) => PartitionMessage::MarkShard(*ix),
+            Message::Selection(SelectionMessage::ExpandShard(Some(ix))) => {
+                PartitionMessage::MarkShard(*ix)
+            }
             Message::Selection(SelectionMessage::EnterShard(ix)) if !self.marked.contains(ix) => {
                 PartitionMessage::MarkShard(*ix)
             }
             Message::Selection(SelectionMessage::Enter(_) | SelectionMessage::EnterShard(_)) => {
                 PartitionMessage::Apply
             }
-            Message::Slots(slot_selection::SlotsMessage::Select { at, .. }) => PartitionMessage::MarkSlotOwner(*at),
+            Message::Slots(slot_selection::SlotsMessage::Select { at, .. }) => {
+                PartitionMessage::MarkSlotOwner(*at)
+            }
             _ => return None,
         })
     }

@@ -10,7 +10,7 @@
 //! A plan is abandoned when the user goes back in time or switches branch. As in a script, replies are not checked: the
 //! console shows a failure, and the next command is sent anyway.
 
-use super::cluster_commands::{self, cli, in_shell, is_running, cluster_manager};
+use super::cluster_commands::{self, cli, cluster_manager, in_shell, is_running};
 use super::slot_selection;
 use crate::simulation::run::Run;
 use crate::simulation::run::host_access::address;

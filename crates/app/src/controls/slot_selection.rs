@@ -46,11 +46,15 @@ impl SlotSelection {
             let ranges = node.cluster().me().slots().ranges();
             ranges.into_iter().map(|(first, last)| (first.number(), last.number()))
         });
-        let own =
-            ranges.and_then(|mut all| all.find(|(first, last)| (*first..=*last).contains(&anchor_slot)));
+        let own = ranges
+            .and_then(|mut all| all.find(|(first, last)| (*first..=*last).contains(&anchor_slot)));
         let run_of = own.unwrap_or((anchor_slot, anchor_slot));
         SlotSelection {
-            slots: if key.is_some() { (anchor_slot, anchor_slot) } else { default_selection(run_of, anchor_slot) },
+            slots: if key.is_some() {
+                (anchor_slot, anchor_slot)
+            } else {
+                default_selection(run_of, anchor_slot)
+            },
             owner_range: run_of,
             key,
             owner,
@@ -62,7 +66,8 @@ impl SlotSelection {
     }
     /// Selects the slots that change their master if the boundary at which these were taken moves by `offset`.
     pub(crate) fn shift_boundary(&mut self, run: &Run, offset: i16) {
-        let (after, before) = (self.anchor_slot, self.anchor_slot.checked_sub(1).unwrap_or(Slot::COUNT - 1));
+        let (after, before) =
+            (self.anchor_slot, self.anchor_slot.checked_sub(1).unwrap_or(Slot::COUNT - 1));
         let (from, to) = if offset < 0 { (before, after) } else { (after, before) };
         let (taken, more) =
             (SlotSelection::select_at(run, from, None), offset.unsigned_abs().saturating_sub(1));
@@ -74,11 +79,19 @@ impl SlotSelection {
         let target =
             Slot::new(to).and_then(|slot| owner(run, slot)).filter(|it| taken.targets.contains(it));
         let (targets, drop_target) = (target.into_iter().collect(), target.filter(|_| offset != 0));
-        *self = SlotSelection { slots, targets, drop_target, is_dragging: true, anchor_slot: after, ..taken };
+        *self = SlotSelection {
+            slots,
+            targets,
+            drop_target,
+            is_dragging: true,
+            anchor_slot: after,
+            ..taken
+        };
     }
     /// Whether the default selection covers only a part of the owner's contiguous range.
     pub fn is_partial(&self) -> bool {
-        self.key.is_none() && default_selection(self.owner_range, self.anchor_slot) != self.owner_range
+        self.key.is_none()
+            && default_selection(self.owner_range, self.anchor_slot) != self.owner_range
     }
 }
 

@@ -20,7 +20,8 @@ pub struct AnswerLog {
     pub variant: String,
     /// The attempt in a learning system, which also seeds the individual values. Otherwise it is empty.
     #[serde(skip_serializing_if = "String::is_empty")]
-    #[serde(rename = "draw")] pub(crate) attempt_id: String,
+    #[serde(rename = "draw")]
+    pub(crate) attempt_id: String,
     /// The distinct answers in order, except for each part's first prediction, which is in `HandIn::guesses`.
     pub answers: Vec<RecordedAnswer>,
     /// The parts whose solution was opened.

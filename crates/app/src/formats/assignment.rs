@@ -7,9 +7,9 @@ pub use slotlab_ui_protocol::messages::lessons::ASSIGNMENT;
 
 use super::Handout;
 use super::handout::without_solutions;
+use serde::{Deserialize, Serialize};
 use slotlab_engine::timeline::RecordingError;
 use slotlab_engine::timeline::link::{pack_version, unpack_version};
-use serde::{Deserialize, Serialize};
 
 const VERSION: u32 = 3;
 /// The most exercises in an assignment without points.
@@ -108,7 +108,8 @@ impl Assignment {
             RecordingError::TooLarge { .. } => AssignmentError::TooLarge,
             _ => AssignmentError::Damaged,
         })?;
-        let packed: PackedAssignment = serde_json::from_slice(&json).map_err(|_| AssignmentError::Damaged)?;
+        let packed: PackedAssignment =
+            serde_json::from_slice(&json).map_err(|_| AssignmentError::Damaged)?;
         let unpack = |exercise| match exercise {
             PackedExercise::Lesson(id) => Handout::BuiltIn(id),
             PackedExercise::File(text) => Handout::File(text),
@@ -131,7 +132,7 @@ impl Assignment {
 
 #[cfg(test)]
 mod tests {
-    use super::{AssignmentError, Handout, Assignment};
+    use super::{Assignment, AssignmentError, Handout};
 
     #[test]
     fn a_link_carries_lessons_and_files_and_damage_is_reported() {

@@ -3,9 +3,9 @@
 
 use super::HandIn;
 use super::hand_in::{HandInError, unpack_json};
-use slotlab_ui_protocol::view::challenges::CHALLENGE;
-use slotlab_engine::timeline::link::pack_version;
 use serde::{Deserialize, Serialize};
+use slotlab_engine::timeline::link::pack_version;
+use slotlab_ui_protocol::view::challenges::CHALLENGE;
 
 const VERSION: u32 = 1;
 

@@ -1,9 +1,9 @@
 //! Parses the lines of a lesson that name a client library. They are stored as [`LessonLine::Directive`].
 
-use slotlab_what_if::checks::LessonError;
 use super::LessonLine;
 use slotlab_client_tools::client::ClientConfig;
 use slotlab_engine::script::parse_application;
+use slotlab_what_if::checks::LessonError;
 
 /// A line that names a client library and its options.
 #[derive(Clone, PartialEq, Eq, Debug)]

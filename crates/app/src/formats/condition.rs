@@ -2,10 +2,10 @@
 //! grade lists them last.
 
 use super::score::Score;
-use slotlab_what_if::checks::CheckContext;
 use super::{Lesson, Part};
-use slotlab_what_if::design::DesignSpec;
 use slotlab_common::i18n::{Lang, text, word};
+use slotlab_what_if::checks::CheckContext;
+use slotlab_what_if::design::DesignSpec;
 
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Condition<'a> {

@@ -6,7 +6,7 @@
 pub mod parser;
 
 use super::drill::Topic;
-use super::{Handout, Lesson, CUSTOM_ID};
+use super::{CUSTOM_ID, Handout, Lesson};
 use std::ops::Range;
 
 /// Separates the key of a lesson's edition from the first and the last part of an excerpt, as in `ask--1-2`.

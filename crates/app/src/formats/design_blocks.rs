@@ -1,12 +1,12 @@
 //! Reads the `design` and `failures` blocks, and the line that states a design.
 
-use slotlab_what_if::checks::error::LessonError;
-use slotlab_what_if::checks::tokens::parse_duration;
-use slotlab_what_if::design::{Design, DesignError, DesignSpec, MAX_HOSTS, MAX_NODES, Setting};
 use slotlab_client_tools::key_set::KeySet;
 use slotlab_common::primitives::Millis;
 use slotlab_engine::sim::World;
 use slotlab_what_if::analysis::failure_test::{FailureKind, FailureSpec, Target};
+use slotlab_what_if::checks::error::LessonError;
+use slotlab_what_if::checks::tokens::parse_duration;
+use slotlab_what_if::design::{Design, DesignError, DesignSpec, MAX_HOSTS, MAX_NODES, Setting};
 
 const FIELDS: [&str; 5] = ["hosts", "nodes", "start", "edit", "keys"];
 /// The suffix of a `design` line that is skipped if the world has servers.

@@ -6,8 +6,8 @@
 
 use super::blocks::{BlockKind, blocks};
 use super::score::Score;
-use slotlab_what_if::checks::tokens::split_at_arrow;
 use sha1::{Digest, Sha1};
+use slotlab_what_if::checks::tokens::split_at_arrow;
 use std::fmt::Write;
 
 /// The front matter fields that affect the run.
@@ -20,7 +20,9 @@ pub(super) fn digest(head: &str, body: &str) -> String {
         content += line.trim();
         content.push('\n');
     };
-    head.lines().filter(|line| FRONT_MATTER_FIELDS.iter().any(|own| line.starts_with(own))).for_each(&mut add);
+    head.lines()
+        .filter(|line| FRONT_MATTER_FIELDS.iter().any(|own| line.starts_with(own)))
+        .for_each(&mut add);
     for block in blocks(body, 1).unwrap_or_default() {
         match block.kind {
             BlockKind::Heading(_) => add("##"),

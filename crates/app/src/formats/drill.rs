@@ -44,7 +44,9 @@ impl PracticeFile {
             Topic::MultiKey => {
                 ("together", include_str!("practice/together.md"), &["drill-ask-together"])
             }
-            Topic::Migration => ("moving", include_str!("practice/moving.md"), &["drill-ask-moving"]),
+            Topic::Migration => {
+                ("moving", include_str!("practice/moving.md"), &["drill-ask-moving"])
+            }
             Topic::Nodes => (
                 "nodes",
                 include_str!("practice/nodes.md"),

@@ -4,11 +4,11 @@
 
 use super::handout::without_solutions;
 use super::points::Points;
-use super::{Lesson, CUSTOM_ID};
-use slotlab_ui_protocol::messages::feedback::{FEEDBACK, MAX_COMMENT_CHARS};
+use super::{CUSTOM_ID, Lesson};
+use serde::{Deserialize, Serialize};
 use slotlab_engine::timeline::RecordingError;
 use slotlab_engine::timeline::link::{MAX_LINK_LEN, pack_version, unpack_version};
-use serde::{Deserialize, Serialize};
+use slotlab_ui_protocol::messages::feedback::{FEEDBACK, MAX_COMMENT_CHARS};
 
 const VERSION: u32 = 1;
 const MAX_EXERCISES: usize = 500;

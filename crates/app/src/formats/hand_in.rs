@@ -7,12 +7,12 @@
 
 pub use slotlab_ui_protocol::messages::lessons::HAND_IN;
 
+use serde::{Deserialize, Serialize};
 use slotlab_common::model::Spec;
 use slotlab_common::primitives::Seed;
 use slotlab_engine::sim::Action;
 use slotlab_engine::timeline::link::{pack_version, unpack_version};
 use slotlab_engine::timeline::{self, Recording};
-use serde::{Deserialize, Serialize};
 
 /// The version of a hand-in for one exercise.
 const VERSION: u32 = 1;
@@ -41,7 +41,8 @@ pub struct HandIn {
     pub guesses: Vec<(usize, usize)>,
     /// The recorded work for each part that has a task.
     #[serde(default)]
-    #[serde(rename = "works")] pub parts: Vec<PartWork>,
+    #[serde(rename = "works")]
+    pub parts: Vec<PartWork>,
     /// How long the exercise was on the screen, in seconds.
     #[serde(default)]
     pub seconds: u64,
@@ -56,29 +57,36 @@ pub struct PartWork {
     #[serde(default)]
     pub hints: usize,
     /// The actions, each with its time in microseconds since the part began.
-    #[serde(rename = "acts")] pub actions: Vec<(u64, Action)>,
+    #[serde(rename = "acts")]
+    pub actions: Vec<(u64, Action)>,
     /// The time at which the task was solved or given up, in microseconds since the part began.
     pub at: u64,
     /// A fingerprint of the run at that time. Another version of Slotlab may replay it to a different state.
     #[serde(default)]
-    #[serde(rename = "seen")] pub fingerprint: Option<u64>,
+    #[serde(rename = "seen")]
+    pub fingerprint: Option<u64>,
 }
 
 /// The reason why a text is not a usable hand-in.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum HandInError {
     /// The text contains no hand-in.
-    #[serde(rename = "None")] NotFound,
+    #[serde(rename = "None")]
+    NotFound,
     /// Characters are missing or were changed.
     Damaged,
     /// It was made by a version of Slotlab that uses another format.
-    #[serde(rename = "OtherForm")] NewerVersion,
+    #[serde(rename = "OtherForm")]
+    NewerVersion,
     /// It exceeds the size limits.
-    #[serde(rename = "TooMuch")] TooLarge,
+    #[serde(rename = "TooMuch")]
+    TooLarge,
     /// Its content is invalid, or cannot be replayed.
-    #[serde(rename = "Impossible")] Invalid,
+    #[serde(rename = "Impossible")]
+    Invalid,
     /// It is for another exercise.
-    #[serde(rename = "OtherExercise")] WrongExercise,
+    #[serde(rename = "OtherExercise")]
+    WrongExercise,
 }
 
 impl HandIn {

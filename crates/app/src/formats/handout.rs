@@ -2,11 +2,11 @@
 
 pub use slotlab_ui_protocol::messages::lessons::EXERCISE;
 
-use super::whitespace::{trimmed, with_plain_spaces};
 use super::Lesson;
-use slotlab_what_if::checks::LessonError;
+use super::whitespace::{trimmed, with_plain_spaces};
 use slotlab_engine::timeline::RecordingError;
 use slotlab_engine::timeline::link::{pack_version, split_version, unpack_version};
+use slotlab_what_if::checks::LessonError;
 
 /// The version of packed exercise links. The file inside, and its run, have versions of their own.
 const VERSION: u32 = 1;

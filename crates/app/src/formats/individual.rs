@@ -2,11 +2,11 @@
 //! each student's lesson is made.
 
 use super::digest::seed_of;
-use slotlab_what_if::checks::error::LessonError;
 use super::read::parse_substituted;
 use super::student_name::canonical_name;
 use super::values::substitute;
 use super::{Lesson, Part};
+use slotlab_what_if::checks::error::LessonError;
 
 impl Lesson {
     /// Whether it draws values for each student.

@@ -3,11 +3,11 @@
 use super::challenge::{Challenge, Mechanism};
 use super::input::InputForm;
 use super::score::Score;
-use slotlab_what_if::checks::Expression;
-use super::{LessonLine, CUSTOM_ID, PartView, ContentBlock, Task, TypedQuestion};
-use slotlab_what_if::design::DesignSpec;
+use super::{CUSTOM_ID, ContentBlock, LessonLine, PartView, Task, TypedQuestion};
 use slotlab_engine::timeline::Recording;
 use slotlab_what_if::analysis::failure_test::FailureSpec;
+use slotlab_what_if::checks::Expression;
+use slotlab_what_if::design::DesignSpec;
 
 /// The `lab` of a lesson that starts without containers.
 pub(super) const EMPTY_LAB: &str = "empty";
@@ -82,17 +82,18 @@ impl Lesson {
     }
 
     /// The files of its built-in lab.
-    pub(crate) fn lab_files(&self, lang: slotlab_common::i18n::Lang) -> Option<slotlab_client_tools::compose::Files> {
+    pub(crate) fn lab_files(
+        &self,
+        lang: slotlab_common::i18n::Lang,
+    ) -> Option<slotlab_client_tools::compose::Files> {
         if self.starts_empty() {
             return Some(slotlab_client_tools::compose::Files::default());
         }
         let listed = || Some(slotlab_client_tools::compose::labs::find(&self.lab)?.files_in(lang));
         let files = super::labs::files(&self.lab).or_else(listed)?;
-        Some(
-            self.server
-                .into_iter()
-                .fold(files, |files, server| slotlab_client_tools::compose::server_choice::switch(&files, server)),
-        )
+        Some(self.server.into_iter().fold(files, |files, server| {
+            slotlab_client_tools::compose::server_choice::switch(&files, server)
+        }))
     }
     /// Whether any part is an exercise.
     pub fn is_exercise(&self) -> bool {

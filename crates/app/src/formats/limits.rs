@@ -4,10 +4,10 @@
 //! part that exceeds a limit is rejected.
 
 use super::hand_in::{MAX_PART_US, PartWork};
+use serde::{Deserialize, Serialize};
 use slotlab_common::model::Spec;
 use slotlab_common::model::action::ActionCategory;
 use slotlab_engine::sim::Action;
-use serde::{Deserialize, Serialize};
 
 /// The most events that are simulated in one part.
 pub(crate) const MAX_PART_EVENTS: u64 = 6_000_000;
@@ -31,7 +31,8 @@ pub enum PartError {
     /// Its commands would allocate too much memory.
     TooMuchData,
     /// Its actions cannot be replayed from the start of the part.
-    #[serde(rename = "Impossible")] NotReplayable,
+    #[serde(rename = "Impossible")]
+    NotReplayable,
     /// Its work did not fit into the data that a learning management system stores.
     Omitted,
 }

@@ -5,12 +5,12 @@ use super::blocks::Lines;
 use super::client_line::ClientLine;
 use super::data_line::DataLine;
 use super::design_blocks;
-use slotlab_what_if::checks::error::LessonError;
 use super::hand_in::MAX_PART_US;
 use super::node_line::NodeLine;
-use slotlab_what_if::checks::tokens::parse_duration;
 use slotlab_engine::node::commands;
 use slotlab_engine::script::DIRECTIVES;
+use slotlab_what_if::checks::error::LessonError;
+use slotlab_what_if::checks::tokens::parse_duration;
 
 pub(super) fn script(lines: &Lines<'_>) -> Result<Vec<LessonLine>, LessonError> {
     parse_block(lines, parse_any_line)
@@ -70,7 +70,9 @@ fn parse_any_line(line: usize, text: &str) -> Result<LessonLine, LessonError> {
         "settings" | "playground" => {
             Err(LessonError::new(line, "wrong-outside-do").with("name", name))
         }
-        WHAT_IF if ["", "compare", "search"].contains(&rest) => Ok(LessonLine::Directive(text.to_owned())),
+        WHAT_IF if ["", "compare", "search"].contains(&rest) => {
+            Ok(LessonLine::Directive(text.to_owned()))
+        }
         "wait" => {
             let why = || LessonError::new(line, "wrong-no-span").with("name", name);
             parse_duration(rest).map(LessonLine::Wait).ok_or_else(why)

@@ -59,15 +59,15 @@ pub use digest::seed_of;
 pub use fill::fill;
 pub use hand_in::{HandIn, PartWork};
 pub use handout::parse_exercise;
-pub use handout::{EXERCISE, Handout, CUSTOM_ID};
+pub use handout::{CUSTOM_ID, EXERCISE, Handout};
 pub use lesson::{Lesson, Part};
 pub use limits::PartError;
 pub use lines::parse_article_line;
 pub(crate) use lines::{EXPORT_LINE, TEST_LINE, what_if_tool};
 use part_view::PartView;
-use slotlab_what_if::checks::Expression;
 pub(crate) use question::normalized_answer;
 pub use question::{ExpectedAnswer, TypedQuestion};
+use slotlab_what_if::checks::Expression;
 pub use submission::{ExerciseAttempt, Submission};
 
 /// The chapter names that a lesson file can use, in order.

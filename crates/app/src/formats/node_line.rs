@@ -1,8 +1,8 @@
 //! Parses the lines of a lesson that do what the Nodes panel does, such as `add-master` or `move-slots`. They are
 //! stored as `LessonLine::Directive`.
 
-use slotlab_what_if::checks::error::LessonError;
 use slotlab_common::primitives::{Slot, quote};
+use slotlab_what_if::checks::error::LessonError;
 
 /// A change of the layout. Nodes are given by name.
 #[derive(Clone, PartialEq, Eq, Debug)]

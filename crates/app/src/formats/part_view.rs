@@ -4,12 +4,12 @@
 //! below the task changes them for its result. None of this changes a run, so it is not in the lesson's digest.
 
 use super::blocks::{BlockKind, LessonBlock};
-use slotlab_what_if::checks::LessonError;
 use super::{Part, Task};
 use slotlab_client_tools::key_set::KeySet;
 use slotlab_common::primitives::Slot;
 use slotlab_ui_protocol::page::StageKind;
 use slotlab_ui_protocol::view::bar::{ControlTab, Section};
+use slotlab_what_if::checks::LessonError;
 
 pub(crate) const MAX_PINS: usize = 3;
 
@@ -312,7 +312,10 @@ impl PartView {
             "hide" => {
                 (self.hidden, self.has_own_hidden) = (choices(line, name, value, &DETAILS)?, true)
             }
-            "show" => self.node_label = NODE_LABELS[position(line, name, value, &NODE_LABELS.map(|it| it.0))?].1,
+            "show" => {
+                self.node_label =
+                    NODE_LABELS[position(line, name, value, &NODE_LABELS.map(|it| it.0))?].1
+            }
             "controls" => self.set_controls(line, value)?,
             "pace" => {
                 self.pace = Some(PACES[position(line, name, value, &PACES.map(|it| it.0))?].1)

@@ -3,8 +3,8 @@
 //! An assignment of version 3 gives a point for each goal and question. Elsewhere only solved tasks count.
 
 use super::{Lesson, Part, Task};
-use slotlab_common::i18n::{Lang, text};
 use serde::{Deserialize, Serialize};
+use slotlab_common::i18n::{Lang, text};
 use std::collections::BTreeMap;
 
 /// The earned points and the possible points.
@@ -27,7 +27,8 @@ pub(crate) struct PartPoints {
 pub(crate) struct AttemptPoints {
     pub(crate) parts: BTreeMap<usize, PartPoints>,
     /// Which goals and conditions hold without any action. A cache, because finding out takes a simulation.
-    #[serde(rename = "unaided")] pub(crate) initially_met: BTreeMap<usize, Vec<bool>>,
+    #[serde(rename = "unaided")]
+    pub(crate) initially_met: BTreeMap<usize, Vec<bool>>,
 }
 
 impl PartPoints {

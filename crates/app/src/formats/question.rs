@@ -6,12 +6,12 @@ pub(crate) mod names;
 mod quantities;
 pub(crate) mod words;
 
-use slotlab_what_if::checks::expression::Expression;
-use slotlab_what_if::checks::error::LessonError;
-use slotlab_what_if::checks::check_value::CheckValue;
-use slotlab_what_if::checks::tokens::{parse_duration, split_at_arrow};
 use super::{Lesson, Task};
 use serde::{Deserialize, Serialize};
+use slotlab_what_if::checks::check_value::CheckValue;
+use slotlab_what_if::checks::error::LessonError;
+use slotlab_what_if::checks::expression::Expression;
+use slotlab_what_if::checks::tokens::{parse_duration, split_at_arrow};
 use std::fmt;
 
 const DEFAULT_TRIES: usize = 3;

@@ -1,11 +1,9 @@
 //! Parses a lesson's Markdown file, its front matter and its blocks, into a `Lesson`.
 
-use slotlab_what_if::checks::expression::Expression;
 use super::blocks::{BlockKind, LessonBlock, Lines, blocks};
 use super::challenge::{Challenge, Mechanism};
 use super::digest::digest;
 use super::editions;
-use slotlab_what_if::checks::error::LessonError;
 use super::lesson::EMPTY_LAB;
 use super::lines::{buttons, script};
 use super::part_view::{PartView, set_views};
@@ -13,11 +11,13 @@ use super::score::Score;
 use super::tasks::{check, check_values, mistakes, predict, why};
 use super::values::{SAMPLE, definitions, substitute};
 use super::whitespace::{trimmed, with_plain_spaces};
-use super::{CHAPTERS, Exercise, Lesson, Part, ContentBlock, Task};
+use super::{CHAPTERS, ContentBlock, Exercise, Lesson, Part, Task};
 use super::{design_blocks, input, labs, question};
 use slotlab_client_tools::compose::labs::LABS;
 use slotlab_common::model::Profile;
 use slotlab_engine::timeline::{Recording, RecordingError};
+use slotlab_what_if::checks::error::LessonError;
+use slotlab_what_if::checks::expression::Expression;
 
 /// The names of the fenced blocks.
 const BLOCK_NAMES: [&str; 20] = [
@@ -140,7 +140,9 @@ fn parse_front_matter_line(
         "seed" => lesson.seed = Some(u64::from(number()?)),
         "run" => {
             let why = |error| match error {
-                RecordingError::NewerVersion { version } => LessonError::newer_version(line, version),
+                RecordingError::NewerVersion { version } => {
+                    LessonError::newer_version(line, version)
+                }
                 RecordingError::Damaged => LessonError::new(line, "wrong-link"),
                 _ => LessonError::new(line, "wrong-run"),
             };
@@ -161,7 +163,8 @@ fn parse_front_matter_line(
             lesson.server.get_or_insert(value.parse().map_err(unknown)?);
         }
         other => {
-            let known = FRONT_MATTER_FIELDS.into_iter().chain(PartView::FIELDS).chain(Challenge::FIELDS);
+            let known =
+                FRONT_MATTER_FIELDS.into_iter().chain(PartView::FIELDS).chain(Challenge::FIELDS);
             return Err(LessonError::unknown(line, "wrong-name", other, known));
         }
     }
@@ -212,7 +215,8 @@ fn add_part(lesson: &mut Lesson, line: usize, heading: &str) {
 /// Adds a piece to the last part. Content below a task is shown only once the task is done.
 fn add_content(lesson: &mut Lesson, piece: ContentBlock) {
     if let Some(part) = lesson.parts.last_mut() {
-        let list = if part.task == Task::Read { &mut part.above_task } else { &mut part.after_task };
+        let list =
+            if part.task == Task::Read { &mut part.above_task } else { &mut part.after_task };
         list.push(piece);
     }
 }
@@ -225,9 +229,9 @@ fn fence(
 ) -> Result<(), LessonError> {
     let piece = match name {
         "do" => Some(ContentBlock::Do(buttons(lines)?)),
-        "output" => {
-            Some(ContentBlock::Output(lines.iter().map(|(_, text)| text.trim().to_owned()).collect()))
-        }
+        "output" => Some(ContentBlock::Output(
+            lines.iter().map(|(_, text)| text.trim().to_owned()).collect(),
+        )),
         "why" => Some(ContentBlock::Why(why(line, lines)?)),
         _ => None,
     };
@@ -349,7 +353,10 @@ mod tests {
         let part = &lesson.parts[0];
         assert_eq!((lesson.chapter, part.above_task.len(), part.after_task.len()), (2, 1, 1));
         let Task::Predict(predict) = &part.task else { panic!("it asks") };
-        assert_eq!(predict.run, [LessonLine::Directive("kill 7001".into()), LessonLine::Wait(20_000_000)]);
+        assert_eq!(
+            predict.run,
+            [LessonLine::Directive("kill 7001".into()), LessonLine::Wait(20_000_000)]
+        );
         assert_eq!(predict.choices[1].0, "nobody");
     }
 

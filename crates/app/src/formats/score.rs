@@ -1,8 +1,8 @@
 //! The `score` block: the number that a solution should keep low.
 
-use slotlab_what_if::checks::expression::Expression;
 use super::blocks::Lines;
 use slotlab_what_if::checks::error::LessonError;
+use slotlab_what_if::checks::expression::Expression;
 use slotlab_what_if::checks::tokens::split_at_arrow;
 use slotlab_what_if::checks::{CheckContext, CheckValue, ExpressionType};
 

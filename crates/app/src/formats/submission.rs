@@ -4,8 +4,8 @@
 use super::answer_log::AnswerLog;
 use super::assignment::max_exercises;
 use super::hand_in::{HAND_IN, HandIn, HandInError, unpack_json};
-use slotlab_engine::timeline::link::pack_version;
 use serde::{Deserialize, Serialize};
+use slotlab_engine::timeline::link::pack_version;
 use std::collections::BTreeMap;
 
 /// The version of a hand-in for an assignment.
@@ -24,7 +24,8 @@ pub(crate) const DRAW_VERSION: u32 = 6;
 #[non_exhaustive]
 pub struct ExerciseAttempt {
     /// The student, the exercise and the actions.
-    #[serde(rename = "hand")] pub hand_in: HandIn,
+    #[serde(rename = "hand")]
+    pub hand_in: HandIn,
     /// The answers.
     pub log: AnswerLog,
 }
@@ -103,7 +104,11 @@ impl Submission {
     pub fn to_text(&self) -> String {
         let json = serde_json::to_string(self).unwrap_or_default();
         let version = match self.logs.values().any(|log| log.has_points) {
-            _ if self.logs.values().any(|log| !log.omitted.is_empty() || !log.attempt_id.is_empty()) => {
+            _ if self
+                .logs
+                .values()
+                .any(|log| !log.omitted.is_empty() || !log.attempt_id.is_empty()) =>
+            {
                 self.state_version()
             }
             true => POINTS_VERSION,
@@ -114,7 +119,11 @@ impl Submission {
     }
     /// The oldest version of SCORM's saved state that holds it.
     pub(crate) fn state_version(&self) -> u32 {
-        if self.logs.values().all(|log| log.attempt_id.is_empty()) { STATE_VERSION } else { DRAW_VERSION }
+        if self.logs.values().all(|log| log.attempt_id.is_empty()) {
+            STATE_VERSION
+        } else {
+            DRAW_VERSION
+        }
     }
     /// Reads the first hand-in link of any version in a text.
     pub fn read(text: &str) -> Result<Submission, HandInError> {
@@ -123,8 +132,7 @@ impl Submission {
             SET_VERSION..=DRAW_VERSION => serde_json::from_slice(&json),
             _ => serde_json::from_slice(&json).map(|one| Submission::new("", vec![one])),
         };
-        let Submission { assignment, hand_ins, logs } =
-            read.map_err(|_| HandInError::Invalid)?;
+        let Submission { assignment, hand_ins, logs } = read.map_err(|_| HandInError::Invalid)?;
         match hand_ins.len() {
             _ if !logs.values().all(AnswerLog::is_valid) => Err(HandInError::Invalid),
             0 => Err(HandInError::Invalid),

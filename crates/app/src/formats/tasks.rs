@@ -1,12 +1,12 @@
 //! Parses the `predict`, `check`, `mistake` and `why` blocks.
 
-use slotlab_what_if::checks::expression::Expression;
 use super::blocks::Lines;
-use slotlab_what_if::checks::error::LessonError;
 use super::fill::fill;
 use super::lesson::Mistake;
 use super::lines::script;
 use super::{Exercise, Prediction, WhyQuestion};
+use slotlab_what_if::checks::error::LessonError;
+use slotlab_what_if::checks::expression::Expression;
 
 /// Validates the `{…}` expressions in a text, so that errors are found when the file is parsed.
 pub(super) fn check_values(text: &str, line: usize) -> Result<(), LessonError> {
@@ -67,7 +67,8 @@ pub(super) fn why(line: usize, lines: &Lines<'_>) -> Result<WhyQuestion, LessonE
     let mut right = None;
     for (_, text) in lines {
         if let Some(description) = text.strip_prefix("> ") {
-            why.explanation = format!("{} {}", why.explanation, description.trim()).trim().to_owned();
+            why.explanation =
+                format!("{} {}", why.explanation, description.trim()).trim().to_owned();
         } else if let Some(choice) = text.strip_prefix("- ").or(text.strip_prefix("* ")) {
             if text.starts_with('*') {
                 right = Some(why.choices.len());

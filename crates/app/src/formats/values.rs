@@ -8,11 +8,11 @@ mod functions;
 
 use super::blocks::{BlockKind, blocks};
 use super::digest::seed_of;
-use slotlab_what_if::checks::error::LessonError;
-use slotlab_what_if::checks::check_value::CheckValue;
 use super::student_name::canonical_name;
-use slotlab_what_if::checks::tokens::{ExpressionToken, tokens};
 use slotlab_common::primitives::{Rng, Seed};
+use slotlab_what_if::checks::check_value::CheckValue;
+use slotlab_what_if::checks::error::LessonError;
+use slotlab_what_if::checks::tokens::{ExpressionToken, tokens};
 
 /// The student and the variant whose values are shown where there is no student.
 pub(crate) const SAMPLE: (&str, &str) = ("0", "practice");
@@ -177,4 +177,3 @@ impl<'a> DrawnValues<'a> {
 fn too_long(line: usize, max_bytes: usize) -> LessonError {
     LessonError::new(line, "wrong-values-long").with("most", max_bytes)
 }
-

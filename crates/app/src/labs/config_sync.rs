@@ -41,7 +41,8 @@ pub(crate) fn find_changes(editor: &Editor, past: &UndoHistory) -> Option<Config
     let (mut files, mut agree, mut settings) = (Vec::new(), 0, Vec::new());
     for path in &others {
         let Some(text) = editor.files().get(path) else { continue };
-        let applied: Vec<&Change<'_>> = changes.iter().filter(|change| change.can_apply_to(text)).collect();
+        let applied: Vec<&Change<'_>> =
+            changes.iter().filter(|change| change.can_apply_to(text)).collect();
         let new = applied.iter().fold(text.to_owned(), |text, change| change.apply(&text, now));
         for said in applied.iter().flat_map(|change| change.new_lines()) {
             if !settings.contains(&said) {
@@ -59,10 +60,13 @@ pub(crate) fn find_changes(editor: &Editor, past: &UndoHistory) -> Option<Config
 
 /// The text of a file before the user's first edit since changes were last copied to the other files.
 fn text_before_edits<'a>(past: &'a UndoHistory, file: &str) -> Option<&'a str> {
-    let spread = past.done.iter().rposition(|step| matches!(step.action, UserAction::SyncedConfigs(_)));
+    let spread =
+        past.done.iter().rposition(|step| matches!(step.action, UserAction::SyncedConfigs(_)));
     past.done.iter().skip(spread.map_or(0, |at| at + 1)).find_map(|step| {
         match (&step.action, &step.transition) {
-            (UserAction::EditedFile(edited), Transition::RestoreFiles(snapshot)) if edited == file => {
+            (UserAction::EditedFile(edited), Transition::RestoreFiles(snapshot))
+                if edited == file =>
+            {
                 snapshot.text(file)
             }
             _ => None,

@@ -6,13 +6,13 @@ pub use slotlab_ui_protocol::messages::lab::FileChange;
 
 pub(crate) use crate::simulation::run::seed::SEED;
 
+use serde::{Deserialize, Serialize};
 use slotlab_client_tools::compose::labs::{self, LABS};
 use slotlab_client_tools::compose::{self, Files, LoadedProject};
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::Spec;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_what_if::server_names;
-use serde::{Deserialize, Serialize};
 
 /// The files of a lab, the one that is open in the editor, and the project parsed from them.
 #[derive(Clone, PartialEq, Debug)]
@@ -30,7 +30,8 @@ pub struct Editor {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub(crate) struct EditorSnapshot {
     files: Files,
-    #[serde(rename = "open")] open_file: String,
+    #[serde(rename = "open")]
+    open_file: String,
 }
 
 impl EditorSnapshot {

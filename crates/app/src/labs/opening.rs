@@ -8,7 +8,7 @@ use slotlab_client_tools::compose::Files;
 use slotlab_client_tools::paste;
 use slotlab_client_tools::paste::PasteSource;
 use slotlab_common::primitives::from_json;
-use slotlab_engine::timeline::{Recording, RecordingError, RecordingContext};
+use slotlab_engine::timeline::{Recording, RecordingContext, RecordingError};
 
 /// A recording that is being opened.
 #[derive(Debug)]

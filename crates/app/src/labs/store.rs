@@ -170,18 +170,23 @@ impl LabStore {
     /// The number that distinguishes `lab` from other used labs with the same name. It is 0 if there are none.
     pub(crate) fn name_ordinal(&self, id: LabId, lab: &Lab) -> u32 {
         let same = |other: &Lab| {
-            other.name == lab.name && (!lab.name.is_empty() || other.built_in_name == lab.built_in_name)
+            other.name == lab.name
+                && (!lab.name.is_empty() || other.built_in_name == lab.built_in_name)
         };
         let others = self.labs.iter().filter(|(own, other)| **own != id && other.is_used());
-        others.filter(|(_, other)| same(other)).map(|(_, other)| other.name_ordinal + 1).max().unwrap_or(0)
+        others
+            .filter(|(_, other)| same(other))
+            .map(|(_, other)| other.name_ordinal + 1)
+            .max()
+            .unwrap_or(0)
     }
     /// Numbers the open lab's name if another browser tab has saved `other` under the same one. Only the tab with the
     /// higher id does so, so that both agree.
     pub(crate) fn distinguish_open_lab_from(&mut self, other: LabId) {
         let id = self.open().lab;
         let (Some(mine), Some(theirs)) = (self.get(id), self.get(other)) else { return };
-        let is_same =
-            (&mine.name, &mine.built_in_name, mine.name_ordinal) == (&theirs.name, &theirs.built_in_name, theirs.name_ordinal);
+        let is_same = (&mine.name, &mine.built_in_name, mine.name_ordinal)
+            == (&theirs.name, &theirs.built_in_name, theirs.name_ordinal);
         if is_same && theirs.is_used() && (other < id || other != id && !mine.is_used()) {
             let nth = self.name_ordinal(id, mine);
             self.get_mut(id).into_iter().for_each(|lab| lab.name_ordinal = nth);

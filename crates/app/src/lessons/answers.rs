@@ -3,11 +3,11 @@
 //! In assigned work the answers are in the attempt, so restarting a part or reloading gives no tries back.
 
 use super::{Lessons, PartPhase};
-use crate::lessons::handler::LessonHandler;
-use crate::lessons::query::LessonState;
 use crate::formats::answer_log::MAX_ANSWER_CHARS;
 use crate::formats::question::key::AnswerKey;
 use crate::formats::{AnswerValue, ExpectedAnswer, RecordedAnswer};
+use crate::lessons::handler::LessonHandler;
+use crate::lessons::query::LessonState;
 use slotlab_engine::timeline::BranchId;
 
 /// A graded question and how far the learner is with it.
@@ -107,7 +107,8 @@ impl LessonHandler<'_> {
         // Another tab may have used tries.
         self.save_attempt();
         let text = normalize(text);
-        let Some(at) = self.lessons.active.as_mut().filter(|at| at.phase == PartPhase::Working) else {
+        let Some(at) = self.lessons.active.as_mut().filter(|at| at.phase == PartPhase::Working)
+        else {
             return;
         };
         at.checked_at = (BranchId(0), 0, 0);
@@ -124,7 +125,9 @@ impl LessonHandler<'_> {
     /// Saves an answer without using a try.
     #[inline(never)]
     pub(crate) fn save_draft(&mut self, index: usize, text: &str) {
-        let Some(question) = self.lessons.active.as_ref().map(|at| (at.part, index)) else { return };
+        let Some(question) = self.lessons.active.as_ref().map(|at| (at.part, index)) else {
+            return;
+        };
         let Some(given) = self.attempt_mut() else { return };
         if given.draft(question).unwrap_or_default() != text {
             given.drafts.retain(|it| it.0 != question);

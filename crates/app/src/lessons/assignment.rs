@@ -6,12 +6,14 @@
 
 use super::{Lessons, PartPhase, StudentAttempt};
 use crate::effects::BrowserState;
-use crate::lessons::handler::LessonHandler;
-use crate::lessons::query::LessonState;
 use crate::formats::course::CourseStep;
 pub(crate) use crate::formats::points::tasks;
 use crate::formats::points::{assignment_score, exact_percent, exercise_score};
-use crate::formats::{ExerciseAttempt, HandIn, Handout, Assignment, Lesson, CUSTOM_ID, Submission, parse_exercise};
+use crate::formats::{
+    Assignment, CUSTOM_ID, ExerciseAttempt, HandIn, Handout, Lesson, Submission, parse_exercise,
+};
+use crate::lessons::handler::LessonHandler;
+use crate::lessons::query::LessonState;
 use slotlab_what_if::checks::LessonError;
 
 /// The key of the link, in `localStorage` and `sessionStorage`.
@@ -170,8 +172,11 @@ impl<'a> LessonState<'a> {
 
     /// The student's score in the assignment so far; None if it has no task, or its lessons are not loaded.
     pub(crate) fn assignment_percent(self) -> Option<usize> {
-        let assignment =
-            self.lessons.assignment.as_ref().filter(|_| !self.lessons.assignment_lacks_lessons())?;
+        let assignment = self
+            .lessons
+            .assignment
+            .as_ref()
+            .filter(|_| !self.lessons.assignment_lacks_lessons())?;
         let open = self.assigned_position();
         assignment.percent(self.lessons, |nth, _| {
             if open == Some(nth) {
@@ -209,7 +214,8 @@ impl<'a> LessonState<'a> {
             return (None, None);
         };
         let is_offered = |at: &CourseStep| {
-            self.open_attempt().is_none() || course.part(*at).is_some_and(|it| self.is_assigned(&it.0.id))
+            self.open_attempt().is_none()
+                || course.part(*at).is_some_and(|it| self.is_assigned(&it.0.id))
         };
         let (before, after): (Vec<_>, Vec<_>) = course.steps().partition(|at| *at < open);
         let next = after.into_iter().skip(1).find(is_offered);

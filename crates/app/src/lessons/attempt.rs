@@ -6,13 +6,15 @@
 
 use super::PartPhase;
 use crate::effects::Effect;
-use crate::lessons::handler::LessonHandler;
-use slotlab_engine::script::fingerprint;
 use crate::formats::omitted::AnswerVerdict;
 use crate::formats::points::AttemptPoints;
 use crate::formats::question::TypedQuestion;
-use crate::formats::{AnswerLog, ExerciseAttempt, HandIn, Handout, Lesson, CUSTOM_ID, Task, PartWork, parse_exercise};
+use crate::formats::{
+    AnswerLog, CUSTOM_ID, ExerciseAttempt, HandIn, Handout, Lesson, PartWork, Task, parse_exercise,
+};
+use crate::lessons::handler::LessonHandler;
 use serde::{Deserialize, Serialize};
+use slotlab_engine::script::fingerprint;
 use std::collections::BTreeMap;
 
 /// A student's attempt at an exercise that was handed out.
@@ -21,7 +23,8 @@ pub struct StudentAttempt {
     /// The text of the exercise file. Empty for a built-in lesson.
     pub(crate) text: String,
     /// The hand-in: the student's name, predictions and work on each part.
-    #[serde(rename = "hand")] pub hand_in: HandIn,
+    #[serde(rename = "hand")]
+    pub hand_in: HandIn,
     #[serde(default, skip_serializing_if = "AnswerLog::is_empty")]
     pub(crate) log: AnswerLog,
     /// Copied from the assignment, so that it holds after the student has left that.
@@ -48,7 +51,8 @@ pub struct StudentAttempt {
     #[serde(default)]
     pub was_at_end: bool,
     /// The time that the exercise has been on the screen, in microseconds.
-    #[serde(rename = "micros")] pub(crate) time_spent_us: u64,
+    #[serde(rename = "micros")]
+    pub(crate) time_spent_us: u64,
 }
 
 /// The most time counted for one frame, in microseconds. A longer frame means that the page was not visible.
@@ -142,7 +146,8 @@ impl LessonHandler<'_> {
     /// Records the work on an unsolved part in the hand-in. Work that cannot be graded is not recorded, so the hand-in
     /// keeps the last gradable state.
     pub(crate) fn record_work(&mut self) {
-        let Some(at) = self.lessons.active.as_ref().filter(|at| at.phase == PartPhase::Working) else {
+        let Some(at) = self.lessons.active.as_ref().filter(|at| at.phase == PartPhase::Working)
+        else {
             return;
         };
         let (part, hints) = (at.part, at.hints);
@@ -169,8 +174,11 @@ impl LessonHandler<'_> {
         if is_solution && self.lesson_state().withholds_solutions() {
             return;
         }
-        let scroll =
-            if at.presented.is_some() { Effect::ScrollIntoView("hints") } else { Effect::ScrollToTop("last-hint") };
+        let scroll = if at.presented.is_some() {
+            Effect::ScrollIntoView("hints")
+        } else {
+            Effect::ScrollToTop("last-hint")
+        };
         self.cx.effects.push(scroll);
         self.lessons.active.iter_mut().for_each(|at| at.hints = hints);
         let Some(given) = self.attempt_mut() else { return };

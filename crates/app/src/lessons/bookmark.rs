@@ -5,17 +5,19 @@
 
 use super::{ActiveLesson, LessonVisit, PartPhase};
 use crate::simulation::ids::RunRef;
+use serde::{Deserialize, Serialize};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_ui_protocol::page::{StageKind, Topic};
-use serde::{Deserialize, Serialize};
 
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub(crate) struct Bookmark {
     /// The digest of the lesson, which detects that the page has a newer version of it.
     pub(crate) digest: String,
-    #[serde(rename = "at")] pub(crate) active: ActiveLesson,
+    #[serde(rename = "at")]
+    pub(crate) active: ActiveLesson,
     /// The node that the prompt sends commands to while no terminal is open.
-    #[serde(rename = "asked")] pub(crate) console_node: Option<ContainerIx>,
+    #[serde(rename = "asked")]
+    pub(crate) console_node: Option<ContainerIx>,
     /// Absent in what earlier builds saved.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) screen: Option<SavedScreen>,

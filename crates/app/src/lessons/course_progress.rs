@@ -5,11 +5,11 @@
 use super::handler::LessonHandler;
 use super::saved_progress::{ProgressKey, SavedLesson, chapter_key};
 use super::{LessonProgress, Lessons, PartPhase, Progress};
+use crate::formats::course::{CourseStep, step_name};
+use crate::formats::{ContentBlock, Lesson, Part, Task};
 use crate::simulation::ids::LabId;
 use slotlab_common::primitives::order::Arrange;
 use slotlab_ui_protocol::messages::course::CourseMessage;
-use crate::formats::course::{CourseStep, step_name};
-use crate::formats::{Lesson, Part, ContentBlock, Task};
 
 /// The step or screen to open, as requested by a button or a URL.
 #[derive(Clone, PartialEq, Debug)]
@@ -56,7 +56,10 @@ pub(crate) struct CourseState {
 }
 
 fn has_follow_up(part: &Part) -> bool {
-    part.above_task.iter().chain(&part.after_task).any(|piece| matches!(piece, ContentBlock::Why(_)))
+    part.above_task
+        .iter()
+        .chain(&part.after_task)
+        .any(|piece| matches!(piece, ContentBlock::Why(_)))
 }
 
 fn is_reading_only(part: &Part) -> bool {
@@ -173,7 +176,9 @@ impl LessonHandler<'_> {
         };
         let is_complete = match at.phase {
             PartPhase::Solved => true,
-            PartPhase::Reading | PartPhase::Watched(_) => at.follow_up_answer.is_some() || !has_follow_up(part),
+            PartPhase::Reading | PartPhase::Watched(_) => {
+                at.follow_up_answer.is_some() || !has_follow_up(part)
+            }
             PartPhase::Predicting { .. } | PartPhase::Watching(_) | PartPhase::Working => false,
         };
         let state = Some((at.lab, at.part, is_complete));

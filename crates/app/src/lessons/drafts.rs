@@ -33,7 +33,8 @@ impl StudentAttempt {
     }
 
     pub(crate) fn add_checked(&mut self, checked: CheckedDrafts) {
-        let CheckedDrafts { part, hints, answers, unreadable, verdicts, right_count, solution } = checked;
+        let CheckedDrafts { part, hints, answers, unreadable, verdicts, right_count, solution } =
+            checked;
         answers.into_iter().for_each(|answer| self.log.record(answer));
         self.add_verdicts(verdicts);
         for ((own, question), draft) in &mut self.drafts {

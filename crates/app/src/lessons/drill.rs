@@ -2,8 +2,8 @@
 
 pub use slotlab_ui_protocol::messages::drill::DrillMessage;
 
-use slotlab_common::primitives::Seed;
 use crate::formats::drill::{Drill, Topic};
+use slotlab_common::primitives::Seed;
 
 /// The current question of a drill, and the score so far.
 #[derive(Clone, PartialEq, Debug)]
@@ -36,8 +36,9 @@ impl DrillHandler<'_> {
         match (step, &mut *self.practice) {
             (DrillMessage::Begin(topic), before) => {
                 // Changing the topic keeps the score.
-                let (answered, right) =
-                    before.as_ref().map_or((0, 0), |before| (before.answered_count, before.right_count));
+                let (answered, right) = before
+                    .as_ref()
+                    .map_or((0, 0), |before| (before.answered_count, before.right_count));
                 self.next_drill(topic, answered, right);
             }
             (DrillMessage::Answer(answer), Some(practice)) if practice.answer.is_none() => {
@@ -46,7 +47,8 @@ impl DrillHandler<'_> {
                 practice.right_count += u32::from(answer == practice.drill.correct_index);
             }
             (DrillMessage::Next, Some(practice)) => {
-                let (topic, answered, right) = (practice.topic, practice.answered_count, practice.right_count);
+                let (topic, answered, right) =
+                    (practice.topic, practice.answered_count, practice.right_count);
                 self.next_drill(topic, answered, right);
             }
             (DrillMessage::Answer(_) | DrillMessage::Next, _) => {}

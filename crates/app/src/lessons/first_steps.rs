@@ -89,7 +89,10 @@ const RECENT_LINES: usize = 64;
 
 impl TourState {
     pub(crate) fn restore(kept: &BrowserState) -> TourState {
-        TourState { is_dismissed: kept.local_storage.contains_key(STORAGE_KEY), ..TourState::default() }
+        TourState {
+            is_dismissed: kept.local_storage.contains_key(STORAGE_KEY),
+            ..TourState::default()
+        }
     }
 
     /// Shows or closes the tour. Only the first tour stays closed at the next visit.

@@ -2,10 +2,10 @@
 
 use super::{ActiveLesson, PartPhase};
 use crate::effects::Effect;
+use crate::formats::{PartError, PartWork};
 use crate::lessons::handler::LessonHandler;
 use crate::lessons::query::LessonState;
 use crate::simulation::run::Run;
-use crate::formats::{PartError, PartWork};
 use slotlab_engine::timeline::BranchId;
 
 impl LessonState<'_> {

@@ -3,16 +3,16 @@
 
 use crate::context::Context;
 use crate::effects::Effect;
-use crate::labs::storage::Storage;
-use crate::labs::storage::records::Records;
-use crate::lessons::query::LessonState;
-use crate::lessons::{PartStart, LessonVisit, Lessons, PartPhase, Presented, with_check_context};
-use crate::simulation::run::Run;
-use slotlab_common::i18n::Lang;
-use slotlab_common::primitives::Millis;
 use crate::formats::library::{LessonLibrary, course_files};
 use crate::formats::question::names::ServerNames;
 use crate::formats::{AnswerLog, ExpectedAnswer, Lesson, Task, bundled_files};
+use crate::labs::storage::Storage;
+use crate::labs::storage::records::Records;
+use crate::lessons::query::LessonState;
+use crate::lessons::{LessonVisit, Lessons, PartPhase, PartStart, Presented, with_check_context};
+use crate::simulation::run::Run;
+use slotlab_common::i18n::Lang;
+use slotlab_common::primitives::Millis;
 use slotlab_engine::timeline::BranchId;
 
 /// Mutable access to the lesson state. Its methods for progress and attempts are in the modules of those names.

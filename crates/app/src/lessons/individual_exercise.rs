@@ -1,10 +1,10 @@
 //! Instantiates an individual exercise, whose values differ from student to student, from its template.
 
 use super::{Lessons, StudentAttempt};
-use crate::formats::values::SAMPLE;
 use crate::formats::Lesson;
-use slotlab_what_if::checks::LessonError;
+use crate::formats::values::SAMPLE;
 use serde::{Deserialize, Serialize};
+use slotlab_what_if::checks::LessonError;
 
 /// The student's name and the variant from which the values are derived.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]

@@ -12,7 +12,7 @@ use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::{Slot, Time};
 use slotlab_engine::sim::availability::{SlotAvailability, SlotStatus};
 use slotlab_engine::sim::{Action, EntryKind};
-use slotlab_engine::story::{ChapterKind, Fault, FailoverObstacle, Story, StoryOutcome};
+use slotlab_engine::story::{ChapterKind, FailoverObstacle, Fault, Story, StoryOutcome};
 
 /// One step of a lab's tour: something for the user to do or observe.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -87,7 +87,9 @@ impl Goal {
                 StoryOutcome::TookOver { at, .. } => failures.was_machine_down(own, at),
                 _ => false,
             }),
-            Goal::LoseMajority => failures.stories.iter().any(|own| own.had_outcome(is_without_majority)),
+            Goal::LoseMajority => {
+                failures.stories.iter().any(|own| own.had_outcome(is_without_majority))
+            }
             Goal::QueryNode => typed_lines(run).any(is_topology_query),
             Goal::PublishBusPorts => {
                 let reading = editor.parsed();
@@ -104,7 +106,9 @@ impl Goal {
             Goal::Write => last_written_key(run).is_some(),
             Goal::LoseMaster => failures.master_failures().next().is_some(),
             Goal::AllRefuse => failures.master_failures().any(|own| own.cluster_outage.is_some()),
-            Goal::ServeOtherSlots => failures.master_failures().any(|own| served_other_slots(run, own)),
+            Goal::ServeOtherSlots => {
+                failures.master_failures().any(|own| served_other_slots(run, own))
+            }
         }
     }
 }
@@ -113,7 +117,10 @@ impl RunFailures<'_> {
     fn of(run: &Run) -> RunFailures<'_> {
         let now = run.world().now();
         let stories = run.stories().all().filter_map(|story| story.until(now));
-        RunFailures { run, stories: stories.filter(|own| own.fault != Fault::ManualFailover).collect() }
+        RunFailures {
+            run,
+            stories: stories.filter(|own| own.fault != Fault::ManualFailover).collect(),
+        }
     }
     /// The failures of masters.
     fn master_failures(&self) -> impl Iterator<Item = &Story> {
@@ -140,7 +147,9 @@ fn is_without_majority(outcome: &StoryOutcome) -> bool {
 /// Whether the other masters served their own slots while this one was marked FAIL. Nodes that require full coverage
 /// also do so briefly, until they learn of the failure, which does not count.
 fn served_other_slots(run: &Run, own: &Story) -> bool {
-    let Some(agreed) = own.first_chapter(|kind| kind == ChapterKind::MarkedFail) else { return false };
+    let Some(agreed) = own.first_chapter(|kind| kind == ChapterKind::MarkedFail) else {
+        return false;
+    };
     let content = run.world().nodes().any(|(_, node)| !node.config().require_full_coverage);
     let is_gap = |service: &SlotAvailability| {
         own.slots.iter().any(|(first, _)| service.of(*first).status != SlotStatus::Served)

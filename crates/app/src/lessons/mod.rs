@@ -42,19 +42,19 @@ pub use presentation::Presented;
 pub use progress::{LessonProgress, Progress};
 
 use crate::effects::BrowserState;
+use crate::formats::assignment::AssignmentError;
+use crate::formats::{AnswerLog, CUSTOM_ID, Course, ExpectedAnswer, Handout, Lesson, PartError};
 use crate::simulation::ids::{LabId, RunRef};
 use crate::simulation::run::Run;
 use crate::simulation::run::branch_switch::RunMark;
+use presentation::saved::SavedPresentation;
+use serde::{Deserialize, Serialize};
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Time;
-use crate::formats::assignment::AssignmentError;
-use crate::formats::{AnswerLog, Course, ExpectedAnswer, Handout, Lesson, CUSTOM_ID, PartError};
-use slotlab_what_if::checks::{CheckContext, LessonError};
 use slotlab_engine::timeline::BranchId;
 use slotlab_what_if::analysis::survival;
-use presentation::saved::SavedPresentation;
-use serde::{Deserialize, Serialize};
+use slotlab_what_if::checks::{CheckContext, LessonError};
 use std::collections::BTreeMap;
 
 /// The session's lesson state: the library and course, the learner's progress, and the open lesson or assignment.
@@ -124,22 +124,28 @@ pub struct ActiveLesson {
     /// The lab in which the lesson runs.
     pub(crate) lab: LabId,
     /// The number that identifies the lab's run.
-    #[serde(rename = "life")] pub(crate) run_instance_id: u64,
+    #[serde(rename = "life")]
+    pub(crate) run_instance_id: u64,
     /// The lab and run that were open before the lesson.
-    #[serde(rename = "back")] pub return_to: Option<RunRef>,
+    #[serde(rename = "back")]
+    pub return_to: Option<RunRef>,
     /// The index of the open part.
     pub part: usize,
     /// The number of parts passed, which does not decrease when the learner goes back.
     #[serde(default)]
-    #[serde(rename = "passed")] pub parts_passed: usize,
+    #[serde(rename = "passed")]
+    pub parts_passed: usize,
     /// The start of each part that has been reached.
-    #[serde(rename = "begins")] pub(crate) part_starts: Vec<PartStart>,
+    #[serde(rename = "begins")]
+    pub(crate) part_starts: Vec<PartStart>,
     /// The phase of the open part.
-    #[serde(rename = "stage")] pub phase: PartPhase,
+    #[serde(rename = "stage")]
+    pub phase: PartPhase,
     /// The number of hints opened in this part.
     pub hints: usize,
     /// The chosen answer to the follow-up question about the cause.
-    #[serde(rename = "why")] pub follow_up_answer: Option<usize>,
+    #[serde(rename = "why")]
+    pub follow_up_answer: Option<usize>,
     /// The source of the learner's values. Present only in an individual exercise.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) values: Option<individual_exercise::ValueSource>,
@@ -182,7 +188,8 @@ pub struct ActiveLesson {
     #[serde(skip)]
     pub presented: Option<Presented>,
     /// Whether this try has exceeded a check's time limit, and the learner has been shown that.
-    #[serde(rename = "is_spoilt")] pub(crate) has_timed_out: bool,
+    #[serde(rename = "is_spoilt")]
+    pub(crate) has_timed_out: bool,
     /// How many events the world had handled when this part began.
     #[serde(default)]
     pub(crate) events_before: u64,
@@ -193,7 +200,8 @@ pub struct ActiveLesson {
     #[serde(skip)]
     pub(crate) error: Option<PartError>,
     /// The branch, log length and number of service changes at the last evaluation of the checks.
-    #[serde(rename = "looked")] pub(crate) checked_at: (BranchId, usize, usize),
+    #[serde(rename = "looked")]
+    pub(crate) checked_at: (BranchId, usize, usize),
 }
 
 /// The point in the run at which a part begins.
@@ -203,25 +211,31 @@ pub struct PartStart {
     /// The virtual time.
     pub at: Time,
     /// The number of log entries at that time.
-    #[serde(rename = "log")] pub(crate) log_len: usize,
+    #[serde(rename = "log")]
+    pub(crate) log_len: usize,
 }
 
 /// The phase of a lesson part.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum PartPhase {
     /// The part has only text to read.
-    #[serde(rename = "Read")] Reading,
+    #[serde(rename = "Read")]
+    Reading,
     /// A prediction is waiting for the learner's guess.
-    #[serde(rename = "Ask")] Predicting {
+    #[serde(rename = "Ask")]
+    Predicting {
         /** The choice. */
         guess: Option<usize>,
     },
     /// The prediction's run is being played.
-    #[serde(rename = "Watch")] Watching(PredictionRun),
+    #[serde(rename = "Watch")]
+    Watching(PredictionRun),
     /// The prediction's run has been played to its end.
-    #[serde(rename = "Seen")] Watched(PredictionRun),
+    #[serde(rename = "Seen")]
+    Watched(PredictionRun),
     /// The exercise is not solved yet.
-    #[serde(rename = "Work")] Working,
+    #[serde(rename = "Work")]
+    Working,
     /// The exercise is solved.
     Solved,
 }
@@ -232,9 +246,11 @@ pub struct PredictionRun {
     /// The index of the choice that the learner guessed, if any.
     pub guess: Option<usize>,
     /// The index of the correct choice, or `None` if none of them happened.
-    #[serde(rename = "happened")] pub outcome: Option<usize>,
+    #[serde(rename = "happened")]
+    pub outcome: Option<usize>,
     /// The timeline branch in which the prediction was simulated.
-    #[serde(rename = "lane")] pub(crate) branch: BranchId,
+    #[serde(rename = "lane")]
+    pub(crate) branch: BranchId,
     /// The time at which the prediction's run ends.
     pub end: Time,
 }
@@ -256,18 +272,22 @@ pub struct LessonVisit {
     /// The lesson's ID.
     pub(crate) id: String,
     /// The lab and run that were open before the lesson.
-    #[serde(rename = "back")] pub(crate) return_to: Option<RunRef>,
+    #[serde(rename = "back")]
+    pub(crate) return_to: Option<RunRef>,
     /// The index of the part that is being presented to a class, if any.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[serde(rename = "presents")] pub(crate) presented_part: Option<usize>,
+    #[serde(rename = "presents")]
+    pub(crate) presented_part: Option<usize>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) presentation: Option<Box<SavedPresentation>>,
     /// The votes that earlier releases saved, by part and choice.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    #[serde(rename = "hands")] pub(crate) legacy_votes: Vec<((usize, usize), u32)>,
+    #[serde(rename = "hands")]
+    pub(crate) legacy_votes: Vec<((usize, usize), u32)>,
     /// The student's attempt, if the lesson was handed out as an exercise.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[serde(rename = "given")] pub(crate) attempt: Option<Box<StudentAttempt>>,
+    #[serde(rename = "given")]
+    pub(crate) attempt: Option<Box<StudentAttempt>>,
     /// Where the learner is in the lab's run.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) bookmark: Option<Box<bookmark::Bookmark>>,

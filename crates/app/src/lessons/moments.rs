@@ -22,7 +22,8 @@ pub(crate) enum RunMoment {
 
 /// Returns the moments of a prediction's run in chronological order.
 pub(crate) fn of(state: LessonState<'_>, seeing: &PredictionRun) -> Vec<(Time, RunMoment)> {
-    let (Some(run), Some(begin)) = (state.run, state.lessons.active.as_ref().and_then(|at| at.part_start()))
+    let (Some(run), Some(begin)) =
+        (state.run, state.lessons.active.as_ref().and_then(|at| at.part_start()))
     else {
         return Vec::new();
     };
@@ -41,14 +42,20 @@ pub(crate) fn of(state: LessonState<'_>, seeing: &PredictionRun) -> Vec<(Time, R
         }
     }
     found.extend(
-        typed_commands(run, seeing, within).into_iter().map(|(at, text)| (at, RunMoment::Command(text))),
+        typed_commands(run, seeing, within)
+            .into_iter()
+            .map(|(at, text)| (at, RunMoment::Command(text))),
     );
     found.arrange_by(|(at, _)| *at);
     found
 }
 
 /// The typed lines, each with the beginning of its reply.
-fn typed_commands(run: &Run, seeing: &PredictionRun, within: impl Fn(Time) -> bool) -> Vec<(Time, String)> {
+fn typed_commands(
+    run: &Run,
+    seeing: &PredictionRun,
+    within: impl Fn(Time) -> bool,
+) -> Vec<(Time, String)> {
     let log = run.timeline().log_of(seeing.branch_id());
     let mut found: Vec<(Time, String)> = Vec::new();
     let mut waits = false;

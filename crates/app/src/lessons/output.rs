@@ -4,11 +4,11 @@
 use super::ValuesAt;
 use super::handler::LessonHandler;
 use super::query::LessonState;
+use crate::formats::{ContentBlock, fill};
 use crate::simulation::run::Run;
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_engine::sim::EntryKind;
 use slotlab_what_if::checks::{CheckValue, Expression};
-use crate::formats::{ContentBlock, fill};
 use std::collections::BTreeMap;
 use std::convert::Infallible;
 
@@ -63,13 +63,18 @@ impl LessonState<'_> {
 
     /// Like `filled`, but uses the values that were frozen when the part was finished.
     pub(crate) fn interpolate_result(self, lang: Lang, when: ValuesAt, sentence: &str) -> String {
-        let kept = |source: &str| self.lessons.active.as_ref()?.result.as_ref()?.get(source).cloned();
-        interpolate_with(lang, sentence, |source| kept(source).or_else(|| self.evaluate(when, source)))
+        let kept =
+            |source: &str| self.lessons.active.as_ref()?.result.as_ref()?.get(source).cloned();
+        interpolate_with(lang, sentence, |source| {
+            kept(source).or_else(|| self.evaluate(when, source))
+        })
     }
 
     fn evaluate(self, when: ValuesAt, source: &str) -> Option<Option<CheckValue>> {
         let value = Expression::read_value(source, 0).ok()?;
-        self.with_check_context_at(when, |seen| (!value.is_unknown(seen)).then(|| value.value(seen)))
+        self.with_check_context_at(when, |seen| {
+            (!value.is_unknown(seen)).then(|| value.value(seen))
+        })
     }
 
     /// Evaluates the values in the part's explanation. `None` for a part without a rule or score, whose explanation
@@ -83,7 +88,8 @@ impl LessonState<'_> {
         let mut values = ResultValues::new();
         for paragraph in paragraphs.chain(&part.details) {
             interpolate_with(Lang::En, paragraph, |source| {
-                values.extend(self.evaluate(ValuesAt::Now, source).map(|it| (source.to_owned(), it)));
+                values
+                    .extend(self.evaluate(ValuesAt::Now, source).map(|it| (source.to_owned(), it)));
                 None
             });
         }

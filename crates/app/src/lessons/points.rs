@@ -4,11 +4,11 @@
 
 use super::handler::LessonHandler;
 use super::query::LessonState;
-use super::{PartStart, PartPhase, StudentAttempt, with_check_context};
-use crate::simulation::run::Run;
+use super::{PartPhase, PartStart, StudentAttempt, with_check_context};
 use crate::formats::points::{AttemptPoints, PartPoints, Points, exercise_score};
+use crate::formats::{Lesson, Part, PartWork, Task};
+use crate::simulation::run::Run;
 use slotlab_what_if::checks::CheckContext;
-use crate::formats::{Lesson, Part, Task, PartWork};
 
 /// The seconds after the start of a part at which its untouched cluster is checked.
 const UNAIDED_SECONDS: [u64; 8] = [0, 1, 2, 4, 8, 16, 32, 64];
@@ -53,11 +53,15 @@ impl AttemptPoints {
         let (goals, conditions) = holds.split_at(exercise.goals.len());
         let is_complete = !holds.contains(&false);
         let is_partial = goals.contains(&true) && !conditions.contains(&false);
-        let has_acted = run.played_actions_since(&begin.mark, begin.at).is_some_and(|it| !it.is_empty());
+        let has_acted =
+            run.played_actions_since(&begin.mark, begin.at).is_some_and(|it| !it.is_empty());
         if breaks_rule || !has_acted || !(is_complete || is_partial) {
             return PartPoints { goals: 0, breaks_rule, ..known };
         }
-        let unaided = self.initially_met.entry(index).or_insert_with(|| goals_reached_unaided(part, run, begin));
+        let unaided = self
+            .initially_met
+            .entry(index)
+            .or_insert_with(|| goals_reached_unaided(part, run, begin));
         let earned =
             |list: &[bool]| list.iter().zip(&*unaided).filter(|it| *it.0 && !*it.1).count();
         let goals =
@@ -117,7 +121,8 @@ impl LessonHandler<'_> {
     fn points_with(&mut self, work: Option<&PartWork>) -> Option<(usize, PartPoints, bool)> {
         self.attempt_mut().filter(|it| it.log.has_points)?;
         let answers = self.lesson_state().questions().iter().filter(|it| it.is_right).count();
-        let (lesson, at) = self.lessons.open_lesson().filter(|it| it.1.phase == PartPhase::Working)?;
+        let (lesson, at) =
+            self.lessons.open_lesson().filter(|it| it.1.phase == PartPhase::Working)?;
         let given =
             self.visit.as_mut()?.attempt.as_deref_mut().filter(|it| !it.has_solved(at.part))?;
         let saved = PartPoints { answers, ..given.points.of(at.part) };

@@ -8,10 +8,10 @@ pub(crate) mod press;
 pub(crate) mod saved;
 
 use super::Lessons;
-use slotlab_common::primitives::Time;
-use slotlab_ui_protocol::view::presentation::{Countdown, TimerAction};
 use deck::{Deck, Slide, SlideKind};
 use saved::{Ballot, Cursor, Round, SavedPresentation};
+use slotlab_common::primitives::Time;
+use slotlab_ui_protocol::view::presentation::{Countdown, TimerAction};
 use std::collections::BTreeMap;
 
 const MAX_VOTES: u32 = 999;
@@ -125,7 +125,8 @@ impl Lessons {
         if let Some(at) = &mut self.active
             && let Some(presented) = &mut at.presented
         {
-            (presented.is_follow_up_asked, presented.round, at.follow_up_answer) = (true, Round::First, None);
+            (presented.is_follow_up_asked, presented.round, at.follow_up_answer) =
+                (true, Round::First, None);
         }
     }
 }

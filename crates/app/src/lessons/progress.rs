@@ -20,7 +20,8 @@ pub struct LessonProgress {
     /// The index of the next part.
     pub part: usize,
     /// The total number of parts.
-    #[serde(rename = "of")] pub part_count: usize,
+    #[serde(rename = "of")]
+    pub part_count: usize,
     /// Whether the learner has reached the end of the lesson.
     pub done: bool,
     /// The parts whose exercise was skipped and has not been solved since.
@@ -69,7 +70,9 @@ impl LessonState<'_> {
         match self.open_attempt() {
             Some(given) => tasks(lesson).any(|task| task == part) && !given.has_solved(part),
             None if at.presented.is_some() => false,
-            None => self.lessons.progress.of(&at.id).is_some_and(|own| own.unsolved.contains(&part)),
+            None => {
+                self.lessons.progress.of(&at.id).is_some_and(|own| own.unsolved.contains(&part))
+            }
         }
     }
 }
@@ -119,7 +122,9 @@ impl LessonHandler<'_> {
         let (id, part_count) = (at.id.clone(), lesson.parts.len());
         let mut known = self.lessons.progress.of(&id).cloned().unwrap_or_default();
         match at.phase {
-            PartPhase::Working if at.part < part && !was_behind => _ = known.unsolved.insert(at.part),
+            PartPhase::Working if at.part < part && !was_behind => {
+                _ = known.unsolved.insert(at.part)
+            }
             stage if stage.is_finished() => _ = known.unsolved.remove(&at.part),
             _ => {}
         }

@@ -1,10 +1,12 @@
 //! Read-only queries about the open lesson: its checks, its parts and the student's attempt.
 
+use crate::formats::Task;
 use crate::labs::storage::Storage;
-use crate::lessons::{LessonVisit, Lessons, PartPhase, StudentAttempt, ValuesAt, with_check_context};
+use crate::lessons::{
+    LessonVisit, Lessons, PartPhase, StudentAttempt, ValuesAt, with_check_context,
+};
 use crate::simulation::run::Run;
 use slotlab_what_if::checks::CheckContext;
-use crate::formats::Task;
 
 /// Read-only access to the lesson state and the run.
 #[derive(Clone, Copy)]
@@ -30,7 +32,10 @@ impl<'a> LessonState<'a> {
     }
 
     /// Calls `look` with the run at the cursor, as this part's checks see it.
-    pub(crate) fn with_check_context<T>(self, look: impl FnOnce(&CheckContext<'_>) -> T) -> Option<T> {
+    pub(crate) fn with_check_context<T>(
+        self,
+        look: impl FnOnce(&CheckContext<'_>) -> T,
+    ) -> Option<T> {
         let (run, at) = (self.run.as_ref()?, self.lessons.active.as_ref()?);
         Some(with_check_context(run, at.part_start()?, look))
     }
@@ -44,8 +49,9 @@ impl<'a> LessonState<'a> {
         let seeing = match when {
             ValuesAt::Now => return self.with_check_context(look),
             ValuesAt::PartStart => {
-                return self
-                    .with_check_context(|seen| look(&CheckContext { now: seen.since, log: &[], ..*seen }));
+                return self.with_check_context(|seen| {
+                    look(&CheckContext { now: seen.since, log: &[], ..*seen })
+                });
             }
             ValuesAt::End(seeing) => seeing,
         };
@@ -77,7 +83,9 @@ impl<'a> LessonState<'a> {
         let (lesson, at) = self.lessons.open_lesson()?;
         let Task::Exercise(exercise) = &lesson.parts.get(at.part)?.task else { return None };
         let mut checks = exercise.goals.iter().chain(&exercise.rules);
-        self.with_check_context(|seen| checks.any(|(_, ask)| matches!(ask.failing_comparison(seen), Some((.., true)))))
+        self.with_check_context(|seen| {
+            checks.any(|(_, ask)| matches!(ask.failing_comparison(seen), Some((.., true))))
+        })
     }
 
     /// The number of parts passed. A student who has reached the hand-in has passed all of them.

@@ -2,10 +2,10 @@
 
 pub(crate) mod state;
 
-use crate::lessons::handler::LessonHandler;
-use crate::lessons::query::LessonState;
 use crate::formats::omitted::AnswerVerdict;
 use crate::formats::points::PartPoints;
+use crate::lessons::handler::LessonHandler;
+use crate::lessons::query::LessonState;
 use slotlab_engine::timeline::BranchId;
 
 /// The length in bytes from which an answer may be replaced by its verdict. A shorter one takes no more room than that.

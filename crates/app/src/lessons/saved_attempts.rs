@@ -4,11 +4,11 @@
 //! Copies from other tabs are merged, so a solved part stays solved, and the best score and the first prediction count.
 
 use super::StudentAttempt;
+use crate::formats::Lesson;
 use crate::labs::storage::{RecordKind, SavedRecord, data, legacy};
 use crate::lessons::handler::LessonHandler;
 use crate::lessons::query::LessonState;
 use slotlab_ui_protocol::storage::checksum;
-use crate::formats::Lesson;
 use std::cmp::Reverse;
 
 impl SavedRecord for StudentAttempt {
@@ -55,8 +55,8 @@ impl StudentAttempt {
             let omits = [&*self, &other].map(|it| it.log.omitted.actions.contains(&theirs.part));
             let mine = self.hand_in.work_mut(theirs.part);
             let hints = mine.hints.max(theirs.hints);
-            let is_further =
-                mine.actions.len() < theirs.actions.len() && theirs.actions.starts_with(&mine.actions);
+            let is_further = mine.actions.len() < theirs.actions.len()
+                && theirs.actions.starts_with(&mine.actions);
             let score = other.scores.get(&theirs.part);
             let is_better = score.is_some() && score < self.scores.get(&theirs.part);
             let earns_more = !mine.actions.starts_with(&theirs.actions)
@@ -100,7 +100,8 @@ impl LessonState<'_> {
     /// Whether this student has saved work on any version of the exercise.
     pub(crate) fn has_attempt(self, name: &str, exercise: &Lesson) -> bool {
         let copies = self.storage.copies(RecordKind::Attempt);
-        let assignment = self.lessons.assignment.as_ref().filter(|_| self.lessons.offered.is_none());
+        let assignment =
+            self.lessons.assignment.as_ref().filter(|_| self.lessons.offered.is_none());
         let variant = assignment.map(|it| it.variant(exercise)).unwrap_or_default();
         exercise.versions().map(|digest| attempt_id(name, digest, &variant)).any(|id| {
             self.lessons.legacy_attempts.contains(&id) || copies.iter().any(|copy| copy.id == id)

@@ -6,12 +6,12 @@
 pub(crate) mod results;
 
 use super::{LessonProgress, Lessons, Progress};
-use crate::labs::storage::{ReadError, RecordKind, SavedRecord, data};
-use slotlab_common::primitives::from_json;
 use crate::formats::course::{CourseStep, index_of};
 use crate::formats::editions;
+use crate::labs::storage::{ReadError, RecordKind, SavedRecord, data};
 use results::SavedResults;
 use serde::{Deserialize, Serialize};
+use slotlab_common::primitives::from_json;
 use std::collections::BTreeMap;
 
 /// The kind of a progress file.
@@ -38,7 +38,8 @@ pub(super) struct SavedLesson {
     passed: Vec<String>,
     unsolved: Vec<String>,
     /// The number of parts, for an exercise that is not in the library.
-    #[serde(rename = "of")] part_count: usize,
+    #[serde(rename = "of")]
+    part_count: usize,
     pub(super) done: bool,
     pub(super) date: u64,
 }
@@ -246,7 +247,8 @@ fn carry_finished_chapters(steps: &mut BTreeMap<String, SavedStep>) {
 fn chapter(steps: &BTreeMap<String, SavedStep>, names: &[String]) -> Option<LessonProgress> {
     let steps = names.iter().map(|name| steps.get(name)).enumerate();
     let (date, part) = steps.clone().filter_map(|(index, it)| Some((it?.date, index))).max()?;
-    let mut chapter = LessonProgress { part, part_count: names.len(), date, ..LessonProgress::default() };
+    let mut chapter =
+        LessonProgress { part, part_count: names.len(), date, ..LessonProgress::default() };
     chapter.unsolved.extend(steps.filter(|it| it.1.is_none_or(|it| !it.done)).map(|it| it.0));
     chapter.done = chapter.unsolved.is_empty();
     Some(chapter)

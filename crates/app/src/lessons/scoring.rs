@@ -7,11 +7,11 @@ use super::query::LessonState;
 use super::{PartPhase, gradable};
 use crate::controls::nodes::cluster::{self, Blocker};
 use crate::effects::Effect;
-use crate::simulation::run::operations::sample::open_transfers;
-use slotlab_engine::script::fingerprint;
 use crate::formats::{HandIn, Part, PartWork};
-use slotlab_engine::timeline::BranchId;
+use crate::simulation::run::operations::sample::open_transfers;
 use serde::{Deserialize, Serialize};
+use slotlab_engine::script::fingerprint;
+use slotlab_engine::timeline::BranchId;
 
 /// The score and the work at a moment when a task's checks hold.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -62,7 +62,8 @@ impl<'a> LessonState<'a> {
 
     /// Whether the open task has a score or a saved result, from this try or an earlier one.
     pub(crate) fn has_result(self) -> bool {
-        self.best_score().is_some() || self.lessons.active.as_ref().is_some_and(|at| at.result.is_some())
+        self.best_score().is_some()
+            || self.lessons.active.as_ref().is_some_and(|at| at.result.is_some())
     }
 
     /// An anonymous hand-in that replays to the best score. Individual values cannot be drawn again without a name.
@@ -101,8 +102,10 @@ impl<'a> LessonState<'a> {
             return Vec::new();
         };
         let all = 0..part.mistakes.len();
-        self.with_check_context(|seen| all.filter(|it| part.mistakes[*it].check.holds(seen)).collect())
-            .unwrap_or_default()
+        self.with_check_context(|seen| {
+            all.filter(|it| part.mistakes[*it].check.holds(seen)).collect()
+        })
+        .unwrap_or_default()
     }
 
     /// The texts of the mistakes that are shown, with their expressions in braces still unevaluated.
@@ -120,7 +123,8 @@ impl<'a> LessonState<'a> {
 
     /// Whether an unsolved task has a broken rule or a mistake, or the learner has taken it over its budget.
     pub(crate) fn has_mistake(self) -> bool {
-        let Some(at) = self.lessons.active.as_ref().filter(|at| at.phase == PartPhase::Working) else {
+        let Some(at) = self.lessons.active.as_ref().filter(|at| at.phase == PartPhase::Working)
+        else {
             return false;
         };
         // Exploring after a solution is no mistake, but a design that fails its test has one.
@@ -142,7 +146,8 @@ impl<'a> LessonState<'a> {
         let Some((part, (goals, rules))) = self.part().zip(self.checks()) else { return false };
         goals.iter().chain(&rules).all(|holds| *holds)
             && self.questions().iter().all(|it| it.is_right)
-            && self.with_check_context(|seen| part.conditions().all(|it| it.holds(seen, true))) == Some(true)
+            && self.with_check_context(|seen| part.conditions().all(|it| it.holds(seen, true)))
+                == Some(true)
     }
 
     /// Whether a migration of several slots has finished one and not yet begun the next. That temporary layout does not
@@ -166,7 +171,9 @@ impl<'a> LessonState<'a> {
             None => self.open_attempt().is_some_and(|given| !given.has_solved(at.part)),
         };
         let work = match is_needed.then(|| gradable::recorded_work(run, at)) {
-            Some(Ok(work)) => Some(PartWork { fingerprint: Some(fingerprint(run.world(), &[])), ..work }),
+            Some(Ok(work)) => {
+                Some(PartWork { fingerprint: Some(fingerprint(run.world(), &[])), ..work })
+            }
             Some(Err(_)) if self.open_attempt().is_some() => return None,
             Some(Err(_)) | None => None,
         };
@@ -189,7 +196,9 @@ impl LessonHandler<'_> {
     /// Records the mistakes and the solution at the cursor.
     pub(super) fn evaluate(&mut self) {
         for index in self.lesson_state().mistake_indexes() {
-            if let Some(at) = self.lessons.active.as_mut().filter(|at| !at.mistakes.contains(&index)) {
+            if let Some(at) =
+                self.lessons.active.as_mut().filter(|at| !at.mistakes.contains(&index))
+            {
                 at.mistakes.push(index);
             }
         }

@@ -1,12 +1,12 @@
 //! The unsaved screen state of a lesson step, and queries about what the open part shows and allows.
 
 use super::{Lessons, PartPhase};
+use crate::formats::part_view::{Control, Detail, Pace, PartView};
+use crate::formats::{Task, WhyQuestion};
 use crate::labs::store::LabStore;
 use crate::simulation::ids::{LabId, RunRef};
 use slotlab_ui_protocol::page::StageKind;
 use slotlab_ui_protocol::view::bar::ControlTab;
-use crate::formats::part_view::{Control, Detail, Pace, PartView};
-use crate::formats::{Task, WhyQuestion};
 
 #[derive(Clone, PartialEq, Debug, Default)]
 pub(crate) struct ScreenState {

@@ -5,9 +5,9 @@
 use super::gradable;
 use super::handler::LessonHandler;
 use super::query::LessonState;
+use crate::formats::points::PartPoints;
 use crate::simulation::run::Run;
 use slotlab_common::primitives::{Millis, Time};
-use crate::formats::points::PartPoints;
 
 /// The longest wait after the last action. It is well above a failover with Redis's default node timeout.
 const SETTLING_TIME: Millis = Millis::from_s(60);

@@ -3,8 +3,8 @@
 use crate::Session;
 use crate::simulation::run::Run;
 use slotlab_client_tools::compose::Caller;
-use slotlab_common::model::pins::Pins;
 use slotlab_client_tools::pins::addresses;
+use slotlab_common::model::pins::Pins;
 use slotlab_engine::sim::Action;
 
 /// Restarts the run with `pins` and repeats its actions so far, such as the article's `script`. A shared run, or one
@@ -18,7 +18,8 @@ pub(crate) fn restart(session: &mut Session, pins: &Pins) -> Result<(), String> 
             .map_err(|refusal| refusal.to_string());
     }
     let project = (&Caller::default(), session.editor.files());
-    let moved = addresses::read(&pins.addresses, old.initial_spec(), project, None).and_then(|it| it.spec);
+    let moved =
+        addresses::read(&pins.addresses, old.initial_spec(), project, None).and_then(|it| it.spec);
     let spec = moved.as_ref().unwrap_or(old.initial_spec());
     let repeated = Run::formed_with_pins(spec, pins, old).map_err(|refusal| refusal.to_string())?;
     let (waits, was_playing) = (session.simulation.awaits_first_action, session.playback.playing);

@@ -1,8 +1,9 @@
 //! Applies the options of an embed that need an open run: its keys, lesson, script and first moment.
 
 use crate::controls::keys::actions::progress;
+use crate::formats::LessonLine;
 use crate::labs::sharing::article_script;
-use crate::labs::sharing::article_script::{REPLY_TIMEOUT_US, REPLAY, REPLAY_LEAD_IN_US};
+use crate::labs::sharing::article_script::{REPLAY, REPLAY_LEAD_IN_US, REPLY_TIMEOUT_US};
 use crate::lessons::LessonsMessage;
 use crate::simulation::run::Run;
 use crate::{Notice, Session};
@@ -11,7 +12,6 @@ use slotlab_common::primitives::Time;
 use slotlab_ui_protocol::article::Article;
 use slotlab_ui_protocol::messages::builder::CreateStepsMessage;
 use slotlab_ui_protocol::page::Topic;
-use crate::formats::LessonLine;
 
 impl Session {
     /// Applies the address's options that had to wait until the run was open.
@@ -19,12 +19,16 @@ impl Session {
         super::keys::apply_address(self);
         self.prepare_article();
         let is_ready = self.opening.is_none() && self.embed.pending_article.is_none();
-        let Some(request) = self.tools.builder.requested_steps.take_if(|_| is_ready) else { return };
+        let Some(request) = self.tools.builder.requested_steps.take_if(|_| is_ready) else {
+            return;
+        };
         self.navigation.open(Topic::Build);
         if request.is_of_lab() {
             self.undo.recorder.create_steps = Some(CreateStepsMessage::OpenForLab(String::new()));
         }
-        if let Err(why) = self.tools.builder.open_requested(&request, self.run.as_ref(), self.page.lang) {
+        if let Err(why) =
+            self.tools.builder.open_requested(&request, self.run.as_ref(), self.page.lang)
+        {
             self.notice = Some(Notice::InvalidOption(why));
         }
     }

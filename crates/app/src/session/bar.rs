@@ -37,7 +37,8 @@ pub(super) fn update(session: &mut Session, message: BarMessage) {
 
 fn press_tab(session: &mut Session, tab: ControlTab) {
     let is_open = session.navigation.tab == tab && session.shows_cluster();
-    let is_over_card = screen::are_controls_collapsed(session) && session.navigation.is_panel_requested;
+    let is_over_card =
+        screen::are_controls_collapsed(session) && session.navigation.is_panel_requested;
     if is_open && (is_over_card || screen::panel_placement(session) == PanelPlacement::Overlay) {
         (session.navigation.is_panel_requested, session.controls.partition_draft) = (false, None);
     } else if session.screen().tabs.has(tab) {
@@ -75,7 +76,8 @@ pub(super) fn sync(session: &mut Session) {
     let is_copy = session.sharing.shared_run.as_ref().is_some_and(|guest| guest.shows_notice)
         || session.tools.what_if.watching.is_some()
         || session.lessons.screen.original(&session.labs).is_some();
-    let news = session.run.as_ref().and_then(|run| session.controls.playground.follow_run(run, is_copy));
+    let news =
+        session.run.as_ref().and_then(|run| session.controls.playground.follow_run(run, is_copy));
     // The controls that complete a drawn partition are in the Failures tab.
     let wanted = session.controls.partition_draft.as_ref().map(|_| ControlTab::Failures).or(news);
     let tabs = session.screen().tabs;

@@ -11,8 +11,8 @@ use slotlab_client_tools::compose::{HOME, stored_path};
 use slotlab_common::model::files::normalize_path;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::node::commands;
+use slotlab_engine::sim::{Action, EntryKind, EntrySource, Place};
 use slotlab_ui_protocol::messages::ConsoleMessage;
-use slotlab_engine::sim::{Action, EntryKind, Place, EntrySource};
 
 /// The prompt of a redis-cli that has lost its server.
 pub(crate) const NOT_CONNECTED: &str = "not connected>";

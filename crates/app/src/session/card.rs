@@ -3,7 +3,10 @@
 use crate::Session;
 use crate::controls::playground::CardState;
 use crate::simulation::run::Run;
-use slotlab_ui_protocol::messages::{ConsoleMessage, Message, OperationMessage, PageMessage, PlaybackMessage, ProjectMessage, ShareMessage};
+use slotlab_ui_protocol::messages::{
+    ConsoleMessage, Message, OperationMessage, PageMessage, PlaybackMessage, ProjectMessage,
+    ShareMessage,
+};
 use slotlab_ui_protocol::page::ConsoleTab;
 use slotlab_ui_protocol::view::card::CardMessage;
 use slotlab_ui_protocol::view::diagnosis::DiagnosisMessage;
@@ -17,7 +20,8 @@ pub(super) fn update(session: &mut Session, message: CardMessage) {
             session.controls.diagnosis.is_requested &= is_open || session.screen().follows_run;
         }
         CardMessage::ShowSetup(is_open) => {
-            (session.controls.card.shows_setup, session.controls.card.shows_details) = (is_open, false);
+            (session.controls.card.shows_setup, session.controls.card.shows_details) =
+                (is_open, false);
             (session.page.open.console, session.page.open.files) = (false, false);
         }
         CardMessage::ShowCreateLog => {
@@ -36,7 +40,8 @@ pub(super) fn update(session: &mut Session, message: CardMessage) {
 pub(super) fn before_message(session: &mut Session, message: &Message) {
     let is_press = match message {
         Message::Nodes(NodesMessage::Sort(_)) => false,
-        Message::Pins(_) | Message::Console(ConsoleMessage::Submit | ConsoleMessage::RunLine(_)) => {
+        Message::Pins(_)
+        | Message::Console(ConsoleMessage::Submit | ConsoleMessage::RunLine(_)) => {
             session.controls.card.shows_setup = false;
             false
         }

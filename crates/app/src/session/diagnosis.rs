@@ -9,16 +9,16 @@ use crate::effects::Effect;
 use crate::labs::opening::{Opening, RecordingOrigin};
 use crate::simulation::narration::current_story::NarrationItem;
 use crate::simulation::run::Run;
-use slotlab_engine::diagnosis::{Cause, SelfRecovery};
 use slotlab_common::i18n::Lang;
 use slotlab_common::primitives::Millis;
+use slotlab_engine::diagnosis::{Cause, SelfRecovery};
+use slotlab_engine::sim::Action;
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::page::Topic;
 use slotlab_ui_protocol::view::bar::ControlTab;
 use slotlab_ui_protocol::view::card::CARD_ID;
 use slotlab_ui_protocol::view::diagnosis::DiagnosisMessage;
 use slotlab_ui_protocol::view::navigation::SideTab;
-use slotlab_engine::sim::Action;
 use slotlab_what_if::analysis::size::is_large_outage;
 
 fn is_allowed(session: &Session, run: &Run) -> bool {
@@ -51,7 +51,8 @@ pub(crate) fn sync(session: &mut Session) {
     if session.controls.diagnosis.subject != subject && !session.is_watching_remedy() {
         let is_new_listing = run.is_as_pasted() && has_failures_tab(session);
         let is_requested = is_new_listing && !run.diagnosis().is_healthy();
-        session.controls.diagnosis = DiagnosisCard { subject, is_requested, ..DiagnosisCard::default() };
+        session.controls.diagnosis =
+            DiagnosisCard { subject, is_requested, ..DiagnosisCard::default() };
         if is_requested {
             session.navigation.tab = ControlTab::Failures;
         }

@@ -10,7 +10,8 @@ impl Session {
     pub(crate) fn show_dialog(&mut self, dialog: Option<Dialog>) {
         if dialog == Some(Dialog::Embed) {
             let untouched = self.run.as_ref().is_some_and(|run| run.user_actions() == 0);
-            let chosen = self.sharing.embedding.get_or_insert(Embedding::new(self.page.lang, untouched));
+            let chosen =
+                self.sharing.embedding.get_or_insert(Embedding::new(self.page.lang, untouched));
             self.sharing.embed_draft.resume(self.labs.open().lab, chosen);
             chosen.first_sketch.take();
             chosen.content.take();
@@ -33,8 +34,10 @@ impl Session {
 
     pub(super) fn choose_for_embed(&mut self, pick: EmbedMessage) {
         let Some(embedding) = &mut self.sharing.embedding else { return };
-        let is_stored =
-            matches!(pick, EmbedMessage::Task(_) | EmbedMessage::Height(_) | EmbedMessage::Buttons(_));
+        let is_stored = matches!(
+            pick,
+            EmbedMessage::Task(_) | EmbedMessage::Height(_) | EmbedMessage::Buttons(_)
+        );
         embedding.update(pick);
         if is_stored {
             self.sharing.embed_draft.save(self.labs.open().lab, embedding, &mut self.effects);

@@ -9,8 +9,10 @@ impl Session {
     /// Downloads the run up to this moment as a JSON file.
     pub(super) fn save(&mut self) {
         if let Some(recording) = self.recording() {
-            self.effects
-                .push(Effect::DownloadText { name: "slotlab-run.json".into(), text: recording.to_json() });
+            self.effects.push(Effect::DownloadText {
+                name: "slotlab-run.json".into(),
+                text: recording.to_json(),
+            });
         }
     }
 
@@ -27,7 +29,9 @@ impl Session {
         let link =
             self.own_recording().map(|recording| recording.to_short_link()).unwrap_or_default();
         let pins = self.controls.pins.query('?');
-        self.effects
-            .push(Effect::OpenWindow(with_short_query(&format!("{}{pins}{link}", self.page.address))));
+        self.effects.push(Effect::OpenWindow(with_short_query(&format!(
+            "{}{pins}{link}",
+            self.page.address
+        ))));
     }
 }

@@ -11,12 +11,12 @@ use crate::lessons::PartPhase;
 use crate::lessons::assignment::FRAME_STUDENT_KEY;
 use crate::simulation::ids::RunRef;
 use crate::{Session, address};
+use serde::{Deserialize, Serialize};
 use slotlab_common::primitives::from_json;
 use slotlab_common::primitives::order::Gather;
+use slotlab_engine::timeline::BranchId;
 use slotlab_ui_protocol::article::Article;
 use slotlab_ui_protocol::update::EmbedWork;
-use slotlab_engine::timeline::BranchId;
-use serde::{Deserialize, Serialize};
 
 /// The state of an embed's lab.
 #[derive(Debug, Default)]
@@ -57,7 +57,8 @@ struct LabRevision {
 struct SavedFrame {
     source: Option<u64>,
     is_scripted: bool,
-    #[serde(rename = "spot")] run_ref: RunRef,
+    #[serde(rename = "spot")]
+    run_ref: RunRef,
     lab: Lab,
 }
 
@@ -79,12 +80,14 @@ impl Session {
         let attempts = kept.local_storage.iter().filter(|it| RecordKind::Attempt.has_key(it.0));
         let attempts = attempts.map(|(key, text)| (key.clone(), text.clone())).gather();
         self.storage = Storage::new(&attempts, kept.tab_id);
-        self.lessons.student = kept.session_storage.get(FRAME_STUDENT_KEY).cloned().unwrap_or_default();
+        self.lessons.student =
+            kept.session_storage.get(FRAME_STUDENT_KEY).cloned().unwrap_or_default();
         let resumed = kept.session_storage.get(EmbedWork::RESUMED_KEY);
         if let Some(text) = resumed.or(kept.session_storage.get(EmbedWork::SAVED_KEY)) {
             self.embed.frame.saved = from_json(text).ok();
             // The page does not send `src` again.
-            self.embed.frame.source = resumed.and(self.embed.frame.saved.as_ref()).and_then(|it| it.source);
+            self.embed.frame.source =
+                resumed.and(self.embed.frame.saved.as_ref()).and_then(|it| it.source);
         }
     }
 
@@ -99,7 +102,9 @@ impl Session {
             _ if self.embed.article.is_none() => true,
             Effect::Store(write) => self.stores(&write.key),
             Effect::SetTabValue { key, .. } => key == FRAME_STUDENT_KEY && !self.warnings.is_hosted,
-            Effect::SetPreference { .. } | Effect::RemovePreference(_) | Effect::UpdateHistory(..) => false,
+            Effect::SetPreference { .. }
+            | Effect::RemovePreference(_)
+            | Effect::UpdateHistory(..) => false,
             _ => true,
         }
     }
@@ -108,7 +113,8 @@ impl Session {
     /// has become ready.
     pub(crate) fn sync_embed_work(&mut self) -> bool {
         let address = &self.navigation.embed_address;
-        let awaits_source = address::value(address, "src").is_some() && self.embed.frame.source.is_none();
+        let awaits_source =
+            address::value(address, "src").is_some() && self.embed.frame.source.is_none();
         let is_busy = self.embed.pending_article.is_some() || self.opening.is_some();
         if address.is_empty() || awaits_source || is_busy {
             return false;
@@ -117,7 +123,8 @@ impl Session {
             Work::Preparing => self.restore_embed(),
             // The first action starts playback, because an embed may have no Play button.
             Work::Restoring => {
-                (self.embed.frame.work, self.simulation.awaits_first_action) = (Work::Changed, self.embed.figure.is_none())
+                (self.embed.frame.work, self.simulation.awaits_first_action) =
+                    (Work::Changed, self.embed.figure.is_none())
             }
             Work::Untouched(first) if *first != self.lab_revision() => {
                 self.embed.frame.work = Work::Changed;
@@ -154,7 +161,11 @@ impl Session {
             run_ref: self.labs.open(),
             files: self.editor.revision(),
             actions: timeline.map(|it| (it.current_branch(), it.actions().len())),
-            part: self.lessons.active.as_ref().map(|at| (at.part, at.phase, at.answers.answers.len())),
+            part: self
+                .lessons
+                .active
+                .as_ref()
+                .map(|at| (at.part, at.phase, at.answers.answers.len())),
         }
     }
 
@@ -189,12 +200,14 @@ impl Session {
         // If a "What if" copy is open, a reload opens the lab that it was copied from.
         let open = self.labs.open();
         let copy = self
-            .tools.what_if
+            .tools
+            .what_if
             .watching
             .as_ref()
             .filter(|_| self.labs.get(open.lab).is_some_and(|it| it.is_hand_in));
         let run_ref = copy.map_or(open, |it| it.return_to);
-        let lab = self.labs.get(run_ref.lab).filter(|_| !self.storage.long_runs.contains(&run_ref))?;
+        let lab =
+            self.labs.get(run_ref.lab).filter(|_| !self.storage.long_runs.contains(&run_ref))?;
         // A figure has a lab only once a script has driven it.
         let (source, is_scripted) =
             (self.embed.frame.source, self.embed.frame.is_scripted || self.embed.figure.is_some());

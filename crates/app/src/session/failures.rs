@@ -4,11 +4,11 @@ use crate::Session;
 use crate::controls::failures::active;
 use crate::effects::Effect;
 use slotlab_common::model::spec::ContainerIx;
+use slotlab_engine::sim::{Action, PlaceSet};
 use slotlab_ui_protocol::messages::partition::PartitionMessage;
 use slotlab_ui_protocol::messages::{Message, SelectionMessage};
 use slotlab_ui_protocol::view::bar::ControlTab;
 use slotlab_ui_protocol::view::failures_panel::FailuresMessage;
-use slotlab_engine::sim::{Action, PlaceSet};
 
 /// The element that takes the focus when the pressed button disappears.
 const PANEL_ID: &str = "failures-panel";

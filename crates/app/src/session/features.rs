@@ -65,7 +65,11 @@ impl Session {
     }
 
     pub fn playback_handler(&mut self) -> PlaybackHandler<'_> {
-        PlaybackHandler { zoom: &mut self.simulation.zoom, narration: &mut self.simulation.narration, cx: context!(self) }
+        PlaybackHandler {
+            zoom: &mut self.simulation.zoom,
+            narration: &mut self.simulation.narration,
+            cx: context!(self),
+        }
     }
 
     pub(super) fn prompt(&self) -> Prompt<'_> {
@@ -164,7 +168,8 @@ impl Session {
                 let applies = msg == WhatIfMessage::ApplyFix;
                 if let Some((recording, title)) = what_if.update(msg, files, &mut cx) {
                     self.controls.diagnosis.copy_start = None;
-                    self.opening = Some(Opening::replaying(recording, RecordingOrigin::Copy(title)));
+                    self.opening =
+                        Some(Opening::replaying(recording, RecordingOrigin::Copy(title)));
                 } else if applies {
                     self.playback_handler().follow_cursor();
                 }

@@ -7,6 +7,9 @@ use crate::classroom::backup;
 use crate::classroom::backup::is_backup;
 use crate::effects::Effect;
 use crate::effects::HistoryUpdate;
+use crate::formats::assignment::ASSIGNMENT;
+use crate::formats::hand_in::HAND_IN;
+use crate::formats::{Assignment, Handout};
 use crate::labs::config_sync::ConfigSync;
 use crate::labs::editor::with_bus_ports;
 use crate::labs::incoming_files;
@@ -23,26 +26,23 @@ use crate::simulation::server_version;
 use slotlab_client_tools::compose::lab::LAB_FILE;
 use slotlab_client_tools::compose::server_choice::{self, ServerChoice};
 use slotlab_client_tools::compose::{Files, Severity};
+use slotlab_client_tools::{compose, paste};
 use slotlab_common::i18n::{text, word};
 use slotlab_common::model::Profile;
 use slotlab_common::model::files::Upload;
 use slotlab_common::primitives::Millis;
+use slotlab_engine::sim::{Place, World};
+use slotlab_engine::timeline::Recording;
 use slotlab_ui_protocol::links::has_link;
 use slotlab_ui_protocol::messages::builder::{BuildMessage, CreateStepsMessage, HostMessage};
 use slotlab_ui_protocol::messages::feedback::FEEDBACK;
+use slotlab_ui_protocol::messages::lab::FileChange;
+use slotlab_ui_protocol::messages::paste::PasteMessage;
 use slotlab_ui_protocol::messages::why::CREATE_LINES;
 use slotlab_ui_protocol::messages::{Message, PageMessage};
 use slotlab_ui_protocol::page::StageKind;
 use slotlab_ui_protocol::page::{Dialog, Panel, Topic};
 use slotlab_ui_protocol::view::challenges::CHALLENGE;
-use slotlab_engine::sim::{Place, World};
-use crate::formats::assignment::ASSIGNMENT;
-use crate::formats::hand_in::HAND_IN;
-use crate::formats::{Handout, Assignment};
-use slotlab_engine::timeline::Recording;
-use slotlab_client_tools::{compose, paste};
-use slotlab_ui_protocol::messages::lab::FileChange;
-use slotlab_ui_protocol::messages::paste::PasteMessage;
 
 /// The most servers that are started within one frame. Larger pasted clusters start over several frames.
 const MAX_SERVERS_PER_FRAME: usize = 100;
@@ -66,7 +66,8 @@ impl Session {
     /// Starts the lab again on another version, or changes the version in the builder.
     pub(super) fn choose_server(&mut self, name: &str) {
         let Ok(profile) = name.parse::<Profile>() else {
-            self.notice = Some(Notice::InvalidOption(server_version::unknown(self.page.lang, name)));
+            self.notice =
+                Some(Notice::InvalidOption(server_version::unknown(self.page.lang, name)));
             return;
         };
         if self.navigation.topic == Topic::Build {
@@ -122,7 +123,10 @@ impl Session {
             FileChange::New(path) => {
                 self.route(PageMessage::ShowPanel(Panel::Files).into());
                 self.effects.push(Effect::Focus("file-text"));
-                (self.editor.create_file(&compose::stored_path(&path)), UserAction::CreatedFile(path))
+                (
+                    self.editor.create_file(&compose::stored_path(&path)),
+                    UserAction::CreatedFile(path),
+                )
             }
             FileChange::Rename { from, to } => {
                 (self.editor.rename(&from, &to), UserAction::MovedFile(from, to))
@@ -247,8 +251,9 @@ impl Session {
         if let [Upload { text: Ok(text), .. }] = &uploads[..]
             && self.is_create_output(text)
         {
-            return self
-                .route(Message::Build(BuildMessage::Steps(CreateStepsMessage::Paste(text.clone()))));
+            return self.route(Message::Build(BuildMessage::Steps(CreateStepsMessage::Paste(
+                text.clone(),
+            ))));
         }
         let (files, skipped) = project_files(uploads);
         if files.is_empty() {
@@ -349,7 +354,10 @@ impl Session {
         self.opening = Some(match Recording::read(text) {
             Ok(mut recording) => {
                 let setting = recording.context.take();
-                Opening::replaying(recording, RecordingOrigin::Shared { text: text.into(), setting })
+                Opening::replaying(
+                    recording,
+                    RecordingOrigin::Shared { text: text.into(), setting },
+                )
             }
             Err(_) if is_compose(text) => {
                 return self.open_files(Files::new().with("docker-compose.yml", text));
@@ -363,7 +371,9 @@ impl Session {
         if has_link(text) || is_compose(text) {
             self.open_recording(text);
         } else if self.is_create_output(text) {
-            self.route(Message::Build(BuildMessage::Steps(CreateStepsMessage::Paste(text.to_owned()))));
+            self.route(Message::Build(BuildMessage::Steps(CreateStepsMessage::Paste(
+                text.to_owned(),
+            ))));
         } else if is_cluster(text) {
             self.offer_cluster(text);
         } else if let Some(hosts) = self.hosts_from_pods(text) {
@@ -376,8 +386,10 @@ impl Session {
     /// The hosts of the open lab, if it is a pasted cluster and the text is a table of its pods.
     #[inline(never)]
     fn hosts_from_pods(&self, text: &str) -> Option<Vec<compose::hosts::DeclaredHost>> {
-        let run =
-            self.run.as_ref().filter(|run| self.can_edit_hosts() && !run.initial_spec().is_fresh())?;
+        let run = self
+            .run
+            .as_ref()
+            .filter(|run| self.can_edit_hosts() && !run.initial_spec().is_fresh())?;
         run.regrouped_by_pods(&paste::Listing::read(text))
     }
 
@@ -413,7 +425,8 @@ impl Session {
     /// Opens the dialog for pasting a cluster, filled with `text`.
     fn offer_cluster(&mut self, text: &str) {
         self.show_dialog(Some(Dialog::Paste));
-        self.import.pasted = Some(PasteDraft::new(text, &paste::Listing::read(text), self.page.lang));
+        self.import.pasted =
+            Some(PasteDraft::new(text, &paste::Listing::read(text), self.page.lang));
     }
 
     pub(super) fn paste_cluster(&mut self, step: PasteMessage) {
@@ -421,7 +434,8 @@ impl Session {
             PasteMessage::Text(text) => {
                 let given = self.import.pasted.as_ref().map(|draft| draft.initial_text.clone());
                 let draft = PasteDraft::new("", &paste::Listing::read(&text), self.page.lang);
-                self.import.pasted = Some(PasteDraft { initial_text: given.unwrap_or_default(), ..draft });
+                self.import.pasted =
+                    Some(PasteDraft { initial_text: given.unwrap_or_default(), ..draft });
             }
             PasteMessage::Open => self.open_cluster(),
         }
@@ -430,13 +444,16 @@ impl Session {
     /// Opens the pasted cluster as a new lab. A large cluster takes a while to start, so it is simulated over several
     /// frames like a recording, while the open lab stays on the page.
     fn open_cluster(&mut self) {
-        let Some(files) = self.import.pasted.take().and_then(|draft| draft.project.files) else { return };
+        let Some(files) = self.import.pasted.take().and_then(|draft| draft.project.files) else {
+            return;
+        };
         self.show_dialog(None);
         let spec = compose::read(&files).spec;
         match spec.filter(|spec| MAX_SERVERS_PER_FRAME < spec.servers().count()) {
             Some(spec) => {
                 let at = (World::creation_deadline(&spec).0 + SETTLE_TIME.0) * 1000;
-                let recording = Recording { at, clock_origin: at, ..Recording::new(spec, self.seed) };
+                let recording =
+                    Recording { at, clock_origin: at, ..Recording::new(spec, self.seed) };
                 self.opening = Some(Opening::replaying(recording, RecordingOrigin::Pasted(files)));
             }
             None => self.open_pasted_lab(files, None),

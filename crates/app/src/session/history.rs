@@ -56,15 +56,16 @@ pub(super) fn record(session: &mut Session, msg: Message, handle: fn(&mut Sessio
 fn before_message(session: &mut Session, msg: &Message) -> Option<Before> {
     let cause = match msg {
         Message::Frame { .. }
-        | Message::Browser(BrowserMessage::Resized { .. } | BrowserMessage::StorageChanged { .. })
+        | Message::Browser(
+            BrowserMessage::Resized { .. } | BrowserMessage::StorageChanged { .. },
+        )
         | Message::Lessons(_) => {
             return None;
         }
         Message::Undo(UndoMessage::Undo | UndoMessage::Redo) => Cause::UndoOrRedo,
         Message::Navigate(Navigation::Start(..)) => Cause::PageLoad,
-        Message::Navigate(Navigation::Return(..)) | Message::LabStore(LabStoreMessage::Return(_)) => {
-            Cause::BackOrForward
-        }
+        Message::Navigate(Navigation::Return(..))
+        | Message::LabStore(LabStoreMessage::Return(_)) => Cause::BackOrForward,
         _ => Cause::User,
     };
     if session.tools.builder.steps().is_none() {
@@ -73,7 +74,8 @@ fn before_message(session: &mut Session, msg: &Message) -> Option<Before> {
                 session.undo.recorder.create_steps = Some(msg.clone())
             }
             Message::Why(Some(Question::Line(line, _))) => {
-                session.undo.recorder.create_steps = Some(CreateStepsMessage::OpenForLab(line.clone()));
+                session.undo.recorder.create_steps =
+                    Some(CreateStepsMessage::OpenForLab(line.clone()));
             }
             _ => {}
         }
@@ -109,7 +111,9 @@ fn after_message(session: &mut Session, before: Before) {
     let hides_steps = now.location.topic != Topic::Failover && session.undo.history.has_work();
     let is_step = match before.cause {
         // A button that undoes a mistake does not create an undo step either.
-        Cause::User | Cause::BackOrForward => session.undo.history.page_steps.undone.len() <= before.undone,
+        Cause::User | Cause::BackOrForward => {
+            session.undo.history.page_steps.undone.len() <= before.undone
+        }
         Cause::PageLoad => hides_steps && session.embed.article.is_none(),
         Cause::UndoOrRedo => false,
     };
@@ -166,7 +170,9 @@ fn state(session: &Session) -> PageState {
         Topic::WhatIf => Settings::WhatIf(session.tools.what_if.snapshot()),
         _ => match design::draft(session) {
             Some(draft) => Settings::Design(draft.clone()),
-            None => Settings::Failover { shows_application: session.simulation.application.is_open },
+            None => {
+                Settings::Failover { shows_application: session.simulation.application.is_open }
+            }
         },
     };
     let is_text = session.navigation.is_text;
@@ -187,7 +193,8 @@ pub(super) fn redo(session: &mut Session) {
         restore(session, &step.after, step.is_edit());
         session.undo.history.page_steps.undone.pop();
         session.undo.history.page_steps.done.push(step);
-    } else if session.undo.history.next().is_some() || !session.simulation.replays.undone.is_empty() {
+    } else if session.undo.history.next().is_some() || !session.simulation.replays.undone.is_empty()
+    {
         session.leave_builder();
         session.redo();
     }
@@ -226,7 +233,8 @@ fn open(session: &mut Session, location: Location) {
     if location.topic == Topic::Build
         && location.has_create_steps != session.tools.builder.steps().is_some()
     {
-        let reopen = session.undo.recorder.create_steps.clone().unwrap_or(CreateStepsMessage::OpenForLayout);
+        let reopen =
+            session.undo.recorder.create_steps.clone().unwrap_or(CreateStepsMessage::OpenForLayout);
         let msg = if location.has_create_steps { reopen } else { CreateStepsMessage::Close };
         let (builder, mut cx) = session.builder();
         builder.update(BuildMessage::Steps(msg), &mut cx);

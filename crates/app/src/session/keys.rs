@@ -7,6 +7,7 @@ use crate::effects::Effect;
 use crate::simulation::client_side;
 use crate::simulation::run::Run;
 use crate::simulation::run::branch_switch::RunMark;
+use slotlab_client_tools::workload::keys::adding::AddProgress;
 use slotlab_common::primitives::Millis;
 use slotlab_ui_protocol::article::Article;
 use slotlab_ui_protocol::messages::Message;
@@ -14,7 +15,6 @@ use slotlab_ui_protocol::view::bar::ControlTab;
 use slotlab_ui_protocol::view::card::CARD_ID;
 use slotlab_ui_protocol::view::keys_panel::{KeysMessage, TrafficMode};
 use slotlab_ui_protocol::view::pins::SELECTED_KEY_ID;
-use slotlab_client_tools::workload::keys::adding::AddProgress;
 
 /// The number of keys that are written in one frame while an embed waits for them.
 const KEYS_PER_FRAME: u32 = 1_000;
@@ -24,7 +24,8 @@ pub(super) fn update(session: &mut Session, msg: KeysMessage) {
         session.navigation.show_tab(ControlTab::Keys);
     }
     session.controls.keys.is_in_lesson = session.lessons.active.is_some();
-    let (only_pins, pinned) = (session.is_pin_only(), session.controls.pins.selected().map(<[u8]>::to_vec));
+    let (only_pins, pinned) =
+        (session.is_pin_only(), session.controls.pins.selected().map(<[u8]>::to_vec));
     let (panel, mut cx) = session.keys_panel();
     match msg {
         KeysMessage::Type(text) => {

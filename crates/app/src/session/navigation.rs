@@ -5,8 +5,8 @@ use crate::Session;
 use crate::effects::HistoryUpdate;
 use crate::learning::flow::{course_steps, screen};
 use slotlab_common::primitives::Slot;
-use slotlab_ui_protocol::messages::Navigation;
 use slotlab_engine::sim::EntryId;
+use slotlab_ui_protocol::messages::Navigation;
 
 pub(super) fn update(session: &mut Session, msg: Navigation) {
     let state = &mut session.navigation;

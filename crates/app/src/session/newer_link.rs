@@ -2,15 +2,15 @@
 
 use crate::Session;
 use crate::classroom::gradebook::{InputError, InputOutcome};
+use crate::formats::assignment::AssignmentError;
+use crate::formats::feedback_link::FeedbackError;
+use crate::formats::hand_in::HandInError;
 use crate::labs::opening::Opening;
 use crate::learning::challenges::received::{LinkError, Received};
 use crate::lessons::Lessons;
 use crate::lessons::course_progress::ChallengeScreen;
-use slotlab_ui_protocol::page::Dialog;
-use crate::formats::assignment::AssignmentError;
-use crate::formats::feedback_link::FeedbackError;
-use crate::formats::hand_in::HandInError;
 use slotlab_engine::timeline::RecordingError;
+use slotlab_ui_protocol::page::Dialog;
 use std::mem::{replace, take};
 
 /// Whether such a link was opened since the last call.
@@ -23,17 +23,21 @@ pub(crate) fn take_request(session: &mut Session) -> bool {
 /// Whether the page shows an error that a newer link could cause. It is read from the state, because a lesson's name
 /// turns out to be unknown only after the lessons have loaded.
 fn shows_error(session: &Session) -> bool {
-    use RecordingError::{NotARecording, NewerVersion, Refused};
-    let (lessons, challenges, classroom) = (&session.lessons, &session.learning.challenges, &session.classroom);
+    use RecordingError::{NewerVersion, NotARecording, Refused};
+    let (lessons, challenges, classroom) =
+        (&session.lessons, &session.learning.challenges, &session.classroom);
     if let Some(Opening::Failed(error)) = &session.opening {
         return matches!(error, NewerVersion { .. } | NotARecording(_) | Refused { .. });
     }
     match session.page.dialog {
         Some(Dialog::Exercise) => is_unknown_exercise(lessons),
         Some(Dialog::HandIn) => {
-            classroom.feedback.is_shown && classroom.feedback.error == Some(FeedbackError::NewerVersion)
+            classroom.feedback.is_shown
+                && classroom.feedback.error == Some(FeedbackError::NewerVersion)
         }
-        Some(Dialog::Classroom) => classroom.grader.report.items.iter().any(|it| is_newer_input(&it.1)),
+        Some(Dialog::Classroom) => {
+            classroom.grader.report.items.iter().any(|it| is_newer_input(&it.1))
+        }
         Some(Dialog::Lessons) if challenges.screen == Some(ChallengeScreen::Received) => {
             challenges.received.as_ref().is_some_and(|it| is_unknown_challenge(it, lessons))
         }

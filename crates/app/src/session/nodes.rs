@@ -13,20 +13,20 @@ use crate::controls::nodes::{removal, speed};
 use crate::controls::slot_migration::SlotMigration;
 use crate::controls::{drain, open_slots};
 use crate::effects::Effect;
+use crate::formats::part_view::Control;
 use crate::simulation::run::Run;
 use crate::simulation::run::host_access::is_reachable;
 use crate::simulation::run::operations::sample::{Transfer, open_transfers, running_manager};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::{Millis, Slot};
+use slotlab_engine::sim::availability::{NoReplyReason, SlotStatus};
+use slotlab_engine::sim::{Action, ClientId, World};
 use slotlab_ui_protocol::messages::slot_selection::SlotsMessage;
 use slotlab_ui_protocol::messages::speed::PlaybackSpeed;
 use slotlab_ui_protocol::messages::{Message, SelectionMessage};
 use slotlab_ui_protocol::view::bar::ControlTab;
 use slotlab_ui_protocol::view::card::CARD_ID;
 use slotlab_ui_protocol::view::nodes_panel::{NodesMessage, Role};
-use slotlab_engine::sim::availability::{NoReplyReason, SlotStatus};
-use slotlab_engine::sim::{Action, ClientId, World};
-use crate::formats::part_view::Control;
 
 /// How long the last command of an interrupted program may still be on its way.
 const IN_FLIGHT: Millis = Millis(10);
@@ -72,7 +72,8 @@ pub(super) fn update(session: &mut Session, msg: NodesMessage) {
             drop_replica(session, master);
         }
         NodesMessage::ShiftBoundary(offset) => session
-            .controls.slot_selection
+            .controls
+            .slot_selection
             .iter_mut()
             .zip(&session.run)
             .for_each(|(hand, run)| hand.shift_boundary(run, offset)),
@@ -132,7 +133,9 @@ pub(super) fn advance(session: &mut Session) {
 
 /// Removes a node that has been drained, and notes the end of a change.
 fn sync_change(session: &mut Session) {
-    let (Some(run), Some(change)) = (&session.run, &mut session.controls.nodes.change) else { return };
+    let (Some(run), Some(change)) = (&session.run, &mut session.controls.nodes.change) else {
+        return;
+    };
     if change.is_over || change.program.is_some_and(|it| is_running(run.world(), it)) {
         return;
     }
@@ -259,7 +262,10 @@ fn finish_move(session: &mut Session) {
     const MAX_STEPS: usize = 600;
     session.controls.migration.iter_mut().for_each(SlotMigration::omit_reads);
     for _ in 0..MAX_STEPS {
-        let Some(run) = session.run.as_mut().filter(|_| session.controls.migration.is_some()) else { break };
+        let Some(run) = session.run.as_mut().filter(|_| session.controls.migration.is_some())
+        else {
+            break;
+        };
         run.seek(run.world().now() + STEP);
         session.advance_migration();
     }
@@ -304,8 +310,9 @@ fn interrupt_and_close(cx: &mut Context<'_>, job: Option<ClientId>) -> bool {
     let Some(run) = &cx.run else { return false };
     let now = run.world().now();
     if run.timeline().horizon() <= now {
-        let is_busy =
-            |world: &World, ix| world.local_slot_status(ix) == SlotStatus::Silent(NoReplyReason::Busy);
+        let is_busy = |world: &World, ix| {
+            world.local_slot_status(ix) == SlotStatus::Silent(NoReplyReason::Busy)
+        };
         if !wait_until(cx, |it| {
             now + IN_FLIGHT <= it.now() && !it.nodes().any(|(ix, _)| is_busy(it, ix))
         }) {
@@ -334,7 +341,11 @@ fn open_form(session: &mut Session, master: ContainerIx) {
         show_panel(session);
         session.effects.push(Effect::Select("move-first"));
     } else if let Some(at) = form.and_then(|form| form.first.parse().ok()) {
-        session.controls_handler().handle_slots(SlotsMessage::Select { at, key: None, is_dragged: false });
+        session.controls_handler().handle_slots(SlotsMessage::Select {
+            at,
+            key: None,
+            is_dragged: false,
+        });
     }
 }
 

@@ -24,15 +24,15 @@ use crate::simulation::server_version;
 use crate::tools::what_if::Watching;
 use crate::{Notice, Session};
 use slotlab_client_tools::compose::lab::LAB_FILE;
-use slotlab_client_tools::compose::labs::{LABS, BuiltInLab};
+use slotlab_client_tools::compose::labs::{BuiltInLab, LABS};
 use slotlab_client_tools::compose::server_choice::{self, ServerChoice};
 use slotlab_client_tools::compose::{Files, hosts, labs, print};
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::{Config, Spec};
-use slotlab_ui_protocol::messages::lab::EMPTY_LAB;
-use slotlab_ui_protocol::page::{ConsoleTab, Panel, StageKind, Topic};
 use slotlab_engine::script::fingerprint;
 use slotlab_engine::sim::{Action, Place};
+use slotlab_ui_protocol::messages::lab::EMPTY_LAB;
+use slotlab_ui_protocol::page::{ConsoleTab, Panel, StageKind, Topic};
 
 use slotlab_engine::timeline::{Recording, RecordingContext};
 
@@ -166,7 +166,8 @@ impl Session {
 
     /// Opens imported files as a new lab and boots it.
     pub(super) fn open_files(&mut self, files: Files) {
-        let files = incoming_files::with_loose_files(files, &std::mem::take(&mut self.import.loose_files));
+        let files =
+            incoming_files::with_loose_files(files, &std::mem::take(&mut self.import.loose_files));
         let before = self.leave_run();
         self.new_lab(server_version::for_new_project(files));
         self.boot();
@@ -183,8 +184,9 @@ impl Session {
 
     /// Creates a lab with these files in the lab store and makes it the open one.
     pub(crate) fn new_lab(&mut self, files: Files) {
-        let built_in_name =
-            labs::find_unmodified(&files).map(|built_in_name| built_in_name.name.to_owned()).unwrap_or_default();
+        let built_in_name = labs::find_unmodified(&files)
+            .map(|built_in_name| built_in_name.name.to_owned())
+            .unwrap_or_default();
         let mut lab = Lab { built_in_name, files: files.clone(), ..Lab::default() };
         let id = self.labs.allocate_id();
         lab.name_ordinal = self.labs.name_ordinal(id, &lab);
@@ -231,7 +233,8 @@ impl Session {
         self.persist_lab(run_ref.lab);
         let run = self.run.take()?;
         self.labs.save_snapshot(run_ref.lab, &mut self.effects);
-        let (editor, shared_run, console_node) = (self.editor.clone(), self.sharing.shared_run.take(), self.console.node.take());
+        let (editor, shared_run, console_node) =
+            (self.editor.clone(), self.sharing.shared_run.take(), self.console.node.take());
         self.labs.park_run(ParkedRun { run_ref, editor, run, shared_run, console_node });
         Some(run_ref)
     }
@@ -254,9 +257,15 @@ impl Session {
     pub(super) fn reset_for_run(&mut self) {
         (self.simulation.why_question, self.navigation.event) = (None, None);
         self.controls_handler().reset_controls();
-        (self.notice, self.console.node, self.console.queue) = (None, None, CommandQueue::default());
-        (self.simulation.awaits_first_action, self.page.log_container, self.console.cleared_until) = (false, None, None);
-        (self.simulation.narration, self.simulation.zoom) = (NarrationState::default(), TimelineZoom::default());
+        (self.notice, self.console.node, self.console.queue) =
+            (None, None, CommandQueue::default());
+        (
+            self.simulation.awaits_first_action,
+            self.page.log_container,
+            self.console.cleared_until,
+        ) = (false, None, None);
+        (self.simulation.narration, self.simulation.zoom) =
+            (NarrationState::default(), TimelineZoom::default());
         self.console.tips = Default::default();
         self.playback.reset();
     }
@@ -284,9 +293,12 @@ impl Session {
             self.editor = self.editor.replaced_by(Editor::new(files));
             return self.start_formed_cluster(run_ref);
         };
-        let (run_ref, saved_run) = (RunRef { run: saved_run.number, ..run_ref }, Box::new(saved_run.clone()));
+        let (run_ref, saved_run) =
+            (RunRef { run: saved_run.number, ..run_ref }, Box::new(saved_run.clone()));
         self.opening = Some(match Recording::read(&saved_run.link) {
-            Ok(recording) => Opening::replaying(recording, RecordingOrigin::Saved { run_ref, saved_run }),
+            Ok(recording) => {
+                Opening::replaying(recording, RecordingOrigin::Saved { run_ref, saved_run })
+            }
             Err(error) => Opening::Failed(error),
         });
     }
@@ -327,8 +339,10 @@ impl Session {
         }
         if self.is_opening() {
             // If the page hangs or crashes during the replay, this flag keeps the run from reopening automatically.
-            self.effects
-                .push(Effect::SetTabValue { key: REPLAYING_KEY.into(), value: Some(String::new()) });
+            self.effects.push(Effect::SetTabValue {
+                key: REPLAYING_KEY.into(),
+                value: Some(String::new()),
+            });
         }
     }
 
@@ -349,7 +363,11 @@ impl Session {
                 }
                 // As on a first visit, the first action starts playback so that its consequences are seen.
                 self.simulation.awaits_first_action = saved_run.action_count == 0;
-                self.sharing.shared_run = self.sharing.restored_shared_run.take_if(|(own, _)| *own == run_ref).map(|own| own.1);
+                self.sharing.shared_run = self
+                    .sharing
+                    .restored_shared_run
+                    .take_if(|(own, _)| *own == run_ref)
+                    .map(|own| own.1);
                 self.playback_handler().restore_narration();
             }
             RecordingOrigin::Shared { text, setting } => {
@@ -362,8 +380,10 @@ impl Session {
                 if let Some(before) = before {
                     self.record_undo_step(UserAction::OpenedLab, Transition::OpenRun(before));
                 }
-                self.effects
-                    .push(Effect::UpdateHistory(HistoryUpdate::LinkOpened(text), self.labs.open().lab.0));
+                self.effects.push(Effect::UpdateHistory(
+                    HistoryUpdate::LinkOpened(text),
+                    self.labs.open().lab.0,
+                ));
             }
         }
     }
@@ -390,7 +410,8 @@ impl Session {
         let last = || self.labs.used_labs().into_iter().map(|(id, _)| id).next();
         let previous_lab = previous_lab.map(|spot| spot.lab).or_else(last);
         let Some(run) = &self.run else { return };
-        let matches_fingerprint = recorded.map(|recorded| recorded == fingerprint(run.world(), &[]));
+        let matches_fingerprint =
+            recorded.map(|recorded| recorded == fingerprint(run.world(), &[]));
         self.navigation.needs_update |= matches_fingerprint == Some(false);
         self.sharing.shared_run = Some(SharedRun {
             action_count: run.timeline().applied_actions().len(),
@@ -420,7 +441,8 @@ impl Session {
         self.labs.rename(spot.lab, title.clone());
         self.labs.get_mut(spot.lab).into_iter().for_each(|lab| lab.is_hand_in = true);
         let (action_count, at) = (run.timeline().applied_actions().len(), run.world().now());
-        let has_client = self.controls.diagnosis.copy_start.is_none() && run.last_application(at).is_some();
+        let has_client =
+            self.controls.diagnosis.copy_start.is_none() && run.last_application(at).is_some();
         run.seek(self.controls.diagnosis.copy_start.unwrap_or(run.zero()));
         self.enter_run(spot, run);
 
@@ -452,7 +474,9 @@ impl Session {
             }
             if self.labs.open().lab == return_to.lab {
                 self.simulation.awaits_first_action = true;
-                if self.controls.diagnosis.copy_start.is_some() && self.navigation.topic != Topic::WhatIf {
+                if self.controls.diagnosis.copy_start.is_some()
+                    && self.navigation.topic != Topic::WhatIf
+                {
                     super::diagnosis::open(self);
                 } else {
                     self.navigation.open(Topic::WhatIf);
@@ -466,7 +490,8 @@ impl Session {
                 }
             }
         }
-        let is_open = self.navigation.topic == Topic::WhatIf && self.tools.what_if.watching.is_none();
+        let is_open =
+            self.navigation.topic == Topic::WhatIf && self.tools.what_if.watching.is_none();
         let run = self.run.as_ref().filter(|_| is_open && self.opening.is_none());
         self.tools.what_if.sync(run, self.editor.files());
     }

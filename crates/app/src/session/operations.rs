@@ -25,7 +25,8 @@ impl Session {
                 (self.controls.expanded_shard, self.controls.selected) = (Some(ix), Some(ix))
             }
             SelectionMessage::ExpandShard(shard) => {
-                (self.controls.expanded_shard, self.controls.selected) = (shard, shard.or(self.controls.selected));
+                (self.controls.expanded_shard, self.controls.selected) =
+                    (shard, shard.or(self.controls.selected));
             }
             SelectionMessage::OpenMenu(ix) => self.controls_handler().open_menu(ix),
             SelectionMessage::CloseMenu => self.controls_handler().close_menu(),
@@ -74,7 +75,8 @@ impl Session {
     }
 
     pub(super) fn on_partition(&mut self, step: PartitionMessage) {
-        let has_client = self.controls.partition_draft.as_ref().is_some_and(|draft| draft.has_client);
+        let has_client =
+            self.controls.partition_draft.as_ref().is_some_and(|draft| draft.has_client);
         let is_made = step == PartitionMessage::Apply;
         if matches!(step, PartitionMessage::Draw | PartitionMessage::DrawWithKeyboard) {
             // The controls that complete the partition are in the text column.

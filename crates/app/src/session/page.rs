@@ -29,7 +29,10 @@ impl Session {
             }
             ConsoleMessage::RunLine(line) => self.console_handler().run_line(&line),
             ConsoleMessage::Press(press) => self.console_handler().press(press),
-            ConsoleMessage::FollowRedirects(follow) => (self.console.node, self.console.follows_redirects) = (self.console_target(), follow),
+            ConsoleMessage::FollowRedirects(follow) => {
+                (self.console.node, self.console.follows_redirects) =
+                    (self.console_target(), follow)
+            }
             ConsoleMessage::ConsoleHeight(height) => {
                 self.page.resize_console(height);
                 self.effects.persist(input::HEIGHT, format!("{:.0}", self.page.console_height));
@@ -60,9 +63,13 @@ impl Session {
             PageMessage::FilterLedger(state) => self.page.ledger.state = state,
             PageMessage::OpenTerm(term) => self.page.open_term = Some(term),
             // Another term may have been opened in the meantime.
-            PageMessage::CloseTerm(place) => _ = self.page.open_term.take_if(|it| it.occurrence == place),
+            PageMessage::CloseTerm(place) => {
+                _ = self.page.open_term.take_if(|it| it.occurrence == place)
+            }
             PageMessage::Dismiss => self.dismiss_warnings(),
-            PageMessage::DismissGreeting => self.sharing.shared_run.iter_mut().for_each(|guest| guest.shows_notice = false),
+            PageMessage::DismissGreeting => {
+                self.sharing.shared_run.iter_mut().for_each(|guest| guest.shows_notice = false)
+            }
             PageMessage::Steps(shown) => {
                 let is_first_tour = self.lab_tour().is_none() && self.embed.article.is_none();
                 self.learning.tour.show(shown, is_first_tour, &mut self.effects);

@@ -3,11 +3,11 @@
 
 use crate::Session;
 use crate::controls::pins::cut_off;
-use crate::controls::pins::request::{Origin, Request, KeyOperation, mapped_master};
+use crate::controls::pins::request::{KeyOperation, Origin, Request, mapped_master};
+use crate::formats::part_view::{Control, Pace};
 use crate::simulation::client_side;
 use slotlab_common::primitives::Slot;
 use slotlab_ui_protocol::view::bar::{ControlTab, Section};
-use crate::formats::part_view::{Control, Pace};
 
 impl Session {
     pub(crate) fn can_pin(&self) -> bool {
@@ -41,9 +41,13 @@ impl Session {
             cut_off::master(run)
         };
         let has_map = self.lessons.part_view().is_some_and(|it| it.offers(Control::Pins));
-        let prompt =
-            if has_map { mapped_master(run, Slot::of(key), self.console_target()) } else { self.console_target() };
-        let request = Request::new(run, Origin { beside, prompt }, key, verb, self.controls.pins.value())?;
+        let prompt = if has_map {
+            mapped_master(run, Slot::of(key), self.console_target())
+        } else {
+            self.console_target()
+        };
+        let request =
+            Request::new(run, Origin { beside, prompt }, key, verb, self.controls.pins.value())?;
         let request =
             if self.lessons.pace() == Some(Pace::Wait) { request.paused() } else { request };
         Some(if verb == KeyOperation::Write && self.controls.pins.waits_for_replica {

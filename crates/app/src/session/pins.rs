@@ -5,6 +5,7 @@ use crate::address;
 use crate::controls::pins::request::KeyOperation;
 use crate::controls::pins::{Scope, cut_off};
 use crate::effects::Effect;
+use crate::formats::part_view::parse_pins;
 use crate::simulation::client_side;
 use crate::simulation::requests::text::argument;
 use crate::{Notice, Session};
@@ -15,7 +16,6 @@ use slotlab_ui_protocol::messages::{Message, OperationMessage};
 use slotlab_ui_protocol::page::StageKind;
 use slotlab_ui_protocol::view::bar::ControlTab;
 use slotlab_ui_protocol::view::pins::{PinsMessage, SELECTED_KEY_ID};
-use crate::formats::part_view::parse_pins;
 
 #[inline(never)]
 pub(super) fn update(session: &mut Session, msg: PinsMessage) {
@@ -52,8 +52,11 @@ pub(super) fn update(session: &mut Session, msg: PinsMessage) {
 }
 
 fn send(session: &mut Session, key: Option<Vec<u8>>, verb: KeyOperation) {
-    let is_allowed =
-        if verb == KeyOperation::Write { session.can_write_pin() } else { session.can_send_to_pin() };
+    let is_allowed = if verb == KeyOperation::Write {
+        session.can_write_pin()
+    } else {
+        session.can_send_to_pin()
+    };
     if let Some(request) = key.filter(|_| is_allowed).and_then(|it| session.pin_request(&it, verb))
     {
         let front = session.foreground();

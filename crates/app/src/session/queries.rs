@@ -6,6 +6,7 @@ use crate::address::query;
 use crate::classroom::draft::{CheckStatus, ExerciseDraft};
 use crate::controls::nodes::cluster::{self, Blocker};
 use crate::effects::Effect;
+use crate::formats::{Lesson, LessonLine, Submission, Task};
 use crate::labs::config_sync;
 use crate::labs::config_sync::ConfigSync;
 use crate::labs::opening::{Opening, RecordingOrigin};
@@ -32,15 +33,14 @@ use crate::simulation::run::incident::Incident;
 use slotlab_client_tools::client::ClientConfig;
 use slotlab_common::model::Profile;
 use slotlab_common::model::spec::ContainerIx;
+use slotlab_engine::timeline::link::MAX_LINK_LEN;
 use slotlab_ui_protocol::messages::speed::PlaybackSpeed;
 use slotlab_ui_protocol::page::{NarrationPace, StageKind, Topic};
 use slotlab_ui_protocol::view::bar::{ControlTab, Sections};
 use slotlab_ui_protocol::view::navigation::SideTab;
 use slotlab_ui_protocol::view::screen::ScreenOptions;
-use slotlab_what_if::checks::CheckContext;
-use crate::formats::{Lesson, LessonLine, Submission, Task};
-use slotlab_engine::timeline::link::MAX_LINK_LEN;
 use slotlab_what_if::analysis::remedy::Remedies;
+use slotlab_what_if::checks::CheckContext;
 
 impl Session {
     /// The narration chapter or summary card to show beside the stage, if any.
@@ -81,7 +81,10 @@ impl Session {
     }
     /// Whether the author has left the dialog of an exercise draft in order to try the exercise in this run.
     pub fn is_trying_draft(&self) -> bool {
-        self.exercise_draft.as_ref().zip(self.run.as_ref()).is_some_and(|(draft, run)| draft.can_try(run))
+        self.exercise_draft
+            .as_ref()
+            .zip(self.run.as_ref())
+            .is_some_and(|(draft, run)| draft.can_try(run))
     }
     /// Whether the author has not acted since the draft's starting moment, so that only time has passed.
     pub(crate) fn has_only_waited(&self) -> bool {
@@ -201,7 +204,11 @@ impl Session {
 
     /// The view on the stage. A partition is drawn on the ring.
     pub(crate) fn stage_kind(&self) -> StageKind {
-        if self.controls.partition_draft.is_some() { StageKind::Ring } else { self.navigation.view() }
+        if self.controls.partition_draft.is_some() {
+            StageKind::Ring
+        } else {
+            self.navigation.view()
+        }
     }
 
     /// Whether the hosts can be regrouped: they are written to the lab's files, and a lesson's are fixed.
@@ -235,7 +242,11 @@ impl Session {
         let has_dialog = self.page.dialog.is_some() || self.simulation.why_question.is_some();
         // The builder shows its preview instead of the cluster.
         let is_hidden = self.navigation.topic == Topic::Build;
-        self.controls.menu.is_some() || has_dialog || is_hidden || self.labs.is_list_open || self.playback.is_suspended
+        self.controls.menu.is_some()
+            || has_dialog
+            || is_hidden
+            || self.labs.is_list_open
+            || self.playback.is_suspended
     }
 
     /// The tabs, sections and controls that the screen offers.
@@ -260,8 +271,10 @@ impl Session {
 
     /// Whether the user has paused playback, so that only Play resumes it.
     pub fn is_paused(&self) -> bool {
-        let waits =
-            self.simulation.awaits_first_action || self.controls.menu.is_some() || self.controls.partition_draft.is_some() || self.controls.slot_selection.is_some();
+        let waits = self.simulation.awaits_first_action
+            || self.controls.menu.is_some()
+            || self.controls.partition_draft.is_some()
+            || self.controls.slot_selection.is_some();
         !self.playback.playing && !waits
     }
 
@@ -292,7 +305,11 @@ impl Session {
     /// The saved run that is being replayed in order to open it, if any.
     pub(super) fn opening_run_ref(&self) -> Option<RunRef> {
         let Some(Opening::Replaying(playing)) = &self.opening else { return None };
-        if let RecordingOrigin::Saved { run_ref, .. } = playing.origin { Some(run_ref) } else { None }
+        if let RecordingOrigin::Saved { run_ref, .. } = playing.origin {
+            Some(run_ref)
+        } else {
+            None
+        }
     }
 
     /// Whether the embedding article's lab is still being prepared.
@@ -375,7 +392,8 @@ impl Session {
     /// The incident of the original run that is replayed, or would be.
     pub(crate) fn incident(&self) -> Option<Incident> {
         let compared = self.simulation.replays.comparison.as_ref().map(|it| it.incident);
-        let is_summary_meant = !self.simulation.application.is_open || self.simulation.narration.is_chosen();
+        let is_summary_meant =
+            !self.simulation.application.is_open || self.simulation.narration.is_chosen();
         compared
             .or_else(|| self.summarized_incident().filter(|_| is_summary_meant))
             .or_else(|| Incident::latest(self.run.as_ref()?))
@@ -415,7 +433,9 @@ impl Session {
             Topic::WhatIf => {
                 let shared = self.sharing.moment.as_ref().filter(|_| audience == Audience::Others);
                 pairs.extend(
-                    self.tools.what_if.address(&shared.map(|it| it.secrets.clone()).unwrap_or_default()),
+                    self.tools
+                        .what_if
+                        .address(&shared.map(|it| it.secrets.clone()).unwrap_or_default()),
                 );
             }
             _ => pairs.extend(self.application_address()),
@@ -436,7 +456,10 @@ impl Session {
     /// How many steps of the lab and of its replay can be undone.
     pub(crate) fn undo_depth(&self) -> Depth {
         let replays = &self.simulation.replays;
-        (self.undo.history.done.len(), replays.earlier.len() + usize::from(replays.comparison.is_some()))
+        (
+            self.undo.history.done.len(),
+            replays.earlier.len() + usize::from(replays.comparison.is_some()),
+        )
     }
 
     /// The client of the original run.
@@ -471,7 +494,9 @@ impl Session {
         else {
             return None;
         };
-        Incident::latest(&self.labs.parked_runs.iter().find(|parked| parked.run_ref == *spot)?.run)?;
+        Incident::latest(
+            &self.labs.parked_runs.iter().find(|parked| parked.run_ref == *spot)?.run,
+        )?;
         self.run.as_ref()?.initial_spec().profiles().first().copied()
     }
 

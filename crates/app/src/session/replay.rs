@@ -15,13 +15,13 @@ use slotlab_client_tools::client::ClientConfig;
 use slotlab_client_tools::compose::server_choice;
 use slotlab_common::i18n::word;
 use slotlab_common::primitives::Time;
+use slotlab_engine::sim::{Action, Entry};
+use slotlab_engine::story::Fault;
 use slotlab_ui_protocol::messages::application::{ApplicationMessage, ReplayMessage};
 use slotlab_ui_protocol::messages::requests::RequestsMessage;
 use slotlab_ui_protocol::messages::speed::PlaybackSpeed;
 use slotlab_ui_protocol::messages::{BrowserMessage, Message, PlaybackMessage};
 use slotlab_ui_protocol::page::{StageKind, Topic};
-use slotlab_engine::sim::{Action, Entry};
-use slotlab_engine::story::Fault;
 
 #[inline(never)]
 pub(super) fn on_application(session: &mut Session, msg: ApplicationMessage) {
@@ -86,7 +86,9 @@ pub(super) fn on_replay(session: &mut Session, msg: ReplayMessage) {
     match msg {
         ReplayMessage::Change(change) => match Change::parse(session.page.lang, &change) {
             Ok(change) => {
-                if session.simulation.replays.comparison.is_none() && session.embed.article.is_none() {
+                if session.simulation.replays.comparison.is_none()
+                    && session.embed.article.is_none()
+                {
                     session.effects.push(Effect::Focus("replay-title"));
                 }
                 replay_with(session, change);
@@ -105,7 +107,9 @@ pub(super) fn on_replay(session: &mut Session, msg: ReplayMessage) {
             session.effects.push(Effect::Focus("stage"));
         }
         ReplayMessage::Compare => compare(session),
-        _ if session.simulation.replays.is_computing() => session.simulation.replays.deferred = Some(msg),
+        _ if session.simulation.replays.is_computing() => {
+            session.simulation.replays.deferred = Some(msg)
+        }
         ReplayMessage::ShowOnStage(is_replay) => stage(session, is_replay),
         ReplayMessage::Seek(thousandths) => seek(session, thousandths),
         ReplayMessage::Watch => {
@@ -166,7 +170,8 @@ fn seek(session: &mut Session, thousandths: u32) {
 
 /// Puts the replay on the stage if `is_replay`, and otherwise the original run.
 fn stage(session: &mut Session, is_replay: bool) {
-    let comparison = session.simulation.replays.comparison.as_mut().filter(|it| it.is_staged != is_replay);
+    let comparison =
+        session.simulation.replays.comparison.as_mut().filter(|it| it.is_staged != is_replay);
     let (Some(comparison), Some(run)) = (comparison, &mut session.run) else { return };
     if let Some(other) = &mut comparison.other {
         other.assign_instance_id(|| session.labs.allocate_id().0);
@@ -193,7 +198,8 @@ fn save_as_run(session: &mut Session) {
     session.update_lab_store();
     let Some(comparison) = session.simulation.replays.comparison.take() else { return };
     let Some(run) = comparison.other else { return };
-    let (run_ref, editor, shared_run) = (session.labs.open(), session.editor.clone(), session.sharing.shared_run.take());
+    let (run_ref, editor, shared_run) =
+        (session.labs.open(), session.editor.clone(), session.sharing.shared_run.take());
     session.labs.open_run = session.labs.next_run();
     session.labs.park_run(ParkedRun { run_ref, editor, run: *run, shared_run, console_node: None });
     if let (Change::Server(profile), false) = (&comparison.change, session.editor.is_blank()) {
@@ -207,7 +213,9 @@ fn save_as_run(session: &mut Session) {
 
 fn compare(session: &mut Session) {
     stage(session, false);
-    let (Some(it), Some(run)) = (&session.simulation.replays.comparison, &session.run) else { return };
+    let (Some(it), Some(run)) = (&session.simulation.replays.comparison, &session.run) else {
+        return;
+    };
     let Some(options) = compare_options(run, it.incident, &it.change) else { return };
     let before_fault = Time(it.incident.at.0.saturating_sub(1));
     if it.is_computing() {
@@ -256,14 +264,27 @@ pub(super) fn advance(session: &mut Session) {
             });
             session.playback_handler().restore_narration();
             story.into_iter().for_each(|story| session.playback_handler().open_card(story));
-            session.simulation.replays.deferred.take().into_iter().for_each(|msg| on_replay(session, msg));
+            session
+                .simulation
+                .replays
+                .deferred
+                .take()
+                .into_iter()
+                .for_each(|msg| on_replay(session, msg));
         }
-    } else if let Some(branch) = session.simulation.replays.branch.take_if(|branch| branch.advance(run)) {
+    } else if let Some(branch) =
+        session.simulation.replays.branch.take_if(|branch| branch.advance(run))
+    {
         let is_start =
             |entry: &&Entry| matches!(entry.action(), Some(Action::StartApplication { .. }));
         let start = run.timeline().whole_log().iter().rfind(is_start).cloned();
-        let back = Transition::SwitchBranch { run_instance_id: run.instance_id(), to: branch.original, hides_previous: true };
-        session.simulation.replays.skipped = Some((run.timeline().current_branch(), branch.script.skipped));
+        let back = Transition::SwitchBranch {
+            run_instance_id: run.instance_id(),
+            to: branch.original,
+            hides_previous: true,
+        };
+        session.simulation.replays.skipped =
+            Some((run.timeline().current_branch(), branch.script.skipped));
         session.record_undo_step(
             start.map_or(UserAction::OpenedLab, |entry| UserAction::RunAction(Box::new(entry))),
             back,
@@ -299,7 +320,9 @@ pub(super) fn before_message(session: &mut Session, msg: &Message) {
 
 /// Runs after a message. An action ends the comparison, and the run in which it was done continues.
 pub(super) fn after_message(session: &mut Session) {
-    let (Some(it), Some(run)) = (&session.simulation.replays.comparison, &session.run) else { return };
+    let (Some(it), Some(run)) = (&session.simulation.replays.comparison, &session.run) else {
+        return;
+    };
     match (it.is_outdated(run), it.is_staged) {
         (true, true) => save_as_run(session),
         (true, false) => close(session),
@@ -322,9 +345,13 @@ pub(super) fn apply_address(session: &mut Session) {
     }
     let msg = match session.simulation.application.requested_client.take() {
         Some(client) => Some(Message::Application(ApplicationMessage::Start(client))),
-        None => {
-            session.simulation.application.requested_replay.take().map(ReplayMessage::Change).map(Message::Replay)
-        }
+        None => session
+            .simulation
+            .application
+            .requested_replay
+            .take()
+            .map(ReplayMessage::Change)
+            .map(Message::Replay),
     };
     if let Some(msg) = msg.filter(|_| session.offers_replay()) {
         let view = session.navigation.view();

@@ -11,7 +11,7 @@ use crate::simulation::run::pending_branches;
 use slotlab_ui_protocol::messages::builder::{BuildMessage, CreateStepsMessage};
 use slotlab_ui_protocol::messages::hashing::HashMessage;
 use slotlab_ui_protocol::messages::why::Question;
-use slotlab_ui_protocol::messages::{Message, OperationMessage, PlaybackMessage, UndoMessage};
+use slotlab_ui_protocol::messages::{Message, UndoMessage};
 use slotlab_ui_protocol::page::{StageKind, Topic};
 use slotlab_ui_protocol::view::navigation::SideTab;
 
@@ -75,13 +75,13 @@ impl Session {
             Message::Replay(msg) => replay::on_replay(self, msg),
             Message::LessonScreen(msg) => screen::update(self, msg),
             Message::Answer(question, text) => self.lesson_handler().submit_answer(question, &text),
-            Message::DraftAnswer(question, text) => self.lesson_handler().save_draft(question, &text),
+            Message::DraftAnswer(question, text) => {
+                self.lesson_handler().save_draft(question, &text)
+            }
             Message::Course(msg) => course_steps::on_course(self, msg),
             Message::TeacherTab(msg) => self.classroom_handler().open_tab(msg),
             Message::AcceptWork(msg) => self.classroom_handler().accept_work(&msg),
-            Message::Presentation(msg) => {
-                crate::learning::flow::presentation::update(self, msg)
-            }
+            Message::Presentation(msg) => crate::learning::flow::presentation::update(self, msg),
             Message::Classes(msg) => self.classroom_handler().on_classes(msg),
             Message::Submitters(msg) => self.classroom_handler().on_submitters(msg),
             Message::Feedback(msg) => feedback::update(self, msg),
@@ -90,7 +90,9 @@ impl Session {
 
     /// While a partition is drawn or a replica is held, a press on the ring continues that. Returns whether it did.
     fn intercept(&mut self, msg: &Message) -> bool {
-        if let Some(step) = self.controls.partition_draft.as_ref().and_then(|draft| draft.intercept(msg)) {
+        if let Some(step) =
+            self.controls.partition_draft.as_ref().and_then(|draft| draft.intercept(msg))
+        {
             self.on_partition(step);
             return true;
         }
@@ -100,7 +102,11 @@ impl Session {
     /// Handles a frame of `elapsed` wall-clock microseconds. While a recording opens, only that advances.
     fn advance_frame(&mut self, elapsed: u64) {
         self.labs.advance_date(elapsed);
-        self.undo.history.expire_toast(self.labs.date(), self.waits_for_play(), self.page.is_narrow());
+        self.undo.history.expire_toast(
+            self.labs.date(),
+            self.waits_for_play(),
+            self.page.is_narrow(),
+        );
         if self.opening.is_some() {
             return self.advance_opening(elapsed);
         }
@@ -138,7 +144,9 @@ impl Session {
     fn on_hash(&mut self, msg: HashMessage) {
         match msg {
             HashMessage::OpenList(true) => self.navigation.front_tab = SideTab::KeyList,
-            HashMessage::Show(_) | HashMessage::OpenList(false) => self.navigation.front_tab = SideTab::Text,
+            HashMessage::Show(_) | HashMessage::OpenList(false) => {
+                self.navigation.front_tab = SideTab::Text
+            }
             _ => {}
         }
         (self.navigation.topic, self.navigation.slot) = (Topic::Hash, None);

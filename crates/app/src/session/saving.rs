@@ -36,13 +36,18 @@ impl Session {
             self.storage.long_runs.retain(|other| *other != spot);
             self.storage.long_runs.extend(saved.as_ref().is_none_or(lost_branches).then_some(spot));
         }
-        let past =
-            self.undo.other_labs.get(&self.undo.history, spot.lab).map(UndoHistory::to_text).unwrap_or_default();
+        let past = self
+            .undo
+            .other_labs
+            .get(&self.undo.history, spot.lab)
+            .map(UndoHistory::to_text)
+            .unwrap_or_default();
         self.labs.write(spot.lab, self.editor.files(), past, saved);
     }
 
     fn set_bookmark(&mut self) {
-        let Some((lesson, at)) = self.lessons.open_lesson().filter(|(_, at)| at.presented.is_none())
+        let Some((lesson, at)) =
+            self.lessons.open_lesson().filter(|(_, at)| at.presented.is_none())
         else {
             return;
         };
@@ -62,8 +67,10 @@ impl Session {
         let run_ref = self.labs.open();
         if self.is_opening() {
             // The page still responds, so clear the flag that marks the opening run as having hung it.
-            self.effects
-                .push(Effect::SetTabValue { key: super::opening::REPLAYING_KEY.into(), value: None });
+            self.effects.push(Effect::SetTabValue {
+                key: super::opening::REPLAYING_KEY.into(),
+                value: None,
+            });
         }
         if self.labs.get(run_ref.lab).is_none() {
             return;
@@ -181,7 +188,8 @@ impl Session {
             }
             StorageMessage::Download(key) => {
                 if let Some(text) = self.storage.text(&key).map(str::to_owned) {
-                    self.effects.push(Effect::DownloadText { name: format!("slotlab.{key}.json"), text });
+                    self.effects
+                        .push(Effect::DownloadText { name: format!("slotlab.{key}.json"), text });
                 }
             }
         }
@@ -189,7 +197,8 @@ impl Session {
 
     /// Handles a write that the browser refused because storage is full or blocked.
     pub(super) fn on_save_failed(&mut self, effect: &Effect, is_full: bool) {
-        let (Effect::Store(StorageWrite { key, .. }) | Effect::SetPreference { key, .. }) = effect else {
+        let (Effect::Store(StorageWrite { key, .. }) | Effect::SetPreference { key, .. }) = effect
+        else {
             return;
         };
         // Only a record is marked as unsaved, and is worth freeing space for. A preference is not.
@@ -218,7 +227,9 @@ impl Session {
             return true;
         }
         let lab = self.storage.lab_copies().into_iter().find(|(_, copy)| copy.key == key);
-        let Some((id, _)) = lab.filter(|(id, _)| self.labs.drop_undo_history(*id)) else { return false };
+        let Some((id, _)) = lab.filter(|(id, _)| self.labs.drop_undo_history(*id)) else {
+            return false;
+        };
         self.persist_lab(id);
         true
     }
@@ -241,14 +252,18 @@ impl Session {
             LabStoreMessage::Return(lab) if self.labs.get(lab).is_none() => {
                 // The lab was unused and so never saved, or it was deleted. Open a fresh one instead.
                 self.begin_built_in_lab(&LABS[0]);
-                self.effects.push(Effect::UpdateHistory(HistoryUpdate::Replace, self.labs.open().lab.0));
+                self.effects
+                    .push(Effect::UpdateHistory(HistoryUpdate::Replace, self.labs.open().lab.0));
             }
             LabStoreMessage::Return(lab) => self.go_to_lab(lab, HistoryUpdate::Replace),
             LabStoreMessage::OpenRun(spot) => self.go_to_run(spot, HistoryUpdate::Push),
             LabStoreMessage::Rename(id, name) => {
                 let name = name.trim().to_owned();
                 if let Some(before) = self.rename_lab(id, name.clone()) {
-                    self.record_undo_step(UserAction::RenamedLab(name), Transition::RestoreName(id, before));
+                    self.record_undo_step(
+                        UserAction::RenamedLab(name),
+                        Transition::RestoreName(id, before),
+                    );
                 }
             }
             LabStoreMessage::Delete(id) => self.delete_lab(id),

@@ -1,15 +1,15 @@
 //! Computes the screen's options from the address, the embed's attributes and the lesson's step.
 
 use crate::Session;
+use crate::formats::part_view::{Control, PartView, sections_of};
 use crate::lessons::PartPhase;
 use slotlab_common::i18n::{Lang, text};
-use slotlab_ui_protocol::messages::lessons::{AssignmentMessage, LessonsMessage};
 use slotlab_ui_protocol::messages::lesson_screen::LessonScreenMessage;
+use slotlab_ui_protocol::messages::lessons::{AssignmentMessage, LessonsMessage};
 use slotlab_ui_protocol::messages::{Message, PageMessage, ProjectMessage, ShareMessage};
 use slotlab_ui_protocol::page::{Dialog, StageKind, Topic};
 use slotlab_ui_protocol::view::bar::{ControlTab, PanelPlacement, Section, Tabs};
 use slotlab_ui_protocol::view::screen::ScreenOptions;
-use crate::formats::part_view::{Control, PartView, sections_of};
 
 /// In a lower window, nothing is below the column. `www/css/layout.css` has the same number of pixels.
 pub(super) const MIN_HEIGHT_FOR_ROWS: f64 = 600.0;
@@ -93,7 +93,9 @@ pub(super) fn leaves_hosted_work(session: &Session, msg: &Message) -> bool {
                         | Dialog::Paste
                         | Dialog::Drill
                 )))
-                | Message::Lessons(LessonsMessage::Leave | LessonsMessage::Assignment(AssignmentMessage::Leave))
+                | Message::Lessons(
+                    LessonsMessage::Leave | LessonsMessage::Assignment(AssignmentMessage::Leave)
+                )
         )
 }
 
@@ -119,7 +121,8 @@ pub(crate) fn panel_placement(session: &Session) -> PanelPlacement {
         || screen.has_text && !(is_small && screen.has_bar() && session.shows_cluster());
     if needs_column {
         PanelPlacement::Column
-    } else if screen.has_bar() && session.navigation.is_panel_requested || session.controls.partition_draft.is_some()
+    } else if screen.has_bar() && session.navigation.is_panel_requested
+        || session.controls.partition_draft.is_some()
     {
         PanelPlacement::Overlay
     } else {

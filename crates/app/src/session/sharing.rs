@@ -2,8 +2,8 @@
 
 use crate::Session;
 use crate::labs::sharing::recording::{self, SharedMoment};
-use slotlab_what_if::redact::redact;
 use slotlab_engine::timeline::Recording;
+use slotlab_what_if::redact::redact;
 
 impl Session {
     /// The run up to the cursor, as others may get it.

@@ -16,20 +16,13 @@ use crate::labs::storage::open_lab::OpenLab;
 use crate::labs::storage::{Storage, last_moment};
 use crate::labs::store::LabStore;
 use crate::labs::trash::Trash;
-use crate::labs::undo::history::UndoHistory;
-use crate::labs::undo::history::saved::UndoHistories;
 use crate::learning::challenges::Challenges;
 use crate::lessons::Lessons;
 use crate::lessons::first_steps::TourState;
 use crate::simulation::application::ApplicationPanel;
-use crate::simulation::console::fallback_node::FallbackNode;
-use crate::simulation::console::input::PanelAutoOpen;
-use crate::simulation::console::line_editor::LineEditor;
 use crate::simulation::ids::{LabId, RunRef};
-use crate::simulation::narration::current_story::NarrationState;
 use crate::simulation::narration::seen::SeenChapters;
 use crate::simulation::playback::state::Playback;
-use crate::simulation::playback::zoom::TimelineZoom;
 use crate::simulation::server_version;
 use crate::tools::builder::Builder;
 use crate::tools::builder::address::{StepsRequest, has_layout};
@@ -176,7 +169,9 @@ impl Session {
         let topic = Topic::ALL.iter().copied().find(|topic| Some(topic.name()) == value("topic"));
         self.navigation.topic = topic.unwrap_or(self.navigation.topic);
         match (topic, value("key")) {
-            (Some(Topic::Hash), Some(key)) => self.route(Message::Hash(HashMessage::Show(key.into()))),
+            (Some(Topic::Hash), Some(key)) => {
+                self.route(Message::Hash(HashMessage::Show(key.into())))
+            }
             (Some(Topic::Build), _) => {
                 if has_layout(pairs) || value("server").is_some() {
                     self.tools.builder = Builder::of_pairs(pairs);
@@ -225,13 +220,15 @@ impl Session {
     /// and lessons keep their own.
     fn start_on(&mut self, lab: Option<&str>, server: Option<&str>, seed: Option<&str>) {
         let Ok(seed) = seed.map_or(Ok(editor::SEED), str::parse) else {
-            self.notice = Some(Notice::InvalidOption(text(self.page.lang, "address-bad-seed", &[])));
+            self.notice =
+                Some(Notice::InvalidOption(text(self.page.lang, "address-bad-seed", &[])));
             return;
         };
         let Ok(profile) = server.map(str::parse).transpose() else {
             self.navigation.needs_update = true;
             let name = server.unwrap_or_default();
-            self.notice = Some(Notice::InvalidOption(server_version::unknown(self.page.lang, name)));
+            self.notice =
+                Some(Notice::InvalidOption(server_version::unknown(self.page.lang, name)));
             return;
         };
         let article = self.embed.article.clone().unwrap_or_default();
@@ -259,7 +256,8 @@ impl Session {
     }
 
     fn is_from_link(&self) -> bool {
-        self.sharing.shared_run.is_some() || self.opening.is_some() && self.opening_run_ref().is_none()
+        self.sharing.shared_run.is_some()
+            || self.opening.is_some() && self.opening_run_ref().is_none()
     }
 
     /// The run to reopen: the one that this tab had open, or else the latest of any tab. A run in which the page
@@ -272,7 +270,8 @@ impl Session {
         {
             self.effects.push(Effect::SetTabValue { key: key.into(), value: None });
         }
-        let open: Option<OpenLab> = kept.session_storage.get("open").and_then(|it| from_json(it).ok());
+        let open: Option<OpenLab> =
+            kept.session_storage.get("open").and_then(|it| from_json(it).ok());
         let (mut spot, noted_spot) = (None, open.as_ref().map(|open| open.run_ref));
         if let Some(OpenLab { run_ref: open, lab, shared_run }) = open {
             self.sharing.restored_shared_run = shared_run.map(|shared_run| (open, shared_run));
@@ -304,7 +303,8 @@ impl Session {
 
     /// Creates the session of an embed: the moment in its link, or else a formed cluster with playback waiting.
     fn in_article(article: &Article, kept: &BrowserState, page: Page) -> Session {
-        let nothing = BrowserState { date: kept.date, tab_id: kept.tab_id, ..BrowserState::default() };
+        let nothing =
+            BrowserState { date: kept.date, tab_id: kept.tab_id, ..BrowserState::default() };
         let mut session = Session::empty(page, LabStore::new(&nothing));
         session.has_chosen_language = article.lang.is_some();
         session.embed.article = Some(article.clone());

@@ -1,31 +1,23 @@
 //! The [`Session`]: the state of every feature, grouped by subject.
 
 use crate::Notice;
-use crate::controls::handler::OpenMenu;
-use crate::effects::Effects;
-use crate::labs::undo::history::saved::UndoHistories;
-use slotlab_client_tools::compose::Files;
-use slotlab_common::model::spec::ContainerIx;
-use slotlab_common::primitives::Seed;
-use slotlab_ui_protocol::article::Article;
-use slotlab_ui_protocol::messages::Message;
-use slotlab_ui_protocol::messages::why::Question;
-use slotlab_ui_protocol::page::Page;
-use slotlab_engine::sim::EntryId;
 use crate::classroom::Classroom;
 use crate::classroom::draft::ExerciseDraft;
+use crate::controls::handler::OpenMenu;
 use crate::controls::{
     diagnosis, failures, hashing, keys, nodes, partition_draft, pins, playground, slot_migration,
     slot_selection,
 };
+use crate::effects::Effects;
 use crate::labs::editor::Editor;
 use crate::labs::opening::Opening;
 use crate::labs::sharing::embed_options;
-use crate::labs::sharing::guest::SharedRun;
 use crate::labs::sharing::recording::SharedMoment;
+use crate::labs::sharing::shared_run::SharedRun;
 use crate::labs::store::LabStore;
 use crate::labs::trash::Trash;
 use crate::labs::undo::history::UndoHistory;
+use crate::labs::undo::history::saved::UndoHistories;
 use crate::labs::{pasted_cluster, storage, undo};
 use crate::learning::challenges;
 use crate::lessons::first_steps::TourState;
@@ -40,6 +32,14 @@ use crate::simulation::playback::zoom::TimelineZoom;
 use crate::simulation::run::Run;
 use crate::simulation::{application, console, ids, replay};
 use crate::tools::{builder, what_if};
+use slotlab_client_tools::compose::Files;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::Seed;
+use slotlab_engine::sim::EntryId;
+use slotlab_ui_protocol::article::Article;
+use slotlab_ui_protocol::messages::Message;
+use slotlab_ui_protocol::messages::why::Question;
+use slotlab_ui_protocol::page::Page;
 
 /// The complete state of the page. Messages update it, and views are computed from it.
 #[derive(Debug)]

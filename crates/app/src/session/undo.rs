@@ -9,9 +9,11 @@ use crate::labs::undo::user_action::UserAction;
 use crate::simulation::ids::{LabId, RunRef};
 use crate::simulation::run::branch_switch::RunMark;
 use slotlab_client_tools::compose::labs::LABS;
-use slotlab_ui_protocol::messages::lesson_screen::LessonScreenMessage;
-use slotlab_ui_protocol::messages::{BrowserMessage, Message, Navigation, PlaybackMessage, UndoMessage};
 use slotlab_engine::timeline::BranchId;
+use slotlab_ui_protocol::messages::lesson_screen::LessonScreenMessage;
+use slotlab_ui_protocol::messages::{
+    BrowserMessage, Message, Navigation, PlaybackMessage, UndoMessage,
+};
 
 impl Session {
     /// Marks the run's position before a message. `None` for messages that are not user actions, such as frames.
@@ -21,7 +23,9 @@ impl Session {
             | Message::Browser(BrowserMessage::Resized { .. })
             | Message::Undo(_)
             | Message::Presentation(_)
-            | Message::LessonScreen(LessonScreenMessage::PresentNext | LessonScreenMessage::PresentBack)
+            | Message::LessonScreen(
+                LessonScreenMessage::PresentNext | LessonScreenMessage::PresentBack,
+            )
             | Message::Navigate(Navigation::Return(..)) => false,
             Message::Lessons(step) => step.is_user_action(),
             _ => true,
@@ -38,7 +42,8 @@ impl Session {
         let way = parted.map_or(Transition::RevertSince(mark), back);
         let entry = entry.map(|entry| UserAction::RunAction(Box::new(entry.clone())));
         let begun = self.controls.migration.as_mut().and_then(SlotMigration::take_start);
-        match entry.map(|entry| begun.map_or(entry, |(slots, to)| UserAction::MovedSlots { slots, to }))
+        match entry
+            .map(|entry| begun.map_or(entry, |(slots, to)| UserAction::MovedSlots { slots, to }))
         {
             Some(action) => self.record_undo_step(action, way),
             // Read-only commands leave nothing to undo.
@@ -47,7 +52,8 @@ impl Session {
                     crate::learning::flow::undo::record_read(self, mark, way);
                 }
                 // After another read in the past, keep the toast that leads out of the past.
-                let stays = self.undo.history.toast().filter(|_| self.undo.history.sent_command_in_past());
+                let stays =
+                    self.undo.history.toast().filter(|_| self.undo.history.sent_command_in_past());
                 let waits = self.is_busy().then_some(UndoToast::SentWhilePaused);
                 let toast = parted.map(UndoToast::Forked).or(stays).or(waits);
                 self.undo.history.toast = toast.map(|toast| (toast, self.labs.date()));
@@ -70,10 +76,16 @@ impl Session {
         // Undo reverts a replay first, so close the replay before a later step is recorded.
         super::replay::close(self);
         self.simulation.replays.undone.clear();
-        if let Some(guest) = self.sharing.shared_run.as_mut().filter(|_| action != UserAction::OpenedLab) {
+        if let Some(guest) =
+            self.sharing.shared_run.as_mut().filter(|_| action != UserAction::OpenedLab)
+        {
             guest.shows_notice = false;
         }
-        self.undo.history.record(UndoStep { action, transition }, self.run.as_mut(), self.labs.date());
+        self.undo.history.record(
+            UndoStep { action, transition },
+            self.run.as_mut(),
+            self.labs.date(),
+        );
         self.labs.schedule_save();
     }
 
@@ -91,11 +103,10 @@ impl Session {
     /// on the screen. Consecutive switches are merged into one step.
     fn record_branch_switch(&mut self, to: BranchId, from: BranchId, run_instance_id: u64) {
         let before = match self.undo.history.done.last() {
-            Some(UndoStep { action: UserAction::SwitchedBranch(_), transition: Transition::SwitchBranch { to, .. } })
-                if self.undo.history.can_extend() =>
-            {
-                Some(*to)
-            }
+            Some(UndoStep {
+                action: UserAction::SwitchedBranch(_),
+                transition: Transition::SwitchBranch { to, .. },
+            }) if self.undo.history.can_extend() => Some(*to),
             _ => None,
         };
         if before.is_some() {
@@ -116,7 +127,8 @@ impl Session {
 
     /// Records a change of the files from `before`. Consecutive edits of one file are merged into one undo step.
     pub(super) fn record_file_change(&mut self, action: UserAction, before: Editor) {
-        let goes_on = matches!(action, UserAction::EditedFile(_)) && self.undo.history.last() == Some(&action);
+        let goes_on = matches!(action, UserAction::EditedFile(_))
+            && self.undo.history.last() == Some(&action);
         if goes_on && self.undo.history.can_extend() {
             return self.labs.schedule_save();
         }
@@ -129,7 +141,9 @@ impl Session {
         }
         let Some(UndoStep { action, transition }) = self.undo.history.done.pop() else { return };
         let ran = self.playback.playing;
-        let Some((transition, is_behind)) = self.apply_transition(transition) else { return self.undo.history.done.clear() };
+        let Some((transition, is_behind)) = self.apply_transition(transition) else {
+            return self.undo.history.done.clear();
+        };
         self.playback.play_if(ran);
         self.undo.history.undone.push(UndoStep { action, transition });
         self.undo.history.toast = Some((UndoToast::Undone { is_behind }, self.labs.date()));
@@ -142,7 +156,9 @@ impl Session {
         }
         let Some(UndoStep { action, transition }) = self.undo.history.undone.pop() else { return };
         let ran = self.playback.playing;
-        let Some((transition, _)) = self.apply_transition(transition) else { return self.undo.history.undone.clear() };
+        let Some((transition, _)) = self.apply_transition(transition) else {
+            return self.undo.history.undone.clear();
+        };
         self.playback.play_if(ran);
         self.undo.history.done.push(UndoStep { action, transition });
         self.undo.history.toast = Some((UndoToast::Redone, self.labs.date()));
@@ -152,7 +168,9 @@ impl Session {
     /// Refreshes playback, the card and "What if" after the run's history has changed through undo, redo or a switch.
     fn refresh_after_history_change(&mut self) {
         self.playback_handler().follow_cursor();
-        self.run.iter().for_each(|run| self.simulation.narration.suppress_return_chapter(run, &self.playback));
+        self.run
+            .iter()
+            .for_each(|run| self.simulation.narration.suppress_return_chapter(run, &self.playback));
         self.simulation.narration.on_cursor_moved();
         self.tools.what_if.refresh();
         self.labs.schedule_save();
@@ -165,7 +183,8 @@ impl Session {
         let open = self.labs.open();
         Some(match way {
             Transition::RevertSince(mark) => {
-                let run = self.run.as_mut().filter(|run| run.instance_id() == mark.run_instance_id())?;
+                let run =
+                    self.run.as_mut().filter(|run| run.instance_id() == mark.run_instance_id())?;
                 let (run_instance_id, to) = (run.instance_id(), run.timeline().current_branch());
                 let arrived = run.undo_since(&mark);
                 (Transition::SwitchBranch { run_instance_id, to, hides_previous: true }, !arrived)
@@ -175,7 +194,10 @@ impl Session {
                 let here = run.timeline().current_branch();
                 if !hides_previous && !run.undone_branches.contains(&to) {
                     run.switch(to);
-                    return Some((Transition::SwitchBranch { run_instance_id, to: here, hides_previous }, false));
+                    return Some((
+                        Transition::SwitchBranch { run_instance_id, to: here, hides_previous },
+                        false,
+                    ));
                 }
                 let (arrived, hides_previous) = run.switch_at_current_time(to, hides_previous);
                 (Transition::SwitchBranch { run_instance_id, to: here, hides_previous }, !arrived)
@@ -189,7 +211,9 @@ impl Session {
                 self.editor = self.editor.replaced_by(Editor::of(*snapshot));
                 (Transition::RestoreFiles(Box::new(now)), false)
             }
-            Transition::RestoreName(id, name) => (Transition::RestoreName(id, self.rename_lab(id, name)?), false),
+            Transition::RestoreName(id, name) => {
+                (Transition::RestoreName(id, self.rename_lab(id, name)?), false)
+            }
             Transition::RestoreLab { id, lab, open: to } => {
                 let before = self.replace_lab(id, lab.map(|lab| *lab), to);
                 (Transition::RestoreLab { id, lab: before.map(Box::new), open }, false)

@@ -2,8 +2,8 @@
 
 use super::{bar, card, diagnosis, failures, figure, history, keys, nodes, pins, replay};
 use crate::Session;
-use crate::simulation::run::branch_switch::RunMark;
 use crate::learning::flow::{challenges, controls, design, feedback, input as lesson_input};
+use crate::simulation::run::branch_switch::RunMark;
 use slotlab_ui_protocol::messages::{Message, OperationMessage, PlaybackMessage};
 use slotlab_ui_protocol::view::navigation::SideTab;
 
@@ -57,7 +57,8 @@ impl Session {
         let moves_client = matches!(msg, Message::Operation(OperationMessage::ClientBehind(_)));
         self.route(msg);
         // On a phone the files and the console share the same space.
-        self.page.open.console &= before.shows_files || !self.page.open.files || !self.page.is_narrow();
+        self.page.open.console &=
+            before.shows_files || !self.page.open.files || !self.page.is_narrow();
         keys::sync_client_side(self, before.mark.as_ref(), moves_client);
         let mark = self.run_queue(before.mark);
         self.sync_shell_edits();

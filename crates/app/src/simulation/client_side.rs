@@ -35,19 +35,26 @@ fn is_split(cut: &NetworkPartition) -> bool {
 /// The time at which the user created this partition.
 pub(crate) fn cut_since(run: &Run, cut: &NetworkPartition) -> Option<Time> {
     let mut actions = run.timeline().applied_actions().iter().rev();
-    let is_cut =
-        |action: &Action| matches!(action, Action::Rule(it) if NetworkPartition::of(it).as_ref() == Some(cut));
+    let is_cut = |action: &Action| matches!(action, Action::Rule(it) if NetworkPartition::of(it).as_ref() == Some(cut));
     actions.find(|(_, action)| is_cut(action)).map(|(at, _)| *at)
 }
 
 /// The node that a client on one side talks to: a master if there is one.
-pub(crate) fn entry_node(run: &Run, cut: &NetworkPartition, is_behind: bool) -> Option<ContainerIx> {
+pub(crate) fn entry_node(
+    run: &Run,
+    cut: &NetworkPartition,
+    is_behind: bool,
+) -> Option<ContainerIx> {
     let side = run.world().nodes().filter(|(ix, _)| cut.cut_off.contains(ix) == is_behind);
     side.min_by_key(|(_, node)| node.cluster().me().slots().is_empty()).map(|(ix, _)| ix)
 }
 
 /// Whether the console's foreground program runs behind the partition.
-pub(crate) fn is_behind_partition(run: &Run, cut: &NetworkPartition, front: Option<Foreground>) -> bool {
+pub(crate) fn is_behind_partition(
+    run: &Run,
+    cut: &NetworkPartition,
+    front: Option<Foreground>,
+) -> bool {
     let place = match front {
         Some(Foreground::Cli(client)) => run.places.get(&client).copied(),
         Some(Foreground::Shell(place)) => Some(place),

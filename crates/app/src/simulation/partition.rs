@@ -6,7 +6,7 @@
 pub use slotlab_ui_protocol::messages::partition::{CutDirection, PartitionEffect, Scope};
 
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_engine::sim::{PlaceSet, Place, Rule};
+use slotlab_engine::sim::{Place, PlaceSet, Rule};
 
 /// A network partition, shown as a line on the stage.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -45,7 +45,8 @@ impl NetworkPartition {
             },
             _ => return None,
         };
-        let effect = PartitionEffect::ALL.into_iter().find(|effect| effect.verdict() == rule.verdict);
+        let effect =
+            PartitionEffect::ALL.into_iter().find(|effect| effect.verdict() == rule.verdict);
         Some(NetworkPartition { cut_off, scope, direction, effect })
     }
     /// Returns the network rule that implements this partition.
@@ -80,7 +81,8 @@ mod tests {
         for direction in [CutDirection::Both, CutDirection::Out, CutDirection::In] {
             for effect in PartitionEffect::ALL.map(Some) {
                 for scope in [Scope::Others, Scope::Pair] {
-                    let cut = NetworkPartition { cut_off: servers.to_vec(), scope, direction, effect };
+                    let cut =
+                        NetworkPartition { cut_off: servers.to_vec(), scope, direction, effect };
                     assert_eq!(NetworkPartition::of(&cut.rule()), Some(cut));
                 }
             }

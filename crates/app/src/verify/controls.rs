@@ -1,9 +1,9 @@
 //! Finds the lines of a solution for which the part offers no button.
 
-use slotlab_ui_protocol::view::bar::Section;
 use crate::formats::node_line::NodeLine;
 use crate::formats::part_view::control_name;
 use crate::formats::{Exercise, LessonLine, Part};
+use slotlab_ui_protocol::view::bar::Section;
 
 /// The words that `controls` lacks for this solution. A form or the design editor brings its own buttons.
 pub(super) fn missing(part: &Part, exercise: &Exercise) -> Vec<&'static str> {

@@ -3,9 +3,9 @@
 
 use super::report::Problem;
 use super::run::ExerciseRun;
+use crate::formats::{ContentBlock, Exercise, Lesson, LessonLine, Task, fill};
 use slotlab_common::primitives::Slot;
 use slotlab_what_if::checks::{CheckValue, Expression, ExpressionType, NameKind};
-use crate::formats::{Exercise, Lesson, LessonLine, ContentBlock, Task, fill};
 
 /// If a rule names an unknown node, adds a node once so that its name becomes known. A rule that forbids adding a node
 /// may name the node that would be added.
@@ -26,7 +26,8 @@ pub(super) fn unknown(run: &ExerciseRun, part: usize) -> Vec<Problem> {
     // Hosts and zones can be highlighted too.
     let highlighted =
         view.highlighted_names.iter().filter(|name| known.iter().all(|it| it.1 != **name));
-    let drawn = view.visible_nodes.iter().chain(highlighted).map(|name| (NameKind::Node, name.as_str()));
+    let drawn =
+        view.visible_nodes.iter().chain(highlighted).map(|name| (NameKind::Node, name.as_str()));
     let problem = |(kind, name): (NameKind, &str)| {
         let known: Vec<&str> =
             known.iter().filter(|it| it.0 == kind).map(|it| it.1.as_str()).collect();
@@ -75,10 +76,11 @@ fn expressions(lesson: &Lesson, nth: usize) -> Vec<Expression> {
     let questions = lesson.questions(nth).iter().map(|it| (it.text.clone(), it.value.clone()));
     let (labels, mut all): (Vec<_>, Vec<_>) = checks.into_iter().chain(questions).unzip();
     all.extend(part.score.iter().map(|it| it.value.clone()));
-    let paragraphs = part.above_task.iter().chain(&part.after_task).filter_map(|piece| match piece {
-        ContentBlock::Text(text) => Some(text),
-        ContentBlock::Do(_) | ContentBlock::Output(_) | ContentBlock::Why(_) => None,
-    });
+    let paragraphs =
+        part.above_task.iter().chain(&part.after_task).filter_map(|piece| match piece {
+            ContentBlock::Text(text) => Some(text),
+            ContentBlock::Do(_) | ContentBlock::Output(_) | ContentBlock::Why(_) => None,
+        });
     for text in paragraphs.chain(&labels) {
         _ = fill(text, |value| {
             all.extend(Expression::read_value(value, 0));

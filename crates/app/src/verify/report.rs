@@ -1,7 +1,7 @@
 //! The result of testing an exercise file: the errors that were found, with their line numbers and localized messages.
 
-use slotlab_common::i18n::{Arg, Lang, text};
 use crate::formats::Lesson;
+use slotlab_common::i18n::{Arg, Lang, text};
 use slotlab_what_if::checks::{LessonError, NameKind};
 use std::collections::BTreeMap;
 use std::mem::discriminant;

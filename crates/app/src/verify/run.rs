@@ -1,18 +1,18 @@
 //! Plays an exercise as one student in a headless session, so that the exercise can be tested.
 
 use super::report::{ExerciseFinding, Problem};
-use crate::api::sleep_us;
 use crate::Session;
+use crate::api::sleep_us;
+use crate::formats::condition::Condition;
+use crate::formats::{CUSTOM_ID, Exercise, HandIn, Lesson, LessonLine, TEST_LINE, Task};
 use crate::labs::store::LabStore;
 use crate::lessons::{LessonsMessage, PartPhase, StudentAttempt};
 use crate::simulation::console::failure::{Failure, failures};
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::page::Page;
-use crate::formats::condition::Condition;
-use crate::formats::{Exercise, HandIn, Lesson, LessonLine, CUSTOM_ID, TEST_LINE, Task};
-use slotlab_what_if::checks::NameKind;
 use slotlab_what_if::analysis::failure_test::FailureTest;
+use slotlab_what_if::checks::NameKind;
 use std::collections::BTreeSet;
 
 /// How often the checks are evaluated. A single moment at which they all hold solves a task.
@@ -54,10 +54,15 @@ impl ExerciseRun {
         let lesson =
             template.for_student(student, "").map_err(|it| finding(Problem::File(it.into())))?;
         let mut session = Session::empty(Page::default(), LabStore::default());
-        (session.lessons.custom_exercise, session.lessons.is_headless) = (Some(template.clone()), true);
+        (session.lessons.custom_exercise, session.lessons.is_headless) =
+            (Some(template.clone()), true);
         let hand_in =
             HandIn { name: student.into(), seed: template.seed_for(student), ..HandIn::default() };
-        session.start_lesson(CUSTOM_ID, Some(StudentAttempt { hand_in, ..StudentAttempt::default() }), None);
+        session.start_lesson(
+            CUSTOM_ID,
+            Some(StudentAttempt { hand_in, ..StudentAttempt::default() }),
+            None,
+        );
         if session.lessons.active.is_none() {
             return Err(finding(Problem::NoStart));
         }
@@ -217,7 +222,10 @@ impl ExerciseRun {
             let own = [expected.to_string()];
             let offered = if question.choices.is_empty() { &own[..] } else { &question.choices };
             let is_right = |it: &String| !it.is_empty() && expected.accepts(it) == Some(true);
-            let value = self.session.with_check_context(|seen| question.value.defined_value(seen)).flatten();
+            let value = self
+                .session
+                .with_check_context(|seen| question.value.defined_value(seen))
+                .flatten();
             (value.is_none() || !offered.iter().any(is_right)).then_some(question.line)
         })
     }

@@ -4,9 +4,12 @@
 //! The recording is played in an off-screen session, whose playback director sets the length of each chapter.
 //! The module `still` in `crates/ui/stage` draws the frames.
 
-pub(crate) use slotlab_ui_protocol::view::animation::{PictureFrame, PictureFrames, PictureOptions, STAGE_SIZE};
+pub(crate) use slotlab_ui_protocol::view::animation::{
+    PictureFrame, PictureFrames, PictureOptions, STAGE_SIZE,
+};
 
 use crate::effects::BrowserState;
+use crate::formats::part_view::parse_pins;
 use crate::session::figure::skip_to_end;
 use crate::simulation::narration::current_story::NarrationItem;
 use crate::simulation::narration::view::chapter_text;
@@ -15,9 +18,8 @@ use crate::{Session, view};
 use slotlab_ui_protocol::article::Article;
 use slotlab_ui_protocol::messages::{BrowserMessage, Message, PlaybackMessage};
 use slotlab_ui_protocol::page::{Page, Theme};
-use slotlab_ui_protocol::view::figure::STILL_SIZES;
 use slotlab_ui_protocol::view::animation::Still;
-use crate::formats::part_view::parse_pins;
+use slotlab_ui_protocol::view::figure::STILL_SIZES;
 
 /// The time between frames, in wall-clock microseconds. The session would treat a longer frame as a stalled page.
 const STEP: u64 = 100_000;
@@ -32,7 +34,8 @@ pub fn of_recording(recording: &str, look: PictureOptions) -> Result<PictureFram
 }
 
 fn capture(mut session: Session, options: PictureOptions) -> Result<PictureFrames, String> {
-    let frames = if options.is_animated { failure(&mut session)? } else { vec![picture_frame(&session)] };
+    let frames =
+        if options.is_animated { failure(&mut session)? } else { vec![picture_frame(&session)] };
     Ok(PictureFrames { options, frames, still: None })
 }
 
@@ -44,7 +47,8 @@ pub(crate) fn of_session(session: &Session, is_animated: bool) -> Option<Picture
     let mut copy = open(&session.recording()?.to_json(), look).ok()?;
     if !is_animated {
         copy.navigation.set_view(session.stage_kind());
-        copy.controls.pins.requested = session.controls.pins.address().and_then(|(_, names)| parse_pins(&names));
+        copy.controls.pins.requested =
+            session.controls.pins.address().and_then(|(_, names)| parse_pins(&names));
         copy.update(Message::Frame { elapsed: 0 });
     }
     capture(copy, look).ok()
@@ -106,9 +110,13 @@ fn failure(session: &mut Session) -> Result<Vec<PictureFrame>, String> {
     session.update(PlaybackMessage::Chapter(story, 0));
     // Start with a frame of the cluster before the failure.
     session.update(PlaybackMessage::SeekBy(-1_000));
-    let title = view::of(session).top.state;
-    let before =
-        PictureFrame { title, description: String::new(), duration_ms: LAST_FRAME_MS / 2, ..picture_frame(session) };
+    let title = view::of(session).top_bar.state;
+    let before = PictureFrame {
+        title,
+        description: String::new(),
+        duration_ms: LAST_FRAME_MS / 2,
+        ..picture_frame(session)
+    };
     let mut frames = vec![before];
     session.update(PlaybackMessage::Chapter(story, 0));
     if !session.playback.playing {
@@ -149,7 +157,7 @@ fn picture_frame(session: &Session) -> PictureFrame {
     let (title, description) = match (chapter_text::current(session), summary_card::draw(session)) {
         (Some((title, description)), _) => (title, description.to_text()),
         (None, Some(card)) => (card.title, card.reason),
-        (None, None) => (view.top.state, view.caption.text),
+        (None, None) => (view.top_bar.state, view.caption.text),
     };
     let (stage, data, diagram) = (view.stage, view.data, view.diagram);
     PictureFrame { stage, data, diagram, packets, title, description, duration_ms: STEP / 1000 }

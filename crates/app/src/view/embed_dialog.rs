@@ -5,6 +5,7 @@ pub use slotlab_ui_protocol::view::embed::EmbedView;
 use super::embed_snippets;
 use super::embed_snippets::{EmbedKind, Embedded};
 use crate::Session;
+use crate::formats::LessonLine;
 use crate::labs::sharing::embed_options::{AUTO_HEIGHT, EmbedMessage, Embedding, LoadWhen};
 use crate::labs::sharing::figure::parse_buttons;
 use crate::links;
@@ -17,13 +18,15 @@ use slotlab_ui_protocol::page::{Dialog, Theme, Topic};
 use slotlab_ui_protocol::view::bar::ControlTab;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::stage::Stage;
-use crate::formats::LessonLine;
 
 /// The dialog, if it is open.
 pub fn draw(session: &Session, stage: &Stage) -> Option<EmbedView> {
     let (lang, address) = (session.page.lang, &session.page.address);
-    let chosen =
-        session.sharing.embedding.as_ref().filter(|_| session.page.dialog == Some(Dialog::Embed))?;
+    let chosen = session
+        .sharing
+        .embedding
+        .as_ref()
+        .filter(|_| session.page.dialog == Some(Dialog::Embed))?;
     let (link, wanted) = (&session.sharing.moment.as_ref()?.link, &chosen.article);
     let embedded = Embedded::new(session, chosen, link, stage);
     let free = wanted.lesson.is_empty();
@@ -125,10 +128,15 @@ fn rows(
     let say = |id: &str| word(session.page.lang, id);
     let Article { at, lesson, lang, theme, .. } = &chosen.article;
     let class = &session.lessons;
-    let offered = class.active.as_ref().and_then(|at| class.library().iter().find(|it| it.id == at.id));
+    let offered =
+        class.active.as_ref().and_then(|at| class.library().iter().find(|it| it.id == at.id));
     let offered = class.named(lesson).or(offered).or(class.library().first());
     let mut begins = vec![
-        choice(say("embed-moment"), EmbedMessage::StartAtMoment, at.is_empty() && lesson.is_empty()),
+        choice(
+            say("embed-moment"),
+            EmbedMessage::StartAtMoment,
+            at.is_empty() && lesson.is_empty(),
+        ),
         choice(say("embed-beginning"), EmbedMessage::StartAtBeginning, !at.is_empty()),
     ];
     begins.extend(offered.map(|own| {
@@ -175,14 +183,19 @@ fn control_toggles(lang: Lang, wanted: &Article, topic: Topic) -> Vec<Button> {
             Control::Time => "embed-time",
             Control::Prompt => "embed-prompt",
         };
-        choice(word(lang, id), EmbedMessage::Control(control), !wanted.hidden_controls.contains(&control))
+        choice(
+            word(lang, id),
+            EmbedMessage::Control(control),
+            !wanted.hidden_controls.contains(&control),
+        )
     };
     let mut all: Vec<Button> = Control::ALL.map(control).into();
     if wanted.lesson.is_empty() && topic == Topic::Failover {
         all.push(choice(word(lang, "embed-story"), EmbedMessage::Story, !wanted.is_ring_only));
         all.extend(
-            (!wanted.is_ring_only && wanted.at.is_empty())
-                .then(|| choice(word(lang, "embed-steps"), EmbedMessage::Steps, wanted.shows_steps)),
+            (!wanted.is_ring_only && wanted.at.is_empty()).then(|| {
+                choice(word(lang, "embed-steps"), EmbedMessage::Steps, wanted.shows_steps)
+            }),
         );
     }
     all

@@ -6,6 +6,7 @@
 use super::animation::{self, PictureFrames};
 use super::figure::describe_cluster;
 use crate::Session;
+use crate::formats::{LessonLine, parse_article_line};
 use crate::labs::editor::SEED;
 use crate::labs::sharing::embed_options::{Embedding, FigureContent};
 use crate::labs::sharing::figure::{parse_buttons, sends_commands};
@@ -18,11 +19,10 @@ use slotlab_client_tools::compose::labs;
 use slotlab_common::model::fault::FaultKind;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::{Slot, Time};
-use slotlab_ui_protocol::page::StageKind;
 use slotlab_engine::script::ScriptRequest;
 use slotlab_engine::sim::{Action, Place};
-use crate::formats::{LessonLine, parse_article_line};
 use slotlab_engine::timeline::Recording;
+use slotlab_ui_protocol::page::StageKind;
 
 /// A longer script is no easier to read than a link.
 const MAX_LINES: usize = 20;
@@ -51,7 +51,8 @@ fn find_content(session: &Session, chosen: &Embedding, link: &str) -> FigureCont
         let reader = session.for_figure(options, None).filter(|it| it.notice.is_none());
         reader.is_some_and(|it| describe(&it) == describe(session))
     };
-    let readable = readable_options(session, link).map(|it| [it, shared.clone()].concat()).filter(is_same);
+    let readable =
+        readable_options(session, link).map(|it| [it, shared.clone()].concat()).filter(is_same);
     let needs_link = readable.is_none();
     let mut options = readable.unwrap_or(shared);
     options.extend((!chosen.article.at.is_empty()).then(|| ("at", chosen.article.at.clone())));
@@ -94,7 +95,8 @@ pub(super) fn file_name(session: &Session, chosen: &Embedding, link: &str) -> St
 
 /// The frames of the still of the dialog's figure.
 pub(crate) fn still(session: &Session) -> Option<PictureFrames> {
-    let (chosen, link) = (session.sharing.embedding.as_ref()?, &session.sharing.moment.as_ref()?.link);
+    let (chosen, link) =
+        (session.sharing.embedding.as_ref()?, &session.sharing.moment.as_ref()?.link);
     let mut reader = reader_session(session, chosen, content(session, chosen, link), link)?;
     animation::still(&mut reader, file_name(session, chosen, link))
 }

@@ -14,9 +14,9 @@ use slotlab_common::i18n::word;
 use slotlab_ui_protocol::article::{Article, Control};
 use slotlab_ui_protocol::links::with_short_query;
 use slotlab_ui_protocol::page::{StageKind, Topic};
+use slotlab_ui_protocol::view::animation::STAGE_SIZE;
 use slotlab_ui_protocol::view::bar::ControlTab;
 use slotlab_ui_protocol::view::figure::STILL_SIZES;
-use slotlab_ui_protocol::view::animation::STAGE_SIZE;
 use slotlab_ui_protocol::view::stage::Stage;
 
 /// The kind of content that a platform accepts.
@@ -113,7 +113,10 @@ impl<'a> Embedded<'a> {
             EmbedKind::HashWidget => {
                 let masters =
                     session.run.as_ref().map_or(0, |it| it.world().availability().owners().len());
-                options.extend([("figure", String::new()), ("key", session.controls.hashing.key().into())]);
+                options.extend([
+                    ("figure", String::new()),
+                    ("key", session.controls.hashing.key().into()),
+                ]);
                 options.extend((0 < masters).then(|| ("masters", masters.to_string())));
                 options.extend(non_empty_options(&[("task", Some(article.task.trim()))]));
                 // `embed/parts/hash-element.js` has the same height.
@@ -162,14 +165,13 @@ impl<'a> Embedded<'a> {
         let ready = labs::find_unmodified(session.editor.files())
             .filter(|_| untouched)
             .map(|ready| ready.name);
-        let shown = Control::ALL.into_iter().filter(|control| !article.hidden_controls.contains(control));
+        let shown =
+            Control::ALL.into_iter().filter(|control| !article.hidden_controls.contains(control));
         let shown = shown.map(Control::name).collect::<Vec<_>>().join(",");
         let controls = if shown.is_empty() { "none" } else { &shown };
         let first = || {
             let reader = session.for_reader(article, free.then_some(link), STAGE_SIZE);
-            reader
-                .map(|reader| poster::of(&crate::view::of(&reader).stage))
-                .unwrap_or_default()
+            reader.map(|reader| poster::of(&crate::view::of(&reader).stage)).unwrap_or_default()
         };
         let seed = ready.and(session.run.as_ref()).map(|run| run.world().seed().0);
         let seed = seed.filter(|seed| *seed != SEED).map(|seed| seed.to_string());
@@ -413,7 +415,8 @@ pub(crate) fn platform_snippets(
             }
         };
         let instructions = [instructions].into_iter().chain(has_still.then_some("article-still"));
-        let instructions = instructions.map(|id| word(session.page.lang, id)).collect::<Vec<_>>().join(" ");
+        let instructions =
+            instructions.map(|id| word(session.page.lang, id)).collect::<Vec<_>>().join(" ");
         Snippet { platform, instructions, code, preparation }
     };
     PLATFORMS.map(snippet).into()

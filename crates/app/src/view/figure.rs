@@ -5,6 +5,7 @@ use super::card::subject::{self, Candidate, Status, Subject};
 use super::card::view::sentences;
 use crate::Session;
 use crate::controls::pins::view::ring_labels;
+use crate::formats::LessonLine;
 use crate::labs::sharing::figure::{Figure, Press};
 use crate::session::figure::scrubber;
 use crate::simulation::narration::view::change_text;
@@ -19,11 +20,10 @@ use crate::simulation::run::view::timers::{self, Timer, TimerKind};
 use crate::text_width::{Typeface, width};
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_common::primitives::Millis;
+use slotlab_engine::sim::client::application::traffic::traffic;
 use slotlab_ui_protocol::page::StageKind;
 use slotlab_ui_protocol::view::figure::{FigureCaption, FigureView, Player};
 use slotlab_ui_protocol::view::rich::{Rich, RichPiece};
-use slotlab_engine::sim::client::application::traffic::traffic;
-use crate::formats::LessonLine;
 
 /// With more nodes, the alternative text only counts them.
 const MAX_DESCRIBED_NODES: usize = 12;

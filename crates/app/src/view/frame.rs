@@ -16,13 +16,13 @@ use crate::simulation::run::{FADE_OUT_US, IMPORTANT_FADE_OUT_US, Run};
 use slotlab_common::i18n::{Arg, Lang, text, word};
 use slotlab_common::model::message::MessageKind;
 use slotlab_common::primitives::{Millis, Time};
+use slotlab_engine::sim::{Action, PacketId, PacketInfo, PacketKind, Place};
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::view::button::Button;
-use slotlab_ui_protocol::view::point::Point;
 use slotlab_ui_protocol::view::packets::{Flight, Glyph, Packets};
+use slotlab_ui_protocol::view::point::Point;
 use slotlab_ui_protocol::view::stage::Stage;
 use slotlab_ui_protocol::view::timeline::TimelineView;
-use slotlab_engine::sim::{Action, PacketId, PacketKind, PacketInfo, Place};
 
 /// Builds the data for the current frame.
 pub fn draw(
@@ -81,10 +81,11 @@ fn packets(session: &Session, run: &Run, stage: &Stage, taken: &LabelLayout) -> 
         PartPhase::Watched(seeing) => seeing.end == run.world().now(),
         _ => false,
     };
-    let is_at_rest =
-        session.embed.figure.is_some() || session.lessons.active.as_ref().is_some_and(|at| is_still(at.phase));
+    let is_at_rest = session.embed.figure.is_some()
+        || session.lessons.active.as_ref().is_some_and(|at| is_still(at.phase));
     // A figure shows one thing, so a request's hops replace the packets.
-    let has_hops = session.embed.figure.is_some() && session.navigation.requests.drawn(run).is_some();
+    let has_hops =
+        session.embed.figure.is_some() && session.navigation.requests.drawn(run).is_some();
     if has_hops || !session.playback.playing && is_at_rest {
         return Packets::default();
     }
@@ -96,18 +97,28 @@ fn packets(session: &Session, run: &Run, stage: &Stage, taken: &LabelLayout) -> 
     // While paused, any packet can be dropped or delayed.
     let flying = flying.iter().filter(|(note, _)| !session.playback.playing || filter.shows(note));
     let flying = flying.filter_map(|(note, _)| visible_packet(&map, note, now)).collect();
-    let ghosts =
-        run.arrived_packets().rev().filter(|(_, note)| filter.shows(note)).filter_map(|(arrived, note)| {
+    let ghosts = run.arrived_packets().rev().filter(|(_, note)| filter.shows(note)).filter_map(
+        |(arrived, note)| {
             let packet = visible_packet(&map, note, now)?;
-            let shown = if packet.glyph.is_important() { IMPORTANT_FADE_OUT_US } else { FADE_OUT_US };
+            let shown =
+                if packet.glyph.is_important() { IMPORTANT_FADE_OUT_US } else { FADE_OUT_US };
             // Connection attempts to a dead node come ten a second. They are drawn in flight, but leave no trail unless
             // they were lost on the way.
-            let stays = (packet.is_dropped || packet.glyph != Glyph::Handshake) && wall < arrived + shown;
+            let stays =
+                (packet.is_dropped || packet.glyph != Glyph::Handshake) && wall < arrived + shown;
             (note.ended_at() <= now && stays).then_some(packet)
-        });
+        },
+    );
     let labels = PacketLabels { lang: session.page.lang, run };
-    let router = PacketRouter { center: stage.ring.center, walls: &stage.partition_lines, labels: taken };
-    let drawn = packets::draw(flying, ghosts.collect(), router, session.page.prefers_reduced_motion, &labels);
+    let router =
+        PacketRouter { center: stage.ring.center, walls: &stage.partition_lines, labels: taken };
+    let drawn = packets::draw(
+        flying,
+        ghosts.collect(),
+        router,
+        session.page.prefers_reduced_motion,
+        &labels,
+    );
     // Packets cannot be manipulated while a partition is being drawn across them.
     let is_paused = !session.playback.playing && session.controls.partition_draft.is_none();
     let mut packets = Packets { is_paused, ..drawn };

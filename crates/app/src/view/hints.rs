@@ -17,18 +17,18 @@ use slotlab_client_tools::compose::server_choice::{self, ServerChoice};
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_common::model::profile::AtomicMigration;
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_common::model::{ServerEvent, Profile};
-use slotlab_engine::node::limits::{MAX_EVICTION_SAMPLES, exceeds_eviction_samples};
+use slotlab_common::model::{Profile, ServerEvent};
 use slotlab_common::primitives::Slot;
 use slotlab_common::primitives::{Millis, Time};
+use slotlab_engine::node::limits::{MAX_EVICTION_SAMPLES, exceeds_eviction_samples};
+use slotlab_engine::sim::EntryKind;
+use slotlab_engine::sim::Place;
+use slotlab_engine::sim::access::has_skipped_data_removal;
 use slotlab_ui_protocol::messages::partition::{PartitionEffect, Scope};
 use slotlab_ui_protocol::messages::{ConsoleMessage, Message, OperationMessage};
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::hints::Hints;
 use slotlab_ui_protocol::view::rich::{self, Rich};
-use slotlab_engine::sim::EntryKind;
-use slotlab_engine::sim::Place;
-use slotlab_engine::sim::access::has_skipped_data_removal;
 
 /// The maximum number of nodes that are listed by name.
 const MAX_NAMED: usize = 6;
@@ -152,8 +152,10 @@ fn nearest_version(session: &Session, run: &Run) -> Option<Rich> {
 
 /// The atomic migrations that are under way, and those that ended after the last fault or repair and a short time ago.
 fn atomic_migrations(lang: Lang, run: &Run) -> Vec<Rich> {
-    let major =
-        until(run.index().at_least(Importance::Major), run.log().len()).iter().rev().take(MAX_ENTRIES);
+    let major = until(run.index().at_least(Importance::Major), run.log().len())
+        .iter()
+        .rev()
+        .take(MAX_ENTRIES);
     let fault = major
         .map(|index| &run.log()[*index])
         .find(|entry| matches!(entry.kind, EntryKind::Action(_)));
@@ -184,7 +186,10 @@ fn removed_node(lang: Lang, run: &Run) -> Option<Rich> {
     };
     let (ix, _) = world.nodes().find(|(ix, node)| {
         let own = node.cluster();
-        own.known_count() == 1 && own.me().slots().is_empty() && has_forgotten(*ix) && !is_known(*ix)
+        own.known_count() == 1
+            && own.me().slots().is_empty()
+            && has_forgotten(*ix)
+            && !is_known(*ix)
     })?;
     Some(rich::text(lang, "hint-removed", &[("who", run.name_of(ix).into())]))
 }
@@ -221,7 +226,9 @@ fn add_client_side(session: &Session, run: &Run, hints: &mut Hints) {
         ..Button::default()
     };
     hints.sides = vec![side(word(lang, "hint-side-rest"), false), side(with, true)];
-    if session.controls.partition_draft.is_none() && client_side::node_beside(run, session.foreground()).is_some() {
+    if session.controls.partition_draft.is_none()
+        && client_side::node_beside(run, session.foreground()).is_some()
+    {
         hints.write = nodes.iter().find_map(|ix| write_button(lang, run, *ix));
         let is_waiting =
             hints.write.is_some() && !session.playback.playing && session.side_card().is_none();

@@ -15,7 +15,9 @@ use crate::{Session, lessons};
 use slotlab_ui_protocol::messages::builder::{BuildMessage, CreateStepsMessage};
 use slotlab_ui_protocol::messages::hashing::HashMessage;
 use slotlab_ui_protocol::messages::partition::PartitionMessage;
-use slotlab_ui_protocol::messages::{Message, Navigation, PageMessage, PlaybackMessage, SelectionMessage, ShareMessage};
+use slotlab_ui_protocol::messages::{
+    Message, Navigation, PageMessage, PlaybackMessage, SelectionMessage, ShareMessage,
+};
 use slotlab_ui_protocol::page::{Dialog, Panel, StageKind, Topic};
 
 /// The shortcuts that are active in the current state.
@@ -66,8 +68,12 @@ fn page_message(session: &Session, key: &str) -> Option<Message> {
     }
     Some(match key {
         // Time is paused while a partition line is being drawn, so Space and Enter act on the line.
-        " " if session.controls.partition_draft.is_some() => Message::Selection(SelectionMessage::FocusNode),
-        "Enter" if session.controls.partition_draft.is_some() => Message::Partition(PartitionMessage::Apply),
+        " " if session.controls.partition_draft.is_some() => {
+            Message::Selection(SelectionMessage::FocusNode)
+        }
+        "Enter" if session.controls.partition_draft.is_some() => {
+            Message::Partition(PartitionMessage::Apply)
+        }
         " " => Message::Playback(PlaybackMessage::TogglePlay),
         "," => Message::Playback(PlaybackMessage::Back),
         "." => Message::Playback(PlaybackMessage::Next),
@@ -85,10 +91,15 @@ fn page_message(session: &Session, key: &str) -> Option<Message> {
             return session.active_partition().map(|_| Message::Partition(PartitionMessage::Heal));
         }
         "?" => Message::Page(PageMessage::Dialog(Some(Dialog::Help))),
-        "Escape" if session.controls.slot_selection.is_some() || session.controls.nodes.held_replica().is_some() => {
+        "Escape"
+            if session.controls.slot_selection.is_some()
+                || session.controls.nodes.held_replica().is_some() =>
+        {
             Message::Slots(slot_selection::SlotsMessage::Cancel)
         }
-        "Escape" if session.controls.partition_draft.is_some() => Message::Partition(PartitionMessage::DrawWithKeyboard),
+        "Escape" if session.controls.partition_draft.is_some() => {
+            Message::Partition(PartitionMessage::DrawWithKeyboard)
+        }
         "Escape" if session.has_warning() => Message::Page(PageMessage::Dismiss),
         "Escape" if session.shows_key_list() => Message::Hash(HashMessage::OpenList(false)),
         "Escape" => match session.page.covering_panel() {
@@ -149,5 +160,7 @@ fn create_step(session: &Session, key: &str) -> Option<Message> {
 
 fn next_branch(session: &Session) -> Option<Message> {
     let run = session.run.as_ref()?;
-    branches::label(session, run).next.map(|it| Message::Playback(PlaybackMessage::SwitchBranch(it)))
+    branches::label(session, run)
+        .next
+        .map(|it| Message::Playback(PlaybackMessage::SwitchBranch(it)))
 }

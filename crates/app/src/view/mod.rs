@@ -81,7 +81,8 @@ pub fn of(session: &Session) -> View {
     let diagram = preview.or_else(|| diagrams::view::draw(session, &members));
     let discs = if diagram.is_some() { &[] } else { &stage.discs[..] };
     let run = session.run.as_ref();
-    let comparison = session.simulation.replays.comparison.as_ref().filter(|_| session.offers_replay());
+    let comparison =
+        session.simulation.replays.comparison.as_ref().filter(|_| session.offers_replay());
     let mut view = View {
         navigation: navigation::draw(session),
         explanation: explanation::view::draw(session),
@@ -105,15 +106,15 @@ pub fn of(session: &Session) -> View {
         key_list,
         outline: page_layout::draw(session),
         keymap: keymap::draw(session),
-        top: top_bar::draw(session),
+        top_bar: top_bar::draw(session),
         caption: caption::draw(session),
         transport: buttons::draw(session),
-        class: lesson_panel::draw(session),
+        lesson_part: lesson_panel::draw(session),
         learn: page::view::draw(session),
         drill: drill::draw(session),
         offer: hand_in::offer(session),
         hand_in: hand_in::hand_in(session),
-        desk: teacher_dialog::draw(session),
+        classroom: teacher_dialog::draw(session),
         author: draft::draw(session),
         timeline: timeline::draw(session),
         inspector: inspector::draw(session, &members, &stage.discs),
@@ -126,12 +127,12 @@ pub fn of(session: &Session) -> View {
         figure: None,
         stage,
         taken,
-        shelf: lab_list::draw(session),
+        labs: lab_list::draw(session),
         undo: undo::view::draw(session),
         share: share_dialog::share(session),
         pasted: paste_dialog::draw(session),
         opening: share_dialog::opening(session),
-        guest: share_dialog::shared_run_card(session),
+        shared_run: share_dialog::shared_run_card(session),
         console: console::view::draw(session),
         notice: alerts::with_warnings(notice(session), session),
         feedback: feedback::draw(session),
@@ -169,7 +170,7 @@ fn add_derived_parts(session: &Session, members: &Members, view: &mut View) {
         (back.label, back.message) = (word(lang, "down-back"), Some(msg));
     }
     view.console.height = playground::console_height(session);
-    top_bar::count_keys(&mut view.top, &view.data, &session.page);
+    top_bar::count_keys(&mut view.top_bar, &view.data, &session.page);
     view.action_marks = keys::view::marks::draw(session, &mut view.timeline);
     view.main_card = card::view::draw(session, members, view, session.controls.card.shows_details);
     if let (Some(card), Some(panel)) = (&view.main_card, &mut view.keys_panel) {
@@ -189,11 +190,11 @@ fn add_derived_parts(session: &Session, members: &Members, view: &mut View) {
     }
     view.figure = session.embed.figure.as_ref().map(|it| figure::draw(session, it, members, view));
     view.hand_out = teacher_dialog::hand_out(session, view.author.as_ref());
-    if view.desk.is_some() {
+    if view.classroom.is_some() {
         view.roster = gradebook::roster::draw(&session.page, &session.classroom.grader);
     }
     if let Some(run) = &session.run {
-        view.lesson = screen::draw(session, view.class.as_ref(), view.navigation.has_views);
+        view.lesson = screen::draw(session, view.lesson_part.as_ref(), view.navigation.has_views);
         view.flagged_writes = timeline::writes::flagged(&view.timeline, lang, run);
     }
 }

@@ -14,7 +14,8 @@ pub(crate) fn draw(session: &Session) -> Outline {
     let is_own = is_own && session.editor.parsed().spec.as_ref().is_none_or(Spec::is_fresh);
     let mut diagnostics = session.editor.parsed().diagnostics.iter();
     Outline {
-        has_file_warnings: is_own && diagnostics.any(|diagnostic| diagnostic.severity() != Severity::Hint),
+        has_file_warnings: is_own
+            && diagnostics.any(|diagnostic| diagnostic.severity() != Severity::Hint),
         lang: page.lang,
         theme: page.theme,
         open: page.open,

@@ -23,7 +23,8 @@ pub(crate) fn next_message(session: &Session) -> Message {
 pub(crate) fn bar(session: &Session) -> BarView {
     let is_closed = are_controls_collapsed(session) && !session.navigation.is_panel_requested;
     let open = Some(session.navigation.tab).filter(|tab| session.shows_tab(*tab) && !is_closed);
-    let is_first_screen = session.controls.playground.is_first_screen && session.screen().follows_run;
+    let is_first_screen =
+        session.controls.playground.is_first_screen && session.screen().follows_run;
     let shows_timeline = session.controls.playground.shows_timeline;
     BarView { placement: panel_placement(session), open, is_first_screen, shows_timeline }
 }

@@ -5,10 +5,14 @@
 pub use slotlab_ui_protocol::view::story_card::{FigureRow, StoryCard};
 
 use crate::Session;
-use crate::picture::stage::view::last_command::{known_keys, lost_a_write_to, pinned_keys, writes_since};
+use crate::picture::stage::view::last_command::{
+    known_keys, lost_a_write_to, pinned_keys, writes_since,
+};
 use crate::simulation::application::view::outcomes;
 use crate::simulation::narration::current_story::NarrationItem;
-use crate::simulation::narration::view::chapter_text::{StoryProgress, help_button, story_progress};
+use crate::simulation::narration::view::chapter_text::{
+    StoryProgress, help_button, story_progress,
+};
 use crate::simulation::narration::view::narrator::with_narrator;
 use crate::simulation::narration::view::operation::{self, plain_row};
 use crate::simulation::narration::view::outage;
@@ -18,7 +22,7 @@ use crate::simulation::run::story_steps::cursor_for_time;
 use slotlab_common::i18n::{Arg, Lang, text, word};
 use slotlab_common::primitives::{Slot, Time};
 use slotlab_engine::story::narrator::Narrator;
-use slotlab_engine::story::{Fault, Metric, StoryMeasurement, Story, StoryOutcome};
+use slotlab_engine::story::{Fault, Metric, Story, StoryMeasurement, StoryOutcome};
 
 /// Builds the summary card, if one is open.
 pub fn draw(session: &Session) -> Option<StoryCard> {
@@ -72,7 +76,8 @@ pub(crate) fn of(session: &Session, place: usize) -> Option<StoryCard> {
             rows,
             reason: narrator.reason(story),
             returned: narrator.return_sentence(story),
-            stuck_reason: outage::status(narrator, run).unwrap_or_else(|| outage::aborted_sentence(narrator, story)),
+            stuck_reason: outage::status(narrator, run)
+                .unwrap_or_else(|| outage::aborted_sentence(narrator, story)),
             restore_button: help_button(session, run, story),
             plain_text: outage::summary(&Narrator { now: until, ..*narrator }, run, story)
                 + &outcomes::summary_text(narrator.lang, run, story),
@@ -81,7 +86,13 @@ pub(crate) fn of(session: &Session, place: usize) -> Option<StoryCard> {
     })
 }
 
-fn row(lang: Lang, run: &Run, narrator: &Narrator<'_>, story: &Story, number: &StoryMeasurement) -> FigureRow {
+fn row(
+    lang: Lang,
+    run: &Run,
+    narrator: &Narrator<'_>,
+    story: &Story,
+    number: &StoryMeasurement,
+) -> FigureRow {
     let (id, is_time) = match number.metric {
         Metric::DetectionTime => ("card-noticed", true),
         Metric::AgreementTime => ("card-agreed", true),
@@ -100,9 +111,15 @@ fn row(lang: Lang, run: &Run, narrator: &Narrator<'_>, story: &Story, number: &S
         value => value.to_string(),
     };
     let args = narrator.common_args(story);
-    let shown = matches!(number.metric, Metric::DetectionTime | Metric::AgreementTime | Metric::ElectionTime);
+    let shown = matches!(
+        number.metric,
+        Metric::DetectionTime | Metric::AgreementTime | Metric::ElectionTime
+    );
     let moment = number.at.filter(|_| shown).map(|at| seconds(run.zero(), at));
-    let at = number.at.filter(|_| 0 < number.value).map(|at| cursor_for_time(run.all_narration_steps(), at));
+    let at = number
+        .at
+        .filter(|_| 0 < number.value)
+        .map(|at| cursor_for_time(run.all_narration_steps(), at));
     let is_current = at == Some(narrator.now);
     let why = duration_reason(story, number.metric).filter(|_| is_current);
     FigureRow {

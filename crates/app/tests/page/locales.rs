@@ -57,7 +57,8 @@ fn both_languages_say_the_same_things() {
 #[test]
 fn every_command_is_explained_in_both_languages() {
     let names = |tag: &str| -> Vec<String> {
-        let file = fs::read_to_string(format!("../../www/locales/{tag}/commands.txt")).expect("UTF-8");
+        let file =
+            fs::read_to_string(format!("../../www/locales/{tag}/commands.txt")).expect("UTF-8");
         file.lines().filter_map(|line| Some(line.split_once(": ")?.0.to_owned())).collect()
     };
     assert_eq!(names("en"), names("ko"));
@@ -113,8 +114,9 @@ fn every_other_sentence_is_used_by_the_code() {
     .map(|it| texts(Path::new(it), "rs"))
     .collect();
     let notes = texts(Path::new("../../www/labs"), "");
-    let is_predicate =
-        |name: &str| slotlab_what_if::checks::TABLE.iter().any(|it| it.name.replace('_', "-") == name);
+    let is_predicate = |name: &str| {
+        slotlab_what_if::checks::TABLE.iter().any(|it| it.name.replace('_', "-") == name)
+    };
     let made = |id: &String| {
         let is_term = id.strip_prefix("term-").is_some_and(|id| glossary::find(id).is_some());
         let is_note =
@@ -139,7 +141,10 @@ fn every_term_has_a_name_and_two_sentences_in_both_languages() {
         for term in TERMS {
             let (name, description) = (term.name(lang), term.definition(lang));
             let at = format!("{}: {}", lang.tag(), term.id);
-            assert!(!name.starts_with("term-") && !description.starts_with("term-"), "{at} has no words");
+            assert!(
+                !name.starts_with("term-") && !description.starts_with("term-"),
+                "{at} has no words"
+            );
             let sentences = description.matches(['.', '?']).count();
             assert!((2..=4).contains(&sentences), "{at}: {description}");
             assert!(description.chars().count() < 260, "{at} is longer than a card: {description}");
@@ -177,9 +182,12 @@ fn a_sentence_names_nodes_as_people_do() {
 
 /// The variant names of a fact enum or of one of its reasons, read from the source so that no list can go out of date.
 fn variants(name: &str) -> Vec<String> {
-    let source = ["../../crates/common/src/model/server_event.rs", "../../crates/common/src/model/config/limits.rs"]
-        .map(|path| fs::read_to_string(path).expect("the facts"))
-        .concat();
+    let source = [
+        "../../crates/common/src/model/server_event.rs",
+        "../../crates/common/src/model/config/limits.rs",
+    ]
+    .map(|path| fs::read_to_string(path).expect("the facts"))
+    .concat();
     let (_, rest) = source.split_once(&format!("pub enum {name} {{")).expect("the enum");
     let (body, _) = rest.split_once("\n}").expect("its end");
     let variant = |line: &str| {

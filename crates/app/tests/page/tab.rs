@@ -5,10 +5,12 @@ use crate::view::{self, View};
 use slotlab_app::Session;
 use slotlab_app::controls::partition_draft::PartitionMessage;
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_ui_protocol::messages::{BrowserMessage, ConsoleMessage, Message, Navigation, PlaybackMessage};
+use slotlab_engine::sim::{Action, World};
+use slotlab_ui_protocol::messages::{
+    BrowserMessage, ConsoleMessage, Message, Navigation, PlaybackMessage,
+};
 use slotlab_ui_protocol::page::{NarrationPace, StageKind};
 use slotlab_ui_protocol::view::diagram::{Diagram, Table};
-use slotlab_engine::sim::{Action, World};
 
 pub(crate) struct Tab {
     pub(crate) browser: Browser,

@@ -3,8 +3,8 @@
 pub(crate) use slotlab_app::view::{View, of};
 
 use slotlab_app::Session;
-use slotlab_app::lessons::LessonsMessage;
 use slotlab_app::inspect::card_with_details;
+use slotlab_app::lessons::LessonsMessage;
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::messages::requests::RequestsMessage;
 use slotlab_ui_protocol::view::button::Button;
@@ -118,6 +118,9 @@ pub(crate) fn finish_hops() -> Message {
 }
 
 /// The parts of the view that change on every frame.
-pub(crate) fn moment(session: &Session, view: &slotlab_app::view::View) -> slotlab_ui_protocol::view::moment::Moment {
+pub(crate) fn moment(
+    session: &Session,
+    view: &slotlab_app::view::View,
+) -> slotlab_ui_protocol::view::moment::Moment {
     slotlab_app::view::frame::draw(session, &view.stage, &view.taken, &view.timeline)
 }

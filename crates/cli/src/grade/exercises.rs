@@ -2,13 +2,13 @@
 
 use super::inputs::text_of;
 use include_dir::{Dir, include_dir};
-use slotlab_common::i18n::Lang;
-use slotlab_common::model::files::Upload;
 use slotlab_app::formats::assignment::AssignmentError;
 use slotlab_app::formats::handout::parse_exercise;
 use slotlab_app::formats::lesson::Lesson;
 use slotlab_app::formats::library::LessonLibrary;
-use slotlab_app::formats::{Handout, Assignment};
+use slotlab_app::formats::{Assignment, Handout};
+use slotlab_common::i18n::Lang;
+use slotlab_common::model::files::Upload;
 use std::path::Path;
 
 static LESSONS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/$SLOTLAB_ASSETS/www/lessons");

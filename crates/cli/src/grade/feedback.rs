@@ -3,7 +3,9 @@
 use crate::flags::{Flags, option, path, switch};
 use clap::Arg;
 use slotlab_app::classroom::gradebook::Grader;
-use slotlab_app::classroom::view::gradebook::{feedback_csv, wrong_answers_csv, wrong_answers_text};
+use slotlab_app::classroom::view::gradebook::{
+    feedback_csv, wrong_answers_csv, wrong_answers_text,
+};
 use slotlab_common::i18n::Lang;
 use std::path::PathBuf;
 

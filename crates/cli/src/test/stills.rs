@@ -53,7 +53,8 @@ fn draw(
         attributes.insert("lang".into(), header[1].into());
     }
     let mut cluster = Cluster::start(&attributes, site)?;
-    let reel = slotlab_app::view::animation::still(&mut cluster.session, String::new()).ok_or("nothing runs in this element")?;
+    let reel = slotlab_app::view::animation::still(&mut cluster.session, String::new())
+        .ok_or("nothing runs in this element")?;
     let description = reel.still.as_ref().map(|it| it.description.clone()).unwrap_or_default();
     Ok(Drawing { svg: still::render_frames(&reel).svg(), description })
 }
@@ -195,8 +196,9 @@ fn save(
     files: &[(PathBuf, String)],
     images: &[(&Element, String)],
 ) -> Result<(), Problem> {
-    let article =
-        (!images.is_empty()).then(|| update::original_text(path, text, "adding a still")).transpose()?;
+    let article = (!images.is_empty())
+        .then(|| update::original_text(path, text, "adding a still"))
+        .transpose()?;
     // A file that exists is a still that the article names.
     let (named, new): (BTreeMap<_, _>, _) =
         files.iter().cloned().partition(|(file, _)| file.is_file());

@@ -233,7 +233,8 @@ fn search() -> Command {
              four, and disconnect for duplicate-write]",
         ),
         path(option("record", "FILE", "Save the run that was found")),
-        option("page", "ADDRESS", "The page's URL, for the link to that run").default_value(DEFAULT_PAGE),
+        option("page", "ADDRESS", "The page's URL, for the link to that run")
+            .default_value(DEFAULT_PAGE),
         option("seeds", "N|A..B", "The seeds to run, each with ten sequences").default_value("100"),
     ])
 }

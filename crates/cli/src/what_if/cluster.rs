@@ -13,7 +13,9 @@ use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Time;
 use slotlab_engine::script;
 use slotlab_engine::sim::{Action, World};
-use slotlab_what_if::analysis::outage::{Outage, creation_error, missing_servers, start_error, with_settings};
+use slotlab_what_if::analysis::outage::{
+    Outage, creation_error, missing_servers, start_error, with_settings,
+};
 use slotlab_what_if::analysis::{Cluster, Host, Script, check_listing, start_cluster};
 
 /// `redis-cli --cluster create` refuses fewer.

@@ -7,7 +7,7 @@ use serde_json::Value;
 use slotlab_common::i18n::text;
 use slotlab_what_if::analysis::Error;
 use slotlab_what_if::analysis::outage::{Findings, Outage, project_error};
-use slotlab_what_if::analysis::remedy::{Remedies, EVENTS_PER_CALL};
+use slotlab_what_if::analysis::remedy::{EVENTS_PER_CALL, Remedies};
 
 /// The findings, whether they have been printed, and their JSON.
 #[derive(Default)]
@@ -25,8 +25,11 @@ impl DiagnosisOutput {
         let remedies = || findings.outage.as_ref().filter(is_wanted)?.remedies().map(try_remedies);
         if printing::is_full_text(options) {
             let (layout, remedies) = (printing::layout(options), remedies());
-            let kind =
-                if findings.outage.is_some() { ResultKind::Failure } else { ResultKind::InputErrors };
+            let kind = if findings.outage.is_some() {
+                ResultKind::Failure
+            } else {
+                ResultKind::InputErrors
+            };
             printing::print_result(options, kind, |lines| {
                 findings.to_text(layout, remedies.as_ref(), lines)
             });

@@ -43,7 +43,11 @@ pub(super) fn lines_left() -> usize {
 
 /// Prints the text that `within` produces for the number of lines available. The remarks are printed in full with
 /// `--verbose`, or after a pass that leaves room for them. Otherwise only their number is printed.
-pub(super) fn print_result(options: &WhatIfOptions, kind: ResultKind, within: impl Fn(usize) -> String) {
+pub(super) fn print_result(
+    options: &WhatIfOptions,
+    kind: ResultKind,
+    within: impl Fn(usize) -> String,
+) {
     let rest =
         |count: usize| text(options.lang, "what-if-more.remarks", &[("count", count.into())]);
     let height = |text: &str| terminal::wrapped(text).lines().count();
@@ -58,7 +62,9 @@ pub(super) fn print_result(options: &WhatIfOptions, kind: ResultKind, within: im
     }
     let mut omitted = 0;
     for note in not_yet_printed(notes, &answer) {
-        if options.verbose || kind == ResultKind::Pass && height(&note.line()) + reserved <= lines_left() {
+        if options.verbose
+            || kind == ResultKind::Pass && height(&note.line()) + reserved <= lines_left()
+        {
             terminal::print_to_stderr(&note.line());
         } else {
             omitted += 1;

@@ -75,7 +75,9 @@ pub(crate) fn execute(simulation: &mut Simulation, argv: &Argv, from: ClientId) 
             lines(&story::text(simulation, true))
         }
         ("record", []) => Reply::bulk(simulation.recording().to_json()),
-        ("record", [link]) if link.eq_ignore_ascii_case(b"link") => link_to(simulation, DEFAULT_PAGE),
+        ("record", [link]) if link.eq_ignore_ascii_case(b"link") => {
+            link_to(simulation, DEFAULT_PAGE)
+        }
         ("record", [link, page]) if link.eq_ignore_ascii_case(b"link") => {
             link_to(simulation, &String::from_utf8_lossy(page))
         }

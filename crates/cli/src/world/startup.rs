@@ -30,7 +30,9 @@ impl Simulation {
         let limit = self.world.now() + CREATE_TIMEOUT;
         let mut printed =
             CapturedOutput { text: String::new(), code: None, collector: &mut self.collector };
-        self.recorder.apply_action(&mut self.world, create, &mut printed).map_err(|why| why.to_string())?;
+        self.recorder
+            .apply_action(&mut self.world, create, &mut printed)
+            .map_err(|why| why.to_string())?;
         while printed.code.is_none() && self.world.step_event(limit, &mut printed) {}
         let (code, text) = (printed.code, printed.text);
         if code != Some(0) {
@@ -46,7 +48,8 @@ impl Simulation {
     /// Runs until all servers that are not down answer, and asks for their ports to be opened.
     pub(crate) fn start_servers(&mut self) {
         let spec = self.world.spec();
-        let starts = |it: &&Container| !it.starts_stopped && matches!(it.program, Program::Server(_));
+        let starts =
+            |it: &&Container| !it.starts_stopped && matches!(it.program, Program::Server(_));
         let total = spec.containers.iter().filter(starts).count();
         let limit = self.world.now() + World::creation_deadline(spec) + START_TIMEOUT;
         self.run_until_all(total, "started", limit, |world| world.nodes().count());

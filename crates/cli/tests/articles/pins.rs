@@ -3,8 +3,8 @@
 
 use super::{block, passes, test};
 use serde_json::json;
-use slotlab_app::api::ArticleConnection;
 use slotlab_app::Session;
+use slotlab_app::api::ArticleConnection;
 use slotlab_app::effects::BrowserState;
 use slotlab_ui_protocol::article::Article;
 use slotlab_ui_protocol::messages::Message;

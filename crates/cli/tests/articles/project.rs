@@ -4,8 +4,8 @@
 use super::{passes, test};
 use crate::support::temporary_file;
 use serde_json::{Value, json};
-use slotlab_app::api::ArticleConnection;
 use slotlab_app::Session;
+use slotlab_app::api::ArticleConnection;
 use slotlab_app::effects::BrowserState;
 use slotlab_ui_protocol::article::Article;
 use slotlab_ui_protocol::messages::{Message, Navigation};

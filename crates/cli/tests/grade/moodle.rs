@@ -1,7 +1,7 @@
 //! Grades the class in `tests/cases/moodle`, to test each row of its README and the options that a refusal suggests.
 
 use super::{Action, ContainerIx, grade_with_status, hand_in};
-use slotlab_app::formats::{AnswerLog, ExerciseAttempt, HandIn, Handout, Assignment, Submission};
+use slotlab_app::formats::{AnswerLog, Assignment, ExerciseAttempt, HandIn, Handout, Submission};
 use std::path::Path;
 
 const SCORES: [&str; 6] = ["10", "0", "1.67", "5", "10", "0"];

@@ -2,7 +2,7 @@
 
 use super::{captures, in_repository, read};
 use crate::support;
-use slotlab_what_if::checks::{ACTION_NAMES, ANSWERS, ExpressionType, CheckFunction, TABLE};
+use slotlab_what_if::checks::{ACTION_NAMES, ANSWERS, CheckFunction, ExpressionType, TABLE};
 
 const START: &str = "<!-- generated -->";
 const END: &str = "<!-- end -->";

@@ -8,8 +8,8 @@ mod modes;
 mod uri;
 
 use crate::cli::io::OutputStream;
-use slotlab_common::primitives::Millis;
 use modes::Modes;
+use slotlab_common::primitives::Millis;
 
 /// The text of `redis-cli --help`.
 pub const USAGE: &str = include_str!("usage.txt");
@@ -249,7 +249,11 @@ enum ParsedOption {
     CommandStart,
 }
 
-fn take_option(options: &mut Options, word: &str, rest: &[String]) -> Result<ParsedOption, EarlyExit> {
+fn take_option(
+    options: &mut Options,
+    word: &str,
+    rest: &[String],
+) -> Result<ParsedOption, EarlyExit> {
     match (modes::original_name(word), rest.first()) {
         ("-u", Some(uri)) => uri::apply(uri, options).map(|()| ParsedOption::Words(2)),
         ("--cluster", name) => take_cluster(options, name, rest),
@@ -263,7 +267,9 @@ fn take_option(options: &mut Options, word: &str, rest: &[String]) -> Result<Par
         _ if word.starts_with('-') => Err(EarlyExit::error(format!(
             "Unrecognized option or bad number of args for: '{word}'\n"
         ))),
-        _ if options.cluster.is_some() => Ok(ParsedOption::Words(take_late_args(options, word, rest))),
+        _ if options.cluster.is_some() => {
+            Ok(ParsedOption::Words(take_late_args(options, word, rest)))
+        }
         _ => Ok(ParsedOption::CommandStart),
     }
 }

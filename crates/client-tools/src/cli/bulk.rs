@@ -7,11 +7,11 @@ use super::connection::{LINK, OnFailure};
 use super::format::{as_received, format};
 use super::io::{CliAnswer, Request};
 use super::state::{BulkProgress, CliPhase, SessionState};
-use crate::cli::replay_log::{Flow, Stop, ReplayLog};
 use crate::cli::args::ReplyFormat;
+use crate::cli::replay_log::{Flow, ReplayLog, Stop};
+use bytes::Bytes;
 use slotlab_common::primitives::quote::split;
 use slotlab_common::primitives::{Argv, Millis, Reply};
-use bytes::Bytes;
 
 const READ_SIZE: usize = 1 << 20;
 const DEFAULT_PIPE_TIMEOUT: Millis = Millis(30_000);
@@ -21,7 +21,9 @@ const END_MARKER: &str = "slotlab-end-of-input";
 /// All of standard input.
 pub(super) fn read_stdin(tape: &mut ReplayLog) -> Flow<Vec<u8>> {
     let mut input = Vec::new();
-    while let CliAnswer::Line(Some(bytes)) = tape.request(Request::ReadBytes { max_bytes: READ_SIZE })? {
+    while let CliAnswer::Line(Some(bytes)) =
+        tape.request(Request::ReadBytes { max_bytes: READ_SIZE })?
+    {
         input.extend_from_slice(&bytes);
     }
     Ok(input)
@@ -75,7 +77,9 @@ fn scan(state: &SessionState, tape: &mut ReplayLog, cursor: Bytes) -> Flow<BulkP
     };
     let style = if setup.format == ReplyFormat::Standard { setup.format } else { ReplyFormat::Raw };
     if !keys.is_empty() {
-        tape.print_stdout(keys.iter().flat_map(|key| format(key, style, false)).collect::<Vec<u8>>());
+        tape.print_stdout(
+            keys.iter().flat_map(|key| format(key, style, false)).collect::<Vec<u8>>(),
+        );
     }
     if setup.options.interval != Millis(0) {
         tape.request(Request::Sleep(setup.options.interval))?;

@@ -3,10 +3,10 @@
 //! In Redis: `cliFormatReplyTTY`, `cliFormatReplyRaw`, `cliFormatReplyCSV`, `cliFormatReplyJson`.
 
 use crate::cli::args::ReplyFormat;
+use bytes::Bytes;
 use slotlab_common::primitives::Reply;
 use slotlab_common::primitives::quote::quoted;
 use slotlab_common::primitives::resp::Protocol;
-use bytes::Bytes;
 
 /// A reply as it arrives over this protocol: RESP2 has no maps, sets, doubles and pushes.
 pub fn as_received(reply: Reply, protocol: Protocol) -> Reply {

@@ -9,8 +9,8 @@
 //! A program has no clock of its own. It only receives `now` when it is started or resumed.
 
 use super::note::Note;
-use slotlab_common::primitives::{Argv, Millis, Reply};
 use bytes::Bytes;
+use slotlab_common::primitives::{Argv, Millis, Reply};
 use std::fmt;
 
 /// One of a program's connections, numbered by the program.

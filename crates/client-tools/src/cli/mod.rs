@@ -9,12 +9,12 @@ pub mod connection;
 pub mod format;
 pub mod help;
 pub mod io;
-pub mod send;
 mod note;
 pub mod pins;
+pub mod replay_log;
+pub mod send;
 pub mod session;
 pub mod state;
-pub mod replay_log;
 
 pub use io::{
     CliAnswer, CliEnv, CliStep, LinkId, Output, OutputPart, OutputStream, Request, StepOutcome,

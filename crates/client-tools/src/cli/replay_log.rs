@@ -12,9 +12,9 @@
 
 use crate::cli::io::{CliAnswer, CliStep, LinkId, Output, OutputStream, Request, StepOutcome};
 use crate::cli::pins::CreatePins;
+use bytes::Bytes;
 use slotlab_common::model::profile::{Profile, Section};
 use slotlab_common::primitives::{Argv, Reply, Time};
-use bytes::Bytes;
 use std::any::Any;
 use std::sync::Arc;
 

@@ -8,7 +8,7 @@ use super::format::{as_received, delimited, format};
 use super::help::local_help;
 use super::io::{CliAnswer, Request};
 use super::state::{CliPhase, PendingCommand, Redirected, SessionState};
-use crate::cli::replay_log::{Flow, Stop, ReplayLog};
+use crate::cli::replay_log::{Flow, ReplayLog, Stop};
 use slotlab_common::primitives::resp::Protocol;
 use slotlab_common::primitives::{Argv, Millis, Reply, Time};
 use std::sync::Arc;
@@ -65,7 +65,8 @@ pub fn send_command(
     let argv = Argv::new(command.words.iter().cloned());
     let Some(reply) = tape.call(LINK, argv)? else { return on_closed(state, tape, &command) };
     let reply = receive(state, &command, reply);
-    command.redirected = if state.setup.options.follows_redirects { redirection(&reply) } else { None };
+    command.redirected =
+        if state.setup.options.follows_redirects { redirection(&reply) } else { None };
     if let (Some(_), Reply::Error(text)) = (command.redirected, &reply) {
         follow(state, tape, text);
         command.remaining = command.repeat;
@@ -106,7 +107,11 @@ fn prepare_connection(
 }
 
 /// Handles a connection that the node closed before replying.
-fn on_closed(state: &mut SessionState, tape: &mut ReplayLog, command: &PendingCommand) -> Flow<CliPhase> {
+fn on_closed(
+    state: &mut SessionState,
+    tape: &mut ReplayLog,
+    command: &PendingCommand,
+) -> Flow<CliPhase> {
     state.connection.mark_closed();
     if state.shutdown_sent {
         return command.done(true);
@@ -156,7 +161,8 @@ fn print(
     reply: &Reply,
 ) -> Flow<()> {
     let setup = &state.setup;
-    if let (Reply::Error(text), true, false) = (reply, setup.options.exits_on_error, setup.interactive)
+    if let (Reply::Error(text), true, false) =
+        (reply, setup.options.exits_on_error, setup.interactive)
     {
         tape.print_stderr([&text[..], b"\n"].concat());
         return Err(Stop::Exit(1));

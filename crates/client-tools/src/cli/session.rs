@@ -10,9 +10,9 @@ use super::args::{EarlyExit, Options, ReplyFormat, atoi};
 use super::bulk;
 use super::connection::{CliConnection, OnFailure};
 use super::io::{CliAnswer, CliEnv, CliStep, Request};
-use crate::cli::send::{send_command, listen};
 use super::state::{CliPhase, PendingCommand, SessionState, Setup};
-use crate::cli::replay_log::{Flow, Stop, ReplayLog};
+use crate::cli::replay_log::{Flow, ReplayLog, Stop};
+use crate::cli::send::{listen, send_command};
 use slotlab_common::primitives::quote::split;
 use slotlab_common::primitives::{Argv, Time};
 use std::sync::Arc;
@@ -246,9 +246,14 @@ fn check_preference(tape: &mut ReplayLog, words: &[Vec<u8>]) {
     let is_set = words[0].eq_ignore_ascii_case(b":set") && words.len() >= 2;
     match words.get(1).filter(|_| is_set).map(|word| word.to_ascii_lowercase()) {
         None => {
-            tape.print_stdout(format!("unknown redis-cli internal command '{}'\n", text(&words[0])));
+            tape.print_stdout(format!(
+                "unknown redis-cli internal command '{}'\n",
+                text(&words[0])
+            ));
         }
         Some(name) if name == b"hints" || name == b"nohints" => {}
-        Some(_) => tape.print_stdout(format!("unknown redis-cli preference '{}'\n", text(&words[1]))),
+        Some(_) => {
+            tape.print_stdout(format!("unknown redis-cli preference '{}'\n", text(&words[1])))
+        }
     }
 }

@@ -2,8 +2,8 @@
 
 use super::args::{Options, ReplyFormat};
 use super::connection::CliConnection;
-use slotlab_common::primitives::Time;
 use bytes::Bytes;
+use slotlab_common::primitives::Time;
 use std::sync::Arc;
 
 /// The settings of a session, which do not change while it runs.

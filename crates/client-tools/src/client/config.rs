@@ -5,8 +5,8 @@ use super::option::{ClientOption, OptionKind, OptionValue};
 use super::policy::Policy;
 use super::presets::version::Version;
 use super::presets::{Library, Preset};
-use slotlab_common::model::application::{ApplicationSpec, ClientChoice};
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
+use slotlab_common::model::application::{ApplicationSpec, ClientChoice};
 use std::fmt;
 
 /// The requested version is stored beside the preset's name, so that adding a nearer preset does

@@ -238,7 +238,9 @@ impl Delay {
         let factor = 1_u64 << nth.min(20);
         Millis(match self {
             Delay::Fixed(pause) => pause,
-            Delay::AfterImmediate { immediate_attempts, pause } => pause * u64::from(immediate_attempts < nth),
+            Delay::AfterImmediate { immediate_attempts, pause } => {
+                pause * u64::from(immediate_attempts < nth)
+            }
             Delay::Linear { step, cap } => (step * u64::from(nth)).min(cap),
             Delay::Doubling { first, cap, tick, jitter } => {
                 (first * factor / 2).min(cap).next_multiple_of(tick) + rng.below(jitter + 1)
@@ -306,7 +308,12 @@ pub(super) const BASE: Policy = Policy {
         when_disconnected: Disconnected::Fail,
         close_removed_after: None,
     },
-    retry_limits: RetryLimits { retries: 0, redirects: 0, deadline: None, last_try_updates_map: true },
+    retry_limits: RetryLimits {
+        retries: 0,
+        redirects: 0,
+        deadline: None,
+        last_try_updates_map: true,
+    },
     patches_on_moved: false,
     on_moved: Reaction::REDIRECT,
     on_ask: Reaction::REDIRECT,
@@ -376,7 +383,8 @@ impl Policy {
             OptionKind::RetryDeadline => self.retry_limits.deadline = duration,
             OptionKind::RetryDelay => {
                 for it in [&mut self.on_refused, &mut self.on_closed, &mut self.on_removed] {
-                    *it = duration.map_or(Reaction::FAIL, |pause| it.with_delay(Delay::Fixed(pause.0)));
+                    *it = duration
+                        .map_or(Reaction::FAIL, |pause| it.with_delay(Delay::Fixed(pause.0)));
                 }
             }
             OptionKind::DisableReplay

@@ -20,7 +20,8 @@ fn invisible_char_name(letter: char) -> Option<&'static str> {
 
 /// The diagnostic about the first invisible character of a line.
 fn find_invisible_char(line: &str, at: &FilePlace) -> Option<Diagnostic> {
-    let (letter, name) = line.chars().find_map(|letter| Some((letter, invisible_char_name(letter)?)))?;
+    let (letter, name) =
+        line.chars().find_map(|letter| Some((letter, invisible_char_name(letter)?)))?;
     let args =
         vec![("character", name.to_owned()), ("code", format!("U+{:04X}", u32::from(letter)))];
     Some(Diagnostic { at: at.clone(), code: DiagnosticCode::InvisibleCharacter, args })

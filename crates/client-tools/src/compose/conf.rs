@@ -229,7 +229,8 @@ impl LoadedConfig {
         diagnostics: &mut Diagnostics,
     ) {
         if let Some((_, at)) = self.newer_directives.first() {
-            let names: BTreeSet<&str> = self.newer_directives.iter().map(|(name, _)| name.as_str()).gather();
+            let names: BTreeSet<&str> =
+                self.newer_directives.iter().map(|(name, _)| name.as_str()).gather();
             let more = (MAX_NAMED < names.len()).then_some("…");
             let names =
                 names.into_iter().take(MAX_NAMED).chain(more).collect::<Vec<_>>().join(", ");

@@ -43,7 +43,8 @@ impl Diagnostics {
     ) {
         let diagnostic = Diagnostic { at: at.clone(), code, args };
         let is_same = |other: &Diagnostic| {
-            let is_one_cause = other.at == diagnostic.at || code.is_any(&Diagnostics::REPORTED_ONCE);
+            let is_one_cause =
+                other.at == diagnostic.at || code.is_any(&Diagnostics::REPORTED_ONCE);
             other.code == code && other.args == diagnostic.args && is_one_cause
         };
         if self.0.iter().any(is_same) {

@@ -11,10 +11,10 @@ use super::env::{Env, shorten};
 use super::host_paths::is_absolute;
 use super::image_contents::{self, ImageContents};
 use super::model::Build;
+use crate::shell::{Pause, ScriptRun, Syscall, SyscallResult};
 use slotlab_common::model::files::{Files, normalize_path};
 use slotlab_common::model::start::StartCommand;
 use slotlab_common::primitives::from_json;
-use crate::shell::{Pause, ScriptRun, Syscall, SyscallResult};
 use std::collections::BTreeSet;
 
 /// The limit on build stages, and on the system calls of one RUN.
@@ -92,7 +92,8 @@ fn source<'a>(
         return Some((inline.at.clone(), &inline.value));
     }
     let name = build.dockerfile.as_deref().unwrap_or("Dockerfile");
-    let is_elsewhere = normalize_path(&build.context.value).is_none() || is_absolute(&build.context.value);
+    let is_elsewhere =
+        normalize_path(&build.context.value).is_none() || is_absolute(&build.context.value);
     let path = if is_elsewhere {
         format!("{}/{name}", build.context.value)
     } else {
@@ -273,7 +274,8 @@ impl Builder<'_> {
             let all = self.sources(source, from.as_deref());
             if all.is_empty() && from.is_none() && !source.contains("://") {
                 let path = format!("{}/{source}", self.context);
-                let args = [("key", "COPY".into()), ("file", normalize_path(&path).unwrap_or(path))];
+                let args =
+                    [("key", "COPY".into()), ("file", normalize_path(&path).unwrap_or(path))];
                 self.diagnostics.add(at, DiagnosticCode::SourceMissing, args);
             }
             for (rest, text) in all {
@@ -315,7 +317,8 @@ impl Builder<'_> {
                 .filter_map(|(path, text)| Some((below(path)?, text.clone())))
                 .collect();
         }
-        let Some(path) = normalize_path(&format!("{}/{}", self.context, source.trim_start_matches('/')))
+        let Some(path) =
+            normalize_path(&format!("{}/{}", self.context, source.trim_start_matches('/')))
         else {
             return Vec::new();
         };

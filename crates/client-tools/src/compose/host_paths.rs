@@ -49,7 +49,8 @@ impl HostPaths {
         let path = path
             .strip_prefix('~')
             .map_or_else(|| path.clone(), |rest| format!("{}{rest}", self.home));
-        let normal = |path: &str| normalize_path(&path.trim_start_matches('/').replacen(':', "", 1));
+        let normal =
+            |path: &str| normalize_path(&path.trim_start_matches('/').replacen(':', "", 1));
         let (path, root) = (normal(&path).filter(|_| is_absolute(&path))?, normal(&self.root)?);
         match path.strip_prefix(&root) {
             Some(rest) if rest.is_empty() || rest.starts_with('/') || root.is_empty() => {

@@ -7,10 +7,10 @@ use super::diagnostic::FilePlace;
 use super::diagnostic_code::DiagnosticCode;
 use super::diagnostics::Diagnostics;
 use super::lab::LAB_FILE;
+use serde::{Deserialize, Serialize};
 use slotlab_common::model::Spec;
 use slotlab_common::model::files::Files;
 use slotlab_common::primitives::from_json;
-use serde::{Deserialize, Serialize};
 
 pub use slotlab_common::model::variables::placement::Placement;
 

@@ -1,7 +1,7 @@
 //! `lab.json`: optional project settings that make a run reproducible, such as its start time.
 
-use slotlab_common::primitives::{NodeId, Time};
 use serde::{Deserialize, Serialize};
+use slotlab_common::primitives::{NodeId, Time};
 use std::collections::BTreeMap;
 
 /// The file's name in a project.
@@ -29,7 +29,8 @@ pub struct LabFile {
     /// The path of a shared initial `nodes.conf` for the services in `ids` that have none of their
     /// own; empty if there is no such file.
     #[serde(skip_serializing_if = "String::is_empty")]
-    #[serde(rename = "known")] pub shared_nodes_conf: String,
+    #[serde(rename = "known")]
+    pub shared_nodes_conf: String,
 }
 
 impl Default for LabFile {

@@ -34,7 +34,6 @@ mod split;
 pub mod writable;
 mod yaml;
 
-pub use slotlab_common::model::files::Files;
 pub use caller::Caller;
 pub use diagnostic::{Diagnostic, FilePlace};
 pub use diagnostic_code::{DiagnosticCode, Severity};
@@ -42,17 +41,18 @@ pub use host_paths::{HOME, HOST_FOLDER, ROOT_VARIABLE, stored_path};
 pub use lab::LabFile;
 pub use mentions::mentioned;
 pub use shell::pipelines;
+pub use slotlab_common::model::files::Files;
 
-use slotlab_common::model::Spec;
-use slotlab_common::model::spec::ContainerIx;
-use slotlab_common::model::start::StartCommand;
-use slotlab_common::primitives::from_json;
-use slotlab_common::primitives::order::Gather;
 use build::BuildInputs;
 use diagnostics::Diagnostics;
 use env::Env;
 use host_paths::HostPaths;
 use model::Project;
+use slotlab_common::model::Spec;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::model::start::StartCommand;
+use slotlab_common::primitives::from_json;
+use slotlab_common::primitives::order::Gather;
 use std::collections::BTreeMap;
 
 /// Which file of the project a server reads when it starts.

@@ -52,7 +52,8 @@ pub const MAX_PADDING: usize = u16::MAX as usize;
 /// Like [`up`], with another title, such as `Stopping` or `Restarting`.
 pub fn progress(title: &str, rows: &[UpRow], columns: usize) -> Vec<String> {
     let done = rows.iter().filter(|row| row.progress != RowProgress::Working).count();
-    let name = rows.iter().map(|row| row.resource.chars().count()).max().unwrap_or(0).min(MAX_PADDING);
+    let name =
+        rows.iter().map(|row| row.resource.chars().count()).max().unwrap_or(0).min(MAX_PADDING);
     let mut lines = vec![format!("[+] {title} {done}/{}", rows.len())];
     for row in rows {
         let tenths = (row.elapsed_ms + 50) / 100;
@@ -96,7 +97,8 @@ pub fn warnings(reading: &LoadedProject, spec: &Spec) -> Vec<String> {
     };
     let unset = of(DiagnosticCode::VariableMissing).filter_map(|diagnostic| {
         let (_, name) = diagnostic.args.iter().find(|(key, _)| *key == "name")?;
-        let description = format!("The \"{name}\" variable is not set. Defaulting to a blank string.");
+        let description =
+            format!("The \"{name}\" variable is not set. Defaulting to a blank string.");
         Some(warning(start, zone, &description))
     });
     let version = of(DiagnosticCode::VersionObsolete).map(|diagnostic| {

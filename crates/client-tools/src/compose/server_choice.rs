@@ -9,10 +9,10 @@ use super::diagnostic_code::DiagnosticCode;
 use super::diagnostics::Diagnostics;
 use super::lab::LAB_FILE;
 use super::{Caller, Files};
+use serde_json::{Map, Value};
 use slotlab_common::model::profile::UnknownProfile;
 use slotlab_common::model::{Profile, Spec};
 use slotlab_common::primitives::from_json;
-use serde_json::{Map, Value};
 
 const FIELD: &str = "server";
 const IMAGE: &str = "image";

@@ -1,7 +1,7 @@
 //! The lines and words of a list of keys: plain text, or the output of `KEYS` and `redis-cli --scan`.
 
-use slotlab_common::primitives::quote;
 use crate::shell::prompt::{Prompt, split_prompt};
+use slotlab_common::primitives::quote;
 
 /// The lines that are not blank, trimmed, each with the line and column at which it begins.
 pub fn list_lines(text: &str) -> impl Iterator<Item = (usize, usize, &str)> {

@@ -12,8 +12,8 @@ use crate::manager::join::wait_until_joined;
 use crate::manager::load::{load_cluster, load_new_node};
 use crate::manager::node::ManagedNode;
 use crate::manager::shell::{Failure, ManagerIo};
-use slotlab_common::primitives::{Argv, Millis, NodeId, Reply};
 use bytes::Bytes;
+use slotlab_common::primitives::{Argv, Millis, NodeId, Reply};
 
 /// The pause after `CLUSTER MEET`, before polling for the join.
 const MEET_DELAY: Millis = Millis(1000);

@@ -70,7 +70,11 @@ pub fn optimise_observed(
         let Some(partner) = pick(&mut rng, &placement.replicas_except(offender)) else { break };
         placement.master_of.swap(offender, partner);
         let new_score = placement.score();
-        observe(Swap { replicas: [offender, partner], score_before: score, score_after: new_score });
+        observe(Swap {
+            replicas: [offender, partner],
+            score_before: score,
+            score_after: new_score,
+        });
         // An equal score is kept too: an improvement may take several swaps.
         if new_score <= score {
             score = new_score;

@@ -8,8 +8,8 @@ use crate::cli::io::{CliAnswer, Request};
 use crate::cli::replay_log::Flow;
 use crate::manager::node::ManagedNode;
 use crate::manager::shell::{Failure, ManagerIo};
-use slotlab_common::primitives::{Argv, Millis, Slot};
 use bytes::Bytes;
+use slotlab_common::primitives::{Argv, Millis, Slot};
 use std::sync::LazyLock;
 
 /// The default offset of a bus port from its client port.
@@ -23,7 +23,8 @@ const MEET_DELAY: Millis = Millis(1000);
 /// Errors are not reported: a master that refuses its slots (it had some already) shows only in the
 /// final check.
 pub fn configure(shell: &mut ManagerIo, nodes: &[ManagedNode]) -> Flow<Vec<ManagedNode>> {
-    let nodes = shell.for_each_cached(nodes, |shell, node| flush_node_config(shell, node).map(Some))?;
+    let nodes =
+        shell.for_each_cached(nodes, |shell, node| flush_node_config(shell, node).map(Some))?;
     shell.info(">>> Nodes configuration updated\n");
     shell.info(">>> Assign a different config epoch to each node\n");
     for (node, epoch) in nodes.iter().zip(1..) {
@@ -106,7 +107,9 @@ pub fn meet(
     let CliAnswer::Resolved(Some(ip)) =
         shell.replay_log.request(Request::Resolve { host: first.host.to_string() })?
     else {
-        shell.replay_log.print_stderr(format!("Invalid IP address or hostname specified: {}\n", first.host));
+        shell
+            .replay_log
+            .print_stderr(format!("Invalid IP address or hostname specified: {}\n", first.host));
         return shell.exit(1);
     };
     let mut command = format!("{verb} {ip} {}", first.port);

@@ -67,7 +67,9 @@ fn save_rdb(shell: &mut ManagerIo, node: &ManagedNode, folder: &str) -> Flow<()>
             return shell.exit(1);
         }
     };
-    shell.replay_log.print_stderr(format!("SYNC sent to master, writing {} bytes to '{path}'\n", bytes.len()));
+    shell
+        .replay_log
+        .print_stderr(format!("SYNC sent to master, writing {} bytes to '{path}'\n", bytes.len()));
     if let CliAnswer::NotWritten(why) =
         shell.replay_log.request(Request::WriteFile { path: path.clone(), bytes })?
     {

@@ -81,14 +81,17 @@ fn run_command(shell: &mut ManagerIo) -> Flow<i32> {
         Arity::AtLeast(words) => count >= words,
     };
     if !fits {
-        shell.replay_log.print_stderr("[ERR] Wrong number of arguments for specified --cluster sub command\n");
+        shell
+            .replay_log
+            .print_stderr("[ERR] Wrong number of arguments for specified --cluster sub command\n");
         return Ok(1);
     }
     (command.run)(shell)
 }
 
 fn help(shell: &mut ManagerIo) -> Flow<i32> {
-    let text: String = HELP.split_inclusive('\n').map(|line| shell.replay_log.reword(line)).collect();
+    let text: String =
+        HELP.split_inclusive('\n').map(|line| shell.replay_log.reword(line)).collect();
     shell.plain(text);
     Ok(1)
 }

@@ -83,7 +83,8 @@ pub fn fix(shell: &mut ManagerIo, cluster: &ManagedCluster) -> Flow<bool> {
 /// The uncovered slots and the masters with keys in them; `None` if a node failed to answer.
 fn find(shell: &mut ManagerIo, cluster: &ManagedCluster) -> Flow<Option<Uncovered>> {
     let slots: Arc<[Slot]> = shell.run_cached(|_| Ok(cluster.uncovered().into()))?;
-    let found = shell.for_each_cached(&slots, |shell, slot| outcome(find_holders(shell, cluster, *slot)))?;
+    let found = shell
+        .for_each_cached(&slots, |shell, slot| outcome(find_holders(shell, cluster, *slot)))?;
     if found.len() < slots.len() {
         return Ok(None);
     }

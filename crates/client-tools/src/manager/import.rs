@@ -11,8 +11,8 @@ use crate::manager::cluster::ManagedCluster;
 use crate::manager::load::{load_cluster, parse_address};
 use crate::manager::migrate::{login, texts};
 use crate::manager::shell::{ManagerIo, info_number};
-use slotlab_common::primitives::{Argv, Reply, Slot};
 use bytes::Bytes;
+use slotlab_common::primitives::{Argv, Reply, Slot};
 
 /// The `COUNT` of each `SCAN`.
 const SCAN_COUNT: usize = 1000;
@@ -46,7 +46,9 @@ pub fn command(shell: &mut ManagerIo) -> Flow<i32> {
 
 fn source_address(shell: &mut ManagerIo, options: &ClusterOptions) -> Flow<(String, i32)> {
     let Some(from) = &options.from else {
-        shell.replay_log.print_stderr("[ERR] Option '--cluster-from' is required for subcommand 'import'.\n");
+        shell
+            .replay_log
+            .print_stderr("[ERR] Option '--cluster-from' is required for subcommand 'import'.\n");
         return shell.exit(1);
     };
     match parse_address(from).filter(|(host, port)| !host.is_empty() && *port != 0) {
@@ -97,7 +99,8 @@ fn import(shell: &mut ManagerIo, cluster: &ManagedCluster, source: &Source) -> A
     }
     let mut cursor = 0;
     loop {
-        let next = shell.run_cached(|shell| outcome(import_some(shell, cluster, source, cursor)))?;
+        let next =
+            shell.run_cached(|shell| outcome(import_some(shell, cluster, source, cursor)))?;
         cursor = next.ok_or(Halt::Failed)?;
         if cursor == 0 {
             return Ok(());
@@ -113,7 +116,9 @@ fn log_in(shell: &mut ManagerIo, source: &Source) -> Attempt<()> {
     let login = Argv::new(words.map(|word| word.as_bytes().to_vec()));
     match shell.replay_log.call(source.link, login)? {
         Some(Reply::Error(error)) => {
-            shell.replay_log.print_stderr(format!("AUTH failed: {}\n", String::from_utf8_lossy(&error)));
+            shell
+                .replay_log
+                .print_stderr(format!("AUTH failed: {}\n", String::from_utf8_lossy(&error)));
             Err(Halt::Failed)
         }
         Some(_) => Ok(()),
@@ -135,7 +140,8 @@ fn import_some(
     let Reply::Array(found) = source.call_or_fail(shell, scan.as_str())? else { return Ok(0) };
     let [Reply::Bulk(next), keys] = &found[..] else { return Ok(0) };
     let keys = texts(keys);
-    let done = shell.for_each_cached(&keys, |shell, key| outcome(import_key(shell, cluster, source, key)))?;
+    let done = shell
+        .for_each_cached(&keys, |shell, key| outcome(import_key(shell, cluster, source, key)))?;
     if done.len() < keys.len() {
         return Err(Halt::Failed);
     }

@@ -23,7 +23,9 @@ pub fn show_masters(shell: &mut ManagerIo, cluster: &ManagedCluster) -> Flow<()>
         let (mut masters, mut keys) = (0, 0);
         for node in cluster.masters() {
             let node = &cluster.nodes[node];
-            let Some(own) = shell.run_cached(|shell| count_keys(shell, node))? else { return Ok(()) };
+            let Some(own) = shell.run_cached(|shell| count_keys(shell, node))? else {
+                return Ok(());
+            };
             let id = node.id.to_string();
             let replicas = cluster.nodes.iter().filter(|n| n.replicates == Some(node.id)).count();
             shell.message(format!(

@@ -8,8 +8,8 @@ use super::node::ManagedNode;
 use super::shell::{Failure, ManagerIo};
 use crate::cli::args::Options;
 use crate::cli::replay_log::Flow;
-use slotlab_common::primitives::{Argv, Reply, Slot};
 use bytes::Bytes;
+use slotlab_common::primitives::{Argv, Reply, Slot};
 
 /// The digest of a key that is not there.
 const MISSING_KEY_DIGEST: &[u8] = b"0000000000000000000000000000000000000000";
@@ -186,7 +186,8 @@ impl Migrate<'_> {
             (Ok(here), Ok(there)) => {
                 let digests = texts(&here).into_iter().zip(texts(&there));
                 let differ = |(here, there): &(Bytes, Bytes)| {
-                    here != there && ![here, there].iter().any(|digest| **digest == MISSING_KEY_DIGEST)
+                    here != there
+                        && ![here, there].iter().any(|digest| **digest == MISSING_KEY_DIGEST)
                 };
                 let keys = digests.zip(self.keys).filter(|(digests, _)| differ(digests));
                 Ok(Some(keys.map(|(_, key)| key.clone()).collect()))

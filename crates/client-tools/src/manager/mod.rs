@@ -48,9 +48,9 @@ pub use process::Process;
 
 use crate::cli::args::{EarlyExit, Options, parse};
 use crate::cli::io::{CliAnswer, CliEnv, CliStep};
-use crate::cli::replay_log::{Stop, ReplayLog};
-use slotlab_common::primitives::Time;
+use crate::cli::replay_log::{ReplayLog, Stop};
 use shell::{Job, ManagerIo};
+use slotlab_common::primitives::Time;
 use std::sync::Arc;
 
 /// A running `redis-cli --cluster` command. A clone continues independently.

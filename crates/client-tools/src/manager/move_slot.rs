@@ -39,9 +39,11 @@ impl MoveStyle {
     pub const REBALANCE: MoveStyle =
         MoveStyle { prints_line: false, prints_dots: false, cold: false, prints_errors: false };
     /// As `fix` does to complete an interrupted migration.
-    pub const FIX: MoveStyle = MoveStyle { prints_line: true, prints_dots: true, cold: false, prints_errors: true };
+    pub const FIX: MoveStyle =
+        MoveStyle { prints_line: true, prints_dots: true, cold: false, prints_errors: true };
     /// As `fix` does with keys that are in the wrong place.
-    pub const COLD: MoveStyle = MoveStyle { prints_line: true, prints_dots: true, cold: true, prints_errors: true };
+    pub const COLD: MoveStyle =
+        MoveStyle { prints_line: true, prints_dots: true, cold: true, prints_errors: true };
 }
 
 /// Moves a slot. On failure it returns the error of the failed step, if there is one.

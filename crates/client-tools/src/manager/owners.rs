@@ -20,7 +20,8 @@ pub fn search(
 ) -> Flow<()> {
     shell.info(">>> Check for multiple slot owners...\n");
     let slots: Vec<Slot> = Slot::all().collect();
-    let found = shell.for_each_cached(&slots, |shell, slot| search_slot(shell, cluster, *slot, fix))?;
+    let found =
+        shell.for_each_cached(&slots, |shell, slot| search_slot(shell, cluster, *slot, fix))?;
     let mut unsettled = slots.len() - found.len();
     for found in found.iter().filter(|found| **found != OwnerCount::Single) {
         findings.is_healthy = *found == OwnerCount::Repaired;

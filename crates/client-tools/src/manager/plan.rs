@@ -44,7 +44,8 @@ fn count_masters(shell: &mut ManagerIo, nodes: usize, replicas: i64) -> Flow<usi
     let Some(masters) = (nodes as i64).checked_div(replicas + 1) else {
         return shell.exit(SIGFPE);
     };
-    if (1..MIN_MASTERS).contains(&masters) && shell.replay_log.profile().rules().cli_small_clusters {
+    if (1..MIN_MASTERS).contains(&masters) && shell.replay_log.profile().rules().cli_small_clusters
+    {
         shell.plain(format!("Requested to create a cluster with {masters} primaries and {replicas} replicas per primary.\n"));
         let question = "Valkey cluster requires at least 3 primary nodes for automatic failover. Are you sure?";
         if !shell.job.skips_prompts && !super::prompt::confirm(shell, question)? {
@@ -84,8 +85,12 @@ fn optimise(shell: &mut ManagerIo, nodes: &mut [ManagedNode], hosts: &[&str]) {
         placement = Placement::new(hosts, &ids, &pinned);
         placement.score()
     } else {
-        let best = affinity::optimise(&mut placement, shell.replay_log.pins.swap_seed(shell.replay_log.now()));
-        let shown = shell.replay_log.pins.follow_transcript(&ids, Vec::from_iter(placement.masters()));
+        let best = affinity::optimise(
+            &mut placement,
+            shell.replay_log.pins.swap_seed(shell.replay_log.now()),
+        );
+        let shown =
+            shell.replay_log.pins.follow_transcript(&ids, Vec::from_iter(placement.masters()));
         let shown = Placement::new(hosts, &ids, &shown);
         // Use the transcript's placement only if it scores no worse than the search's result.
         if shown.score() <= best {

@@ -17,7 +17,9 @@ pub fn command(shell: &mut ManagerIo) -> Flow<i32> {
     let (host, port) = shell.entry_address(&args[..1])?;
     let timeout = atoi(&args[1]);
     if timeout < MIN_TIMEOUT_MS {
-        shell.replay_log.print_stderr("Setting a node timeout of less than 100 milliseconds is a bad idea.\n");
+        shell
+            .replay_log
+            .print_stderr("Setting a node timeout of less than 100 milliseconds is a bad idea.\n");
         return Ok(1);
     }
     let cluster = load_cluster(shell, &host, port)?;

@@ -7,7 +7,7 @@
 
 use crate::cli::args::Options;
 use crate::cli::io::{CliAnswer, Request};
-use crate::cli::replay_log::{Flow, Stop, ReplayLog};
+use crate::cli::replay_log::{Flow, ReplayLog, Stop};
 use crate::manager::node::ManagedNode;
 use crate::manager::print::{PrintLevel, log};
 use slotlab_common::primitives::{Argv, Reply};

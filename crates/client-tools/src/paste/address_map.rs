@@ -68,7 +68,8 @@ impl AddressMap {
                 Ok(ip) if !is_local(text) => MachineAddress::Bound(ip),
                 _ => MachineAddress::Bound(Ipv4Addr::LOCALHOST),
             };
-            let by_listed_host = addresses.iter().map(|text| ((*text).to_owned(), home(text))).gather();
+            let by_listed_host =
+                addresses.iter().map(|text| ((*text).to_owned(), home(text))).gather();
             return AddressMap { subnets: Vec::new(), by_listed_host, bus_ports };
         }
         let parsed = addresses.iter().filter_map(|text| text.parse().ok());

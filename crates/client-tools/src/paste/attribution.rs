@@ -13,10 +13,14 @@ pub(super) struct AttributedReply<'a> {
     pub(super) members: Vec<usize>,
 }
 
-pub(super) fn attribute<'a>(listing: &'a Listing, members: &[Member<'_>]) -> Vec<AttributedReply<'a>> {
+pub(super) fn attribute<'a>(
+    listing: &'a Listing,
+    members: &[Member<'_>],
+) -> Vec<AttributedReply<'a>> {
     let pods: Vec<Option<&str>> =
         members.iter().map(|it| Some(listing.pod_of(it.line)?.name.as_str())).collect();
-    let one = |reply| AttributedReply { reply, members: candidates(listing, members, &pods, reply) };
+    let one =
+        |reply| AttributedReply { reply, members: candidates(listing, members, &pods, reply) };
     listing.replies.iter().map(one).collect()
 }
 

@@ -68,14 +68,25 @@ pub(super) fn shared_conf(view: &PastedView, address_map: &AddressMap) -> String
 /// Whether a node can use the shared file of [`shared_conf`]: the view lists it, and it is at neither end of an open
 /// slot.
 pub(super) fn can_use_shared_conf(view: &PastedView, me: NodeId) -> bool {
-    let mut ends = view.topology.nodes.iter().flat_map(|node| node.open_slots.iter().map(|it| it.peer));
-    view.topology.node(me).is_some_and(|node| node.open_slots.is_empty()) && !ends.any(|end| end == me)
+    let mut ends =
+        view.topology.nodes.iter().flat_map(|node| node.open_slots.iter().map(|it| it.peer));
+    view.topology.node(me).is_some_and(|node| node.open_slots.is_empty())
+        && !ends.any(|end| end == me)
 }
 
 /// The view's nodes as peers would list them: without `myself` and open slots, and with their simulated addresses.
-fn peer_lines(view: &PastedView, address_map: &AddressMap, keeps_suspicions: bool) -> Vec<NodeLine> {
-    let mut nodes: Vec<NodeLine> =
-        view.topology.nodes.iter().filter(|node| !node.flags.has(Flags::HANDSHAKE)).cloned().collect();
+fn peer_lines(
+    view: &PastedView,
+    address_map: &AddressMap,
+    keeps_suspicions: bool,
+) -> Vec<NodeLine> {
+    let mut nodes: Vec<NodeLine> = view
+        .topology
+        .nodes
+        .iter()
+        .filter(|node| !node.flags.has(Flags::HANDSHAKE))
+        .cloned()
+        .collect();
     if view.source != PasteSource::Nodes {
         assign_epochs(&mut nodes);
     }

@@ -80,7 +80,10 @@ pub fn disagreements(pasted: &ParsedPaste) -> Vec<PasteNote> {
 }
 
 /// Groups the reporting nodes by the value that they report, skipping those without one. `None` if all agree.
-fn group_by_value(reporters: &[String], said: impl Iterator<Item = Option<String>>) -> Option<String> {
+fn group_by_value(
+    reporters: &[String],
+    said: impl Iterator<Item = Option<String>>,
+) -> Option<String> {
     let mut by: Vec<(String, Vec<String>)> = Vec::new();
     for (reporter, said) in reporters.iter().zip(said) {
         let Some(said) = said else { continue };
@@ -117,7 +120,8 @@ fn slots(
         let said = seen.iter().map(|id| Some(id.as_ref().map_or("-".into(), name)));
         let slots = if first == last { first.to_string() } else { format!("{first}-{last}") };
         let count = (last - first + 1).to_string();
-        let args = [("count", count), ("slots", slots), ("sides", group_by_value(reporters, said)?)];
+        let args =
+            [("count", count), ("slots", slots), ("sides", group_by_value(reporters, said)?)];
         Some(PasteNote::new(0, "quarrel-slots", args))
     };
     runs.into_iter().filter_map(note).collect()

@@ -21,7 +21,11 @@ const BUS_PORT_OFFSET: u64 = 10_000;
 const MAX_ADDRESS_BYTES: usize = 255;
 
 /// Records each member's faults. Call it after `servers::record_reachability`.
-pub(super) fn record(listing: &Listing, replies: &[AttributedReply<'_>], members: &mut [Member<'_>]) {
+pub(super) fn record(
+    listing: &Listing,
+    replies: &[AttributedReply<'_>],
+    members: &mut [Member<'_>],
+) {
     // For each node that a peer lists, whether any of those peers cannot reach it.
     let mut is_missed: BTreeMap<NodeId, bool> = BTreeMap::new();
     let lines = listing.pasted.views.iter().flat_map(|view| &view.topology.nodes);

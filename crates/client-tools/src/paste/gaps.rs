@@ -6,11 +6,11 @@
 use super::address_map::listed_address;
 use super::addresses::is_unknown;
 use super::listing::Listing;
-use super::members::{Member, stale_entries, own_views};
+use super::members::{Member, own_views, stale_entries};
 use super::note::{self, PasteNote, list};
 use super::status::Status;
 use super::stored_gaps::{self, gap_note};
-use super::{PasteSource, ParsedPaste, PastedView};
+use super::{ParsedPaste, PasteSource, PastedView};
 use crate::compose::hosts::DeclaredHost;
 use slotlab_common::model::message::Flags;
 use slotlab_common::model::topology::NodeLine;
@@ -253,7 +253,11 @@ impl Gaps {
                 Status::Refuses(what) if looks_up => self.add(Gap::Refuses, what),
                 Status::KnownNodes(count)
                     if best.source == PasteSource::Nodes
-                        && listing.pasted.views.iter().all(|it| it.topology.nodes.len() < *count) =>
+                        && listing
+                            .pasted
+                            .views
+                            .iter()
+                            .all(|it| it.topology.nodes.len() < *count) =>
                 {
                     self.add(Gap::Incomplete, "");
                 }

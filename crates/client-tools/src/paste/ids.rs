@@ -4,8 +4,8 @@
 
 use super::note::PasteNote;
 use super::words;
-use slotlab_common::primitives::NodeId;
 use sha1::{Digest, Sha1};
+use slotlab_common::primitives::NodeId;
 use std::collections::BTreeMap;
 use std::ops::Bound;
 

@@ -10,7 +10,7 @@ use super::listing::Listing;
 use super::members::{Member, hostname, members, own_views, reporting_node_id, simulated_nodes};
 use super::note::{PasteNote, list};
 use super::{
-    PLAUSIBLE_UNIX_MS, PasteSource, ParsedPaste, PastedView, addresses, attribution, conf,
+    PLAUSIBLE_UNIX_MS, ParsedPaste, PasteSource, PastedView, addresses, attribution, conf,
     disagreements, faults, placement, servers, settings, summary::Summary,
 };
 use crate::compose::lab::LAB_FILE;
@@ -199,7 +199,8 @@ fn note_missing_details(
         add("paste-no-epochs");
     }
     let reporters: BTreeSet<NodeId> = pasted.views.iter().filter_map(reporting_node_id).gather();
-    let open = pasted.views.iter().flat_map(|view| &view.topology.nodes).flat_map(|node| &node.open_slots);
+    let open =
+        pasted.views.iter().flat_map(|view| &view.topology.nodes).flat_map(|node| &node.open_slots);
     if best.source == PasteSource::Nodes
         && open.into_iter().any(|open| !reporters.contains(&open.peer))
     {
@@ -219,7 +220,8 @@ fn lab(pasted: &ParsedPaste, members: &[Member<'_>], shared: bool) -> String {
     // Plain Docker skips this profile. Here its containers are created, so that the user can start them.
     let profiles = if stopped.is_empty() { Vec::new() } else { vec!["down".into()] };
     // Start just after the latest pong in the text, if that is a plausible time.
-    let pongs = pasted.views.iter().flat_map(|view| &view.topology.nodes).map(|it| it.pong_received);
+    let pongs =
+        pasted.views.iter().flat_map(|view| &view.topology.nodes).map(|it| it.pong_received);
     let last = pongs.max().filter(|ms| PLAUSIBLE_UNIX_MS.contains(ms));
     let start_ms = last.map_or(LabFile::default().start_ms, |ms| ms + 1000);
     let ids = members.iter().filter(|_| shared).map(|it| (it.service.clone(), it.line.id));
@@ -323,7 +325,8 @@ fn services(
 
 fn networks(members: &[Member<'_>], subnets: &[Subnet]) -> String {
     if subnets.is_empty() {
-        let has_names = members.iter().any(|member| matches!(member.machine, MachineAddress::Name(_)));
+        let has_names =
+            members.iter().any(|member| matches!(member.machine, MachineAddress::Name(_)));
         return if has_names { "networks:\n  cluster: {}\n".into() } else { String::new() };
     }
     let mut text = String::from("networks:\n  cluster:\n");
@@ -389,7 +392,8 @@ fn service(
     network: &str,
     variables: Variables<'_>,
 ) {
-    let Member { line, service, machine, bus_port, is_down, no_failover, conf, listed, .. } = member;
+    let Member { line, service, machine, bus_port, is_down, no_failover, conf, listed, .. } =
+        member;
     let address = &line.address;
     let (file, own) = match member.settings[..] {
         [] => ("redis", String::new()),

@@ -239,7 +239,8 @@ fn is_entry_start(words: &[PastedWord<'_>], at: usize) -> bool {
         return false;
     }
     let starts_line = at == 0 || words[at - 1].line != id.line;
-    let is_placed = id.line == address.line || starts_line && words::parse_slot_range(id.text).is_none();
+    let is_placed =
+        id.line == address.line || starts_line && words::parse_slot_range(id.text).is_none();
     let is_certain = address.text.contains('@') || link_state_at(&words[at..]).is_some();
     words::id(id.text).is_some() || is_placed && is_certain
 }

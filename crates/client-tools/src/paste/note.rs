@@ -1,8 +1,8 @@
 //! Notes about a pasted text, such as lines that could not be read. Each is a message ID with arguments.
 
 use super::words;
-use slotlab_common::i18n::{Arg, Lang, text};
 use crate::shell::prompt::is_typed_in_listing;
+use slotlab_common::i18n::{Arg, Lang, text};
 
 /// A diagnostic about a pasted text.
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -4,7 +4,7 @@ use super::address_map::is_local;
 use super::nodes::is_link_state;
 use super::note::{PasteNote, shortened};
 use super::origin::Origin;
-use super::{PasteSource, ParsedPaste, PastedView};
+use super::{ParsedPaste, PasteSource, PastedView};
 use slotlab_common::model::topology::NodeLine;
 use slotlab_common::primitives::NodeId;
 use std::collections::BTreeMap;
@@ -63,7 +63,8 @@ impl<'a> Requests<'a> {
         for (index, view) in pasted.views.iter().enumerate() {
             let is_entry =
                 |it: &&NodeLine| view.source == PasteSource::Check && is_local(&it.address.ip);
-            let node = view.reporting_node().or_else(|| view.topology.nodes.first().filter(is_entry));
+            let node =
+                view.reporting_node().or_else(|| view.topology.nodes.first().filter(is_entry));
             let origin = self.of_view(&pasted.views, index).map(|it| it.origin.clone());
             origins.extend(node.map(|node| node.id).zip(origin));
         }

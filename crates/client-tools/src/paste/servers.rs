@@ -20,7 +20,11 @@ use slotlab_common::primitives::NodeId;
 const CLOCK_TOLERANCE_S: u64 = 3;
 
 /// Records memory use and key counts, and adds a gap for each reply that the simulated copy cannot match.
-pub(super) fn record_info(replies: &[AttributedReply<'_>], members: &mut [Member<'_>], gaps: &mut Gaps) {
+pub(super) fn record_info(
+    replies: &[AttributedReply<'_>],
+    members: &mut [Member<'_>],
+    gaps: &mut Gaps,
+) {
     let largest = |at: usize, read: &dyn Fn(&Reply) -> Option<u64>| {
         let showing: Vec<&AttributedReply<'_>> =
             replies.iter().filter(|it| read(it.reply).is_some()).collect();

@@ -155,7 +155,8 @@ impl Shard {
         }
         let has_master =
             |failed| nodes.iter().any(|it| is_master(it) && it.flags.has(Flags::FAIL) == failed);
-        let promoted = id.filter(|_| slot_bounds.is_empty() && has_master(true) && has_master(false));
+        let promoted =
+            id.filter(|_| slot_bounds.is_empty() && has_master(true) && has_master(false));
         let room = MAX_NODES.saturating_sub(view.topology.nodes.len());
         view.topology.nodes.extend(nodes.into_iter().take(room));
         promoted

@@ -7,14 +7,15 @@
 
 use super::values::{PastedValue, ValueAtLine};
 use super::{MAX_NODES, PasteSource, PastedView, address, ids, minimal_node};
+use sha1::{Digest, Sha1};
 use slotlab_common::model::message::Flags;
 use slotlab_common::model::topology::NodeLine;
 use slotlab_common::primitives::{NodeId, Slot, SlotSet};
-use sha1::{Digest, Sha1};
 use std::collections::BTreeMap;
 
 pub(super) fn read(values: &[ValueAtLine<'_>]) -> Vec<PastedView> {
-    let mut found = NodeTable { nodes: Vec::new(), slot_ranges: Vec::new(), index_by_id: BTreeMap::new() };
+    let mut found =
+        NodeTable { nodes: Vec::new(), slot_ranges: Vec::new(), index_by_id: BTreeMap::new() };
     let (mut at, mut line) = (0, 0);
     while at < values.len() {
         let Some(run) = parse_range(&values[at..]) else {

@@ -47,7 +47,9 @@ pub fn has_settings(spec: &Spec) -> bool {
 
 /// Whether the text seems to have every node and slot.
 pub fn has_whole_layout(spec: &Spec) -> bool {
-    use slotlab_common::model::variables::gaps::ListingGap::{Incomplete, NoMaster, Omitted, TooLong, UnreadLines};
+    use slotlab_common::model::variables::gaps::ListingGap::{
+        Incomplete, NoMaster, Omitted, TooLong, UnreadLines,
+    };
     notes(spec, &|gap| matches!(gap, TooLong | UnreadLines | Incomplete | Omitted | NoMaster))
         .is_empty()
 }

@@ -1,7 +1,7 @@
 //! A one-line summary of a pasted cluster, which shows the user at once what was recognized.
 
 use super::note::list;
-use super::{PasteSource, ParsedPaste, PastedView};
+use super::{ParsedPaste, PasteSource, PastedView};
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_common::model::message::Flags;
 use slotlab_common::model::topology::{NodeLine, SlotDirection};
@@ -82,7 +82,8 @@ impl Summary {
                 .map(|open| open.slot)
                 .gather(),
             // A text may give the same slots to several.
-            failed_slots: SlotSet::of_ranges(failed.flat_map(|node| node.slots.ranges()).collect()).len(),
+            failed_slots: SlotSet::of_ranges(failed.flat_map(|node| node.slots.ranges()).collect())
+                .len(),
             unassigned_slots: Slot::COUNT - SlotSet::of_ranges(taken).len(),
         })
     }

@@ -56,7 +56,8 @@ fn continues(line: &str, next: &str) -> bool {
         return true;
     }
     let joined = [last, first].concat();
-    let are_two = words::parse_slot_range(last).is_some() && words::parse_slot_range(first).is_some();
+    let are_two =
+        words::parse_slot_range(last).is_some() && words::parse_slot_range(first).is_some();
     let fits =
         if are_two { nodes::slot_range(&joined).is_some() } else { looks_like_slots(&joined) };
     fits && after.all(looks_like_slots)

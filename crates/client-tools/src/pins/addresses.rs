@@ -55,7 +55,8 @@ fn assign(pins: &AddressPins, spec: &mut Spec, net: NetworkIx, running: Option<&
     let network = spec.networks[usize::from(net.0)].clone();
     let is_new = |space: &Namespace| {
         let owner = space.owner.and_then(|ix| spec.container(ix));
-        space.dynamic_networks.contains(&net) && owner.and_then(|it| running?.find(&it.name)).is_none()
+        space.dynamic_networks.contains(&net)
+            && owner.and_then(|it| running?.find(&it.name)).is_none()
     };
     let old = running.into_iter().flat_map(|it| &it.namespaces);
     let fixed = old.chain(spec.namespaces.iter().filter(|it| !is_new(it)));

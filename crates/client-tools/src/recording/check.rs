@@ -4,13 +4,13 @@
 //! be foreseen, such as a refused action or memory use, appear during playback.
 
 use crate::client::ClientConfig;
+use crate::recording::Recording;
+use crate::workload::keys::spec::{check_access, check_traffic, key_set};
 use slotlab_common::model::action::{Action, ClockChange, RuleEffect};
 use slotlab_common::model::application::{ApplicationSpec, ClientChoice};
 use slotlab_common::model::recording_error::RecordingError;
 use slotlab_common::model::spec::Latency;
 use slotlab_common::primitives::Millis;
-use crate::recording::Recording;
-use crate::workload::keys::spec::{check_access, check_traffic, key_set};
 
 /// The maximum number of containers, as in a Compose project: a thousand nodes and their machines.
 pub const MAX_CONTAINERS: usize = 2000;

@@ -5,9 +5,9 @@
 //! Invariant: a setting that was read is bounded in size, and its paths are normalized.
 
 use crate::compose::Files;
+use serde::{Deserialize, Serialize};
 pub use slotlab_common::model::history::MAX_FILES;
 use slotlab_common::model::recording_error::RecordingError;
-use serde::{Deserialize, Serialize};
 
 /// The project files and page state that accompany a recording.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
@@ -18,7 +18,8 @@ pub struct RecordingContext {
     pub name: String,
     /// The name of the built-in lab that the files are from; empty for the user's own files.
     #[serde(skip_serializing_if = "String::is_empty")]
-    #[serde(rename = "ready")] pub built_in_lab: String,
+    #[serde(rename = "ready")]
+    pub built_in_lab: String,
     /// The files, unless they are those of a built-in lab.
     #[serde(skip_serializing_if = "Files::is_empty")]
     pub files: Files,

@@ -13,14 +13,6 @@
 use crate::cli::pins::CreatePins;
 use crate::client::ClientConfig;
 use crate::compose::server_choice::has_later_version;
-use slotlab_common::model::Spec;
-use slotlab_common::model::action::Action;
-use slotlab_common::model::application::ClientChoice;
-pub use slotlab_common::model::history::{URL_PREFIX, MAX_JSON_BYTES};
-use slotlab_common::model::recording_error::RecordingError;
-use slotlab_common::model::stored::RECORDING_VERSION;
-use slotlab_common::model::variables::listed::ListedServer;
-use slotlab_common::primitives::Seed;
 use crate::recording::check::MAX_ACTIONS;
 use crate::recording::revisions::SwitchedLab;
 use crate::recording::{Recording, RecordingContext, revisions};
@@ -30,6 +22,14 @@ use miniz_oxide::deflate::compress_to_vec_zlib;
 use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_zlib_with_limit};
 use serde::Deserialize;
 use serde::de::{Deserializer, IgnoredAny, SeqAccess, Visitor};
+use slotlab_common::model::Spec;
+use slotlab_common::model::action::Action;
+use slotlab_common::model::application::ClientChoice;
+pub use slotlab_common::model::history::{MAX_JSON_BYTES, URL_PREFIX};
+use slotlab_common::model::recording_error::RecordingError;
+use slotlab_common::model::stored::RECORDING_VERSION;
+use slotlab_common::model::variables::listed::ListedServer;
+use slotlab_common::primitives::Seed;
 use std::fmt;
 
 /// The maximum length of a link worth sharing, in characters. Two fit into a GitHub issue (65,536) with some text, and
@@ -97,7 +97,9 @@ impl Recording {
         let text = text.trim_start_matches('\u{feff}').trim();
         let recording = match text.find(URL_PREFIX) {
             _ if text.starts_with('{') => from_json(text.as_bytes())?,
-            Some(at) => from_json(&unpack_version(&text[at + URL_PREFIX.len()..], LINK_VERSION)?.1)?,
+            Some(at) => {
+                from_json(&unpack_version(&text[at + URL_PREFIX.len()..], LINK_VERSION)?.1)?
+            }
             None => return Err(RecordingError::NotARun),
         };
         recording.check()?;
@@ -162,9 +164,11 @@ fn decode_payload(text: &str) -> Result<Vec<u8>, RecordingError> {
     let letter = |c: char| c.is_ascii_alphanumeric() || matches!(c, '-' | '_');
     let letters = text.split(|c| !letter(c)).next().unwrap_or_default();
     let packed = BASE64_URL_SAFE_NO_PAD.decode(letters).map_err(|_| RecordingError::Damaged)?;
-    decompress_to_vec_zlib_with_limit(&packed, MAX_JSON_BYTES).map_err(|failed| match failed.status {
-        TINFLStatus::HasMoreOutput => RecordingError::TooLarge { max: MAX_JSON_BYTES },
-        _ => RecordingError::Damaged,
+    decompress_to_vec_zlib_with_limit(&packed, MAX_JSON_BYTES).map_err(|failed| {
+        match failed.status {
+            TINFLStatus::HasMoreOutput => RecordingError::TooLarge { max: MAX_JSON_BYTES },
+            _ => RecordingError::Damaged,
+        }
     })
 }
 
@@ -182,9 +186,11 @@ struct RawRecording {
     #[serde(default)]
     fingerprint: Option<u64>,
     #[serde(default)]
-    #[serde(rename = "zero")] clock_origin: u64,
+    #[serde(rename = "zero")]
+    clock_origin: u64,
     #[serde(default)]
-    #[serde(rename = "setting")] context: Option<Box<RecordingContext>>,
+    #[serde(rename = "setting")]
+    context: Option<Box<RecordingContext>>,
 }
 
 fn from_json(json: &[u8]) -> Result<Recording, RecordingError> {
@@ -231,7 +237,9 @@ fn parse_error(json: &[u8], why: &serde_json::Error) -> RecordingError {
 
 fn check_version(version: Option<u32>) -> Result<(), RecordingError> {
     let newer = version.filter(|version| RECORDING_VERSION < *version);
-    newer.map_or(Ok(()), |version| Err(RecordingError::NewerVersion { version: version.to_string() }))
+    newer.map_or(Ok(()), |version| {
+        Err(RecordingError::NewerVersion { version: version.to_string() })
+    })
 }
 
 /// Deserializes at most one action more than `MAX_ACTIONS`, which is enough to show that there are too many.

@@ -4,16 +4,16 @@
 //! `check` validates untrusted ones. Playback is in `timeline`.
 
 pub mod check;
+pub mod context;
 pub mod link;
 mod revisions;
-pub mod context;
 
 pub use context::RecordingContext;
 
+use serde::{Deserialize, Serialize};
 use slotlab_common::model::Spec;
 use slotlab_common::model::action::Action;
 use slotlab_common::primitives::Seed;
-use serde::{Deserialize, Serialize};
 
 /// Everything needed to reproduce a moment of a run.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -31,10 +31,12 @@ pub struct Recording {
     pub fingerprint: Option<u64>,
     /// The origin of the page's clock, in microseconds since the start.
     #[serde(default, skip_serializing_if = "is_start")]
-    #[serde(rename = "zero")] pub clock_origin: u64,
+    #[serde(rename = "zero")]
+    pub clock_origin: u64,
     /// The project files and page state, if they were shared too.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[serde(rename = "setting")] pub context: Option<Box<RecordingContext>>,
+    #[serde(rename = "setting")]
+    pub context: Option<Box<RecordingContext>>,
 }
 
 #[expect(clippy::trivially_copy_pass_by_ref, reason = "serde hands it over so")]

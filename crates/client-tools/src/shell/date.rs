@@ -4,8 +4,8 @@
 //! than `now` are not simulated, and are treated like an unknown program.
 
 use super::run::Shell;
-use crate::shell::replay_log::{ShellFlow, Syscall, SyscallResult};
 use super::tools::split;
+use crate::shell::replay_log::{ShellFlow, Syscall, SyscallResult};
 use slotlab_common::primitives::Time;
 use std::fmt::Write;
 use time::OffsetDateTime;

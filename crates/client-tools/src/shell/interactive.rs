@@ -2,8 +2,8 @@
 
 use super::run::Shell;
 use super::session::is_incomplete;
-use crate::shell::replay_log::ShellFlow;
 use crate::cli::Note;
+use crate::shell::replay_log::ShellFlow;
 
 /// Programs that the caller runs in a terminal. In a container's script, the shell handles them itself.
 const CALLER_PROGRAMS: [&str; 22] = [

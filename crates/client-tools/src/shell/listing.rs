@@ -2,9 +2,9 @@
 
 use super::pattern::Glob;
 use super::run::Shell;
-use crate::shell::replay_log::ShellFlow;
 use super::tools::split;
 use crate::cli::Note;
+use crate::shell::replay_log::ShellFlow;
 use slotlab_common::primitives::order::Gather;
 use std::collections::BTreeSet;
 
@@ -52,9 +52,14 @@ impl Shell<'_> {
                 let gap = if nth == 0 { "" } else { "\n" };
                 let title =
                     if paths.len() == 1 { String::new() } else { format!("{gap}{path}:\n") };
-                self.print_stdout(&format!("{title}{}{names}", if has('a') { ".\n..\n" } else { "" }))?;
+                self.print_stdout(&format!(
+                    "{title}{}{names}",
+                    if has('a') { ".\n..\n" } else { "" }
+                ))?;
             } else {
-                self.print_error(&format!("ls: cannot access '{path}': No such file or directory\n"))?;
+                self.print_error(&format!(
+                    "ls: cannot access '{path}': No such file or directory\n"
+                ))?;
                 code = 2;
             }
         }

@@ -32,12 +32,12 @@ mod program_name;
 mod programs;
 pub mod prompt;
 mod regex;
+mod replay_log;
 mod run;
 mod sed;
 mod session;
 mod state;
 mod syntax;
-mod replay_log;
 mod test;
 mod text;
 mod tools;
@@ -46,9 +46,9 @@ mod wrappers;
 
 pub use parse::outline::outline;
 pub use program_name::program;
+pub use replay_log::{Syscall, SyscallResult};
 pub use session::{ProgramCall, ShellSession, is_incomplete, literal_command};
 pub use syntax::Outline;
-pub use replay_log::{Syscall, SyscallResult};
 pub use tools::is_program;
 pub use {
     observation::{Observation, Position},
@@ -56,11 +56,11 @@ pub use {
 };
 
 use crate::cli::Output;
+use replay_log::{ShellReplayLog, ShellStop};
 use slotlab_common::model::start::StartCommand;
 use state::ShellState;
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use replay_log::{ShellStop, ShellReplayLog};
 
 /// The prompt for the next line of an incomplete command, which bash calls `PS2`.
 pub const CONTINUATION_PROMPT: &str = "> ";
@@ -127,7 +127,11 @@ impl ScriptRun {
     }
 
     /// Runs `start.argv` in a session; `["eval", line]` runs a typed line. Without `input` it reads the terminal.
-    pub fn in_session(session: &ShellSession, start: StartCommand, input: Option<&str>) -> ScriptRun {
+    pub fn in_session(
+        session: &ShellSession,
+        start: StartCommand,
+        input: Option<&str>,
+    ) -> ScriptRun {
         let mut run =
             ScriptRun { interactive: true, last_state: session.clone(), ..ScriptRun::new(start) };
         session.restore(&mut run.initial_state);

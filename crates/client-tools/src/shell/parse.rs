@@ -305,7 +305,8 @@ impl Parser<'_> {
             }
             self.expect_operator(")")?;
             arms.push((patterns, self.list(&["esac"])?));
-            let _last = self.eat_operator(";;")? || !self.lexer.is_procedure && self.eat_operator(";;&")?;
+            let _last =
+                self.eat_operator(";;")? || !self.lexer.is_procedure && self.eat_operator(";;&")?;
         }
     }
 
@@ -350,8 +351,9 @@ impl Parser<'_> {
             }
             let ShellToken::Word(_) = self.peek()? else { break };
             let ShellToken::Word(word) = self.next()? else { break };
-            places
-                .extend(self.lexer.outline.as_ref().map(|_| self.lexer.token_start..self.lexer.position));
+            places.extend(
+                self.lexer.outline.as_ref().map(|_| self.lexer.token_start..self.lexer.position),
+            );
             if words.is_empty()
                 && let Some(assign) = self.assign(&word)?
             {

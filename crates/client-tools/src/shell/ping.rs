@@ -3,8 +3,8 @@
 //! Reachability is tested like a connection attempt: a host that refuses the connection counts as reachable.
 
 use super::run::Shell;
-use crate::shell::replay_log::{ShellFlow, Syscall, SyscallResult};
 use super::tools::split;
+use crate::shell::replay_log::{ShellFlow, Syscall, SyscallResult};
 use slotlab_common::primitives::Millis;
 
 /// A file that is there once a package manager has installed iputils.
@@ -57,7 +57,9 @@ impl Shell<'_> {
             let least = took.iter().copied().fold(f64::MAX, f64::min);
             let (most, sum) = (took.iter().copied().fold(0.0, f64::max), took.iter().sum::<f64>());
             let mean = sum / took.len() as f64;
-            self.print_stdout(&format!("round-trip min/avg/max = {least:.3}/{mean:.3}/{most:.3} ms\n"))?;
+            self.print_stdout(&format!(
+                "round-trip min/avg/max = {least:.3}/{mean:.3}/{most:.3} ms\n"
+            ))?;
         }
         Ok(i32::from(took.is_empty()))
     }

@@ -6,8 +6,8 @@ use super::run::Shell;
 use super::session::ProgramCall;
 use super::state::{OutputTarget, ShellOptions};
 use super::syntax::CommandList;
-use crate::shell::replay_log::{ShellFlow, ShellStop, Syscall, SyscallResult};
 use crate::cli::Note;
+use crate::shell::replay_log::{ShellFlow, ShellStop, Syscall, SyscallResult};
 use slotlab_common::model::variables::Variables;
 use std::sync::Arc;
 

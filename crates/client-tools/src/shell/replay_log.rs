@@ -172,7 +172,11 @@ impl ShellReplayLog {
         self.observation.errors.clear();
     }
     /// Returns the recorded result of this call, or suspends the script if there is none yet.
-    pub(super) fn request(&mut self, ask: Syscall, state: &mut ShellState) -> ShellFlow<SyscallResult> {
+    pub(super) fn request(
+        &mut self,
+        ask: Syscall,
+        state: &mut ShellState,
+    ) -> ShellFlow<SyscallResult> {
         match self.entries.get(self.cursor) {
             Some(ReplayEntry::Answer(answer, effects)) => {
                 state.elapsed_us = effects.elapsed_us;
@@ -208,31 +212,49 @@ impl ShellReplayLog {
     fn resume(&mut self, block_id: u64, state: &mut ShellState) -> (RunningBlock, usize) {
         let log_start = self.cursor;
         let mut from = 0;
-        if let Some(ReplayEntry::Checkpoint { block_id: other, item_index, state: then }) = self.entries.get(log_start)
+        if let Some(ReplayEntry::Checkpoint { block_id: other, item_index, state: then }) =
+            self.entries.get(log_start)
             && *other == block_id
         {
             from = *item_index;
             *state = (**then).clone();
             self.cursor += 1;
         }
-        (RunningBlock { block_id, log_start, checkpoint_end: self.cursor, steps: state.steps }, from)
+        (
+            RunningBlock { block_id, log_start, checkpoint_end: self.cursor, steps: state.steps },
+            from,
+        )
     }
     /// Replaces the results since the last checkpoint with a new checkpoint, if there were any.
-    pub(super) fn save_checkpoint(&mut self, place: &mut RunningBlock, at: usize, state: &ShellState) {
+    pub(super) fn save_checkpoint(
+        &mut self,
+        place: &mut RunningBlock,
+        at: usize,
+        state: &ShellState,
+    ) {
         if self.cursor != place.checkpoint_end {
             self.checkpoint(place, at, state);
         }
     }
 
     /// Like `mark`, but also saves a checkpoint after many steps without any system call.
-    pub(super) fn checkpoint_if_costly(&mut self, place: &mut RunningBlock, at: usize, state: &ShellState) {
+    pub(super) fn checkpoint_if_costly(
+        &mut self,
+        place: &mut RunningBlock,
+        at: usize,
+        state: &ShellState,
+    ) {
         if self.cursor != place.checkpoint_end || place.steps + MAX_REPEATED_STEPS < state.steps {
             self.checkpoint(place, at, state);
         }
     }
 
     fn checkpoint(&mut self, place: &mut RunningBlock, item_index: usize, state: &ShellState) {
-        let point = ReplayEntry::Checkpoint { block_id: place.block_id, item_index, state: Box::new(state.clone()) };
+        let point = ReplayEntry::Checkpoint {
+            block_id: place.block_id,
+            item_index,
+            state: Box::new(state.clone()),
+        };
         self.entries.splice(place.log_start..self.cursor, [point]);
         self.cursor = place.log_start + 1;
         (place.checkpoint_end, place.steps) = (self.cursor, state.steps);

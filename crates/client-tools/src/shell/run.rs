@@ -13,7 +13,7 @@ use super::limit::Limit;
 use super::pattern::Glob;
 use super::state::ShellState;
 use super::syntax::{AndOrList, CommandKind, CommandList, Connector, Pipeline, ShellCommand};
-use crate::shell::replay_log::{ShellFlow, ShellStop, ShellReplayLog, Syscall, SyscallResult};
+use crate::shell::replay_log::{ShellFlow, ShellReplayLog, ShellStop, Syscall, SyscallResult};
 use slotlab_common::model::start::StartCommand;
 use std::sync::Arc;
 
@@ -320,7 +320,11 @@ impl Shell<'_> {
             if shell.is_dry_run && MAX_GUESSED_ITERATIONS <= round && holds && (asked || always) {
                 // An infinite loop that has not hit a `break` runs for ever. Any other loop is assumed to get what it
                 // waits for.
-                return if always { shell.syscall(Syscall::BlockForever).map(|_| false) } else { Ok(false) };
+                return if always {
+                    shell.syscall(Syscall::BlockForever).map(|_| false)
+                } else {
+                    Ok(false)
+                };
             }
             if holds {
                 shell.list(body)?;
@@ -355,7 +359,7 @@ impl Shell<'_> {
 
 /// Whether its status is that of a command inside it, to which `set -e` was applied already.
 fn is_compound(pipeline: &Pipeline) -> bool {
-    use CommandKind::{Case, ArithmeticFor, For, Group, If, Loop};
+    use CommandKind::{ArithmeticFor, Case, For, Group, If, Loop};
     let [command] = &pipeline.commands[..] else { return false };
     matches!(
         command.kind,

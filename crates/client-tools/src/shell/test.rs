@@ -80,7 +80,13 @@ impl Shell<'_> {
     }
 
     /// Evaluates a binary test. With `matches`, the right side may be a glob pattern.
-    fn binary_test(&mut self, left: &str, sign: &str, right: &str, matches: bool) -> ShellFlow<bool> {
+    fn binary_test(
+        &mut self,
+        left: &str,
+        sign: &str,
+        right: &str,
+        matches: bool,
+    ) -> ShellFlow<bool> {
         Ok(match sign {
             "=" | "==" | "!=" if matches => {
                 self.with_glob(right, |_, glob| Ok(glob.matches(left)))? == (sign != "!=")

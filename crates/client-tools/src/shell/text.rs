@@ -19,8 +19,8 @@ use super::limit::Limit;
 use super::regex::WORK_PER_STEP;
 use super::run::Shell;
 use super::state::OutputTarget;
-use crate::shell::replay_log::{ShellFlow, Syscall};
 use super::{awk, sed};
+use crate::shell::replay_log::{ShellFlow, Syscall};
 use tool::{Tool, ToolError};
 
 impl Shell<'_> {

@@ -281,7 +281,9 @@ impl Shell<'_> {
         for path in paths {
             let inside = format!("{}/", self.state.absolute_path(path));
             if self.state.files.keys().any(|file| file.starts_with(&inside)) {
-                self.print_error(&format!("mkdir: cannot create directory '{path}': File exists\n"))?;
+                self.print_error(&format!(
+                    "mkdir: cannot create directory '{path}': File exists\n"
+                ))?;
                 code = 1;
             }
             self.state.make_folder(path);
@@ -313,7 +315,9 @@ impl Shell<'_> {
                 .collect();
             self.charge_steps(all.len())?;
             if all.is_empty() && !self.state.is_folder(path) {
-                self.print_error(&format!("{name}: cannot stat '{path}': No such file or directory\n"))?;
+                self.print_error(&format!(
+                    "{name}: cannot stat '{path}': No such file or directory\n"
+                ))?;
                 code = 1;
             }
             if self.state.is_folder(path) {

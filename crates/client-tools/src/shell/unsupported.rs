@@ -3,8 +3,8 @@
 use super::budget::YES_LINES;
 use super::limit::Limit;
 use super::run::Shell;
-use crate::shell::replay_log::Syscall;
 use crate::cli::{Note, Output, OutputPart, OutputStream};
+use crate::shell::replay_log::Syscall;
 use slotlab_common::primitives::glob::matches;
 use std::sync::Arc;
 
@@ -36,7 +36,8 @@ impl Shell<'_> {
             ))
         };
         self.state.outputs_shown += 1;
-        self.replay_log.show(self.state.outputs_shown, Output::from_parts(OutputStream::Stderr, &[part]));
+        self.replay_log
+            .show(self.state.outputs_shown, Output::from_parts(OutputStream::Stderr, &[part]));
     }
 
     /// Takes all of standard input. A pipe from `yes` would never end, so that is reported as a limit.

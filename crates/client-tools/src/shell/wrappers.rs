@@ -2,8 +2,8 @@
 
 use super::parse;
 use super::run::Shell;
-use crate::shell::replay_log::{ShellFlow, ShellStop};
 use super::tools::parse_seconds;
+use crate::shell::replay_log::{ShellFlow, ShellStop};
 
 impl Shell<'_> {
     /// `timeout [-s SIGNAL] [-k DURATION] DURATION program words`

@@ -9,12 +9,12 @@ use crate::client::machine::{
 };
 use crate::client::presets::built_in;
 use crate::client::{ClientConfig, ClientState, Library, Policy};
+use bytes::Bytes;
 use slotlab_common::model::ContainerIx;
 use slotlab_common::model::action::{ClientId, Place};
 use slotlab_common::model::application::{ApplicationSpec, ClientChoice, WorkloadKind};
 use slotlab_common::model::writer::Writer;
 use slotlab_common::primitives::{Argv, Millis, Reply, Rng, Seed, Slot, Time};
-use bytes::Bytes;
 use std::collections::{BTreeMap, VecDeque};
 use std::net::SocketAddrV4;
 
@@ -151,7 +151,8 @@ impl ApplicationProcess {
 
     /// Whether it has made all its calls.
     pub fn is_finished(&self) -> bool {
-        matches!(self.stage, Stage::Idle) && self.spec.count.is_some_and(|count| count <= self.sequence)
+        matches!(self.stage, Stage::Idle)
+            && self.spec.count.is_some_and(|count| count <= self.sequence)
     }
 
     /// Changes the address of a seed node, as DNS would.
@@ -191,7 +192,11 @@ impl ApplicationProcess {
         let (name, key, value) = match &self.spec.workload {
             WorkloadKind::Lists { keys, seed } => {
                 let turn = u64::from(self.sequence) + Rng::new(*seed, 0).next_u64() % 1024;
-                ("RPUSH", format!("app{}:{}", self.number, turn % u64::from(*keys)), Some(self.sequence))
+                (
+                    "RPUSH",
+                    format!("app{}:{}", self.number, turn % u64::from(*keys)),
+                    Some(self.sequence),
+                )
             }
             WorkloadKind::Push(key) => ("RPUSH", key.clone(), Some(self.sequence)),
             WorkloadKind::Set(key) => ("SET", key.clone(), Some(self.sequence)),
@@ -218,14 +223,22 @@ impl ApplicationProcess {
             CallResult::Rejected(_) | CallResult::Unknown(_) => interval.max(WRITER_BACKOFF),
         };
         let (outcome, error) = match result {
-            CallResult::Ok { moved_redirects: 0, ask_redirects: 0, .. } => (WriteOutcome::Acknowledged, None),
+            CallResult::Ok { moved_redirects: 0, ask_redirects: 0, .. } => {
+                (WriteOutcome::Acknowledged, None)
+            }
             CallResult::Ok { moved_redirects, ask_redirects, .. } => {
                 (WriteOutcome::Redirected { moved_redirects, ask_redirects }, None)
             }
             CallResult::Rejected(error) => (WriteOutcome::Refused(error.clone()), Some(error)),
             CallResult::Unknown(error) => (WriteOutcome::NoAnswer, error),
         };
-        let write = Write { sequence: self.sequence, slot: Slot::of(key.as_bytes()), key, sent_at, outcome };
+        let write = Write {
+            sequence: self.sequence,
+            slot: Slot::of(key.as_bytes()),
+            key,
+            sent_at,
+            outcome,
+        };
         self.effects.push_back(ApplicationEffect::Returned(Some(write), error));
         let Some(key) = read else { return self.pause(pause) };
         self.call(now, format!("LRANGE {key} -{READ_LEN} -1").as_str().into(), None);

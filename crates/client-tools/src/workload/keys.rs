@@ -15,10 +15,10 @@ use crate::client::machine::{
 };
 use crate::client::presets::built_in;
 use crate::key_set::KeySet;
+use adding::{AddProgress, KeyWriter};
 use slotlab_common::model::ContainerIx;
 use slotlab_common::model::key_workload::{Access, Traffic};
 use slotlab_common::primitives::{Rng, Seed, Time};
-use adding::{AddProgress, KeyWriter};
 use std::collections::VecDeque;
 use std::net::SocketAddrV4;
 use traffic::TrafficGenerator;

@@ -98,8 +98,10 @@ mod tests {
     use super::*;
 
     fn check(written: &[(u32, bool)], found: &[&str]) -> Findings {
-        let books: Vec<WrittenValue> =
-            written.iter().map(|&(value, acknowledged)| WrittenValue { value, acknowledged }).collect();
+        let books: Vec<WrittenValue> = written
+            .iter()
+            .map(|&(value, acknowledged)| WrittenValue { value, acknowledged })
+            .collect();
         let found: Vec<Reply> = found.iter().map(|value| Reply::bulk(value.to_string())).collect();
         let mut findings = Findings::default();
         findings.compare("k", &books, &found);
@@ -116,7 +118,10 @@ mod tests {
     #[test]
     fn an_unanswered_write_may_be_present_or_absent() {
         let findings = check(&[(1, true), (2, false), (3, false)], &["1", "3"]);
-        assert_eq!((findings.present, findings.unacknowledged_present, findings.unexpected), (1, 1, 0));
+        assert_eq!(
+            (findings.present, findings.unacknowledged_present, findings.unexpected),
+            (1, 1, 0)
+        );
         assert!(findings.lost.is_empty());
     }
 

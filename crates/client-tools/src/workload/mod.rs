@@ -22,18 +22,18 @@ mod ledger;
 mod write;
 
 pub use crate::client::machine::RetryStats;
-pub use slotlab_common::model::workload::{Application, Load};
 pub use application::{ApplicationEffect, ApplicationProcess};
 pub use ledger::{Findings, Loss};
+pub use slotlab_common::model::workload::{Application, Load};
 pub use write::{Write, WriteOutcome};
 
 use crate::cli::io::{CliAnswer, CliStep, Request, StepOutcome};
 use crate::client::machine::{CallResult, ClusterClient};
 use crate::client::presets::built_in;
-use slotlab_common::primitives::{Argv, Reply, Rng, Slot, Time};
 use awaited::Awaited;
 use bytes::Bytes;
 use ledger::WriteLedger;
+use slotlab_common::primitives::{Argv, Reply, Rng, Slot, Time};
 use std::net::SocketAddrV4;
 
 /// A result that a [`Load`] writes to the event log.
@@ -178,7 +178,12 @@ impl Workload {
         if self.pushed == self.load.writes {
             let (acknowledged, unacknowledged) = self.ledger.counts();
             let (refused, retry_stats) = (self.refused, self.client.retry_stats);
-            self.reports.push(Report::Written { acknowledged, unacknowledged, refused, retry_stats });
+            self.reports.push(Report::Written {
+                acknowledged,
+                unacknowledged,
+                refused,
+                retry_stats,
+            });
         }
         Stage::Sleep
     }

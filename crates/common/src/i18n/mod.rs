@@ -10,13 +10,13 @@
 
 mod bundle;
 mod clock;
-mod server_event;
 mod particle;
+mod server_event;
 mod upload;
 
-pub use bundle::{built_in, set_fetcher, ids, loaded_first};
+pub use bundle::{built_in, ids, loaded_first, set_fetcher};
 pub use clock::{moment, seconds, signed_offset};
-pub use server_event::{server_event, denial_reason};
+pub use server_event::{denial_reason, server_event};
 pub use upload::upload_error;
 
 use crate::primitives::{Time, summary};

@@ -16,7 +16,12 @@ const ENUM_FIELDS: &[&str] = &["why", "role", "mode", "from", "class"];
 /// The sentence for an event on the node `who`. `names` gives the name of a node.
 ///
 /// `7002 marks 7001 FAIL: 2 masters report it, 2 needed`
-pub fn server_event(lang: Lang, who: &str, fact: &ServerEvent, names: &dyn Fn(NodeId) -> String) -> String {
+pub fn server_event(
+    lang: Lang,
+    who: &str,
+    fact: &ServerEvent,
+    names: &dyn Fn(NodeId) -> String,
+) -> String {
     let value = serde_json::to_value(fact).expect("facts are plain data");
     sentence(lang, "fact", who, &value, names)
 }

@@ -46,7 +46,8 @@ pub enum PlaceSet {
     /// The host and every container.
     Everyone,
     /// Only the listed places.
-    #[serde(rename = "These")] Only(Vec<Place>),
+    #[serde(rename = "These")]
+    Only(Vec<Place>),
     /// Every place except those listed.
     AllBut(Vec<Place>),
 }
@@ -329,7 +330,8 @@ pub enum ClockChange {
     /// Makes the clock run fast by this many parts per million, or slow if negative.
     Drift(i32),
     /// Restores the correct time and removes any drift.
-    #[serde(rename = "Right")] Reset,
+    #[serde(rename = "Right")]
+    Reset,
 }
 
 /// How a [`Action::Script`] runs.
@@ -398,9 +400,10 @@ impl Action {
             | Self::AddKeys { .. }
             | Self::CancelAddKeys
             | Self::SetTraffic { .. } => ActionCategory::Workload,
-            Self::Dial { .. } | Self::Bytes { .. } | Self::BytesAccepted { .. } | Self::CloseClient(_) => {
-                ActionCategory::Connection
-            }
+            Self::Dial { .. }
+            | Self::Bytes { .. }
+            | Self::BytesAccepted { .. }
+            | Self::CloseClient(_) => ActionCategory::Connection,
             Self::Interrupt(_)
             | Self::Pin(_)
             | Self::CopyFiles { .. }

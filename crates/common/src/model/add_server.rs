@@ -137,7 +137,13 @@ impl Spec {
         names.dedup();
         let namespace = NamespaceIx(u16::try_from(self.namespaces.len()).ok()?);
         let published = Vec::new();
-        self.namespaces.push(Namespace { owner: Some(ix), addresses, dynamic_networks: drawn, published, names });
+        self.namespaces.push(Namespace {
+            owner: Some(ix),
+            addresses,
+            dynamic_networks: drawn,
+            published,
+            names,
+        });
         Some(ServerLocation { namespace, address })
     }
 

@@ -9,9 +9,9 @@ mod errors;
 mod events;
 mod limits;
 mod setting;
-mod value_type;
 pub mod table;
 mod unsimulated;
+mod value_type;
 mod versions;
 
 pub use acl::{AclError, AclUser};
@@ -19,8 +19,8 @@ pub use allowed::Allowed;
 pub use errors::ConfigError;
 pub use events::Events;
 pub use limits::{ClientClass, OutputLimit, OutputLimits, parse_memory};
-pub use value_type::{ValueType, strict_integer};
 pub use table::{ConfigDirective, DIRECTIVES, Mutability};
+pub use value_type::{ValueType, strict_integer};
 
 use super::profile::Profile;
 use crate::primitives::Millis;
@@ -59,9 +59,11 @@ pub enum ConfigFile {
     #[default]
     None,
     /// The file and its directory are writable.
-    #[serde(rename = "Ours")] Writable,
+    #[serde(rename = "Ours")]
+    Writable,
     /// Rewriting is denied, as for a file mounted into a directory that root owns.
-    #[serde(rename = "NotOurs")] ReadOnly,
+    #[serde(rename = "NotOurs")]
+    ReadOnly,
 }
 
 /// The settings of one server.

@@ -77,7 +77,9 @@ impl Files {
     }
     /// The normalized path and the text of the file at `path`.
     pub fn get_key_value(&self, path: &str) -> Option<(&str, &str)> {
-        self.0.get_key_value(&normalize_path(path)?).map(|(path, text)| (path.as_str(), text.as_str()))
+        self.0
+            .get_key_value(&normalize_path(path)?)
+            .map(|(path, text)| (path.as_str(), text.as_str()))
     }
     /// The name and text of the Compose file that `docker compose` would use by default.
     pub fn compose_file(&self) -> Option<(&str, &str)> {

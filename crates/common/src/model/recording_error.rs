@@ -13,14 +13,17 @@ pub enum RecordingError {
     /// Characters of the link are missing or were changed.
     Damaged,
     /// A newer version of Slotlab made the recording.
-    #[serde(rename = "OtherForm")] NewerVersion {
+    #[serde(rename = "OtherForm")]
+    NewerVersion {
         /// The unknown format version, or the unknown built-in lab as `name@revision`.
-        #[serde(rename = "form")] version: String,
+        #[serde(rename = "form")]
+        version: String,
     },
     /// The recording is too large.
     TooLarge {
         /// The limit, in bytes of JSON.
-        #[serde(rename = "most")] max: usize,
+        #[serde(rename = "most")]
+        max: usize,
     },
     /// The JSON is not a recording. Holds the parser's error message.
     NotARecording(String),
@@ -31,12 +34,14 @@ pub enum RecordingError {
         /// The number of containers.
         count: usize,
         /// The limit.
-        #[serde(rename = "most")] max: usize,
+        #[serde(rename = "most")]
+        max: usize,
     },
     /// The recording has too many actions.
     TooManyActions {
         /// The limit.
-        #[serde(rename = "most")] max: usize,
+        #[serde(rename = "most")]
+        max: usize,
     },
     /// The recording covers too much simulated time.
     TooLong {
@@ -44,7 +49,8 @@ pub enum RecordingError {
         days: u64,
     },
     /// The recording has an invalid value. Holds the name of the field.
-    #[serde(rename = "Impossible")] InvalidValue(String),
+    #[serde(rename = "Impossible")]
+    InvalidValue(String),
     /// An action is timed before the previous action, or after the end of the run.
     OutOfOrder {
         /// The action's position, from 1.
@@ -55,10 +61,12 @@ pub enum RecordingError {
         /// The action's position, from 1.
         nth: usize,
         /// The name of the container that the action targets.
-        #[serde(rename = "who")] container: String,
+        #[serde(rename = "who")]
+        container: String,
         /// The reason.
         refusal: Refusal,
     },
     /// Replaying would exceed the memory limit.
-    #[serde(rename = "TooMuch")] MemoryLimit,
+    #[serde(rename = "TooMuch")]
+    MemoryLimit,
 }

@@ -33,7 +33,8 @@ pub enum Refusal {
     /// The network has no such rule.
     NoSuchRule,
     /// No port or address is free for another server.
-    #[serde(rename = "NoRoom")] NoFreeAddress,
+    #[serde(rename = "NoRoom")]
+    NoFreeAddress,
     /// The server cannot change its address: its container was removed, or its network is down.
     AddressUnavailable(ContainerIx),
     /// The server cannot leave an address or name that also belongs to the host or to other servers.
@@ -55,7 +56,9 @@ impl fmt::Display for Refusal {
             Refusal::EmptyCommand => f.write_str("a command has at least one word"),
             Refusal::NoKeys => f.write_str("a workload has at least one list"),
             Refusal::NoSuchRule => f.write_str("the network has no such rule"),
-            Refusal::NoFreeAddress => f.write_str("there is no port or address left for another server"),
+            Refusal::NoFreeAddress => {
+                f.write_str("there is no port or address left for another server")
+            }
             Refusal::AddressUnavailable(_) => {
                 f.write_str("it has no container, or its network is down")
             }

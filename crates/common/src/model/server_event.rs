@@ -52,7 +52,8 @@ pub enum ServerEvent {
     /// The node flagged a peer FAIL, because a majority of masters reported it.
     Fail { peer: NodeId, reports: u32, needed: u32 },
     /// The node flagged a peer FAIL on receiving a FAIL message.
-    #[serde(rename = "FailHeard")] FailReceived { peer: NodeId, from: NodeId },
+    #[serde(rename = "FailHeard")]
+    FailReceived { peer: NodeId, from: NodeId },
     /// The node cleared a peer's FAIL flag.
     FailCleared { peer: NodeId, why: FailClearedReason },
 
@@ -186,7 +187,8 @@ pub enum DownReason {
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize)]
 pub enum ReplicaReason {
     /// It received `CLUSTER REPLICATE`.
-    #[serde(rename = "Told")] Command,
+    #[serde(rename = "Told")]
+    Command,
     /// Its shard lost its last slot: it was the master, or it received `CLUSTER SETSLOT`.
     LostItsSlots,
     /// Another node claimed its master's last slot.
@@ -204,7 +206,8 @@ pub enum ReplicaReason {
 #[expect(missing_docs, reason = "fields are named for what they are")]
 pub enum Denial {
     /// The voter is a replica.
-    #[serde(rename = "IAmReplica")] VoterIsReplica,
+    #[serde(rename = "IAmReplica")]
+    VoterIsReplica,
     /// The voter owns no slots.
     NoSlots,
     /// The request's epoch is older than the voter's current epoch.
@@ -259,7 +262,8 @@ pub enum FullSyncReason {
     /// The master does not know the replica's replication ID.
     OtherHistory,
     /// The replica's offset is ahead of the master's for that replication ID.
-    #[serde(rename = "BeyondMyHistory")] OffsetAhead,
+    #[serde(rename = "BeyondMyHistory")]
+    OffsetAhead,
     /// The backlog does not contain the requested offset.
     NotInBacklog,
 }

@@ -44,12 +44,14 @@ pub struct Spec {
     pub containers: Vec<Container>,
     /// Additional IP addresses of the host, at which published ports are also reachable.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    #[serde(rename = "host")] pub host_addresses: Vec<Ipv4Addr>,
+    #[serde(rename = "host")]
+    pub host_addresses: Vec<Ipv4Addr>,
     /// An initial `nodes.conf` without a `myself` flag, shared to save memory in large clusters.
     ///
     /// A server uses it if its [`Server::node_id`] is listed and it has no [`Server::nodes_conf`].
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[serde(rename = "known")] pub shared_nodes_conf: Option<Arc<str>>,
+    #[serde(rename = "known")]
+    pub shared_nodes_conf: Option<Arc<str>>,
     /// The one-way network latency.
     pub latency: Latency,
     /// How long an `fsync` of `nodes.conf` takes; zero by default. A node waits for it before
@@ -58,7 +60,8 @@ pub struct Spec {
     pub disk_sync: RandomDelay,
     /// The scheduling delay before a process reads incoming data; zero by default.
     #[serde(default = "RandomDelay::none")]
-    #[serde(rename = "wake_up")] pub wake_up_delay: RandomDelay,
+    #[serde(rename = "wake_up")]
+    pub wake_up_delay: RandomDelay,
 }
 
 /// A random delay: a fixed minimum plus an approximately exponentially distributed part.
@@ -69,7 +72,8 @@ pub struct RandomDelay {
     pub base_us: u64,
     /// The median of the random part, in microseconds.
     #[serde(default)]
-    #[serde(rename = "half_us")] pub median_us: u64,
+    #[serde(rename = "half_us")]
+    pub median_us: u64,
 }
 
 impl RandomDelay {
@@ -113,7 +117,8 @@ pub struct Namespace {
     pub addresses: Vec<(NetworkIx, Ipv4Addr)>,
     /// The networks on which the address is dynamic: Docker assigns one at each start.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    #[serde(rename = "drawn")] pub dynamic_networks: Vec<NetworkIx>,
+    #[serde(rename = "drawn")]
+    pub dynamic_networks: Vec<NetworkIx>,
     /// Ports that the host forwards to it.
     pub published: Vec<Publish>,
     /// Names that resolve to it on its networks: service, container name, aliases.
@@ -162,10 +167,12 @@ pub struct Container {
     /// If set, this entry is an additional process in that container. Docker does not list it, and
     /// it exits with the container.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[serde(rename = "inside")] pub parent: Option<ContainerIx>,
+    #[serde(rename = "inside")]
+    pub parent: Option<ContainerIx>,
     /// Whether it is created but stays stopped until an action starts it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    #[serde(rename = "down")] pub starts_stopped: bool,
+    #[serde(rename = "down")]
+    pub starts_stopped: bool,
     /// The environment variables for commands run with `docker exec`.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub variables: BTreeMap<String, String>,
@@ -175,9 +182,11 @@ pub struct Container {
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub struct Dependency {
     /// The container to wait for.
-    #[serde(rename = "on")] pub container: ContainerIx,
+    #[serde(rename = "on")]
+    pub container: ContainerIx,
     /// The condition that it must meet.
-    #[serde(rename = "until")] pub condition: DependencyCondition,
+    #[serde(rename = "until")]
+    pub condition: DependencyCondition,
 }
 
 /// The `condition:` of a `depends_on:` entry.
@@ -262,11 +271,13 @@ pub struct Server {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub nodes_conf: Option<String>,
     /// A fatal configuration error. If set, the server prints it and exits with code 1.
-    #[serde(rename = "fatal")] pub config_error: Option<String>,
+    #[serde(rename = "fatal")]
+    pub config_error: Option<String>,
     /// An error later in startup, such as an invalid ACL file. If set, the server logs it and exits
     /// with code 1.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[serde(rename = "aborts")] pub startup_error: Option<String>,
+    #[serde(rename = "aborts")]
+    pub startup_error: Option<String>,
 }
 
 /// The one-way network latency: a minimum plus random jitter.

@@ -8,7 +8,8 @@ use super::action::Place;
 use super::profile::Profile;
 use crate::model::Spec;
 use crate::model::spec::{
-    Container, ContainerIx, Latency, Namespace, NetworkIx, Program, Server, DependencyCondition, RandomDelay,
+    Container, ContainerIx, DependencyCondition, Latency, Namespace, NetworkIx, Program,
+    RandomDelay, Server,
 };
 use crate::primitives::{Millis, Time};
 use std::collections::BTreeSet;
@@ -111,7 +112,9 @@ impl Spec {
         let dependencies = container.depends_on.iter().all(|dependency| {
             let waits = match dependency.condition {
                 // The health check repeats after each interval, so an interval of zero would loop forever.
-                DependencyCondition::Healthy { interval } => interval != Millis(0) && is_valid_duration(interval),
+                DependencyCondition::Healthy { interval } => {
+                    interval != Millis(0) && is_valid_duration(interval)
+                }
                 DependencyCondition::Started | DependencyCondition::Completed => true,
             };
             waits && self.container(dependency.container).is_some()

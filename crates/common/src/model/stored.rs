@@ -253,7 +253,9 @@ fn encode(action: Action) -> StoredAction {
         Action::Shell { at, line } => StoredAction::Shell { at, line },
         Action::Type { client, line } => StoredAction::Type { client, line },
         Action::Command { node, argv } => StoredAction::Command { node, argv },
-        Action::StartLoad { at, entry_node: door, load } => StoredAction::StartLoad { at, door, load },
+        Action::StartLoad { at, entry_node: door, load } => {
+            StoredAction::StartLoad { at, door, load }
+        }
         Action::StartApplication { at, spec } => match (spec.as_built_in(), spec.seeds.first()) {
             (Some(application), Some(&door)) => {
                 StoredAction::StartApplication { at, door, application }
@@ -305,7 +307,9 @@ fn decode(stored: StoredAction) -> Action {
         StoredAction::Shell { at, line } => Action::Shell { at, line },
         StoredAction::Type { client, line } => Action::Type { client, line },
         StoredAction::Command { node, argv } => Action::Command { node, argv },
-        StoredAction::StartLoad { at, door, load } => Action::StartLoad { at, entry_node: door, load },
+        StoredAction::StartLoad { at, door, load } => {
+            Action::StartLoad { at, entry_node: door, load }
+        }
         StoredAction::Dial { to } => Action::Dial { to },
         StoredAction::Bytes { client, bytes } => Action::Bytes { client, bytes },
         StoredAction::Took { client, bytes } => Action::BytesAccepted { client, bytes },

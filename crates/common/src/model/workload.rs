@@ -13,7 +13,8 @@ pub struct Load {
     /// The number of lists. Each write picks one at random.
     pub keys: u32,
     /// The pause after each write.
-    #[serde(rename = "every")] pub interval: Millis,
+    #[serde(rename = "every")]
+    pub interval: Millis,
     /// The seed for picking lists.
     pub seed: Seed,
 }
@@ -23,11 +24,13 @@ pub struct Load {
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub struct Application {
     /// The pause after each write.
-    #[serde(rename = "every")] pub interval: Millis,
+    #[serde(rename = "every")]
+    pub interval: Millis,
     /// The number of lists, which are written in turn.
     pub keys: u32,
     /// The timeout for connecting, and for each reply.
-    #[serde(rename = "patience")] pub timeout: Millis,
+    #[serde(rename = "patience")]
+    pub timeout: Millis,
     /// The seed that picks the first list.
     pub seed: Seed,
 }

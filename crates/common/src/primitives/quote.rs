@@ -36,8 +36,12 @@ fn take_word(line: &[u8]) -> Option<(Vec<u8>, &[u8])> {
         match rest {
             [] => return Some((word, rest)),
             [byte, ..] if is_space((*byte).into()) => return Some((word, rest)),
-            [b'"', inside @ ..] => rest = after_closing_quote(take_double_quoted(inside, &mut word)?)?,
-            [b'\'', inside @ ..] => rest = after_closing_quote(take_single_quoted(inside, &mut word)?)?,
+            [b'"', inside @ ..] => {
+                rest = after_closing_quote(take_double_quoted(inside, &mut word)?)?
+            }
+            [b'\'', inside @ ..] => {
+                rest = after_closing_quote(take_single_quoted(inside, &mut word)?)?
+            }
             [byte, after @ ..] => {
                 word.push(*byte);
                 rest = after;

@@ -168,7 +168,9 @@ impl RequestParser {
 
     /// Parses an array's length line, such as `*3`. Returns no words yet.
     fn take_count(&mut self, limits: Limits) -> ParseResult<Vec<Bytes>> {
-        let Some(end) = self.find_end_of_count() else { return self.wait(ProtocolError::CountTooBig) };
+        let Some(end) = self.find_end_of_count() else {
+            return self.wait(ProtocolError::CountTooBig);
+        };
         let count = int(&self.rest()[1..end]).filter(|count| *count <= MAX_WORDS);
         let count = count.ok_or(ProtocolError::InvalidCount)?;
         if limits.must_log_in && MAX_WORDS_BEFORE_LOGIN < count {

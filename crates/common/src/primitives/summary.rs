@@ -15,7 +15,9 @@ pub fn of(name: &str) -> &'static str {
 /// Finds a command's summary in the text of a summaries file.
 pub fn find(file: &'static str, name: &str) -> Option<&'static str> {
     let sentence = |wanted: &str| {
-        file.lines().filter_map(|line| line.split_once(": ")).find(|(own, _)| names_match(own, wanted))
+        file.lines()
+            .filter_map(|line| line.split_once(": "))
+            .find(|(own, _)| names_match(own, wanted))
     };
     // Every command with subcommands has a `HELP` subcommand, and they all share one summary.
     let help = || name.to_ascii_lowercase().ends_with("help").then(|| sentence("help")).flatten();

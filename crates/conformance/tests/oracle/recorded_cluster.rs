@@ -217,7 +217,10 @@ pub(crate) fn outside(recording: &Value) -> Option<String> {
 fn roles_and_slots(view: &Topology) -> BTreeMap<NodeId, String> {
     let belief = |line: &slotlab_common::model::topology::NodeLine| {
         let slots = line.slots.ranges();
-        format!("{} {:?} {slots:?} {:?} {}", line.flags, line.master, line.open_slots, line.connected)
+        format!(
+            "{} {:?} {slots:?} {:?} {}",
+            line.flags, line.master, line.open_slots, line.connected
+        )
     };
     view.nodes.iter().map(|line| (line.id, belief(line))).collect()
 }

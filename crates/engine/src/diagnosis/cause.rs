@@ -1,9 +1,9 @@
 //! The causes of an outage. A master is *lost* if it is stopped, frozen, cut off, or has another node ID.
 
+use serde::{Deserialize, Serialize};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::model::variables::gaps::ListingGap;
 use slotlab_common::primitives::{NodeId, Slot};
-use serde::{Deserialize, Serialize};
 
 /// One thing that is wrong with a cluster.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]

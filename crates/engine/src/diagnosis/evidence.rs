@@ -4,11 +4,11 @@
 use super::links::has_address;
 use super::nodes::{has_never_synced, select};
 use super::{Cause, ClusterSurvey};
+use serde::{Deserialize, Serialize};
 use slotlab_common::model::action::Place;
 use slotlab_common::model::message::Flags;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Slot;
-use serde::{Deserialize, Serialize};
 
 const MAX_STATEMENTS: usize = 3;
 
@@ -18,7 +18,8 @@ pub struct Evidence {
     /// The node to ask.
     pub node: ContainerIx,
     /// The relevant part of its reply.
-    #[serde(rename = "says")] pub statement: Statement,
+    #[serde(rename = "says")]
+    pub statement: Statement,
 }
 
 /// A part of a node's answer to a command.
@@ -156,7 +157,11 @@ impl Collector<'_> {
     }
 
     /// Adds the statement of the first running node that makes one.
-    fn add_first(&mut self, nodes: &[ContainerIx], says: &dyn Fn(ContainerIx) -> Option<Statement>) {
+    fn add_first(
+        &mut self,
+        nodes: &[ContainerIx],
+        says: &dyn Fn(ContainerIx) -> Option<Statement>,
+    ) {
         let mut running = nodes.iter().filter(|ix| self.survey.is_running(**ix));
         let found = running.find_map(|&node| Some(Evidence { node, statement: says(node)? }));
         self.evidence.extend(found);

@@ -6,12 +6,12 @@ use super::links::admits_clients;
 use super::nodes::{FAILING, has_never_synced, listed, select};
 use super::replication::{can_sync, has_spare_replica, may_get_replica, needed_replicas};
 use super::{Cause, CheckResults, ClusterSurvey, SelfRecovery};
+use crate::sim::{ContainerState, World};
 use slotlab_common::model::message::{Flags, MessageKind};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::model::variables::listed::ListedLink;
 use slotlab_common::primitives::order::Arrange;
 use slotlab_common::primitives::{Slot, Time};
-use crate::sim::{ContainerState, World};
 
 /// More elections at once may split the votes until the replicas' data is too old.
 const MAX_CERTAIN_ELECTIONS: usize = 2;
@@ -80,15 +80,22 @@ pub(super) fn check(survey: &ClusterSurvey<'_>, found: &mut CheckResults) {
     for &master in &lost {
         let obstacles = survey.obstacles(master);
         // A shard that runs apart from the others has its master, and lacks only the majority.
-        if !has_majority && survey.is_running(master) && survey.available_replicas(master).is_empty() {
+        if !has_majority
+            && survey.is_running(master)
+            && survey.available_replicas(master).is_empty()
+        {
             continue;
         }
         if !obstacles.is_empty() {
-            let waiting = SelfRecovery::No.uncertain_if(may_resolve_itself(survey, master, is_erratic));
-            let causes: Vec<Cause> = obstacles.into_iter().map(|it| cause_from_listing(world, it)).collect();
+            let waiting =
+                SelfRecovery::No.uncertain_if(may_resolve_itself(survey, master, is_erratic));
+            let causes: Vec<Cause> =
+                obstacles.into_iter().map(|it| cause_from_listing(world, it)).collect();
             // One replica that may yet be elected is enough.
             let may_elect = causes.iter().any(|it| matches!(it, Cause::NotReplaced { .. }));
-            found.outages.extend(causes.into_iter().map(|it| (it, waiting.uncertain_if(may_elect))));
+            found
+                .outages
+                .extend(causes.into_iter().map(|it| (it, waiting.uncertain_if(may_elect))));
         } else if has_majority {
             check_election(survey, master, is_erratic || MAX_CERTAIN_ELECTIONS < lost.len(), found);
         }
@@ -156,7 +163,10 @@ fn check_election(
     if !survey.is_majority(select(&voters, &may_report).len() + survey.starting.len()) {
         let is_in_doubt =
             is_erratic || survey.is_disputed(master) || voters.iter().any(|ix| may_report(*ix));
-        return found.add(Cause::NotDetected { master, replicas }, SelfRecovery::No.uncertain_if(is_in_doubt));
+        return found.add(
+            Cause::NotDetected { master, replicas },
+            SelfRecovery::No.uncertain_if(is_in_doubt),
+        );
     }
     let configs = voters.iter().chain(&replicas).map(|ix| survey.node(*ix).config());
     let voting_ms = configs.map(|config| config.election_timeout().0).max().unwrap_or(0);

@@ -1,9 +1,9 @@
 //! Formats a diagnosis as localized sentences, using the caller's names for nodes.
 
-use super::{Cause, Diagnosis, Evidence, Statement, SelfRecovery};
+use super::{Cause, Diagnosis, Evidence, SelfRecovery, Statement};
+use slotlab_client_tools::paste::stored_gaps::gap_note;
 use slotlab_common::i18n::{Arg, Lang, text, word};
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_client_tools::paste::stored_gaps::gap_note;
 use slotlab_common::primitives::Slot;
 
 /// Maximum number of findings, nodes or slot ranges in a list. The rest is shown as a count.

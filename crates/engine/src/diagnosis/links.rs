@@ -1,12 +1,12 @@
 //! Computes which running nodes can reach each other on the cluster bus, once gossip has spread their addresses.
 
 use super::nodes::{FAILING, container_with_id, running_node};
+use crate::node::io::Port;
+use crate::sim::World;
 use slotlab_common::model::action::Place;
 use slotlab_common::model::message::Flags;
 use slotlab_common::model::spec::ContainerIx;
-use crate::node::io::Port;
 use slotlab_common::primitives::{Host, HostPort};
-use crate::sim::World;
 
 /// The bus links between running nodes.
 #[derive(Default)]
@@ -67,7 +67,9 @@ impl Links {
 fn suspected(world: &World, running: &[ContainerIx]) -> Vec<ContainerIx> {
     let mut is_suspected = vec![false; world.spec().containers.len()];
     for view in running.iter().filter_map(|ix| Some(world.node(*ix)?.cluster())) {
-        for ix in view.failing_peers().filter_map(|peer| container_with_id(world, view.peer(peer).id())) {
+        for ix in
+            view.failing_peers().filter_map(|peer| container_with_id(world, view.peer(peer).id()))
+        {
             is_suspected[usize::from(ix.0)] = true;
         }
     }

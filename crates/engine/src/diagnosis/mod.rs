@@ -9,6 +9,7 @@
 mod cause;
 mod evidence;
 mod failover;
+mod formatter;
 mod links;
 mod network;
 mod nodes;
@@ -16,14 +17,13 @@ mod recovery;
 mod replication;
 mod slots;
 mod survey;
-mod formatter;
 
 pub use cause::Cause;
 pub use evidence::{Evidence, Statement};
+pub use formatter::DiagnosisFormatter;
 pub use nodes::{flagged_peers, has_never_synced, is_served, master_of, replicas_of, running_node};
 pub use slots::broken_migrations;
 pub use survey::ClusterSurvey;
-pub use formatter::DiagnosisFormatter;
 
 use crate::sim::World;
 use serde::{Deserialize, Serialize};
@@ -36,7 +36,8 @@ pub struct Diagnosis {
     /// Whether writes to some slot fail or wait now.
     pub is_down: bool,
     /// Whether all slots will be served. If no finding causes an outage, whether the findings go away.
-    #[serde(rename = "waiting")] pub self_recovery: SelfRecovery,
+    #[serde(rename = "waiting")]
+    pub self_recovery: SelfRecovery,
 }
 
 /// One cause and its evidence.
@@ -47,7 +48,8 @@ pub struct Finding {
     /// Empty while no node has noticed.
     pub evidence: Vec<Evidence>,
     /// Whether it ends by itself.
-    #[serde(rename = "waiting")] pub self_recovery: SelfRecovery,
+    #[serde(rename = "waiting")]
+    pub self_recovery: SelfRecovery,
 }
 
 /// Whether waiting helps. Of several findings, the greatest value holds.
@@ -100,11 +102,15 @@ impl Diagnosis {
     pub fn of(world: &World) -> Diagnosis {
         let survey = ClusterSurvey::of(world);
         let found = check(&survey);
-        let otherwise = if found.warnings.is_empty() { SelfRecovery::Yes } else { SelfRecovery::No };
+        let otherwise =
+            if found.warnings.is_empty() { SelfRecovery::Yes } else { SelfRecovery::No };
         let self_recovery = found.self_recovery().unwrap_or(otherwise);
         let warnings = found.warnings.into_iter().map(|cause| (cause, SelfRecovery::No));
-        let finding =
-            |(cause, self_recovery)| Finding { evidence: evidence::of(&survey, &cause), cause, self_recovery };
+        let finding = |(cause, self_recovery)| Finding {
+            evidence: evidence::of(&survey, &cause),
+            cause,
+            self_recovery,
+        };
         let findings = found.outages.into_iter().chain(warnings).map(finding).collect();
         Diagnosis { findings, is_down: found.is_down, self_recovery }
     }

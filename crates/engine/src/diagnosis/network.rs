@@ -1,12 +1,12 @@
 //! Why running nodes cannot be reached: network rules, addresses and shared namespaces.
 
-use super::links::{admits_clients, has_address, allows_connection, wrong_announcement};
+use super::links::{admits_clients, allows_connection, has_address, wrong_announcement};
 use super::nodes::{FAILING, flagged_peers, listed, select};
 use super::{Cause, CheckResults, ClusterSurvey, SelfRecovery};
+use crate::node::io::Port;
 use slotlab_common::model::action::Place;
 use slotlab_common::model::message::Flags;
 use slotlab_common::model::spec::ContainerIx;
-use crate::node::io::Port;
 
 impl ClusterSurvey<'_> {
     /// Each available node, with each peer that it lists as `noaddr`.
@@ -109,7 +109,9 @@ fn partition(survey: &ClusterSurvey<'_>, found: &CheckResults) -> Cause {
         !survey.is_available(ix) || is_awaited(ix) || is_failed_for_some(survey, ix)
     }) {
         let port = if survey.is_available(ix) && is_awaited(ix) { Port::Client } else { Port::Bus };
-        if let Some(&other) = survey.available.iter().find(|it| !allows_connection(world, ix, **it, port)) {
+        if let Some(&other) =
+            survey.available.iter().find(|it| !allows_connection(world, ix, **it, port))
+        {
             let (a, b) = (Place::Container(ix), Place::Container(other));
             is_one_way &= world.allows_one_way(a, b, port) || world.allows_one_way(b, a, port);
             nodes.push(ix);
@@ -121,7 +123,8 @@ fn partition(survey: &ClusterSurvey<'_>, found: &CheckResults) -> Cause {
 /// The nodes that no node of another group has a working address for, although no rule is in the way.
 fn changed_addresses(survey: &ClusterSurvey<'_>) -> Cause {
     let (world, running) = (survey.world, &survey.running);
-    let is_apart = |a, b| !survey.links.are_joined(a, b) && allows_connection(world, a, b, Port::Bus);
+    let is_apart =
+        |a, b| !survey.links.are_joined(a, b) && allows_connection(world, a, b, Port::Bus);
     let nodes = select(running, &|ix| {
         running.iter().any(|other| is_apart(ix, *other))
             && wrong_announcement(world, running, ix).is_none()

@@ -1,12 +1,12 @@
 //! Helper queries for the diagnosis about a single node and its view of the cluster.
 
+use crate::node::Node;
+use crate::sim::availability::{NoReplyReason, SlotSpan, SlotStatus};
+use crate::sim::{ContainerState, World};
 use slotlab_common::model::message::Flags;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::model::variables::listed::ListedServer;
-use crate::node::Node;
 use slotlab_common::primitives::NodeId;
-use crate::sim::availability::{NoReplyReason, SlotStatus, SlotSpan};
-use crate::sim::{ContainerState, World};
 
 /// PFAIL or FAIL.
 pub(super) const FAILING: Flags = Flags::PFAIL.with(Flags::FAIL);

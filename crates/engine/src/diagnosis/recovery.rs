@@ -4,10 +4,10 @@ use super::links::admits_clients;
 use super::nodes::{container_with_id, select};
 use super::replication::needed_replicas;
 use super::{Cause, CheckResults, ClusterSurvey, SelfRecovery};
-use slotlab_common::model::spec::ContainerIx;
 use crate::node::clients::PausePurpose;
-use slotlab_common::primitives::Slot;
 use crate::sim::availability::{NoReplyReason, SlotStatus};
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::Slot;
 
 pub(super) fn check(survey: &ClusterSurvey<'_>, found: &mut CheckResults) {
     let (world, masters) = (survey.world, survey.available_masters());
@@ -26,9 +26,13 @@ pub(super) fn check(survey: &ClusterSurvey<'_>, found: &mut CheckResults) {
     let is_in_doubt =
         masters.iter().any(|ix| has_ineligible_replica(survey, *ix) && survey.may_be_replaced(*ix));
     if !paused.is_empty() {
-        found.add(Cause::WritesPaused { masters: paused }, SelfRecovery::Yes.uncertain_if(is_in_doubt));
+        found.add(
+            Cause::WritesPaused { masters: paused },
+            SelfRecovery::Yes.uncertain_if(is_in_doubt),
+        );
     }
-    let nodes = select(&masters, &|ix| matches!(world.local_slot_status(ix), SlotStatus::Refused(_)));
+    let nodes =
+        select(&masters, &|ix| matches!(world.local_slot_status(ix), SlotStatus::Refused(_)));
     let is_stuck = nodes.iter().any(|ix| awaits_former_owner(survey, *ix));
     if found.outages.is_empty() && !nodes.is_empty() && !is_stuck && !survey.is_disturbed() {
         found.add(

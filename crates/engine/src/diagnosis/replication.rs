@@ -3,12 +3,12 @@
 use super::links::allows_connection;
 use super::nodes::select;
 use super::{Cause, CheckResults, ClusterSurvey, SelfRecovery};
-use slotlab_common::model::action::Place;
-use slotlab_common::model::message::Flags;
-use slotlab_common::model::spec::ContainerIx;
 use crate::node::Node;
 use crate::node::commands::accepts_replica;
 use crate::node::io::Port;
+use slotlab_common::model::action::Place;
+use slotlab_common::model::message::Flags;
+use slotlab_common::model::spec::ContainerIx;
 
 impl ClusterSurvey<'_> {
     /// Whether a running master refuses writes because of `min-replicas-to-write`.
@@ -51,7 +51,8 @@ pub(super) fn check(survey: &ClusterSurvey<'_>, found: &mut CheckResults) {
         let is_in_doubt = survey.is_unstable()
             || survey.may_be_replaced(master)
             || !has_enough && (survey.is_disputed(master) || may_get_replica(survey, master));
-        let waiting = if has_enough { SelfRecovery::Yes } else { SelfRecovery::No }.uncertain_if(is_in_doubt);
+        let waiting =
+            if has_enough { SelfRecovery::Yes } else { SelfRecovery::No }.uncertain_if(is_in_doubt);
         if has_enough {
             found.warnings.extend(obstacles);
         } else {
@@ -69,7 +70,11 @@ pub(super) fn needed_replicas(node: &Node) -> u32 {
 }
 
 /// Whether a running replica gets its master's writes, or is going to.
-pub(super) fn can_sync(survey: &ClusterSurvey<'_>, replica: ContainerIx, master: ContainerIx) -> bool {
+pub(super) fn can_sync(
+    survey: &ClusterSurvey<'_>,
+    replica: ContainerIx,
+    master: ContainerIx,
+) -> bool {
     reaches(survey, replica, master)
         && (survey.node(replica).replication().link_is_up()
             || survey.sync_obstacles(master, &[replica]).is_empty())

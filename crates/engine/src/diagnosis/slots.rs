@@ -2,10 +2,10 @@
 
 use super::nodes::{container_with_id, running_node, select};
 use super::{Cause, CheckResults, ClusterSurvey, SelfRecovery};
-use slotlab_common::model::spec::ContainerIx;
-use slotlab_common::primitives::{Slot, SlotSet};
 use crate::sim::availability::SlotStatus;
 use crate::sim::{SlotAvailability, World};
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::{Slot, SlotSet};
 
 impl ClusterSurvey<'_> {
     /// A slot that the lost `master` owns but that an available node is still migrating: neither the migration's source
@@ -19,7 +19,11 @@ impl ClusterSurvey<'_> {
 
 /// The migrating or importing slots whose moved keys are unreachable for clients: `ASK` points to a lost node, or the
 /// slot's new owner does not send `ASK`. Nodes in `gone` count as lost.
-pub fn broken_migrations(world: &World, service: &SlotAvailability, gone: &[ContainerIx]) -> SlotSet {
+pub fn broken_migrations(
+    world: &World,
+    service: &SlotAvailability,
+    gone: &[ContainerIx],
+) -> SlotSet {
     let is_master = |ix: ContainerIx| {
         !gone.contains(&ix)
             && running_node(world, ix).is_some_and(|node| node.cluster().me().is_master())
@@ -30,7 +34,9 @@ pub fn broken_migrations(world: &World, service: &SlotAvailability, gone: &[Cont
         let owns = |slot| service.of(slot).owner == Some(ix);
         let migrating = view.all_migrating().filter(|(slot, _)| owns(*slot));
         for (slot, peer) in migrating.chain(view.all_importing().filter(|(slot, _)| !owns(*slot))) {
-            if is_master(ix) && !container_with_id(world, view.peer(peer).id()).is_some_and(is_master) {
+            if is_master(ix)
+                && !container_with_id(world, view.peer(peer).id()).is_some_and(is_master)
+            {
                 slots.insert(slot);
             }
         }
@@ -77,7 +83,8 @@ fn check_coverage(survey: &ClusterSurvey<'_>, found: &mut CheckResults) {
         let is_in_doubt = survey.world.is_job_running()
             || !survey.starting.is_empty()
             || ranges.iter().all(may_be_claimed);
-        return found.add(Cause::UncoveredSlots { ranges }, SelfRecovery::No.uncertain_if(is_in_doubt));
+        return found
+            .add(Cause::UncoveredSlots { ranges }, SelfRecovery::No.uncertain_if(is_in_doubt));
     }
     let mut refusing = views().filter(|view| view.me().owns_slots() && !view.state_ok());
     if let Some(view) = refusing.find(|view| view.assigned_count() < Slot::COUNT) {

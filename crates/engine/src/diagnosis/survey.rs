@@ -2,15 +2,15 @@
 
 use super::links::{Links, admits_clients, allows_connection, wrong_announcement};
 use super::nodes::{FAILING, container_with_id, master_of, running_node, select};
-use slotlab_common::model::action::RuleEffect;
-use slotlab_common::model::message::Flags;
-use slotlab_common::model::spec::ContainerIx;
 use crate::node::Node;
 use crate::node::cluster::Peer;
 use crate::node::io::Port;
-use slotlab_common::primitives::NodeId;
 use crate::sim::availability::{NoReplyReason, SlotStatus};
 use crate::sim::{SlotAvailability, World};
+use slotlab_common::model::action::RuleEffect;
+use slotlab_common::model::message::Flags;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::NodeId;
 
 /// The true state of a cluster at one moment.
 pub struct ClusterSurvey<'a> {
@@ -34,7 +34,11 @@ pub struct ClusterSurvey<'a> {
 impl<'a> ClusterSurvey<'a> {
     /// Builds a survey from known `masters` and `gone` nodes, for a caller that caused the failure and so knows which
     /// nodes are permanently lost.
-    pub fn assuming(world: &'a World, masters: &[ContainerIx], gone: &[ContainerIx]) -> ClusterSurvey<'a> {
+    pub fn assuming(
+        world: &'a World,
+        masters: &[ContainerIx],
+        gone: &[ContainerIx],
+    ) -> ClusterSurvey<'a> {
         let all: Vec<ContainerIx> = world.container_ixs().collect();
         let running = select(&all, &|ix| running_node(world, ix).is_some());
         let mut replicas = vec![Vec::new(); all.len()];
@@ -59,7 +63,8 @@ impl<'a> ClusterSurvey<'a> {
     pub(super) fn of(world: &'a World) -> ClusterSurvey<'a> {
         let mut survey = ClusterSurvey::assuming(world, &[], &[]);
         survey.masters = survey.service.owners();
-        let is_member = |ix| 1 < survey.node(ix).cluster().known_count() || survey.masters.contains(&ix);
+        let is_member =
+            |ix| 1 < survey.node(ix).cluster().known_count() || survey.masters.contains(&ix);
         survey.running = select(&survey.running, &is_member);
         survey.former_ids = world.former_owners(&survey.service);
         survey.masters.extend(survey.former_ids.iter().map(|(ix, _)| *ix));
@@ -155,7 +160,8 @@ impl<'a> ClusterSurvey<'a> {
         let known = self.running.iter().find_map(|ix| Some((*ix, self.peer(*ix, master)?)));
         if let Some((observer, peer)) = known {
             let view = self.node(observer).cluster();
-            let listed = peer.replicas().filter_map(|it| container_with_id(self.world, view.peer(it).id()));
+            let listed =
+                peer.replicas().filter_map(|it| container_with_id(self.world, view.peer(it).id()));
             lost.extend(listed.filter(|ix| self.world.node(*ix).is_none()));
         }
         lost

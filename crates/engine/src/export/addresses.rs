@@ -1,10 +1,10 @@
 //! Tells the lab's own addresses from others. A command for any other address failed in the simulation, but could reach
 //! a real server.
 
+use crate::sim::Place;
 use slotlab_client_tools::cli::args::parse;
 use slotlab_common::model::Spec;
 use slotlab_common::model::spec::Namespace;
-use crate::sim::Place;
 use std::collections::BTreeSet;
 use std::net::{IpAddr, Ipv4Addr, SocketAddrV4};
 
@@ -33,7 +33,9 @@ pub(super) fn host_addresses(spec: &Spec) -> BTreeSet<SocketAddrV4> {
             };
         for (ip, port) in own {
             let ip = if ip.is_unspecified() { Ipv4Addr::LOCALHOST } else { ip };
-            all.extend(spec.host_addresses.iter().chain([&ip]).map(|ip| SocketAddrV4::new(*ip, port)));
+            all.extend(
+                spec.host_addresses.iter().chain([&ip]).map(|ip| SocketAddrV4::new(*ip, port)),
+            );
         }
     }
     all

@@ -10,9 +10,11 @@ struct Row {
     at_us: u64,
     /// The Unix time in milliseconds.
     unix_ms: u64,
-    #[serde(rename = "who")] source: String,
+    #[serde(rename = "who")]
+    source: String,
     kind: &'static str,
-    #[serde(rename = "says")] description: String,
+    #[serde(rename = "says")]
+    description: String,
 }
 
 fn rows<'a>(world: &'a World, entries: &'a [Entry]) -> impl Iterator<Item = Row> + 'a {

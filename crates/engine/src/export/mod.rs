@@ -12,12 +12,12 @@ mod script;
 mod steps;
 mod typed;
 
-pub use slotlab_common::model::files::{unzip, zip};
 pub use log::cell;
+pub use slotlab_common::model::files::{unzip, zip};
 
+use crate::sim::{Entry, World};
 use slotlab_client_tools::compose::Files;
 use slotlab_common::i18n::{Lang, text, word};
-use crate::sim::{Entry, World};
 
 /// The file name of the run's transcript.
 pub const TRANSCRIPT: &str = "transcript.md";

@@ -1,9 +1,9 @@
 //! Real servers choose their own node IDs, so `lab.sh` asks for them and replaces the simulated ones in its commands.
 
+use crate::sim::World;
 use slotlab_common::model::spec::{ContainerIx, Program};
 use slotlab_common::primitives::NodeId;
 use slotlab_common::primitives::quote::for_shell;
-use crate::sim::World;
 use std::collections::BTreeMap;
 
 /// The simulated IDs that a script's commands name, with their containers.
@@ -15,7 +15,8 @@ impl NodeIds {
     pub(super) fn translate(&mut self, world: &World, command: String) -> String {
         let words = command.split(|it: char| !it.is_ascii_hexdigit());
         let ids = words.filter_map(|word| word.parse::<NodeId>().ok());
-        let named: Vec<_> = ids.filter_map(|id| Some((id, world.container_of_any_id(id)?))).collect();
+        let named: Vec<_> =
+            ids.filter_map(|id| Some((id, world.container_of_any_id(id)?))).collect();
         if named.is_empty() {
             return command;
         }

@@ -5,9 +5,9 @@
 
 use super::node_ids::NodeIds;
 use super::{addresses, steps};
+use crate::sim::{Entry, Place, World};
 use slotlab_common::i18n::{Lang, word};
 use slotlab_common::primitives::quote::for_shell;
-use crate::sim::{Entry, Place, World};
 
 /// The text of `lab.sh`. `paths` are those of all exported files.
 pub(super) fn text(world: &World, entries: &[Entry], paths: &[&str], lang: Lang) -> String {

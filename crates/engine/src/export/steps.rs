@@ -9,18 +9,20 @@
 use super::addresses::{self, own_namespace};
 use super::node_ids::NodeIds;
 use super::typed::TypedLines;
+use crate::script::sentence;
+use crate::sim::client::application::keys::is_adding_keys;
+use crate::sim::terminal::cli_calls::CliCall;
+use crate::sim::{
+    Action, ClientId, Entry, EntryId, EntryKind, Place, PlaceSet, Rule, RuleEffect, World,
+};
 use slotlab_client_tools::cli::args::reads_commands;
+use slotlab_client_tools::workload::keys::adding;
+use slotlab_client_tools::workload::keys::spec::key_set;
 use slotlab_common::model::key_workload::AddKeys;
 use slotlab_common::model::new_address::NewAddress;
 use slotlab_common::model::spec::{ContainerIx, Program};
 use slotlab_common::primitives::Time;
 use slotlab_common::primitives::quote::for_shell;
-use crate::script::sentence;
-use crate::sim::client::application::keys::is_adding_keys;
-use crate::sim::terminal::cli_calls::CliCall;
-use crate::sim::{Action, ClientId, Entry, EntryId, EntryKind, PlaceSet, Place, Rule, RuleEffect, World};
-use slotlab_client_tools::workload::keys::adding;
-use slotlab_client_tools::workload::keys::spec::key_set;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 use std::net::SocketAddrV4;
@@ -62,7 +64,9 @@ pub(super) fn text(world: &World, entries: &[Entry], ids: &mut NodeIds) -> Strin
         let seconds = at.micros_since(world.spec().start) / 1_000_000;
         let _infallible = match line {
             Line::Command(does) => writeln!(text, "at {seconds} {}", ids.translate(world, does)),
-            Line::Comment(description) => writeln!(text, "# {seconds} s: {}", description.replace('\n', " ")),
+            Line::Comment(description) => {
+                writeln!(text, "# {seconds} s: {}", description.replace('\n', " "))
+            }
         };
     }
     text
@@ -105,8 +109,10 @@ impl<'a> Steps<'a> {
     fn add_call(&mut self, call: &'a CliCall) {
         self.script_calls.insert(call.script, (call, self.lines.len(), Vec::new()));
         if call.input.is_some() || !reads_commands(&call.argv) {
-            self.lines
-                .push((call.time, self.cli(call.at, &call.argv, &piped_input(call.input.as_deref()))));
+            self.lines.push((
+                call.time,
+                self.cli(call.at, &call.argv, &piped_input(call.input.as_deref())),
+            ));
         }
     }
 
@@ -131,7 +137,9 @@ impl<'a> Steps<'a> {
 
     /// The step that runs redis-cli, unless it would leave the lab. `input` is the result of [`typed`] or [`piped_input`].
     fn cli(&self, at: Place, argv: &[String], input: &str) -> Line {
-        if is_shell(argv) || addresses::stays_in_lab(self.world.spec(), &self.host_addresses, at, argv) {
+        if is_shell(argv)
+            || addresses::stays_in_lab(self.world.spec(), &self.host_addresses, at, argv)
+        {
             return Line::Command(format!("{input}{}", cli(self.world, at, argv)));
         }
         skipped(&format!("no server of the lab is meant: redis-cli {}", argv.join(" ")))
@@ -184,7 +192,8 @@ fn piped_input(text: Option<&str>) -> String {
 
 /// Whether other containers use the network of this one.
 fn shares_network(world: &World, ix: ContainerIx) -> bool {
-    world.spec().namespaces.iter().any(|it| it.owner == Some(ix)) && 1 < world.with_namespace_peers(&[ix]).len()
+    world.spec().namespaces.iter().any(|it| it.owner == Some(ix))
+        && 1 < world.with_namespace_peers(&[ix]).len()
 }
 
 fn start(world: &World, ix: ContainerIx) -> String {

@@ -1,7 +1,7 @@
 //! Collects the lines that were typed into each redis-cli of a run, so that `lab.sh` can pipe them into that program.
 
-use slotlab_client_tools::cli::args::reads_commands;
 use crate::sim::{Action, ClientId, Entry, EntryId, EntrySource};
+use slotlab_client_tools::cli::args::reads_commands;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The lines typed into each program that the user started, by the log entry of its start.

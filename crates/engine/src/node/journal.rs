@@ -4,11 +4,11 @@
 
 use super::Node;
 use super::io::ConnId;
-use slotlab_keyspace::key_tracking::KeyChange;
-use slotlab_keyspace::row::CommandFlags;
+use bytes::Bytes;
 use slotlab_common::primitives::write_id::WriteId;
 use slotlab_common::primitives::{Argv, SlotSet};
-use bytes::Bytes;
+use slotlab_keyspace::key_tracking::KeyChange;
+use slotlab_keyspace::row::CommandFlags;
 
 #[derive(Clone, Debug)]
 pub(crate) enum JournalEvent {

@@ -9,12 +9,12 @@
 //! In Redis: `activeExpireCycle` (expire.c), which instead samples keys at random for at most a
 //! quarter of the time.
 
-use slotlab_keyspace::Db;
-use slotlab_keyspace::db::ExpiredKeyPolicy;
 use crate::node::Node;
 use crate::node::clients::Clients;
 use crate::node::io::Outbox;
 use slotlab_common::primitives::Time;
+use slotlab_keyspace::Db;
+use slotlab_keyspace::db::ExpiredKeyPolicy;
 
 pub use slotlab_keyspace::{Keyspace, StreamId, Value};
 
@@ -42,7 +42,8 @@ impl Node {
                 return;
             }
             let key = key.clone();
-            let mut db = Db::new(&mut self.keyspace, now, &mut self.rng, ExpiredKeyPolicy::Delete, true);
+            let mut db =
+                Db::new(&mut self.keyspace, now, &mut self.rng, ExpiredKeyPolicy::Delete, true);
             db.enabled_events = self.config.notify_keyspace_events;
             db.has(&key);
             // Each DEL is propagated on its own, never in a MULTI.

@@ -79,9 +79,6 @@ pub use slotlab_replication as replication;
 
 use slotlab_keyspace::Keyspace;
 
-use slotlab_common::model::stream::ClientData;
-use slotlab_common::model::{Config, Message, Profile};
-use slotlab_common::primitives::{ReplId, Rng, Time};
 use clients::Clients;
 use cluster::Cluster;
 use commands::{AclLog, Scripts, SlowLog, Users, Waits};
@@ -94,6 +91,9 @@ use persistence::Persistence;
 use replication::Replication;
 use shutdown::Shutdown;
 use slot_migration::SlotMigrations;
+use slotlab_common::model::stream::ClientData;
+use slotlab_common::model::{Config, Message, Profile};
+use slotlab_common::primitives::{ReplId, Rng, Time};
 use std::collections::VecDeque;
 use triomphe::Arc;
 

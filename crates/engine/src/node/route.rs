@@ -8,11 +8,11 @@
 //!
 //! In Redis: `getNodeByQuery`, `clusterRedirectClient` (cluster.c 7.0.15). Spec: redirections 2.
 
+use crate::node::cluster::{Cluster, PeerIx};
+use bytes::Bytes;
 use slotlab_common::model::Config;
 use slotlab_common::model::config::EndpointType;
-use crate::node::cluster::{Cluster, PeerIx};
 use slotlab_common::primitives::Slot;
-use bytes::Bytes;
 use std::fmt;
 
 /// The properties of a command or transaction, and of its client, that routing depends on.
@@ -185,8 +185,15 @@ fn inspect_keys(
     });
     let importing = migrating.is_none() && cluster.importing(slot).is_some();
     let counted = (migrating.is_some() || importing) && !query.is_shard_pubsub;
-    let mut keys =
-        Keys { slot, owner, migrating, importing, has_multiple_keys: false, present: 0, missing: 0 };
+    let mut keys = Keys {
+        slot,
+        owner,
+        migrating,
+        importing,
+        has_multiple_keys: false,
+        present: 0,
+        missing: 0,
+    };
     for &key in &query.keys {
         if key != first {
             if Slot::of(key) != slot {

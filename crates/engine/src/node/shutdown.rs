@@ -6,8 +6,6 @@
 //!
 //! In Redis: `prepareForShutdown`, `isReadyToShutdown`, `finishShutdown`. Spec: replication 9.
 
-use slotlab_common::model::server_event::ManualMode;
-use slotlab_common::model::stream::ClientData;
 use crate::node::Node;
 use crate::node::clients::{PauseKind, PausePurpose};
 use crate::node::io::{ConnId, Effect, Outbox};
@@ -15,6 +13,8 @@ use crate::node::log::Level::{Notice, Warning};
 use crate::node::log::LogWriter;
 use crate::node::persistence::Persistence;
 use crate::node::replication::GETACK;
+use slotlab_common::model::server_event::ManualMode;
+use slotlab_common::model::stream::ClientData;
 use slotlab_common::primitives::{Argv, Millis, Reply, Time};
 
 /// The options of `SHUTDOWN`.

@@ -13,11 +13,11 @@ use super::migrate::Migrations;
 use super::persistence::{Disk, Persistence};
 use super::replication::Replication;
 use super::slot_migration::SlotMigrations;
-use slotlab_keyspace::Keyspace;
 use slotlab_common::model::spec::Server;
 use slotlab_common::model::variables::listed::{ListedLink, ListedServer};
 use slotlab_common::model::{Config, ServerEvent};
 use slotlab_common::primitives::{ReplId, Rng, Seed, Time};
+use slotlab_keyspace::Keyspace;
 use std::collections::VecDeque;
 
 /// The configuration that the server runs with. The version is always that of the image, even if another version

@@ -5,7 +5,7 @@
 
 use crate::node::Node;
 use crate::node::clients::PauseKind;
-use crate::node::commands::{NO_REPLICAS_ERROR, LOADING};
+use crate::node::commands::{LOADING, NO_REPLICAS_ERROR};
 use crate::node::route::Route;
 use slotlab_common::primitives::Time;
 

@@ -1,13 +1,13 @@
 //! The directive that starts an application.
 
+use crate::script::ScriptError;
+use crate::script::directive_args::{DirectiveArgs, container};
+use crate::script::load::bounded_count;
+use crate::sim::{Action, Application, Place, World};
 use slotlab_client_tools::client::ClientConfig;
 use slotlab_common::model::application::{ApplicationSpec, WorkloadKind};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::{Millis, Seed};
-use crate::script::ScriptError;
-use crate::script::load::bounded_count;
-use crate::script::directive_args::{DirectiveArgs, container};
-use crate::sim::{Action, Application, Place, World};
 
 struct Arguments {
     spec: ApplicationSpec,

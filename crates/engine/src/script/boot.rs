@@ -1,14 +1,14 @@
 //! Directives that start a simulation or set up its files: `servers`, `cluster`, `ready`, `file`, `lab` and `up`.
 
+use crate::script::directive_args::DirectiveArgs;
+use crate::script::{Runner, ScriptError};
+use crate::sim::{Action, Place, World};
+use crate::timeline::Timeline;
 use slotlab_client_tools::compose::labs::{self, LABS};
 use slotlab_client_tools::compose::{self, Diagnostic, DiagnosticCode, LoadedProject};
 use slotlab_common::model::Profile;
 use slotlab_common::model::{Config, Spec};
 use slotlab_common::primitives::{Seed, Time};
-use crate::script::directive_args::DirectiveArgs;
-use crate::script::{Runner, ScriptError};
-use crate::sim::{Action, Place, World};
-use crate::timeline::Timeline;
 use std::net::Ipv4Addr;
 
 /// The start time of a transcript unless its files set one. It matches the second at which the tutorial's transcript

@@ -1,9 +1,9 @@
 //! Splits a directive into arguments, and parses them as container names, durations and numbers.
 
-use slotlab_common::model::spec::ContainerIx;
-use slotlab_common::primitives::{duration, quote};
 use crate::script::ScriptError;
 use crate::sim::World;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::{duration, quote};
 use std::collections::{BTreeSet, VecDeque};
 
 /// About 35 years, so that adding it to a time cannot overflow.

@@ -1,9 +1,9 @@
 //! The table of script directives: each one's name, syntax, help text and handler.
 
-use slotlab_common::model::fault::FaultKind;
 use crate::script::directive_args::DirectiveArgs;
 use crate::script::{Runner, ScriptError, application, faults, packet_wait, show, story, terminal};
 use crate::sim::{Action, World};
+use slotlab_common::model::fault::FaultKind;
 
 /// The name and help text of a directive.
 pub struct Directive {
@@ -32,7 +32,12 @@ use DirectiveHandler::{Actions, PacketWait, Query, WithRunner};
 
 /// All directives. The parser and `help` both read this table.
 pub const DIRECTIVES: &[Directive] = &[
-    Directive { name: "help", args: "", description: "Lists the directives.", handler: WithRunner(help) },
+    Directive {
+        name: "help",
+        args: "",
+        description: "Lists the directives.",
+        handler: WithRunner(help),
+    },
     // -- setup
     Directive {
         name: "servers",

@@ -1,13 +1,13 @@
 //! Directives that inject process, clock and network faults. Each parses its arguments into actions.
 
+use crate::node::io::Port;
+use crate::script::ScriptError;
+use crate::script::directive_args::{DirectiveArgs, container};
+use crate::script::recording_error::refusal;
+use crate::sim::{Action, ClockChange, ContainerState, Place, PlaceSet, Rule, RuleEffect, World};
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::fault::{CLOCK_JUMP_MS, REPLICATION_DELAY_US};
 use slotlab_common::model::spec::{ContainerIx, Latency};
-use crate::node::io::Port;
-use crate::script::ScriptError;
-use crate::script::recording_error::refusal;
-use crate::script::directive_args::{DirectiveArgs, container};
-use crate::sim::{Action, ClockChange, ContainerState, PlaceSet, Place, Rule, RuleEffect, World};
 
 type Actions = Result<Vec<Action>, ScriptError>;
 
@@ -108,10 +108,16 @@ pub(super) fn add(world: &World, words: &mut DirectiveArgs) -> Actions {
 }
 
 pub(super) fn clock_ahead(world: &World, words: &mut DirectiveArgs) -> Actions {
-    action_per_node(world, words, |node| Action::Clock { node, change: ClockChange::Jump(CLOCK_JUMP_MS) })
+    action_per_node(world, words, |node| Action::Clock {
+        node,
+        change: ClockChange::Jump(CLOCK_JUMP_MS),
+    })
 }
 pub(super) fn clock_back(world: &World, words: &mut DirectiveArgs) -> Actions {
-    action_per_node(world, words, |node| Action::Clock { node, change: ClockChange::Jump(-CLOCK_JUMP_MS) })
+    action_per_node(world, words, |node| Action::Clock {
+        node,
+        change: ClockChange::Jump(-CLOCK_JUMP_MS),
+    })
 }
 
 pub(super) fn cut_off(world: &World, words: &mut DirectiveArgs) -> Actions {
@@ -207,7 +213,11 @@ fn parse_sides(
     };
     let rest = |names: &[String]| names.len() == 1 && names[0] == "rest";
     let group = |names: &[String], other: &[String]| {
-        if rest(names) { places(other).map(PlaceSet::AllBut) } else { places(names).map(PlaceSet::Only) }
+        if rest(names) {
+            places(other).map(PlaceSet::AllBut)
+        } else {
+            places(names).map(PlaceSet::Only)
+        }
     };
     if left.is_empty() || right.is_empty() || (rest(left) && rest(right)) {
         return Err(String::new());

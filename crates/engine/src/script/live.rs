@@ -45,7 +45,9 @@ pub fn live(world: &World, input: &str) -> Result<ScriptRequest, ScriptError> {
     let (directive, mut words) = named(input)?;
     let action = match directive.handler {
         DirectiveHandler::Actions(acts) => acts(world, &mut words).map(ScriptRequest::Apply),
-        DirectiveHandler::PacketWait(catches) => catches(&mut words).map(ScriptRequest::WaitForPacket),
+        DirectiveHandler::PacketWait(catches) => {
+            catches(&mut words).map(ScriptRequest::WaitForPacket)
+        }
         DirectiveHandler::Query(looks) => looks(world, &mut words).map(ScriptRequest::Output),
         DirectiveHandler::WithRunner(_) => {
             return Err(format!("time follows the clock here: no {}", directive.name));

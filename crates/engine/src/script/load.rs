@@ -1,12 +1,12 @@
 //! The `load` and `check` directives: start a write workload, and report which of its writes were lost.
 
+use crate::script::directive_args::DirectiveArgs;
+use crate::script::log_lines::load_report;
+use crate::script::{Runner, ScriptError};
+use crate::sim::{Action, ClientId, EntryKind, EntrySource, Load, Report};
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::{Millis, Seed};
-use crate::script::log_lines::load_report;
-use crate::script::directive_args::DirectiveArgs;
-use crate::script::{Runner, ScriptError};
-use crate::sim::{Action, ClientId, EntryKind, Load, Report, EntrySource};
 
 /// How long to wait for a workload, in simulated time.
 const WAIT_TIMEOUT: Millis = Millis(600_000);
@@ -63,7 +63,9 @@ impl Runner {
         let limit = history.now() + WAIT_TIMEOUT;
         loop {
             let found = history.log()[since..].iter().rev().find_map(|entry| match &entry.kind {
-                EntryKind::Load(report) if entry.source == EntrySource::Client(client) => Some(report),
+                EntryKind::Load(report) if entry.source == EntrySource::Client(client) => {
+                    Some(report)
+                }
                 _ => None,
             });
             if let Some(report) = found.filter(|report| wanted(report)) {

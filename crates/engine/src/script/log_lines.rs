@@ -1,10 +1,13 @@
 //! Formats log entries, application writes and workload reports as lines of text.
 
-use slotlab_client_tools::client::ClientConfig;
-use slotlab_common::i18n::{self, Arg, Lang};
 use crate::sim::entry::POWER_LOSS_EXIT_CODE;
-use crate::sim::{Action, Entry, EntryKind, ContainerEvent, Place, Report, EntrySource, World, Write, WriteOutcome};
+use crate::sim::{
+    Action, ContainerEvent, Entry, EntryKind, EntrySource, Place, Report, World, Write,
+    WriteOutcome,
+};
+use slotlab_client_tools::client::ClientConfig;
 use slotlab_client_tools::workload::keys::spec::describe_traffic;
+use slotlab_common::i18n::{self, Arg, Lang};
 
 /// Formats a log entry in English, prefixed with the seconds since the start of the simulation.
 ///
@@ -32,7 +35,9 @@ pub fn source_name(world: &World, who: EntrySource) -> String {
 pub fn sentence(world: &World, entry: &Entry) -> String {
     let who = source_name(world, entry.source);
     match &entry.kind {
-        EntryKind::Server(fact) => i18n::server_event(Lang::En, &who, fact, &|id| world.name_of(id)),
+        EntryKind::Server(fact) => {
+            i18n::server_event(Lang::En, &who, fact, &|id| world.name_of(id))
+        }
         EntryKind::Logged(own) => format!("{who} | {}", own.format(entry.at)),
         EntryKind::Action(action) => format!("{who}: {}", describe(world, action)),
         EntryKind::KeysAdded { written, total } => keys_added(Lang::En, *written, *total),
@@ -118,14 +123,17 @@ fn describe_container_event(life: ContainerEvent) -> String {
         ContainerEvent::Exited(code) => format!("exited ({code})"),
         // Scripts match on the wording of these two.
         ContainerEvent::PowerLost => format!("exited ({POWER_LOSS_EXIT_CODE})"),
-        ContainerEvent::RestartPlanned { delay_ms } | ContainerEvent::NewAddressAssigned { delay_ms, .. } => {
+        ContainerEvent::RestartPlanned { delay_ms }
+        | ContainerEvent::NewAddressAssigned { delay_ms, .. } => {
             format!("will be restarted in {delay_ms} ms")
         }
         ContainerEvent::NoNetworkToJoin => {
             "cannot start: the container whose network it joins is down".into()
         }
         ContainerEvent::AddressInUse => "cannot start: its address is in use".into(),
-        ContainerEvent::PortAllocated { port } => format!("cannot start: port {port} is already allocated"),
+        ContainerEvent::PortAllocated { port } => {
+            format!("cannot start: port {port} is already allocated")
+        }
         ContainerEvent::NetworkLost => "lost its network".into(),
         ContainerEvent::Paused => "paused".into(),
         ContainerEvent::Resumed => "resumed".into(),
@@ -150,7 +158,9 @@ pub fn describe_write(lang: Lang, write: &Write) -> String {
         WriteOutcome::Lost => ("write-lost", ""),
     };
     let (moved_redirects, ask_redirects) = match write.outcome {
-        WriteOutcome::Redirected { moved_redirects, ask_redirects } => (moved_redirects, ask_redirects),
+        WriteOutcome::Redirected { moved_redirects, ask_redirects } => {
+            (moved_redirects, ask_redirects)
+        }
         WriteOutcome::Acknowledged
         | WriteOutcome::Refused(_)
         | WriteOutcome::NoAnswer

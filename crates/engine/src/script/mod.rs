@@ -36,6 +36,7 @@
 mod application;
 mod blocks;
 mod boot;
+mod directive_args;
 mod directives;
 mod faults;
 mod fingerprint;
@@ -48,7 +49,6 @@ mod recording_error;
 mod show;
 mod story;
 mod terminal;
-mod directive_args;
 
 pub use application::parse_application;
 pub use blocks::{Block, blocks, rewritten};
@@ -56,18 +56,18 @@ pub use boot::{loopback, loopback_of};
 pub use directives::{DIRECTIVES, Directive};
 pub use fingerprint::fingerprint;
 pub use live::{ScriptRequest, live};
-pub use log_lines::{keys_added, line, load_report, sentence, source_name, describe_write};
+pub use log_lines::{describe_write, keys_added, line, load_report, sentence, source_name};
 pub use packet_wait::{PacketWait, WAIT_TIMEOUT};
 pub use recording_error::{recording_error, refusal};
 pub use story::summaries;
 
-use slotlab_client_tools::client::snippet::notes::directive_notes;
-use slotlab_client_tools::compose::Files;
 use crate::sim::{Action, ClientId, EntryId, Refusal, World};
 use crate::timeline::Timeline;
-use directives::DirectiveHandler;
-use std::collections::BTreeMap;
 use directive_args::DirectiveArgs;
+use directives::DirectiveHandler;
+use slotlab_client_tools::client::snippet::notes::directive_notes;
+use slotlab_client_tools::compose::Files;
+use std::collections::BTreeMap;
 
 /// An error message in English, such as why a directive failed.
 pub type ScriptError = String;

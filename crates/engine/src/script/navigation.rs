@@ -1,10 +1,10 @@
 //! Directives that advance time or navigate the timeline, such as `run`, `until`, `settle`, `seek` and `switch`.
 
-use slotlab_common::primitives::Millis;
-use crate::script::log_lines::line;
 use crate::script::directive_args::{DirectiveArgs, parse_duration_us};
+use crate::script::log_lines::line;
 use crate::script::{Runner, ScriptError};
 use crate::timeline::BranchId;
+use slotlab_common::primitives::Millis;
 
 /// How long `until` and `settle` wait, in microseconds.
 const TIMEOUT_US: u64 = 120_000_000;
@@ -80,11 +80,18 @@ impl Runner {
         self.find_event(words, true)
     }
 
-    pub(super) fn previous_event(&mut self, words: &mut DirectiveArgs) -> Result<String, ScriptError> {
+    pub(super) fn previous_event(
+        &mut self,
+        words: &mut DirectiveArgs,
+    ) -> Result<String, ScriptError> {
         self.find_event(words, false)
     }
 
-    fn find_event(&mut self, words: &mut DirectiveArgs, forwards: bool) -> Result<String, ScriptError> {
+    fn find_event(
+        &mut self,
+        words: &mut DirectiveArgs,
+        forwards: bool,
+    ) -> Result<String, ScriptError> {
         let wanted = words.rest();
         let history = self.timeline_mut()?;
         let world = history.world().clone();

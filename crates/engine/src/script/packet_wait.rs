@@ -1,9 +1,9 @@
 //! Directives that wait for a packet in flight.
 
-use slotlab_common::primitives::Millis;
 use crate::script::directive_args::DirectiveArgs;
 use crate::script::{Runner, ScriptError, show};
 use crate::sim::{Action, World};
+use slotlab_common::primitives::Millis;
 
 /// How long the `drop` and `delay` directives wait for a matching packet, in simulated time.
 pub const WAIT_TIMEOUT: Millis = Millis::from_s(60);

@@ -1,9 +1,9 @@
 //! Formats recording errors and refused actions as localized sentences.
 
-use slotlab_common::i18n::{Arg, Lang, text};
-use slotlab_common::model::spec::ContainerIx;
 use crate::sim::Refusal;
 use crate::timeline::RecordingError;
+use slotlab_common::i18n::{Arg, Lang, text};
+use slotlab_common::model::spec::ContainerIx;
 
 /// Formats a recording error as two texts in `lang`: the problem, and how to fix it.
 pub fn recording_error(lang: Lang, error: &RecordingError) -> (String, String) {

@@ -1,12 +1,14 @@
 //! Read-only directives that print the log, a node's view of the cluster, or the packets in flight.
 
-use slotlab_common::primitives::Reply;
-use slotlab_common::primitives::order::Arrange;
+use crate::script::directive_args::DirectiveArgs;
 use crate::script::fingerprint::fingerprint;
 use crate::script::log_lines::line;
-use crate::script::directive_args::DirectiveArgs;
 use crate::script::{Runner, ScriptError};
-use crate::sim::{ContainerState, Entry, EntryKind, PacketInfo, Place, EntrySource, World, find_cause};
+use crate::sim::{
+    ContainerState, Entry, EntryKind, EntrySource, PacketInfo, Place, World, find_cause,
+};
+use slotlab_common::primitives::Reply;
+use slotlab_common::primitives::order::Arrange;
 
 impl Runner {
     /// Formats the log entries up to the current time that have not been shown yet. If `words` is not empty, keeps only
@@ -90,7 +92,8 @@ impl Runner {
         let ix = words.container(history.world())?;
         let wanted = words.rest();
         let mut out = String::new();
-        for entry in history.log().iter().filter(|entry| entry.source == EntrySource::Container(ix)) {
+        for entry in history.log().iter().filter(|entry| entry.source == EntrySource::Container(ix))
+        {
             let Some(line) = entry.logged().map(|line| line.format(entry.at)) else { continue };
             if wanted.is_empty() || wanted.iter().any(|word| line.contains(word.as_str())) {
                 out += &format!("{line}\n");

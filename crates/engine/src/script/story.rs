@@ -1,15 +1,15 @@
 //! The `service` and `story` directives: show which slots clients can use, and summarize each failure.
 
-use crate::diagnosis::{Diagnosis, SelfRecovery, DiagnosisFormatter};
-use slotlab_common::i18n::Lang;
-use slotlab_common::model::spec::ContainerIx;
-use slotlab_common::primitives::Time;
+use crate::diagnosis::{Diagnosis, DiagnosisFormatter, SelfRecovery};
 use crate::script::directive_args::DirectiveArgs;
 use crate::script::{Runner, ScriptError};
 use crate::sim::World;
-use crate::sim::availability::{NoReplyReason, SlotStatus, SlotSpan};
+use crate::sim::availability::{NoReplyReason, SlotSpan, SlotStatus};
 use crate::story::narrator::{Audience, Narrator};
 use crate::story::{Stories, Story, StoryOutcome, present};
+use slotlab_common::i18n::Lang;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::Time;
 
 impl Runner {
     pub(super) fn story(&mut self, words: &mut DirectiveArgs) -> Result<String, ScriptError> {

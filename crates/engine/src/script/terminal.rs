@@ -1,9 +1,9 @@
 //! Directives that run `redis-cli`.
 
-use slotlab_common::primitives::Millis;
 use crate::script::directive_args::{DirectiveArgs, container};
 use crate::script::{Runner, ScriptError};
-use crate::sim::{Action, ClientId, EntryKind, Place, EntrySource, World};
+use crate::sim::{Action, ClientId, EntryKind, EntrySource, Place, World};
+use slotlab_common::primitives::Millis;
 
 /// How long to wait for a job to exit, in simulated time.
 const WAIT_TIMEOUT: Millis = Millis(600_000);
@@ -68,7 +68,8 @@ impl Runner {
     fn output_since(&mut self, client: ClientId, since: usize) -> Result<String, ScriptError> {
         let mut text = String::new();
         for entry in &self.timeline_mut()?.log()[since..] {
-            if let (EntrySource::Client(id), EntryKind::Output(output)) = (entry.source, &entry.kind)
+            if let (EntrySource::Client(id), EntryKind::Output(output)) =
+                (entry.source, &entry.kind)
                 && id == client
             {
                 text += &output.english_text();
@@ -77,7 +78,10 @@ impl Runner {
         Ok(text.replace('\u{1b}', "\\e"))
     }
 
-    pub(super) fn open_terminal(&mut self, words: &mut DirectiveArgs) -> Result<String, ScriptError> {
+    pub(super) fn open_terminal(
+        &mut self,
+        words: &mut DirectiveArgs,
+    ) -> Result<String, ScriptError> {
         let name = if words.eat("as") { Some(words.require()?) } else { None };
         let at = self.place(words)?;
         let argv = self.rest_with_ids(words)?;
@@ -184,7 +188,8 @@ pub(super) fn begin(world: &World, words: &mut DirectiveArgs) -> Result<Vec<Acti
 fn cli_action(world: &World, words: &mut DirectiveArgs) -> Result<Action, ScriptError> {
     let ix = words.container(world)?;
     let entry_node = world.local_address(ix);
-    let mut argv = vec!["-h".into(), entry_node.ip().to_string(), "-p".into(), entry_node.port().to_string()];
+    let mut argv =
+        vec!["-h".into(), entry_node.ip().to_string(), "-p".into(), entry_node.port().to_string()];
     for word in words.rest() {
         argv.push(with_ids(world, &word)?);
     }

@@ -1,9 +1,9 @@
 //! Reads the history of operations, and changes a copy of a world without recording an action.
 
-use slotlab_common::model::spec::ContainerIx;
-use slotlab_common::primitives::{Seed, Time};
 use crate::sim::World;
 use crate::sim::history::History;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::{Seed, Time};
 
 /// Whether writes were dropped or not recorded, so that counts of all clients' writes are lower bounds.
 pub fn lacks_writes(history: &History) -> bool {

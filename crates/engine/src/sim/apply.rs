@@ -3,16 +3,16 @@
 //! Invariant: a refused action changes nothing, not even the log.
 
 use super::World;
-use super::entry::{Cause, EntryKind, ContainerEvent, Log, Trace, EntrySource};
-use super::ids::{ClientId, ActionResult, EntryId, PacketId};
+use super::entry::{Cause, ContainerEvent, EntryKind, EntrySource, Log, Trace};
+use super::ids::{ActionResult, ClientId, EntryId, PacketId};
 use super::network::{FIRST_RETRANSMISSION_US, FIRST_SYN_RETRY_US};
 use super::runtime::{Mode, RuntimeState};
+use slotlab_client_tools::workload::keys::spec::key_set;
 use slotlab_common::model::action::{Action, Place};
 use slotlab_common::model::application::WorkloadKind;
 use slotlab_common::model::refusal::Refusal;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::order::Arrange;
-use slotlab_client_tools::workload::keys::spec::key_set;
 
 impl World {
     /// Applies an action at the current time, and writes it and its immediate effects to `log`.
@@ -45,8 +45,11 @@ impl World {
         log: &mut dyn Log,
     ) -> Result<ActionResult, Refusal> {
         self.check(action)?;
-        let entry =
-            self.log_entry(EntrySource::User, EntryKind::Action(action.clone()), &mut Trace::of(cause, log));
+        let entry = self.log_entry(
+            EntrySource::User,
+            EntryKind::Action(action.clone()),
+            &mut Trace::of(cause, log),
+        );
         Ok(ActionResult { entry, client: self.execute_action(action, entry, log) })
     }
 
@@ -187,7 +190,12 @@ impl World {
 
     /// Carries out an action, and returns the client that it starts.
     #[expect(clippy::too_many_lines, reason = "a table: what each action does")]
-    fn execute_action(&mut self, action: &Action, entry: EntryId, log: &mut dyn Log) -> Option<ClientId> {
+    fn execute_action(
+        &mut self,
+        action: &Action,
+        entry: EntryId,
+        log: &mut dyn Log,
+    ) -> Option<ClientId> {
         match action {
             Action::Kill(ix) => self.kill(*ix, true, entry, log),
             Action::Crash(ix) => self.kill(*ix, false, entry, log),
@@ -227,7 +235,9 @@ impl World {
             Action::Bytes { client, bytes } => {
                 self.send_external_bytes(*client, bytes.clone(), Some(entry), log);
             }
-            Action::BytesAccepted { client, bytes } => self.on_external_accepted(*client, *bytes, log),
+            Action::BytesAccepted { client, bytes } => {
+                self.on_external_accepted(*client, *bytes, log)
+            }
             Action::CopyFiles { files, is_mounted, .. } => self.copy_files(files, *is_mounted),
             Action::Pin(pins) => self.pins = Some(pins.clone()),
             Action::Shell { .. } | Action::InvalidScript { .. } => {}
@@ -279,7 +289,9 @@ impl World {
     fn pause(&mut self, ix: ContainerIx, entry: EntryId, log: &mut dyn Log) {
         if let RuntimeState::Serving(process) = &mut self.runtime_mut(ix).state {
             process.mode = match process.mode {
-                Mode::Asleep { until, blocked_in } => Mode::Frozen { asleep: Some((until, blocked_in)) },
+                Mode::Asleep { until, blocked_in } => {
+                    Mode::Frozen { asleep: Some((until, blocked_in)) }
+                }
                 Mode::Live | Mode::Frozen { .. } => Mode::Frozen { asleep: None },
             };
         }

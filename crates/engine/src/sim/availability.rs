@@ -15,11 +15,11 @@ use super::World;
 use super::ids::Pid;
 use super::route::NetworkRoute;
 use super::runtime::{BlockedIn, Mode, RuntimeState, ServerProcess, ServingState};
+use crate::node::io::Port;
+use crate::node::{Node, WriteHandling};
 use slotlab_common::model::Epoch;
 use slotlab_common::model::action::{Place, RuleEffect};
 use slotlab_common::model::spec::{ContainerIx, Program};
-use crate::node::io::Port;
-use crate::node::{Node, WriteHandling};
 use slotlab_common::primitives::order::Arrange;
 use slotlab_common::primitives::{Host, NodeId, Slot, SlotSet, Time};
 use std::cmp::Reverse;
@@ -210,9 +210,10 @@ impl World {
             let (owner, status) = match owner {
                 None => (None, SlotStatus::Unowned),
                 Some(None) => (None, SlotStatus::Silent(NoReplyReason::NotRunning)),
-                Some(Some(ix)) => {
-                    (Some(ix), *known[usize::from(ix.0)].get_or_insert_with(|| self.slot_status(ix)))
-                }
+                Some(Some(ix)) => (
+                    Some(ix),
+                    *known[usize::from(ix.0)].get_or_insert_with(|| self.slot_status(ix)),
+                ),
             };
             spans.push(SlotSpan { first, last, owner, status });
         }
@@ -224,7 +225,9 @@ impl World {
     pub(in crate::sim) fn slot_owners(
         &self,
     ) -> impl Iterator<Item = (Slot, Slot, Option<ContainerIx>)> {
-        owned_ranges(&self.claims()).into_iter().map(|(first, last, owner)| (first, last, owner.flatten()))
+        owned_ranges(&self.claims())
+            .into_iter()
+            .map(|(first, last, owner)| (first, last, owner.flatten()))
     }
 
     /// A counter that increases whenever the result of [`World::availability`] may have changed.
@@ -374,7 +377,8 @@ impl World {
 
     /// Whether the network rules let packets pass in both directions between `a` and `b`.
     pub(crate) fn allows_both_ways(&self, a: Place, b: Place, port: Port) -> bool {
-        self.network.rules.is_empty() || self.allows_one_way(a, b, port) && self.allows_one_way(b, a, port)
+        self.network.rules.is_empty()
+            || self.allows_one_way(a, b, port) && self.allows_one_way(b, a, port)
     }
 
     /// Whether the rules let packets through in one direction.
@@ -438,8 +442,9 @@ impl World {
         let (lost, most): (Vec<ContainerIx>, Vec<ContainerIx>) =
             servers.into_iter().partition(alone);
         if most.is_empty() {
-            let unheard =
-                |ix: &ContainerIx| !self.allows_both_ways(Place::Host, Place::Container(*ix), Port::Client);
+            let unheard = |ix: &ContainerIx| {
+                !self.allows_both_ways(Place::Host, Place::Container(*ix), Port::Client)
+            };
             lost.into_iter().filter(unheard).collect()
         } else {
             lost

@@ -8,8 +8,8 @@
 
 use super::ids::{ClientId, Pid};
 use super::route::NamespaceRef;
-use slotlab_common::model::action::Place;
 use crate::node::io::{ConnId, Port};
+use slotlab_common::model::action::Place;
 use std::net::SocketAddrV4;
 use triomphe::Arc;
 
@@ -203,7 +203,8 @@ impl Connections {
             let page = self.page_mut(block, page);
             if page.occupied == 0 {
                 page.set_occupied(run.iter().fold(0, |all, (conn, _)| all | 1 << locate(*conn).2));
-                page.connections = Some(run.iter().map(|(_, connection)| connection.clone()).collect());
+                page.connections =
+                    Some(run.iter().map(|(_, connection)| connection.clone()).collect());
             } else {
                 run.iter().for_each(|(conn, own)| page.insert(locate(*conn).2, own.clone()));
             }

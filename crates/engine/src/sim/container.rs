@@ -8,14 +8,14 @@
 
 use super::World;
 use super::connection::EndpointOwner;
-use super::entry::{Cause, EntryKind, ContainerEvent, Log, Trace, EntrySource};
+use super::entry::{Cause, ContainerEvent, EntryKind, EntrySource, Log, Trace};
 use super::event_queue::Event;
 use super::ids::{EntryId, Pid};
 use super::link_restore::{LOADING_US, STARTING_US};
 use super::runtime::{Runtime, RuntimeState};
+use crate::node::io::Input;
 use slotlab_common::model::action::Place;
 use slotlab_common::model::spec::{ContainerIx, Program, Restart};
-use crate::node::io::Input;
 use slotlab_common::primitives::Millis;
 
 const FIRST_BACKOFF_MS: u64 = 100;
@@ -196,7 +196,8 @@ impl World {
             process.inbox.unread().for_each(|conn| self.end_with_reset(conn));
         }
         let cause = because.map(Cause::Entry);
-        let exited = self.log_container_event(ix, ContainerEvent::Exited(code), &mut Trace::of(cause, log));
+        let exited =
+            self.log_container_event(ix, ContainerEvent::Exited(code), &mut Trace::of(cause, log));
         self.network.listeners.retain(|_, (listener, _)| *listener != ix);
         for conn in self.connections.ends(|end| end == EndpointOwner::Process(pid)) {
             self.close(conn, Some(exited), log);
@@ -225,7 +226,11 @@ impl World {
             let other = ContainerIx(n as u16);
             let shares = self.spec.containers[n].namespace == namespace && other != ix;
             if shares && self.containers[n].is_up() {
-                self.log_container_event(other, ContainerEvent::NetworkLost, &mut Trace::after(exited, log));
+                self.log_container_event(
+                    other,
+                    ContainerEvent::NetworkLost,
+                    &mut Trace::after(exited, log),
+                );
             }
         }
     }
@@ -261,7 +266,11 @@ impl World {
             runtime.restart_count += 1;
             runtime.state = RuntimeState::Starting;
             let pid = runtime.pid(ix);
-            self.log_container_event(ix, ContainerEvent::RestartPlanned { delay_ms }, &mut Trace::after(exited, log));
+            self.log_container_event(
+                ix,
+                ContainerEvent::RestartPlanned { delay_ms },
+                &mut Trace::after(exited, log),
+            );
             self.event_queue.add(self.now + Millis(delay_ms), Event::Start(pid));
         }
     }

@@ -2,7 +2,7 @@
 //! on it.
 
 use super::World;
-use super::entry::{Entry, EntryKind, ContainerEvent, EntrySource};
+use super::entry::{ContainerEvent, Entry, EntryKind, EntrySource};
 use slotlab_common::model::action::Place;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Time;
@@ -89,9 +89,9 @@ impl World {
                         record.exited = life.exit_code().map(|code| (entry.at, code))
                     }
                     ContainerEvent::Starting => record.start_failure = None,
-                    ContainerEvent::NoNetworkToJoin | ContainerEvent::AddressInUse | ContainerEvent::PortAllocated { .. } => {
-                        record.start_failure = Some(*life)
-                    }
+                    ContainerEvent::NoNetworkToJoin
+                    | ContainerEvent::AddressInUse
+                    | ContainerEvent::PortAllocated { .. } => record.start_failure = Some(*life),
                     ContainerEvent::Removed => self.forget_shell(Place::Container(ix)),
                     _ => {}
                 }

@@ -11,9 +11,9 @@ use super::entry::{Cause, Log, PacketEvent, PacketKind, Trace};
 use super::ids::{EntryId, PacketId, Pid};
 use super::packet::{Packet, Payload};
 use super::runtime::Mode;
+use crate::node::io::{ConnId, Input};
 use slotlab_common::model::spec::RandomDelay;
 use slotlab_common::model::stream::ClientData;
-use crate::node::io::{ConnId, Input};
 use slotlab_common::primitives::Time;
 use std::net::SocketAddr;
 
@@ -36,7 +36,8 @@ impl World {
         let Packet { id, to, sent_at, payload, caused_by, .. } = packet;
         let Payload::Bus(message) = payload else { unreachable!("it is of the bus") };
         let kind = PacketKind::Bus(message.kind());
-        let Some((holder, cause)) = self.register_arrival(to, (id, kind, sent_at, caused_by), log) else {
+        let Some((holder, cause)) = self.register_arrival(to, (id, kind, sent_at, caused_by), log)
+        else {
             return;
         };
         let mut trace = Trace::of(Some(cause), log);
@@ -52,7 +53,9 @@ impl World {
     fn deliver_other(&mut self, slot: u32, log: &mut dyn Log) {
         let Some(packet) = self.network.packets.take(slot) else { return };
         let Packet { id, to, sent_at, payload, caused_by, .. } = packet;
-        if let Some((_, cause)) = self.register_arrival(to, (id, payload.kind(), sent_at, caused_by), log) {
+        if let Some((_, cause)) =
+            self.register_arrival(to, (id, payload.kind(), sent_at, caused_by), log)
+        {
             self.arrive(to, payload, caused_by, &mut Trace::of(Some(cause), log));
             self.may_have_room(to);
         }
@@ -124,7 +127,8 @@ impl World {
 
     fn syn_arrived(&mut self, to: ConnId, because: Option<EntryId>, log: &mut dyn Log) {
         let Some(connection) = self.connections.get(to) else { return };
-        let Some((ix, _)) = self.listener(connection.namespaces[1], connection.acceptor_addr) else {
+        let Some((ix, _)) = self.listener(connection.namespaces[1], connection.acceptor_addr)
+        else {
             return self.transmit(to.other(), Payload::Reset, because, log);
         };
         let pid = self.pid(ix);

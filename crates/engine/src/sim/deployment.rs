@@ -2,13 +2,15 @@
 //!
 //! Invariant: containers, namespaces and networks keep their indices, and a server's entry stays a server's.
 
-use super::network::{NamespaceState, servers_by_port, build_address_index};
+use super::network::{NamespaceState, build_address_index, servers_by_port};
 use super::runtime::{Runtime, RuntimeState};
 use super::{CONTAINERS_STREAM, World};
+use crate::node::persistence::Disk;
 use slotlab_client_tools::compose::gaps::visible_variables;
 use slotlab_common::model::Spec;
-use slotlab_common::model::spec::{Container, ContainerIx, Dependency, Namespace, NamespaceIx, NetworkIx, Program, Server};
-use crate::node::persistence::Disk;
+use slotlab_common::model::spec::{
+    Container, ContainerIx, Dependency, Namespace, NamespaceIx, NetworkIx, Program, Server,
+};
 use slotlab_common::primitives::Rng;
 use std::sync::Arc;
 
@@ -97,7 +99,8 @@ impl World {
         if spec.namespaces.len() == usize::from(self.network.host.0) {
             spec.namespaces.push(Namespace::host());
         }
-        let is_idle = |ix: &ContainerIx| self.find_deployed(new, *ix).is_none_or(|old| !self.is_up(old));
+        let is_idle =
+            |ix: &ContainerIx| self.find_deployed(new, *ix).is_none_or(|old| !self.is_up(old));
         let mut defined: Vec<ContainerIx> = chosen.iter().copied().filter(is_idle).collect();
         let inner = (0..)
             .map(ContainerIx)
@@ -115,7 +118,8 @@ impl World {
                 }
             }
         }
-        spec.host_addresses.extend(new.host_addresses.iter().filter(|ip| !self.spec.host_addresses.contains(ip)));
+        spec.host_addresses
+            .extend(new.host_addresses.iter().filter(|ip| !self.spec.host_addresses.contains(ip)));
         self.replace_spec(spec);
         for place in places {
             Arc::make_mut(&mut self.address_changes).remove(&place);

@@ -7,12 +7,12 @@
 //!
 //! The output is formatted by [`slotlab_client_tools::compose::print`]. Pulling images is not simulated.
 
+use crate::sim::entry::{ContainerEvent, Entry, EntryKind, EntrySource};
 use slotlab_client_tools::compose::print::{self, RowProgress, UpRow};
 use slotlab_common::model::Spec;
 use slotlab_common::model::action::Action;
 use slotlab_common::model::spec::{Container, ContainerIx, DependencyCondition};
 use slotlab_common::primitives::Time;
-use crate::sim::entry::{Entry, EntryKind, ContainerEvent, EntrySource};
 
 /// The state of one container's task in Compose's progress table.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -81,7 +81,13 @@ impl ComposeUp {
         heard
     }
 
-    fn handle_container_event(&mut self, spec: &Spec, ix: ContainerIx, life: ContainerEvent, at: Time) -> bool {
+    fn handle_container_event(
+        &mut self,
+        spec: &Spec,
+        ix: ContainerIx,
+        life: ContainerEvent,
+        at: Time,
+    ) -> bool {
         let n = usize::from(ix.0);
         if self.tasks.len() <= n {
             return false;
@@ -100,7 +106,9 @@ impl ComposeUp {
                 self.set_done(n, at, "Started");
                 self.wait_for_dependencies(spec, ix, at);
             }
-            ContainerEvent::NoNetworkToJoin | ContainerEvent::AddressInUse | ContainerEvent::PortAllocated { .. }
+            ContainerEvent::NoNetworkToJoin
+            | ContainerEvent::AddressInUse
+            | ContainerEvent::PortAllocated { .. }
                 if !self.started[n] =>
             {
                 // The row keeps its status, because Compose exits in the middle of the step.
@@ -184,13 +192,16 @@ impl ComposeUp {
     /// After `ix` has started, marks as `Waiting` the containers that its dependents need to become healthy or to
     /// complete.
     fn wait_for_dependencies(&mut self, spec: &Spec, ix: ContainerIx, at: Time) {
-        let of = |own: &&Container| own.depends_on.iter().any(|dependency| dependency.container == ix);
+        let of =
+            |own: &&Container| own.depends_on.iter().any(|dependency| dependency.container == ix);
         for own in spec.containers.iter().filter(of) {
             let runs = |on: ContainerIx| self.started.get(usize::from(on.0)) == Some(&true);
             if !own.depends_on.iter().all(|dependency| runs(dependency.container)) {
                 continue;
             }
-            for dependency in own.depends_on.iter().filter(|d| d.condition != DependencyCondition::Started) {
+            for dependency in
+                own.depends_on.iter().filter(|d| d.condition != DependencyCondition::Started)
+            {
                 self.set_working(usize::from(dependency.container.0), at, "Waiting");
             }
         }
@@ -201,8 +212,12 @@ impl ComposeUp {
         for dependency in &spec.containers[n].depends_on {
             let on = usize::from(dependency.container.0);
             match (dependency.condition, self.tasks.get(on)) {
-                (DependencyCondition::Healthy { .. }, Some(Task::Working { .. })) => self.set_done(on, at, "Healthy"),
-                (DependencyCondition::Completed, Some(Task::Working { .. })) => self.set_done(on, at, "Exited"),
+                (DependencyCondition::Healthy { .. }, Some(Task::Working { .. })) => {
+                    self.set_done(on, at, "Healthy")
+                }
+                (DependencyCondition::Completed, Some(Task::Working { .. })) => {
+                    self.set_done(on, at, "Exited")
+                }
                 _ => {}
             }
         }

@@ -5,15 +5,15 @@
 //! an entry as text.
 
 use super::workload::{Report, Write};
+use crate::node::io::Port;
+use crate::node::log::Line;
+use serde::{Deserialize, Serialize};
 use slotlab_client_tools::cli::Output;
 use slotlab_common::model::action::{Action, Place};
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_common::model::{ServerEvent, Message, message};
-use crate::node::io::Port;
-use crate::node::log::Line;
+use slotlab_common::model::{Message, ServerEvent, message};
 use slotlab_common::primitives::resp::Protocol;
 use slotlab_common::primitives::{NodeId, Reply, Time};
-use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::net::Ipv4Addr;
 
@@ -24,7 +24,8 @@ pub(crate) const POWER_LOSS_EXIT_CODE: i32 = 255;
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub enum EntrySource {
     /// The user: the subject of every [`EntryKind::Action`] entry.
-    #[serde(rename = "Person")] User,
+    #[serde(rename = "Person")]
+    User,
     /// A container, or the server in it.
     Container(ContainerIx),
     /// A client, such as a connection, a `redis-cli` process or a workload.
@@ -81,14 +82,16 @@ pub enum ContainerEvent {
     /// Docker scheduled a restart under the container's restart policy.
     RestartPlanned {
         /// The delay before the restart, in milliseconds.
-        #[serde(rename = "in_ms")] delay_ms: u64,
+        #[serde(rename = "in_ms")]
+        delay_ms: u64,
     },
     /// The server will start at a new address.
     NewAddressAssigned {
         /// Its new IP address.
         ip: Ipv4Addr,
         /// The delay before the start, in milliseconds.
-        #[serde(rename = "in_ms")] delay_ms: u64,
+        #[serde(rename = "in_ms")]
+        delay_ms: u64,
     },
     /// The container could not start, because the one whose network it shares is not running.
     NoNetworkToJoin,
@@ -100,7 +103,8 @@ pub enum ContainerEvent {
         port: u16,
     },
     /// The container has only loopback left, because the one whose network it shares stopped.
-    #[serde(rename = "LostItsNetwork")] NetworkLost,
+    #[serde(rename = "LostItsNetwork")]
+    NetworkLost,
     /// The server was paused by [`Action::Pause`].
     Paused,
     /// The server was resumed by [`Action::Resume`].

@@ -4,8 +4,8 @@
 
 use super::ids::{ClientId, Pid};
 use super::wheel::Wheel;
-use slotlab_common::model::spec::ContainerIx;
 use crate::node::io::ConnId;
+use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Time;
 use std::cmp::Ordering;
 use std::collections::BinaryHeap;
@@ -117,7 +117,8 @@ impl EventQueue {
     }
     #[inline(never)]
     fn add_other(&mut self, at: Time, item: QueueItem) {
-        self.others.push(HeapItem { position: QueuePosition { at, seq: self.scheduled_count }, item });
+        self.others
+            .push(HeapItem { position: QueuePosition { at, seq: self.scheduled_count }, item });
     }
     /// The sequence number that the next scheduled item will get.
     #[inline]
@@ -149,7 +150,8 @@ impl EventQueue {
                 (position, QueueItem::Arrival(arrival.slot))
             });
         }
-        let HeapItem { position, item } = *self.others.peek().filter(|due| due.position.at <= until)?;
+        let HeapItem { position, item } =
+            *self.others.peek().filter(|due| due.position.at <= until)?;
         self.others.pop();
         self.wheel.advance_to(position.at);
         Some((position, item))

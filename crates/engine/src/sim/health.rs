@@ -3,8 +3,8 @@
 //! `service` computes what a client would get.
 
 use super::World;
-use slotlab_common::model::spec::ContainerIx;
 use crate::node::Node;
+use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::order::Arrange;
 
 impl World {

@@ -1,8 +1,8 @@
 //! Identifiers of log entries, processes, clients and packets, and the result of applying an action.
 
+use serde::{Deserialize, Serialize};
 use slotlab_common::model::ContainerIx;
 pub use slotlab_common::model::action::{ClientId, PacketId};
-use serde::{Deserialize, Serialize};
 
 /// The sequence number of a log entry, counted from 1 in each run.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]

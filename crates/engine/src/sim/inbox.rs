@@ -87,9 +87,9 @@ impl Inbox {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use slotlab_common::model::stream::ClientData;
     use crate::sim::packet::Payload;
     use bytes::Bytes;
+    use slotlab_common::model::stream::ClientData;
 
     const BUS: Option<Port> = Some(Port::Bus);
 

@@ -49,7 +49,8 @@ impl World {
         let is_server = |ix: &ContainerIx| {
             matches!(self.spec.containers[usize::from(ix.0)].program, Program::Server(_))
         };
-        let inside: Vec<ContainerIx> = self.inner_programs(ix).into_iter().filter(is_server).collect();
+        let inside: Vec<ContainerIx> =
+            self.inner_programs(ix).into_iter().filter(is_server).collect();
         is_serving(ix) || !inside.is_empty() && inside.into_iter().all(is_serving)
     }
 }

@@ -7,14 +7,14 @@ use super::client::ClientKind;
 use super::entry::PacketInfo;
 use super::ids::ClientId;
 use super::runtime::{Mode, RuntimeState};
+use crate::node::Node;
 use slotlab_client_tools::cli::io::Request;
+use slotlab_client_tools::shell::CONTINUATION_PROMPT;
 use slotlab_common::model::action::{Place, Rule};
 use slotlab_common::model::spec::{ContainerIx, Latency};
 use slotlab_common::model::{Message, NodeLine, Spec};
-use crate::node::Node;
 use slotlab_common::primitives::order::Arrange;
 use slotlab_common::primitives::{NodeId, Time};
-use slotlab_client_tools::shell::CONTINUATION_PROMPT;
 use std::collections::VecDeque;
 
 /// The state of a container, as returned by [`World::state`].

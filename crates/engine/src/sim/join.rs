@@ -6,10 +6,10 @@
 //!
 //! Not simulated: the arbitrary order in which one `docker compose up` starts containers.
 
-use slotlab_common::model::spec::{ContainerIx, Namespace, NetworkIx, Publish};
-use slotlab_common::primitives::order::Gather;
 use crate::sim::World;
 use crate::sim::entry::ContainerEvent;
+use slotlab_common::model::spec::{ContainerIx, Namespace, NetworkIx, Publish};
+use slotlab_common::primitives::order::Gather;
 use std::collections::BTreeSet;
 use std::net::Ipv4Addr;
 use std::sync::Arc;
@@ -38,7 +38,8 @@ impl World {
             return;
         }
         let mut addresses = own.addresses.clone();
-        for (net, ip) in addresses.iter_mut().filter(|(net, _)| own.dynamic_networks.contains(net)) {
+        for (net, ip) in addresses.iter_mut().filter(|(net, _)| own.dynamic_networks.contains(net))
+        {
             let Some(network) = self.spec.networks.get(usize::from(net.0)) else { continue };
             let taken = self.used_addresses_in(*net, namespace);
             if !self.runtime(ix).has_run() && !taken.contains(ip) {

@@ -16,8 +16,8 @@ use super::connection::{Connection, EndpointOwner, Phase};
 use super::event_queue::Event;
 use super::ids::Pid;
 use super::runtime::RuntimeState;
-use slotlab_common::model::spec::ContainerIx;
 use crate::node::io::{ConnId, Port};
+use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::NodeId;
 use std::collections::BTreeSet;
 use std::net::SocketAddr;
@@ -56,7 +56,9 @@ impl World {
     pub(in crate::sim) fn was_already_running(&self, ix: ContainerIx) -> bool {
         let is_known = |ix| self.server(ix).is_some_and(|server| server.node_id.is_some());
         let is_first = self.runtime(ix).incarnation == 1 && self.spec.shared_nodes_conf.is_some();
-        is_first && is_known(ix) && self.spec.container(ix).is_some_and(|container| !container.starts_stopped)
+        is_first
+            && is_known(ix)
+            && self.spec.container(ix).is_some_and(|container| !container.starts_stopped)
     }
 
     /// Schedules the restoration of a server's links for right after all servers that start at this instant.
@@ -117,7 +119,12 @@ impl World {
     }
 
     /// Builds the established bus connection from one server to another, if the network allows it.
-    fn restored_connection(&self, from: ContainerIx, to: ContainerIx, conn: ConnId) -> Option<Connection> {
+    fn restored_connection(
+        &self,
+        from: ContainerIx,
+        to: ContainerIx,
+        conn: ConnId,
+    ) -> Option<Connection> {
         let ends = [from, to].map(|ix| EndpointOwner::Process(self.pid(ix)));
         let peer = self.runtime(to).node_id;
         let at = peer.and_then(|peer| self.node(from)?.cluster().bus_address(&peer));
@@ -126,8 +133,8 @@ impl World {
         let Some((connection, None)) = dial.map(|dial| self.plan_connection(&dial)) else {
             return None;
         };
-        let listens =
-            self.listener(connection.namespaces[1], connection.acceptor_addr) == Some((to, Port::Bus));
+        let listens = self.listener(connection.namespaces[1], connection.acceptor_addr)
+            == Some((to, Port::Bus));
         listens.then_some(Connection { ends, phase: Phase::Open, ..connection })
     }
 

@@ -36,14 +36,25 @@ fn deciding_entry<'a>(
     who_is: &dyn Fn(NodeId) -> Option<EntrySource>,
 ) -> Option<&'a Entry> {
     let latest = |who: EntrySource, pick: &dyn Fn(&ServerEvent) -> bool| {
-        before.iter().rev().find(|entry| entry.source == who && entry.server_event().is_some_and(pick))
+        before
+            .iter()
+            .rev()
+            .find(|entry| entry.source == who && entry.server_event().is_some_and(pick))
     };
     match of.server_event()? {
         ServerEvent::ElectionStarted { .. } => latest(of.source, &|fact| {
-            matches!(fact, ServerEvent::ElectionScheduled { .. } | ServerEvent::ManualRequested { .. })
+            matches!(
+                fact,
+                ServerEvent::ElectionScheduled { .. } | ServerEvent::ManualRequested { .. }
+            )
         }),
         ServerEvent::ElectionScheduled { .. } => latest(of.source, &|fact| {
-            matches!(fact, ServerEvent::Fail { .. } | ServerEvent::FailReceived { .. } | ServerEvent::ManualCaughtUp)
+            matches!(
+                fact,
+                ServerEvent::Fail { .. }
+                    | ServerEvent::FailReceived { .. }
+                    | ServerEvent::ManualCaughtUp
+            )
         }),
         ServerEvent::Fail { peer, .. } => {
             let peer = *peer;
@@ -67,7 +78,12 @@ fn deciding_entry<'a>(
             latest(of.source, &|fact| matches!(fact, ServerEvent::VoteReceived { .. }))
         }
         ServerEvent::StateFail { .. } => latest(of.source, &|fact| {
-            matches!(fact, ServerEvent::Fail { .. } | ServerEvent::FailReceived { .. } | ServerEvent::Pfail { .. })
+            matches!(
+                fact,
+                ServerEvent::Fail { .. }
+                    | ServerEvent::FailReceived { .. }
+                    | ServerEvent::Pfail { .. }
+            )
         }),
         _ => None,
     }

@@ -23,6 +23,7 @@
 pub mod access;
 mod add_server;
 mod apply;
+pub mod availability;
 pub mod client;
 mod clock;
 mod connection;
@@ -33,7 +34,6 @@ mod deployment;
 pub mod docker;
 pub mod entry;
 mod event_queue;
-mod send;
 mod health;
 pub mod history;
 mod ids;
@@ -57,8 +57,8 @@ mod removal;
 mod round;
 mod route;
 mod runtime;
+mod send;
 mod serve;
-pub mod availability;
 mod socket_buffers;
 pub mod terminal;
 mod timing;
@@ -66,28 +66,24 @@ mod transport;
 mod up;
 mod wheel;
 
-pub use slotlab_common::model::action::{Action, ClockChange, PlaceSet, Place, Rule, RuleEffect};
-pub use slotlab_common::model::refusal::Refusal;
+pub use availability::SlotAvailability;
 pub use client::DialState;
 pub use entry::{
-    Cause, Entry, EntryData, EntryKind, ContainerEvent, Log, ExternalReply, PacketEvent, PacketKind,
-    PacketInfo, EntrySource,
+    Cause, ContainerEvent, Entry, EntryData, EntryKind, EntrySource, ExternalReply, Log,
+    PacketEvent, PacketInfo, PacketKind,
 };
-pub use ids::{ClientId, ActionResult, EntryId, PacketId};
+pub use ids::{ActionResult, ClientId, EntryId, PacketId};
 pub use log_cause::find_cause;
-pub use availability::SlotAvailability;
 pub use slotlab_client_tools::workload;
+pub use slotlab_common::model::action::{Action, ClockChange, Place, PlaceSet, Rule, RuleEffect};
+pub use slotlab_common::model::refusal::Refusal;
 pub use workload::{Application, Load, Report, Write, WriteOutcome};
 
 pub use inspect::{ClientView, ContainerState};
 
-use slotlab_common::model::pins::Pins;
-use slotlab_common::model::spec::ContainerIx;
-use slotlab_common::model::{ServerEvent, Spec};
 use crate::node::cluster::LoadedConf;
 use crate::node::io::Outbox;
 use crate::node::persistence::Disk;
-use slotlab_common::primitives::{NodeId, Rng, Seed, Time};
 use client::ActiveClients;
 use connection::Connections;
 use entry::Trace;
@@ -97,6 +93,10 @@ use history::{ClientConnections, History, SurvivalTracker};
 use link_restore::LinkRestore;
 use network::NetworkState;
 use runtime::{Runtime, ServingState};
+use slotlab_common::model::pins::Pins;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::model::{ServerEvent, Spec};
+use slotlab_common::primitives::{NodeId, Rng, Seed, Time};
 use socket_buffers::SocketBuffers;
 use std::any::Any;
 use std::collections::BTreeMap;
@@ -351,17 +351,25 @@ impl World {
     }
 
     /// Appends an entry to the log and returns its ID.
-    fn log_entry(&mut self, source: EntrySource, kind: EntryKind, trace: &mut Trace<'_>) -> EntryId {
+    fn log_entry(
+        &mut self,
+        source: EntrySource,
+        kind: EntryKind,
+        trace: &mut Trace<'_>,
+    ) -> EntryId {
         self.entry_count += 1;
         let id = EntryId(self.entry_count);
         let entry = Entry::from(EntryData { id, at: self.now, source, kind, cause: trace.cause });
         match (&entry.kind, entry.source) {
             (EntryKind::Container(_), _) => self.note_claim_change(),
             (EntryKind::Action(_), _) => self.availability_revision += 1,
-            (EntryKind::Server(ServerEvent::Forgotten { peer }), _) => self.drop_preserved_claim(*peer),
-            (EntryKind::Server(ServerEvent::DirtyKeysDeleted { .. }), EntrySource::Container(ix)) => {
-                self.track_dropped_keys(ix)
+            (EntryKind::Server(ServerEvent::Forgotten { peer }), _) => {
+                self.drop_preserved_claim(*peer)
             }
+            (
+                EntryKind::Server(ServerEvent::DirtyKeysDeleted { .. }),
+                EntrySource::Container(ix),
+            ) => self.track_dropped_keys(ix),
             _ => {}
         }
         self.record(&entry);

@@ -66,7 +66,8 @@ impl World {
 
     /// Whether the opener of a connection writes each message by itself.
     fn writes_singly(&self, conn: ConnId) -> bool {
-        let Some(EndpointOwner::Process(pid)) = self.connections.get(conn).map(|it| it.ends[0]) else {
+        let Some(EndpointOwner::Process(pid)) = self.connections.get(conn).map(|it| it.ends[0])
+        else {
             return false;
         };
         self.node(pid.ix).is_some_and(|node| node.config().profile().rules().writes_messages_singly)
@@ -75,7 +76,12 @@ impl World {
     /// Handles a packet arriving at the opener of a bus connection. It acknowledges all data that had reached the peer
     /// by `sent_at`.
     #[inline(never)]
-    pub(in crate::sim) fn on_opener_received(&mut self, at: ConnId, sent_at: Time, log: &mut dyn Log) {
+    pub(in crate::sim) fn on_opener_received(
+        &mut self,
+        at: ConnId,
+        sent_at: Time,
+        log: &mut dyn Log,
+    ) {
         if self.connections.received_count(at) < QUICK_ACK_PACKETS {
             self.connections.count_received(at);
         }

@@ -5,10 +5,10 @@
 use super::entry::PacketInfo;
 use super::packet::{PacketsInFlight, Unsent};
 use super::timing::ConnectionTimings;
+use crate::node::io::{ConnId, Port};
 use slotlab_common::model::Spec;
 use slotlab_common::model::action::{Place, Rule, RuleEffect};
 use slotlab_common::model::spec::{ContainerIx, Latency, NamespaceIx, NetworkIx, Program};
-use crate::node::io::{ConnId, Port};
 use slotlab_common::primitives::{Rng, Time};
 use std::collections::{BTreeMap, VecDeque};
 use std::net::Ipv4Addr;

@@ -142,7 +142,8 @@ impl World {
         namespace: NamespaceIx,
         at: SocketAddrV4,
     ) -> bool {
-        let is_forwarded = *at.ip() == Ipv4Addr::LOCALHOST && matches!(from, EndpointOwner::Client(_));
+        let is_forwarded =
+            *at.ip() == Ipv4Addr::LOCALHOST && matches!(from, EndpointOwner::Client(_));
         if self.address_changes.is_empty() || is_forwarded {
             return false;
         }
@@ -197,7 +198,9 @@ impl World {
     fn self_address(&self, ix: ContainerIx) -> Option<String> {
         match self.node(ix) {
             Some(node) => node.cluster().me().ip().map(|host| host.to_string()),
-            None => self.last_myself_line(ix).map(|line| line.address.ip).filter(|ip| !ip.is_empty()),
+            None => {
+                self.last_myself_line(ix).map(|line| line.address.ip).filter(|ip| !ip.is_empty())
+            }
         }
     }
 
@@ -220,7 +223,8 @@ impl World {
     fn used_addresses(&self) -> BTreeSet<IpAddr> {
         let spec = &self.spec;
         let attached = spec.namespaces.iter().flat_map(|it| &it.addresses).map(|(_, ip)| *ip);
-        let of_host = spec.networks.iter().map(|it| it.gateway).chain(spec.host_addresses.iter().copied());
+        let of_host =
+            spec.networks.iter().map(|it| it.gateway).chain(spec.host_addresses.iter().copied());
         let former = self.address_changes.values().flatten().map(|change| change.old);
         let of_servers = spec.servers().flat_map(|(ix, server)| {
             let believed = self.self_address(ix).and_then(|ip| ip.parse().ok());

@@ -5,9 +5,9 @@
 
 use super::entry::PacketKind;
 use super::ids::{EntryId, PacketId};
+use crate::node::io::ConnId;
 use slotlab_common::model::Message;
 use slotlab_common::model::stream::ClientData;
-use crate::node::io::ConnId;
 use slotlab_common::primitives::Time;
 use triomphe::Arc;
 

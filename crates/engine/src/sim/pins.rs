@@ -4,11 +4,11 @@
 use super::World;
 use slotlab_client_tools::cli::pins::CreatePins;
 use slotlab_client_tools::compose::{self, Caller, Files, LoadedProject};
+use slotlab_client_tools::pins::addresses;
+use slotlab_cluster::NodePins;
 use slotlab_common::model::pins::{ArticleHost, IdEvent, Pins};
 use slotlab_common::model::spec::{ContainerIx, Server};
-use slotlab_client_tools::pins::addresses;
 use slotlab_common::primitives::NodeId;
-use slotlab_cluster::NodePins;
 
 impl World {
     pub(in crate::sim) fn article_host(&self) -> Option<&ArticleHost> {
@@ -54,7 +54,11 @@ impl World {
     }
 
     /// Reads a Compose project whose containers are added to the existing ones, applying any pinned addresses.
-    pub(in crate::sim) fn read_added_project(&self, caller: &Caller, files: &Files) -> LoadedProject {
+    pub(in crate::sim) fn read_added_project(
+        &self,
+        caller: &Caller,
+        files: &Files,
+    ) -> LoadedProject {
         let project = compose::read_joining(caller, files, &self.spec);
         let pinned = self.pins.as_ref().zip(project.spec.as_ref());
         pinned

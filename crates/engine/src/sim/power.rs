@@ -13,9 +13,9 @@ use super::connection::{EndpointOwner, side};
 use super::entry::{ContainerEvent, Log, POWER_LOSS_EXIT_CODE, Trace};
 use super::ids::EntryId;
 use super::runtime::RuntimeState;
+use crate::node::io::ConnId;
 use slotlab_common::model::action::Place;
 use slotlab_common::model::spec::ContainerIx;
-use crate::node::io::ConnId;
 
 /// A generation that no namespace has, which marks an endpoint as disconnected.
 const DISCONNECTED_GENERATION: u32 = u32::MAX;

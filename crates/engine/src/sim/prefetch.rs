@@ -55,7 +55,8 @@ impl World {
             black_box(matches!(end, EndpointOwner::Unowned));
         }
         for ((effect, end), rows) in effects.iter().zip(ends).zip(&mut rows) {
-            if let (Effect::SendBus { message, .. }, Some(EndpointOwner::Process(pid))) = (effect, end)
+            if let (Effect::SendBus { message, .. }, Some(EndpointOwner::Process(pid))) =
+                (effect, end)
                 && let RuntimeState::Serving(process) = &self.runtime(pid.ix).state
             {
                 black_box(process.node.is_unique());

@@ -12,10 +12,10 @@ use super::packet::Payload;
 use super::runtime::{BlockedIn, Mode, RuntimeState, ServerProcess};
 use super::socket_buffers::buffered_len;
 use super::transport::Dial;
+use crate::node::io::{ConnId, Effect, Input, Outbox, Port};
 use slotlab_common::model::Message;
 use slotlab_common::model::action::Place;
 use slotlab_common::model::spec::{ContainerIx, Program, Server};
-use crate::node::io::{ConnId, Effect, Input, Outbox, Port};
 use slotlab_common::primitives::{Host, HostPort};
 use std::net::{IpAddr, Ipv4Addr, SocketAddrV4};
 use triomphe::Arc;
@@ -99,7 +99,9 @@ impl World {
             Effect::SendBus { conn, message } => self.send_bus(pid, conn, message, because, log),
             Effect::SendClient { conn, data } => {
                 let payload = Payload::from(data);
-                if self.owns_connection(pid, conn) && self.accepts_client_write(conn.other(), &payload) {
+                if self.owns_connection(pid, conn)
+                    && self.accepts_client_write(conn.other(), &payload)
+                {
                     self.transmit(conn.other(), payload, because, log);
                 }
             }

@@ -2,12 +2,12 @@
 //!
 //! It is for tests and benchmarks that are not about joining, which takes minutes for a thousand nodes.
 
+use crate::sim::World;
 use slotlab_common::model::message::{Epoch, Flags};
 use slotlab_common::model::spec::Program;
 use slotlab_common::model::topology::{Address, NodeLine, Topology};
 use slotlab_common::model::{Config, Spec};
 use slotlab_common::primitives::{NodeId, Rng, Seed, Slot, SlotSet, Time};
-use crate::sim::World;
 use std::net::Ipv4Addr;
 
 /// The RNG stream for the node IDs of a ready cluster.

@@ -14,15 +14,15 @@
 
 use super::World;
 use super::connection::EndpointOwner;
-use super::entry::{Cause, EntryKind, Log, Trace, EntrySource};
+use super::entry::{Cause, EntryKind, EntrySource, Log, Trace};
 use super::event_queue::Event;
 use super::ids::{EntryId, Pid};
 use super::inbox::Pending;
 use super::runtime::{BlockedIn, Mode};
 use super::socket_buffers::buffered_len;
+use crate::node::io::{ConnId, Effect, Input};
 use slotlab_common::model::Message;
 use slotlab_common::model::spec::ContainerIx;
-use crate::node::io::{ConnId, Effect, Input};
 use slotlab_common::primitives::{Millis, Time};
 use std::mem::take;
 use triomphe::Arc;
@@ -142,7 +142,8 @@ impl World {
     #[inline]
     fn log_server_events(&mut self, ix: ContainerIx, trace: &mut Trace<'_>) -> Option<EntryId> {
         let out = &mut self.outbox;
-        let is_news = take(&mut out.availability_changed) || !(out.events.is_empty() && out.log.lines.is_empty());
+        let is_news = take(&mut out.availability_changed)
+            || !(out.events.is_empty() && out.log.lines.is_empty());
         if is_news { self.log_round_output(ix, trace) } else { trace.caused_by() }
     }
 
@@ -169,7 +170,12 @@ impl World {
         let syncs = self.end_round();
         let mut effects = take(&mut self.outbox.effects);
         self.prefetch_for_packets(&effects);
-        self.flush_effects(pid, effects.drain(..).map(|effect| (effect, because)), syncs, trace.log);
+        self.flush_effects(
+            pid,
+            effects.drain(..).map(|effect| (effect, because)),
+            syncs,
+            trace.log,
+        );
         self.outbox.effects = effects;
     }
 
@@ -247,7 +253,12 @@ impl World {
     }
 
     /// Resumes a process: performs its deferred effects, then reads its buffered input.
-    pub(in crate::sim) fn resume_process(&mut self, pid: Pid, timers_first: bool, log: &mut dyn Log) {
+    pub(in crate::sim) fn resume_process(
+        &mut self,
+        pid: Pid,
+        timers_first: bool,
+        log: &mut dyn Log,
+    ) {
         let Some(process) = self.process_mut(pid) else { return };
         process.mode = Mode::Live;
         let goes_on = take(&mut process.needs_another_round);

@@ -3,10 +3,10 @@
 //! It changes no state. It models Docker's bridge networks: containers on one network reach each other, the host
 //! reaches all of them, and published ports are forwarded, in which case the peer sees the gateway's address.
 
-use slotlab_common::model::action::Place;
-use slotlab_common::model::spec::{ContainerIx, Namespace, NamespaceIx, Network, NetworkIx};
 use crate::node::io::Port;
 use crate::sim::World;
+use slotlab_common::model::action::Place;
+use slotlab_common::model::spec::{ContainerIx, Namespace, NamespaceIx, Network, NetworkIx};
 use std::net::Ipv4Addr;
 use std::net::SocketAddrV4;
 
@@ -62,7 +62,13 @@ impl World {
         let mine = self.namespace(here.namespace);
         let inside = |own: Ipv4Addr| {
             let local = source.unwrap_or(own);
-            NetworkRoute::Reachable { namespace: here, address: to, local, peer_ip: local, crosses_namespaces: false }
+            NetworkRoute::Reachable {
+                namespace: here,
+                address: to,
+                local,
+                peer_ip: local,
+                crosses_namespaces: false,
+            }
         };
         if to.ip().is_loopback() || to.ip().is_unspecified() {
             return match self.published_on_host(here, to) {
@@ -145,7 +151,13 @@ impl World {
         let host = NamespaceRef { namespace: self.network.host, generation: 0 };
         match self.published_on_host(host, to) {
             Some(NetworkRoute::Reachable { namespace, address, peer_ip, .. }) => {
-                NetworkRoute::Reachable { namespace, address, local: own, peer_ip, crosses_namespaces: true }
+                NetworkRoute::Reachable {
+                    namespace,
+                    address,
+                    local: own,
+                    peer_ip,
+                    crosses_namespaces: true,
+                }
             }
             _ => NetworkRoute::Reachable {
                 namespace: host,

@@ -5,12 +5,12 @@ use super::clock::Clock;
 use super::container_record::ContainerRecord;
 use super::ids::{ClientId, EntryId, Pid};
 use super::inbox::Inbox;
-use slotlab_common::model::Epoch;
-use slotlab_common::model::action::ClockChange;
-use slotlab_common::model::spec::ContainerIx;
 use crate::node::io::Effect;
 use crate::node::log::Line;
 use crate::node::{Node, WriteHandling};
+use slotlab_common::model::Epoch;
+use slotlab_common::model::action::ClockChange;
+use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::{NodeId, Rng, SlotSet, Time};
 use std::sync::Arc;
 

@@ -9,8 +9,8 @@ use super::entry::{Log, PacketEvent};
 use super::ids::{EntryId, PacketId};
 use super::network::{NetworkState, draw_latency};
 use super::packet::{Packet, Payload, Unsent};
-use slotlab_common::model::Message;
 use crate::node::io::ConnId;
+use slotlab_common::model::Message;
 use slotlab_common::primitives::Time;
 use triomphe::Arc;
 

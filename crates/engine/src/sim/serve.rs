@@ -4,22 +4,22 @@
 //! In Redis: `clusterLockConfig`, `listenToPort`, `clusterInit`.
 
 use super::World;
-use super::entry::{EntryKind, ContainerEvent, Log, Trace, EntrySource};
+use super::entry::{ContainerEvent, EntryKind, EntrySource, Log, Trace};
 use super::event_queue::Event;
 use super::ids::Pid;
 use super::network::Socket;
 use super::runtime::{RuntimeState, ServerProcess};
-use slotlab_common::model::action::Place;
-use slotlab_common::model::spec::{ContainerIx, Program, Server};
-use slotlab_common::model::topology::for_node;
-use slotlab_common::model::variables::listed::ListedServer;
-use slotlab_common::model::{Config, ServerEvent};
 use crate::node::Node;
 use crate::node::cluster::{FoundConf, read_common};
 use crate::node::io::Port;
 use crate::node::journal::Journal;
 use crate::node::log::{Level, Line, LogFilter, LogWriter, ServerLog};
 use crate::node::persistence::Disk;
+use slotlab_common::model::action::Place;
+use slotlab_common::model::spec::{ContainerIx, Program, Server};
+use slotlab_common::model::topology::for_node;
+use slotlab_common::model::variables::listed::ListedServer;
+use slotlab_common::model::{Config, ServerEvent};
 use slotlab_common::primitives::{Millis, Seed};
 use std::net::{IpAddr, Ipv4Addr, SocketAddrV4};
 use std::sync::Arc;
@@ -43,7 +43,11 @@ impl World {
             let fact = EntryKind::Server(ServerEvent::Refused { text });
             let entry = self.log_entry(EntrySource::Container(ix), fact, &mut Trace::of(None, log));
             for line in journal.lines {
-                self.log_entry(EntrySource::Container(ix), EntryKind::Logged(line), &mut Trace::of(None, log));
+                self.log_entry(
+                    EntrySource::Container(ix),
+                    EntryKind::Logged(line),
+                    &mut Trace::of(None, log),
+                );
             }
             // A configuration file that includes itself endlessly overflows the stack, so the server crashes without a
             // message.

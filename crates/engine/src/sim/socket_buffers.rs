@@ -20,11 +20,11 @@ use super::event_queue::Event;
 use super::ids::Pid;
 use super::packet::Payload;
 use super::runtime::{Mode, RuntimeState};
+use crate::node::io::{ConnId, Input};
 use slotlab_common::model::Message;
 use slotlab_common::model::action::RuleEffect;
 use slotlab_common::model::message::Body;
 use slotlab_common::model::stream::ClientData;
-use crate::node::io::{ConnId, Input};
 use std::collections::BTreeMap;
 use triomphe::Arc;
 
@@ -197,10 +197,14 @@ impl World {
 
     /// Records a payload that the kernel did not accept. `written` applies only to the first such payload of a step.
     pub(in crate::sim) fn refuse(&mut self, to: ConnId, payload: Payload, written: u64) {
-        if let Some((_, refused)) = self.socket_buffers.refused.iter_mut().find(|(end, _)| *end == to) {
+        if let Some((_, refused)) =
+            self.socket_buffers.refused.iter_mut().find(|(end, _)| *end == to)
+        {
             return refused.payloads.push(payload);
         }
-        self.socket_buffers.blocked_writes.insert(to, BlockedWrite { written, check_scheduled: false });
+        self.socket_buffers
+            .blocked_writes
+            .insert(to, BlockedWrite { written, check_scheduled: false });
         if !self.socket_buffers.written_this_step.contains(&to) {
             self.socket_buffers.written_this_step.push(to);
         }
@@ -225,7 +229,9 @@ impl World {
     #[cold]
     fn return_all_unsent_data(&mut self, pid: Pid, log: &mut dyn Log) {
         self.socket_buffers.written_this_step.clear();
-        for (to, RefusedWrite { payloads, written }) in std::mem::take(&mut self.socket_buffers.refused) {
+        for (to, RefusedWrite { payloads, written }) in
+            std::mem::take(&mut self.socket_buffers.refused)
+        {
             self.send_input(
                 pid,
                 unsent_input(to.other(), payloads, written),
@@ -315,8 +321,11 @@ impl World {
         if self.connections.get(to).is_some_and(|connection| connection.is_external) {
             return;
         }
-        if let Some(waiting) =
-            self.socket_buffers.blocked_writes.get_mut(&to).filter(|waiting| !waiting.check_scheduled)
+        if let Some(waiting) = self
+            .socket_buffers
+            .blocked_writes
+            .get_mut(&to)
+            .filter(|waiting| !waiting.check_scheduled)
         {
             waiting.check_scheduled = true;
             let at = self.now.plus_micros(self.network.draw_latency());

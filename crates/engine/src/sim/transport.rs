@@ -15,9 +15,9 @@ use super::network::{
 };
 use super::packet::{Packet, Payload, Unsent};
 use super::route::NetworkRoute;
+use crate::node::io::{ConnId, Port};
 use slotlab_common::model::Message;
 use slotlab_common::model::action::{Place, RuleEffect};
-use crate::node::io::{ConnId, Port};
 use std::net::{Ipv4Addr, SocketAddrV4};
 
 /// How long the kernel tries to resolve an address before it gives up (three ARP requests).
@@ -284,7 +284,8 @@ impl World {
         if let Some(connection) = self.connections.get_mut(to) {
             connection.held[side(to)] = true;
         }
-        let held = RetransmitQueue { since: self.now, attempt: 0, one_way, queue: [waiting].into() };
+        let held =
+            RetransmitQueue { since: self.now, attempt: 0, one_way, queue: [waiting].into() };
         self.network.retransmit_queues.insert(to, held);
         self.event_queue.add(self.now.plus_micros(first), Event::Retransmit { to, attempt: 0 });
     }
@@ -314,7 +315,9 @@ impl World {
 
     /// Retransmits dropped data. If it gets through, all queued packets follow.
     pub(in crate::sim) fn retransmit(&mut self, to: ConnId, round: u32, log: &mut dyn Log) {
-        let Some(held) = self.network.retransmit_queues.get(&to).filter(|held| held.attempt == round) else {
+        let Some(held) =
+            self.network.retransmit_queues.get(&to).filter(|held| held.attempt == round)
+        else {
             return;
         };
         let first = held.queue.front().cloned();

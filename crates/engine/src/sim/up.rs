@@ -77,7 +77,10 @@ impl World {
     /// Registers the node IDs and slot claims of servers that are down from the start, since other nodes refer to them.
     pub(in crate::sim) fn register_down_servers(&mut self) {
         let spec = self.spec.clone();
-        for ix in self.container_ixs().filter(|ix| spec.container(*ix).is_some_and(|it| it.starts_stopped)) {
+        for ix in self
+            .container_ixs()
+            .filter(|ix| spec.container(*ix).is_some_and(|it| it.starts_stopped))
+        {
             if let Some(line) = self.last_myself_line(ix) {
                 self.runtime_mut(ix).node_id = Some(line.id);
                 Arc::make_mut(&mut self.ids).insert(line.id, ix);
@@ -110,7 +113,9 @@ impl World {
     }
 
     pub(in crate::sim) fn is_met(&self, dependency: Dependency) -> bool {
-        let Some(runtime) = self.containers.get(usize::from(dependency.container.0)) else { return true };
+        let Some(runtime) = self.containers.get(usize::from(dependency.container.0)) else {
+            return true;
+        };
         match dependency.condition {
             DependencyCondition::Started => runtime.has_run(),
             DependencyCondition::Healthy { .. } => runtime.healthy,
@@ -137,10 +142,11 @@ impl World {
     /// Schedules the next health check, if any container waits for this one to be healthy.
     pub(in crate::sim) fn schedule_health_check(&mut self, pid: Pid) {
         let dependencies = self.spec.containers.iter().flat_map(|c| &c.depends_on);
-        let interval = dependencies.filter(|d| d.container == pid.ix).find_map(|d| match d.condition {
-            DependencyCondition::Healthy { interval } => Some(interval),
-            DependencyCondition::Started | DependencyCondition::Completed => None,
-        });
+        let interval =
+            dependencies.filter(|d| d.container == pid.ix).find_map(|d| match d.condition {
+                DependencyCondition::Healthy { interval } => Some(interval),
+                DependencyCondition::Started | DependencyCondition::Completed => None,
+            });
         if let Some(interval) = interval {
             self.event_queue.add(self.now + interval, Event::HealthCheck(pid));
         }

@@ -4,8 +4,8 @@
 
 use super::reader::Stories;
 use super::{Fault, Story};
-use slotlab_common::primitives::{Millis, Slot, Time};
 use crate::sim::history::{Change, ChangeKind, ClientKind, History, Operation};
+use slotlab_common::primitives::{Millis, Slot, Time};
 use std::sync::Arc;
 
 /// The number of recent stories that a write can be attributed to.
@@ -37,7 +37,9 @@ impl Stories {
             }
         }
         if history.is_partial() {
-            for story in self.list.iter_mut().filter(|story| !story.is_complete && !story.is_partial) {
+            for story in
+                self.list.iter_mut().filter(|story| !story.is_complete && !story.is_partial)
+            {
                 Arc::make_mut(story).is_partial = true;
             }
         }
@@ -62,7 +64,8 @@ impl Stories {
             ChangeKind::Rejected | ChangeKind::Unanswered => {
                 // A client notices a closed connection only with its next command, which may be much later.
                 let is_about_node = |story: &Story| {
-                    write.node() == Some(story.node) && (story.is_active_at(sent) || error.is_none())
+                    write.node() == Some(story.node)
+                        && (story.is_active_at(sent) || error.is_none())
                 };
                 let affects_others = |story: &Story| {
                     matches!(story.fault, Fault::CutOff | Fault::Unreachable)

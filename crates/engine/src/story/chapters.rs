@@ -1,8 +1,10 @@
 //! Formats the chapters of a failure's story, and the masters' votes, as localized text.
 
 use super::reason::Tense;
+use super::{
+    Ballot, Chapter, ChapterKind, FailoverObstacle, Fault, Story, StoryElection, StoryOutcome,
+};
 use crate::story::narrator::{Audience, Narrator};
-use super::{Ballot, Chapter, ChapterKind, Fault, FailoverObstacle, Story, StoryOutcome, StoryElection};
 use slotlab_common::i18n::{self, text, word};
 use slotlab_common::model::server_event::Denial;
 use slotlab_common::model::spec::ContainerIx;
@@ -64,7 +66,9 @@ impl Narrator<'_> {
         let mut description = self.text(&format!("{id}.says"), &parts);
         if let (ChapterKind::VoteRequest, Some(election)) = (chapter.kind, election) {
             description =
-                format!("{description} {}", self.election_order(story, election, Tense::Present)).trim_end().to_owned();
+                format!("{description} {}", self.election_order(story, election, Tense::Present))
+                    .trim_end()
+                    .to_owned();
         }
         if chapter.kind == ChapterKind::MarkedFail && story.has_slotless_reporter {
             description = format!("{description} {}", self.text("chapter-empty-reporter", &[]));
@@ -175,7 +179,9 @@ fn chapter_id(story: &Story, chapter: &Chapter) -> &'static str {
         (ChapterKind::Unresponsive, Fault::Unresponsive) if story.was_only_slow() => "chapter-late",
         (ChapterKind::Unresponsive, Fault::Unresponsive) => "chapter-unheard",
         (ChapterKind::ManualFailover, _) if story.is_forced => "chapter-forced",
-        (ChapterKind::ManualFailover, Fault::ManualFailover | Fault::Unreachable) => "chapter-handover",
+        (ChapterKind::ManualFailover, Fault::ManualFailover | Fault::Unreachable) => {
+            "chapter-handover"
+        }
         (ChapterKind::ManualFailover, _) => "chapter-handover-waits",
         (ChapterKind::Suspected, _) => "chapter-suspected",
         (ChapterKind::MarkedFail, _) if spare => "chapter-agreed-spare",
@@ -200,7 +206,9 @@ fn chapter_id(story: &Story, chapter: &Chapter) -> &'static str {
             }
             (StoryOutcome::TookOver { at, .. }, _) if *at <= chapter.at => "chapter-back-replica",
             // In Redis: FAIL is taken back from a master with slots only after twice the node timeout.
-            (StoryOutcome::Open, _) if !story.agreeing_masters.is_empty() && !lacks_candidate(story) => {
+            (StoryOutcome::Open, _)
+                if !story.agreeing_masters.is_empty() && !lacks_candidate(story) =>
+            {
                 "chapter-back-late"
             }
             (_, Fault::Died | Fault::Stopped) => "chapter-back",

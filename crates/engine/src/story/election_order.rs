@@ -4,7 +4,7 @@
 //! random delay decides among equals (`clusterHandleSlaveFailover`, `clusterGetSlaveRank`). The text is formatted in
 //! `reason`.
 
-use super::{Fault, Story, StoryOutcome, StoryElection};
+use super::{Fault, Story, StoryElection, StoryOutcome};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Time;
 
@@ -73,18 +73,23 @@ impl Story {
         if self.fault == Fault::ManualFailover {
             return None;
         }
-        let asked_before =
-            |other: &&StoryElection| other.at < election.at && other.candidate != election.candidate;
+        let asked_before = |other: &&StoryElection| {
+            other.at < election.at && other.candidate != election.candidate
+        };
         if let Some(first) = self.elections.iter().rev().find(asked_before) {
             let won =
                 matches!(self.outcome, StoryOutcome::TookOver { at, .. } if at <= election.at);
             let winner = self.winning_election().filter(|_| won).map(|won| won.candidate);
-            return Some(winner.map_or(ElectionReason::OtherFailed(first.candidate), ElectionReason::OtherAlreadyWon));
+            return Some(winner.map_or(
+                ElectionReason::OtherFailed(first.candidate),
+                ElectionReason::OtherAlreadyWon,
+            ));
         }
         if election.other_replicas.is_empty() {
             return Some(ElectionReason::OnlyReplica);
         }
-        let mut there = election.other_replicas.iter().filter(|rival| !rival.is_unavailable).peekable();
+        let mut there =
+            election.other_replicas.iter().filter(|rival| !rival.is_unavailable).peekable();
         if there.peek().is_none() {
             return Some(ElectionReason::OnlyAvailable);
         }

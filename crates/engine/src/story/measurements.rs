@@ -59,21 +59,27 @@ impl Story {
         let mut since = self.began;
         let mut add = |metric, at: Option<Time>| {
             if let Some(at) = at {
-                numbers.push(StoryMeasurement { metric, value: at.micros_since(since), at: Some(at) });
+                numbers.push(StoryMeasurement {
+                    metric,
+                    value: at.micros_since(since),
+                    at: Some(at),
+                });
                 since = at;
             }
         };
         // A forced failover does not wait for these steps.
         let is_before_takeover =
             |step: &Time| !matches!(self.outcome, StoryOutcome::TookOver { at, .. } if at < *step);
-        let first =
-            |kind| self.first_chapter(|other| other == kind).map(|it| it.at).filter(is_before_takeover);
+        let first = |kind| {
+            self.first_chapter(|other| other == kind).map(|it| it.at).filter(is_before_takeover)
+        };
         add(Metric::DetectionTime, first(ChapterKind::Suspected));
         add(Metric::AgreementTime, first(ChapterKind::MarkedFail));
         if let StoryOutcome::TookOver { at, .. } = self.outcome {
             add(Metric::ElectionTime, Some(self.deciding_vote_at().unwrap_or(at)));
         }
-        let outages = [(Metric::SlotDowntime, self.outage), (Metric::ClusterDowntime, self.cluster_outage)];
+        let outages =
+            [(Metric::SlotDowntime, self.outage), (Metric::ClusterDowntime, self.cluster_outage)];
         for (metric, outage) in outages {
             let Some(outage) = outage else { continue };
             let mut to = outage.to.unwrap_or(now);
@@ -83,7 +89,11 @@ impl Story {
             if let (Metric::ClusterDowntime, Some(served)) = (metric, own) {
                 to = to.min(served);
             }
-            numbers.push(StoryMeasurement { metric, value: to.micros_since(outage.from), at: Some(to) });
+            numbers.push(StoryMeasurement {
+                metric,
+                value: to.micros_since(outage.from),
+                at: Some(to),
+            });
         }
         let writes = &self.writes;
         let mut count = |metric, all: &[Time]| {

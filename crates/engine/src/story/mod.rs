@@ -15,6 +15,7 @@ mod attribution;
 mod chapters;
 mod election_order;
 mod measurements;
+pub mod narrator;
 mod outages;
 mod outcome;
 pub mod present;
@@ -22,7 +23,6 @@ mod reader;
 mod reason;
 mod server_states;
 mod summary;
-pub mod narrator;
 mod transitions;
 mod truncate;
 mod vote;
@@ -34,11 +34,11 @@ pub use measurements::{Metric, StoryMeasurement};
 pub use reader::Stories;
 pub use writes::Writes;
 
+use crate::sim::EntryId;
 use slotlab_common::model::server_event::Denial;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::order::Arrange;
 use slotlab_common::primitives::{Millis, Slot, Time};
-use crate::sim::EntryId;
 
 /// What happened to a server.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]

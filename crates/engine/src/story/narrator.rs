@@ -59,11 +59,13 @@ impl Narrator<'_> {
     /// The message arguments that most sentences of a story use.
     pub fn common_args(&self, story: &Story) -> Vec<(&'static str, Arg)> {
         let of = (self.name)(story.node);
-        let by = match (&story.outcome, story.first_chapter(|kind| kind == ChapterKind::ManualFailover)) {
-            (StoryOutcome::TookOver { by, .. }, _) => (self.name)(*by),
-            (_, Some(asked)) => (self.name)(asked.node),
-            _ => String::new(),
-        };
+        let by =
+            match (&story.outcome, story.first_chapter(|kind| kind == ChapterKind::ManualFailover))
+            {
+                (StoryOutcome::TookOver { by, .. }, _) => (self.name)(*by),
+                (_, Some(asked)) => (self.name)(asked.node),
+                _ => String::new(),
+            };
         let mut fell = [&[story.node][..], &story.also_failed].concat();
         fell.arrange(Ord::cmp);
         let masters = u64::from(story.masters);
@@ -71,7 +73,8 @@ impl Narrator<'_> {
             [] => self.text("story-masters", &[("count", (masters / 2 + 1).into())]),
             agreed => self.masters(agreed),
         };
-        let noticed = story.first_chapter(|kind| kind == ChapterKind::Suspected).map(|chapter| chapter.node);
+        let noticed =
+            story.first_chapter(|kind| kind == ChapterKind::Suspected).map(|chapter| chapter.node);
         vec![
             ("first", noticed.map(|ix| (self.name)(ix)).unwrap_or_default().into()),
             ("agreers", agreers.into()),
@@ -179,7 +182,9 @@ impl Narrator<'_> {
                 pieces.push(StoryPiece { text: before.to_owned(), at: None });
             }
             let mut letters = link.chars();
-            if let Some(place) = letters.next().and_then(|c| LINK_STARTS.iter().position(|m| *m == c)) {
+            if let Some(place) =
+                letters.next().and_then(|c| LINK_STARTS.iter().position(|m| *m == c))
+            {
                 let text = letters.as_str().trim_end_matches(LINK_END).to_owned();
                 pieces.push(StoryPiece { text, at: links[place].1 });
             }
@@ -189,7 +194,9 @@ impl Narrator<'_> {
 
 /// How long the elected replica waited before it asked for votes, as a selector of its message.
 fn election_delay(story: &Story) -> &'static str {
-    let turn = story.winning_election().and_then(|won| won.election_delay.filter(|turn| !turn.was_skipped(won.at)));
+    let turn = story
+        .winning_election()
+        .and_then(|won| won.election_delay.filter(|turn| !turn.was_skipped(won.at)));
     match turn.filter(|turn| !story.is_forced_at(turn.since)).map(|turn| turn.delay) {
         None | Some(0) => "immediate",
         Some(500..=1000) => "usual",

@@ -2,13 +2,18 @@
 
 use super::reader::EntryRef;
 use super::{ChapterKind, Outage, Story, StoryOutcome};
+use crate::sim::availability::{SlotAvailability, SlotSpan, SlotStatus};
 use slotlab_common::primitives::Time;
-use crate::sim::availability::{SlotAvailability, SlotStatus, SlotSpan};
 
 impl Story {
     /// Updates the story's outages from a new sample of slot availability. `is_temporary` means that service now would
     /// not last.
-    pub(super) fn apply_sample(&mut self, service: &SlotAvailability, is_temporary: bool, cause: EntryRef) {
+    pub(super) fn apply_sample(
+        &mut self,
+        service: &SlotAvailability,
+        is_temporary: bool,
+        cause: EntryRef,
+    ) {
         if self.first_chapter(|kind| kind == ChapterKind::ServedAgain).is_some() {
             return;
         }

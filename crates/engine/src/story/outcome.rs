@@ -6,10 +6,10 @@
 
 use super::reader::config;
 use super::server_states::ServerStates;
-use super::{Fault, FailoverObstacle, Story, StoryOutcome};
+use super::{FailoverObstacle, Fault, Story, StoryOutcome};
+use crate::sim::{SlotAvailability, World};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Time;
-use crate::sim::{SlotAvailability, World};
 
 impl Story {
     /// Reassesses an open or stuck story. Returns the new outcome if it differs. A final outcome never changes.
@@ -20,12 +20,16 @@ impl Story {
         service: &SlotAvailability,
         world: &World,
     ) -> Option<StoryOutcome> {
-        if !matches!(self.outcome, StoryOutcome::Open | StoryOutcome::Stuck { .. }) || self.is_complete {
+        if !matches!(self.outcome, StoryOutcome::Open | StoryOutcome::Stuck { .. })
+            || self.is_complete
+        {
             return None;
         }
         let obstacle = match self.fault {
             Fault::ManualFailover => return None,
-            Fault::Unreachable if servers.is_active(self.node) => Some(FailoverObstacle::NotDetected),
+            Fault::Unreachable if servers.is_active(self.node) => {
+                Some(FailoverObstacle::NotDetected)
+            }
             _ if servers.is_active(self.node) && servers.get(self.node).has_stale_addresses => {
                 Some(FailoverObstacle::NoMajority {
                     needed: self.masters / 2 + 1,
@@ -39,7 +43,9 @@ impl Story {
         match (obstacle, &self.outcome) {
             (None, StoryOutcome::Open) => None,
             (None, _) => Some(StoryOutcome::Open),
-            (Some(obstacle), StoryOutcome::Stuck { obstacle: known, .. }) if obstacle == *known => None,
+            (Some(obstacle), StoryOutcome::Stuck { obstacle: known, .. }) if obstacle == *known => {
+                None
+            }
             (Some(obstacle), _) => Some(StoryOutcome::Stuck { obstacle, since: at }),
         }
     }
@@ -73,7 +79,11 @@ fn find_obstacle(
     let needed = masters.len() as u32 / 2 + 1;
     let available = masters.iter().filter(|&&master| servers.is_active(master)).count() as u32;
     if available < needed {
-        return Some(FailoverObstacle::NoMajority { needed, total: masters.len() as u32, available });
+        return Some(FailoverObstacle::NoMajority {
+            needed,
+            total: masters.len() as u32,
+            available,
+        });
     }
     let (able, gone): (Vec<_>, Vec<_>) =
         replicas.into_iter().partition(|&ix| servers.is_active(ix));
@@ -86,7 +96,12 @@ fn find_obstacle(
 }
 
 /// Why a running replica is not eligible for promotion. `None` if it is.
-fn replica_obstacle(at: Time, ix: ContainerIx, servers: &ServerStates, world: &World) -> Option<FailoverObstacle> {
+fn replica_obstacle(
+    at: Time,
+    ix: ContainerIx,
+    servers: &ServerStates,
+    world: &World,
+) -> Option<FailoverObstacle> {
     let server = servers.get(ix);
     let config = config(world, ix)?;
     let (timeout, factor) =

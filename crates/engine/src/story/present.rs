@@ -1,11 +1,11 @@
 //! Combines the stories of past failures with the diagnosis of the current state, to report whether and since when the
 //! cluster is down.
 
-use crate::story::narrator::{Audience, Narrator};
 use super::{Stories, Story};
 use crate::diagnosis::{Cause, Diagnosis};
-use slotlab_common::primitives::{Slot, Time};
 use crate::sim::World;
+use crate::story::narrator::{Audience, Narrator};
+use slotlab_common::primitives::{Slot, Time};
 
 /// A story's summary, without the reason why its outage continues, which the diagnosis gives.
 pub fn event_summary(narrator: &Narrator<'_>, story: &Story) -> String {
@@ -20,7 +20,11 @@ pub fn has_failure(stories: &Stories, diagnosis: &Diagnosis, now: Time) -> bool 
 }
 
 /// A sentence that says how many slots reject writes, and since when. `None` if all accept them.
-pub fn ongoing_outage_text(narrator: &Narrator<'_>, stories: &Stories, world: &World) -> Option<String> {
+pub fn ongoing_outage_text(
+    narrator: &Narrator<'_>,
+    stories: &Stories,
+    world: &World,
+) -> Option<String> {
     let count = u32::from(Slot::COUNT) - world.availability().up();
     // A story's outage includes moments of service that could not last.
     let known = stories.all().filter_map(|story| story.until(narrator.now));

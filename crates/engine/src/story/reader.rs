@@ -5,15 +5,18 @@
 
 use super::server_states::{ServerStates, Suspicion};
 use super::{ChapterKind, Fault, Story, StoryOutcome};
+use crate::sim::history::History;
+use crate::sim::{
+    Action, ContainerEvent, Entry, EntryId, EntryKind, EntrySource, SlotAvailability, World,
+    WriteOutcome,
+};
+use crate::timeline::Timeline;
 use slotlab_common::model::action::ActionCategory;
 use slotlab_common::model::server_event::NoFailoverReason;
 use slotlab_common::model::server_event::ReplicaReason;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::model::{Config, ServerEvent};
 use slotlab_common::primitives::{Millis, NodeId, Slot, Time};
-use crate::sim::history::History;
-use crate::sim::{Action, Entry, EntryId, EntryKind, ContainerEvent, SlotAvailability, EntrySource, World, WriteOutcome};
-use crate::timeline::Timeline;
 use std::sync::Arc;
 
 /// The failure stories of a simulation. A clone continues reading independently, and shares unchanged stories.
@@ -81,8 +84,9 @@ impl Stories {
         services: &[(Time, SlotAvailability)],
     ) {
         // If the last sample is gone, because an action was undone at the same time, start over.
-        let is_there =
-            |seen: &Arc<(Time, SlotAvailability)>| services.binary_search_by_key(&seen.0, |s| s.0).is_ok();
+        let is_there = |seen: &Arc<(Time, SlotAvailability)>| {
+            services.binary_search_by_key(&seen.0, |s| s.0).is_ok()
+        };
         if !self.last_sample.as_ref().is_none_or(is_there) {
             *self = Stories::default();
         }
@@ -117,8 +121,12 @@ impl Stories {
         let cause = EntryRef { at: entry.at, entry: entry.id };
         match (&entry.kind, entry.source) {
             (EntryKind::Action(action), _) => return self.read_action(world, action, cause),
-            (EntryKind::Container(life), EntrySource::Container(ix)) => self.read_container_event(ix, *life, cause),
-            (EntryKind::Server(fact), EntrySource::Container(ix)) => self.read_server_event(world, ix, fact, cause),
+            (EntryKind::Container(life), EntrySource::Container(ix)) => {
+                self.read_container_event(ix, *life, cause)
+            }
+            (EntryKind::Server(fact), EntrySource::Container(ix)) => {
+                self.read_server_event(world, ix, fact, cause)
+            }
             (EntryKind::Write(write), _) if write.outcome != WriteOutcome::Lost => {
                 self.last_write = Some(entry.at);
                 return;
@@ -166,7 +174,9 @@ impl Stories {
     }
 
     fn update_outages(&mut self, world: &World, service: &SlotAvailability, cause: EntryRef) {
-        for story in self.list.iter_mut().filter(|story| !story.is_complete && !story.slots.is_empty()) {
+        for story in
+            self.list.iter_mut().filter(|story| !story.is_complete && !story.slots.is_empty())
+        {
             // A master that finds no peer serves only until the node timeout.
             let is_temporary = self.servers.get(story.node).has_stale_addresses
                 || story.is_election_due(cause.at, &self.servers, service, world);
@@ -223,7 +233,8 @@ impl Stories {
         match life {
             ContainerEvent::Ready => {
                 (server.up, server.paused, server.will_restart) = (true, false, false);
-                (server.is_synced, server.is_data_too_old, server.link_down_since) = (false, false, None);
+                (server.is_synced, server.is_data_too_old, server.link_down_since) =
+                    (false, false, None);
                 self.note_return(ix, cause);
             }
             ContainerEvent::Exited(_) | ContainerEvent::PowerLost => {
@@ -260,15 +271,24 @@ impl Stories {
         }
     }
 
-    fn read_server_event(&mut self, world: &World, ix: ContainerIx, fact: &ServerEvent, cause: EntryRef) {
+    fn read_server_event(
+        &mut self,
+        world: &World,
+        ix: ContainerIx,
+        fact: &ServerEvent,
+        cause: EntryRef,
+    ) {
         let who = |id: &NodeId| world.container_of_any_id(*id);
         self.servers.find_master(world, ix);
         match fact {
-            ServerEvent::SyncStarted { master } => self.servers.set_master(world, ix, Some(*master)),
+            ServerEvent::SyncStarted { master } => {
+                self.servers.set_master(world, ix, Some(*master))
+            }
             ServerEvent::Forgotten { peer } => self.servers.forget_node(world, ix, *peer),
             ServerEvent::SyncDone { .. } => {
                 let server = self.servers.get_mut(ix);
-                (server.is_synced, server.is_data_too_old, server.link_down_since) = (true, false, None);
+                (server.is_synced, server.is_data_too_old, server.link_down_since) =
+                    (true, false, None);
             }
             ServerEvent::MasterLinkDown { .. } => {
                 self.servers.get_mut(ix).link_down_since.get_or_insert(cause.at);

@@ -1,8 +1,8 @@
 //! Explains in localized text why a particular replica was elected, and which masters refused it their vote.
 
 use super::election_order::{ElectionDelay, ElectionReason};
-use crate::story::narrator::Narrator;
 use super::{Ballot, Story, StoryElection};
+use crate::story::narrator::Narrator;
 use slotlab_common::i18n::Arg;
 use slotlab_common::model::server_event::Denial;
 use slotlab_common::model::spec::ContainerIx;
@@ -29,7 +29,12 @@ impl Narrator<'_> {
     }
 
     /// Explains why this candidate requested votes before the other replicas.
-    pub(super) fn election_order(&self, story: &Story, election: &StoryElection, tense: Tense) -> String {
+    pub(super) fn election_order(
+        &self,
+        story: &Story,
+        election: &StoryElection,
+        tense: Tense,
+    ) -> String {
         let Some(reason) = story.reason(election) else { return String::new() };
         let id = match (reason, tense) {
             (ElectionReason::OnlyReplica, Tense::Past) => "won-only",
@@ -38,11 +43,11 @@ impl Narrator<'_> {
             (ElectionReason::OnlyAvailable, Tense::Present) => "won-only-left.now",
             (ElectionReason::HigherOffset(..), Tense::Past) => "won-by-data",
             (ElectionReason::HigherOffset(..), Tense::Present) => "won-by-data.now",
-            (ElectionReason::ShorterDelay(mine, _, theirs) | ElectionReason::EarlierStart(mine, _, theirs), _)
-                if mine.is_ranked && mine.rank < theirs.rank =>
-            {
-                "won-by-id"
-            }
+            (
+                ElectionReason::ShorterDelay(mine, _, theirs)
+                | ElectionReason::EarlierStart(mine, _, theirs),
+                _,
+            ) if mine.is_ranked && mine.rank < theirs.rank => "won-by-id",
             (ElectionReason::ShorterDelay(..), Tense::Past) => "won-by-luck",
             (ElectionReason::ShorterDelay(..), Tense::Present) => "won-by-luck.now",
             (ElectionReason::EarlierStart(..), Tense::Past) => "won-by-chance",
@@ -60,7 +65,8 @@ impl Narrator<'_> {
             parts.extend(numbers(["other-delay", "other-rank", "other-offset"], theirs));
             parts.push(("other", name(other)));
         }
-        if let ElectionReason::OtherFailed(other) | ElectionReason::OtherAlreadyWon(other) = reason {
+        if let ElectionReason::OtherFailed(other) | ElectionReason::OtherAlreadyWon(other) = reason
+        {
             parts.push(("other", name(other)));
         }
         let description = self.text(id, &parts);

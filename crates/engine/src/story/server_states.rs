@@ -4,10 +4,10 @@
 //! The state describes the time up to which the log has been read, not the world's current time.
 
 use super::election_order::{ElectionDelay, OtherReplica};
+use crate::sim::{EntryId, World};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::order::Arrange;
 use slotlab_common::primitives::{Millis, NodeId, Time};
-use crate::sim::{EntryId, World};
 use std::collections::BTreeMap;
 
 /// The state of one server according to the log.

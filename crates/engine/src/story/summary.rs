@@ -1,8 +1,10 @@
 //! Summarizes a failure in a few localized sentences: what happened, which replica took over or why none can, and the
 //! effect on clients.
 
-use crate::story::narrator::{Audience, MAX_RANGES, StoryPiece, Narrator, ranges};
-use super::{Chapter, ChapterKind, Fault, FailoverObstacle, Metric, StoryMeasurement, Story, StoryOutcome};
+use super::{
+    Chapter, ChapterKind, FailoverObstacle, Fault, Metric, Story, StoryMeasurement, StoryOutcome,
+};
+use crate::story::narrator::{Audience, MAX_RANGES, Narrator, StoryPiece, ranges};
 use slotlab_common::i18n::Arg;
 use slotlab_common::model::spec::ContainerIx;
 
@@ -12,7 +14,9 @@ impl Narrator<'_> {
     /// The full summary: the fault, its detection, the failover or why there can be none, and the effect on clients.
     pub fn summary(&self, story: &Story) -> Vec<StoryPiece> {
         let mut pieces = self.summary_for(Audience::Page, story);
-        if matches!(story.outcome, StoryOutcome::Stuck { .. }) && story.fault != Fault::ManualFailover {
+        if matches!(story.outcome, StoryOutcome::Stuck { .. })
+            && story.fault != Fault::ManualFailover
+        {
             pieces.push(StoryPiece { text: format!(" {}", self.stuck_sentence(story)), at: None });
         }
         pieces
@@ -66,7 +70,12 @@ impl Narrator<'_> {
         }
         if let Some(at) = story.request_timed_out {
             let parts = [("at", self.moment(at).into())];
-            self.append_message(&mut pieces, "story-request-timed-out", &parts, &[("at", Some(at))]);
+            self.append_message(
+                &mut pieces,
+                "story-request-timed-out",
+                &parts,
+                &[("at", Some(at))],
+            );
         }
         pieces
     }
@@ -132,13 +141,23 @@ impl Narrator<'_> {
                 ("span", self.duration(number.value).into()),
             ];
             self.append_message(pieces, id, &parts, &[("span", number.at)]);
-            self.append_cluster_outage(story, outage.to.is_some(), found(Metric::ClusterDowntime), pieces);
+            self.append_cluster_outage(
+                story,
+                outage.to.is_some(),
+                found(Metric::ClusterDowntime),
+                pieces,
+            );
         }
         self.append_writes(story, &numbers, pieces);
     }
 
     /// Appends how many writes failed or were lost.
-    fn append_writes(&self, story: &Story, numbers: &[StoryMeasurement], pieces: &mut Vec<StoryPiece>) {
+    fn append_writes(
+        &self,
+        story: &Story,
+        numbers: &[StoryMeasurement],
+        pieces: &mut Vec<StoryPiece>,
+    ) {
         let [refused, unanswered, lost] = [Metric::Refused, Metric::Unanswered, Metric::Lost]
             .map(|measure| numbers.iter().find(|it| it.metric == measure).map(|it| it.value));
         let id = match (refused, lost) {
@@ -150,7 +169,12 @@ impl Narrator<'_> {
             (Some(_), Some(_)) => "story-writes",
         };
         let parts = [("refused", refused), ("unanswered", unanswered), ("lost", lost)];
-        self.append_message(pieces, id, &parts.map(|(name, count)| (name, count.unwrap_or(0).into())), &[]);
+        self.append_message(
+            pieces,
+            id,
+            &parts.map(|(name, count)| (name, count.unwrap_or(0).into())),
+            &[],
+        );
         if !story.other_slots.is_empty() {
             self.append_message(pieces, "story-writes-together", &self.common_args(story), &[]);
         }
@@ -214,12 +238,18 @@ impl Narrator<'_> {
             pieces.extend(returned);
         }
         match &story.outcome {
-            StoryOutcome::Open | StoryOutcome::TookOver { .. } | StoryOutcome::Recovered { .. } => {}
+            StoryOutcome::Open | StoryOutcome::TookOver { .. } | StoryOutcome::Recovered { .. } => {
+            }
             StoryOutcome::NoSlots if is_back => {}
-            StoryOutcome::NoSlots => self.append_message(pieces, "story-spare", &self.common_args(story), &[]),
+            StoryOutcome::NoSlots => {
+                self.append_message(pieces, "story-spare", &self.common_args(story), &[])
+            }
             StoryOutcome::Stuck { .. } if story.fault != Fault::ManualFailover => {}
             StoryOutcome::Stuck { .. } => {
-                pieces.push(StoryPiece { text: format!(" {}", self.stuck_sentence(story)), at: None });
+                pieces.push(StoryPiece {
+                    text: format!(" {}", self.stuck_sentence(story)),
+                    at: None,
+                });
             }
         }
     }
@@ -232,7 +262,10 @@ impl Narrator<'_> {
             FailoverObstacle::TimedOut => "story-given-up",
             _ => "story-stuck",
         };
-        self.text(id, &[("of", (self.name)(story.node).into()), ("why", self.obstacle(obstacle).into())])
+        self.text(
+            id,
+            &[("of", (self.name)(story.node).into()), ("why", self.obstacle(obstacle).into())],
+        )
     }
 
     /// Formats an obstacle to failover, such as `7004 has no copy yet`.
@@ -250,8 +283,11 @@ impl Narrator<'_> {
             FailoverObstacle::FailoverDisabled(ix) => ("stuck-forbidden", replica(ix)),
             FailoverObstacle::NoMajority { needed, total, available } => {
                 let number = |number: u32| Arg::from(u64::from(number));
-                let parts =
-                    vec![("needed", number(*needed)), ("of", number(*total)), ("left", number(*available))];
+                let parts = vec![
+                    ("needed", number(*needed)),
+                    ("of", number(*total)),
+                    ("left", number(*available)),
+                ];
                 ("stuck-few-masters", parts)
             }
             FailoverObstacle::NotDetected => ("stuck-not-missed", Vec::new()),

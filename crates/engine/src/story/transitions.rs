@@ -2,14 +2,14 @@
 
 use super::reader::{EntryRef, Stories};
 use super::server_states::Suspicion;
-use super::{Chapter, ChapterKind, Fault, FailoverObstacle, Outage, Story, StoryOutcome, Writes};
+use super::{Chapter, ChapterKind, FailoverObstacle, Fault, Outage, Story, StoryOutcome, Writes};
+use crate::sim::SlotAvailability;
+use crate::sim::availability::{NoReplyReason, SlotStatus};
 use slotlab_common::model::Config;
 use slotlab_common::model::server_event::ManualMode;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::order::Arrange;
 use slotlab_common::primitives::{Millis, Slot, Time};
-use crate::sim::SlotAvailability;
-use crate::sim::availability::{NoReplyReason, SlotStatus};
 use std::sync::Arc;
 
 /// An application that wrote within this many microseconds before a failure is assumed to keep writing during it.
@@ -36,7 +36,9 @@ impl Stories {
         let masters = seen.map_or(0, |seen| seen.owners().len() as u32);
         let has_part = !slots.is_empty() || self.servers.get(node).master.is_some();
         if !has_part
-            || self.open_story(node).is_some_and(|story| story.includes_new_fault() && !story.has_recovered())
+            || self
+                .open_story(node)
+                .is_some_and(|story| story.includes_new_fault() && !story.has_recovered())
         {
             return;
         }
@@ -45,8 +47,11 @@ impl Stories {
             story.is_complete = true;
         }
         let (also_failed, other_slots) = self.link_simultaneous(node, &slots, fault, cause.at);
-        let kind =
-            if fault == Fault::ManualFailover { ChapterKind::ManualFailover } else { ChapterKind::Unresponsive };
+        let kind = if fault == Fault::ManualFailover {
+            ChapterKind::ManualFailover
+        } else {
+            ChapterKind::Unresponsive
+        };
         let writes = self.last_write.is_some_and(|at| cause.at.micros_since(at) < RECENT_WRITE_US);
         self.list.push(Arc::new(Story {
             node,
@@ -135,7 +140,8 @@ impl Stories {
             StoryOutcome::TookOver { by, .. } => by == to,
             _ => false,
         };
-        if let Some(story) = self.list.iter_mut().filter(|story| !story.is_complete).rfind(orphaned) {
+        if let Some(story) = self.list.iter_mut().filter(|story| !story.is_complete).rfind(orphaned)
+        {
             Arc::make_mut(story).add(ChapterKind::Migrated(to), ix, cause);
         }
     }
@@ -184,7 +190,8 @@ impl Stories {
         if let Some(story) = self.open_story(whom)
             && story.first_chapter(|kind| kind == ChapterKind::MarkedFail).is_none()
         {
-            (story.agreeing_masters, story.requires_full_coverage, story.has_slotless_reporter) = (agreed, strict, has_empty);
+            (story.agreeing_masters, story.requires_full_coverage, story.has_slotless_reporter) =
+                (agreed, strict, has_empty);
             story.add(ChapterKind::MarkedFail, by, cause);
         }
     }
@@ -288,12 +295,14 @@ impl Stories {
             match now {
                 // An unreachable replica that takes over starts no new story, since its slots were already unavailable.
                 // Nor does an unreachable node that gets its first slots, since no client has ever reached it.
-                Some(SlotStatus::Silent(NoReplyReason::Partitioned | NoReplyReason::Unroutable))
-                    if !self.has_taken_over(of) && before.is_some() =>
-                {
+                Some(SlotStatus::Silent(
+                    NoReplyReason::Partitioned | NoReplyReason::Unroutable,
+                )) if !self.has_taken_over(of) && before.is_some() => {
                     self.begin(of, Fault::Unreachable, cause);
                 }
-                Some(SlotStatus::Silent(NoReplyReason::Busy)) => self.begin(of, Fault::Unresponsive, cause),
+                Some(SlotStatus::Silent(NoReplyReason::Busy)) => {
+                    self.begin(of, Fault::Unresponsive, cause)
+                }
                 Some(SlotStatus::Served | SlotStatus::Refused(_)) => {
                     let quiet = [Fault::Unreachable, Fault::Unresponsive];
                     if self.open_story(of).is_some_and(|story| quiet.contains(&story.fault)) {

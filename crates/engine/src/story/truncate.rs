@@ -1,6 +1,6 @@
 //! Truncates a story to what was known at an earlier time, so that a view of that time does not reveal later events.
 
-use super::{ChapterKind, Story, StoryOutcome, StoryElection};
+use super::{ChapterKind, Story, StoryElection, StoryOutcome};
 use slotlab_common::primitives::{Millis, Time};
 
 impl Story {
@@ -13,10 +13,12 @@ impl Story {
         let outcome = self.outcome_history.iter().rev().find(|(at, _)| *at <= now);
         let gaps = self.outage_history.iter().rev().find(|(at, _)| *at <= now);
         let [outage, cluster_outage] = gaps.map_or([None; 2], |(_, both)| *both);
-        let agreed =
-            self.first_chapter(|kind| kind == ChapterKind::MarkedFail).is_some_and(|own| own.at <= now);
-        let suspected =
-            self.first_chapter(|kind| kind == ChapterKind::Suspected).is_some_and(|own| own.at <= now);
+        let agreed = self
+            .first_chapter(|kind| kind == ChapterKind::MarkedFail)
+            .is_some_and(|own| own.at <= now);
+        let suspected = self
+            .first_chapter(|kind| kind == ChapterKind::Suspected)
+            .is_some_and(|own| own.at <= now);
         let elections = self.elections.iter().filter(|election| election.at <= now);
         Some(Story {
             slots: self.slots.clone(),

@@ -4,14 +4,20 @@
 use super::election_order::ElectionDelay;
 use super::reader::{EntryRef, Stories};
 use super::{Ballot, ChapterKind, StoryElection};
+use crate::sim::World;
 use slotlab_common::model::ServerEvent;
 use slotlab_common::model::server_event::Denial;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::NodeId;
-use crate::sim::World;
 
 impl Stories {
-    pub(super) fn vote(&mut self, world: &World, ix: ContainerIx, fact: &ServerEvent, cause: EntryRef) {
+    pub(super) fn vote(
+        &mut self,
+        world: &World,
+        ix: ContainerIx,
+        fact: &ServerEvent,
+        cause: EntryRef,
+    ) {
         let who = |id: &NodeId| world.container_of_any_id(*id);
         match fact {
             ServerEvent::ElectionScheduled { delay, rank, offset } => {
@@ -53,7 +59,8 @@ impl Stories {
 
     fn start_election(&mut self, candidate: ContainerIx, epoch: u64, needed: u32, cause: EntryRef) {
         let masters = self.last_sample.as_ref().map(|seen| seen.1.owners()).unwrap_or_default();
-        let unavailable = masters.iter().copied().filter(|ix| !self.servers.is_active(*ix)).collect();
+        let unavailable =
+            masters.iter().copied().filter(|ix| !self.servers.is_active(*ix)).collect();
         let election_delay = self.servers.get(candidate).election_delay;
         let Some(began) = self.open_story_of_master(candidate).map(|story| story.began) else {
             return;

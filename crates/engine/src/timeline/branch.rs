@@ -4,13 +4,13 @@
 //! are too many, every second one is dropped and the spacing doubles. Memory is therefore bounded, and the cost of a
 //! seek grows only with the length of the history.
 
-use slotlab_common::primitives::Time;
+use crate::sim::availability::AvailabilitySamples;
 use crate::sim::client::application::keys::is_adding_keys;
 use crate::sim::history::History;
-use crate::sim::availability::AvailabilitySamples;
 use crate::sim::{Action, Entry, World};
 use crate::timeline::BranchId;
-use crate::timeline::new_entries::{RecordedReply, NewEntries};
+use crate::timeline::new_entries::{NewEntries, RecordedReply};
+use slotlab_common::primitives::Time;
 use std::sync::Arc;
 
 /// A world, and how many of its branch's actions have been applied to it.
@@ -118,7 +118,8 @@ impl BranchState {
         let last = self.log.last().map(|entry| entry.id);
         self.log.extend(fresh.entries.into_iter().filter(|entry| last < Some(entry.id)));
         let last = self.external_replies.last().map(|answer| answer.seq);
-        self.external_replies.extend(fresh.external_replies.into_iter().filter(|answer| last < Some(answer.seq)));
+        self.external_replies
+            .extend(fresh.external_replies.into_iter().filter(|answer| last < Some(answer.seq)));
         if 2 * MAX_EXTERNAL_REPLIES < self.external_replies.len() {
             self.external_replies.drain(..self.external_replies.len() - MAX_EXTERNAL_REPLIES);
         }
@@ -132,7 +133,8 @@ impl BranchState {
         if to < now || now < nearest.world.now() {
             *moment = BranchPoint::clone(nearest);
         }
-        while let Some((at, action)) = self.actions.get(moment.applied).filter(|(at, _)| *at <= to) {
+        while let Some((at, action)) = self.actions.get(moment.applied).filter(|(at, _)| *at <= to)
+        {
             let (at, action) = (*at, action.clone());
             self.run(moment, at);
             let mut fresh = NewEntries::default();
@@ -213,7 +215,8 @@ impl BranchState {
     }
 
     fn prune_snapshots(&mut self, world: &World) {
-        let most = (SNAPSHOT_BUDGET / world.snapshot_cost().max(1)).clamp(MIN_SNAPSHOTS, MAX_SNAPSHOTS);
+        let most =
+            (SNAPSHOT_BUDGET / world.snapshot_cost().max(1)).clamp(MIN_SNAPSHOTS, MAX_SNAPSHOTS);
         if (self.snapshots.len() as u64) < most {
             return;
         }

@@ -6,13 +6,13 @@
 //!
 //! Invariant: a branch keeps its number. The caller decides when branches are replayed.
 
-use slotlab_common::primitives::Time;
 use crate::sim::availability::AvailabilitySamples;
 use crate::sim::{Action, Entry, EntryId};
 use crate::timeline::branch::{BranchPoint, BranchState};
 use crate::timeline::link::{pack_version, unpack_version};
 use crate::timeline::{BranchId, Timeline};
 use serde::{Deserialize, Serialize};
+use slotlab_common::primitives::Time;
 
 /// The stored form of all branches except the recorded one. Times are microseconds since the start.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -20,7 +20,8 @@ pub struct Branches {
     /// The number of the recorded branch.
     current: usize,
     /// For each branch, the branch that it forked from, and when.
-    #[serde(rename = "parted")] forked_from: Vec<Option<(usize, u64)>>,
+    #[serde(rename = "parted")]
+    forked_from: Vec<Option<(usize, u64)>>,
     /// The other branches, each listed after its base branch.
     others: Vec<Branch>,
 }
@@ -29,9 +30,11 @@ pub struct Branches {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Branch {
     /// The branch's number.
-    #[serde(rename = "lane")] number: usize,
+    #[serde(rename = "lane")]
+    number: usize,
     /// The number of the base branch.
-    #[serde(rename = "like")] base: usize,
+    #[serde(rename = "like")]
+    base: usize,
     /// The time up to which it equals the base branch.
     until: u64,
     /// The number of leading actions that it shares with the base branch.
@@ -117,8 +120,10 @@ impl Timeline {
     /// The stored form of all branches except the current one. `None` if there are no others.
     pub fn branches(&self) -> Option<Branches> {
         let since = |at: Time| at.micros_since(self.origin());
-        let parted =
-            self.branches.iter().map(|branch| branch.forked_from.map(|(from, at)| (from.0, since(at))));
+        let parted = self
+            .branches
+            .iter()
+            .map(|branch| branch.forked_from.map(|(from, at)| (from.0, since(at))));
         // Walk from the current branch up to the first, storing each ancestor relative to its child.
         let mut others = Vec::new();
         let mut known = vec![self.current];
@@ -174,7 +179,10 @@ impl Timeline {
     pub fn remaining_actions(&self, branch: &Branch) -> (Vec<(Time, Action)>, Time) {
         (self.timed_actions(branch).collect(), self.origin().plus_micros(branch.end))
     }
-    fn timed_actions<'a>(&self, branch: &'a Branch) -> impl Iterator<Item = (Time, Action)> + use<'a> {
+    fn timed_actions<'a>(
+        &self,
+        branch: &'a Branch,
+    ) -> impl Iterator<Item = (Time, Action)> + use<'a> {
         let start = self.origin();
         branch.actions.iter().map(move |(at, action)| (start.plus_micros(*at), action.clone()))
     }

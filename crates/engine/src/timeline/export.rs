@@ -1,9 +1,9 @@
 //! Exports a timeline as a [`Recording`], from which it can be replayed.
 
-use slotlab_common::primitives::Time;
-use slotlab_client_tools::recording::Recording;
 use crate::sim::Action;
 use crate::timeline::Timeline;
+use slotlab_client_tools::recording::Recording;
+use slotlab_common::primitives::Time;
 
 impl Timeline {
     /// A recording of the current branch up to the cursor, for sharing.

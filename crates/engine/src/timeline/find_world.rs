@@ -2,8 +2,8 @@
 
 use super::Timeline;
 use super::branch::BranchPoint;
-use slotlab_common::primitives::Time;
 use crate::sim::World;
+use slotlab_common::primitives::Time;
 
 impl Timeline {
     /// Finds the first state between `from` and `to`, inclusive, for which `holds` is true. It may miss one for which

@@ -11,21 +11,21 @@
 mod branch;
 pub mod branches;
 mod export;
-mod new_entries;
 mod find_world;
+mod new_entries;
 
-pub use slotlab_common::model::history::BranchId;
-pub use slotlab_common::model::recording_error::RecordingError;
-pub use slotlab_client_tools::recording::{Recording, RecordingContext, check, link, context};
 pub use branches::Branches;
 pub use new_entries::RecordedReply;
+pub use slotlab_client_tools::recording::{Recording, RecordingContext, check, context, link};
+pub use slotlab_common::model::history::BranchId;
+pub use slotlab_common::model::recording_error::RecordingError;
 
-use slotlab_common::primitives::{Millis, Time};
 use crate::sim::history::History;
 use crate::sim::{Action, ActionResult, Entry, Refusal, SlotAvailability, World};
 use branch::{BranchPoint, BranchState};
 use new_entries::NewEntries;
 use serde::{Deserialize, Serialize};
+use slotlab_common::primitives::{Millis, Time};
 
 /// A summary of one branch of a timeline.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -44,11 +44,13 @@ pub struct BranchView {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct HistoryMark {
     /// The branch.
-    #[serde(rename = "lane")] pub branch: BranchId,
+    #[serde(rename = "lane")]
+    pub branch: BranchId,
     /// The simulated time.
     pub at: Time,
     /// The number of the branch's actions that precede the position.
-    #[serde(rename = "played")] pub applied: usize,
+    #[serde(rename = "played")]
+    pub applied: usize,
 }
 
 /// A simulation with its past and its branches, and a cursor that can move through them.
@@ -152,7 +154,10 @@ impl Timeline {
     }
     /// How many snapshots are kept, and how many events a replay between two handles at most.
     pub fn snapshots(&self) -> (usize, u64) {
-        (self.branches.iter().map(|branch| branch.snapshots.len()).sum(), self.branch_state().snapshot_spacing)
+        (
+            self.branches.iter().map(|branch| branch.snapshots.len()).sum(),
+            self.branch_state().snapshot_spacing,
+        )
     }
 
     /// Applies `action` at the cursor. If the cursor is not at the end of its branch, a new branch is created.
@@ -262,7 +267,8 @@ impl Timeline {
     }
 
     fn is_at_horizon(&self) -> bool {
-        self.branch_state().horizon <= self.now() && self.cursor.applied == self.branch_state().actions.len()
+        self.branch_state().horizon <= self.now()
+            && self.cursor.applied == self.branch_state().actions.len()
     }
 
     /// Saves the branch's complete history of operations before the cursor moves back or to another branch.

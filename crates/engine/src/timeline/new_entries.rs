@@ -1,8 +1,8 @@
 //! Collects a world's output for a timeline branch: log entries, and replies to external clients.
 
+use crate::sim::{ClientId, Entry, EntryId, ExternalReply, Log};
 use slotlab_common::primitives::resp::Protocol;
 use slotlab_common::primitives::{Reply, Time};
-use crate::sim::{ClientId, Entry, EntryId, Log, ExternalReply};
 
 /// A recorded reply to an external client.
 #[derive(Clone, PartialEq, Debug)]
@@ -35,6 +35,13 @@ impl Log for NewEntries {
     }
     fn answer(&mut self, answer: ExternalReply<'_>) {
         let ExternalReply { seq, at, after, to, reply, protocol } = answer;
-        self.external_replies.push(RecordedReply { seq, at, after, to, reply: reply.clone(), protocol });
+        self.external_replies.push(RecordedReply {
+            seq,
+            at,
+            after,
+            to,
+            reply: reply.clone(),
+            protocol,
+        });
     }
 }

@@ -5,7 +5,7 @@ use slotlab_client_tools::compose::{self, Diagnostic, DiagnosticCode, Files, Loa
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::spec::{Container, Program};
 use slotlab_common::primitives::{Millis, Seed};
-use slotlab_engine::sim::{Entry, EntryKind, ContainerEvent, World};
+use slotlab_engine::sim::{ContainerEvent, Entry, EntryKind, World};
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 use std::path::Path;
@@ -57,13 +57,18 @@ fn summary(files: &Files) -> String {
 }
 
 fn container_line(container: &Container) -> String {
-    let waits: Vec<String> =
-        container.depends_on.iter().map(|wait| format!("{}:{:?}", wait.container.0, wait.condition)).collect();
+    let waits: Vec<String> = container
+        .depends_on
+        .iter()
+        .map(|wait| format!("{}:{:?}", wait.container.0, wait.condition))
+        .collect();
     let program = match &container.program {
         Program::Server(server) => {
             let config = &server.config;
-            let fatal =
-                server.config_error.as_ref().map_or(String::new(), |text| format!(" fatal {text:?}"));
+            let fatal = server
+                .config_error
+                .as_ref()
+                .map_or(String::new(), |text| format!(" fatal {text:?}"));
             format!(
                 "redis-server port {} bus {} cluster {} timeout {} aof {} disk {:?}{fatal}",
                 config.port,
@@ -352,7 +357,9 @@ impl Booted {
             DiagnosticCode::HostPortTwice => {
                 self.lived(|life| matches!(life, ContainerEvent::PortAllocated { .. }))
             }
-            DiagnosticCode::AddressTwice => self.lived(|life| matches!(life, ContainerEvent::AddressInUse)),
+            DiagnosticCode::AddressTwice => {
+                self.lived(|life| matches!(life, ContainerEvent::AddressInUse))
+            }
             _ => return None,
         })
     }

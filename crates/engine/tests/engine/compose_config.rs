@@ -12,7 +12,8 @@ use slotlab_common::model::spec::{Container, Restart, Spec};
 use std::process::Command;
 use std::{env, fs};
 
-const RECORDED: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/cases/compose-config.jsonl");
+const RECORDED: &str =
+    concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/cases/compose-config.jsonl");
 const RECORDED_SEEDS: u64 = 300;
 const REFUSED: &str = "refused";
 
@@ -118,7 +119,11 @@ fn our_service(project: &Project, caller: &Caller, spec: &Spec, first: &Containe
             Restart::OnFailure(0) => "on-failure".into(),
             Restart::OnFailure(times) => format!("on-failure:{times}"),
         },
-        depends_on: first.depends_on.iter().map(|dependency| service_of(dependency.container)).collect(),
+        depends_on: first
+            .depends_on
+            .iter()
+            .map(|dependency| service_of(dependency.container))
+            .collect(),
     }
 }
 

@@ -1,13 +1,15 @@
 //! Tests the diagnosis of outages: that each cause is found, that the nodes' replies show its evidence, and that
 //! running on confirms whether waiting helps.
 
-use slotlab_engine::diagnosis::SelfRecovery::{No, Uncertain, Yes};
-use slotlab_engine::diagnosis::{Cause, Diagnosis, Evidence, Statement, SelfRecovery, DiagnosisFormatter};
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::NodeLine;
 use slotlab_common::model::message::Flags;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::{Millis, Reply, Rng, Seed};
+use slotlab_engine::diagnosis::SelfRecovery::{No, Uncertain, Yes};
+use slotlab_engine::diagnosis::{
+    Cause, Diagnosis, DiagnosisFormatter, Evidence, SelfRecovery, Statement,
+};
 use slotlab_engine::script::Runner;
 use slotlab_engine::sim::{Action, Place, World};
 
@@ -51,9 +53,11 @@ fn is_shown(world: &World, evidence: &Evidence) -> bool {
     };
     let nodes: Vec<NodeLine> = text.lines().filter_map(|line| line.parse().ok()).collect();
     let have = |peers: &[ContainerIx], flag| {
-        peers
-            .iter()
-            .all(|ix| nodes.iter().any(|it| world.container_of_any_id(it.id) == Some(*ix) && it.flags.has(flag)))
+        peers.iter().all(|ix| {
+            nodes
+                .iter()
+                .any(|it| world.container_of_any_id(it.id) == Some(*ix) && it.flags.has(flag))
+        })
     };
     match &evidence.statement {
         Statement::Suspects(peers) => have(peers, Flags::PFAIL),
@@ -87,7 +91,8 @@ fn check(cases: &[(&str, &str, SelfRecovery)]) {
         wait(&mut world, 70_000);
         let recovers = world.availability().served() == 16384 && Diagnosis::of(&world).is_healthy();
         let is_borne_out = waiting == Uncertain || recovers == (waiting == Yes);
-        if names.join(" ") != causes || found.self_recovery != waiting || !is_true || !is_borne_out {
+        if names.join(" ") != causes || found.self_recovery != waiting || !is_true || !is_borne_out
+        {
             wrong.push(format!(
                 "{script}\n  evidence shown: {is_true}, recovers: {recovers}, {found:?}"
             ));
@@ -358,7 +363,8 @@ fn whether_waiting_helps_agrees_with_running_on() {
             wrong.push(format!("{cluster}; {}\n  is still recovering", faults.join("; ")));
         }
         claims.iter().for_each(|it| counts[it.self_recovery as usize] += 1);
-        if let Some(claim) = claims.iter().find(|it| it.self_recovery == untrue || it.is_healthy()) {
+        if let Some(claim) = claims.iter().find(|it| it.self_recovery == untrue || it.is_healthy())
+        {
             let (causes, end) = (Vec::from_iter(claim.causes()), lines(&world, Lang::En));
             wrong.push(format!(
                 "{cluster}; {}\n  {untrue:?} {causes:?}, then {end:?}",

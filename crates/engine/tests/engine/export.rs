@@ -4,8 +4,8 @@ use crate::support::export::{run, text};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use slotlab_client_tools::compose::{Files, labs};
-use slotlab_engine::export;
 use slotlab_common::i18n::Lang;
+use slotlab_engine::export;
 
 #[test]
 fn the_folder_has_the_project_and_a_log_that_other_programs_read() {
@@ -19,8 +19,9 @@ fn the_folder_has_the_project_and_a_log_that_other_programs_read() {
     assert!(text(&files, "README.md").starts_with("# 6 Redis servers from Slotlab\n"));
     let log: serde_json::Value = serde_json::from_str(text(&files, "log.json")).expect("JSON");
     let rows = log.as_array().expect("a list");
-    let fail =
-        rows.iter().find(|row| row["says"].as_str().is_some_and(|description| description.contains("FAIL")));
+    let fail = rows
+        .iter()
+        .find(|row| row["says"].as_str().is_some_and(|description| description.contains("FAIL")));
     assert!(12_000_000 < fail.expect("somebody failed")["at_us"].as_u64().expect("a moment"));
     let csv = text(&files, "log.csv");
     assert!(csv.starts_with("at_us,unix_ms,who,kind,says\r\n"));

@@ -5,7 +5,7 @@ use slotlab_common::model::Config;
 use slotlab_common::model::config::ConfigFile;
 use slotlab_common::primitives::{Millis, Seed, Time};
 use slotlab_engine::script::fingerprint;
-use slotlab_engine::sim::{Action, Entry, PlaceSet, Place, Rule, RuleEffect, World};
+use slotlab_engine::sim::{Action, Entry, Place, PlaceSet, Rule, RuleEffect, World};
 use std::collections::BTreeSet;
 
 /// The fingerprint of the next state in which a packet is in flight.

@@ -9,7 +9,7 @@ mod survival;
 use slotlab_common::model::{Config, ContainerIx, Profile};
 use slotlab_common::primitives::{Millis, Reply, Seed, Time};
 use slotlab_engine::sim::history::Operation;
-use slotlab_engine::sim::{Action, Entry, PlaceSet, Place, World};
+use slotlab_engine::sim::{Action, Entry, Place, PlaceSet, World};
 
 /// The master of `score` (slot 5176), another master, and the first one's replica.
 const MASTER: ContainerIx = ContainerIx(0);

@@ -4,9 +4,9 @@
 use slotlab_common::model::Profile::{self, Redis70, Redis74, Redis88, Valkey91};
 use slotlab_common::model::spec::{ContainerIx, Program, Server};
 use slotlab_common::model::{Config, ServerEvent, Spec};
+use slotlab_common::primitives::{Argv, Millis, Reply, Seed, Time};
 use slotlab_engine::node::Node;
 use slotlab_engine::node::io::{Effect, Outbox};
-use slotlab_common::primitives::{Argv, Millis, Reply, Seed, Time};
 use slotlab_engine::sim::{Action, ContainerState, Entry, World};
 use std::net::Ipv4Addr;
 
@@ -73,9 +73,10 @@ fn restart(node: &Node, config: Config, now: Time) -> (Node, String, bool) {
     let log = out.log.lines.iter().map(|line| line.text.clone() + "\n").collect();
     let exits = out.effects.iter().any(|it| matches!(it, Effect::Exit { code: 1 }));
     assert_eq!(
-        out.events
-            .iter()
-            .any(|it| matches!(it, ServerEvent::Refused { .. } | ServerEvent::DataFileUnreadable { .. })),
+        out.events.iter().any(|it| matches!(
+            it,
+            ServerEvent::Refused { .. } | ServerEvent::DataFileUnreadable { .. }
+        )),
         exits
     );
     (node, log, exits)
@@ -181,7 +182,9 @@ fn the_log_says_that_another_version_wrote_a_data_file() {
         world.apply(&action, &mut log).expect("it is possible");
     }
     world.run_until(world.now() + Millis::from_s(3), &mut log);
-    let refused = log.iter().find(|it| matches!(it.server_event(), Some(ServerEvent::DataFileUnreadable { .. })));
+    let refused = log
+        .iter()
+        .find(|it| matches!(it.server_event(), Some(ServerEvent::DataFileUnreadable { .. })));
     assert_eq!(
         slotlab_engine::script::sentence(&world, refused.expect("it does not start")),
         "127.0.0.1:7002 does not start: Can't handle RDB format version 14 \

@@ -34,7 +34,9 @@ fn pasted(at: fn(usize) -> (String, usize)) -> Spec {
         format!("{} {host}:{port}@1{port} {myself}{role} 0 0 {epoch} connected {slots}\n", id(n))
     };
     let listing = slotlab_client_tools::paste::read(&(0..6).map(line).collect::<String>());
-    spec_of(&slotlab_client_tools::paste::lab::project(&listing, Lang::En).files.expect("a project"))
+    spec_of(
+        &slotlab_client_tools::paste::lab::project(&listing, Lang::En).files.expect("a project"),
+    )
 }
 
 fn boot(spec: &Spec) -> World {
@@ -90,7 +92,13 @@ fn seen_address(world: &World, by: ContainerIx, of: ContainerIx) -> Option<Strin
 }
 
 fn served(world: &World) -> u32 {
-    world.availability().spans.iter().filter(|span| span.status.is_up()).map(|span| span.count()).sum()
+    world
+        .availability()
+        .spans
+        .iter()
+        .filter(|span| span.status.is_up())
+        .map(|span| span.count())
+        .sum()
 }
 
 #[test]
@@ -175,7 +183,8 @@ fn nodes_that_announce_dns_names_find_each_other_again() {
 fn a_shared_nodes_conf_does_not_come_back_with_a_lost_disk() {
     let mut spec = pasted(|n| (format!("10.0.0.{}", 5 + n), 6379));
     let Program::Server(server) = &mut spec.containers[0].program else { panic!("no server") };
-    spec.shared_nodes_conf = server.nodes_conf.take().map(|text| text.replace("myself,", "").into());
+    spec.shared_nodes_conf =
+        server.nodes_conf.take().map(|text| text.replace("myself,", "").into());
     server.node_id = "1".repeat(40).parse().ok();
     let mut world = boot(&spec);
     let (master, name, _) = masters(&world);

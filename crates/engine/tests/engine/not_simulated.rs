@@ -3,7 +3,7 @@
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::{Millis, Reply, Seed};
 use slotlab_engine::script::loopback;
-use slotlab_engine::sim::{Action, Entry, Log, ExternalReply, World};
+use slotlab_engine::sim::{Action, Entry, ExternalReply, Log, World};
 
 #[derive(Default)]
 struct Replies(Vec<Reply>);

@@ -4,10 +4,10 @@
 //! The texts in `tests/pasted` were recorded from redis-server and redis-cli 7.0.15, except `by-hand.txt`.
 
 use slotlab_client_tools::compose::{self, Files};
+use slotlab_client_tools::paste::{self, ParsedPaste, PasteNote, Summary, lab};
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::message::Flags;
 use slotlab_common::model::topology::{NodeLine, Topology};
-use slotlab_client_tools::paste::{self, PasteNote, ParsedPaste, Summary, lab};
 use slotlab_common::primitives::{Millis, Rng, Seed};
 use slotlab_engine::sim::{Action, World};
 use std::fs;
@@ -321,7 +321,8 @@ fn a_thousand_nodes_are_connected_from_the_start() {
 fn five_megabytes_do_not_take_long() {
     let project = lab::project(&paste::read(&many(1001)), Lang::En);
     assert_eq!(project.files, None);
-    let description: Vec<String> = project.notes.iter().map(|note| note.message(Lang::En)).collect();
+    let description: Vec<String> =
+        project.notes.iter().map(|note| note.message(Lang::En)).collect();
     assert_eq!(description, ["It has 1001 nodes; up to 1000 can be opened as a lab."]);
     let thousand = many(1000);
     let greedy = "e7d1eecce10fd6bb5eb35b9f99a514335d9ba9ca :1 master - 0 0 1 connected 0-16383\n";

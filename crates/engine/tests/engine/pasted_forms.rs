@@ -2,11 +2,11 @@
 
 use serde_json::Value;
 use slotlab_client_tools::compose;
+use slotlab_client_tools::paste::{self, lab};
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::files::decode_text;
 use slotlab_common::model::message::Flags;
 use slotlab_common::model::topology::NodeLine;
-use slotlab_client_tools::paste::{self, lab};
 use slotlab_common::primitives::{Millis, Rng, Seed};
 use slotlab_engine::sim::World;
 use std::fs;
@@ -17,7 +17,11 @@ fn after_a_minute(text: &str, seed: u64) -> World {
     let files = project.files.unwrap_or_else(|| panic!("no cluster in:\n{text}"));
     let reading = compose::read(&files);
     let errors = reading.diagnostics.iter().filter(|it| it.severity() == compose::Severity::Error);
-    assert_eq!(errors.map(|it| it.localize(Lang::En).description).collect::<Vec<_>>(), [""; 0], "{text}");
+    assert_eq!(
+        errors.map(|it| it.localize(Lang::En).description).collect::<Vec<_>>(),
+        [""; 0],
+        "{text}"
+    );
     let mut world = World::new(&reading.spec.expect("it runs"), Seed(seed));
     world.run_until(world.now() + Millis(60_000), &mut ());
     world
@@ -46,7 +50,8 @@ fn notes(text: &str) -> Vec<String> {
 
 #[test]
 fn every_case_opens_as_expected() {
-    let folders: Vec<_> = fs::read_dir("../../tests/cases/pasted").expect("cases").flatten().collect();
+    let folders: Vec<_> =
+        fs::read_dir("../../tests/cases/pasted").expect("cases").flatten().collect();
     assert!(8 <= folders.len());
     for folder in folders.iter().map(fs::DirEntry::path) {
         let read = |name| fs::read(folder.join(name)).expect("a file of the case");

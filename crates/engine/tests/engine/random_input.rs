@@ -4,10 +4,10 @@
 //! few thousand, and `NONSENSE_SEED=8` tries others. A failing input is printed in full.
 
 use slotlab_client_tools::compose::{self, Files, labs};
+use slotlab_client_tools::shell::{Pause, ScriptRun, Syscall, SyscallResult};
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::start::StartCommand;
 use slotlab_common::primitives::{Millis, Rng, Seed};
-use slotlab_client_tools::shell::{Pause, ScriptRun, Syscall, SyscallResult};
 use slotlab_engine::sim::World;
 use std::any::Any;
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -197,11 +197,18 @@ fn open(files: &Files, boots: bool) {
 /// Runs a script to its end, with a canned result for every external program.
 fn run(shell: &str, script: &str) {
     let argv = [shell, "-c", script].map(str::to_owned).into();
-    let start = StartCommand { argv, folder: "/data".into(), hostname: "box".into(), ..StartCommand::default() };
+    let start = StartCommand {
+        argv,
+        folder: "/data".into(),
+        hostname: "box".into(),
+        ..StartCommand::default()
+    };
     let mut run = ScriptRun::new(start).into_dry_run();
     for _ in 0..500 {
         match run.resume() {
-            Pause::Ended(_) | Pause::LimitExceeded | Pause::Syscall(Syscall::BlockForever) => return,
+            Pause::Ended(_) | Pause::LimitExceeded | Pause::Syscall(Syscall::BlockForever) => {
+                return;
+            }
             Pause::Syscall(Syscall::Resolve(_)) => run.answer(SyscallResult::Resolved(None)),
             Pause::Syscall(Syscall::Cli { .. } | Syscall::Unknown(_)) => {
                 run.answer(SyscallResult::success("PONG\n"))

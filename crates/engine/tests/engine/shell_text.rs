@@ -3,8 +3,8 @@
 //! `RECORD=1 cargo test --test engine shell_text` records `testdata/shell/text.txt` anew with this machine's programs.
 
 use slotlab_client_tools::cli::OutputStream;
-use slotlab_common::model::start::StartCommand;
 use slotlab_client_tools::shell::{Pause, ScriptRun, Syscall};
+use slotlab_common::model::start::StartCommand;
 use std::fs;
 use std::process::{Command, Stdio};
 
@@ -35,7 +35,12 @@ fn shown(out: &str, err: &str, status: i32) -> String {
 fn simulated(script: &str) -> (String, Option<Pause>) {
     let argv = ["bash", "-c", script].map(str::to_owned).into();
     let files = FILES.iter().map(|(name, text)| (format!("/data/{name}"), (*text).to_owned()));
-    let start = StartCommand { argv, folder: "/data".into(), files: files.collect(), ..StartCommand::default() };
+    let start = StartCommand {
+        argv,
+        folder: "/data".into(),
+        files: files.collect(),
+        ..StartCommand::default()
+    };
     let mut run = ScriptRun::new(start);
     let pause = run.resume();
     let mut streams = [String::new(), String::new()];

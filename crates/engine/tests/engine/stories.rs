@@ -5,8 +5,8 @@ use slotlab_common::model::application::ApplicationSpec;
 use slotlab_common::model::{Config, ContainerIx};
 use slotlab_common::primitives::{Millis, Rng, Seed, Time};
 use slotlab_engine::sim::availability::SlotStatus;
-use slotlab_engine::sim::{Action, Application, PlaceSet, Place, World};
-use slotlab_engine::story::{ChapterKind, Outage, ElectionReason, Stories, Story, StoryOutcome};
+use slotlab_engine::sim::{Action, Application, Place, PlaceSet, World};
+use slotlab_engine::story::{ChapterKind, ElectionReason, Outage, Stories, Story, StoryOutcome};
 use slotlab_engine::timeline::Timeline;
 use std::collections::BTreeSet;
 

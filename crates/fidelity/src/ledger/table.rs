@@ -31,8 +31,8 @@ pub(crate) fn markdown(claims: &[Claim]) -> String {
     for (area, claims) in areas {
         _ = write!(out, "\n## {area}\n\n| Claim | Source | Test | Result |\n|---|---|---|---|\n");
         for claim in claims {
-            let cells =
-                [&claim.description, &claim.source, &claim.test].map(|cell| cell.replace('|', "\\|"));
+            let cells = [&claim.description, &claim.source, &claim.test]
+                .map(|cell| cell.replace('|', "\\|"));
             _ = writeln!(out, "| {} | {} |", cells.join(" | "), claim.state);
         }
     }

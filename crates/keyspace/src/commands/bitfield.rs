@@ -4,11 +4,11 @@
 //! and a command is propagated only if it changed a value or extended the string.
 
 use crate::arguments::{int, lower};
-use slotlab_common::model::config::strict_integer;
-use slotlab_common::primitives::{Argv, Reply};
 use crate::row::{CommandFlags, CommandRow, Executor, GROW, READ_FAST, data, key};
 use crate::{CommandError, CommandResult, Db, StringForm, Text};
 use bytes::Bytes;
+use slotlab_common::model::config::strict_integer;
+use slotlab_common::primitives::{Argv, Reply};
 
 /// The commands of this family.
 pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {

@@ -4,10 +4,10 @@
 
 use super::strings::bytes_of;
 use crate::arguments::{clamp_byte_range, int, is_keyword, lower};
-use slotlab_common::primitives::{Argv, Reply};
 use crate::row::{CommandRow, DERIVE, Executor, GROW, READ, READ_FAST, data, key, keys_from};
 use crate::{CommandError, CommandResult, Db, StringForm, Text};
 use bytes::Bytes;
+use slotlab_common::primitives::{Argv, Reply};
 
 /// The commands of this family.
 pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {

@@ -5,10 +5,10 @@
 use super::zsets::zadd;
 use crate::arguments::{float, is_keyword, lower, number_word};
 use crate::geohash::{GeoPoint, MAX_LATITUDE, MAX_LONGITUDE};
-use slotlab_common::primitives::{Argv, Reply};
 use crate::row::{CommandRow, Executor, GROW, READ, data, key};
 use crate::{CommandError, CommandResult, Db, Zset};
 use bytes::Bytes;
+use slotlab_common::primitives::{Argv, Reply};
 
 /// The commands of this family.
 pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
@@ -27,7 +27,8 @@ pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
 }
 
 fn geoadd(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
-    let is_option = |word: &&Bytes| is_keyword(word, "nx") || is_keyword(word, "xx") || is_keyword(word, "ch");
+    let is_option =
+        |word: &&Bytes| is_keyword(word, "nx") || is_keyword(word, "xx") || is_keyword(word, "ch");
     let options = argv[2..].iter().take_while(is_option).count();
     let (options, places) = argv[2..].split_at(options);
     let has = |name: &str| options.iter().any(|word| is_keyword(word, name));
@@ -48,8 +49,8 @@ fn geoadd(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
 /// Parses a longitude and a latitude, and checks their ranges.
 pub(super) fn parse(longitude: &[u8], latitude: &[u8]) -> Result<GeoPoint, CommandError> {
     let place = GeoPoint { longitude: float(longitude)?, latitude: float(latitude)? };
-    let on_the_map =
-        place.longitude.abs() <= MAX_LONGITUDE && (-MAX_LATITUDE..=MAX_LATITUDE).contains(&place.latitude);
+    let on_the_map = place.longitude.abs() <= MAX_LONGITUDE
+        && (-MAX_LATITUDE..=MAX_LATITUDE).contains(&place.latitude);
     if on_the_map {
         return Ok(place);
     }

@@ -6,11 +6,11 @@
 use super::geo::{coordinates, distance, metres, parse, position_at};
 use crate::arguments::{int, lower, text};
 use crate::geohash::GeoPoint;
-use slotlab_common::primitives::order::Arrange;
-use slotlab_common::primitives::{Argv, Reply};
 use crate::row::{CommandFlags, CommandRow, DERIVE, Executor, GROW, READ, TWO_KEYS, data, key};
 use crate::{CommandError, CommandResult, Db, KeyPositions, Score, Zset, number};
 use bytes::Bytes;
+use slotlab_common::primitives::order::Arrange;
+use slotlab_common::primitives::{Argv, Reply};
 
 const STORES: CommandFlags = GROW.or(CommandFlags::MOVABLE);
 
@@ -19,7 +19,9 @@ pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
     const {
         &[
             data("geosearch", -7, READ, key(1), |db, argv| run(db, argv, SearchCommand::Search)),
-            data("geosearchstore", -8, DERIVE, TWO_KEYS, |db, argv| run(db, argv, SearchCommand::SearchStore)),
+            data("geosearchstore", -8, DERIVE, TWO_KEYS, |db, argv| {
+                run(db, argv, SearchCommand::SearchStore)
+            }),
             data(
                 "georadius",
                 -6,
@@ -27,7 +29,9 @@ pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
                 KeyPositions::Radius,
                 |db, argv| run(db, argv, SearchCommand::Radius),
             ),
-            data("georadius_ro", -6, READ, key(1), |db, argv| run(db, argv, SearchCommand::RadiusRo)),
+            data("georadius_ro", -6, READ, key(1), |db, argv| {
+                run(db, argv, SearchCommand::RadiusRo)
+            }),
             data(
                 "georadiusbymember",
                 -5,
@@ -240,7 +244,8 @@ impl SearchArgs {
     }
 
     fn check(&mut self, argv: &Argv, form: SearchCommand) -> Result<(), CommandError> {
-        if self.target.is_some() && (self.with_distance || self.with_hash || self.with_coordinates) {
+        if self.target.is_some() && (self.with_distance || self.with_hash || self.with_coordinates)
+        {
             let what = match form {
                 SearchCommand::SearchStore => "GEOSEARCHSTORE",
                 _ => "STORE option in GEORADIUS",

@@ -2,15 +2,15 @@
 //!
 //! In Redis: t_hash.c.
 
-use crate::commands::sampling::{SampleArgs, pick_one};
 use super::sets::scan_reply;
 use super::strings::add_decimals;
 use crate::arguments::{command, int, number_word};
-use slotlab_common::model::config::strict_integer;
-use slotlab_common::primitives::{Argv, Reply};
+use crate::commands::sampling::{SampleArgs, pick_one};
 use crate::row::{CommandRow, Executor, GROW_FAST, READ, READ_FAST, WRITE_FAST, data, key};
 use crate::{CommandError, CommandResult, Db, Hash, number};
 use bytes::Bytes;
+use slotlab_common::model::config::strict_integer;
+use slotlab_common::primitives::{Argv, Reply};
 
 /// The commands of this family.
 pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {

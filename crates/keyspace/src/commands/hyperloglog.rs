@@ -3,7 +3,6 @@
 //! In Redis: hyperloglog.c. `PFCOUNT` on a single key caches its estimate in the string, which counts as a write.
 
 use crate::arguments::{lower, text};
-use slotlab_common::primitives::{Argv, Reply};
 use crate::row::{
     CommandFlags, CommandRow, DERIVE, Executor, GROW, GROW_FAST, READ, data, key, keys_from,
 };
@@ -12,6 +11,7 @@ use crate::{
     estimate,
 };
 use bytes::Bytes;
+use slotlab_common::primitives::{Argv, Reply};
 
 /// The commands of this family.
 pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
@@ -31,7 +31,9 @@ fn read(db: &mut Db<'_>, key: &Bytes) -> Result<Option<Hll>, CommandError> {
     let Some(text) = db.get::<Text>(key)? else { return Ok(None) };
     Hll::parse(&text.bytes).map(Some).map_err(|why| {
         CommandError::text(match why {
-            HllParseError::InvalidHeader => "WRONGTYPE Key is not a valid HyperLogLog string value.",
+            HllParseError::InvalidHeader => {
+                "WRONGTYPE Key is not a valid HyperLogLog string value."
+            }
             HllParseError::Corrupt => "INVALIDOBJ Corrupted HLL object detected",
         })
     })

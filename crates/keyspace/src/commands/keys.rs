@@ -4,14 +4,14 @@
 //! node's keys. `SCAN` goes slot by slot, and its cursor is a slot number. In Redis: db.c, expire.c, object.c, sort.c.
 
 use crate::arguments::{command, int, is_keyword, lower, number_word, text};
-use slotlab_common::primitives::{Argv, Reply, Slot};
 use crate::row::{
-    CommandFlags, CommandRow, Executor, GROW, READ, READ_FAST, TWO_KEYS, WRITE, WRITE_FAST, data, group,
-    help, key, keys_from,
+    CommandFlags, CommandRow, Executor, GROW, READ, READ_FAST, TWO_KEYS, WRITE, WRITE_FAST, data,
+    group, help, key, keys_from,
 };
 use crate::{CommandError, CommandResult, Db, KeyPositions};
-use slotlab_common::primitives::glob::matches;
 use bytes::Bytes;
+use slotlab_common::primitives::glob::matches;
+use slotlab_common::primitives::{Argv, Reply, Slot};
 
 /// How many keys `RANDOMKEY` draws on a replica where all keys have an expiry, before it returns one even if it has
 /// expired.

@@ -4,14 +4,14 @@
 
 use super::sets::parse_count;
 use crate::arguments::{clamp_range, command, deadline, int, is_keyword, lower};
-use slotlab_common::primitives::{Argv, Reply};
 use crate::row::{
-    ALL_BUT_LAST, CommandFlags, CommandRow, Executor, GROW, GROW_FAST, READ, READ_FAST, TWO_KEYS, WRITE,
-    WRITE_FAST, data, key,
+    ALL_BUT_LAST, CommandFlags, CommandRow, Executor, GROW, GROW_FAST, READ, READ_FAST, TWO_KEYS,
+    WRITE, WRITE_FAST, data, key,
 };
 use crate::wait::KeyWait;
 use crate::{CommandError, CommandResult, Db, List};
 use bytes::Bytes;
+use slotlab_common::primitives::{Argv, Reply};
 
 const BLOCKS: CommandFlags =
     WRITE.or(CommandFlags::NOSCRIPT).or(CommandFlags::BLOCKING).or(CommandFlags::SERVED_UNCOUNTED);
@@ -43,8 +43,12 @@ pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
                 let (from, to) = (ListEnd::parse(&argv[3])?, ListEnd::parse(&argv[4])?);
                 transfer(db, argv, from, to)
             }),
-            data("blpop", -3, BLOCKS, ALL_BUT_LAST, |db, argv| blocking_pop(db, argv, ListEnd::Left)),
-            data("brpop", -3, BLOCKS, ALL_BUT_LAST, |db, argv| blocking_pop(db, argv, ListEnd::Right)),
+            data("blpop", -3, BLOCKS, ALL_BUT_LAST, |db, argv| {
+                blocking_pop(db, argv, ListEnd::Left)
+            }),
+            data("brpop", -3, BLOCKS, ALL_BUT_LAST, |db, argv| {
+                blocking_pop(db, argv, ListEnd::Right)
+            }),
             data("blmove", 6, MOVES, TWO_KEYS, |db, argv| {
                 blocking_move(db, argv, ListEnd::parse(&argv[3])?, ListEnd::parse(&argv[4])?)
             }),

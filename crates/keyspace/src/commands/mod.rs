@@ -7,22 +7,22 @@ pub mod geo_search;
 pub mod hashes;
 pub mod hyperloglog;
 pub mod keys;
-pub mod versions;
 pub mod lists;
 pub mod mpop;
-pub mod sampling;
 pub mod restore;
+pub mod sampling;
 pub mod sets;
 pub mod sort;
 pub mod streams;
 pub mod strings;
+pub mod versions;
 pub mod zset_algebra;
 pub mod zset_range;
 pub mod zsets;
 
 use super::{Score, number};
-use slotlab_common::primitives::Reply;
 use bytes::Bytes;
+use slotlab_common::primitives::Reply;
 
 /// Formats a score as a reply.
 fn score_reply(score: Score) -> Reply {

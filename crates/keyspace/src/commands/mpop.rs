@@ -7,11 +7,11 @@
 use super::lists::ListEnd;
 use super::zsets::{lowest_or_highest, pair, pop_event, remove_members};
 use crate::arguments::{deadline, int, is_keyword, number_word};
-use slotlab_common::primitives::{Argv, Reply};
 use crate::row::{ALL_BUT_LAST, CommandFlags, CommandRow, Executor, WRITE, data};
 use crate::wait::KeyWait;
 use crate::{CommandError, CommandResult, Db, KeyPositions, List, Zset};
 use bytes::Bytes;
+use slotlab_common::primitives::{Argv, Reply};
 
 const POPS: CommandFlags = WRITE.or(CommandFlags::MOVABLE);
 const WAITS: CommandFlags = WRITE.or(CommandFlags::BLOCKING).or(CommandFlags::MOVABLE);
@@ -34,7 +34,9 @@ pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
             data("bzmpop", -5, WAITS, KEYS_AFTER_TIMEOUT, |db, argv| {
                 wait(db, argv, &PopArgs::parse(argv, 2, end_of_zset)?, 1)
             }),
-            data("bzpopmin", -3, WAITS_FAST, ALL_BUT_LAST, |db, argv| wait_for_one(db, argv, false)),
+            data("bzpopmin", -3, WAITS_FAST, ALL_BUT_LAST, |db, argv| {
+                wait_for_one(db, argv, false)
+            }),
             data("bzpopmax", -3, WAITS_FAST, ALL_BUT_LAST, |db, argv| wait_for_one(db, argv, true)),
         ]
     }

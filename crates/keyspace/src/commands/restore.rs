@@ -3,10 +3,10 @@
 //! In Redis: `dumpCommand`, `restoreCommand` (cluster.c). Spec: commands 4.
 
 use crate::arguments::{command, int, lower};
-use slotlab_common::primitives::{Argv, Reply};
 use crate::row::{CommandFlags, CommandRow, Executor, GROW, data, key};
 use crate::{CommandError, CommandResult, Db, dump};
 use bytes::Bytes;
+use slotlab_common::primitives::{Argv, Reply};
 
 /// The commands of this family.
 pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {

@@ -6,10 +6,10 @@
 
 use super::score_reply;
 use crate::arguments::{int, is_keyword};
-use slotlab_common::primitives::{Argv, Reply, Rng};
 use crate::row::{CommandRow, Executor, READ, data, key};
 use crate::{CommandError, CommandResult, Db, Zset};
 use bytes::Bytes;
+use slotlab_common::primitives::{Argv, Reply, Rng};
 
 /// The commands of this family.
 pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {

@@ -2,16 +2,16 @@
 //!
 //! In Redis: t_set.c. `SPOP` is propagated as the equivalent `SREM`.
 
-use crate::commands::sampling::{SampleArgs, pick_one};
 use crate::arguments::{command, int, is_keyword, lower, number_word, text};
-use slotlab_common::primitives::{Argv, Reply};
+use crate::commands::sampling::{SampleArgs, pick_one};
 use crate::row::{
-    CommandFlags, CommandRow, DERIVE, Executor, GROW_FAST, READ, READ_FAST, TWO_KEYS, WRITE_FAST, data,
-    key, keys_from,
+    CommandFlags, CommandRow, DERIVE, Executor, GROW_FAST, READ, READ_FAST, TWO_KEYS, WRITE_FAST,
+    data, key, keys_from,
 };
 use crate::{CommandError, CommandResult, Db, KeyPositions, Set};
-use slotlab_common::primitives::glob::matches;
 use bytes::Bytes;
+use slotlab_common::primitives::glob::matches;
+use slotlab_common::primitives::{Argv, Reply};
 
 const COUNTED: KeyPositions = KeyPositions::Counted { count: 1, store: 0 };
 

@@ -5,11 +5,11 @@
 
 use super::sets::members;
 use crate::arguments::{float, int, lower};
-use slotlab_common::primitives::order::Arrange;
-use slotlab_common::primitives::{Argv, Reply};
 use crate::row::{CommandFlags, CommandRow, Executor, GROW, READ, data, key};
 use crate::{CommandError, CommandResult, Db, KeyPositions, List, Value, Zset};
 use bytes::Bytes;
+use slotlab_common::primitives::order::Arrange;
+use slotlab_common::primitives::{Argv, Reply};
 
 /// The commands of this family.
 pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {

@@ -3,15 +3,15 @@
 //! In Redis: t_string.c. Relative expiry times are propagated as absolute ones (`PXAT`).
 
 use crate::arguments::{clamp_byte_range, command, int, is_keyword, lower, number_word};
-use slotlab_common::model::config::strict_integer;
 use crate::number::LongDouble;
-use slotlab_common::primitives::{Argv, Reply};
 use crate::row::{
     CommandFlags, CommandRow, DERIVE, Executor, GROW, GROW_FAST, READ, READ_FAST, WRITE_FAST, data,
     key, keys_from,
 };
 use crate::{CommandError, CommandResult, Db, KeyPositions, StringForm, Text};
 use bytes::Bytes;
+use slotlab_common::model::config::strict_integer;
+use slotlab_common::primitives::{Argv, Reply};
 
 const PAIRS: KeyPositions = KeyPositions::Range { first: 1, last: -1, step: 2 };
 

@@ -3,12 +3,12 @@
 use super::score_reply;
 use super::strings::options;
 use crate::arguments::{int, is_keyword, lower};
-use slotlab_common::primitives::{Argv, Reply};
 use crate::row::{CommandRow, Executor, GROW, READ_FAST, WRITE_FAST, data, key};
 use crate::value::Text;
 use crate::zset::Zset;
 use crate::{CommandError, CommandResult, Db, KeyPositions};
 use bytes::Bytes;
+use slotlab_common::primitives::{Argv, Reply};
 
 const COUNTED_PAIRS: KeyPositions = KeyPositions::Range { first: 2, last: 0, step: 2 };
 

@@ -7,11 +7,11 @@
 use super::sets::members;
 use super::zsets::{pair, store};
 use crate::arguments::{float, int, is_keyword, lower};
-use slotlab_common::primitives::order::{Arrange, Gather};
-use slotlab_common::primitives::{Argv, Reply};
 use crate::row::{CommandFlags, CommandRow, Executor, GROW, READ, data};
 use crate::{CommandError, CommandResult, Db, KeyPositions, Score, Value, Zset};
 use bytes::Bytes;
+use slotlab_common::primitives::order::{Arrange, Gather};
+use slotlab_common::primitives::{Argv, Reply};
 use std::collections::BTreeMap;
 
 const READS: CommandFlags = READ.or(CommandFlags::MOVABLE);

@@ -5,10 +5,10 @@
 
 use super::zsets::{pair, remove_members};
 use crate::arguments::{clamp_range, int, lower};
-use slotlab_common::primitives::{Argv, Reply};
 use crate::row::{CommandRow, DERIVE, Executor, READ, READ_FAST, WRITE, data, key};
 use crate::{CommandError, CommandResult, Db, KeyPositions, Score, Zset, number};
 use bytes::Bytes;
+use slotlab_common::primitives::{Argv, Reply};
 
 /// The commands of this family.
 pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {

@@ -5,10 +5,10 @@
 use super::score_reply;
 use super::sets::{parse_count, scan_reply};
 use crate::arguments::{float, lower};
-use slotlab_common::primitives::{Argv, Reply};
 use crate::row::{CommandRow, Executor, GROW_FAST, READ, READ_FAST, WRITE_FAST, data, key};
 use crate::{CommandError, CommandResult, Db, Score, Zset, number};
 use bytes::Bytes;
+use slotlab_common::primitives::{Argv, Reply};
 
 /// The commands of this family.
 pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
@@ -69,8 +69,9 @@ impl ZaddOptions {
         if pairs == 0 || !pairs.is_multiple_of(2) {
             return Err(CommandError::Syntax);
         }
-        let ZaddOptions { only_new: nx, only_existing: xx, only_greater: gt, only_less: lt, .. } =
-            adding;
+        let ZaddOptions {
+            only_new: nx, only_existing: xx, only_greater: gt, only_less: lt, ..
+        } = adding;
         if nx && xx {
             return Err(CommandError::text(
                 "ERR XX and NX options at the same time are not compatible",

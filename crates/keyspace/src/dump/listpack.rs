@@ -4,8 +4,8 @@
 //! length, for reading backwards. In Redis: listpack.c 7.0.
 
 use super::rdb::Reader;
-use slotlab_common::model::config::strict_integer;
 use bytes::Bytes;
+use slotlab_common::model::config::strict_integer;
 
 const END: u8 = 0xFF;
 const HEADER: usize = 6;

@@ -13,11 +13,11 @@ mod size;
 mod stream;
 
 use super::{Hash, List, Score, Set, Text, Typed, Value, Zset, number};
-use slotlab_common::model::config::strict_integer;
 use bytes::Bytes;
 use rdb::Reader;
 pub use rdb::{put, put_len};
 pub use size::{estimate_memory, memory_usage};
+use slotlab_common::model::config::strict_integer;
 
 /// The RDB version of 7.0.
 const VERSION: u16 = 10;

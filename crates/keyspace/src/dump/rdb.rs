@@ -3,8 +3,8 @@
 //! In Redis: `rdbSaveLen`, `rdbSaveRawString`, `rdbTryIntegerEncoding` (rdb.c 7.0).
 
 use super::lzf;
-use slotlab_common::model::config::strict_integer;
 use bytes::Bytes;
+use slotlab_common::model::config::strict_integer;
 
 /// Strings longer than this are compressed if that helps, in bytes.
 const COMPRESS_THRESHOLD: usize = 20;

@@ -11,11 +11,11 @@
 
 use super::{PACKED, intset, list_nodes, listpack};
 use crate::memory::size_class;
-use slotlab_common::model::config::strict_integer;
 use crate::stream::{PendingEntry, tree_nodes};
 use crate::value::{Hash, List, Set, Text, Value};
 use crate::{KeyEntry, Stream, Zset, number};
 use bytes::Bytes;
+use slotlab_common::model::config::strict_integer;
 
 /// The size of a `robj`. All sizes here are in bytes.
 const OBJECT: u64 = 16;

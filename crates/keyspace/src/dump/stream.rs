@@ -5,11 +5,11 @@
 
 use super::listpack;
 use super::rdb::{Reader, put, put_len};
-use slotlab_common::model::config::strict_integer;
 use crate::stream::{
     ConsumerGroup, PendingEntry, Stream, StreamEntry, StreamId, StreamMetadata, StreamNode,
 };
 use bytes::Bytes;
+use slotlab_common::model::config::strict_integer;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 

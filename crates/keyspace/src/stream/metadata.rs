@@ -56,7 +56,9 @@ impl StreamMetadata {
     /// Advances a group's last delivered ID to `id` and updates its read count.
     pub fn read_to(&self, group: &mut ConsumerGroup, id: StreamId) {
         match group.entries_read {
-            Some(read) if !self.has_deleted_from(id) => group.entries_read = Some(read.wrapping_add(1)),
+            Some(read) if !self.has_deleted_from(id) => {
+                group.entries_read = Some(read.wrapping_add(1))
+            }
             _ if self.added != 0 => group.entries_read = self.added_until(id),
             _ => {}
         }

@@ -15,7 +15,7 @@ pub use id::StreamId;
 pub use metadata::StreamMetadata;
 pub use node::{NODE_ENTRIES, StreamEntry, StreamNode};
 pub(crate) use tree::tree_nodes;
-pub use trim::{TrimStrategy, Trim};
+pub use trim::{Trim, TrimStrategy};
 
 use bytes::Bytes;
 use std::collections::BTreeMap;

@@ -43,7 +43,8 @@ impl StreamNode {
     /// A node without entries.
     pub fn new(fields: Vec<Bytes>) -> StreamNode {
         let names: usize = fields.iter().map(|name| string_size(name)).sum();
-        let base_size = LISTPACK_OVERHEAD + integer_size(fields.len() as i64) + names + integer_size(0);
+        let base_size =
+            LISTPACK_OVERHEAD + integer_size(fields.len() as i64) + names + integer_size(0);
         StreamNode { fields, entries: Vec::new(), live: 0, base_size }
     }
     /// How many entries are not deleted.

@@ -32,7 +32,9 @@ impl Stream {
         let mut gone = 0;
         while let Some((&first, node)) = self.nodes.first_key_value() {
             let live = node.live() as u64;
-            if trim.strategy.is_done(self.metadata.len) || trim.limit != 0 && trim.limit < gone + live {
+            if trim.strategy.is_done(self.metadata.len)
+                || trim.limit != 0 && trim.limit < gone + live
+            {
                 break;
             }
             let last = node.entries.last().map_or(first, |entry| entry.id);

@@ -3,11 +3,11 @@
 //! In Redis: `blockingState` (server.h), `blockClient`, `blockForKeys` (blocked.c).
 
 use super::Clients;
-use slotlab_context::io::ConnId;
-use slotlab_keyspace::wait::{BlockedOperation, KeyWait};
+use bytes::Bytes;
 use slotlab_common::primitives::order::Arrange;
 use slotlab_common::primitives::{Argv, Time};
-use bytes::Bytes;
+use slotlab_context::io::ConnId;
+use slotlab_keyspace::wait::{BlockedOperation, KeyWait};
 
 /// What a blocked client waits for. `until` is the deadline, or `None` without a timeout.
 #[derive(Clone, PartialEq, Debug)]
@@ -55,7 +55,11 @@ impl Clients {
     }
 
     /// Blocks a client on keys, behind all clients that are already blocked.
-    pub fn wait_for_keys(&mut self, conn: ConnId, KeyWait { operation: wants, keys, until }: KeyWait) {
+    pub fn wait_for_keys(
+        &mut self,
+        conn: ConnId,
+        KeyWait { operation: wants, keys, until }: KeyWait,
+    ) {
         self.blocked_count += 1;
         let place = self.blocked_count;
         self.block(conn, Blocked::Keys { operation: wants, keys, until, seq: place });

@@ -6,11 +6,11 @@ use super::Tracking;
 use super::blocked::Blocked;
 use super::output::ClientOutput;
 use super::transaction::{IncompleteArray, Transaction};
+use bytes::Bytes;
 use slotlab_common::model::config::AclUser;
 use slotlab_common::primitives::request::RequestParser;
 use slotlab_common::primitives::resp::Protocol;
 use slotlab_common::primitives::{Argv, Time};
-use bytes::Bytes;
 use std::collections::VecDeque;
 use std::net::SocketAddr;
 

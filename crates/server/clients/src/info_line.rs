@@ -3,12 +3,12 @@
 //! Partly received requests are not shown. In Redis: `catClientInfoString`, `getClientType` (networking.c).
 
 use super::{Client, Clients, Tracking};
+use slotlab_common::primitives::resp::Protocol;
+use slotlab_common::primitives::{Argv, Time};
 use slotlab_context::io::ConnId;
 use slotlab_context::replica_links::ReplicaLinks;
 use slotlab_keyspace::arguments::{is_keyword, text};
 use slotlab_keyspace::memory::size_class;
-use slotlab_common::primitives::resp::Protocol;
-use slotlab_common::primitives::{Argv, Time};
 
 /// A client's type, as in `CLIENT LIST TYPE`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

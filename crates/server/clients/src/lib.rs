@@ -28,15 +28,14 @@ pub use tracking::{Tracking, TrackingMode};
 pub use transaction::Queued;
 pub use transaction::Transaction;
 
-
+use bytes::Bytes;
+use slotlab_common::model::stream::ClientData;
+use slotlab_common::primitives::resp::Protocol;
+use slotlab_common::primitives::{Argv, Reply, Time};
 use slotlab_context::io::ConnId;
 use slotlab_context::replica_links::ReplicaLinks;
 use slotlab_context::step::StepContext;
 use slotlab_keyspace::db::{Effects, KeyEvent};
-use slotlab_common::model::stream::ClientData;
-use slotlab_common::primitives::resp::Protocol;
-use slotlab_common::primitives::{Argv, Reply, Time};
-use bytes::Bytes;
 use stats::Stats;
 use std::collections::{BTreeMap, VecDeque};
 use std::net::SocketAddr;

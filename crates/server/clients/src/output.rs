@@ -13,11 +13,11 @@
 //! `clientsCronResizeOutputBuffer` (server.c). Not simulated: the limit of 64 KB per write event; deferred lengths,
 //! which start a block of their own.
 
-use slotlab_keyspace::memory::size_class;
 use slotlab_common::model::config::OutputLimit;
 use slotlab_common::model::stream::ClientData;
 use slotlab_common::primitives::resp::{Protocol, RespChunk};
 use slotlab_common::primitives::{Reply, Time};
+use slotlab_keyspace::memory::size_class;
 use std::collections::VecDeque;
 
 /// The size of a new client's fixed buffer, and the minimum size of a block. In Redis: `PROTO_REPLY_CHUNK_BYTES`.

@@ -5,12 +5,12 @@
 //! (server.c).
 
 use super::{ClientContext, ClientLineContext, ClientType, Clients};
-use slotlab_context::io::{ConnId, Outbox};
-use slotlab_context::log::Level::Warning;
 use slotlab_common::model::config::ClientClass;
 use slotlab_common::model::stream::ClientData;
 use slotlab_common::model::{Config, ServerEvent};
 use slotlab_common::primitives::{Reply, Time};
+use slotlab_context::io::{ConnId, Outbox};
+use slotlab_context::log::Level::Warning;
 
 /// How a client is to be closed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

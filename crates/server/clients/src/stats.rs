@@ -4,9 +4,9 @@
 //! In Redis: `call`, `rejectCommand`, `afterErrorReply`, `genRedisInfoStringCommandStats`. Commands take no simulated
 //! time, so all durations are 0.
 
-use slotlab_keyspace::db::Lookups;
-use slotlab_common::primitives::{Reply, Time};
 use crate::rates::Rates;
+use slotlab_common::primitives::{Reply, Time};
+use slotlab_keyspace::db::Lookups;
 use std::collections::BTreeMap;
 
 /// How a command that ran has ended.

@@ -3,10 +3,10 @@
 //! In Redis: pubsub.c, notify.c. Spec: redirections 7. The cluster bus carries messages to other nodes.
 
 use super::{ClientContext, Clients};
-use slotlab_context::io::ConnId;
+use bytes::Bytes;
 use slotlab_common::primitives::glob::matches;
 use slotlab_common::primitives::{Reply, Slot};
-use bytes::Bytes;
+use slotlab_context::io::ConnId;
 use std::collections::BTreeMap;
 
 /// The kind of a Pub/Sub subscription.
@@ -189,7 +189,9 @@ impl Clients {
         }
         let heard = sends.len();
         for (conn, push) in sends {
-            if self.tracked_keys.current == Some(conn) && cx.config.profile().rules().defers_own_messages {
+            if self.tracked_keys.current == Some(conn)
+                && cx.config.profile().rules().defers_own_messages
+            {
                 self.own_messages.push((conn, push));
             } else {
                 self.reply(conn, push, cx);

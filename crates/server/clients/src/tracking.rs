@@ -12,11 +12,11 @@
 //! a client and its redirect target use different protocols, a flush is reported in the target's.
 
 use super::{ClientContext, Clients};
-use slotlab_context::io::ConnId;
+use bytes::Bytes;
 use slotlab_common::primitives::order::Arrange;
 use slotlab_common::primitives::resp::Protocol;
 use slotlab_common::primitives::{Reply, Rng};
-use bytes::Bytes;
+use slotlab_context::io::ConnId;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The channel on which RESP2 clients receive invalidation messages.
@@ -246,7 +246,12 @@ impl Clients {
         }
     }
 
-    fn send_invalidation(&mut self, conn: ConnId, changed: &Invalidation, cx: &mut ClientContext<'_>) {
+    fn send_invalidation(
+        &mut self,
+        conn: ConnId,
+        changed: &Invalidation,
+        cx: &mut ClientContext<'_>,
+    ) {
         let what = match changed {
             Invalidation::Key(key) => Reply::Array(vec![Reply::Bulk(key.clone())]),
             Invalidation::Everything => Reply::Nil,

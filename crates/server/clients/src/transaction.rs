@@ -3,11 +3,11 @@
 //! In Redis: `multiState` (server.h), multi.c.
 
 use super::{ClientContext, Clients};
+use slotlab_common::primitives::resp::Protocol;
+use slotlab_common::primitives::{Argv, Reply};
 use slotlab_context::io::ConnId;
 use slotlab_keyspace::KeyPositions;
 use slotlab_keyspace::row::CommandFlags;
-use slotlab_common::primitives::resp::Protocol;
-use slotlab_common::primitives::{Argv, Reply};
 use std::collections::VecDeque;
 
 /// Commands between MULTI and EXEC.

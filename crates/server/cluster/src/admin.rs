@@ -5,11 +5,11 @@
 
 use super::peer_ix::PeerIx;
 use super::{BusContext, Cluster, ClusterEffect};
-use slotlab_context::io::Outbox;
-use slotlab_context::log::Level;
 use slotlab_common::model::server_event::ReplicaReason;
 use slotlab_common::model::{Epoch, ServerEvent};
 use slotlab_common::primitives::{NodeId, Slot, SlotSet};
+use slotlab_context::io::Outbox;
+use slotlab_context::log::Level;
 
 impl Cluster {
     /// `ADDSLOTS`: assigns these unassigned slots to this node.

@@ -191,7 +191,8 @@ mod check {
                 }
                 for (at, &pong) in plain.iter().enumerate() {
                     assert_eq!(table.pong_received(PeerIx::from_index(at)), pong);
-                    let is_passed = table.rows[at].has_answered_since(table.compact_threshold(earlier));
+                    let is_passed =
+                        table.rows[at].has_answered_since(table.compact_threshold(earlier));
                     assert!(
                         !is_passed || earlier <= pong,
                         "a tick passes over nobody who is silent"

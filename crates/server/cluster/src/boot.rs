@@ -16,13 +16,13 @@ use super::slots::SlotTable;
 use super::stamp::Stamp;
 use super::state::ClusterState;
 use super::{BusContext, Cluster, Todo, conf, parse_conf};
-use slotlab_context::io::{Effect, Outbox};
-use slotlab_context::log::Level;
 use slotlab_common::model::message::Flags;
 use slotlab_common::model::profile::Rules;
 use slotlab_common::model::topology::{NodeLine, SlotDirection};
 use slotlab_common::model::{Card, Cards, Config, Epoch, ServerEvent};
 use slotlab_common::primitives::{Host, NodeId, Rng, Slot, SlotSet, Time};
+use slotlab_context::io::{Effect, Outbox};
+use slotlab_context::log::Level;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -215,7 +215,8 @@ impl Cluster {
 
     fn restore_master(&mut self, now: Time, line: &NodeLine) {
         if let Some(master) = line.master {
-            let (replica, master) = (self.find_or_add_peer(now, line.id), self.find_or_add_peer(now, master));
+            let (replica, master) =
+                (self.find_or_add_peer(now, line.id), self.find_or_add_peer(now, master));
             self.attach_replica(replica, master);
         }
     }
@@ -242,7 +243,10 @@ impl Cluster {
                     self.slots.bind(&mut self.roster, slot, PeerIx::MYSELF);
                 }
                 Some(owner) => {
-                    cx.out.record_event(ServerEvent::SlotHeldForOther { slot, owner: self.peer(owner).id() });
+                    cx.out.record_event(ServerEvent::SlotHeldForOther {
+                        slot,
+                        owner: self.peer(owner).id(),
+                    });
                     self.slots.importing.insert(slot, owner);
                 }
             }

@@ -10,8 +10,8 @@
 //! In Redis: `clusterLink` (cluster.h), `clusterSendMessage`, `clusterWriteHandler`, `resizeClusterLinkBuffer`;
 //! `sdsMakeRoomFor` (sds.c), jemalloc's size classes.
 
-use slotlab_keyspace::memory::size_class;
 use slotlab_common::model::Message;
+use slotlab_keyspace::memory::size_class;
 use std::collections::VecDeque;
 use triomphe::Arc;
 
@@ -75,7 +75,11 @@ impl SendBuffer {
         self.queue.push_back(message);
     }
     /// A buffer of messages that the kernel did not accept, except for `written` bytes of the first.
-    pub(super) fn from_unsent(unsent: Vec<Arc<Message>>, written: u64, allocated: u64) -> SendBuffer {
+    pub(super) fn from_unsent(
+        unsent: Vec<Arc<Message>>,
+        written: u64,
+        allocated: u64,
+    ) -> SendBuffer {
         let bytes: u64 = unsent.iter().map(|message| message.wire_len() as u64).sum();
         SendBuffer { queue: unsent.into(), size: BufferSize { used: bytes - written, allocated } }
     }

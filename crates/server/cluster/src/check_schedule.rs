@@ -123,7 +123,8 @@ impl PeerCheck {
     /// Schedules a peer's check for half a node timeout after its pending ping or, without one, its last pong.
     #[inline]
     pub(super) fn at(ix: PeerIx, peer: Peer<'_>, timeout: Millis) -> PeerCheck {
-        let silent_since = if peer.is_ping_pending() { peer.ping_sent() } else { peer.pong_received() };
+        let silent_since =
+            if peer.is_ping_pending() { peer.ping_sent() } else { peer.pong_received() };
         let never = peer.flags().has(PASSIVE) || !(peer.is_ping_pending() || peer.is_linked());
         PeerCheck { ix, due: if never { u64::MAX } else { silent_since.ms() + timeout.0 / 2 + 1 } }
     }
@@ -135,11 +136,11 @@ impl PeerCheck {
 
 #[cfg(test)]
 mod tests {
-    use slotlab_context::io::{ConnId, Outbox};
-    use slotlab_context::step::StepContext;
+    use crate::{Cluster, ClusterEffect, DataSide};
     use slotlab_common::model::Config;
     use slotlab_common::primitives::{Millis, NodeId, Rng, Seed, Slot, Time};
-    use crate::{Cluster, ClusterEffect, DataSide};
+    use slotlab_context::io::{ConnId, Outbox};
+    use slotlab_context::step::StepContext;
 
     /// A `DataSide` stub without data.
     struct Empty;

@@ -57,7 +57,8 @@ impl Cluster {
         }
         if std::mem::replace(&mut file.pings_sent, roster.pings_sent()) != roster.pings_sent() {
             file.pings.clear();
-            file.pings.extend(roster.ping_pending_peers().map(|ix| (ix, roster.activity(ix).ping_sent)));
+            file.pings
+                .extend(roster.ping_pending_peers().map(|ix| (ix, roster.activity(ix).ping_sent)));
         }
     }
 
@@ -66,7 +67,8 @@ impl Cluster {
         if self.file.saves == 0 {
             return None;
         }
-        let saved = |peer: Peer<'_>| peer.saves_when_added() < self.file.saves && !peer.in_handshake();
+        let saved =
+            |peer: Peer<'_>| peer.saves_when_added() < self.file.saves && !peer.in_handshake();
         let lines =
             self.peers().filter(|(_, peer)| saved(*peer)).map(|(ix, _)| self.saved_line(ix));
         let nodes = lines.collect();

@@ -9,10 +9,10 @@ use super::record::BusLink;
 use super::row_mask::RowMask;
 use super::stamp::Stamp;
 use super::{BusContext, Cluster, ClusterEffect, Peer};
-use slotlab_context::io::Outbox;
 use slotlab_common::model::ServerEvent;
 use slotlab_common::model::message::Flags;
 use slotlab_common::primitives::Millis;
+use slotlab_context::io::Outbox;
 
 /// How many nodes are drawn for the random ping.
 const SAMPLE: usize = 5;

@@ -5,9 +5,9 @@
 //! that has won an election therefore carries its offset as a master. The code that applies an effect cannot access the
 //! cluster, which is borrowed.
 
-use slotlab_context::step::StepContext;
-use slotlab_common::primitives::{HostPort, NodeId, Slot, SlotSet, Time};
 use bytes::Bytes;
+use slotlab_common::primitives::{HostPort, NodeId, Slot, SlotSet, Time};
+use slotlab_context::step::StepContext;
 
 /// The context that a node passes to calls into `Cluster`.
 pub type BusContext<'a> = StepContext<'a, &'a mut dyn DataSide>;

@@ -15,11 +15,11 @@ mod valkey;
 use super::peer_ix::PeerIx;
 use super::stamp::Stamp;
 use super::{BusContext, Cluster};
-use slotlab_context::io::Outbox;
-use slotlab_common::model::server_event::NoFailoverReason;
 use slotlab_common::model::message::Header;
+use slotlab_common::model::server_event::NoFailoverReason;
 use slotlab_common::model::{Epoch, ServerEvent};
 use slotlab_common::primitives::Millis;
+use slotlab_context::io::Outbox;
 
 /// The unit of the election delay.
 const DELAY_UNIT_MS: u64 = 500;
@@ -145,7 +145,8 @@ impl Cluster {
 
     fn start_waiting(&mut self, delay_ms: u64, rank: u32, cx: &mut BusContext<'_>) {
         let start = Stamp::from(cx.now + Millis(delay_ms));
-        self.election = Election { start, rank, has_requested_votes: false, votes: 0, ..self.election };
+        self.election =
+            Election { start, rank, has_requested_votes: false, votes: 0, ..self.election };
         self.note_scheduled(delay_ms, cx.others.offset(), cx.out);
         // The other replicas need this one's offset to work out their ranks.
         self.broadcast_pong_to_local_replicas(cx);
@@ -155,7 +156,10 @@ impl Cluster {
     fn may_update_delay(&self, cx: &BusContext<'_>) -> bool {
         !self.election.has_requested_votes
             && !self.manual.is_pending()
-            && !matches!(self.next_step(cx), Step::Schedule | Step::Blocked(NoFailoverReason::DataTooOld))
+            && !matches!(
+                self.next_step(cx),
+                Step::Schedule | Step::Blocked(NoFailoverReason::DataTooOld)
+            )
     }
 
     /// Waits longer if another replica turns out to have more data.
@@ -191,7 +195,11 @@ impl Cluster {
             let (from, needed) = (voter.id(), self.quorum());
             self.election.votes += 1;
             self.todo.failover = true;
-            out.record_event(ServerEvent::VoteReceived { from, votes: self.election.votes, needed });
+            out.record_event(ServerEvent::VoteReceived {
+                from,
+                votes: self.election.votes,
+                needed,
+            });
         }
     }
 

@@ -6,9 +6,9 @@
 
 use super::Cluster;
 use super::peer_ix::PeerIx;
-use slotlab_context::io::Outbox;
 use slotlab_common::model::message::Header;
 use slotlab_common::model::{Epoch, ServerEvent};
+use slotlab_context::io::Outbox;
 
 impl Cluster {
     /// The greatest epoch that this node knows of.

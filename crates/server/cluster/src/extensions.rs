@@ -91,7 +91,8 @@ impl Cluster {
         if !self.rules.shard_ids {
             return self.peer(sender).hostname() == header.hostname.as_ref();
         }
-        self.extensions.get(sender).and_then(|known| known.text.as_ref()) == header.hostname.as_ref()
+        self.extensions.get(sender).and_then(|known| known.text.as_ref())
+            == header.hostname.as_ref()
     }
 
     /// Applies the hostname and extensions of a received packet.
@@ -113,7 +114,8 @@ impl Cluster {
         }
         let forgotten = split(text).1.filter(|(name, _)| *name == "forgotten");
         let forgotten: Vec<&str> = forgotten.map(|(_, value)| value).collect();
-        self.extensions.edit(sender).text = header.hostname.clone().filter(|_| forgotten.is_empty());
+        self.extensions.edit(sender).text =
+            header.hostname.clone().filter(|_| forgotten.is_empty());
         for (id, until) in forgotten.iter().filter_map(|value| value.split_once('@')) {
             if let (Ok(id), Ok(until)) = (id.parse(), until.parse()) {
                 self.apply_forgotten_extension(id, until, sender, cx);

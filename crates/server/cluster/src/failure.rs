@@ -13,8 +13,8 @@ use super::roster::{FailureReport, Peer};
 use super::stamp::Stamp;
 use super::{BusContext, Cluster};
 use slotlab_common::model::ServerEvent;
-use slotlab_common::model::server_event::FailClearedReason;
 use slotlab_common::model::message::{Body, Flags};
+use slotlab_common::model::server_event::FailClearedReason;
 use slotlab_common::primitives::{Millis, NodeId, Time};
 
 /// How long a failure report is valid, in node timeouts (`CLUSTER_FAIL_REPORT_VALIDITY_MULT`).

@@ -12,10 +12,10 @@ use super::peer_ix::PeerIx;
 use super::record::PeerRecord;
 use super::stamp::Stamp;
 use super::{BusContext, Cluster};
-use slotlab_context::io::Outbox;
 use slotlab_common::model::message::{Flags, Gossip};
 use slotlab_common::model::{Card, ServerEvent};
 use slotlab_common::primitives::{Millis, Time};
+use slotlab_context::io::Outbox;
 
 /// How far in the future a gossiped pong time may be and still be accepted, since clocks differ slightly.
 const FUTURE_TOLERANCE: Millis = Millis(500);

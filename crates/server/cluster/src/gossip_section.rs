@@ -11,10 +11,10 @@ use super::peer_ix::PeerIx;
 use super::prefetch::{needs_prefetch, prefetch};
 use super::roster::Roster;
 use super::{BusContext, Cluster};
-use slotlab_context::io::Outbox;
-use slotlab_context::scratch::IncludedPeers;
 use slotlab_common::model::message::{Flags, Gossip};
 use slotlab_common::model::{CardNo, Cards};
+use slotlab_context::io::Outbox;
+use slotlab_context::scratch::IncludedPeers;
 use std::hint::select_unpredictable;
 
 /// The minimum number of random entries, so that failure reports also spread in a small cluster.

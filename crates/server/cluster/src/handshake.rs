@@ -12,10 +12,10 @@ use super::record::PeerRecord;
 use super::roster::Peer;
 use super::stamp::Stamp;
 use super::{BusContext, Cluster, ClusterEffect};
-use slotlab_context::io::{ConnId, Outbox};
 use slotlab_common::model::message::{Flags, Header, MessageKind};
 use slotlab_common::model::{Card, ServerEvent};
 use slotlab_common::primitives::{Host, HostPort, NodeId};
+use slotlab_context::io::{ConnId, Outbox};
 use std::sync::Arc;
 
 impl Cluster {

@@ -74,15 +74,14 @@ pub use report::LinkRow;
 pub use roster::{FailureReport, Peer};
 pub use stamp::Stamp;
 
-
-use slotlab_common::model::Epoch;
-use slotlab_common::model::profile::Rules;
-use slotlab_common::primitives::{NodeId, Time};
 use check_schedule::PeerCheckSchedule;
 use connections::BusConnections;
 use election::Election;
 use manual::ManualFailover;
 use roster::Roster;
+use slotlab_common::model::Epoch;
+use slotlab_common::model::profile::Rules;
+use slotlab_common::primitives::{NodeId, Time};
 use slots::SlotTable;
 use state::ClusterState;
 use std::collections::BTreeMap;

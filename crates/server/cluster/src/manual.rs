@@ -10,11 +10,11 @@
 use super::peer_ix::PeerIx;
 use super::stamp::Stamp;
 use super::{BusContext, Cluster};
-use slotlab_context::io::{ConnId, Outbox};
 use slotlab_common::model::ServerEvent;
-use slotlab_common::model::server_event::ManualMode;
 use slotlab_common::model::message::{Body, Header, MessageKind};
+use slotlab_common::model::server_event::ManualMode;
 use slotlab_common::primitives::{Millis, Time};
+use slotlab_context::io::{ConnId, Outbox};
 
 /// The default time after which master and replica abort a manual failover (`CLUSTER_MF_TIMEOUT`).
 const TIMEOUT: Millis = Millis(5000);

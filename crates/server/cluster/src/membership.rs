@@ -8,11 +8,11 @@
 use super::peer_ix::PeerIx;
 use super::record::PeerRecord;
 use super::{BusContext, Cluster, ClusterEffect};
-use slotlab_context::io::Outbox;
-use slotlab_common::model::server_event::ReplicaReason;
 use slotlab_common::model::message::Flags;
+use slotlab_common::model::server_event::ReplicaReason;
 use slotlab_common::model::{Card, ServerEvent};
 use slotlab_common::primitives::{Host, NodeId, Time};
+use slotlab_context::io::Outbox;
 
 /// How long gossip cannot bring back a node that was forgotten, in seconds.
 const BLACKLIST_TTL_S: u64 = 60;

@@ -8,8 +8,8 @@ use super::roster::Peer;
 use super::stamp::Stamp;
 use super::{BusContext, Cluster};
 use slotlab_common::model::ServerEvent;
-use slotlab_common::model::server_event::ReplicaReason;
 use slotlab_common::model::message::Flags;
+use slotlab_common::model::server_event::ReplicaReason;
 
 /// How long a master must be without replicas (`CLUSTER_SLAVE_MIGRATION_DELAY`), in ms.
 const MIGRATION_DELAY: u64 = 5000;

@@ -3,9 +3,9 @@
 
 use super::peer_ix::PeerIx;
 use super::{BusContext, Cluster};
-use slotlab_context::io::Outbox;
 use slotlab_common::model::ServerEvent;
 use slotlab_common::primitives::{Slot, SlotSet};
+use slotlab_context::io::Outbox;
 use std::collections::BTreeMap;
 
 impl Cluster {

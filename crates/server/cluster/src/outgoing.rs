@@ -13,8 +13,8 @@ use super::Cluster;
 use super::buffer::{BufferSize, EMPTY, SendBuffer};
 use super::record::BusLink;
 use super::stamp::Stamp;
+use slotlab_common::model::{Message, ServerEvent};
 use slotlab_context::io::{ConnId, Outbox};
-use slotlab_common::model::{ServerEvent, Message};
 use std::collections::BTreeMap;
 use triomphe::Arc;
 
@@ -162,7 +162,8 @@ impl Cluster {
         self.connections.clear_written();
         let buffers: u64 =
             self.connections.outgoing.buffers.values().map(|b| b.size().allocated).sum();
-        self.connections.outgoing.memory = self.connections.bound_count() as u64 * LINK_BYTES + buffers;
+        self.connections.outgoing.memory =
+            self.connections.bound_count() as u64 * LINK_BYTES + buffers;
     }
 
     /// `send-buffer-used` and `send-buffer-allocated` of a link, in bytes.

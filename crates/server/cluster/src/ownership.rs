@@ -8,11 +8,11 @@
 
 use super::peer_ix::PeerIx;
 use super::{BusContext, Cluster, ClusterEffect};
-use slotlab_context::io::Outbox;
-use slotlab_common::model::server_event::{ReplicaReason, Role};
 use slotlab_common::model::message::Header;
+use slotlab_common::model::server_event::{ReplicaReason, Role};
 use slotlab_common::model::{Epoch, ServerEvent};
 use slotlab_common::primitives::{NodeId, Slot, SlotSet};
+use slotlab_context::io::Outbox;
 use std::sync::Arc;
 
 /// The slots that changed owner when a claim was applied.
@@ -64,7 +64,10 @@ impl Cluster {
             return;
         }
         if self.promote_peer(node, cx.out) {
-            cx.out.record_event(ServerEvent::RoleSeen { peer: self.peer(node).id(), role: Role::Master });
+            cx.out.record_event(ServerEvent::RoleSeen {
+                peer: self.peer(node).id(),
+                role: Role::Master,
+            });
         }
         self.roster.set_config_epoch(node, epoch);
         self.save_and_fsync();

@@ -5,13 +5,13 @@
 //! In Redis: `clusterLoadConfig`. Spec: bus 9.
 //! Not simulated: the stack trace and the rest of the crash report.
 
-use slotlab_context::io::{Effect, Outbox};
-use slotlab_context::log::Level::Warning;
-use slotlab_context::log::Line;
 use slotlab_common::model::message::Flags;
 use slotlab_common::model::topology::{Address, NodeLine, OpenSlot, SlotDirection, Topology};
 use slotlab_common::model::{Card, Epoch, ServerEvent};
 use slotlab_common::primitives::{Host, NodeId, Slot, SlotSet, quote};
+use slotlab_context::io::{Effect, Outbox};
+use slotlab_context::log::Level::Warning;
+use slotlab_context::log::Line;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 

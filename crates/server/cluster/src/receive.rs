@@ -8,10 +8,10 @@ use super::connections::BusConnection;
 use super::peer_ix::PeerIx;
 use super::stamp::Stamp;
 use super::{BusContext, Cluster, ClusterEffect};
-use slotlab_context::io::{ConnId, Outbox};
-use slotlab_common::model::server_event::Role;
 use slotlab_common::model::message::{Body, Flags, Gossip, Header, MessageKind};
-use slotlab_common::model::{ServerEvent, Message};
+use slotlab_common::model::server_event::Role;
+use slotlab_common::model::{Message, ServerEvent};
+use slotlab_context::io::{ConnId, Outbox};
 
 impl Cluster {
     /// Processes one packet received on `conn`.
@@ -192,7 +192,10 @@ impl Cluster {
     fn note_role(&mut self, sender: PeerIx, header: &Header, cx: &mut BusContext<'_>) -> bool {
         let Some(master) = header.master else {
             if self.promote_peer(sender, cx.out) {
-                cx.out.record_event(ServerEvent::RoleSeen { peer: header.sender, role: Role::Master });
+                cx.out.record_event(ServerEvent::RoleSeen {
+                    peer: header.sender,
+                    role: Role::Master,
+                });
             }
             return true;
         };

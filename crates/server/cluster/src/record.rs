@@ -3,8 +3,8 @@
 
 use super::peer_ix::PeerIx;
 use super::stamp::Stamp;
-use slotlab_context::io::ConnId;
 use slotlab_common::model::Card;
+use slotlab_context::io::ConnId;
 use std::sync::Arc;
 
 /// One end of a connection with a peer.

@@ -3,8 +3,8 @@
 //! It is separate from the rarely read data in `record`, so that these rows fit into the CPU cache for a hundred nodes.
 
 use super::peer_ix::PeerIx;
-use slotlab_context::io::ConnId;
 use slotlab_common::primitives::SlotSet;
+use slotlab_context::io::ConnId;
 use std::sync::Arc;
 
 /// The connection this node opened to a peer.

@@ -145,8 +145,10 @@ impl Cluster {
         let out = self.all_migrating().map(|(slot, to)| (slot, SlotDirection::Migrating, id(to)));
         let entering = self.all_importing().filter(|&(slot, _)| self.migrating(slot).is_none());
         let entering = entering.map(|(slot, from)| (slot, SlotDirection::Importing, id(from)));
-        let mut open: Vec<OpenSlot> =
-            out.chain(entering).map(|(slot, direction, peer)| OpenSlot { slot, direction, peer }).collect();
+        let mut open: Vec<OpenSlot> = out
+            .chain(entering)
+            .map(|(slot, direction, peer)| OpenSlot { slot, direction, peer })
+            .collect();
         open.arrange_by(|open| open.slot);
         open
     }

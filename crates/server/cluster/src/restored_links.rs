@@ -6,9 +6,9 @@
 use super::Cluster;
 use super::record::BusLink;
 use super::stamp::Stamp;
-use slotlab_context::io::ConnId;
 use slotlab_common::model::Cards;
 use slotlab_common::primitives::{HostPort, Millis, NodeId, Rng, Time};
+use slotlab_context::io::ConnId;
 use std::net::SocketAddr;
 
 impl Cluster {

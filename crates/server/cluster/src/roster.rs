@@ -81,7 +81,11 @@ impl Roster {
     /// Panics if the redundant copies of a peer's data disagree.
     pub(super) fn check(&self, ix: PeerIx) {
         let (bits, relations) = (self.bits(ix), self.relations(ix));
-        assert_eq!(bits.is_ping_pending(), self.activity(ix).ping_sent.is_set(), "the mark of a ping");
+        assert_eq!(
+            bits.is_ping_pending(),
+            self.activity(ix).ping_sent.is_set(),
+            "the mark of a ping"
+        );
         assert_eq!(bits.is_linked(), relations.outbound.is_some(), "the mark of a link");
         assert_eq!(bits.owns_slots(), !relations.slots.is_empty(), "the mark of slots");
         let listed = self.known_number(ix).and_then(|number| self.directory.peer_by_card(number));
@@ -157,9 +161,10 @@ impl Roster {
     pub(super) fn ping_pending_peers(&self) -> impl Iterator<Item = PeerIx> {
         const RUN: usize = 32;
         let runs = self.all_bits().chunks(RUN).enumerate();
-        let awaited = runs
-            .filter(|(_, run)| PeerBits::any(run).is_ping_pending())
-            .flat_map(|(nth, run)| (nth * RUN..).zip(run).filter(|(_, bits)| bits.is_ping_pending()));
+        let awaited =
+            runs.filter(|(_, run)| PeerBits::any(run).is_ping_pending()).flat_map(|(nth, run)| {
+                (nth * RUN..).zip(run).filter(|(_, bits)| bits.is_ping_pending())
+            });
         awaited.take(self.pending_ping_count).map(|(index, _)| PeerIx::from_index(index))
     }
     /// The index of the node with this ID.
@@ -222,8 +227,8 @@ impl Roster {
     pub(super) fn set_ping_sent(&mut self, ix: PeerIx, at: Stamp) {
         let activity = &mut self.activities[ix.index()];
         (activity.ping_sent, activity.ping_sent_s) = (at, (at.ms() / 1000) as u32);
-        self.pending_ping_count =
-            self.pending_ping_count + usize::from(at.is_set()) - usize::from(self.bits(ix).is_ping_pending());
+        self.pending_ping_count = self.pending_ping_count + usize::from(at.is_set())
+            - usize::from(self.bits(ix).is_ping_pending());
         self.pings_sent += u64::from(at.is_set());
         self.bits_mut(ix).mark_ping_pending(at.is_set());
     }

@@ -11,9 +11,9 @@
 use super::peer_ix::PeerIx;
 use super::relations::{Inbound, Outbound};
 use super::{BusContext, Cluster};
-use slotlab_context::io::ConnId;
 use slotlab_common::model::Message;
 use slotlab_common::model::message::{Body, Flags, MessageKind};
+use slotlab_context::io::ConnId;
 use std::hint::{black_box, select_unpredictable};
 use std::sync::Arc;
 

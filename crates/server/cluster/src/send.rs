@@ -8,10 +8,10 @@ use super::peer_ix::PeerIx;
 use super::roster::Peer;
 use super::stamp::Stamp;
 use super::{BusContext, Cluster};
-use slotlab_context::io::{ConnId, Outbox};
+use bytes::Bytes;
 use slotlab_common::model::Message;
 use slotlab_common::model::message::{Body, Flags, Header, HeaderCards, MessageKind};
-use bytes::Bytes;
+use slotlab_context::io::{ConnId, Outbox};
 use triomphe::Arc;
 
 impl Cluster {

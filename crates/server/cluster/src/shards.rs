@@ -4,11 +4,11 @@
 
 use super::peer_ix::PeerIx;
 use super::{BusContext, Cluster};
-use slotlab_context::log::Level::Notice;
 use slotlab_common::model::ServerEvent;
-use slotlab_common::model::server_event::{ReplicaReason, Role};
 use slotlab_common::model::message::Header;
+use slotlab_common::model::server_event::{ReplicaReason, Role};
 use slotlab_common::primitives::NodeId;
+use slotlab_context::log::Level::Notice;
 
 impl Cluster {
     /// A node's shard ID. Until the node announces one, this is a unique placeholder: its node ID reversed.
@@ -85,7 +85,10 @@ impl Cluster {
             self.slots.reassign(&mut self.roster, slot, new);
         }
         if self.promote_peer(new, cx.out) {
-            cx.out.record_event(ServerEvent::RoleSeen { peer: self.peer(new).id(), role: Role::Master });
+            cx.out.record_event(ServerEvent::RoleSeen {
+                peer: self.peer(new).id(),
+                role: Role::Master,
+            });
         }
         if self.peer(new).config_epoch() < epoch {
             self.roster.set_config_epoch(new, epoch);

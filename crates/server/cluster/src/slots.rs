@@ -97,7 +97,12 @@ impl SlotTable {
     }
 
     /// Assigns a slot to `to` and returns its previous owner.
-    pub(super) fn reassign(&mut self, roster: &mut Roster, slot: Slot, to: PeerIx) -> Option<PeerIx> {
+    pub(super) fn reassign(
+        &mut self,
+        roster: &mut Roster,
+        slot: Slot,
+        to: PeerIx,
+    ) -> Option<PeerIx> {
         let owner = self.owner(slot);
         if let Some(owner) = owner {
             self.remove_from_owner(roster, slot, owner);

@@ -9,8 +9,8 @@ use super::peer_ix::PeerIx;
 use super::stamp::Stamp;
 use super::{BusContext, Cluster};
 use slotlab_common::model::ServerEvent;
-use slotlab_common::model::server_event::DownReason;
 use slotlab_common::model::message::Flags;
+use slotlab_common::model::server_event::DownReason;
 use slotlab_common::primitives::{Millis, Slot};
 
 /// How long a master waits after startup before its state may become `ok` (`CLUSTER_WRITABLE_DELAY`).

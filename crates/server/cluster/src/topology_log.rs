@@ -2,11 +2,11 @@
 
 use super::Cluster;
 use super::peer_ix::PeerIx;
-use slotlab_context::io::Outbox;
-use slotlab_context::log::Level::{Notice, Warning};
 use slotlab_common::model::ServerEvent;
 use slotlab_common::model::server_event::ReplicaReason;
 use slotlab_common::primitives::NodeId;
+use slotlab_context::io::Outbox;
+use slotlab_context::log::Level::{Notice, Warning};
 
 const ID_LEN: usize = 40;
 

@@ -8,8 +8,8 @@ use super::peer_ix::PeerIx;
 use super::stamp::Stamp;
 use super::{BusContext, Cluster};
 use slotlab_common::model::ServerEvent;
-use slotlab_common::model::server_event::Denial;
 use slotlab_common::model::message::{Body, Header};
+use slotlab_common::model::server_event::Denial;
 use slotlab_common::primitives::Millis;
 
 /// The minimum time between two votes for replicas of the same master, in node timeouts.
@@ -35,7 +35,9 @@ impl Cluster {
                 self.send_plain(candidate, Body::AuthAck, cx);
                 cx.out.record_event(ServerEvent::Voted { candidate: request.sender, epoch });
             }
-            Err(why) => cx.out.record_event(ServerEvent::VoteDenied { candidate: request.sender, why }),
+            Err(why) => {
+                cx.out.record_event(ServerEvent::VoteDenied { candidate: request.sender, why })
+            }
         }
     }
 

@@ -5,11 +5,11 @@
 //! packet that it sent arrived.
 
 use crate::log::{ServerLog, log_event};
+pub use crate::scratch::Scratch;
 pub use slotlab_common::model::spec::Port;
 use slotlab_common::model::stream::ClientData;
-use slotlab_common::model::{Cards, ServerEvent, Message};
+use slotlab_common::model::{Cards, Message, ServerEvent};
 use slotlab_common::primitives::{HostPort, Millis};
-pub use crate::scratch::Scratch;
 use std::net::SocketAddr;
 use triomphe::Arc;
 
@@ -109,7 +109,8 @@ impl Outbox {
     /// Whether the outbox holds nothing, or only a single bus packet, as after most event loop iterations.
     #[inline(always)]
     pub fn is_routine(&self) -> bool {
-        let is_news = self.availability_changed | !self.events.is_empty() | !self.log.lines.is_empty();
+        let is_news =
+            self.availability_changed | !self.events.is_empty() | !self.log.lines.is_empty();
         !is_news
             && self.disk_syncs == 0
             && matches!(self.effects[..], [] | [Effect::SendBus { .. }])

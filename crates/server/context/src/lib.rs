@@ -13,6 +13,5 @@ pub mod replica_links;
 pub mod scratch;
 pub mod step;
 
-
 /// The version of Redis that is simulated unless a configuration has another profile.
 pub const VERSION: &str = "7.0.15";

@@ -4,13 +4,12 @@
 //! This crate only reads keys; the resulting [`Migrated`] tells the caller which to delete. Connections to targets are
 //! cached for ten seconds. In Redis: `migrateCommand`, `migrateGetSocket` (cluster.c). Spec: commands 4.
 
-
+use bytes::Bytes;
+use slotlab_common::model::stream::ClientData;
+use slotlab_common::primitives::{Argv, Millis, Reply, Time};
 use slotlab_context::io::{ConnId, Outbox, Port};
 use slotlab_context::step::StepContext;
 use slotlab_keyspace::{Keyspace, dump};
-use slotlab_common::model::stream::ClientData;
-use slotlab_common::primitives::{Argv, Millis, Reply, Time};
-use bytes::Bytes;
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
 
@@ -237,7 +236,12 @@ impl Migrations {
         }
     }
 
-    fn drop_cached_connection(&mut self, target: SocketAddr, conn: Option<ConnId>, out: &mut Outbox) {
+    fn drop_cached_connection(
+        &mut self,
+        target: SocketAddr,
+        conn: Option<ConnId>,
+        out: &mut Outbox,
+    ) {
         let cached = self.cached.remove(&target).map(|cached| cached.conn);
         if let Some(conn) = cached.or(conn) {
             out.close(conn);

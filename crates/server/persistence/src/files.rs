@@ -6,11 +6,14 @@
 //! `loadAppendOnlyFiles`, `aofOpenIfNeededOnServerStart` (rdb.c, aof.c 7.0.15).
 
 use super::{DiskContext, Persistence};
-use slotlab_context::dataset::{SavedSnapshot, Snapshot, log_fork_cow, log_keys_loaded, log_keys_saved, log_rdb_header, log_rdb_refusal, used_memory};
-use slotlab_context::log::Level::{Notice, Warning};
-use slotlab_context::log::LogWriter;
 use slotlab_common::model::profile::RdbFormat;
 use slotlab_common::primitives::Time;
+use slotlab_context::dataset::{
+    SavedSnapshot, Snapshot, log_fork_cow, log_keys_loaded, log_keys_saved, log_rdb_header,
+    log_rdb_refusal, used_memory,
+};
+use slotlab_context::log::Level::{Notice, Warning};
+use slotlab_context::log::LogWriter;
 
 /// The PID of a server's first child. In the Docker image, the startup script and the server's threads use the lower
 /// ones.
@@ -200,7 +203,8 @@ impl Persistence {
         let text = format!("Background append only file rewriting started by pid {pid}");
         cx.out.log.write(Notice, text);
         log_saving(LogWriter::Child(pid), cx);
-        let file = format!("Successfully created the temporary AOF base file {}", temp_aof_name(pid));
+        let file =
+            format!("Successfully created the temporary AOF base file {}", temp_aof_name(pid));
         cx.out.log.write_as(LogWriter::Child(pid), Notice, file);
         log_fork_cow(&mut cx.out.log, pid, "AOF rewrite");
         self.children.running = Some(Child::Rewrite { pid, had_aof, is_restart });
@@ -220,8 +224,12 @@ impl Persistence {
         let (name, old) = (self.aof_name(cx), self.aof);
         self.aof_format = self.rdb.as_ref().map_or(self.aof_format, SavedSnapshot::format);
         let base_keys = cx.others.keys.len() as u64;
-        self.aof =
-            AofFiles { generation: old.generation + 1, base_keys, created_at: cx.now, has_appends: false };
+        self.aof = AofFiles {
+            generation: old.generation + 1,
+            base_keys,
+            created_at: cx.now,
+            has_appends: false,
+        };
         for file in [old.incr(&name), old.base(&name)] {
             cx.out.log.write(Notice, format!("Removing the history file {file} in the background"));
         }

@@ -16,17 +16,16 @@ mod files;
 mod load;
 mod stats;
 
-
+pub use files::AofFiles;
+use files::Children;
+use slotlab_common::model::profile::RdbFormat;
+use slotlab_common::model::{Config, Profile};
+use slotlab_common::primitives::{Argv, Time};
 use slotlab_context::dataset::History;
 use slotlab_context::io::Outbox;
 use slotlab_context::log::Level::Notice;
 use slotlab_context::step::StepContext;
 use slotlab_keyspace::Keyspace;
-use slotlab_common::model::profile::RdbFormat;
-use slotlab_common::model::{Config, Profile};
-use slotlab_common::primitives::{Argv, Time};
-pub use files::AofFiles;
-use files::Children;
 use std::sync::Arc;
 
 /// The message that Redis 7.0 logs when startup is complete.
@@ -102,7 +101,10 @@ impl Persistence {
             redis_conf: disk.redis_conf.clone(),
             old_aof: disk.aof.clone(),
             aof: disk.aof_files,
-            aof_format: disk.aof.as_ref().map_or(RdbFormat::of(Profile::default()), SavedSnapshot::format),
+            aof_format: disk
+                .aof
+                .as_ref()
+                .map_or(RdbFormat::of(Profile::default()), SavedSnapshot::format),
             load_failed: false,
             children: Children::default(),
             stats: stats::PersistenceStats::default(),

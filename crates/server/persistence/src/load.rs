@@ -3,13 +3,16 @@
 //! In Redis: `loadDataFromDisk`. Spec: replication 9, bus 9.
 
 use super::{Disk, DiskContext, Persistence};
-use slotlab_context::dataset::{CACHED_MYSELF, History, SavedSnapshot, log_keys_loaded, log_rdb_header, log_rdb_refusal, transfer_time, used_memory};
-use slotlab_context::io::Outbox;
-use slotlab_context::log::Level::{Notice, Warning};
-use slotlab_keyspace::Keyspace;
 use slotlab_common::model::ServerEvent;
 use slotlab_common::model::server_event::DiskKind;
 use slotlab_common::primitives::{Millis, Time};
+use slotlab_context::dataset::{
+    CACHED_MYSELF, History, SavedSnapshot, log_keys_loaded, log_rdb_header, log_rdb_refusal,
+    transfer_time, used_memory,
+};
+use slotlab_context::io::Outbox;
+use slotlab_context::log::Level::{Notice, Warning};
+use slotlab_keyspace::Keyspace;
 
 /// The data loaded at startup.
 #[derive(Default)]

@@ -9,8 +9,8 @@
 //! command is never split, but may lie across two blocks. In Redis: `replBacklog`, `replBufBlock`,
 //! `feedReplicationBuffer`, `incrementalTrimReplicationBacklog`.
 
-use slotlab_keyspace::memory::size_class;
 use slotlab_common::primitives::Argv;
+use slotlab_keyspace::memory::size_class;
 use std::collections::VecDeque;
 use std::sync::Arc;
 

@@ -6,11 +6,11 @@
 use super::downstream::{Replica, ReplicaState};
 use super::link::{ConnectReason, MasterLink};
 use super::{Replication, SyncContext};
-use slotlab_context::io::{ConnId, Outbox};
-use slotlab_context::log::Level::{Notice, Warning};
 use slotlab_common::model::Config;
 use slotlab_common::model::stream::{ClientData, ReplData};
 use slotlab_common::primitives::Time;
+use slotlab_context::io::{ConnId, Outbox};
+use slotlab_context::log::Level::{Notice, Warning};
 
 impl Replication {
     /// The replica's tasks: connects to the master if there is no link, or acknowledges its offset.

@@ -6,16 +6,18 @@
 //! `replicaStartCommandStream`. Spec: replication 3 to 5.
 
 use super::{Replication, SyncContext};
-use slotlab_context::dataset::{SavedSnapshot, Snapshot, log_fork_cow, log_keys_saved, transfer_time};
+use slotlab_common::model::ServerEvent;
+use slotlab_common::model::profile::RdbFormat;
+use slotlab_common::model::stream::{ClientData, ReplData};
+use slotlab_common::primitives::Time;
+use slotlab_context::dataset::{
+    SavedSnapshot, Snapshot, log_fork_cow, log_keys_saved, transfer_time,
+};
 use slotlab_context::io::{ConnId, Outbox};
 use slotlab_context::log::Level::{Notice, Warning};
 use slotlab_context::log::LogWriter;
 use slotlab_context::step::StepContext;
 use slotlab_keyspace::Keyspace;
-use slotlab_common::model::ServerEvent;
-use slotlab_common::model::profile::RdbFormat;
-use slotlab_common::model::stream::{ClientData, ReplData};
-use slotlab_common::primitives::Time;
 
 /// A replica, as its master knows it.
 #[derive(Clone, Debug)]
@@ -109,7 +111,8 @@ impl Replication {
     /// The number of backlog blocks that a replica holds, and their size in bytes.
     pub fn unsent_blocks(&self, conn: ConnId) -> (u64, u64) {
         let Some(backlog) = &self.backlog else { return (0, 0) };
-        let replica = self.replicas.iter().find(|replica| replica.conn == conn && replica.has_backlog_ref);
+        let replica =
+            self.replicas.iter().find(|replica| replica.conn == conn && replica.has_backlog_ref);
         replica.map_or((0, 0), |replica| backlog.held_from(replica.written()))
     }
 
@@ -140,10 +143,8 @@ impl Replication {
     pub fn begin_fork(&mut self, pid: u32, keyspace: &Keyspace, cx: &mut SyncContext<'_>) {
         let diskless = cx.config.repl_diskless_sync;
 
-        let waiting = self
-            .replicas
-            .iter()
-            .filter(|it| matches!(it.state, ReplicaState::AwaitingFork { .. }));
+        let waiting =
+            self.replicas.iter().filter(|it| matches!(it.state, ReplicaState::AwaitingFork { .. }));
         let on_channel: Vec<String> =
             waiting.filter(|_| cx.config.uses_rdb_channel()).map(Replica::name).collect();
         log_fork_started(pid, diskless, &on_channel, cx.out);

@@ -30,17 +30,16 @@ pub use psync::PsyncOutcome;
 pub use stream::GETACK;
 pub use upstream::FromMaster;
 
-
-use slotlab_context::dataset::{CACHED_MYSELF, PreviousId, History};
-use slotlab_context::io::ConnId;
-use slotlab_context::log::Level::Notice;
-use slotlab_context::replica_links::ReplicaLinks;
-use slotlab_context::step::StepContext;
-use slotlab_common::primitives::{HostPort, NodeId, ReplId, Rng, Time};
 use backlog::Backlog;
 use downstream::{Fork, Replica};
 use link::{ConnectReason, MasterLink, Transfer, Upstream};
 use log::log_master_lost;
+use slotlab_common::primitives::{HostPort, NodeId, ReplId, Rng, Time};
+use slotlab_context::dataset::{CACHED_MYSELF, History, PreviousId};
+use slotlab_context::io::ConnId;
+use slotlab_context::log::Level::Notice;
+use slotlab_context::replica_links::ReplicaLinks;
+use slotlab_context::step::StepContext;
 use std::collections::BTreeMap;
 
 /// The context in which the replication subsystem runs.

@@ -3,9 +3,9 @@
 //!
 //! In Redis: `repl_state` and the fields around it (server.h). Spec: replication 4.
 
+use slotlab_common::primitives::{HostPort, ReplId, Time};
 use slotlab_context::dataset::SavedSnapshot;
 use slotlab_context::io::ConnId;
-use slotlab_common::primitives::{HostPort, ReplId, Time};
 
 /// A replica's master and the state of its link to it.
 #[derive(Clone, Debug)]

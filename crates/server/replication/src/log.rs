@@ -5,10 +5,10 @@
 use super::downstream::{Replica, ReplicaState};
 use super::link::ConnectReason;
 use super::{Replication, SyncContext};
-use slotlab_context::io::Outbox;
-use slotlab_context::log::Level::{Notice, Warning};
 use slotlab_common::model::server_event::FullSyncReason;
 use slotlab_common::primitives::ReplId;
+use slotlab_context::io::Outbox;
+use slotlab_context::log::Level::{Notice, Warning};
 
 pub(super) const DISCARDED: &str = "Discarding previously cached master state.";
 pub(super) const CACHED: &str = "Caching the disconnected master state.";
@@ -66,7 +66,8 @@ impl Replication {
     ) {
         let (id, wanted) = asked;
         let history = &self.history;
-        let (mine, second) = (history.id, history.previous.map_or(ReplId::ZERO, |former| former.id));
+        let (mine, second) =
+            (history.id, history.previous.map_or(ReplId::ZERO, |former| former.id));
         let refused = "Partial resynchronization not accepted:";
         let own_id = id == mine.to_string();
         let log = &mut out.log;

@@ -5,13 +5,13 @@
 use super::backlog::Backlog;
 use super::downstream::{Replica, ReplicaState};
 use super::{Replication, SyncContext};
-use slotlab_context::io::ConnId;
-use slotlab_context::log::Level::Notice;
+use bytes::Bytes;
 use slotlab_common::model::ServerEvent;
 use slotlab_common::model::server_event::FullSyncReason;
 use slotlab_common::model::stream::{ClientData, ReplData};
 use slotlab_common::primitives::{Argv, ReplId, Reply, Time};
-use bytes::Bytes;
+use slotlab_context::io::ConnId;
+use slotlab_context::log::Level::Notice;
 use std::net::SocketAddr;
 
 /// The maximum length of an announced address (`NET_HOST_STR_LEN`).
@@ -217,7 +217,9 @@ impl Replication {
             return PsyncOutcome::NeedsFork;
         }
         if cx.config.repl_diskless_sync_delay != 0 {
-            cx.out.record_event(ServerEvent::SyncDelayed { seconds: cx.config.repl_diskless_sync_delay });
+            cx.out.record_event(ServerEvent::SyncDelayed {
+                seconds: cx.config.repl_diskless_sync_delay,
+            });
         }
         PsyncOutcome::WaitForFork
     }

@@ -6,9 +6,9 @@
 use super::Replication;
 use super::backlog::Backlog;
 use super::downstream::{Replica, ReplicaState};
-use slotlab_context::io::{ConnId, Effect, Outbox};
 use slotlab_common::model::stream::{ClientData, ReplData};
 use slotlab_common::primitives::Argv;
+use slotlab_context::io::{ConnId, Effect, Outbox};
 
 /// The command that asks all replicas to acknowledge their offset.
 pub const GETACK: &str = "REPLCONF GETACK *";
@@ -97,7 +97,8 @@ impl Replica {
     /// The stream data to send now: in one piece, or in pieces of about 64 KiB if the last write was incomplete.
     fn next_chunks(&mut self, backlog: &Backlog, end: u64) -> impl Iterator<Item = ReplData> {
         const PIECE: u64 = 64 * 1024;
-        let largest = if std::mem::take(&mut self.last_write_incomplete) { PIECE } else { u64::MAX };
+        let largest =
+            if std::mem::take(&mut self.last_write_incomplete) { PIECE } else { u64::MAX };
         let mut pieces = Vec::new();
         let mut commands = Vec::new();
         let mut bytes = 0;

@@ -10,13 +10,16 @@ use super::backlog::Backlog;
 use super::link::{ConnectReason, HandshakeStep, MasterLink, Transfer, Upstream};
 use super::log::DISCARDED;
 use super::{Replication, SyncContext};
-use slotlab_context::dataset::{History, SavedSnapshot, Snapshot, log_keys_loaded, log_rdb_header, log_rdb_refusal, transfer_time, used_memory};
-use slotlab_context::io::{ConnId, Outbox};
-use slotlab_context::log::Level::{Notice, Warning};
 use slotlab_common::model::profile::RdbFormat;
 use slotlab_common::model::stream::Dataset;
 use slotlab_common::model::{Config, ServerEvent};
 use slotlab_common::primitives::{Millis, ReplId, Time};
+use slotlab_context::dataset::{
+    History, SavedSnapshot, Snapshot, log_keys_loaded, log_rdb_header, log_rdb_refusal,
+    transfer_time, used_memory,
+};
+use slotlab_context::io::{ConnId, Outbox};
+use slotlab_context::log::Level::{Notice, Warning};
 use std::sync::Arc;
 
 /// The least time for a transfer that ends in a refusal. Real replicas retry about ten times a second.
@@ -179,7 +182,12 @@ impl Replication {
     pub fn confirm_sync(&mut self, cx: &mut SyncContext<'_>) {
         let History { id, offset, .. } = self.history;
         self.acknowledge(cx.out);
-        cx.out.record_event(ServerEvent::SyncDone { master: cx.others.master, replid: id, offset, full: true });
+        cx.out.record_event(ServerEvent::SyncDone {
+            master: cx.others.master,
+            replid: id,
+            offset,
+            full: true,
+        });
     }
 }
 

@@ -7,12 +7,12 @@
 use super::link::{ConnectReason, HandshakeStep, MasterLink};
 use super::log::log_master_lost;
 use super::{Replication, SyncContext};
-use slotlab_context::io::{ConnId, Outbox, Port};
-use slotlab_context::log::Level::{Notice, Warning};
+use bytes::Bytes;
 use slotlab_common::model::ServerEvent;
 use slotlab_common::model::stream::{ClientData, Dataset, ReplData};
 use slotlab_common::primitives::{Argv, ReplId, Reply, Time};
-use bytes::Bytes;
+use slotlab_context::io::{ConnId, Outbox, Port};
+use slotlab_context::log::Level::{Notice, Warning};
 
 /// Data from the master that the caller must apply to the keyspace.
 pub enum FromMaster {
@@ -274,7 +274,12 @@ impl Replication {
         self.up_since = Some(cx.now);
         self.stats.link_up(cx.now);
         let offset = self.history.offset;
-        cx.out.record_event(ServerEvent::SyncDone { master: cx.others.master, replid, offset, full: false });
+        cx.out.record_event(ServerEvent::SyncDone {
+            master: cx.others.master,
+            replid,
+            offset,
+            full: false,
+        });
     }
 
     /// Sends `REPLCONF ACK` with the current offset. The master does not reply.

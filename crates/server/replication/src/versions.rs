@@ -2,11 +2,11 @@
 //! shutdown.
 
 use super::{Replication, SyncContext};
-use slotlab_context::io::ConnId;
-use slotlab_context::log::Level::Notice;
 use slotlab_common::model::stream::ClientData;
 use slotlab_common::primitives::Reply;
 use slotlab_common::primitives::resp::Protocol;
+use slotlab_context::io::ConnId;
+use slotlab_context::log::Level::Notice;
 
 /// A master's answer to PSYNC when the dataset will come on a second connection.
 pub(super) const RDB_CHANNEL: &str = "RDBCHANNELSYNC";

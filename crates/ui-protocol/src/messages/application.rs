@@ -1,7 +1,7 @@
 //! The messages of the application panel and of incident replays.
 
-use slotlab_common::model::spec::ContainerIx;
 use serde::{Deserialize, Serialize};
+use slotlab_common::model::spec::ContainerIx;
 
 /// An action in the application panel. A client is written as `lettuce:6.8`, optionally followed by `NAME=VALUE`
 /// options.

@@ -31,9 +31,12 @@ pub enum AuthorMessage {
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct DraftCheck {
     /// The description that the student reads.
-    #[serde(rename = "says")] pub description: String,
+    #[serde(rename = "says")]
+    pub description: String,
     /// The condition, written in the language of lesson checks.
-    #[serde(rename = "ask")] pub condition: String,
+    #[serde(rename = "ask")]
+    pub condition: String,
     /// Whether the condition must stay true, rather than become true.
-    #[serde(rename = "stays")] pub is_invariant: bool,
+    #[serde(rename = "stays")]
+    pub is_invariant: bool,
 }

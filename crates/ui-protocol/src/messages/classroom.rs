@@ -1,7 +1,7 @@
 //! The messages of the teacher's dialog: handing out exercises, and grading hand-ins.
 
-use slotlab_common::model::files::Upload;
 use serde::{Deserialize, Serialize};
+use slotlab_common::model::files::Upload;
 
 /// An action in the teacher's dialog.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]

@@ -1,8 +1,8 @@
 //! The special keys of the console's prompt, and its readline-style line editing.
 
-use slotlab_common::model::spec::ContainerIx;
 use crate::page::ConsoleTab;
 use serde::{Deserialize, Serialize};
+use slotlab_common::model::spec::ContainerIx;
 
 /// The storage key for the console panel's height.
 pub const HEIGHT: &str = "console";

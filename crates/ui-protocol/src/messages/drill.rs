@@ -21,9 +21,11 @@ pub enum Topic {
     /// Which keys share a slot.
     Tags,
     /// What happens to commands with several keys.
-    #[serde(rename = "Together")] MultiKey,
+    #[serde(rename = "Together")]
+    MultiKey,
     /// Which node answers while a slot is being migrated.
-    #[serde(rename = "Moving")] Migration,
+    #[serde(rename = "Moving")]
+    Migration,
     /// How to read the output of CLUSTER NODES.
     Nodes,
 }

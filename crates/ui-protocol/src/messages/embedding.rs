@@ -1,10 +1,10 @@
 //! The messages of the embed dialog, in which an author configures a lab for an article.
 
 use crate::article::Control;
-use slotlab_common::i18n::Lang;
 use crate::page::Theme;
 use crate::view::bar::ControlTab;
 use serde::{Deserialize, Serialize};
+use slotlab_common::i18n::Lang;
 
 /// When an embedded lab loads its programs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]

@@ -2,9 +2,9 @@
 
 pub use slotlab_common::model::fault::FaultKind;
 
+use serde::{Deserialize, Serialize};
 use slotlab_common::model::action::{Action, Rule};
 use slotlab_common::model::spec::ContainerIx;
-use serde::{Deserialize, Serialize};
 
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub enum FailuresMessage {

@@ -1,7 +1,7 @@
 //! The messages that create, rename, delete and import the files of a project.
 
-use slotlab_common::model::files::Files;
 use serde::{Deserialize, Serialize};
+use slotlab_common::model::files::Files;
 
 /// An operation on a project's files, other than editing their text.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]

@@ -1,7 +1,7 @@
 //! The messages of lessons and assignments, and the prefixes that identify exercise and hand-in links.
 
-use slotlab_common::i18n::Lang;
 use serde::{Deserialize, Serialize};
+use slotlab_common::i18n::Lang;
 
 /// A learner's action in a lesson, or the result of fetching the lessons.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]

@@ -5,7 +5,6 @@ use super::author::AuthorMessage;
 use super::builder::{BuildMessage, HostMessage};
 use super::card::CardMessage;
 use super::challenges::ChallengesMessage;
-use crate::messages::lessons::LessonsMessage;
 use super::classes::ClassesMessage;
 use super::classroom::ClassroomMessage;
 use super::course::CourseMessage;
@@ -16,7 +15,6 @@ use super::figure::FigureMessage;
 use super::hashing::HashMessage;
 use super::keys_panel::KeysMessage;
 use super::lab_store::LabStoreMessage;
-use crate::messages::lesson_screen::LessonScreenMessage;
 use super::nodes_panel::NodesMessage;
 use super::outside_work::AcceptWork;
 use super::partition::PartitionMessage;
@@ -32,7 +30,8 @@ use super::{
     BrowserMessage, ConsoleMessage, Navigation, OperationMessage, PageMessage, PlaybackMessage,
     ProjectMessage, SelectionMessage, ShareMessage, UndoMessage,
 };
-use slotlab_common::model::action::Action;
+use crate::messages::lesson_screen::LessonScreenMessage;
+use crate::messages::lessons::LessonsMessage;
 use crate::page::Topic;
 use crate::view::bar::BarMessage;
 use crate::view::design::DesignMessage;
@@ -43,6 +42,7 @@ use crate::view::presentation::PresentationMessage;
 use crate::wire_format::impl_wire_format;
 use crate::{pack, unpack};
 use serde::{Deserialize, Serialize};
+use slotlab_common::model::action::Action;
 
 /// An input of the backend, after its `Hello`.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]

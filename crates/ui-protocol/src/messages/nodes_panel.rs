@@ -1,7 +1,7 @@
 //! The messages of the Nodes control.
 
-use slotlab_common::model::spec::ContainerIx;
 use serde::{Deserialize, Serialize};
+use slotlab_common::model::spec::ContainerIx;
 
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub enum NodesMessage {

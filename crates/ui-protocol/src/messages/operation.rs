@@ -1,8 +1,8 @@
 //! Operation messages.
 
 use super::keys::NodeKeysMessage;
-use slotlab_common::model::spec::ContainerIx;
 use serde::{Deserialize, Serialize};
+use slotlab_common::model::spec::ContainerIx;
 
 /// Changes of the cluster that the session translates into actions.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]

@@ -1,9 +1,9 @@
 //! Page messages.
 
-use slotlab_common::i18n::Lang;
-use slotlab_common::model::spec::ContainerIx;
 use crate::page::{ClaimStatus, Dialog, InspectorTab, OpenTerm, Panel, Theme};
 use serde::{Deserialize, Serialize};
+use slotlab_common::i18n::Lang;
+use slotlab_common::model::spec::ContainerIx;
 
 /// The page's panels, dialogs, notices and preferences.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]

@@ -1,8 +1,8 @@
 //! The messages for drawing, changing and healing a network partition, which the user draws as a line between nodes.
 
+use serde::{Deserialize, Serialize};
 use slotlab_common::model::action::RuleEffect;
 use slotlab_common::model::spec::ContainerIx;
-use serde::{Deserialize, Serialize};
 
 /// An action on a partition line.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]

@@ -2,10 +2,10 @@
 
 use super::speed::PlaybackSpeed;
 use super::zoom::Zoom;
-use slotlab_common::model::history::BranchId;
 use crate::page::NarrationPace;
-use slotlab_common::primitives::Time;
 use serde::{Deserialize, Serialize};
+use slotlab_common::model::history::BranchId;
+use slotlab_common::primitives::Time;
 
 /// Playing, pausing and moving through simulated time.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]

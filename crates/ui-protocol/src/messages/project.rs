@@ -2,8 +2,8 @@
 
 use super::lab::FileChange;
 use super::paste::PasteMessage;
-use slotlab_common::model::files::Upload;
 use serde::{Deserialize, Serialize};
+use slotlab_common::model::files::Upload;
 
 /// Editing, replacing and starting the lab's files.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]

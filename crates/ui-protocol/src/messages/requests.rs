@@ -1,7 +1,7 @@
 //! Choosing a request, a hop or a key in the view Requests.
 
-use slotlab_common::model::spec::ContainerIx;
 use serde::{Deserialize, Serialize};
+use slotlab_common::model::spec::ContainerIx;
 
 /// An action in the Requests view. None of these changes the cluster or moves the playhead.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]

@@ -2,8 +2,8 @@
 //!
 //! The variant names of roles and sources are part of the saved gradebook.
 
-use slotlab_common::model::files::Upload;
 use serde::{Deserialize, Serialize};
+use slotlab_common::model::files::Upload;
 
 /// A message about the open gradebook's roster.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]

@@ -1,7 +1,7 @@
 //! Selection messages.
 
-use slotlab_common::model::spec::ContainerIx;
 use serde::{Deserialize, Serialize};
+use slotlab_common::model::spec::ContainerIx;
 
 /// Selecting a node and opening its menu.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]

@@ -1,8 +1,8 @@
 //! Share messages.
 
 use super::embedding::EmbedMessage;
-use slotlab_common::model::recording_error::RecordingError;
 use serde::{Deserialize, Serialize};
+use slotlab_common::model::recording_error::RecordingError;
 
 /// Sharing a run, and opening a shared one.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]

@@ -1,7 +1,7 @@
 //! The messages for selecting slots on the ring and moving them to another master.
 
-use slotlab_common::model::spec::ContainerIx;
 use serde::{Deserialize, Serialize};
+use slotlab_common::model::spec::ContainerIx;
 
 /// An action on the slot selection.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]

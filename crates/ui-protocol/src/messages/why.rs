@@ -1,8 +1,8 @@
 //! Recognises the output lines that get a "Why?" button, and defines the request for an explanation.
 
+use serde::{Deserialize, Serialize};
 use slotlab_common::model::topology::NodeLine;
 use slotlab_common::primitives::Time;
-use serde::{Deserialize, Serialize};
 
 /// The subject of an explanation.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]

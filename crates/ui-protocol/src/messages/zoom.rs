@@ -1,7 +1,7 @@
 //! The message that zooms and pans the timeline.
 
-use slotlab_common::primitives::Time;
 use serde::{Deserialize, Serialize};
+use slotlab_common::primitives::Time;
 
 /// A change to the time range that the timeline shows.
 #[derive(Clone, Copy, PartialEq, Debug, Serialize, Deserialize)]

@@ -1,7 +1,7 @@
 //! The timeline's marks for added keys and changes of the traffic.
 
-use slotlab_common::primitives::Time;
 use serde::{Deserialize, Serialize};
+use slotlab_common::primitives::Time;
 
 /// A mark that leads to its moment.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]

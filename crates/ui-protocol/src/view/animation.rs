@@ -1,12 +1,12 @@
 //! The frames of a run that are exported as a picture or an animation.
 
-use slotlab_common::i18n::Lang;
 use crate::page::Theme;
 use crate::view::data::DataView;
 use crate::view::diagram::Diagram;
 use crate::view::packets::Packets;
 use crate::view::stage::Stage;
 use serde::{Deserialize, Serialize};
+use slotlab_common::i18n::Lang;
 
 /// The options of an exported picture.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]

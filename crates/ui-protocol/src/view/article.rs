@@ -1,7 +1,7 @@
 //! The code snippets that embed a lab in an article.
 
-use slotlab_common::primitives::token::{self, Token};
 use serde::{Deserialize, Serialize};
+use slotlab_common::primitives::token::{self, Token};
 
 /// The instructions and code for embedding on one publishing platform.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]

@@ -1,9 +1,9 @@
 //! The view data for a run's other branches, on the timeline and beside it. The page calls each branch a run.
 
-use slotlab_common::model::history::BranchId;
-use slotlab_common::primitives::token::{self, Token};
 use crate::view::marks::{DisruptionSpan, TrackMark};
 use serde::{Deserialize, Serialize};
+use slotlab_common::model::history::BranchId;
+use slotlab_common::primitives::token::{self, Token};
 
 /// The branch selector beside the timeline.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]

@@ -1,12 +1,12 @@
 //! The view data of the teacher's dialog: the exercise to hand out, and the grades of the class.
 
-use slotlab_common::i18n::{Arg, Lang, text};
 use crate::messages::Message;
 use crate::view::gradebook::GradebookView;
 use crate::view::grades::{GradeRow, PredictionBars};
 use crate::view::qr::QrCodeView;
 use crate::view::teacher::{ExerciseGroup, Prompt, TeacherTab};
 use serde::{Deserialize, Serialize};
+use slotlab_common::i18n::{Arg, Lang, text};
 
 /// The teacher's dialog.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]

@@ -1,8 +1,8 @@
 //! The view data of the permanent lines on the stage: replication links, and lines from a master to its slots.
 
-use slotlab_common::primitives::token::{self, Token};
 use crate::view::point::Point;
 use serde::{Deserialize, Serialize};
+use slotlab_common::primitives::token::{self, Token};
 
 /// A replication link, drawn as a double line.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]

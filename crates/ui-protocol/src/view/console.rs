@@ -1,10 +1,10 @@
 //! The console: its lines with their colours, and the prompt below them.
 
-use slotlab_common::model::spec::ContainerIx;
 use crate::page::ConsoleTab;
+use serde::{Deserialize, Serialize};
+use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Time;
 use slotlab_common::primitives::token::{self, Token};
-use serde::{Deserialize, Serialize};
 
 /// The console.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]

@@ -1,11 +1,11 @@
 //! The keys of the open run as the stage shows them: counts, states, and their drawing on the ring.
 
-use slotlab_common::model::spec::ContainerIx;
-use slotlab_common::primitives::token::{self, Token};
-use crate::view::point::Point;
 use crate::view::diagram::Shape;
 use crate::view::labels::Area;
+use crate::view::point::Point;
 use serde::{Deserialize, Serialize};
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::token::{self, Token};
 
 /// The key data of the stage. It is empty while nothing runs, and has no counts while a lesson hides the keys.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]

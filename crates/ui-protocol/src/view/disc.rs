@@ -1,9 +1,9 @@
 //! The view data of a node on the stage, which is drawn as a disc with marks for its state.
 
-use slotlab_common::model::spec::ContainerIx;
 use crate::view::point::Point;
 use crate::view::width::Typeface;
 use serde::{Deserialize, Serialize};
+use slotlab_common::model::spec::ContainerIx;
 
 /// A node.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]

@@ -1,7 +1,7 @@
 //! The panel with a project's files and the diagnostics on them.
 
-use slotlab_common::primitives::token::{self, Token};
 use serde::{Deserialize, Serialize};
+use slotlab_common::primitives::token::{self, Token};
 
 /// The Files panel.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]

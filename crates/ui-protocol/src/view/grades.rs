@@ -47,7 +47,17 @@ pub struct GradeRow {
 impl GradeRow {
     /// The text of each column.
     pub fn cells(&self) -> [String; 8] {
-        let GradeRow { name, result, actions: way, hints, time, predicted, first_mistake: wrong, notes, .. } = self;
+        let GradeRow {
+            name,
+            result,
+            actions: way,
+            hints,
+            time,
+            predicted,
+            first_mistake: wrong,
+            notes,
+            ..
+        } = self;
         let hints =
             if self.outcome == GradeOutcome::Refused { String::new() } else { hints.to_string() };
         let own = [name, result, way, &hints, time, predicted, wrong, &notes.join(" ")];

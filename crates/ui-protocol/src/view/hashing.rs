@@ -1,8 +1,8 @@
 //! The topic "Hash a key": the steps from a key to its master, and the distribution of a key list.
 
 use crate::view::point::Point;
-use slotlab_common::primitives::token::{self, Token};
 use serde::{Deserialize, Serialize};
+use slotlab_common::primitives::token::{self, Token};
 
 /// The steps from a key to its master.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]

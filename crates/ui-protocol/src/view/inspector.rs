@@ -1,12 +1,12 @@
 //! The panel of the selected node.
 
-use slotlab_common::model::spec::ContainerIx;
 use crate::page::InspectorTab;
-use slotlab_common::primitives::token::{self, Token};
 use crate::view::disc::Disc;
 use crate::view::keys::KeysListing;
 use crate::view::rich::Rich;
 use serde::{Deserialize, Serialize};
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::token::{self, Token};
 
 /// The panel of a selected server.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]

@@ -3,9 +3,9 @@
 //! The engine and the hashing program of the first screen both use it, so that no key moves when the engine takes over.
 
 use super::data::KeyScale;
+use crate::view::point::angle_of;
 use slotlab_common::primitives::Slot;
 use slotlab_common::primitives::order::Arrange;
-use crate::view::point::angle_of;
 
 /// With more keys than this, not counting those of crowded slots, the keys are drawn as bars.
 pub const MAX_DOTS: u32 = 600;

@@ -1,8 +1,8 @@
 //! The list of labs.
 
 use crate::messages::lab_store::{LabId, RunRef};
-use slotlab_common::primitives::token::{self, Token};
 use serde::{Deserialize, Serialize};
+use slotlab_common::primitives::token::{self, Token};
 
 /// The lab button and its list.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]

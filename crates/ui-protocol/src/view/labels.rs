@@ -1,9 +1,9 @@
 //! Text labels on the stage, and the geometry of the rectangles that they occupy.
 
-use slotlab_common::primitives::token::{self, Token};
 use crate::view::point::Point;
 use crate::view::width::Typeface;
 use serde::{Deserialize, Serialize};
+use slotlab_common::primitives::token::{self, Token};
 
 /// A rectangle, in pixels.
 #[derive(Clone, Copy, PartialEq, Debug, Default, Serialize, Deserialize)]

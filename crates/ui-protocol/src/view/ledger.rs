@@ -3,9 +3,9 @@
 //! The data comes from `www/ledger.json`, which the tests generate. Claims and sources are shown as they are written
 //! there, without translation.
 
-use slotlab_common::i18n::{Arg, Lang, text, word};
 use crate::page::{ClaimStatus, LedgerFilter};
 use serde::Deserialize;
+use slotlab_common::i18n::{Arg, Lang, text, word};
 
 /// The dialog.
 #[derive(Clone, PartialEq, Debug)]
@@ -81,7 +81,11 @@ pub fn draw(data: &str, lang: Lang, filter: &LedgerFilter) -> Ledger {
             None => areas.push(ClaimArea { name: area.clone(), rows: vec![row] }),
         }
     }
-    Ledger { states, count_text: text(lang, "ledger-shown", &[("count", Arg::Count(shown))]), areas }
+    Ledger {
+        states,
+        count_text: text(lang, "ledger-shown", &[("count", Arg::Count(shown))]),
+        areas,
+    }
 }
 
 /// Whether the claim has the wanted status and contains every search word.

@@ -1,8 +1,8 @@
 //! The view data that the lesson screen needs besides a [`LessonPartView`](crate::view::lesson_part::LessonPartView).
 
 use super::button::Button;
-use crate::view::lesson_part::MomentLink;
 use super::rich::Rich;
+use crate::view::lesson_part::MomentLink;
 use serde::{Deserialize, Serialize};
 
 /// The header, the controls and the answers of the open part.

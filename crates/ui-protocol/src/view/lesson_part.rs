@@ -2,9 +2,9 @@
 
 use super::button::Button;
 use crate::messages::Message;
-use slotlab_common::primitives::Time;
 use crate::view::rich::Rich;
 use serde::{Deserialize, Serialize};
+use slotlab_common::primitives::Time;
 
 /// A part of a lesson on the screen.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]

@@ -1,8 +1,8 @@
 //! The marks on a line of the timeline, and the periods of outage or partition.
 
-use slotlab_common::primitives::Time;
 use crate::view::phase::StoryPhase;
 use serde::{Deserialize, Serialize};
+use slotlab_common::primitives::Time;
 
 /// A mark: a chapter, or the first of several that belong together.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]

@@ -1,9 +1,9 @@
 //! The menu of a node.
 
 use super::button::Button;
-use slotlab_common::model::spec::ContainerIx;
 use crate::messages::Message;
 use serde::{Deserialize, Serialize};
+use slotlab_common::model::spec::ContainerIx;
 
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct NodeMenu {

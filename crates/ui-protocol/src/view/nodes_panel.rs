@@ -3,8 +3,8 @@
 pub use crate::messages::nodes_panel::*;
 
 use super::button::Button;
-use slotlab_common::model::spec::ContainerIx;
 use serde::{Deserialize, Serialize};
+use slotlab_common::model::spec::ContainerIx;
 
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct NodesPanelView {

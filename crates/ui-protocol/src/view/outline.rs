@@ -1,9 +1,9 @@
 //! The page-wide view data that determines the overall layout: language, theme, panels and dialog.
 
 use crate::article::Article;
-use slotlab_common::i18n::Lang;
 use crate::page::{Dialog, LedgerFilter, Panels, Theme};
 use serde::{Deserialize, Serialize};
+use slotlab_common::i18n::Lang;
 
 /// The page-wide settings and state.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]

@@ -1,11 +1,11 @@
 //! The view data of the packets that are in flight or have just arrived, and of their captions.
 
+use crate::view::button::Button;
+use crate::view::labels::Label;
+use crate::view::point::Point;
+use serde::{Deserialize, Serialize};
 use slotlab_common::model::action::Place;
 use slotlab_common::primitives::token::{self, Token};
-use crate::view::button::Button;
-use crate::view::point::Point;
-use crate::view::labels::Label;
-use serde::{Deserialize, Serialize};
 use std::mem::take;
 
 /// The symbol of a packet, which shows its kind.

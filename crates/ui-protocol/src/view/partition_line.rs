@@ -1,9 +1,9 @@
 //! The view data of the lines that show partitions and other network rules on the stage.
 
-use slotlab_common::primitives::token::{self, Token};
-use crate::view::point::Point;
 use crate::view::labels::Label;
+use crate::view::point::Point;
 use serde::{Deserialize, Serialize};
+use slotlab_common::primitives::token::{self, Token};
 
 /// The drawing of a network rule.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]

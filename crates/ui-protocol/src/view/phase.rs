@@ -1,7 +1,7 @@
 //! The phases of a failure and its failover, each with its symbol.
 
-use slotlab_common::i18n::{Lang, word};
 use serde::{Deserialize, Serialize};
+use slotlab_common::i18n::{Lang, word};
 
 /// A phase of a failure. Its symbol is that of the state or packet that it stands for.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]

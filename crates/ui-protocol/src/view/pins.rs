@@ -3,9 +3,9 @@
 pub use crate::messages::pins::PinsMessage;
 
 use super::button::Button;
-use slotlab_common::model::spec::ContainerIx;
 use crate::view::hashing::MasterTag;
 use serde::{Deserialize, Serialize};
+use slotlab_common::model::spec::ContainerIx;
 
 /// The id of the selected key's menu button.
 pub const SELECTED_KEY_ID: &str = "pinned-key";

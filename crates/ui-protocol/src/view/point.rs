@@ -1,8 +1,8 @@
 //! Points on the stage and their geometry. Lengths are pixels; angles are degrees, from 0 at the top and clockwise like
 //! the slots.
 
-use slotlab_common::primitives::Slot;
 use serde::{Deserialize, Serialize};
+use slotlab_common::primitives::Slot;
 
 /// A place on the stage, in pixels.
 #[derive(Clone, Copy, PartialEq, Debug, Default, Serialize, Deserialize)]

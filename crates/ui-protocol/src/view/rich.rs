@@ -7,11 +7,11 @@
 //!
 //! Concatenating the pieces always gives the text of the sentence.
 
+use crate::view::terms::{find, of_protocol};
+use serde::{Deserialize, Serialize};
 use slotlab_common::i18n;
 use slotlab_common::i18n::{Arg, Lang};
 use slotlab_common::primitives::token::{self, Token};
-use crate::view::terms::{find, of_protocol};
-use serde::{Deserialize, Serialize};
 
 /// A sentence as a list of text, code and glossary terms.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
@@ -40,9 +40,11 @@ const ESCAPED_MARKUP: [(char, char); 2] = [('[', '\u{E000}'), ('`', '\u{E001}')]
 /// The sentence `id` with these arguments, in pieces.
 pub fn text(lang: Lang, id: &str, args: &[(&str, Arg)]) -> Rich {
     let hide = |arg: &Arg| match arg {
-        Arg::Text(text) => Arg::Text(ESCAPED_MARKUP.iter().fold(text.clone(), |text, &(c, hidden)| {
-            text.replace(c, hidden.encode_utf8(&mut [0; 4]))
-        })),
+        Arg::Text(text) => {
+            Arg::Text(ESCAPED_MARKUP.iter().fold(text.clone(), |text, &(c, hidden)| {
+                text.replace(c, hidden.encode_utf8(&mut [0; 4]))
+            }))
+        }
         Arg::Count(count) => Arg::Count(*count),
     };
     let hidden: Vec<(&str, Arg)> = args.iter().map(|(name, arg)| (*name, hide(arg))).collect();

@@ -1,9 +1,9 @@
 //! The view data of the slot ring: its arcs, their labels, and the marks for keys and migrations.
 
-use slotlab_common::model::spec::ContainerIx;
-use slotlab_common::primitives::token::{self, Token};
 use crate::view::labels::Area;
 use serde::{Deserialize, Serialize};
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::token::{self, Token};
 
 /// A range of slots, drawn as an arc.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]

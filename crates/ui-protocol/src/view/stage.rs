@@ -1,16 +1,16 @@
 //! The view data of the stage, except for what changes with every frame, and hit testing on it.
 
-use slotlab_common::model::spec::ContainerIx;
 use crate::view::client::ClientSign;
-use crate::view::point::Point;
-use crate::view::point::angle_of;
+use crate::view::connectors::{ReplicationLine, SlotConnector};
 use crate::view::disc::Disc;
 use crate::view::labels::Label;
-use crate::view::connectors::{ReplicationLine, SlotConnector};
+use crate::view::partition_line::PartitionLine;
+use crate::view::point::Point;
+use crate::view::point::angle_of;
 use crate::view::ring::{Arc, CurvedText, KeyTick, MigrationArc};
 use crate::view::slot_selection::{SlotHandle, SlotSelectionView};
-use crate::view::partition_line::PartitionLine;
 use serde::{Deserialize, Serialize};
+use slotlab_common::model::spec::ContainerIx;
 
 /// The drawing of the ring with its nodes, links and labels.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]

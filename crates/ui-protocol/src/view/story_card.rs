@@ -1,9 +1,9 @@
 //! The view data of the summary card for a failure that is over.
 
-use slotlab_common::i18n::StoryPiece;
-use slotlab_common::primitives::Time;
 use crate::view::button::Button;
 use serde::{Deserialize, Serialize};
+use slotlab_common::i18n::StoryPiece;
+use slotlab_common::primitives::Time;
 
 /// The card.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]

@@ -1,8 +1,8 @@
 //! Determines which nodes a freehand line across the stage cuts off, for drawing a partition.
 
-use slotlab_common::model::spec::ContainerIx;
 use crate::view::point::Point;
 use crate::view::stage::{NodePlacement, Stage};
+use slotlab_common::model::spec::ContainerIx;
 
 /// The nodes behind a freehand line: those inside it if it is closed, and otherwise those on the side with fewer nodes.
 pub fn nodes_behind(stage: &Stage, line: &[Point]) -> Vec<ContainerIx> {
@@ -22,7 +22,8 @@ pub fn nodes_behind(stage: &Stage, line: &[Point]) -> Vec<ContainerIx> {
         line.push(end.step_to(*last, FAR));
     }
     let outside = Point { x: -FAR * 0.71, y: -FAR * 0.37 };
-    let crossings = |at: Point| line.windows(2).filter(|pair| segments_intersect(outside, at, pair)).count();
+    let crossings =
+        |at: Point| line.windows(2).filter(|pair| segments_intersect(outside, at, pair)).count();
     let (within, without): (Vec<&NodePlacement>, Vec<&NodePlacement>) =
         stage.positions.iter().partition(|(_, at, _)| crossings(*at) % 2 == 1);
     let behind = if closes || within.len() <= without.len() { within } else { without };

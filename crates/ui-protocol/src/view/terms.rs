@@ -2,10 +2,10 @@
 //!
 //! A term's name and its two sentences are in `terms.ftl` as `term-<id>` and `.says`.
 
-use slotlab_common::i18n::{Lang, text, word};
 use crate::messages::Message;
 use crate::page::OpenTerm;
 use serde::{Deserialize, Serialize};
+use slotlab_common::i18n::{Lang, text, word};
 
 /// The card of a term.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
@@ -125,7 +125,8 @@ pub fn of_protocol(printed: &str) -> Option<&'static str> {
 pub fn search(lang: Lang, wanted: &str) -> Vec<&'static Term> {
     let wanted = wanted.to_lowercase();
     let has = |term: &&Term| {
-        let text = format!("{} {} {}", term.id, term.name(lang), term.definition(lang)).to_lowercase();
+        let text =
+            format!("{} {} {}", term.id, term.name(lang), term.definition(lang)).to_lowercase();
         wanted.split_whitespace().all(|word| text.contains(word))
     };
     TERMS.iter().filter(has).collect()

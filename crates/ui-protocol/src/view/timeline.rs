@@ -1,10 +1,10 @@
 //! The view data of the timeline, and the conversion between simulated time and pixels on it.
 
-use slotlab_common::primitives::Time;
 use crate::view::branches::{BranchesLabel, OtherBranch};
 use crate::view::marks::{DisruptionSpan, TrackMark};
 use crate::view::writes::WritesRow;
 use serde::{Deserialize, Serialize};
+use slotlab_common::primitives::Time;
 
 /// The timeline's track.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]

@@ -1,7 +1,7 @@
 //! The bar at the top.
 
-use slotlab_common::primitives::token::{self, Token};
 use serde::{Deserialize, Serialize};
+use slotlab_common::primitives::token::{self, Token};
 
 /// The top bar.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]

@@ -1,8 +1,8 @@
 //! The view data of the playback controls.
 
-use slotlab_common::i18n::{Lang, word};
 use crate::messages::speed::{FIXED_SPEEDS, PlaybackSpeed};
 use serde::{Deserialize, Serialize};
+use slotlab_common::i18n::{Lang, word};
 
 /// The buttons and the speed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]

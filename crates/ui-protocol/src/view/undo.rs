@@ -1,8 +1,8 @@
 //! The view data of the Undo and Redo buttons, and of the toast about the last action.
 
 use crate::messages::Message;
-use slotlab_common::primitives::token::{self, Token};
 use serde::{Deserialize, Serialize};
+use slotlab_common::primitives::token::{self, Token};
 
 /// Undo and redo.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]

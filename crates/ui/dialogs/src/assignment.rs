@@ -1,12 +1,12 @@
 //! The dialog that lists the exercises of an assignment, each with its state and a button that opens it.
 
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_kit::dialog::DialogFrame;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::focus::use_focus;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input::on_press;
 use slotlab_ui_kit::shared::Shared;
-use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::messages::lessons::{AssignmentMessage, LessonsMessage};
 use slotlab_ui_protocol::view::exercise::{ExerciseList, ExerciseRow};

@@ -1,12 +1,12 @@
 //! The dialog that turns the current moment of a run into an exercise.
 
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_kit::dialog::DialogFrame;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::focus::use_focus;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input;
 use slotlab_ui_kit::shared::Shared;
-use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::messages::author::{AuthorMessage, DraftCheck};
 use slotlab_ui_protocol::view::author::AuthorView;
@@ -35,7 +35,12 @@ pub fn AuthorDialog(AuthorDialogProps { author, hand_out, lang }: &AuthorDialogP
     let first = use_node_ref();
     use_focus(&first);
     let say = |id: &str| word(*lang, id);
-    let AuthorView { validations: results, start_text: start_description, can_hand_out: is_valid, .. } = author;
+    let AuthorView {
+        validations: results,
+        start_text: start_description,
+        can_hand_out: is_valid,
+        ..
+    } = author;
     let title = dispatch
         .reform(|event: InputEvent| Message::Author(AuthorMessage::Title(input::value(&event))));
     let task = dispatch.reform(|event: InputEvent| {

@@ -1,11 +1,11 @@
 //! The dialogs that share a challenge and that open a shared one.
 
 use crate::share::ShareLink;
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_kit::action_button::ActionButton;
 use slotlab_ui_kit::dialog::DialogFrame;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::focus::use_focus;
-use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::view::challenges::{ChallengesMessage, ReceivedChallenge, ShareChallenge};
 use yew::prelude::*;

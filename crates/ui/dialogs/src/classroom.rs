@@ -12,6 +12,7 @@ mod teach;
 mod wrong_answers;
 
 use crate::downloads::Downloads;
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_kit::browser;
 use slotlab_ui_kit::copy_status::use_copy_status;
 use slotlab_ui_kit::dialog::DialogFrame;
@@ -20,7 +21,6 @@ use slotlab_ui_kit::focus::{use_focus, use_refocus_on_change};
 use slotlab_ui_kit::manual::ManualPage;
 use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_kit::tab_keys::next_tab;
-use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::messages::classroom::ClassroomMessage;
 use slotlab_ui_protocol::view::classes::ClassesView;

@@ -1,9 +1,9 @@
 //! The buttons that download Slotlab itself: as one HTML file to open from disk, or as a zip for a web server.
 
+use slotlab_common::i18n::{Lang, text, word};
 use slotlab_ui_kit::connection::offer_sibling;
 use slotlab_ui_kit::connection::single_file_url;
 use slotlab_ui_kit::transfer::SINGLE_FILE_NAME;
-use slotlab_common::i18n::{Lang, text, word};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 

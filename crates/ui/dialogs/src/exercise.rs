@@ -1,16 +1,16 @@
 //! A student's dialogs for an exercise that was handed out: one asks for their name, and one shows their hand-in.
 
 use crate::assignment::{AssignmentDialog, exercises, hosted_note, send, warnings};
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_kit::copy_status::use_copy_status;
 use slotlab_ui_kit::dialog::DialogFrame;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::focus::use_focus;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::shared::Shared;
-use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::messages::lessons::{AssignmentMessage, LessonsMessage};
 use slotlab_ui_protocol::messages::{Message, ShareMessage};
-use slotlab_ui_protocol::view::exercise::{ExerciseOffer, HandInView, HandInTask};
+use slotlab_ui_protocol::view::exercise::{ExerciseOffer, HandInTask, HandInView};
 use slotlab_ui_protocol::view::scorm_package::ScormView;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -134,7 +134,11 @@ pub fn HandInDialog(HandInDialogProps { hand_in: hand, scorm, lang }: &HandInDia
     }
 }
 
-fn task(HandInTask { title, return_message: back }: &HandInTask, lang: Lang, dispatch: &Callback<Message>) -> Html {
+fn task(
+    HandInTask { title, return_message: back }: &HandInTask,
+    lang: Lang,
+    dispatch: &Callback<Message>,
+) -> Html {
     let solved = back.is_none();
     let stands = if solved { "grade-solved" } else { "grade-not-yet" };
     html! {

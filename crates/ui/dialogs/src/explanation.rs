@@ -1,11 +1,11 @@
 //! The dialog that explains a line of output, opened by its "Why?" button.
 
+use slotlab_common::i18n::Lang;
 use slotlab_ui_kit::buttons::buttons;
 use slotlab_ui_kit::dialog::DialogFrame;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::focus::use_focus;
 use slotlab_ui_kit::term::RichText;
-use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::messages::{Message, PageMessage};
 use slotlab_ui_protocol::view::explanation::Explanation;
 use slotlab_ui_protocol::view::rich::Rich;

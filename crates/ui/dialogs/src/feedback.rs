@@ -1,5 +1,6 @@
 //! One student's feedback. The teacher sees it with fields for the comment and the scores, and with its link.
 
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_kit::copy_status::{CopyStatus, use_copy_status};
 use slotlab_ui_kit::dialog::DialogFrame;
 use slotlab_ui_kit::dispatch::use_dispatch;
@@ -7,7 +8,6 @@ use slotlab_ui_kit::focus::use_focus;
 use slotlab_ui_kit::input;
 use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_kit::task_feedback::{button_row, task_card};
-use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::messages::classroom::ClassroomMessage;
 use slotlab_ui_protocol::messages::feedback::{FeedbackMessage, MAX_COMMENT_CHARS};
 use slotlab_ui_protocol::messages::{Message, ShareMessage};
@@ -44,8 +44,9 @@ fn ReportDialog(ReportProps { report, lang }: &ReportProps) -> Html {
     let (first, copied) = (use_node_ref(), use_copy_status());
     use_focus(&first);
     let lang = *lang;
-    let comment = dispatch
-        .reform(|event: InputEvent| Message::Feedback(FeedbackMessage::Comment(input::value(&event))));
+    let comment = dispatch.reform(|event: InputEvent| {
+        Message::Feedback(FeedbackMessage::Comment(input::value(&event)))
+    });
     // Each list has its own fragment. Otherwise a new note would recreate the field before it, which loses the focus.
     let exercise = |(index, it): (usize, &ExerciseFeedback)| {
         html! {

@@ -1,9 +1,9 @@
 //! The question whether to save a change that lowers grades. It opens above any other dialog.
 
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_kit::browser;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::focus::{trap_focus, use_focus};
-use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::messages::classroom::ClassroomMessage;
 use slotlab_ui_protocol::view::teacher::{GradeChangeRow, GradeChangesView};

@@ -1,6 +1,7 @@
 //! The help: the legend, the glossary and the keyboard shortcuts.
 
 use crate::legend::Legend;
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_kit::browser;
 use slotlab_ui_kit::dialog::DialogFrame;
 use slotlab_ui_kit::dispatch::use_dispatch;
@@ -8,7 +9,6 @@ use slotlab_ui_kit::focus::use_focus;
 use slotlab_ui_kit::input;
 use slotlab_ui_kit::keyboard::SHORTCUTS;
 use slotlab_ui_kit::term::Term;
-use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::messages::{Message, PageMessage};
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::terms;

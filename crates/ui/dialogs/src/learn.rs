@@ -5,19 +5,19 @@ pub(crate) mod practice;
 
 use crate::challenge_link::{ReceivedDialog, ShareChallengeDialog};
 use chapter::Chapter;
+use slotlab_common::i18n::{Lang, text, word};
 use slotlab_ui_kit::action_button::ActionButton;
-use slotlab_ui_kit::file_chooser::ChooseFiles;
 use slotlab_ui_kit::design_editor;
 use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::file_chooser::ChooseFiles;
 use slotlab_ui_kit::focus::{focus_element, trap_focus};
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input;
 use slotlab_ui_kit::manual::ManualPage;
 use slotlab_ui_kit::shared::Shared;
-use slotlab_common::i18n::{Lang, text, word};
-use slotlab_ui_protocol::messages::lessons::LessonsMessage;
 use slotlab_ui_protocol::messages::course::CourseMessage;
 use slotlab_ui_protocol::messages::drill::DrillMessage;
+use slotlab_ui_protocol::messages::lessons::LessonsMessage;
 use slotlab_ui_protocol::messages::{Message, PageMessage};
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::button::Button;
@@ -129,8 +129,8 @@ fn heading(
         None if view.shows_challenges => "challenges-title",
         None => "learn-title",
     };
-    let oninput =
-        dispatch.reform(|event: InputEvent| Message::Lessons(LessonsMessage::Search(input::value(&event))));
+    let oninput = dispatch
+        .reform(|event: InputEvent| Message::Lessons(LessonsMessage::Search(input::value(&event))));
     let label = word(*lang, "learn-search");
     html! {
         <div class="learn-top">

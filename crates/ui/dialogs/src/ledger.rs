@@ -1,11 +1,11 @@
 //! The dialog with the ledger of claims about Redis: a search field, status filters, and the claims by area.
 
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_kit::connection;
 use slotlab_ui_kit::dialog::DialogFrame;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::focus::use_focus;
 use slotlab_ui_kit::input;
-use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::messages::{Message, PageMessage};
 use slotlab_ui_protocol::page::LedgerFilter;
 use slotlab_ui_protocol::view::ledger;

@@ -1,7 +1,7 @@
 //! The legend: everything that the stage draws, by the stage's own classes and shapes, with its name.
 
-use slotlab_ui_kit::glyph::GlyphView;
 use slotlab_common::i18n::{Lang, word};
+use slotlab_ui_kit::glyph::GlyphView;
 use slotlab_ui_protocol::view::packets::Glyph;
 use yew::prelude::*;
 

@@ -1,8 +1,8 @@
 //! The dialog that shows the progress of opening a recording, or the error if it cannot be opened.
 
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::focus::{trap_focus, use_focus};
-use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::messages::{Message, ShareMessage};
 use slotlab_ui_protocol::view::share::OpeningView;
 use yew::prelude::*;

@@ -1,10 +1,10 @@
 //! The dialog that builds a lab from the pasted output of a real cluster.
 
-use slotlab_ui_kit::file_chooser::ChooseFiles;
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_kit::dialog::DialogFrame;
 use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::file_chooser::ChooseFiles;
 use slotlab_ui_kit::focus::use_focus;
-use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::messages::paste::PasteMessage;
 use slotlab_ui_protocol::messages::{Message, ProjectMessage};
 use slotlab_ui_protocol::view::paste::Paste;
@@ -42,8 +42,8 @@ pub fn PasteDialog(PasteDialogProps { paste, lang }: &PasteDialogProps) -> Html 
             field.map(|field| field.value()).unwrap_or_default(),
         )))
     });
-    let open =
-        dispatch.reform(|_: MouseEvent| Message::Project(ProjectMessage::PasteDialog(PasteMessage::Open)));
+    let open = dispatch
+        .reform(|_: MouseEvent| Message::Project(ProjectMessage::PasteDialog(PasteMessage::Open)));
     html! {
         <DialogFrame name="paste" title={say("paste-title")} lang={*lang}>
             <p class="sec" id="paste-note">{ say("paste-note") }</p>

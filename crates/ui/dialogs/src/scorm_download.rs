@@ -1,8 +1,8 @@
 //! The controls that download an exercise or an assignment as a SCORM package for Moodle and Canvas.
 
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_kit::transfer;
-use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::view::scorm_package::ScormView;
 use yew::prelude::*;
 

@@ -1,13 +1,13 @@
 //! The dialog for sharing the current moment of a run, and for opening a recording.
 
 use crate::downloads::Downloads;
-use slotlab_ui_kit::file_chooser::ChooseFiles;
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_kit::copy_status::{CopyStatus, use_copy_status};
 use slotlab_ui_kit::dialog::DialogFrame;
 use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::file_chooser::ChooseFiles;
 use slotlab_ui_kit::focus::use_focus;
 use slotlab_ui_kit::transfer;
-use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::messages::author::AuthorMessage;
 use slotlab_ui_protocol::messages::{Message, PageMessage, ShareMessage};
 use slotlab_ui_protocol::page::Dialog;

@@ -7,14 +7,14 @@
 use crate::resume::{resumed_lab, saved_lab};
 use crate::transfer;
 use js_sys::{Function, Reflect};
+use slotlab_common::i18n::{Lang, word};
+use slotlab_common::primitives::order::Gather;
 use slotlab_ui_protocol::article::Article;
 use slotlab_ui_protocol::effect::{BrowserState, Effect};
-use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::messages::console::HEIGHT;
 use slotlab_ui_protocol::messages::storage::StorageMessage;
 use slotlab_ui_protocol::messages::{BrowserMessage, Message};
 use slotlab_ui_protocol::page::{Page, Theme};
-use slotlab_common::primitives::order::Gather;
 use slotlab_ui_protocol::storage::StorageBackend;
 use slotlab_ui_protocol::update::EmbedWork;
 use slotlab_ui_protocol::view::point::Point;
@@ -98,7 +98,9 @@ pub fn store(effect: Effect) -> Option<Message> {
     let done = match &effect {
         Effect::SetPreference { key, value } => set_or_remove(local_storage(), key, Some(value)),
         Effect::RemovePreference(key) => set_or_remove(local_storage(), key, None),
-        Effect::SetTabValue { key, value } => set_or_remove(session_storage(), key, value.as_deref()),
+        Effect::SetTabValue { key, value } => {
+            set_or_remove(session_storage(), key, value.as_deref())
+        }
         Effect::Store(write) => {
             local_storage().is_some_and(|storage| write.apply(&mut LocalStorage(storage)))
         }
@@ -181,7 +183,13 @@ pub fn initial_page(kept: &BrowserState) -> Page {
         _ => Theme::Dark,
     };
     let prefers_reduced_motion = matches_media("(prefers-reduced-motion: reduce)");
-    let page = Page { lang, theme, prefers_reduced_motion, address: transfer::address(), ..Page::default() };
+    let page = Page {
+        lang,
+        theme,
+        prefers_reduced_motion,
+        address: transfer::address(),
+        ..Page::default()
+    };
     let height = kept.local_storage.get(HEIGHT).and_then(|height| height.parse().ok());
     let page = Page { console_height: height.unwrap_or(page.console_height), ..page };
     match &kept.article {

@@ -111,7 +111,9 @@ impl Connection {
             matches!(request, Request::Message(Message::Browser(BrowserMessage::Resized { .. })));
         self.sent.push_back(match request {
             Request::Message(Message::Frame { .. }) => PendingRequest::Frame,
-            Request::Message(Message::Lessons(LessonsMessage::Fetched(..))) => PendingRequest::Lessons,
+            Request::Message(Message::Lessons(LessonsMessage::Fetched(..))) => {
+                PendingRequest::Lessons
+            }
             Request::ConnectArticle | Request::Article(_) => PendingRequest::Call,
             _ if browser::is_input() => PendingRequest::TextInput,
             _ if browser::is_typing() => PendingRequest::FieldAction,

@@ -91,7 +91,8 @@ pub fn use_overlay_focus(panel: &NodeRef, open: bool) {
             let hidden = |active: &HtmlElement| {
                 panel.cast::<Node>().is_some_and(|panel| panel.contains(Some(active)))
             };
-            let lost = active_element().is_none_or(|active| active.tag_name() == "BODY" || hidden(&active));
+            let lost = active_element()
+                .is_none_or(|active| active.tag_name() == "BODY" || hidden(&active));
             match before {
                 Some(before) if lost && before.is_connected() => focus_element(Some(before)),
                 // The previous element was a button of a card that is gone, so return to that card's node.

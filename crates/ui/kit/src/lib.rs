@@ -5,13 +5,13 @@
 pub mod action_button;
 pub mod browser;
 pub mod buttons;
-pub mod file_chooser;
 pub mod command_preview;
 pub mod connection;
 pub mod copy_status;
 pub mod design_editor;
 pub mod dialog;
 pub mod dispatch;
+pub mod file_chooser;
 pub mod focus;
 pub mod glyph;
 pub mod icon;

@@ -69,8 +69,13 @@ pub fn Term(TermProps { id, text }: &TermProps) -> Html {
     let Some(Glossary { lang, card }) = glossary else { return html! { text } };
     let of = OpenTerm { term: id, occurrence: place };
     let card = card.as_ref().filter(|card| card.occurrence == of);
-    let word =
-        TermHandlers { occurrence: of, is_open: card.is_some(), hover, button: button.clone(), dispatch };
+    let word = TermHandlers {
+        occurrence: of,
+        is_open: card.is_some(),
+        hover,
+        button: button.clone(),
+        dispatch,
+    };
     let name = if text.is_empty() {
         terms::find(id).map(|term| term.name(lang)).unwrap_or_default().into()
     } else {

@@ -70,7 +70,11 @@ pub(super) fn TermCardView(props: &TermCardViewProps) -> Html {
     }
 }
 
-fn on_demo_click(msg: &Message, back: &Callback<()>, dispatch: &Callback<Message>) -> Callback<MouseEvent> {
+fn on_demo_click(
+    msg: &Message,
+    back: &Callback<()>,
+    dispatch: &Callback<Message>,
+) -> Callback<MouseEvent> {
     let (msg, back, dispatch) = (msg.clone(), back.clone(), dispatch.clone());
     Callback::from(move |_| {
         back.emit(());

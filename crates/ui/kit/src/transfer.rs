@@ -9,7 +9,7 @@ mod download;
 mod fetch;
 mod upload;
 
-pub use address::{address, lab, link, query_parameters, show_query, record_visit};
+pub use address::{address, lab, link, query_parameters, record_visit, show_query};
 pub(crate) use address::{language, show_language};
 pub use clipboard::{copy, copy_or_download, copy_text, pasted_text};
 pub use download::{

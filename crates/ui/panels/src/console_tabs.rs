@@ -1,7 +1,7 @@
 //! The tabs of the panel above the prompt: the console, the two logs and the files.
 
-use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_common::i18n::{Lang, word};
+use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_protocol::messages::{ConsoleMessage, Message, PageMessage};
 use slotlab_ui_protocol::page::{ConsoleTab, Panel};
 use slotlab_ui_protocol::view::screen::ScreenOptions;

@@ -5,12 +5,12 @@
 //! `indent`), so Esc is the key that leaves the field.
 
 use crate::indent::{self, TextEdit};
+use slotlab_common::i18n::{Lang, text, word};
 use slotlab_ui_kit::browser;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input::value;
 use slotlab_ui_kit::shared::Shared;
-use slotlab_common::i18n::{Lang, text, word};
 use slotlab_ui_protocol::messages::lab::FileChange;
 use slotlab_ui_protocol::messages::{Message, ProjectMessage};
 use slotlab_ui_protocol::view::files_panel::{FilesPanelView, SourceLine};

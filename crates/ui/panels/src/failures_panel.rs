@@ -1,8 +1,8 @@
 //! The Failures panel: buttons to fail a node, cut the network and restore both, and the lists that they open.
 
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_kit::action_button::ActionButton;
 use slotlab_ui_kit::shared::Shared;
-use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::view::bar::{Section, Sections};
 use slotlab_ui_protocol::view::failures_panel::{FailuresPanelView, FaultTarget};
 use yew::prelude::*;

@@ -1,11 +1,11 @@
 //! The project's files as tabs, and the toolbar that creates, uploads, renames and deletes files.
 
 use crate::name_field::NameField;
-use slotlab_ui_kit::file_chooser::ChooseFiles;
+use slotlab_common::i18n::{Lang, text, word};
 use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::file_chooser::ChooseFiles;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::shared::Shared;
-use slotlab_common::i18n::{Lang, text, word};
 use slotlab_ui_protocol::messages::lab::FileChange;
 use slotlab_ui_protocol::messages::{Message, ProjectMessage};
 use slotlab_ui_protocol::view::files_panel::{FileTab, FilesPanelView};

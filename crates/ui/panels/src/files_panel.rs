@@ -3,12 +3,12 @@
 use crate::console_tabs::ConsoleTabs;
 use crate::editor::Editor;
 use crate::files::{FileTabs, FileTools, severity_style};
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_kit::buttons::buttons;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::focus::use_overlay_focus;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::shared::Shared;
-use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::messages::lab::FileChange;
 use slotlab_ui_protocol::messages::{Message, PageMessage, ProjectMessage};
 use slotlab_ui_protocol::page::ConsoleTab;
@@ -81,7 +81,11 @@ pub fn FilesPanel(props: &FilesPanelProps) -> Html {
 }
 
 /// A notice that the open run does not come from the files below, with a button that returns to them.
-fn shared_run_view(guest: &Option<SharedRunCard>, lang: Lang, dispatch: &Callback<Message>) -> Html {
+fn shared_run_view(
+    guest: &Option<SharedRunCard>,
+    lang: Lang,
+    dispatch: &Callback<Message>,
+) -> Html {
     let Some(card) = guest else { return html! {} };
     html! {
         <details class="guest" open={card.replay_check.as_ref().is_some_and(|(same, _)| !same)}>

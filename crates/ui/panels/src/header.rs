@@ -1,12 +1,12 @@
 //! The page header: the open lab or lesson, the cluster's status, Undo, Learn, Share, the language and More.
 
+use crate::logo::Logo;
 use crate::more::Languages;
 use crate::undo_button::UndoButton;
-use crate::logo::Logo;
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::shared::Shared;
-use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::messages::{Message, PageMessage, ShareMessage};
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::diagnosis::{DiagnosisMessage, DiagnosisView};

@@ -2,13 +2,13 @@
 
 use super::node_keys;
 use crate::why::WhyButton;
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::focus::{use_overlay_focus, use_refocus_on_change};
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_kit::term::RichText;
 use slotlab_ui_kit::topic_card::details_toggle;
-use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::messages::why::Question;
 use slotlab_ui_protocol::messages::{Message, PageMessage, SelectionMessage};
 use slotlab_ui_protocol::page::{InspectorTab, Panel};

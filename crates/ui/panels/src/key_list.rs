@@ -1,10 +1,10 @@
 //! The panel with a list of keys: how they are distributed, and how many move when a master joins.
 
-use slotlab_ui_kit::file_chooser::ChooseFiles;
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::file_chooser::ChooseFiles;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input::value;
-use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::messages::hashing::HashMessage;
 use slotlab_ui_protocol::view::hashing::{
@@ -27,7 +27,8 @@ pub fn KeyListPanel(KeyListProps { list, lang }: &KeyListProps) -> Html {
     let dispatch = use_dispatch();
     let say = |id: &str| word(*lang, id);
     let send = |msg: HashMessage| dispatch.reform(move |_: MouseEvent| Message::Hash(msg.clone()));
-    let oninput = dispatch.reform(|event: InputEvent| Message::Hash(HashMessage::List(value(&event))));
+    let oninput =
+        dispatch.reform(|event: InputEvent| Message::Hash(HashMessage::List(value(&event))));
     html! {
         <aside class="key-list" id="key-list" tabindex="-1" aria-labelledby="key-list-title">
             <header>

@@ -1,12 +1,12 @@
 //! The Keys panel: adds and finds keys, and controls the client's traffic.
 
 use super::dropdown::Dropdown;
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_kit::action_button::ActionButton;
 use slotlab_ui_kit::browser;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::input::value;
 use slotlab_ui_kit::shared::Shared;
-use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::view::bar::{Section, Sections};
 use slotlab_ui_protocol::view::button::Button;

@@ -5,13 +5,13 @@
 
 use crate::name_field::NameField;
 use gloo_timers::callback::Timeout;
-use slotlab_ui_kit::file_chooser::ChooseFiles;
+use slotlab_common::i18n::{Lang, text, word};
 use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::file_chooser::ChooseFiles;
 use slotlab_ui_kit::focus::{trap_focus, use_focus};
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::manual::ManualPage;
 use slotlab_ui_kit::shared::Shared;
-use slotlab_common::i18n::{Lang, text, word};
 use slotlab_ui_protocol::messages::lab_store::LabStoreMessage;
 use slotlab_ui_protocol::messages::storage::StorageMessage;
 use slotlab_ui_protocol::messages::{Message, PageMessage, ProjectMessage};
@@ -151,8 +151,8 @@ fn saved_data(lang: Lang, dispatch: &Callback<Message>) -> Html {
 fn unreadable((key, reason): &(String, String), lang: Lang, dispatch: &Callback<Message>) -> Html {
     let label = text(lang, "storage-download", &[("key", key.as_str().into())]);
     let key = key.clone();
-    let onclick =
-        dispatch.reform(move |_: MouseEvent| Message::Storage(StorageMessage::Download(key.clone())));
+    let onclick = dispatch
+        .reform(move |_: MouseEvent| Message::Storage(StorageMessage::Download(key.clone())));
     html! { <li><button class="lab unreadable" {onclick}><b>{ label }</b><span>{ reason }</span></button></li> }
 }
 
@@ -189,8 +189,9 @@ fn SavedLabRow(SavedLabProps { lab, lang }: &SavedLabProps) -> Html {
         let (id, dispatch, naming) = (lab.id, dispatch.clone(), naming.clone());
         Callback::from(move |name: Option<String>| {
             naming.set(false);
-            name.into_iter()
-                .for_each(|name| dispatch.emit(Message::LabStore(LabStoreMessage::Rename(id, name))));
+            name.into_iter().for_each(|name| {
+                dispatch.emit(Message::LabStore(LabStoreMessage::Rename(id, name)))
+            });
         })
     };
     let on = |id: &str| text(*lang, id, &[("name", lab.title.as_str().into())]);

@@ -1,10 +1,10 @@
 //! Renders a console's lines in blocks, so that appending a line renders only the last block again.
 
 use crate::why;
+use slotlab_common::primitives::Time;
 use slotlab_ui_kit::non_empty::non_empty;
 use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_kit::term::RichText;
-use slotlab_common::primitives::Time;
 use slotlab_ui_protocol::view::console::{Console, ConsoleLine, StyledSpan};
 use slotlab_ui_protocol::view::rich::Rich;
 use wasm_bindgen::JsCast;

@@ -1,9 +1,9 @@
 //! Controls shared by the More menu and the header: the server version, the theme and the language.
 
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_kit::buttons::DropDown;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::Icon;
-use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::messages::{Message, PageMessage};
 use slotlab_ui_protocol::page::Theme;
 use slotlab_ui_protocol::view::button::Button;

@@ -2,6 +2,7 @@
 //! language.
 
 use crate::more::{Languages, close_and_send, server, theme_switch};
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_kit::buttons::DropDown;
 use slotlab_ui_kit::command_preview::ShowCommands;
 use slotlab_ui_kit::dialog::DialogFrame;
@@ -10,10 +11,11 @@ use slotlab_ui_kit::focus::use_focus;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_kit::transfer;
-use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::messages::course::CourseMessage;
 use slotlab_ui_protocol::messages::speed::PlaybackSpeed;
-use slotlab_ui_protocol::messages::{ConsoleMessage, Message, Navigation, PageMessage, PlaybackMessage};
+use slotlab_ui_protocol::messages::{
+    ConsoleMessage, Message, Navigation, PageMessage, PlaybackMessage,
+};
 use slotlab_ui_protocol::page::{ConsoleTab, Dialog, Panel, StageKind, Theme, Topic};
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::navigation::NavigationView;
@@ -75,7 +77,10 @@ fn lab_entries(props: &MoreMenuProps, dispatch: &Callback<Message>) -> Html {
         |icon: Icon, id: &str, msg: Message| more_entry(icon, &word(*lang, id), msg, dispatch);
     let speed = |it: PlaybackSpeed| Button {
         is_on: it == *tempo,
-        ..Button::new(transport::speed_text(*lang, it), Message::Playback(PlaybackMessage::SetSpeed(it)))
+        ..Button::new(
+            transport::speed_text(*lang, it),
+            Message::Playback(PlaybackMessage::SetSpeed(it)),
+        )
     };
     html! {
         <div class="more-group panels">

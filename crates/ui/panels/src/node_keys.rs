@@ -20,7 +20,9 @@ pub(crate) fn view(keys: &KeysListing, lang: Lang, dispatch: &Callback<Message>)
 fn key_row(row: &KeyRow, dispatch: &Callback<Message>) -> Html {
     let (key, open) = (row.key.clone(), row.open);
     let onclick = dispatch.reform(move |_: MouseEvent| {
-        Message::Operation(OperationMessage::Keys(NodeKeysMessage::Open((!open).then(|| key.clone()))))
+        Message::Operation(OperationMessage::Keys(NodeKeysMessage::Open(
+            (!open).then(|| key.clone()),
+        )))
     });
     html! {
         <li key={row.key.clone()}>

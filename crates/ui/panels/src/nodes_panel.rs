@@ -6,10 +6,10 @@ mod move_form;
 pub use charts::comparison;
 pub use move_form::move_fields;
 
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_kit::action_button::ActionButton;
 use slotlab_ui_kit::icon::Icon;
 use slotlab_ui_kit::shared::Shared;
-use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::view::bar::{Section, Sections};
 use slotlab_ui_protocol::view::nodes_panel::NodesPanelView;

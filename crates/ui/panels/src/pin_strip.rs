@@ -2,11 +2,11 @@
 
 use super::dropdown::Dropdown;
 use super::keys_panel::on_enter;
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_kit::action_button::ActionButton;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::input::value;
 use slotlab_ui_kit::shared::Shared;
-use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::pins::{

@@ -7,6 +7,7 @@
 use crate::lines::text;
 use crate::why;
 use gloo_timers::callback::Timeout;
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_kit::browser;
 use slotlab_ui_kit::command_preview::{CommandPreview, CommandPreviewState};
 use slotlab_ui_kit::dispatch::use_dispatch;
@@ -14,10 +15,11 @@ use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input::value;
 use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_kit::transfer;
-use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::messages::console::{PromptKey, edit};
 use slotlab_ui_protocol::messages::why::error_of;
-use slotlab_ui_protocol::messages::{ConsoleMessage, Message, PageMessage, PlaybackMessage, ProjectMessage};
+use slotlab_ui_protocol::messages::{
+    ConsoleMessage, Message, PageMessage, PlaybackMessage, ProjectMessage,
+};
 use slotlab_ui_protocol::page::{ConsoleTab, Panel};
 use slotlab_ui_protocol::view::console::{Console, PromptSuggestion, PromptView};
 use slotlab_ui_protocol::view::tip::TIP_CLASS;
@@ -222,15 +224,21 @@ fn key_message(event: &KeyboardEvent, entry: &PromptView) -> Option<Message> {
         }
         "ArrowUp" => Message::Console(ConsoleMessage::Press(PromptKey::Older)),
         "ArrowDown" => Message::Console(ConsoleMessage::Press(PromptKey::Newer)),
-        "ArrowRight" if entry.is_searching => Message::Console(ConsoleMessage::Press(PromptKey::AcceptMatch)),
+        "ArrowRight" if entry.is_searching => {
+            Message::Console(ConsoleMessage::Press(PromptKey::AcceptMatch))
+        }
         "ArrowRight" if line.is_empty() && !entry.suggested_command.is_empty() => {
             Message::Console(ConsoleMessage::Input(entry.suggested_command.clone()))
         }
-        "Tab" if entry.is_searching => Message::Console(ConsoleMessage::Press(PromptKey::AcceptMatch)),
+        "Tab" if entry.is_searching => {
+            Message::Console(ConsoleMessage::Press(PromptKey::AcceptMatch))
+        }
         "Tab" if !event.shift_key() && !line.is_empty() => {
             Message::Console(ConsoleMessage::Press(PromptKey::Complete))
         }
-        "Escape" if entry.is_searching => Message::Console(ConsoleMessage::Press(PromptKey::CancelSearch)),
+        "Escape" if entry.is_searching => {
+            Message::Console(ConsoleMessage::Press(PromptKey::CancelSearch))
+        }
         "Escape" => {
             event.prevent_default();
             browser::focus("stage");

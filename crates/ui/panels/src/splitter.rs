@@ -1,7 +1,7 @@
 //! The handle that resizes the console panel from its upper edge, by dragging or with keys.
 
-use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_common::i18n::{Lang, word};
+use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_protocol::messages::{ConsoleMessage, Message};
 use web_sys::{Element, PointerEvent};
 use yew::prelude::*;

@@ -1,9 +1,9 @@
 //! The buttons Undo and Redo.
 
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::shared::Shared;
-use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::messages::{Message, UndoMessage};
 use slotlab_ui_protocol::view::undo::Undo;
 use yew::prelude::*;

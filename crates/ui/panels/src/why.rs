@@ -1,8 +1,8 @@
 //! The button "Why?" beside a line of output or a row of the Node panel.
 
+use slotlab_common::i18n::word;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::term::Glossary;
-use slotlab_common::i18n::word;
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::messages::why::{Question, has_explanation};
 use slotlab_ui_protocol::view::console::ConsoleLine;

@@ -1,10 +1,10 @@
 //! The bar with the tabs Nodes, Keys and Failures.
 
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_kit::browser;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::tab_keys::next_tab;
-use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::view::bar::{BarMessage, ControlTab, Tabs};
 use yew::prelude::*;

@@ -2,6 +2,7 @@
 
 mod details;
 
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_kit::action_button::ActionButton;
 use slotlab_ui_kit::browser;
 use slotlab_ui_kit::dispatch::use_dispatch;
@@ -10,7 +11,6 @@ use slotlab_ui_kit::partition;
 use slotlab_ui_kit::term::RichText;
 use slotlab_ui_kit::view_parts::Parts;
 use slotlab_ui_panels::{failures_panel, nodes_panel};
-use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::messages::{Message, PageMessage, SelectionMessage};
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::card::{
@@ -31,7 +31,9 @@ pub(super) struct CardProps {
 pub(super) fn CardView(CardProps { parts }: &CardProps) -> Html {
     let dispatch = use_dispatch();
     let is_open = parts.main_card.iter().any(|it| it.details.is_some());
-    use_effect_with((parts.main_card.as_ref().map(|it| it.kind), is_open), |_| browser::scroll_panels_to_top());
+    use_effect_with((parts.main_card.as_ref().map(|it| it.kind), is_open), |_| {
+        browser::scroll_panels_to_top()
+    });
     let Some(card) = &*parts.main_card else { return Html::from("") };
     let lang = parts.outline.lang;
     let class = classes!(

@@ -1,10 +1,10 @@
 //! Lays out a figure: the picture, its caption, and the author's buttons or the controls of a replay.
 
 use super::{ScreenProps, stage};
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input::value;
-use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::messages::figure::FigureMessage;
 use slotlab_ui_protocol::view::figure::{BUTTON_IDS, FigureView, PLAY_ID, Player};
@@ -12,7 +12,9 @@ use slotlab_ui_stage::controls::RingControls;
 use yew::prelude::*;
 
 #[component]
-pub(super) fn FigureScreen(ScreenProps { parts, action_count: acts, refs: places, .. }: &ScreenProps) -> Html {
+pub(super) fn FigureScreen(
+    ScreenProps { parts, action_count: acts, refs: places, .. }: &ScreenProps,
+) -> Html {
     let send = use_dispatch().reform(Message::Figure);
     let Some(figure) = &*parts.figure else { return Html::from("") };
     let (lang, caption) = (parts.outline.lang, &figure.caption);

@@ -1,6 +1,7 @@
 //! Builds the contents of the header and the More menu for the open lab, lesson or presentation.
 
 use super::{ScreenProps, has_board, presentation};
+use slotlab_common::i18n::word;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input::filter_messages;
@@ -9,9 +10,8 @@ use slotlab_ui_panels::header::Header;
 use slotlab_ui_panels::lab_store::LabButton;
 use slotlab_ui_panels::more::server;
 use slotlab_ui_panels::more_menu::{MoreMenu, more_entry};
-use slotlab_common::i18n::word;
-use slotlab_ui_protocol::messages::lessons::{AssignmentMessage, LessonsMessage};
 use slotlab_ui_protocol::messages::lesson_screen::LessonScreenMessage;
+use slotlab_ui_protocol::messages::lessons::{AssignmentMessage, LessonsMessage};
 use slotlab_ui_protocol::messages::{Message, Navigation, PageMessage, PlaybackMessage};
 use slotlab_ui_protocol::page::{Dialog, Topic};
 use slotlab_ui_protocol::view::bar::BarMessage;

@@ -1,17 +1,17 @@
 //! Renders a lesson's step: its card, and the playback row that it gets in place of a timeline.
 
 use super::{ScreenProps, card, has_board};
+use slotlab_common::i18n::word;
 use slotlab_ui_kit::browser;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::focus::step_among;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::view_parts::Parts;
-use slotlab_common::i18n::word;
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::messages::lesson_screen::LessonScreenMessage;
 use slotlab_ui_protocol::view::card::{CardMessage, CardPlacement};
-use slotlab_ui_protocol::view::lesson_part::{LessonPartView, MomentLink, TaskView};
 use slotlab_ui_protocol::view::lesson_controls::LessonControlsMessage;
+use slotlab_ui_protocol::view::lesson_part::{LessonPartView, MomentLink, TaskView};
 use slotlab_ui_story::lesson::step_card::StepCard;
 use slotlab_ui_story::transport::{Clock, Transport};
 use yew::prelude::*;

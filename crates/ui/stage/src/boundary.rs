@@ -1,12 +1,12 @@
 //! Keyboard sliders for the boundaries between masters' slot ranges. Arrow keys select slots as a drag does, and Enter
 //! moves them.
 
+use slotlab_common::primitives::Slot;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::non_empty::non_empty;
 use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::messages::slot_selection::SlotsMessage;
-use slotlab_common::primitives::Slot;
 use slotlab_ui_protocol::view::data::{Boundary, DataView};
 use slotlab_ui_protocol::view::nodes_panel::NodesMessage;
 use slotlab_ui_protocol::view::slot_selection::SlotHandle;
@@ -30,7 +30,9 @@ pub(crate) fn use_boundaries(data: &DataView) -> Vec<Boundary> {
 }
 
 #[component]
-pub(crate) fn Boundaries(BoundariesProps { data, focused, on_slot_press: on_grip }: &BoundariesProps) -> Html {
+pub(crate) fn Boundaries(
+    BoundariesProps { data, focused, on_slot_press: on_grip }: &BoundariesProps,
+) -> Html {
     let dispatch = use_dispatch();
     let boundaries = use_boundaries(data);
     // An element that is removed gets no blur event.

@@ -1,7 +1,7 @@
 //! Draws one node on the stage as a disc that acts as a button.
 
 use crate::long_press;
-use crate::tooltip_target::{TooltipTarget, ActiveTarget, TipTrigger};
+use crate::tooltip_target::{ActiveTarget, TipTrigger, TooltipTarget};
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::focus::step_among;
 use slotlab_ui_kit::term::has_moved;
@@ -124,7 +124,9 @@ fn mark_view(mark: &DiscMark, radius: f64) -> Html {
             html! { <path class="bars" d={format!("M-5 {0}v6M5 {0}v6", radius * 0.42)} /> }
         }
         DiscMark::Progress(path) => html! { <path class="part" d={path.clone()} /> },
-        DiscMark::BehindPartition => html! { <circle class="behind" r={(radius + 9.0).to_string()} /> },
+        DiscMark::BehindPartition => {
+            html! { <circle class="behind" r={(radius + 9.0).to_string()} /> }
+        }
         DiscMark::DropTarget(over) => {
             html! { <circle class={classes!("takes", over.then_some("over"))} r={(radius + 9.0).to_string()} /> }
         }

@@ -4,6 +4,7 @@ use crate::picture_export::{Export, ExportProgress, use_picture_export};
 use crate::snippet_picker::SnippetPicker;
 use crate::still::PictureFormat;
 use gloo_timers::callback::Timeout;
+use slotlab_common::i18n::{Lang, text, word};
 use slotlab_ui_kit::action_button::ActionButton;
 use slotlab_ui_kit::dialog::DialogFrame;
 use slotlab_ui_kit::dispatch::use_dispatch;
@@ -11,12 +12,11 @@ use slotlab_ui_kit::focus::use_focus;
 use slotlab_ui_kit::input::on_press;
 use slotlab_ui_kit::input::value;
 use slotlab_ui_kit::shared::Shared;
-use slotlab_common::i18n::{Lang, text, word};
 use slotlab_ui_protocol::messages::embedding::EmbedMessage;
 use slotlab_ui_protocol::messages::{Message, ShareMessage};
+use slotlab_ui_protocol::view::animation::PictureFrames;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::embed::EmbedView;
-use slotlab_ui_protocol::view::animation::PictureFrames;
 use yew::prelude::*;
 
 /// Properties of [`EmbedDialog`].

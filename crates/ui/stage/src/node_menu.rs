@@ -1,6 +1,7 @@
 //! A node's context menu. Arrow keys move through it, the node's shortcuts work in it, and Escape or a press elsewhere
 //! closes it. The focus then returns to the node.
 
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_kit::action_button::ActionButton;
 use slotlab_ui_kit::browser;
 use slotlab_ui_kit::command_preview::{CommandPreview, CommandPreviewState, ShowCommands};
@@ -8,7 +9,6 @@ use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::focus::on_focus_leave;
 use slotlab_ui_kit::keyboard;
 use slotlab_ui_kit::popup::place_popup;
-use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::messages::{Message, SelectionMessage};
 use slotlab_ui_protocol::view::node_menu::{MenuItem, NodeMenu};
 use wasm_bindgen::JsCast;

@@ -4,12 +4,12 @@
 //! focused. A "ghost" is the fading mark of a packet that has arrived.
 
 use crate::label::label;
-use crate::tooltip_target::{TooltipTarget, ActiveTarget, TipTrigger};
+use crate::tooltip_target::{ActiveTarget, TipTrigger, TooltipTarget};
 use slotlab_ui_kit::focus::step_among;
 use slotlab_ui_kit::glyph::{GlyphView, LOST};
 use slotlab_ui_kit::shared::Shared;
+use slotlab_ui_protocol::view::packets::{ArrivedPacket, Flight, Packets};
 use slotlab_ui_protocol::view::point::Point;
-use slotlab_ui_protocol::view::packets::{Flight, ArrivedPacket, Packets};
 use yew::prelude::*;
 
 /// Properties of both layers.
@@ -40,7 +40,9 @@ pub(crate) fn PacketPaths(PacketsProps { packets, .. }: &PacketsProps) -> Html {
 
 /// The shapes: ghosts below, packets in flight above.
 #[component]
-pub(crate) fn PacketShapes(PacketsProps { packets, on_hover: on_point, on_open }: &PacketsProps) -> Html {
+pub(crate) fn PacketShapes(
+    PacketsProps { packets, on_hover: on_point, on_open }: &PacketsProps,
+) -> Html {
     let flights = packets.flights.iter().enumerate().map(|(nth, packet)| {
         if packets.is_paused {
             focusable_packet(packet, nth == 0, on_point, on_open)

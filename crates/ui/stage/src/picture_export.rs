@@ -3,15 +3,15 @@
 //! The engine captures the frames. This module renders them one by one, yielding between them so that the page stays
 //! responsive.
 
-use crate::still::{self, PictureFormat, RenderedFrames, FrameView};
+use crate::still::{self, FrameView, PictureFormat, RenderedFrames};
 use gloo_timers::callback::Timeout;
 use js_sys::Promise;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_kit::{picture, transfer};
 use slotlab_ui_protocol::messages::{Message, ShareMessage};
-use slotlab_ui_protocol::view::article::PICTURE_FILE_STEM;
 use slotlab_ui_protocol::view::animation::PictureFrames;
+use slotlab_ui_protocol::view::article::PICTURE_FILE_STEM;
 use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use yew::prelude::*;

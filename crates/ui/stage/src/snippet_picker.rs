@@ -1,9 +1,9 @@
 //! The snippet picker of the Embed dialog: the user chooses a publishing platform and gets embed code that it accepts.
 
 use crate::still::PictureFormat;
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_kit::copy_status::use_copy_status;
 use slotlab_ui_kit::dispatch::use_dispatch;
-use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::messages::{Message, ShareMessage};
 use slotlab_ui_protocol::view::article::{Snippet, SnippetPreparation};
 use web_sys::HtmlTextAreaElement;

@@ -6,23 +6,23 @@ use crate::disc::DiscView;
 use crate::drag::{DragLabel, ReplicaHint, ReplicaTargets, SlotCard, use_ring_drag};
 use crate::label::label;
 use crate::packet_menu::PacketMenu;
-use crate::packets::{PacketShapes, PacketPaths};
-use crate::tooltip_target::{WithTooltip, TooltipTarget, ActiveTarget, use_tip};
+use crate::packets::{PacketPaths, PacketShapes};
+use crate::tooltip_target::{ActiveTarget, TooltipTarget, WithTooltip, use_tip};
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::non_empty::non_empty;
 use slotlab_ui_kit::partition::LineLayer;
 use slotlab_ui_kit::shared::Shared;
-use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::messages::{ConsoleMessage, Message, SelectionMessage};
 use slotlab_ui_protocol::view::client::ClientSign;
+use slotlab_ui_protocol::view::connectors::{ReplicationLine, SlotConnector};
 use slotlab_ui_protocol::view::data::DataView;
 use slotlab_ui_protocol::view::nodes_panel::NodeDragView;
 use slotlab_ui_protocol::view::packets::Packets;
-use slotlab_ui_protocol::view::connectors::{ReplicationLine, SlotConnector};
+use slotlab_ui_protocol::view::partition_line::PartitionLine;
 use slotlab_ui_protocol::view::ring::{Arc, ArcService, CurvedText, KeyTick};
 use slotlab_ui_protocol::view::slot_selection::SlotHandle;
 use slotlab_ui_protocol::view::stage::Stage;
-use slotlab_ui_protocol::view::partition_line::PartitionLine;
 use yew::prelude::*;
 
 /// Properties of [`StageView`].
@@ -48,12 +48,14 @@ pub struct StageViewProps {
 /// labels.
 #[component]
 pub fn StageView(props: &StageViewProps) -> Html {
-    let StageViewProps { stage, packets, data, node_drag, can_find_key, action_count, lang } = props;
+    let StageViewProps { stage, packets, data, node_drag, can_find_key, action_count, lang } =
+        props;
     let dispatch = use_dispatch();
     let (on_point, tip) = use_tip(stage, packets, *action_count);
     let layer = use_node_ref();
     let drag = use_ring_drag(&layer, stage, data, node_drag, &dispatch);
-    let fold = dispatch.reform(|_: MouseEvent| Message::Selection(SelectionMessage::ExpandShard(None)));
+    let fold =
+        dispatch.reform(|_: MouseEvent| Message::Selection(SelectionMessage::ExpandShard(None)));
     let focused = use_state_eq(FocusedBoundary::default);
     let opened = use_state_eq(|| None::<u64>);
     let on_open = {
@@ -134,9 +136,12 @@ fn ArcLayer(LayerProps { stage, on_hover: on_point, on_slot_press: on_grip }: &L
 
 /// The links, walls and client, between the keys and the packets. They are rendered again only when the stage changes.
 #[component]
-fn LinkLayer(LayerProps { stage, on_hover: on_point, on_slot_press: on_grip }: &LayerProps) -> Html {
+fn LinkLayer(
+    LayerProps { stage, on_hover: on_point, on_slot_press: on_grip }: &LayerProps,
+) -> Html {
     let dispatch = use_dispatch();
-    let press = dispatch.reform(|_: Option<MouseEvent>| Message::Console(ConsoleMessage::FocusPrompt));
+    let press =
+        dispatch.reform(|_: Option<MouseEvent>| Message::Console(ConsoleMessage::FocusPrompt));
     let controls = crate::controls::use_ring_controls();
     let covered = stage.drawing || !controls.has_slots;
     non_empty(html! {

@@ -1,9 +1,9 @@
 //! Tooltips for the stage: tracks which drawn item is hovered or focused, and shows its description.
 
 use crate::tip::Tip;
+use slotlab_common::model::spec::ContainerIx;
 use slotlab_ui_kit::focus::step_among;
 use slotlab_ui_kit::term::has_moved;
-use slotlab_common::model::spec::ContainerIx;
 use slotlab_ui_protocol::view::packets::Packets;
 use slotlab_ui_protocol::view::stage::Stage;
 use yew::prelude::*;
@@ -68,7 +68,16 @@ pub(crate) struct WithTooltipProps {
 /// Wraps a part of the drawing so that it shows a tooltip when hovered, tapped or focused.
 #[component]
 pub(crate) fn WithTooltip(props: &WithTooltipProps) -> Html {
-    let WithTooltipProps { target, aria_label, on_hover, on_press, is_draggable, is_tab_stop, covered, children } = props;
+    let WithTooltipProps {
+        target,
+        aria_label,
+        on_hover,
+        on_press,
+        is_draggable,
+        is_tab_stop,
+        covered,
+        children,
+    } = props;
     let target = *target;
     let on = |by: TipTrigger| on_hover.reform(move |()| Some((target, by)));
     let off = on_hover.reform(|()| None);
@@ -102,7 +111,11 @@ type TipState = (TooltipTarget, TipTrigger, u64);
 /// Returns the callback to which items report hover and focus, and the current item's tooltip. The tooltip is hidden
 /// when its item disappears or when `acts`, the number of user actions, changes.
 #[hook]
-pub(crate) fn use_tip(stage: &Stage, packets: &Packets, acts: u64) -> (Callback<ActiveTarget>, Html) {
+pub(crate) fn use_tip(
+    stage: &Stage,
+    packets: &Packets,
+    acts: u64,
+) -> (Callback<ActiveTarget>, Html) {
     let pointed = use_state_eq(|| None::<TipState>);
     let known = use_mut_ref(|| acts);
     let told = use_mut_ref(|| None::<(TooltipTarget, u64)>);
@@ -131,7 +144,8 @@ pub(crate) fn use_tip(stage: &Stage, packets: &Packets, acts: u64) -> (Callback<
     // focus.
     let before = place.borrow().filter(|(known, _)| *known == since);
     let (_, first) = *place.borrow_mut().insert(before.unwrap_or((since, at)));
-    let same = first == at || matches!(since.0, TooltipTarget::Packet(_)) || since.1 == TipTrigger::Focus;
+    let same =
+        first == at || matches!(since.0, TooltipTarget::Packet(_)) || since.1 == TipTrigger::Focus;
     let late = since.1 == TipTrigger::Pointer;
     (
         on_point,
@@ -144,7 +158,11 @@ pub(crate) fn use_tip(stage: &Stage, packets: &Packets, acts: u64) -> (Callback<
 }
 
 /// An item's tooltip text and position, or `None` if the item is gone.
-fn tip_content(stage: &Stage, packets: &Packets, pointed: TooltipTarget) -> Option<(String, (f64, f64))> {
+fn tip_content(
+    stage: &Stage,
+    packets: &Packets,
+    pointed: TooltipTarget,
+) -> Option<(String, (f64, f64))> {
     /// The distance from a packet's centre to its tooltip, in pixels.
     const PACKET_TIP_OFFSET: f64 = 16.0;
     match pointed {
@@ -159,10 +177,16 @@ fn tip_content(stage: &Stage, packets: &Packets, pointed: TooltipTarget) -> Opti
             })
         }
         TooltipTarget::Arc(nth) => stage.arcs.get(nth).map(|arc| (arc.tooltip.clone(), arc.tip_at)),
-        TooltipTarget::Migration(nth) => stage.migrations.get(nth).map(|way| (way.tooltip.clone(), way.tip_at)),
+        TooltipTarget::Migration(nth) => {
+            stage.migrations.get(nth).map(|way| (way.tooltip.clone(), way.tip_at))
+        }
         TooltipTarget::Key(nth) => stage.keys.get(nth).map(|key| (key.tooltip.clone(), key.tip_at)),
-        TooltipTarget::ReplicationLine(nth) => stage.replication_lines.get(nth).map(|rail| (rail.tooltip.clone(), rail.tip_at)),
-        TooltipTarget::PartitionLine(nth) => stage.partition_lines.get(nth).map(|wall| (wall.tooltip.clone(), wall.tip_at)),
+        TooltipTarget::ReplicationLine(nth) => {
+            stage.replication_lines.get(nth).map(|rail| (rail.tooltip.clone(), rail.tip_at))
+        }
+        TooltipTarget::PartitionLine(nth) => {
+            stage.partition_lines.get(nth).map(|wall| (wall.tooltip.clone(), wall.tip_at))
+        }
         TooltipTarget::Client => Some((stage.client.tooltip.clone(), stage.client.tip_at)),
     }
 }

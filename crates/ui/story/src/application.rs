@@ -1,12 +1,12 @@
 //! The panel for the simulated client application: its state, its Redis library, the options and the code to copy.
 
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_kit::buttons::{DropDown, buttons, segment};
 use slotlab_ui_kit::copy_status::use_copy_status;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::term::RichText;
 use slotlab_ui_kit::topic_card::TopicCard;
-use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::messages::application::ApplicationMessage;
 use slotlab_ui_protocol::messages::{Message, ShareMessage};
 use slotlab_ui_protocol::view::application::{ApplicationView, OptionRow, SnippetView};

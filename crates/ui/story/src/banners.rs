@@ -3,15 +3,15 @@
 
 use crate::challenge_links::ChallengeLinks;
 use crate::hints::watching;
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_kit::buttons::button;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::non_empty::non_empty;
 use slotlab_ui_kit::view_parts::Parts;
-use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::messages::author::AuthorMessage;
-use slotlab_ui_protocol::messages::lessons::{AssignmentMessage, LessonsMessage};
 use slotlab_ui_protocol::messages::lesson_screen::LessonScreenMessage;
+use slotlab_ui_protocol::messages::lessons::{AssignmentMessage, LessonsMessage};
 use slotlab_ui_protocol::messages::{Message, PageMessage};
 use slotlab_ui_protocol::page::Dialog;
 use yew::prelude::*;
@@ -49,14 +49,16 @@ pub fn Banners(BannersProps { parts }: &BannersProps) -> Html {
 /// Not inlined, so that it stays out of the code that the first screen needs.
 #[inline(never)]
 fn back_to_assignment(lang: Lang, dispatch: &Callback<Message>) -> Html {
-    let onclick = dispatch.reform(|_| Message::Lessons(LessonsMessage::Assignment(AssignmentMessage::List)));
+    let onclick =
+        dispatch.reform(|_| Message::Lessons(LessonsMessage::Assignment(AssignmentMessage::List)));
     html! { <p class="to-assignment"><button class="btn" {onclick}>{ word(lang, "assignment-back") }</button></p> }
 }
 
 /// A notice that another person's lab is open, with a button that returns to the user's own.
 fn guest_banner(parts: &Parts, dispatch: &Callback<Message>) -> Html {
     let (guest, lang) = (&*parts.shared_run, parts.outline.lang);
-    let Some((card, description)) = guest.as_ref().and_then(|card| Some((card, card.greeting.as_ref()?)))
+    let Some((card, description)) =
+        guest.as_ref().and_then(|card| Some((card, card.greeting.as_ref()?)))
     else {
         return html! {};
     };

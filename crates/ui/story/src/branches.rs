@@ -7,7 +7,7 @@ use slotlab_ui_kit::non_empty::non_empty;
 use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_protocol::messages::{Message, PlaybackMessage};
 use slotlab_ui_protocol::view::action_marks::ActionMark;
-use slotlab_ui_protocol::view::branches::{OtherBranch, CURRENT_BRANCH_Y};
+use slotlab_ui_protocol::view::branches::{CURRENT_BRANCH_Y, OtherBranch};
 use slotlab_ui_protocol::view::marks::{DisruptionKind, DisruptionSpan, TrackMark};
 use slotlab_ui_protocol::view::timeline::TimelineView;
 use slotlab_ui_protocol::view::writes::FlaggedWrites;

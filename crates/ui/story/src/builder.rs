@@ -1,13 +1,13 @@
 //! The text column of the topic "Build a cluster": the layout's fields, or the field for a pasted transcript.
 
 use crate::create_steps;
+use slotlab_common::i18n::{Lang, text, word};
 use slotlab_ui_kit::buttons::DropDown;
-use slotlab_ui_kit::file_chooser::ChooseFiles;
 use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::file_chooser::ChooseFiles;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input::{filter_messages, value};
 use slotlab_ui_kit::shared::Shared;
-use slotlab_common::i18n::{Lang, text, word};
 use slotlab_ui_protocol::messages::builder::{BuildMessage, CreateStepsMessage};
 use slotlab_ui_protocol::messages::{Message, ShareMessage};
 use slotlab_ui_protocol::view::builder::{BuildView, LayoutForm, NumberField};

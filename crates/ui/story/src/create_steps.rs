@@ -1,5 +1,6 @@
 //! `--cluster create` step by step: one step's text and output, and the bar that leads through the steps.
 
+use slotlab_common::i18n::{Lang, text, word};
 use slotlab_ui_kit::buttons::{DropDown, buttons};
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::focus::step_among;
@@ -8,7 +9,6 @@ use slotlab_ui_kit::input::filter_messages;
 use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_kit::term::RichText;
 use slotlab_ui_kit::topic_card::TopicCard;
-use slotlab_common::i18n::{Lang, text, word};
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::messages::builder::{BuildMessage, CreateStepsMessage};
 use slotlab_ui_protocol::view::builder::{BuildView, CreateStepView, OutputLine};
@@ -72,7 +72,9 @@ pub fn StepBar(StepBarProps { builder, lang }: &StepBarProps) -> Html {
     let dispatch = use_dispatch();
     let Some(BuildView::Steps(step)) = &**builder else { return Html::from("") };
     let go = |to: Option<usize>| {
-        filter_messages(&dispatch, move |_: MouseEvent| to.map(CreateStepsMessage::GoToStep).map(steps))
+        filter_messages(&dispatch, move |_: MouseEvent| {
+            to.map(CreateStepsMessage::GoToStep).map(steps)
+        })
     };
     let (previous, next) =
         (step.step.checked_sub(1), Some(step.step + 1).filter(|it| *it < step.names.len()));

@@ -1,5 +1,6 @@
 //! The "Why is it down?" diagnosis in the card's Details: causes, evidence and remedies.
 
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_kit::action_button::ActionButton;
 use slotlab_ui_kit::browser;
 use slotlab_ui_kit::dispatch::use_dispatch;
@@ -7,7 +8,6 @@ use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::result_row::{ResultMark, result_row};
 use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_protocol::effect::Effect;
-use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::messages::{Message, PageMessage, ShareMessage};
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::button::Button;

@@ -1,8 +1,8 @@
 //! The summary figures of a failure or an operation. Each time is a link that seeks to that moment.
 
 use slotlab_common::i18n::{Lang, StoryPiece, word};
-use slotlab_ui_protocol::messages::{ConsoleMessage, Message, PlaybackMessage};
 use slotlab_common::primitives::Time;
+use slotlab_ui_protocol::messages::{ConsoleMessage, Message, PlaybackMessage};
 use slotlab_ui_protocol::view::story_card::{FigureRow, StoryCard};
 use yew::prelude::*;
 
@@ -32,7 +32,8 @@ fn send_at_present(msg: Message, dispatch: &Callback<Message>) -> Callback<Mouse
 
 /// A button that types a command for the learner.
 fn command_button(line: &str, lang: Lang, dispatch: &Callback<Message>) -> Html {
-    let onclick = send_at_present(Message::Console(ConsoleMessage::RunLine(line.to_owned())), dispatch);
+    let onclick =
+        send_at_present(Message::Console(ConsoleMessage::RunLine(line.to_owned())), dispatch);
     html! { <button class="link" {onclick}>{ word(lang, "card-run") }{ " " }<code>{ line.to_owned() }</code></button> }
 }
 

@@ -1,13 +1,13 @@
 //! Shows step by step how a key maps to a master: hash tag, bytes, CRC16, modulo, slot and owner.
 
+use slotlab_common::i18n::{Lang, text, word};
+use slotlab_common::primitives::Slot;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input::value;
 use slotlab_ui_kit::topic_card::TopicCard;
-use slotlab_common::i18n::{Lang, text, word};
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::messages::hashing::HashMessage;
-use slotlab_common::primitives::Slot;
 use slotlab_ui_protocol::view::hashing::{HashView, HashedByte};
 use yew::prelude::*;
 
@@ -50,8 +50,8 @@ pub(crate) fn HashSteps(HashStepsProps { view, lang }: &HashStepsProps) -> Html 
 fn field(view: &HashView, index: usize, lang: Lang, dispatch: &Callback<Message>) -> Html {
     let ((key, slot), is_selected) = (&view.keys[index], index == view.selected);
     let label = text(lang, "hash-key", &[("nth", (index + 1).into())]);
-    let oninput =
-        dispatch.reform(move |event: InputEvent| Message::Hash(HashMessage::Key(index, value(&event))));
+    let oninput = dispatch
+        .reform(move |event: InputEvent| Message::Hash(HashMessage::Key(index, value(&event))));
     let onfocus = dispatch.reform(move |_: FocusEvent| Message::Hash(HashMessage::Select(index)));
     let remove = dispatch.reform(move |_: MouseEvent| Message::Hash(HashMessage::Remove(index)));
     html! {

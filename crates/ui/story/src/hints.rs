@@ -1,8 +1,8 @@
 //! The controls around the narration: the client's side of a partition, the narration's pace, and the button that
 //! leaves a "What if" run.
 
-use slotlab_ui_kit::buttons::{button, segment};
 use slotlab_common::i18n::{Lang, word};
+use slotlab_ui_kit::buttons::{button, segment};
 use slotlab_ui_protocol::messages::{Message, PlaybackMessage};
 use slotlab_ui_protocol::page::NarrationPace;
 use slotlab_ui_protocol::view::button::Button;

@@ -1,11 +1,11 @@
 //! The bar above the stage: the menu of views, and the button that returns to a lesson.
 
 use crate::picker::{MenuAction, Picker, PickerItem};
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::non_empty::non_empty;
 use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_kit::transfer;
-use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::messages::{Message, Navigation};
 use slotlab_ui_protocol::page::{StageKind, Topic};
 use slotlab_ui_protocol::view::navigation::NavigationView;

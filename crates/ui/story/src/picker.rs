@@ -92,7 +92,9 @@ struct ListProps {
 }
 
 #[component]
-fn List(ListProps { class, name, items: all, actions, set_open: turn, button }: &ListProps) -> Html {
+fn List(
+    ListProps { class, name, items: all, actions, set_open: turn, button }: &ListProps,
+) -> Html {
     let dispatch = use_dispatch();
     let frame = use_node_ref();
     let count = all.len() + actions.len();

@@ -1,13 +1,13 @@
 //! The panel that compares a run with its replay under one changed setting, on one time axis with one playhead.
 
 use crate::transport::Transport;
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_kit::buttons::{DropDown, buttons};
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input::value;
 use slotlab_ui_kit::non_empty::non_empty;
 use slotlab_ui_kit::shared::Shared;
-use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::messages::application::ReplayMessage;
 use slotlab_ui_protocol::view::moment::Moment;

@@ -1,9 +1,9 @@
 //! The status caption, which is also an ARIA live region, and the toast for errors.
 
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::shared::Shared;
-use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::messages::{Message, PageMessage};
 use slotlab_ui_protocol::view::caption::Caption;
 use yew::prelude::*;

@@ -8,10 +8,10 @@ use crate::speed::SpeedMenu;
 use crate::track::Track;
 use crate::transport::{Clock, Transport};
 use crate::writes::WritesLegend;
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::shared::Shared;
-use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::messages::zoom::Zoom;
 use slotlab_ui_protocol::messages::{Message, PlaybackMessage};
 use slotlab_ui_protocol::view::action_marks::ActionMark;
@@ -47,7 +47,8 @@ pub fn TimelineRow(props: &TimelineRowProps) -> Html {
         props;
     let dispatch = use_dispatch();
     let clock: AttrValue = moment.clock.clone().into();
-    let branches = (!timeline.branches.is_empty()).then(|| format!("lanes-{}", timeline.branches.len()));
+    let branches =
+        (!timeline.branches.is_empty()).then(|| format!("lanes-{}", timeline.branches.len()));
     let writes = !timeline.writes.legend.is_empty();
     let near =
         dispatch.reform(|_: MouseEvent| Message::Playback(PlaybackMessage::Zoom(Zoom::Toggle)));

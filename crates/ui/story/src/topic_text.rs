@@ -6,10 +6,10 @@ use crate::builder::Builder;
 use crate::hashing::HashSteps;
 use crate::hints::side_switch;
 use crate::status::Status;
+use slotlab_common::i18n::word;
 use slotlab_ui_kit::browser;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::view_parts::Parts;
-use slotlab_common::i18n::word;
 use slotlab_ui_protocol::view::builder::BuildView;
 use yew::prelude::*;
 

@@ -3,10 +3,10 @@
 //! Positions on the track are percentages of its width, so that everything stays inside it when the device rotates.
 
 use crate::branches::BranchView;
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::input::filter_messages;
 use slotlab_ui_kit::shared::Shared;
-use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::messages::zoom::Zoom;
 use slotlab_ui_protocol::messages::{Message, PlaybackMessage};
 use slotlab_ui_protocol::view::action_marks::ActionMark;

@@ -1,8 +1,8 @@
 //! The playback buttons and the clock that shows the simulated time.
 
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
-use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::messages::{Message, PlaybackMessage};
 use yew::prelude::*;
 

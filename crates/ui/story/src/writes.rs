@@ -1,8 +1,8 @@
 //! Draws the application's writes as a row of small marks below the timeline's track, with a legend beside it.
 
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_kit::non_empty::non_empty;
 use slotlab_ui_kit::shared::Shared;
-use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::view::writes::{FlaggedWrites, WriteFlag, WriteResult, WritesRow};
 use yew::prelude::*;
 

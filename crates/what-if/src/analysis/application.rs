@@ -3,13 +3,13 @@
 
 use super::Cluster;
 use super::cluster::Member;
+use crate::analysis::logins::logins;
+use serde::{Deserialize, Serialize};
 use slotlab_client_tools::client::{ClientConfig, WaitReason};
 use slotlab_common::model::application::{ApplicationSpec, WorkloadKind};
 use slotlab_common::primitives::{Millis, Rng, Seed, Time};
 use slotlab_engine::sim::history::{ClientKind, Operation, Outcome};
 use slotlab_engine::sim::{Action, ClientId, Place, World};
-use crate::analysis::logins::logins;
-use serde::{Deserialize, Serialize};
 
 /// An application that cannot write for this long has not recovered.
 pub(crate) const RECOVERY_LIMIT: Millis = Millis::from_s(120);
@@ -146,8 +146,11 @@ impl Applications {
 
     /// The longest total downtime of the applications, or `None` while an outage lasts.
     fn total(&self, world: &World) -> Option<Result<Millis, ClientCause>> {
-        let clients =
-            if self.includes_all { vec![None] } else { self.ids.iter().copied().map(Some).collect() };
+        let clients = if self.includes_all {
+            vec![None]
+        } else {
+            self.ids.iter().copied().map(Some).collect()
+        };
         let mut longest = Millis(0);
         for client in clients {
             for outage in world.application_outages(client, self.since, None) {
@@ -191,7 +194,8 @@ fn cause(world: &World, id: ClientId) -> ClientCause {
         .waiting
         .as_ref()
         .filter(|it| RECOVERY_LIMIT.0 * 3 / 4 < world.now().since(it.since).0);
-    let is_stale = state.range_of(slot).and_then(|it| it.node) != world.availability().of(slot).owner;
+    let is_stale =
+        state.range_of(slot).and_then(|it| it.node) != world.availability().of(slot).owner;
     match hanging.map(|call| call.reason) {
         Some(WaitReason::Reply) => ClientCause::NoTimeout,
         Some(WaitReason::Queued) => ClientCause::Queued,

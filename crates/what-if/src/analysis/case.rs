@@ -3,12 +3,12 @@
 
 use super::{Cluster, Error, gaps};
 use crate::hosts::{Host, network_owner};
+use serde::{Deserialize, Serialize};
 use slotlab_common::model::Spec;
 use slotlab_common::model::fault::FaultKind;
 use slotlab_common::model::spec::{ContainerIx, Restart};
 use slotlab_common::primitives::Millis;
 use slotlab_engine::sim::{Action, PlaceSet, Rule, RuleEffect, World};
-use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
 const MAX_NODES_FOR_PAIRS: usize = 200;
@@ -378,6 +378,7 @@ fn container_of(spec: &Spec, ix: ContainerIx) -> ContainerIx {
 
 /// The rule that cuts these nodes off from everything else.
 pub(super) fn isolation(nodes: &[ContainerIx]) -> Rule {
-    let (from, to) = (PlaceSet::of(nodes.iter().copied()), PlaceSet::all_but(nodes.iter().copied()));
+    let (from, to) =
+        (PlaceSet::of(nodes.iter().copied()), PlaceSet::all_but(nodes.iter().copied()));
     Rule { from, to, port: None, verdict: RuleEffect::Drop, both_ways: true }
 }

@@ -5,19 +5,20 @@
 
 use super::service::{broken_migrations, lacks_replicas};
 use super::{Case, Cluster, Fault};
-use slotlab_engine::diagnosis::{ClusterSurvey, running_node};
+use serde::{Deserialize, Serialize};
 use slotlab_common::model::message::Flags;
 use slotlab_common::model::spec::ContainerIx;
+use slotlab_engine::diagnosis::{ClusterSurvey, running_node};
 use slotlab_engine::sim::World;
 use slotlab_engine::sim::availability::SlotStatus;
-use serde::{Deserialize, Serialize};
 
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub(crate) enum Cause {
     /// This many further nodes use the network of a lost container.
     SharedNetwork(usize),
     NoMajority {
-        #[serde(rename = "left")] remaining: usize,
+        #[serde(rename = "left")]
+        remaining: usize,
         masters: usize,
     },
     /// All masters run and reach each other, but clients reach none.
@@ -125,7 +126,11 @@ impl Impact {
             fault: Some(case.fault),
             has_script: false,
             masters: cluster.masters().map(|master| master.ix).collect(),
-            unavailable: if case.fault.is_permanent() { case.affected(cluster) } else { Vec::new() },
+            unavailable: if case.fault.is_permanent() {
+                case.affected(cluster)
+            } else {
+                Vec::new()
+            },
             killed: if case.fault == Fault::Lose { case.nodes.clone() } else { Vec::new() },
             unreachable: case.unreachable(cluster),
             dependents: case.dependents(cluster).len(),

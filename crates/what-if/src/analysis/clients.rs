@@ -2,13 +2,13 @@
 
 use super::application;
 use super::cluster::{Cluster, Member};
+use crate::analysis::logins::logins;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::model::writer::Writer;
 use slotlab_common::model::{Config, ServerEvent};
 use slotlab_common::primitives::{Argv, Millis, Slot};
 use slotlab_engine::sim::history::{ClientKind, Operation, Outcome, Survival};
 use slotlab_engine::sim::{Action, Entry, EntryKind, Log, Place, World};
-use crate::analysis::logins::logins;
 
 /// A connection's interval is whole milliseconds. From this length on, rounding changes the rate by 1% at most.
 const MIN_INTERVAL: Millis = Millis(50);
@@ -54,7 +54,11 @@ pub(super) fn cli_options(world: &World, at: Place, node: ContainerIx) -> Vec<St
 
 /// A place for clients that does not fail with the `affected` nodes: the user's machine if it reaches the cluster, or
 /// else a surviving node's container.
-pub(super) fn unaffected_place(cluster: &Cluster, world: &World, affected: &[ContainerIx]) -> Place {
+pub(super) fn unaffected_place(
+    cluster: &Cluster,
+    world: &World,
+    affected: &[ContainerIx],
+) -> Place {
     let is_reached = cluster.masters().all(|master| world.slot_status(master.ix).is_up());
     let survivor = cluster.members.iter().rfind(|member| !affected.contains(&member.ix));
     survivor.filter(|_| !is_reached).map_or(Place::Host, |member| Place::Container(member.ix))

@@ -8,15 +8,15 @@ use super::copy::{copy_spec, is_running};
 use super::node_state::{NodeState, unreachable_peer};
 use super::service::unserved;
 use super::{gaps, listing};
-use slotlab_client_tools::client::ClientConfig;
 use crate::hosts::{Host, network_owner};
+use crate::server_names;
+use serde::{Deserialize, Serialize};
+use slotlab_client_tools::client::ClientConfig;
 use slotlab_common::model::spec::{ContainerIx, Program};
 use slotlab_common::model::{Config, Spec};
 use slotlab_common::primitives::order::Gather;
 use slotlab_common::primitives::{Millis, NodeId, Slot};
-use crate::server_names;
 use slotlab_engine::sim::{Rule, SlotAvailability, World};
-use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{DefaultHasher, Hash, Hasher};
 
@@ -35,7 +35,8 @@ pub struct Member {
     /// The master that it replicates.
     pub(crate) master: Option<ContainerIx>,
     /// If it is a master with slots: a hash tag for one of them.
-    #[serde(rename = "tag")] pub(crate) hash_tag: Option<String>,
+    #[serde(rename = "tag")]
+    pub(crate) hash_tag: Option<String>,
     /// Its state when it was captured, which a copy must reach.
     #[serde(default)]
     pub(super) state: NodeState,
@@ -90,7 +91,8 @@ pub struct Cluster {
     /// Writes per second of each client.
     pub(super) write_rate: u64,
     /// How many replicas a client waits for after each write.
-    #[serde(rename = "wait")] pub(super) wait_replicas: u32,
+    #[serde(rename = "wait")]
+    pub(super) wait_replicas: u32,
     /// The library that clients use. Without one they find the current master at once.
     #[serde(default)]
     pub client: Option<ClientConfig>,
@@ -303,7 +305,11 @@ impl Cluster {
     /// The longest time that a packet takes.
     pub(super) fn max_latency(&self) -> Millis {
         let delay = |rule: &Rule| {
-            if let slotlab_engine::sim::RuleEffect::Slow(micros) = rule.verdict { micros } else { 0 }
+            if let slotlab_engine::sim::RuleEffect::Slow(micros) = rule.verdict {
+                micros
+            } else {
+                0
+            }
         };
         let added = self.rules.iter().map(delay).max().unwrap_or(0).min(MAX_ADDED_LATENCY.micros());
         Millis((self.spec.latency.base_us + self.spec.latency.jitter_us + added) / 1000)

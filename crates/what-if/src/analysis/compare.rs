@@ -1,7 +1,7 @@
 //! Compares several values of one setting by running each with the same seeds, the same fault and the same pause of a
 //! master.
 
-use super::job::{Analysis, Job, Output, JobResult, Work, total_time};
+use super::job::{Analysis, Job, JobResult, Output, Work, total_time};
 use super::settings::SERVER;
 use super::settings::client::{
     CLIENT, CLIENT_OPTION, cluster_clients, is_client_setting, option_setting,

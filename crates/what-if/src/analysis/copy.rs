@@ -2,14 +2,14 @@
 //! undo.
 
 use crate::hosts::Host;
+use serde::{Deserialize, Serialize};
 use slotlab_common::model::Spec;
 use slotlab_common::model::config::Mutability;
 use slotlab_common::model::spec::{ContainerIx, Program};
-use slotlab_engine::node::Node;
 use slotlab_common::primitives::NodeId;
 use slotlab_common::primitives::order::Gather;
+use slotlab_engine::node::Node;
 use slotlab_engine::sim::{ContainerState, World};
-use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Above this many servers, all share one `nodes.conf`, since the total size of separate files grows with the square of
@@ -38,7 +38,8 @@ pub(super) fn copy_spec(
             .filter(|_| world.node(ix).is_some() || is_member(ix).is_some())?
             .nodes_conf
     };
-    let mut spec = Spec { latency: world.latency(), shared_nodes_conf: None, ..world.spec().clone() };
+    let mut spec =
+        Spec { latency: world.latency(), shared_nodes_conf: None, ..world.spec().clone() };
     if MAX_OWN_FILES < spec.servers().count() {
         let newer = world.nodes().filter(|(_, node)| is_outdated(world, master, node));
         let newer = newer.filter_map(|(ix, _)| {
@@ -66,7 +67,9 @@ pub(super) fn copy_spec(
                     server.config = node.config().clone();
                 }
                 let is_known = |id: &NodeId| {
-                    spec.shared_nodes_conf.as_ref().is_some_and(|known| known.contains(&id.to_string()))
+                    spec.shared_nodes_conf
+                        .as_ref()
+                        .is_some_and(|known| known.contains(&id.to_string()))
                 };
                 // Only a node's own file has its open slots.
                 let has_open_slots = || {

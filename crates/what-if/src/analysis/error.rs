@@ -1,7 +1,7 @@
 //! The errors that prevent an analysis from running, and their localized messages.
 
-use slotlab_common::i18n::{Lang, text, word};
 use serde::{Deserialize, Serialize};
+use slotlab_common::i18n::{Lang, text, word};
 use std::fmt;
 
 /// The most characters of an input that a message repeats.
@@ -45,7 +45,8 @@ pub enum Error {
     TooManyPairs(usize),
     /// The simulated cluster differs from its input before any fault. Holds the reason in each
     /// language of `Lang::ALL`, as do the next two.
-    #[serde(rename = "Differs")] InputMismatch(Vec<String>),
+    #[serde(rename = "Differs")]
+    InputMismatch(Vec<String>),
     /// Writes are not acknowledged at the stated rate before any fault.
     NoWrites(Vec<String>),
     /// A script cannot be simulated to its end.

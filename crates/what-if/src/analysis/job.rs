@@ -10,9 +10,9 @@ use super::search::schedule::{Schedule, SearchFault};
 use super::simulation::Simulation;
 use super::trial::{self, Outcome};
 use super::{Case, Cluster, Error, Script};
+use serde::{Deserialize, Serialize};
 use slotlab_client_tools::client::ClientConfig;
 use slotlab_common::primitives::Millis;
-use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -94,7 +94,8 @@ pub(super) enum JobResult {
     Shrunk(Hit),
     Undisturbed(Box<UndisturbedRun>),
     /// The outcome at each step, with its index.
-    #[serde(rename = "Disturbed")] WithFailure(Vec<(usize, Moment, Outcome)>),
+    #[serde(rename = "Disturbed")]
+    WithFailure(Vec<(usize, Moment, Outcome)>),
     /// The recommended client configuration, or `None` if no option helps.
     Advised(Option<ClientConfig>),
 }
@@ -114,7 +115,10 @@ impl Runner {
         Output { seed: job.seed, index: job.index, result: self.compute_result(job) }
     }
 
-    fn compute_result(&mut self, Job { cluster, seed, work, .. }: &Job) -> Result<JobResult, Error> {
+    fn compute_result(
+        &mut self,
+        Job { cluster, seed, work, .. }: &Job,
+    ) -> Result<JobResult, Error> {
         // Drop the old snapshot first: two copies of a large cluster need twice the memory.
         let snapshot =
             match self.snapshot.take().filter(|(known, its, _)| its == seed && known == cluster) {
@@ -129,7 +133,9 @@ impl Runner {
             Work::Cases(cases) => JobResult::Outcomes(
                 cases.iter().map(|case| trial::run(cluster, settled.clone(), case).0).collect(),
             ),
-            Work::Advise(runs, limit) => JobResult::Advised(candidates::best(cluster, runs, *limit)),
+            Work::Advise(runs, limit) => {
+                JobResult::Advised(candidates::best(cluster, runs, *limit))
+            }
             Work::Fix(causes) => {
                 JobResult::Changed(fix::find(cluster, settled, causes)?.map(Box::new))
             }

@@ -2,12 +2,12 @@
 //!
 //! Each server's initial `nodes.conf` has its listed role and slots. What such a file cannot hold is in [`paste::gaps`].
 
+use slotlab_client_tools::paste;
 use slotlab_common::i18n::{Lang, text};
 use slotlab_common::model::Spec;
 use slotlab_common::model::message::Flags;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::model::topology::NodeLine;
-use slotlab_client_tools::paste;
 use slotlab_common::primitives::order::Gather;
 use slotlab_common::primitives::{Millis, NodeId};
 use slotlab_engine::sim::World;
@@ -39,7 +39,8 @@ pub(crate) fn differences(world: &World, lang: Lang) -> Vec<String> {
     let running: BTreeSet<NodeId> = listed.iter().map(|(_, line)| line.id).gather();
     let delay_s = world.nodes().map(|(_, node)| node.config().repl_diskless_sync_delay).max();
     let delay = Millis::from_s(delay_s.unwrap_or(0));
-    let is_sync_due = spec.start + World::creation_deadline(spec) + delay + SYNC_TIME <= world.now();
+    let is_sync_due =
+        spec.start + World::creation_deadline(spec) + delay + SYNC_TIME <= world.now();
     let mut found: BTreeMap<&str, Vec<String>> = BTreeMap::new();
     for (ix, line) in &listed {
         let message = difference(world, *ix, line, &running, is_sync_due);

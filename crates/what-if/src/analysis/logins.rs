@@ -1,8 +1,8 @@
 //! Chooses the user and password with which a simulated application logs in.
 
+use crate::redact::passwords;
 use slotlab_common::model::Config;
 use slotlab_common::model::config::AclUser;
-use crate::redact::passwords;
 
 /// The arguments of AUTH that an application may use, the likeliest first: the default user, the
 /// other users that may write, and the replication user. An empty entry needs no AUTH.

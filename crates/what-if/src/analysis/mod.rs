@@ -78,6 +78,4 @@ pub use search::goal::Goal;
 pub use search::run::RUNS_PER_SEED;
 pub use search::schedule::SearchFault;
 pub use settings::client::{CLIENT, CLIENT_OPTION, option_setting};
-pub use settings::{
-    LATENCY, NODE_TIMEOUT, REPLICAS, SERVER, WAIT, WRITE_RATE, parse_number,
-};
+pub use settings::{LATENCY, NODE_TIMEOUT, REPLICAS, SERVER, WAIT, WRITE_RATE, parse_number};

@@ -1,10 +1,10 @@
 //! The part of a node's state on which a verdict depends, for comparing two points in time or two clusters.
 
-pub(super) use slotlab_engine::diagnosis::{flagged_peers, master_of, running_node};
+use serde::{Deserialize, Serialize};
 use slotlab_common::model::message::Flags;
 use slotlab_common::model::spec::ContainerIx;
+pub(super) use slotlab_engine::diagnosis::{flagged_peers, master_of, running_node};
 use slotlab_engine::sim::World;
-use serde::{Deserialize, Serialize};
 
 /// A running node's role, as it sees it.
 #[derive(

@@ -23,7 +23,9 @@ pub fn check_listing(world: &World) -> Result<(), Error> {
     if listing::differences(world, Lang::En).is_empty() {
         return Ok(());
     }
-    Err(Error::InputMismatch(Lang::ALL.map(|lang| listing::differences(world, lang).join(" ")).into()))
+    Err(Error::InputMismatch(
+        Lang::ALL.map(|lang| listing::differences(world, lang).join(" ")).into(),
+    ))
 }
 
 /// Compares a settled copy with the cluster that was captured.
@@ -82,7 +84,9 @@ pub(super) fn check_endpoints(cluster: &Cluster, world: &World) -> Result<(), Er
         ("node", member.name.as_str().into()),
         ("what", format!("{DIRECTIVE} hostname; cluster-announce-hostname \"\"").into()),
     ];
-    Err(Error::InputMismatch(Lang::ALL.map(|lang| text(lang, "procedure-gap-setting", &args)).into()))
+    Err(Error::InputMismatch(
+        Lang::ALL.map(|lang| text(lang, "procedure-gap-setting", &args)).into(),
+    ))
 }
 
 /// Whether a replica has what was written to its master.
@@ -103,7 +107,8 @@ pub(super) fn check_writes(cluster: &Cluster, mut copy: World) -> Result<(), Err
     let from = copy.now() + clients::connect_time(cluster);
     copy.run_until(from + MEASURE_TIME + clients::connect_time(cluster), &mut ());
     let is_measured = |write: &&Operation| {
-        write.kind == ClientKind::Application && (from..from + MEASURE_TIME).contains(&write.started_at)
+        write.kind == ClientKind::Application
+            && (from..from + MEASURE_TIME).contains(&write.started_at)
     };
     let writes: Vec<_> =
         copy.history().writes().filter(is_measured).map(|it| (it.slot(), it)).collect();

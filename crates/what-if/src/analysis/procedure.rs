@@ -6,15 +6,15 @@
 //! 2. [`Script::run`] the same script in that world.
 //! 3. Make any later script from [`Script::files_after`].
 
+use serde::{Deserialize, Serialize};
 use slotlab_client_tools::compose::{self, Caller, Files, HOST_FOLDER};
+use slotlab_client_tools::shell::{check_syntax, program};
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_common::model::{Config, Spec};
 use slotlab_common::primitives::order::Gather;
 use slotlab_common::primitives::{Millis, Seed, Time};
-use slotlab_client_tools::shell::{check_syntax, program};
 use slotlab_engine::sim::terminal::procedure::{self, MAX_CALLS, Procedure, ProcedureEnd};
 use slotlab_engine::sim::{Action, World};
-use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
@@ -69,7 +69,11 @@ pub enum ScriptError {
     /// It has a syntax error, or syntax that is not simulated.
     Syntax { line: u32 },
     /// It reached a program, an option or a construct that is not simulated.
-    NotSimulated { line: u32, #[serde(rename = "what")] feature: String },
+    NotSimulated {
+        line: u32,
+        #[serde(rename = "what")]
+        feature: String,
+    },
     /// It asked for input.
     WaitsForInput { line: u32 },
     /// It exceeded the limit on simulated time, on programs or on shell commands.
@@ -263,9 +267,11 @@ impl ScriptError {
                 text(lang, "procedure-too-large", &[("max", (*max as u64 >> 10).into())])
             }
             ScriptError::Syntax { line } => text(lang, "procedure-syntax", &[at(line)]),
-            ScriptError::NotSimulated { line, feature } => {
-                text(lang, "procedure-not-simulated", &[at(line), ("what", feature.as_str().into())])
-            }
+            ScriptError::NotSimulated { line, feature } => text(
+                lang,
+                "procedure-not-simulated",
+                &[at(line), ("what", feature.as_str().into())],
+            ),
             ScriptError::WaitsForInput { line } => text(lang, "procedure-input", &[at(line)]),
             ScriptError::NeverEnds { line } => {
                 let minutes = ("minutes", (MAX_DURATION.0 / 60_000).into());

@@ -5,7 +5,7 @@ use super::advice::Advice;
 use super::cause::Cause;
 use super::equivalence::{self, Class};
 use super::fix::state::FixState;
-use super::job::{Analysis, Job, Output, JobResult, Work, run_time, total_time};
+use super::job::{Analysis, Job, JobResult, Output, Work, run_time, total_time};
 use super::trial::Outcome;
 use super::{Case, Cluster, Error, Fault, Tally, Thresholds, trial};
 use slotlab_common::model::fault::FAULTS;
@@ -53,8 +53,11 @@ impl Selection {
                 .map(|id| pair(id).map_or_else(|| Case::find(cluster, id), Ok))
                 .collect();
         }
-        let mut cases =
-            if self.skips_isolation { Case::losses(cluster) } else { Case::single_failures(cluster) };
+        let mut cases = if self.skips_isolation {
+            Case::losses(cluster)
+        } else {
+            Case::single_failures(cluster)
+        };
         cases.extend(pairs);
         cases.extend(Case::crashes(cluster, self.extra_faults.contains(&Fault::Crash)));
         if self.extra_faults.contains(&Fault::Freeze) {
@@ -264,8 +267,8 @@ impl Report {
     }
 
     fn next_cases(&mut self) -> Option<Job> {
-        let (seed, first) =
-            Some(self.next_job_start).filter(|(seed, _)| *seed < self.seeds.end && !self.cases.is_empty())?;
+        let (seed, first) = Some(self.next_job_start)
+            .filter(|(seed, _)| *seed < self.seeds.end && !self.cases.is_empty())?;
         let count =
             (JOB_TIME.as_micros() / run_time(&self.cluster).as_micros().max(1)).max(1) as usize;
         // Each thread that gets a part of a seed starts its own copy, so a short seed stays whole.
@@ -339,7 +342,9 @@ impl Analysis for Report {
         }
         match (output.result, &self.fix) {
             (_, FixState::NotFound(_)) => {}
-            (Ok(JobResult::Outcomes(outcomes)), _) => self.add(output.seed, output.index, &outcomes),
+            (Ok(JobResult::Outcomes(outcomes)), _) => {
+                self.add(output.seed, output.index, &outcomes)
+            }
             (Ok(JobResult::Changed(Some(changed))), _) => {
                 self.fix = FixState::verifying(self, *changed)
             }

@@ -1,9 +1,9 @@
 //! Measures which slots are served during a run, and for how long they were not.
 
 use super::node_state::NodeState;
-pub(super) use slotlab_engine::diagnosis::{broken_migrations, is_served};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::{Millis, Slot, Time};
+pub(super) use slotlab_engine::diagnosis::{broken_migrations, is_served};
 use slotlab_engine::sim::World;
 use slotlab_engine::sim::availability::{SlotAvailability, SlotSpan};
 
@@ -51,7 +51,8 @@ pub(super) struct DowntimeMeter {
 
 impl DowntimeMeter {
     pub(super) fn new(world: &World, wait_replicas: u32) -> DowntimeMeter {
-        let mut meter = DowntimeMeter { since: world.now(), wait_replicas, ..DowntimeMeter::default() };
+        let mut meter =
+            DowntimeMeter { since: world.now(), wait_replicas, ..DowntimeMeter::default() };
         meter.measure(world, &[]);
         meter
     }
@@ -85,7 +86,8 @@ impl DowntimeMeter {
         self.unserved_slots =
             service.spans.iter().filter(|it| is_down(it)).map(SlotSpan::count).sum::<u32>()
                 + broken.iter().filter(|slot| !is_down(service.of(*slot))).count() as u32;
-        self.delayed_slots = if self.unserved_slots == 0 { service.up() - service.served() } else { 0 };
+        self.delayed_slots =
+            if self.unserved_slots == 0 { service.up() - service.served() } else { 0 };
         if self.delayed_slots == 0 {
             self.delay_us = (0, 0);
         }
@@ -102,7 +104,8 @@ impl DowntimeMeter {
         let span = now.micros_since(std::mem::replace(&mut self.since, now));
         if 0 < self.unserved_slots && 0 < span {
             self.any_down_us += span;
-            self.all_down_us += if self.unserved_slots == u32::from(Slot::COUNT) { span } else { 0 };
+            self.all_down_us +=
+                if self.unserved_slots == u32::from(Slot::COUNT) { span } else { 0 };
             self.peak = self.peak.max(self.unserved_slots);
         } else if 0 < self.delayed_slots {
             let (length, uncounted) = &mut self.delay_us;

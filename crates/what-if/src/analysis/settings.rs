@@ -193,11 +193,7 @@ fn out_of_range(name: &str, value: &str, range: &RangeInclusive<u64>) -> Error {
     }
 }
 
-pub fn parse_number(
-    name: &str,
-    value: &str,
-    range: RangeInclusive<u64>,
-) -> Result<u64, Error> {
+pub fn parse_number(name: &str, value: &str, range: RangeInclusive<u64>) -> Result<u64, Error> {
     value
         .trim()
         .parse()

@@ -93,7 +93,11 @@ impl Simulation {
     }
 
     /// Applies an action as a replay will; None if the world refuses it.
-    pub(super) fn apply_action(&mut self, action: Action, log: &mut dyn Log) -> Option<ActionResult> {
+    pub(super) fn apply_action(
+        &mut self,
+        action: Action,
+        log: &mut dyn Log,
+    ) -> Option<ActionResult> {
         let now = self.world.now();
         self.world.run_until(now, log);
         let done = self.world.apply(&action, log).ok();
@@ -191,7 +195,11 @@ pub fn start_cluster(spec: &Spec, create: Option<&Action>) -> World {
     if spec.is_fresh() {
         create.map(|action| world.apply(action, &mut ()));
         wait_for(&mut world, CREATE_TIMEOUT, |world| world.is_fully_synced(&servers));
-    } else if world.availability().spans.iter().all(|span| span.owner.is_some_and(|ix| is_started(&ix)))
+    } else if world
+        .availability()
+        .spans
+        .iter()
+        .all(|span| span.owner.is_some_and(|ix| is_started(&ix)))
     {
         settle(&mut world, &servers);
     } else {

@@ -11,12 +11,12 @@ use super::cluster::Member;
 use super::service::DowntimeMeter;
 use super::simulation::{Simulation, TICK};
 use super::{Cluster, data};
+use serde::{Deserialize, Serialize};
 use slotlab_common::model::Config;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::{Millis, Slot, Time};
 use slotlab_engine::sim::{Action, Place, World};
 use slotlab_engine::timeline::Recording;
-use serde::{Deserialize, Serialize};
 
 /// How long the clients write before the fault.
 const LEAD_IN: Millis = Millis(500);
@@ -224,7 +224,9 @@ impl Trial {
     pub(super) fn inject(&mut self, cluster: &Cluster, case: &Case) {
         self.impact = Impact { has_script: self.impact.has_script, ..Impact::of(cluster, case) };
         self.log.has_fail = false;
-        case.actions(cluster, &self.copy.world).into_iter().for_each(|action| self.apply_action(action));
+        case.actions(cluster, &self.copy.world)
+            .into_iter()
+            .for_each(|action| self.apply_action(action));
         let (span, end): (_, fn(ContainerIx) -> Action) = match case.fault {
             Fault::Pause(span) => (span, Action::Resume),
             Fault::Crash if !case.has_restart_policy() => (RESTART_DELAY, Action::Start),
@@ -300,8 +302,11 @@ impl Trial {
     fn outcome(&mut self, cluster: &Cluster, mut causes: Vec<Cause>) -> Outcome {
         let (world, gone) = (&self.copy.world, &self.impact.unavailable);
         let (mut downtime, full_outage) = self.meter.read(world.now());
-        let mut slots_down =
-            if causes.is_empty() { self.meter.peak } else { self.meter.unserved_slots + self.meter.delayed_slots };
+        let mut slots_down = if causes.is_empty() {
+            self.meter.peak
+        } else {
+            self.meter.unserved_slots + self.meter.delayed_slots
+        };
         // Permissions, limits and addresses change only with a script or a restart, and the meter does not see them.
         if causes.is_empty() && self.impact.may_restart() {
             downtime = downtime.max(clients::time_rejected(world));
@@ -354,7 +359,11 @@ impl Trial {
         }
         let mut causes = cause::blocking_causes(self.world(), &self.impact);
         if causes.is_empty() && limits.migration <= elapsed {
-            causes.extend(cause::write_refusal_cause(self.world(), &self.impact, self.meter.wait_replicas));
+            causes.extend(cause::write_refusal_cause(
+                self.world(),
+                &self.impact,
+                self.meter.wait_replicas,
+            ));
         }
         if causes.is_empty() && limits.end <= elapsed {
             causes.push(cause::remaining_cause(self.world(), &self.impact));

@@ -1,11 +1,11 @@
 //! The values that a lesson's checks can read about the simulated application: its downtime, its cached slot map and
 //! the outcomes of its calls.
 
-use crate::checks::context::{CheckContext, number, slot_arg};
 use crate::checks::check_value::CheckValue;
+use crate::checks::context::{CheckContext, number, slot_arg};
 use slotlab_engine::sim::Action;
-use slotlab_engine::sim::history::{ApplicationOutage, ClientKind, Operation};
 use slotlab_engine::sim::availability::SlotStatus;
+use slotlab_engine::sim::history::{ApplicationOutage, ClientKind, Operation};
 
 impl<'a> CheckContext<'a> {
     /// The outages of this part, as far as they are known at `now`. The history may reach further.

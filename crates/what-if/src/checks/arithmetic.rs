@@ -1,15 +1,16 @@
 //! Arithmetic in a lesson's checks. An operator is represented as a predicate with two operands.
 
-use crate::checks::expression::NO_VALUE;
-use crate::checks::context::text;
+use super::table::ExpressionType::{Duration, Number, Text};
+use super::table::{CheckFunction, ExpressionType, function};
 use crate::checks::check_value::CheckValue;
-use super::table::ExpressionType::{Number, Duration, Text};
-use super::table::{ExpressionType, CheckFunction, function};
+use crate::checks::context::text;
+use crate::checks::expression::NO_VALUE;
 
-pub(super) const ABS: &CheckFunction = &function("abs", &[Number], Number, "", |_, args| match args {
-    [CheckValue::Number(it)] => number(it.checked_abs()),
-    _ => NO_VALUE,
-});
+pub(super) const ABS: &CheckFunction =
+    &function("abs", &[Number], Number, "", |_, args| match args {
+        [CheckValue::Number(it)] => number(it.checked_abs()),
+        _ => NO_VALUE,
+    });
 
 /// Reads a key's value as an integer.
 pub(super) const TO_NUMBER: &CheckFunction =

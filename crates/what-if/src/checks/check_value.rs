@@ -4,11 +4,13 @@
 #[derive(Clone, PartialEq, Eq, PartialOrd, Debug, serde::Serialize, serde::Deserialize)]
 pub enum CheckValue {
     /// A Boolean.
-    #[serde(rename = "Truth")] Bool(bool),
+    #[serde(rename = "Truth")]
+    Bool(bool),
     /// An integer.
     Number(i64),
     /// A duration in microseconds.
-    #[serde(rename = "Span")] Duration(u64),
+    #[serde(rename = "Span")]
+    Duration(u64),
     /// A text, such as a name or a key's value.
     Text(String),
 }

@@ -1,18 +1,18 @@
 //! The view of a run that a lesson's checks are evaluated against, and the implementations of the basic check
 //! functions.
 
+use crate::analysis::{Scope, survival};
+use crate::checks::check_value::CheckValue;
 use slotlab_common::model::ServerEvent;
 use slotlab_common::model::server_event::ManualMode;
 use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::slot::hash_tag;
+use slotlab_common::primitives::{Slot, SlotSet, Time};
 use slotlab_engine::node::Node;
 use slotlab_engine::node::keyspace::Value as Stored;
 use slotlab_engine::node::slot_migration::JobState;
-use slotlab_common::primitives::slot::hash_tag;
-use slotlab_common::primitives::{Slot, SlotSet, Time};
-use slotlab_engine::sim::availability::{SlotAvailability, SlotStatus, SlotSpan};
+use slotlab_engine::sim::availability::{SlotAvailability, SlotSpan, SlotStatus};
 use slotlab_engine::sim::{Action, Entry, EntryKind, EntrySource, World};
-use crate::checks::check_value::CheckValue;
-use crate::analysis::{Scope, survival};
 
 /// The context for evaluating a check: the world at one moment, and the run's history since the lesson's part began.
 #[derive(Clone, Copy)]
@@ -291,7 +291,9 @@ impl<'a> CheckContext<'a> {
     }
     pub(super) fn node_timeout(&self) -> CheckValue {
         let first = self.world.nodes().next();
-        CheckValue::Duration(first.map_or(0, |(_, node)| node.config().cluster_node_timeout.micros()))
+        CheckValue::Duration(
+            first.map_or(0, |(_, node)| node.config().cluster_node_timeout.micros()),
+        )
     }
 
     fn has_event_about(
@@ -301,7 +303,9 @@ impl<'a> CheckContext<'a> {
     ) -> CheckValue {
         let ix = self.find(text(args, 0));
         let mut peers = self.server_events().filter_map(|(_, fact)| is(fact));
-        CheckValue::Bool(ix.is_some() && peers.any(|peer| self.world.container_of_any_id(peer) == ix))
+        CheckValue::Bool(
+            ix.is_some() && peers.any(|peer| self.world.container_of_any_id(peer) == ix),
+        )
     }
     pub(super) fn suspected(&self, args: &[CheckValue]) -> CheckValue {
         self.has_event_about(args, |fact| match fact {
@@ -319,12 +323,16 @@ impl<'a> CheckContext<'a> {
         let server = self.find(text(args, 0));
         CheckValue::Bool(self.entries().any(|entry| match (&entry.kind, &entry.source) {
             (EntryKind::Action(Action::Start(ix) | Action::Restart(ix)), _)
-            | (EntryKind::Server(ServerEvent::Started { .. }), EntrySource::Container(ix)) => Some(*ix) == server,
+            | (EntryKind::Server(ServerEvent::Started { .. }), EntrySource::Container(ix)) => {
+                Some(*ix) == server
+            }
             _ => false,
         }))
     }
     pub(super) fn elections(&self) -> CheckValue {
-        let asked = self.server_events().filter(|(_, fact)| matches!(fact, ServerEvent::ElectionStarted { .. }));
+        let asked = self
+            .server_events()
+            .filter(|(_, fact)| matches!(fact, ServerEvent::ElectionStarted { .. }));
         number(asked.count())
     }
     fn became_masters(&self) -> impl Iterator<Item = ContainerIx> {

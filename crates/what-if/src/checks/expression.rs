@@ -11,12 +11,12 @@
 
 pub(super) mod function;
 
-use self::function::{ExpressionType, CheckFunction};
-use crate::checks::context::CheckContext;
+use self::function::{CheckFunction, ExpressionType};
 use super::topology::NameKind;
+use crate::checks::check_value::CheckValue;
+use crate::checks::context::CheckContext;
 use slotlab_common::primitives::Slot;
 use slotlab_engine::sim::access::lacks_writes;
-use crate::checks::check_value::CheckValue;
 use std::cmp::Ordering;
 
 /// The placeholder result of an undefined calculation, such as a division by zero.
@@ -76,9 +76,14 @@ impl Expression {
     }
     /// Describes the first failing comparison of a function: the function's name, its value, and whether that is a
     /// duration which already exceeds its limit, so that waiting cannot help.
-    pub fn failing_comparison(&self, seen: &CheckContext<'_>) -> Option<(&'static str, CheckValue, bool)> {
+    pub fn failing_comparison(
+        &self,
+        seen: &CheckContext<'_>,
+    ) -> Option<(&'static str, CheckValue, bool)> {
         match self {
-            Expression::Logical(a, true, b) => if a.holds(seen) { b } else { a }.failing_comparison(seen),
+            Expression::Logical(a, true, b) => {
+                if a.holds(seen) { b } else { a }.failing_comparison(seen)
+            }
             Expression::Compare(a, _, b) if !self.holds(seen) => {
                 let Expression::Call(word, _) = **a else { return None };
                 let value = a.value(seen);
@@ -158,7 +163,10 @@ impl Expression {
             Expression::Not(inner) | Expression::Within(inner, _) => vec![inner],
             Expression::Logical(a, _, b) | Expression::Compare(a, _, b) => vec![a, b],
         };
-        [self].into_iter().chain(children.into_iter().flat_map(Expression::subexpressions)).collect()
+        [self]
+            .into_iter()
+            .chain(children.into_iter().flat_map(Expression::subexpressions))
+            .collect()
     }
 
     /// The nodes, hosts and zones that it names in quotes.

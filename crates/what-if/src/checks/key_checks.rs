@@ -1,11 +1,13 @@
 //! The checks about the names of keys, and about each master's share of the traffic.
 
-use crate::checks::expression::NO_VALUE;
-use crate::checks::expression::function::ExpressionType::{Number, Text};
-use crate::checks::expression::function::{CheckFunction, with_data_result, with_node_arg, with_pattern_args, present_only, function};
-use crate::checks::context::{CheckContext, number, text};
 use super::key_pattern::key_set;
 use crate::checks::check_value::CheckValue;
+use crate::checks::context::{CheckContext, number, text};
+use crate::checks::expression::NO_VALUE;
+use crate::checks::expression::function::ExpressionType::{Number, Text};
+use crate::checks::expression::function::{
+    CheckFunction, function, present_only, with_data_result, with_node_arg, with_pattern_args,
+};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Slot;
 use slotlab_common::primitives::slot::hash_tag;
@@ -54,8 +56,9 @@ pub(super) const ROWS: &[CheckFunction] = &[
         Number,
         "The most characters that such a name has gained. Removed ones are not subtracted.",
         |s, a| {
-            renames(s, text(a, 0))
-                .map_or(NO_VALUE, |all| number(all.iter().map(Rename::added_chars).fold(0, usize::max)))
+            renames(s, text(a, 0)).map_or(NO_VALUE, |all| {
+                number(all.iter().map(Rename::added_chars).fold(0, usize::max))
+            })
         },
     ))),
     present_only(with_pattern_args(function(
@@ -79,9 +82,13 @@ pub(super) const ROWS: &[CheckFunction] = &[
         "The rounded percentage of the traffic that is for this master's keys; 0 without traffic.",
         |s, a| number(s.find(text(a, 0)).map_or(0, |ix| request_share(s, ix))),
     ))),
-    present_only(function("max_request_share", &[], Number, "The largest request_share.", |s, _| {
-        number(s.owners().into_iter().map(|ix| request_share(s, ix)).fold(0, usize::max))
-    })),
+    present_only(function(
+        "max_request_share",
+        &[],
+        Number,
+        "The largest request_share.",
+        |s, _| number(s.owners().into_iter().map(|ix| request_share(s, ix)).fold(0, usize::max)),
+    )),
 ];
 
 /// Bounds the search for one key's new name, which would otherwise be quadratic.

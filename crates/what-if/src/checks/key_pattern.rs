@@ -1,7 +1,9 @@
 //! Parses a pattern of keys in a check or a lesson, such as `user:1..100`.
 
 use super::error::LessonError;
-use slotlab_client_tools::key_set::{KeySet, KeySetErrorKind, MAX_BULK_BYTES, MAX_BULK_KEYS, MAX_KEY_BYTES, MAX_LESSON_KEYS};
+use slotlab_client_tools::key_set::{
+    KeySet, KeySetErrorKind, MAX_BULK_BYTES, MAX_BULK_KEYS, MAX_KEY_BYTES, MAX_LESSON_KEYS,
+};
 
 /// The keys of a pattern on this line of a file.
 pub fn key_set(line: usize, text: &str) -> Result<KeySet, LessonError> {
@@ -27,4 +29,3 @@ pub fn key_set_message(kind: KeySetErrorKind) -> (&'static str, usize) {
         KeySetErrorKind::TooManyBytes => ("key-set-too-large", MAX_BULK_BYTES as usize / 1_000_000),
     }
 }
-

@@ -5,14 +5,14 @@
 
 mod application;
 mod arithmetic;
-pub mod expression;
-pub mod context;
-mod parser;
-pub mod error;
 pub mod check_value;
+pub mod context;
+pub mod error;
+pub mod expression;
 mod key_checks;
 pub mod key_pattern;
 mod operations;
+mod parser;
 mod probe;
 mod replies;
 pub mod suggestion;
@@ -20,9 +20,9 @@ pub mod table;
 pub mod tokens;
 pub mod topology;
 
-pub use expression::Expression;
+pub use check_value::CheckValue;
 pub use context::CheckContext;
 pub use error::LessonError;
-pub use check_value::CheckValue;
-pub use table::{ACTION_NAMES, ANSWERS, ExpressionType, CheckFunction, TABLE};
+pub use expression::Expression;
+pub use table::{ACTION_NAMES, ANSWERS, CheckFunction, ExpressionType, TABLE};
 pub use topology::NameKind;

@@ -1,8 +1,8 @@
 //! The lesson checks that read the history of client operations. None of them looks at what a terminal printed.
 
-use crate::checks::context::{CheckContext, slot_arg, text};
-use crate::checks::check_value::CheckValue;
 use super::replies::is_command;
+use crate::checks::check_value::CheckValue;
+use crate::checks::context::{CheckContext, slot_arg, text};
 use slotlab_common::primitives::{Reply, Time};
 use slotlab_engine::sim::history::{ClientKind, Operation, Outcome};
 

@@ -1,12 +1,12 @@
 //! Parses a check and verifies its types, so that evaluating it never fails.
 
 use super::arithmetic::{self, ABS, TO_NUMBER};
-use crate::checks::expression::Expression;
-use super::key_pattern::key_set;
 use super::error::LessonError;
-use crate::checks::check_value::CheckValue;
-use super::table::{ACTION_NAMES, ANSWERS, ExpressionType, CheckFunction, TABLE};
+use super::key_pattern::key_set;
+use super::table::{ACTION_NAMES, ANSWERS, CheckFunction, ExpressionType, TABLE};
 use super::tokens::{ExpressionToken, tokens};
+use crate::checks::check_value::CheckValue;
+use crate::checks::expression::Expression;
 use std::cmp::Ordering;
 
 /// Function names that authors try for giving each student a different value. They get a specific error.
@@ -109,7 +109,8 @@ impl Parser {
             let (other, its) = self.parse_unary()?;
             self.expect(ExpressionType::Bool, kind)?;
             self.expect(ExpressionType::Bool, its)?;
-            (ask, kind) = (Expression::Logical(ask.into(), true, other.into()), ExpressionType::Bool);
+            (ask, kind) =
+                (Expression::Logical(ask.into(), true, other.into()), ExpressionType::Bool);
         }
         Ok((ask, kind))
     }
@@ -169,7 +170,11 @@ impl Parser {
         self.chain(&["+", "-"], |it| it.chain(&["*", "/", "%"], |it| it.term(&[])))
     }
     /// Operands joined by operators of one precedence, from left to right.
-    fn chain(&mut self, signs: &[&'static str], operand: fn(&mut Parser) -> ParseResult) -> ParseResult {
+    fn chain(
+        &mut self,
+        signs: &[&'static str],
+        operand: fn(&mut Parser) -> ParseResult,
+    ) -> ParseResult {
         let mut left = operand(self)?;
         while let Some(sign) = signs.iter().find(|sign| self.eat(sign)) {
             let right = operand(self)?;
@@ -177,7 +182,12 @@ impl Parser {
         }
         Ok(left)
     }
-    fn calculate(&self, left: TypedExpression, sign: &'static str, right: TypedExpression) -> ParseResult {
+    fn calculate(
+        &self,
+        left: TypedExpression,
+        sign: &'static str,
+        right: TypedExpression,
+    ) -> ParseResult {
         let [left, right] = [left, right].map(|it| coerce(it, ExpressionType::Number));
         let operator = arithmetic::operator(sign, [left.1, right.1])
             .ok_or_else(|| self.error("wrong-operands").with("sign", sign))?;
@@ -190,7 +200,9 @@ impl Parser {
             Some(ExpressionToken::Number(number)) => {
                 just(CheckValue::Number(number), ExpressionType::Number)
             }
-            Some(ExpressionToken::Duration(span)) => just(CheckValue::Duration(span), ExpressionType::Duration),
+            Some(ExpressionToken::Duration(span)) => {
+                just(CheckValue::Duration(span), ExpressionType::Duration)
+            }
             Some(ExpressionToken::Name(name) | ExpressionToken::Text(name))
                 if !values.is_empty() =>
             {
@@ -210,7 +222,9 @@ impl Parser {
                 self.calculate(zero, "-", operand)
             }
             Some(ExpressionToken::Name(name)) => self.named(&name),
-            Some(ExpressionToken::Symbol(sign)) => Err(self.error("wrong-sign").with("found", sign)),
+            Some(ExpressionToken::Symbol(sign)) => {
+                Err(self.error("wrong-sign").with("found", sign))
+            }
             None => Err(self.error("wrong-end")),
         }
     }
@@ -254,7 +268,9 @@ impl Parser {
         }
         for (nth, kind) in word.args.iter().enumerate() {
             let comma = nth == 0 || self.eat(",");
-            args.push(self.argument(*kind)?.filter(|_| comma).ok_or_else(|| self.usage_error(word))?);
+            args.push(
+                self.argument(*kind)?.filter(|_| comma).ok_or_else(|| self.usage_error(word))?,
+            );
         }
         if !word.args.is_empty() && !self.eat(")") {
             return Err(self.usage_error(word));
@@ -268,8 +284,9 @@ impl Parser {
     }
     /// Parses an argument. `None` if it is missing or has the wrong type.
     fn argument(&mut self, wanted: ExpressionType) -> Result<Option<Expression>, LessonError> {
-        use ExpressionType::{Number, KeyOrSlot, Text};
-        if matches!(self.tokens.get(self.position), None | Some(ExpressionToken::Symbol(")" | ","))) {
+        use ExpressionType::{KeyOrSlot, Number, Text};
+        if matches!(self.tokens.get(self.position), None | Some(ExpressionToken::Symbol(")" | ",")))
+        {
             return Ok(None);
         }
         let (argument, found) = coerce(self.sum()?, wanted);
@@ -317,7 +334,8 @@ mod tests {
     #[test]
     fn what_is_wrong_is_said_in_the_language_of_the_page() {
         for text in ["serve(1)", "promotions", "(masters == 1", "never", "masters == 1 2", "1x"] {
-            let description = Expression::read(text, 7).expect_err("it is wrong").description(Lang::Ko);
+            let description =
+                Expression::read(text, 7).expect_err("it is wrong").description(Lang::Ko);
             assert!(description.starts_with('7') && !description.contains(" is "), "{description}");
         }
     }

@@ -1,8 +1,8 @@
 //! The lesson check `reply`: a server's current reply to a command. The command is sent in a copy of the world, so it
 //! changes nothing.
 
-use crate::checks::context::{CheckContext, text};
 use crate::checks::check_value::CheckValue;
+use crate::checks::context::{CheckContext, text};
 use slotlab_client_tools::cli::args::ReplyFormat;
 use slotlab_client_tools::cli::format::{as_received, format};
 use slotlab_common::model::ContainerIx;
@@ -28,7 +28,9 @@ fn send(mut world: World, node: ContainerIx, argv: Vec<String>) -> Option<Reply>
     let client = world.apply(&Action::Command { node, argv }, &mut log).ok()?.client?;
     loop {
         let reply = log.drain(..).find_map(|entry| match &entry.kind {
-            EntryKind::Reply(reply) if entry.source == EntrySource::Client(client) => Some(reply.clone()),
+            EntryKind::Reply(reply) if entry.source == EntrySource::Client(client) => {
+                Some(reply.clone())
+            }
             _ => None,
         });
         if reply.is_some() || !world.step_event(until, &mut log) {

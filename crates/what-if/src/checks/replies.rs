@@ -1,7 +1,7 @@
 //! The lesson checks on what servers sent to clients: errors, redirections, values and pub/sub messages.
 
-use crate::checks::context::{CheckContext, number, slot_arg, text};
 use crate::checks::check_value::CheckValue;
+use crate::checks::context::{CheckContext, number, slot_arg, text};
 use slotlab_common::primitives::Reply;
 use slotlab_engine::sim::history::{Attempt, Operation};
 use std::collections::BTreeMap;

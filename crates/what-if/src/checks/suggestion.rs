@@ -1,10 +1,7 @@
 //! Finds the valid word that is most similar to a misspelt one, for suggestions in error messages.
 
 /// The known word with the smallest edit distance, if that is at most a third of `found`'s length, rounded up.
-pub fn nearest<'a>(
-    found: &str,
-    known: impl IntoIterator<Item = &'a str>,
-) -> Option<&'a str> {
+pub fn nearest<'a>(found: &str, known: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
     let distance = |word: &str| edit_distance(&found.to_lowercase(), &word.to_lowercase());
     let best = known
         .into_iter()

@@ -5,13 +5,15 @@ mod keys;
 mod requests;
 mod servers;
 
-pub use crate::checks::expression::function::{ExpressionType, CheckFunction};
+pub use crate::checks::expression::function::{CheckFunction, ExpressionType};
 
-pub(super) use crate::checks::expression::function::function;
-use crate::checks::expression::function::{with_result_name, with_data_result, with_history, with_node_arg, one_of, present_only};
-use crate::checks::context::CheckContext;
 use super::topology::NameKind;
 use crate::analysis::Scope;
+use crate::checks::context::CheckContext;
+pub(super) use crate::checks::expression::function::function;
+use crate::checks::expression::function::{
+    one_of, present_only, with_data_result, with_history, with_node_arg, with_result_name,
+};
 
 /// The replies that `answered` and `never` accept.
 pub const ANSWERS: [&str; 11] = [
@@ -31,7 +33,7 @@ pub const ANSWERS: [&str; 11] = [
 /// The actions that `used` accepts.
 pub const ACTION_NAMES: [&str; 6] = ["FAILOVER", "FORCE", "TAKEOVER", "START", "KILL", "HEAL"];
 
-use ExpressionType::{Number, KeyOrSlot, Duration, Text, Bool};
+use ExpressionType::{Bool, Duration, KeyOrSlot, Number, Text};
 
 /// All check functions besides `answered`, `never` and `used`.
 pub const TABLE: &[CheckFunction] = &{
@@ -73,7 +75,9 @@ const ROWS: &[CheckFunction] = &[
             |s, _| s.state(),
         ),
     ),
-    function("serves", &[KeyOrSlot], Bool, "Whether a client can write this key.", |s, a| s.serves(a)),
+    function("serves", &[KeyOrSlot], Bool, "Whether a client can write this key.", |s, a| {
+        s.serves(a)
+    }),
     function("slots_served", &[], Number, "How many slots are served.", |s, _| s.slots_served()),
     with_result_name(
         NameKind::Node,
@@ -85,7 +89,13 @@ const ROWS: &[CheckFunction] = &[
             |s, a| s.master_of(a),
         ),
     ),
-    with_node_arg(function("slots", &[Text], Number, "How many slots this server owns.", |s, a| s.slots(a))),
+    with_node_arg(function(
+        "slots",
+        &[Text],
+        Number,
+        "How many slots this server owns.",
+        |s, a| s.slots(a),
+    )),
     function("slot", &[Text], Number, "The slot of this key.", |_, a| CheckContext::slot(a)),
     with_data_result(function(
         "hashed_part",
@@ -141,7 +151,9 @@ const ROWS: &[CheckFunction] = &[
     )),
     present_only(with_result_name(
         NameKind::Host,
-        with_node_arg(function("host", &[Text], Text, "The host of this server.", |s, a| s.host(a))),
+        with_node_arg(function("host", &[Text], Text, "The host of this server.", |s, a| {
+            s.host(a)
+        })),
     )),
     present_only(with_result_name(
         NameKind::Zone,
@@ -353,12 +365,20 @@ const ROWS: &[CheckFunction] = &[
         "Whether this server was started or restarted, by hand or by Docker.",
         |s, a| s.started(a),
     )),
-    function("elections", &[], Number, "How often a replica asked for votes.", |s, _| s.elections()),
-    with_node_arg(function("promoted", &[Text], Bool, "Whether this replica became a master.", |s, a| {
-        s.promoted(a)
-    })),
+    function("elections", &[], Number, "How often a replica asked for votes.", |s, _| {
+        s.elections()
+    }),
+    with_node_arg(function(
+        "promoted",
+        &[Text],
+        Bool,
+        "Whether this replica became a master.",
+        |s, a| s.promoted(a),
+    )),
     function("promotions", &[], Number, "How many replicas became masters.", |s, _| s.promotions()),
-    function("outage", &[KeyOrSlot], Duration, "How long this key was not served.", |s, a| s.outage(a)),
+    function("outage", &[KeyOrSlot], Duration, "How long this key was not served.", |s, a| {
+        s.outage(a)
+    }),
     with_history(function(
         "acknowledged_writes",
         &[],
@@ -471,7 +491,11 @@ const ROWS: &[CheckFunction] = &[
         "Whether the last two acknowledged writes to this key were the same command.",
         |s, a| s.repeated_write(a),
     )),
-    function("printed", &[Text], Bool, "Whether any program printed this text, even echo.", |s, a| {
-        s.printed(a)
-    }),
+    function(
+        "printed",
+        &[Text],
+        Bool,
+        "Whether any program printed this text, even echo.",
+        |s, a| s.printed(a),
+    ),
 ];

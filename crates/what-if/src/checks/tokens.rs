@@ -56,7 +56,8 @@ pub fn tokens(text: &str, line: usize) -> Result<Vec<ExpressionToken>, LessonErr
             // `2.5 s` is two words but one duration.
             let next = after.trim_start();
             let unit = next.find(|c: char| !c.is_ascii_alphabetic()).unwrap_or(next.len());
-            let whole = (0 < unit).then(|| parse_duration(&format!("{own}{}", &next[..unit]))).flatten();
+            let whole =
+                (0 < unit).then(|| parse_duration(&format!("{own}{}", &next[..unit]))).flatten();
             match whole.filter(|_| first.is_ascii_digit()) {
                 Some(span) => {
                     found.push(ExpressionToken::Duration(span));

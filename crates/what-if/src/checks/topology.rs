@@ -1,12 +1,12 @@
 //! The lesson checks on the cluster's topology: which masters have replicas, which nodes know each other, and their
 //! hosts and addresses.
 
-use crate::checks::context::{CheckContext, number, text};
+use crate::analysis::survival::hosts_of;
 use crate::checks::check_value::CheckValue;
+use crate::checks::context::{CheckContext, number, text};
 use crate::hosts::{Host, is_placed_by_network};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::node::Node;
-use crate::analysis::survival::hosts_of;
 
 /// The kind of thing that a name in a check refers to.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -63,7 +63,9 @@ impl<'a> CheckContext<'a> {
 
     pub(super) fn replica_of(&self, args: &[CheckValue]) -> CheckValue {
         let master = self.find(text(args, 0));
-        let follows = |node: &Node| node.cluster().my_master().and_then(|id| self.world.container_of_any_id(id));
+        let follows = |node: &Node| {
+            node.cluster().my_master().and_then(|id| self.world.container_of_any_id(id))
+        };
         let replica =
             self.world.nodes().find(|(_, node)| master.is_some() && follows(node) == master);
         self.name_value(replica.map(|(ix, _)| ix))

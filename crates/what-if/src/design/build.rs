@@ -2,16 +2,16 @@
 
 use super::{Design, DesignError, Role, Setting, application_wait, container};
 use slotlab_client_tools::client::ClientConfig;
-use slotlab_common::i18n::Lang;
 use slotlab_client_tools::key_set::KeySet;
+use slotlab_client_tools::workload::keys::adding::AddProgress;
+use slotlab_client_tools::workload::keys::spec;
+use slotlab_common::i18n::Lang;
 use slotlab_common::model::application::ApplicationSpec;
 use slotlab_common::model::key_workload::Access;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Millis;
 use slotlab_engine::sim::client::application::keys::add_progress;
 use slotlab_engine::sim::{Action, Place, World};
-use slotlab_client_tools::workload::keys::adding::AddProgress;
-use slotlab_client_tools::workload::keys::spec;
 
 /// The interval between progress checks. A master starts streaming to a new replica once that has acknowledged, which
 /// happens within this time.

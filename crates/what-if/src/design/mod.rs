@@ -13,12 +13,12 @@ pub use build::BuildTarget;
 pub use error::DesignError;
 pub use spec::DesignSpec;
 
-use slotlab_engine::diagnosis::master_of;
+use serde::{Deserialize, Serialize};
 use slotlab_client_tools::manager::allocate::slot_ranges;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::order::Arrange;
+use slotlab_engine::diagnosis::master_of;
 use slotlab_engine::sim::World;
-use serde::{Deserialize, Serialize};
 use std::ops::RangeInclusive;
 
 pub const MAX_HOSTS: usize = 6;

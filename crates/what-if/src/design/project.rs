@@ -56,12 +56,7 @@ pub fn redis_conf(design: &Design) -> String {
     }
 }
 
-pub fn compose_file(
-    design: &Design,
-    image: &str,
-    creation: Creation<'_>,
-    lang: Lang,
-) -> String {
+pub fn compose_file(design: &Design, image: &str, creation: Creation<'_>, lang: Lang) -> String {
     let mut text = format!(
         "# {}\nx-node: &node\n  image: {image}\n  volumes:\n    - ./redis.conf:/etc/redis.conf:ro\n\nservices:\n",
         word(lang, "build-file-hosts")

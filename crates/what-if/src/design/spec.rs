@@ -2,8 +2,8 @@
 
 use super::{Design, DesignError, Setting, container};
 use slotlab_client_tools::compose;
-use slotlab_common::i18n::Lang;
 use slotlab_client_tools::key_set::KeySet;
+use slotlab_common::i18n::Lang;
 use slotlab_engine::sim::World;
 
 /// The limits of a design, and where the editor starts.

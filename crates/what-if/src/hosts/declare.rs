@@ -2,12 +2,12 @@
 //! run.
 
 use super::{Host, Placement};
+use crate::server_names;
+use slotlab_client_tools::paste::list;
 use slotlab_common::i18n::{Arg, Lang, text};
 use slotlab_common::model::Spec;
 use slotlab_common::model::spec::{ContainerIx, Server};
-use slotlab_client_tools::paste::list;
 use slotlab_common::primitives::order::Arrange;
-use crate::server_names;
 use std::collections::BTreeMap;
 
 /// One `--host` or `--zone`.
@@ -76,11 +76,7 @@ impl Host {
 }
 
 /// Moves a server to the host of this name, which is added if necessary, and marks that host's placement as known.
-pub fn move_server<'a>(
-    hosts: &'a mut Vec<Host>,
-    ix: ContainerIx,
-    name: &str,
-) -> &'a mut Host {
+pub fn move_server<'a>(hosts: &'a mut Vec<Host>, ix: ContainerIx, name: &str) -> &'a mut Host {
     hosts.iter_mut().for_each(|host| host.servers.retain(|other| *other != ix));
     let at = hosts.iter().position(|host| host.name == name).unwrap_or(hosts.len());
     if at == hosts.len() {

@@ -21,11 +21,11 @@ pub use passwords::Secrets;
 pub(crate) use passwords::passwords;
 pub use report::{mask_diagnostics, mask_line};
 
+use content::{Content, Item};
 use slotlab_client_tools::compose::{self, Files};
 use slotlab_common::model::Spec;
 use slotlab_common::model::spec::Program;
 use slotlab_engine::timeline::Recording;
-use content::{Content, Item};
 use std::collections::BTreeSet;
 use usage::Usage;
 
@@ -80,7 +80,11 @@ fn cluster_of(spec: &Spec) -> Spec {
         container.variables.clear();
         match &mut container.program {
             Program::Server(server) => {
-                server.config_error.iter_mut().chain(&mut server.startup_error).for_each(String::clear);
+                server
+                    .config_error
+                    .iter_mut()
+                    .chain(&mut server.startup_error)
+                    .for_each(String::clear);
             }
             Program::Shell(start) => {
                 (start.argv, start.variables, start.files) = Default::default()

@@ -13,11 +13,11 @@ use super::report::rejected_passwords;
 use super::scan::{Candidate, candidates, is_hash};
 use super::script::has_command;
 use super::usage::{Names, Usage, redis_name};
+use serde::{Deserialize, Serialize};
 use slotlab_client_tools::compose::inputs::IMAGE_SCRIPTS;
 use slotlab_common::model::Config;
 use slotlab_common::model::config::AclUser;
 use slotlab_common::primitives::order::Gather;
-use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Words that scripts, projects and reports use with their ordinary meaning. A password that equals one of them is not
@@ -133,8 +133,11 @@ impl Secrets {
                 }
             }
             Item::Server(server) => {
-                let rejected =
-                    server.config_error.iter().chain(&server.startup_error).flat_map(|it| rejected_passwords(it));
+                let rejected = server
+                    .config_error
+                    .iter()
+                    .chain(&server.startup_error)
+                    .flat_map(|it| rejected_passwords(it));
                 passwords(&server.config).into_iter().chain(rejected).for_each(|it| self.add(&it));
                 self.names.extend(user_lines(&server.config.others).map(|words| words[0].clone()));
             }

@@ -2,9 +2,9 @@
 //! guessed.
 
 use slotlab_client_tools::compose::{self, Files, labs};
+use slotlab_client_tools::paste::{Listing, Summary};
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::{Profile, Spec};
-use slotlab_client_tools::paste::{Listing, Summary};
 use slotlab_what_if::analysis::Placement::{self, EntryNode, Known, OneProject, OwnAddress};
 use slotlab_what_if::analysis::{Host, check_listing, start_cluster};
 use std::fs;

@@ -1,10 +1,10 @@
 //! Pasted `INFO` and `CONFIG GET` reach the right servers, and a broken listing starts a cluster that is broken alike.
 
 use crate::pasted_facts::{case, differences, files, healthy, notes, spec};
+use slotlab_client_tools::paste::{Listing, stored_gaps};
 use slotlab_common::model::message::Flags;
 use slotlab_common::model::variables::Variables;
 use slotlab_common::model::variables::listed::{ListedLink, ListedServer};
-use slotlab_client_tools::paste::{Listing, stored_gaps};
 use slotlab_common::primitives::{Millis, Seed};
 use slotlab_engine::sim::World;
 use slotlab_what_if::analysis::{Cluster, Host, Report, start_cluster};
@@ -59,7 +59,8 @@ fn every_form_of_a_setting_is_read() {
 #[test]
 fn the_whole_output_of_real_servers_is_read_without_a_caveat() {
     for name in ["redis-7.0", "redis-8.8", "valkey-9.1"] {
-        let real = std::fs::read_to_string(format!("../../tests/pasted/info-{name}.txt")).expect(name);
+        let real =
+            std::fs::read_to_string(format!("../../tests/pasted/info-{name}.txt")).expect(name);
         let real = real.replace("connected_slaves:0", "connected_slaves:1").replace('\n', "\r\n");
         assert_eq!(values(&real, "appendonly"), ["yes"; 6]);
         let text = healthy(1) + &real;

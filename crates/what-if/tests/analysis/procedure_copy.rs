@@ -172,7 +172,10 @@ fn the_rolling_restarts_restart_every_node() {
         let (before, after) = run_on_copy(&files, &example("rolling-restart-careless.sh"));
         assert_eq!(restarted(&before, &after), count);
         let (before, after) = run_on_copy(&files, &example("rolling-restart.sh"));
-        assert_eq!((restarted(&before, &after), after.availability()), (count, before.availability()));
+        assert_eq!(
+            (restarted(&before, &after), after.availability()),
+            (count, before.availability())
+        );
     }
 }
 

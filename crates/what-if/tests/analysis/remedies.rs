@@ -7,7 +7,7 @@ use slotlab_common::model::{Config, Profile};
 use slotlab_common::primitives::{Millis, Reply, Rng, Seed, Slot, Time};
 use slotlab_engine::sim::access::reseed;
 use slotlab_engine::sim::key_census::KeyCensus;
-use slotlab_engine::sim::{Action, ContainerState, PlaceSet, Place, World};
+use slotlab_engine::sim::{Action, ContainerState, Place, PlaceSet, World};
 use slotlab_what_if::analysis::remedy::{Recovery, Remedies, Remedy, Shell, Source, Step};
 use slotlab_what_if::analysis::start_cluster;
 

@@ -3,14 +3,19 @@
 mod limits;
 
 use slotlab_client_tools::cli::OutputStream;
-use slotlab_common::model::start::StartCommand;
 use slotlab_client_tools::shell::{Pause, ScriptRun, Syscall, SyscallResult};
+use slotlab_common::model::start::StartCommand;
 use std::fs;
 
 /// A script's output, if every `redis-cli` in it replies PONG.
 fn printed(shell: &str, script: &str) -> String {
     let argv = [shell, "-c", script].map(str::to_owned).into();
-    let start = StartCommand { argv, folder: "/data".into(), hostname: "box".into(), ..StartCommand::default() };
+    let start = StartCommand {
+        argv,
+        folder: "/data".into(),
+        hostname: "box".into(),
+        ..StartCommand::default()
+    };
     let mut run = ScriptRun::new(start).into_dry_run();
     let mut out = String::new();
     for _ in 0..500 {
@@ -33,7 +38,8 @@ fn printed(shell: &str, script: &str) -> String {
 fn scripts_print_what_they_print_in_a_real_shell() {
     let mut wrong = String::new();
     for shell in ["sh", "bash", "procedure"] {
-        let text = fs::read_to_string(format!("../../tests/testdata/shell/{shell}.txt")).expect("UTF-8");
+        let text =
+            fs::read_to_string(format!("../../tests/testdata/shell/{shell}.txt")).expect("UTF-8");
         for case in text.split("\n$ ").skip(1) {
             let mut lines = case.lines();
             let mut script = lines.next().unwrap_or_default().to_owned();

@@ -5,11 +5,13 @@ use crate::layout::{Layout, container};
 use crate::what_if::{SPREAD, random_layout};
 use serde_json::{Value, json};
 use slotlab_client_tools::compose::{self, Files};
-use slotlab_common::i18n::Lang;
 use slotlab_client_tools::paste::{self, lab};
+use slotlab_common::i18n::Lang;
 use slotlab_common::primitives::{Millis, Rng, Seed};
 use slotlab_engine::sim::{Action, World};
-use slotlab_what_if::analysis::{Analysis, Cluster, Host, Report, Script, ScriptError, start_cluster};
+use slotlab_what_if::analysis::{
+    Analysis, Cluster, Host, Report, Script, ScriptError, start_cluster,
+};
 
 const SWAP: &str = "m0 r0 | m1 r2 | m2 r1";
 const SURPLUS: &str = "m0 r0 | m1 r2 | m2 r1 | r1";

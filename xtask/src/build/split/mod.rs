@@ -36,7 +36,8 @@ pub(super) fn engine(folder: &Path, built: &Path) -> Result<()> {
             list::FILE
         ));
     }
-    let parts = progress::step("Splitting the engine", || cut::split_parts(&whole, &graph.plan(&list)))?;
+    let parts =
+        progress::step("Splitting the engine", || cut::split_parts(&whole, &graph.plan(&list)))?;
     fs::write(ENGINE.file(folder, WASM), &parts[0])?;
     for (name, part) in PARTS.iter().zip(parts).skip(1) {
         fs::write(ENGINE.file(folder, &format!("_{name}.wasm")), part)?;

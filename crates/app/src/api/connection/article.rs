@@ -5,15 +5,15 @@ use super::block::delay::Delay;
 use super::block::execution::interrupt;
 use super::block::{BlockCommand, BlockReply, Refusals, RunningCommand};
 use crate::Session;
-use crate::simulation::console::queue::is_question;
-use crate::simulation::console::view::bytes_note;
 use crate::article::block::{BlockKind, push_block};
 use crate::article::project::Project;
 use crate::article::quoted::quoted_lines;
 use crate::article::wait::{Timing, sleep_us};
 use crate::article::{Command, ReadError, container_names, files, pins};
-use slotlab_common::primitives::Millis;
+use crate::simulation::console::queue::is_question;
+use crate::simulation::console::view::bytes_note;
 use serde::{Deserialize, Serialize};
+use slotlab_common::primitives::Millis;
 
 /// The maximum number of notes per command. Notes are not collapsed as output is, and the first few explain the rest.
 const MAX_NOTES: usize = 5;
@@ -85,7 +85,8 @@ struct CommandResult {
     /// The indices of the lines that the article shows.
     quoted: Vec<usize>,
     failed: bool,
-    #[serde(rename = "open")] is_running: bool,
+    #[serde(rename = "open")]
+    is_running: bool,
     waited: u64,
 }
 
@@ -259,7 +260,16 @@ impl BlockRunner {
                 let notes = lines.iter().filter_map(|it| bytes_note(session.page.lang, it));
                 let notes = notes.take(MAX_NOTES).collect();
                 let quoted = quoted_lines(&output, &lines);
-                CommandResult { prompt, text, lines, notes, quoted, failed, is_running: open, waited }
+                CommandResult {
+                    prompt,
+                    text,
+                    lines,
+                    notes,
+                    quoted,
+                    failed,
+                    is_running: open,
+                    waited,
+                }
             },
         );
         Some(RunBlockReply { id, commands: commands.collect() })

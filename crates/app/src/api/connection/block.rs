@@ -6,22 +6,22 @@
 mod activity;
 pub(super) mod delay;
 pub(super) mod execution;
-mod join;
 mod expected_log;
+mod join;
 mod pause;
 
 use crate::Session;
+use crate::article::Command;
+use crate::article::compare::{Comparison, is_inspection, is_v1_heading};
+use crate::article::wait::{Timing, sleep_us, without_comment};
 use crate::session::block_command::NOT_CONNECTED;
 use crate::session::block_command::{is_redis, skip_narration};
 use crate::simulation::console::shell::command::is_shell_command;
 use crate::simulation::run::Run;
-use crate::article::Command;
-use crate::article::compare::{Comparison, is_inspection, is_v1_heading};
-use crate::article::wait::{Timing, sleep_us, without_comment};
-use slotlab_common::primitives::Time;
 use execution::{Execution, wait_until};
 use pause::{Pause, PauseSearch};
 use serde::{Deserialize, Serialize};
+use slotlab_common::primitives::Time;
 
 /// The number of simulation events after which control returns to the page for a frame.
 const EVENTS_PER_POLL: u64 = 300_000;
@@ -75,7 +75,8 @@ pub struct BlockReply {
     /// The output lines.
     pub lines: Vec<String>,
     /// Whether the command is still running.
-    #[serde(rename = "open")] pub is_running: bool,
+    #[serde(rename = "open")]
+    pub is_running: bool,
     /// Whether it has had an error, or is not simulated.
     pub failed: bool,
     /// Whether its prompt names an unknown node, so that it ran on another one.
@@ -232,6 +233,7 @@ fn is_fault(run: &Run, text: &str) -> bool {
             first.starts_with(['-', '$', '`', '"', '%']) || first.parse::<u32>().is_ok();
         return !is_process || run.directive(without_comment(text)).is_ok();
     }
-    let is_directive = slotlab_engine::script::DIRECTIVES.iter().any(|it| it.name == name && it.is_live());
+    let is_directive =
+        slotlab_engine::script::DIRECTIVES.iter().any(|it| it.name == name && it.is_live());
     is_directive && name != "help" && !is_redis(name) && !is_shell_command(text)
 }

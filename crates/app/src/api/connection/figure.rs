@@ -3,10 +3,10 @@
 use crate::effects::Effect;
 use crate::session::figure;
 use crate::{Session, view};
+use serde::{Deserialize, Serialize};
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::messages::figure::FigureMessage;
 use slotlab_ui_protocol::view::figure::{BUTTON_IDS, PLAY_ID};
-use serde::{Deserialize, Serialize};
 
 #[derive(Debug, Deserialize)]
 pub(super) struct PressRequest {

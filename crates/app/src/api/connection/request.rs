@@ -5,11 +5,11 @@ use super::block::BlockCommand;
 use super::figure::PressRequest;
 use super::saved_work::ResumeRequest;
 use crate::api::source::{self, LoadRequest};
-use slotlab_common::primitives::from_json;
 use serde::de::value::MapAccessDeserializer;
 use serde::de::{Error, MapAccess, Unexpected, Visitor};
 use serde::{Deserialize, Deserializer};
 use serde_json::Value;
+use slotlab_common::primitives::from_json;
 use std::fmt;
 
 /// The size limit of a request that has at most a line of text.
@@ -41,7 +41,8 @@ pub(super) enum ApiCommand {
     /// Do something to nodes or the network, in the words of `SLOTLAB HELP`.
     Act {
         /// `kill 7001`, `partition 7001 7004`
-        #[serde(rename = "what")] directive: String,
+        #[serde(rename = "what")]
+        directive: String,
     },
     /// Go to a moment and stay there.
     Seek {

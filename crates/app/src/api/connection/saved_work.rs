@@ -1,13 +1,13 @@
 //! The request `resume` and the events `save` and `leaving`, for a page that stores a student's work.
 
 use crate::Session;
+use crate::formats::hand_in::HandInError;
+use crate::formats::points::{exercise_score, percent, tasks};
+use crate::formats::{Lesson, Submission};
 use crate::learning::flow::{drafts, resume};
 use crate::lessons::StudentAttempt;
 use crate::lessons::drafts::CheckedDrafts;
 use crate::lessons::resume::state;
-use crate::formats::hand_in::HandInError;
-use crate::formats::points::{exercise_score, percent, tasks};
-use crate::formats::{Lesson, Submission};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
@@ -46,7 +46,8 @@ pub(super) struct ResumedWork {
 pub(super) struct SaveEvent {
     event: &'static str,
     pub(super) solved: usize,
-    #[serde(rename = "of")] pub(super) total: usize,
+    #[serde(rename = "of")]
+    pub(super) total: usize,
     pub(super) hand_in: String,
     score: Option<usize>,
     finished: bool,
@@ -99,7 +100,11 @@ fn handout(session: &Session) -> Option<&String> {
 impl ResumedWork {
     /// The work with its drafts checked, which the host stores if the student leaves now. `None` if the host has that
     /// already. `has_saved` is whether a `save` event was just sent, which replaces the previous result.
-    pub(super) fn leaving_event(&mut self, session: &Session, has_saved: bool) -> Option<SaveEvent> {
+    pub(super) fn leaving_event(
+        &mut self,
+        session: &Session,
+        has_saved: bool,
+    ) -> Option<SaveEvent> {
         let open = session.open_attempt()?;
         if !has_saved && self.drafts == open.drafts {
             return None;
@@ -176,7 +181,17 @@ impl SaveEvent {
             parts.map(|part| task_title(lesson, part))
         });
         let (state, omitted) = (state::to_text(&attempts), omitted.collect());
-        Some(SaveEvent { event, solved, total: of, hand_in, score, finished, state, full_state, omitted })
+        Some(SaveEvent {
+            event,
+            solved,
+            total: of,
+            hand_in,
+            score,
+            finished,
+            state,
+            full_state,
+            omitted,
+        })
     }
 }
 

@@ -86,7 +86,9 @@ impl Line {
 
     /// The item of a reply, as redis-cli prints it into a pipe.
     pub(super) fn value(&self) -> &str {
-        notation::without_trailing_comment(&self.plain).trim_start_matches("(integer) ").trim_matches('"')
+        notation::without_trailing_comment(&self.plain)
+            .trim_start_matches("(integer) ")
+            .trim_matches('"')
     }
 }
 
@@ -129,7 +131,10 @@ impl<'a> LineNormalizer<'a> {
             ),
             (source.sent_only("pttl"), OutputKind::Ttl { per_second: 1000 }),
             (source.sent_only("xadd,xrange,xrevrange,xread,xreadgroup"), OutputKind::Stream),
-            (source.sent_only("randomkey,srandmember,spop,hrandfield,zrandmember"), OutputKind::Random),
+            (
+                source.sent_only("randomkey,srandmember,spop,hrandfield,zrandmember"),
+                OutputKind::Random,
+            ),
             (source.sent_only(SCANS) && has_cursor, OutputKind::Random),
             (source.sent_only(MEASUREMENTS) || is_pid, OutputKind::Measurement),
             (source.sent_only(REPORTS), OutputKind::Report),
@@ -141,7 +146,8 @@ impl<'a> LineNormalizer<'a> {
             (source.lists_containers(), OutputKind::Containers),
             (is_program("ps") && !source.has_word("inspect"), OutputKind::Processes),
         ];
-        let output_kind = forms.iter().find(|(applies, _)| *applies).map_or(OutputKind::Other, |it| it.1);
+        let output_kind =
+            forms.iter().find(|(applies, _)| *applies).map_or(OutputKind::Other, |it| it.1);
         let has_ids = !source.prints_data();
         let ids = notation::ids_in(printed.iter().chain(&source.untruncated).filter(|_| has_ids));
         let (has_info, has_nodes) = (source.sent("info,cluster info"), source.lists_nodes());
@@ -154,7 +160,8 @@ impl<'a> LineNormalizer<'a> {
         let is_unknown = self.source.is_skipped || self.describes_machine();
         let mut is_node_known = true;
         for line in &mut lines {
-            let is_value = self.output_kind == OutputKind::Data && self.printed.contains(&line.text);
+            let is_value =
+                self.output_kind == OutputKind::Data && self.printed.contains(&line.text);
             if !is_value && notation::is_omission(tools::without_log_prefix(&line.text)) {
                 *line = Line { index: line.index, ..Line::omission() };
                 is_node_known = false;
@@ -309,8 +316,9 @@ impl<'a> LineNormalizer<'a> {
             line.other_keys.push(without_numbers(&line.plain));
         }
         for form in forms {
-            let is_value =
-                self.output_kind == OutputKind::Data && !form.starts_with("(error)") && !form.starts_with("->");
+            let is_value = self.output_kind == OutputKind::Data
+                && !form.starts_with("(error)")
+                && !form.starts_with("->");
             // Compose 1 shortens commands with dots, which must not match a state.
             let pattern = if is_value || self.source.is_v1_table {
                 form

@@ -41,7 +41,9 @@ pub(super) fn is_comment(line: &str) -> bool {
 pub(crate) fn is_prose(line: &str) -> bool {
     let first = line.split_whitespace().next().unwrap_or_default();
     let mut start = first.chars().take(3).take_while(|it| *it != '"');
-    start.any(|it| ('\u{3000}'..'\u{fff0}').contains(&it)) && !is_omission(line) && !is_comment(line)
+    start.any(|it| ('\u{3000}'..'\u{fff0}').contains(&it))
+        && !is_omission(line)
+        && !is_comment(line)
 }
 
 /// The reply after a short label, as in `结果: (integer) 1`.

@@ -3,10 +3,10 @@
 
 use super::listing::ListedNode;
 use super::step::{Step, address};
+use slotlab_client_tools::pins::addresses::default_pool;
 use slotlab_common::model::Spec;
 use slotlab_common::model::pins::AddressPins;
 use slotlab_common::model::pins::server_name::ServerName;
-use slotlab_client_tools::pins::addresses::default_pool;
 use slotlab_common::primitives::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::Ipv4Addr;
@@ -21,7 +21,8 @@ pub(super) fn read(steps: &[Step], listings: &[Vec<ListedNode>], lab: &Spec) -> 
     let ips: BTreeMap<_, _> =
         nodes().filter_map(|it| Some((it.id, ip(&it.address.as_ref()?.host)?))).gather();
     for node in nodes() {
-        let names = node.address.iter().chain(&node.queried_server).filter(|it| ip(&it.host).is_none());
+        let names =
+            node.address.iter().chain(&node.queried_server).filter(|it| ip(&it.host).is_none());
         named.extend(names.filter_map(|it| Some((it.clone(), *ips.get(&node.id)?))));
     }
     let words = steps.iter().flat_map(|it| it.lines.iter().flatten().chain(&it.words));

@@ -42,11 +42,16 @@ pub(super) fn read(step: &Step, ids: &KnownIds) -> Vec<ListedNode> {
         {
             ports = (first..=last).collect();
         }
-        nodes.iter_mut().zip(ports).for_each(|(node, port)| node.queried_server = Some(name("", port)));
+        nodes
+            .iter_mut()
+            .zip(ports)
+            .for_each(|(node, port)| node.queried_server = Some(name("", port)));
     }
     for node in &mut nodes {
         // A node that has met no other does not know its address, and many containers have the default port.
-        node.address.take_if(|it| it.port == Some(0) || it.host.is_empty() && node.queried_server.is_some());
+        node.address.take_if(|it| {
+            it.port == Some(0) || it.host.is_empty() && node.queried_server.is_some()
+        });
         if node.address == Some(name("", DEFAULT_PORT)) {
             node.address = Some(name(step.container, DEFAULT_PORT));
         }

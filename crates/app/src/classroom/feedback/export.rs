@@ -6,10 +6,10 @@ use crate::classroom::gradebook::scoring::Scoring;
 use crate::classroom::gradebook::{CommonMistake, Grader, ScoreTable, StudentScores};
 use crate::classroom::labels::titles;
 use crate::classroom::owner_prompts::group_export_error;
+use crate::formats::answer_log::value_seed;
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_ui_protocol::view::feedback::WrongAnswerRow;
 use slotlab_what_if::table_text::csv_of;
-use crate::formats::answer_log::value_seed;
 
 pub(crate) fn wrong_answer_row(
     lang: Lang,
@@ -17,7 +17,12 @@ pub(crate) fn wrong_answer_row(
     common: &CommonMistake<'_>,
 ) -> WrongAnswerRow {
     let CommonMistake {
-        exercise, part, handed_in, example, variant_source: (name, variant, draw), ..
+        exercise,
+        part,
+        handed_in,
+        example,
+        variant_source: (name, variant, draw),
+        ..
     } = *common;
     let wording = LessonWording::new(
         exercise.for_student(name, &value_seed(variant, draw)).unwrap_or_else(|_| exercise.clone()),

@@ -4,10 +4,10 @@ use super::wording::LessonWording;
 use crate::classroom::gradebook::{Catalog, HandInFindings};
 use crate::classroom::grading::{Grade, Grading, TaskResult};
 use crate::classroom::grading_job::{EVENTS_PER_PIECE, GradingJob};
-use crate::lessons::Lessons;
 use crate::formats::feedback_link::{ExerciseSource, ReturnedWork};
 use crate::formats::points::AttemptPoints;
 use crate::formats::{ExerciseAttempt, parse_exercise};
+use crate::lessons::Lessons;
 
 /// How many pieces of grading one step does.
 const PIECES_PER_STEP: usize = 4;
@@ -34,7 +34,9 @@ impl WorkReview {
     pub(super) fn new(work: Option<&ReturnedWork>, class: &Lessons) -> WorkReview {
         match work {
             None => WorkReview::Absent,
-            Some(_) if class.loaded_library.is_none() && !class.has_load_failed => WorkReview::AwaitsLessons,
+            Some(_) if class.loaded_library.is_none() && !class.has_load_failed => {
+                WorkReview::AwaitsLessons
+            }
             Some(work) => WorkReview::start(work, class).unwrap_or(WorkReview::Failed),
         }
     }

@@ -1,10 +1,10 @@
 //! Formats a lesson's tasks, questions and checks for feedback, where the lesson's run is not open.
 
 use crate::classroom::gradebook::MistakeKind;
+use crate::formats::{AnswerValue, ContentBlock, Lesson, Task, fill};
 use crate::lessons::query::LessonState;
 use slotlab_common::i18n::{Lang, text};
 use slotlab_ui_protocol::view::rich::{Rich, RichPiece};
-use crate::formats::{AnswerValue, Lesson, ContentBlock, Task, fill};
 use slotlab_what_if::checks::Expression;
 use std::collections::BTreeMap;
 use std::convert::Infallible;
@@ -34,7 +34,8 @@ impl LessonWording {
         {
             let Ok(_) = fill(&sentence, |source| {
                 let expression = Expression::read_value(source, 0).ok();
-                let value = expression.and_then(|it| state.with_check_context(|seen| it.value(seen)));
+                let value =
+                    expression.and_then(|it| state.with_check_context(|seen| it.value(seen)));
                 values.extend(value.map(|it| (source.to_owned(), it.to_plain())));
                 Ok::<_, Infallible>(String::new())
             });
@@ -52,7 +53,11 @@ impl LessonWording {
             other => other,
         };
         Rich(
-            Rich::from_markup(filled.as_deref().unwrap_or(sentence)).0.into_iter().map(unlink).collect(),
+            Rich::from_markup(filled.as_deref().unwrap_or(sentence))
+                .0
+                .into_iter()
+                .map(unlink)
+                .collect(),
         )
     }
 
@@ -75,7 +80,9 @@ impl LessonWording {
     pub(crate) fn paragraphs(&self, part: usize) -> Vec<String> {
         let pieces = self.lesson.parts.get(part).into_iter().flat_map(|it| &it.above_task);
         pieces
-            .filter_map(|it| if let ContentBlock::Text(text) = it { Some(text.clone()) } else { None })
+            .filter_map(
+                |it| if let ContentBlock::Text(text) = it { Some(text.clone()) } else { None },
+            )
             .collect()
     }
 

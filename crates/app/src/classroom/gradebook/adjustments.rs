@@ -5,8 +5,8 @@
 
 use super::receipt::{Identity, Sender};
 use super::{Grader, Owners, ScoreTable, exercise_key};
-use slotlab_common::primitives::order::Arrange;
 use serde::{Deserialize, Serialize};
+use slotlab_common::primitives::order::Arrange;
 
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub(crate) struct Adjustment {

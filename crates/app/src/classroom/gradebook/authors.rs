@@ -40,7 +40,12 @@ impl Evidence {
             }
             typed_names.entry(*row).or_default().insert(student_key(sent.received.typed_name()));
         }
-        Evidence { names, typed_names, roster_size: directory.students.len(), similar: BTreeMap::new() }
+        Evidence {
+            names,
+            typed_names,
+            roster_size: directory.students.len(),
+            similar: BTreeMap::new(),
+        }
     }
 
     /// The rows for which the work in these claims counts; None if the teacher has to decide.
@@ -79,7 +84,8 @@ impl Evidence {
         if alike.is_empty() {
             // A classmate who used another name in their own hand-in did not use this one, unless the two swapped.
             let is_doubtful = |name: &String| *name == key || names.resemblance(name, rows[0]).1;
-            let may_use_it = |row| self.typed_names.get(row).is_none_or(|it| it.iter().any(is_doubtful));
+            let may_use_it =
+                |row| self.typed_names.get(row).is_none_or(|it| it.iter().any(is_doubtful));
             if similar.iter().any(may_use_it) {
                 return None;
             }

@@ -1,6 +1,6 @@
 //! The catalog of exercises that hand-ins can be graded against, looked up by name or by the digest of any version.
 
-use crate::formats::{Lesson, CUSTOM_ID};
+use crate::formats::{CUSTOM_ID, Lesson};
 use std::collections::BTreeMap;
 
 /// The key of an exercise in saved data: a built-in lesson's name, or the digest of a teacher's own exercise.

@@ -3,8 +3,8 @@
 //! A student's grades are the score of each exercise, the mean of each assignment in use, and the average.
 
 use super::{Catalog, Gradebook, Grader, Receipt, ScoreTable, student_key};
-use slotlab_common::primitives::order::Gather;
 use serde::Serialize;
+use slotlab_common::primitives::order::Gather;
 use std::collections::BTreeMap;
 
 #[derive(Debug, Serialize)]

@@ -72,7 +72,8 @@ impl Directory {
             let row = *named.get(nth).filter(|_| named.len() == count)?;
             return (self.students[row] == *who).then_some(row);
         }
-        let row = if named.is_empty() { self.roster.find(&who.name)? } else { single_student(&named)? };
+        let row =
+            if named.is_empty() { self.roster.find(&who.name)? } else { single_student(&named)? };
         let listed = &self.students[row];
         let differ = |a: &str, b: &str| {
             MIN_ID_LENGTH <= a.len().min(b.len())

@@ -4,10 +4,10 @@
 use super::queue::job_key;
 use super::{GradebookEntry, Grader};
 use crate::classroom::grading::{Grade, GradeDetails, TaskMistake, TaskResult};
-use slotlab_common::primitives::order::Arrange;
 use crate::formats::hand_in::MAX_PART_US;
 use crate::formats::{AnswerValue, Lesson, Task};
 use serde::{Deserialize, Serialize};
+use slotlab_common::primitives::order::Arrange;
 
 /// The length at which commands and errors are truncated, because the browser's storage is small.
 const MAX_QUOTE_CHARS: usize = 160;
@@ -20,7 +20,8 @@ pub(crate) struct HandInFindings {
     pub(crate) variant: String,
     /// The SCORM attempt for which they were generated.
     #[serde(skip_serializing_if = "String::is_empty")]
-    #[serde(rename = "draw")] pub(crate) scorm_attempt: String,
+    #[serde(rename = "draw")]
+    pub(crate) scorm_attempt: String,
     /// The parts whose solution was opened.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(crate) solutions: Vec<usize>,
@@ -45,7 +46,8 @@ pub(crate) struct StudentMistake {
     pub(crate) kind: MistakeKind,
     /// The normalized form of a typed answer, so that different spellings compare equal.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[serde(rename = "named")] pub(crate) normalized: Option<String>,
+    #[serde(rename = "named")]
+    pub(crate) normalized: Option<String>,
 }
 
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]

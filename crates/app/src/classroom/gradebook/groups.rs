@@ -12,7 +12,10 @@ use slotlab_common::primitives::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The name of the group for each receipt that is a group's, by the receipt's index.
-pub(super) fn find_groups(directory: &Directory, all: &[ResolvedReceipt<'_>]) -> BTreeMap<usize, String> {
+pub(super) fn find_groups(
+    directory: &Directory,
+    all: &[ResolvedReceipt<'_>],
+) -> BTreeMap<usize, String> {
     if directory.students.is_empty() {
         return BTreeMap::new();
     }
@@ -64,7 +67,9 @@ fn group_prefix(directory: &Directory, who: &Identity) -> Option<String> {
 /// Finds group work in a Moodle worksheet, which repeats a group's work for each member.
 fn shared_by_members(directory: &Directory, all: &[ResolvedReceipt<'_>]) -> Vec<(usize, String)> {
     let mut copies: BTreeMap<_, Vec<(usize, usize)>> = BTreeMap::new();
-    for ResolvedReceipt { index, receipt, .. } in all.iter().filter(|_| directory.roster.is_worksheet()) {
+    for ResolvedReceipt { index, receipt, .. } in
+        all.iter().filter(|_| directory.roster.is_worksheet())
+    {
         let Some(row) = directory.by_account(&receipt.submitter) else { continue };
         let group = directory.roster.group_of(row);
         if !group.is_empty() && receipt.path.is_empty() {

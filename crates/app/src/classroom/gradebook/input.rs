@@ -9,12 +9,14 @@ use super::{
     ClassRoster, GradebookEntry, Grader, InputError, MAX_ENTRIES, Receipt, RosterOptions,
     SavedAssignment, exercise_key,
 };
-use slotlab_common::model::files::Upload;
-use slotlab_common::primitives::order::Gather;
 use crate::formats::assignment::{ASSIGNMENT, AssignmentError};
 use crate::formats::hand_in::HandInError;
 use crate::formats::scan::{FoundLink, find_links};
-use crate::formats::{EXERCISE, Handout, Assignment, Lesson, CUSTOM_ID, Submission, parse_exercise};
+use crate::formats::{
+    Assignment, CUSTOM_ID, EXERCISE, Handout, Lesson, Submission, parse_exercise,
+};
+use slotlab_common::model::files::Upload;
+use slotlab_common::primitives::order::Gather;
 use slotlab_what_if::checks::LessonError;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -183,7 +185,8 @@ impl Grader {
         let submission = match submission {
             Ok(submission) => submission,
             Err(why) => {
-                return self.record_outcome(source, InputOutcome::Unreadable(InputError::HandIn(why)));
+                return self
+                    .record_outcome(source, InputOutcome::Unreadable(InputError::HandIn(why)));
             }
         };
         let entries: Vec<_> = submission.attempts().iter().map(GradebookEntry::new).collect();
@@ -311,10 +314,13 @@ impl Grader {
             Handout::File(text) => parse_exercise(&text)?,
         };
         // The file of an earlier version of a built-in lesson is an exercise of the teacher's own.
-        let is_known = |it: &&Lesson| !is_file || it.id == CUSTOM_ID || it.digest == exercise.digest;
+        let is_known =
+            |it: &&Lesson| !is_file || it.id == CUSTOM_ID || it.digest == exercise.digest;
         let found = self.catalog.find(&exercise.digest).filter(is_known);
         let known = found.map(|it| it.digest == exercise.digest);
-        if known.is_none() && exercise.replaces().all(|old| self.selected_digests.iter().all(|it| it != old)) {
+        if known.is_none()
+            && exercise.replaces().all(|old| self.selected_digests.iter().all(|it| it != old))
+        {
             self.catalog.insert(exercise.clone());
         }
         let key = exercise_key(&exercise).to_owned();

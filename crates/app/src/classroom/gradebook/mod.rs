@@ -129,7 +129,9 @@ impl Grader {
 
     /// The exercise with which hand-ins for this digest are graded, if it is known and selected.
     pub(crate) fn exercise(&self, digest: &str) -> Option<&Lesson> {
-        let is_selected = |it: &&Lesson| self.selected_digests.is_empty() || self.selected_digests.contains(&it.digest);
+        let is_selected = |it: &&Lesson| {
+            self.selected_digests.is_empty() || self.selected_digests.contains(&it.digest)
+        };
         self.catalog.find(digest).filter(is_selected)
     }
     /// The digest that identifies the gradebook column for hand-ins with this digest.
@@ -216,7 +218,9 @@ impl Grader {
         let row = |it: &GradebookEntry| (it.name.clone(), Ok(job_key(it.id, &exercise.digest)));
         let mut rows: Vec<_> = self.book.entries.iter().filter(is_for_it).map(row).collect();
         // If there is only one exercise, a damaged hand-in must be for it.
-        if self.selected_digests.len() == 1 || (!rows.is_empty() && rows.len() == self.book.entries.len()) {
+        if self.selected_digests.len() == 1
+            || (!rows.is_empty() && rows.len() == self.book.entries.len())
+        {
             rows.extend(self.book.unreadable.iter().filter_map(|(source, error)| match error {
                 InputError::HandIn(trouble) => Some((source.clone(), Err(trouble.clone()))),
                 _ => None,

@@ -3,9 +3,9 @@
 use super::acceptance::{Acceptance, merge_acceptances};
 use super::scoring::Scoring;
 use super::{GradebookEntry, Grader, ScoreTable, StudentScores};
+use crate::formats::points::percent;
 use slotlab_ui_protocol::messages::outside_work::AcceptWork;
 use slotlab_ui_protocol::messages::roster::ScoreSource;
-use crate::formats::points::percent;
 
 /// One student's hand-in from outside an assignment, or all hand-ins for an assignment that is missing.
 pub(crate) struct OutsideWork<'a> {
@@ -64,8 +64,11 @@ impl Grader {
         let has_own = student.entries.iter().flatten().any(|it| is_own(&it));
         let mut all: Vec<OutsideWork<'a>> = Vec::new();
         for column in &student.entries {
-            let best = column.iter().filter(is_own).map(|it| self.percent_value(it)).max().unwrap_or(0);
-            for &entry in column.iter().filter(|it| !is_own(it) && self.includes_exercise(assignment, it)) {
+            let best =
+                column.iter().filter(is_own).map(|it| self.percent_value(it)).max().unwrap_or(0);
+            for &entry in
+                column.iter().filter(|it| !is_own(it) && self.includes_exercise(assignment, it))
+            {
                 let (decision, origin) = (self.decision(entry, assignment.id), self.origin(entry));
                 if decision.is_none() && self.percent_value(entry) <= best {
                     continue;

@@ -7,7 +7,7 @@ use super::authors::{Claim, Evidence, rows_of};
 use super::directory::Directory;
 use super::groups::find_groups;
 use super::receipt::{Decision, Identity, OwnerChoice, Receipt, Sender, Subject};
-use super::senders::{ResolvedReceipt, MatchedReceipt, find_senders};
+use super::senders::{MatchedReceipt, ResolvedReceipt, find_senders};
 use super::{GradebookEntry, Grader, student_key};
 use slotlab_common::primitives::order::{Arrange, Gather};
 use slotlab_ui_protocol::messages::submitters::OwnerAnswer;
@@ -144,7 +144,10 @@ impl Owners {
     }
 
     /// Gives each sender who is not on the roster a row.
-    fn assign_rows<'a>(&mut self, all: Vec<MatchedReceipt<'a>>) -> Vec<(usize, MatchedReceipt<'a>)> {
+    fn assign_rows<'a>(
+        &mut self,
+        all: Vec<MatchedReceipt<'a>>,
+    ) -> Vec<(usize, MatchedReceipt<'a>)> {
         let (mut keys, mut seen) = (BTreeMap::new(), BTreeSet::new());
         for sent in all.iter().filter(|it| it.row.is_none()) {
             let key = keys.entry(sent.sender.clone()).or_insert_with(|| student_key(&sent.label));
@@ -236,8 +239,9 @@ fn decided(decision: &Decision, claims: &[Claim<'_>]) -> Option<Vec<usize>> {
 impl Grader {
     pub(crate) fn owners(&self) -> Arc<Owners> {
         let (book, roster) = (&self.book, self.roster());
-        let is_selected =
-            |it: &&GradebookEntry| self.selected_digests.is_empty() || self.exercise(&it.exercise).is_some();
+        let is_selected = |it: &&GradebookEntry| {
+            self.selected_digests.is_empty() || self.exercise(&it.exercise).is_some()
+        };
         let selected = || book.entries.iter().filter(is_selected);
         let entries: Vec<u64> = selected().map(|entry| entry.id).collect();
         let mut last = self.owners_cache.0.lock().unwrap_or_else(PoisonError::into_inner);

@@ -4,9 +4,9 @@
 
 use crate::classroom::grading::Grading;
 use crate::classroom::grading_job::{EVENTS_PER_PIECE, GradingResult};
+use crate::formats::hand_in::HandInError;
 use slotlab_common::primitives::order::Gather;
 use slotlab_ui_protocol::storage::checksum;
-use crate::formats::hand_in::HandInError;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 /// The number of hand-ins that this thread can grade in the time that another worker takes to start.

@@ -8,13 +8,13 @@ use super::{Adjustment, ClassRoster, RosterOptions};
 use crate::classroom::grading::Grade;
 use crate::classroom::grading_job::GradingResult;
 use crate::classroom::results::timed_run;
+use crate::formats::hand_in::HandInError;
+use crate::formats::{ExerciseAttempt, Lesson, PartError};
 use crate::labs::storage::{RecordKind, SavedRecord, data};
+use serde::{Deserialize, Serialize};
 use slotlab_common::model::files::UploadError;
 use slotlab_common::primitives::order::Gather;
 use slotlab_ui_protocol::storage::checksum;
-use crate::formats::hand_in::HandInError;
-use crate::formats::{ExerciseAttempt, Lesson, PartError};
-use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The most hand-ins in one gradebook, counted per exercise.
@@ -108,7 +108,8 @@ pub(crate) struct SavedScore {
     pub(crate) parts: Result<(usize, usize), HandInError>,
     /// Whether the run was started under another name.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    #[serde(rename = "is_borrowed")] pub(crate) has_borrowed_seed: bool,
+    #[serde(rename = "is_borrowed")]
+    pub(crate) has_borrowed_seed: bool,
     /// Whether a part could not be replayed.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) has_refused_part: bool,

@@ -28,12 +28,12 @@ pub(crate) use sheet::{
 pub(crate) use system::RosterSystem;
 pub(crate) use target::{AVERAGE_TITLE, TargetError};
 
-use slotlab_common::primitives::order::Gather;
-use slotlab_ui_protocol::messages::roster::{ColumnRole, ScoreSource};
 use columns::RosterColumns;
 use matching::StudentIndex;
 use serde::{Deserialize, Serialize};
 use sheet::RosterSheet;
+use slotlab_common::primitives::order::Gather;
+use slotlab_ui_protocol::messages::roster::{ColumnRole, ScoreSource};
 use std::collections::{BTreeMap, BTreeSet};
 use student::{RosterStudent, id_candidates};
 
@@ -114,7 +114,9 @@ impl ClassRoster {
         roster.sheet = sheet;
         roster.read_students();
         roster.index = StudentIndex::new(&roster.students);
-        if !options.points.trim().is_empty() && scale::MaxPoints::parse_typed(&options.points).is_none() {
+        if !options.points.trim().is_empty()
+            && scale::MaxPoints::parse_typed(&options.points).is_none()
+        {
             roster.errors.push(RosterError::InvalidPoints);
         }
         roster

@@ -96,7 +96,11 @@ impl Grader {
         others.any(|it| self.decision(entry, it.id) == Some(true))
     }
 
-    pub(crate) fn includes_exercise(&self, assignment: &SavedAssignment, entry: &GradebookEntry) -> bool {
+    pub(crate) fn includes_exercise(
+        &self,
+        assignment: &SavedAssignment,
+        entry: &GradebookEntry,
+    ) -> bool {
         let digest = self.column(&entry.exercise);
         assignment.exercises.iter().any(|key| self.column(key) == digest)
     }

@@ -6,7 +6,7 @@
 
 use super::directory::Directory;
 use super::receipt::{Account, Identity, Receipt, Sender};
-use super::roster::matching::{is_same_name, single_student, shared_words};
+use super::roster::matching::{is_same_name, shared_words, single_student};
 use super::{GradebookEntry, student_key};
 use slotlab_common::primitives::order::Gather;
 use slotlab_ui_protocol::storage::checksum;
@@ -76,7 +76,10 @@ impl MatchedReceipt<'_> {
     }
 }
 
-pub(super) fn find_senders<'a>(directory: &Directory, all: &'a [ResolvedReceipt<'a>]) -> Vec<MatchedReceipt<'a>> {
+pub(super) fn find_senders<'a>(
+    directory: &Directory,
+    all: &'a [ResolvedReceipt<'a>],
+) -> Vec<MatchedReceipt<'a>> {
     let mut in_place: BTreeMap<&str, BTreeSet<String>> = BTreeMap::new();
     let mut in_account: BTreeMap<Option<Account>, BTreeSet<String>> = BTreeMap::new();
     let mut numbered = BTreeSet::new();
@@ -118,7 +121,8 @@ fn from_account<'a>(
     account: Account,
     is_numbered: bool,
 ) -> MatchedReceipt<'a> {
-    let (Receipt { submitter: who, listed_as, .. }, typed) = (received.receipt, received.typed_name());
+    let (Receipt { submitter: who, listed_as, .. }, typed) =
+        (received.receipt, received.typed_name());
     let earlier = listed_as.as_ref().map(|it| directory.locate(it));
     let has_accounts = directory.has_accounts_like(account);
     let (row, basis) = match (directory.by_identifier(who), directory.by_account(who), earlier) {
@@ -139,7 +143,13 @@ fn from_account<'a>(
     // Canvas writes a name without spaces and capitals.
     let is_better = matches!(account, Account::Canvas(_)) && is_same_name(typed, &who.name);
     let label = if is_better || who.name.is_empty() { typed } else { &who.name }.to_owned();
-    MatchedReceipt { received, sender: Sender::Account(account, student_key(&who.name)), row, label, basis }
+    MatchedReceipt {
+        received,
+        sender: Sender::Account(account, student_key(&who.name)),
+        row,
+        label,
+        basis,
+    }
 }
 
 fn without_account<'a>(
@@ -214,7 +224,9 @@ fn without_repeats(mut all: Vec<MatchedReceipt<'_>>, has_roster: bool) -> Vec<Ma
         .flat_map(|it| &it.received.entries)
         .map(|it| it.work_key())
         .gather();
-    let is_repeat = |it: &MatchedReceipt<'_>| it.received.entries.iter().all(|it| known.contains(&it.work_key()));
+    let is_repeat = |it: &MatchedReceipt<'_>| {
+        it.received.entries.iter().all(|it| known.contains(&it.work_key()))
+    };
     all.retain(|it| !(it.is_typed() && it.row.is_none() && is_repeat(it)));
     all
 }

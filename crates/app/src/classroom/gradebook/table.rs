@@ -6,10 +6,10 @@
 use super::roster::composed;
 use super::scoring::{CountedEntry, Scoring};
 use super::{ClassRoster, GradebookEntry, Grader};
-use slotlab_common::primitives::order::Gather;
 use crate::formats::Lesson;
 pub(crate) use crate::formats::points::percent;
 use crate::formats::points::{exact_mean, rounded, tasks};
+use slotlab_common::primitives::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -138,7 +138,8 @@ impl Grader {
             }
         }
         let owners = self.owners();
-        students.extend(owners.unlisted_names.iter().map(|name| row(name.clone(), name, "", false)));
+        students
+            .extend(owners.unlisted_names.iter().map(|name| row(name.clone(), name, "", false)));
         for entry in &self.book.entries {
             let digest = self.column(&entry.exercise);
             if let Some(column) = columns.iter().position(|it| *it == digest) {

@@ -1,8 +1,8 @@
 //! Counts the students who made each mistake. A student counts once, however often they tried or handed in.
 
 use super::{Grader, MistakeKind, StudentMistake};
-use slotlab_common::primitives::order::Arrange;
 use crate::formats::{AnswerValue, Lesson};
+use slotlab_common::primitives::order::Arrange;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A group of equivalent mistakes, with the students who made them.

@@ -1,12 +1,12 @@
 //! A class's printable plan. Timings and notes come from its file, and questions from its steps.
 
+use crate::formats::course::{CourseExercise, Screen};
+use crate::formats::library::LessonLibrary;
+use crate::formats::{ContentBlock, Course, Lesson, Part, Task, fill};
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::classes::{ClassPlan, PlanChapter, PlanList, PlanScreen};
 use slotlab_ui_protocol::view::rich::Rich;
-use crate::formats::course::{CourseExercise, Screen};
-use crate::formats::library::LessonLibrary;
-use crate::formats::{Course, Lesson, Part, ContentBlock, Task, fill};
 use slotlab_what_if::checks::LessonError;
 
 pub(super) fn plan(

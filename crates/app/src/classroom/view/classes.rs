@@ -4,19 +4,21 @@ use super::class_plan::{plan, step_title, summary};
 use crate::Session;
 use crate::classroom::ExerciseEditorMessage;
 use crate::classroom::classes::{ImportOutcome, file, own_exercises};
+use crate::formats::assignment::MAX_EXERCISES;
+use crate::formats::course::parser::{MAX_CLASS_BYTES, MAX_SCREENS};
+use crate::formats::{Course, Lesson};
 use crate::lessons::presentation::saved::Source;
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_common::primitives::order::Arrange;
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::button::Button;
-use slotlab_ui_protocol::view::classes::{ClassCard, ClassEditor, ClassList, ClassesMessage, ClassesView};
+use slotlab_ui_protocol::view::classes::{
+    ClassCard, ClassEditor, ClassList, ClassesMessage, ClassesView,
+};
 use slotlab_ui_protocol::view::presentation::{PresentationMessage, Subject};
 use slotlab_ui_protocol::view::rich::Rich;
 use slotlab_ui_protocol::view::teacher::TeacherTab;
-use crate::formats::assignment::MAX_EXERCISES;
-use crate::formats::course::parser::{MAX_CLASS_BYTES, MAX_SCREENS};
-use crate::formats::{Course, Lesson};
 use slotlab_what_if::checks::LessonError;
 
 pub(crate) fn draw(session: &Session) -> Option<ClassesView> {
@@ -34,7 +36,9 @@ fn tab(session: &Session) -> ClassesView {
     }
     let (state, own) = (&classroom.state.classes, own_exercises(classroom));
     let lessons: Vec<&Lesson> = own.iter().chain(class.library()).collect();
-    if let Some(edited) = state.editor.as_ref().and_then(|(id, _)| classroom.teacher_storage.class(id)) {
+    if let Some(edited) =
+        state.editor.as_ref().and_then(|(id, _)| classroom.teacher_storage.class(id))
+    {
         return ClassesView::Editor(Box::new(editor(
             lang,
             &edited.id,
@@ -47,7 +51,8 @@ fn tab(session: &Session) -> ClassesView {
         && let Some(Ok(course)) =
             file(class, classroom, id).map(|it| Course::parse_class(it, &lessons))
     {
-        let buttons = vec![present(lang, id), button(lang, "classes-back", ClassesMessage::Plan(None))];
+        let buttons =
+            vec![present(lang, id), button(lang, "classes-back", ClassesMessage::Plan(None))];
         return ClassesView::Plan(Box::new(plan(lang, &course, &lessons, buttons)));
     }
     let read = |id: &str, text: &str, is_own| {
@@ -84,7 +89,10 @@ fn list(session: &Session, cards: Vec<ClassCard>) -> ClassList {
     ClassList {
         cards,
         status: imports.chain(deleted).collect::<Vec<_>>().join(" "),
-        restore: state.deleted.as_ref().map(|_| button(lang, "desk-restore", ClassesMessage::Restore)),
+        restore: state
+            .deleted
+            .as_ref()
+            .map(|_| button(lang, "desk-restore", ClassesMessage::Restore)),
         open_label: word(lang, "classes-open"),
     }
 }
@@ -119,7 +127,10 @@ fn card(
     ClassCard {
         id: id.into(),
         title: title(lang, file),
-        summary: course.as_ref().map(|it| summary(lang, it)).map_err(|error| error.description(lang)),
+        summary: course
+            .as_ref()
+            .map(|it| summary(lang, it))
+            .map_err(|error| error.description(lang)),
         intro: course.as_ref().map(|it| Rich::from_markup(&it.intro)).unwrap_or_default(),
         buttons,
     }

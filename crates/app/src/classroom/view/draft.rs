@@ -72,13 +72,16 @@ pub fn draw(session: &Session) -> Option<AuthorView> {
 /// Why the draft in `view` cannot be handed out.
 #[inline(never)]
 pub(super) fn error(session: &Session, view: &AuthorView) -> Option<String> {
-    let (lang, draft) = (session.page.lang, session.exercise_draft.as_ref().filter(|_| !view.can_hand_out)?);
+    let (lang, draft) =
+        (session.page.lang, session.exercise_draft.as_ref().filter(|_| !view.can_hand_out)?);
     if draft.title.trim().is_empty() {
         return Some(word(lang, "author-no-title"));
     }
     match view.validations.first()? {
         (false, start) => Some(start.clone()),
-        (true, _) => Some(text(lang, "author-wrong", &[("why", draft.error()?.reason(lang).into())])),
+        (true, _) => {
+            Some(text(lang, "author-wrong", &[("why", draft.error()?.reason(lang).into())]))
+        }
     }
 }
 
@@ -113,9 +116,13 @@ fn suggested_checks(session: &Session, draft: &ExerciseDraft) -> Vec<DraftCheck>
         stay("author-no-loss", "lost_writes == 0"),
         stay("author-no-clusterdown", "never CLUSTERDOWN"),
     ];
-    let is_new = |own: &DraftCheck| draft.checks.iter().all(|known| known.condition != own.condition);
+    let is_new =
+        |own: &DraftCheck| draft.checks.iter().all(|known| known.condition != own.condition);
     let is_false = |own: &DraftCheck| {
-        matches!(session.draft_check_status(draft, &own.condition), CheckStatus::Evaluated(false, _))
+        matches!(
+            session.draft_check_status(draft, &own.condition),
+            CheckStatus::Evaluated(false, _)
+        )
     };
     // List these first, because most exercises are about repairing a failure.
     let back = names.iter().map(|name| {

@@ -8,6 +8,8 @@ use crate::classroom::feedback::review::{ReviewedWork, WorkReview};
 use crate::classroom::feedback::{FeedbackOrigin, FeedbackState, columns_of};
 use crate::classroom::gradebook::{MistakeKind, StudentMistake};
 use crate::classroom::grading::TaskResult;
+use crate::formats::feedback_link::{ExerciseResult, FeedbackError};
+use crate::formats::points::{exact_mean, exercise_score, percent, points_text, rounded};
 use crate::links;
 use crate::links::length_warning;
 use slotlab_common::i18n::{Lang, moment, text, word};
@@ -16,13 +18,14 @@ use slotlab_ui_protocol::messages::feedback::FeedbackMessage;
 use slotlab_ui_protocol::messages::{Message, PageMessage};
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::button::Button;
-use slotlab_ui_protocol::view::feedback::{ExerciseFeedback, FeedbackEditor, FeedbackReport, FeedbackView, TaskFeedback};
-use crate::formats::feedback_link::{ExerciseResult, FeedbackError};
-use crate::formats::points::{exact_mean, exercise_score, percent, points_text, rounded};
+use slotlab_ui_protocol::view::feedback::{
+    ExerciseFeedback, FeedbackEditor, FeedbackReport, FeedbackView, TaskFeedback,
+};
 
 pub(crate) fn draw(session: &Session) -> FeedbackView {
     let (grader, state) = (&session.classroom.grader, &session.classroom.feedback);
-    let shows_class = session.page.dialog == Some(Dialog::Classroom) && session.classroom.has_hand_ins();
+    let shows_class =
+        session.page.dialog == Some(Dialog::Classroom) && session.classroom.has_hand_ins();
     FeedbackView {
         class: shows_class
             .then(|| feedback::draw(session.page.lang, grader, state.assignment(grader))),
@@ -75,8 +78,12 @@ fn editor(session: &Session) -> Option<FeedbackEditor> {
         grader.table_for(state.assignment(grader)),
     );
     let (row, count) = (state.row(&table)?, table.students.len());
-    let obstacle =
-        link_export_error(lang, grader, &table, &columns_of(grader, &table, state.assignment(grader)));
+    let obstacle = link_export_error(
+        lang,
+        grader,
+        &table,
+        &columns_of(grader, &table, state.assignment(grader)),
+    );
     let link = obstacle.is_none().then(|| site + &state.report.clone().into_link());
     let notes = [
         obstacle.or_else(|| Some(word(lang, "feedback-link-note"))),
@@ -85,7 +92,11 @@ fn editor(session: &Session) -> Option<FeedbackEditor> {
         session.storage.has_unsaved().then(|| word(lang, "gradebook-not-saved")),
     ];
     let buttons = [
-        Some(button(lang, "guest-to-desk", Message::Page(PageMessage::Dialog(Some(Dialog::Classroom))))),
+        Some(button(
+            lang,
+            "guest-to-desk",
+            Message::Page(PageMessage::Dialog(Some(Dialog::Classroom))),
+        )),
         row.checked_sub(1).map(|row| button(lang, "feedback-previous", FeedbackMessage::Edit(row))),
         (row + 1 < count).then(|| button(lang, "feedback-next", FeedbackMessage::Edit(row + 1))),
     ];

@@ -5,10 +5,10 @@ use crate::classroom::ClassroomMessage;
 use crate::classroom::change_review::GradeQuestion;
 use crate::classroom::gradebook::{GradeKind, LoweredGrade};
 use crate::classroom::labels::assignment_title;
+use crate::formats::points::rounded;
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::view::teacher::{GradeChangeRow, GradeChangesView};
-use crate::formats::points::rounded;
 
 pub(crate) fn draw(session: &Session) -> Option<GradeChangesView> {
     session.classroom.change.question().map(|it| question(session.page.lang, it))

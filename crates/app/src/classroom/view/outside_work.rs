@@ -5,11 +5,11 @@ use crate::classroom::gradebook::outside_work::OutsideWork;
 use crate::classroom::gradebook::scoring::{CountedEntry, Scoring};
 use crate::classroom::gradebook::{GradebookEntry, Grader, ScoreTable, StudentScores};
 use crate::classroom::labels::{assignment_titles, names, title};
+use crate::formats::points::{Points, points_text};
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::teacher::Prompt;
-use crate::formats::points::{Points, points_text};
 
 /// A note on how a hand-in counts, unless its score needs no explanation.
 pub(super) fn scoring_note(lang: Lang, counted: CountedEntry<'_>) -> Option<String> {
@@ -56,7 +56,8 @@ fn has_other_values(grader: &Grader, entry: &GradebookEntry) -> bool {
     let exercise = grader.exercise(&entry.exercise).filter(|it| it.is_individual());
     let Some(findings) = exercise.and(grader.findings(entry)) else { return false };
     let all = grader.book.assignments.iter();
-    let mut assigned = all.filter(|it| !it.has_points && grader.includes_exercise(it, entry)).peekable();
+    let mut assigned =
+        all.filter(|it| !it.has_points && grader.includes_exercise(it, entry)).peekable();
     let variant = |id: u32| if id == 0 { String::new() } else { id.to_string() };
     assigned.peek().is_some() && assigned.all(|it| variant(it.id) != findings.variant)
 }
@@ -86,7 +87,11 @@ fn prompt(lang: Lang, grader: &Grader, work: &OutsideWork<'_>) -> Prompt {
     };
     let assignment = assignment_titles(lang, grader).swap_remove(index);
     let result = |it: &&GradebookEntry| {
-        format!("{} ({} / 100)", title(lang, grader, grader.column(&it.exercise)), grader.percent_value(it))
+        format!(
+            "{} ({} / 100)",
+            title(lang, grader, grader.column(&it.exercise)),
+            grader.percent_value(it)
+        )
     };
     let results: Vec<String> = work.entries.iter().map(result).collect();
     let results = names(results.iter().map(String::as_str), results.len());

@@ -11,10 +11,10 @@ use crate::classroom::grading::{Grade, PredictionResult, TaskMistake};
 use crate::classroom::labels::names;
 use crate::classroom::results::{ClassResults, GradedHandIn};
 
-use slotlab_common::i18n::{Arg, Lang, text, word};
-use slotlab_what_if::table_text::{aligned, csv_of};
 use crate::formats::hand_in::HandInError;
 use crate::formats::{Lesson, PartError, Task};
+use slotlab_common::i18n::{Arg, Lang, text, word};
+use slotlab_what_if::table_text::{aligned, csv_of};
 use std::collections::BTreeMap;
 
 /// The message ids of the column headers, in order.
@@ -76,7 +76,8 @@ struct RelatedRows<'a> {
 
 impl RelatedRows<'_> {
     fn new(results: &ClassResults) -> RelatedRows<'_> {
-        let mut same_run: Vec<Vec<usize>> = results.0.iter().map(|own| own.same_run_as.clone()).collect();
+        let mut same_run: Vec<Vec<usize>> =
+            results.0.iter().map(|own| own.same_run_as.clone()).collect();
         let mut by_name: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
         for (nth, own) in results.0.iter().enumerate() {
             own.same_run_as.iter().for_each(|earlier| same_run[*earlier].push(nth));
@@ -118,7 +119,10 @@ fn graded(
     let outcome = if grade.is_solved() { GradeOutcome::Solved } else { GradeOutcome::Unsolved };
     let ways: Vec<&str> =
         grade.tasks.iter().flat_map(|task| &task.actions).map(String::as_str).collect();
-    let right = grade.predictions.iter().filter(|own| own.predicted.is_some() && own.predicted == own.outcome);
+    let right = grade
+        .predictions
+        .iter()
+        .filter(|own| own.predicted.is_some() && own.predicted == own.outcome);
     let args = [("right", Arg::from(right.count())), ("of", grade.predictions.len().into())];
     let seconds = grade.hand_in.seconds;
     GradeRow {
@@ -129,7 +133,11 @@ fn graded(
             lang,
             if outcome == GradeOutcome::Solved { "grade-solved" } else { "grade-not-yet" },
         ),
-        actions: if ways.is_empty() { word(lang, "grade-nothing") } else { summarize_actions(&ways) },
+        actions: if ways.is_empty() {
+            word(lang, "grade-nothing")
+        } else {
+            summarize_actions(&ways)
+        },
         hints: grade.hints(),
         seconds,
         time: format!("{}:{:02}", seconds / 60, seconds % 60),
@@ -138,7 +146,10 @@ fn graded(
         } else {
             text(lang, "grade-right", &args)
         },
-        first_mistake: grade.first_mistake().map(|own| mistake_text(lang, exercise, grade, own)).unwrap_or_default(),
+        first_mistake: grade
+            .first_mistake()
+            .map(|own| mistake_text(lang, exercise, grade, own))
+            .unwrap_or_default(),
         notes: notes(lang, related, nth, grade),
         link: grade.tasks.iter().rev().find(|task| !task.link.is_empty()).map(|t| t.link.clone()),
         checks: Vec::new(),
@@ -171,7 +182,9 @@ fn mistake_text(lang: Lang, exercise: &Lesson, grade: &Grade, wrong: &TaskMistak
         TaskMistake::BrokenRule(did, nth) => {
             let rule = grade.tasks.iter().find(|task| task.mistake.as_ref() == Some(wrong));
             let rule = rule.and_then(|task| match &exercise.parts.get(task.part)?.task {
-                Task::Exercise(own) => own.rules.get(*nth).map(|(description, _)| plain(description)),
+                Task::Exercise(own) => {
+                    own.rules.get(*nth).map(|(description, _)| plain(description))
+                }
                 _ => None,
             });
             let args =
@@ -240,8 +253,12 @@ pub(crate) fn hand_in_error_text(lang: Lang, error: &HandInError) -> String {
 
 /// For each prediction question, how often each choice was predicted and how often it came true.
 pub(crate) fn bars(exercise: &Lesson, marks: &ClassResults) -> Vec<PredictionBars> {
-    let guesses: Vec<&PredictionResult> =
-        marks.0.iter().filter_map(|own| own.result.as_ref().ok()).flat_map(|g| &g.predictions).collect();
+    let guesses: Vec<&PredictionResult> = marks
+        .0
+        .iter()
+        .filter_map(|own| own.result.as_ref().ok())
+        .flat_map(|g| &g.predictions)
+        .collect();
     let ask = |(part, own): (usize, &crate::formats::Part)| {
         let Task::Predict(predict) = &own.task else { return None };
         let here = || guesses.iter().filter(|guess| guess.part == part);

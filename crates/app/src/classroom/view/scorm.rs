@@ -1,13 +1,13 @@
 //! The options of a SCORM package, and whether the page runs in one.
 
 use crate::Session;
+use crate::formats::{Assignment, Handout, Lesson};
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::scorm_package::ScormView;
-use crate::formats::{Handout, Assignment, Lesson};
 
 pub(crate) fn draw(session: &Session) -> ScormView {
-    let is_single =
-        session.page.dialog == Some(Dialog::Classroom) && session.classroom.state.assignment.is_none();
+    let is_single = session.page.dialog == Some(Dialog::Classroom)
+        && session.classroom.state.assignment.is_none();
     ScormView {
         withheld_link: session.classroom.chosen.as_ref().filter(|_| is_single).map(withheld_link),
         is_hosted: session.warnings.is_hosted,

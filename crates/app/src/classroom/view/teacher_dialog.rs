@@ -8,6 +8,7 @@ use crate::Session;
 use crate::classroom::gradebook::{SavedAssignment, exercise_key};
 use crate::classroom::labels::assignment_titles;
 use crate::classroom::{Classroom, ExerciseNotice};
+use crate::formats::{CUSTOM_ID, Handout, Lesson, drill, editions, parse_exercise};
 use crate::labs::sharing::view::qr;
 use crate::lessons::LessonsMessage;
 use crate::links;
@@ -19,7 +20,6 @@ use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::author::AuthorView;
 use slotlab_ui_protocol::view::classroom::HandOutView;
 use slotlab_ui_protocol::view::teacher::{ExerciseGroup, Prompt, TeacherTab};
-use crate::formats::{Handout, Lesson, CUSTOM_ID, drill, editions, parse_exercise};
 
 /// The teacher's dialog, while it is open.
 pub fn draw(session: &Session) -> Option<ClassroomView> {
@@ -39,7 +39,8 @@ fn open_dialog(session: &Session) -> ClassroomView {
     let columns = COLUMNS.iter().enumerate();
     let columns = columns.map(|(nth, id)| (word(lang, id), (nth == by).then_some(turned)));
     let scores = chosen.map(|own| classroom.grader.task_scores(own)).unwrap_or_default();
-    let mut rows = chosen.map(|own| rows(lang, own, &classroom.results, &scores)).unwrap_or_default();
+    let mut rows =
+        chosen.map(|own| rows(lang, own, &classroom.results, &scores)).unwrap_or_default();
     sort(&mut rows, by);
     if turned {
         rows.reverse();
@@ -82,8 +83,9 @@ fn open_dialog(session: &Session) -> ClassroomView {
         },
         assignment: classroom.state.assignment.map(|index| assignment_form(session, index)),
         last_assignment: classroom.grader.book.assignments.len().saturating_sub(1),
-        editor: editor
-            .map(|text| (text.clone(), parse_exercise(text).err().map(|why| why.description(lang)))),
+        editor: editor.map(|text| {
+            (text.clone(), parse_exercise(text).err().map(|why| why.description(lang)))
+        }),
         exercise_notice: classroom.exercise_notice.map(|notice| match notice {
             ExerciseNotice::Reworded => word(lang, "editor-reworded"),
             ExerciseNotice::Regraded => word(lang, "editor-regraded"),
@@ -115,7 +117,8 @@ fn prompts(session: &Session) -> Vec<Prompt> {
 /// The exercises to hand out, grouped by chapter. An exercise that the Learn page does not list appears in the last
 /// group, and only once it has been assigned or handed in.
 fn groups(session: &Session, assigned: &[&Lesson]) -> Vec<ExerciseGroup> {
-    let (lang, course, grader) = (session.page.lang, &session.lessons.course, &session.classroom.grader);
+    let (lang, course, grader) =
+        (session.page.lang, &session.lessons.course, &session.classroom.grader);
     let mut all = exercises(&session.classroom, assigned, true);
     let mut take = |title: String, keys: Vec<&str>| {
         let exercises = keys
@@ -228,12 +231,16 @@ fn handout_link(classroom: &Classroom) -> Option<String> {
     Some(classroom.grader.homework(index)?.to_link())
 }
 
-fn assigned_exercises<'a>(classroom: &'a Classroom, assignment: &SavedAssignment) -> Vec<&'a Lesson> {
+fn assigned_exercises<'a>(
+    classroom: &'a Classroom,
+    assignment: &SavedAssignment,
+) -> Vec<&'a Lesson> {
     assignment.exercises.iter().filter_map(|key| classroom.grader.catalog.find(key)).collect()
 }
 
 fn assignment_form(session: &Session, index: usize) -> AssignmentForm {
-    let (lang, classroom, course) = (session.page.lang, &session.classroom, &session.lessons.course);
+    let (lang, classroom, course) =
+        (session.page.lang, &session.classroom, &session.lessons.course);
     let all = &classroom.grader.book.assignments;
     let open = all.get(index).cloned().unwrap_or_default();
     let assigned = assigned_exercises(classroom, &open);

@@ -5,9 +5,9 @@
 
 use crate::simulation::run::keys::Position;
 use crate::simulation::run::{Run, action_impact};
-use slotlab_engine::diagnosis::Diagnosis;
 use slotlab_common::primitives::Millis;
-use slotlab_what_if::analysis::remedy::{Recovery, Remedies, Remedy, EVENTS_PER_CALL, Source};
+use slotlab_engine::diagnosis::Diagnosis;
+use slotlab_what_if::analysis::remedy::{EVENTS_PER_CALL, Recovery, Remedies, Remedy, Source};
 use std::mem::{Discriminant, discriminant};
 use std::sync::Arc;
 

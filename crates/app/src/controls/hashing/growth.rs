@@ -1,7 +1,9 @@
 //! Counts the keys that move when a master joins, both with `redis-cli --cluster rebalance` and with hash mod N.
 
 use super::key_list::KeyList;
-use slotlab_client_tools::manager::balance::{SlotShare, compute_balances, distribute_remainder, transfers};
+use slotlab_client_tools::manager::balance::{
+    SlotShare, compute_balances, distribute_remainder, transfers,
+};
 use slotlab_common::primitives::order::Arrange;
 
 /// How many keys move to the new master, and between the existing ones.

@@ -11,10 +11,10 @@ use crate::context::Context;
 use crate::controls::keys::actions::add_keys;
 use crate::effects::{BrowserState, Effect};
 use crate::warnings::SkipReason;
+use key_list::KeyList;
 use slotlab_common::model::files::Upload;
 use slotlab_common::primitives::from_json;
 use slotlab_ui_protocol::messages::hashing::HashMessage;
-use key_list::KeyList;
 
 const MAX_FIELDS: usize = 5;
 /// The longest key in a field, in characters.
@@ -59,7 +59,8 @@ impl Hashing {
     pub(crate) fn restore(kept: &BrowserState) -> Hashing {
         let text = kept.local_storage.get(STORAGE_KEY).cloned().unwrap_or_default();
         let fresh = Hashing::default();
-        let saved = kept.local_storage.get(TYPED_KEYS).and_then(|it| from_json::<Vec<String>>(it).ok());
+        let saved =
+            kept.local_storage.get(TYPED_KEYS).and_then(|it| from_json::<Vec<String>>(it).ok());
         let keys = saved
             .filter(|keys| (1..=MAX_FIELDS).contains(&keys.len()))
             .or_else(|| Some(vec![kept.local_storage.get(TYPED_KEY)?.clone()]))
@@ -74,7 +75,9 @@ impl Hashing {
 
     pub(crate) fn update(&mut self, msg: HashMessage, cx: &mut Context<'_>) {
         match msg {
-            HashMessage::Show(key) | HashMessage::Key(_, key) if MAX_KEY_CHARS < key.chars().count() => {
+            HashMessage::Show(key) | HashMessage::Key(_, key)
+                if MAX_KEY_CHARS < key.chars().count() =>
+            {
                 let error = slotlab_common::i18n::text(
                     cx.page.lang,
                     "hash-key-too-long",

@@ -6,21 +6,23 @@ use crate::numbers::{count_args, with_separators};
 use crate::simulation::client_side;
 use crate::simulation::run::Run;
 use slotlab_client_tools::client::machine::pipeline::FailureCause;
+use slotlab_client_tools::key_set::{
+    KeySet, KeySetError, MAX_BULK_BYTES, MAX_BULK_KEYS, display_name,
+};
+use slotlab_client_tools::workload::keys::adding::{AddProgress, shell_line};
+use slotlab_client_tools::workload::keys::spec;
+use slotlab_client_tools::workload::keys::traffic::SampledKey;
 use slotlab_common::i18n::{Lang, text};
-use slotlab_client_tools::key_set::{KeySet, KeySetError, MAX_BULK_BYTES, MAX_BULK_KEYS, display_name};
 use slotlab_common::model::key_workload::{Access, SetTraffic, Traffic};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Argv;
 use slotlab_common::primitives::order::Arrange;
 use slotlab_common::primitives::quote::for_shell;
-use slotlab_engine::sim::client::application::keys;
 use slotlab_engine::sim::availability::{NoReplyReason, SlotStatus};
+use slotlab_engine::sim::client::application::keys;
 use slotlab_engine::sim::{Action, Place, World};
-use slotlab_what_if::checks::key_pattern::key_set_message;
 use slotlab_what_if::analysis::credentials;
-use slotlab_client_tools::workload::keys::adding::{AddProgress, shell_line};
-use slotlab_client_tools::workload::keys::spec;
-use slotlab_client_tools::workload::keys::traffic::SampledKey;
+use slotlab_what_if::checks::key_pattern::key_set_message;
 
 /// The number of seed addresses that a workload is given.
 const SEEDS: usize = 3;
@@ -58,7 +60,8 @@ pub(crate) fn set_traffic(context: &mut Context<'_>, wanted: Option<Traffic>) {
 pub(crate) fn move_traffic(context: &mut Context<'_>, beside: Option<ContainerIx>) {
     let Some(run) = &context.run else { return };
     let Some(now_at) =
-        slotlab_engine::sim::client::application::traffic::traffic_client(run.world()).map(|it| it.0)
+        slotlab_engine::sim::client::application::traffic::traffic_client(run.world())
+            .map(|it| it.0)
     else {
         return;
     };

@@ -2,8 +2,8 @@
 
 use super::actions::error_text;
 use crate::address::value;
-use slotlab_common::i18n::{Lang, text, word};
 use slotlab_client_tools::key_set::KeySet;
+use slotlab_common::i18n::{Lang, text, word};
 use slotlab_ui_protocol::page::Topic;
 use slotlab_ui_protocol::view::keys_panel::TrafficMode;
 

@@ -12,8 +12,8 @@ use crate::simulation::run::Run;
 use slotlab_client_tools::key_set::{KeySet, KeySetError, MAX_KEY_BYTES, keys_per_slot};
 use slotlab_common::model::key_workload::Traffic;
 use slotlab_common::primitives::Slot;
-use slotlab_ui_protocol::view::keys_panel::TrafficMode;
 use slotlab_engine::sim::key_census::status::KeyState;
+use slotlab_ui_protocol::view::keys_panel::TrafficMode;
 
 /// The initial text of the field.
 pub(crate) const DEFAULT_PATTERN: &str = "user:1..300";
@@ -62,7 +62,9 @@ impl KeysPanel {
     }
 
     pub(crate) fn restore(kept: &BrowserState) -> KeysPanel {
-        KeysPanel::with_text(kept.session_storage.get(STORAGE_KEY).map_or(DEFAULT_PATTERN, String::as_str))
+        KeysPanel::with_text(
+            kept.session_storage.get(STORAGE_KEY).map_or(DEFAULT_PATTERN, String::as_str),
+        )
     }
 
     /// The key whose name is being typed.

@@ -1,18 +1,18 @@
 //! Sends a lesson's commands with `redis-cli`, without using the prompt.
 
 use super::actions;
+use crate::formats::data_line::{Request, Words};
 use crate::simulation::client_side;
 use crate::simulation::console::terminal::Foreground;
 use crate::simulation::run::Run;
 use crate::simulation::run::host_access::login_options;
-use slotlab_common::i18n::{Lang, word};
 use slotlab_client_tools::key_set::display_name;
+use slotlab_common::i18n::{Lang, word};
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_engine::node::commands::keys_of;
 use slotlab_common::primitives::{Argv, Millis, Slot};
+use slotlab_engine::node::commands::keys_of;
 use slotlab_engine::sim::history::{Operation, Outcome};
 use slotlab_engine::sim::{Action, ClientId, Place};
-use crate::formats::data_line::{Request, Words};
 
 /// How long to wait for a reply. A command that takes longer finishes during normal playback.
 pub(crate) const REPLY_TIMEOUT: Millis = Millis(50);

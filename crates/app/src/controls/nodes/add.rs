@@ -5,9 +5,9 @@ use crate::context::Context;
 use crate::controls::cluster_commands::{self, is_running, wait_until};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::node::Node;
-use slotlab_ui_protocol::view::nodes_panel::Role;
 use slotlab_engine::sim::availability::SlotStatus;
 use slotlab_engine::sim::{Action, ClientId, Place};
+use slotlab_ui_protocol::view::nodes_panel::Role;
 
 /// Adds a server and joins it to the cluster. Both actions are recorded in one step, so that a reload, a link or Redo
 /// never has the server without its `add-node`.

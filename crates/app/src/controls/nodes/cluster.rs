@@ -8,10 +8,10 @@ use crate::simulation::run::host_access::{address, is_reachable};
 use crate::simulation::run::operations::sample::{open_transfers, running_manager};
 use slotlab_client_tools::manager::balance::{SlotShare, compute_balances};
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_engine::node::cluster::Cluster;
 use slotlab_common::primitives::Slot;
-use slotlab_ui_protocol::view::nodes_panel::Role;
+use slotlab_engine::node::cluster::Cluster;
 use slotlab_engine::sim::World;
+use slotlab_ui_protocol::view::nodes_panel::Role;
 use std::net::{Ipv4Addr, SocketAddrV4};
 
 /// The imbalance in percent that `rebalance` tolerates.
@@ -98,7 +98,8 @@ pub(crate) fn is_connected(world: &World, node: ContainerIx) -> bool {
 pub(crate) fn unreachable(world: &World) -> Option<ContainerIx> {
     members(world).map(|(ix, _)| ix).find(|ix| !is_reachable(world, *ix)).or_else(|| {
         let entry = world.node(entry_node(world)?)?.cluster();
-        let mut missed = entry.failing_peers().filter_map(|it| world.container_of(entry.peer(it).id()));
+        let mut missed =
+            entry.failing_peers().filter_map(|it| world.container_of(entry.peer(it).id()));
         missed.find(|ix| members(world).any(|(member, _)| member == *ix))
     })
 }

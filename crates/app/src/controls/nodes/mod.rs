@@ -12,9 +12,9 @@ use crate::simulation::run::Run;
 use crate::simulation::run::log_index::until;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Time;
-use slotlab_ui_protocol::view::nodes_panel::Column;
 use slotlab_engine::sim::ClientId;
 use slotlab_engine::timeline::BranchId;
+use slotlab_ui_protocol::view::nodes_panel::Column;
 use std::collections::VecDeque;
 
 #[derive(Debug, Default)]
@@ -90,7 +90,11 @@ impl NodesPanel {
         }
         let (branch, now) = (run.timeline().current_branch(), run.world().now());
         self.change.take_if(|change| change.branch != branch || now < change.began);
-        if self.last_position.replace((branch, now)).is_some_and(|(was, at)| was != branch || now < at) {
+        if self
+            .last_position
+            .replace((branch, now))
+            .is_some_and(|(was, at)| was != branch || now < at)
+        {
             self.queue.clear();
             self.is_cancelled = false;
         }

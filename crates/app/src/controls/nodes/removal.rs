@@ -37,8 +37,10 @@ pub(super) fn commands(run: &Run, node: ContainerIx) -> Option<Vec<String>> {
     let mut commands = Vec::new();
     for (other, cluster) in others() {
         // A server that has lost its disk is still listed under its former ID.
-        for id in
-            cluster.peers().map(|(_, it)| it.id()).filter(|id| world.container_of_any_id(*id) == Some(node))
+        for id in cluster
+            .peers()
+            .map(|(_, it)| it.id())
+            .filter(|id| world.container_of_any_id(*id) == Some(node))
         {
             if cluster.my_master() == Some(id) {
                 commands.push(replicate(world, other, master)?);

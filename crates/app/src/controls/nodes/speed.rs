@@ -27,7 +27,11 @@ pub(crate) fn percent(run: &Run, is_own: bool, is_moving_range: bool) -> Option<
         let waits = is_idle
             && running_manager(run.world()).is_none()
             && !open_transfers(run.world()).is_empty();
-        let own = is_own.then_some(if is_moving_range { STEPWISE_SPEED_PERCENT } else { GOSSIP_SPEED_PERCENT });
+        let own = is_own.then_some(if is_moving_range {
+            STEPWISE_SPEED_PERCENT
+        } else {
+            GOSSIP_SPEED_PERCENT
+        });
         return own.or(waits.then_some(100));
     };
     let moved = slot_count(&progress.moved);

@@ -5,8 +5,8 @@ use crate::simulation::client_side;
 use crate::simulation::run::Run;
 use slotlab_client_tools::key_set::MAX_KEY_BYTES;
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_engine::node::keyspace::Value;
 use slotlab_common::primitives::Slot;
+use slotlab_engine::node::keyspace::Value;
 use slotlab_engine::sim::availability::SlotStatus;
 
 /// The maximum number of names tried when looking for a new key in the master's slots.

@@ -3,6 +3,7 @@
 use crate::context::Context;
 use crate::controls::cluster_commands::wait_until;
 use crate::controls::keys::{actions, requests};
+use crate::formats::data_line::Words;
 use crate::simulation::console::shell::availability::connected_server;
 use crate::simulation::console::terminal::Foreground;
 use crate::simulation::run::Run;
@@ -10,10 +11,9 @@ use crate::simulation::run::host_access::login_options;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::quote::for_shell;
 use slotlab_common::primitives::{Millis, Slot};
-use slotlab_engine::sim::history::{ClientKind, Outcome};
 use slotlab_engine::sim::availability::SlotStatus;
+use slotlab_engine::sim::history::{ClientKind, Outcome};
 use slotlab_engine::sim::{Action, ClientId, Place, World};
-use crate::formats::data_line::Words;
 
 /// The time in which a healthy replica receives a write. It is simulated after each reply, so that a paused page does
 /// not show the replica as stale.
@@ -134,8 +134,13 @@ impl Request {
         });
         let is_logged_in = login_options(world, self.node).is_empty()
             || own().next().is_some_and(|it| it.outcome == Outcome::Acknowledged);
-        run.branch_data().terminals.get(client).is_some_and(|it| it.follows_redirects && it.is_interactive)
-            && world.clients().any(|it| it.id == client && it.place == self.place && !it.is_disconnected)
+        run.branch_data()
+            .terminals
+            .get(client)
+            .is_some_and(|it| it.follows_redirects && it.is_interactive)
+            && world
+                .clients()
+                .any(|it| it.id == client && it.place == self.place && !it.is_disconnected)
             && run.is_at_command(client)
             && connected_server(run, client) == Some(self.node)
             && is_logged_in

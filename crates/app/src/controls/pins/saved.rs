@@ -2,9 +2,9 @@
 
 use super::{Pins, Scope};
 use crate::effects::{BrowserState, Effects};
+use crate::formats::part_view::MAX_PINS;
 use crate::simulation::ids::LabId;
 use slotlab_common::primitives::from_json;
-use crate::formats::part_view::MAX_PINS;
 
 const STORAGE_KEY: &str = "pins";
 const MAX_LABS: usize = 20;

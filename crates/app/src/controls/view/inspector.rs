@@ -105,7 +105,10 @@ fn values(lang: Lang, run: &Run, members: &Members, member: &Member) -> Vec<(Ric
         (name("value-state"), state),
         (name("value-link"), replication_status(lang, run, member).unwrap_or_else(dash)),
         (name("value-current-epoch"), number(node.map(|n| n.cluster().current_epoch().0))),
-        (name("value-config-epoch"), number(members.current_entry(member).map(|l| l.config_epoch.0))),
+        (
+            name("value-config-epoch"),
+            number(members.current_entry(member).map(|l| l.config_epoch.0)),
+        ),
         (name("value-offset"), number(node.map(|n| n.replication().offset()))),
     ]
 }

@@ -5,9 +5,9 @@ use crate::simulation::run::Run;
 use crate::simulation::run::view::server_state::{Member, Members};
 use slotlab_common::i18n::{Arg, Lang, text, word};
 use slotlab_common::model::message::Flags;
+use slotlab_common::primitives::Slot;
 use slotlab_engine::node::Node;
 use slotlab_engine::node::keyspace::Value;
-use slotlab_common::primitives::Slot;
 use slotlab_ui_protocol::messages::{Message, OperationMessage};
 use slotlab_ui_protocol::view::keys::{KeyRow, KeysListing, ValueView};
 
@@ -97,26 +97,38 @@ fn value(
         left => text(lang, "keys-value-more", &[("count", left.into())]),
     };
     let summary = text(lang, "keys-facts", &args);
-    Some(ValueView { key: key.to_owned(), summary, lines, omitted_note, move_targets: moves.collect() })
+    Some(ValueView {
+        key: key.to_owned(),
+        summary,
+        lines,
+        omitted_note,
+        move_targets: moves.collect(),
+    })
 }
 
 /// The elements of a value as pairs of label (index, field, score or ID) and text.
 fn content(value: &Value) -> Box<dyn Iterator<Item = (String, String)> + '_> {
     match value {
-        Value::Text(text) => Box::new(std::iter::once((String::new(), truncated_text(&text.bytes)))),
-        Value::List(list) => {
-            Box::new((0u32..).zip(list.iter()).map(|(at, item)| (at.to_string(), truncated_text(item))))
+        Value::Text(text) => {
+            Box::new(std::iter::once((String::new(), truncated_text(&text.bytes))))
         }
-        Value::Set(set) => Box::new(set.iter().map(|member| (String::new(), truncated_text(member)))),
-        Value::Hash(hash) => {
-            Box::new(hash.fields.iter().map(|(field, value)| (truncated_text(field), truncated_text(value))))
+        Value::List(list) => Box::new(
+            (0u32..).zip(list.iter()).map(|(at, item)| (at.to_string(), truncated_text(item))),
+        ),
+        Value::Set(set) => {
+            Box::new(set.iter().map(|member| (String::new(), truncated_text(member))))
         }
-        Value::Zset(zset) => {
-            Box::new(zset.iter().map(|(score, member)| (score.get().to_string(), truncated_text(member))))
-        }
+        Value::Hash(hash) => Box::new(
+            hash.fields.iter().map(|(field, value)| (truncated_text(field), truncated_text(value))),
+        ),
+        Value::Zset(zset) => Box::new(
+            zset.iter().map(|(score, member)| (score.get().to_string(), truncated_text(member))),
+        ),
         Value::Stream(stream) => {
-            let entries = stream
-                .range(slotlab_engine::node::keyspace::StreamId::MIN, slotlab_engine::node::keyspace::StreamId::MAX);
+            let entries = stream.range(
+                slotlab_engine::node::keyspace::StreamId::MIN,
+                slotlab_engine::node::keyspace::StreamId::MAX,
+            );
             let words = |words: &[bytes::Bytes]| {
                 words.iter().map(|word| truncated_text(word)).collect::<Vec<_>>().join(" ")
             };

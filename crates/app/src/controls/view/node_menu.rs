@@ -4,9 +4,9 @@ use crate::Session;
 use crate::simulation::run::view::server_state::{Member, Members, ProcessState};
 use slotlab_common::i18n::{Arg, Lang, text};
 use slotlab_common::model::message::Flags;
-use slotlab_ui_protocol::view::point::Point;
 use slotlab_ui_protocol::view::disc::Disc;
 use slotlab_ui_protocol::view::node_menu::NodeMenu;
+use slotlab_ui_protocol::view::point::Point;
 
 /// The width of a card with descriptions, in pixels, as in the style sheet.
 const WIDTH: f64 = 288.0;
@@ -55,7 +55,12 @@ fn position(width: f64, at: Point, radius: f64) -> (f64, f64) {
 }
 
 /// Returns the top left corner of a card of height `high` next to a circle, to its right if there is room.
-pub(crate) fn position_beside((width, height): (f64, f64), at: Point, radius: f64, high: f64) -> (f64, f64) {
+pub(crate) fn position_beside(
+    (width, height): (f64, f64),
+    at: Point,
+    radius: f64,
+    high: f64,
+) -> (f64, f64) {
     let right = at.x + radius + 2.0 * MARGIN;
     let x =
         if right + WIDTH + MARGIN <= width { right } else { at.x - radius - 2.0 * MARGIN - WIDTH };

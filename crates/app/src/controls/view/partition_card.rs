@@ -9,7 +9,7 @@ use crate::Session;
 use crate::controls::network_commands;
 use crate::controls::partition_draft::{PartitionDraft, PartitionMessage};
 use crate::simulation::client_side;
-use crate::simulation::partition::{NetworkPartition, CutDirection, PartitionEffect, Scope};
+use crate::simulation::partition::{CutDirection, NetworkPartition, PartitionEffect, Scope};
 use crate::simulation::playback::view::buttons::is_past;
 use crate::simulation::playback::view::time_format::seconds;
 use crate::simulation::run::Run;
@@ -72,7 +72,9 @@ fn choices(
     let ways = match &pair {
         Some((one, other)) if scope == Scope::Pair => {
             let ways = [CutDirection::Both, CutDirection::Out, CutDirection::In];
-            ways.map(|own| choice(own.between(one, other), PartitionMessage::Direction(own), own == way))
+            ways.map(|own| {
+                choice(own.between(one, other), PartitionMessage::Direction(own), own == way)
+            })
         }
         _ => [
             (CutDirection::Both, "way-both"),
@@ -84,7 +86,8 @@ fn choices(
     let mut all = vec![harms.to_vec(), ways.to_vec()];
     if drawing || pair.is_some() {
         let scopes = [(Scope::Others, "scope-others"), (Scope::Pair, "scope-pair")];
-        let mut scopes = scopes.map(|(own, id)| named(id, PartitionMessage::Scope(own), own == scope));
+        let mut scopes =
+            scopes.map(|(own, id)| named(id, PartitionMessage::Scope(own), own == scope));
         scopes[1].message = scopes[1].message.take().filter(|_| pair.is_some());
         all.push(scopes.to_vec());
     }
@@ -150,9 +153,14 @@ fn existing_partition_card(
     partition: &NetworkPartition,
 ) -> PartitionNote {
     let lang = session.page.lang;
-    let act = |id, done| Button { label: word(lang, id), message: partition_message(done), ..Button::default() };
+    let act = |id, done| Button {
+        label: word(lang, id),
+        message: partition_message(done),
+        ..Button::default()
+    };
     let pair = pair_names(run, &partition.cut_off);
-    let explainer = PartitionExplainer { lang, run, members, partition, blocked_links: BlockedLinks::of(run) };
+    let explainer =
+        PartitionExplainer { lang, run, members, partition, blocked_links: BlockedLinks::of(run) };
     let (title, text) = explainer.explain();
     let mut actions = vec![act("line-move", PartitionMessage::Redraw)];
     // The Failures tab has Restore all and Cut network… for these.
@@ -169,7 +177,12 @@ fn existing_partition_card(
         past_warning: String::new(),
         marked_nodes: String::new(),
         effect_heading: word(lang, "line-does"),
-        choices: choices(lang, (partition.effect, partition.direction, partition.scope), pair, false),
+        choices: choices(
+            lang,
+            (partition.effect, partition.direction, partition.scope),
+            pair,
+            false,
+        ),
         direction_description: direction_description(lang, partition.direction, partition.effect),
         actions,
         clients: explainer.client_replies(),
@@ -185,6 +198,7 @@ fn pair_names(run: &Run, nodes: &[ContainerIx]) -> Option<(String, String)> {
 fn since_text(session: &Session, cut: &NetworkPartition) -> String {
     let Some(run) = &session.run else { return String::new() };
     let at = client_side::cut_since(run, cut).map(|at| seconds(run.zero(), at)).unwrap_or_default();
-    let others = run.world().rules().filter(|rule| NetworkPartition::of(rule).is_some()).count() - 1;
+    let others =
+        run.world().rules().filter(|rule| NetworkPartition::of(rule).is_some()).count() - 1;
     text(session.page.lang, "line-since", &[("at", at.into()), ("others", others.into())])
 }

@@ -95,7 +95,8 @@ impl<'a> PartitionExplainer<'a> {
         if self.partition.scope == Scope::Pair {
             return self.explain_pair();
         }
-        let behind = self.members.0.iter().filter(|member| self.partition.cut_off.contains(&member.ix));
+        let behind =
+            self.members.0.iter().filter(|member| self.partition.cut_off.contains(&member.ix));
         let behind: Vec<&str> = behind.map(|member| member.name.as_str()).collect();
         let who = [("who", Arg::from(behind.join(", ")))];
         let say = |id| text(self.lang, id, &who);
@@ -215,8 +216,10 @@ impl<'a> PartitionExplainer<'a> {
     /// refuses commands, and at the user's own prompt.
     pub(crate) fn client_replies(&self) -> Vec<ClientReply> {
         // A slow or lossy link does not change the replies, and a pair has no sides.
-        if matches!(self.partition.effect, Some(PartitionEffect::Delay | PartitionEffect::PacketLoss))
-            || self.partition.scope == Scope::Pair
+        if matches!(
+            self.partition.effect,
+            Some(PartitionEffect::Delay | PartitionEffect::PacketLoss)
+        ) || self.partition.scope == Scope::Pair
         {
             return Vec::new();
         }
@@ -225,7 +228,9 @@ impl<'a> PartitionExplainer<'a> {
         let beside = world.local_slot_status(master.ix);
         let why = match (beside, master.successor) {
             (SlotStatus::Refused(_) | SlotStatus::Unowned, _) if master.has_majority() => "",
-            (SlotStatus::Refused(_) | SlotStatus::Unowned, _) if master.refuses_commands => "beside-refused",
+            (SlotStatus::Refused(_) | SlotStatus::Unowned, _) if master.refuses_commands => {
+                "beside-refused"
+            }
             (SlotStatus::Refused(_) | SlotStatus::Unowned, _) => "",
             (SlotStatus::Silent(_), _) => "beside-silent-why",
             (SlotStatus::Served, _) if master.has_majority() => "",

@@ -1,13 +1,13 @@
 //! Parses the file of the built-in course, or a teacher's class file, into a `Course`.
 
 use super::{Course, CourseChapter, CourseExercise, CourseStep, Screen, index_of};
-use slotlab_common::model::files::Upload;
 use crate::formats::assignment::MAX_EXERCISES;
 use crate::formats::drill::{PracticeFile, Topic};
-use slotlab_what_if::checks::suggestion::nearest;
 use crate::formats::whitespace::with_plain_spaces;
-use crate::formats::{Handout, Lesson, CUSTOM_ID};
+use crate::formats::{CUSTOM_ID, Handout, Lesson};
+use slotlab_common::model::files::Upload;
 use slotlab_what_if::checks::LessonError;
+use slotlab_what_if::checks::suggestion::nearest;
 
 const FIELDS: [&str; 11] = [
     "goal",

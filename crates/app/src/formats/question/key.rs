@@ -9,8 +9,8 @@ use super::names::{NameIndex, ServerNames};
 use super::words::{Meaning, UnclearAnswer, has, single, split};
 use super::{ExpectedAnswer, NONE, TypedQuestion, free_text, normalized_answer, quantities};
 use slotlab_common::primitives::order::Arrange;
-use slotlab_what_if::checks::expression::Expression;
 use slotlab_what_if::checks::check_value::CheckValue;
+use slotlab_what_if::checks::expression::Expression;
 use slotlab_what_if::checks::topology::NameKind;
 use std::cell::OnceCell;
 

@@ -6,10 +6,10 @@
 
 use super::NONE;
 use super::words::{Meaning, UnclearAnswer, Word, check_affirmative, has, single, split};
+use serde::{Deserialize, Serialize};
+use slotlab_what_if::analysis::survival::hosts_of;
 use slotlab_what_if::checks::context::CheckContext;
 use slotlab_what_if::checks::topology::NameKind;
-use slotlab_what_if::analysis::survival::hosts_of;
-use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
 /// The minimum length of a node ID prefix. A shorter one is too likely to be an ordinary word or number.

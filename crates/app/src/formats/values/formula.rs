@@ -3,8 +3,8 @@
 
 use super::{DrawnValues, MAX_VALUE_BYTES, ValueStatement, functions};
 use slotlab_common::primitives::Rng;
+use slotlab_what_if::checks::check_value::CheckValue::{self, Bool, Duration, Number, Text};
 use slotlab_what_if::checks::error::LessonError;
-use slotlab_what_if::checks::check_value::CheckValue::{self, Number, Duration, Text, Bool};
 use slotlab_what_if::checks::tokens::ExpressionToken;
 use std::mem::discriminant;
 

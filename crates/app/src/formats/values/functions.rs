@@ -3,8 +3,8 @@
 use super::{MAX_VALUE_BYTES, too_long};
 use slotlab_client_tools::manager::allocate::slot_ranges;
 use slotlab_common::primitives::{Rng, Slot};
+use slotlab_what_if::checks::check_value::CheckValue::{self, Bool, Number, Text};
 use slotlab_what_if::checks::error::LessonError;
-use slotlab_what_if::checks::check_value::CheckValue::{self, Number, Text, Bool};
 
 /// Each function's name and parameters.
 const FUNCTIONS: [(&str, &str); 10] = [

@@ -55,18 +55,28 @@ impl Embedding {
         if matches!(msg, EmbedMessage::StartAtBeginning | EmbedMessage::Lesson(_)) {
             self.first_sketch.take();
         }
-        if matches!(msg, EmbedMessage::StartAtMoment | EmbedMessage::StartAtBeginning | EmbedMessage::Lang(_)) {
+        if matches!(
+            msg,
+            EmbedMessage::StartAtMoment | EmbedMessage::StartAtBeginning | EmbedMessage::Lang(_)
+        ) {
             self.content.take();
         }
         // Only the playground has these parts.
         self.is_playground |= matches!(
             msg,
-            EmbedMessage::Control(_) | EmbedMessage::Story | EmbedMessage::Steps | EmbedMessage::SetLoadWhen(_)
+            EmbedMessage::Control(_)
+                | EmbedMessage::Story
+                | EmbedMessage::Steps
+                | EmbedMessage::SetLoadWhen(_)
         );
         let article = &mut self.article;
         match msg {
-            EmbedMessage::StartAtMoment => (article.at, article.lesson) = (String::new(), String::new()),
-            EmbedMessage::StartAtBeginning => (article.at, article.lesson) = (REPLAY.into(), String::new()),
+            EmbedMessage::StartAtMoment => {
+                (article.at, article.lesson) = (String::new(), String::new())
+            }
+            EmbedMessage::StartAtBeginning => {
+                (article.at, article.lesson) = (REPLAY.into(), String::new())
+            }
             EmbedMessage::Lesson(name) => {
                 // A lesson needs more height for its text.
                 if article.lesson.is_empty() && self.height != AUTO_HEIGHT {

@@ -4,6 +4,6 @@ pub(crate) mod article_script;
 pub(crate) mod embed_draft;
 pub mod embed_options;
 pub(crate) mod figure;
-pub mod shared_run;
 pub(crate) mod recording;
+pub mod shared_run;
 pub mod view;

@@ -5,10 +5,10 @@
 
 use crate::simulation::run::Run;
 use slotlab_client_tools::compose::{Files, labs};
-use slotlab_ui_protocol::page::Page;
-use slotlab_what_if::redact::{Secrets, redact};
 use slotlab_engine::script::fingerprint;
 use slotlab_engine::timeline::{Recording, RecordingContext};
+use slotlab_ui_protocol::page::Page;
+use slotlab_what_if::redact::{Secrets, redact};
 
 /// The link to the current moment. It is built once when the dialog opens, because time is paused meanwhile.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -56,5 +56,6 @@ pub(crate) fn is_quick_to_link(run: &Run) -> bool {
 
 /// A link to the current moment for a crash report; `None` if the run has too many actions.
 pub(crate) fn crash_report_link(run: &Run) -> Option<String> {
-    is_quick_to_link(run).then(|| redact(run.with_clock_zero(run.timeline().recording())).0.to_link())
+    is_quick_to_link(run)
+        .then(|| redact(run.with_clock_zero(run.timeline().recording())).0.to_link())
 }

@@ -2,9 +2,9 @@
 //!
 //! Keys are `saved.<kind>.<id>.<tab>` and hold `{"version", "date", "replaces", "data"}`.
 
+use serde::{Deserialize, Serialize};
 use slotlab_common::primitives::from_json;
 use slotlab_ui_protocol::storage::checksum;
-use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
 pub(super) const PREFIX: &str = "saved.";

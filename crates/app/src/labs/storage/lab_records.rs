@@ -11,11 +11,11 @@ use crate::labs::store::LabStore;
 use crate::labs::trash::Trash;
 use crate::labs::undo::history::UndoHistory;
 use crate::simulation::ids::LabId;
+use serde::{Deserialize, Serialize};
 use slotlab_client_tools::compose::labs;
-use slotlab_ui_protocol::storage::checksum;
 use slotlab_engine::timeline::link::{LINK_VERSION, URL_PREFIX, split_version};
 use slotlab_engine::timeline::{Branches, Recording};
-use serde::{Deserialize, Serialize};
+use slotlab_ui_protocol::storage::checksum;
 use std::collections::BTreeMap;
 
 /// From this many actions on, a built-in lab counts as the user's work. The tour takes fewer.
@@ -30,7 +30,8 @@ pub(crate) struct SavedLab {
     pub(crate) lab: Lab,
     /// When it was deleted, in milliseconds since 1970.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[serde(rename = "deleted")] pub(crate) deleted_at: Option<u64>,
+    #[serde(rename = "deleted")]
+    pub(crate) deleted_at: Option<u64>,
 }
 
 impl SavedRecord for SavedLab {
@@ -48,7 +49,11 @@ impl SavedRecord for SavedLab {
             let link = run.link.strip_prefix(URL_PREFIX).unwrap_or_default();
             newer(link, LINK_VERSION).or(newer(&run.branches, Branches::VERSION))
         };
-        newer(&self.lab.undo_history, UndoHistory::VERSION).or(self.lab.runs.iter().find_map(in_run))
+        newer(&self.lab.undo_history, UndoHistory::VERSION).or(self
+            .lab
+            .runs
+            .iter()
+            .find_map(in_run))
     }
     fn is_valuable(&self) -> bool {
         let Lab { name, files, runs, lesson, .. } = &self.lab;
@@ -56,7 +61,8 @@ impl SavedRecord for SavedLab {
         lesson.is_none() && (!name.is_empty() || is_long || labs::find_unmodified(files).is_none())
     }
     fn contains(&self, other: &SavedLab) -> bool {
-        (self.deleted_at.is_none() || other.deleted_at.is_some()) && has_same_work(&self.lab, &other.lab)
+        (self.deleted_at.is_none() || other.deleted_at.is_some())
+            && has_same_work(&self.lab, &other.lab)
     }
 }
 

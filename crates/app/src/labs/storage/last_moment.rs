@@ -8,16 +8,18 @@ use crate::effects::{BrowserState, Effect};
 use crate::labs::store::LabStore;
 use crate::simulation::ids::RunRef;
 use crate::simulation::run::Run;
-use slotlab_common::primitives::from_json;
 use serde::{Deserialize, Serialize};
+use slotlab_common::primitives::from_json;
 
 const KEY: &str = "shown";
 
 #[derive(Debug, Serialize, Deserialize)]
 struct ShownMoment {
-    #[serde(rename = "spot")] run_ref: RunRef,
+    #[serde(rename = "spot")]
+    run_ref: RunRef,
     /// The number of user actions in the run.
-    #[serde(rename = "acts")] action_count: usize,
+    #[serde(rename = "acts")]
+    action_count: usize,
     /// Virtual microseconds since its start.
     at: u64,
 }
@@ -38,8 +40,12 @@ pub(crate) fn restore(lab_store: &mut LabStore, kept: &BrowserState) {
     };
     let Some(lab) = lab_store.get_mut(run_ref.lab) else { return };
     let mut runs = lab.runs.iter_mut();
-    let Some(run) = runs.find(|run| (run.number, run.action_count) == (run_ref.run, action_count)) else { return };
-    if let Some(clock) = at.checked_sub(run.at).and_then(|it| run.clock_us.checked_add_unsigned(it)) {
+    let Some(run) = runs.find(|run| (run.number, run.action_count) == (run_ref.run, action_count))
+    else {
+        return;
+    };
+    if let Some(clock) = at.checked_sub(run.at).and_then(|it| run.clock_us.checked_add_unsigned(it))
+    {
         (run.clock_us, run.at) = (clock, at);
     }
 }

@@ -5,11 +5,11 @@
 
 use super::entry::{ReadError, RecordHeader, RecordKind, StoredValue};
 use super::lab_format::Lab;
+use serde::de::Error;
+use serde::{Deserialize, Serialize};
 use slotlab_client_tools::compose::{Files, labs};
 use slotlab_common::primitives::from_json;
 use slotlab_ui_protocol::storage::checksum;
-use serde::de::Error;
-use serde::{Deserialize, Serialize};
 
 /// The id of the one attempt that it saved.
 pub(crate) const ATTEMPT_ID: &str = "last";

@@ -16,12 +16,12 @@ pub(crate) mod records;
 pub(crate) use entry::{ReadError, RecordKind};
 
 use crate::simulation::ids::RunRef;
-use slotlab_common::primitives::from_json;
-use slotlab_common::primitives::order::{Arrange, Gather};
-use slotlab_ui_protocol::storage::{StorageWrite, checksum};
 use entry::{PREFIX, RecordHeader, StoredValue};
 use serde::de::{DeserializeOwned, Error};
 use serde::{Deserialize, Serialize};
+use slotlab_common::primitives::from_json;
+use slotlab_common::primitives::order::{Arrange, Gather};
+use slotlab_ui_protocol::storage::{StorageWrite, checksum};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The record under a current or a legacy key. None if the key holds no record: a preference such as `lang`.

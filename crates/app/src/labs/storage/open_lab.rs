@@ -4,19 +4,21 @@ use super::lab_format::{Lab, SavedRun};
 use crate::labs::sharing::shared_run::SharedRun;
 use crate::simulation::ids::RunRef;
 use crate::simulation::run::Run;
-use slotlab_engine::timeline::Branches;
 use serde::{Deserialize, Serialize};
+use slotlab_engine::timeline::Branches;
 use std::collections::BTreeSet;
 
 /// The lab and run that a window has open, saved for its next load.
 #[derive(Debug, Serialize, Deserialize)]
 pub(crate) struct OpenLab {
-    #[serde(rename = "spot")] pub(crate) run_ref: RunRef,
+    #[serde(rename = "spot")]
+    pub(crate) run_ref: RunRef,
     /// The lab itself, if it is unused and therefore not in the list of labs.
     pub(crate) lab: Option<Lab>,
     /// The origin of the run, if another person shared it.
     #[serde(default)]
-    #[serde(rename = "guest")] pub(crate) shared_run: Option<SharedRun>,
+    #[serde(rename = "guest")]
+    pub(crate) shared_run: Option<SharedRun>,
 }
 
 /// A run with more actions is not saved, because saving it repeatedly takes too long.
@@ -51,7 +53,8 @@ impl Run {
             self.instance_id = saved.instance_id;
         } else if let Some(branches) = Branches::read(&saved.branches) {
             self.set_pending_branches(&branches);
-            (self.undone_branches, self.instance_id) = (saved.undone_branches.clone(), saved.instance_id);
+            (self.undone_branches, self.instance_id) =
+                (saved.undone_branches.clone(), saved.instance_id);
             self.branch_numbers = self.restore_branch_numbers(&saved.branch_numbers);
         }
     }

@@ -3,9 +3,9 @@
 use crate::controls::hashing::snapshot::HashSnapshot;
 use crate::tools::builder::layout::ClusterLayout;
 use crate::tools::what_if::snapshot::WhatIfSnapshot;
-use slotlab_what_if::design::Design;
 use slotlab_ui_protocol::messages::builder::{CreateStepsMessage, LayoutField};
 use slotlab_ui_protocol::page::{StageKind, Topic};
+use slotlab_what_if::design::Design;
 
 /// The topic and view that are open.
 #[derive(Clone, Copy, PartialEq, Debug)]

@@ -12,8 +12,8 @@ use crate::simulation::run::Run;
 use crate::simulation::run::action_impact::changes;
 use crate::simulation::run::log_importance::{Importance, importance};
 use slotlab_common::i18n::{Arg, Lang, text, word};
-use slotlab_ui_protocol::messages::{Message, PlaybackMessage, UndoMessage};
 use slotlab_engine::sim::{Action, Entry, EntryKind};
+use slotlab_ui_protocol::messages::{Message, PlaybackMessage, UndoMessage};
 
 /// Undo and redo of a session.
 pub(crate) fn draw(session: &Session) -> Undo {
@@ -23,7 +23,8 @@ pub(crate) fn draw(session: &Session) -> Undo {
     let toast = toast(session, undo.as_deref(), redo.as_deref());
     let replay = || word(session.page.lang, "card-replay");
     let is_open = session.simulation.replays.comparison.is_some();
-    let redo = session.simulation.replays.undone.last().map(|_| replay()).or(redo.filter(|_| !is_open));
+    let redo =
+        session.simulation.replays.undone.last().map(|_| replay()).or(redo.filter(|_| !is_open));
     let (steps, depth) = (&session.undo.history.page_steps, session.undo_depth());
     let named = |step| page_step(session.page.lang, step);
     Undo {
@@ -35,11 +36,15 @@ pub(crate) fn draw(session: &Session) -> Undo {
 
 /// The feedback for the last action besides its effect on the run: a note about a new branch, or else a confirmation.
 pub(crate) fn action_feedback(session: &Session, undo: &Undo) -> (Option<String>, String) {
-    let (past, description) = (&session.undo.history, undo.toast.as_ref().map(|it| it.text.clone()));
-    let changes_run = matches!(past.last(), Some(UserAction::RunAction(_) | UserAction::MovedSlots { .. }));
+    let (past, description) =
+        (&session.undo.history, undo.toast.as_ref().map(|it| it.text.clone()));
+    let changes_run =
+        matches!(past.last(), Some(UserAction::RunAction(_) | UserAction::MovedSlots { .. }));
     match past.toast() {
         Some(UndoToast::Forked(_)) => (description, String::new()),
-        Some(UndoToast::Done) if past.forked_from().or(past.undone_branch()).is_some() => (description, String::new()),
+        Some(UndoToast::Done) if past.forked_from().or(past.undone_branch()).is_some() => {
+            (description, String::new())
+        }
         Some(UndoToast::Done) if changes_run => (None, String::new()),
         Some(UndoToast::SlotsMoved(_)) => (None, String::new()),
         _ => (None, description.unwrap_or_default()),
@@ -68,7 +73,8 @@ fn describe_action(session: &Session, action: &UserAction) -> String {
     match action {
         UserAction::RunAction(entry) => {
             let run = session.run.as_ref();
-            run.and_then(|run| describe_run_action(lang, run, entry)).unwrap_or_else(|| word(lang, "deed-before"))
+            run.and_then(|run| describe_run_action(lang, run, entry))
+                .unwrap_or_else(|| word(lang, "deed-before"))
         }
         UserAction::MovedSlots { slots: (first, last), to } => {
             let who = session.run.as_ref().map(|run| run.name_of(*to)).unwrap_or_default();
@@ -96,7 +102,9 @@ fn describe_action(session: &Session, action: &UserAction) -> String {
         }
         UserAction::DeletedFile(file) => on("deed-removed", file),
         UserAction::AddedFiles(count) => text(lang, "deed-joined", &[("count", (*count).into())]),
-        UserAction::SyncedConfigs(count) => text(lang, "deed-spread", &[("count", (*count).into())]),
+        UserAction::SyncedConfigs(count) => {
+            text(lang, "deed-spread", &[("count", (*count).into())])
+        }
         UserAction::RenamedLab(name) => on("deed-named", name),
         UserAction::DeletedLab(name) => on("deed-deleted", name),
         UserAction::CopiedLab(name) => on("deed-copied", name),
@@ -213,7 +221,10 @@ fn describe_fork(session: &Session, done: &str) -> Option<String> {
 }
 
 /// The toast for a finished slot move. It offers Undo unless something else was done since.
-fn slots_moved_toast(session: &Session, CompletedMigration { slots, from, to, keys }: &CompletedMigration) -> Toast {
+fn slots_moved_toast(
+    session: &Session,
+    CompletedMigration { slots, from, to, keys }: &CompletedMigration,
+) -> Toast {
     let name = |ix| session.run.as_ref().map(|run| run.name_of(ix)).unwrap_or_default();
     let args = [
         ("count", Arg::from(u64::from(slots.1 - slots.0) + 1)),
@@ -224,8 +235,7 @@ fn slots_moved_toast(session: &Session, CompletedMigration { slots, from, to, ke
         ("keys", (*keys).into()),
     ];
     let says = text(session.page.lang, "toast-arrived", &args);
-    let is_last =
-        matches!(session.undo.history.last(), Some(UserAction::MovedSlots { slots: own, .. }) if own == slots);
+    let is_last = matches!(session.undo.history.last(), Some(UserAction::MovedSlots { slots: own, .. }) if own == slots);
     if is_last && session.undo.history.can_extend() {
         undo(session.page.lang, says)
     } else {

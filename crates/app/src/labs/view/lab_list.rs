@@ -8,7 +8,7 @@ use crate::labs::storage::lab_format::{Lab, SavedRun};
 use crate::labs::storage::open_lab::MAX_ACTIONS;
 use crate::simulation::ids::{LabId, RunRef};
 use crate::simulation::playback::view::time_format::seconds;
-use slotlab_client_tools::compose::labs::{LABS, BuiltInLab};
+use slotlab_client_tools::compose::labs::{BuiltInLab, LABS};
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_common::primitives::Time;
 use slotlab_ui_protocol::messages::lab::EMPTY_LAB;
@@ -21,9 +21,23 @@ pub fn draw(session: &Session) -> LabMenu {
         (key.to_owned(), reason(lang, error, ["storage-newer", "storage-damaged"]))
     };
     let list = session.labs.is_list_open.then(|| LabListing {
-        built_in: LABS.iter().map(|project| built_in_row(lang, project)).chain([empty_lab_row(lang)]).collect(),
-        own: session.labs.used_labs().iter().map(|(id, lab)| own_lab_row(session, *id, lab)).collect(),
-        deleted: session.trash.labs().iter().map(|(id, lab)| own_lab_row(session, *id, lab)).collect(),
+        built_in: LABS
+            .iter()
+            .map(|project| built_in_row(lang, project))
+            .chain([empty_lab_row(lang)])
+            .collect(),
+        own: session
+            .labs
+            .used_labs()
+            .iter()
+            .map(|(id, lab)| own_lab_row(session, *id, lab))
+            .collect(),
+        deleted: session
+            .trash
+            .labs()
+            .iter()
+            .map(|(id, lab)| own_lab_row(session, *id, lab))
+            .collect(),
         storage: storage_status(lang, session),
         unreadable: session.storage.unreadable().into_iter().map(unreadable).collect(),
     });
@@ -53,7 +67,9 @@ fn storage_status(lang: Lang, session: &Session) -> String {
 
 fn reason(lang: Lang, error: &ReadError, [newer, damaged]: [&str; 2]) -> String {
     match error {
-        ReadError::NewerVersion(version) => text(lang, newer, &[("version", version.to_string().into())]),
+        ReadError::NewerVersion(version) => {
+            text(lang, newer, &[("version", version.to_string().into())])
+        }
         ReadError::Damaged(cause) => text(lang, damaged, &[("reason", cause.as_str().into())]),
         ReadError::UnknownKind => word(lang, "storage-unknown"),
     }
@@ -69,7 +85,11 @@ fn built_in_row(lang: Lang, project: &BuiltInLab) -> BuiltInLabRow {
         "three-zones" => "learn-three-zones",
         _ => "learn-other",
     };
-    BuiltInLabRow { name: project.name, title: word(lang, project.title), description: word(lang, learn) }
+    BuiltInLabRow {
+        name: project.name,
+        title: word(lang, project.title),
+        description: word(lang, learn),
+    }
 }
 
 fn empty_lab_row(lang: Lang) -> BuiltInLabRow {

@@ -4,8 +4,8 @@
 pub use slotlab_ui_protocol::view::paste::Paste;
 
 use crate::Session;
-use slotlab_common::i18n::word;
 use slotlab_client_tools::paste::{PasteNote, Summary};
+use slotlab_common::i18n::word;
 
 /// Builds the dialog, if it is open.
 pub fn draw(session: &Session) -> Option<Paste> {
@@ -14,7 +14,8 @@ pub fn draw(session: &Session) -> Option<Paste> {
     let messages = |notes: &[PasteNote]| notes.iter().map(|note| note.message(lang)).collect();
     // List the differences, which matter: repairing slots loses no keys here, but would in the real cluster.
     let can_open = draft.project.files.is_some();
-    let mut differences: Vec<String> = can_open.then(|| word(lang, "paste-compose")).into_iter().collect();
+    let mut differences: Vec<String> =
+        can_open.then(|| word(lang, "paste-compose")).into_iter().collect();
     differences.extend(draft.project.notes.iter().map(|note| note.message(lang)));
     let description = draft.summary.as_ref().map(|summary| summary.message(lang));
     Some(Paste {

@@ -1,7 +1,7 @@
 //! Builds the Lab sidebar: the file tabs, the open file with its diagnostics, and the Boot button.
 
 pub use slotlab_ui_protocol::view::files_panel::{
-    DiagnosticView, FileTab, FilesPanelView, SourceLine, ApplyToOthersView,
+    ApplyToOthersView, DiagnosticView, FileTab, FilesPanelView, SourceLine,
 };
 
 use crate::Session;
@@ -118,7 +118,10 @@ fn lines(path: &str, source: &str, diagnostics: &[Diagnostic]) -> Vec<SourceLine
     source
         .split('\n')
         .zip(1..)
-        .map(|(line, number)| SourceLine { spans: highlight_line(line, yaml), severity: at(number) })
+        .map(|(line, number)| SourceLine {
+            spans: highlight_line(line, yaml),
+            severity: at(number),
+        })
         .collect()
 }
 

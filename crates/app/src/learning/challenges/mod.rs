@@ -10,8 +10,8 @@ pub(crate) use record::{Revision, current_mistake};
 use crate::effects::BrowserState;
 use crate::lessons::course_progress::ChallengeScreen;
 use crate::simulation::ids::LabId;
-use slotlab_common::primitives::from_json;
 use received::Received;
+use slotlab_common::primitives::from_json;
 
 #[derive(Debug, Default)]
 pub(crate) struct Challenges {

@@ -2,13 +2,13 @@
 
 use crate::classroom::score_replay::{ReplayedSolution, ScoreReplay};
 use crate::effects::Effect;
-use crate::lessons::Lessons;
-use crate::simulation::ids::LabId;
 use crate::formats::challenge_link::{ChallengeLink, ChallengeSource};
 use crate::formats::hand_in::HandInError;
 use crate::formats::{Lesson, parse_exercise};
-use slotlab_what_if::checks::LessonError;
+use crate::lessons::Lessons;
+use crate::simulation::ids::LabId;
 use serde::{Deserialize, Serialize};
+use slotlab_what_if::checks::LessonError;
 
 pub(super) const STORAGE_KEY: &str = "challenge";
 const EVENTS_PER_FRAME: u64 = 5_000;
@@ -19,7 +19,8 @@ pub(crate) struct SavedLink {
     pub(crate) text: String,
     pub(crate) target: Option<Target>,
     /// The lab in which the solution is watched.
-    #[serde(rename = "watched")] pub(crate) solution_lab: Option<LabId>,
+    #[serde(rename = "watched")]
+    pub(crate) solution_lab: Option<LabId>,
 }
 
 /// The score to beat.
@@ -97,6 +98,9 @@ impl Received {
     }
 
     pub(crate) fn save(&self) -> Effect {
-        Effect::SetTabValue { key: STORAGE_KEY.into(), value: serde_json::to_string(&self.saved).ok() }
+        Effect::SetTabValue {
+            key: STORAGE_KEY.into(),
+            value: serde_json::to_string(&self.saved).ok(),
+        }
     }
 }

@@ -1,13 +1,13 @@
 //! Saves the best score and the mistakes of the open lesson part. Assigned work is not saved here, because a class may
 //! share a browser.
 
+use crate::formats::{Lesson, Task};
 use crate::lessons::handler::LessonHandler;
 use crate::lessons::query::LessonState;
 use crate::lessons::saved_progress::results::{BestScore, SavedChallenge, SavedMistake};
 use crate::lessons::{Lessons, PartPhase, ValuesAt};
 use slotlab_common::i18n::{Arg, Lang, text};
 use slotlab_ui_protocol::view::rich::Rich;
-use crate::formats::{Lesson, Task};
 
 /// A summary of the open part's state that changes whenever there may be a new result to save.
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -63,7 +63,8 @@ impl LessonState<'_> {
 /// A wrong prediction or answer in the open step of the course.
 pub(crate) fn current_mistake(state: LessonState<'_>, lang: Lang) -> Option<String> {
     let filled = |it: &str| Rich::from_markup(&state.interpolate(lang, ValuesAt::Now, it));
-    let (part, at) = (state.part()?, state.lessons.course_step().and(state.lessons.active.as_ref())?);
+    let (part, at) =
+        (state.part()?, state.lessons.course_step().and(state.lessons.active.as_ref())?);
     let quoted = |choice: &str| Arg::from(filled(choice.trim_end_matches('.')).to_text());
     if let (Task::Predict(predict), PartPhase::Watched(seeing)) = (&part.task, at.phase)
         && let Some((guess, _)) = seeing.guess.zip(seeing.outcome).filter(|it| it.0 != it.1)
@@ -71,7 +72,10 @@ pub(crate) fn current_mistake(state: LessonState<'_>, lang: Lang) -> Option<Stri
         let guess = quoted(&predict.choices.get(guess)?.0);
         return Some(text(lang, "ending-predicted", &[("answer", guess)]));
     }
-    let why = part.why_question().zip(at.follow_up_answer).filter(|(why, answer)| why.correct_index != *answer);
+    let why = part
+        .why_question()
+        .zip(at.follow_up_answer)
+        .filter(|(why, answer)| why.correct_index != *answer);
     let chosen = why.and_then(|(why, answer)| why.choices.get(answer)).map(|it| quoted(it));
     let typed = state.questions().iter().filter(|it| !it.is_right).find_map(|it| it.answer);
     Some(text(lang, "ending-answered", &[("answer", chosen.or(typed.map(Arg::from))?)]))
@@ -106,7 +110,10 @@ impl LessonHandler<'_> {
         if text.is_some() || is_corrected {
             let date = self.date.max(saved.map_or(0, |it| it.date.saturating_add(1)));
             let (lang, run) = (self.cx.page.lang.tag().into(), at.run_instance_id);
-            self.lessons.results_mut().mistakes.insert(step, SavedMistake { text, lang, run, date });
+            self.lessons
+                .results_mut()
+                .mistakes
+                .insert(step, SavedMistake { text, lang, run, date });
             self.persist_progress();
         }
     }

@@ -3,6 +3,7 @@
 use super::course_steps;
 use crate::Session;
 use crate::effects::{Effect, HistoryUpdate};
+use crate::formats::{CUSTOM_ID, Handout};
 use crate::learning::challenges::received::{Received, SavedLink};
 use crate::learning::challenges::{Revision, current_mistake};
 use crate::lessons::course_progress::{ChallengeScreen, Destination};
@@ -10,7 +11,6 @@ use crate::lessons::saved_progress::results::SavedChallenge;
 use slotlab_ui_protocol::messages::course::CourseMessage;
 use slotlab_ui_protocol::page::{Dialog, StageKind};
 use slotlab_ui_protocol::view::challenges::ChallengesMessage;
-use crate::formats::{Handout, CUSTOM_ID};
 
 #[inline(never)]
 pub(crate) fn update(session: &mut Session, message: ChallengesMessage) {
@@ -19,10 +19,14 @@ pub(crate) fn update(session: &mut Session, message: ChallengesMessage) {
             session.show_dialog(Some(Dialog::Lessons));
             session.learning.challenges.screen = None;
             session.lessons.course_state.is_opened_by_address = true;
-            session.effects.push(Effect::UpdateHistory(HistoryUpdate::Push, session.labs.open().lab.0));
+            session
+                .effects
+                .push(Effect::UpdateHistory(HistoryUpdate::Push, session.labs.open().lab.0));
         }
         ChallengesMessage::Leave => {
-            session.effects.push(Effect::UpdateHistory(HistoryUpdate::Push, session.labs.open().lab.0));
+            session
+                .effects
+                .push(Effect::UpdateHistory(HistoryUpdate::Push, session.labs.open().lab.0));
             session.show_dialog(None);
             session.leave_lesson();
         }
@@ -32,9 +36,14 @@ pub(crate) fn update(session: &mut Session, message: ChallengesMessage) {
             (state.is_sharing, state.was_open) = (true, true);
             (state.includes_solution, state.screen) = (false, None);
         }
-        ChallengesMessage::IncludeSolution(is_on) => session.learning.challenges.includes_solution = is_on,
+        ChallengesMessage::IncludeSolution(is_on) => {
+            session.learning.challenges.includes_solution = is_on
+        }
         ChallengesMessage::ShowReceived => {
-            course_steps::navigate_when_loaded(session, Destination::Screen(ChallengeScreen::Received));
+            course_steps::navigate_when_loaded(
+                session,
+                Destination::Screen(ChallengeScreen::Received),
+            );
         }
         ChallengesMessage::Accept => accept(session),
         ChallengesMessage::Watch => watch(session),
@@ -104,8 +113,9 @@ fn sync_dialog(session: &mut Session) {
     }
     let is_challenge =
         class.open_lesson().is_some_and(|(it, _)| it.challenge.is_some() && !it.is_excerpt());
-    let asks_for_outline =
-        class.course_state.is_opened_by_address || class.imported_count.is_some() || class.has_damaged_file;
+    let asks_for_outline = class.course_state.is_opened_by_address
+        || class.imported_count.is_some()
+        || class.has_damaged_file;
     if !was_open && is_challenge && state.screen.is_none() && !asks_for_outline {
         course_steps::on_course(session, CourseMessage::Challenges);
     } else if !was_open && state.screen.is_none() && !asks_for_outline {

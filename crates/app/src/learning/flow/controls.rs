@@ -4,6 +4,7 @@ use crate::Session;
 use crate::controls::cluster_commands::wait_until;
 use crate::controls::keys::KeysPanel;
 use crate::effects::Effect;
+use crate::formats::part_view::{Control, Pace};
 use crate::simulation::run::Run;
 use crate::simulation::run::branch_switch::RunMark;
 use crate::simulation::run::operations::sample::running_manager;
@@ -11,7 +12,6 @@ use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::messages::speed::PlaybackSpeed;
 use slotlab_ui_protocol::view::bar::Section;
 use slotlab_ui_protocol::view::lesson_controls::LessonControlsMessage;
-use crate::formats::part_view::{Control, Pace};
 use slotlab_what_if::checks::table::actions::injects_fault;
 
 #[inline(never)]
@@ -54,9 +54,11 @@ pub(crate) fn begin_part(session: &mut Session) {
         session.playback.speed = PlaybackSpeed::Auto;
     }
     (session.controls.nodes, session.controls.failures, session.controls.card) = Default::default();
-    (session.controls.menu, session.controls.slot_selection, session.controls.partition_draft) = (None, None, None);
+    (session.controls.menu, session.controls.slot_selection, session.controls.partition_draft) =
+        (None, None, None);
     (session.controls.pins.typed_value, session.controls.pins.waits_for_replica) = (None, false);
-    if let Some(first) = session.lessons.part_view().and_then(|it| it.shown_tabs().first().copied()) {
+    if let Some(first) = session.lessons.part_view().and_then(|it| it.shown_tabs().first().copied())
+    {
         session.navigation.tab = first;
     }
 }

@@ -6,18 +6,22 @@ use crate::classroom::backup::is_backup;
 use crate::classroom::draft::ExerciseDraft;
 use crate::classroom::score_replay;
 use crate::effects::{Effect, HistoryUpdate};
+use crate::formats::assignment::AssignmentError;
+use crate::formats::hand_in::name;
+use crate::formats::{
+    AnswerLog, Assignment, CUSTOM_ID, HandIn, Handout, Lesson, LessonLine, PartWork, Task,
+};
 use crate::lessons::PartPhase;
-use crate::lessons::assignment::{AssignedExercise, FRAME_STUDENT_KEY, LINK_KEY, OpenAssignment, STUDENT_KEY, tasks};
+use crate::lessons::assignment::{
+    AssignedExercise, FRAME_STUDENT_KEY, LINK_KEY, OpenAssignment, STUDENT_KEY, tasks,
+};
 use crate::lessons::attempt::StudentAttempt;
 use slotlab_client_tools::compose::Files;
 use slotlab_common::model::files::Upload;
-use slotlab_ui_protocol::messages::lessons::AssignmentMessage;
-use slotlab_ui_protocol::page::Dialog;
-use crate::formats::assignment::AssignmentError;
-use crate::formats::hand_in::name;
-use crate::formats::{AnswerLog, HandIn, Handout, Assignment, Lesson, LessonLine, CUSTOM_ID, Task, PartWork};
 use slotlab_ui_protocol::messages::author::AuthorMessage;
 use slotlab_ui_protocol::messages::classroom::ClassroomMessage;
+use slotlab_ui_protocol::messages::lessons::AssignmentMessage;
+use slotlab_ui_protocol::page::Dialog;
 
 impl Session {
     /// Offers the exercise from a link or a file in a dialog that first asks for the student's name.
@@ -68,7 +72,8 @@ impl Session {
         // Save the open exercise first, because it may be the one that is about to be loaded.
         self.lesson_handler().save_attempt();
         let saved = self.saved_attempt(&own_name, &lesson, &variant);
-        let attempt_id = if lesson.is_individual() { self.lessons.attempt_seed.clone() } else { String::new() };
+        let attempt_id =
+            if lesson.is_individual() { self.lessons.attempt_seed.clone() } else { String::new() };
         let log = AnswerLog { variant, attempt_id, ..AnswerLog::default() };
         let values = saved.as_ref().map_or(&log, |it| &it.log).value_seed();
         if let Err(error) = lesson.for_student(&own_name, &values) {
@@ -124,8 +129,7 @@ impl Session {
     #[inline(never)] // Keeps the grader out of the page's first download.
     pub(crate) fn migrate_open_lesson(&mut self) {
         super::course_steps::migrate_retired_steps(self);
-        let Some(visit) =
-            self.labs.get_mut(self.labs.open().lab).and_then(|it| it.lesson.as_mut())
+        let Some(visit) = self.labs.get_mut(self.labs.open().lab).and_then(|it| it.lesson.as_mut())
         else {
             return;
         };
@@ -138,7 +142,9 @@ impl Session {
         }
         let Some(lesson) = self.lessons.named(&visit.id) else { return };
         let is_earlier = |digest: &str| lesson.replaces().any(|it| it == digest);
-        if let Some(given) = visit.attempt.as_deref_mut().filter(|it| is_earlier(&it.hand_in.exercise)) {
+        if let Some(given) =
+            visit.attempt.as_deref_mut().filter(|it| is_earlier(&it.hand_in.exercise))
+        {
             let Some(regraded) = regraded(given.clone(), lesson) else { return };
             *given = regraded;
         }
@@ -152,7 +158,8 @@ impl Session {
             return;
         };
         bookmark.digest.clone_from(&lesson.digest);
-        let is_unsolved = visit.attempt.as_ref().is_some_and(|it| !it.has_solved(bookmark.active.part));
+        let is_unsolved =
+            visit.attempt.as_ref().is_some_and(|it| !it.has_solved(bookmark.active.part));
         if is_unsolved && bookmark.active.phase == PartPhase::Solved {
             bookmark.active.phase = PartPhase::Working;
         }
@@ -160,7 +167,9 @@ impl Session {
 
     /// Replays the student's saved work in the part that has just begun.
     pub(super) fn resume_part(&mut self, work: &PartWork) {
-        let Some(at) = self.lessons.active.as_mut().filter(|at| at.part == work.part) else { return };
+        let Some(at) = self.lessons.active.as_mut().filter(|at| at.part == work.part) else {
+            return;
+        };
         at.hints = work.hints;
         let (Some(begin), Some(run)) = (at.part_start(), &mut self.run) else { return };
         if work.actions.is_empty() || work.validate(run.world().spec(), 0).is_err() {
@@ -179,7 +188,8 @@ impl Session {
 
     /// Resets the learner's console and node selection and pauses, so that neither affects a lesson's scripted lines.
     pub(crate) fn reset_for_script(&mut self) {
-        (self.console.node, self.controls.selected, self.console.follows_redirects) = (None, None, true);
+        (self.console.node, self.controls.selected, self.console.follows_redirects) =
+            (None, None, true);
         self.console.fallback_node =
             crate::simulation::console::fallback_node::FallbackNode::default();
         self.playback.pause();
@@ -191,8 +201,10 @@ impl Session {
         // An `again` line resets the run, so the parts before the last such line can be skipped.
         let is_fresh = |nth: &usize| lesson.parts[*nth].setup.contains(&LessonLine::Restart);
         let first = (1..=part).rev().find(is_fresh).unwrap_or(0);
-        if let Some(next) =
-            self.lesson_state().part_after_prediction().filter(|next| first < *next && *next <= part)
+        if let Some(next) = self
+            .lesson_state()
+            .part_after_prediction()
+            .filter(|next| first < *next && *next <= part)
         {
             for own in &lesson.parts[next..=part] {
                 self.perform_all(&own.setup);
@@ -262,7 +274,8 @@ impl Session {
 
     fn show_assignment(&mut self) {
         self.lesson_handler().save_attempt();
-        (self.lessons.offered, self.lessons.exercise_error, self.lessons.assignment_error) = (None, None, None);
+        (self.lessons.offered, self.lessons.exercise_error, self.lessons.assignment_error) =
+            (None, None, None);
         self.lessons.assignment.iter_mut().for_each(|it| it.asks_name = it.student.is_none());
         self.show_dialog(Some(Dialog::Exercise));
     }
@@ -325,7 +338,9 @@ impl Session {
         let handout = assigned.handout.clone();
         let variant = assignment.variant(&lesson);
         let options = (assignment.withholds_solutions, assignment.has_points);
-        if self.open_attempt().is_some_and(|it| it.belongs_to(&name) && assignment.matches(&lesson, it))
+        if self
+            .open_attempt()
+            .is_some_and(|it| it.belongs_to(&name) && assignment.matches(&lesson, it))
         {
             self.show_dialog(None);
         } else {
@@ -402,7 +417,9 @@ impl Session {
         let hand_ins = std::mem::take(&mut self.classroom.teacher_storage.hand_ins);
         if !hand_ins.is_empty() {
             let upload = |(path, text)| Upload::of_text(path, text);
-            self.update_classroom(ClassroomMessage::Files(hand_ins.into_iter().map(upload).collect()));
+            self.update_classroom(ClassroomMessage::Files(
+                hand_ins.into_iter().map(upload).collect(),
+            ));
         }
         self.classroom_handler().sync_classroom();
         self.classroom_handler().review_change(false);
@@ -422,7 +439,8 @@ impl Session {
 
     /// Plays a student's run from its link, and remembers the lab to return to afterwards.
     pub(crate) fn watch_hand_in(&mut self, link: &str) {
-        self.classroom.lab_before_watching = match (&self.sharing.shared_run, &self.lessons.active) {
+        self.classroom.lab_before_watching = match (&self.sharing.shared_run, &self.lessons.active)
+        {
             (Some(guest), _) if guest.student.is_some() => guest.previous_lab,
             (_, Some(lesson)) => lesson.return_to.map(|spot| spot.lab),
             _ => Some(self.labs.open().lab),
@@ -445,10 +463,15 @@ impl Session {
 
     fn change_draft(&mut self, msg: AuthorMessage) {
         let life = self.run.as_ref().map_or(0, |run| run.instance_id());
-        let Some(draft) =
-            self.exercise_draft.as_mut().filter(|own| own.run_instance_id == life && msg != AuthorMessage::NewDraft)
+        let Some(draft) = self
+            .exercise_draft
+            .as_mut()
+            .filter(|own| own.run_instance_id == life && msg != AuthorMessage::NewDraft)
         else {
-            let before = self.exercise_draft.take().filter(|it| msg == AuthorMessage::NewDraft && !it.is_handed_out);
+            let before = self
+                .exercise_draft
+                .take()
+                .filter(|it| msg == AuthorMessage::NewDraft && !it.is_handed_out);
             let moment = self.run.as_ref().zip(self.shared_moment());
             self.exercise_draft = moment.map(|(run, it)| ExerciseDraft::new(run, it, before));
             return self.show_dialog(Some(Dialog::Author));

@@ -2,14 +2,14 @@
 
 use super::{lab, presentation};
 use crate::effects::{Effect, HistoryUpdate};
+use crate::formats::course::{CourseStep, LessonRef, index_of};
+use crate::formats::{Lesson, LessonLine, Task, editions};
 use crate::lessons::course_progress::{ChallengeScreen, Destination};
 use crate::lessons::handler::REPLY_US;
 use crate::{Notice, Session};
 use slotlab_common::i18n::word;
 use slotlab_ui_protocol::messages::course::CourseMessage;
 use slotlab_ui_protocol::page::Dialog;
-use crate::formats::course::{CourseStep, LessonRef, index_of};
-use crate::formats::{Lesson, LessonLine, Task, editions};
 
 #[inline(never)]
 pub(crate) fn on_course(session: &mut Session, msg: CourseMessage) {
@@ -56,7 +56,8 @@ pub(crate) fn apply_address(session: &mut Session, pairs: &[(String, String)]) -
     let has_link = session.lessons.course_state.pending == Some(Destination::Screen(received))
         || session.learning.challenges.screen == Some(received);
     // An article has its own option for lessons, and an exercise or a challenge in the address comes first.
-    if session.embed.article.is_some() || has_link || session.page.dialog == Some(Dialog::Exercise) {
+    if session.embed.article.is_some() || has_link || session.page.dialog == Some(Dialog::Exercise)
+    {
         return false;
     }
     let target = match (value("course"), value("lesson")) {
@@ -97,7 +98,8 @@ pub(crate) fn sync_pending(session: &mut Session) {
     let state = &mut session.lessons.course_state;
     state.is_opened_by_address &= is_listed;
     state.pending.take_if(|it| matches!(it, Destination::Button(_)) && !is_listed);
-    if state.pending.is_some() && session.lessons.loaded_library.is_some() && !session.is_opening() {
+    if state.pending.is_some() && session.lessons.loaded_library.is_some() && !session.is_opening()
+    {
         go_to_pending(session);
     }
 }
@@ -125,8 +127,7 @@ fn go_to_pending(session: &mut Session) {
 #[inline(never)]
 pub(crate) fn migrate_retired_steps(session: &mut Session) {
     for excerpt in session.lessons.built_in().filter(|it| it.is_retired && it.is_excerpt()) {
-        for lab in
-            session.labs.unfinished(&excerpt.id).into_iter().chain([session.labs.open().lab])
+        for lab in session.labs.unfinished(&excerpt.id).into_iter().chain([session.labs.open().lab])
         {
             let visit = session.labs.get_mut(lab).and_then(|it| it.lesson.as_mut());
             let Some(visit) = visit.filter(|it| it.id == excerpt.id && it.is_self_study()) else {
@@ -160,7 +161,8 @@ fn navigate(session: &mut Session, target: Destination) {
         },
         Destination::CourseAddress(step) => open_course_address(session, &step),
         Destination::LessonAddress(id, step) => {
-            let part = step.as_ref().and_then(|it| part_of_address(session.lessons.named(&id)?, it));
+            let part =
+                step.as_ref().and_then(|it| part_of_address(session.lessons.named(&id)?, it));
             session.navigation.needs_update |= step.is_some() && part.is_none();
             let restored = part.is_some_and(|part| lab::return_to(session, &id, part));
             restored || open_lesson(session, &id, part)
@@ -245,7 +247,8 @@ fn open_next_lesson(session: &mut Session) -> bool {
 }
 
 fn open_step(session: &mut Session, step: CourseStep) -> bool {
-    let Some((id, part)) = session.lessons.course.part(step).map(|(it, part)| (it.id.clone(), part))
+    let Some((id, part)) =
+        session.lessons.course.part(step).map(|(it, part)| (it.id.clone(), part))
     else {
         return false;
     };
@@ -331,7 +334,8 @@ pub(crate) fn finish_wait(session: &mut Session, line: &LessonLine) {
         return;
     };
     let (LessonLine::Wait(span), Some(run)) = (&pair[0], &mut session.run) else { return };
-    let Some(end) = run.timeline().applied_actions().last().map(|it| it.0.plus_micros(*span)) else {
+    let Some(end) = run.timeline().applied_actions().last().map(|it| it.0.plus_micros(*span))
+    else {
         return;
     };
     run.seek(end.max(run.world().now()));

@@ -13,12 +13,12 @@ use crate::simulation::ids::LabId;
 use crate::simulation::run::Run;
 use crate::tools::builder::ARCHIVE;
 use crate::tools::builder::design_edit;
-use slotlab_what_if::design::{Design, DesignSpec};
+use slotlab_engine::timeline::BranchId;
 use slotlab_ui_protocol::page::{StageKind, Topic};
 use slotlab_ui_protocol::view::design::{DesignMessage, Item, Target};
 use slotlab_ui_protocol::view::keys_panel::TrafficMode;
-use slotlab_engine::timeline::BranchId;
 use slotlab_what_if::analysis::failure_test::FailureTest;
+use slotlab_what_if::design::{Design, DesignSpec};
 
 /// The delay from an edit to its build, in wall-clock microseconds. It lets the page draw the edit first, and combines
 /// quick edits into one build.
@@ -54,12 +54,16 @@ pub(crate) fn update(session: &mut Session, message: DesignMessage) {
         DesignMessage::Test => start_test(session),
         DesignMessage::Play(index) => play(session, index),
         DesignMessage::Step(step) => {
-            if let Some(playback) = session.learning.design.test_mut().and_then(|it| it.playback.as_mut()) {
+            if let Some(playback) =
+                session.learning.design.test_mut().and_then(|it| it.playback.as_mut())
+            {
                 playback.pause_at(step);
             }
         }
         DesignMessage::TogglePlay => {
-            if let Some(playback) = session.learning.design.test_mut().and_then(|it| it.playback.as_mut()) {
+            if let Some(playback) =
+                session.learning.design.test_mut().and_then(|it| it.playback.as_mut())
+            {
                 playback.toggle();
             }
         }
@@ -73,7 +77,9 @@ pub(crate) fn update(session: &mut Session, message: DesignMessage) {
             let Some(design) = session.lessons.results().design() else { return };
             let files = design.files(session.page.lang);
             let files = files.iter().map(|(path, text)| (path.to_owned(), text.to_owned()));
-            session.effects.push(Effect::DownloadArchive { name: ARCHIVE.into(), files: files.collect() });
+            session
+                .effects
+                .push(Effect::DownloadArchive { name: ARCHIVE.into(), files: files.collect() });
         }
     }
 }
@@ -96,7 +102,8 @@ fn sync_task(session: &mut Session) -> bool {
     let (Some(run), Some(at)) = (&session.run, &session.lessons.active) else { return false };
     let (subject, position) = ((run.instance_id(), at.part), Some(position(run)));
     let has_restarted = part.design.is_some() && at.design.is_none();
-    match session.learning.design.task.as_ref().filter(|it| it.subject == subject && !has_restarted) {
+    match session.learning.design.task.as_ref().filter(|it| it.subject == subject && !has_restarted)
+    {
         Some(task) if task.position == position => {}
         task => {
             let is_changed = task.is_some();
@@ -123,7 +130,8 @@ fn adopt_run(session: &mut Session, is_changed: bool) {
     if let Some(spec) = spec(session) {
         let mut built = Design::of(run.world());
         built.iter_mut().for_each(|it| it.hosts = it.hosts.max(spec.hosts));
-        let has_acted = run.played_actions_since(&begin.mark, begin.at).is_some_and(|it| !it.is_empty());
+        let has_acted =
+            run.played_actions_since(&begin.mark, begin.at).is_some_and(|it| !it.is_empty());
         let known =
             at.design.clone().filter(|_| !is_changed).or(built.clone().filter(|_| has_acted));
         let design = known.unwrap_or_else(|| spec.first_draft(run.world()));
@@ -150,7 +158,8 @@ fn spec(session: &Session) -> Option<&DesignSpec> {
 
 /// Whether the stage shows the editor or a tested failure, and not the step's run.
 pub(crate) fn shows_board(session: &Session) -> bool {
-    session.learning.design.task.is_some() && (spec(session).is_some() || session.learning.design.is_playing())
+    session.learning.design.task.is_some()
+        && (spec(session).is_some() || session.learning.design.is_playing())
 }
 
 pub(crate) fn draft(session: &Session) -> Option<&Design> {
@@ -162,7 +171,10 @@ pub(crate) fn draft(session: &Session) -> Option<&Design> {
 pub(crate) fn set_draft(session: &mut Session, design: Design) {
     let Some(spec) = spec(session) else { return };
     let error = spec.check_limits(&design).err();
-    let (Some(task), Some(at)) = (&mut session.learning.design.task, &mut session.lessons.active) else { return };
+    let (Some(task), Some(at)) = (&mut session.learning.design.task, &mut session.lessons.active)
+    else {
+        return;
+    };
     task.error = error;
     if task.error.is_none() && at.design.as_ref() != Some(&design) {
         (at.design, task.test, task.build_in_us) = (Some(design), None, Some(BUILD_DELAY_US));
@@ -178,8 +190,12 @@ fn build(session: &mut Session) {
     else {
         return;
     };
-    let Some(begin) = session.lessons.active.as_ref().and_then(|it| it.part_start()) else { return };
-    let (Some(task), Some(run)) = (&mut session.learning.design.task, &mut session.run) else { return };
+    let Some(begin) = session.lessons.active.as_ref().and_then(|it| it.part_start()) else {
+        return;
+    };
+    let (Some(task), Some(run)) = (&mut session.learning.design.task, &mut session.run) else {
+        return;
+    };
     let start = task.start.get_or_insert_with(|| {
         run.rewind_to_mark(&begin.mark);
         run.refresh_derived_state();
@@ -313,7 +329,8 @@ pub(crate) fn prepare_saved(session: &mut Session, lab: LabId) {
     session.learning.tour.dismiss_first_tour(&mut session.effects);
     if session.labs.get(lab).is_some_and(|it| it.runs.iter().all(|run| run.action_count == 0)) {
         session.replay_immediately();
-        session.controls.keys.requested = Some(KeysRequest { keys: None, traffic: TrafficMode::Off });
+        session.controls.keys.requested =
+            Some(KeysRequest { keys: None, traffic: TrafficMode::Off });
     }
 }
 

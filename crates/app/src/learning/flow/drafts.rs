@@ -1,12 +1,12 @@
 //! Checks a student's entered answers when the work is handed in, also those in parts and exercises that are not open.
 
 use crate::Session;
+use crate::formats::{CUSTOM_ID, Lesson};
 use crate::labs::store::LabStore;
 use crate::lessons::drafts::CheckedDrafts;
 use crate::lessons::{PartPhase, StudentAttempt};
-use slotlab_ui_protocol::page::Page;
-use crate::formats::{Lesson, CUSTOM_ID};
 use slotlab_engine::timeline::BranchId;
+use slotlab_ui_protocol::page::Page;
 
 /// Whether this part of an attempt is on the screen.
 pub(crate) fn is_open(session: &Session, given: &StudentAttempt, part: usize) -> bool {
@@ -36,7 +36,11 @@ pub(crate) fn check_part(
 }
 
 /// The attempt with all its drafts checked; `None` if it has none.
-fn checked_attempt(session: &Session, lesson: &Lesson, given: &StudentAttempt) -> Option<StudentAttempt> {
+fn checked_attempt(
+    session: &Session,
+    lesson: &Lesson,
+    given: &StudentAttempt,
+) -> Option<StudentAttempt> {
     let parts = given.parts_with_drafts(lesson.steps());
     let mut checked = (!parts.is_empty()).then(|| given.clone())?;
     let results = parts.into_iter().filter_map(|part| check_part(session, (lesson, given), part));

@@ -3,16 +3,18 @@
 
 use crate::Session;
 use crate::classroom::feedback::export::{feedback_csv, wrong_answers_csv};
-use crate::classroom::feedback::{FEEDBACK_KEY, FeedbackOrigin, WatchedTask, columns_of, feedback_for, work_of};
+use crate::classroom::feedback::{
+    FEEDBACK_KEY, FeedbackOrigin, WatchedTask, columns_of, feedback_for, work_of,
+};
 use crate::classroom::gradebook::AdjustedValue;
 use crate::classroom::labels::titles;
 use crate::effects::Effect;
+use crate::formats::feedback_link::{ExerciseResult, StudentFeedback};
 use crate::labs::sharing::article_script::REPLY_TIMEOUT_US;
 use crate::links;
 use slotlab_ui_protocol::messages::PlaybackMessage;
 use slotlab_ui_protocol::messages::feedback::{FeedbackMessage, MAX_COMMENT_CHARS};
 use slotlab_ui_protocol::page::{Dialog, Topic};
-use crate::formats::feedback_link::{ExerciseResult, StudentFeedback};
 
 #[inline(never)]
 pub(crate) fn update(session: &mut Session, msg: FeedbackMessage) {
@@ -106,7 +108,8 @@ fn watch(session: &mut Session, exercise: usize, part: usize, stops: bool) {
     // The reply to a wrong command arrives a moment after it.
     let mistake = work.findings.first_mistake(part).filter(|_| stops);
     let stop_at = mistake.map(|it| (it.at + REPLY_TIMEOUT_US).min(task.duration_us));
-    let (link, student) = (task.link.clone(), (work.grade.hand_in.name.clone(), task.actions.clone()));
+    let (link, student) =
+        (task.link.clone(), (work.grade.hand_in.name.clone(), task.actions.clone()));
     state.watched = Some(WatchedTask { exercise, part, stop_at, lab: None });
     session.watch_hand_in(&link);
     session.classroom.watched_student = Some(student);
@@ -132,7 +135,8 @@ pub(crate) fn sync(session: &mut Session) {
     if session.classroom.feedback.is_editing() {
         sync_gradebook(session);
     }
-    if let Some(watched) = session.classroom.feedback.watched.filter(|_| session.opening.is_none()) {
+    if let Some(watched) = session.classroom.feedback.watched.filter(|_| session.opening.is_none())
+    {
         sync_run(session, watched);
     }
     session.classroom.feedback.replay(&session.lessons);
@@ -163,7 +167,9 @@ fn sync_run(session: &mut Session, watched: WatchedTask) {
     state.watched = has_opened.then_some(WatchedTask { lab, ..watched });
     let value = state.watched.and_then(|_| serde_json::to_string(state).ok());
     session.effects.push(Effect::SetTabValue { key: FEEDBACK_KEY.into(), value });
-    let (true, Some(guest), Some(run)) = (has_opened, &mut session.sharing.shared_run, &session.run) else {
+    let (true, Some(guest), Some(run)) =
+        (has_opened, &mut session.sharing.shared_run, &session.run)
+    else {
         return;
     };
     // The banner of a watched run leads to the teacher's dialog, so show it only for runs opened from there.

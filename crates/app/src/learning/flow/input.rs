@@ -2,14 +2,14 @@
 
 use crate::Session;
 use crate::controls::keys::{actions, requests};
+use crate::formats::data_line::DataLine;
+use crate::formats::input::{FieldKind, FilledLine};
 use crate::lessons::handler::PART_START_GAP;
 use crate::lessons::input::{LessonInput, OpenForm};
 use slotlab_common::i18n::word;
 use slotlab_common::primitives::Millis;
-use slotlab_ui_protocol::view::lesson_input::LessonInputMessage;
 use slotlab_engine::sim::client::application::keys::is_adding_keys;
-use crate::formats::data_line::DataLine;
-use crate::formats::input::{FieldKind, FilledLine};
+use slotlab_ui_protocol::view::lesson_input::LessonInputMessage;
 
 /// How long to wait for keys to be added. Keys whose master has not replied by then are written, or fail, during
 /// playback.
@@ -32,7 +32,8 @@ pub(crate) fn update(session: &mut Session, message: LessonInputMessage) {
 
 /// Runs after every message. Keeps the form's state in step with the open part.
 pub(crate) fn sync(session: &mut Session) {
-    let open = session.lessons.active.as_ref().and_then(|_| OpenForm::of(&session.lessons, &session.run));
+    let open =
+        session.lessons.active.as_ref().and_then(|_| OpenForm::of(&session.lessons, &session.run));
     let open = open.filter(|it| it.is_shown());
     let is_replay = open.is_some_and(|it| it.form.is_replay());
     match open {
@@ -126,7 +127,8 @@ fn run_button(session: &mut Session, name: &str) -> Result<(), String> {
     let button = open.form.button(name).map_err(|it| it.reason(lang))?;
     let lines = open.form.fill(button, &|index| open.value(&open.form.fields[index]));
     let lines = lines.map_err(|it| it.reason(lang))?;
-    let begin = session.lessons.active.as_ref().and_then(|at| at.part_start()).filter(|_| button.restarts);
+    let begin =
+        session.lessons.active.as_ref().and_then(|at| at.part_start()).filter(|_| button.restarts);
     if let (Some(begin), Some(run)) = (begin, &mut session.run) {
         run.rewind_to_mark(&begin.mark);
         run.seek(begin.at + PART_START_GAP);

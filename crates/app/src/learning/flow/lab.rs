@@ -3,6 +3,7 @@
 
 use crate::Session;
 use crate::effects::{Effect, HistoryUpdate};
+use crate::formats::{Handout, Lesson};
 use crate::labs::storage::lab_format::Lab;
 use crate::labs::undo::history::UndoHistory;
 use crate::simulation::ids::{LabId, RunRef};
@@ -11,10 +12,9 @@ use crate::simulation::run::replay::replay_at_once;
 use slotlab_client_tools::compose::print;
 use slotlab_common::model::{Config, Spec};
 use slotlab_common::primitives::Seed;
-use slotlab_ui_protocol::page::Dialog;
-use crate::formats::{Handout, Lesson};
-use slotlab_what_if::checks::LessonError;
 use slotlab_engine::timeline::Recording;
+use slotlab_ui_protocol::page::Dialog;
+use slotlab_what_if::checks::LessonError;
 
 /// Opens a lesson in its unfinished part, or else at the start of its next part.
 pub(crate) fn open(session: &mut Session, id: &str) {
@@ -64,7 +64,8 @@ pub(crate) fn return_to(session: &mut Session, id: &str, part: usize) -> bool {
     if is_library {
         // Parts that were reached since stay unlocked.
         let saved = session.lessons.progress.of(id).map_or(0, |known| known.part);
-        bookmark.active.parts_passed = bookmark.active.parts_passed.max(saved).max(open.map_or(0, |at| at.parts_passed));
+        bookmark.active.parts_passed =
+            bookmark.active.parts_passed.max(saved).max(open.map_or(0, |at| at.parts_passed));
     }
     let original = bookmark.active.lab;
     let back = leave_for_lesson(session);

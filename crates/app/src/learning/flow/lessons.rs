@@ -5,9 +5,13 @@ mod lines;
 
 use super::{course_steps, lab, presentation, stage};
 use crate::effects::Effect;
+use crate::formats::{AnswerValue, CUSTOM_ID, Handout, Lesson, LessonLine, Task};
 use crate::labs::undo::history::UndoHistory;
 use crate::lessons::bookmark::Bookmark;
-use crate::lessons::{ActiveLesson, PartStart, LessonVisit, PartPhase, PredictionRun, StudentAttempt, with_check_context};
+use crate::lessons::{
+    ActiveLesson, LessonVisit, PartPhase, PartStart, PredictionRun, StudentAttempt,
+    with_check_context,
+};
 use crate::simulation::console::shell::suggest::Suggestion;
 use crate::simulation::ids::RunRef;
 use crate::simulation::run::Run;
@@ -15,12 +19,11 @@ use crate::simulation::run::operations::sample::running_manager;
 use crate::{Session, effects};
 use slotlab_client_tools::compose::labs::LABS;
 use slotlab_common::primitives::Seed;
-use slotlab_ui_protocol::messages::speed::PlaybackSpeed;
-use slotlab_ui_protocol::page::{Dialog, StageKind};
-use crate::formats::{AnswerValue, Handout, Lesson, LessonLine, CUSTOM_ID, Task};
-use slotlab_what_if::checks::CheckContext;
 use slotlab_engine::timeline::RecordingContext;
 use slotlab_ui_protocol::messages::lessons::LessonsMessage;
+use slotlab_ui_protocol::messages::speed::PlaybackSpeed;
+use slotlab_ui_protocol::page::{Dialog, StageKind};
+use slotlab_what_if::checks::CheckContext;
 
 /// Wall-clock microseconds after the last narrated event, after which the rest of a prediction is skipped.
 const SKIP_REST_AFTER_US: u64 = 2_500_000;
@@ -42,7 +45,9 @@ impl Session {
                     presentation::translate(self);
                 }
             }
-            LessonsMessage::Fetch => (self.lessons.requested_lang, self.lessons.has_load_failed) = (None, false),
+            LessonsMessage::Fetch => {
+                (self.lessons.requested_lang, self.lessons.has_load_failed) = (None, false)
+            }
             LessonsMessage::Search(words) => self.lessons.search(words),
             LessonsMessage::Enter(id) => lab::open(self, &id),
             LessonsMessage::Leave => self.leave_lesson(),
@@ -55,7 +60,9 @@ impl Session {
             }
             LessonsMessage::ConfirmPrediction => self.run_prediction(),
             LessonsMessage::SkipToEnd => self.finish_prediction(),
-            LessonsMessage::Next if self.lessons.presentation.is_some() => presentation::next_slide(self),
+            LessonsMessage::Next if self.lessons.presentation.is_some() => {
+                presentation::next_slide(self)
+            }
             LessonsMessage::GoToPart(part) if self.lessons.presentation.is_some() => {
                 presentation::go_to_part(self, part)
             }
@@ -89,10 +96,18 @@ impl Session {
         let lang = self.page.lang;
         let looks = matches!(
             self.page.dialog,
-            Some(Dialog::Lessons | Dialog::Drill | Dialog::Exercise | Dialog::Classroom | Dialog::Embed)
+            Some(
+                Dialog::Lessons
+                    | Dialog::Drill
+                    | Dialog::Exercise
+                    | Dialog::Classroom
+                    | Dialog::Embed
+            )
         );
-        let is_embedded = self.embed.pending_article.as_ref().is_some_and(|it| !it.lesson.is_empty());
-        let explains = self.simulation.why_question.is_some() || self.tools.builder.steps().is_some();
+        let is_embedded =
+            self.embed.pending_article.as_ref().is_some_and(|it| !it.lesson.is_empty());
+        let explains =
+            self.simulation.why_question.is_some() || self.tools.builder.steps().is_some();
         let is_pending = self.lessons.course_state.pending.is_some();
         let wanted = looks
             || self.classroom.feedback.is_active()
@@ -128,12 +143,12 @@ impl Session {
         attempt: Option<StudentAttempt>,
         presented_part: Option<usize>,
     ) {
-        let (lesson, values) = match self.lessons.instantiate(id, attempt.as_ref(), presented_part.is_some())
-        {
-            Some(Ok(instance)) => instance,
-            Some(Err(error)) => return lab::report_error(self, error),
-            None => return,
-        };
+        let (lesson, values) =
+            match self.lessons.instantiate(id, attempt.as_ref(), presented_part.is_some()) {
+                Some(Ok(instance)) => instance,
+                Some(Err(error)) => return lab::report_error(self, error),
+                None => return,
+            };
         let Some(files) = lesson.lab_files(self.page.lang) else { return };
         let return_to = lab::leave_for_lesson(self);
         if attempt.is_none() && presented_part.is_none() {
@@ -144,15 +159,17 @@ impl Session {
             (attempt.as_ref().map(|own| own.hand_in.seed), attempt.as_ref().map(|own| own.part));
         match lesson.run.as_ref().and_then(|run| run.context.as_deref()) {
             // The page stays in the student's language, whichever the teacher's had.
-            Some(own) => {
-                self.new_lab_from_setting(Some(&RecordingContext { lang: String::new(), ..own.clone() }))
-            }
+            Some(own) => self.new_lab_from_setting(Some(&RecordingContext {
+                lang: String::new(),
+                ..own.clone()
+            })),
             None => self.new_lab(files),
         }
         let lab = self.labs.open().lab;
         if let Some(own) = self.labs.get_mut(lab) {
             let attempt = attempt.map(Box::new);
-            let visit = LessonVisit { return_to, presented_part, attempt, ..LessonVisit::default() };
+            let visit =
+                LessonVisit { return_to, presented_part, attempt, ..LessonVisit::default() };
             own.lesson = Some(LessonVisit { id: id.to_owned(), ..visit });
         }
         let seed = Seed(own_seed.or(lesson.seed).unwrap_or(crate::labs::editor::SEED));
@@ -171,7 +188,8 @@ impl Session {
             self.reset_for_script();
         }
         self.perform_all(&lesson.setup);
-        let next = at_part.or(presented_part).unwrap_or_else(|| self.lessons.part_to_continue(&lesson));
+        let next =
+            at_part.or(presented_part).unwrap_or_else(|| self.lessons.part_to_continue(&lesson));
         let next = next.max(lesson.steps().start);
         self.advance_to_part(&lesson, next.min(lesson.parts.len() - 1), at_part.is_none());
         self.lesson_handler().note_progress(next);
@@ -289,7 +307,9 @@ impl Session {
     /// Skips to the end of a prediction, watched or not, because the next part begins there.
     fn skip_prediction(&mut self, task: &Task) {
         match (task, self.lessons.active.as_ref().map(|at| at.phase)) {
-            (Task::Predict(predict), Some(PartPhase::Predicting { .. })) => self.perform_all(&predict.run),
+            (Task::Predict(predict), Some(PartPhase::Predicting { .. })) => {
+                self.perform_all(&predict.run)
+            }
             (Task::Predict(_), _) => self.finish_prediction(),
             _ => {}
         }
@@ -367,16 +387,22 @@ impl Session {
         let bookmark = self.lesson_visit().and_then(|it| it.bookmark.clone());
         let Some(bookmark) = bookmark else { return false };
         let Bookmark { digest, mut active, console_node, screen } = *bookmark;
-        let is_current = self.lessons.named(&active.id).is_some_and(|lesson| lesson.digest == digest);
-        let run = self.run.as_ref().filter(|run| is_current && run.instance_id() == active.run_instance_id);
+        let is_current =
+            self.lessons.named(&active.id).is_some_and(|lesson| lesson.digest == digest);
+        let run = self
+            .run
+            .as_ref()
+            .filter(|run| is_current && run.instance_id() == active.run_instance_id);
         let Some(run) = run else { return false };
         // Earlier parts began in other branches, so wait until those have been replayed.
         if run.pending_branch_count() == 0 {
             // Earlier versions saved no names, and may have refused an answer that is right.
-            if let Some(begin) =
-                active.part_start().filter(|_| active.servers.is_empty() && !active.expected.is_empty())
+            if let Some(begin) = active
+                .part_start()
+                .filter(|_| active.servers.is_empty() && !active.expected.is_empty())
             {
-                active.servers = crate::lessons::handler::server_names(run, begin, &active.expected);
+                active.servers =
+                    crate::lessons::handler::server_names(run, begin, &active.expected);
                 active.checked_at = (slotlab_engine::timeline::BranchId(0), 0, 0);
             }
             self.console.node = console_node;
@@ -405,7 +431,9 @@ impl Session {
     /// Simulates a prediction to its end to find the outcome, then rewinds and plays it for the learner.
     pub(crate) fn run_prediction(&mut self) {
         let Some((lesson, at)) = self.lessons.open_lesson() else { return };
-        let (PartPhase::Predicting { guess }, Some(begin)) = (at.phase, at.part_start()) else { return };
+        let (PartPhase::Predicting { guess }, Some(begin)) = (at.phase, at.part_start()) else {
+            return;
+        };
         let Some(Task::Predict(predict)) = lesson.parts.get(at.part).map(|part| &part.task) else {
             return;
         };
@@ -470,8 +498,10 @@ impl Session {
         match at.phase {
             PartPhase::Watching(seeing) => {
                 let now = run.world().now();
-                let told =
-                    run.all_narration_steps().iter().all(|step| step.at <= now || seeing.end < step.at);
+                let told = run
+                    .all_narration_steps()
+                    .iter()
+                    .all(|step| step.at <= now || seeing.end < step.at);
                 let acted = run.timeline().actions().iter().all(|(when, _)| *when <= now);
                 let rests = self.playback.auto_speed.is_idle_for(SKIP_REST_AFTER_US);
                 if seeing.end <= now || (self.playback.playing && told && acted && rests) {
@@ -484,13 +514,19 @@ impl Session {
             PartPhase::Working
                 if is_moving && self.lesson_state().part().is_some_and(|it| it.rule.is_some()) => {}
             PartPhase::Working => self.lesson_handler().check_work(),
-            PartPhase::Solved if self.lesson_state().is_scored() => self.lesson_handler().check_work(),
-            PartPhase::Reading | PartPhase::Predicting { .. } | PartPhase::Watched(_) | PartPhase::Solved => {}
+            PartPhase::Solved if self.lesson_state().is_scored() => {
+                self.lesson_handler().check_work()
+            }
+            PartPhase::Reading
+            | PartPhase::Predicting { .. }
+            | PartPhase::Watched(_)
+            | PartPhase::Solved => {}
         }
     }
 
     fn present(&mut self, id: &str) {
-        let own = self.classroom.chosen.as_ref().filter(|own| own.id == CUSTOM_ID && id == CUSTOM_ID);
+        let own =
+            self.classroom.chosen.as_ref().filter(|own| own.id == CUSTOM_ID && id == CUSTOM_ID);
         let lesson = own.or_else(|| self.lessons.named(id)).cloned();
         if !lesson.is_some_and(|it| presentation::present_lesson(self, &it, 0)) {
             presentation::show_error(self, "present-unavailable");

@@ -8,14 +8,14 @@ use crate::controls::nodes::cluster::{self, Blocker};
 use crate::controls::nodes::form::{FormError, MoveForm, error_text};
 use crate::controls::nodes::removal;
 use crate::controls::{drain, open_slots};
+use crate::formats::node_line::NodeLine;
 use crate::simulation::run::Run;
 use crate::simulation::run::operations::sample::{Transfer, open_transfers};
 use slotlab_common::i18n::word;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Millis;
-use slotlab_ui_protocol::view::nodes_panel::Role;
 use slotlab_engine::sim::ClientId;
-use crate::formats::node_line::NodeLine;
+use slotlab_ui_protocol::view::nodes_panel::Role;
 
 const POLL: Millis = Millis(100);
 /// Two simulated minutes.
@@ -103,7 +103,10 @@ fn remove(session: &mut Session, node: ContainerIx) -> bool {
     }
 }
 
-fn act_on_open_transfer(session: &mut Session, act: fn(&mut Context<'_>, &Transfer) -> bool) -> bool {
+fn act_on_open_transfer(
+    session: &mut Session,
+    act: fn(&mut Context<'_>, &Transfer) -> bool,
+) -> bool {
     let Some(run) = &session.run else { return false };
     let Some(transfer) = open_transfers(run.world()).into_iter().next() else { return false };
     act(&mut session.context(), &transfer)

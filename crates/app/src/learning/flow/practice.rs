@@ -1,6 +1,8 @@
 //! Makes a practice question by opening its exercise in a hidden session.
 
 use crate::Session;
+use crate::formats::drill::{Drill, PracticeFile, Topic, templates};
+use crate::formats::{CUSTOM_ID, ContentBlock, HandIn, Lesson};
 use crate::labs::store::LabStore;
 use crate::lessons::StudentAttempt;
 use crate::lessons::drill::{DrillHandler, DrillMessage};
@@ -8,8 +10,6 @@ use crate::lessons::output::matching_lines;
 use slotlab_common::i18n::Lang;
 use slotlab_common::primitives::{Rng, Seed};
 use slotlab_ui_protocol::page::{Dialog, Page};
-use crate::formats::drill::{Drill, PracticeFile, Topic, templates};
-use crate::formats::{HandIn, Lesson, CUSTOM_ID, ContentBlock};
 
 impl Drill {
     /// Generates a question about a topic. A different seed gives a different question.
@@ -33,7 +33,9 @@ pub(crate) fn question(topic: Topic, seed: Seed, lang: Lang) -> Drill {
     let answer = &session.lessons.expected_answers()[0];
     let right = choices.iter().position(|choice| answer.accepts(choice) == Some(true));
     let shown = lesson.parts[part].above_task.iter().find_map(|piece| match piece {
-        ContentBlock::Output(words) => Some(matching_lines(session.run.as_ref()?, words).join("\n")),
+        ContentBlock::Output(words) => {
+            Some(matching_lines(session.run.as_ref()?, words).join("\n"))
+        }
         _ => None,
     });
     Drill {
@@ -66,7 +68,8 @@ impl Session {
     /// Handles a message of the practice dialog.
     pub(crate) fn on_practice(&mut self, step: DrillMessage) {
         let begins = matches!(step, DrillMessage::Begin(_));
-        let (practice, question_count) = (&mut self.learning.practice, &mut self.learning.practice_count);
+        let (practice, question_count) =
+            (&mut self.learning.practice, &mut self.learning.practice_count);
         let question = &|topic, seed| question(topic, seed, self.page.lang);
         DrillHandler { practice, question_count, date: self.labs.date(), question }.update(step);
         if begins {

@@ -5,15 +5,15 @@ mod step;
 
 use crate::classroom::classes;
 use crate::effects::{Effect, HistoryUpdate};
+use crate::formats::{CUSTOM_ID, Handout, Lesson, parse_exercise};
 use crate::lessons::presentation::Presentation;
 use crate::lessons::presentation::deck::{Deck, SlideKind};
 use crate::lessons::presentation::saved::{Cursor, KEY, SavedPresentation, Source};
-use crate::lessons::{LessonsMessage, LessonVisit, Lessons, PartPhase};
+use crate::lessons::{LessonVisit, Lessons, LessonsMessage, PartPhase};
 use crate::{Notice, Session};
 use slotlab_common::i18n::word;
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::presentation::{Countdown, PresentationMessage, Subject};
-use crate::formats::{Handout, Lesson, CUSTOM_ID, parse_exercise};
 
 #[inline(never)]
 pub(crate) fn update(session: &mut Session, message: PresentationMessage) {
@@ -66,7 +66,9 @@ fn deck(session: &Session, source: &Source) -> Option<Deck> {
     let linked = |link: &String| lesson_of(class, &Handout::read(link)?);
     match source {
         Source::Class(id) => {
-            Deck::of_course(&classes::course(class, &session.classroom, id)?, |it| lesson_of(class, it))
+            Deck::of_course(&classes::course(class, &session.classroom, id)?, |it| {
+                lesson_of(class, it)
+            })
         }
         Source::Assignment { title, exercises, link } => {
             let untitled = word(session.page.lang, "present-assignment");
@@ -205,7 +207,8 @@ pub(crate) fn back(session: &mut Session) {
 
 #[inline(never)]
 pub(crate) fn next_slide(session: &mut Session) {
-    let (Some(presentation), Some(at)) = (&mut session.lessons.presentation, &session.lessons.active)
+    let (Some(presentation), Some(at)) =
+        (&mut session.lessons.presentation, &session.lessons.active)
     else {
         return;
     };

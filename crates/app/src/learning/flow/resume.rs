@@ -2,12 +2,12 @@
 
 use crate::Session;
 use crate::classroom::score_replay::regraded;
+use crate::formats::Lesson;
+use crate::formats::hand_in::HandInError;
 use crate::lessons::resume::state;
 use crate::lessons::{LessonsMessage, StudentAttempt};
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::messages::lessons::AssignmentMessage;
-use crate::formats::Lesson;
-use crate::formats::hand_in::HandInError;
 
 /// The exercises that wait for a student's name, each with its variant.
 pub(crate) fn offered_exercises(session: &Session) -> Vec<(&Lesson, String)> {
@@ -59,7 +59,8 @@ fn read_attempts(session: &Session, text: &str) -> Result<Vec<StudentAttempt>, H
     let mut attempts = Vec::new();
     for mut given in stored {
         let found = offered.iter().find(|(lesson, variant)| {
-            *variant == given.log.variant && lesson.versions().any(|it| it == given.hand_in.exercise)
+            *variant == given.log.variant
+                && lesson.versions().any(|it| it == given.hand_in.exercise)
         });
         let Some((lesson, _)) = found else { continue };
         if !has_results {

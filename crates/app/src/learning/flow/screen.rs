@@ -7,18 +7,22 @@ use crate::simulation::ids::LabId;
 use crate::simulation::narration::current_story::NarrationItem;
 use crate::simulation::run::replay::replay_at_once;
 use crate::{Notice, Session};
-use slotlab_what_if::design::Design;
 use slotlab_common::i18n::text;
 use slotlab_ui_protocol::messages::lesson_screen::LessonScreenMessage;
 use slotlab_ui_protocol::messages::speed::PlaybackSpeed;
 use slotlab_ui_protocol::page::Panels;
+use slotlab_what_if::design::Design;
 
 #[inline(never)]
 pub(crate) fn update(session: &mut Session, msg: LessonScreenMessage) {
     match msg {
-        LessonScreenMessage::SelectAnswer(answer) => session.lessons.screen.selected_answer = Some(answer),
+        LessonScreenMessage::SelectAnswer(answer) => {
+            session.lessons.screen.selected_answer = Some(answer)
+        }
         LessonScreenMessage::Replay => replay(session),
-        LessonScreenMessage::OpenInPlayground if session.embed.article.is_some() => session.open_in_new_window(),
+        LessonScreenMessage::OpenInPlayground if session.embed.article.is_some() => {
+            session.open_in_new_window()
+        }
         LessonScreenMessage::OpenInPlayground => open_in_playground(session),
         LessonScreenMessage::Return => return_to_lesson(session, HistoryUpdate::Push),
         LessonScreenMessage::PresentNext => super::presentation::next(session),
@@ -77,7 +81,9 @@ pub(crate) fn restore(session: &mut Session, saved: Option<SavedScreen>) -> bool
         (_, Some(saved)) => saved.clock,
         (PartPhase::Working | PartPhase::Solved, None) if has_acted => ClockState::Running,
         (PartPhase::Working | PartPhase::Solved, None) => ClockState::Waiting,
-        (PartPhase::Reading | PartPhase::Predicting { .. } | PartPhase::Watched(_), None) => ClockState::Paused,
+        (PartPhase::Reading | PartPhase::Predicting { .. } | PartPhase::Watched(_), None) => {
+            ClockState::Paused
+        }
     };
     session.playback.set_playing(clock == ClockState::Running);
     session.simulation.awaits_first_action = clock == ClockState::Waiting;
@@ -162,7 +168,11 @@ fn spare_servers_notice(session: &Session) -> Option<Notice> {
     let names = spare.map(|(ix, _)| run.name_of(ix)).filter(|it| !view.includes(it));
     let names = names.collect::<Vec<_>>().join(", ");
     (!names.is_empty()).then(|| {
-        Notice::InvalidOption(text(session.page.lang, "lesson-spare-servers", &[("names", names.into())]))
+        Notice::InvalidOption(text(
+            session.page.lang,
+            "lesson-spare-servers",
+            &[("names", names.into())],
+        ))
     })
 }
 
@@ -184,7 +194,8 @@ pub(crate) fn is_copy_of(session: &Session, lab: LabId) -> bool {
 /// would seem to hang.
 pub(crate) fn advance_for_command(session: &mut Session, elapsed_us: u64) {
     const MAX_STEP_US: u64 = 100_000;
-    let is_acting = session.lessons.active.iter().any(|at| !matches!(at.phase, PartPhase::Watching(_)));
+    let is_acting =
+        session.lessons.active.iter().any(|at| !matches!(at.phase, PartPhase::Watching(_)));
     let is_narrated = session.playback.playing && session.playback.speed == PlaybackSpeed::Auto;
     if is_acting
         && is_narrated

@@ -1,15 +1,15 @@
 //! Shows the view that a lesson's part asks for, and runs the part's directives on the cluster and the application.
 
 use crate::Session;
+use crate::formats::Lesson;
+use crate::formats::part_view::Control;
 use crate::picture::diagrams::part_picture::PartPicture;
 use crate::simulation::client_side::applications;
 use slotlab_client_tools::client::ClientConfig;
-use slotlab_ui_protocol::messages::Message;
-use slotlab_ui_protocol::messages::application::ApplicationMessage;
 use slotlab_engine::script::{ScriptError, ScriptRequest};
 use slotlab_engine::sim::Action;
-use crate::formats::Lesson;
-use crate::formats::part_view::Control;
+use slotlab_ui_protocol::messages::Message;
+use slotlab_ui_protocol::messages::application::ApplicationMessage;
 
 /// Shows the view of the part that is about to begin. A view that the learner chose stays while views can be chosen.
 pub(crate) fn show_part(session: &mut Session, lesson: &Lesson, part: usize) {
@@ -38,7 +38,8 @@ pub(crate) fn run_directive(session: &mut Session, directive: &str) -> Result<()
 /// Leaves the lesson and starts a client in the learner's own lab. In the last part this completes the lesson.
 #[inline(never)]
 pub(crate) fn open_playground(session: &mut Session, config: &ClientConfig) {
-    let last = session.lessons.open_lesson().filter(|(lesson, at)| at.part + 1 == lesson.parts.len());
+    let last =
+        session.lessons.open_lesson().filter(|(lesson, at)| at.part + 1 == lesson.parts.len());
     if let Some(parts) = last.map(|(lesson, _)| lesson.parts.len()) {
         session.lesson_handler().note_progress(parts);
     }

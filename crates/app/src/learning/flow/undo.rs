@@ -1,11 +1,11 @@
 //! Undoes a mistake in a lesson's task without starting the task again.
 
 use crate::Session;
+use crate::formats::Task;
 use crate::labs::undo::history::{Transition, UndoStep};
 use crate::labs::undo::user_action::UserAction;
 use crate::simulation::run::action_impact::most_significant_action;
 use crate::simulation::run::branch_switch::RunMark;
-use crate::formats::Task;
 
 const REPLAY_EVENTS: u64 = 100_000;
 
@@ -44,7 +44,9 @@ pub(crate) fn undo_mistake(session: &mut Session) {
                 }
                 session.undo();
             }
-            _ => return session.go_to_part(session.lessons.active.as_ref().map_or(0, |at| at.part)),
+            _ => {
+                return session.go_to_part(session.lessons.active.as_ref().map_or(0, |at| at.part));
+            }
         }
     }
 }

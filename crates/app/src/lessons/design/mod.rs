@@ -10,10 +10,10 @@ pub(crate) mod view;
 
 use crate::lessons::scoring::Solution;
 use crate::simulation::run::Run;
-use slotlab_what_if::design::DesignError;
+use playback::FailurePlayback;
 use slotlab_engine::timeline::BranchId;
 use slotlab_what_if::analysis::failure_test::FailureTest;
-use playback::FailurePlayback;
+use slotlab_what_if::design::DesignError;
 
 #[derive(Debug, Default)]
 pub(crate) struct DesignEditor {

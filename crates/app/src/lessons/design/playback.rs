@@ -1,10 +1,10 @@
 //! Plays back one tested failure. It is simulated again on a copy of the world, and each change of the cluster becomes
 //! a step.
 
-use slotlab_engine::diagnosis::{flagged_peers, is_served, master_of};
 use slotlab_common::model::message::Flags;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::{Millis, Time};
+use slotlab_engine::diagnosis::{flagged_peers, is_served, master_of};
 use slotlab_engine::sim::{Action, World};
 use slotlab_what_if::analysis::failure_test::FailureResult;
 

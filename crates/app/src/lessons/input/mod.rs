@@ -2,15 +2,15 @@
 
 pub(crate) mod view;
 
-use crate::lessons::{ActiveLesson, PartStart, Lessons, PartPhase};
-use crate::simulation::run::Run;
-use slotlab_client_tools::key_set::keys_per_slot;
-use slotlab_common::primitives::Slot;
-use slotlab_what_if::checks::LessonError;
 use crate::formats::data_line::DataLine;
 use crate::formats::input::{Field, FieldKind, FieldValue, FilledLine, InputForm};
 use crate::formats::part_view::{Detail, PartView};
+use crate::lessons::{ActiveLesson, Lessons, PartPhase, PartStart};
+use crate::simulation::run::Run;
+use slotlab_client_tools::key_set::keys_per_slot;
+use slotlab_common::primitives::Slot;
 use slotlab_engine::timeline::BranchId;
+use slotlab_what_if::checks::LessonError;
 
 #[derive(Debug, Default)]
 pub(crate) struct LessonInput {
@@ -57,7 +57,8 @@ impl<'a> OpenForm<'a> {
             self.run.played_actions_since(&begin.mark, begin.at).is_some_and(|it| it.is_empty())
         };
         let waits = self.form.is_replay() && self.active.part_start().is_some_and(is_untouched);
-        !waits && !matches!(self.active.phase, PartPhase::Predicting { .. } | PartPhase::Watching(_))
+        !waits
+            && !matches!(self.active.phase, PartPhase::Predicting { .. } | PartPhase::Watching(_))
     }
 
     fn shows_slots(self) -> bool {
@@ -135,7 +136,8 @@ impl LessonInput {
     /// Reads the fields again if the part or a text has changed.
     #[inline(never)]
     pub(crate) fn sync(&mut self, open: OpenForm<'_>) {
-        let (part, fields) = (Some((open.active.part, open.active.part_start())), &open.form.fields);
+        let (part, fields) =
+            (Some((open.active.part, open.active.part_start())), &open.form.fields);
         if self.part != part {
             *self = LessonInput { part, ..LessonInput::default() };
         }
@@ -143,7 +145,8 @@ impl LessonInput {
             self.values = fields.iter().map(|it| (open.text(it), open.value(it))).collect();
         }
         let mut keys = (0..fields.len()).filter(|it| fields[*it].kind == FieldKind::Key);
-        let edited = keys.clone().find(|it| open.active.key_field.as_ref() == Some(&fields[*it].name));
+        let edited =
+            keys.clone().find(|it| open.active.key_field.as_ref() == Some(&fields[*it].name));
         self.key_field = edited.or(keys.next()).filter(|_| open.shows_slots());
     }
 

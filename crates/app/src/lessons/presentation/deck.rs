@@ -1,8 +1,8 @@
 //! Builds the slide deck for a class, an assignment or one exercise. Speaker notes are never copied into it.
 
-use slotlab_ui_protocol::storage::checksum;
 use crate::formats::course::Screen;
 use crate::formats::{Course, Handout, Lesson, Task};
+use slotlab_ui_protocol::storage::checksum;
 
 #[derive(Clone, PartialEq, Debug, Default)]
 pub(crate) struct Deck {

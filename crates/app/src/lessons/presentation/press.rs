@@ -1,11 +1,11 @@
 //! Decides what Next and Back do within a presented step. `learning::flow::presentation` carries it out.
 
 use super::saved::{Cursor, Round};
+use crate::formats::part_view::Pace;
+use crate::formats::{ClientLine, ContentBlock, EXPORT_LINE, Exercise, LessonLine, Part, Task};
 use crate::lessons::query::LessonState;
 use crate::lessons::{PartPhase, moments};
 use slotlab_common::primitives::Time;
-use crate::formats::part_view::Pace;
-use crate::formats::{ClientLine, EXPORT_LINE, Exercise, LessonLine, Part, ContentBlock, Task};
 use std::ops::Range;
 
 /// What one press of Next does.
@@ -90,9 +90,9 @@ impl<'a> LessonState<'a> {
                 .nth(shown)
                 .map(Press::Reveal)
                 .or(follow_up.map(|_| Press::AskFollowUp)),
-            Cursor::FollowUp(round) => {
-                Some(round.next().map_or(Press::AnswerFollowUp(follow_up?.correct_index), Press::Round))
-            }
+            Cursor::FollowUp(round) => Some(
+                round.next().map_or(Press::AnswerFollowUp(follow_up?.correct_index), Press::Round),
+            ),
             Cursor::Answered => None,
         }
     }
@@ -141,8 +141,10 @@ impl<'a> LessonState<'a> {
     }
 
     fn previous_of_task(self, exercise: &Exercise) -> Option<Cursor> {
-        let (at, lines) =
-            (self.lessons.active.as_ref()?, self.lessons.presented()?.lines_run.min(exercise.solution.len()));
+        let (at, lines) = (
+            self.lessons.active.as_ref()?,
+            self.lessons.presented()?.lines_run.min(exercise.solution.len()),
+        );
         let (hints, answers) = (at.hints, self.questions().iter().filter(|it| it.is_right).count());
         if 0 < answers {
             return Some(Cursor::Work { hints, lines, answers: answers - 1 });
@@ -184,7 +186,8 @@ impl<'a> LessonState<'a> {
 
 fn paragraphs(part: &Part) -> Vec<Reveal> {
     let mut start = if part.task == Task::Read { 0 } else { part.above_task.len() };
-    let pieces: Vec<&ContentBlock> = part.above_task.iter().chain(&part.after_task).skip(start).collect();
+    let pieces: Vec<&ContentBlock> =
+        part.above_task.iter().chain(&part.after_task).skip(start).collect();
     let mut all = Vec::new();
     for paragraph in pieces.chunk_by(|_, next| !matches!(next, ContentBlock::Text(_))) {
         if !matches!(paragraph, [ContentBlock::Why(_)]) {

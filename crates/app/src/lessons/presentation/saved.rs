@@ -3,9 +3,9 @@
 //! Each tab stores its presentation in its open lab. The most recent one is also stored for the whole browser.
 
 use crate::effects::BrowserState;
+use serde::{Deserialize, Serialize};
 use slotlab_common::primitives::from_json;
 use slotlab_ui_protocol::view::presentation::Countdown;
-use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
 pub(crate) const KEY: &str = "presentation";
@@ -16,7 +16,8 @@ pub(crate) struct SavedPresentation {
     version: u32,
     pub(crate) source: Source,
     /// The checksum of the deck. After its slides have changed, the indexes below mean nothing.
-    #[serde(rename = "outline")] pub(crate) deck_checksum: u64,
+    #[serde(rename = "outline")]
+    pub(crate) deck_checksum: u64,
     pub(crate) slide: usize,
     pub(crate) cursor: Cursor,
     /// Where each slide was left, so that Back reveals nothing that was skipped.

@@ -4,15 +4,15 @@
 //! Invariant: shortening the state changes no points and gives no tries back. Grading ignores the results.
 
 use super::LONG_ANSWER;
-use crate::lessons::StudentAttempt;
-use slotlab_common::primitives::order::Arrange;
 use crate::formats::hand_in::{HAND_IN, HandInError, unpack_json};
 use crate::formats::omitted::AnswerVerdict;
 use crate::formats::points::{AttemptPoints, PartPoints};
 use crate::formats::submission::DRAW_VERSION;
-use crate::formats::{AnswerValue, ExerciseAttempt, Submission, PartWork};
-use slotlab_engine::timeline::link::pack_version;
+use crate::formats::{AnswerValue, ExerciseAttempt, PartWork, Submission};
+use crate::lessons::StudentAttempt;
 use serde::{Deserialize, Serialize};
+use slotlab_common::primitives::order::Arrange;
+use slotlab_engine::timeline::link::pack_version;
 use std::collections::BTreeMap;
 
 /// The fields of a [`StudentAttempt`] other than its hand-in. Field names are part of the format.

@@ -1,8 +1,8 @@
 //! The part of the saved progress that holds best scores, and the course's design and mistakes.
 
-use slotlab_what_if::design::Design;
 use crate::formats::editions;
 use serde::{Deserialize, Serialize};
+use slotlab_what_if::design::Design;
 use std::collections::BTreeMap;
 
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]

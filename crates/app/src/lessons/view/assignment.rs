@@ -3,18 +3,18 @@
 
 use super::attempt_warnings;
 use crate::Session;
+use crate::formats::Submission;
+use crate::formats::assignment::{AssignmentError, MAX_EXERCISES, MAX_POINTS_EXERCISES};
+use crate::formats::points::points_text;
 use crate::lessons::LessonsMessage;
 use crate::lessons::assignment::{AssignedExercise, OpenAssignment, UnavailableExercise};
 use crate::links;
 use slotlab_common::i18n::{Arg, Lang, text, word};
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::messages::lessons::AssignmentMessage;
-use crate::formats::Submission;
-use crate::formats::assignment::{AssignmentError, MAX_EXERCISES, MAX_POINTS_EXERCISES};
-use crate::formats::points::points_text;
 use slotlab_ui_protocol::view::button::Button;
-use slotlab_ui_protocol::view::lesson_part::AssignmentNav;
 use slotlab_ui_protocol::view::exercise::{ExerciseList, ExerciseOffer, ExerciseRow, HandInView};
+use slotlab_ui_protocol::view::lesson_part::AssignmentNav;
 
 /// The dialog of an assignment; None if it is about a single exercise.
 pub(crate) fn offer(session: &Session) -> Option<ExerciseOffer> {
@@ -40,7 +40,8 @@ pub(crate) fn offer(session: &Session) -> Option<ExerciseOffer> {
     }
     let name = assignment.student.as_ref().unwrap_or(&class.student);
     let lessons = || assignment.exercises.iter().filter_map(|it| it.lesson(class).ok());
-    let mut description = text(lang, "assignment-intro", &[("count", assignment.exercises.len().into())]);
+    let mut description =
+        text(lang, "assignment-intro", &[("count", assignment.exercises.len().into())]);
     if assignment.has_points {
         description = format!("{description} {}", word(lang, "points-intro"));
     }

@@ -1,11 +1,11 @@
 //! Warnings about a student's work: it cannot be graded, or it is not being saved.
 
 use crate::Session;
-use crate::lessons::StudentAttempt;
-use slotlab_common::i18n::{Arg, Lang, text, word};
 use crate::formats::hand_in::MAX_PART_US;
 use crate::formats::limits::{MAX_PART_ACTIONS, MAX_PART_DATA, MAX_PART_EVENTS, MAX_PART_TEXT};
 use crate::formats::{Lesson, PartError};
+use crate::lessons::StudentAttempt;
+use slotlab_common::i18n::{Arg, Lang, text, word};
 
 /// Why a part cannot be graded, in a sentence for the student or the teacher.
 pub(crate) fn part_error(lang: Lang, error: PartError) -> String {
@@ -38,7 +38,8 @@ pub(crate) fn for_exercise(session: &Session) -> Vec<String> {
 
 /// The warning that the open part was resumed without some of its work.
 fn omitted(session: &Session) -> Option<String> {
-    let is_omitted = session.open_attempt()?.log.omitted.affects(session.lessons.active.as_ref()?.part);
+    let is_omitted =
+        session.open_attempt()?.log.omitted.affects(session.lessons.active.as_ref()?.part);
     is_omitted.then(|| word(session.page.lang, "scorm-part-restored"))
 }
 

@@ -3,15 +3,15 @@
 
 use super::steps;
 use crate::Session;
-use crate::lessons::{LessonsMessage, Lessons};
+use crate::formats::course::CourseStep;
+use crate::lessons::{Lessons, LessonsMessage};
 use slotlab_common::i18n::{Arg, Lang, text, word};
-use slotlab_ui_protocol::messages::lessons::AssignmentMessage;
 use slotlab_ui_protocol::messages::course::CourseMessage;
+use slotlab_ui_protocol::messages::lessons::AssignmentMessage;
 use slotlab_ui_protocol::messages::{Message, PageMessage};
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::course::{CourseLink, CourseView};
-use crate::formats::course::CourseStep;
 
 /// How many chapters the card shows before the course is loaded. A test compares it with the file.
 const CHAPTER_COUNT: usize = 8;
@@ -37,8 +37,8 @@ pub(crate) fn progress(class: &Lessons) -> Vec<(usize, usize)> {
     let count = if chapters.is_empty() { CHAPTER_COUNT } else { chapters.len() };
     let share = |nth: usize| {
         let saved = class.progress.chapter(nth);
-        let (done, of) =
-            saved.map_or((0, 1), |it| (it.part_count.saturating_sub(it.unsolved.len()), it.part_count));
+        let (done, of) = saved
+            .map_or((0, 1), |it| (it.part_count.saturating_sub(it.unsolved.len()), it.part_count));
         let of = chapters.get(nth).map_or(of, |chapter| chapter.steps.len());
         (done.min(of), of.max(1))
     };
@@ -58,7 +58,8 @@ fn offer(session: &Session, progress: &[(usize, usize)]) -> CourseLink {
     let (lang, saved) = (session.page.lang, &session.lessons.progress);
     let say = |id: &str| word(lang, id);
     if let Some((id, lesson)) = saved.interrupted_lesson() {
-        let open = button(say("course-continue-lesson"), CourseMessage::Lesson(id.into(), None).into());
+        let open =
+            button(say("course-continue-lesson"), CourseMessage::Lesson(id.into(), None).into());
         let step = numbered(lang, "course-step", lesson.part, lesson.part_count);
         return CourseLink::new(say("course-welcome-back"), open, step);
     }
@@ -83,8 +84,9 @@ fn header(session: &Session, at: CourseStep, progress: &[(usize, usize)]) -> Cou
             time_left(session, progress),
         ),
         (Some(given), assigned) => {
-            let msg =
-                assigned.map_or(LessonsMessage::HandIn, |_| LessonsMessage::Assignment(AssignmentMessage::List));
+            let msg = assigned.map_or(LessonsMessage::HandIn, |_| {
+                LessonsMessage::Assignment(AssignmentMessage::List)
+            });
             (Message::Lessons(msg), super::hand_in::part_heading(session, given))
         }
     };

@@ -3,13 +3,13 @@
 pub use slotlab_ui_protocol::view::drill::{DrillChoice, DrillView};
 
 use crate::Session;
+use crate::formats::drill::Topic;
 use crate::lessons::drill::DrillMessage;
 use slotlab_common::i18n::{Arg, text, word};
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::rich;
 use slotlab_ui_protocol::view::rich::Rich;
-use crate::formats::drill::Topic;
 
 /// The drill, while it is open.
 pub fn draw(session: &Session) -> Option<DrillView> {

@@ -2,6 +2,7 @@
 //! turn" and the homework).
 
 use crate::Session;
+use crate::formats::{ContentBlock, Handout, Task};
 use crate::labs::sharing::view::qr;
 use crate::lessons::presentation::Presentation;
 use crate::lessons::presentation::deck::{Deck, Slide, SlideKind};
@@ -9,9 +10,11 @@ use crate::lessons::presentation::saved::{Ballot, Cursor, Round, Source};
 use crate::lessons::{PartPhase, ValuesAt};
 use crate::links;
 use slotlab_common::i18n::{Lang, text, word};
-use slotlab_ui_protocol::view::presentation::{Countdown, PresentationView, SlideContent, SlideLink, TextSlide, TimerAction, TimerView, VoteChoice, VoteView, letter};
+use slotlab_ui_protocol::view::presentation::{
+    Countdown, PresentationView, SlideContent, SlideLink, TextSlide, TimerAction, TimerView,
+    VoteChoice, VoteView, letter,
+};
 use slotlab_ui_protocol::view::rich::{Rich, RichPiece};
-use crate::formats::{Handout, ContentBlock, Task};
 
 /// The longest URL that is shown in full. Students would not type a longer one from a projector.
 const MAX_TYPED_ADDRESS: usize = 100;
@@ -45,9 +48,10 @@ fn of_presentation(session: &Session, presentation: &Presentation) -> Option<Pre
             SlideKind::YourTurn { handout, .. } => {
                 titled(your_turn(session, handout, *saved.timers.get(&saved.slide)?)?)
             }
-            SlideKind::Question(it) => {
-                titled(TextSlide { paragraphs: vec![Rich::from_markup(it)], ..TextSlide::default() })
-            }
+            SlideKind::Question(it) => titled(TextSlide {
+                paragraphs: vec![Rich::from_markup(it)],
+                ..TextSlide::default()
+            }),
             SlideKind::Closing => titled(closing(session, presentation)),
         },
     })
@@ -99,7 +103,8 @@ fn step(session: &Session, presentation: &Presentation) -> Option<SlideContent> 
                 why.choices.iter().map(rich).collect(),
             );
             if cursor == Cursor::Answered {
-                view.choices.get_mut(why.correct_index)?.verdict = Some(word(lang, "present-correct"));
+                view.choices.get_mut(why.correct_index)?.verdict =
+                    Some(word(lang, "present-correct"));
                 view.instruction = rich(&why.explanation);
             }
             SlideContent::Vote(view)
@@ -140,8 +145,9 @@ fn vote(
     } else {
         None
     };
-    let hands =
-        |round, choice| saved.vote_count(Ballot { slide: saved.slide, is_follow_up, round, choice });
+    let hands = |round, choice| {
+        saved.vote_count(Ballot { slide: saved.slide, is_follow_up, round, choice })
+    };
     let mut rounds = vec![(Round::First, "present-first"), (Round::Second, "present-second")];
     rounds.retain(|it| {
         open == Some(it.0) || (0..choices.len()).any(|choice| 0 < hands(it.0, choice))
@@ -194,9 +200,12 @@ fn opening(session: &Session, Presentation { deck, saved }: &Presentation) -> Te
 
 fn your_turn(session: &Session, handout: &Handout, countdown: Countdown) -> Option<TextSlide> {
     let ((lesson, at), part) = (session.lessons.open_lesson()?, session.lesson_state().part()?);
-    let (say, rich) =
-        (|id| word(session.page.lang, id), |it: &str| interpolate(session, ValuesAt::PartStart, it));
-    let paragraph = |it: &ContentBlock| if let ContentBlock::Text(text) = it { Some(rich(text)) } else { None };
+    let (say, rich) = (
+        |id| word(session.page.lang, id),
+        |it: &str| interpolate(session, ValuesAt::PartStart, it),
+    );
+    let paragraph =
+        |it: &ContentBlock| if let ContentBlock::Text(text) = it { Some(rich(text)) } else { None };
     // A challenge opens without asking for a name.
     let is_listed =
         lesson.challenge.is_some() && session.lessons.library().iter().any(|it| it.id == lesson.id);
@@ -276,7 +285,8 @@ fn link(session: &Session, end: &str, label: &str) -> SlideLink {
     let short = address.trim_start_matches("https://").trim_start_matches("http://");
     SlideLink {
         label: if short.len() <= MAX_TYPED_ADDRESS { short.into() } else { word(lang, label) },
-        code: qr::of(&address).ok_or_else(|| qr::missing_reason(lang, &address).unwrap_or_default()),
+        code: qr::of(&address)
+            .ok_or_else(|| qr::missing_reason(lang, &address).unwrap_or_default()),
         href: address.clone(),
         address,
     }

@@ -1,16 +1,16 @@
 //! State that the diagram of a lesson part keeps between frames, such as each node's role at the start of the part.
 
+use crate::formats::part_view::{LessonPicture, PartView};
 use crate::lessons::handler::PART_START_GAP;
-use crate::lessons::{ActiveLesson, PartStart, Lessons, PartPhase};
+use crate::lessons::{ActiveLesson, Lessons, PartPhase, PartStart};
 use crate::simulation::requests::hops::{role_of, shard_of};
 use crate::simulation::run::Run;
 use crate::simulation::run::forecast::FutureRole;
 use crate::tools::builder::steps::CreateSteps;
+use bytes::Bytes;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::sim::history::{ClientKind, Operation};
 use slotlab_engine::sim::{SlotAvailability, World};
-use crate::formats::part_view::{LessonPicture, PartView};
-use bytes::Bytes;
 
 /// The number of recent operations that are searched for typed keys.
 const RECENT_OPERATIONS: usize = 256;
@@ -52,8 +52,10 @@ impl PartPicture {
         let part = Some((run.instance_id(), at.part, at.part_start()));
         if self.part != part {
             // A restored part is already past its beginning, so look up the world as it was then.
-            let start =
-                at.part_start().map(|it| it.at + PART_START_GAP).filter(|it| *it < run.world().now());
+            let start = at
+                .part_start()
+                .map(|it| it.at + PART_START_GAP)
+                .filter(|it| *it < run.world().now());
             let earlier = start.and_then(|it| run.timeline().find_world(it, it, &|_| true));
             let world = earlier.as_ref().unwrap_or(run.world());
             let service = world.availability();
@@ -63,7 +65,8 @@ impl PartPicture {
             let replaced = run.shown_servers().iter().copied().filter(is_replaced).collect();
             *self = PartPicture { part, roles, replaced, ..PartPicture::default() };
         }
-        let before = self.synced_at.replace((at.is_answered(), run.timeline().availability().len()));
+        let before =
+            self.synced_at.replace((at.is_answered(), run.timeline().availability().len()));
         let view = (before != self.synced_at).then(|| class.part_view())??;
         if view.picture == Some(LessonPicture::Create) {
             self.create = CreateSteps::of_run(run);

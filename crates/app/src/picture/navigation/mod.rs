@@ -1,5 +1,6 @@
 //! Which topic, view and panel tab are open, and what is selected in the views.
 
+use crate::formats::part_view::{Detail, PartView};
 use crate::labs::sharing::figure::Figure;
 use crate::lessons::{Lessons, PartPhase};
 use crate::picture::diagrams::part_picture::PartPicture;
@@ -7,11 +8,10 @@ use crate::simulation::playback::state::Playback;
 use crate::simulation::requests::{Clock, Requests};
 use crate::simulation::run::Run;
 use slotlab_common::primitives::Slot;
+use slotlab_engine::sim::EntryId;
 use slotlab_ui_protocol::page::{Page, StageKind, Topic};
 use slotlab_ui_protocol::view::bar::{ControlTab, Tabs};
 use slotlab_ui_protocol::view::navigation::{PanelLayout, SideTab};
-use slotlab_engine::sim::EntryId;
-use crate::formats::part_view::{Detail, PartView};
 
 /// The minimum width of the stage together with the narrowest text column, in pixels.
 const MIN_SCENE: f64 = 820.0;

@@ -36,7 +36,8 @@ pub(super) fn is_requested(pairs: &[(String, String)]) -> bool {
 
 /// Whether the script has to run again, because it ran before the address was read and a figure places its client.
 pub(super) fn repeats_script(session: &Session, pairs: &[(String, String)]) -> bool {
-    let script = session.embed.article.as_ref().filter(|_| is_requested(pairs)).map(|it| &it.script);
+    let script =
+        session.embed.article.as_ref().filter(|_| is_requested(pairs)).map(|it| &it.script);
     let lines = script.and_then(|it| article_script::lines(it, session.page.lang).ok());
     lines.iter().flatten().any(press::cuts_off)
 }
@@ -74,7 +75,8 @@ pub(super) fn on_source_loaded(session: &mut Session, is_replay: bool) {
 /// Runs when a lab that requests had changed before a reload replaces the initial one.
 pub(super) fn sync_saved_lab(session: &mut Session) {
     if let Some(figure) = &mut session.embed.figure {
-        *figure = Figure { buttons: figure.buttons.clone(), is_script_driven: true, ..Figure::default() };
+        *figure =
+            Figure { buttons: figure.buttons.clone(), is_script_driven: true, ..Figure::default() };
     }
 }
 
@@ -85,7 +87,8 @@ pub(super) fn is_preparing(session: &Session) -> bool {
 
 /// Runs after every message. Starts the figure once its lab, keys and script are ready.
 pub(super) fn prepare(session: &mut Session) {
-    if is_preparing(session) && session.opening.is_none() && session.embed.pending_article.is_none() {
+    if is_preparing(session) && session.opening.is_none() && session.embed.pending_article.is_none()
+    {
         begin(session);
     }
 }
@@ -118,7 +121,8 @@ fn begin(session: &mut Session) {
     run.seek(end);
     let Some(figure) = &mut session.embed.figure else { return };
     figure.start = Some(Start { at, end, mark: run.mark() });
-    (session.simulation.awaits_first_action, session.learning.tour.is_shown, session.page.open) = (false, false, Panels::default());
+    (session.simulation.awaits_first_action, session.learning.tour.is_shown, session.page.open) =
+        (false, false, Panels::default());
     let notice = session.notice.take();
     press::rewind(session);
     restore(session);
@@ -161,7 +165,8 @@ pub(super) fn update(session: &mut Session, message: FigureMessage) {
     session.notice = None;
     session.navigation.requests.finish_drawing();
     let is_at_end = session
-        .embed.figure
+        .embed
+        .figure
         .as_ref()
         .zip(session.run.as_ref())
         .is_some_and(|(it, run)| it.end().is_some_and(|end| end <= run.world().now()));
@@ -228,7 +233,8 @@ pub(crate) fn sync_request(session: &mut Session) {
 /// Leaves time to the article's script, which has asked to play or to seek.
 pub(crate) fn release_time(session: &mut Session) {
     if let Some(figure) = &mut session.embed.figure {
-        (figure.timing, figure.is_script_driven, session.playback.limit) = (Timing::Free, true, None);
+        (figure.timing, figure.is_script_driven, session.playback.limit) =
+            (Timing::Free, true, None);
     }
 }
 

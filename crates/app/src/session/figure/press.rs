@@ -3,6 +3,9 @@
 use super::skip_to_end;
 use crate::controls::keys::requests;
 use crate::controls::nodes::cluster::needs_rebalance;
+use crate::formats::LessonLine;
+use crate::formats::data_line::DataLine;
+use crate::formats::node_line::NodeLine;
 use crate::labs::sharing::article_script::REPLY_TIMEOUT_US;
 use crate::labs::sharing::figure::{Press, Start, Timing};
 use crate::learning::flow::node_line;
@@ -16,13 +19,10 @@ use crate::{Notice, Session};
 use slotlab_common::i18n::{text, word};
 use slotlab_common::model::fault::FaultKind;
 use slotlab_common::primitives::{Millis, Time};
-use slotlab_ui_protocol::messages::OperationMessage;
-use slotlab_ui_protocol::page::Topic;
 use slotlab_engine::script::{Directive, ScriptRequest};
 use slotlab_engine::sim::{Action, EntryKind};
-use crate::formats::LessonLine;
-use crate::formats::data_line::DataLine;
-use crate::formats::node_line::NodeLine;
+use slotlab_ui_protocol::messages::OperationMessage;
+use slotlab_ui_protocol::page::Topic;
 
 /// The number of presses after which a figure has to start again.
 pub(super) const MAX_PRESSES: usize = 100;
@@ -43,7 +43,9 @@ enum ParsedLine {
 }
 
 pub(super) fn press(session: &mut Session, index: usize) {
-    let Some(button) = session.embed.figure.as_ref().and_then(|it| it.buttons.get(index)) else { return };
+    let Some(button) = session.embed.figure.as_ref().and_then(|it| it.buttons.get(index)) else {
+        return;
+    };
     let lines = button.lines.clone();
     let interrupted = playing_at(session, index);
     skip_to_end(session);
@@ -101,13 +103,15 @@ pub(super) fn rewind(session: &mut Session) {
         run.rewind_to_mark(&start.mark);
         run.refresh_derived_state();
     }
-    (figure.timing, figure.last_press, session.console.node) = (Timing::Until(start.end), None, None);
+    (figure.timing, figure.last_press, session.console.node) =
+        (Timing::Until(start.end), None, None);
     skip_to_end(session);
 }
 
 /// Makes the result of the article's requests, such as its code blocks, the state to which Again returns.
 fn start_after_requests(session: &mut Session) {
-    let Some(figure) = session.embed.figure.as_mut().filter(|it| it.is_script_driven && it.end().is_none())
+    let Some(figure) =
+        session.embed.figure.as_mut().filter(|it| it.is_script_driven && it.end().is_none())
     else {
         return;
     };
@@ -135,7 +139,11 @@ fn show(session: &mut Session, at: Time, end: Time) {
 fn run_lines(session: &mut Session, lines: &[LessonLine]) -> Result<Option<[String; 2]>, Notice> {
     if session.embed.figure.iter().any(|it| MAX_PRESSES <= it.presses.len()) {
         let limit = [("limit", MAX_PRESSES.into())];
-        return Err(Notice::InvalidOption(text(session.page.lang, "figure-too-many-presses", &limit)));
+        return Err(Notice::InvalidOption(text(
+            session.page.lang,
+            "figure-too-many-presses",
+            &limit,
+        )));
     }
     let mut reply = None;
     for line in lines {

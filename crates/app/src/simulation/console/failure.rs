@@ -131,7 +131,8 @@ fn failure<'a>(run: &'a Run, typed: &Entry, next: Option<EntryId>) -> Option<Fai
 /// Whether the console or redis-cli answered a line with an error, without running it.
 pub(crate) fn is_refused(run: &Run, typed: &Entry) -> bool {
     if let EntryKind::Action(Action::Type { line, client }) = &typed.kind {
-        let is_redis_cli = run.branch_data().terminals.get(*client).is_some_and(|it| it.is_interactive);
+        let is_redis_cli =
+            run.branch_data().terminals.get(*client).is_some_and(|it| it.is_interactive);
         return is_redis_cli && quote::split(line.as_bytes()).is_none();
     }
     let EntryKind::Action(Action::Shell { line, at, .. }) = &typed.kind else { return false };

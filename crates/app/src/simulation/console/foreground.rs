@@ -10,7 +10,7 @@ use super::terminal::{Foreground, Terminal, announces_container_name, command, i
 use crate::simulation::run::Run;
 use slotlab_common::model::action::ScriptMode;
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_engine::sim::{Action, ClientId, ActionResult, Entry, EntryId, EntryKind, Place};
+use slotlab_engine::sim::{Action, ActionResult, ClientId, Entry, EntryId, EntryKind, Place};
 
 /// The effect of an action on the console's foreground program.
 pub(crate) enum ForegroundChange {
@@ -134,7 +134,11 @@ impl Run {
         let last = self.log().last().map(|entry| &entry.kind);
         matches!(last, Some(EntryKind::Action(Action::Shell { .. })))
     }
-    pub(crate) fn record_foreground_change(&mut self, change: ForegroundChange, done: ActionResult) {
+    pub(crate) fn record_foreground_change(
+        &mut self,
+        change: ForegroundChange,
+        done: ActionResult,
+    ) {
         let data = self.branch_data_mut();
         match change {
             ForegroundChange::Script(is_background) => {

@@ -24,8 +24,8 @@ use crate::simulation::run::log_index::until;
 use slotlab_client_tools::compose::Files;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::{Millis, Time};
-use slotlab_ui_protocol::page::{ConsoleTab, Panel};
 use slotlab_engine::sim::{Action, ClientId, EntryId, EntryKind, Place};
+use slotlab_ui_protocol::page::{ConsoleTab, Panel};
 
 /// The number of lines that fit above the prompt, including the typed one.
 pub(crate) const LINES_ABOVE_PROMPT: usize = 3;
@@ -101,7 +101,8 @@ impl ConsoleHandler<'_> {
     /// A line runs at the moment that is on the screen, even after a rewind.
     pub(crate) fn submit(&mut self) {
         let blank = self.line_editor.line.trim().is_empty() && !self.line_editor.is_searching();
-        let (line, was_pasted) = (self.line_editor.take(), std::mem::take(&mut self.queue.was_pasted));
+        let (line, was_pasted) =
+            (self.line_editor.take(), std::mem::take(&mut self.queue.was_pasted));
         let is_typed_cli =
             self.queue.len() == 0 && self.queue.unfinished.is_none() && starts_redis_cli(&line);
         if let Some(client) =
@@ -366,7 +367,8 @@ impl ConsoleHandler<'_> {
 
     /// Handles Ctrl-L: clears the screen.
     fn clear_screen(&mut self) {
-        *self.cleared_until = self.cx.run.as_ref().and_then(|run| run.log().last()).map(|entry| entry.id);
+        *self.cleared_until =
+            self.cx.run.as_ref().and_then(|run| run.log().last()).map(|entry| entry.id);
     }
 
     /// Rewinds to the start of the run and plays it, showing the output of Docker Compose.

@@ -35,7 +35,8 @@ pub(crate) struct Commands {
 
 /// The prompt that a line begins with, and the rest. `hash`: whether `# ` is one, rather than a comment.
 fn split_prompt(line: &str, hash: bool) -> Option<(Recipient, &str)> {
-    let (prompt, command) = slotlab_client_tools::shell::prompt::split_prompt(line.trim_start(), hash)?;
+    let (prompt, command) =
+        slotlab_client_tools::shell::prompt::split_prompt(line.trim_start(), hash)?;
     let reader = match prompt {
         Prompt::Redis(address) => Recipient::Redis(address.to_owned()),
         // Typed lines come here too: `$cli ping` has a variable, and `ls> file` a redirection.

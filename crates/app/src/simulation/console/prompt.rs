@@ -10,9 +10,9 @@ use crate::simulation::console::terminal::Foreground;
 use crate::simulation::run::Run;
 use crate::simulation::run::log_index::until;
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_ui_protocol::page::Page;
 use slotlab_engine::sim::{Action, ClientId, EntryKind, Place};
 use slotlab_engine::story::StoryOutcome;
+use slotlab_ui_protocol::page::Page;
 
 /// A read-only view of the console's state.
 #[derive(Clone, Copy)]
@@ -48,7 +48,8 @@ impl Prompt<'_> {
             return Some(own.map_or(Foreground::NewCli(node), Foreground::Cli));
         }
         // A lab that began empty is used from the shell.
-        let home = || suggest::default_server(run).filter(|_| !run.initial_spec().containers.is_empty());
+        let home =
+            || suggest::default_server(run).filter(|_| !run.initial_spec().containers.is_empty());
         let front = run
             .foreground()
             .filter(|front| !is_removed(run, *front))

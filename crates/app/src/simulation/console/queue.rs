@@ -10,7 +10,7 @@ use crate::simulation::run::Run;
 use crate::simulation::run::log_index::until;
 use slotlab_common::primitives::{Millis, Time};
 use slotlab_engine::sim::terminal::docker::lifecycle::{LifecycleStep, StepCompletion};
-use slotlab_engine::sim::{Action, EntryKind, ContainerEvent};
+use slotlab_engine::sim::{Action, ContainerEvent, EntryKind};
 use std::collections::VecDeque;
 
 /// The maximum number of queued commands.
@@ -104,7 +104,8 @@ pub(crate) fn unfinished_work(run: &Run, is_batch: bool) -> Option<Blocker> {
     }
     // Do not wait for a program that never ends by itself; treat it as running in another terminal.
     let repeats = last_line(run).is_some_and(|line| line.contains(" -r -1"));
-    let reads = run.branch_data().terminals.get(client).is_some_and(|terminal| terminal.is_interactive);
+    let reads =
+        run.branch_data().terminals.get(client).is_some_and(|terminal| terminal.is_interactive);
     let is_endless = view.is_listening
         || repeats
         || availability::awaited_server(run, client).is_some()
@@ -113,7 +114,8 @@ pub(crate) fn unfinished_work(run: &Run, is_batch: bool) -> Option<Blocker> {
 }
 
 fn is_answer(command: &Command) -> bool {
-    command.recipient == Recipient::Any && !is_shell_command(&command.text) || command.text.trim() == "yes"
+    command.recipient == Recipient::Any && !is_shell_command(&command.text)
+        || command.text.trim() == "yes"
 }
 
 /// Whether the foreground program is waiting for the answer to a question rather than for a command.
@@ -156,8 +158,10 @@ pub(crate) fn done_at(run: &Run, place: usize, step: &LifecycleStep) -> Option<T
     let ends = |kind: &EntryKind| {
         matches!(
             (step.completion, kind),
-            (StepCompletion::Ended, EntryKind::Container(ContainerEvent::Exited(_) | ContainerEvent::PowerLost))
-                | (StepCompletion::Started, EntryKind::Container(ContainerEvent::Started))
+            (
+                StepCompletion::Ended,
+                EntryKind::Container(ContainerEvent::Exited(_) | ContainerEvent::PowerLost)
+            ) | (StepCompletion::Started, EntryKind::Container(ContainerEvent::Started))
                 | (StepCompletion::Removed, EntryKind::Container(ContainerEvent::Removed))
         )
     };

@@ -57,7 +57,8 @@ impl Terminals {
     /// The latest interactive terminal for `node` that exists at the cursor. One whose connection was lost is skipped,
     /// because it would answer the next line with a connection error.
     pub(crate) fn find(&self, world: &World, node: ContainerIx, follow: bool) -> Option<&Terminal> {
-        let is_sound = |client| world.clients().any(|view| view.id == client && !view.is_disconnected);
+        let is_sound =
+            |client| world.clients().any(|view| view.id == client && !view.is_disconnected);
         self.opened().rev().find(|own| {
             own.node == node
                 && own.follows_redirects == follow
@@ -154,7 +155,12 @@ impl Terminals {
     }
     pub(crate) fn open_script(&mut self, at: EntryId, client: ClientId, is_background: bool) {
         // A script reads no Redis commands, so its node is never used.
-        let terminal = Terminal { client, node: ContainerIx(0), follows_redirects: false, is_interactive: false };
+        let terminal = Terminal {
+            client,
+            node: ContainerIx(0),
+            follows_redirects: false,
+            is_interactive: false,
+        };
         self.0.insert(
             at,
             if is_background {

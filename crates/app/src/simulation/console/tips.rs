@@ -51,7 +51,9 @@ fn printed_by_shell(run: &Run, typed: &Entry) -> Vec<String> {
         }
         Some(ShellReply::Logs(logs, filters)) if filters.is_empty() => {
             let all = run.index().printed().iter().rev();
-            let own = all.filter(|it| it.position < run.log().len() && logs.containers.contains(&it.container));
+            let own = all.filter(|it| {
+                it.position < run.log().len() && logs.containers.contains(&it.container)
+            });
             let lines = own.filter_map(|it| match &it.output {
                 DockerOutput::Line(text) => Some(text.clone()),
                 DockerOutput::Exited(_) | DockerOutput::Refused(_) => None,
@@ -87,7 +89,9 @@ impl Tips {
 
     fn find(&self, entry: &Entry) -> Option<&CheckedLine> {
         let wanted = (entry.id, entry.at, typed_line(entry)?);
-        self.0.iter().rfind(|CheckedLine { typed: (id, at, line), .. }| (*id, *at, &line[..]) == wanted)
+        self.0
+            .iter()
+            .rfind(|CheckedLine { typed: (id, at, line), .. }| (*id, *at, &line[..]) == wanted)
     }
 
     /// The remark on the line that was typed in this entry.

@@ -21,7 +21,10 @@ impl ComparedRange<'_> {
 }
 
 /// All slots, in ascending order.
-pub(crate) fn compare<'a>(map: &'a [CachedRange], service: &SlotAvailability) -> Vec<ComparedRange<'a>> {
+pub(crate) fn compare<'a>(
+    map: &'a [CachedRange],
+    service: &SlotAvailability,
+) -> Vec<ComparedRange<'a>> {
     let (mut ranges, mut next) = (Vec::new(), Slot::new(0));
     while let Some(first) = next {
         let span = service.of(first);

@@ -9,14 +9,14 @@ use super::requests::Requests;
 use super::requests::index::is_typed;
 use super::run::Run;
 use super::run::formation::has_cluster;
+use cached_map::ComparedRange;
 use slotlab_client_tools::client::{CachedRange, ClientState, Library};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::node::Node;
+use slotlab_engine::sim::availability::{NoReplyReason, SlotSpan, SlotStatus};
 use slotlab_engine::sim::client::application::traffic::traffic_client;
 use slotlab_engine::sim::key_census::Viewpoint;
-use slotlab_engine::sim::availability::{NoReplyReason, SlotStatus, SlotSpan};
 use slotlab_engine::sim::{Place, SlotAvailability, World};
-use cached_map::ComparedRange;
 use streams::Stream;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -100,8 +100,9 @@ impl CurrentClient {
 
     fn find_own_view(&self, run: &Run) -> Option<(Obstacle, Viewpoint)> {
         let world = run.world();
-        let is_cut =
-            |place, node| world.slot_status_from(place, node) == SlotStatus::Silent(NoReplyReason::Partitioned);
+        let is_cut = |place, node| {
+            world.slot_status_from(place, node) == SlotStatus::Silent(NoReplyReason::Partitioned)
+        };
         let differs = |node| is_cut(self.place, node) != is_cut(Place::Host, node);
         let is_behind = matches!(self.place, Place::Container(ix)
             if client_side::is_cut_off(run, ix) || world.nodes().any(|it| differs(it.0)));
@@ -112,8 +113,8 @@ impl CurrentClient {
         let (service, mut is_stale) = (world.availability(), false);
         let span = |range: ComparedRange<'_>| {
             let cached = range.cached.and_then(|it| it.node).filter(|_| range.is_stale());
-            let dead_end =
-                cached.filter(|it| is_failing(*it) && !replies(world.slot_status_from(self.place, *it)));
+            let dead_end = cached
+                .filter(|it| is_failing(*it) && !replies(world.slot_status_from(self.place, *it)));
             is_stale |= dead_end.is_some();
             let known = *service.of(range.first);
             let owner = dead_end.or_else(|| {

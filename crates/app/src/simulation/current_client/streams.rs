@@ -5,7 +5,9 @@ use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::order::Arrange;
 use slotlab_common::primitives::{Millis, Time};
 use slotlab_engine::sim::World;
-use slotlab_engine::sim::client::application::traffic::{SAMPLE_PERIOD, recent_requests, request_counts};
+use slotlab_engine::sim::client::application::traffic::{
+    SAMPLE_PERIOD, recent_requests, request_counts,
+};
 use slotlab_engine::sim::history::{Attempt, Response};
 
 /// An attempt counts as failed once its node has sent nothing for this long.

@@ -7,8 +7,8 @@ pub(crate) mod view;
 use crate::simulation::run::Run;
 use crate::simulation::run::log_index::until;
 use slotlab_common::primitives::Time;
-use slotlab_ui_protocol::messages::why::is_create_line;
 use slotlab_engine::sim::{Action, Entry, EntryKind};
+use slotlab_ui_protocol::messages::why::is_create_line;
 
 /// The last line typed at or before `at`, with its log entry.
 pub(crate) fn command_before(run: &Run, at: Time) -> Option<(&Entry, &str)> {

@@ -205,7 +205,9 @@ fn scope(operation: &Operation) -> Option<Scope> {
     Some(match (word(operation, 0).as_str(), word(operation, 1).as_str()) {
         ("keys" | "scan" | "dbsize" | "randomkey", _) | ("info", "keyspace") => Scope::Keys,
         ("flushall" | "flushdb", _) => Scope::Flush,
-        ("config", "set") if PER_NODE_SETTINGS.iter().any(|it| word(operation, 2).starts_with(it)) => {
+        ("config", "set")
+            if PER_NODE_SETTINGS.iter().any(|it| word(operation, 2).starts_with(it)) =>
+        {
             return None;
         }
         ("config", "set")

@@ -13,7 +13,9 @@ pub fn of(kind: ChapterKind, fault: Fault) -> StoryPhase {
         ChapterKind::ManualFailover => StoryPhase::Handover,
         ChapterKind::Suspected => StoryPhase::Suspected,
         ChapterKind::MarkedFail => StoryPhase::Agreed,
-        ChapterKind::VoteRequest | ChapterKind::Vote | ChapterKind::VoteDenied(_) => StoryPhase::Votes,
+        ChapterKind::VoteRequest | ChapterKind::Vote | ChapterKind::VoteDenied(_) => {
+            StoryPhase::Votes
+        }
         ChapterKind::Promoted => StoryPhase::Promoted,
         ChapterKind::ServedAgain => StoryPhase::Served,
         ChapterKind::Returned if fault == Fault::ManualFailover => StoryPhase::SteppedDown,

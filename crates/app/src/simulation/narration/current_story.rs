@@ -8,8 +8,8 @@ use crate::simulation::playback::state::Playback;
 use crate::simulation::run::Run;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Time;
-use slotlab_ui_protocol::messages::speed::PlaybackSpeed;
 use slotlab_engine::story::{ChapterKind, Story, StoryOutcome};
+use slotlab_ui_protocol::messages::speed::PlaybackSpeed;
 
 /// Identifies a story independently of its index in a branch: its node and its start time.
 type StoryId = (ContainerIx, Time);
@@ -57,7 +57,11 @@ impl NarrationState {
         *self = NarrationState::default();
     }
     fn finish_story(&mut self, name: StoryId) {
-        *self = NarrationState { last_story: Some(name), is_card_open: true, ..NarrationState::default() };
+        *self = NarrationState {
+            last_story: Some(name),
+            is_card_open: true,
+            ..NarrationState::default()
+        };
     }
 }
 
@@ -93,14 +97,18 @@ impl NarrationState {
         let stories = run.stories();
         let now = run.world().now();
         // If the cursor is before the story was known, the earlier narration is shown instead.
-        let is_told = |story: &Story| Some(name(story)) == self.last_story && story.until(now).is_some();
+        let is_told =
+            |story: &Story| Some(name(story)) == self.last_story && story.until(now).is_some();
         let told = stories.all().position(is_told).or_else(|| {
             let mut all = run.operations().all().map(|(story, _)| story);
-            all.find(|story| self.last_story.is_some() && ended_operation(run, *story) == self.last_story)
+            all.find(|story| {
+                self.last_story.is_some() && ended_operation(run, *story) == self.last_story
+            })
         });
         let card = told.filter(|_| self.is_card_open).map(NarrationItem::Card);
         let step = playback.auto_speed.step().filter(|step| step.at <= now);
-        let chapter = step.map(|step| NarrationItem::Chapter(step.chapter_index.0, step.chapter_index.1));
+        let chapter =
+            step.map(|step| NarrationItem::Chapter(step.chapter_index.0, step.chapter_index.1));
         if self.is_reading_chapter {
             return chapter.or(card);
         }
@@ -142,7 +150,8 @@ impl NarrationState {
         if let Some(story) = story.filter(|story| story.is_resolved()) {
             self.finish_story(name(story));
             self.suppress_return_chapter(run, playback);
-        } else if let Some(name) = step.and_then(|step| ended_operation(run, step.chapter_index.0)) {
+        } else if let Some(name) = step.and_then(|step| ended_operation(run, step.chapter_index.0))
+        {
             self.finish_story(name);
         }
     }
@@ -162,8 +171,9 @@ impl NarrationState {
         let Some(step) = playback.auto_speed.step() else { return };
         if let Some(operation) = run.operations().get(step.chapter_index.0) {
             let is_last = operation.chapters.len() == step.chapter_index.1 + 1;
-            let is_new =
-                |name: &StoryId| is_last && (self.is_reading_chapter || self.last_story != Some(*name));
+            let is_new = |name: &StoryId| {
+                is_last && (self.is_reading_chapter || self.last_story != Some(*name))
+            };
             if let Some(name) = ended_operation(run, step.chapter_index.0).filter(is_new) {
                 self.finish_story(name);
             }
@@ -214,5 +224,6 @@ fn yields_to_card(
 fn is_return(run: &Run, playback: &Playback, place: usize, nth: usize) -> bool {
     let story = run.stories().all().nth(place);
     let chapter = story.and_then(|story| story.chapters.get(nth));
-    chapter.is_some_and(|chapter| chapter.kind.is_after_recovery()) && !playback.auto_speed.has_min_time_passed()
+    chapter.is_some_and(|chapter| chapter.kind.is_after_recovery())
+        && !playback.auto_speed.has_min_time_passed()
 }

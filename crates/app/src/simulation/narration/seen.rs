@@ -42,7 +42,10 @@ impl SeenChapters {
 }
 
 /// The stored name of a beat's kind of chapter. None for the end of an operation, which its summary replaces at once.
-fn name(run: &Run, NarrationStep { chapter_index: (story, nth), .. }: NarrationStep) -> Option<&'static str> {
+fn name(
+    run: &Run,
+    NarrationStep { chapter_index: (story, nth), .. }: NarrationStep,
+) -> Option<&'static str> {
     if let Some(operation) = run.operations().get(story) {
         return match operation.chapters.get(nth)?.1 {
             Phase::Handshake => Some("handshake"),

@@ -160,9 +160,9 @@ impl AutoSpeed {
     }
     /// The wall microseconds per virtual microsecond, while packets are shown in slow motion.
     pub fn slowdown(&self) -> Option<u64> {
-        let segment = self
-            .segment
-            .filter(|segment| !segment.is_eased && self.clock < segment.started_at + segment.duration)?;
+        let segment = self.segment.filter(|segment| {
+            !segment.is_eased && self.clock < segment.started_at + segment.duration
+        })?;
         Some(segment.duration / segment.to.micros_since(segment.from).max(1))
     }
 
@@ -325,7 +325,9 @@ impl AutoSpeed {
             _ if flies => {
                 Some(segment(landed, landed.micros_since(now) * SLOW_MOTION_FACTOR, false))
             }
-            NextStep::At(at) => Some(segment(at, left.max(idle_wall_time(at.micros_since(now))), true)),
+            NextStep::At(at) => {
+                Some(segment(at, left.max(idle_wall_time(at.micros_since(now))), true))
+            }
             NextStep::BeyondLookahead | NextStep::Unknown => None,
         }
     }

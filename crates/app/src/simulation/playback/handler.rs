@@ -16,10 +16,10 @@ use crate::simulation::run::story_steps::{NarrationStep, cursor_for_step};
 use slotlab_client_tools::client::Library;
 use slotlab_common::model::action::ActionCategory;
 use slotlab_common::primitives::{Millis, Time};
-use slotlab_ui_protocol::messages::speed::{FIXED_SPEEDS, PlaybackSpeed};
-use slotlab_ui_protocol::page::NarrationPace;
 use slotlab_engine::sim::Action;
 use slotlab_engine::sim::client::application::keys::is_adding_keys;
+use slotlab_ui_protocol::messages::speed::{FIXED_SPEEDS, PlaybackSpeed};
+use slotlab_ui_protocol::page::NarrationPace;
 
 /// The furthest that a seek may go beyond the time simulated so far.
 const MAX_SEEK_AHEAD: Millis = Millis::from_s(120);
@@ -63,7 +63,9 @@ impl PlaybackHandler<'_> {
             PlaybackSpeed::Auto => {
                 let before = playback.auto_speed.step().copied();
                 advance_at_auto_speed(run, playback, elapsed, self.cx.page.prefers_reduced_motion);
-                if playback.auto_speed.step().map(|it| it.chapter_index) != before.map(|it| it.chapter_index) {
+                if playback.auto_speed.step().map(|it| it.chapter_index)
+                    != before.map(|it| it.chapter_index)
+                {
                     playback.pace_step(run, self.cx.page.lang, before, can_wait);
                 }
             }
@@ -188,7 +190,10 @@ impl PlaybackHandler<'_> {
     /// Goes to a chapter of a story, if it has been simulated.
     pub(crate) fn go_to_chapter(&mut self, story: usize, chapter: usize) {
         let Some(run) = &self.cx.run else { return };
-        let place = run.all_narration_steps().iter().rposition(|b| b.chapter_index.0 == story && b.chapter_index.1 <= chapter);
+        let place = run
+            .all_narration_steps()
+            .iter()
+            .rposition(|b| b.chapter_index.0 == story && b.chapter_index.1 <= chapter);
         if let Some(place) = place {
             self.go_to_step(place);
         }
@@ -283,7 +288,11 @@ impl PlaybackHandler<'_> {
 fn advance_at_auto_speed(run: &mut Run, playback: &mut Playback, elapsed: u64, still: bool) {
     // Keys arrive in real time, also during a chapter. Looking ahead would write them all a second time.
     let is_adding = is_adding_keys(run.world());
-    let next = if is_adding { NextStep::BeyondLookahead } else { Lookahead::next_step(&mut playback.lookahead, run) };
+    let next = if is_adding {
+        NextStep::BeyondLookahead
+    } else {
+        Lookahead::next_step(&mut playback.lookahead, run)
+    };
     // The idle time before the limit passes as quickly as that before a beat.
     let next = match (next, playback.limit.filter(|it| run.world().now() < *it)) {
         (NextStep::At(at), Some(limit)) => NextStep::At(at.min(limit)),

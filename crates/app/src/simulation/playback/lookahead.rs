@@ -56,7 +56,11 @@ impl Lookahead {
         }
         if MAX_WORLD_WEIGHT < run.world().snapshot_cost() {
             let open = |story: &Story| story.outcome == StoryOutcome::Open;
-            return if run.stories().all().any(open) { NextStep::Unknown } else { NextStep::BeyondLookahead };
+            return if run.stories().all().any(open) {
+                NextStep::Unknown
+            } else {
+                NextStep::BeyondLookahead
+            };
         }
         // The run samples operations at other moments, so it may find a chapter earlier.
         let chapters: usize = run.operations().all().map(|(_, it)| it.chapters.len()).sum();
@@ -123,7 +127,8 @@ impl Lookahead {
                 self.stories.add_entry(&self.world, &entry);
             }
             if self.sample_service() || heard || is_sampled {
-                self.next = first_step_after(&narration_steps(&self.stories, &self.operations), now);
+                self.next =
+                    first_step_after(&narration_steps(&self.stories, &self.operations), now);
             }
         }
         self.next

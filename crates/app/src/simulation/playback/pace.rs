@@ -3,14 +3,14 @@
 
 use super::state::Playback;
 use crate::effects::Effects;
+use crate::formats::part_view::Pace;
 use crate::simulation::narration::operation_text;
 use crate::simulation::run::Run;
 use crate::simulation::run::story_steps::NarrationStep;
 use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::page::NarrationPace;
 use slotlab_engine::story::ChapterKind;
 use slotlab_engine::story::narrator::Narrator;
-use crate::formats::part_view::Pace;
+use slotlab_ui_protocol::page::NarrationPace;
 
 /// The time to read one letter, in microseconds: about 230 English words a minute.
 const LETTER_US: u64 = 45_000;
@@ -37,8 +37,15 @@ impl Playback {
     /// Updates the narration after time was advanced for a reply. An operation that began meanwhile is narrated from
     /// its first chapter.
     pub(crate) fn sync_after_reply(&mut self, run: &Run, lang: Lang) {
-        let begins = |step: &NarrationStep| step.is_first && run.operations().get(step.chapter_index.0).is_some();
-        match run.narration_steps().iter().rposition(begins).filter(|it| self.auto_speed.steps_shown() <= *it) {
+        let begins = |step: &NarrationStep| {
+            step.is_first && run.operations().get(step.chapter_index.0).is_some()
+        };
+        match run
+            .narration_steps()
+            .iter()
+            .rposition(begins)
+            .filter(|it| self.auto_speed.steps_shown() <= *it)
+        {
             Some(first) => {
                 self.auto_speed.jump_to_step(run.narration_steps(), first + 1);
                 self.pace_step(run, lang, None, false);
@@ -56,13 +63,25 @@ impl Playback {
         can_wait: bool,
     ) {
         let Some(step) = self.auto_speed.step().copied() else { return };
-        let kind =
-            |step: NarrationStep| Some(run.stories().all().nth(step.chapter_index.0)?.chapters.get(step.chapter_index.1)?.kind);
-        let chapter = run.operations().get(step.chapter_index.0).and_then(|it| it.chapters.get(step.chapter_index.1));
+        let kind = |step: NarrationStep| {
+            Some(
+                run.stories()
+                    .all()
+                    .nth(step.chapter_index.0)?
+                    .chapters
+                    .get(step.chapter_index.1)?
+                    .kind,
+            )
+        };
+        let chapter = run
+            .operations()
+            .get(step.chapter_index.0)
+            .and_then(|it| it.chapters.get(step.chapter_index.1));
         let ends_operation = chapter.is_some_and(|(_, phase)| phase.is_last());
         // All votes of an election play at one speed.
         let continues = kind(step).is_some()
-            && before.filter(|it| it.chapter_index.0 == step.chapter_index.0).and_then(kind) == kind(step);
+            && before.filter(|it| it.chapter_index.0 == step.chapter_index.0).and_then(kind)
+                == kind(step);
         if !continues {
             self.is_repeat = self.seen_chapters.note_repeat(run, step);
         }
@@ -98,7 +117,8 @@ fn reading_time(run: &Run, lang: Lang, step: NarrationStep) -> Option<u64> {
 fn chapter_text(run: &Run, lang: Lang, step: NarrationStep) -> Option<String> {
     if let Some(it) = run.operations().get(step.chapter_index.0) {
         return Some(
-            operation_text::chapter(lang, run, it, it.chapters.get(step.chapter_index.1)?.1).concat(),
+            operation_text::chapter(lang, run, it, it.chapters.get(step.chapter_index.1)?.1)
+                .concat(),
         );
     }
     let (now, name) = (run.world().now(), |ix| run.name_of(ix));

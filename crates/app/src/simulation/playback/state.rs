@@ -2,11 +2,11 @@
 
 use super::auto_speed::AutoSpeed;
 use super::lookahead::Lookahead;
+use crate::formats::part_view::Pace;
 use crate::simulation::narration::seen::SeenChapters;
 use slotlab_common::primitives::Time;
 use slotlab_ui_protocol::messages::speed::PlaybackSpeed;
 use slotlab_ui_protocol::page::NarrationPace;
-use crate::formats::part_view::Pace;
 
 /// The most wall time counted for one frame, in microseconds. Longer frames occur in a hidden tab.
 const MAX_FRAME_US: u64 = 100_000;

@@ -7,7 +7,9 @@ use super::change::Change;
 use super::script::{Script, piece_end};
 use crate::simulation::run::Run;
 use crate::simulation::run::bootstrap::BeginningSearch;
-use crate::simulation::run::incident::{ApplicationImpact, Downtime, Incident, RECOVERY_LIMIT, STABLE_TIME};
+use crate::simulation::run::incident::{
+    ApplicationImpact, Downtime, Incident, RECOVERY_LIMIT, STABLE_TIME,
+};
 use crate::simulation::run::replay::Replay;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Time;
@@ -140,8 +142,8 @@ impl Comparison {
                 other = start.play().expect("a recording without actions or time cannot fail");
                 if let Some(replay) = &mut other {
                     replay.set_clock_zero(original.zero());
-                    let is_aligned =
-                        original.zero() == original.start() || replay.initial_spec() == original.initial_spec();
+                    let is_aligned = original.zero() == original.start()
+                        || replay.initial_spec() == original.initial_spec();
                     self.phase = if is_aligned {
                         Phase::Simulating
                     } else {

@@ -12,16 +12,16 @@ pub(crate) mod view;
 use crate::simulation::application::address_of;
 use crate::simulation::run::Run;
 use crate::simulation::run::incident::Incident;
-use slotlab_common::model::Config;
-use slotlab_common::primitives::Time;
-use slotlab_ui_protocol::messages::application::ReplayMessage;
-use slotlab_engine::sim::Action;
-use slotlab_engine::story::Fault;
-use slotlab_engine::timeline::BranchId;
-use slotlab_what_if::analysis::{self as what_if, NODE_TIMEOUT, SERVER};
 use branch::ClientBranch;
 use change::Change;
 use comparison::Comparison;
+use slotlab_common::model::Config;
+use slotlab_common::primitives::Time;
+use slotlab_engine::sim::Action;
+use slotlab_engine::story::Fault;
+use slotlab_engine::timeline::BranchId;
+use slotlab_ui_protocol::messages::application::ReplayMessage;
+use slotlab_what_if::analysis::{self as what_if, NODE_TIMEOUT, SERVER};
 
 #[derive(Debug, Default)]
 pub(crate) struct Replays {

@@ -4,9 +4,9 @@
 use crate::simulation::run::Run;
 use slotlab_client_tools::client::WaitReason;
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_engine::node::Node;
 use slotlab_common::primitives::order::Arrange;
 use slotlab_common::primitives::{Millis, Slot, Time};
+use slotlab_engine::node::Node;
 use slotlab_engine::sim::history::{Attempt, Operation, Outcome, Response};
 use slotlab_engine::sim::{SlotAvailability, World};
 
@@ -345,7 +345,11 @@ pub(crate) fn role_of(world: &World, node: ContainerIx) -> (Option<ContainerIx>,
 }
 
 /// The master of a node's shard. A replaced master belongs to the shard of its successor.
-pub(crate) fn shard_of(world: &World, service: &SlotAvailability, node: ContainerIx) -> ContainerIx {
+pub(crate) fn shard_of(
+    world: &World,
+    service: &SlotAvailability,
+    node: ContainerIx,
+) -> ContainerIx {
     // A replica may still follow a replaced master, which may itself be a replica by now.
     let parent = |node: &ContainerIx| {
         let owns_slots = service.spans.iter().any(|span| span.owner == Some(*node));

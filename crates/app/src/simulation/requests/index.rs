@@ -3,11 +3,11 @@
 //! Each operation is read once, so the cost of a frame does not depend on how many there are.
 
 use crate::simulation::run::Run;
+use bytes::Bytes;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::{Millis, Time};
 use slotlab_engine::sim::history::{ClientKind, History, Operation, Outcome};
 use slotlab_engine::timeline::BranchId;
-use bytes::Bytes;
 use std::collections::BTreeMap;
 
 /// How many of the latest calls are searched for a waiting or failed one.

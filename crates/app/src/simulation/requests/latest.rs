@@ -5,13 +5,13 @@
 use super::hops::master_of;
 use super::index::is_typed;
 use crate::simulation::run::Run;
+use bytes::Bytes;
 use slotlab_client_tools::cli::args::reads_commands;
 use slotlab_common::primitives::{Millis, Time};
 use slotlab_engine::sim::client::application::traffic::traffic;
 use slotlab_engine::sim::history::{ClientKind, Operation, Outcome};
 use slotlab_engine::sim::{Action, World};
 use slotlab_engine::story::StoryOutcome;
-use bytes::Bytes;
 
 /// The number of the latest operations that are searched.
 const RECENT: usize = 512;
@@ -48,8 +48,10 @@ fn typed(run: &Run, since: Time) -> Option<&Operation> {
         return None;
     }
     let previous = || recent(world).find(|it| it.client == last.client && !is_command(it, "wait"));
-    let request = if is_command(last, "wait") { previous().filter(|it| it.is_write())? } else { last };
-    Some(request).filter(|it| since <= it.started_at && it.slot().is_some() && !is_command(it, "migrate"))
+    let request =
+        if is_command(last, "wait") { previous().filter(|it| it.is_write())? } else { last };
+    Some(request)
+        .filter(|it| since <= it.started_at && it.slot().is_some() && !is_command(it, "migrate"))
 }
 
 fn has_promotion_since(run: &Run, since: Time) -> bool {

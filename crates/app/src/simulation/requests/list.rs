@@ -5,12 +5,12 @@
 use super::index::is_typed;
 use super::text;
 use crate::simulation::run::Run;
+use bytes::Bytes;
 use slotlab_common::i18n::seconds;
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_ui_protocol::messages::requests::RequestFilter;
 use slotlab_engine::sim::World;
 use slotlab_engine::sim::history::{Operation, Outcome};
-use bytes::Bytes;
+use slotlab_ui_protocol::messages::requests::RequestFilter;
 
 pub(crate) const PAGE_ROWS: usize = 50;
 
@@ -50,7 +50,8 @@ impl List {
         };
         let rows = match &subject {
             Subject::Requests(filter) => {
-                let all = world.history().operations().rev().filter(|it| matches_filter(it, *filter));
+                let all =
+                    world.history().operations().rev().filter(|it| matches_filter(it, *filter));
                 let found = all.filter(|it| matches(&|| searched_text(run, it)));
                 found.map(|it| Row::Request(it.id.number())).collect()
             }

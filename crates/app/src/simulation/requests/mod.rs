@@ -13,15 +13,15 @@ pub(crate) mod text;
 pub(crate) mod wording;
 
 use crate::simulation::run::Run;
-use slotlab_common::model::spec::ContainerIx;
-use slotlab_ui_protocol::messages::requests::RequestsMessage;
-use slotlab_engine::sim::World;
-use slotlab_engine::sim::history::Operation;
-use slotlab_engine::timeline::HistoryMark;
 use bytes::Bytes;
 use hops::{Hop, HopKind};
 use index::{RequestIndex, is_typed};
 use list::{List, Subject};
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_engine::sim::World;
+use slotlab_engine::sim::history::Operation;
+use slotlab_engine::timeline::HistoryMark;
+use slotlab_ui_protocol::messages::requests::RequestsMessage;
 
 /// How long a hop is shown while the hops play, in wall microseconds.
 const HOP_US: u64 = 800_000;
@@ -224,7 +224,9 @@ impl Requests {
                 self.list = Some(List::new(run, run.world(), Subject::Requests(filter), query));
             }
             RequestsMessage::ListKeys(node) => self.open(run, Subject::Keys(node)),
-            RequestsMessage::ShowValue(node, key) => self.open(run, Subject::Value(node, key.into())),
+            RequestsMessage::ShowValue(node, key) => {
+                self.open(run, Subject::Value(node, key.into()))
+            }
             RequestsMessage::Search(query) => {
                 self.list =
                     self.list.take().map(|it| List::new(run, &it.world, it.subject.clone(), query));

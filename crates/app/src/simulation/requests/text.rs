@@ -1,9 +1,9 @@
 //! Formats commands, keys, replies and values in the style of redis-cli, on one line.
 
-use slotlab_engine::node::keyspace::{StreamId, Value};
-use slotlab_common::primitives::{Argv, Reply};
-use slotlab_engine::sim::history::{Attempt, Response};
 use bytes::Bytes;
+use slotlab_common::primitives::{Argv, Reply};
+use slotlab_engine::node::keyspace::{StreamId, Value};
+use slotlab_engine::sim::history::{Attempt, Response};
 
 /// Longer byte strings are truncated, because they fit no label or row.
 const MAX_BYTES: usize = 160;

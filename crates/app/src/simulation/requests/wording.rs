@@ -5,8 +5,8 @@ use super::{Requests, latest, text as cli};
 use crate::simulation::run::Run;
 use slotlab_common::i18n::{Arg, Lang, text, word};
 use slotlab_common::primitives::Reply;
-use slotlab_ui_protocol::view::pins::Tone;
 use slotlab_engine::sim::history::{Attempt, Operation, Outcome};
+use slotlab_ui_protocol::view::pins::Tone;
 
 pub(crate) struct RequestText<'a> {
     lang: Lang,

@@ -175,7 +175,8 @@ fn writes(words: &[String]) -> bool {
         return false;
     }
     let sub = words.get(1).map(|word| word.to_lowercase()).unwrap_or_default();
-    !HARMLESS_COMMANDS.contains(&name.as_str()) || MUTATING_SUBCOMMANDS.contains(&format!("{name} {sub}").as_str())
+    !HARMLESS_COMMANDS.contains(&name.as_str())
+        || MUTATING_SUBCOMMANDS.contains(&format!("{name} {sub}").as_str())
 }
 
 /// Picks the action that best describes a group of actions.

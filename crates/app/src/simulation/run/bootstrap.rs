@@ -132,7 +132,8 @@ impl FormationSearch {
         let now = world.now();
         if self.start < now {
             // If some servers start out down, start early so that the user sees the consequences.
-            let is_down = |ix| world.spec().container(ix).is_some_and(|container| container.starts_stopped);
+            let is_down =
+                |ix| world.spec().container(ix).is_some_and(|container| container.starts_stopped);
             let is_there = |&ix: &ContainerIx| is_down(ix) || world.node(ix).is_some();
             if servers.iter().any(|&ix| is_down(ix)) && servers.iter().all(is_there) {
                 let serves = *self.serving_from.get_or_insert(now + SETTLE_TIME);

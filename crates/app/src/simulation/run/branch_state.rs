@@ -92,7 +92,12 @@ impl BranchData {
         let last = self.baselines.last().map(|it| it.1.at);
         self.baselines.extend(baseline.filter(|it| last != Some(it.at)).map(|it| (index, it)));
     }
-    pub(crate) fn record_prompt(&mut self, line: EntryId, client: Option<ClientId>, prompt: String) {
+    pub(crate) fn record_prompt(
+        &mut self,
+        line: EntryId,
+        client: Option<ClientId>,
+        prompt: String,
+    ) {
         self.prompts.insert(line, (client, prompt));
     }
     pub(crate) fn record_reply(&mut self, line: EntryId, reply: ShellReply) {

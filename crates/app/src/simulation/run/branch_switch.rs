@@ -8,21 +8,25 @@
 //! the current branch keeps that number and the undone one gets the next free number.
 
 use super::{Run, action_impact};
+use serde::{Deserialize, Serialize};
 use slotlab_common::primitives::Time;
 use slotlab_engine::sim::{Action, Entry, EntryId, EntryKind, EntrySource};
 use slotlab_engine::timeline::{self, BranchId};
-use serde::{Deserialize, Serialize};
 
 /// A position in a run, recorded before an action so that the action can be undone.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub(crate) struct RunMark {
-    #[serde(rename = "place")] history_mark: timeline::HistoryMark,
+    #[serde(rename = "place")]
+    history_mark: timeline::HistoryMark,
     /// The last log entry before the mark.
-    #[serde(rename = "last")] last_entry: EntryId,
+    #[serde(rename = "last")]
+    last_entry: EntryId,
     /// The number of user actions before the mark.
-    #[serde(rename = "done")] action_count: usize,
+    #[serde(rename = "done")]
+    action_count: usize,
     /// The unique ID of the run.
-    #[serde(rename = "life")] run_instance_id: u64,
+    #[serde(rename = "life")]
+    run_instance_id: u64,
 }
 
 impl RunMark {
@@ -54,14 +58,22 @@ impl Run {
         let applied = self.timeline.actions().partition_point(|(time, _)| *time < at);
         let last = self.timeline.whole_log().iter().rfind(|entry| entry.at < at);
         RunMark {
-            history_mark: timeline::HistoryMark { branch: self.timeline.current_branch(), at, applied },
+            history_mark: timeline::HistoryMark {
+                branch: self.timeline.current_branch(),
+                at,
+                applied,
+            },
             last_entry: last.map_or(EntryId(0), |entry| entry.id),
             ..self.mark()
         }
     }
     /// The actions played after `mark`, whose time is `at`. `None` if the current branch does not descend from that
     /// point.
-    pub(crate) fn played_actions_since(&self, mark: &RunMark, at: Time) -> Option<&[(Time, Action)]> {
+    pub(crate) fn played_actions_since(
+        &self,
+        mark: &RunMark,
+        at: Time,
+    ) -> Option<&[(Time, Action)]> {
         let parted = self.timeline.fork_time(mark.branch_id(), self.timeline.current_branch());
         let acts = self.timeline.applied_actions().get(mark.history_mark.applied..)?;
         parted.is_none_or(|parted| at <= parted).then_some(acts)
@@ -72,7 +84,8 @@ impl Run {
         &self,
         mark: &RunMark,
     ) -> Option<(Option<&Entry>, Option<BranchId>)> {
-        if self.user_action_count == mark.action_count || self.instance_id() != mark.run_instance_id {
+        if self.user_action_count == mark.action_count || self.instance_id() != mark.run_instance_id
+        {
             return None;
         }
         let acts = self.actions_since(mark);
@@ -114,14 +127,20 @@ impl Run {
     /// Returns to `mark` in a new branch without the later actions, and hides the branch that has them.
     pub(crate) fn rewind_to_mark(&mut self, mark: &RunMark) {
         let end = (self.timeline.horizon(), self.timeline.actions().len());
-        if mark.history_mark == self.timeline.mark() && (mark.history_mark.at, mark.history_mark.applied) == end {
+        if mark.history_mark == self.timeline.mark()
+            && (mark.history_mark.at, mark.history_mark.applied) == end
+        {
             return;
         }
         let from = self.timeline.current_branch();
         self.timeline.undo_from(mark.history_mark);
         let first = EntryId(mark.last_entry.0 + 1);
         let seats = self.all_branch_data[mark.history_mark.branch.0].placement.clone();
-        let data = self.all_branch_data[mark.history_mark.branch.0].fork(self.initial_spec(), seats, first);
+        let data = self.all_branch_data[mark.history_mark.branch.0].fork(
+            self.initial_spec(),
+            seats,
+            first,
+        );
         self.all_branch_data.push(data);
         self.branch_numbers.push(self.number_of(from));
         self.undone_branches.insert(from);

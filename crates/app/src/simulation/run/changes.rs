@@ -2,11 +2,11 @@
 //! that they have acknowledged.
 
 use super::Run;
+use bytes::Bytes;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::{Slot, Time};
 use slotlab_engine::sim::World;
 use slotlab_engine::sim::history::{Operation, Outcome};
-use bytes::Bytes;
 
 /// The number of the latest operations that are searched.
 const RECENT: u64 = 512;
@@ -83,7 +83,8 @@ impl Run {
             let own_expired = now.expired.saturating_sub(then.expired);
             expired += own_expired;
             let deletes = |it: &&Operation| {
-                it.node() == Some(now.node) && has_word(it, 0, &["del", "unlink", "flushall", "flushdb"])
+                it.node() == Some(now.node)
+                    && has_word(it, 0, &["del", "unlink", "flushall", "flushdb"])
             };
             if done.iter().any(deletes) {
                 missing += then.keys.saturating_sub(now.keys + keys + own_expired);

@@ -1,10 +1,10 @@
 //! Implements `BuildTarget` for `Run`, so that a cluster design can be built by actions in a run.
 
 use super::Run;
-use slotlab_what_if::design::{BuildTarget, Design, DesignError};
 use slotlab_client_tools::key_set::KeySet;
 use slotlab_common::primitives::Millis;
 use slotlab_engine::sim::{Action, World};
+use slotlab_what_if::design::{BuildTarget, Design, DesignError};
 
 impl Run {
     /// Builds the design starting at the cursor, and leaves the cursor where the cluster has settled.

@@ -91,7 +91,8 @@ impl Forecast {
             self.servers.iter().position(is_it)
         };
         let part = |ix: &ContainerIx| {
-            let is_down = self.world.spec().container(*ix).is_none_or(|container| container.starts_stopped);
+            let is_down =
+                self.world.spec().container(*ix).is_none_or(|container| container.starts_stopped);
             let id = self.world.server(*ix).and_then(|server| server.node_id);
             let line = nodes
                 .iter()
@@ -152,7 +153,10 @@ fn observed_role(world: &World, servers: &[ContainerIx], ix: ContainerIx) -> Fut
                 && (world.node(*ix).is_some()
                     || observed_role(world, servers, *ix) != FutureRole::Unassigned)
         };
-        return servers.iter().position(is_it).map_or(FutureRole::Unassigned, FutureRole::ReplicaOf);
+        return servers
+            .iter()
+            .position(is_it)
+            .map_or(FutureRole::Unassigned, FutureRole::ReplicaOf);
     }
     FutureRole::of_slots(me.slots())
 }

@@ -21,6 +21,8 @@ impl Run {
     /// The Compose service that runs `redis-cli --cluster create`.
     pub(crate) fn create_service(&self) -> Option<ContainerIx> {
         let creates = |it: &Container| matches!(&it.program, Program::Cli { argv, .. } if argv.windows(2).any(|it| it == ["--cluster", "create"]));
-        self.world().container_ixs().find(|ix| self.initial_spec().container(*ix).is_some_and(creates))
+        self.world()
+            .container_ixs()
+            .find(|ix| self.initial_spec().container(*ix).is_some_and(creates))
     }
 }

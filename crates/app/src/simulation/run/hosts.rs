@@ -5,13 +5,15 @@
 use super::Run;
 use slotlab_client_tools::compose::Files;
 use slotlab_client_tools::compose::hosts::{self, DeclaredHost};
-use slotlab_what_if::hosts::{Host, Placement, free_name, group, is_placed_by_network, move_server, namespace, network_owner};
+use slotlab_client_tools::paste::Listing;
 use slotlab_common::model::Spec;
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_client_tools::paste::Listing;
-use slotlab_ui_protocol::messages::builder::HostMessage;
 use slotlab_engine::script::{ScriptError, ScriptRequest, live};
 use slotlab_engine::sim::Action;
+use slotlab_ui_protocol::messages::builder::HostMessage;
+use slotlab_what_if::hosts::{
+    Host, Placement, free_name, group, is_placed_by_network, move_server, namespace, network_owner,
+};
 
 /// Whether the guess for labs without declared `hosts` puts servers with different addresses on one host.
 pub(crate) fn guess_matters(spec: &Spec) -> bool {
@@ -112,7 +114,8 @@ impl Run {
     /// The `hosts` for `lab.json` according to a table of pods; `None` if the table has no pod of this pasted cluster.
     #[inline(never)]
     pub(crate) fn regrouped_by_pods(&self, table: &Listing) -> Option<Vec<DeclaredHost>> {
-        let (spec, mut hosts, mut is_placed) = (self.initial_spec(), self.hosts_with_removed(), false);
+        let (spec, mut hosts, mut is_placed) =
+            (self.initial_spec(), self.hosts_with_removed(), false);
         for (ix, server) in spec.servers() {
             let Some((host, _)) = spec.container(ix)?.listed_address() else { continue };
             let by_hostname = || table.worker_at(&server.config.get("cluster-announce-hostname")?);

@@ -5,10 +5,10 @@ use slotlab_client_tools::client::ClientConfig;
 use slotlab_common::model::application::ApplicationSpec;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::{Millis, Time};
-use slotlab_ui_protocol::view::writes::WriteFlag;
 use slotlab_engine::sim::history::{ClientKind, Operation, Outcome};
 use slotlab_engine::sim::{Action, ClientId, Place};
 use slotlab_engine::story::{Fault, Story};
+use slotlab_ui_protocol::view::writes::WriteFlag;
 
 /// How long to wait for a recovery after a fault.
 pub(crate) const RECOVERY_LIMIT: Millis = Millis::from_s(120);
@@ -64,7 +64,8 @@ impl Incident {
     pub(crate) fn of(run: &Run, story: &Story) -> Incident {
         // A `Fault::Unresponsive` story begins at the first suspicion, whose time depends on the node timeout. Use the time
         // of the network change that caused it.
-        let actions = run.timeline().actions().iter().filter(|_| story.fault == Fault::Unresponsive);
+        let actions =
+            run.timeline().actions().iter().filter(|_| story.fault == Fault::Unresponsive);
         let cause = actions.rev().find(|(at, action)| {
             *at <= story.began && matches!(action, Action::Rule(_) | Action::Latency(_))
         });

@@ -2,7 +2,7 @@
 
 use slotlab_common::model::ServerEvent;
 use slotlab_common::model::action::{ActionCategory, ScriptMode};
-use slotlab_engine::sim::{Action, Entry, EntryKind, ContainerEvent, WriteOutcome};
+use slotlab_engine::sim::{Action, ContainerEvent, Entry, EntryKind, WriteOutcome};
 
 /// The importance of a log entry.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -119,11 +119,14 @@ fn of_container_event(life: ContainerEvent) -> Importance {
         | ContainerEvent::AddressInUse
         | ContainerEvent::PortAllocated { .. }
         | ContainerEvent::NetworkLost => Importance::Major,
-        ContainerEvent::Ready | ContainerEvent::Paused | ContainerEvent::Resumed | ContainerEvent::Removed | ContainerEvent::DiskLost => {
-            Importance::Minor
-        }
-        ContainerEvent::Created | ContainerEvent::Starting | ContainerEvent::Started | ContainerEvent::RestartPlanned { .. } => {
-            Importance::Routine
-        }
+        ContainerEvent::Ready
+        | ContainerEvent::Paused
+        | ContainerEvent::Resumed
+        | ContainerEvent::Removed
+        | ContainerEvent::DiskLost => Importance::Minor,
+        ContainerEvent::Created
+        | ContainerEvent::Starting
+        | ContainerEvent::Started
+        | ContainerEvent::RestartPlanned { .. } => Importance::Routine,
     }
 }

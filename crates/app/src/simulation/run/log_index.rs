@@ -12,7 +12,7 @@ use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::model::{ServerEvent, Spec};
 use slotlab_engine::sim::docker::{ComposeUp, start_error};
 use slotlab_engine::sim::entry::Cause;
-use slotlab_engine::sim::{Action, ClientId, Entry, EntryKind, ContainerEvent, Place, EntrySource};
+use slotlab_engine::sim::{Action, ClientId, ContainerEvent, Entry, EntryKind, EntrySource, Place};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A line that Docker shows after `docker compose up -d`.
@@ -181,14 +181,21 @@ impl Index {
         }
         match entry.server_event() {
             Some(ServerEvent::NodeJoined { .. }) if self.membership.is_empty() => {}
-            Some(ServerEvent::NodeJoined { .. } | ServerEvent::Forgotten { .. }) => self.membership.push(place),
+            Some(ServerEvent::NodeJoined { .. } | ServerEvent::Forgotten { .. }) => {
+                self.membership.push(place)
+            }
             _ => {}
         }
         match (entry.source, entry.server_event()) {
-            (EntrySource::Container(ix), Some(ServerEvent::SyncStarted { .. })) => _ = self.replicas.insert(ix),
+            (EntrySource::Container(ix), Some(ServerEvent::SyncStarted { .. })) => {
+                _ = self.replicas.insert(ix)
+            }
             (
                 EntrySource::Container(ix),
-                Some(ServerEvent::BecameReplica { why: ReplicaReason::Command | ReplicaReason::Migrated, .. }),
+                Some(ServerEvent::BecameReplica {
+                    why: ReplicaReason::Command | ReplicaReason::Migrated,
+                    ..
+                }),
             ) if self.replicas.contains(&ix) => {
                 self.replica_moves.push(place);
             }
@@ -258,7 +265,11 @@ impl Index {
             }
             (EntryKind::Ended(_), Some(Place::Container(container))) => {
                 if let Some(line) = self.partial_lines.remove(&client) {
-                    self.printed.push(DockerLine { position, container, output: DockerOutput::Line(line) });
+                    self.printed.push(DockerLine {
+                        position,
+                        container,
+                        output: DockerOutput::Line(line),
+                    });
                 }
             }
             _ => {}

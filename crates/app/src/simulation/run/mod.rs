@@ -31,22 +31,24 @@ pub mod view;
 
 pub use slotlab_ui_protocol::view::packets::{FADE_OUT_US, IMPORTANT_FADE_OUT_US};
 
-use slotlab_client_tools::compose::hosts::DeclaredHost;
-use slotlab_common::model::Spec;
-use slotlab_common::model::spec::ContainerIx;
-use slotlab_common::primitives::order::Gather;
-use slotlab_common::primitives::{Millis, NodeId, Seed, Time};
-use slotlab_what_if::server_names;
-use slotlab_engine::sim::{Action, ClientId, ActionResult, Entry, PacketInfo, Place, Refusal, World};
-use slotlab_engine::story::Stories;
-use slotlab_engine::timeline::{BranchId, BranchView, Timeline};
-use slotlab_what_if::analysis::survival::SurvivalCache;
 use branch_state::{BranchData, ClientPlaces};
 use forecast::FutureRole;
 use log_importance::{Importance, importance};
 use log_index::Index;
 use pending_branches::PendingBranches;
 use placement::ServerPlacement;
+use slotlab_client_tools::compose::hosts::DeclaredHost;
+use slotlab_common::model::Spec;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::order::Gather;
+use slotlab_common::primitives::{Millis, NodeId, Seed, Time};
+use slotlab_engine::sim::{
+    Action, ActionResult, ClientId, Entry, PacketInfo, Place, Refusal, World,
+};
+use slotlab_engine::story::Stories;
+use slotlab_engine::timeline::{BranchId, BranchView, Timeline};
+use slotlab_what_if::analysis::survival::SurvivalCache;
+use slotlab_what_if::server_names;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::net::SocketAddrV4;
 use story_steps::NarrationStep;
@@ -429,7 +431,12 @@ impl Run {
         let fresh: Vec<PacketInfo> = {
             let world = self.timeline.world();
             let since = self.seen_until;
-            world.recent_packets().rev().take_while(|note| since < note.ended_at()).cloned().collect()
+            world
+                .recent_packets()
+                .rev()
+                .take_while(|note| since < note.ended_at())
+                .cloned()
+                .collect()
         };
         self.arrived_packets.extend(fresh.into_iter().rev().map(|note| (wall, note)));
         while self.arrived_packets.len() > MAX_ARRIVED_PACKETS {

@@ -83,8 +83,11 @@ impl Run {
         else {
             return;
         };
-        let mut events =
-            if self.pending_branches.requested.is_some() { URGENT_EVENTS_PER_FRAME } else { events };
+        let mut events = if self.pending_branches.requested.is_some() {
+            URGENT_EVENTS_PER_FRAME
+        } else {
+            events
+        };
         let done = self.user_action_count;
         self.swap_branch_state(&mut playing);
         let PendingReplay { actions, played, end, .. } = &mut *playing;
@@ -125,7 +128,8 @@ impl Run {
         let (replay, first) = self.timeline.start_branch_replay(next);
         let (actions, end) = self.timeline.remaining_actions(next);
         let like = &self.all_branch_data[next.base().0];
-        let data = like.fork(self.timeline.world().spec(), like.placement.fork(replay.now()), first);
+        let data =
+            like.fork(self.timeline.world().spec(), like.placement.fork(replay.now()), first);
         let (places, ids) = (self.places.clone(), self.ids.clone());
         Some(Box::new(PendingReplay { replay, data, places, ids, actions, played: 0, end }))
     }

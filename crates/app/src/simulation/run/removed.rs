@@ -97,10 +97,18 @@ impl Run {
         let (world, log) = (self.world(), self.log());
         let mut pairs = BTreeMap::new();
         for entry in until(self.index().membership(), log.len()).iter().map(|it| &log[*it]) {
-            let (EntrySource::Container(by), Some(fact)) = (entry.source, entry.server_event()) else { continue };
-            let (ServerEvent::Forgotten { peer } | ServerEvent::NodeJoined { peer }) = fact else { continue };
+            let (EntrySource::Container(by), Some(fact)) = (entry.source, entry.server_event())
+            else {
+                continue;
+            };
+            let (ServerEvent::Forgotten { peer } | ServerEvent::NodeJoined { peer }) = fact else {
+                continue;
+            };
             if let Some(ix) = world.container_of_any_id(*peer).filter(|it| selects(*it)) {
-                pairs.insert((ix, by), matches!(fact, ServerEvent::Forgotten { .. }).then_some(entry.at));
+                pairs.insert(
+                    (ix, by),
+                    matches!(fact, ServerEvent::Forgotten { .. }).then_some(entry.at),
+                );
             }
         }
         let mut servers = BTreeMap::new();
@@ -118,7 +126,9 @@ impl Run {
 fn is_member(world: &World, ix: ContainerIx) -> bool {
     match world.node(ix) {
         Some(node) => node.cluster().is_replica() || !node.cluster().me().slots().is_empty(),
-        None => world.last_myself_line(ix).is_some_and(|it| it.master.is_some() || !it.slots.is_empty()),
+        None => {
+            world.last_myself_line(ix).is_some_and(|it| it.master.is_some() || !it.slots.is_empty())
+        }
     }
 }
 

@@ -32,7 +32,8 @@ pub struct Replay {
 impl Replay {
     /// Prepares the replay of a recording that has already been validated.
     pub fn new(recording: Recording) -> Replay {
-        let Recording { spec, seed, actions, at, fingerprint, clock_origin: zero, context: _ } = recording;
+        let Recording { spec, seed, actions, at, fingerprint, clock_origin: zero, context: _ } =
+            recording;
         let origin = World::new(&spec, seed);
         let start = origin.now();
         let timed = |(since, action): (u64, Action)| (start.plus_micros(since), action);

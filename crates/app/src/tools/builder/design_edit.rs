@@ -1,7 +1,7 @@
 //! Applies drag-and-drop edits to a cluster design: adding, moving, pairing and removing nodes.
 
-use slotlab_what_if::design::{Design, Role};
 use slotlab_ui_protocol::view::design::{Item, Target};
+use slotlab_what_if::design::{Design, Role};
 
 /// Returns the design after `item` is dropped on `target`, or `None` if it cannot go there.
 pub(crate) fn after_drop(design: &Design, item: Item, target: Target) -> Option<Design> {

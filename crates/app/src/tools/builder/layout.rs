@@ -1,10 +1,10 @@
 //! Describes a cluster to build: the numbers of masters, replicas, hosts and zones, and the host of each node. Also
 //! validates the layout and converts it to and from address options.
 
-use slotlab_what_if::design::Role;
-use slotlab_what_if::hosts::zone_name;
 use slotlab_common::model::Profile;
 use slotlab_ui_protocol::messages::builder::LayoutField;
+use slotlab_what_if::design::Role;
+use slotlab_what_if::hosts::zone_name;
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 

@@ -17,14 +17,14 @@ use crate::address::query;
 use crate::context::Context;
 use crate::effects::{BrowserState, Effect};
 use crate::simulation::run::seed::SEED;
+use layout::{ClusterLayout, LayoutError};
+use plan::Plan;
 use slotlab_client_tools::compose::{self, Files};
-use slotlab_what_if::design::Design;
 use slotlab_common::i18n::Lang;
 use slotlab_common::primitives::Seed;
 use slotlab_ui_protocol::messages::builder::{BuildMessage, CreateStepsMessage, LayoutField};
 use slotlab_ui_protocol::view::design::{Item, Target};
-use layout::{ClusterLayout, LayoutError};
-use plan::Plan;
+use slotlab_what_if::design::Design;
 use std::borrow::Cow;
 use std::cell::OnceCell;
 use steps::{CreateSteps, Origin, Source, Step};
@@ -135,7 +135,9 @@ impl Builder {
     pub(crate) fn update(&mut self, msg: BuildMessage, cx: &mut Context<'_>) {
         let uses_layout = matches!(
             msg,
-            BuildMessage::Create | BuildMessage::Download | BuildMessage::Steps(CreateStepsMessage::OpenForLayout)
+            BuildMessage::Create
+                | BuildMessage::Download
+                | BuildMessage::Steps(CreateStepsMessage::OpenForLayout)
         );
         if let Some(error) = self.field_error().filter(|_| uses_layout) {
             self.error = Some(BuildError::Layout(error));
@@ -163,7 +165,8 @@ impl Builder {
             BuildMessage::Download => {
                 let files = self.project(cx.page.lang);
                 let files = files.iter().map(|(path, text)| (path.to_owned(), text.to_owned()));
-                cx.effects.push(Effect::DownloadArchive { name: ARCHIVE.into(), files: files.collect() });
+                cx.effects
+                    .push(Effect::DownloadArchive { name: ARCHIVE.into(), files: files.collect() });
             }
             BuildMessage::Steps(msg) => self.on_steps(msg, cx),
         }
@@ -189,7 +192,11 @@ impl Builder {
         self.selected = self.design().nodes.iter().position(|it| Item::Node(it.port) == item);
     }
 
-    pub(crate) fn set_server(&mut self, server: slotlab_common::model::Profile, cx: &mut Context<'_>) {
+    pub(crate) fn set_server(
+        &mut self,
+        server: slotlab_common::model::Profile,
+        cx: &mut Context<'_>,
+    ) {
         let mut layout = self.layout.clone();
         layout.server = server;
         self.set_layout(layout, cx);
@@ -206,7 +213,9 @@ impl Builder {
     fn on_steps(&mut self, msg: CreateStepsMessage, cx: &mut Context<'_>) {
         let lang = cx.page.lang;
         match (msg, &mut self.screen) {
-            (CreateStepsMessage::OpenForLayout, _) => self.open(self.simulate(lang, Source::Layout), cx),
+            (CreateStepsMessage::OpenForLayout, _) => {
+                self.open(self.simulate(lang, Source::Layout), cx)
+            }
             (CreateStepsMessage::OpenForLab(line), _) => {
                 self.open(cx.run.as_ref().and_then(CreateSteps::of_run), cx);
                 self.go_to_text(&line);

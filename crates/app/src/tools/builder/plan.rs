@@ -1,9 +1,9 @@
 //! Computes the roles, slots and replica pairs that `--cluster create` assigns to a list of nodes, using the same
 //! functions as the simulated redis-cli.
 
-use slotlab_client_tools::manager::draft::Draft;
 use slotlab_client_tools::manager::affinity::{Placement, Swap, optimise_observed};
 use slotlab_client_tools::manager::allocate::group_by_host;
+use slotlab_client_tools::manager::draft::Draft;
 use slotlab_common::primitives::NodeId;
 use slotlab_common::primitives::order::Arrange;
 

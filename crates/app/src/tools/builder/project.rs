@@ -11,11 +11,13 @@ use slotlab_client_tools::compose::hosts::{self, DeclaredHost};
 use slotlab_client_tools::compose::lab::LAB_FILE;
 use slotlab_client_tools::compose::server_choice::{self, ServerChoice};
 use slotlab_client_tools::compose::{self, Files, LabFile};
-use slotlab_what_if::design::project::{Creation, compose_file, host_address, host_name, redis_conf, script, service};
-use slotlab_what_if::design::{Design, DesignNode, Role};
 use slotlab_common::i18n::Lang;
 use slotlab_common::primitives::order::Gather;
 use slotlab_common::primitives::{NodeId, Rng, Seed};
+use slotlab_what_if::design::project::{
+    Creation, compose_file, host_address, host_name, redis_conf, script, service,
+};
+use slotlab_what_if::design::{Design, DesignNode, Role};
 
 /// The second of Unix time in which create makes its plan: that of the tutorial.
 const PLAN_SECOND: u64 = 1_726_896_968;

@@ -5,7 +5,7 @@ use crate::simulation::run::seed::SEED;
 use slotlab_common::model::Spec;
 use slotlab_common::model::spec::Program;
 use slotlab_common::primitives::{Millis, Seed, Time};
-use slotlab_engine::sim::{Action, Entry, EntryKind, Log, Place, EntrySource, World};
+use slotlab_engine::sim::{Action, Entry, EntryKind, EntrySource, Log, Place, World};
 
 /// The first line that a create prints once it has accepted its nodes.
 const FIRST_LINE: &str = ">>> Performing hash slots allocation";

@@ -155,12 +155,22 @@ impl CreateSteps {
     /// The last create of a run; if it has none, the one that its servers would get.
     pub(crate) fn of_run(run: &Run) -> Option<CreateSteps> {
         if let Some(output) = CreateOutput::find(run.timeline().whole_log()) {
-            return CreateSteps::of_output(&output, Source::Lab, run.initial_spec(), run.world().seed());
+            return CreateSteps::of_output(
+                &output,
+                Source::Lab,
+                run.initial_spec(),
+                run.world().seed(),
+            );
         }
         let (servers, masters) =
             (run.initial_spec().servers().count(), run.world().availability().owners().len());
         let replicas = (servers / masters.max(3)).saturating_sub(1);
-        CreateSteps::simulated(run.initial_spec(), run.world().seed(), replicas, Source::Hypothetical)
+        CreateSteps::simulated(
+            run.initial_spec(),
+            run.world().seed(),
+            replicas,
+            Source::Hypothetical,
+        )
     }
 
     pub(crate) fn replicas(&self) -> usize {

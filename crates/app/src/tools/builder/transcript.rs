@@ -54,7 +54,9 @@ pub(crate) enum TranscriptError {
 
 impl Transcript {
     pub(super) fn read(text: &str) -> Result<Transcript, TranscriptError> {
-        if text.lines().nth(MAX_LINES).is_some() || slotlab_client_tools::paste::MAX_TEXT_BYTES < text.len() {
+        if text.lines().nth(MAX_LINES).is_some()
+            || slotlab_client_tools::paste::MAX_TEXT_BYTES < text.len()
+        {
             return Err(TranscriptError::TooLong);
         }
         let text = without_colours(text).replace('\u{a0}', " ");

@@ -19,20 +19,22 @@ use crate::effects::{BrowserState, Effect};
 use crate::simulation::application::address_of;
 use crate::simulation::ids::{LabId, RunRef};
 use crate::simulation::run::Run;
+use options::{Options, Tool, ToolAnalysis};
+use scripts::{SCRIPT, ScriptChoice, Scripts};
 use slotlab_client_tools::client::ClientConfig;
 use slotlab_client_tools::client::config::changed_options;
 use slotlab_client_tools::compose::Files;
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_common::primitives::{Millis, from_json};
-use slotlab_ui_protocol::messages::what_if::WhatIfMessage;
-use slotlab_what_if::redact::Secrets;
 use slotlab_engine::sim::{Action, World};
 use slotlab_engine::timeline::Recording;
+use slotlab_ui_protocol::messages::what_if::WhatIfMessage;
 use slotlab_what_if::analysis::output::fix::FixText;
 use slotlab_what_if::analysis::output::{self, case_title};
-use slotlab_what_if::analysis::{self as what_if, Analysis, Driver, FixState, Job, Output, Report, Runner};
-use options::{Options, Tool, ToolAnalysis};
-use scripts::{SCRIPT, ScriptChoice, Scripts};
+use slotlab_what_if::analysis::{
+    self as what_if, Analysis, Driver, FixState, Job, Output, Report, Runner,
+};
+use slotlab_what_if::redact::Secrets;
 use source::capture;
 use std::time::Duration;
 use task::{Task, TaskState};
@@ -358,7 +360,10 @@ impl WhatIf {
                     text(lang, "what-if-with-fix", &[("case", case_title(lang, case).into())]),
                 ))
             }
-            (ToolAnalysis::Compare(comparison), &WhatIfMessage::WatchDot { row, seed, is_pause }) => {
+            (
+                ToolAnalysis::Compare(comparison),
+                &WhatIfMessage::WatchDot { row, seed, is_pause },
+            ) => {
                 let value = output::compare::value(lang, comparison, comparison.rows.get(row)?);
                 let title = format!(
                     "{} ({} {value})",

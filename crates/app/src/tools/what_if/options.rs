@@ -8,7 +8,11 @@ use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::view::navigation::what_if_option;
 use slotlab_what_if::analysis::SearchFault;
 use slotlab_what_if::analysis::size::is_large_cluster;
-use slotlab_what_if::analysis::{Analysis, CLIENT, CLIENT_OPTION, Cluster, Comparison, Goal, Host, LATENCY, NODE_TIMEOUT, RUNS_PER_SEED, Rehearsal, Report, Script, Search, Thresholds, WAIT, WRITE_RATE, option_setting, parse_directives, parse_number};
+use slotlab_what_if::analysis::{
+    Analysis, CLIENT, CLIENT_OPTION, Cluster, Comparison, Goal, Host, LATENCY, NODE_TIMEOUT,
+    RUNS_PER_SEED, Rehearsal, Report, Script, Search, Thresholds, WAIT, WRITE_RATE, option_setting,
+    parse_directives, parse_number,
+};
 use std::collections::BTreeMap;
 
 const MAX_SEEDS: u64 = 200;

@@ -1,13 +1,13 @@
 //! Draws a comparison's dot plots, as shapes for the page and as an SVG file. Lengths are in pixels.
 
-use slotlab_what_if::analysis::output::compare::{headline, label, needless_failovers, value};
-use slotlab_what_if::analysis::output::{case_title, client, downtime, lost_writes, seconds};
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_common::primitives::Millis;
-use slotlab_ui_protocol::view::point::Point;
 use slotlab_ui_protocol::view::diagram::Shape;
+use slotlab_ui_protocol::view::point::Point;
 use slotlab_what_if::analysis::Comparison;
 use slotlab_what_if::analysis::compare::Row;
+use slotlab_what_if::analysis::output::compare::{headline, label, needless_failovers, value};
+use slotlab_what_if::analysis::output::{case_title, client, downtime, lost_writes, seconds};
 use slotlab_what_if::analysis::settings::millis;
 use slotlab_what_if::analysis::trial::Outcome;
 use std::collections::BTreeMap;
@@ -250,37 +250,37 @@ fn escape(text: &str) -> String {
         .replace(char::is_control, " ")
 }
 
-    /// The results as dot plots in a standalone SVG document.
-    pub fn to_svg(lang: Lang, comparison: &Comparison) -> String {
-        let plot = Plot::new(lang, comparison, FILE_WIDTH);
-        let (width, height, title) =
-            (plot.size.0 + 2.0 * LINE, plot.size.1 + 2.0 * LINE, escape(&headline(lang, comparison)));
-        let mut svg = format!(
-            "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" height=\"{height:.0}\" font-family=\"sans-serif\" font-size=\"12\">\n\
+/// The results as dot plots in a standalone SVG document.
+pub fn to_svg(lang: Lang, comparison: &Comparison) -> String {
+    let plot = Plot::new(lang, comparison, FILE_WIDTH);
+    let (width, height, title) =
+        (plot.size.0 + 2.0 * LINE, plot.size.1 + 2.0 * LINE, escape(&headline(lang, comparison)));
+    let mut svg = format!(
+        "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" height=\"{height:.0}\" font-family=\"sans-serif\" font-size=\"12\">\n\
              <title>{title}</title>\n<style>.b{{font-weight:700}}.sec{{fill:#404850}}.bad{{fill:#b8241a}}.mid{{text-anchor:middle}}\
              .end{{text-anchor:end}}.rule{{stroke:#b9bdb2}}</style>\n<rect width=\"100%\" height=\"100%\" fill=\"#fff\"/>\n\
              <text x=\"{LINE}\" y=\"24\" font-size=\"16\" class=\"b\">{title}</text>\n<g transform=\"translate({LINE} 32)\">\n"
-        );
-        for shape in &plot.shapes {
-            svg += &match shape {
-                Shape::Path(class, data) => format!("<path class=\"{class}\" d=\"{data}\"/>\n"),
-                Shape::Text(class, at, text) => format!(
-                    "<text class=\"{class}\" x=\"{:.1}\" y=\"{:.1}\">{}</text>\n",
-                    at.x,
-                    at.y,
-                    escape(text)
-                ),
-                _ => String::new(),
-            };
-        }
-        for Dot { at, is_bad, label, .. } in &plot.dots {
-            let class = if *is_bad { "bad" } else { "sec" };
-            svg += &format!(
-                "<circle class=\"{class}\" cx=\"{:.1}\" cy=\"{:.1}\" r=\"{RADIUS}\"><title>{}</title></circle>\n",
+    );
+    for shape in &plot.shapes {
+        svg += &match shape {
+            Shape::Path(class, data) => format!("<path class=\"{class}\" d=\"{data}\"/>\n"),
+            Shape::Text(class, at, text) => format!(
+                "<text class=\"{class}\" x=\"{:.1}\" y=\"{:.1}\">{}</text>\n",
                 at.x,
                 at.y,
-                escape(label)
-            );
-        }
-        svg + "</g>\n</svg>\n"
+                escape(text)
+            ),
+            _ => String::new(),
+        };
     }
+    for Dot { at, is_bad, label, .. } in &plot.dots {
+        let class = if *is_bad { "bad" } else { "sec" };
+        svg += &format!(
+            "<circle class=\"{class}\" cx=\"{:.1}\" cy=\"{:.1}\" r=\"{RADIUS}\"><title>{}</title></circle>\n",
+            at.x,
+            at.y,
+            escape(label)
+        );
+    }
+    svg + "</g>\n</svg>\n"
+}

@@ -79,7 +79,8 @@ pub(crate) fn ranked(session: &Session, run: &Run) -> Vec<Candidate> {
     // Of two with the same time, the one that is listed first wins.
     let ended = |subject, at| Candidate { subject, status: Status::Ended, at };
     let request = session.navigation.requests.drawn(run).filter(|it| is_typed(it));
-    let remedy = session.controls.card.applied_remedy.as_ref().filter(|it| it.0 <= run.world().now());
+    let remedy =
+        session.controls.card.applied_remedy.as_ref().filter(|it| it.0 <= run.world().now());
     let moved = until(run.index().replica_moves(), run.log().len())
         .last()
         .filter(|it| run.zero() < run.log()[**it].at);
@@ -97,7 +98,8 @@ pub(crate) fn ranked(session: &Session, run: &Run) -> Vec<Candidate> {
     all.extend(partition(run));
     all.extend(last_action(run));
     // A figure compares with the moment before its last press instead.
-    let baseline = run.last_baseline().filter(|it| session.embed.figure.is_none() && run.zero() <= it.at);
+    let baseline =
+        run.last_baseline().filter(|it| session.embed.figure.is_none() && run.zero() <= it.at);
     let has_changes =
         |it: &&Baseline| run.changes_since(it).iter().any(|it| !matches!(it, Change::Moved { .. }));
     all.extend(baseline.filter(has_changes).map(|it| ended(Subject::Changes, it.at)));
@@ -141,7 +143,8 @@ pub(crate) fn promotion_in_caption(session: &Session) -> Option<(ContainerIx, Ti
 /// The beats (narrated events) shown so far. At the speed Auto, beats of the same instant are shown one by one.
 fn shown_steps<'a>(run: &'a Run, auto_speed: &AutoSpeed) -> &'a [NarrationStep] {
     let steps = run.narration_steps();
-    let begins_failure = |it: &NarrationStep| it.is_first && run.operations().get(it.chapter_index.0).is_none();
+    let begins_failure =
+        |it: &NarrationStep| it.is_first && run.operations().get(it.chapter_index.0).is_none();
     // Include a new fault at once, because the next frame never comes while playback is paused.
     let latest_fault = steps.iter().rposition(begins_failure).map_or(0, |it| it + 1);
     &steps[..auto_speed.steps_shown().max(latest_fault).min(steps.len())]
@@ -151,7 +154,9 @@ fn shown_steps<'a>(run: &'a Run, auto_speed: &AutoSpeed) -> &'a [NarrationStep] 
 fn stories(run: &Run, auto_speed: &AutoSpeed) -> Vec<Candidate> {
     let mut latest: Vec<NarrationStep> = Vec::new();
     for step in shown_steps(run, auto_speed).iter().rev() {
-        if latest.len() < MAX_STORIES && latest.iter().all(|it| it.chapter_index.0 != step.chapter_index.0) {
+        if latest.len() < MAX_STORIES
+            && latest.iter().all(|it| it.chapter_index.0 != step.chapter_index.0)
+        {
             latest.push(*step);
         }
     }
@@ -161,7 +166,10 @@ fn stories(run: &Run, auto_speed: &AutoSpeed) -> Vec<Candidate> {
         .collect()
 }
 
-fn operation(run: &Run, NarrationStep { at, chapter_index: (story, chapter), .. }: NarrationStep) -> Option<Candidate> {
+fn operation(
+    run: &Run,
+    NarrationStep { at, chapter_index: (story, chapter), .. }: NarrationStep,
+) -> Option<Candidate> {
     let operation = run.operations().get(story).filter(|it| !run.is_removed(it.node))?;
     let has_ended = operation.chapters.get(chapter)?.1.is_last();
     let status = if has_ended { Status::Ended } else { Status::Running };
@@ -173,13 +181,18 @@ fn operation(run: &Run, NarrationStep { at, chapter_index: (story, chapter), .. 
     })
 }
 
-fn failure(run: &Run, NarrationStep { at, chapter_index: (story, chapter), .. }: NarrationStep) -> Option<Candidate> {
+fn failure(
+    run: &Run,
+    NarrationStep { at, chapter_index: (story, chapter), .. }: NarrationStep,
+) -> Option<Candidate> {
     let known = known_story(run, story).filter(|it| !run.is_removed(it.node))?;
     let (shown, later) = known.chapters.get(chapter..)?.split_first()?;
     let (as_chapter, as_outcome) =
         (Subject::Chapter { story, chapter }, Subject::Outcome { story });
     let (subject, status) = match known.outcome {
-        StoryOutcome::Stuck { .. } if known.fault == Fault::ManualFailover => (as_outcome, Status::Ended),
+        StoryOutcome::Stuck { .. } if known.fault == Fault::ManualFailover => {
+            (as_outcome, Status::Ended)
+        }
         StoryOutcome::Stuck { .. } => (as_outcome, Status::Lasting),
         StoryOutcome::NoSlots
             if matches!(shown.kind, ChapterKind::Unresponsive | ChapterKind::Suspected) =>
@@ -256,7 +269,8 @@ fn workloads(run: &Run) -> Vec<Candidate> {
 }
 
 fn partition(run: &Run) -> Option<Candidate> {
-    let at = client_side::cut_since(run, &NetworkPartition::latest(run.world().rules())?).unwrap_or(run.start());
+    let at = client_side::cut_since(run, &NetworkPartition::latest(run.world().rules())?)
+        .unwrap_or(run.start());
     Some(Candidate { subject: Subject::Partition, status: Status::Lasting, at })
 }
 

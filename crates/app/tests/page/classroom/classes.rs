@@ -2,20 +2,22 @@
 
 use crate::browser::{Browser, lessons};
 use crate::tab::{Tab, assert_has};
+use slotlab_app::formats::{Assignment, ContentBlock, Handout, parse_exercise};
 use slotlab_app::lessons::PartPhase;
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::files::Upload;
-use slotlab_ui_protocol::messages::lessons::LessonsMessage;
 use slotlab_ui_protocol::messages::classroom::{ClassroomMessage, ExerciseEditorMessage};
 use slotlab_ui_protocol::messages::course::CourseMessage;
+use slotlab_ui_protocol::messages::lessons::LessonsMessage;
 use slotlab_ui_protocol::messages::storage::StorageMessage;
 use slotlab_ui_protocol::messages::{Message, PageMessage, ProjectMessage};
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::button::Button;
-use slotlab_ui_protocol::view::classes::{ClassEditor, ClassList, ClassPlan, ClassesMessage, ClassesView};
+use slotlab_ui_protocol::view::classes::{
+    ClassEditor, ClassList, ClassPlan, ClassesMessage, ClassesView,
+};
 use slotlab_ui_protocol::view::presentation::{PresentationMessage, SlideContent};
 use slotlab_ui_protocol::view::teacher::TeacherTab;
-use slotlab_app::formats::{Handout, Assignment, ContentBlock, parse_exercise};
 
 const CLASSES: [&str; 2] = ["class-slots", "class-failover"];
 const SHORT: &str = "# Week 3\n## One\nminutes: 5\nsteps: hashing.braces\n";
@@ -87,7 +89,8 @@ impl Teacher {
         );
     }
     fn write(&mut self, text: &str) {
-        let msg = ClassesMessage::Editor(self.editor().id, ExerciseEditorMessage::Text(text.into()));
+        let msg =
+            ClassesMessage::Editor(self.editor().id, ExerciseEditorMessage::Text(text.into()));
         self.0.send(Message::Classes(msg));
     }
     /// Opens every slide of the first card's class, and reads the link on the last.
@@ -98,7 +101,9 @@ impl Teacher {
             self.0.send(Message::Presentation(PresentationMessage::GoTo(slide)));
         }
         let SlideContent::Text(last) = shown(&self.0).content else { panic!("a step") };
-        Assignment::read(&last.link.expect("a link").address).expect("a link").expect("an assignment")
+        Assignment::read(&last.link.expect("a link").address)
+            .expect("a link")
+            .expect("an assignment")
     }
     /// The first card's homework.
     fn homework(&mut self) -> Assignment {
@@ -283,7 +288,9 @@ fn a_class_uses_an_own_exercise_also_after_a_correction() {
     let names: Vec<_> = teacher.editor().names.into_iter().map(|it| it.0).collect();
     assert_eq!(names, [format!("{name}.1"), name]);
     teacher.press("Done");
-    teacher.0.send(Message::Classroom(ClassroomMessage::ImportText(EXERCISE.replace("== 2", "== 4"))));
+    teacher
+        .0
+        .send(Message::Classroom(ClassroomMessage::ImportText(EXERCISE.replace("== 2", "== 4"))));
     let corrected = Teacher::of(teacher.0.browser.window()).presented_homework();
     assert!(matches!(&corrected.exercises[..], [Handout::File(text)] if text.contains("== 4")));
     assert_eq!(corrected.id, id);

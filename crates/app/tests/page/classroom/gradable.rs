@@ -7,12 +7,12 @@ use crate::lessons::skipped::THREE_KEYS;
 use crate::view;
 use slotlab_app::Session;
 use slotlab_app::classroom::grading::{Grade, TaskResult};
-use slotlab_app::lessons::{LessonsMessage, PartPhase};
-use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::messages::{Message, PlaybackMessage, ProjectMessage, UndoMessage};
-use slotlab_engine::sim::{Action, Place};
 use slotlab_app::formats::hand_in::MAX_PART_US;
 use slotlab_app::formats::{HandIn, Lesson, LessonLine, PartError, bundle, parse_exercise};
+use slotlab_app::lessons::{LessonsMessage, PartPhase};
+use slotlab_common::i18n::Lang;
+use slotlab_engine::sim::{Action, Place};
+use slotlab_ui_protocol::messages::{Message, PlaybackMessage, ProjectMessage, UndoMessage};
 
 /// The first check holds before its part begins, and has to be made true again.
 const RESTORE: &str = "---
@@ -83,7 +83,11 @@ fn the_released_hand_in_with_a_long_part_is_solved() {
     let hand = HandIn::read(text).expect("it can be read");
     let grade = grade_for(&built_in("crossslot"), hand).expect("it can be played");
     assert_eq!(grade.hand_in.name, "<b>Kim</b>");
-    assert!(grade.is_solved() && grade.tasks[0].matches_recording == Some(true), "{:?}", grade.tasks);
+    assert!(
+        grade.is_solved() && grade.tasks[0].matches_recording == Some(true),
+        "{:?}",
+        grade.tasks
+    );
 }
 
 #[test]
@@ -153,7 +157,10 @@ fn going_back_to_before_the_part_or_booting_again_solves_nothing() {
         assert_eq!(warning(&session), "");
         does(&mut browser, &mut session, &["$ set a 1"]);
         let (_, grade) = hand_in(&mut browser, &mut session, RESTORE);
-        assert!(grade.tasks[0].is_solved() && grade.tasks[0].matches_recording == Some(true), "{grade:?}");
+        assert!(
+            grade.tasks[0].is_solved() && grade.tasks[0].matches_recording == Some(true),
+            "{grade:?}"
+        );
     }
 }
 
@@ -165,7 +172,9 @@ fn whatever_a_student_does_the_hand_in_shows_what_the_grader_finds() {
         let (mut browser, mut session) = student(RESTORE, "Ada", Lang::En);
         for _ in 0..12 {
             let part = session.lessons.active.as_ref().expect("it is open").part;
-            let line = |line: &str| Message::Lessons(LessonsMessage::RunLine(LessonLine::Type(line.into())));
+            let line = |line: &str| {
+                Message::Lessons(LessonsMessage::RunLine(LessonLine::Type(line.into())))
+            };
             let msg = match random.below(14) {
                 0..=3 => line(["set a 1", "set b 1"][part]),
                 4 => line(&HEAVY[2..]),

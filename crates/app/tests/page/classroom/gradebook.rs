@@ -13,17 +13,22 @@ use crate::browser::Browser;
 use crate::view;
 use slotlab_app::Session;
 use slotlab_app::classroom::view::teacher_dialog::ClassroomView;
-use slotlab_app::classroom::{ClassroomMessage, ExerciseEditorMessage, GradebookMessage, HandOutMessage};
+use slotlab_app::classroom::{
+    ClassroomMessage, ExerciseEditorMessage, GradebookMessage, HandOutMessage,
+};
+use slotlab_app::formats::{
+    AnswerLog, Assignment, ExerciseAttempt, HandIn, Handout, PartWork, Submission, parse_exercise,
+    seed_of,
+};
 use slotlab_app::lessons::LessonsMessage;
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::files::{Upload, UploadError};
 use slotlab_common::model::spec::ContainerIx;
+use slotlab_engine::sim::Action;
 use slotlab_ui_protocol::messages::storage::StorageMessage;
 use slotlab_ui_protocol::messages::submitters::SubmittersMessage;
 use slotlab_ui_protocol::messages::{BrowserMessage, Message, PageMessage};
 use slotlab_ui_protocol::page::Dialog;
-use slotlab_engine::sim::Action;
-use slotlab_app::formats::{AnswerLog, ExerciseAttempt, HandIn, Handout, Assignment, Submission, PartWork, parse_exercise, seed_of};
 
 /// An exercise in which server 700`n` is down and has to be started.
 fn file(n: u16) -> String {
@@ -55,7 +60,8 @@ fn set(name: &str, solves: &[bool]) -> String {
 /// A hand-in that was made in the assignment with this link.
 fn assigned(link: &str, hand: HandIn) -> String {
     let mut log = AnswerLog::default();
-    log.variant = Assignment::read(link).and_then(Result::ok).expect("an assignment").id.to_string();
+    log.variant =
+        Assignment::read(link).and_then(Result::ok).expect("an assignment").id.to_string();
     ExerciseAttempt::new(hand, log).to_text()
 }
 
@@ -96,7 +102,9 @@ impl Teacher {
     fn edit(&mut self, from: &str, to: &str) {
         self.classroom(ClassroomMessage::Editor(ExerciseEditorMessage::Open));
         let (text, _) = self.view().editor.expect("it is open");
-        self.classroom(ClassroomMessage::Editor(ExerciseEditorMessage::Text(text.replace(from, to))));
+        self.classroom(ClassroomMessage::Editor(ExerciseEditorMessage::Text(
+            text.replace(from, to),
+        )));
         self.classroom(ClassroomMessage::Editor(ExerciseEditorMessage::Save));
     }
     fn view(&self) -> ClassroomView {
@@ -147,7 +155,9 @@ fn an_assignment_is_one_link_and_is_there_in_the_next_tab() {
     assert!(teacher.view().qr_code.is_some());
 
     let mut later = Teacher::of(teacher.0.window());
-    later.classroom(ClassroomMessage::HandOut(HandOutMessage::Assignment(later.view().last_assignment)));
+    later.classroom(ClassroomMessage::HandOut(HandOutMessage::Assignment(
+        later.view().last_assignment,
+    )));
     assert_eq!(later.view().link.as_ref(), Some(&link));
     let mut elsewhere = Teacher::of(Browser::new());
     elsewhere.paste(&format!("Homework: {link}\nAda: {}", assigned(&link, hand("Ada", 2, true))));
@@ -281,12 +291,16 @@ fn a_corrected_check_regrades_earlier_hand_ins_here_and_wherever_the_file_goes()
     teacher.edit("!= gone", "== gone");
     let corrected = ["Ada,0,0,", "Bob,100,100,"];
     assert_eq!(teacher.rows(), corrected);
-    assert_eq!(teacher.1.classroom.teacher_storage.exercises.len(), 3, "it replaces the earlier version");
+    assert_eq!(
+        teacher.1.classroom.teacher_storage.exercises.len(),
+        3,
+        "it replaces the earlier version"
+    );
     teacher.paste(&old_link);
     assert_eq!(teacher.rows(), corrected, "an old link in a chat undoes nothing");
 
-    let download =
-        teacher.download(Message::Classroom(ClassroomMessage::Editor(ExerciseEditorMessage::Download)));
+    let download = teacher
+        .download(Message::Classroom(ClassroomMessage::Editor(ExerciseEditorMessage::Download)));
     let mut other = Teacher::of(Browser::new());
     other.paste(&hand_ins);
     assert!(other.view().gradebook.input_summary.ends_with("2 with an unknown exercise"));
@@ -359,8 +373,9 @@ fn a_version_1_gradebook_keeps_its_scores_even_without_its_exercise() {
 #[test]
 fn an_exercise_made_on_an_english_page_leaves_a_korean_page_korean() {
     let mut browser = Browser::new();
-    let mut session =
-        browser.load_at(Some(include_str!("../../../../../tests/stored/741d0831/own-exercise.txt").into()));
+    let mut session = browser.load_at(Some(
+        include_str!("../../../../../tests/stored/741d0831/own-exercise.txt").into(),
+    ));
     // The language comes from the browser; the student has not chosen one.
     session.page.lang = Lang::Ko;
     browser.send(&mut session, Message::Lessons(LessonsMessage::Accept("Mina".into())));
@@ -376,7 +391,9 @@ fn student_numbers_get_a_column_and_the_file_is_named_after_the_class() {
     teacher.classroom(ClassroomMessage::Gradebook(GradebookMessage::Roster(roster.into())));
     assert_eq!(teacher.rows(), ["Ada,2026001,100,100,", "Bob,,,0,Nothing handed in."]);
     teacher.classroom(ClassroomMessage::Gradebook(GradebookMessage::Rename("DB 1/A".into())));
-    teacher.send(Message::Classroom(ClassroomMessage::Gradebook(GradebookMessage::Download(String::new()))));
+    teacher.send(Message::Classroom(ClassroomMessage::Gradebook(GradebookMessage::Download(
+        String::new(),
+    ))));
     assert!(teacher.0.files.contains_key("slotlab-gradebook-DB-1-A.csv"));
 }
 

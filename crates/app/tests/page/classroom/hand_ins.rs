@@ -10,18 +10,20 @@ use slotlab_app::classroom::grading::{Grade, Grading, TaskMistake};
 use slotlab_app::classroom::grading_job::GradingJob;
 use slotlab_app::classroom::results::ClassResults;
 use slotlab_app::classroom::view::results::{csv, rows};
+use slotlab_app::formats::hand_in::HandInError;
+use slotlab_app::formats::{HandIn, Handout, Lesson, LessonLine, PartError, Task, parse_exercise};
 use slotlab_app::labs::editor::FileChange;
 use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_app::{Session, classroom};
 use slotlab_client_tools::compose::Files;
 use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::messages::{BrowserMessage, ConsoleMessage, Message, PageMessage, PlaybackMessage, ProjectMessage};
-use slotlab_ui_protocol as protocol;
-use slotlab_ui_protocol::page::Dialog;
 use slotlab_engine::sim::Action;
-use slotlab_app::formats::hand_in::HandInError;
-use slotlab_app::formats::{HandIn, Handout, Lesson, LessonLine, PartError, Task, parse_exercise};
 use slotlab_engine::timeline::link::{pack, unpack};
+use slotlab_ui_protocol as protocol;
+use slotlab_ui_protocol::messages::{
+    BrowserMessage, ConsoleMessage, Message, PageMessage, PlaybackMessage, ProjectMessage,
+};
+use slotlab_ui_protocol::page::Dialog;
 
 /// An exercise in which two masters are down, and one of them can be started again.
 pub(crate) const BACK: &str = "---
@@ -92,7 +94,8 @@ pub(crate) fn hand_in(name: &str, lang: Lang, lines: &[&str], seconds: u64) -> H
     browser.send(&mut session, Message::Lessons(LessonsMessage::Next));
     assert_eq!(stage(&session), PartPhase::Working);
     does(&mut browser, &mut session, lines);
-    browser.send(&mut session, Message::Lessons(LessonsMessage::RunLine(LessonLine::Wait(100_000))));
+    browser
+        .send(&mut session, Message::Lessons(LessonsMessage::RunLine(LessonLine::Wait(100_000))));
     browser.wait(&mut session, seconds);
     browser.send(&mut session, Message::Lessons(LessonsMessage::HandIn));
     let text = session.open_attempt().expect("it was handed out").hand_in.to_text();
@@ -119,7 +122,9 @@ fn restarting_the_master_solves_the_task_and_waiting_does_not() {
     assert!(ada.is_solved(), "{:?}", ada.tasks);
     assert_eq!(ada.tasks[0].matches_recording, Some(true), "it is the run that she saw");
     assert_eq!(ada.tasks[0].actions, ["cluster failover", "start 7001"]);
-    assert!(matches!(ada.first_mistake(), Some(TaskMistake::Refused(did, _)) if did == "cluster failover"));
+    assert!(
+        matches!(ada.first_mistake(), Some(TaskMistake::Refused(did, _)) if did == "cluster failover")
+    );
     assert_eq!((ada.predictions[0].predicted, ada.predictions[0].outcome), (Some(1), Some(1)));
     assert!(!ada.has_borrowed_seed);
     let idle = grade_of(hand_in("Idle", Lang::En, &[], 30));
@@ -129,7 +134,11 @@ fn restarting_the_master_solves_the_task_and_waiting_does_not() {
 #[test]
 fn the_page_may_speak_another_language_than_the_teacher() {
     let grade = grade(hand_in("김하늘", Lang::Ko, &["start 7001"], 30)).expect("it can be played");
-    assert!(grade.is_solved() && grade.tasks[0].matches_recording == Some(true), "{:?}", grade.tasks);
+    assert!(
+        grade.is_solved() && grade.tasks[0].matches_recording == Some(true),
+        "{:?}",
+        grade.tasks
+    );
 }
 
 #[test]
@@ -140,7 +149,9 @@ fn the_forbidden_way_is_no_solution_and_is_named() {
     ];
     let grade = grade(hand_in("Eve", Lang::En, &lines, 20)).expect("it can be played");
     assert!(!grade.is_solved());
-    let Some(TaskMistake::BrokenRule(did, 0)) = grade.first_mistake() else { panic!("{:?}", grade.first_mistake()) };
+    let Some(TaskMistake::BrokenRule(did, 0)) = grade.first_mistake() else {
+        panic!("{:?}", grade.first_mistake())
+    };
     assert!(did.ends_with("cluster failover takeover"), "{did}");
 }
 
@@ -173,7 +184,10 @@ fn the_same_run_under_two_names_is_flagged() {
     for hand in [ada, grace, copied] {
         marks.add(hand.name.clone(), grade(hand));
     }
-    assert_eq!((marks.same_run_indexes(0), marks.same_run_indexes(1), marks.same_run_indexes(2)), (vec![2], vec![], vec![0]));
+    assert_eq!(
+        (marks.same_run_indexes(0), marks.same_run_indexes(1), marks.same_run_indexes(2)),
+        (vec![2], vec![], vec![0])
+    );
     let rows = rows(Lang::En, &back(), &marks, &[]);
     assert_eq!(rows[2].notes, ["Same run as Ada.", "This run was not started under this name."]);
     assert!(rows.iter().all(|row| row.link.is_some()), "each can be watched");
@@ -246,8 +260,10 @@ fn pasted_hand_ins_are_graded_in_the_background_and_can_be_watched() {
     let mut session = browser.load();
     browser.send(&mut session, ConsoleMessage::RunLine("set mine 1".into()));
     browser.send(&mut session, PageMessage::Dialog(Some(Dialog::Classroom)));
-    browser
-        .send(&mut session, Message::Classroom(classroom::ClassroomMessage::ImportText("Ada: I did it!".into())));
+    browser.send(
+        &mut session,
+        Message::Classroom(classroom::ClassroomMessage::ImportText("Ada: I did it!".into())),
+    );
     let says = |session: &Session| view::of(session).classroom.expect("it is open").summary;
     assert!(says(&session).starts_with("There is no hand-in"), "{}", says(&session));
     let chat = format!("Ada\n{}\nGrace\n{} thanks\n handin=1.lost", hands[0], hands[1]);
@@ -280,7 +296,11 @@ fn pasted_hand_ins_are_graded_in_the_background_and_can_be_watched() {
         "{greeting}"
     );
     assert!(view::tour(&session).is_none(), "the first minute's steps are not hers");
-    assert_eq!(view::of(&session).top_bar.state, "Cluster down", "it begins where the exercise did");
+    assert_eq!(
+        view::of(&session).top_bar.state,
+        "Cluster down",
+        "it begins where the exercise did"
+    );
     play(&mut browser, &mut session, 30);
     assert_eq!(view::of(&session).top_bar.state, "Cluster ok");
 }
@@ -294,7 +314,8 @@ fn grades_do_not_depend_on_workers_or_lost_jobs() {
         let hands = (first..first + 10).map(|seed| HandIn { seed, ..ada.clone() }.to_text() + "\n");
         session.update(Message::Classroom(classroom::ClassroomMessage::Clear));
         session.update(Message::Classroom(classroom::ClassroomMessage::ImportText(BACK.into())));
-        session.update(Message::Classroom(classroom::ClassroomMessage::ImportText(hands.collect())));
+        session
+            .update(Message::Classroom(classroom::ClassroomMessage::ImportText(hands.collect())));
     };
     let marks = |session: &mut Session| {
         while session.classroom.is_busy() {
@@ -303,8 +324,9 @@ fn grades_do_not_depend_on_workers_or_lost_jobs() {
         session.classroom.results.clone()
     };
     let elsewhere = |session: &mut Session| {
-        let job: GradingJob =
-            protocol::unpack(&protocol::pack(&session.classroom.take_grading_job().expect("many wait")));
+        let job: GradingJob = protocol::unpack(&protocol::pack(
+            &session.classroom.take_grading_job().expect("many wait"),
+        ));
         protocol::pack(&job.grade())
     };
     let mut session = Browser::new().load();
@@ -347,7 +369,8 @@ fn a_moment_becomes_an_exercise_that_can_be_handed_out() {
     };
     assert_eq!(lights(&session), [false, false]);
     let offers = author(&session).suggestions;
-    let served = offers.iter().find(|own| own.condition == "state == ok").expect("it is not so now");
+    let served =
+        offers.iter().find(|own| own.condition == "state == ok").expect("it is not so now");
     browser.send(&mut session, Message::Author(AuthorMessage::Add(served.clone())));
     browser.send(&mut session, Message::Author(AuthorMessage::Title("Restore it".into())));
     assert_eq!(lights(&session), [true, false], "{:?}", author(&session));
@@ -357,7 +380,8 @@ fn a_moment_becomes_an_exercise_that_can_be_handed_out() {
     browser.send(&mut session, Message::Author(AuthorMessage::Open));
     assert_eq!(lights(&session), [true, true], "{:?}", author(&session));
     browser.send(&mut session, Message::Author(AuthorMessage::HandOut));
-    let link = view::of(&session).classroom.and_then(|classroom| classroom.link).expect("it has a link");
+    let link =
+        view::of(&session).classroom.and_then(|classroom| classroom.link).expect("it has a link");
 
     let (mut browser, mut session) = student(&link, "Ada", Lang::Ko);
     crate::learning::challenge_format::begin(&mut browser, &mut session);
@@ -365,12 +389,17 @@ fn a_moment_becomes_an_exercise_that_can_be_handed_out() {
     does(&mut browser, &mut session, &["start 7001"]);
     browser.wait(&mut session, 30);
     assert_eq!(stage(&session), PartPhase::Solved);
-    let assignment = slotlab_app::formats::Assignment::read(&link).expect("a link").expect("it is valid");
+    let assignment =
+        slotlab_app::formats::Assignment::read(&link).expect("a link").expect("it is valid");
     let [Handout::File(text)] = &assignment.exercises[..] else { panic!("it carries the file") };
     let lesson = parse_exercise(text).expect("it is one");
     let hand = session.open_attempt().expect("it was handed out").hand_in.clone();
     let grade = grade_for(&lesson, hand).expect("it can be played");
-    assert!(grade.is_solved() && grade.tasks[0].matches_recording == Some(true), "{:?}", grade.tasks);
+    assert!(
+        grade.is_solved() && grade.tasks[0].matches_recording == Some(true),
+        "{:?}",
+        grade.tasks
+    );
 }
 
 /// The student's name must not decide whether an exercise can be solved.
@@ -404,7 +433,8 @@ fn a_teacher_can_try_their_own_link_and_return() {
         .for_each(|msg| browser.send(&mut session, msg));
 
     let mut other = browser.window();
-    let mut session = other.load_at(view::of(&session).classroom.map(|classroom| classroom.handout));
+    let mut session =
+        other.load_at(view::of(&session).classroom.map(|classroom| classroom.handout));
     other.send(&mut session, Message::Lessons(LessonsMessage::Accept("Ann".into())));
     crate::learning::challenge_format::begin(&mut other, &mut session);
     assert_eq!(stage(&session), PartPhase::Working);

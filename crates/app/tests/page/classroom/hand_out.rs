@@ -7,6 +7,7 @@ use slotlab_app::Session;
 use slotlab_app::classroom::draft::{AuthorMessage, DraftCheck};
 use slotlab_app::classroom::view::teacher_dialog::ClassroomView;
 use slotlab_app::classroom::{ClassroomMessage, ExerciseEditorMessage, HandOutMessage};
+use slotlab_app::formats::{Assignment, HandIn, Handout, Lesson, parse_exercise};
 use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::messages::lessons::AssignmentMessage;
@@ -14,7 +15,6 @@ use slotlab_ui_protocol::messages::{Message, PageMessage, ProjectMessage};
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::lesson_part::BlockView;
 use slotlab_ui_protocol::view::teacher::TeacherTab;
-use slotlab_app::formats::{HandIn, Handout, Assignment, Lesson, parse_exercise};
 
 const FILE: &str = "---\ntitle: One key\n---\n## Write it\n```check\n- It is there => total_keys == 1\n```\n\
     ```hint\nUse SET.\n```\nWell done.\n``` solution\n$ set secret 1\n```\nThat is all.\n```wrong\n$ get secret\n```\n";
@@ -72,12 +72,20 @@ impl Tab {
     }
     /// Grades a hand-in, and returns the student's row of the CSV without quotes.
     fn grade(&mut self, hand_in: &str, name: &str) -> String {
-        let csv = self.classroom(ClassroomMessage::ImportText(hand_in.into())).gradebook.csv.replace('"', "");
+        let csv = self
+            .classroom(ClassroomMessage::ImportText(hand_in.into()))
+            .gradebook
+            .csv
+            .replace('"', "");
         csv.lines().find(|row| row.starts_with(name)).expect("a row").to_owned()
     }
     fn suggestion(&self, description: &str) -> DraftCheck {
         let offers = view::of(&self.1).author.expect("it is open").suggestions;
-        offers.iter().find(|it| it.description == description).unwrap_or_else(|| panic!("{offers:#?}")).clone()
+        offers
+            .iter()
+            .find(|it| it.description == description)
+            .unwrap_or_else(|| panic!("{offers:#?}"))
+            .clone()
     }
     fn draft_error(&self) -> String {
         let view = view::of(&self.1);
@@ -103,7 +111,10 @@ fn a_link_that_withholds_solutions_has_none_and_the_teacher_keeps_them() {
     assert!(link.starts_with("#assignment=3.") && read(&link).withholds_solutions);
     let [Handout::File(file)] = &read(&link).exercises[..] else { panic!("it has the file") };
     assert!(!file.contains("secret") && file.contains("Use SET."), "{file}");
-    assert_eq!(parse_exercise(file).expect("valid").parts[0].after_task, original.parts[0].after_task);
+    assert_eq!(
+        parse_exercise(file).expect("valid").parts[0].after_task,
+        original.parts[0].after_task
+    );
 
     let mut ada = Tab::student(&link, "Ada", Lang::En);
     ada.run("$ set a 1");
@@ -120,8 +131,13 @@ fn the_solution_of_a_built_in_lesson_is_withheld_too() {
     for withholds in [false, true] {
         let link = teacher.change(HandOutMessage::WithholdSolutions(withholds));
         let mut ada = Tab::student(&link, "Ada", Lang::En);
-        for step in [LessonsMessage::ConfirmPrediction, LessonsMessage::SkipToEnd, LessonsMessage::Next, LessonsMessage::Hint, LessonsMessage::Hint]
-        {
+        for step in [
+            LessonsMessage::ConfirmPrediction,
+            LessonsMessage::SkipToEnd,
+            LessonsMessage::Next,
+            LessonsMessage::Hint,
+            LessonsMessage::Hint,
+        ] {
             ada.send(Message::Lessons(step));
         }
         let main = view::of(&ada.1).lesson_part.and_then(|it| it.main_button).expect("a button");
@@ -235,7 +251,8 @@ fn braces_in_a_draft_are_text_and_a_key_in_it_gets_a_check() {
 fn checks_on_hosts_are_suggested_only_where_there_are_several() {
     let mut author = Tab::author("three-hosts", "");
     let offers = view::of(&author.1).author.expect("it is open").suggestions;
-    let check = offers.into_iter().find(|it| it.condition.contains("host(")).expect("one is suggested");
+    let check =
+        offers.into_iter().find(|it| it.condition.contains("host(")).expect("one is suggested");
     author.send(Message::Author(AuthorMessage::Title("Hosts".into())));
     author.send(Message::Author(AuthorMessage::Add(check)));
     assert_eq!(author.draft_error(), "");
@@ -272,7 +289,8 @@ fn only_the_renamed_copy_of_a_run_is_noted_as_started_under_another_name() {
     ada.run("$ set a 1");
     let original = ada.hand_in();
     let copy = HandIn { name: "Bob".into(), ..HandIn::read(&original).expect("valid") }.to_text();
-    let details = teacher.classroom(ClassroomMessage::ImportText(format!("{original}\n\n{copy}"))).csv;
+    let details =
+        teacher.classroom(ClassroomMessage::ImportText(format!("{original}\n\n{copy}"))).csv;
     for (nth, name) in [(1, "Ada"), (2, "Bob")] {
         for row in [&*teacher.grade(&original, name), details.lines().nth(nth).expect("a row")] {
             assert!(row.contains("Same run as") && row.contains(NOTE) == (name == "Bob"), "{row}");
@@ -290,12 +308,19 @@ fn the_sample_of_version_2_keeps_its_options() {
 fn the_old_link_is_not_offered_while_edits_are_unsaved() {
     let mut teacher = Tab::teacher(Browser::new());
     teacher.classroom(ClassroomMessage::Choose("crossslot".into()));
-    let old =
-        teacher.classroom(ClassroomMessage::Editor(ExerciseEditorMessage::Copy)).link.expect("it is saved");
+    let old = teacher
+        .classroom(ClassroomMessage::Editor(ExerciseEditorMessage::Copy))
+        .link
+        .expect("it is saved");
     let edited = teacher.chosen().text.replace("(copy)", "(week 4)");
-    assert_eq!(teacher.classroom(ClassroomMessage::Editor(ExerciseEditorMessage::Text(edited))).link, None);
-    let new =
-        teacher.classroom(ClassroomMessage::Editor(ExerciseEditorMessage::Save)).link.expect("it is saved");
+    assert_eq!(
+        teacher.classroom(ClassroomMessage::Editor(ExerciseEditorMessage::Text(edited))).link,
+        None
+    );
+    let new = teacher
+        .classroom(ClassroomMessage::Editor(ExerciseEditorMessage::Save))
+        .link
+        .expect("it is saved");
     assert_ne!(new, old);
 }
 
@@ -304,7 +329,8 @@ fn the_summary_lists_the_exercises_in_the_order_that_students_get() {
     let mut teacher = Tab::teacher(Browser::new());
     teacher.0.wait(&mut teacher.1, 1);
     teacher.send(Message::TeacherTab(TeacherTab::HandOut));
-    let steps = view::of(&teacher.1).classroom.expect("it is open").groups[0].exercises[0].0.clone();
+    let steps =
+        view::of(&teacher.1).classroom.expect("it is open").groups[0].exercises[0].0.clone();
     teacher.assign("challenge-checkout");
     teacher.change(HandOutMessage::Toggle(steps));
     let link = teacher.change(HandOutMessage::Toggle("crossslot".into()));

@@ -8,10 +8,12 @@ use crate::browser::Browser;
 use crate::classroom::hand_ins::{BACK, does, stage, student};
 use crate::view;
 use serde_json::{Value, json};
-use slotlab_app::api::ArticleConnection;
 use slotlab_app::Session;
+use slotlab_app::api::ArticleConnection;
 use slotlab_app::classroom::grading::{Grade, GradeDetails, Grading};
 use slotlab_app::effects::BrowserState;
+use slotlab_app::formats::AnswerValue::{Prediction, Typed, Why};
+use slotlab_app::formats::{Assignment, ExerciseAttempt, Handout, RecordedAnswer, parse_exercise};
 use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_common::i18n::Lang;
 use slotlab_common::primitives::Slot;
@@ -19,8 +21,6 @@ use slotlab_ui_protocol::article::Article;
 use slotlab_ui_protocol::messages::lessons::AssignmentMessage;
 use slotlab_ui_protocol::messages::{BrowserMessage, Message};
 use slotlab_ui_protocol::page::Page;
-use slotlab_app::formats::AnswerValue::{Prediction, Typed, Why};
-use slotlab_app::formats::{ExerciseAttempt, Handout, Assignment, RecordedAnswer, parse_exercise};
 
 const FILE: &str = include_str!("../samples/individual.md");
 
@@ -133,7 +133,10 @@ fn every_answer_is_graded_and_a_renamed_copy_fails() {
         ]
     );
     assert_eq!((details.answers.len(), details.solutions), (5, vec![1]));
-    assert_eq!(details.mistakes, [(1, attempt.hand_in.parts[1].actions.last().expect("a command").0)]);
+    assert_eq!(
+        details.mistakes,
+        [(1, attempt.hand_in.parts[1].actions.last().expect("a command").0)]
+    );
 
     attempt.hand_in.name = "Grace".into();
     let (copy, _) = graded(attempt);
@@ -198,20 +201,31 @@ fn the_solution_has_the_answers_unless_it_is_withheld() {
 fn a_second_prediction_is_recorded_and_the_first_one_counts() {
     let mut ada = Student::new(BACK, "Ada");
     for choice in [1, 0, 1] {
-        ada.press([LessonsMessage::SelectPrediction(choice), LessonsMessage::ConfirmPrediction, LessonsMessage::SkipToEnd, LessonsMessage::GoToPart(0)]);
+        ada.press([
+            LessonsMessage::SelectPrediction(choice),
+            LessonsMessage::ConfirmPrediction,
+            LessonsMessage::SkipToEnd,
+            LessonsMessage::GoToPart(0),
+        ]);
     }
     let lesson = ada.session.lessons.open_lesson().expect("it is open").0.clone();
     let grading = Grading::of(&lesson, ada.hand_in());
     let (grade, details) = grading.finish(5_000).expect("it can be played");
     let answers: Vec<_> = details.answers.into_iter().map(|it| it.response).collect();
-    assert_eq!((grade.predictions[0].predicted, answers), (Some(1), vec![Prediction(1), Prediction(0)]));
+    assert_eq!(
+        (grade.predictions[0].predicted, answers),
+        (Some(1), vec![Prediction(1), Prediction(0)])
+    );
 }
 
 /// A learner whose library has only this lesson.
 fn learner(open: fn(String) -> LessonsMessage) -> Student {
     let mut browser = Browser::new();
     let mut learner = Student { session: browser.load_at(None), browser };
-    learner.press([LessonsMessage::Fetched(Lang::En, Some(format!("=== key\n{FILE}"))), open("key".into())]);
+    learner.press([
+        LessonsMessage::Fetched(Lang::En, Some(format!("=== key\n{FILE}"))),
+        open("key".into()),
+    ]);
     learner
 }
 
@@ -240,7 +254,7 @@ fn the_main_button_takes_a_presentation_through_the_answers() {
         assert_eq!(stage(&teacher.session), PartPhase::Working);
         teacher.send(
             view::of(&teacher.session)
-                .class
+                .lesson_part
                 .and_then(|it| it.main_button)
                 .expect("a button")
                 .message
@@ -266,8 +280,10 @@ fn a_learning_system_saves_each_answer_and_resumes_with_it() {
         );
         let request = json!({ "id": 1, "do": "resume", "name": "Ada", "handIn": saved });
         entry_node.receive(&request.to_string(), &mut session);
-        session
-            .update(Message::Lessons(LessonsMessage::Fetched(Lang::En, Some(crate::browser::lessons("en")))));
+        session.update(Message::Lessons(LessonsMessage::Fetched(
+            Lang::En,
+            Some(crate::browser::lessons("en")),
+        )));
         entry_node.take_outgoing(&mut session);
         session.update(Message::Answer(0, answer.into()));
         assert_eq!(status(&session, 0), format!("Not correct: {answer}. {left}"));

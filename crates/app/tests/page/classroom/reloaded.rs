@@ -8,9 +8,11 @@ use slotlab_app::classroom::ClassroomMessage;
 use slotlab_app::classroom::draft::{AuthorMessage, DraftCheck};
 use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::messages::{ConsoleMessage, Message, PageMessage, PlaybackMessage, ProjectMessage};
-use slotlab_ui_protocol::page::Dialog;
 use slotlab_engine::sim::Action;
+use slotlab_ui_protocol::messages::{
+    ConsoleMessage, Message, PageMessage, PlaybackMessage, ProjectMessage,
+};
+use slotlab_ui_protocol::page::Dialog;
 
 fn reload(browser: &mut Browser, session: Session) -> Session {
     let mut session = browser.reload(session);
@@ -51,15 +53,16 @@ fn a_lesson_looks_the_same_after_a_reload_at_any_point() {
 #[test]
 fn what_was_done_before_a_reload_counts_in_the_hand_in() {
     let (mut browser, mut session) = student(BACK, "Ada", Lang::En);
-    for step in [LessonsMessage::ConfirmPrediction, LessonsMessage::SkipToEnd, LessonsMessage::Next] {
+    for step in [LessonsMessage::ConfirmPrediction, LessonsMessage::SkipToEnd, LessonsMessage::Next]
+    {
         browser.send(&mut session, Message::Lessons(step));
     }
     does(&mut browser, &mut session, &["start 7001"]);
     let mut session = reload(&mut browser, session);
     assert_eq!(stage(&session), PartPhase::Working);
     browser.wait(&mut session, 60);
-    let graded =
-        grade(session.open_attempt().expect("it is open").hand_in.clone()).expect("it can be played");
+    let graded = grade(session.open_attempt().expect("it is open").hand_in.clone())
+        .expect("it can be played");
     assert!(graded.is_solved() && graded.tasks[0].matches_recording == Some(true), "{graded:?}");
 }
 
@@ -105,7 +108,11 @@ fn an_authors_actions_after_a_reload_do_not_change_the_exercise() {
             browser.send(&mut session, Message::Act(Action::KillProcess(*ix)));
         }
         browser.send(&mut session, PlaybackMessage::SeekBy(1_000_000));
-        let check = DraftCheck { description: "Served".into(), condition: "state == ok".into(), is_invariant: false };
+        let check = DraftCheck {
+            description: "Served".into(),
+            condition: "state == ok".into(),
+            is_invariant: false,
+        };
         for msg in [AuthorMessage::Open, AuthorMessage::Add(check)] {
             browser.send(&mut session, Message::Author(msg));
         }
@@ -138,14 +145,19 @@ fn a_students_run_leads_back_to_the_class_and_to_ones_own_lab_after_a_reload() {
         session = reload(&mut browser, session);
         browser.send(&mut session, PageMessage::Dialog(Some(Dialog::Classroom)));
         let link = view::of(&session).classroom.expect("it is open").rows[0].link.clone();
-        browser
-            .send(&mut session, Message::Classroom(ClassroomMessage::Watch(link.expect("it was played"))));
+        browser.send(
+            &mut session,
+            Message::Classroom(ClassroomMessage::Watch(link.expect("it was played"))),
+        );
         browser.settle(&mut session);
         let before = view::of(&session).shared_run.expect("it is Ada's");
         assert!(before.is_hand_in && before.greeting.is_some());
         session = reload(&mut browser, session);
         assert_eq!(view::of(&session).shared_run, Some(before));
-        assert_eq!(session.sharing.shared_run.as_ref().and_then(|guest| guest.previous_lab), Some(own));
+        assert_eq!(
+            session.sharing.shared_run.as_ref().and_then(|guest| guest.previous_lab),
+            Some(own)
+        );
     }
 }
 
@@ -164,8 +176,10 @@ fn removed_hand_ins_can_be_restored() {
         assert_eq!(kept, usize::from(away != ClassroomMessage::Remove));
         let mut session = reload(&mut browser, session);
         browser.send(&mut session, PageMessage::Dialog(Some(Dialog::Classroom)));
-        let taken =
-            view::of(&session).classroom.and_then(|classroom| classroom.removal_notice).expect("it says what");
+        let taken = view::of(&session)
+            .classroom
+            .and_then(|classroom| classroom.removal_notice)
+            .expect("it says what");
         assert!(taken.contains("Bring it back (1 hand-in)"), "{taken}");
         browser.send(&mut session, Message::Classroom(ClassroomMessage::Restore));
         assert_eq!(reload(&mut browser, session).classroom.results.solved(), 1, "{away:?}");
@@ -184,6 +198,9 @@ fn an_author_is_offered_the_dead_server_first_and_told_what_can_be_asked() {
     }
     let author = view::of(&session).author.expect("it is open");
     assert_eq!(author.suggestions[0].description, "7002 is running again");
-    assert_eq!(author.validations[0], (false, "A check is invalid: see the error below it.".into()));
+    assert_eq!(
+        author.validations[0],
+        (false, "A check is invalid: see the error below it.".into())
+    );
     assert!(author.checks[0].1.contains("role(\"name\")"), "{}", author.checks[0].1);
 }

@@ -9,7 +9,8 @@ use slotlab_ui_protocol::view::teacher::TeacherTab;
 
 const ASSIGNMENT: &str = include_str!("../../../../../tests/cases/moodle/assignment.txt");
 const EXPORT: &str = include_str!("../../../../../tests/cases/moodle/grade-export.csv");
-const HAND_IN: &str = include_str!("../../../../../tests/stored/741d0831/handin-crossslot-long.txt");
+const HAND_IN: &str =
+    include_str!("../../../../../tests/stored/741d0831/handin-crossslot-long.txt");
 
 fn open_tab(window: &Tab) -> Option<TeacherTab> {
     slotlab_app::view::of(&window.session).classroom.map(|it| it.tab)

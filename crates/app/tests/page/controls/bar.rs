@@ -2,7 +2,10 @@
 
 use crate::tab::Tab;
 use slotlab_ui_protocol::messages::partition::PartitionMessage;
-use slotlab_ui_protocol::messages::{BrowserMessage, ConsoleMessage, Message, OperationMessage, PageMessage, PlaybackMessage, ProjectMessage, UndoMessage};
+use slotlab_ui_protocol::messages::{
+    BrowserMessage, ConsoleMessage, Message, OperationMessage, PageMessage, PlaybackMessage,
+    ProjectMessage, UndoMessage,
+};
 use slotlab_ui_protocol::page::Panel;
 use slotlab_ui_protocol::view::bar::ControlTab::{Failures, Keys, Nodes};
 use slotlab_ui_protocol::view::bar::{BarMessage, ControlTab};

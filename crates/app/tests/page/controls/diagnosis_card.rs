@@ -1,21 +1,25 @@
 //! The card "Why is it down?": its causes, and remedies that do what it says.
 
 use crate::tab::{Tab, assert_has};
-use slotlab_app::labs::pasted_cluster::PasteMessage;
 use slotlab_app::backend::{Backend, HostMetrics};
+use slotlab_app::formats::{Assignment, Handout};
 use slotlab_app::inspect;
+use slotlab_app::labs::pasted_cluster::PasteMessage;
 use slotlab_common::i18n::Lang;
+use slotlab_engine::sim::Action;
 use slotlab_ui_protocol::FrameCadence;
-use slotlab_ui_protocol::messages::lessons::{AssignmentMessage, LessonsMessage};
 use slotlab_ui_protocol::messages::lesson_screen::LessonScreenMessage;
+use slotlab_ui_protocol::messages::lessons::{AssignmentMessage, LessonsMessage};
 use slotlab_ui_protocol::messages::speed::PlaybackSpeed;
-use slotlab_ui_protocol::messages::{Message, PageMessage, PlaybackMessage, ProjectMessage, Request, ShareMessage, UndoMessage};
+use slotlab_ui_protocol::messages::{
+    Message, PageMessage, PlaybackMessage, ProjectMessage, Request, ShareMessage, UndoMessage,
+};
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::bar::{BarMessage, ControlTab};
-use slotlab_ui_protocol::view::diagnosis::{CardView, DiagnosisMessage, RemediesView, RemedyResult, RemedyRow};
+use slotlab_ui_protocol::view::diagnosis::{
+    CardView, DiagnosisMessage, RemediesView, RemedyResult, RemedyRow,
+};
 use slotlab_ui_protocol::view::keys_panel::KeysMessage;
-use slotlab_engine::sim::Action;
-use slotlab_app::formats::{Handout, Assignment};
 use std::sync::atomic::{AtomicU64, Ordering};
 
 /// The default lab with 300 keys, so many seconds after two masters without persistence were killed.
@@ -200,7 +204,10 @@ fn a_watched_copy_leaves_the_run_as_it_was_even_after_a_reload() {
 #[test]
 fn the_backend_tries_remedies_in_slices_while_time_is_paused() {
     static WALL: AtomicU64 = AtomicU64::new(0);
-    let gauges = HostMetrics { wall_clock_us: || WALL.fetch_add(20_000, Ordering::Relaxed), memory_bytes: || 0 };
+    let gauges = HostMetrics {
+        wall_clock_us: || WALL.fetch_add(20_000, Ordering::Relaxed),
+        memory_bytes: || 0,
+    };
     let (mut backend, mut update) = Backend::new(without_majority(10).session, gauges);
     let mut frames = 0;
     while update.cadence == FrameCadence::Immediate && frames < 10_000 {
@@ -216,7 +223,8 @@ fn the_backend_tries_remedies_in_slices_while_time_is_paused() {
 fn remedies_wait_for_the_rest_of_the_program_and_start_without_a_press() {
     let mut session = without_majority(10).session;
     session.is_program_partial = true;
-    let (mut backend, mut update) = Backend::new(session, HostMetrics { wall_clock_us: || 0, memory_bytes: || 0 });
+    let (mut backend, mut update) =
+        Backend::new(session, HostMetrics { wall_clock_us: || 0, memory_bytes: || 0 });
     let card = update.changes.diagnosis.unpack().flatten().and_then(|it| it.card).expect("a card");
     assert!(card.remedies.is_none() && backend.set_partial(true));
     assert_has(&card.notes.concat(), "once the rest of the simulator has loaded");
@@ -239,7 +247,8 @@ fn pasted(listing: &str) -> Tab {
 
 #[test]
 fn one_view_gets_the_collecting_command_even_after_another_action() {
-    let mut tab = pasted(include_str!("../../../../../tests/cases/pasted/two-candidates/state.txt"));
+    let mut tab =
+        pasted(include_str!("../../../../../tests/cases/pasted/two-candidates/state.txt"));
     let first = card(&tab);
     assert!(!first.findings[0].evidence[0].has_output, "a simulated reply is not the user's");
     assert_has(&first.next_step.concat(), "TAKEOVER");
@@ -254,8 +263,14 @@ fn one_view_gets_the_collecting_command_even_after_another_action() {
 #[test]
 fn a_fault_that_the_copy_lacks_opens_the_card() {
     for (listing, cause) in [
-        (include_str!("../../../../../tests/cases/pasted/failed-save/state.txt"), "10.4.8.1 could not write"),
-        (include_str!("../../../../../tests/cases/pasted/split-network/state.txt"), "network partition"),
+        (
+            include_str!("../../../../../tests/cases/pasted/failed-save/state.txt"),
+            "10.4.8.1 could not write",
+        ),
+        (
+            include_str!("../../../../../tests/cases/pasted/split-network/state.txt"),
+            "network partition",
+        ),
     ] {
         let mut tab = pasted(listing);
         tab.skip(30_000);
@@ -314,7 +329,8 @@ fn an_exercise_has_the_cause_and_no_remedies() {
 
 #[test]
 fn a_withheld_solution_is_no_remedy_in_a_reloaded_copy() {
-    let mut homework = Assignment::new("Week", vec![Handout::BuiltIn("challenge-no-majority".into())]);
+    let mut homework =
+        Assignment::new("Week", vec![Handout::BuiltIn("challenge-no-majority".into())]);
     homework.withholds_solutions = true;
     let (browser, session) =
         crate::classroom::hand_ins::student(&homework.to_link(), "Ada", Lang::En);
@@ -348,7 +364,8 @@ fn reassigning_a_dead_shard_is_no_migration() {
 
 #[test]
 fn a_listing_without_a_majority_is_neither_empty_nor_half_healthy() {
-    let mut tab = pasted(include_str!("../../../../../tests/cases/pasted/two-masters-one-down/state.txt"));
+    let mut tab =
+        pasted(include_str!("../../../../../tests/cases/pasted/two-masters-one-down/state.txt"));
     assert_has(&card(&tab).notes.concat(), "stop serving too");
     assert_has(&format!("{:?}", tab.view().data), "A listing shows no keys");
     tab.skip(30_000);

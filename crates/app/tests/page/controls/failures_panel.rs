@@ -5,7 +5,10 @@ use crate::view;
 use slotlab_common::primitives::Slot;
 use slotlab_ui_protocol::messages::partition::{PartitionEffect, PartitionMessage};
 use slotlab_ui_protocol::messages::speed::PlaybackSpeed;
-use slotlab_ui_protocol::messages::{ConsoleMessage, Message, OperationMessage, PlaybackMessage, ProjectMessage, SelectionMessage, UndoMessage};
+use slotlab_ui_protocol::messages::{
+    ConsoleMessage, Message, OperationMessage, PlaybackMessage, ProjectMessage, SelectionMessage,
+    UndoMessage,
+};
 use slotlab_ui_protocol::view::bar::{BarMessage, ControlTab};
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::failures_panel::FailuresPanelView;

@@ -8,11 +8,11 @@ use slotlab_common::i18n::Lang;
 use slotlab_common::model::files::{Upload, UploadError};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Slot;
+use slotlab_engine::sim::Action;
 use slotlab_ui_protocol::messages::hashing::HashMessage;
 use slotlab_ui_protocol::messages::{Message, PageMessage, PlaybackMessage, ProjectMessage};
 use slotlab_ui_protocol::page::{Dialog, Topic};
 use slotlab_ui_protocol::view::hashing::{HashView, KeyListView};
-use slotlab_engine::sim::Action;
 
 struct Tab(Browser, Session);
 
@@ -101,7 +101,8 @@ fn keys_may_be_used_together_only_in_one_slot() {
     for (other, is_allowed, why) in
         [("foo", true, "slot 12182"), ("bar", false, "different slots"), ("a", false, "one master")]
     {
-        let together = tab.hash(HashMessage::Key(1, other.into())).multi_key_note.expect("two keys");
+        let together =
+            tab.hash(HashMessage::Key(1, other.into())).multi_key_note.expect("two keys");
         assert!(together.0 == is_allowed && together.1.contains(why), "{together:?}");
     }
     assert_eq!(tab.hash(HashMessage::Remove(0)).keys, [("a".to_owned(), 15495)]);

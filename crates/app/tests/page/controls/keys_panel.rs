@@ -233,8 +233,8 @@ fn use_every_control(mut tab: Tab) -> String {
     send(&mut tab, KeysMessage::ReplicaReads(true));
     send(&mut tab, KeysMessage::Traffic(TrafficMode::Even));
     tab.skip(2_000);
-    let counts =
-        slotlab_engine::sim::client::application::traffic::request_counts(tab.world()).expect("it is on");
+    let counts = slotlab_engine::sim::client::application::traffic::request_counts(tab.world())
+        .expect("it is on");
     assert_eq!((0 < counts.total(), counts.failed()), (true, 0));
     send(&mut tab, KeysMessage::Traffic(TrafficMode::Off));
     enter(&mut tab, "user:46", "Pin");

@@ -3,10 +3,10 @@
 use crate::tab::{Tab, assert_has};
 use crate::view;
 use slotlab_client_tools::compose::Files;
-use slotlab_engine::export;
 use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::messages::{ConsoleMessage, SelectionMessage};
+use slotlab_engine::export;
 use slotlab_engine::script::fingerprint;
+use slotlab_ui_protocol::messages::{ConsoleMessage, SelectionMessage};
 
 #[test]
 fn each_menu_item_does_what_its_command_does_and_survives_a_reload() {

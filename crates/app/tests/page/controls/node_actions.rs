@@ -8,12 +8,14 @@ use slotlab_app::labs::editor::Editor;
 use slotlab_app::lessons::first_steps::TourProgress;
 use slotlab_client_tools::compose::labs;
 use slotlab_common::model::spec::ContainerIx;
+use slotlab_engine::sim::{Action, ContainerState, EntryKind, WriteOutcome};
 use slotlab_ui_protocol::article::{Article, Control};
 use slotlab_ui_protocol::messages::keys::NodeKeysMessage;
-use slotlab_ui_protocol::messages::{ConsoleMessage, Message, OperationMessage, PageMessage, SelectionMessage, UndoMessage};
+use slotlab_ui_protocol::messages::{
+    ConsoleMessage, Message, OperationMessage, PageMessage, SelectionMessage, UndoMessage,
+};
 use slotlab_ui_protocol::page::{InspectorTab, Page};
 use slotlab_ui_protocol::view::button::Button;
-use slotlab_engine::sim::{Action, ContainerState, EntryKind, WriteOutcome};
 
 use slotlab_common::primitives::Slot;
 
@@ -38,7 +40,8 @@ fn server(session: &Session, nth: usize) -> ContainerIx {
 /// An embed without panels, where the node menu has the steps of joining, after a node has been added.
 fn with_added_node() -> Session {
     let mut session = lab("tutorial-6");
-    session.embed.article = Some(Article { hidden_controls: vec![Control::Tools], ..Article::default() });
+    session.embed.article =
+        Some(Article { hidden_controls: vec![Control::Tools], ..Article::default() });
     session.update(OperationMessage::AddServer);
     session
 }

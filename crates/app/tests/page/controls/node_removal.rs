@@ -6,9 +6,11 @@ use crate::lessons::controls::{UNSOLVED, enter};
 use crate::tab::{Tab, assert_has};
 use crate::view;
 use slotlab_app::simulation::run::Run;
-use slotlab_ui_protocol::messages::{Message, OperationMessage, PlaybackMessage, ProjectMessage, ShareMessage, UndoMessage};
-use slotlab_ui_protocol::page::{StageKind, Topic};
 use slotlab_engine::sim::Action;
+use slotlab_ui_protocol::messages::{
+    Message, OperationMessage, PlaybackMessage, ProjectMessage, ShareMessage, UndoMessage,
+};
+use slotlab_ui_protocol::page::{StageKind, Topic};
 
 fn run(tab: &Tab) -> &Run {
     tab.session.run.as_ref().expect("it runs")

@@ -5,13 +5,15 @@ use crate::tab::{Tab, assert_has};
 use crate::view;
 use slotlab_common::primitives::Slot;
 use slotlab_common::primitives::slot::checksum;
+use slotlab_engine::sim::{Action, Place};
 use slotlab_ui_protocol::messages::speed::PlaybackSpeed;
-use slotlab_ui_protocol::messages::{Message, OperationMessage, PlaybackMessage, SelectionMessage, UndoMessage};
+use slotlab_ui_protocol::messages::{
+    Message, OperationMessage, PlaybackMessage, SelectionMessage, UndoMessage,
+};
 use slotlab_ui_protocol::page::NarrationPace;
 use slotlab_ui_protocol::view::bar::{BarMessage, ControlTab};
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::nodes_panel::{Column, NodesMessage, NodesPanelView, Role};
-use slotlab_engine::sim::{Action, Place};
 
 pub(crate) fn names() -> impl Iterator<Item = String> {
     (1..=300).map(|n| format!("user:{n}"))

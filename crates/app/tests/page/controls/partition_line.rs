@@ -11,9 +11,11 @@ use slotlab_app::picture::stage::view::packet_routes::PacketRouter;
 use slotlab_app::simulation::partition::{PartitionEffect, Scope};
 use slotlab_client_tools::compose::Files;
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_ui_protocol::messages::{BrowserMessage, Message, OperationMessage, PlaybackMessage, SelectionMessage, UndoMessage};
-use slotlab_ui_protocol::page::Page;
 use slotlab_engine::sim::{Action, Place};
+use slotlab_ui_protocol::messages::{
+    BrowserMessage, Message, OperationMessage, PlaybackMessage, SelectionMessage, UndoMessage,
+};
+use slotlab_ui_protocol::page::Page;
 
 /// The tutorial's cluster, formed and synchronized, and its servers 7001 to 7006.
 fn tutorial() -> (Session, Vec<ContainerIx>) {
@@ -49,8 +51,11 @@ fn the_partition_shortcut_focuses_a_node() {
 fn slots_cannot_be_selected_while_a_partition_is_drawn() {
     let (mut session, servers) = tutorial();
     session.update(Message::Partition(PartitionMessage::DrawWithKeyboard));
-    let press =
-        Message::Slots(slot_selection::SlotsMessage::Select { at: 100, key: None, is_dragged: false });
+    let press = Message::Slots(slot_selection::SlotsMessage::Select {
+        at: 100,
+        key: None,
+        is_dragged: false,
+    });
     session.update(press.clone());
     assert!(session.controls.slot_selection.is_none(), "the card of the slots opened");
     assert_eq!(behind(&session), [servers[0]], "7001 has slot 100");
@@ -66,7 +71,10 @@ fn marking_a_node_names_it_and_enables_cut() {
     let (mut session, servers) = tutorial();
     session.update(Message::Partition(PartitionMessage::DrawWithKeyboard));
     let empty = note(&session);
-    assert_eq!((empty.marked_nodes.as_str(), &empty.actions[0].message), ("Selected: none yet", &None));
+    assert_eq!(
+        (empty.marked_nodes.as_str(), &empty.actions[0].message),
+        ("Selected: none yet", &None)
+    );
     session.update(SelectionMessage::Pick(servers[1]));
     let one = note(&session);
     assert_eq!(one.marked_nodes, "Selected: 7002");
@@ -111,7 +119,11 @@ fn enter_on_a_folded_shard_marks_its_nodes_and_then_cuts() {
     session.update(SelectionMessage::EnterShard(first));
     let shard = behind(&session);
     assert_eq!(shard.len(), 3);
-    assert!(note(&session).marked_nodes.ends_with("with its 2 replicas"), "{}", note(&session).marked_nodes);
+    assert!(
+        note(&session).marked_nodes.ends_with("with its 2 replicas"),
+        "{}",
+        note(&session).marked_nodes
+    );
     session.update(SelectionMessage::EnterShard(first));
     assert!(session.controls.partition_draft.is_none());
     assert_eq!(session.active_partition().expect("the network is cut").cut_off, shard);
@@ -125,7 +137,9 @@ fn nodes_that_are_cut_off_together_share_one_outline() {
         let mut several = Vec::new();
         for (a, b) in (0..6).flat_map(|a| (0..a).map(move |b| (a, b))) {
             session.update(Message::Partition(PartitionMessage::Draw));
-            session.update(Message::Partition(PartitionMessage::MarkEnclosed(vec![servers[a], servers[b]])));
+            session.update(Message::Partition(PartitionMessage::MarkEnclosed(vec![
+                servers[a], servers[b],
+            ])));
             session.update(Message::Partition(PartitionMessage::Apply));
             let fences = view::of(&session).stage.partition_lines;
             assert_eq!(fences.len(), 1);

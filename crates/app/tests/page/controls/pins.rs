@@ -2,12 +2,14 @@
 
 use crate::tab::{Tab, assert_has};
 use crate::view;
-use slotlab_ui_protocol::messages::{Message, Navigation, PageMessage, ProjectMessage, UndoMessage};
+use slotlab_engine::sim::{Action, PlaceSet};
+use slotlab_ui_protocol::messages::{
+    Message, Navigation, PageMessage, ProjectMessage, UndoMessage,
+};
 use slotlab_ui_protocol::page::{Dialog, NarrationPace};
 use slotlab_ui_protocol::view::failures_panel::FailuresMessage;
 use slotlab_ui_protocol::view::keys_panel::KeysMessage;
 use slotlab_ui_protocol::view::pins::{CopyRow, PinsMessage, PinsView};
-use slotlab_engine::sim::{Action, PlaceSet};
 
 pub(crate) fn strip(tab: &Tab) -> PinsView {
     tab.view().pins.expect("a key is pinned")
@@ -84,7 +86,11 @@ fn a_write_on_a_cut_off_master_is_marked_as_lost_until_the_key_is_written_again(
 fn a_lagging_replica_returns_its_old_value_and_a_stopped_master_has_an_unknown_one() {
     let mut tab = unpaid();
     let [master, replica] = ["7001", "7004"].map(|it| tab.node(it));
-    tab.send(Message::Act(Action::partition(PlaceSet::of([master]), PlaceSet::of([replica]), true)));
+    tab.send(Message::Act(Action::partition(
+        PlaceSet::of([master]),
+        PlaceSet::of([replica]),
+        true,
+    )));
     write(&mut tab, "paid");
     send(&mut tab, PinsMessage::Select("order:pen".into(), Some(replica)));
     tab.send(strip(&tab).read.and_then(|it| it.message).expect("Read"));

@@ -11,10 +11,12 @@ use slotlab_app::simulation::console::view::ConsoleLine;
 use slotlab_client_tools::compose::labs;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Slot;
-use slotlab_ui_protocol::messages::{ConsoleMessage, Message, OperationMessage, PlaybackMessage, UndoMessage};
+use slotlab_engine::sim::{Action, Entry, EntryKind};
+use slotlab_ui_protocol::messages::{
+    ConsoleMessage, Message, OperationMessage, PlaybackMessage, UndoMessage,
+};
 use slotlab_ui_protocol::page::Page;
 use slotlab_ui_protocol::view::nodes_panel::NodesMessage;
-use slotlab_engine::sim::{Action, Entry, EntryKind};
 
 fn pass(session: &mut Session, seconds: u64) {
     for _ in 0..seconds * 20 {
@@ -129,7 +131,10 @@ fn a_key_is_carried_and_its_old_master_answers_ask_then_moved() {
     }));
     let third = server(&session, 2);
     session.update(Message::Slots(SlotsMessage::DragOver(Some(third))));
-    assert_eq!(view::of(&session).stage.slot_selection.expect("in hand").drag_label, "score → 7003");
+    assert_eq!(
+        view::of(&session).stage.slot_selection.expect("in hand").drag_label,
+        "score → 7003"
+    );
     session.update(Message::Slots(SlotsMessage::Drop));
     pass(&mut session, 1);
     let way = view::of(&session).stage.migrations;

@@ -2,7 +2,7 @@
 
 use crate::view;
 use slotlab_app::Session;
-use slotlab_app::labs::editor::{FileChange, Editor};
+use slotlab_app::labs::editor::{Editor, FileChange};
 use slotlab_client_tools::compose::Files;
 use slotlab_ui_protocol::messages::{Message, ProjectMessage, ShareMessage, UndoMessage};
 use slotlab_ui_protocol::page::Page;
@@ -73,7 +73,8 @@ fn files_that_are_dropped_one_by_one_go_where_they_are_missed() {
     let all =
         ["compose.yaml", "etc/redis/alpha.conf", "etc/redis/beta.conf", "etc/redis/zeta.conf"];
     assert_eq!(paths(&session), all);
-    session.update(ProjectMessage::Files(FileChange::Import(Files::new().with("notes.txt", "mine"))));
+    session
+        .update(ProjectMessage::Files(FileChange::Import(Files::new().with("notes.txt", "mine"))));
     assert!(paths(&session).contains(&"notes.txt"), "what nobody misses lies beside the others");
 }
 
@@ -88,7 +89,10 @@ fn a_diagnostic_that_misses_a_file_offers_to_make_it() {
             .find_map(|diagnostic| diagnostic.missing_file)
     };
     let (file, description) = make(&session).expect("conf/redis.conf is missing");
-    assert_eq!((file.as_str(), description.as_str()), ("conf/redis.conf", "Create conf/redis.conf"));
+    assert_eq!(
+        (file.as_str(), description.as_str()),
+        ("conf/redis.conf", "Create conf/redis.conf")
+    );
     session.update(ProjectMessage::Files(FileChange::New(file)));
     assert_eq!(session.editor.open_file(), "conf/redis.conf");
     assert_eq!(make(&session), None, "nothing is missing any more");
@@ -193,7 +197,8 @@ fn the_button_that_boots_says_what_starts_anew_and_knows_what_runs() {
 #[test]
 fn one_change_can_be_made_in_all_six_files() {
     let mut session = session();
-    let spread = |session: &Session| slotlab_app::labs::view::sidebar::draw(session).apply_to_others;
+    let spread =
+        |session: &Session| slotlab_app::labs::view::sidebar::draw(session).apply_to_others;
     let text = |session: &Session, file: &str| {
         session.editor.files().get(file).expect("it is there").to_owned()
     };

@@ -3,18 +3,20 @@
 use crate::browser::Browser;
 use crate::view;
 use slotlab_app::Session;
+use slotlab_app::formats::{Handout, parse_exercise};
 use slotlab_app::labs::editor::FileChange;
 use slotlab_app::labs::store::LabStoreMessage;
 use slotlab_app::labs::view::lab_list::LabListing;
 use slotlab_client_tools::compose::Files;
 use slotlab_common::i18n::Lang;
 use slotlab_common::primitives::{Rng, Seed};
-use slotlab_ui_protocol::messages::{BrowserMessage, ConsoleMessage, Message, PageMessage, ProjectMessage, UndoMessage};
-use slotlab_ui_protocol::page::Dialog;
 use slotlab_engine::sim::Action;
-use slotlab_app::formats::{Handout, parse_exercise};
 use slotlab_engine::timeline::link::{pack, pack_version};
 use slotlab_engine::timeline::{Recording, RecordingError};
+use slotlab_ui_protocol::messages::{
+    BrowserMessage, ConsoleMessage, Message, PageMessage, ProjectMessage, UndoMessage,
+};
+use slotlab_ui_protocol::page::Dialog;
 use std::path::Path;
 
 const RECORDING: &str = include_str!("../../../../../tests/stored/741d0831/recording-page.json");
@@ -36,8 +38,9 @@ fn exercise_error(text: &str) -> String {
 
 #[test]
 fn a_newer_recording_is_refused_whether_or_not_it_parses() {
-    let has_sample =
-        |version: &u32| Path::new(&format!("../../tests/samples/recording-{version}.json")).exists();
+    let has_sample = |version: &u32| {
+        Path::new(&format!("../../tests/samples/recording-{version}.json")).exists()
+    };
     let next = (2..).find(|it| !has_sample(it)).expect("a version");
     let newer = Err(RecordingError::NewerVersion { version: next.to_string() });
     let with = |fields: &str| RECORDING.replacen('{', &format!("{{{fields},"), 1);

@@ -7,8 +7,11 @@ use slotlab_app::simulation::ids::{LabId, RunRef};
 use slotlab_app::{Notice, Session};
 use slotlab_client_tools::compose::Files;
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_ui_protocol::messages::{BrowserMessage, Message, PageMessage, PlaybackMessage, ProjectMessage, SelectionMessage, UndoMessage};
 use slotlab_engine::sim::Action;
+use slotlab_ui_protocol::messages::{
+    BrowserMessage, Message, PageMessage, PlaybackMessage, ProjectMessage, SelectionMessage,
+    UndoMessage,
+};
 
 /// Virtual microseconds since the clock's zero.
 fn clock(session: &Session) -> i64 {

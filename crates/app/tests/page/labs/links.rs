@@ -9,14 +9,16 @@ use slotlab_common::i18n::Lang;
 use slotlab_common::model::spec::{ContainerIx, Latency};
 use slotlab_common::model::{Config, Spec};
 use slotlab_common::primitives::{Millis, Rng, Seed, Time};
+use slotlab_engine::script::{self, fingerprint};
+use slotlab_engine::sim::{
+    Action, ClientId, PacketId, Place, PlaceSet, Refusal, Rule, RuleEffect, World,
+};
+use slotlab_engine::timeline::check::{MAX_ACTIONS, MAX_DAYS, MAX_SERVERS};
+use slotlab_engine::timeline::context::{MAX_BYTES, MAX_FILES};
+use slotlab_engine::timeline::link::{MAX_JSON_BYTES, URL_PREFIX};
+use slotlab_engine::timeline::{Recording, RecordingContext, RecordingError, Timeline};
 use slotlab_ui_protocol::messages::{Message, ProjectMessage, ShareMessage};
 use slotlab_ui_protocol::page::Page;
-use slotlab_engine::script::{self, fingerprint};
-use slotlab_engine::sim::{Action, ClientId, PlaceSet, PacketId, Place, Refusal, Rule, RuleEffect, World};
-use slotlab_engine::timeline::check::{MAX_ACTIONS, MAX_DAYS, MAX_SERVERS};
-use slotlab_engine::timeline::link::{URL_PREFIX, MAX_JSON_BYTES};
-use slotlab_engine::timeline::setting::{MAX_BYTES, MAX_FILES};
-use slotlab_engine::timeline::{Recording, RecordingError, RecordingContext, Timeline};
 use std::net::Ipv4Addr;
 
 const START: Time = Time::from_unix_s(1_726_896_960);
@@ -90,7 +92,10 @@ fn a_link_reproduces_its_moment() {
         let run = session.run.as_ref().expect("it runs");
         assert_eq!(run.timeline().recording(), Recording { fingerprint: None, ..told.clone() });
         assert_eq!(Some(fingerprint(run.world(), &[])), told.fingerprint);
-        assert_eq!(session.sharing.shared_run.as_ref().and_then(|guest| guest.matches_fingerprint), Some(true));
+        assert_eq!(
+            session.sharing.shared_run.as_ref().and_then(|guest| guest.matches_fingerprint),
+            Some(true)
+        );
         assert!(!session.playback.playing, "it stands at the recorded moment");
     }
 }
@@ -99,7 +104,10 @@ fn a_link_reproduces_its_moment() {
 fn a_replay_that_differs_is_reported() {
     let told = Recording { fingerprint: Some(1), ..eventful() };
     let session = open(told.to_link());
-    assert_eq!(session.sharing.shared_run.as_ref().and_then(|guest| guest.matches_fingerprint), Some(false));
+    assert_eq!(
+        session.sharing.shared_run.as_ref().and_then(|guest| guest.matches_fingerprint),
+        Some(false)
+    );
 }
 
 #[test]

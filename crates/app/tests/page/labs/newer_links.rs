@@ -2,14 +2,14 @@
 
 use crate::browser::lessons;
 use slotlab_app::Session;
-use slotlab_app::effects::BrowserState;
-use slotlab_app::lessons::LessonsMessage;
 use slotlab_app::backend::{Backend, HostMetrics};
+use slotlab_app::effects::BrowserState;
+use slotlab_app::formats::{Assignment, Handout};
+use slotlab_app::lessons::LessonsMessage;
 use slotlab_common::i18n::Lang;
+use slotlab_engine::timeline::Recording;
 use slotlab_ui_protocol::messages::{Message, Navigation, Request, ShareMessage};
 use slotlab_ui_protocol::page::{NarrationPace, Page};
-use slotlab_app::formats::{Handout, Assignment};
-use slotlab_engine::timeline::Recording;
 
 const RUN: &str = include_str!("../../../../../tests/samples/run-2.txt");
 
@@ -20,7 +20,8 @@ fn requests(address: &str, then: Option<Message>) -> usize {
     let pairs = pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).collect();
     let session =
         Session::start(&BrowserState { link, ..BrowserState::default() }, Page::default());
-    let (mut backend, first) = Backend::new(session, HostMetrics { wall_clock_us: || 0, memory_bytes: || 0 });
+    let (mut backend, first) =
+        Backend::new(session, HostMetrics { wall_clock_us: || 0, memory_bytes: || 0 });
     let book = Message::Lessons(LessonsMessage::Fetched(Lang::En, Some(lessons("en"))));
     let later = [book, Message::Frame { elapsed: 0 }, Message::Frame { elapsed: 0 }];
     let updates = [Message::Navigate(Navigation::Start(pairs, NarrationPace::Quick))]

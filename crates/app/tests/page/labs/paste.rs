@@ -8,11 +8,13 @@ use slotlab_app::labs::pasted_cluster::PasteMessage;
 use slotlab_client_tools::compose::Files;
 use slotlab_client_tools::compose::hosts::{self, Placement};
 use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::messages::builder::HostMessage;
-use slotlab_ui_protocol::messages::{Message, PageMessage, PlaybackMessage, ProjectMessage, UndoMessage};
-use slotlab_ui_protocol::page::{Dialog, Page};
 use slotlab_engine::sim::Action;
 use slotlab_engine::story::StoryOutcome;
+use slotlab_ui_protocol::messages::builder::HostMessage;
+use slotlab_ui_protocol::messages::{
+    Message, PageMessage, PlaybackMessage, ProjectMessage, UndoMessage,
+};
+use slotlab_ui_protocol::page::{Dialog, Page};
 use std::fs;
 
 fn recorded(name: &str) -> String {
@@ -40,10 +42,7 @@ fn what_is_pasted_is_recognised_while_it_is_typed_and_opens_as_a_lab_of_ones_own
     );
     session.update(ProjectMessage::PasteDialog(PasteMessage::Open));
     let view = view::of(&session);
-    assert_eq!(
-        (view.pasted, view.notice, view.labs.name.as_str()),
-        (None, None, "Pasted cluster")
-    );
+    assert_eq!((view.pasted, view.notice, view.labs.name.as_str()), (None, None, "Pasted cluster"));
     assert_eq!(view.stage.discs.len(), 6, "who is down is shown as well");
     let run = session.run.as_ref().expect("it runs");
     assert_eq!(run.world().nodes().count(), 4);
@@ -63,16 +62,23 @@ fn a_cluster_is_offered_wherever_it_is_pasted_or_dropped() {
     let open = |msg: Message| {
         let mut session = visit(Lang::Ko);
         session.update(msg);
-        session.import.pasted.map(|draft| draft.summary.expect("it is recognised").message(Lang::Ko))
+        session
+            .import
+            .pasted
+            .map(|draft| draft.summary.expect("it is recognised").message(Lang::Ko))
     };
-    let description = Some("CLUSTER NODES: 노드 6개, 마스터 3개. 이동 중인 슬롯 1개(5460).".to_owned());
+    let description =
+        Some("CLUSTER NODES: 노드 6개, 마스터 3개. 이동 중인 슬롯 1개(5460).".to_owned());
     assert_eq!(open(Message::Project(ProjectMessage::Paste(recorded("nodes.txt")))), description);
     let in_prompt = |text: &str| {
         Message::Project(ProjectMessage::PasteInPrompt { text: text.into(), before: String::new() })
     };
     assert_eq!(open(in_prompt(&recorded("nodes.txt"))), description);
     let file = Files::new().with("nodes.conf", recorded("nodes.conf"));
-    assert_eq!(open(Message::Project(ProjectMessage::Files(FileChange::Import(file)))), description);
+    assert_eq!(
+        open(Message::Project(ProjectMessage::Files(FileChange::Import(file)))),
+        description
+    );
     for text in [
         "set key value",
         "zadd scores 0 10 alice 7001 11 20 bob 7002 21 30 carol 7003 31 40 dave 7004",

@@ -10,7 +10,7 @@ use slotlab_client_tools::compose::{self, Caller, Files, LoadedProject};
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::message::Flags;
 use slotlab_common::primitives::{Millis, Seed};
-use slotlab_engine::sim::{Action, ClientId, Entry, EntryKind, Log, Place, EntrySource, World};
+use slotlab_engine::sim::{Action, ClientId, Entry, EntryKind, EntrySource, Log, Place, World};
 use std::fs;
 use std::path::Path;
 

@@ -4,9 +4,9 @@ use slotlab_common::model::config::AclUser;
 use slotlab_common::model::spec::Program;
 use slotlab_common::model::{Config, Spec};
 use slotlab_common::primitives::{Seed, Time};
-use slotlab_what_if::redact::redact;
 use slotlab_engine::sim::{Action, ClientId, Place};
 use slotlab_engine::timeline::Recording;
+use slotlab_what_if::redact::redact;
 
 fn recording(lines: &[&str], actions: Vec<Action>) -> Recording {
     let mut config = Config::default();
@@ -111,7 +111,8 @@ fn a_server_has_no_password_and_accepts_the_same_logins() {
     let container = &mut own.spec.containers[0];
     container.variables.insert("PLAIN".into(), "hunter4".into());
     let Program::Server(server) = &mut container.program else { panic!("a server") };
-    server.config_error = Some(">>> 'requirepas hunter7'\nError in user declaration '>hunter8': x".into());
+    server.config_error =
+        Some(">>> 'requirepas hunter7'\nError in user declaration '>hunter8': x".into());
 
     let shared = redact(own).0;
     let json = shared.to_json();

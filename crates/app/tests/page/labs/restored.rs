@@ -11,11 +11,14 @@ use slotlab_app::lessons::LessonsMessage;
 use slotlab_app::simulation::ids::LabId;
 use slotlab_app::simulation::playback::view::timeline::TimelineView;
 use slotlab_client_tools::compose::Files;
-use slotlab_ui_protocol::messages::{BrowserMessage, ConsoleMessage, Message, PageMessage, PlaybackMessage, ProjectMessage, UndoMessage};
-use slotlab_ui_protocol::page::Dialog;
-use slotlab_ui_protocol::view::learn::LinkState;
 use slotlab_engine::sim::Action;
 use slotlab_engine::timeline::BranchId;
+use slotlab_ui_protocol::messages::{
+    BrowserMessage, ConsoleMessage, Message, PageMessage, PlaybackMessage, ProjectMessage,
+    UndoMessage,
+};
+use slotlab_ui_protocol::page::Dialog;
+use slotlab_ui_protocol::view::learn::LinkState;
 
 fn now(session: &Session) -> u64 {
     let run = session.run.as_ref().expect("it runs");
@@ -268,9 +271,12 @@ fn actions_after_the_last_prediction_stay_when_the_lesson_ends() {
     browser.always.insert("lessons".into(), r#"{"clusterdown":{"part":2}}"#.into());
     let mut session = browser.load();
     browser.send(&mut session, PageMessage::Dialog(Some(Dialog::Lessons)));
-    for step in
-        [LessonsMessage::Enter("clusterdown".into()), LessonsMessage::SelectPrediction(0), LessonsMessage::ConfirmPrediction, LessonsMessage::SkipToEnd]
-    {
+    for step in [
+        LessonsMessage::Enter("clusterdown".into()),
+        LessonsMessage::SelectPrediction(0),
+        LessonsMessage::ConfirmPrediction,
+        LessonsMessage::SkipToEnd,
+    ] {
         browser.send(&mut session, Message::Lessons(step));
     }
     kill(&mut browser, &mut session, 0, 1);

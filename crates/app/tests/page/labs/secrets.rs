@@ -8,13 +8,13 @@ use slotlab_app::labs::sharing::view::share_dialog;
 use slotlab_app::view;
 use slotlab_client_tools::compose::{self, Files, labs};
 use slotlab_common::model::files::Upload;
+use slotlab_engine::sim::World;
+use slotlab_engine::timeline::Recording;
 use slotlab_ui_protocol::messages::author::AuthorMessage;
 use slotlab_ui_protocol::messages::embedding::EmbedMessage;
 use slotlab_ui_protocol::messages::{Message, PageMessage, ProjectMessage, ShareMessage};
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::article::SnippetPreparation;
-use slotlab_engine::sim::World;
-use slotlab_engine::timeline::Recording;
 use std::fs;
 use std::path::Path;
 
@@ -74,7 +74,11 @@ fn outputs(tab: &mut Tab) -> Vec<(String, String)> {
     all.push(("file".into(), tab.browser.files["slotlab-run.json"].clone()));
     tab.send(PageMessage::Dialog(Some(Dialog::Embed)));
     for way in view::of(&tab.session).embed.expect("the dialog").snippets {
-        let pen = if let SnippetPreparation::CodePen(pen) = way.preparation { pen } else { String::new() };
+        let pen = if let SnippetPreparation::CodePen(pen) = way.preparation {
+            pen
+        } else {
+            String::new()
+        };
         all.push((way.platform.into(), way.code + &pen));
     }
     tab.send(Message::Author(AuthorMessage::Open));
@@ -91,7 +95,11 @@ fn cluster(world: &World) -> Vec<String> {
 #[track_caller]
 fn assert_same_run(sender: &Tab, receiver: &Tab, name: &str) {
     assert_eq!(cluster(receiver.world()), cluster(sender.world()), "{name}");
-    assert_ne!(receiver.session.sharing.shared_run.as_ref().expect("it opened").matches_fingerprint, Some(false), "{name}");
+    assert_ne!(
+        receiver.session.sharing.shared_run.as_ref().expect("it opened").matches_fingerprint,
+        Some(false),
+        "{name}"
+    );
 }
 
 #[test]
@@ -125,7 +133,9 @@ fn no_planted_value_leaves_and_the_receiver_sees_the_same_failover() {
         assert_eq!(other.session.editor.files().get("deploy.sh"), None);
 
         let own = tab.reopened();
-        assert!(files.iter().all(|(path, text)| own.session.editor.files().get(path) == Some(text)));
+        assert!(
+            files.iter().all(|(path, text)| own.session.editor.files().get(path) == Some(text))
+        );
         let server = own.world().server(master).expect("a server");
         assert_eq!(server.config.requirepass, Some(planted.fill("@PW@")));
     }

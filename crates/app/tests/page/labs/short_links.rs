@@ -4,20 +4,20 @@ use crate::browser::Browser;
 use crate::view;
 use slotlab_app::Session;
 use slotlab_app::classroom::draft::{AuthorMessage, DraftCheck};
+use slotlab_app::formats::{Assignment, Handout, parse_exercise};
 use slotlab_app::labs::sharing::view::qr;
 use slotlab_client_tools::compose;
 use slotlab_client_tools::compose::labs::LABS;
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::{Profile, Spec};
 use slotlab_common::primitives::Seed;
+use slotlab_engine::script::recording_error;
+use slotlab_engine::sim::Action;
+use slotlab_engine::timeline::link::{URL_PREFIX, pack_version};
+use slotlab_engine::timeline::{Recording, RecordingContext, RecordingError};
 use slotlab_ui_protocol::messages::{ConsoleMessage, Message, PageMessage, ProjectMessage};
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::storage::checksum;
-use slotlab_engine::script::recording_error;
-use slotlab_engine::sim::Action;
-use slotlab_app::formats::{Handout, Assignment, parse_exercise};
-use slotlab_engine::timeline::link::{URL_PREFIX, pack_version};
-use slotlab_engine::timeline::{Recording, RecordingError, RecordingContext};
 use std::fs;
 
 const FOLDER: &str = "../../crates/client-tools/src/recording/revisions";
@@ -163,6 +163,9 @@ fn a_patch_that_gives_no_valid_spec_is_refused() {
     for patch in ["7", r#"{"containers":{"0":{"namespace":99},"x":1}}"#] {
         let lab = format!(r#"{{"lab":["tutorial-6",1],"lang":"en","patch":{patch}}}"#);
         let json = format!(r#"{{"switched":{lab},"seed":1,"actions":[],"at":0}}"#);
-        assert!(Recording::read(&format!("{URL_PREFIX}{}", pack_version(3, &json))).is_err(), "{patch}");
+        assert!(
+            Recording::read(&format!("{URL_PREFIX}{}", pack_version(3, &json))).is_err(),
+            "{patch}"
+        );
     }
 }

@@ -156,7 +156,10 @@ fn a_full_trash_drops_the_lab_that_was_deleted_first() {
         browser.send(&mut session, ProjectMessage::OpenLab("three-masters".into()));
         browser.wait(&mut session, 1);
         let lab = session.labs.open().lab;
-        browser.send(&mut session, Message::LabStore(LabStoreMessage::Rename(lab, format!("Lab {nth}"))));
+        browser.send(
+            &mut session,
+            Message::LabStore(LabStoreMessage::Rename(lab, format!("Lab {nth}"))),
+        );
         browser.send(&mut session, Message::LabStore(LabStoreMessage::Delete(lab)));
     }
     browser.send(&mut session, Message::LabStore(LabStoreMessage::Delete(old)));
@@ -228,8 +231,11 @@ fn two_tabs_reloads_closes_and_a_full_quota_lose_nothing_that_was_shown_as_saved
                 }
                 9 => browser.send(session, ProjectMessage::OpenLab("three-masters".into())),
                 10 => {
-                    let lab =
-                        session.labs.used_labs().get(random(3)).map(|(id, _)| LabStoreMessage::Open(*id));
+                    let lab = session
+                        .labs
+                        .used_labs()
+                        .get(random(3))
+                        .map(|(id, _)| LabStoreMessage::Open(*id));
                     lab.into_iter().for_each(|go| browser.send(session, Message::LabStore(go)));
                 }
                 _ => {

@@ -5,6 +5,7 @@ use crate::browser::Browser;
 use crate::classroom::hand_ins::{does, stage};
 use crate::tab::{Tab, assert_has};
 use slotlab_app::classroom::{ClassroomMessage, GradebookMessage};
+use slotlab_app::formats::{Assignment, Handout, parse_exercise};
 use slotlab_app::labs::editor::FileChange;
 use slotlab_app::labs::store::LabStoreMessage;
 use slotlab_app::lessons::{LessonsMessage, PartPhase};
@@ -13,7 +14,6 @@ use slotlab_common::primitives::{Reply, Slot};
 use slotlab_ui_protocol::messages::lessons::AssignmentMessage;
 use slotlab_ui_protocol::messages::{Message, Navigation, PageMessage, ProjectMessage};
 use slotlab_ui_protocol::page::{Dialog, NarrationPace};
-use slotlab_app::formats::{Handout, Assignment, parse_exercise};
 use std::collections::BTreeMap;
 
 pub(crate) const FOLDER: &str = "../../tests/stored/b53bc98d";
@@ -42,14 +42,19 @@ fn open(mut browser: Browser, name: &str) -> Tab {
 
 fn open_run(name: &str) -> Tab {
     let tab = open(Browser::new(), name);
-    assert_eq!(tab.session.sharing.shared_run.as_ref().expect(name).matches_fingerprint, Some(true), "{name}");
+    assert_eq!(
+        tab.session.sharing.shared_run.as_ref().expect(name).matches_fingerprint,
+        Some(true),
+        "{name}"
+    );
     tab
 }
 
 #[track_caller]
 pub(crate) fn assert_value(tab: &Tab, key: &str, value: &'static str) {
     let mut world = tab.world().clone();
-    let client = world.open(world.availability().of(Slot::of(key.as_bytes())).owner.expect("an owner"));
+    let client =
+        world.open(world.availability().of(Slot::of(key.as_bytes())).owner.expect("an owner"));
     assert_eq!(world.call(client, &*format!("GET {key}")), Some(Reply::bulk(value)));
 }
 
@@ -89,7 +94,10 @@ fn a_dropped_recording_that_contains_a_nodes_conf_opens_as_a_run() {
         Files::new().with("run.json", read("recording-what-if.json")),
     )));
     tab.browser.settle(&mut tab.session);
-    assert_eq!(tab.session.sharing.shared_run.as_ref().and_then(|guest| guest.matches_fingerprint), Some(true));
+    assert_eq!(
+        tab.session.sharing.shared_run.as_ref().and_then(|guest| guest.matches_fingerprint),
+        Some(true)
+    );
 }
 
 #[test]
@@ -137,7 +145,9 @@ fn assert_gradebook(tab: &mut Tab) {
 fn the_hand_ins_give_the_same_gradebook() {
     let mut tab = Tab::new();
     tab.send(PageMessage::Dialog(Some(Dialog::Classroom)));
-    tab.send(Message::Classroom(ClassroomMessage::Gradebook(GradebookMessage::Roster(read("roster.csv")))));
+    tab.send(Message::Classroom(ClassroomMessage::Gradebook(GradebookMessage::Roster(read(
+        "roster.csv",
+    )))));
     for name in ["assignment.txt", "handins.txt"] {
         tab.send(Message::Classroom(ClassroomMessage::ImportText(read(name))));
     }
@@ -153,13 +163,20 @@ fn assert_saved_data(browser: &Browser) {
         [("10 nodes on 3 hosts", "order:1", "paid"), ("three-hosts", "city", "busan")]
     {
         let labs = tab.session.labs.used_labs();
-        let id = labs.iter().find(|(_, lab)| lab.name == name || lab.built_in_name == name).expect(name).0;
+        let id = labs
+            .iter()
+            .find(|(_, lab)| lab.name == name || lab.built_in_name == name)
+            .expect(name)
+            .0;
         tab.send(Message::LabStore(LabStoreMessage::Open(id)));
         tab.browser.settle(&mut tab.session);
         assert_value(&tab, key, value);
     }
     assert_gradebook(&mut tab);
-    assert_eq!(tab.session.classroom.teacher_storage.exercises[0].title, "Survive the loss of a host");
+    assert_eq!(
+        tab.session.classroom.teacher_storage.exercises[0].title,
+        "Survive the loss of a host"
+    );
 
     let mut tab = open(browser.window(), "assignment.txt");
     tab.browser.wait(&mut tab.session, 1);

@@ -7,6 +7,7 @@ use crate::tab::Tab;
 use crate::view;
 use serde_json::Value;
 use slotlab_app::classroom::ClassroomMessage;
+use slotlab_app::formats::{Assignment, HandIn, Handout, parse_exercise};
 use slotlab_app::labs::editor::FileChange;
 use slotlab_app::labs::store::LabStoreMessage;
 use slotlab_client_tools::compose::Files;
@@ -15,12 +16,11 @@ use slotlab_common::model::ContainerIx;
 use slotlab_common::model::action::ScriptMode;
 use slotlab_common::model::application::{ApplicationSpec, ClientChoice};
 use slotlab_common::primitives::Millis;
-use slotlab_ui_protocol::messages::{Message, PageMessage, ProjectMessage};
-use slotlab_ui_protocol::page::Dialog;
 use slotlab_engine::sim::{Action, Place};
-use slotlab_app::formats::{HandIn, Handout, Assignment, parse_exercise};
 use slotlab_engine::timeline::Recording;
 use slotlab_engine::timeline::link::unpack;
+use slotlab_ui_protocol::messages::{Message, PageMessage, ProjectMessage};
+use slotlab_ui_protocol::page::Dialog;
 use std::fs;
 use std::path::PathBuf;
 
@@ -50,7 +50,11 @@ fn check_run(name: &str, text: &str) {
     let mut session = browser.load_at(Some(text.into()));
     browser.settle(&mut session);
     let is_same = name != WITH_A_WRONG_RESULT;
-    assert_eq!(session.sharing.shared_run.expect(name).matches_fingerprint, has_fingerprint.then_some(is_same), "{name}");
+    assert_eq!(
+        session.sharing.shared_run.expect(name).matches_fingerprint,
+        has_fingerprint.then_some(is_same),
+        "{name}"
+    );
 }
 
 /// Checks that a hand-in parses, whether or not it is within the grading limits.
@@ -188,7 +192,8 @@ fn every_exercise_link_can_be_started() {
 
 #[test]
 fn every_hand_in_is_listed_with_its_student() {
-    let exercise = fs::read_to_string("../../tests/stored/741d0831/own-exercise.txt").expect("a link");
+    let exercise =
+        fs::read_to_string("../../tests/stored/741d0831/own-exercise.txt").expect("a link");
     for (name, text) in samples(|name| name.starts_with("handin-") && name.ends_with(".txt")) {
         let student = match name.as_str() {
             "handin-two-masters-korean.txt" => "학생 나",
@@ -205,7 +210,10 @@ fn every_hand_in_is_listed_with_its_student() {
         while tab.session.classroom.is_busy() {
             tab.send(Message::Frame { elapsed: 0 });
         }
-        assert!(tab.view().classroom.expect("it is open").gradebook.csv.contains(student), "{name}");
+        assert!(
+            tab.view().classroom.expect("it is open").gradebook.csv.contains(student),
+            "{name}"
+        );
     }
 }
 
@@ -223,14 +231,18 @@ fn every_action_keeps_its_stored_form() {
     for variant in variants {
         let has_sample =
             |action: &Action| format!("{action:?}").split(['(', ' ']).next() == Some(variant);
-        assert!(actions.iter().any(has_sample), "../../tests/samples/actions.json has no {variant}");
+        assert!(
+            actions.iter().any(has_sample),
+            "../../tests/samples/actions.json has no {variant}"
+        );
     }
 }
 
 #[test]
 fn every_stored_action_is_encoded_as_it_was_stored() {
     let mut stored: Vec<Value> =
-        serde_json::from_str(include_str!("../../../../../tests/samples/actions.json")).expect("JSON");
+        serde_json::from_str(include_str!("../../../../../tests/samples/actions.json"))
+            .expect("JSON");
     for (name, text) in samples(|name| name.contains("recording") && name.ends_with(".json")) {
         let recording: Value = serde_json::from_str(&text).expect(&name);
         stored.extend(recording["actions"].as_array().expect(&name).iter().map(|it| it[1].clone()));

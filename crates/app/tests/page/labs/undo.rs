@@ -5,10 +5,12 @@ use slotlab_app::Session;
 use slotlab_app::labs::editor::Editor;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Time;
-use slotlab_ui_protocol::messages::speed::{PlaybackSpeed, REAL_TIME};
-use slotlab_ui_protocol::messages::{ConsoleMessage, Message, OperationMessage, PlaybackMessage, SelectionMessage, UndoMessage};
-use slotlab_ui_protocol::page::{ConsoleTab, Page};
 use slotlab_engine::sim::{Action, ContainerState};
+use slotlab_ui_protocol::messages::speed::{PlaybackSpeed, REAL_TIME};
+use slotlab_ui_protocol::messages::{
+    ConsoleMessage, Message, OperationMessage, PlaybackMessage, SelectionMessage, UndoMessage,
+};
+use slotlab_ui_protocol::page::{ConsoleTab, Page};
 
 fn pass(session: &mut Session, seconds: u64) {
     for _ in 0..seconds * 20 {
@@ -86,7 +88,11 @@ fn undoing_an_action_in_the_past_returns_to_the_previous_branch() {
     let early = session.run.as_ref().expect("it runs").start().plus_micros(8_000_000);
     session.update(PlaybackMessage::Seek(early));
     session.update(Message::Act(Action::KillProcess(first)));
-    assert_eq!(view::of(&session).timeline.branches.len(), 1, "the old run stays beside the new one");
+    assert_eq!(
+        view::of(&session).timeline.branches.len(),
+        1,
+        "the old run stays beside the new one"
+    );
     session.update(UndoMessage::Undo);
     assert!(is_up(&session, first));
     assert!(view::of(&session).timeline.branches.is_empty(), "the new one is gone from sight");

@@ -257,7 +257,8 @@ fn a_folder_over_the_project_limit_keeps_its_top_and_says_so() {
 
 #[test]
 fn the_warning_outlasts_the_opening_of_a_run() {
-    let run = std::fs::read_to_string("../../tests/stored/741d0831/recording-page.json").expect("a run");
+    let run =
+        std::fs::read_to_string("../../tests/stored/741d0831/recording-page.json").expect("a run");
     let mut session = opened(&[("run.json", &utf16(&run, u16::to_be_bytes)), ("a.png", b"\0")]);
     while session.is_opening() {
         session.update(Message::Frame { elapsed: 0 });

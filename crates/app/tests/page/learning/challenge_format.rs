@@ -4,20 +4,20 @@ use crate::browser::{Browser, lessons};
 use crate::classroom::hand_ins::{stage, student};
 use crate::view;
 use serde_json::Value;
-use slotlab_app::api::ArticleConnection;
 use slotlab_app::Session;
+use slotlab_app::api::ArticleConnection;
 use slotlab_app::classroom::grading::Grading;
 use slotlab_app::classroom::{ClassroomMessage, ExerciseEditorMessage};
 use slotlab_app::effects::BrowserState;
+use slotlab_app::formats::{HandIn, LessonLine, parse_article_line, parse_exercise};
 use slotlab_app::lessons::{LessonsMessage, PartPhase};
+use slotlab_app::verify::verify_exercise;
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::article::Article;
 use slotlab_ui_protocol::messages::lessons::AssignmentMessage;
 use slotlab_ui_protocol::messages::{BrowserMessage, Message, PageMessage, UndoMessage};
 use slotlab_ui_protocol::page::{Dialog, Page};
 use slotlab_ui_protocol::view::lesson_controls::LessonControlsMessage;
-use slotlab_app::formats::{HandIn, LessonLine, parse_article_line, parse_exercise};
-use slotlab_app::verify::verify_exercise;
 
 const FILE: &str = r#"---
 title: Few keys
@@ -73,7 +73,10 @@ test
 /// Begins an assignment's first exercise, unless one is open.
 pub(crate) fn begin(browser: &mut Browser, session: &mut Session) {
     if session.lessons.active.is_none() {
-        browser.send(session, Message::Lessons(LessonsMessage::Assignment(AssignmentMessage::Begin(0))));
+        browser.send(
+            session,
+            Message::Lessons(LessonsMessage::Assignment(AssignmentMessage::Begin(0))),
+        );
     }
 }
 
@@ -279,10 +282,13 @@ fn a_teacher_copies_edits_assigns_and_grades_a_challenge() {
     send(ClassroomMessage::ImportText(FILE.into()));
     let (_, copy) = send(ClassroomMessage::Editor(ExerciseEditorMessage::Copy));
     assert!(copy.contains(FILE.split_once("Few keys\n").expect("a title").1.trim_end()), "{copy}");
-    send(ClassroomMessage::Editor(ExerciseEditorMessage::Text(copy.replace("budget: 2", "budget: 3"))));
+    send(ClassroomMessage::Editor(ExerciseEditorMessage::Text(
+        copy.replace("budget: 2", "budget: 3"),
+    )));
     let (classroom, _) = send(ClassroomMessage::Editor(ExerciseEditorMessage::Save));
     let (key, ..) = classroom.exercises.into_iter().find(|it| it.2).expect("the copy is chosen");
-    let (classroom, _) = send(ClassroomMessage::HandOut(slotlab_app::classroom::HandOutMessage::Toggle(key)));
+    let (classroom, _) =
+        send(ClassroomMessage::HandOut(slotlab_app::classroom::HandOutMessage::Toggle(key)));
 
     let mut ada = Tab::student(&classroom.handout);
     assert_eq!(ada.run(&["mset {a}1 1 {a}2 2 {a}3 3"]), PartPhase::Solved);

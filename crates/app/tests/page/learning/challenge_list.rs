@@ -4,15 +4,17 @@ use crate::learning::course::Tab;
 use crate::tab::assert_has;
 use crate::view;
 use serde_json::{Value, json};
+use slotlab_app::formats::LessonLine;
 use slotlab_app::lessons::{LessonsMessage, PartPhase};
+use slotlab_engine::timeline::link::{pack_version, unpack_version};
 use slotlab_ui_protocol::messages::course::CourseMessage;
 use slotlab_ui_protocol::messages::storage::StorageMessage;
 use slotlab_ui_protocol::messages::{BrowserMessage, Message, PageMessage, ShareMessage};
 use slotlab_ui_protocol::page::Dialog;
-use slotlab_ui_protocol::view::challenges::{ChallengesDialog, ChallengesMessage, ChallengesView, ReceivedChallenge};
+use slotlab_ui_protocol::view::challenges::{
+    ChallengesDialog, ChallengesMessage, ChallengesView, ReceivedChallenge,
+};
 use slotlab_ui_protocol::view::learn::{LearnLink, LinkState};
-use slotlab_app::formats::LessonLine;
-use slotlab_engine::timeline::link::{pack_version, unpack_version};
 
 const PILE_UP: &str = "lesson=challenge-pile-up";
 

@@ -13,6 +13,7 @@ mod stored_progress;
 use crate::browser::{Browser, lessons};
 use crate::view;
 use slotlab_app::Session;
+use slotlab_app::formats::{ContentBlock, Course, Lesson, LessonLine, Task, bundle};
 use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_client_tools::compose::Files;
 use slotlab_common::i18n::Lang;
@@ -20,11 +21,12 @@ use slotlab_ui_protocol::messages::course::CourseMessage;
 use slotlab_ui_protocol::messages::lab::FileChange;
 use slotlab_ui_protocol::messages::lesson_screen::LessonScreenMessage;
 use slotlab_ui_protocol::messages::storage::StorageMessage;
-use slotlab_ui_protocol::messages::{BrowserMessage, Message, Navigation, PageMessage, ProjectMessage};
+use slotlab_ui_protocol::messages::{
+    BrowserMessage, Message, Navigation, PageMessage, ProjectMessage,
+};
 use slotlab_ui_protocol::page::{Dialog, NarrationPace};
 use slotlab_ui_protocol::view::course::CourseView;
 use slotlab_ui_protocol::view::learn::LearnView;
-use slotlab_app::formats::{Course, Lesson, LessonLine, ContentBlock, Task, bundle};
 
 /// Starts in the middle of a lesson, and leaves out the end of another.
 const SHORT: &str = "# Short\n## One\nminutes: 2\nsteps: two-masters 2, moved 1\n## Two\nminutes: 2\nsteps: ask 1, ask 2\n";
@@ -63,7 +65,10 @@ impl Tab {
     }
     fn with_course(file: &str) -> Tab {
         let mut tab = Tab::at("");
-        tab.class(LessonsMessage::Fetched(Lang::En, Some(format!("=== course\n{file}\n{}", lessons("en")))));
+        tab.class(LessonsMessage::Fetched(
+            Lang::En,
+            Some(format!("=== course\n{file}\n{}", lessons("en"))),
+        ));
         tab
     }
     /// Closes the tab and opens another.
@@ -116,7 +121,11 @@ impl Tab {
         match &part.task {
             Task::Read => {}
             Task::Predict(_) => {
-                for msg in [LessonsMessage::SelectPrediction(0), LessonsMessage::ConfirmPrediction, LessonsMessage::SkipToEnd] {
+                for msg in [
+                    LessonsMessage::SelectPrediction(0),
+                    LessonsMessage::ConfirmPrediction,
+                    LessonsMessage::SkipToEnd,
+                ] {
                     self.class(msg);
                 }
                 assert!(
@@ -135,7 +144,12 @@ impl Tab {
                 assert_eq!(self.phase(), PartPhase::Solved, "{}", part.title);
             }
         }
-        if part.above_task.iter().chain(&part.after_task).any(|it| matches!(it, ContentBlock::Why(_))) {
+        if part
+            .above_task
+            .iter()
+            .chain(&part.after_task)
+            .any(|it| matches!(it, ContentBlock::Why(_)))
+        {
             self.class(LessonsMessage::AnswerFollowUp(0));
         }
         assert_eq!(self.session.lessons.script_error, None, "{}", part.title);
@@ -321,7 +335,11 @@ fn a_search_for_an_introduction_finds_the_course() {
     let mut finds = |lang, words: &str| {
         tab.send(PageMessage::Lang(lang));
         tab.class(LessonsMessage::Search(words.into()));
-        tab.learn().search_results.iter().flatten().any(|it| it.open == Message::Course(CourseMessage::Continue))
+        tab.learn()
+            .search_results
+            .iter()
+            .flatten()
+            .any(|it| it.open == Message::Course(CourseMessage::Continue))
     };
     for words in ["beginner", "What is Redis Cluster?", "getting started", "basics"] {
         assert!(finds(Lang::En, words), "{words}");

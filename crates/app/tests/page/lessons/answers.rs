@@ -4,10 +4,10 @@
 
 use super::{all, is_challenge};
 use crate::parallel;
-use slotlab_common::i18n::Lang;
-use slotlab_what_if::checks::{CheckValue, Expression};
 use slotlab_app::formats::{Exercise, Lesson, LessonLine, Task, parse_article_line};
 use slotlab_app::verify::ExerciseRun;
+use slotlab_common::i18n::Lang;
+use slotlab_what_if::checks::{CheckValue, Expression};
 
 pub(crate) struct Answer {
     pub(crate) part: usize,
@@ -165,6 +165,9 @@ fn no_exercise_checks_printed_text() {
         |it: &&Expression| matches!(it, Expression::Call(word, _) if word.name == "printed");
     check_each(|_, _, exercise| {
         let checks = exercise.goals.iter().chain(&exercise.rules);
-        checks.filter(|(_, it)| it.subexpressions().iter().any(is_printed)).map(|it| it.0.clone()).collect()
+        checks
+            .filter(|(_, it)| it.subexpressions().iter().any(is_printed))
+            .map(|it| it.0.clone())
+            .collect()
     });
 }

@@ -7,6 +7,7 @@ use crate::lessons::skipped::THREE_KEYS;
 use crate::view;
 use slotlab_app::Session;
 use slotlab_app::effects::BrowserState;
+use slotlab_app::formats::{Assignment, Handout, Submission, parse_exercise};
 use slotlab_app::labs::editor::FileChange;
 use slotlab_app::lessons::view::hand_in::ExerciseOffer;
 use slotlab_app::lessons::{LessonsMessage, PartPhase};
@@ -15,7 +16,6 @@ use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::messages::lessons::AssignmentMessage;
 use slotlab_ui_protocol::messages::{BrowserMessage, Message, PageMessage, ProjectMessage};
 use slotlab_ui_protocol::page::Page;
-use slotlab_app::formats::{Handout, Assignment, Submission, parse_exercise};
 
 const ONE_KEY: &str = "---
 title: One key
@@ -77,7 +77,12 @@ impl Student {
     }
     fn solve_crossslot(&mut self) {
         self.press(AssignmentMessage::Begin(1));
-        for step in [LessonsMessage::SelectPrediction(1), LessonsMessage::ConfirmPrediction, LessonsMessage::SkipToEnd, LessonsMessage::Next] {
+        for step in [
+            LessonsMessage::SelectPrediction(1),
+            LessonsMessage::ConfirmPrediction,
+            LessonsMessage::SkipToEnd,
+            LessonsMessage::Next,
+        ] {
             self.class(step);
         }
         self.say("mset {k}a 1 {k}b 2 {k}c 3");
@@ -112,7 +117,10 @@ fn graded(code: &str) -> Vec<(String, Vec<bool>)> {
     let grades = hand_ins.map(|hand| {
         let lesson = lessons.iter().find(|it| it.digest == hand.exercise).expect("it was assigned");
         let grade = grade_for(lesson, hand).expect("it can be played");
-        assert!(!grade.has_borrowed_seed && grade.tasks.iter().all(|task| task.matches_recording != Some(false)));
+        assert!(
+            !grade.has_borrowed_seed
+                && grade.tasks.iter().all(|task| task.matches_recording != Some(false))
+        );
         (lesson.title.clone(), grade.tasks.iter().map(|task| task.is_solved()).collect())
     });
     grades.collect()
@@ -437,7 +445,12 @@ fn a_read_that_breaks_a_rule_is_the_mistake_and_not_a_write_next_to_it() {
     for lines in [["mget a b", "set c 1"], ["set c 1", "mget a b"]] {
         let mut ada = Student::new("Ada");
         ada.press(AssignmentMessage::Begin(1));
-        for step in [LessonsMessage::SelectPrediction(1), LessonsMessage::ConfirmPrediction, LessonsMessage::SkipToEnd, LessonsMessage::Next] {
+        for step in [
+            LessonsMessage::SelectPrediction(1),
+            LessonsMessage::ConfirmPrediction,
+            LessonsMessage::SkipToEnd,
+            LessonsMessage::Next,
+        ] {
             ada.class(step);
         }
         for line in lines {

@@ -21,7 +21,12 @@ fn begin(browser: &mut Browser, exercise: &str, name: &str) -> Session {
 }
 
 fn predict(browser: &mut Browser, session: &mut Session, choice: usize) {
-    for step in [LessonsMessage::SelectPrediction(choice), LessonsMessage::ConfirmPrediction, LessonsMessage::SkipToEnd, LessonsMessage::Next] {
+    for step in [
+        LessonsMessage::SelectPrediction(choice),
+        LessonsMessage::ConfirmPrediction,
+        LessonsMessage::SkipToEnd,
+        LessonsMessage::Next,
+    ] {
         browser.send(session, Message::Lessons(step));
     }
 }
@@ -41,7 +46,13 @@ fn another_exercise_or_student_does_not_erase_solved_work() {
     for (exercise, name) in [(BACK, "Grace"), ("#exercise=moved", "Ada")] {
         let mut other = begin(&mut browser, exercise, name);
         assert!(
-            other.open_attempt().expect("begun").hand_in.parts.iter().all(|work| work.actions.is_empty())
+            other
+                .open_attempt()
+                .expect("begun")
+                .hand_in
+                .parts
+                .iter()
+                .all(|work| work.actions.is_empty())
         );
         browser.send(&mut other, BrowserMessage::Leave);
     }
@@ -63,8 +74,15 @@ fn a_closed_tab_resumes_within_the_part_and_the_result_can_be_graded() {
     solve(&mut browser, &mut session);
     let grade =
         grade(session.open_attempt().expect("begun").hand_in.clone()).expect("it can be played");
-    assert!(grade.is_solved() && grade.tasks[0].matches_recording == Some(true), "{:?}", grade.tasks);
-    assert_eq!(grade.tasks[0].actions, ["cluster failover", "cluster failover force", "start 7001"]);
+    assert!(
+        grade.is_solved() && grade.tasks[0].matches_recording == Some(true),
+        "{:?}",
+        grade.tasks
+    );
+    assert_eq!(
+        grade.tasks[0].actions,
+        ["cluster failover", "cluster failover force", "start 7001"]
+    );
 }
 
 #[test]
@@ -119,7 +137,8 @@ fn the_panel_and_the_hand_in_say_when_work_is_not_saved() {
         does(&mut browser, &mut session, &["$ set a 1"]);
         browser.send(&mut session, Message::Lessons(LessonsMessage::HandIn));
         let view = view::of(&session);
-        for warnings in [view.lesson_part.expect("open").warnings, view.hand_in.expect("shown").warnings]
+        for warnings in
+            [view.lesson_part.expect("open").warnings, view.hand_in.expect("shown").warnings]
         {
             assert!(warnings.concat().contains(reason), "{warnings:?}");
         }
@@ -169,7 +188,8 @@ fn two_tabs_reloads_closes_and_a_full_quota_lose_no_solved_part_that_was_shown_a
                     *(if is_saved { &mut confirmed } else { &mut refused }) += 1;
                     saved.extend(is_saved.then_some(part));
                 }
-                0..=4 => browser.send(session, Message::Lessons(LessonsMessage::GoToPart((part + 1) % 3))),
+                0..=4 => browser
+                    .send(session, Message::Lessons(LessonsMessage::GoToPart((part + 1) % 3))),
                 5 => pending.drain(..).for_each(|event| browser.send(session, event)),
                 // A page in the back-forward cache gets no events.
                 6 => pending.clear(),

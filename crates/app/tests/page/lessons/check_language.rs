@@ -2,9 +2,9 @@
 
 use super::screen::{exercise, progress};
 use crate::classroom::hand_ins::{does, student};
+use slotlab_app::formats::Handout;
 use slotlab_common::i18n::Lang;
 use slotlab_what_if::checks::Expression;
-use slotlab_app::formats::Handout;
 
 fn assert_all(expected: bool, checks: &[&str]) {
     let goals = checks.join("\n- Goal => ");

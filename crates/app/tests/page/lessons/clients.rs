@@ -7,12 +7,12 @@ use crate::parallel;
 use crate::view;
 use slotlab_app::Session;
 use slotlab_app::classroom::grading::Grading;
+use slotlab_app::formats::{HandIn, Lesson, Task};
 use slotlab_app::lessons::view::lesson_panel::BlockView;
 use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::messages::{Message, PageMessage, ShareMessage};
 use slotlab_ui_protocol::page::Dialog;
-use slotlab_app::formats::{HandIn, Lesson, Task};
 
 pub(super) const LESSONS: [&str; 3] = ["errors-after-failover", "frozen-master", "incr-twice"];
 
@@ -90,14 +90,18 @@ fn every_students_solution_is_graded_as_solved_and_summarized() {
         let Task::Exercise(exercise) = &lesson.parts[part].task else { panic!("{id}") };
         for name in seeds(4).map(|seed| format!("Student {seed}")) {
             let (mut browser, mut session) = student(&format!("#exercise={id}"), &name, Lang::En);
-            (0..part).for_each(|_| browser.send(&mut session, Message::Lessons(LessonsMessage::Next)));
+            (0..part)
+                .for_each(|_| browser.send(&mut session, Message::Lessons(LessonsMessage::Next)));
             does(&mut browser, &mut session, &exercise.solution, id);
             assert_eq!(stage(&session), PartPhase::Solved, "{id}, {name}");
             let text = session.open_attempt().expect("it was handed out").hand_in.to_text();
             let hand = HandIn::read(&text).expect("a hand-in");
             let grade = Grading::of(&lesson, hand).finish(5_000).expect("a grade").0;
             let task = &grade.tasks[0];
-            assert!(grade.is_solved() && task.matches_recording == Some(true), "{id}, {name}: {task:?}");
+            assert!(
+                grade.is_solved() && task.matches_recording == Some(true),
+                "{id}, {name}: {task:?}"
+            );
             assert_eq!(task.mistake, None, "{id}");
             assert_eq!(task.actions.len(), 2, "{:?}", task.actions);
             let solution = format!("{:?}", exercise.solution);

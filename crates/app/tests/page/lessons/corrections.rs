@@ -6,17 +6,17 @@ use crate::classroom::hand_ins::{does, student};
 use crate::parallel;
 use crate::view;
 use serde_json::json;
-use slotlab_app::api::ArticleConnection;
 use slotlab_app::Session;
+use slotlab_app::api::ArticleConnection;
 use slotlab_app::classroom::ClassroomMessage;
 use slotlab_app::classroom::grading::Grading;
 use slotlab_app::effects::BrowserState;
+use slotlab_app::formats::{HandIn, Lesson, bundle, hand_in};
 use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::article::Article;
 use slotlab_ui_protocol::messages::{BrowserMessage, Message, PageMessage};
 use slotlab_ui_protocol::page::{Dialog, Page};
-use slotlab_app::formats::{HandIn, Lesson, bundle, hand_in};
 
 const LINK: &str = "#exercise=hashing";
 const TWO_KEYS: &[&str] = &["$ set {foo}:a 1", "$ set {foo}:b 1"];
@@ -72,7 +72,8 @@ fn finish(browser: &mut Browser, session: &mut Session) {
     assert_eq!(stage(session), PartPhase::Solved);
     if let Some(given) = session.open_attempt() {
         assert_eq!(given.hand_in.exercise, hashing().digest);
-        let grade = Grading::of(&hashing(), given.hand_in.clone()).finish(5_000).expect("a grade").0;
+        let grade =
+            Grading::of(&hashing(), given.hand_in.clone()).finish(5_000).expect("a grade").0;
         assert!(grade.is_solved() && !grade.has_borrowed_seed, "{grade:?}");
     }
 }
@@ -221,7 +222,9 @@ fn a_hand_in_keeps_its_grade_when_its_lesson_runs_other_lines() {
         let lesson = lessons.iter().find(|it| it.text.contains(&hand.exercise)).expect("a lesson");
         assert_eq!(summary(lesson, hand.clone()), *expected, "{}", hand.name);
         let carried_over = HandIn { exercise: lesson.digest.clone(), ..hand.clone() };
-        let is_solved = |hand| Grading::of(lesson, hand).finish(5_000).map(|(grade, _)| grade).map(|it| it.is_solved());
+        let is_solved = |hand| {
+            Grading::of(lesson, hand).finish(5_000).map(|(grade, _)| grade).map(|it| it.is_solved())
+        };
         assert_eq!(is_solved(carried_over), is_solved(hand), "{}", lesson.id);
     });
 }

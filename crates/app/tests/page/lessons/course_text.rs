@@ -4,12 +4,12 @@ use super::{all, begin, does, screen, stage};
 use crate::parallel;
 use slotlab_app::classroom::grading::Grading;
 use slotlab_app::effects::Effect;
+use slotlab_app::formats::{ContentBlock, HandIn, Lesson, Part, Task, fill};
 use slotlab_app::lessons::view::lesson_panel::BlockView;
 use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::view::terms::{TERMS, Term};
-use slotlab_app::formats::{HandIn, Lesson, Part, ContentBlock, Task, fill};
 
 fn lesson(id: &str) -> Lesson {
     all(Lang::En).into_iter().find(|lesson| lesson.id == id).expect("it is built in")
@@ -33,7 +33,9 @@ fn chapters(lang: Lang) -> Vec<Vec<Part>> {
 fn prose(pieces: &[ContentBlock]) -> Vec<String> {
     let text = |piece: &ContentBlock| match piece {
         ContentBlock::Text(text) => Some(text.clone()),
-        ContentBlock::Why(why) => Some(format!("{} {} {}", why.question, why.choices.join(" "), why.explanation)),
+        ContentBlock::Why(why) => {
+            Some(format!("{} {} {}", why.question, why.choices.join(" "), why.explanation))
+        }
         ContentBlock::Do(_) | ContentBlock::Output(_) => None,
     };
     pieces.iter().filter_map(text).collect()
@@ -136,11 +138,14 @@ fn the_solved_design_is_exported_with_its_role_changes() {
     let Task::Exercise(exercise) = &lesson("zones").parts[2].task else { panic!("an exercise") };
     does(&mut browser, &mut session, &exercise.solution, "zones");
     assert_eq!(stage(&session), PartPhase::Solved);
-    let Some(BlockView::Commands(mut buttons)) = screen(&session).after.pop() else { panic!("a button") };
+    let Some(BlockView::Commands(mut buttons)) = screen(&session).after.pop() else {
+        panic!("a button")
+    };
     let (label, msg) = buttons.remove(0);
     assert_eq!(label, "Download Compose files");
     session.update(msg.expect("it can be pressed"));
-    let pack = session.take_effects().into_iter().find(|it| matches!(it, Effect::DownloadArchive { .. }));
+    let pack =
+        session.take_effects().into_iter().find(|it| matches!(it, Effect::DownloadArchive { .. }));
     let files = format!("{pack:?}");
     for text in ["docker-compose.yml", "lab.sh", "cluster failover", "cluster replicate"] {
         assert!(files.contains(text), "{text}: {files}");

@@ -197,8 +197,11 @@ fn file(lab: &str, task: &str) -> String {
 }
 
 fn assigned(lab: &str, task: &str) -> Tab {
-    let (browser, session) =
-        crate::classroom::hand_ins::student(&file(lab, task), "Ada", slotlab_common::i18n::Lang::En);
+    let (browser, session) = crate::classroom::hand_ins::student(
+        &file(lab, task),
+        "Ada",
+        slotlab_common::i18n::Lang::En,
+    );
     Tab { browser, session }
 }
 
@@ -228,7 +231,8 @@ fn an_assigned_design_without_failures_is_solved_by_its_checks_and_replays() {
         wait(&mut tab, 1);
     }
     let given = tab.session.open_attempt().expect("an attempt");
-    let lesson = slotlab_app::formats::parse_exercise(&file("lab: empty\n", task)).expect("an exercise");
+    let lesson =
+        slotlab_app::formats::parse_exercise(&file("lab: empty\n", task)).expect("an exercise");
     let grading = slotlab_app::classroom::grading::Grading::of(&lesson, given.hand_in.clone());
     let (grade, _) = grading.finish(1_500).expect("it replays");
     assert!(grade.is_solved());

@@ -1,18 +1,20 @@
 //! Designs are built by actions and judged by failures on copies.
 
 use slotlab_client_tools::compose::{self, Files};
-use slotlab_what_if::design::{Design, DesignError, DesignSpec, Role, Setting};
-use slotlab_engine::diagnosis::{Cause, Diagnosis};
-use slotlab_common::i18n::Lang;
 use slotlab_client_tools::key_set::KeySet;
+use slotlab_common::i18n::Lang;
 use slotlab_common::model::action::PlaceSet;
 use slotlab_common::model::{Config, Spec};
 use slotlab_common::primitives::{Millis, Seed, Time};
+use slotlab_engine::diagnosis::{Cause, Diagnosis};
 use slotlab_engine::sim::history::Outcome;
 use slotlab_engine::sim::key_census::KeyCensus;
 use slotlab_engine::sim::{Action, World};
-use slotlab_what_if::analysis::failure_test::{FailureKind, FailureResult, FailureSpec, FailureTest, Reason, Target};
+use slotlab_what_if::analysis::failure_test::{
+    FailureKind, FailureResult, FailureSpec, FailureTest, Reason, Target,
+};
 use slotlab_what_if::analysis::{Host, start_cluster};
+use slotlab_what_if::design::{Design, DesignError, DesignSpec, Role, Setting};
 
 const SIX: &str = "7001 7006>7003 | 7002 7004>7001 | 7003 7005>7002";
 const NINE: &str = "7001 7006>7003 7008>7002 | 7002 7004>7001 7009>7003 | 7003 7005>7002 7007>7001";
@@ -220,7 +222,8 @@ fn a_wrong_block_is_reported_with_its_line_and_cause() {
         ("failures", "! keys are served", "line 6: this block needs a failure"),
     ] {
         let file = format!("---\ntitle: T\nlab: empty\n---\n## P\n```{block}\n{text}\n```\n");
-        let error = slotlab_app::formats::handout::parse_exercise(&file).expect_err(text).to_string();
+        let error =
+            slotlab_app::formats::handout::parse_exercise(&file).expect_err(text).to_string();
         assert!(error.contains(expected), "{error}");
     }
 }

@@ -1,8 +1,8 @@
 //! A hand-in names its lesson by digest, so rewording a lesson must not change it.
 
 use crate::browser::lessons;
-use slotlab_common::i18n::Lang;
 use slotlab_app::formats::{Lesson, bundle};
+use slotlab_common::i18n::Lang;
 use std::collections::BTreeMap;
 
 /// Every digest that each built-in lesson has had, the current one last. If it has to change, append the new one, and

@@ -3,13 +3,13 @@
 
 use crate::view;
 use slotlab_app::Session;
+use slotlab_app::formats::drill::{Drill, Topic, templates};
 use slotlab_app::labs::editor::Editor;
 use slotlab_app::lessons::drill::DrillMessage;
 use slotlab_common::i18n::Lang;
 use slotlab_common::primitives::{Seed, Slot};
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::page::Page;
-use slotlab_app::formats::drill::{Drill, Topic, templates};
 use std::collections::BTreeSet;
 
 fn arg(drill: &Drill, name: &str) -> String {
@@ -70,14 +70,17 @@ fn the_page_asks_counts_and_explains_in_both_languages() {
                 let shown = |session: &Session| view::of(session).drill.expect("a question");
                 let before = shown(&session);
                 assert!(before.explanation.to_text().is_empty() && before.verdict.is_empty());
-                let right = session.learning.practice.as_ref().expect("it is asked").drill.correct_index;
+                let right =
+                    session.learning.practice.as_ref().expect("it is asked").drill.correct_index;
                 session.update(Message::Drill(DrillMessage::Answer(right)));
                 let after = shown(&session);
                 let told = format!("{} {}", after.question.to_text(), after.explanation.to_text());
                 assert!(!told.contains("drill-") && 20 < told.len(), "{told}");
                 assert_eq!(after.choices[right].is_right, Some(true));
                 // A second press changes nothing.
-                session.update(Message::Drill(DrillMessage::Answer((right + 1) % after.choices.len())));
+                session.update(Message::Drill(DrillMessage::Answer(
+                    (right + 1) % after.choices.len(),
+                )));
                 assert_eq!(shown(&session), after);
                 session.update(Message::Drill(DrillMessage::Next));
             }

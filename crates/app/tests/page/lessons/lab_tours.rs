@@ -9,9 +9,11 @@ use slotlab_app::simulation::run::view::server_state::Members;
 use slotlab_client_tools::compose::labs::LABS;
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_ui_protocol::messages::{ConsoleMessage, Message, PageMessage, PlaybackMessage, ProjectMessage};
-use slotlab_ui_protocol::view::card::CardAction;
 use slotlab_engine::sim::{Action, PlaceSet};
+use slotlab_ui_protocol::messages::{
+    ConsoleMessage, Message, PageMessage, PlaybackMessage, ProjectMessage,
+};
+use slotlab_ui_protocol::view::card::CardAction;
 
 fn open(lab: &str) -> Session {
     let mut session = Browser::new().load();
@@ -66,7 +68,10 @@ fn every_lab_says_in_a_sentence_what_is_on_the_screen_and_has_a_few_steps() {
             let at = format!("{} {}", lang.tag(), lab.name);
             assert!((2..=4).contains(&steps.steps.len()), "{at}: {}", steps.steps.len());
             let description = steps.description.to_text();
-            assert!(!description.contains("opening-") && !description.contains('$'), "{at}: {description}");
+            assert!(
+                !description.contains("opening-") && !description.contains('$'),
+                "{at}: {description}"
+            );
             for step in steps.steps {
                 let words = format!("{} {}", step.title, step.description);
                 assert!(!words.contains("goal-") && !words.contains('$'), "{at}: {words}");

@@ -33,11 +33,11 @@ use crate::browser::{Browser, lessons};
 use crate::parallel;
 use crate::view;
 use slotlab_app::Session;
-use slotlab_app::lessons::view::lesson_panel::{LessonPartView, BlockView, TaskView};
+use slotlab_app::formats::{ContentBlock, Exercise, Lesson, LessonLine, Task, bundle};
+use slotlab_app::lessons::view::lesson_panel::{BlockView, LessonPartView, TaskView};
 use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::messages::{ConsoleMessage, Message, PageMessage};
-use slotlab_app::formats::{Exercise, Lesson, LessonLine, ContentBlock, Task, bundle};
 
 /// The lessons that are the same for everybody. `individual` tests the others.
 fn all(lang: Lang) -> Vec<Lesson> {
@@ -78,7 +78,8 @@ pub(crate) fn begin(lang: Lang, id: &str) -> (Browser, Session) {
     browser.always.insert("lang".into(), lang.tag().into());
     let mut session = browser.load();
     browser.send(&mut session, PageMessage::Lang(lang));
-    browser.send(&mut session, PageMessage::Dialog(Some(slotlab_ui_protocol::page::Dialog::Lessons)));
+    browser
+        .send(&mut session, PageMessage::Dialog(Some(slotlab_ui_protocol::page::Dialog::Lessons)));
     browser.send(&mut session, Message::Lessons(LessonsMessage::Enter(id.into())));
     (browser, session)
 }
@@ -206,7 +207,9 @@ fn both_languages_teach_the_same() {
             let pieces = |all: &[ContentBlock]| {
                 let piece = |piece: &ContentBlock| match piece {
                     ContentBlock::Text(_) => "text".into(),
-                    ContentBlock::Why(why) => format!("why {} {}", why.choices.len(), why.correct_index),
+                    ContentBlock::Why(why) => {
+                        format!("why {} {}", why.choices.len(), why.correct_index)
+                    }
                     other => format!("{other:?}"),
                 };
                 all.iter().map(piece).collect::<Vec<String>>()
@@ -218,7 +221,8 @@ fn both_languages_teach_the_same() {
                 Task::Read => Vec::new(),
                 Task::Predict(own) => [asks(&own.choices), vec![format!("{:?}", own.run)]].concat(),
                 Task::Exercise(own) => {
-                    let ways = format!("{} {:?} {:?}", own.hints.len(), own.solution, own.wrong_solution);
+                    let ways =
+                        format!("{} {:?} {:?}", own.hints.len(), own.solution, own.wrong_solution);
                     [asks(&own.goals), vec!["!".into()], asks(&own.rules), vec![ways]].concat()
                 }
             };
@@ -297,7 +301,8 @@ fn ones_own_lab_stays_as_it_was() {
     browser.wait(&mut session, 3);
     let before =
         (view::of(&session).labs.name, session.run.as_ref().expect("it runs").world().now());
-    browser.send(&mut session, PageMessage::Dialog(Some(slotlab_ui_protocol::page::Dialog::Lessons)));
+    browser
+        .send(&mut session, PageMessage::Dialog(Some(slotlab_ui_protocol::page::Dialog::Lessons)));
     let id = all(Lang::En)[0].id.clone();
     browser.send(&mut session, Message::Lessons(LessonsMessage::Enter(id.clone())));
     assert!(view::of(&session).lesson_part.is_some());
@@ -321,10 +326,14 @@ fn ones_own_lab_stays_as_it_was() {
 fn searching_for_an_error_finds_its_lesson() {
     let mut browser = Browser::new();
     let mut session = browser.load();
-    browser.send(&mut session, PageMessage::Dialog(Some(slotlab_ui_protocol::page::Dialog::Lessons)));
+    browser
+        .send(&mut session, PageMessage::Dialog(Some(slotlab_ui_protocol::page::Dialog::Lessons)));
     for lesson in library() {
         let symptom = lesson.symptoms[0].clone();
-        browser.send(&mut session, Message::Lessons(LessonsMessage::Search(format!("(error) {symptom}"))));
+        browser.send(
+            &mut session,
+            Message::Lessons(LessonsMessage::Search(format!("(error) {symptom}"))),
+        );
         let found = view::found(&session);
         assert!(found.contains(&lesson.id), "{symptom}: {found:?}");
     }

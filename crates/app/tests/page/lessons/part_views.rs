@@ -7,11 +7,11 @@ use super::begin;
 use crate::classroom::hand_ins::student;
 use crate::view;
 use slotlab_app::Session;
+use slotlab_app::formats::Lesson;
 use slotlab_app::lessons::LessonsMessage;
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::messages::{BrowserMessage, Message, PlaybackMessage};
 use slotlab_ui_protocol::page::StageKind;
-use slotlab_app::formats::Lesson;
 
 /// An exercise whose second part has this `view` block.
 fn exercise(block: &str) -> String {

@@ -8,15 +8,17 @@ use slotlab_app::classroom::gradebook::Grader;
 use slotlab_app::classroom::view::command_line::results::accept_outside;
 use slotlab_app::classroom::view::outside_work::outside_report;
 use slotlab_app::classroom::{ClassroomMessage, GradebookMessage, HandOutMessage};
+use slotlab_app::formats::{
+    Assignment, Handout, Lesson, LessonLine, Task, bundle, parse_article_line, parse_exercise,
+};
 use slotlab_app::lessons::LessonsMessage;
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::files::Upload;
-use slotlab_ui_protocol::messages::lessons::AssignmentMessage;
 use slotlab_ui_protocol::messages::feedback::FeedbackMessage;
+use slotlab_ui_protocol::messages::lessons::AssignmentMessage;
 use slotlab_ui_protocol::messages::{Message, PageMessage, ShareMessage};
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::teacher::Prompt;
-use slotlab_app::formats::{Handout, Assignment, Lesson, LessonLine, Task, bundle, parse_article_line, parse_exercise};
 
 /// Five points. The third goal holds at the start, and the fourth after waiting.
 const FILE: &str = "---\ntitle: Keys\n---\n```begin\nkill 7003\n```\n## Keys\n\
@@ -137,7 +139,11 @@ fn the_last_command_takes_effect_before_the_task_is_left() {
     let file = "---\ntitle: Fail\n---\n## Fail\n```answer\n- How many? => 1\n```\n\
         ```check\n- Replaced => promotions >= 1\n```\n## End\nDone.\n";
     let week = link(Handout::File(file.into()), 1, true);
-    for leave in [LessonsMessage::HandIn, LessonsMessage::Next, LessonsMessage::Assignment(AssignmentMessage::List)] {
+    for leave in [
+        LessonsMessage::HandIn,
+        LessonsMessage::Next,
+        LessonsMessage::Assignment(AssignmentMessage::List),
+    ] {
         for (lines, expected) in [(&["kill 7001"][..], 50), (&["=1", "kill 7001"], 100)] {
             let mut ada = Tab::student_of(&week, lines);
             ada.class(leave.clone());
@@ -175,7 +181,10 @@ fn a_hand_in_right_after_closing_the_gap_has_the_settled_score() {
 fn a_wrong_answer_costs_one_point_and_a_restart_costs_none() {
     let lines = ["=1", "$ set b 1", "$ set f 1", "wait 30 s"];
     let mut ada = Tab::student_of(&week(1), &lines);
-    assert_eq!(view::of(&ada.session).lesson_part.expect("a task").position, "Student: Ada · 4 of 5 points");
+    assert_eq!(
+        view::of(&ada.session).lesson_part.expect("a task").position,
+        "Student: Ada · 4 of 5 points"
+    );
     ada.class(LessonsMessage::GoToPart(0));
     let (code, shown) = ada.scored_hand_in();
     let mut teacher = Tab::at("");

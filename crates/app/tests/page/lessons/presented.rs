@@ -7,12 +7,14 @@ use crate::parallel;
 use crate::view;
 use slotlab_app::Session;
 use slotlab_app::classroom::ClassroomMessage;
-use slotlab_app::lessons::view::lesson_panel::{LessonPartView, PollChoice, TaskView, presentation};
+use slotlab_app::formats::{CUSTOM_ID, Lesson, bundle};
+use slotlab_app::lessons::view::lesson_panel::{
+    LessonPartView, PollChoice, TaskView, presentation,
+};
 use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::messages::{Message, PageMessage};
 use slotlab_ui_protocol::page::Dialog;
-use slotlab_app::formats::{Lesson, CUSTOM_ID, bundle};
 
 fn all() -> Vec<Lesson> {
     bundle(&lessons("en")).map(|(id, text)| Lesson::parse(id, text).expect("a lesson")).collect()
@@ -61,7 +63,11 @@ fn reveals_outcome(view: &LessonPartView) -> bool {
     match &view.body {
         TaskView::Poll { choices, is_other_outcome, moments, cause, .. } => {
             let marked = choices.iter().any(|choice| choice.is_outcome.is_some());
-            marked || *is_other_outcome || !moments.is_empty() || !cause.is_empty() || !view.after.is_empty()
+            marked
+                || *is_other_outcome
+                || !moments.is_empty()
+                || !cause.is_empty()
+                || !view.after.is_empty()
         }
         _ => false,
     }
@@ -157,7 +163,10 @@ fn the_commands_for_one_slot_prepare_the_target_first() {
         ```solution\nmove-slots 10778 to 7003\nwait 2 s\n```\n";
     let mut browser = Browser::new();
     let mut session = browser.load();
-    browser.send(&mut session, Message::Lessons(LessonsMessage::Fetched(Lang::En, Some(lesson.into()))));
+    browser.send(
+        &mut session,
+        Message::Lessons(LessonsMessage::Fetched(Lang::En, Some(lesson.into()))),
+    );
     present_from_the_dialog(&mut browser, &mut session, "t");
     let shown = (0..5).find_map(|_| {
         turn(&mut browser, &mut session, true);

@@ -7,15 +7,17 @@ mod unhosted;
 
 use crate::browser::lessons;
 use serde_json::{Value, json};
-use slotlab_app::api::ArticleConnection;
 use slotlab_app::Session;
+use slotlab_app::api::ArticleConnection;
 use slotlab_app::effects::{BrowserState, Effect};
+use slotlab_app::formats::{HandIn, Task};
 use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::article::Article;
-use slotlab_ui_protocol::messages::{ConsoleMessage, Message, PageMessage, PlaybackMessage, ShareMessage};
+use slotlab_ui_protocol::messages::{
+    ConsoleMessage, Message, PageMessage, PlaybackMessage, ShareMessage,
+};
 use slotlab_ui_protocol::page::{Dialog, Page};
-use slotlab_app::formats::{HandIn, Task};
 
 /// A frame in a browser that has stored nothing.
 struct Frame {
@@ -64,7 +66,11 @@ impl Frame {
         let (lesson, at) = self.session.lessons.open_lesson().expect("it has begun");
         match lesson.parts[at.part].task.clone() {
             Task::Read => {}
-            Task::Predict(_) => self.class([LessonsMessage::SelectPrediction(1), LessonsMessage::ConfirmPrediction, LessonsMessage::SkipToEnd]),
+            Task::Predict(_) => self.class([
+                LessonsMessage::SelectPrediction(1),
+                LessonsMessage::ConfirmPrediction,
+                LessonsMessage::SkipToEnd,
+            ]),
             Task::Exercise(task) => {
                 self.class(task.solution.into_iter().map(LessonsMessage::RunLine));
                 self.send(PlaybackMessage::SeekBy(30_000_000));
@@ -89,7 +95,10 @@ fn a_prediction_a_hint_and_an_action_are_each_saved_and_resumed() {
     let next = Frame::resume("two-masters", &frame.saved());
     let after = HandIn::read(&next.saved()).expect("a hand-in");
     assert!(!before.parts[0].actions.is_empty());
-    assert_eq!((&after.guesses, &after.parts[0].actions), (&vec![(0, 1)], &before.parts[0].actions));
+    assert_eq!(
+        (&after.guesses, &after.parts[0].actions),
+        (&vec![(0, 1)], &before.parts[0].actions)
+    );
 
     let saves = frame.events("save").len();
     frame.send(PlaybackMessage::SeekBy(1_000_000));
@@ -128,7 +137,9 @@ fn a_hand_in_that_cannot_be_resumed_is_refused_and_nothing_is_saved_over_it() {
         let frame = Frame::resume("two-masters", text);
         let answer = frame.told.iter().find(|told| told["id"] == 1).expect("an answer");
         assert!(answer["error"].as_str().is_some_and(|it| it.contains(cause)), "{answer}");
-        assert!(frame.events("save").is_empty() && frame.session.lessons.offered_lesson().is_some());
+        assert!(
+            frame.events("save").is_empty() && frame.session.lessons.offered_lesson().is_some()
+        );
     }
 }
 

@@ -10,7 +10,7 @@ use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::messages::lesson_screen::LessonScreenMessage;
 use slotlab_ui_protocol::messages::{ConsoleMessage, Message, PageMessage, PlaybackMessage};
-use slotlab_what_if::checks::{ExpressionType, CheckFunction, TABLE};
+use slotlab_what_if::checks::{CheckFunction, ExpressionType, TABLE};
 
 pub(super) fn exercise(lang: Lang, checks: &str) -> (Browser, Session) {
     let file = format!(
@@ -23,7 +23,9 @@ pub(super) fn exercise(lang: Lang, checks: &str) -> (Browser, Session) {
 }
 
 pub(super) fn progress(session: &Session) -> Vec<String> {
-    let TaskView::Exercise { goals, rules, .. } = screen(session).body else { panic!("no exercise") };
+    let TaskView::Exercise { goals, rules, .. } = screen(session).body else {
+        panic!("no exercise")
+    };
     goals.into_iter().chain(rules).map(|check| check.current_value).collect()
 }
 
@@ -128,7 +130,8 @@ fn a_follow_up_answer_is_submitted_only_by_the_main_button() {
     }
     let select = view::of(&session).keymap.get("2").expect("digits select");
     browser.send(&mut session, select);
-    let answer = |session: &Session| session.lessons.active.as_ref().and_then(|at| at.follow_up_answer);
+    let answer =
+        |session: &Session| session.lessons.active.as_ref().and_then(|at| at.follow_up_answer);
     assert_eq!(answer(&session), None);
     assert_eq!(press_main(&mut browser, &mut session), "Check my answer");
     assert_eq!(answer(&session), Some(1));
@@ -138,7 +141,11 @@ fn a_follow_up_answer_is_submitted_only_by_the_main_button() {
 fn the_playground_gets_a_copy_and_the_lesson_stays_as_it_was() {
     let (mut browser, mut session) = begin(Lang::En, "two-masters");
     let own_lab = session.lessons.active.as_ref().and_then(|at| at.return_to);
-    for step in [LessonsMessage::SelectPrediction(1), LessonsMessage::ConfirmPrediction, LessonsMessage::SkipToEnd] {
+    for step in [
+        LessonsMessage::SelectPrediction(1),
+        LessonsMessage::ConfirmPrediction,
+        LessonsMessage::SkipToEnd,
+    ] {
         browser.send(&mut session, Message::Lessons(step));
     }
     let moment = |session: &Session| {

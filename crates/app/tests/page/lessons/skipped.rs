@@ -56,7 +56,10 @@ fn a_student_goes_from_the_hand_in_to_each_unsolved_task_and_straight_back() {
         browser.send(&mut session, back);
         assert_eq!((session.page.dialog, stage(&session)), (None, PartPhase::Working));
         does(&mut browser, &mut session, &[line]);
-        let on = view::of(&session).lesson_part.and_then(|class| class.main_button).expect("it is solved");
+        let on = view::of(&session)
+            .lesson_part
+            .and_then(|class| class.main_button)
+            .expect("it is solved");
         browser.send(&mut session, on.message.expect("it is enabled"));
     }
     assert_eq!(ways_back(&session), [None, None, None]);
@@ -72,7 +75,13 @@ fn a_learners_skipped_part_has_no_tick_until_it_is_solved() {
     let mut session = browser.load();
     browser.send(&mut session, PageMessage::Dialog(Some(Dialog::Lessons)));
     browser.send(&mut session, Message::Lessons(LessonsMessage::Enter("spare".into())));
-    for step in [LessonsMessage::ConfirmPrediction, LessonsMessage::SkipToEnd, LessonsMessage::Next, LessonsMessage::Next, LessonsMessage::Leave] {
+    for step in [
+        LessonsMessage::ConfirmPrediction,
+        LessonsMessage::SkipToEnd,
+        LessonsMessage::Next,
+        LessonsMessage::Next,
+        LessonsMessage::Leave,
+    ] {
         browser.send(&mut session, Message::Lessons(step));
     }
     browser.send(&mut session, Message::Lessons(LessonsMessage::Enter("spare".into())));
@@ -80,7 +89,10 @@ fn a_learners_skipped_part_has_no_tick_until_it_is_solved() {
     for step in [LessonsMessage::ConfirmPrediction, LessonsMessage::SkipToEnd] {
         browser.send(&mut session, Message::Lessons(step));
     }
-    let back = view::of(&session).lesson_part.and_then(|class| class.main_button).expect("it is at its end");
+    let back = view::of(&session)
+        .lesson_part
+        .and_then(|class| class.main_button)
+        .expect("it is at its end");
     assert_eq!(back.label, "Back to the exercise");
     browser.send(&mut session, back.message.expect("it is enabled"));
     let ahead = view::of(&session).lesson_part.expect("it is open").parts.remove(2);
@@ -88,12 +100,17 @@ fn a_learners_skipped_part_has_no_tick_until_it_is_solved() {
     let line = "$ redis-cli --cluster call 127.0.0.1:7001 config set cluster-migration-barrier 1";
     does(&mut browser, &mut session, &[line]);
     browser.send(&mut session, PlaybackMessage::SeekBy(20_000_000));
-    let on = view::of(&session).lesson_part.and_then(|class| class.main_button).expect("it is solved");
+    let on =
+        view::of(&session).lesson_part.and_then(|class| class.main_button).expect("it is solved");
     assert_eq!(on.label, "All lessons", "nothing is gone through twice");
     // Revisiting a solved part and moving on leaves it solved.
-    for step in
-        [LessonsMessage::GoToPart(0), LessonsMessage::GoToPart(1), LessonsMessage::Next, LessonsMessage::GoToPart(0), LessonsMessage::GoToPart(2)]
-    {
+    for step in [
+        LessonsMessage::GoToPart(0),
+        LessonsMessage::GoToPart(1),
+        LessonsMessage::Next,
+        LessonsMessage::GoToPart(0),
+        LessonsMessage::GoToPart(2),
+    ] {
         browser.send(&mut session, Message::Lessons(step));
     }
     assert_eq!(session.lessons.active.as_ref().map(|at| at.part), Some(2));

@@ -18,8 +18,14 @@ fn only_what_the_remaining_operations_prove_holds() {
         world.call(client, "SET score 1");
     }
     let name = &|_| String::new();
-    let seen =
-        CheckContext { world: &world, log: &[], service_history: &[], since, now: world.now(), name };
+    let seen = CheckContext {
+        world: &world,
+        log: &[],
+        service_history: &[],
+        since,
+        now: world.now(),
+        name,
+    };
     for (check, expected) in [
         ("never CROSSSLOT", false),
         ("lost_writes == 0", false),

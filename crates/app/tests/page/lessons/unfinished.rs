@@ -99,7 +99,12 @@ fn an_idle_tab_that_is_closed_last_does_not_hide_the_work_of_another() {
 #[test]
 fn a_prediction_is_kept_until_its_part_is_over() {
     let (mut browser, mut session) = half_solved();
-    for msg in [LessonsMessage::Next, LessonsMessage::SelectPrediction(1), LessonsMessage::ConfirmPrediction, LessonsMessage::SkipToEnd] {
+    for msg in [
+        LessonsMessage::Next,
+        LessonsMessage::SelectPrediction(1),
+        LessonsMessage::ConfirmPrediction,
+        LessonsMessage::SkipToEnd,
+    ] {
         browser.send(&mut session, Message::Lessons(msg));
     }
     let seen = stage(&session);

@@ -2,9 +2,9 @@
 
 use super::built_in;
 use crate::parallel;
-use slotlab_common::i18n::Lang;
 use slotlab_app::formats::Lesson;
 use slotlab_app::verify::{ExerciseReport, verify_exercise};
+use slotlab_common::i18n::Lang;
 
 const FILE: &str = r#"---
 title: Promote

@@ -6,11 +6,16 @@ use super::geometry::faults;
 use crate::controls::pins::{self, pin, rows};
 use crate::tab::{Tab, assert_has};
 use crate::view;
+use slotlab_app::formats::LessonLine;
 use slotlab_app::lessons::LessonsMessage;
 use slotlab_common::i18n::Lang;
+use slotlab_engine::sim::Action;
 use slotlab_ui_protocol::messages::application::ApplicationMessage;
 use slotlab_ui_protocol::messages::builder::BuildMessage;
-use slotlab_ui_protocol::messages::{ConsoleMessage, Message, Navigation, OperationMessage, PageMessage, PlaybackMessage, ShareMessage};
+use slotlab_ui_protocol::messages::{
+    ConsoleMessage, Message, Navigation, OperationMessage, PageMessage, PlaybackMessage,
+    ShareMessage,
+};
 use slotlab_ui_protocol::page::{ConsoleTab, StageKind};
 use slotlab_ui_protocol::view::card::{Block, CardKind};
 use slotlab_ui_protocol::view::data::ClientDrawing;
@@ -18,8 +23,6 @@ use slotlab_ui_protocol::view::diagram::Shape;
 use slotlab_ui_protocol::view::failures_panel::FailuresMessage;
 use slotlab_ui_protocol::view::keys_panel::{KeysMessage, TrafficMode};
 use slotlab_ui_protocol::view::pins::PinsMessage;
-use slotlab_engine::sim::Action;
-use slotlab_app::formats::LessonLine;
 
 const REDIRECTED: &str = "7001 SET order:hat, 7001 MOVED → 7002, 7002 SET, 7002 OK, 7005 copy";
 
@@ -119,7 +122,10 @@ fn reduced_motion_a_rewind_a_reload_and_a_link_show_the_same_finished_hops() {
     let mut tab = shop();
     tab.session.page.prefers_reduced_motion = true;
     tab.say("set order:hat paid");
-    assert_eq!((view::hops(&tab.session).as_str(), drawing(&tab).hop_animation), (REDIRECTED, None));
+    assert_eq!(
+        (view::hops(&tab.session).as_str(), drawing(&tab).hop_animation),
+        (REDIRECTED, None)
+    );
     let then = tab.world().now();
     tab.skip(1_000);
     tab.kill("7006");

@@ -8,6 +8,7 @@ use slotlab_app::Session;
 use slotlab_app::labs::editor::Editor;
 use slotlab_common::i18n::Lang;
 use slotlab_common::primitives::Slot;
+use slotlab_engine::sim::{Action, Place};
 use slotlab_ui_protocol::article::Article;
 use slotlab_ui_protocol::effect::BrowserState;
 use slotlab_ui_protocol::messages::{Message, Navigation, OperationMessage, PlaybackMessage};
@@ -15,7 +16,6 @@ use slotlab_ui_protocol::page::{NarrationPace, Page, StageKind};
 use slotlab_ui_protocol::view::data::{DataRing, KeyMark, KeyScale, KeyTarget, KeyTotals};
 use slotlab_ui_protocol::view::diagram::Shape;
 use slotlab_ui_protocol::view::keys_panel::{KeysMessage, TrafficMode};
-use slotlab_engine::sim::{Action, Place};
 
 const LAPTOP: (f64, f64) = (880.0, 515.0);
 const COUNTS: [&str; 3] = ["95", "101", "104"];
@@ -106,8 +106,7 @@ fn a_master_that_took_the_slots_of_a_removed_one_is_not_new() {
 #[test]
 fn the_lowest_master_has_room_for_a_long_name_and_its_count_on_a_phone() {
     let files = slotlab_client_tools::compose::labs::find("three-hosts").expect("a lab").files();
-    let mut tab =
-        Tab { session: Session::new(Editor::new(files), Page::default()), ..Tab::new() };
+    let mut tab = Tab { session: Session::new(Editor::new(files), Page::default()), ..Tab::new() };
     tab.skip(10_000);
     add(&mut tab, "user:1..300");
     // A phone gives the stage at least 312 px.
@@ -120,7 +119,9 @@ fn the_lowest_master_has_room_for_a_long_name_and_its_count_on_a_phone() {
 #[test]
 fn the_dots_stay_while_a_key_is_hashed() {
     let mut tab = with_keys("user:1..300");
-    tab.send(Message::Hash(slotlab_ui_protocol::messages::hashing::HashMessage::Show("score".into())));
+    tab.send(Message::Hash(slotlab_ui_protocol::messages::hashing::HashMessage::Show(
+        "score".into(),
+    )));
     assert_eq!(drawn(&tab, KeyMark::Served), 300);
     assert_has(&texts(&tab), "score\nslot 5176");
 }
@@ -313,9 +314,9 @@ fn a_key_that_only_a_replaced_master_has_is_not_called_safe() {
 /// A cluster that saves nothing, with 300 keys.
 fn pasted(nodes: &str) -> Tab {
     let listing = slotlab_client_tools::paste::read(&Layout::parse(nodes).listing());
-    let files = slotlab_client_tools::paste::lab::project(&listing, Lang::En).files.expect("a project");
-    let mut tab =
-        Tab { session: Session::new(Editor::new(files), Page::default()), ..Tab::new() };
+    let files =
+        slotlab_client_tools::paste::lab::project(&listing, Lang::En).files.expect("a project");
+    let mut tab = Tab { session: Session::new(Editor::new(files), Page::default()), ..Tab::new() };
     tab.skip(10_000);
     add(&mut tab, "user:1..300");
     tab

@@ -16,17 +16,19 @@ use slotlab_app::picture::stage::view::layout::Layout;
 use slotlab_app::picture::stage::view::scene::Scene;
 use slotlab_app::simulation::run::forecast::FutureRole;
 use slotlab_app::simulation::run::view::blocked_links::BlockedLinks;
-use slotlab_app::simulation::run::view::server_state::{NodeTable, Candidate, Member, Members, NodeTableEntry, ProcessState};
+use slotlab_app::simulation::run::view::server_state::{
+    Candidate, Member, Members, NodeTable, NodeTableEntry, ProcessState,
+};
 use slotlab_app::text_width::{Typeface, width};
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::Epoch;
 use slotlab_common::model::message::Flags;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::{NodeId, Slot, SlotSet};
+use slotlab_engine::sim::availability::{NoReplyReason, SlotAvailability, SlotSpan, SlotStatus};
+use slotlab_engine::sim::{Action, PlaceSet, Rule, RuleEffect};
 use slotlab_ui_protocol::messages::{Message, PlaybackMessage};
 use slotlab_ui_protocol::page::Page;
-use slotlab_engine::sim::availability::{SlotAvailability, NoReplyReason, SlotStatus, SlotSpan};
-use slotlab_engine::sim::{Action, PlaceSet, Rule, RuleEffect};
 use std::sync::Arc;
 
 /// The window sizes, from the smallest embedded frame to a wall display.
@@ -436,7 +438,12 @@ fn six_nodes_have_their_ports_in_their_discs_in_the_smallest_frame() {
         let cluster = Cluster { masters: 3, replicas: 1, long_names: false, trouble };
         let stage = draw(&cluster, (320.0, 140.0), Lang::En, &[]);
         for disc in &stage.discs {
-            assert!(disc.typeface.is_some(), "{} stands beside its disc: {}", disc.name, disc.radius);
+            assert!(
+                disc.typeface.is_some(),
+                "{} stands beside its disc: {}",
+                disc.name,
+                disc.radius
+            );
         }
     }
 }

@@ -2,12 +2,12 @@
 
 use crate::controls::pins::pin;
 use crate::tab::{Tab, assert_has};
+use slotlab_app::formats::LessonLine;
 use slotlab_app::lessons::LessonsMessage;
 use slotlab_ui_protocol::messages::{Message, ProjectMessage};
 use slotlab_ui_protocol::page::StageKind;
 use slotlab_ui_protocol::view::bar::{BarMessage, ControlTab};
 use slotlab_ui_protocol::view::nodes_panel::{NodesMessage, Role};
-use slotlab_app::formats::LessonLine;
 
 fn run(tab: &mut Tab, line: &str) {
     tab.send(Message::Lessons(LessonsMessage::RunLine(LessonLine::Directive(line.into()))));

@@ -11,9 +11,11 @@ use slotlab_app::picture::stage::view::node::Disc;
 use slotlab_app::simulation::partition::{CutDirection, PartitionEffect};
 use slotlab_client_tools::compose::Files;
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_ui_protocol::messages::{ConsoleMessage, Message, OperationMessage, PageMessage, PlaybackMessage, SelectionMessage};
-use slotlab_ui_protocol::page::Page;
 use slotlab_engine::sim::{Action, Place};
+use slotlab_ui_protocol::messages::{
+    ConsoleMessage, Message, OperationMessage, PageMessage, PlaybackMessage, SelectionMessage,
+};
+use slotlab_ui_protocol::page::Page;
 
 fn seek(session: &mut Session, seconds: u64) {
     let start = session.run.as_ref().expect("it runs").start();
@@ -99,7 +101,11 @@ fn masters_sit_on_their_slots_in_a_cluster_that_was_made_in_the_console() {
         let off = disc(&stage, name).at.distance(stage.ring.center) - stage.ring.radius;
         assert!(20.0 < off, "the replica {name} stands on the ring");
     }
-    assert!(stage.slot_connectors.is_empty(), "everybody sits on their slots: {:?}", stage.slot_connectors);
+    assert!(
+        stage.slot_connectors.is_empty(),
+        "everybody sits on their slots: {:?}",
+        stage.slot_connectors
+    );
 }
 
 #[test]
@@ -272,9 +278,10 @@ fn the_tour_is_shown_only_while_it_applies() {
 fn a_press_marks_a_node_for_a_partition_and_enter_cuts() {
     let mut session = tutorial();
     let node = server(&session, 5);
-    for msg in
-        [Message::Partition(PartitionMessage::Draw), Message::Selection(SelectionMessage::Pick(node))]
-    {
+    for msg in [
+        Message::Partition(PartitionMessage::Draw),
+        Message::Selection(SelectionMessage::Pick(node)),
+    ] {
         session.update(msg);
     }
     assert_eq!(view::of(&session).node_menu, None, "no card opens over the line");
@@ -316,7 +323,8 @@ fn a_replica_that_joins_or_migrates_stands_beside_its_master() {
     };
     let mut browser = crate::browser::Browser::new();
     let mut session = browser.load();
-    browser.send(&mut session, PageMessage::Dialog(Some(slotlab_ui_protocol::page::Dialog::Lessons)));
+    browser
+        .send(&mut session, PageMessage::Dialog(Some(slotlab_ui_protocol::page::Dialog::Lessons)));
     browser.send(&mut session, Message::Lessons(LessonsMessage::Enter("spare".into())));
     let spares = |session: &Session| ["7004", "7007"].map(|name| nearest_master(session, name));
     assert_eq!(spares(&session), [Some("7001"); 2]);

@@ -6,7 +6,10 @@ mod requests;
 use crate::tab::{Tab, assert_has};
 use slotlab_app::lessons::LessonsMessage;
 use slotlab_ui_protocol::messages::builder::{BuildMessage, HostMessage};
-use slotlab_ui_protocol::messages::{BrowserMessage, Message, Navigation, OperationMessage, PageMessage, ProjectMessage, SelectionMessage};
+use slotlab_ui_protocol::messages::{
+    BrowserMessage, Message, Navigation, OperationMessage, PageMessage, ProjectMessage,
+    SelectionMessage,
+};
 use slotlab_ui_protocol::page::{Dialog, Panel, StageKind, Topic};
 use slotlab_ui_protocol::view::diagram::Shape;
 use slotlab_ui_protocol::view::navigation::{PanelLayout, SideTab};

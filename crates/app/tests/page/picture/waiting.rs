@@ -3,8 +3,8 @@
 use crate::tab::{Tab, assert_has};
 use crate::view;
 use slotlab_common::model::ServerEvent;
-use slotlab_ui_protocol::view::diagram::Shape;
 use slotlab_engine::sim::{Action, ClockChange, EntrySource};
+use slotlab_ui_protocol::view::diagram::Shape;
 
 /// The label that is nearest to a node and has this text.
 fn line_of(tab: &Tab, node: &str, start: &str) -> Option<String> {
@@ -30,8 +30,10 @@ fn time_until(tab: &mut Tab, node: &str, is: fn(&ServerEvent) -> bool) -> f64 {
     let (who, start) = (EntrySource::Container(tab.node(node)), tab.world().now());
     tab.skip(10_000);
     let run = tab.session.run.as_ref().expect("it runs");
-    let entry =
-        run.log().iter().find(|it| start <= it.at && it.source == who && it.server_event().is_some_and(is));
+    let entry = run
+        .log()
+        .iter()
+        .find(|it| start <= it.at && it.source == who && it.server_event().is_some_and(is));
     entry.expect("it is logged").at.since(start).0 as f64
 }
 
@@ -74,7 +76,8 @@ fn a_candidate_shows_its_rank_and_delay_until_it_asks_for_votes() {
     assert_eq!(count(&tab, "timer election"), 1);
     let delay =
         label.strip_prefix("rank 0: ").and_then(|it| it.strip_suffix(" s delay")).expect(&label);
-    let actual = time_until(&mut tab, "7005", |it| matches!(it, ServerEvent::ElectionStarted { .. }));
+    let actual =
+        time_until(&mut tab, "7005", |it| matches!(it, ServerEvent::ElectionStarted { .. }));
     assert!(
         (actual - 1e3 * delay.parse::<f64>().expect("seconds")).abs() <= 200.0,
         "{label}, but it took {actual} ms"
@@ -88,7 +91,10 @@ fn the_card_says_why_healthy_masters_stop_serving() {
         tab.say(&format!("redis-cli --cluster call 127.0.0.1:7001 config set cluster-require-full-coverage {setting}"));
         tab.play(2);
         tab.kill("7002");
-        crate::simulation::timeline::play_to(&mut tab.session, slotlab_engine::story::ChapterKind::MarkedFail);
+        crate::simulation::timeline::play_to(
+            &mut tab.session,
+            slotlab_engine::story::ChapterKind::MarkedFail,
+        );
         let card = view::chapter(&tab.session).expect("a chapter");
         assert_has(&card.title, "7002 failed");
         assert_eq!(card.text.to_text().contains("full coverage"), setting == "yes");

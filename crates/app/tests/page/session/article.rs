@@ -13,22 +13,24 @@ pub(super) mod screens;
 use crate::browser::lessons;
 use crate::view;
 use serde_json::{Value, json};
-use slotlab_app::api::ArticleConnection;
 use slotlab_app::Session;
+use slotlab_app::api::ArticleConnection;
 use slotlab_app::effects::{BrowserState, Effect};
+use slotlab_app::formats::HandIn;
 use slotlab_app::labs::sharing::embed_options::EmbedMessage;
 use slotlab_app::lessons::LessonsMessage;
 use slotlab_app::view::embed_snippets::{Snippet, SnippetPreparation};
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::application::ApplicationSpec;
-use slotlab_engine::node::commands;
 use slotlab_common::primitives::Millis;
-use slotlab_ui_protocol::article::{Article, Control};
-use slotlab_ui_protocol::messages::{BrowserMessage, ConsoleMessage, Message, PageMessage, PlaybackMessage, ShareMessage};
-use slotlab_ui_protocol::page::{Dialog, Page, Panel};
+use slotlab_engine::node::commands;
 use slotlab_engine::script::{DIRECTIVES, Directive};
-use slotlab_engine::sim::{Action, Application, PlaceSet, Place};
-use slotlab_app::formats::HandIn;
+use slotlab_engine::sim::{Action, Application, Place, PlaceSet};
+use slotlab_ui_protocol::article::{Article, Control};
+use slotlab_ui_protocol::messages::{
+    BrowserMessage, ConsoleMessage, Message, PageMessage, PlaybackMessage, ShareMessage,
+};
+use slotlab_ui_protocol::page::{Dialog, Page, Panel};
 use std::collections::BTreeMap;
 
 /// A session as embedded in an article, with `pairs` as the query parameters after `?embed`.
@@ -114,7 +116,8 @@ fn an_unknown_lab_in_an_embed_lists_the_known_ones() {
 fn a_script_types_kills_watches_and_shares() {
     let mut session = article(&[], &[]);
     let mut entry_node = ArticleConnection::default();
-    let first: Value = serde_json::from_str(&entry_node.take_outgoing(&mut session)[0]).expect("JSON");
+    let first: Value =
+        serde_json::from_str(&entry_node.take_outgoing(&mut session)[0]).expect("JSON");
     assert_eq!((&first["event"], &first["version"]), (&json!("ready"), &json!(1)));
     assert_eq!(first["state"]["cluster"], "ok");
     let mut talk = |request: Value| ask(&mut entry_node, &mut session, &request);
@@ -247,7 +250,10 @@ fn a_learning_system_hears_how_much_of_an_exercise_is_solved() {
         told.iter().map(|text| serde_json::from_str(text).expect("JSON")).collect()
     };
     entry_node.receive(r#"{"id":1,"do":"begin","name":"Kim, Ada"}"#, &mut session);
-    assert!(told(&mut entry_node, &mut session).iter().all(|told| told["id"] != 1), "no lessons yet");
+    assert!(
+        told(&mut entry_node, &mut session).iter().all(|told| told["id"] != 1),
+        "no lessons yet"
+    );
     session.update(Message::Lessons(LessonsMessage::Fetched(Lang::En, Some(lessons("en")))));
     let first = told(&mut entry_node, &mut session);
     assert!(first.contains(&json!({ "id": 1 })), "{first:?}");
@@ -265,8 +271,10 @@ fn the_faults_of_a_code_block_are_no_commands_of_redis() {
     for name in faults.split(' ') {
         let text = format!("{name} nowhere");
         let line = json!({ "text": text, "target": "", "output": [] });
-        let run = ask(&mut entry_node, &mut session, &json!({ "id": 1, "do": "run", "line": line }));
-        let act = ask(&mut entry_node, &mut session, &json!({ "id": 2, "do": "act", "what": text }));
+        let run =
+            ask(&mut entry_node, &mut session, &json!({ "id": 1, "do": "run", "line": line }));
+        let act =
+            ask(&mut entry_node, &mut session, &json!({ "id": 2, "do": "act", "what": text }));
         assert_eq!((&run["error"], &run["lines"][0]), (&act["error"], &Value::Null), "{name}");
         let known = DIRECTIVES.iter().find(|directive| directive.name == name);
         assert!(known.is_some_and(Directive::is_live), "{name} is nothing that can be done");
@@ -307,7 +315,10 @@ fn an_invalid_option_is_reported_once_with_its_place_and_cause() {
         let (mut session, mut entry_node) = (article(&[option], &[]), ArticleConnection::default());
         session.update(Message::Lessons(LessonsMessage::Fetched(Lang::En, Some(lessons("en")))));
         let told = events(&mut entry_node, &mut session, "error");
-        assert!(told.len() == 1 && told[0].to_string().contains(description), "{option:?}: {told:?}");
+        assert!(
+            told.len() == 1 && told[0].to_string().contains(description),
+            "{option:?}: {told:?}"
+        );
         assert!(events(&mut entry_node, &mut session, "error").is_empty());
     }
 }
@@ -317,11 +328,17 @@ fn an_article_hears_what_its_reader_predicted_and_solved() {
     let (mut session, mut entry_node) =
         (article(&[("lesson", "two-masters")], &[]), ArticleConnection::default());
     assert!(session.take_effects().contains(&Effect::FetchLessons(Lang::En)));
-    for step in [LessonsMessage::Fetched(Lang::En, Some(lessons("en"))), LessonsMessage::SelectPrediction(0), LessonsMessage::ConfirmPrediction]
-    {
+    for step in [
+        LessonsMessage::Fetched(Lang::En, Some(lessons("en"))),
+        LessonsMessage::SelectPrediction(0),
+        LessonsMessage::ConfirmPrediction,
+    ] {
         session.update(Message::Lessons(step));
     }
-    assert!(events(&mut entry_node, &mut session, "predicted").is_empty(), "not before it was seen");
+    assert!(
+        events(&mut entry_node, &mut session, "predicted").is_empty(),
+        "not before it was seen"
+    );
     session.update(Message::Lessons(LessonsMessage::SkipToEnd));
     let predicted = json!({ "event": "predicted", "lesson": "two-masters", "part": 1, "guess": 1, "happened": 3 });
     assert_eq!(events(&mut entry_node, &mut session, "predicted"), [predicted]);
@@ -373,7 +390,11 @@ fn a_replay_plays_by_itself_and_does_not_give_its_end_away() {
 #[test]
 fn a_part_of_a_lesson_never_begins_in_the_past() {
     let mut session = article(&[("lesson", "moved")], &[]);
-    for step in [LessonsMessage::Fetched(Lang::En, Some(lessons("en"))), LessonsMessage::ConfirmPrediction, LessonsMessage::SkipToEnd] {
+    for step in [
+        LessonsMessage::Fetched(Lang::En, Some(lessons("en"))),
+        LessonsMessage::ConfirmPrediction,
+        LessonsMessage::SkipToEnd,
+    ] {
         session.update(Message::Lessons(step));
     }
     session.update(PlaybackMessage::SeekBy(50_000));

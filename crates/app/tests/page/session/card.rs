@@ -4,14 +4,16 @@
 use crate::tab::{Tab, assert_has};
 use slotlab_app::inspect;
 use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::messages::{Message, PageMessage, PlaybackMessage, ShareMessage, UndoMessage};
+use slotlab_engine::sim::Action;
+use slotlab_ui_protocol::messages::{
+    Message, PageMessage, PlaybackMessage, ShareMessage, UndoMessage,
+};
 use slotlab_ui_protocol::view::bar::{BarMessage, ControlTab};
 use slotlab_ui_protocol::view::card::{Block, Card, CardKind, CardMessage};
 use slotlab_ui_protocol::view::failures_panel::FailuresMessage;
 use slotlab_ui_protocol::view::keys_panel::{KeysMessage, TrafficMode};
 use slotlab_ui_protocol::view::nodes_panel::{Comparison, NodesMessage, Role};
 use slotlab_ui_protocol::view::pins::PinsMessage;
-use slotlab_engine::sim::Action;
 
 #[track_caller]
 pub(crate) fn card(tab: &Tab) -> Card {

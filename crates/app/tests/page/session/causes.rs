@@ -131,7 +131,10 @@ fn a_host_is_powered_off_from_failures_and_named_as_the_cause() {
     });
     let id = tab.world().node_id(third.expect("a master")).expect("an id").to_string();
     let argv = ["cluster", "replicate", &id].map(str::to_owned).into();
-    tab.send(Message::Act(slotlab_engine::sim::Action::Command { node: own.expect("a replica"), argv }));
+    tab.send(Message::Act(slotlab_engine::sim::Action::Command {
+        node: own.expect("a replica"),
+        argv,
+    }));
     tab.skip(3000);
     tab.send(Message::Bar(BarMessage::Open(ControlTab::Failures)));
     tab.send(Message::Failures(FailuresMessage::ListNodes(true)));
@@ -173,8 +176,9 @@ fn the_header_says_that_replicas_have_no_copy_yet() {
     let mut details = Vec::new();
     for _ in 0..150 {
         tab.skip(100);
-        details
-            .extend(Some(tab.view().top_bar).filter(|it| it.state == "Cluster ok").map(|it| it.detail));
+        details.extend(
+            Some(tab.view().top_bar).filter(|it| it.state == "Cluster ok").map(|it| it.detail),
+        );
     }
     details.dedup();
     assert_eq!(details[details.len() - 2..], ["replicas not synced yet", "all slots served"]);

@@ -6,7 +6,9 @@ use crate::tab::{Tab, assert_has};
 use crate::view;
 use slotlab_app::lessons::first_steps::TourProgress;
 use slotlab_app::simulation::narration::current_story::NarrationItem;
-use slotlab_ui_protocol::messages::{Message, Navigation, PageMessage, PlaybackMessage, ProjectMessage};
+use slotlab_ui_protocol::messages::{
+    Message, Navigation, PageMessage, PlaybackMessage, ProjectMessage,
+};
 use slotlab_ui_protocol::page::NarrationPace;
 use slotlab_ui_protocol::view::button::Button;
 
@@ -65,7 +67,11 @@ fn the_first_tour_shows_the_vote_without_microseconds() {
     for _ in 0..600 {
         tab.send(Message::Frame { elapsed: 100_000 });
         let moment = view::moment(&tab.session, &tab.view());
-        assert!(moment.loupe.is_none() && !moment.speed_text.contains('×'), "{}", moment.speed_text);
+        assert!(
+            moment.loupe.is_none() && !moment.speed_text.contains('×'),
+            "{}",
+            moment.speed_text
+        );
         paces.push(moment.speed_text);
     }
     assert!(paces.iter().any(|it| it == "slow motion"));

@@ -1,11 +1,14 @@
 //! Tests the protocol between the page and the engine, with every message serialized as it is in a browser.
 
+use slotlab_app::backend::Backend;
+use slotlab_app::backend::HostMetrics;
 use slotlab_app::effects::{BrowserState, Effect};
 use slotlab_app::view;
 use slotlab_app::{Notice, Session};
-use slotlab_app::backend::Backend;
-use slotlab_app::backend::HostMetrics;
-use slotlab_ui_protocol::messages::{BrowserMessage, ConsoleMessage, Message, PageMessage, PlaybackMessage, ProjectMessage, Request, SelectionMessage, ShareMessage, UndoMessage};
+use slotlab_ui_protocol::messages::{
+    BrowserMessage, ConsoleMessage, Message, PageMessage, PlaybackMessage, ProjectMessage, Request,
+    SelectionMessage, ShareMessage, UndoMessage,
+};
 use slotlab_ui_protocol::page::{Dialog, Panel};
 use slotlab_ui_protocol::update::Update;
 use slotlab_ui_protocol::{FrameCadence, Hello, UnloadEffects, UnloadUpdate, pack, unpack};
@@ -183,7 +186,7 @@ fn a_browser_without_room_is_not_asked_for_ever() {
     }
     assert_eq!(engine.session().notice, Some(Notice::SaveFailed { is_full: true }));
     tell(&mut engine, &message(Message::Undo(UndoMessage::Undo)));
-    assert_eq!(view::of(engine.session()).top.state, "Cluster ok", "undo works for the visit");
+    assert_eq!(view::of(engine.session()).top_bar.state, "Cluster ok", "undo works for the visit");
 }
 
 #[test]
@@ -219,8 +222,11 @@ fn marks_that_are_made_within_one_frame_are_shown() {
         Message::Classroom(slotlab_app::classroom::ClassroomMessage::ImportText(BACK.into())),
     );
     let link = Some(hand_in("Ada", slotlab_common::i18n::Lang::En, &[], 1).to_text());
-    let (mut engine, _) =
-        start(BrowserState { local_storage: browser.always.clone(), link, ..BrowserState::default() });
+    let (mut engine, _) = start(BrowserState {
+        local_storage: browser.always.clone(),
+        link,
+        ..BrowserState::default()
+    });
     let classroom = tell(&mut engine, &message(FRAME)).changes.classroom.unpack().flatten();
     assert_eq!(classroom.map(|classroom| classroom.rows.len()), Some(1));
 }
@@ -234,7 +240,8 @@ fn the_copied_transcript_has_no_password_and_no_unread_file() {
         .with(".env", "PASSWORD=Zq7vK2mXw9\nAPI_KEY=bR4pLx81Qd\n");
     let editor = slotlab_app::labs::editor::Editor::new(files);
     let session = Session::new(editor, Default::default());
-    let (mut engine, _) = Backend::new(session, HostMetrics { wall_clock_us: || 0, memory_bytes: || 0 });
+    let (mut engine, _) =
+        Backend::new(session, HostMetrics { wall_clock_us: || 0, memory_bytes: || 0 });
     for line in ["auth Zq7vK2mXw9", "config get requirepass", "cat .env"] {
         (0..40).for_each(|_| _ = tell(&mut engine, &message(FRAME)));
         tell(&mut engine, &message(Message::Console(ConsoleMessage::RunLine(line.into()))));

@@ -5,15 +5,15 @@ use crate::controls::failures_panel::{choose, press};
 use crate::controls::pins::{pin, write};
 use crate::tab::{Tab, assert_has};
 use crate::view;
-use slotlab_app::lessons::LessonsMessage;
+use slotlab_app::formats::LessonLine;
 use slotlab_app::inspect;
+use slotlab_app::lessons::LessonsMessage;
+use slotlab_engine::sim::Action;
 use slotlab_ui_protocol::messages::{Message, PageMessage, PlaybackMessage};
 use slotlab_ui_protocol::view::bar::{BarMessage, ControlTab};
 use slotlab_ui_protocol::view::card::CardKind;
 use slotlab_ui_protocol::view::failures_panel::FailuresMessage;
 use slotlab_ui_protocol::view::nodes_panel::NodesMessage;
-use slotlab_engine::sim::Action;
-use slotlab_app::formats::LessonLine;
 
 fn shop() -> Tab {
     let mut tab = Tab::at("lab=tutorial-6&keys=user:1..300");

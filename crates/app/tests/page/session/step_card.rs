@@ -7,7 +7,9 @@ use crate::tab::{Tab, assert_has};
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::messages::lessons::LessonsMessage;
 use slotlab_ui_protocol::messages::partition::PartitionMessage;
-use slotlab_ui_protocol::messages::{BrowserMessage, Message, PageMessage, PlaybackMessage, SelectionMessage};
+use slotlab_ui_protocol::messages::{
+    BrowserMessage, Message, PageMessage, PlaybackMessage, SelectionMessage,
+};
 use slotlab_ui_protocol::page::Panel;
 use slotlab_ui_protocol::view::bar::{BarMessage, ControlTab, Section};
 use slotlab_ui_protocol::view::card::{Block, CardKind, CardMessage, CardPlacement};
@@ -131,7 +133,7 @@ fn a_graded_question_gets_no_status_no_summary_and_no_details() {
     tab.skip(30_000);
     show_details(&mut tab, true);
     let page = tab.view();
-    assert!(page.class.is_some() && !page.screen.has_status);
+    assert!(page.lesson_part.is_some() && !page.screen.has_status);
     assert_eq!(page.main_card, None);
 }
 

@@ -5,13 +5,15 @@ use crate::tab::{Tab, assert_has};
 use crate::view;
 use slotlab_app::controls::partition_draft::PartitionMessage;
 use slotlab_client_tools::client::Preset;
+use slotlab_engine::sim::{Action, Place};
 use slotlab_ui_protocol::messages::application::ApplicationMessage;
 use slotlab_ui_protocol::messages::speed::PlaybackSpeed;
-use slotlab_ui_protocol::messages::{ConsoleMessage, Message, OperationMessage, PlaybackMessage, ShareMessage, UndoMessage};
+use slotlab_ui_protocol::messages::{
+    ConsoleMessage, Message, OperationMessage, PlaybackMessage, ShareMessage, UndoMessage,
+};
 use slotlab_ui_protocol::page::{ConsoleTab, Topic};
 use slotlab_ui_protocol::view::application::ApplicationView;
 use slotlab_ui_protocol::view::button::Button;
-use slotlab_engine::sim::{Action, Place};
 
 const STUCK: &str = "The cluster has recovered.\nYour application has not.";
 
@@ -147,8 +149,7 @@ fn a_summary_leads_to_the_same_failure_with_a_library() {
     tab.kill("7002");
     tab.say("set b 1");
     tab.play(25);
-    let details =
-        slotlab_app::inspect::card_with_details(&tab.session).and_then(|it| it.details);
+    let details = slotlab_app::inspect::card_with_details(&tab.session).and_then(|it| it.details);
     assert_has(&format!("{details:?}"), "Try your client library");
     tab.send(ApplicationMessage::Show(true));
     tab.choose_entry(&tab.panel().libraries, "Lettuce 6.8");

@@ -4,10 +4,10 @@ use crate::view::{self, View};
 use slotlab_app::Session;
 use slotlab_app::labs::editor::Editor;
 use slotlab_app::simulation::narration::chapter_symbols::StoryPhase;
-use slotlab_ui_protocol::messages::{ConsoleMessage, Message, PlaybackMessage, UndoMessage};
-use slotlab_ui_protocol::page::{ConsoleTab, Page};
 use slotlab_engine::sim::Action;
 use slotlab_engine::timeline::BranchId;
+use slotlab_ui_protocol::messages::{ConsoleMessage, Message, PlaybackMessage, UndoMessage};
+use slotlab_ui_protocol::page::{ConsoleTab, Page};
 
 /// Seeks to this many simulated seconds after the start.
 fn seek(session: &mut Session, seconds: u64) {

@@ -3,16 +3,18 @@
 use crate::view;
 use slotlab_app::Session;
 use slotlab_app::effects::BrowserState;
-use slotlab_app::labs::editor::{FileChange, Editor};
+use slotlab_app::labs::editor::{Editor, FileChange};
 use slotlab_app::labs::pasted_cluster::PasteMessage;
 use slotlab_app::labs::view::sidebar;
 use slotlab_app::simulation::console::input::PromptKey;
 use slotlab_client_tools::compose::Files;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Time;
-use slotlab_ui_protocol::messages::{ConsoleMessage, Message, PageMessage, PlaybackMessage, ProjectMessage, UndoMessage};
-use slotlab_ui_protocol::page::{Page, Panel};
 use slotlab_engine::sim::Action;
+use slotlab_ui_protocol::messages::{
+    ConsoleMessage, Message, PageMessage, PlaybackMessage, ProjectMessage, UndoMessage,
+};
+use slotlab_ui_protocol::page::{Page, Panel};
 
 /// A master without a replica has failed, and one slot was lost.
 const PRODUCTION: &str = "\
@@ -83,7 +85,8 @@ fn the_prompt_follows_the_promoted_replica() {
 
 #[test]
 fn reading_a_dead_masters_key_while_paused_causes_no_redirect_loop() {
-    let button = |session: &Session| view::of(session).console.prompt.suggestion.map(|way| way.label);
+    let button =
+        |session: &Session| view::of(session).console.prompt.suggestion.map(|way| way.label);
     let mut session = visit();
     say(&mut session, "set score 42");
     session.update(Message::Act(Action::KillProcess(server(&session, "7001"))));
@@ -174,7 +177,10 @@ fn no_key_is_said_to_type_a_suggestion_that_is_not_shown() {
     assert_eq!(view::of(&session).console.prompt.focused_hints[0].0, "→");
     session.update(PlaybackMessage::SeekBy(-5_000_000));
     let entry = view::of(&session).console.prompt;
-    assert_eq!((entry.placeholder.as_str(), entry.focused_hints[0].0), ("New run from this moment", "Esc"));
+    assert_eq!(
+        (entry.placeholder.as_str(), entry.focused_hints[0].0),
+        ("New run from this moment", "Esc")
+    );
 }
 
 #[test]
@@ -233,7 +239,8 @@ fn a_project_whose_cluster_never_forms_has_had_no_failure() {
     assert_eq!(view::summary(&session), None);
     assert!(format!("{:?}", view.top_bar).contains("Creating the cluster"), "{:?}", view.top_bar);
     let description = diagnostics(&session);
-    let about_it = description.iter().filter(|description| description.contains("127.0.0.1")).count();
+    let about_it =
+        description.iter().filter(|description| description.contains("127.0.0.1")).count();
     assert_eq!(about_it, 1, "one cause, one remark: {description:#?}");
 }
 

@@ -4,9 +4,11 @@ use crate::view;
 use slotlab_app::Session;
 use slotlab_app::labs::editor::Editor;
 use slotlab_client_tools::compose::Files;
-use slotlab_ui_protocol::messages::{BrowserMessage, ConsoleMessage, Message, PageMessage, PlaybackMessage};
-use slotlab_ui_protocol::page::{ConsoleTab, Page};
 use slotlab_engine::sim::Action;
+use slotlab_ui_protocol::messages::{
+    BrowserMessage, ConsoleMessage, Message, PageMessage, PlaybackMessage,
+};
+use slotlab_ui_protocol::page::{ConsoleTab, Page};
 
 const UP: &str = "$ docker compose up -d";
 const WARNING: &str = "time=\"2024-09-21T14:36:06+09:00\" level=warning \

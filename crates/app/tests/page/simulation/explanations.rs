@@ -6,7 +6,10 @@ use crate::view;
 use slotlab_app::controls::partition_draft::PartitionMessage;
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::messages::why::{ERRORS, Question, has_explanation};
-use slotlab_ui_protocol::messages::{ConsoleMessage, Message, Navigation, OperationMessage, PageMessage, PlaybackMessage, SelectionMessage};
+use slotlab_ui_protocol::messages::{
+    ConsoleMessage, Message, Navigation, OperationMessage, PageMessage, PlaybackMessage,
+    SelectionMessage,
+};
 use slotlab_ui_protocol::page::{ConsoleTab, Dialog, NarrationPace};
 use slotlab_ui_protocol::view::explanation::Explanation;
 

@@ -2,14 +2,16 @@
 
 use crate::tab::{Tab, assert_has};
 use crate::view;
+use slotlab_engine::sim::{Action, Place};
 use slotlab_ui_protocol::messages::console::PromptKey;
 use slotlab_ui_protocol::messages::speed::PlaybackSpeed;
-use slotlab_ui_protocol::messages::{ConsoleMessage, Message, OperationMessage, PlaybackMessage, ProjectMessage, UndoMessage};
+use slotlab_ui_protocol::messages::{
+    ConsoleMessage, Message, OperationMessage, PlaybackMessage, ProjectMessage, UndoMessage,
+};
 use slotlab_ui_protocol::page::NarrationPace;
 use slotlab_ui_protocol::view::card::CardKind;
 use slotlab_ui_protocol::view::diagnosis::DiagnosisMessage;
 use slotlab_ui_protocol::view::nodes_panel::MigrationView;
-use slotlab_engine::sim::{Action, Place};
 
 #[track_caller]
 fn until(tab: &mut Tab, holds: impl Fn(&Tab) -> bool) {

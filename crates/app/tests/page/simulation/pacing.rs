@@ -8,11 +8,11 @@ use slotlab_app::simulation::narration::current_story::NarrationItem;
 use slotlab_client_tools::compose::Files;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Millis;
+use slotlab_engine::sim::{Action, PlaceSet};
+use slotlab_engine::story::{ChapterKind, StoryOutcome};
 use slotlab_ui_protocol::messages::speed::{PlaybackSpeed, REAL_TIME};
 use slotlab_ui_protocol::messages::{ConsoleMessage, Message, PlaybackMessage};
 use slotlab_ui_protocol::page::Page;
-use slotlab_engine::sim::{Action, PlaceSet};
-use slotlab_engine::story::{ChapterKind, StoryOutcome};
 
 /// A narration chapter that was shown, and for how many wall clock milliseconds.
 type Scene = (ChapterKind, u64);
@@ -64,7 +64,8 @@ fn watch(session: &mut Session, frame: u64, seconds: u64) -> Vec<Scene> {
         let Some(step) = session.playback.auto_speed.step() else { continue };
         if last != Some(step.chapter_index) {
             last = Some(step.chapter_index);
-            let story = run.stories().all().nth(step.chapter_index.0).expect("a beat is of a story");
+            let story =
+                run.stories().all().nth(step.chapter_index.0).expect("a beat is of a story");
             scenes.push((story.chapters[step.chapter_index.1].kind, 0));
         }
         if let Some((_, stood)) = scenes.last_mut() {
@@ -209,7 +210,9 @@ fn what_is_typed_in_the_middle_of_an_election_is_answered_within_a_second() {
     session.update(Message::Act(Action::KillProcess(first)));
     let asks = |session: &Session| {
         let run = session.run.as_ref().expect("it runs");
-        run.stories().all().any(|story| story.first_chapter(|kind| kind == ChapterKind::VoteRequest).is_some())
+        run.stories()
+            .all()
+            .any(|story| story.first_chapter(|kind| kind == ChapterKind::VoteRequest).is_some())
     };
     for _ in 0..1_000 {
         if !asks(&session) {
@@ -221,7 +224,8 @@ fn what_is_typed_in_the_middle_of_an_election_is_answered_within_a_second() {
     session.update(ConsoleMessage::Submit);
     let answered = |session: &Session| {
         let run = session.run.as_ref().expect("it runs");
-        run.terminal(second, session.console.follows_redirects).is_some_and(|client| run.is_at_prompt(client))
+        run.terminal(second, session.console.follows_redirects)
+            .is_some_and(|client| run.is_at_prompt(client))
     };
     let frames = (0..100).take_while(|_| {
         session.update(Message::Frame { elapsed: 16_000 });
@@ -256,7 +260,9 @@ fn steps_stop_once_a_chapter_in_both_directions() {
     let here = |session: &Session| {
         let step = session.playback.auto_speed.step().expect("a chapter is on the screen");
         let run = session.run.as_ref().expect("it runs");
-        run.stories().all().nth(step.chapter_index.0).expect("a story").chapters[step.chapter_index.1].kind
+        run.stories().all().nth(step.chapter_index.0).expect("a story").chapters
+            [step.chapter_index.1]
+            .kind
     };
     let mut forth = Vec::new();
     for _ in 0..8 {
@@ -276,7 +282,9 @@ fn steps_stop_once_a_chapter_in_both_directions() {
 
 #[test]
 fn a_lost_host_is_narrated_as_its_masters_failure() {
-    let files = slotlab_client_tools::compose::labs::find("three-hosts").expect("there is such a lab").files();
+    let files = slotlab_client_tools::compose::labs::find("three-hosts")
+        .expect("there is such a lab")
+        .files();
     let mut session = Session::new(Editor::new(files), Page::default());
     let start = session.run.as_ref().expect("it runs").start();
     session.update(PlaybackMessage::Seek(start + Millis::from_s(30)));

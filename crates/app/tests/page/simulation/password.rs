@@ -7,7 +7,8 @@ use slotlab_app::labs::editor::Editor;
 use slotlab_client_tools::compose::Files;
 use slotlab_ui_protocol::messages::{ConsoleMessage, PageMessage};
 
-const FILE: &str = include_str!("../../../../../tests/testdata/compose/inner-names/docker-compose.yml");
+const FILE: &str =
+    include_str!("../../../../../tests/testdata/compose/inner-names/docker-compose.yml");
 
 fn project(file: &str) -> Session {
     at_30_s(Editor::new(Files::new().with("docker-compose.yml", file)))

@@ -3,12 +3,14 @@
 use crate::tab::{Tab, assert_has};
 use slotlab_app::controls::partition_draft::PartitionMessage;
 use slotlab_common::model::Profile;
-use slotlab_ui_protocol::messages::application::{ApplicationMessage, ReplayMessage};
-use slotlab_ui_protocol::messages::{Message, Navigation, PlaybackMessage, ProjectMessage, UndoMessage};
-use slotlab_ui_protocol::page::NarrationPace;
-use slotlab_ui_protocol::view::replay::ReplayView;
 use slotlab_engine::script::fingerprint;
 use slotlab_engine::sim::Action;
+use slotlab_ui_protocol::messages::application::{ApplicationMessage, ReplayMessage};
+use slotlab_ui_protocol::messages::{
+    Message, Navigation, PlaybackMessage, ProjectMessage, UndoMessage,
+};
+use slotlab_ui_protocol::page::NarrationPace;
+use slotlab_ui_protocol::view::replay::ReplayView;
 
 const CLUSTER: usize = 0;
 const APPLICATION: usize = 1;

@@ -6,10 +6,10 @@ use slotlab_client_tools::compose::{self, Files, Severity};
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::Spec;
 use slotlab_common::primitives::{Millis, Seed, Time};
-use slotlab_ui_protocol::messages::Navigation;
-use slotlab_ui_protocol::page::NarrationPace;
 use slotlab_engine::sim::{Action, Place, World};
 use slotlab_engine::timeline::Recording;
+use slotlab_ui_protocol::messages::Navigation;
+use slotlab_ui_protocol::page::NarrationPace;
 use std::collections::BTreeSet;
 
 const COMPOSE: &str = include_str!("reproducible/docker-compose.yml");

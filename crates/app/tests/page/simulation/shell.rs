@@ -5,9 +5,11 @@ use slotlab_app::Session;
 use slotlab_app::labs::editor::Editor;
 use slotlab_app::simulation::console::input::PromptKey;
 use slotlab_client_tools::compose::Files;
-use slotlab_ui_protocol::messages::{ConsoleMessage, Message, OperationMessage, PlaybackMessage, ShareMessage, UndoMessage};
-use slotlab_ui_protocol::page::{ConsoleTab, Page};
 use slotlab_engine::sim::{Action, PlaceSet};
+use slotlab_ui_protocol::messages::{
+    ConsoleMessage, Message, OperationMessage, PlaybackMessage, ShareMessage, UndoMessage,
+};
+use slotlab_ui_protocol::page::{ConsoleTab, Page};
 
 /// The tutorial's cluster some time after its creation, paused.
 fn tutorial() -> Session {
@@ -36,8 +38,7 @@ fn three_alone() -> Session {
 
 pub(crate) fn shown(session: &Session) -> Vec<String> {
     let lines = view::of(session).console.lines;
-    let printed =
-        lines.iter().filter(|it| it.class != slotlab_ui_protocol::view::tip::TIP_CLASS);
+    let printed = lines.iter().filter(|it| it.class != slotlab_ui_protocol::view::tip::TIP_CLASS);
     printed.map(|line| format!("{}{}", line.prompt, line.text())).collect()
 }
 
@@ -172,7 +173,10 @@ fn into_a_node_that_is_cut_off_leads_docker_exec() {
     assert_eq!(view::of(&session).console.access_commands, [inside]);
     session.update(ConsoleMessage::OpenTerminal(first));
     let choice = view::of(&session).console.prompt.suggestion.expect("7002 answers");
-    assert_eq!(choice.container_access, Some(("Connect from its side".to_owned(), inside.to_owned())));
+    assert_eq!(
+        choice.container_access,
+        Some(("Connect from its side".to_owned(), inside.to_owned()))
+    );
     session.update(ConsoleMessage::RunLine(inside.into()));
     assert_eq!(say(&mut session, "ping").last().map(String::as_str), Some("PONG"));
     assert_eq!(view::of(&session).console.prompt.suggestion, None, "from there it answers");
@@ -187,7 +191,10 @@ fn a_blocked_client_names_its_node_and_can_switch_to_another() {
     session.update(Message::Act(cut));
     say(&mut session, "get score");
     let entry = view::of(&session).console.prompt;
-    assert_eq!((entry.busy, entry.placeholder.as_str()), (true, "Waiting for 7001. Ctrl-C cancels."));
+    assert_eq!(
+        (entry.busy, entry.placeholder.as_str()),
+        (true, "Waiting for 7001. Ctrl-C cancels.")
+    );
     let choice = entry.suggestion.expect("7002 answers");
     assert!(choice.reason.starts_with("7001 has been unreachable since "), "{}", choice.reason);
     assert_eq!(choice.label, "Connect to 7002");

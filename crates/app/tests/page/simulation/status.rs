@@ -9,10 +9,10 @@ use slotlab_client_tools::compose::Files;
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::ContainerIx;
 use slotlab_common::primitives::{Rng, Seed};
-use slotlab_ui_protocol::messages::{ConsoleMessage, Message, PageMessage, PlaybackMessage};
-use slotlab_ui_protocol::page::Page;
 use slotlab_engine::sim::{Action, PlaceSet, Rule, RuleEffect};
 use slotlab_engine::story::narrator::Narrator;
+use slotlab_ui_protocol::messages::{ConsoleMessage, Message, PageMessage, PlaybackMessage};
+use slotlab_ui_protocol::page::Page;
 use std::collections::BTreeSet;
 
 /// The tutorial's six servers, `seconds` after `docker compose up`.
@@ -244,10 +244,12 @@ fn the_status_names_the_container_that_may_still_create_the_cluster() {
 
 #[test]
 fn only_a_planned_failover_is_said_to_lose_nothing() {
-    for (words, description) in [("", "nothing is lost"), ("FORCE", "are lost"), ("TAKEOVER", "are lost")]
+    for (words, description) in
+        [("", "nothing is lost"), ("FORCE", "are lost"), ("TAKEOVER", "are lost")]
     {
         let mut session = tutorial(20);
-        session.update(ConsoleMessage::RunLine(format!("redis-cli -p 7004 CLUSTER FAILOVER {words}")));
+        session
+            .update(ConsoleMessage::RunLine(format!("redis-cli -p 7004 CLUSTER FAILOVER {words}")));
         seek(&mut session, 22);
         session.update(PlaybackMessage::Watch(0));
         let told = (0..200).find_map(|_| {
@@ -290,8 +292,9 @@ fn nothing_is_down_in_any_chapter_of_a_manual_failover() {
 #[test]
 fn a_master_with_too_few_replicas_refuses_only_writes() {
     let mut session = tutorial(20);
-    session
-        .update(ConsoleMessage::RunLine("redis-cli -p 7002 config set min-replicas-to-write 2".into()));
+    session.update(ConsoleMessage::RunLine(
+        "redis-cli -p 7002 config set min-replicas-to-write 2".into(),
+    ));
     seek(&mut session, 22);
     assert_eq!(state(&session), "5462 slots reject writes, on master 7002");
 }

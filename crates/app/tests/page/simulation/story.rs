@@ -6,13 +6,13 @@ mod outage;
 
 use crate::view;
 use slotlab_app::Session;
+use slotlab_app::inspect;
 use slotlab_app::labs::editor::Editor;
 use slotlab_app::view::summary_card::StoryCard;
-use slotlab_app::inspect;
 use slotlab_common::model::spec::ContainerIx;
+use slotlab_engine::sim::{Action, PlaceSet};
 use slotlab_ui_protocol::messages::{ConsoleMessage, Message, PlaybackMessage, UndoMessage};
 use slotlab_ui_protocol::page::Page;
-use slotlab_engine::sim::{Action, PlaceSet};
 
 /// The tutorial's cluster, formed and synchronized.
 fn tutorial() -> Session {
@@ -173,7 +173,10 @@ fn an_old_master_that_is_back_without_data_does_not_hide_that_nobody_can_take_ov
     let card = card(&session);
     assert!(card.stuck_reason.contains("7001 cannot replace 7004"), "{}", card.stuck_reason);
     inspect::try_remedies(&mut session);
-    assert_eq!(self::card(&session).restore_button.map(|help| help.label).as_deref(), Some("Start 7004"));
+    assert_eq!(
+        self::card(&session).restore_button.map(|help| help.label).as_deref(),
+        Some("Start 7004")
+    );
 }
 
 #[test]

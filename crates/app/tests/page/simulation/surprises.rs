@@ -1,13 +1,13 @@
 //! The remark below a reply that a single server would not give, and its "Why?".
 
 use crate::tab::{Tab, assert_has};
+use slotlab_app::formats::LessonLine;
 use slotlab_app::lessons::LessonsMessage;
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::messages::why::Question;
 use slotlab_ui_protocol::messages::{ConsoleMessage, Message, PageMessage};
 use slotlab_ui_protocol::page::ConsoleTab;
 use slotlab_ui_protocol::view::tip::TIP_CLASS;
-use slotlab_app::formats::LessonLine;
 
 /// Types the lines as a user does.
 fn typed(lab: &str, lines: &[&str]) -> Tab {
@@ -246,7 +246,9 @@ fn a_remark_stays_below_its_reply_with_the_numbers_of_that_moment() {
 #[test]
 fn the_counts_are_those_of_the_reply_after_more_keys_are_added() {
     let mut tab = typed("tutorial-6", &["set a 1", "set b 1", "dbsize"]);
-    tab.send(Message::Lessons(LessonsMessage::RunLine(LessonLine::Directive("add-keys user:1..300".into()))));
+    tab.send(Message::Lessons(LessonsMessage::RunLine(LessonLine::Directive(
+        "add-keys user:1..300".into(),
+    ))));
     tab.skip(3_000);
     assert!(tab.world().nodes().all(|(_, node)| 90 < node.keyspace().len()));
     assert_has(&why(&mut tab), "It has 1 of the cluster’s 2 keys.");

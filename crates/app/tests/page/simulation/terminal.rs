@@ -7,10 +7,10 @@
 use crate::tab::Tab;
 use slotlab_app::labs::editor::FileChange;
 use slotlab_common::model::files::Upload;
+use slotlab_engine::sim::EntryKind;
 use slotlab_ui_protocol::messages::console::PromptKey;
 use slotlab_ui_protocol::messages::{ConsoleMessage, ProjectMessage};
 use slotlab_ui_protocol::page::ConsoleTab;
-use slotlab_engine::sim::EntryKind;
 use std::path::{Path, PathBuf};
 use std::{env, fs};
 

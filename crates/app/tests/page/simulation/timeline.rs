@@ -6,12 +6,12 @@ use slotlab_app::effects::Effect;
 use slotlab_app::labs::editor::Editor;
 use slotlab_app::simulation::playback::view::timeline::marks::DisruptionKind;
 use slotlab_app::simulation::playback::zoom::Zoom;
+use slotlab_engine::sim::Action;
+use slotlab_engine::story::ChapterKind;
 use slotlab_ui_protocol::messages::speed::PlaybackSpeed;
 use slotlab_ui_protocol::messages::{Message, PlaybackMessage};
 use slotlab_ui_protocol::page::Page;
 use slotlab_ui_protocol::view::card::{Block, CardKind};
-use slotlab_engine::sim::Action;
-use slotlab_engine::story::ChapterKind;
 
 use slotlab_common::primitives::{Millis, Time};
 
@@ -36,7 +36,8 @@ pub(crate) fn play_to(session: &mut Session, kind: ChapterKind) {
         session.update(Message::Frame { elapsed: 50_000 });
         let run = session.run.as_ref().expect("it runs");
         let step = session.playback.auto_speed.step();
-        let story = step.and_then(|step| Some((step, run.stories().all().nth(step.chapter_index.0)?)));
+        let story =
+            step.and_then(|step| Some((step, run.stories().all().nth(step.chapter_index.0)?)));
         if story.is_some_and(|(step, story)| story.chapters[step.chapter_index.1].kind == kind) {
             return;
         }
@@ -145,9 +146,15 @@ fn slots_without_service_are_hatched_from_the_first_moment_and_densely_while_all
     pass(&mut session, 2);
     let track = view::of(&session).timeline;
     let kinds: Vec<DisruptionKind> = track.disruptions.iter().map(|window| window.kind).collect();
-    assert!(kinds.starts_with(&[DisruptionKind::PartialOutage, DisruptionKind::FullOutage]), "{kinds:?}");
+    assert!(
+        kinds.starts_with(&[DisruptionKind::PartialOutage, DisruptionKind::FullOutage]),
+        "{kinds:?}"
+    );
     assert!((track.disruptions[0].from - track.x(killed)).abs() < 0.5);
-    assert!(track.disruptions.iter().all(|window| window.to < track.x(now(&session))), "it is over");
+    assert!(
+        track.disruptions.iter().all(|window| window.to < track.x(now(&session))),
+        "it is over"
+    );
 }
 
 #[test]

@@ -6,13 +6,13 @@ mod requests;
 mod session;
 
 use slotlab_client_tools::key_set::KeySet;
+use slotlab_client_tools::workload::keys::adding::AddProgress;
+use slotlab_client_tools::workload::keys::spec;
 use slotlab_common::model::key_workload::{Access, SetTraffic, Traffic};
 use slotlab_common::model::{Config, ContainerIx};
 use slotlab_common::primitives::{Millis, Reply, Seed, Time};
 use slotlab_engine::sim::client::application::keys::{add_progress, is_adding_keys};
 use slotlab_engine::sim::{Action, Entry, Place, World};
-use slotlab_client_tools::workload::keys::adding::AddProgress;
-use slotlab_client_tools::workload::keys::spec;
 
 fn access() -> Access {
     Access { seeds: (0..3).map(ContainerIx).collect(), credentials: Vec::new(), is_cluster: true }

@@ -6,9 +6,9 @@ use slotlab_app::simulation::console::view::transcript;
 use slotlab_app::simulation::run::replay::Replay;
 use slotlab_client_tools::compose::Files;
 use slotlab_common::i18n::Lang;
+use slotlab_engine::sim::{Action, Place};
 use slotlab_ui_protocol::messages::{ConsoleMessage, Message, PlaybackMessage};
 use slotlab_ui_protocol::page::Page;
-use slotlab_engine::sim::{Action, Place};
 
 /// The file with the expected transcript.
 const EXPECTED_FILE: &str = "tests/page/simulation/transcript.md";

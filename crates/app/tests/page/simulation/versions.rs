@@ -8,11 +8,13 @@ use slotlab_app::labs::editor::FileChange;
 use slotlab_app::lessons::LessonsMessage;
 use slotlab_client_tools::compose::Files;
 use slotlab_common::model::Profile::{self, Redis70, Redis74, Redis88, Valkey91};
+use slotlab_engine::script::fingerprint;
 use slotlab_ui_protocol::article::Article;
 use slotlab_ui_protocol::messages::builder::{BuildMessage, CreateStepsMessage};
-use slotlab_ui_protocol::messages::{ConsoleMessage, Message, Navigation, PageMessage, ProjectMessage, ShareMessage, UndoMessage};
+use slotlab_ui_protocol::messages::{
+    ConsoleMessage, Message, Navigation, PageMessage, ProjectMessage, ShareMessage, UndoMessage,
+};
 use slotlab_ui_protocol::page::{NarrationPace, Page, StageKind};
-use slotlab_engine::script::fingerprint;
 
 fn running(tab: &Tab) -> Vec<Profile> {
     tab.world().spec().profiles()
@@ -236,7 +238,12 @@ fn the_prompt_works_after_its_containers_were_replaced() {
     tab.send(PageMessage::Dialog(Some(slotlab_ui_protocol::page::Dialog::Lessons)));
     tab.send(Message::Lessons(LessonsMessage::Enter("redis-and-valkey".into())));
     for _ in 0..2 {
-        for msg in [LessonsMessage::SelectPrediction(0), LessonsMessage::ConfirmPrediction, LessonsMessage::SkipToEnd, LessonsMessage::Next] {
+        for msg in [
+            LessonsMessage::SelectPrediction(0),
+            LessonsMessage::ConfirmPrediction,
+            LessonsMessage::SkipToEnd,
+            LessonsMessage::Next,
+        ] {
             tab.send(Message::Lessons(msg));
         }
     }
@@ -271,8 +278,10 @@ fn a_command_of_another_version_and_an_inexact_tag_get_a_note() {
 fn a_syntax_error_in_lab_json_is_not_blamed_on_yaml() {
     let files = project(["redis:8.8"; 2]).with("lab.json", "{\n\"server\": \"valkey\",\n}");
     let diagnostics = slotlab_client_tools::compose::read(&files).diagnostics;
-    let description: Vec<String> =
-        diagnostics.iter().map(|it| it.localize(slotlab_common::i18n::Lang::En).description).collect();
+    let description: Vec<String> = diagnostics
+        .iter()
+        .map(|it| it.localize(slotlab_common::i18n::Lang::En).description)
+        .collect();
     assert_has(&description.join("\n"), "Syntax error: trailing comma at line 3");
 }
 

@@ -4,7 +4,9 @@ use crate::tab::{Tab, assert_has};
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::files::Upload;
 use slotlab_common::primitives::{Rng, Seed};
-use slotlab_ui_protocol::messages::builder::{BuildMessage, CreateStepsMessage, HostMessage, LayoutField};
+use slotlab_ui_protocol::messages::builder::{
+    BuildMessage, CreateStepsMessage, HostMessage, LayoutField,
+};
 use slotlab_ui_protocol::messages::{Message, PageMessage, ProjectMessage, UndoMessage};
 use slotlab_ui_protocol::page::{StageKind, Topic};
 use slotlab_ui_protocol::view::builder::{BuildView, CreateStepView, LayoutForm};
@@ -229,7 +231,10 @@ fn a_dropped_transcript_is_decoded_and_other_text_is_refused() {
     let bytes: Vec<u8> =
         format!("\u{feff}{TUTORIAL}").encode_utf16().flat_map(u16::to_le_bytes).collect();
     tab.send(ProjectMessage::Uploads(Upload::read("create.txt", &bytes)));
-    assert_eq!(step(&mut tab, CreateStepsMessage::GoToStep(0)).title, "3 of 6 nodes become masters");
+    assert_eq!(
+        step(&mut tab, CreateStepsMessage::GoToStep(0)).title,
+        "3 of 6 nodes become masters"
+    );
 }
 
 #[test]
@@ -260,7 +265,10 @@ fn one_card_leads_to_the_compose_file_the_create_log_and_its_steps_and_back() {
     let lines = tab.view().console.lines;
     let line = lines.iter().find(|it| it.text().starts_with("Master[0]")).expect("the log");
     assert!(lines.iter().all(|it| !it.text().contains("Ready to accept")));
-    tab.send(Message::Why(Some(slotlab_ui_protocol::messages::why::Question::Line(line.text(), line.at))));
+    tab.send(Message::Why(Some(slotlab_ui_protocol::messages::why::Question::Line(
+        line.text(),
+        line.at,
+    ))));
     let picture = format!("{:?}", tab.view().diagram);
     assert!(
         picture.matches("planned-arc").count() == 3 && picture.contains("5461–10922"),

@@ -10,17 +10,19 @@ use crate::browser::Browser;
 use crate::layout::Layout;
 use crate::tab::{Tab, assert_has};
 use crate::view;
+use slotlab_app::formats::LessonLine;
 use slotlab_app::labs::pasted_cluster::PasteMessage;
 use slotlab_app::labs::sharing::view::share_dialog;
 use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_common::i18n::Lang;
+use slotlab_engine::script::fingerprint;
 use slotlab_ui_protocol::messages::what_if::WhatIfMessage;
-use slotlab_ui_protocol::messages::{Message, Navigation, PageMessage, ProjectMessage, SelectionMessage, ShareMessage};
+use slotlab_ui_protocol::messages::{
+    Message, Navigation, PageMessage, ProjectMessage, SelectionMessage, ShareMessage,
+};
 use slotlab_ui_protocol::page::{Dialog, NarrationPace, Topic};
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::what_if::{CaseRow, Field, TextArea, WhatIfView};
-use slotlab_engine::script::fingerprint;
-use slotlab_app::formats::LessonLine;
 
 fn column(tab: &Tab) -> WhatIfView {
     tab.view().what_if.expect("the topic is open")

@@ -6,7 +6,9 @@
 
 use crate::world::Simulation;
 use crate::world::commands::{CommandReply, error};
-use slotlab_app::simulation::console::shell::command::{ConsoleCommand, DockerTool, is_shell_command, of_words};
+use slotlab_app::simulation::console::shell::command::{
+    ConsoleCommand, DockerTool, is_shell_command, of_words,
+};
 use slotlab_app::simulation::console::shell::direct::docker_call;
 use slotlab_common::primitives::Reply;
 use slotlab_common::primitives::quote::for_shell;
@@ -127,8 +129,9 @@ pub(super) fn interrupt(simulation: &mut Simulation) -> Reply {
         .filter(|id| simulation.world.is_script(*id))
         .collect();
     // A script ends the ones that it has started, and these are then refused.
-    let ended =
-        scripts.into_iter().filter(|client| simulation.apply_action(&Action::Interrupt(*client)).is_ok());
+    let ended = scripts
+        .into_iter()
+        .filter(|client| simulation.apply_action(&Action::Interrupt(*client)).is_ok());
     Reply::Int(ended.count() as i64)
 }
 

@@ -2,14 +2,14 @@
 //! copies.
 
 use crate::world::Simulation;
-use slotlab_engine::diagnosis::{Diagnosis, SelfRecovery};
 use slotlab_common::i18n::Lang;
+use slotlab_engine::diagnosis::{Diagnosis, SelfRecovery};
 use slotlab_engine::script::summaries;
 use slotlab_engine::sim::key_census::KeyCensus;
 use slotlab_engine::sim::terminal::docker::containers;
 use slotlab_engine::sim::{Place, World};
 use slotlab_engine::story::present::has_failure;
-use slotlab_what_if::analysis::remedy::{Remedies, EVENTS_PER_CALL, Shell, Source};
+use slotlab_what_if::analysis::remedy::{EVENTS_PER_CALL, Remedies, Shell, Source};
 
 /// The maximum number of events for all copies together. It is limited because clients wait while the copies run.
 const MAX_EVENTS: u32 = 5_000_000;
@@ -22,7 +22,9 @@ pub(super) fn text(simulation: &mut Simulation, chapters: bool) -> String {
     let (text, diagnosis) = (summaries(world, &stories, Lang::En, chapters), Diagnosis::of(world));
     if text.is_empty() {
         "Nothing has failed yet.".to_owned()
-    } else if diagnosis.self_recovery != SelfRecovery::Yes && has_failure(&stories, &diagnosis, world.now()) {
+    } else if diagnosis.self_recovery != SelfRecovery::Yes
+        && has_failure(&stories, &diagnosis, world.now())
+    {
         text + &remedies(world)
     } else {
         text

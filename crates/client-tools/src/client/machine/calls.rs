@@ -157,7 +157,9 @@ impl ClusterClient {
     pub(super) fn on_wait_reply(&mut self, id: CallId, written: Reply, reply: &Reply) {
         let Some(call) = self.calls.get(&id) else { return };
         match (reply, reply.as_error()) {
-            (Reply::Int(count), _) if i64::from(call.wait_replicas) <= *count => self.succeed(id, written),
+            (Reply::Int(count), _) if i64::from(call.wait_replicas) <= *count => {
+                self.succeed(id, written)
+            }
             (_, Some(error)) => self.fail(id, self.describe(id, &Failure::Reply(error.into()))),
             (_, None) => {
                 self.calls.remove(&id);

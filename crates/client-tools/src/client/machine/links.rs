@@ -73,7 +73,8 @@ impl ClusterClient {
     }
 
     pub(super) fn is_reconnecting(&self, id: LinkId) -> bool {
-        self.policy.reconnect().is_some() && self.links.get(&id).is_some_and(|it| 0 < it.failures_since_ready)
+        self.policy.reconnect().is_some()
+            && self.links.get(&id).is_some_and(|it| 0 < it.failures_since_ready)
     }
 
     pub(super) fn on_connected(&mut self, id: LinkId) {

@@ -24,9 +24,9 @@ use super::policy::{DiscoveryOrder, Policy, Reload};
 use super::slot_map::SlotMap;
 use super::state::{CachedRange, PendingCall, WaitReason};
 use crate::cli::io::LinkId;
+use pipeline::{CallEnd, CallMode, FailureCause};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::{Argv, Millis, Reply, Rng, Slot, Time};
-use pipeline::{CallEnd, CallMode, FailureCause};
 use std::collections::{BTreeMap, VecDeque};
 
 #[derive(Clone, Debug)]

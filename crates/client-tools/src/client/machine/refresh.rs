@@ -75,7 +75,9 @@ impl ClusterClient {
     }
 
     fn has_min_interval_passed(&self) -> bool {
-        self.refresh.triggered_at.is_none_or(|at| at + self.policy.triggers.min_interval <= self.now)
+        self.refresh
+            .triggered_at
+            .is_none_or(|at| at + self.policy.triggers.min_interval <= self.now)
     }
 
     pub(super) fn note_failed_node(&mut self, node: Option<NodeAddress>, reload: Reload) {
@@ -100,7 +102,12 @@ impl ClusterClient {
     }
 
     /// Suspends a call until the map is loaded, preferably from `first`.
-    pub(super) fn wait_for_refresh(&mut self, id: CallId, next: NextAttempt, first: Option<NodeAddress>) {
+    pub(super) fn wait_for_refresh(
+        &mut self,
+        id: CallId,
+        next: NextAttempt,
+        first: Option<NodeAddress>,
+    ) {
         self.set_stage(id, Stage::Refresh(next));
         self.refresh.waiting.push(id);
         if take(&mut self.refresh.is_deferred) {

@@ -46,11 +46,12 @@ impl ClusterClient {
             }
             _ => self.note_failed_node(node.clone(), reaction.reload),
         }
-        let next = error.map(NextAttempt::Fail).or(redirection).unwrap_or(match (reaction.target, node) {
-            (Target::SameOnce, Some(node)) if nth == Some(1) => NextAttempt::Node(node),
-            (Target::SameOnce | Target::Mapped, _) => NextAttempt::Mapped,
-            (Target::RandomMaster, _) => NextAttempt::RandomMaster,
-        });
+        let next =
+            error.map(NextAttempt::Fail).or(redirection).unwrap_or(match (reaction.target, node) {
+                (Target::SameOnce, Some(node)) if nth == Some(1) => NextAttempt::Node(node),
+                (Target::SameOnce | Target::Mapped, _) => NextAttempt::Mapped,
+                (Target::RandomMaster, _) => NextAttempt::RandomMaster,
+            });
         self.set_stage(id, Stage::Backoff(reaction.reload, next));
         if pause == Millis(0) {
             self.after_backoff(id);
@@ -60,7 +61,11 @@ impl ClusterClient {
     }
 
     /// Counts a failure. Returns the policy's reaction to it, and where a redirection leads.
-    fn classify(&mut self, id: CallId, failure: &Failure) -> Option<(Reaction, Option<NextAttempt>)> {
+    fn classify(
+        &mut self,
+        id: CallId,
+        failure: &Failure,
+    ) -> Option<(Reaction, Option<NextAttempt>)> {
         let (policy, call) = (&self.policy, self.calls.get_mut(&id)?);
         let reaction = match failure {
             Failure::Reply(error) => return self.classify_reply(id, error),
@@ -84,7 +89,11 @@ impl ClusterClient {
         Some((reaction, None))
     }
 
-    fn classify_reply(&mut self, id: CallId, error: &str) -> Option<(Reaction, Option<NextAttempt>)> {
+    fn classify_reply(
+        &mut self,
+        id: CallId,
+        error: &str,
+    ) -> Option<(Reaction, Option<NextAttempt>)> {
         let (policy, call) = (&self.policy, self.calls.get_mut(&id)?);
         call.counts.errors = 0;
         let code = error.split(' ').next().unwrap_or_default();
@@ -93,7 +102,8 @@ impl ClusterClient {
             ("MOVED", Some(target)) => {
                 call.counts.moved_redirects += 1;
                 self.retry_stats.moved_redirects += 1;
-                let reloads = self.retry_stats.moved_redirects.is_multiple_of(policy.triggers.moved_count);
+                let reloads =
+                    self.retry_stats.moved_redirects.is_multiple_of(policy.triggers.moved_count);
                 let reload = if reloads { policy.on_moved.reload } else { Reload::No };
                 (policy.on_moved.with_reload(reload), Some(NextAttempt::Node(target)))
             }

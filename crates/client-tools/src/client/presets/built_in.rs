@@ -77,7 +77,11 @@ pub(crate) const LOAD: Policy = Policy {
 pub(crate) const PIPELINE: Policy = Policy {
     routing: Routing::SlotMap,
     discovery: Discovery { avoids_failed: true, ..BASE.discovery },
-    triggers: ReloadTriggers { min_interval: Millis(250), period: Some(Millis(1000)), ..BASE.triggers },
+    triggers: ReloadTriggers {
+        min_interval: Millis(250),
+        period: Some(Millis(1000)),
+        ..BASE.triggers
+    },
     patches_on_moved: true,
     on_moved: Reaction::REDIRECT.with_reload(Reload::Background),
     on_refused: Reaction::FAIL.with_reload(Reload::Background),

@@ -76,8 +76,9 @@ const DIAL_TIMEOUT: ClientOption = ClientOption::new(
 .in_seconds();
 
 const TEMPORARY_ERRORS: &[&str] = &["TRYAGAIN", "CLUSTERDOWN", "LOADING", "MASTERDOWN"];
-const RETRY_21: Reaction =
-    Reaction::RETRY.with_delay(Delay::Jittered { min: 8, base: 8, cap: 512 }).with_target(Target::SameOnce);
+const RETRY_21: Reaction = Reaction::RETRY
+    .with_delay(Delay::Jittered { min: 8, base: 8, cap: 512 })
+    .with_target(Target::SameOnce);
 const RETRY_22: Reaction = RETRY_21.with_delay(Delay::Jittered { min: 10, base: 10, cap: 1000 });
 
 const POLICY: Policy = Policy {

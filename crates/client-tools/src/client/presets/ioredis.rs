@@ -66,7 +66,8 @@ const RETRY_DELAY: ClientOption = ClientOption::new(
     &[Off, millis(100), millis(500), seconds(1)],
 );
 
-const RETRY_ELSEWHERE: Reaction = Reaction::RETRY.with_delay(Delay::Fixed(100)).with_target(Target::RandomMaster);
+const RETRY_ELSEWHERE: Reaction =
+    Reaction::RETRY.with_delay(Delay::Fixed(100)).with_target(Target::RandomMaster);
 const RELOAD_AND_RETRY: Reaction = RETRY_ELSEWHERE.with_reload(Reload::Blocking);
 const CLOSED: &str = "Error: Connection is closed.";
 const TIMED_OUT: &str = "Error: Command timed out";

@@ -90,7 +90,11 @@ const UNABLE_TO_CONNECT: &str = "Unable to connect to {host}/<unresolved>:{port}
 
 const POLICY: Policy = Policy {
     discovery: Discovery { order: DiscoveryOrder::All, ..BASE.discovery },
-    triggers: ReloadTriggers { min_interval: Millis::from_s(30), reconnect_count: Some(5), ..BASE.triggers },
+    triggers: ReloadTriggers {
+        min_interval: Millis::from_s(30),
+        reconnect_count: Some(5),
+        ..BASE.triggers
+    },
     timeouts: Timeouts { connect: Some(Millis::from_s(10)), ..BASE.timeouts },
     connections: Connections {
         when_disconnected: Disconnected::Reconnect(Reconnect {

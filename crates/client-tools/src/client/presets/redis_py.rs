@@ -55,7 +55,8 @@ const RETRY: ClientOption = ClientOption::new(
 );
 
 /// There is no backoff. The pause is the time that Python takes to rebuild the map, as measured.
-const RETRY_5: Reaction = Reaction::RETRY.with_delay(Delay::Fixed(12)).with_reload(Reload::Blocking);
+const RETRY_5: Reaction =
+    Reaction::RETRY.with_delay(Delay::Fixed(12)).with_reload(Reload::Blocking);
 const RETRY_8: Reaction = Reaction::RETRY
     .with_delay(Delay::Jittered { min: 0, base: 10, cap: 1000 })
     .with_reload(Reload::Deferred);
@@ -77,7 +78,11 @@ const POLICY_5: Policy = Policy {
     on_refused: RETRY_5,
     on_closed: RETRY_5,
     on_error: &[
-        (&["TRYAGAIN"], Reaction::REDIRECT.with_delay(Delay::AfterImmediate { immediate_attempts: 8, pause: 50 })),
+        (
+            &["TRYAGAIN"],
+            Reaction::REDIRECT
+                .with_delay(Delay::AfterImmediate { immediate_attempts: 8, pause: 50 }),
+        ),
         (&["CLUSTERDOWN"], ON_CLUSTER_DOWN),
     ],
     messages: &MESSAGES,

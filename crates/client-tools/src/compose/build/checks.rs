@@ -34,7 +34,9 @@ pub(super) fn check(
     let servers: Vec<ServerContainer> = planned
         .iter()
         .enumerate()
-        .filter_map(|(ix, container)| Some(ServerContainer { ix, container, built: container.server.as_ref()? }))
+        .filter_map(|(ix, container)| {
+            Some(ServerContainer { ix, container, built: container.server.as_ref()? })
+        })
         .collect();
     shared_namespaces(planned, spaces, &servers, diagnostics);
     check_port_conflicts(spaces, &servers, diagnostics);
@@ -57,7 +59,8 @@ fn shared_namespaces(
 ) {
     for (number, namespace) in spaces.list.iter().enumerate() {
         let Some(owner) = namespace.owner.map(|ix| &planned[usize::from(ix.0)]) else { continue };
-        let inside = servers.iter().filter(|s| usize::from(spaces.by_container[s.ix].0) == number).count();
+        let inside =
+            servers.iter().filter(|s| usize::from(spaces.by_container[s.ix].0) == number).count();
         // One of several containers that only hold an address is a deliberate stand-in for a host.
         let is_server =
             servers.iter().any(|s| namespace.owner.is_some_and(|ix| usize::from(ix.0) == s.ix));
@@ -119,7 +122,8 @@ fn ports_unused(
     diagnostics: &mut Diagnostics,
 ) {
     for (ix, it) in planned.iter().enumerate().filter(|(_, it)| it.parent_container.is_none()) {
-        let here = |server: &&ServerContainer| spaces.by_container[server.ix] == spaces.by_container[ix];
+        let here =
+            |server: &&ServerContainer| spaces.by_container[server.ix] == spaces.by_container[ix];
         let known = servers.iter().any(|server| server.ix == ix && !server.built.lacks_config_file)
             && !it.has_unknown_program;
         for port in it.service.ports.iter().filter(|_| known && spaces.has_own_network[ix]) {
@@ -173,7 +177,8 @@ fn check_config(
     if config.requirepass.is_some() && config.masterauth.is_none() {
         diagnostics.add(built.place("requirepass"), DiagnosticCode::MasterauthMissing, []);
     }
-    let others = servers.iter().any(|other| spaces.by_container[other.ix] != spaces.by_container[*ix]);
+    let others =
+        servers.iter().any(|other| spaces.by_container[other.ix] != spaces.by_container[*ix]);
     if others && !config.bind.is_empty() && config.bind.iter().all(IpAddr::is_loopback) {
         let address = [("address", config.bind[0].to_string())];
         diagnostics.add(built.place("bind"), DiagnosticCode::BindLoopback, address);
@@ -247,7 +252,10 @@ fn check_published_ports(
         }
         return;
     }
-    let shared = servers.iter().filter(|other| spaces.by_container[other.ix] == spaces.by_container[server.ix]).count();
+    let shared = servers
+        .iter()
+        .filter(|other| spaces.by_container[other.ix] == spaces.by_container[server.ix])
+        .count();
     let known = config.announce_ip.is_some() || 1 < shared;
     if let Some(address) = bridge_address(namespace).filter(|_| !known) {
         diagnostics.add_once(

@@ -4,8 +4,8 @@
 
 use super::PlannedContainer;
 use super::job::{CreateJob, MAX_NODES, address};
-use crate::compose::build::routes::Routes;
 use crate::cli::pins::{is_reachable_by_swaps, pin_pairs};
+use crate::compose::build::routes::Routes;
 use crate::compose::diagnostic_code::DiagnosticCode;
 use crate::compose::diagnostics::Diagnostics;
 use crate::compose::env::shorten;

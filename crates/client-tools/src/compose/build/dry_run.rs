@@ -6,9 +6,9 @@
 
 use crate::cli::Output;
 use crate::cli::args::parse;
+use crate::shell::{Pause, ScriptRun, Syscall, SyscallResult};
 use slotlab_common::model::start::StartCommand;
 use slotlab_common::primitives::{Millis, Time};
-use crate::shell::{Pause, ScriptRun, Syscall, SyscallResult};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -217,7 +217,11 @@ const MAY_CHANGE_STATE: &str = "";
 fn guess_output(argv: &[String]) -> &'static str {
     let Ok(options) = parse(argv) else { return "\n" };
     if let Some(cluster) = &options.cluster {
-        return if matches!(cluster.name.as_str(), "check" | "info") { "\n" } else { MAY_CHANGE_STATE };
+        return if matches!(cluster.name.as_str(), "check" | "info") {
+            "\n"
+        } else {
+            MAY_CHANGE_STATE
+        };
     }
     let words: Vec<String> = options.command.iter().map(|word| word.to_lowercase()).collect();
     let words: Vec<&str> = words.iter().map(String::as_str).collect();

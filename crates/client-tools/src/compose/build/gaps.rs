@@ -151,8 +151,8 @@ fn storage(it: &PlannedContainer, built: &BuiltServer) -> Option<ServerGap> {
     let [data, conf] = built.paths.each_ref().map(|path| {
         // Bitnami's Valkey images are simulated with the folder of its Redis images.
         let in_valkey = path.replace("/bitnami/redis/", "/bitnami/valkey/");
-        let mount =
-            paths::covering_mount(it.service, path).or_else(|| paths::covering_mount(it.service, &in_valkey));
+        let mount = paths::covering_mount(it.service, path)
+            .or_else(|| paths::covering_mount(it.service, &in_valkey));
         let image_volume = is_inside(path, paths::WORKING_DIR).then_some(paths::WORKING_DIR);
         mount.map(|(mount, _)| mount.target.as_str()).or(image_volume)
     });
@@ -202,10 +202,12 @@ fn second_start(
     around: &BuildInputs,
 ) -> SecondStart {
     let it = &planned[outer];
-    let mut start = it.start_template.start(paths::mounted(around.files, &project.configs, it.service));
+    let mut start =
+        it.start_template.start(paths::mounted(around.files, &project.configs, it.service));
     start.hostname = it.service.hostname.clone().unwrap_or_else(|| it.name.clone());
     start.addresses = vec!["127.0.0.1".into()];
-    let programs = || planned.iter().filter(|other| other.parent_container == Some(outer)).chain([it]);
+    let programs =
+        || planned.iter().filter(|other| other.parent_container == Some(outer)).chain([it]);
     for program in programs() {
         if let Launch::Server { files, .. } = &program.launch {
             start.files.extend(files.iter().map(|(path, text)| (path.clone(), text.to_string())));

@@ -3,13 +3,13 @@
 
 use super::dry_run::CliCall;
 use super::launch::{Launch, command_place};
-use crate::compose::build::routes::Routes;
 use super::{PlannedContainer, start_condition};
+use crate::compose::build::routes::Routes;
 use crate::compose::diagnostic_code::DiagnosticCode;
 use crate::compose::diagnostics::Diagnostics;
 use crate::compose::env::shorten;
 use crate::compose::model::Project;
-use slotlab_common::model::spec::{Restart, DependencyCondition};
+use slotlab_common::model::spec::{DependencyCondition, Restart};
 use slotlab_common::primitives::Millis;
 use std::net::IpAddr;
 
@@ -119,7 +119,12 @@ impl<'a> CreateJob<'a> {
             Launch::Shell { calls, ends, .. } => {
                 let job = |call: &'a CliCall| {
                     let job = CreateJob::of(ix, it, &call.argv, call.input.as_deref())?;
-                    Some(CreateJob { sleep: call.slept, waited_for_nodes: call.waited_for_server, exits: *ends, ..job })
+                    Some(CreateJob {
+                        sleep: call.slept,
+                        waited_for_nodes: call.waited_for_server,
+                        exits: *ends,
+                        ..job
+                    })
                 };
                 calls.iter().filter_map(job).collect()
             }

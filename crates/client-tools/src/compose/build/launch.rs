@@ -10,11 +10,11 @@ use crate::compose::diagnostics::Diagnostics;
 use crate::compose::env::shorten;
 use crate::compose::image_contents::ImageContents;
 use crate::compose::model::ComposeService;
+use crate::shell::program;
 use slotlab_common::model::start::StartCommand;
 use slotlab_common::model::variables::Variables;
 use slotlab_common::primitives::Millis;
 use slotlab_common::primitives::order::Gather;
-use crate::shell::program;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -305,7 +305,11 @@ impl StartTemplate {
             return match found.calls.as_slice() {
                 [] => {
                     let never_succeeds = found.exit_code != Some(0) && !has_unknown_program;
-                    LaunchPlan { has_unknown_program, never_succeeds, ..LaunchPlan::only(Launch::Other) }
+                    LaunchPlan {
+                        has_unknown_program,
+                        never_succeeds,
+                        ..LaunchPlan::only(Launch::Other)
+                    }
                 }
                 [CliCall { argv, input, slept: sleep, .. }]
                     if !found.needs_shell
@@ -340,7 +344,12 @@ impl StartTemplate {
             }
             None => shell(),
         };
-        LaunchPlan { additional, has_unknown_program, is_sentinel: sentinel, ..LaunchPlan::only(main) }
+        LaunchPlan {
+            additional,
+            has_unknown_program,
+            is_sentinel: sentinel,
+            ..LaunchPlan::only(main)
+        }
     }
 
     /// The exit code of a script that fails before it starts its server, if no guess of the dry run has led to that.

@@ -21,8 +21,9 @@ pub(super) fn is_tls_only(server: &Server) -> bool {
 pub(super) fn report(planned: &mut [PlannedContainer], diagnostics: &mut Diagnostics) {
     let mut outside = Vec::new();
     diagnostics.refine(|diagnostic| {
-        let path =
-            diagnostic.missing_file().filter(|path| is_absolute(path) || normalize_path(path).is_none());
+        let path = diagnostic
+            .missing_file()
+            .filter(|path| is_absolute(path) || normalize_path(path).is_none());
         let Some(path) = path.map(str::to_owned) else { return Some(diagnostic) };
         outside.push(diagnostic.at.clone());
         // Report only the first, because a project's paths share their root.
@@ -37,6 +38,7 @@ pub(super) fn report(planned: &mut [PlannedContainer], diagnostics: &mut Diagnos
         if has_tls(&built.server) {
             diagnostics.add_once(built.place("tls-port"), DiagnosticCode::Tls, []);
         }
-        it.has_unknown_program |= has_tls(&built.server) || built.lacks_config_file && !outside.is_empty();
+        it.has_unknown_program |=
+            has_tls(&built.server) || built.lacks_config_file && !outside.is_empty();
     }
 }

@@ -31,11 +31,6 @@ use super::image_contents::ImageContents;
 use super::lab::LabFile;
 use super::model::fields::LocatedText;
 use super::model::{ComposeService, Project};
-use slotlab_common::model::Spec;
-use slotlab_common::model::files::Files;
-use slotlab_common::model::spec::{Container, ContainerIx, Dependency, Latency, Program, Restart, Server, DependencyCondition, RandomDelay};
-use slotlab_common::model::start::StartCommand;
-use slotlab_common::primitives::order::Gather;
 use images::{ImageStore, MAX_ENV_BYTES, environment};
 use launch::{ContainerContext, Launch, StartTemplate, command_place};
 use namespaces::Namespaces;
@@ -43,6 +38,14 @@ use network::Networks;
 pub(super) use network::normalized_name;
 use order::StartOrder;
 use routes::Routes;
+use slotlab_common::model::Spec;
+use slotlab_common::model::files::Files;
+use slotlab_common::model::spec::{
+    Container, ContainerIx, Dependency, DependencyCondition, Latency, Program, RandomDelay,
+    Restart, Server,
+};
+use slotlab_common::model::start::StartCommand;
+use slotlab_common::primitives::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::Ipv4Addr;
 use std::sync::Arc;
@@ -151,7 +154,11 @@ pub(super) fn build(
 }
 
 /// The command, variables and files that the containers of a service start with.
-pub(super) fn service_start(project: &Project, inputs: &BuildInputs, name: &str) -> Option<StartCommand> {
+pub(super) fn service_start(
+    project: &Project,
+    inputs: &BuildInputs,
+    name: &str,
+) -> Option<StartCommand> {
     let diagnostics = &mut Diagnostics::default();
     let service = project.services.iter().find(|service| service.name == name)?;
     let prefix = project_name(project, inputs.lab, inputs.env, diagnostics);
@@ -315,10 +322,12 @@ fn launch_all<'a>(
             diagnostics.add_once(command_place(service), DiagnosticCode::Sentinel, name);
         }
         let (of, number, name) = (it.service_index, it.number, it.name.clone());
-        (planned[ix].launch, planned[ix].has_unknown_program) = (launched.main, launched.has_unknown_program);
+        (planned[ix].launch, planned[ix].has_unknown_program) =
+            (launched.main, launched.has_unknown_program);
         planned[ix].never_succeeds = launched.never_succeeds;
         for launch in launched.additional {
-            let (start_template, name, has_unknown_program) = (start_template.clone(), name.clone(), launched.has_unknown_program);
+            let (start_template, name, has_unknown_program) =
+                (start_template.clone(), name.clone(), launched.has_unknown_program);
             planned.push(PlannedContainer {
                 service,
                 service_index: of,
@@ -425,7 +434,11 @@ fn container(
 ) -> Container {
     let it = &planned[ix];
     let mut depends_on = Vec::new();
-    let waits = if it.parent_container.is_some() { &[] } else { order.dependencies[it.service_index].as_slice() };
+    let waits = if it.parent_container.is_some() {
+        &[]
+    } else {
+        order.dependencies[it.service_index].as_slice()
+    };
     for &before in waits {
         let condition = start_condition(it.service, planned, before);
         for (on, other) in planned.iter().enumerate() {
@@ -465,7 +478,11 @@ fn container(
 }
 
 /// The state that the service with index `before` must reach before `service` starts.
-fn start_condition(service: &ComposeService, planned: &[PlannedContainer], before: usize) -> DependencyCondition {
+fn start_condition(
+    service: &ComposeService,
+    planned: &[PlannedContainer],
+    before: usize,
+) -> DependencyCondition {
     use super::model::Condition;
     let Some(other) = planned.iter().find(|planned| planned.service_index == before) else {
         return DependencyCondition::Started;
@@ -474,9 +491,9 @@ fn start_condition(service: &ComposeService, planned: &[PlannedContainer], befor
     // A job that is not simulated is assumed to succeed at once.
     let is_skipped = other.launch == Launch::Other && !other.never_succeeds;
     match (wait.map(|wait| wait.condition), other.service.health) {
-        (Some(Condition::Healthy), Some(interval)) => Until::Healthy { interval },
-        (Some(Condition::Completed), _) if !is_skipped => Until::Completed,
-        _ => Until::Started,
+        (Some(Condition::Healthy), Some(interval)) => DependencyCondition::Healthy { interval },
+        (Some(Condition::Completed), _) if !is_skipped => DependencyCondition::Completed,
+        _ => DependencyCondition::Started,
     }
 }
 

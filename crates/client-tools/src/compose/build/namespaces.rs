@@ -43,8 +43,11 @@ impl Namespaces {
         let origins: Vec<Origin> =
             (0..planned.len()).map(|ix| origin(ix, planned, diagnostics)).collect();
         let has_own_network = origins.iter().map(|it| matches!(it, Origin::Own)).collect();
-        let mut spaces =
-            Namespaces { list: Vec::new(), by_container: vec![NamespaceIx(0); planned.len()], has_own_network };
+        let mut spaces = Namespaces {
+            list: Vec::new(),
+            by_container: vec![NamespaceIx(0); planned.len()],
+            has_own_network,
+        };
         let mut host = None;
         for &service in &order.sequence {
             for (ix, it) in planned.iter().enumerate().filter(|(_, it)| it.service_index == service)
@@ -55,7 +58,12 @@ impl Namespaces {
                         let addresses = networks.addresses(it.service, &it.name, diagnostics);
                         let published = networks.published(it.service, &it.name, it.number);
                         let drawn = dynamic_networks(it.service, &addresses);
-                        spaces.add(Namespace { addresses, dynamic_networks: drawn, published, ..new_namespace(ix, it) })
+                        spaces.add(Namespace {
+                            addresses,
+                            dynamic_networks: drawn,
+                            published,
+                            ..new_namespace(ix, it)
+                        })
                     }
                     Origin::None => spaces.add(new_namespace(ix, it)),
                     Origin::Host => *host.get_or_insert_with(|| spaces.add(Namespace::host())),

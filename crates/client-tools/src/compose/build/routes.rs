@@ -34,7 +34,8 @@ impl Routes<'_> {
         port_of: fn(&PlannedContainer) -> Option<u16>,
     ) -> Vec<usize> {
         let there = |ix: &usize| {
-            self.namespaces.by_container[*ix] == end.namespace && port_of(&self.planned[*ix]) == Some(end.port)
+            self.namespaces.by_container[*ix] == end.namespace
+                && port_of(&self.planned[*ix]) == Some(end.port)
         };
         (0..self.planned.len()).filter(there).collect()
     }
@@ -42,7 +43,8 @@ impl Routes<'_> {
     /// Whether the namespace has an unknown program, which might be a server.
     pub(super) fn has_unknown_program(&self, end: NamespacePort) -> bool {
         let there = |(ix, it): (usize, &PlannedContainer)| {
-            self.namespaces.by_container[ix] == end.namespace && (it.has_unknown_program || it.launch == Launch::Other)
+            self.namespaces.by_container[ix] == end.namespace
+                && (it.has_unknown_program || it.launch == Launch::Other)
         };
         self.planned.iter().enumerate().any(there)
     }

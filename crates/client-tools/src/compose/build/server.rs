@@ -70,7 +70,8 @@ impl PlannedContainer<'_> {
         // Problems that may be caused by an unknown program are not reported.
         let diagnostics = if self.has_unknown_program { &mut discarded } else { diagnostics };
         let (service, has_unknown_program) = (self.service, self.has_unknown_program);
-        let server_files = ServerFiles { files, configs, service, folder, written, has_unknown_program };
+        let server_files =
+            ServerFiles { files, configs, service, folder, written, has_unknown_program };
         let find: &IncludeResolver = &|name| server_files.find(name);
         let image = self.start_template.image.name.as_str();
         let profile = ServerChoice::profile(choice, image);
@@ -110,7 +111,9 @@ impl PlannedContainer<'_> {
                         lacks_config_file = true;
                     }
                     // An unknown program may have written the file.
-                    PathContents::Nothing if self.has_unknown_program && !self.is_sealed(&path) => return,
+                    PathContents::Nothing if self.has_unknown_program && !self.is_sealed(&path) => {
+                        return;
+                    }
                     PathContents::Nothing if self.may_have_unseen_file(&path) => {
                         diagnostics.add(command, DiagnosticCode::PathOutside, [("path", path)]);
                         (lacks_config_file, self.has_unknown_program) = (true, true);

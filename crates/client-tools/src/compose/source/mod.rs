@@ -22,8 +22,8 @@ use super::diagnostics::Diagnostics;
 use super::env::Env;
 use super::host_paths::HostPaths;
 use super::yaml::{self, YamlValue};
-use slotlab_common::model::files::Files;
 use extend::{Bases, ExtendedService};
+use slotlab_common::model::files::Files;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -59,7 +59,10 @@ pub(super) fn load(
         scopes: 0,
     };
     let root = loader.merged(&paths, &mut Scope { env, dir, number: 0 }, &mut Vec::new());
-    if root.is_none() && files.get(first).is_some_and(str::is_empty) && !diagnostics.has_file_diagnostic(first) {
+    if root.is_none()
+        && files.get(first).is_some_and(str::is_empty)
+        && !diagnostics.has_file_diagnostic(first)
+    {
         diagnostics.add(
             &FilePlace::file(first),
             DiagnosticCode::NoServices,

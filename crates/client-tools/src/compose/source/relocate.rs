@@ -60,7 +60,9 @@ impl Loader<'_> {
                     ScalarKind::Volume if mounts::is_path(mounts::split_volume(text).0) => {
                         mounts::split_volume(text).0
                     }
-                    ScalarKind::Source | ScalarKind::Volume | ScalarKind::Other => return value.clone(),
+                    ScalarKind::Source | ScalarKind::Volume | ScalarKind::Other => {
+                        return value.clone();
+                    }
                 };
                 value.with_text(&(self.relocate(source, dir, &value.at) + &text[source.len()..]))
             }

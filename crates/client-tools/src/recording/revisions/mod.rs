@@ -46,6 +46,8 @@ pub(super) fn spec(name: &str, number: u32) -> Result<Spec, RecordingError> {
 fn json(name: &str, number: u32) -> Result<&'static str, RecordingError> {
     match REVISIONS.iter().find(|known| (known.0, known.1) == (name, number)) {
         Some((_, _, json)) => Ok(json),
-        None => Err(RecordingError::NewerVersion { version: format!("{name:.MAX_NAME_CHARS$}@{number}") }),
+        None => Err(RecordingError::NewerVersion {
+            version: format!("{name:.MAX_NAME_CHARS$}@{number}"),
+        }),
     }
 }

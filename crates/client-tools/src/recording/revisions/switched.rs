@@ -4,11 +4,11 @@
 
 use super::REVISIONS;
 use crate::compose::{Files, labs, server_choice};
+use serde::{Deserialize, Serialize};
+use serde_json::{Map, Value};
 use slotlab_common::model::Spec;
 use slotlab_common::model::recording_error::RecordingError;
 use slotlab_common::primitives::from_json;
-use serde::{Deserialize, Serialize};
-use serde_json::{Map, Value};
 
 /// The field names are part of the link format.
 #[derive(Serialize, Deserialize)]

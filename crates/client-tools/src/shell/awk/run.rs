@@ -3,11 +3,11 @@
 use super::lex::{is_reserved, unescape};
 use super::syntax::{Control, Expr, Pattern, Rule, Statement};
 use super::value::{Value, WORK_PER_ITEM, split};
-use slotlab_common::primitives::order::{Arrange, Gather};
 use crate::shell::budget::check_bytes;
 use crate::shell::parse::is_name;
 use crate::shell::regex::WORK_PER_STEP;
 use crate::shell::text::tool::{Tool, ToolError, ToolResult, WORK_PER_BYTE, require, supported};
+use slotlab_common::primitives::order::{Arrange, Gather};
 use std::collections::BTreeMap;
 
 /// The work of one statement or operator.
@@ -282,7 +282,8 @@ impl<'a, 'b> Interpreter<'a, 'b> {
             "&&" => left.is_true() && self.eval_condition(right)?,
             "||" => left.is_true() || self.eval_condition(right)?,
             "~" | "!~" => {
-                self.regex(right)?.matches(&left.text(), &mut self.tool.work_left)? == (operator == "~")
+                self.regex(right)?.matches(&left.text(), &mut self.tool.work_left)?
+                    == (operator == "~")
             }
             "" => return Ok(Value::Text(left.text() + &self.eval(right)?.text())),
             "+" | "-" | "*" | "/" | "%" | "^" => {

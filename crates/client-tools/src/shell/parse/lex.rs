@@ -119,7 +119,8 @@ impl Lexer {
                 return if has_ended { Ok(ShellToken::Operator("\n")) } else { self.token() };
             }
             Some('\n') => {
-                self.position = self.heredoc_ends.get(&self.position).copied().unwrap_or(self.position + 1);
+                self.position =
+                    self.heredoc_ends.get(&self.position).copied().unwrap_or(self.position + 1);
                 return Ok(ShellToken::Operator("\n"));
             }
             Some(_) => {}
@@ -182,7 +183,11 @@ impl Lexer {
     }
 
     /// Reads the contents of double quotes, up to a character for which `ends` is true.
-    fn double_quoted(&mut self, word: &mut Word, ends: &dyn Fn(char) -> bool) -> Result<(), SyntaxError> {
+    fn double_quoted(
+        &mut self,
+        word: &mut Word,
+        ends: &dyn Fn(char) -> bool,
+    ) -> Result<(), SyntaxError> {
         loop {
             match self.peek() {
                 None => return Err(SyntaxError),
@@ -323,7 +328,11 @@ impl Lexer {
     }
 
     /// Reads a word inside `${...}`. It is quoted if the expansion is.
-    fn braced_word(&mut self, quoted: bool, ends: &dyn Fn(char) -> bool) -> Result<Word, SyntaxError> {
+    fn braced_word(
+        &mut self,
+        quoted: bool,
+        ends: &dyn Fn(char) -> bool,
+    ) -> Result<Word, SyntaxError> {
         let mut word = Word::default();
         if !quoted {
             return self.word(ends);
@@ -339,18 +348,25 @@ impl Lexer {
 
     fn operator(&mut self, quoted: bool) -> Result<ParameterOp, SyntaxError> {
         let closes = |letter| letter == '}';
-        let empty_is_unset = [":-", ":=", ":?", ":+"].iter().any(|operator| self.starts_with(operator));
+        let empty_is_unset =
+            [":-", ":=", ":?", ":+"].iter().any(|operator| self.starts_with(operator));
         self.position += usize::from(empty_is_unset);
         let Some(operator) = self.peek() else { return Err(SyntaxError) };
         self.position += usize::from(operator != '}');
         Ok(match operator {
             '}' => ParameterOp::Plain,
-            '-' | '=' | '?' | '+' => {
-                ParameterOp::Fallback { operator, empty_is_unset, word: self.braced_word(quoted, &closes)? }
-            }
+            '-' | '=' | '?' | '+' => ParameterOp::Fallback {
+                operator,
+                empty_is_unset,
+                word: self.braced_word(quoted, &closes)?,
+            },
             '#' | '%' => {
                 let is_longest = self.eat(&operator.to_string());
-                ParameterOp::Trim { is_suffix: operator == '%', is_longest, pattern: self.word(&closes)? }
+                ParameterOp::Trim {
+                    is_suffix: operator == '%',
+                    is_longest,
+                    pattern: self.word(&closes)?,
+                }
             }
             '/' => {
                 let all = self.eat("/");

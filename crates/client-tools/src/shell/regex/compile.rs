@@ -44,7 +44,9 @@ impl Regex {
         let code = match extent {
             Extent::Any => code,
             Extent::Line => around(START, &code, END),
-            Extent::Word => around(Assert(|a, _| !is_in_word(a)), &code, Assert(|_, b| !is_in_word(b))),
+            Extent::Word => {
+                around(Assert(|a, _| !is_in_word(a)), &code, Assert(|_, b| !is_in_word(b)))
+            }
         };
         let Compiler { sets, groups, .. } = compiler;
         Some(Regex { code, sets, groups, ignores_case, wants_longest: syntax != Syntax::Perl })

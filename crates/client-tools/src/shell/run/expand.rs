@@ -4,12 +4,12 @@
 //! command, a single string, or a pattern.
 
 use super::Shell;
-use slotlab_common::primitives::order::Arrange;
 use crate::shell::braces::braces;
 use crate::shell::budget::check_bytes;
-use crate::shell::syntax::{ParameterOp, Word, WordPart};
 use crate::shell::replay_log::{ShellFlow, ShellStop};
+use crate::shell::syntax::{ParameterOp, Word, WordPart};
 use crate::shell::{arithmetic, pattern};
+use slotlab_common::primitives::order::Arrange;
 use std::sync::Arc;
 
 /// Variables that bash sets, and this shell does not.
@@ -88,8 +88,11 @@ impl Shell<'_> {
                 let steps: usize = fields.iter().map(|field| field.text.len() / 64 + 1).sum();
                 self.charge_steps(steps.max(1))?;
                 for field in fields {
-                    let found =
-                        if field.has_wildcard { self.expand_glob(&field.pattern)? } else { Vec::new() };
+                    let found = if field.has_wildcard {
+                        self.expand_glob(&field.pattern)?
+                    } else {
+                        Vec::new()
+                    };
                     if found.is_empty() { all.push(field.text) } else { all.extend(found) }
                 }
             }
@@ -346,7 +349,9 @@ impl Shell<'_> {
             ParameterOp::Trim { is_suffix, is_longest, pattern } => {
                 let wanted = self.pattern(pattern)?;
                 self.with_glob(&wanted, |shell, glob| {
-                    shell.map_values(values, |text| glob.strip_affix(text, *is_suffix, *is_longest).to_owned())
+                    shell.map_values(values, |text| {
+                        glob.strip_affix(text, *is_suffix, *is_longest).to_owned()
+                    })
                 })
             }
             ParameterOp::Replace { all, from, to } => {

@@ -2,8 +2,8 @@
 
 use super::Shell;
 use crate::shell::budget::{COPIED_BYTES_PER_STEP, check_bytes, check_words};
-use crate::shell::syntax::{Assign, AssignedValue, ShellCommand, Word, WordPart};
 use crate::shell::replay_log::{ShellFlow, ShellStop};
+use crate::shell::syntax::{Assign, AssignedValue, ShellCommand, Word, WordPart};
 use std::sync::Arc;
 
 /// The commands whose arguments are assignments.

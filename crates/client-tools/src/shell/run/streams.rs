@@ -7,9 +7,9 @@
 use super::Shell;
 use crate::cli::{Note, Output, OutputPart, OutputStream};
 use crate::shell::budget::{COPIED_BYTES_PER_STEP, check_bytes};
+use crate::shell::replay_log::{ShellFlow, ShellStop};
 use crate::shell::state::OutputTarget;
 use crate::shell::syntax::{CommandKind, CommandList, Redirect, RedirectKind, Word, WordPart};
-use crate::shell::replay_log::{ShellFlow, ShellStop};
 use std::sync::Arc;
 
 /// The most notes that wait for the next output, so that a loop cannot pile them up.
@@ -197,7 +197,8 @@ impl Shell<'_> {
         if redirects.is_empty() {
             return run(self);
         }
-        let before = (self.state.stdout.clone(), self.state.stderr.clone(), self.state.input.clone());
+        let before =
+            (self.state.stdout.clone(), self.state.stderr.clone(), self.state.input.clone());
         let reads_terminal = self.state.reads_terminal;
         let result = match self.redirect(redirects)? {
             true => run(self),
@@ -224,7 +225,9 @@ impl Shell<'_> {
             self.state.reads_terminal &=
                 !matches!(kind, RedirectKind::HereDocument(_) | RedirectKind::Input(_));
             match kind {
-                RedirectKind::HereDocument(word) => self.state.input = self.expand_to_string(word)?.into(),
+                RedirectKind::HereDocument(word) => {
+                    self.state.input = self.expand_to_string(word)?.into()
+                }
                 RedirectKind::Input(word) => {
                     let path = self.expand_to_string(word)?;
                     let Some(text) = self.state.read(&path) else {
@@ -280,7 +283,9 @@ impl Shell<'_> {
         }
         Ok(Some(match path.as_str() {
             "/dev/null" => OutputTarget::Discard,
-            "/dev/stdout" | "/proc/1/fd/1" | "/dev/tty" => OutputTarget::Inherited { is_stderr: false },
+            "/dev/stdout" | "/proc/1/fd/1" | "/dev/tty" => {
+                OutputTarget::Inherited { is_stderr: false }
+            }
             "/dev/stderr" | "/proc/1/fd/2" => OutputTarget::Inherited { is_stderr: true },
             _ => {
                 self.state.write(&path, "", append);

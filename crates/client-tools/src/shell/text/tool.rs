@@ -2,8 +2,8 @@
 
 use crate::shell::budget::check_bytes;
 use crate::shell::regex::charge;
-use crate::shell::state::ShellState;
 use crate::shell::replay_log::ShellStop;
+use crate::shell::state::ShellState;
 use std::sync::Arc;
 
 /// The work of keeping or copying a byte: 64 bytes cost a step, as everywhere in the shell.

@@ -2,8 +2,8 @@
 
 use crate::client::machine::pipeline::{CallEnd, FailureCause};
 use crate::key_set::KeySet;
-use slotlab_common::primitives::{Argv, Millis, Reply};
 use bytes::Bytes;
+use slotlab_common::primitives::{Argv, Millis, Reply};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 

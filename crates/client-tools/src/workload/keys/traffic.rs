@@ -3,9 +3,9 @@
 //! Its writes are routed and refused like any other, but change nothing. One that stored a value could arrive after the
 //! user has edited or deleted the key.
 
+use bytes::Bytes;
 use slotlab_common::model::key_workload::Traffic;
 use slotlab_common::primitives::{Argv, Millis};
-use bytes::Bytes;
 use std::sync::Arc;
 
 /// The maximum sample size. With more keys, a new sample is taken for each pass.

@@ -1,6 +1,6 @@
 //! Functions that build the actions with many or boxed arguments.
 
-use super::{Action, PlaceSet, Place, Rule, ScriptMode, RuleEffect};
+use super::{Action, Place, PlaceSet, Rule, RuleEffect, ScriptMode};
 use crate::model::application::ApplicationSpec;
 use crate::model::key_workload::SetTraffic;
 use crate::model::new_address::NewAddress;

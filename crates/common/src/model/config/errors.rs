@@ -73,7 +73,9 @@ impl fmt::Display for ConfigError {
             ConfigError::NotHostname => {
                 f.write_str("Hostnames may only contain alphanumeric characters, hyphens or dots")
             }
-            ConfigError::HostnameTooLong => f.write_str("Hostnames must be less than 256 characters"),
+            ConfigError::HostnameTooLong => {
+                f.write_str("Hostnames must be less than 256 characters")
+            }
             ConfigError::CannotBind => f.write_str("Failed to bind to specified addresses."),
             ConfigError::InvalidSavePoints => f.write_str("Invalid save parameters"),
             ConfigError::SaveAndNosave => {

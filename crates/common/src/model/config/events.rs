@@ -67,8 +67,9 @@ pub struct Events(u16);
 impl Events {
     fn of(text: &str) -> Result<Events, ConfigError> {
         let all = text.replace('A', ALL);
-        let bit =
-            |letter| LETTERS.find(letter).map(|place| 1 << place).ok_or(ConfigError::InvalidEventClass);
+        let bit = |letter| {
+            LETTERS.find(letter).map(|place| 1 << place).ok_or(ConfigError::InvalidEventClass)
+        };
         all.chars().try_fold(0, |bits, letter| Ok(bits | bit(letter)?)).map(Events)
     }
     /// The flags, with one bit for each letter. Fingerprints contain this value, so a letter's bit must never change.

@@ -4,7 +4,9 @@
 //! The hidden directives for Redis's own tests are omitted. In Redis: `static_configs` (config.c).
 
 use super::setting::{ConfigField, ConfigField::Text, field};
-use crate::model::config::value_type::ValueType::{self, Addresses, Hostname, List, MemoryOrPercent, OneOf, OutputLimits, SavePoints};
+use crate::model::config::value_type::ValueType::{
+    self, Addresses, Hostname, List, MemoryOrPercent, OneOf, OutputLimits, SavePoints,
+};
 
 pub(super) const BOOL: ValueType = ValueType::Bool;
 pub(super) const TEXT: ValueType = ValueType::Text;
@@ -67,7 +69,11 @@ pub(super) const fn int(min: i64, max: i64) -> ValueType {
     ValueType::Integer { min, max }
 }
 
-pub(super) const fn row(name: &'static str, storage: ConfigField, value_type: ValueType) -> ConfigDirective {
+pub(super) const fn row(
+    name: &'static str,
+    storage: ConfigField,
+    value_type: ValueType,
+) -> ConfigDirective {
     ConfigDirective { name, alias: None, value_type, mutability: Mutability::Anytime, storage }
 }
 

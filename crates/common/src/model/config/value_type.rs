@@ -5,7 +5,7 @@
 
 use super::errors::ConfigError;
 use super::events;
-use super::limits::{parse_memory, parse_limits};
+use super::limits::{parse_limits, parse_memory};
 use std::net::IpAddr;
 
 /// The type of value that a configuration directive accepts.
@@ -65,7 +65,9 @@ impl ValueType {
             ValueType::Bool => one_of(text, &["yes", "no"]).ok_or(ConfigError::NotBool),
             ValueType::OneOf(words) => one_of(text, words).ok_or(ConfigError::NotOneOf(words)),
             ValueType::Integer { min, max } => integer(text, min, max),
-            ValueType::Memory => parse_memory(text).map(|n| n.to_string()).ok_or(ConfigError::NotMemory),
+            ValueType::Memory => {
+                parse_memory(text).map(|n| n.to_string()).ok_or(ConfigError::NotMemory)
+            }
             ValueType::MemoryAtLeast(least) => memory_at_least(text, least),
             ValueType::MemoryOrPercent => memory_or_percent(text),
             ValueType::Hostname => hostname(text),

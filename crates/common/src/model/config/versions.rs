@@ -2,9 +2,9 @@
 
 use super::setting::ConfigField::Text;
 use super::setting::field;
-use crate::model::config::value_type::ValueType::{self, OneOf};
 use super::table::{BOOL, I32, I64, MEMORY, PORT, TEXT, int, row};
 use super::{Config, ConfigDirective, DIRECTIVES};
+use crate::model::config::value_type::ValueType::{self, OneOf};
 use crate::model::profile::Profile;
 
 /// The entry of [`Config::others`] that holds the profile. It is the first, and absent for Redis 7.0.15.

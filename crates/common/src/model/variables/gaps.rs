@@ -39,9 +39,11 @@ pub struct ServerGap {
     /// The kind of gap.
     pub kind: GapKind,
     /// Where the project causes it, as `file:line`.
-    #[serde(rename = "place")] pub location: String,
+    #[serde(rename = "place")]
+    pub location: String,
     /// The setting or command.
-    #[serde(rename = "what")] pub detail: String,
+    #[serde(rename = "what")]
+    pub detail: String,
 }
 
 impl ServerGap {

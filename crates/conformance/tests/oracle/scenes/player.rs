@@ -7,7 +7,7 @@ use slotlab_client_tools::cli::OutputStream;
 use slotlab_common::model::spec::{ContainerIx, Program, Spec};
 use slotlab_common::model::{Config, Profile};
 use slotlab_common::primitives::{Argv, Millis, NodeId, Seed, Time};
-use slotlab_engine::sim::{Action, ClientId, Entry, EntryKind, Log, Place, EntrySource, World};
+use slotlab_engine::sim::{Action, ClientId, Entry, EntryKind, EntrySource, Log, Place, World};
 use std::collections::BTreeMap;
 use std::net::Ipv4Addr;
 

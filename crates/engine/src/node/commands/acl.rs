@@ -4,20 +4,20 @@
 //! simulated: selectors, and writing the ACL file.
 
 use super::acl_log::too_many_args;
-use crate::node::commands::metadata::MetadataTable;
 use super::index::look_up;
 use super::table::node;
 use super::unsimulated::not_simulated;
 use super::users::{Denial, Users};
 use super::{Call, Command, acl_log};
+use crate::node::Node;
+use crate::node::clients::ChannelKind;
+use crate::node::commands::metadata::MetadataTable;
+use crate::node::io::ConnId;
+use slotlab_common::model::config::{AclError, AclUser};
+use slotlab_common::primitives::Reply;
 use slotlab_keyspace::arguments::{int, lower, text};
 use slotlab_keyspace::row::{CommandFlags, help};
 use slotlab_keyspace::{CommandError, CommandResult, KeyPositions};
-use slotlab_common::model::config::{AclError, AclUser};
-use crate::node::Node;
-use crate::node::clients::ChannelKind;
-use crate::node::io::ConnId;
-use slotlab_common::primitives::Reply;
 
 const USER: CommandFlags = CommandFlags::NOSCRIPT.or(CommandFlags::LOADING).or(CommandFlags::STALE);
 const ADMIN: CommandFlags = USER.or(CommandFlags::ADMIN);

@@ -5,14 +5,14 @@
 
 use super::users::Denial;
 use super::{Call, Command};
-use slotlab_keyspace::arguments::{int, is_keyword, text};
-use slotlab_keyspace::number::format_float;
-use slotlab_keyspace::{CommandError, CommandResult};
 use crate::node::Node;
 use crate::node::clients::ClientLineContext;
 use crate::node::io::ConnId;
-use slotlab_common::primitives::{Argv, Millis, Reply, Time};
 use bytes::Bytes;
+use slotlab_common::primitives::{Argv, Millis, Reply, Time};
+use slotlab_keyspace::arguments::{int, is_keyword, text};
+use slotlab_keyspace::number::format_float;
+use slotlab_keyspace::{CommandError, CommandResult};
 use std::collections::{BTreeMap, VecDeque};
 
 /// Number of recent entries that are searched for one to merge with.

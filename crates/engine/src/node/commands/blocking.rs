@@ -22,7 +22,11 @@ impl Node {
         let Some(client) = self.clients.get_mut(conn) else { return };
         let (Some(blocked), command) = (client.blocked.take(), client.last_command) else { return };
         if self.profile.rules().counts_blocked_at_end && !matches!(blocked, Blocked::Migration) {
-            let ending = if reply.as_error().is_some() { CommandStatus::Failed } else { CommandStatus::Done };
+            let ending = if reply.as_error().is_some() {
+                CommandStatus::Failed
+            } else {
+                CommandStatus::Done
+            };
             self.clients.stats.count_call(command, ending);
         }
         self.remove_wait(conn);

@@ -8,16 +8,16 @@ use super::index::look_up;
 use super::monitor::{MonitorSource, monitor_line};
 use super::tracking::remember_keys;
 use super::{Call, Command, Outcome, help};
-use slotlab_keyspace::db::{Effects, ExpiredKeyPolicy};
-use slotlab_keyspace::row::Handler;
-use slotlab_keyspace::{CommandResult, Db};
-use slotlab_common::model::config::AclUser;
 use crate::node::Node;
 use crate::node::clients::{Client, Clients, CommandStatus};
 use crate::node::io::{ConnId, Outbox};
 use crate::node::journal::JournalEvent;
-use slotlab_common::primitives::{Argv, Reply, Time};
 use bytes::Bytes;
+use slotlab_common::model::config::AclUser;
+use slotlab_common::primitives::{Argv, Reply, Time};
+use slotlab_keyspace::db::{Effects, ExpiredKeyPolicy};
+use slotlab_keyspace::row::Handler;
+use slotlab_keyspace::{CommandResult, Db};
 
 /// Hard limit on the length of a string, in bytes, whatever `proto-max-bulk-len` is. The host could not hold longer
 /// ones.
@@ -33,8 +33,15 @@ impl Node {
         argv: Argv,
         out: &mut Outbox,
     ) {
-        let mut call =
-            Call { now, conn, argv, command, may_block: true, monitor_source: MonitorSource::ByClient, out };
+        let mut call = Call {
+            now,
+            conn,
+            argv,
+            command,
+            may_block: true,
+            monitor_source: MonitorSource::ByClient,
+            out,
+        };
         self.clients.tracked_keys.current = Some(conn);
         self.clients.limit_tracked_keys(self.config.tracking_table_max_keys, &mut self.rng);
         let ran = self.run_deferring_monitor(&mut call);
@@ -152,7 +159,8 @@ impl Node {
         let no_touch = self.memory.is_some()
             && call.command.name != "touch"
             && self.clients.get(call.conn).is_some_and(|it| it.details.no_touch);
-        let touched = if no_touch { slotlab_keyspace::KeyPositions::None } else { call.command.keys };
+        let touched =
+            if no_touch { slotlab_keyspace::KeyPositions::None } else { call.command.keys };
         self.track_command(call.now, (call.command.name, touched), &call.argv, &mut answer);
         // A real server runs a script as a separate client.
         let by = (call.monitor_source != MonitorSource::ByScript).then_some(call.conn);

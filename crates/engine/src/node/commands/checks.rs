@@ -10,20 +10,20 @@ use super::acl_log::{Context, check_and_log};
 use super::index::look_up;
 use super::transactions::may_queue;
 use super::users::Denial;
-use slotlab_keyspace::CommandError;
-use slotlab_keyspace::arguments::is_keyword;
-use slotlab_keyspace::row::CommandFlags;
-use slotlab_common::model::config::Allowed;
 use crate::node::Node;
 use crate::node::clients::{Blocked, Client, PauseKind, Queued};
 use crate::node::io::{ConnId, Outbox};
 use crate::node::journal::JournalEvent;
 use crate::node::memory::OOM;
 use crate::node::route::{Query, Route, route};
+use bytes::Bytes;
+use slotlab_common::model::config::Allowed;
 use slotlab_common::primitives::request::{HTTP_WORDS, Limits, ProtocolError};
 use slotlab_common::primitives::resp::Protocol;
 use slotlab_common::primitives::{Argv, Reply, Time};
-use bytes::Bytes;
+use slotlab_keyspace::CommandError;
+use slotlab_keyspace::arguments::is_keyword;
+use slotlab_keyspace::row::CommandFlags;
 
 /// Flags of commands that may be propagated to replicas.
 const REPLICATES: CommandFlags = CommandFlags::WRITE.or(CommandFlags::MAY_REPLICATE);

@@ -3,13 +3,13 @@
 
 use super::table::node;
 use super::{Call, Command, Outcome};
-use slotlab_keyspace::arguments::{is_keyword, lower, text};
-use slotlab_keyspace::row::CommandFlags;
-use slotlab_keyspace::{CommandError, KeyPositions};
 use crate::node::Node;
 use crate::node::clients::{Client, ClientDetails};
 use crate::node::io::ConnId;
 use slotlab_common::primitives::Reply;
+use slotlab_keyspace::arguments::{is_keyword, lower, text};
+use slotlab_keyspace::row::CommandFlags;
+use slotlab_keyspace::{CommandError, KeyPositions};
 
 const FLAGS: CommandFlags =
     CommandFlags::NOSCRIPT.or(CommandFlags::LOADING).or(CommandFlags::STALE);
@@ -22,7 +22,8 @@ pub(super) const REDIS_7_4: &[Command] = &[
 pub(super) const VALKEY_9_1: &[Command] =
     &[node("client|capa", -3, FLAGS, KeyPositions::None, |node, call| {
         edit(node, call, |client, call| {
-            client.details.redirects |= call.argv[2..].iter().any(|word| is_keyword(word, "redirect"));
+            client.details.redirects |=
+                call.argv[2..].iter().any(|word| is_keyword(word, "redirect"));
             Ok(())
         })
     })];

@@ -4,14 +4,14 @@
 
 use super::kill::of_type;
 use super::{Call, Outcome};
-use slotlab_keyspace::arguments::{int, is_keyword};
-use slotlab_keyspace::{CommandError, CommandResult};
 use crate::node::Node;
 use crate::node::clients::{Client, ClientLineContext, ClientType};
 use crate::node::io::ConnId;
+use bytes::Bytes;
 use slotlab_common::primitives::Reply;
 use slotlab_common::primitives::order::Arrange;
-use bytes::Bytes;
+use slotlab_keyspace::arguments::{int, is_keyword};
+use slotlab_keyspace::{CommandError, CommandResult};
 
 /// Valkey's filters other than TYPE and ID.
 const FILTERS: [&str; 12] = [

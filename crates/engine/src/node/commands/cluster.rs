@@ -11,12 +11,12 @@ mod slots;
 
 use super::table::node;
 use super::{Call, Command, Outcome, help};
-use slotlab_keyspace::arguments::{int, text};
-use slotlab_keyspace::row::{CommandFlags, group};
-use slotlab_keyspace::{CommandError, CommandResult, KeyPositions};
 use crate::node::Node;
 use crate::node::cluster::PeerIx;
 use slotlab_common::primitives::{NodeId, Slot};
+use slotlab_keyspace::arguments::{int, text};
+use slotlab_keyspace::row::{CommandFlags, group};
+use slotlab_keyspace::{CommandError, CommandResult, KeyPositions};
 
 pub(in crate::node) const ADMIN: CommandFlags =
     CommandFlags::ADMIN.or(CommandFlags::STALE).or(CommandFlags::NO_ASYNC_LOADING);
@@ -28,18 +28,28 @@ pub(super) const COMMANDS: &[Command] = &[group("cluster", -2, SUBCOMMANDS)];
 
 const SUBCOMMANDS: &[Command] = &[
     row("cluster|addslots", -3, ADMIN, |node, call| in_cluster_mode(node, call, slots::addslots)),
-    row("cluster|addslotsrange", -4, ADMIN, |node, call| in_cluster_mode(node, call, slots::addslotsrange)),
+    row("cluster|addslotsrange", -4, ADMIN, |node, call| {
+        in_cluster_mode(node, call, slots::addslotsrange)
+    }),
     row("cluster|bumpepoch", 2, ADMIN, |node, call| in_cluster_mode(node, call, nodes::bumpepoch)),
     row("cluster|count-failure-reports", 3, ADMIN_ASYNC_LOADING, |node, call| {
         in_cluster_mode(node, call, read::reports)
     }),
-    row("cluster|countkeysinslot", 3, REPORT, |node, call| in_cluster_mode(node, call, read::countkeysinslot)),
+    row("cluster|countkeysinslot", 3, REPORT, |node, call| {
+        in_cluster_mode(node, call, read::countkeysinslot)
+    }),
     row("cluster|delslots", -3, ADMIN, |node, call| in_cluster_mode(node, call, slots::delslots)),
-    row("cluster|delslotsrange", -4, ADMIN, |node, call| in_cluster_mode(node, call, slots::delslotsrange)),
+    row("cluster|delslotsrange", -4, ADMIN, |node, call| {
+        in_cluster_mode(node, call, slots::delslotsrange)
+    }),
     row("cluster|failover", -2, ADMIN, |node, call| in_cluster_mode(node, call, nodes::failover)),
-    row("cluster|flushslots", 2, ADMIN, |node, call| in_cluster_mode(node, call, slots::flushslots)),
+    row("cluster|flushslots", 2, ADMIN, |node, call| {
+        in_cluster_mode(node, call, slots::flushslots)
+    }),
     row("cluster|forget", 3, ADMIN, |node, call| in_cluster_mode(node, call, nodes::forget)),
-    row("cluster|getkeysinslot", 4, REPORT, |node, call| in_cluster_mode(node, call, read::getkeysinslot)),
+    row("cluster|getkeysinslot", 4, REPORT, |node, call| {
+        in_cluster_mode(node, call, read::getkeysinslot)
+    }),
     row("cluster|help", 2, REPORT.or(CommandFlags::LOADING), |node, call| {
         in_cluster_mode(node, call, |node, call| Ok(help::text(node.profile, call)))
     }),
@@ -49,18 +59,28 @@ const SUBCOMMANDS: &[Command] = &[
     row("cluster|meet", -4, ADMIN, |node, call| in_cluster_mode(node, call, nodes::meet)),
     row("cluster|myid", 2, REPORT, |node, call| in_cluster_mode(node, call, read::myid)),
     row("cluster|nodes", 2, REPORT, |node, call| in_cluster_mode(node, call, read::nodes)),
-    row("cluster|replicas", 3, ADMIN_ASYNC_LOADING, |node, call| in_cluster_mode(node, call, read::replicas)),
+    row("cluster|replicas", 3, ADMIN_ASYNC_LOADING, |node, call| {
+        in_cluster_mode(node, call, read::replicas)
+    }),
     row("cluster|replicate", 3, ADMIN, |node, call| in_cluster_mode(node, call, nodes::replicate)),
     row("cluster|reset", -2, ADMIN_ASYNC_LOADING.or(CommandFlags::NOSCRIPT), |node, call| {
         in_cluster_mode(node, call, nodes::reset)
     }),
-    row("cluster|saveconfig", 2, ADMIN, |node, call| in_cluster_mode(node, call, nodes::saveconfig)),
-    row("cluster|set-config-epoch", 3, ADMIN, |node, call| in_cluster_mode(node, call, nodes::set_epoch)),
+    row("cluster|saveconfig", 2, ADMIN, |node, call| {
+        in_cluster_mode(node, call, nodes::saveconfig)
+    }),
+    row("cluster|set-config-epoch", 3, ADMIN, |node, call| {
+        in_cluster_mode(node, call, nodes::set_epoch)
+    }),
     row("cluster|setslot", -4, ADMIN, |node, call| {
-        in_cluster_mode(node, call, |node, call| setslot::apply(node, &call.argv.clone(), call.now, call.out))
+        in_cluster_mode(node, call, |node, call| {
+            setslot::apply(node, &call.argv.clone(), call.now, call.out)
+        })
     }),
     row("cluster|shards", 2, REPORT, |node, call| in_cluster_mode(node, call, read::shards)),
-    row("cluster|slaves", 3, ADMIN_ASYNC_LOADING, |node, call| in_cluster_mode(node, call, read::replicas)),
+    row("cluster|slaves", 3, ADMIN_ASYNC_LOADING, |node, call| {
+        in_cluster_mode(node, call, read::replicas)
+    }),
     row("cluster|slots", 2, REPORT, |node, call| in_cluster_mode(node, call, read::slots)),
 ];
 
@@ -70,12 +90,15 @@ pub(super) const REDIS_7_4: &[Command] = &[row("cluster|myshardid", 2, REPORT, |
     })
 })];
 
-pub(super) const SLOT_STATS: &[Command] =
-    &[row("cluster|slot-stats", -4, REPORT, |node, call| in_cluster_mode(node, call, slot_stats::slot_stats))];
+pub(super) const SLOT_STATS: &[Command] = &[row("cluster|slot-stats", -4, REPORT, |node, call| {
+    in_cluster_mode(node, call, slot_stats::slot_stats)
+})];
 
 pub(super) const VALKEY_9_1: &[Command] = &[
     row("cluster|keyslot", 3, REPORT, |node, call| read::keyslot(node, call).into()),
-    row("cluster|replicate", -3, ADMIN, |node, call| in_cluster_mode(node, call, nodes::replicate_or_leave)),
+    row("cluster|replicate", -3, ADMIN, |node, call| {
+        in_cluster_mode(node, call, nodes::replicate_or_leave)
+    }),
     row("cluster|setslot", -4, ADMIN, setslot::replicated),
 ];
 

@@ -5,18 +5,18 @@
 //! order. In Redis: `commandCommand` and related functions (server.c).
 
 use super::command_keys::{getkeys, getkeysandflags};
-use crate::node::commands::metadata::{self, MetadataTable};
 use super::table::node;
 use super::versions;
 use super::{Call, Command, Outcome, find};
+use crate::node::Node;
+use crate::node::commands::metadata::{self, MetadataTable};
+use bytes::Bytes;
+use slotlab_common::model::Profile;
+use slotlab_common::primitives::Reply;
+use slotlab_common::primitives::glob::matches;
 use slotlab_keyspace::arguments::{is_keyword, lower};
 use slotlab_keyspace::row::{CommandFlags, help};
 use slotlab_keyspace::{CommandError, CommandResult, KeyPositions};
-use slotlab_common::primitives::glob::matches;
-use slotlab_common::model::Profile;
-use crate::node::Node;
-use slotlab_common::primitives::Reply;
-use bytes::Bytes;
 
 const LOADING_STALE: CommandFlags = CommandFlags::LOADING.or(CommandFlags::STALE);
 

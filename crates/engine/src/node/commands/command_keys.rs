@@ -3,16 +3,16 @@
 //! Key specifications are tried first. If they are inconclusive, the command's own key positions are used, as for
 //! redirection. In Redis: `getKeysSubcommandImpl` (server.c), `getKeysFromCommandWithSpecs` (db.c).
 
-use crate::node::commands::metadata::MetadataTable;
 use super::index::look_up;
 use super::key_specs::{KeySpec, flags};
 use super::{Call, Command, Outcome};
+use crate::node::Node;
+use crate::node::commands::metadata::MetadataTable;
+use bytes::Bytes;
+use slotlab_common::primitives::Reply;
 use slotlab_keyspace::arguments::is_keyword;
 use slotlab_keyspace::row::CommandFlags;
 use slotlab_keyspace::{CommandError, KeyPositions};
-use crate::node::Node;
-use slotlab_common::primitives::Reply;
-use bytes::Bytes;
 
 /// A key's argument index and its access flags.
 type Key = (usize, &'static str);
@@ -25,16 +25,23 @@ const MOVE: &str = "RW access delete";
 pub(super) fn getkeys(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     let words = &call.argv[2..];
     let bare = |key: Key| Reply::Bulk(words[key.0].clone());
-    find_keys(node.profile, words).map(|keys| Reply::Array(keys.into_iter().map(bare).collect())).into()
+    find_keys(node.profile, words)
+        .map(|keys| Reply::Array(keys.into_iter().map(bare).collect()))
+        .into()
 }
 
 pub(super) fn getkeysandflags(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     let words = &call.argv[2..];
     let pair = |key: Key| Reply::Array(vec![Reply::Bulk(words[key.0].clone()), flags(key.1)]);
-    find_keys(node.profile, words).map(|keys| Reply::Array(keys.into_iter().map(pair).collect())).into()
+    find_keys(node.profile, words)
+        .map(|keys| Reply::Array(keys.into_iter().map(pair).collect()))
+        .into()
 }
 
-fn find_keys(profile: slotlab_common::model::Profile, words: &[Bytes]) -> Result<Vec<Key>, CommandError> {
+fn find_keys(
+    profile: slotlab_common::model::Profile,
+    words: &[Bytes],
+) -> Result<Vec<Key>, CommandError> {
     let Ok(command) = look_up(profile, words) else {
         return Err(CommandError::text("ERR Invalid command specified"));
     };
@@ -53,7 +60,11 @@ fn find_keys(profile: slotlab_common::model::Profile, words: &[Bytes]) -> Result
 }
 
 /// The keys and access flags of a command with a valid number of arguments, for ACL checks.
-pub(super) fn keys_and_flags(facts: &MetadataTable, command: &Command, words: &[Bytes]) -> Vec<Key> {
+pub(super) fn keys_and_flags(
+    facts: &MetadataTable,
+    command: &Command,
+    words: &[Bytes],
+) -> Vec<Key> {
     if !command.may_have_keys() {
         return Vec::new();
     }

@@ -5,15 +5,15 @@
 use super::acl::has_file;
 use super::table::node;
 use super::{Call, Command, Outcome};
+use crate::node::Node;
+use crate::node::log::Level;
+use bytes::Bytes;
+use slotlab_common::model::config::{ConfigDirective, ConfigFile};
+use slotlab_common::primitives::Reply;
+use slotlab_common::primitives::glob::matches;
 use slotlab_keyspace::arguments::{is_keyword, text};
 use slotlab_keyspace::row::{CommandFlags, help};
 use slotlab_keyspace::{CommandError, KeyPositions};
-use slotlab_common::primitives::glob::matches;
-use slotlab_common::model::config::{ConfigDirective, ConfigFile};
-use crate::node::Node;
-use crate::node::log::Level;
-use slotlab_common::primitives::Reply;
-use bytes::Bytes;
 
 const ADMIN: CommandFlags = CommandFlags::ADMIN
     .or(CommandFlags::NOSCRIPT)
@@ -146,7 +146,10 @@ fn rewrite(node: &mut Node, _call: &mut Call<'_>) -> Outcome {
 }
 
 /// Returns a copy of the configuration with these changes, or the error for the first invalid one.
-fn apply_changes(node: &Node, words: &[Bytes]) -> Result<slotlab_common::model::Config, CommandError> {
+fn apply_changes(
+    node: &Node,
+    words: &[Bytes],
+) -> Result<slotlab_common::model::Config, CommandError> {
     let mut asked: Vec<(&'static ConfigDirective, String, String)> = Vec::new();
     for pair in words.as_chunks::<2>().0 {
         let name = text(&pair[0]);

@@ -5,16 +5,16 @@
 use super::acl_log::log_failed_login;
 use super::table::node;
 use super::{Call, Command, Outcome, client_list, tracking};
-use slotlab_keyspace::arguments::{int, is_keyword, lower, text};
-use slotlab_keyspace::row::{CommandFlags, group, help};
-use slotlab_keyspace::{CommandError, CommandResult, KeyPositions};
-use slotlab_common::model::config::AclUser;
 use crate::node::Node;
 use crate::node::clients::{Client, PauseKind, PausePurpose};
 use crate::node::io::ConnId;
+use bytes::Bytes;
+use slotlab_common::model::config::AclUser;
 use slotlab_common::primitives::resp::Protocol;
 use slotlab_common::primitives::{Millis, Reply};
-use bytes::Bytes;
+use slotlab_keyspace::arguments::{int, is_keyword, lower, text};
+use slotlab_keyspace::row::{CommandFlags, group, help};
+use slotlab_keyspace::{CommandError, CommandResult, KeyPositions};
 
 const ALWAYS: CommandFlags = CommandFlags::NOSCRIPT
     .or(CommandFlags::LOADING)
@@ -27,7 +27,13 @@ const CLIENT: CommandFlags =
 const ADMIN: CommandFlags = CLIENT.or(CommandFlags::ADMIN);
 
 pub(super) const COMMANDS: &[Command] = &[
-    node("ping", -1, CommandFlags::FAST.or(CommandFlags::WHILE_SUBSCRIBED), KeyPositions::None, ping),
+    node(
+        "ping",
+        -1,
+        CommandFlags::FAST.or(CommandFlags::WHILE_SUBSCRIBED),
+        KeyPositions::None,
+        ping,
+    ),
     node(
         "echo",
         2,
@@ -312,7 +318,10 @@ fn unblock(node: &mut Node, call: &mut Call<'_>) -> Outcome {
             return CommandError::text("ERR CLIENT UNBLOCK reason should be TIMEOUT or ERROR")
                 .into();
         }
-        _ => return CommandError::UnknownOrArity { sub: text(&call.argv[1]), container: "CLIENT" }.into(),
+        _ => {
+            return CommandError::UnknownOrArity { sub: text(&call.argv[1]), container: "CLIENT" }
+                .into();
+        }
     };
     let id = match int(&call.argv[2]) {
         Ok(id) => id,

@@ -8,12 +8,12 @@
 use super::table::node;
 use super::unsimulated::{not_simulated, unsimulated};
 use super::{Call, Command, Outcome, acl, functions, slowlog};
+use crate::node::Node;
+use slotlab_common::primitives::Reply;
 use slotlab_keyspace::arguments::{int, is_keyword, lower, text};
 use slotlab_keyspace::dump::memory_usage as memory_usage_of;
 use slotlab_keyspace::row::{CommandFlags, READ, group, help, key};
 use slotlab_keyspace::{CommandError, KeyPositions};
-use crate::node::Node;
-use slotlab_common::primitives::Reply;
 
 const LOADING_STALE: CommandFlags = CommandFlags::LOADING.or(CommandFlags::STALE);
 const ADMIN: CommandFlags = LOADING_STALE.or(CommandFlags::NOSCRIPT).or(CommandFlags::ADMIN);

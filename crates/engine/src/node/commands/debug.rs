@@ -4,14 +4,14 @@
 
 use super::cluster::require_node;
 use super::{Call, Outcome};
-use slotlab_keyspace::arguments::{int, is_keyword, lower, text};
-use slotlab_keyspace::{CommandError, CommandResult, Value};
-use slotlab_common::model::bulk_limits::{MAX_BULK_BYTES, MAX_BULK_KEYS};
 use crate::node::Node;
 use crate::node::io::Effect;
 use crate::node::log::Level;
-use slotlab_common::primitives::{Millis, Reply};
 use bytes::Bytes;
+use slotlab_common::model::bulk_limits::{MAX_BULK_BYTES, MAX_BULK_KEYS};
+use slotlab_common::primitives::{Millis, Reply};
+use slotlab_keyspace::arguments::{int, is_keyword, lower, text};
+use slotlab_keyspace::{CommandError, CommandResult, Value};
 
 /// Subcommands that a real server has but that are not simulated.
 const NOT_SIMULATED: &str = "aof-flush-sleep assert client-eviction config-rewrite-force-all \

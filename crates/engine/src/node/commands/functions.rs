@@ -8,11 +8,11 @@ use super::scripting::{COUNTED_KEYS, SCRIPT_FLAGS, not_busy};
 use super::table::node;
 use super::unsimulated::unsimulated;
 use super::{Call, Command, Outcome};
+use crate::node::Node;
+use slotlab_common::primitives::{Argv, Reply};
 use slotlab_keyspace::arguments::{is_keyword, text};
 use slotlab_keyspace::row::{CommandFlags, data, help};
 use slotlab_keyspace::{CommandError, CommandResult, Db, KeyPositions, dump};
-use crate::node::Node;
-use slotlab_common::primitives::{Argv, Reply};
 
 const WRITE: CommandFlags = CommandFlags::NOSCRIPT.or(CommandFlags::WRITE);
 const DENIED: CommandFlags = WRITE.or(CommandFlags::DENYOOM);
@@ -73,7 +73,9 @@ fn flush(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
         [_] => {
             return Err(CommandError::text("ERR FUNCTION FLUSH only supports SYNC|ASYNC option"));
         }
-        _ => return Err(CommandError::UnknownOrArity { sub: text(&argv[1]), container: "FUNCTION" }),
+        _ => {
+            return Err(CommandError::UnknownOrArity { sub: text(&argv[1]), container: "FUNCTION" });
+        }
     }
     db.count_change();
     Ok(Reply::OK)
@@ -83,7 +85,8 @@ fn flush(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
 fn restore(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     match &argv[3..] {
         [] => {}
-        [policy] if ["flush", "append", "replace"].iter().any(|known| is_keyword(policy, known)) => {}
+        [policy]
+            if ["flush", "append", "replace"].iter().any(|known| is_keyword(policy, known)) => {}
         [_] => {
             let text =
                 "ERR Wrong restore policy given, value should be either FLUSH, APPEND or REPLACE.";

@@ -4,9 +4,9 @@
 //! `addReplyHelp`.
 
 use super::Call;
+use bytes::Bytes;
 use slotlab_common::model::profile::{Profile, Section};
 use slotlab_common::primitives::Reply;
-use bytes::Bytes;
 
 /// The help lines for the container of the called command.
 pub(super) fn text(profile: Profile, call: &Call<'_>) -> Reply {

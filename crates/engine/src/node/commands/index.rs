@@ -5,11 +5,11 @@
 
 use super::versions;
 use super::{COMMANDS, Command};
-use slotlab_keyspace::CommandError;
-use slotlab_keyspace::arguments::{lower, text};
+use bytes::Bytes;
 use slotlab_common::model::Profile;
 use slotlab_common::primitives::Argv;
-use bytes::Bytes;
+use slotlab_keyspace::CommandError;
+use slotlab_keyspace::arguments::{lower, text};
 
 const ROWS: usize = {
     let (mut rows, mut family) = (0, 0);
@@ -69,11 +69,9 @@ pub(super) fn look_up(profile: Profile, argv: &[Bytes]) -> Result<&'static Comma
         return Ok(command);
     }
     let sub = lower(&argv[1]);
-    command
-        .subcommands
-        .iter()
-        .find(|row| row.short_name() == sub)
-        .ok_or_else(|| CommandError::UnknownSubcommand { sub: truncate_name(&argv[1]), container: command.name })
+    command.subcommands.iter().find(|row| row.short_name() == sub).ok_or_else(|| {
+        CommandError::UnknownSubcommand { sub: truncate_name(&argv[1]), container: command.name }
+    })
 }
 
 /// Names in errors are cut at 128 bytes.

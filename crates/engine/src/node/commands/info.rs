@@ -4,11 +4,11 @@
 //! CPUs are constant; docs/reference/info.md lists them.
 
 use super::{Call, Outcome};
-use slotlab_keyspace::arguments::lower;
 use crate::node::memory::MemoryReport;
 use crate::node::{Node, VERSION};
-use slotlab_common::primitives::{Reply, Time};
 use bytes::Bytes;
+use slotlab_common::primitives::{Reply, Time};
+use slotlab_keyspace::arguments::lower;
 use std::fmt::Write;
 
 /// A function that formats a section, without its title.

@@ -4,13 +4,13 @@
 //! A field with a fixed value in the catalog measures something that is not simulated. docs/reference/info.md lists
 //! those.
 
-use slotlab_keyspace::wait::BlockedOperation;
-use slotlab_common::model::message::Flags;
-use slotlab_common::model::profile::Section;
 use crate::node::Node;
 use crate::node::clients::{Blocked, Client, PauseKind, PausePurpose};
+use slotlab_common::model::message::Flags;
+use slotlab_common::model::profile::Section;
 use slotlab_common::primitives::order::Gather;
 use slotlab_common::primitives::{Millis, Time};
+use slotlab_keyspace::wait::BlockedOperation;
 use std::collections::BTreeSet;
 
 /// How long a client counts as active after its last request.
@@ -89,9 +89,9 @@ fn clients_field(node: &Node, now: Time, name: &str) -> Option<u64> {
         "pubsub_clients" => {
             node.clients.iter().filter(|(conn, _)| node.clients.is_subscriber(*conn)).count() as u64
         }
-        "active_clients" => {
-            clients().filter(|it| it.has_sent_request && now < it.last_interaction + ACTIVE_FOR).count() as u64
-        }
+        "active_clients" => clients()
+            .filter(|it| it.has_sent_request && now < it.last_interaction + ACTIVE_FOR)
+            .count() as u64,
         "watching_clients" => watching().count() as u64,
         "total_watched_keys" => {
             distinct(watching().flat_map(|client| &client.watched).map(|watched| &watched.key))

@@ -3,10 +3,10 @@
 //! A specification has two steps: where the search begins (`begin_search`), and how to find the keys from there
 //! (`find_keys`). In Redis: `keySpec` (server.h), `getKeysUsingKeySpecs` (db.c).
 
-use slotlab_keyspace::arguments::is_keyword;
+use bytes::Bytes;
 use slotlab_common::model::config::strict_integer;
 use slotlab_common::primitives::Reply;
-use bytes::Bytes;
+use slotlab_keyspace::arguments::is_keyword;
 
 /// One group of keys of a command.
 #[derive(Clone, Copy, Debug)]
@@ -140,7 +140,8 @@ impl BeginSearch {
                     1.. => (start..len - 1).collect(),
                     _ => (2..=len + start).rev().collect(),
                 };
-                let found = from_there.into_iter().find(|&at| is_keyword(&words[at as usize], keyword));
+                let found =
+                    from_there.into_iter().find(|&at| is_keyword(&words[at as usize], keyword));
                 Ok(found.map(|at| at + 1))
             }
         }

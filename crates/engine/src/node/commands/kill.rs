@@ -4,14 +4,14 @@
 //! `getClientType` (networking.c).
 
 use super::{Call, Outcome};
-use slotlab_keyspace::arguments::{is_keyword, text};
-use slotlab_keyspace::{CommandError, CommandResult};
-use slotlab_common::model::config::strict_integer;
 use crate::node::Node;
 use crate::node::clients::ClientType;
 use crate::node::io::ConnId;
-use slotlab_common::primitives::Reply;
 use bytes::Bytes;
+use slotlab_common::model::config::strict_integer;
+use slotlab_common::primitives::Reply;
+use slotlab_keyspace::arguments::{is_keyword, text};
+use slotlab_keyspace::{CommandError, CommandResult};
 
 /// The filters of `CLIENT KILL`. A connection must match all that are set.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]

@@ -5,13 +5,14 @@
 use super::table::node;
 use super::unsimulated::not_simulated;
 use super::{Call, Command, Outcome};
+use crate::node::Node;
+use slotlab_common::primitives::Reply;
 use slotlab_keyspace::KeyPositions;
 use slotlab_keyspace::arguments::{int, is_keyword};
 use slotlab_keyspace::row::READ_FAST;
-use crate::node::Node;
-use slotlab_common::primitives::Reply;
 
-pub(super) const COMMANDS: &[Command] = &[node("lolwut", -1, READ_FAST, KeyPositions::None, lolwut)];
+pub(super) const COMMANDS: &[Command] =
+    &[node("lolwut", -1, READ_FAST, KeyPositions::None, lolwut)];
 
 /// A version that has no drawing replies with only its version number.
 fn lolwut(node: &mut Node, call: &mut Call<'_>) -> Outcome {
@@ -29,7 +30,10 @@ fn lolwut(node: &mut Node, call: &mut Call<'_>) -> Outcome {
         _ if version == major && node.profile.rules().lolwut_draws => not_simulated(node, call),
         _ => Reply::Verbatim(
             node.profile
-                .translate_text(slotlab_common::model::profile::Section::Server, "Redis ver. 7.0.15\n")
+                .translate_text(
+                    slotlab_common::model::profile::Section::Server,
+                    "Redis ver. 7.0.15\n",
+                )
                 .into(),
         )
         .into(),

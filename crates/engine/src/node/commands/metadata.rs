@@ -46,7 +46,9 @@ impl MetadataTable {
         let named = |block: &'static str| {
             block.split_once('\n').map(|(name, rest)| (name, CommandMetadata(rest)))
         };
-        MetadataTable(TEXT.split("\n\n").chain(NEWER_COMMANDS.split("\n\n")).filter_map(named).gather())
+        MetadataTable(
+            TEXT.split("\n\n").chain(NEWER_COMMANDS.split("\n\n")).filter_map(named).gather(),
+        )
     }
     /// The metadata of one command. Empty if it has none.
     pub(super) fn of(&self, command: &Command) -> CommandMetadata {
@@ -109,7 +111,8 @@ impl CommandMetadata {
         match field {
             "doc_flags" => self.values(field).next().map(flags),
             "history" => {
-                let changes: Vec<Reply> = self.values(field).filter_map(parse_history_line).collect();
+                let changes: Vec<Reply> =
+                    self.values(field).filter_map(parse_history_line).collect();
                 (!changes.is_empty()).then_some(Reply::Set(changes))
             }
             "arguments" => {
@@ -159,8 +162,8 @@ fn attribute((name, value): (&'static str, &'static str)) -> (&'static str, Repl
 #[cfg(test)]
 mod tests {
     use super::{MetadataTable, all_rows, summary};
-    use slotlab_common::model::Profile;
     use crate::node::commands::versions;
+    use slotlab_common::model::Profile;
 
     #[test]
     fn there_are_facts_about_every_row_and_no_others() {

@@ -9,16 +9,16 @@ use super::index::look_up;
 use super::monitor::MonitorSource;
 use super::table::node;
 use super::{Call, Command, Outcome};
-use slotlab_keyspace::arguments::{int, is_keyword, text};
-use slotlab_keyspace::row::CommandFlags;
-use slotlab_keyspace::{CommandError, Db, KeyPositions};
 use crate::node::Node;
 use crate::node::clients::{Blocked, Clients};
 use crate::node::io::{ConnId, Outbox};
 use crate::node::journal::JournalEvent;
 use crate::node::migrate::{MigrateRequest, Migrated};
-use slotlab_common::primitives::{Argv, Millis, Reply, Time};
 use bytes::Bytes;
+use slotlab_common::primitives::{Argv, Millis, Reply, Time};
+use slotlab_keyspace::arguments::{int, is_keyword, text};
+use slotlab_keyspace::row::CommandFlags;
+use slotlab_keyspace::{CommandError, Db, KeyPositions};
 use std::net::{IpAddr, SocketAddr};
 
 pub(super) const COMMANDS: &[Command] = &[node(

@@ -25,7 +25,6 @@ mod config;
 mod connection;
 mod containers;
 mod debug;
-mod metadata;
 mod functions;
 mod help;
 mod index;
@@ -34,6 +33,7 @@ mod info_versions;
 mod key_specs;
 mod kill;
 mod lolwut;
+mod metadata;
 mod migrate;
 mod monitor;
 mod pubsub;
@@ -61,10 +61,10 @@ pub(crate) use index::command_of;
 pub use index::{find, keys_of};
 pub use table::Command;
 
-use slotlab_keyspace::commands as data;
 use crate::node::clients::CommandStatus;
 use crate::node::io::{ConnId, Outbox};
 use slotlab_common::primitives::{Argv, Reply, Time};
+use slotlab_keyspace::commands as data;
 
 /// The error for a write to a master that has too few replicas (`min-replicas-to-write`).
 pub(in crate::node) const NO_REPLICAS_ERROR: &str = "NOREPLICAS Not enough good replicas to write.";
@@ -161,5 +161,5 @@ pub static COMMANDS: &[&[Command]] = &[
     data::sampling::rows(),
 ];
 
-pub use slotlab_keyspace::{CommandError, CommandResult};
 pub use crate::node::clients::{Client, Clients, PauseKind, PausePurpose};
+pub use slotlab_keyspace::{CommandError, CommandResult};

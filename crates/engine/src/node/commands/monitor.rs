@@ -10,14 +10,14 @@
 use super::index::look_up;
 use super::table::node;
 use super::{Call, Command, Outcome};
-use slotlab_keyspace::arguments::{int, is_keyword};
-use slotlab_keyspace::row::CommandFlags;
-use slotlab_keyspace::{CommandError, KeyPositions};
 use crate::node::Node;
 use crate::node::clients::Clients;
 use crate::node::io::{ConnId, Outbox};
-use slotlab_common::primitives::{Argv, Reply, Time, quote};
 use bytes::Bytes;
+use slotlab_common::primitives::{Argv, Reply, Time, quote};
+use slotlab_keyspace::arguments::{int, is_keyword};
+use slotlab_keyspace::row::CommandFlags;
+use slotlab_keyspace::{CommandError, KeyPositions};
 
 pub(super) const COMMANDS: &[Command] = &[node(
     "monitor",
@@ -99,14 +99,18 @@ impl Node {
         let command = look_up(self.profile, argv).ok();
         let command = command.filter(|command| !command.flags.has(HIDDEN));
         self.in_clients(now, out, |clients, cx| {
-            clients.feed_monitors(command.map(|command| line(now, &master.to_string(), command, argv)), cx)
+            clients.feed_monitors(
+                command.map(|command| line(now, &master.to_string(), command, argv)),
+                cx,
+            )
         });
     }
 }
 
 /// The `MONITOR` line for a command that is about to run. `None` if it is hidden or there are no monitors.
 pub(super) fn monitor_line(clients: &Clients, call: &Call<'_>) -> Option<Reply> {
-    let hidden = call.command.flags.has(HIDDEN) || call.monitor_source == MonitorSource::AlreadyShown;
+    let hidden =
+        call.command.flags.has(HIDDEN) || call.monitor_source == MonitorSource::AlreadyShown;
     if hidden || clients.monitors.is_empty() {
         return None;
     }
@@ -116,7 +120,9 @@ pub(super) fn monitor_line(clients: &Clients, call: &Call<'_>) -> Option<Reply> 
 fn whole_line(clients: &Clients, call: &Call<'_>) -> Option<Reply> {
     let by = match call.monitor_source {
         MonitorSource::ByScript => "lua".to_owned(),
-        MonitorSource::ByClient | MonitorSource::AlreadyShown => clients.peer(call.conn)?.to_string(),
+        MonitorSource::ByClient | MonitorSource::AlreadyShown => {
+            clients.peer(call.conn)?.to_string()
+        }
     };
     Some(line(call.now, &by, call.command, &call.argv))
 }

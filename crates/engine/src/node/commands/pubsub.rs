@@ -5,13 +5,13 @@
 
 use super::table::node;
 use super::{Call, Command, Outcome};
-use slotlab_keyspace::row::{CommandFlags, group, help, key, keys_from};
-use slotlab_keyspace::{CommandError, KeyPositions};
-use slotlab_common::primitives::glob::matches;
 use crate::node::Node;
 use crate::node::clients::ChannelKind;
-use slotlab_common::primitives::Reply;
 use bytes::Bytes;
+use slotlab_common::primitives::Reply;
+use slotlab_common::primitives::glob::matches;
+use slotlab_keyspace::row::{CommandFlags, group, help, key, keys_from};
+use slotlab_keyspace::{CommandError, KeyPositions};
 
 const SUBSCRIBING: CommandFlags = CommandFlags::PUBSUB
     .or(CommandFlags::NOSCRIPT)

@@ -7,15 +7,15 @@
 use super::index::look_up;
 use super::monitor::MonitorSource;
 use super::{Call, Outcome};
+use crate::node::Node;
+use crate::node::clients::Blocked;
+use crate::node::io::{ConnId, Outbox};
+use bytes::Bytes;
+use slotlab_common::primitives::{Argv, Reply, Time};
 use slotlab_keyspace::CommandError;
 use slotlab_keyspace::arguments::lower;
 use slotlab_keyspace::row::CommandFlags;
 use slotlab_keyspace::wait::BlockedOperation;
-use crate::node::Node;
-use crate::node::clients::Blocked;
-use crate::node::io::{ConnId, Outbox};
-use slotlab_common::primitives::{Argv, Reply, Time};
-use bytes::Bytes;
 
 const STREAM_DELETED: &str = "UNBLOCKED the stream key no longer exists";
 
@@ -76,8 +76,15 @@ impl Node {
     fn retry_pop(&mut self, now: Time, conn: ConnId, argv: Argv, out: &mut Outbox) {
         let Ok(command) = look_up(self.profile, &argv) else { return };
         // `may_block` is false so that a client that must keep waiting keeps its place in the queue.
-        let mut call =
-            Call { now, conn, argv, command, may_block: false, monitor_source: MonitorSource::AlreadyShown, out };
+        let mut call = Call {
+            now,
+            conn,
+            argv,
+            command,
+            may_block: false,
+            monitor_source: MonitorSource::AlreadyShown,
+            out,
+        };
         // The command was counted when it blocked.
         let changes = self.persistence.changes();
         let outcome = self.handle(&mut call);

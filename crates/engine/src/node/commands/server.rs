@@ -5,15 +5,15 @@
 use super::table::node;
 use super::unsimulated::not_simulated;
 use super::{Call, Command, Outcome, command_info, config, debug, info};
-use slotlab_keyspace::arguments::{int, is_keyword, text};
-use slotlab_keyspace::row::{CommandFlags, group};
-use slotlab_keyspace::{CommandError, KeyPositions};
 use crate::node::Node;
 use crate::node::clients::Blocked;
 use crate::node::dataset::Snapshot;
 use crate::node::persistence::Persistence;
 use crate::node::replication::PsyncOutcome;
 use slotlab_common::primitives::{Host, HostPort, Millis, Reply};
+use slotlab_keyspace::arguments::{int, is_keyword, text};
+use slotlab_keyspace::row::{CommandFlags, group};
+use slotlab_keyspace::{CommandError, KeyPositions};
 
 const ADMIN: CommandFlags = CommandFlags::ADMIN
     .or(CommandFlags::NOSCRIPT)
@@ -65,12 +65,18 @@ pub(super) const COMMANDS: &[Command] = &[
             .into()
         },
     ),
-    node("swapdb", 3, CommandFlags::WRITE.or(CommandFlags::FAST), KeyPositions::None, |node, call| {
-        if !node.config.cluster_enabled {
-            return not_simulated(node, call);
-        }
-        CommandError::text("ERR SWAPDB is not allowed in cluster mode").into()
-    }),
+    node(
+        "swapdb",
+        3,
+        CommandFlags::WRITE.or(CommandFlags::FAST),
+        KeyPositions::None,
+        |node, call| {
+            if !node.config.cluster_enabled {
+                return not_simulated(node, call);
+            }
+            CommandError::text("ERR SWAPDB is not allowed in cluster mode").into()
+        },
+    ),
     node("save", 1, OFFLINE.or(CommandFlags::NO_MULTI), KeyPositions::None, |node, call| {
         node.clients.stats.rdb_saves += 1;
         node.in_persistence(call.now, call.out, Persistence::save_and_log);
@@ -123,7 +129,8 @@ fn replicaof(node: &mut Node, call: &mut Call<'_>) -> Outcome {
 }
 
 fn replconf(node: &mut Node, call: &mut Call<'_>) -> Outcome {
-    let option = call.argv[1..].as_chunks::<2>().0.iter().rfind(|pair| is_keyword(&pair[0], "rdb-only"));
+    let option =
+        call.argv[1..].as_chunks::<2>().0.iter().rfind(|pair| is_keyword(&pair[0], "rdb-only"));
     if let (Some(pair), Some(client)) = (option, node.clients.get_mut(call.conn)) {
         client.rdb_only = pair[1] == "1";
     }

@@ -7,15 +7,15 @@
 use super::monitor::{MonitorSource, REDACTED, secret_indices};
 use super::table::node;
 use super::{Call, Command, Outcome};
-use slotlab_keyspace::arguments::{int, text};
-use slotlab_keyspace::row::{CommandFlags, help};
-use slotlab_keyspace::{CommandError, KeyPositions};
-use slotlab_common::model::Config;
 use crate::node::Node;
 use crate::node::clients::Clients;
 use crate::node::io::Effect;
-use slotlab_common::primitives::{Reply, Time};
 use bytes::Bytes;
+use slotlab_common::model::Config;
+use slotlab_common::primitives::{Reply, Time};
+use slotlab_keyspace::arguments::{int, text};
+use slotlab_keyspace::row::{CommandFlags, help};
+use slotlab_keyspace::{CommandError, KeyPositions};
 use std::collections::VecDeque;
 
 /// Maximum number of arguments in an entry.
@@ -136,7 +136,8 @@ fn get(node: &mut Node, call: &mut Call<'_>) -> Outcome {
             Ok(_) | Err(_) => return invalid().into(),
         },
         _ => {
-            return CommandError::UnknownOrArity { sub: text(&call.argv[1]), container: "SLOWLOG" }.into();
+            return CommandError::UnknownOrArity { sub: text(&call.argv[1]), container: "SLOWLOG" }
+                .into();
         }
     };
     let row = |entry: &Entry| {

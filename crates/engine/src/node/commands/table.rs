@@ -1,9 +1,9 @@
 //! The entries of the command table and their flags.
 
 use super::{Call, Outcome};
+use crate::node::Node;
 use slotlab_keyspace::KeyPositions;
 use slotlab_keyspace::row::{CommandRow, Executor, Handler};
-use crate::node::Node;
 
 pub use slotlab_keyspace::row::CommandFlags;
 

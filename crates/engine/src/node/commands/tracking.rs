@@ -7,14 +7,14 @@
 use super::monitor::MonitorSource;
 use super::table::node;
 use super::{Call, Command, Outcome};
-use slotlab_keyspace::arguments::{int, is_keyword, lower, text};
-use slotlab_keyspace::row::CommandFlags;
-use slotlab_keyspace::{CommandError, CommandResult, KeyPositions};
 use crate::node::Node;
 use crate::node::clients::{Tracking, TrackingMode};
 use crate::node::io::ConnId;
-use slotlab_common::primitives::Reply;
 use bytes::Bytes;
+use slotlab_common::primitives::Reply;
+use slotlab_keyspace::arguments::{int, is_keyword, lower, text};
+use slotlab_keyspace::row::CommandFlags;
+use slotlab_keyspace::{CommandError, CommandResult, KeyPositions};
 
 const CLIENT: CommandFlags =
     CommandFlags::NOSCRIPT.or(CommandFlags::LOADING).or(CommandFlags::STALE);
@@ -25,7 +25,8 @@ pub(super) const GETREDIR: Command =
     node("client|getredir", 2, CLIENT, KeyPositions::None, |node, call| {
         Reply::Int(redirect(node, call.conn)).into()
     });
-pub(super) const TRACKING: Command = node("client|tracking", -3, CLIENT, KeyPositions::None, tracking);
+pub(super) const TRACKING: Command =
+    node("client|tracking", -3, CLIENT, KeyPositions::None, tracking);
 pub(super) const TRACKINGINFO: Command =
     node("client|trackinginfo", 2, CLIENT, KeyPositions::None, info);
 
@@ -235,7 +236,8 @@ fn info(node: &mut Node, call: &mut Call<'_>) -> Outcome {
         let more = [("noloop", *no_loop), ("broken_redirect", *broken)];
         flags.extend(of_mode.iter().chain(&more).filter(|(_, on)| *on).map(|(name, _)| name));
     }
-    let prefixes = node.clients.tracked_keys.prefixes_of(call.conn).into_iter().map(Reply::Bulk).collect();
+    let prefixes =
+        node.clients.tracked_keys.prefixes_of(call.conn).into_iter().map(Reply::Bulk).collect();
     Reply::Map(vec![
         row("flags", Reply::Set(flags.into_iter().map(Reply::bulk).collect())),
         row("redirect", Reply::Int(redirect(node, call.conn))),

@@ -11,14 +11,14 @@ use super::monitor::MonitorSource;
 use super::table::node;
 use super::users::Denial;
 use super::{Call, Command, Outcome};
-use slotlab_keyspace::row::{CommandFlags, keys_from};
-use slotlab_keyspace::{CommandError, KeyPositions, Keyspace};
-use slotlab_common::model::Profile;
 use crate::node::Node;
 use crate::node::clients::{Transaction, Watched};
 use crate::node::io::{ConnId, Outbox};
-use slotlab_common::primitives::{Reply, Time};
 use bytes::Bytes;
+use slotlab_common::model::Profile;
+use slotlab_common::primitives::{Reply, Time};
+use slotlab_keyspace::row::{CommandFlags, keys_from};
+use slotlab_keyspace::{CommandError, KeyPositions, Keyspace};
 
 const QUICK: CommandFlags = CommandFlags::NOSCRIPT
     .or(CommandFlags::LOADING)
@@ -123,7 +123,8 @@ impl Node {
                 continue;
             }
             let (may_block, monitor_source) = (false, MonitorSource::ByClient);
-            let mut inner = Call { now, conn, argv, command, may_block, monitor_source, out: &mut *out };
+            let mut inner =
+                Call { now, conn, argv, command, may_block, monitor_source, out: &mut *out };
             let (outcome, line) = self.run_deferring_monitor(&mut inner);
             match outcome {
                 Outcome::Reply(reply) => self.reply(now, conn, reply, out),

@@ -6,9 +6,9 @@
 
 use super::table::node;
 use super::{Call, Command, Outcome};
+use crate::node::Node;
 use slotlab_keyspace::row::CommandFlags;
 use slotlab_keyspace::{CommandError, KeyPositions};
-use crate::node::Node;
 
 /// A command table entry for a command that is not simulated.
 pub(super) const fn unsimulated(

@@ -4,15 +4,15 @@
 //! `ACLDescribeSelectorCommandRules` (acl.c 7.0.15).
 
 use super::command_keys::keys_and_flags;
-use crate::node::commands::metadata::{MetadataTable, all_rows};
 use super::{Command, find};
-use slotlab_keyspace::arguments::is_keyword;
-use slotlab_keyspace::row::CommandFlags;
+use crate::node::Node;
+use crate::node::commands::metadata::{MetadataTable, all_rows};
+use bytes::Bytes;
 use slotlab_common::model::Config;
 use slotlab_common::model::config::AclUser;
-use crate::node::Node;
 use slotlab_common::primitives::order::Arrange;
-use bytes::Bytes;
+use slotlab_keyspace::arguments::is_keyword;
+use slotlab_keyspace::row::CommandFlags;
 use std::cmp::Reverse;
 use std::sync::Arc;
 
@@ -195,7 +195,12 @@ pub(crate) fn accepts_replica(master: Option<&Node>, config: &Config, replica: &
 }
 
 /// Whether the user's command rules allow the command. The last matching rule decides.
-fn may_run(facts: &MetadataTable, user: &AclUser, command: &Command, argument: Option<&Bytes>) -> bool {
+fn may_run(
+    facts: &MetadataTable,
+    user: &AclUser,
+    command: &Command,
+    argument: Option<&Bytes>,
+) -> bool {
     let is_about_it = |(_, subject): &&(bool, String)| match subject.strip_prefix('@') {
         Some(category) => is_covered(facts, command, category),
         None => {

@@ -2,11 +2,11 @@
 
 use super::unsimulated::unsimulated;
 use super::{Command, client_details, cluster, waits};
+use crate::node::slot_migration;
+use slotlab_common::model::Profile;
 use slotlab_keyspace::KeyPositions;
 use slotlab_keyspace::commands::versions;
 use slotlab_keyspace::row::{CommandFlags, GROW, READ, WRITE, key};
-use slotlab_common::model::Profile;
-use crate::node::slot_migration;
 
 /// Entries for commands that are not simulated and whose first argument is their key.
 macro_rules! on_one_key {

@@ -5,14 +5,14 @@
 use super::NO_REPLICAS_ERROR;
 use super::table::node;
 use super::{Call, Command, Outcome};
-use slotlab_keyspace::arguments::int;
-use slotlab_keyspace::row::CommandFlags;
-use slotlab_keyspace::{CommandError, KeyPositions};
-use slotlab_common::model::config::AppendFsync;
 use crate::node::Node;
 use crate::node::clients::Blocked;
 use crate::node::io::{ConnId, Outbox};
+use slotlab_common::model::config::AppendFsync;
 use slotlab_common::primitives::{Argv, Millis, Reply, Time};
+use slotlab_keyspace::arguments::int;
+use slotlab_keyspace::row::CommandFlags;
+use slotlab_keyspace::{CommandError, KeyPositions};
 use std::collections::BTreeMap;
 
 pub(super) const COMMANDS: &[Command] =
@@ -146,8 +146,11 @@ impl Node {
 
     /// Answers the clients whose waits are over.
     pub(super) fn serve_replica_waits(&mut self, now: Time, out: &mut Outbox) {
-        let over =
-            self.waits.pending.iter().filter(|(_, (offset, wait))| self.is_wait_satisfied(*offset, wait));
+        let over = self
+            .waits
+            .pending
+            .iter()
+            .filter(|(_, (offset, wait))| self.is_wait_satisfied(*offset, wait));
         for conn in over.map(|(conn, _)| *conn).collect::<Vec<_>>() {
             self.end_replica_wait(now, conn, out);
         }

@@ -9,19 +9,19 @@
 
 mod usage;
 
-use slotlab_keyspace::CommandResult;
-use slotlab_keyspace::arguments::{int, is_keyword};
-use slotlab_keyspace::db::ExpiredKeyPolicy;
-use slotlab_keyspace::dump::estimate_memory;
-use slotlab_keyspace::{CommandError, KeyPositions, Keyspace};
-use slotlab_common::model::Config;
 use crate::node::Node;
 use crate::node::clients::Clients;
 use crate::node::dataset::used_memory;
 use crate::node::io::Outbox;
 use crate::node::limits::MAX_EVICTION_SAMPLES;
-use slotlab_common::primitives::{Argv, Reply, Rng, Seed, Time};
 use bytes::Bytes;
+use slotlab_common::model::Config;
+use slotlab_common::primitives::{Argv, Reply, Rng, Seed, Time};
+use slotlab_keyspace::CommandResult;
+use slotlab_keyspace::arguments::{int, is_keyword};
+use slotlab_keyspace::db::ExpiredKeyPolicy;
+use slotlab_keyspace::dump::estimate_memory;
+use slotlab_keyspace::{CommandError, KeyPositions, Keyspace};
 use std::sync::Arc;
 use usage::{KeyUsage, Usage};
 

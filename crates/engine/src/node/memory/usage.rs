@@ -4,11 +4,11 @@
 //! remembered. In Redis: `evictionPoolPopulate`, `LFULogIncr`, `LFUDecrAndReturn` (evict.c 7.0.15).
 
 use super::{EvictionOrder, Settings};
-use slotlab_keyspace::Keyspace;
-use slotlab_keyspace::dump::estimate_memory;
+use bytes::Bytes;
 use slotlab_common::primitives::order::Arrange;
 use slotlab_common::primitives::{Rng, Time};
-use bytes::Bytes;
+use slotlab_keyspace::Keyspace;
+use slotlab_keyspace::dump::estimate_memory;
 use std::collections::BTreeMap;
 
 /// The LFU counter of a new key. It is above zero so that new keys are not evicted first.

@@ -2,16 +2,16 @@
 
 use super::job::{JobState, MigrationJob};
 use super::{pull, push};
-use slotlab_keyspace::arguments::{is_keyword, lower, text};
-use slotlab_keyspace::{CommandError, CommandResult};
-use slotlab_common::model::profile::AtomicMigration;
 use crate::node::Node;
 use crate::node::cluster::PeerIx;
 use crate::node::commands::cluster::{ADMIN, in_cluster_mode, row, slot};
 use crate::node::commands::{Call, Command};
 use crate::node::log::Level::Notice;
-use slotlab_common::primitives::{NodeId, Reply, Slot, SlotSet, Time};
 use bytes::Bytes;
+use slotlab_common::model::profile::AtomicMigration;
+use slotlab_common::primitives::{NodeId, Reply, Slot, SlotSet, Time};
+use slotlab_keyspace::arguments::{is_keyword, lower, text};
+use slotlab_keyspace::{CommandError, CommandResult};
 
 pub(in crate::node) const PULL_COMMANDS: &[Command] =
     &[row("cluster|migration", -4, ADMIN, |node, call| in_cluster_mode(node, call, migration))];
@@ -23,7 +23,9 @@ pub(in crate::node) const PUSH_COMMANDS: &[Command] = &[
             Ok(Reply::Array(node.slot_migrations().iter().map(job_status).collect()))
         })
     }),
-    row("cluster|cancelslotmigrations", 2, ADMIN, |node, call| in_cluster_mode(node, call, cancel_exports)),
+    row("cluster|cancelslotmigrations", 2, ADMIN, |node, call| {
+        in_cluster_mode(node, call, cancel_exports)
+    }),
 ];
 
 fn refuse<T>(text: impl Into<String>) -> Result<T, CommandError> {
@@ -248,7 +250,10 @@ fn job_status(job: &MigrationJob) -> Reply {
         ("slot_ranges", bulk_text(&job.ranges)),
     ];
     if !job.is_replicated {
-        fields.extend([("target_node", bulk_text(job.target)), ("source_node", bulk_text(job.source))]);
+        fields.extend([
+            ("target_node", bulk_text(job.target)),
+            ("source_node", bulk_text(job.source)),
+        ]);
     }
     fields.extend([
         ("create_time", time(job.created)),

@@ -1,9 +1,9 @@
 //! The state of one atomic slot migration on one of its nodes, and helpers that send its `CLUSTER SYNCSLOTS` messages.
 
-use slotlab_common::model::stream::{ClientData, ReplData};
 use crate::node::io::{ConnId, Outbox};
-use slotlab_common::primitives::{Argv, NodeId, Slot, SlotSet, Time};
 use bytes::Bytes;
+use slotlab_common::model::stream::{ClientData, ReplData};
+use slotlab_common::primitives::{Argv, NodeId, Slot, SlotSet, Time};
 use std::sync::Arc;
 
 /// Maximum number of messages kept per job, since a job may retry for hours.

@@ -24,11 +24,11 @@ use super::Node;
 use super::commands::keys_of;
 use super::io::{ConnId, Input, Outbox};
 
+use bytes::Bytes;
+use job::{send_commands, send_message};
 use slotlab_common::model::profile::AtomicMigration::{self, Pull, Push};
 use slotlab_common::model::stream::{ClientData, ReplData};
 use slotlab_common::primitives::{Argv, Millis, Slot, Time};
-use bytes::Bytes;
-use job::{send_commands, send_message};
 use std::sync::Arc;
 
 /// Sent each second, so that only a lost peer runs into `repl-timeout`.
@@ -169,8 +169,11 @@ impl Node {
                 }
             }),
             (input @ (Input::ConnectFailed { .. } | Input::Closed { .. }), Some(at)) => {
-                let reason =
-                    if let Input::ConnectFailed { reason, .. } = input { Some(reason) } else { None };
+                let reason = if let Input::ConnectFailed { reason, .. } = input {
+                    Some(reason)
+                } else {
+                    None
+                };
                 self.clients.closed(conn);
                 self.with_job(at, out, |node, job, out| {
                     if is_pull {

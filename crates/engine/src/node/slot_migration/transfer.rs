@@ -1,13 +1,13 @@
 //! Steps that Redis's and Valkey's atomic slot migration share: connecting, snapshotting keys, and taking over slots.
 
 use super::job::{MigrationJob, send_commands};
-use slotlab_keyspace::dump::dump;
 use crate::node::Node;
 use crate::node::cluster::PeerIx;
 use crate::node::io::{ConnId, Outbox, Port};
 use crate::node::journal::JournalEvent;
-use slotlab_common::primitives::{Argv, Millis, NodeId, SlotSet, Time};
 use bytes::Bytes;
+use slotlab_common::primitives::{Argv, Millis, NodeId, SlotSet, Time};
+use slotlab_keyspace::dump::dump;
 use std::sync::Arc;
 
 impl Node {

@@ -2,8 +2,8 @@
 
 use super::TestCluster;
 use slotlab_common::model::ServerEvent;
-use slotlab_common::model::server_event::Denial;
 use slotlab_common::model::message::Flags;
+use slotlab_common::model::server_event::Denial;
 
 fn failed_over(ring: &TestCluster) -> bool {
     ring.view(3).me().is_master() && ring.all(super::Cluster::state_ok)

@@ -11,7 +11,9 @@ fn six_nodes_that_met_through_one_know_each_other_by_name() {
         ring.meet(ix, 0);
     }
     let took = ring.run_until(|ring| {
-        ring.all(|view| view.known_count() == 6 && view.peers().all(|(_, peer)| !peer.in_handshake()))
+        ring.all(|view| {
+            view.known_count() == 6 && view.peers().all(|(_, peer)| !peer.in_handshake())
+        })
     });
     assert!(took < 4000, "gossip spreads names within some seconds, not {took} ms");
     assert!(ring.all(|view| view.me().ip().is_some()), "everybody has learnt its own address");
@@ -54,7 +56,10 @@ fn two_fresh_masters_with_one_epoch_are_told_apart() {
     let epochs = [0, 1].map(|ix| ring.view(ix).me().config_epoch());
     assert_ne!(epochs[0], epochs[1]);
     let smaller = usize::from(ring.id(1) < ring.id(0));
-    assert_eq!(ring.reporters(|fact| matches!(fact, ServerEvent::EpochCollision { .. })), [smaller]);
+    assert_eq!(
+        ring.reporters(|fact| matches!(fact, ServerEvent::EpochCollision { .. })),
+        [smaller]
+    );
 }
 
 #[test]

@@ -28,7 +28,8 @@ fn a_replica_to_spare_goes_to_an_orphaned_master() {
     let mut ring = TestCluster::cluster(3, 4, 32, 2000);
     let orphan = ring.id(1);
     ring.kill(4);
-    let movers = |ring: &TestCluster| ring.reporters(|fact| matches!(fact, ServerEvent::Migrating { .. }));
+    let movers =
+        |ring: &TestCluster| ring.reporters(|fact| matches!(fact, ServerEvent::Migrating { .. }));
     let took = ring.run_until(|ring| !movers(ring).is_empty());
     assert!((7000..9500).contains(&took), "real replicas leave after 7.4 to 8.3 s, not {took} ms");
     let [mover] = movers(&ring)[..] else { panic!("one goes") };

@@ -9,14 +9,14 @@ mod manual;
 mod migration;
 mod restart;
 
-use slotlab_common::model::message::Message;
-use slotlab_common::model::spec::Server;
-use slotlab_common::model::stream::ClientData;
-use slotlab_common::model::{Cards, Config, Epoch, ServerEvent};
 use crate::node::Node;
 use crate::node::cluster::{Cluster, PeerIx};
 use crate::node::io::{ConnId, Effect, Input, Outbox, Port};
 use crate::node::persistence::Disk;
+use slotlab_common::model::message::Message;
+use slotlab_common::model::spec::Server;
+use slotlab_common::model::stream::ClientData;
+use slotlab_common::model::{Cards, Config, Epoch, ServerEvent};
 use slotlab_common::primitives::{HostPort, Millis, NodeId, Rng, Seed, Slot, SlotSet, Time};
 use std::collections::{BTreeMap, VecDeque};
 use std::net::SocketAddr;

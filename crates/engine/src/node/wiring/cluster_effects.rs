@@ -2,14 +2,14 @@
 //!
 //! In Redis: `replicationSetMaster`, `disconnectAllBlockedClients`, `emptyData`, `delKeysInSlot`.
 
-use slotlab_keyspace::Keyspace;
-use slotlab_common::model::ServerEvent;
 use crate::node::clients::{Blocked, Clients};
 use crate::node::cluster::{ClusterEffect, DataSide};
 use crate::node::io::{ConnId, Outbox};
-use crate::node::replication::{ReplicationIo, Replication, SyncContext};
+use crate::node::replication::{Replication, ReplicationIo, SyncContext};
 use crate::node::step::StepContext;
+use slotlab_common::model::ServerEvent;
 use slotlab_common::primitives::{HostPort, NodeId, Reply, Slot, SlotSet, Time};
+use slotlab_keyspace::Keyspace;
 
 const ROLE_CHANGED: &str = "UNBLOCKED force unblock from blocking operation, instance state \
     changed (master -> replica?)";

@@ -3,12 +3,12 @@
 //!
 //! In Redis: `freeClient`, `writeToClient` (networking.c).
 
-use slotlab_common::model::Cards;
-use slotlab_common::model::profile::Section;
-use slotlab_common::model::stream::ClientData;
 use crate::node::Node;
 use crate::node::clients::Client;
 use crate::node::io::{ConnId, Effect, Outbox};
+use slotlab_common::model::Cards;
+use slotlab_common::model::profile::Section;
+use slotlab_common::model::stream::ClientData;
 use slotlab_common::primitives::{NodeId, Reply, Time};
 use std::net::SocketAddr;
 
@@ -67,7 +67,11 @@ impl Node {
     /// The number of bus connections, assuming an inbound and an outbound link for every other node. In Redis:
     /// `getClusterConnectionsCount`.
     pub(in crate::node) fn bus_connections(&self) -> usize {
-        if self.config.cluster_enabled { 2 * self.cluster.known_count().saturating_sub(1) } else { 0 }
+        if self.config.cluster_enabled {
+            2 * self.cluster.known_count().saturating_sub(1)
+        } else {
+            0
+        }
     }
 
     /// Closes a connection and discards the output that has not been passed to the kernel yet.

@@ -2,14 +2,14 @@
 //!
 //! In Redis: `main`, `serverCron` (server.c). Spec: replication 9, bus 9.
 
-use slotlab_common::model::ServerEvent;
-use slotlab_common::model::server_event::Role;
 use crate::node::Node;
 use crate::node::cluster::Cluster;
 use crate::node::io::Outbox;
 use crate::node::log::Level::Notice;
 use crate::node::persistence::{Disk, InMemory, Persistence, READY};
 use crate::node::replication::Replication;
+use slotlab_common::model::ServerEvent;
+use slotlab_common::model::server_event::Role;
 use slotlab_common::primitives::Time;
 
 impl Node {
@@ -35,7 +35,9 @@ impl Node {
         if !is_replica && !self.keyspace.is_empty() {
             self.in_cluster(now, out, Cluster::verify_config_with_data);
         }
-        out.record_event(ServerEvent::Started { role: if is_replica { Role::Replica } else { Role::Master } });
+        out.record_event(ServerEvent::Started {
+            role: if is_replica { Role::Replica } else { Role::Master },
+        });
         if !self.persistence.is_starting(now) {
             out.log.write(Notice, READY);
         }

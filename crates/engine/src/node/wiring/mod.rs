@@ -10,7 +10,6 @@ mod disk;
 mod stream;
 mod sync;
 
-use slotlab_keyspace::Keyspace;
 use crate::node::Node;
 use crate::node::clients::{ClientContext, Clients};
 use crate::node::cluster::{BusContext, Cluster, ClusterEffect, DataSide};
@@ -19,8 +18,9 @@ use crate::node::migrate::{Migrated, Migrations};
 use crate::node::persistence::{DiskContext, InMemory, Persistence};
 use crate::node::replication::{Replication, SyncContext};
 use crate::node::step::StepContext;
-use slotlab_common::primitives::{HostPort, NodeId, Time};
 use cluster_effects::OtherSubsystems;
+use slotlab_common::primitives::{HostPort, NodeId, Time};
+use slotlab_keyspace::Keyspace;
 
 impl Node {
     #[inline]
@@ -91,7 +91,10 @@ impl Node {
     pub(super) fn replicate(&mut self, now: Time, at: Option<HostPort>, out: &mut Outbox) {
         let (cluster, mut others, mut cx) = self.subsystems(now, out);
         let master = cluster.my_master().unwrap_or(NodeId::ZERO);
-        others.draw(at.map_or(ClusterEffect::BecomeMaster, |at| ClusterEffect::Replicate { master, at }), &mut cx);
+        others.draw(
+            at.map_or(ClusterEffect::BecomeMaster, |at| ClusterEffect::Replicate { master, at }),
+            &mut cx,
+        );
     }
 
     #[inline]

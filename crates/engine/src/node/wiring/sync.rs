@@ -2,13 +2,13 @@
 //!
 //! In Redis: `replicationCron`, `readSyncBulkPayload`, `startBgsaveForReplication`. Spec: replication 3 and 4.
 
-use slotlab_keyspace::Keyspace;
-use slotlab_common::model::stream::ClientData;
 use crate::node::Node;
 use crate::node::dataset::SavedSnapshot;
 use crate::node::io::{ConnId, Outbox};
 use crate::node::replication::{FromMaster, LoadMode, Replication};
+use slotlab_common::model::stream::ClientData;
 use slotlab_common::primitives::Time;
+use slotlab_keyspace::Keyspace;
 
 impl Node {
     /// Runs once a second, starting with the process's first cron tick.

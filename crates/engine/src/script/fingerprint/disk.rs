@@ -1,9 +1,12 @@
 //! A node's files in a fingerprint. Every string here is part of the stored format.
 
 use super::encoder::{Encode, Encoder};
-use slotlab_common::model::config::{Allowed, AppendFsync, ClientClass, Config, ConfigFile, EndpointType, Events, OutputLimit, OutputLimits};
 use crate::node::dataset::SavedSnapshot;
 use crate::node::persistence::{AofFiles, Disk};
+use slotlab_common::model::config::{
+    Allowed, AppendFsync, ClientClass, Config, ConfigFile, EndpointType, Events, OutputLimit,
+    OutputLimits,
+};
 
 impl Encode for Disk {
     fn encode(&self, out: &mut Encoder) {

@@ -1,8 +1,8 @@
 //! Writes values in the text syntax that fingerprints are defined on, and hashes that text with FNV-1a as it is
 //! written.
 
-use slotlab_common::primitives::{Host, Millis, NodeId, SlotSet, Time};
 use bytes::Bytes;
+use slotlab_common::primitives::{Host, Millis, NodeId, SlotSet, Time};
 use std::fmt::{self, Display, Write};
 use std::net::IpAddr;
 use std::sync::Arc;

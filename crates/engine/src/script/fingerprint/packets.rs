@@ -1,10 +1,10 @@
 //! Packets in flight in a fingerprint. Every string here is part of the stored format.
 
 use super::encoder::{Encode, Encoder};
+use crate::sim::{PacketId, PacketInfo, PacketKind, Place};
 use slotlab_common::model::interned::CardNo;
 use slotlab_common::model::message::{Body, Epoch, Flags, Gossip, Header, Message, MessageKind};
 use slotlab_common::model::spec::Port;
-use crate::sim::{PacketId, PacketKind, PacketInfo, Place};
 use std::num::NonZeroU32;
 
 impl Encode for PacketInfo {

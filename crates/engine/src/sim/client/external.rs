@@ -10,20 +10,20 @@
 //!
 //! The real sockets are in the `serve` crate. External clients never get the replication stream.
 
-use slotlab_common::model::action::{Place, RuleEffect};
-use slotlab_common::model::spec::ContainerIx;
-use slotlab_common::model::stream::ClientData;
 use crate::node::io::{ConnId, Port};
 use crate::sim::World;
 use crate::sim::client::{ClientEvent, ClientKind};
 use crate::sim::connection::EndpointOwner;
-use crate::sim::entry::{Log, ExternalReply, Trace};
+use crate::sim::entry::{ExternalReply, Log, Trace};
 use crate::sim::ids::{ClientId, EntryId};
 use crate::sim::packet::Payload;
 use crate::sim::route::NetworkRoute;
 use crate::sim::socket_buffers::buffered_len;
 use crate::sim::transport::Dial;
 use bytes::Bytes;
+use slotlab_common::model::action::{Place, RuleEffect};
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::model::stream::ClientData;
 use std::net::SocketAddrV4;
 
 /// The connection of an external client.
@@ -94,12 +94,17 @@ impl World {
     /// Whether a network rule refuses the host's connections to the server at an address.
     pub fn rejects_host(&self, at: SocketAddrV4) -> bool {
         let verdict = |ix| self.network.verdict(Place::Host, Place::Container(ix), Port::Client);
-        matches!(self.listener_for_host(at).map(verdict), Some(RuleEffect::Reject | RuleEffect::Reset))
+        matches!(
+            self.listener_for_host(at).map(verdict),
+            Some(RuleEffect::Reject | RuleEffect::Reset)
+        )
     }
 
     fn listener_for_host(&self, address: SocketAddrV4) -> Option<ContainerIx> {
         match self.route(self.namespace_ref(Place::Host), None, address) {
-            NetworkRoute::Reachable { namespace, address, .. } => self.listener(namespace, address).map(|(ix, _)| ix),
+            NetworkRoute::Reachable { namespace, address, .. } => {
+                self.listener(namespace, address).map(|(ix, _)| ix)
+            }
             NetworkRoute::NoRoute | NetworkRoute::Unreachable | NetworkRoute::Dropped => None,
         }
     }
@@ -109,7 +114,9 @@ impl World {
     pub(in crate::sim) fn end_with_reset(&mut self, conn: ConnId) {
         if let Some(outside) = self.external_at(conn) {
             outside.is_reset = true;
-        } else if let Some(EndpointOwner::Client(client)) = self.connections.get(conn).map(|it| it.ends[0]) {
+        } else if let Some(EndpointOwner::Client(client)) =
+            self.connections.get(conn).map(|it| it.ends[0])
+        {
             self.reset_socket(client, conn);
         }
     }
@@ -136,7 +143,12 @@ impl World {
     }
 
     /// Records that an external client's real socket has accepted `bytes` of its replies.
-    pub(in crate::sim) fn on_external_accepted(&mut self, client: ClientId, bytes: u64, log: &mut dyn Log) {
+    pub(in crate::sim) fn on_external_accepted(
+        &mut self,
+        client: ClientId,
+        bytes: u64,
+        log: &mut dyn Log,
+    ) {
         let Some(outside) = self.external_mut(client) else { return };
         outside.unread = outside.unread.saturating_sub(bytes);
         let conn = outside.conn;
@@ -195,7 +207,8 @@ impl World {
             }
             ClientEvent::Reply(reply, protocol) => {
                 self.external_reply_count += 1;
-                let (seq, at, after) = (self.external_reply_count, self.now, EntryId(self.entry_count));
+                let (seq, at, after) =
+                    (self.external_reply_count, self.now, EntryId(self.entry_count));
                 trace.log.answer(ExternalReply {
                     seq,
                     at,
@@ -209,7 +222,8 @@ impl World {
                 if self.external_mut(client).is_some_and(|it| it.is_reset || !it.open) {
                     trace.log.connection_reset(client);
                 }
-                let cut = self.external_mut(client).is_some_and(|outside| outside.has_partial_reply);
+                let cut =
+                    self.external_mut(client).is_some_and(|outside| outside.has_partial_reply);
                 trace.log.hung_up(client, cut);
                 self.end_client(client, trace.log);
             }

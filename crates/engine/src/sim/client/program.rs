@@ -9,15 +9,9 @@ mod start;
 mod stdin;
 
 use super::{ClientEvent, ClientKind};
-use slotlab_client_tools::cli::io::{CliAnswer, CliStep, LinkId, Output, OutputStream, Request, StepOutcome};
-use slotlab_client_tools::client::machine::ClientInput;
-use slotlab_client_tools::manager::Process;
-use slotlab_common::model::action::Place;
-use slotlab_common::model::spec::{ContainerIx, Program};
 use crate::node::io::ConnId;
-use slotlab_common::primitives::{Millis, Reply, Time};
 use crate::sim::World;
-use crate::sim::entry::{Cause, EntryKind, Log, Trace, EntrySource};
+use crate::sim::entry::{Cause, EntryKind, EntrySource, Log, Trace};
 use crate::sim::event_queue::Event;
 use crate::sim::ids::{ClientId, EntryId};
 use crate::sim::terminal::procedure::ProcedureEnd;
@@ -25,6 +19,14 @@ use crate::sim::workload::Workload;
 use bytes::Bytes;
 use operations::OpenOperations;
 use shell_script::ContainerScript;
+use slotlab_client_tools::cli::io::{
+    CliAnswer, CliStep, LinkId, Output, OutputStream, Request, StepOutcome,
+};
+use slotlab_client_tools::client::machine::ClientInput;
+use slotlab_client_tools::manager::Process;
+use slotlab_common::model::action::Place;
+use slotlab_common::model::spec::{ContainerIx, Program};
+use slotlab_common::primitives::{Millis, Reply, Time};
 use std::collections::{BTreeMap, VecDeque};
 
 /// How long a read takes after the end of input. A real one returns at once, so a program that keeps reading spins; the
@@ -292,7 +294,8 @@ impl World {
             Request::ReadBytes { max_bytes } => {
                 let program = self.program_mut(client)?;
                 if program.has_read_eof {
-                    let (at, wake_seq) = (self.now + READ_AT_EOF_DELAY, self.program_mut(client)?.wake_seq);
+                    let (at, wake_seq) =
+                        (self.now + READ_AT_EOF_DELAY, self.program_mut(client)?.wake_seq);
                     self.event_queue.add(at, Event::WakeProgram { client, wake_seq });
                     return None;
                 }

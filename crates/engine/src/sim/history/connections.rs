@@ -5,14 +5,14 @@
 
 use super::record::AttemptId;
 use super::{ClientKind, Response};
-use slotlab_common::model::action::Place;
-use slotlab_common::model::spec::ContainerIx;
 use crate::node::io::ConnId;
 use crate::node::journal::JournalEvent;
-use slotlab_common::primitives::{Argv, Reply};
 use crate::sim::World;
 use crate::sim::connection::EndpointOwner;
 use crate::sim::ids::{ClientId, Pid};
+use slotlab_common::model::action::Place;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::{Argv, Reply};
 use std::collections::VecDeque;
 use std::mem::take;
 use triomphe::Arc;

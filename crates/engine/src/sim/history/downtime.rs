@@ -4,11 +4,11 @@
 //! retried or stalled in between. Writes to other shards do not end it.
 
 use super::{Attempt, ClientKind, Operation, Outcome, Response};
+use crate::sim::World;
+use crate::sim::ids::ClientId;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::order::Arrange;
 use slotlab_common::primitives::{Millis, Time};
-use crate::sim::World;
-use crate::sim::ids::ClientId;
 use std::cell::LazyCell;
 use std::collections::BTreeMap;
 

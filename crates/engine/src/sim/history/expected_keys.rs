@@ -4,14 +4,14 @@
 //! A node reports only its own changes. Replication, loading a file, migrating keys and dropping those of a lost slot
 //! neither create nor delete a key. Unlike the history of operations, this data is never truncated.
 
+use crate::node::Node;
+use crate::sim::World;
+use bytes::Bytes;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::{Slot, SlotSet, Time};
 use slotlab_keyspace::Keyspace;
 use slotlab_keyspace::key_tracking::{KeyChange, SlotSummary};
 use slotlab_keyspace::slot_table::SlotTable;
-use slotlab_common::model::spec::ContainerIx;
-use crate::node::Node;
-use slotlab_common::primitives::{Slot, SlotSet, Time};
-use crate::sim::World;
-use bytes::Bytes;
 use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
 use std::mem::take;

@@ -4,11 +4,11 @@
 
 use super::record::AttemptId;
 use super::{Attempt, History, OperationId};
-use slotlab_keyspace::Keyspace;
+use bytes::Bytes;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Slot;
 use slotlab_common::primitives::write_id::WriteId;
-use bytes::Bytes;
+use slotlab_keyspace::Keyspace;
 use std::collections::BTreeMap;
 use triomphe::Arc;
 

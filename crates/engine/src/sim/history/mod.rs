@@ -45,8 +45,8 @@ pub(in crate::sim) use survival::SurvivalTracker;
 
 use super::World;
 use super::ids::EntryId;
-use slotlab_common::primitives::Time;
 use paged::Paged;
+use slotlab_common::primitives::Time;
 
 /// The estimated size above which the oldest operations are dropped: about 100,000 small writes.
 const DEFAULT_LIMIT_BYTES: usize = 64 << 20;

@@ -1,12 +1,12 @@
 //! One operation of a client: its command, its attempts and its outcome.
 
-use slotlab_keyspace::row::CommandFlags;
-use slotlab_common::model::spec::ContainerIx;
 use crate::node::commands::{command_of, keys_of};
-use slotlab_common::primitives::write_id::WriteId;
-use slotlab_common::primitives::{Argv, Reply, Slot, Time};
 use crate::sim::ids::{ClientId, EntryId};
 use bytes::Bytes;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::write_id::WriteId;
+use slotlab_common::primitives::{Argv, Reply, Slot, Time};
+use slotlab_keyspace::row::CommandFlags;
 
 /// The number of an operation in its run. A replay gives the same numbers.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]

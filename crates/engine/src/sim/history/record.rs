@@ -5,16 +5,16 @@ use super::{
     Applied, Attempt, Change, ChangeKind, ClientKind, Operation, OperationId, Outcome, Push,
     Response, SMALL_LIST_DIVISOR,
 };
+use crate::node::journal::TransactionState;
+use crate::sim::World;
+use crate::sim::entry::{EntryKind, EntrySource, Log, Trace};
+use crate::sim::ids::{ClientId, EntryId};
+use crate::sim::workload::{Write, WriteOutcome};
 use slotlab_common::model::ServerEvent;
 use slotlab_common::model::spec::ContainerIx;
-use crate::node::journal::TransactionState;
 use slotlab_common::primitives::resp::Protocol;
 use slotlab_common::primitives::write_id::WriteId;
 use slotlab_common::primitives::{Argv, Reply, Slot, Time};
-use crate::sim::World;
-use crate::sim::entry::{EntryKind, Log, Trace, EntrySource};
-use crate::sim::ids::{ClientId, EntryId};
-use crate::sim::workload::{Write, WriteOutcome};
 use std::collections::BTreeSet;
 
 const MAX_REPLY_BYTES: usize = 16 << 10;
@@ -234,15 +234,23 @@ impl World {
             let Some(loss) = write.loss() else { continue };
             if let Some((sequence, key)) = write.seq.zip(write.command.get(1)) {
                 let (slot, key) = (Slot::of(key), String::from_utf8_lossy(key).into_owned());
-                let report =
-                    Write { sequence, key, slot, sent_at: write.started_at, outcome: WriteOutcome::Lost };
+                let report = Write {
+                    sequence,
+                    key,
+                    slot,
+                    sent_at: write.started_at,
+                    outcome: WriteOutcome::Lost,
+                };
                 entries.push((EntrySource::Client(write.client), EntryKind::Write(report)));
             }
             let changed = write.applied().flat_map(Applied::keys);
             for key in changed
                 .filter(|key| keys.insert(key.clone()) && self.tracker.index.has_lost_write(key))
             {
-                entries.push((EntrySource::Container(loss.node), EntryKind::Server(ServerEvent::WriteLost { key })));
+                entries.push((
+                    EntrySource::Container(loss.node),
+                    EntryKind::Server(ServerEvent::WriteLost { key }),
+                ));
             }
         }
         for (who, what) in entries {

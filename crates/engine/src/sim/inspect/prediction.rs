@@ -1,16 +1,16 @@
 //! Predictions from the current state: which server a connection would reach, and which containers are about to start
 //! or stop.
 
-use slotlab_common::model::Config;
-use slotlab_common::model::action::Place;
-use slotlab_common::model::spec::ContainerIx;
 use crate::node::clients::PausePurpose;
 use crate::node::io::Port;
-use slotlab_common::primitives::{Host, HostPort};
 use crate::sim::World;
 use crate::sim::connection::EndpointOwner;
 use crate::sim::route::NetworkRoute;
 use crate::sim::runtime::RuntimeState;
+use slotlab_common::model::Config;
+use slotlab_common::model::action::Place;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::{Host, HostPort};
 use std::net::{IpAddr, SocketAddrV4};
 
 impl World {

@@ -3,14 +3,14 @@
 
 use super::Viewpoint;
 use super::status::NodeKeys;
-use slotlab_keyspace::Keyspace;
-use slotlab_common::model::action::Place;
-use slotlab_common::model::spec::ContainerIx;
 use crate::node::Node;
 use crate::node::dataset::SavedSnapshot;
-use slotlab_common::primitives::Slot;
 use crate::sim::World;
 use crate::sim::availability::SlotStatus;
+use slotlab_common::model::action::Place;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::Slot;
+use slotlab_keyspace::Keyspace;
 use slotlab_persistence::data_files::data_files;
 use std::collections::BTreeMap;
 

@@ -2,13 +2,13 @@
 
 use super::datasets::{Dataset, Routes, Storage};
 use super::status::{KeyCounts, KeyDetails, KeyState, KeyStatus};
-use slotlab_keyspace::key_tracking::SlotSummary;
-use slotlab_keyspace::{Keyspace, Value};
+use crate::sim::World;
+use bytes::Bytes;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Slot;
 use slotlab_common::primitives::order::Arrange;
-use crate::sim::World;
-use bytes::Bytes;
+use slotlab_keyspace::key_tracking::SlotSummary;
+use slotlab_keyspace::{Keyspace, Value};
 
 /// A dataset's role for a slot. Keys are looked up in this order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

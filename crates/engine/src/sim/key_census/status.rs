@@ -1,8 +1,8 @@
 //! The result types of a key census: the state of a key, and counts by state and by node.
 
+use bytes::Bytes;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::{Slot, Time};
-use bytes::Bytes;
 use std::iter::Sum;
 use std::ops::{Add, AddAssign};
 

@@ -62,7 +62,8 @@ impl ProjectSource {
     pub(super) fn unmodelled_key(&self, other: &ProjectSource, service: &str) -> Option<String> {
         const KNOWN: &str = "command configs container_name entrypoint env_file environment expose \
             healthcheck hostname image labels logging networks ports restart secrets volumes";
-        let read = |it: &ProjectSource| it.definitions.get(service)?.parse::<serde_json::Value>().ok();
+        let read =
+            |it: &ProjectSource| it.definitions.get(service)?.parse::<serde_json::Value>().ok();
         let (old, new) = (read(self)?, read(other)?);
         let mut keys = old.as_object()?.keys().chain(new.as_object()?.keys());
         keys.find(|key| old[*key] != new[*key] && !KNOWN.split(' ').any(|it| it == *key)).cloned()
@@ -90,7 +91,8 @@ impl Baseline {
     /// Reads the files with all their profiles; `None` if they define nothing.
     pub(super) fn read(caller: Caller, files: Files, running: &Spec) -> Option<Baseline> {
         let caller = Caller { profiles: vec!["*".into()], ..caller };
-        let LoadedProject { spec, diagnostics, .. } = compose::read_joining(&caller, &files, running);
+        let LoadedProject { spec, diagnostics, .. } =
+            compose::read_joining(&caller, &files, running);
         let defined = spec?;
         Some(Baseline {
             running: restore_project_spec(running.clone(), &defined),
@@ -152,7 +154,9 @@ fn restore_project_spec(mut spec: Spec, defined: &Spec) -> Spec {
             continue;
         };
         let is_dynamic = |ip| {
-            base.addresses.iter().any(|(network, it)| *it == ip && base.dynamic_networks.contains(network))
+            base.addresses
+                .iter()
+                .any(|(network, it)| *it == ip && base.dynamic_networks.contains(network))
         };
         namespace.dynamic_networks =
             namespace.addresses.iter().filter(|it| is_dynamic(it.1)).map(|it| it.0).collect();

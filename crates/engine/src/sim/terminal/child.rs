@@ -1,9 +1,9 @@
 //! The program that a script has started, and the output that it captures for that script.
 
 use slotlab_client_tools::cli::{Note, Output, OutputStream};
+use slotlab_client_tools::shell::SyscallResult;
 use slotlab_common::model::action::Place;
 use slotlab_common::primitives::Time;
-use slotlab_client_tools::shell::SyscallResult;
 
 /// The maximum output of one program that a pipe captures. The shell's text limit rejects more.
 const MAX_CAPTURED_BYTES: usize = 4 << 20;
@@ -47,6 +47,10 @@ impl Child {
         }
         let [out, err] = self.captured;
         let err = Output { stream: OutputStream::Stderr, bytes: err.into(), notes: self.notes };
-        SyscallResult::Ended { code, stdout: String::from_utf8_lossy(&out).into(), stderr: err.parts() }
+        SyscallResult::Ended {
+            code,
+            stdout: String::from_utf8_lossy(&out).into(),
+            stderr: err.parts(),
+        }
     }
 }

@@ -1,10 +1,10 @@
 //! Records each `redis-cli` that a shell line starts, so that an export can repeat these calls without running the line.
 
 use super::Spawn;
+use crate::sim::{ClientId, EntryId, World};
 use slotlab_common::model::action::Place;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Time;
-use crate::sim::{ClientId, EntryId, World};
 
 /// The oldest calls are dropped above this size.
 const MAX_BYTES: usize = 16 << 20;

@@ -1,8 +1,8 @@
 //! Docker's ids, derived from names so that every replay shows the same.
 
+use sha1::{Digest, Sha1};
 use slotlab_common::model::Spec;
 use slotlab_common::model::spec::ContainerIx;
-use sha1::{Digest, Sha1};
 
 /// An id of 64 hexadecimal digits.
 pub(super) fn long_id(project: &str, name: &str) -> String {

@@ -2,17 +2,17 @@
 
 use super::baseline::is_definition;
 use super::{Origin, TerminalState};
+use crate::sim::World;
+use crate::sim::entry::Trace;
+use crate::sim::ids::ClientId;
 use slotlab_client_tools::cli::{Note, OutputPart};
 use slotlab_client_tools::compose::{self, Caller, Files, HOME, HOST_FOLDER, ROOT_VARIABLE};
+use slotlab_client_tools::shell::ShellSession;
+use slotlab_client_tools::shell::data_files::skipped_data_removal;
 use slotlab_common::model::action::{Action, Place};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::model::start::StartCommand;
 use slotlab_common::primitives::Time;
-use slotlab_client_tools::shell::ShellSession;
-use slotlab_client_tools::shell::data_files::skipped_data_removal;
-use crate::sim::World;
-use crate::sim::entry::Trace;
-use crate::sim::ids::ClientId;
 use std::sync::Arc;
 
 /// The path of the generated Compose file that represents a command line's options.
@@ -181,7 +181,12 @@ impl World {
             let variables = [("HOME", HOME), ("USER", "slotlab")]
                 .map(|(name, value)| (name.to_owned(), value.to_owned()));
             let (folder, hostname) = (self.project_folder(), "localhost".to_owned());
-            let start = StartCommand { variables: variables.into(), folder, hostname, ..StartCommand::default() };
+            let start = StartCommand {
+                variables: variables.into(),
+                folder,
+                hostname,
+                ..StartCommand::default()
+            };
             let mut session = ShellSession::new(&start);
             if self.article_host().is_some() {
                 SYSTEM_FOLDERS.split(' ').for_each(|path| session.set_folder(path));
@@ -196,7 +201,8 @@ impl World {
         let Place::Container(ix) = at else {
             let session = self.host_session();
             self.terminal_mut().sessions.insert(at, session.clone());
-            let addresses = self.spec.host_addresses.iter().map(ToString::to_string).take(1).collect();
+            let addresses =
+                self.spec.host_addresses.iter().map(ToString::to_string).take(1).collect();
             return (
                 session,
                 StartCommand { hostname: "localhost".into(), addresses, ..StartCommand::default() },
@@ -224,7 +230,11 @@ impl World {
         }
         (
             session.clone(),
-            StartCommand { hostname: start.hostname, addresses: start.addresses, ..StartCommand::default() },
+            StartCommand {
+                hostname: start.hostname,
+                addresses: start.addresses,
+                ..StartCommand::default()
+            },
         )
     }
 

@@ -1,11 +1,11 @@
 //! Stops a procedure (a whole script run on the host) as not simulated if it restarts or recreates a server whose real
 //! files or release would give a different result.
 
+use crate::sim::World;
 use slotlab_client_tools::compose::LoadedProject;
 use slotlab_client_tools::compose::gaps::{GapKind, ServerGap, is_compatibility_simulated};
 use slotlab_common::model::Profile;
 use slotlab_common::model::spec::{Container, ContainerIx, Program, Server};
-use crate::sim::World;
 
 /// The directives whose change is not simulated: a simulated disk has no paths, and no client is refused as remote.
 const UNCHANGEABLE: [&str; 8] = [
@@ -88,8 +88,10 @@ impl World {
     /// way that is not simulated.
     #[inline(never)]
     pub(super) fn check_deployment(&mut self, before: &PreviousServers, created: &[ContainerIx]) {
-        let programs: Vec<ContainerIx> =
-            created.iter().flat_map(|ix| self.inner_programs(*ix).into_iter().chain([*ix])).collect();
+        let programs: Vec<ContainerIx> = created
+            .iter()
+            .flat_map(|ix| self.inner_programs(*ix).into_iter().chain([*ix]))
+            .collect();
         let releases: Vec<_> = programs.iter().filter_map(|ix| self.node_release(*ix)).collect();
         let mixed = releases.iter().find_map(|new| {
             let mut others = before.releases.iter().chain(&releases);
@@ -144,8 +146,11 @@ fn lost_files(old: &Container, new: &Container) -> Option<String> {
 
 fn unsimulated_change(old: &Server, new: &Server) -> Option<String> {
     // A server with an invalid configuration reads no data.
-    UNCHANGEABLE.iter().filter(|_| old.config_error.is_none() && new.config_error.is_none()).find_map(|name| {
-        let (before, after) = (old.config.get(name)?, new.config.get(name)?);
-        (before != after).then(|| format!("{name} {before} → {after}"))
-    })
+    UNCHANGEABLE
+        .iter()
+        .filter(|_| old.config_error.is_none() && new.config_error.is_none())
+        .find_map(|name| {
+            let (before, after) = (old.config.get(name)?, new.config.get(name)?);
+            (before != after).then(|| format!("{name} {before} → {after}"))
+        })
 }

@@ -3,12 +3,12 @@
 //! Invariant: a tag counts only if it selects the version that runs. A lab that runs Redis 7.0 under `redis:latest`
 //! therefore shows 7.0, and stays on it.
 
+use crate::sim::World;
 use slotlab_client_tools::compose::{self, Caller, Files, server_choice};
+use slotlab_client_tools::shell::ShellSession;
 use slotlab_common::model::Profile;
 use slotlab_common::model::action::Place;
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_client_tools::shell::ShellSession;
-use crate::sim::World;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -94,7 +94,8 @@ impl World {
     }
 
     fn selects_version(&self, ix: ContainerIx, image: &str) -> bool {
-        let server = self.inner_programs(ix).into_iter().find(|inner| self.server(*inner).is_some());
+        let server =
+            self.inner_programs(ix).into_iter().find(|inner| self.server(*inner).is_some());
         Profile::of_image(image).unwrap_or_default()
             == self.spec.tool_profile(Place::Container(server.unwrap_or(ix)))
     }

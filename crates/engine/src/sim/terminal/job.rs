@@ -6,16 +6,18 @@ use super::docker::task::DockerTask;
 use super::files::DataFile;
 use super::procedure::ProcedureEnd;
 use super::{Outcome, Spawn};
+use crate::sim::World;
+use crate::sim::client::ClientKind;
+use crate::sim::entry::{Cause, EntryKind, EntrySource, Log, Trace};
+use crate::sim::event_queue::Event;
+use crate::sim::ids::{ClientId, EntryId};
 use slotlab_client_tools::cli::{Note, Output, OutputPart, OutputStream};
+use slotlab_client_tools::shell::{
+    Pause, ScriptRun, ShellSession, Syscall, SyscallResult, program,
+};
 use slotlab_common::model::action::{Place, ScriptMode};
 use slotlab_common::model::start::StartCommand;
 use slotlab_common::primitives::{Millis, Time};
-use slotlab_client_tools::shell::{Pause, ScriptRun, ShellSession, Syscall, SyscallResult, program};
-use crate::sim::World;
-use crate::sim::client::ClientKind;
-use crate::sim::entry::{Cause, EntryKind, Log, Trace, EntrySource};
-use crate::sim::event_queue::Event;
-use crate::sim::ids::{ClientId, EntryId};
 
 /// The minimum duration of a program, so that a loop cannot stall virtual time.
 const MIN_RUN_TIME: Millis = Millis(1);
@@ -397,7 +399,11 @@ impl World {
             if !self.is_script(client) && self.clients.owner(client).is_none() {
                 self.last_exit_code = Some(code);
             }
-            return Some(self.log_entry(EntrySource::Client(client), EntryKind::Ended(code), trace));
+            return Some(self.log_entry(
+                EntrySource::Client(client),
+                EntryKind::Ended(code),
+                trace,
+            ));
         };
         let job = self.job_mut(parent)?;
         let Waiting::Child(child) = std::mem::replace(&mut job.waiting, Waiting::Nothing) else {

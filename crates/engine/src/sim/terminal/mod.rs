@@ -25,13 +25,13 @@ pub mod unmodelled;
 
 pub(in crate::sim) use job::ScriptJob;
 
-use slotlab_client_tools::cli::{Note, OutputPart};
-use slotlab_client_tools::compose::Caller;
-use slotlab_common::model::action::Place;
-use slotlab_common::model::spec::ContainerIx;
-use slotlab_client_tools::shell::{ShellSession, SyscallResult};
 use crate::sim::history::paged::Paged;
 use docker::task::DockerTask;
+use slotlab_client_tools::cli::{Note, OutputPart};
+use slotlab_client_tools::compose::Caller;
+use slotlab_client_tools::shell::{ShellSession, SyscallResult};
+use slotlab_common::model::action::Place;
+use slotlab_common::model::spec::ContainerIx;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 

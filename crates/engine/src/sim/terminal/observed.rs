@@ -5,11 +5,11 @@ use super::baseline::ProjectSource;
 use super::gaps::{AT_RESTART, describe};
 use super::procedure::Procedure;
 use super::unmodelled::Unmodelled;
+use crate::node::Node;
+use crate::sim::World;
+use slotlab_client_tools::shell::Position;
 use slotlab_common::model::config::AclUser;
 use slotlab_common::model::spec::{ContainerIx, Server};
-use crate::node::Node;
-use slotlab_client_tools::shell::Position;
-use crate::sim::World;
 use std::sync::Arc;
 
 /// A server's present users, by name.

@@ -4,14 +4,14 @@
 
 use super::baseline::{Baseline, ProjectSource};
 use super::unmodelled::Unmodelled;
-use slotlab_client_tools::cli::io::{CliAnswer, Output, OutputPart, OutputStream};
-use slotlab_client_tools::compose::{Caller, Files, LoadedProject};
-use slotlab_common::model::action::{Action, Place, ScriptMode};
-use slotlab_common::primitives::{Millis, Reply, Time};
-use slotlab_client_tools::shell::data_files::data_pattern;
-use slotlab_client_tools::shell::{Observation, Position, SyscallResult};
 use crate::sim::World;
 use crate::sim::ids::ClientId;
+use slotlab_client_tools::cli::io::{CliAnswer, Output, OutputPart, OutputStream};
+use slotlab_client_tools::compose::{Caller, Files, LoadedProject};
+use slotlab_client_tools::shell::data_files::data_pattern;
+use slotlab_client_tools::shell::{Observation, Position, SyscallResult};
+use slotlab_common::model::action::{Action, Place, ScriptMode};
+use slotlab_common::primitives::{Millis, Reply, Time};
 use std::collections::BTreeMap;
 use std::slice;
 use std::sync::Arc;

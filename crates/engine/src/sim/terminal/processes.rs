@@ -2,13 +2,13 @@
 //! them, as on Linux.
 
 use super::{Failure, Outcome};
-use slotlab_client_tools::cli::OutputPart;
-use slotlab_common::model::action::{Action, Place};
-use slotlab_common::model::spec::ContainerIx;
-use slotlab_client_tools::shell::SyscallResult;
 use crate::sim::World;
 use crate::sim::entry::Log;
 use crate::sim::ids::ClientId;
+use slotlab_client_tools::cli::OutputPart;
+use slotlab_client_tools::shell::SyscallResult;
+use slotlab_common::model::action::{Action, Place};
+use slotlab_common::model::spec::ContainerIx;
 
 /// The host's process id of the first container's server.
 pub(super) const FIRST_PID: u32 = 1001;
@@ -128,7 +128,11 @@ fn list_pids(name: &str, found: &[&ServerProcess]) -> Outcome {
     let pids: Vec<String> = found.iter().map(|own| own.pid.to_string()).collect();
     let stdout = pids.join(if name == "pidof" { " " } else { "\n" })
         + if pids.is_empty() { "" } else { "\n" };
-    Outcome::Ended(SyscallResult::Ended { code: i32::from(pids.is_empty()), stdout, stderr: Vec::new() })
+    Outcome::Ended(SyscallResult::Ended {
+        code: i32::from(pids.is_empty()),
+        stdout,
+        stderr: Vec::new(),
+    })
 }
 
 /// Whether a title has the parts of a pattern such as `redis-server.*:7001`.

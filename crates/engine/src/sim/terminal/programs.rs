@@ -4,14 +4,14 @@
 use super::docker::Context;
 use super::files::absolute;
 use super::{Failure, Outcome, Spawn};
-use slotlab_client_tools::cli::Note;
-use slotlab_common::model::Spec;
-use slotlab_common::model::action::Place;
-use slotlab_common::model::profile::Section;
-use slotlab_client_tools::shell::program;
 use crate::sim::World;
 use crate::sim::entry::Log;
 use crate::sim::ids::ClientId;
+use slotlab_client_tools::cli::Note;
+use slotlab_client_tools::shell::program;
+use slotlab_common::model::Spec;
+use slotlab_common::model::action::Place;
+use slotlab_common::model::profile::Section;
 use std::net::Ipv4Addr;
 
 /// Programs that set up a real machine. They are skipped, and the script continues.

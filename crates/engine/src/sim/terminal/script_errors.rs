@@ -1,10 +1,10 @@
 //! Records the programs that fail inside typed command lines, because a loop, a pipeline or a later command hides them
 //! from the line's exit status.
 
-use slotlab_client_tools::cli::OutputPart;
-use slotlab_common::primitives::Time;
 use crate::sim::World;
 use crate::sim::ids::ClientId;
+use slotlab_client_tools::cli::OutputPart;
+use slotlab_common::primitives::Time;
 
 /// The number of recent errors that are kept.
 const MAX_ERRORS: usize = 256;

@@ -1,8 +1,8 @@
 //! Detects steps of a procedure (a whole script run on the host) that have one result in the simulation but may have
 //! another on a real machine.
 
-use slotlab_common::model::spec::{ContainerIx, Namespace};
 use crate::sim::{ContainerState, World};
+use slotlab_common::model::spec::{ContainerIx, Namespace};
 
 /// A step whose real effect may differ from the simulated one. The procedure continues past it.
 #[derive(Clone, PartialEq, Eq, Debug)]

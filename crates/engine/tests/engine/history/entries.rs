@@ -6,7 +6,7 @@ use slotlab_common::model::application::ApplicationSpec;
 use slotlab_common::model::writer::Writer;
 use slotlab_common::primitives::Millis;
 use slotlab_engine::script::sentence;
-use slotlab_engine::sim::{Action, Entry, EntryKind, ContainerEvent, Place};
+use slotlab_engine::sim::{Action, ContainerEvent, Entry, EntryKind, Place};
 
 #[test]
 fn an_action_with_long_arguments_is_logged_in_words() {
@@ -49,8 +49,9 @@ fn a_power_loss_is_logged_as_an_exit_with_code_255() {
 fn a_new_address_is_logged_as_a_planned_restart() {
     let mut lab = Lab::new();
     lab.act(&Action::new_address(&[MASTER], true));
-    let is_assigned =
-        |it: &&Entry| matches!(it.kind, EntryKind::Container(ContainerEvent::NewAddressAssigned { .. }));
+    let is_assigned = |it: &&Entry| {
+        matches!(it.kind, EntryKind::Container(ContainerEvent::NewAddressAssigned { .. }))
+    };
     let entry = lab.log.iter().find(is_assigned).expect("it is logged");
     assert_eq!(sentence(&lab.world, entry), "7001: will be restarted in 3000 ms");
 }

@@ -5,7 +5,9 @@ use slotlab_common::model::ContainerIx;
 use slotlab_common::model::application::ApplicationSpec;
 use slotlab_common::primitives::{Millis, Reply};
 use slotlab_engine::sim::history::{ClientKind, Outcome, Response, Survival};
-use slotlab_engine::sim::{Action, Application, ClientId, EntryKind, PlaceSet, Place, WriteOutcome};
+use slotlab_engine::sim::{
+    Action, Application, ClientId, EntryKind, Place, PlaceSet, WriteOutcome,
+};
 use slotlab_engine::timeline::Timeline;
 
 #[test]
@@ -64,7 +66,9 @@ fn the_applications_own_reports_agree_with_the_history() {
     }
     let reports = lab.log.iter().filter_map(|entry| match &entry.kind {
         EntryKind::Write(write) => match write.outcome {
-            WriteOutcome::Acknowledged | WriteOutcome::Redirected { .. } => Some(Outcome::Acknowledged),
+            WriteOutcome::Acknowledged | WriteOutcome::Redirected { .. } => {
+                Some(Outcome::Acknowledged)
+            }
             WriteOutcome::Refused(_) => Some(Outcome::Rejected),
             WriteOutcome::NoAnswer => Some(Outcome::Unknown),
             WriteOutcome::Lost => None,
@@ -114,7 +118,8 @@ fn a_first_pipeline_to_a_replaced_master_is_lost_whole() {
     let mut lab = Lab::new();
     let client = connect_external(&mut lab);
     lab.wait(10);
-    let bus = Action::partition(PlaceSet::of([MASTER]), PlaceSet::of((1..6).map(ContainerIx)), true);
+    let bus =
+        Action::partition(PlaceSet::of([MASTER]), PlaceSet::of((1..6).map(ContainerIx)), true);
     lab.act(&bus);
     lab.call(REPLICA, &["CLUSTER FAILOVER TAKEOVER"]);
     send_bytes(&mut lab, client, "SET {score}a 1\r\nSET {score}b 1\r\n".into());

@@ -7,7 +7,9 @@ use slotlab_common::model::{Config, ContainerIx, Profile};
 use slotlab_common::primitives::{Millis, Rng, Seed, Time};
 use slotlab_engine::script::line;
 use slotlab_engine::sim::availability::AvailabilitySamples;
-use slotlab_engine::sim::{Action, ContainerState, Entry, PlaceSet, Place, Rule, RuleEffect, World};
+use slotlab_engine::sim::{
+    Action, ContainerState, Entry, Place, PlaceSet, Rule, RuleEffect, World,
+};
 
 const START: Time = Time::from_unix_s(1_726_896_960);
 /// How long a cluster has to converge once all faults are healed.
@@ -136,8 +138,11 @@ impl Run {
                 self.act(&Action::Start(ix), format!("start {name}"))
             }
             6 => {
-                let cut =
-                    Action::partition(PlaceSet::of([ix, other]), PlaceSet::all_but([ix, other]), true);
+                let cut = Action::partition(
+                    PlaceSet::of([ix, other]),
+                    PlaceSet::all_but([ix, other]),
+                    true,
+                );
                 self.act(&cut, format!("partition {name} {to} | rest"))
             }
             7 if ix != other => {

@@ -4,7 +4,7 @@ use slotlab_common::model::message::{Epoch, Flags};
 use slotlab_common::model::topology::NodeLine;
 use slotlab_common::model::{ContainerIx, ServerEvent};
 use slotlab_common::primitives::NodeId;
-use slotlab_engine::sim::{Entry, EntryKind, ContainerEvent, EntrySource, World};
+use slotlab_engine::sim::{ContainerEvent, Entry, EntryKind, EntrySource, World};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The history of a run that the invariant checks need.

@@ -11,7 +11,9 @@
 use crate::properties::rules::{Rules, converged};
 use slotlab_common::model::{Config, ContainerIx, Profile};
 use slotlab_common::primitives::{Millis, Rng, Seed, Slot, Time};
-use slotlab_engine::sim::{Action, ContainerState, Entry, EntryKind, Load, Place, Report, EntrySource, World};
+use slotlab_engine::sim::{
+    Action, ContainerState, Entry, EntryKind, EntrySource, Load, Place, Report, World,
+};
 use std::collections::BTreeSet;
 
 const START: Time = Time::from_unix_s(1_726_896_960);
@@ -244,8 +246,12 @@ impl Run {
         directive: String,
     ) -> Result<(), String> {
         let entry_node = self.world.local_address(node);
-        let mut argv =
-            vec!["-h".to_owned(), entry_node.ip().to_string(), "-p".into(), entry_node.port().to_string()];
+        let mut argv = vec![
+            "-h".to_owned(),
+            entry_node.ip().to_string(),
+            "-p".into(),
+            entry_node.port().to_string(),
+        ];
         argv.extend(words);
         let job = Action::RunJob { at: Place::Container(node), argv, stdin: None };
         self.act(&job, directive).map(|_| ())

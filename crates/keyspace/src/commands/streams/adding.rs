@@ -5,10 +5,10 @@
 use super::options::{NewId, StreamCommand, StreamOptions};
 use super::{id, trimming};
 use crate::arguments::{int, is_keyword};
-use slotlab_common::primitives::{Argv, Reply};
 use crate::stream::StreamMetadata;
 use crate::{CommandError, CommandResult, Db, Stream, StreamId};
 use bytes::Bytes;
+use slotlab_common::primitives::{Argv, Reply};
 
 pub(super) fn xadd(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let options = StreamOptions::parse(argv, StreamCommand::Add, db.is_from_master_or_aof())?;

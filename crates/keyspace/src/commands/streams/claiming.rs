@@ -5,10 +5,10 @@
 
 use super::{entry_reply, id, id_reply, no_group, propagated, start};
 use crate::arguments::{int, is_keyword, text};
-use slotlab_common::primitives::{Argv, Reply};
 use crate::stream::{ConsumerGroup, PendingEntry};
 use crate::{CommandError, CommandResult, Db, Stream, StreamId};
 use bytes::Bytes;
+use slotlab_common::primitives::{Argv, Reply};
 
 /// The options of a claim.
 struct ClaimOptions {

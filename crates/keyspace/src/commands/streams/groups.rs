@@ -4,11 +4,11 @@
 
 use super::{bound, id, no_group_of_key};
 use crate::arguments::{int, is_keyword, text};
-use slotlab_common::primitives::{Argv, Reply};
 use crate::row::{CommandRow, Executor, GROW, WRITE, data, help, key};
 use crate::stream::ConsumerGroup;
 use crate::{CommandError, CommandResult, Db, Stream, StreamId};
 use bytes::Bytes;
+use slotlab_common::primitives::{Argv, Reply};
 
 pub(super) const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
     const {

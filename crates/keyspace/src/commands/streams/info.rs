@@ -4,11 +4,11 @@
 
 use super::{entry_reply, id_reply, no_group_of_key};
 use crate::arguments::{int, is_keyword, text};
-use slotlab_common::primitives::{Argv, Reply};
 use crate::row::{CommandRow, Executor, READ, data, help, key};
 use crate::stream::{Consumer, ConsumerGroup, PendingEntry};
 use crate::{CommandError, CommandResult, Db, Stream, StreamId};
 use bytes::Bytes;
+use slotlab_common::primitives::{Argv, Reply};
 
 pub(super) const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
     const {
@@ -68,10 +68,12 @@ fn stream(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let most = match &argv[3..] {
         [] => return Ok(brief(stream)),
         [full] if is_keyword(full, "full") => DEFAULT_COUNT,
-        [full, word, value] if is_keyword(full, "full") && is_keyword(word, "count") => match int(value)? {
-            0 => usize::MAX,
-            count => usize::try_from(count).unwrap_or(DEFAULT_COUNT),
-        },
+        [full, word, value] if is_keyword(full, "full") && is_keyword(word, "count") => {
+            match int(value)? {
+                0 => usize::MAX,
+                count => usize::try_from(count).unwrap_or(DEFAULT_COUNT),
+            }
+        }
         _ => return Err(CommandError::UnknownOrArity { sub: text(&argv[1]), container: "XINFO" }),
     };
     Ok(full(stream, most))

@@ -16,13 +16,13 @@ mod trimming;
 mod waiting;
 
 use crate::arguments::text;
-use slotlab_common::primitives::Reply;
 use crate::row::{
     CommandFlags, CommandRow, Executor, GROW_FAST, READ, READ_FAST, WRITE, WRITE_FAST, data, group,
     key,
 };
 use crate::stream::{StreamEntry, StreamId};
 use crate::{CommandError, KeyPositions, Stream};
+use slotlab_common::primitives::Reply;
 
 /// The commands of this family.
 pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {

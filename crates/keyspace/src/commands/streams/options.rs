@@ -5,7 +5,7 @@
 use super::{id, invalid_id};
 use crate::CommandError;
 use crate::arguments::{int, is_keyword};
-use crate::stream::{TrimStrategy, NODE_ENTRIES, StreamId, Trim};
+use crate::stream::{NODE_ENTRIES, StreamId, Trim, TrimStrategy};
 use bytes::Bytes;
 
 /// The most nodes that approximate trimming removes when no `LIMIT` is given.
@@ -141,7 +141,9 @@ impl StreamOptions {
                 StreamCommand::Trim => Err(CommandError::text(
                     "ERR syntax error, XTRIM must be called with a trimming strategy",
                 )),
-                StreamCommand::Add if self.limit.is_some() && !obeys => Err(limit_needs_approximate()),
+                StreamCommand::Add if self.limit.is_some() && !obeys => {
+                    Err(limit_needs_approximate())
+                }
                 StreamCommand::Add => Ok(()),
             };
         };

@@ -4,10 +4,10 @@
 
 use super::{end, id, id_reply, no_group, start};
 use crate::arguments::{int, is_keyword};
-use slotlab_common::primitives::{Argv, Reply};
 use crate::stream::{ConsumerGroup, PendingEntry};
 use crate::{CommandError, CommandResult, Db, Stream, StreamId};
 use bytes::Bytes;
+use slotlab_common::primitives::{Argv, Reply};
 
 pub(super) fn xack(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let (key, name) = (&argv[1], &argv[2]);

@@ -4,9 +4,9 @@
 //! `XCLAIM`. In Redis: `streamPropagateXCLAIM`, `streamPropagateGroupID`, `streamPropagateConsumerCreation`.
 
 use crate::arguments::number_word;
-use slotlab_common::primitives::Argv;
 use crate::stream::{ConsumerGroup, PendingEntry};
 use bytes::Bytes;
+use slotlab_common::primitives::Argv;
 
 /// The `XCLAIM` that assigns a pending entry to its consumer.
 pub(super) fn claim(

@@ -4,8 +4,8 @@
 
 use super::{end, entry_reply, start};
 use crate::arguments::{int, is_keyword};
-use slotlab_common::primitives::{Argv, Reply};
 use crate::{CommandError, CommandResult, Db, Stream};
+use slotlab_common::primitives::{Argv, Reply};
 
 pub(super) fn xrange(db: &mut Db<'_>, argv: &Argv, reversed: bool) -> CommandResult {
     let (low, high) = if reversed { (3, 2) } else { (2, 3) };

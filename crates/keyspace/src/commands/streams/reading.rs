@@ -6,10 +6,10 @@
 use super::id;
 use super::waiting::{by_stream, read};
 use crate::arguments::{int, is_keyword, text};
-use slotlab_common::primitives::{Argv, Millis, Reply};
 use crate::wait::{BlockedOperation, GroupReader, KeyWait, StreamReader};
 use crate::{CommandError, CommandResult, Db, Stream, StreamId};
 use bytes::Bytes;
+use slotlab_common::primitives::{Argv, Millis, Reply};
 
 /// The most entries that a blocked client gets when it gave no `COUNT`.
 const BLOCKED_DEFAULT_COUNT: usize = 1000;
@@ -166,7 +166,9 @@ impl ReadArgs {
                     if !group.is_some_and(|group| has_after(group.last)) {
                         continue;
                     }
-                    db.without_counting_lookups(|db| consumer.deliver_new(db, key, self.max_count()))?
+                    db.without_counting_lookups(|db| {
+                        consumer.deliver_new(db, key, self.max_count())
+                    })?
                 }
             };
             found.push((Reply::Bulk(key.clone()), Reply::Array(rows)));

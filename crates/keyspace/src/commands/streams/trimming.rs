@@ -5,10 +5,10 @@
 
 use super::options::{StreamCommand, StreamOptions};
 use crate::arguments::number_word;
-use slotlab_common::primitives::{Argv, Reply};
-use crate::stream::{TrimStrategy, Trim};
+use crate::stream::{Trim, TrimStrategy};
 use crate::{CommandResult, Db, Stream, StreamId};
 use bytes::Bytes;
+use slotlab_common::primitives::{Argv, Reply};
 
 pub(super) fn xtrim(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let options = StreamOptions::parse(argv, StreamCommand::Trim, db.is_from_master_or_aof())?;

@@ -3,11 +3,11 @@
 //! In Redis: `serveClientsBlockedOnStreamKey` (blocked.c), `streamReplyWithRange` (t_stream.c).
 
 use super::{entry_reply, id_reply, propagated};
-use slotlab_common::primitives::{Argv, Reply};
 use crate::stream::{ConsumerGroup, PendingEntry, StreamId};
 use crate::wait::{GroupReader, StreamReader};
 use crate::{CommandError, Db, Stream};
 use bytes::Bytes;
+use slotlab_common::primitives::{Argv, Reply};
 
 const GROUP_DELETED: &str =
     "NOGROUP the consumer group this client was blocked on no longer exists";

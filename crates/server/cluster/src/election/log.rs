@@ -3,13 +3,13 @@
 //! In Redis: `clusterLogCantFailover`, and the log calls of `clusterHandleSlaveFailover`.
 
 use super::Election;
-use slotlab_context::io::Outbox;
-use slotlab_context::log::Level;
-use slotlab_common::model::server_event::NoFailoverReason;
-use slotlab_common::model::{Epoch, ServerEvent};
 use crate::peer_ix::PeerIx;
 use crate::stamp::Stamp;
 use crate::{BusContext, Cluster};
+use slotlab_common::model::server_event::NoFailoverReason;
+use slotlab_common::model::{Epoch, ServerEvent};
+use slotlab_context::io::Outbox;
+use slotlab_context::log::Level;
 
 /// The reason why an election is blocked is logged only once the master has been failed for the node timeout plus this,
 /// so a normal failover logs none.
@@ -32,10 +32,16 @@ impl Cluster {
 
     pub(super) fn note_started(&self, out: &mut Outbox) {
         let epoch = self.election.epoch;
-        self.note_with_text(ServerEvent::ElectionStarted { epoch, needed: self.quorum() }, out, |it| {
-            let own = it.shown_epoch(PeerIx::MYSELF);
-            format!("Starting a failover election for epoch {epoch}, node config epoch is {own}")
-        });
+        self.note_with_text(
+            ServerEvent::ElectionStarted { epoch, needed: self.quorum() },
+            out,
+            |it| {
+                let own = it.shown_epoch(PeerIx::MYSELF);
+                format!(
+                    "Starting a failover election for epoch {epoch}, node config epoch is {own}"
+                )
+            },
+        );
     }
 
     /// Reports why the election cannot proceed, without repeating it at every tick.
@@ -63,7 +69,9 @@ impl Cluster {
         }
         self.election.obstacle_reported = now;
         cx.out.record_event(ServerEvent::CannotFailOver { why });
-        if self.rules.logs_quorum && matches!(why, NoFailoverReason::WaitingVotes | NoFailoverReason::Expired) {
+        if self.rules.logs_quorum
+            && matches!(why, NoFailoverReason::WaitingVotes | NoFailoverReason::Expired)
+        {
             let (needed, votes) = (self.quorum(), self.election.votes);
             cx.out.log.write(
                 Level::Notice,

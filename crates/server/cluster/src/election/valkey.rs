@@ -6,11 +6,11 @@
 //! In Valkey: `clusterHandleReplicaFailover`.
 
 use super::{DELAY_UNIT_MS, Election, election_delay_ms};
-use slotlab_context::io::Outbox;
-use slotlab_context::log::Level;
 use crate::peer_ix::PeerIx;
 use crate::stamp::Stamp;
 use crate::{BusContext, Cluster};
+use slotlab_context::io::Outbox;
+use slotlab_context::log::Level;
 
 /// The delay's unit is at most this fraction of the node timeout.
 const UNITS_PER_TIMEOUT: u64 = 30;

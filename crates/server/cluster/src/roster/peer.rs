@@ -8,13 +8,13 @@
 
 use super::Roster;
 use crate::bits::PeerBits;
-use slotlab_common::model::message::Flags;
-use slotlab_common::model::{Card, Epoch};
 use crate::peer_ix::PeerIx;
-use slotlab_common::primitives::{Host, HostPort, NodeId, SlotSet};
 use crate::record::{BusLink, PeerRecord};
 use crate::relations::{Inbound, Outbound, PeerRelations};
 use crate::stamp::Stamp;
+use slotlab_common::model::message::Flags;
+use slotlab_common::model::{Card, Epoch};
+use slotlab_common::primitives::{Host, HostPort, NodeId, SlotSet};
 use std::sync::Arc;
 
 /// A master's report, received through gossip, that a node is `PFAIL` or `FAIL`.

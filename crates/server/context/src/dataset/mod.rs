@@ -7,16 +7,16 @@ mod history;
 mod log;
 mod rdb;
 
-pub use history::{PreviousId, History};
+pub use history::{History, PreviousId};
 pub use log::{CACHED_MYSELF, log_fork_cow, log_keys_loaded};
 pub use log::{log_keys_saved, log_rdb_header, log_rdb_refusal};
 pub use rdb::used_memory;
 
-use slotlab_keyspace::Keyspace;
 use slotlab_common::model::Profile;
 use slotlab_common::model::profile::RdbFormat;
 use slotlab_common::model::stream::Dataset;
 use slotlab_common::primitives::{Millis, Time};
+use slotlab_keyspace::Keyspace;
 use std::fmt;
 use std::sync::Arc;
 

@@ -5,8 +5,8 @@
 
 use super::Snapshot;
 use crate::VERSION;
-use slotlab_keyspace::dump;
 use bytes::Bytes;
+use slotlab_keyspace::dump;
 
 const MAGIC: &[u8] = b"REDIS0010";
 const AUX: u8 = 0xfa;

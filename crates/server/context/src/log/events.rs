@@ -6,7 +6,9 @@
 use super::Level::{Debug, Notice, Verbose, Warning};
 use super::ServerLog;
 use slotlab_common::model::ServerEvent;
-use slotlab_common::model::server_event::{NoFailoverReason, FailClearedReason, Denial, ManualMode, ReplicaReason};
+use slotlab_common::model::server_event::{
+    Denial, FailClearedReason, ManualMode, NoFailoverReason, ReplicaReason,
+};
 
 /// Writes the log line for a fact. The match has no wildcard arm, so that every new fact must decide whether it is
 /// logged.
@@ -29,7 +31,9 @@ pub fn log_event(log: &mut ServerLog, fact: &ServerEvent) {
                 ),
             )
         }
-        ServerEvent::Pfail { peer } => log.write(Debug, format_args!("*** NODE {peer} possibly failing")),
+        ServerEvent::Pfail { peer } => {
+            log.write(Debug, format_args!("*** NODE {peer} possibly failing"))
+        }
         ServerEvent::FailureReported { peer, by } => {
             log.write(Verbose, format_args!("Node {by} reported node {peer} as not reachable."))
         }

@@ -1,9 +1,9 @@
 //! The hand-ins for one exercise: what each student did, and what the class predicted.
 
 use super::send;
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input;
-use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::messages::classroom::ClassroomMessage;
 use slotlab_ui_protocol::view::classroom::ClassroomView;
@@ -14,8 +14,8 @@ use yew::prelude::*;
 /// The section, for a gradebook that has columns.
 pub(super) fn section(classroom: &ClassroomView, lang: Lang, dispatch: &Callback<Message>) -> Html {
     let say = |id: &str| word(lang, id);
-    let choose =
-        dispatch.reform(|event: Event| Message::Classroom(ClassroomMessage::Choose(input::value(&event))));
+    let choose = dispatch
+        .reform(|event: Event| Message::Classroom(ClassroomMessage::Choose(input::value(&event))));
     let columns = &classroom.gradebook.columns;
     let option = |it: &ScoreColumn| Some(super::option(it.key.as_ref()?, &it.title, it.is_chosen));
     let other =

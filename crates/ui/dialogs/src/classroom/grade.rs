@@ -5,10 +5,10 @@
 use super::prompts::Prompts;
 use super::roster::{self, RosterPanel};
 use super::wrong_answers::WrongAnswers;
-use super::{ClassroomDialogProps, details, collapsible, gradebook};
-use slotlab_ui_kit::file_chooser::ChooseFiles;
-use slotlab_ui_kit::dispatch::use_dispatch;
+use super::{ClassroomDialogProps, collapsible, details, gradebook};
 use slotlab_common::i18n::{Lang, word};
+use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::file_chooser::ChooseFiles;
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::messages::classroom::{ClassroomMessage, GradebookMessage};
 use slotlab_ui_protocol::view::classroom::progress;

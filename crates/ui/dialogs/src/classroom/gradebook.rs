@@ -1,9 +1,9 @@
 //! The gradebook: its scores, the inputs that were not graded, its settings, and what can be restored.
 
 use super::send;
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input;
-use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::messages::classroom::{ClassroomMessage, GradebookMessage};
 use slotlab_ui_protocol::messages::feedback::FeedbackMessage;

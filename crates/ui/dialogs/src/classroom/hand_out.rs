@@ -3,14 +3,16 @@
 
 use super::{ClassroomDialogProps, send};
 use crate::scorm_download::ScormDownload;
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_kit::copy_status::CopyStatus;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::input;
 use slotlab_ui_kit::manual::ManualPage;
 use slotlab_ui_kit::shared::Shared;
-use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::messages::author::AuthorMessage;
-use slotlab_ui_protocol::messages::classroom::{ClassroomMessage, ExerciseEditorMessage, HandOutMessage};
+use slotlab_ui_protocol::messages::classroom::{
+    ClassroomMessage, ExerciseEditorMessage, HandOutMessage,
+};
 use slotlab_ui_protocol::messages::{Message, ShareMessage};
 use slotlab_ui_protocol::view::classroom::{AssignmentForm, ClassroomView, HandOutView};
 use slotlab_ui_protocol::view::presentation::{PresentationMessage, Subject};
@@ -83,8 +85,8 @@ fn link_alternatives(props: &ClassroomDialogProps, dispatch: &Callback<Message>)
 
 fn choice(classroom: &ClassroomView, lang: Lang, dispatch: &Callback<Message>) -> Html {
     let say = |id: &str| word(lang, id);
-    let choose =
-        dispatch.reform(|event: Event| Message::Classroom(ClassroomMessage::Choose(input::value(&event))));
+    let choose = dispatch
+        .reform(|event: Event| Message::Classroom(ClassroomMessage::Choose(input::value(&event))));
     let edit = |msg: ExerciseEditorMessage| send(dispatch, ClassroomMessage::Editor(msg));
     let none = classroom.exercises.iter().all(|(.., chosen)| !chosen);
     let options =
@@ -114,8 +116,9 @@ fn choice(classroom: &ClassroomView, lang: Lang, dispatch: &Callback<Message>) -
 fn editor(text: &str, error: Option<&str>, lang: Lang, dispatch: &Callback<Message>) -> Html {
     let say = |id: &str| word(lang, id);
     let edit = |msg: ExerciseEditorMessage| send(dispatch, ClassroomMessage::Editor(msg));
-    let typed =
-        dispatch.reform(|text| Message::Classroom(ClassroomMessage::Editor(ExerciseEditorMessage::Text(text))));
+    let typed = dispatch.reform(|text| {
+        Message::Classroom(ClassroomMessage::Editor(ExerciseEditorMessage::Text(text)))
+    });
     let help = say("editor-help");
     html! {
         <>
@@ -150,8 +153,8 @@ fn AssignmentFields(props: &AssignmentFieldsProps) -> Html {
     let open = dispatch.reform(move |event: Event| {
         change(HandOutMessage::Assignment(input::value(&event).parse().unwrap_or(usize::MAX)))
     });
-    let title =
-        dispatch.reform(move |event: InputEvent| change(HandOutMessage::Title(input::value(&event))));
+    let title = dispatch
+        .reform(move |event: InputEvent| change(HandOutMessage::Title(input::value(&event))));
     let is_new = form.index == form.saved.len();
     let saved = form.saved.iter().enumerate();
     let saved = saved.map(|(nth, title)| super::option(&nth.to_string(), title, nth == form.index));
@@ -193,7 +196,8 @@ fn Exercises(props: &AssignmentFieldsProps) -> Html {
     let AssignmentFieldsProps { form, groups, hand_out, lang, .. } = props;
     let dispatch = use_dispatch();
     let exercise = |(key, title, is_in): &(String, String, bool)| {
-        let toggle = Message::Classroom(ClassroomMessage::HandOut(HandOutMessage::Toggle(key.clone())));
+        let toggle =
+            Message::Classroom(ClassroomMessage::HandOut(HandOutMessage::Toggle(key.clone())));
         let disabled = form.is_fixed || (form.is_full && !is_in);
         let reason = if form.is_fixed { "hand-out-fixed" } else { "hand-out-full" };
         html! {

@@ -1,8 +1,8 @@
 //! The list of questions for the teacher about hand-ins: which student each belongs to, and whether it counts.
 
+use slotlab_common::i18n::{Lang, text, word};
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::{browser, input};
-use slotlab_common::i18n::{Lang, text, word};
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::teacher::Prompt;

@@ -1,10 +1,10 @@
 //! The roster: its file or text, a preview in which the columns are corrected, and its export with scores.
 
-use slotlab_ui_kit::file_chooser::ChooseFiles;
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::file_chooser::ChooseFiles;
 use slotlab_ui_kit::input;
 use slotlab_ui_kit::shared::Shared;
-use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::messages::classroom::{ClassroomMessage, GradebookMessage};
 use slotlab_ui_protocol::messages::roster::{RosterChoice, RosterMessage};
 use slotlab_ui_protocol::messages::{Message, ProjectMessage};
@@ -37,7 +37,8 @@ pub(super) fn RosterPanel(RosterPanelProps { text, view, lang }: &RosterPanelPro
         _ => None,
     });
     let on_file = Callback::from(move |msg: Message| _ = on_file.emit(msg));
-    let oninput = on_book.reform(|event: InputEvent| GradebookMessage::Roster(input::value(&event)));
+    let oninput =
+        on_book.reform(|event: InputEvent| GradebookMessage::Roster(input::value(&event)));
     html! {
         <details class="desk-more roster" ref={details}>
             <summary id="roster-title">{ say("roster-title") }</summary>
@@ -56,7 +57,9 @@ pub(super) fn RosterPanel(RosterPanelProps { text, view, lang }: &RosterPanelPro
 }
 
 fn sender(dispatch: &Callback<Message>) -> Callback<RosterMessage> {
-    dispatch.reform(|msg| Message::Classroom(ClassroomMessage::Gradebook(GradebookMessage::RosterTable(msg))))
+    dispatch.reform(|msg| {
+        Message::Classroom(ClassroomMessage::Gradebook(GradebookMessage::RosterTable(msg)))
+    })
 }
 
 pub(super) fn problems(view: &RosterView) -> Html {
@@ -140,8 +143,8 @@ pub(super) fn options(view: &RosterExportView, lang: Lang, dispatch: &Callback<M
 }
 
 fn points(view: &RosterExportView, lang: Lang, send: &Callback<RosterMessage>) -> Html {
-    let oninput =
-        send.reform(|it: InputEvent| RosterMessage::Choose(RosterChoice::Points(input::value(&it))));
+    let oninput = send
+        .reform(|it: InputEvent| RosterMessage::Choose(RosterChoice::Points(input::value(&it))));
     html! {
         <div>
             <label for="roster-points">{ word(lang, "roster-points") }</label>

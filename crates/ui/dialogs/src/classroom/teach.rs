@@ -1,13 +1,13 @@
 //! The tab Teach: the list of classes, or one class's plan or editor.
 
 use super::{class_plan, file_editor};
+use slotlab_common::i18n::Lang;
 use slotlab_ui_kit::action_button::ActionButton;
-use slotlab_ui_kit::file_chooser::ChooseFiles;
 use slotlab_ui_kit::dispatch::use_dispatch;
+use slotlab_ui_kit::file_chooser::ChooseFiles;
 use slotlab_ui_kit::input;
 use slotlab_ui_kit::manual::ManualPage;
 use slotlab_ui_kit::shared::Shared;
-use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::messages::classroom::ExerciseEditorMessage;
 use slotlab_ui_protocol::view::button::Button;
@@ -77,8 +77,9 @@ fn editor(editor: &ClassEditor, lang: Lang, dispatch: &Callback<Message>) -> Htm
     let on_text = dispatch.reform(move |text| {
         Message::Classes(ClassesMessage::Editor(id.clone(), ExerciseEditorMessage::Text(text)))
     });
-    let search = dispatch
-        .reform(|event: InputEvent| Message::Classes(ClassesMessage::FindSteps(input::value(&event))));
+    let search = dispatch.reform(|event: InputEvent| {
+        Message::Classes(ClassesMessage::FindSteps(input::value(&event)))
+    });
     html! {
         <div class="class-editor">
             <div>

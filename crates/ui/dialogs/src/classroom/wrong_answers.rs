@@ -1,10 +1,10 @@
 //! The class's most common wrong answers, and the downloads of those and of the feedback links.
 
 use crate::feedback::FeedbackProps;
+use slotlab_common::i18n::{Lang, text, word};
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::input;
 use slotlab_ui_kit::input::on_press;
-use slotlab_common::i18n::{Lang, text, word};
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::messages::feedback::FeedbackMessage;
 use slotlab_ui_protocol::view::feedback::WrongAnswerRow;

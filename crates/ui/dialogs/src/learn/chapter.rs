@@ -1,8 +1,8 @@
 //! A chapter of the Learn page.
 
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
-use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::view::learn::{LearnChapter, LearnLink, LinkState};
 use yew::prelude::*;

@@ -1,8 +1,8 @@
 //! A practice question, its answers, and the button for the next one.
 
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::term::RichText;
-use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::messages::drill::DrillMessage;
 use slotlab_ui_protocol::view::drill::{DrillChoice, DrillView};

@@ -3,8 +3,8 @@
 
 use crate::focus::{focus_element, step_among};
 use crate::shared::Shared;
-use slotlab_ui_protocol::view::point::Point;
 use slotlab_ui_protocol::view::design::{Board, DesignMessage, DesignView, Item, Target};
+use slotlab_ui_protocol::view::point::Point;
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;

@@ -1,8 +1,8 @@
 //! Reads and updates the page's URL and its entries in the browser's history.
 
 use js_sys::Array;
-use slotlab_ui_protocol::effect::HistoryUpdate;
 use slotlab_common::i18n::Lang;
+use slotlab_ui_protocol::effect::HistoryUpdate;
 use slotlab_ui_protocol::links::{link_in, options, split_fragment, with_short_query};
 use slotlab_ui_protocol::view::navigation::{QUERY_NAMES, what_if_option};
 use wasm_bindgen::JsValue;

@@ -67,7 +67,8 @@ pub fn upload_dropped(held: &DataTransfer, dispatch: Callback<Message>) {
                 }
             } else {
                 let entry: &FileSystemFileEntry = entry.unchecked_ref();
-                let file = await_callback(|ok, fail| entry.file_with_callback_and_callback(ok, fail));
+                let file =
+                    await_callback(|ok, fail| entry.file_with_callback_and_callback(ok, fail));
                 match file.await {
                     Ok(file) => read(&mut batch, path, file.unchecked_ref()).await,
                     Err(_) => batch.reject(path, UploadError::Unreadable),

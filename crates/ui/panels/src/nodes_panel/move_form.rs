@@ -1,8 +1,8 @@
 //! The fields of the "Move slots…" form: the slot range, the target master and the key-by-key switch.
 
-use slotlab_ui_kit::input::value;
 use slotlab_common::i18n::{Lang, word};
 use slotlab_common::model::spec::ContainerIx;
+use slotlab_ui_kit::input::value;
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::view::nodes_panel::{MoveFormView, NodesMessage};
 use yew::prelude::*;

@@ -1,11 +1,11 @@
 //! Renders a presentation slide that does not show the cluster: text, a QR code and a timer.
 
 use gloo_timers::callback::Interval;
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_kit::copy_status::use_copy_status;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::input::on_press;
 use slotlab_ui_kit::term::RichText;
-use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::messages::{Message, ShareMessage};
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::lesson_part::LessonPartView;

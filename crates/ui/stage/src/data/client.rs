@@ -1,8 +1,8 @@
 //! Draws what the client sends: its streams below the nodes, and the hops of a request above them.
 
 use crate::diagram::shape;
+use slotlab_ui_protocol::view::data::{ClientDrawing, HopAnimation, StreamBand};
 use slotlab_ui_protocol::view::point::Point;
-use slotlab_ui_protocol::view::data::{ClientDrawing, StreamBand, HopAnimation};
 use yew::prelude::*;
 
 /// The streams, and the client's map on top of them.
@@ -25,7 +25,8 @@ pub(super) fn streams(client: &ClientDrawing) -> Html {
 }
 
 pub(super) fn hops(client: &ClientDrawing) -> Html {
-    let arrived = client.hops.len() - usize::from(client.hop_animation.is_some()).min(client.hops.len());
+    let arrived =
+        client.hops.len() - usize::from(client.hop_animation.is_some()).min(client.hops.len());
     let (done, ahead) = client.hops.split_at(arrived);
     html! {
         <>

@@ -5,18 +5,18 @@ mod motion;
 
 use crate::diagram::shape;
 use motion::KeyMotion;
+use slotlab_common::primitives::Slot;
 use slotlab_ui_kit::browser::point_on;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::non_empty::non_empty;
 use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_protocol::messages::Message;
-use slotlab_common::primitives::Slot;
 use slotlab_ui_protocol::view::bar::BarMessage;
-use slotlab_ui_protocol::view::point::Point;
 use slotlab_ui_protocol::view::data::{
     AddButton, DataRing, DataView, KeyPath, KeyTarget, PinButton,
 };
 use slotlab_ui_protocol::view::keys_panel::KeysMessage;
+use slotlab_ui_protocol::view::point::Point;
 use yew::prelude::*;
 
 /// The minimum radial width of the area in which keys can be pressed, in pixels.

@@ -3,8 +3,8 @@
 use gloo_timers::callback::Timeout;
 use slotlab_ui_kit::non_empty::non_empty;
 use slotlab_ui_kit::shared::Shared;
-use slotlab_ui_protocol::view::point::Point;
 use slotlab_ui_protocol::view::data::{DataRing, DataView, Transfer};
+use slotlab_ui_protocol::view::point::Point;
 use yew::prelude::*;
 
 /// As long as the longest animation in `data.css`.

@@ -1,5 +1,6 @@
 //! A searchable list over a diagram: requests, the keys of a node, or the items of a value.
 
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_kit::browser::focus_on;
 use slotlab_ui_kit::buttons::segment;
 use slotlab_ui_kit::dispatch::use_dispatch;
@@ -7,7 +8,6 @@ use slotlab_ui_kit::focus::{step_among, trap_focus, use_field_focus};
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input::on_press;
 use slotlab_ui_kit::input::value;
-use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::messages::requests::RequestsMessage;
 use slotlab_ui_protocol::messages::{Message, Navigation};
 use slotlab_ui_protocol::view::button::Button;

@@ -6,10 +6,10 @@ mod slot_grid;
 mod steps;
 
 pub(crate) use picture::{Picture, exported, shape};
+use slotlab_common::i18n::Lang;
 use slotlab_ui_kit::buttons::{self, DropDown};
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::shared::Shared;
-use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::view::diagram::{Diagram, Table};
 use web_sys::Element;
 use yew::prelude::*;

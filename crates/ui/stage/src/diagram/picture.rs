@@ -7,8 +7,8 @@ use slotlab_ui_kit::focus::step_among;
 use slotlab_ui_kit::input::filter_messages;
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::messages::builder::HostMessage;
-use slotlab_ui_protocol::view::point::Point;
 use slotlab_ui_protocol::view::diagram::{Diagram, Shape, Target};
+use slotlab_ui_protocol::view::point::Point;
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -1,9 +1,9 @@
 //! Selecting one of the 128 × 128 slots with a pointer or with keys.
 
-use slotlab_ui_kit::browser::point_on;
 use slotlab_common::i18n::{Lang, word};
-use slotlab_ui_protocol::messages::{Message, Navigation};
 use slotlab_common::primitives::Slot;
+use slotlab_ui_kit::browser::point_on;
+use slotlab_ui_protocol::messages::{Message, Navigation};
 use slotlab_ui_protocol::view::diagram::{SLOTS_PER_ROW, SlotGrid};
 use yew::prelude::*;
 

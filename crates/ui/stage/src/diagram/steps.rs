@@ -1,11 +1,11 @@
 //! A diagram with numbered steps: the caption above the picture, and a button for each step below it.
 
 use super::list::ListPanel;
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_kit::buttons;
 use slotlab_ui_kit::focus::step_among;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input::on_press;
-use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::diagram::{Diagram, StepStrip};

@@ -2,8 +2,8 @@
 
 use super::animation::Frame;
 use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::view::figure::STILL_SIZES;
 use slotlab_ui_protocol::view::animation::Still;
+use slotlab_ui_protocol::view::figure::STILL_SIZES;
 
 /// By how many pixels a box may be wider than the narrow drawing, widest first.
 const EXTRA_WIDTHS: [f64; 5] = [120.0, 80.0, 50.0, 26.0, 4.0];

@@ -14,13 +14,13 @@ pub use self::gif::Gif;
 use crate::stage::StageView;
 use animation::{Frame, animate};
 use markup::{MarkupNode, read};
-use slotlab_ui_kit::shared::Shared;
 use slotlab_common::i18n::Lang;
+use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_protocol::page::Theme;
+use slotlab_ui_protocol::view::animation::{PictureFrame, PictureFrames, STAGE_SIZE, Still};
 use slotlab_ui_protocol::view::data::DataView;
 use slotlab_ui_protocol::view::diagram::Diagram;
 use slotlab_ui_protocol::view::packets::Packets;
-use slotlab_ui_protocol::view::animation::{PictureFrame, PictureFrames, STAGE_SIZE, Still};
 use slotlab_ui_protocol::view::stage::Stage;
 use std::collections::BTreeSet;
 use yew::prelude::*;
@@ -107,8 +107,11 @@ impl RenderedFrames {
         let stage = read(&html.replace("&nbsp;", "\u{a0}")).into_iter().next();
         let Some(MarkupNode::Element { children, .. }) = stage else { return };
         let caption = if self.still.is_some() { String::new() } else { caption_markup(shot) };
-        let items =
-            children.into_iter().flat_map(MarkupNode::flatten_groups).chain(read(&caption)).collect();
+        let items = children
+            .into_iter()
+            .flat_map(MarkupNode::flatten_groups)
+            .chain(read(&caption))
+            .collect();
         match self.frames.last_mut().filter(|last| last.items == items && self.still.is_none()) {
             Some(last) => last.duration_ms += shot.duration_ms,
             None => self.frames.push(Frame { items, duration_ms: shot.duration_ms }),

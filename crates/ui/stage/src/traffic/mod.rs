@@ -11,9 +11,11 @@ use slotlab_ui_kit::glyph::{LOST, shape};
 use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_kit::view_parts::Parts;
 use slotlab_ui_protocol::page::Theme;
-use slotlab_ui_protocol::view::point::Point;
 use slotlab_ui_protocol::view::outline::Outline;
-use slotlab_ui_protocol::view::packets::{FADE_OUT_US, ArrivedPacket, IMPORTANT_FADE_OUT_US, Traffic};
+use slotlab_ui_protocol::view::packets::{
+    ArrivedPacket, FADE_OUT_US, IMPORTANT_FADE_OUT_US, Traffic,
+};
+use slotlab_ui_protocol::view::point::Point;
 use slotlab_ui_protocol::view::stage::Stage;
 use std::f64::consts::TAU;
 use wasm_bindgen::JsCast;
@@ -125,7 +127,9 @@ impl Canvas {
             let quiet = flight.glyph.is_routine();
             let ahead = if quiet { "ch ahead quiet" } else { "ch ahead live" };
             let behind = if quiet { "ch quiet" } else { "ch live" };
-            if let (Some(to_come), Some(passed)) = (path(&flight.path_ahead), path(&flight.path_behind)) {
+            if let (Some(to_come), Some(passed)) =
+                (path(&flight.path_ahead), path(&flight.path_behind))
+            {
                 self.pens.draw(("", ahead), &to_come, 1.0);
                 self.pens.draw(("", behind), &passed, 1.0);
             }
@@ -152,7 +156,9 @@ impl Canvas {
         for (ghost, trail) in traffic.arrived.iter().zip(trails) {
             self.set_transform(ghost.at, ghost.rotation);
             let around = if ghost.glyph.is_important() { "ghost loud" } else { "ghost" };
-            for &(class, outline) in shape(ghost.glyph).iter().chain(ghost.is_dropped.then_some(&LOST)) {
+            for &(class, outline) in
+                shape(ghost.glyph).iter().chain(ghost.is_dropped.then_some(&LOST))
+            {
                 self.draw_glyph((around, class), outline, fade_opacity(ghost, trail, now));
             }
         }

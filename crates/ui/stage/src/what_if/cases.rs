@@ -1,11 +1,11 @@
 //! Lists the failure cases of a "What if" analysis with their results. The arrow keys select a case, and Enter plays
 //! it.
 
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_kit::browser;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input::filter_messages;
 use slotlab_ui_kit::result_row::{ResultMark, result_row};
-use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::messages::what_if::WhatIfMessage;
 use slotlab_ui_protocol::view::what_if::{CaseGroup, CaseRow};

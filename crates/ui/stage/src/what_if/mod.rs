@@ -6,6 +6,7 @@ mod collapsed;
 mod fields;
 
 use crate::diagram::{Picture, table};
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_kit::browser;
 use slotlab_ui_kit::buttons::{DropDown, button, buttons};
 use slotlab_ui_kit::copy_status::{CopyStatus, use_copy_status};
@@ -14,7 +15,6 @@ use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::manual::ManualPage;
 use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_kit::topic_card::TopicCard;
-use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::messages::what_if::WhatIfMessage;
 use slotlab_ui_protocol::messages::{Message, ShareMessage};
 use slotlab_ui_protocol::view::diagram::Diagram;

@@ -1,11 +1,11 @@
 //! A graded question: a text field or choices, a button that checks the answer, and the verdict.
 
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_kit::browser;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input::value;
 use slotlab_ui_kit::term::RichText;
-use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::view::lesson::AnswerField;
 use yew::prelude::*;

@@ -1,10 +1,10 @@
 //! The game elements of a lesson's task: the score, the result, the mistake notice and the equivalent Redis commands.
 
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_kit::action_button::ActionButton;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::manual::ManualPage;
 use slotlab_ui_kit::term::RichText;
-use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::lesson_controls::{

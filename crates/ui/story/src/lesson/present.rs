@@ -1,14 +1,14 @@
 //! A question in presentation mode: lettered choices, the show-of-hands counts of both votes, and the right choice once
 //! it is revealed.
 
+use slotlab_common::i18n::{Lang, text, word};
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input;
 use slotlab_ui_kit::term::RichText;
-use slotlab_common::i18n::{Lang, text, word};
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::messages::lessons::LessonsMessage;
-use slotlab_ui_protocol::view::lesson_part::{PollChoice, MomentLink, TaskView};
+use slotlab_ui_protocol::view::lesson_part::{MomentLink, PollChoice, TaskView};
 use slotlab_ui_protocol::view::presentation::{VoteChoice, VoteView, letter};
 use slotlab_ui_protocol::view::rich::Rich;
 use yew::prelude::*;
@@ -35,7 +35,8 @@ pub(crate) struct PollProps {
 /// The question with one vote.
 #[component]
 pub(crate) fn PollView(props: &PollProps) -> Html {
-    let PollProps { question, choices, can_count: counts, is_other_outcome, moments, cause, lang } = props;
+    let PollProps { question, choices, can_count: counts, is_other_outcome, moments, cause, lang } =
+        props;
     let dispatch = use_dispatch();
     let choice = |(index, it): (usize, &PollChoice)| VoteChoice {
         letter: letter(index),
@@ -130,7 +131,10 @@ fn count(
     }
     // Send the count on every input event, because the next key may come from the remote control.
     let oninput = dispatch.reform(move |event: InputEvent| {
-        Message::Lessons(LessonsMessage::SetVoteCount(index, input::value(&event).parse().unwrap_or(0)))
+        Message::Lessons(LessonsMessage::SetVoteCount(
+            index,
+            input::value(&event).parse().unwrap_or(0),
+        ))
     });
     let label =
         text(lang, "present-hands", &[("choice", view.choices[index].text.to_text().into())]);

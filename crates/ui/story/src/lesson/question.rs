@@ -1,9 +1,9 @@
 //! A lesson's questions: open, with answers to select, and answered, with the outcome marked.
 
+use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input::filter_messages;
 use slotlab_ui_kit::term::RichText;
-use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::lesson::AnsweredQuestion;

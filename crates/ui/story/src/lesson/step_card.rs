@@ -6,22 +6,24 @@ use super::answer_form::AnswerForm;
 use super::present::{self, PollView};
 use super::{input_form, play, question};
 use crate::challenge_links::ChallengeLinks;
+use slotlab_common::i18n::{Lang, text, word};
 use slotlab_ui_kit::browser;
 use slotlab_ui_kit::design_editor::DesignResults;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_kit::term::RichText;
-use slotlab_common::i18n::{Lang, text, word};
-use slotlab_ui_protocol::messages::lessons::{LessonsMessage, LessonLine};
 use slotlab_ui_protocol::messages::lesson_screen::LessonScreenMessage;
+use slotlab_ui_protocol::messages::lessons::{LessonLine, LessonsMessage};
 use slotlab_ui_protocol::messages::{ConsoleMessage, Message, ShareMessage};
 use slotlab_ui_protocol::view::challenges::ChallengesView;
-use slotlab_ui_protocol::view::lesson_part::{CheckView, LessonPartView, Hint, BlockView, TaskView};
 use slotlab_ui_protocol::view::design::DesignView;
 use slotlab_ui_protocol::view::lesson::LessonScreenView;
 use slotlab_ui_protocol::view::lesson_controls::LessonControlsView;
 use slotlab_ui_protocol::view::lesson_input::LessonInputView;
+use slotlab_ui_protocol::view::lesson_part::{
+    BlockView, CheckView, Hint, LessonPartView, TaskView,
+};
 use slotlab_ui_protocol::view::presentation::SlideContent;
 use yew::prelude::*;
 
@@ -196,10 +198,12 @@ fn task(props: &StepCardProps, screen: &LessonScreenView, play: &LessonControlsV
         TaskView::Read | TaskView::Predict { .. } => html! {},
         TaskView::Watch { .. } => html! { <>{ for answers }{ props.event.clone() }</> },
         TaskView::Outcome { .. } => html! { { for answers } },
-        TaskView::Poll { question, choices, can_count, is_other_outcome, moments, cause } => html! {
-            <PollView question={question.clone()} choices={choices.clone()} {can_count} {is_other_outcome} moments={moments.clone()}
-                cause={cause.clone()} {lang} />
-        },
+        TaskView::Poll { question, choices, can_count, is_other_outcome, moments, cause } => {
+            html! {
+                <PollView question={question.clone()} choices={choices.clone()} {can_count} {is_other_outcome} moments={moments.clone()}
+                    cause={cause.clone()} {lang} />
+            }
+        }
         TaskView::Exercise { solved: true, .. } => play::result(play.score.as_ref(), lang),
         TaskView::Exercise { goals, rules, .. } => html! {
             <>

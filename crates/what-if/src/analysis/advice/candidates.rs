@@ -1,9 +1,9 @@
 //! Lists the client options that may shorten an outage, and picks the best combination by simulation.
 
-use slotlab_client_tools::client::{ClientConfig, ClientOption, OptionKind, OptionValue};
-use slotlab_common::primitives::Millis;
 use crate::analysis::simulation::Simulation;
 use crate::analysis::{Case, Cluster, Tally, Thresholds, trial};
+use slotlab_client_tools::client::{ClientConfig, ClientOption, OptionKind, OptionValue};
+use slotlab_common::primitives::Millis;
 
 const TIMEOUT: Millis = Millis::from_s(1);
 const REFRESH_PERIOD: Millis = Millis::from_s(5);

@@ -3,11 +3,11 @@
 
 pub(super) mod candidates;
 
-use super::job::{Job, Output, JobResult, Work};
+use super::job::{Job, JobResult, Output, Work};
 use super::{Case, Cluster, Tally};
+use candidates::{needs_advice, problems};
 use slotlab_client_tools::client::ClientConfig;
 use slotlab_common::primitives::Millis;
-use candidates::{needs_advice, problems};
 use std::ops::Range;
 use std::sync::Arc;
 

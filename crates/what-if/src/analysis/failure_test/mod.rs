@@ -13,9 +13,9 @@ pub use spec::{FailureCase, FailureKind, FailureSpec, Target};
 use super::service::unserved;
 use super::{Cluster, Host};
 use crate::design::application_wait;
+use run::{Run, Setup};
 use slotlab_engine::diagnosis::Diagnosis;
 use slotlab_engine::sim::World;
-use run::{Run, Setup};
 
 /// A failure counts as survived only if the cluster survives it with each of this many seeds.
 const SEEDS: u64 = 5;
@@ -42,7 +42,8 @@ impl FailureTest {
             spec.cases_in(cluster.as_ref()).into_iter().map(|it| (it, None)).collect();
         let setup =
             cluster.filter(|_| unserved(world, &world.availability()) == 0).map(|mut cluster| {
-                cluster.wait_replicas = if spec.needs_writers() { application_wait(world) } else { 0 };
+                cluster.wait_replicas =
+                    if spec.needs_writers() { application_wait(world) } else { 0 };
                 Box::new(Setup::new(world, cluster, spec.clone()))
             });
         let seeds = vec![(0, 0); results.len()];
@@ -81,7 +82,9 @@ impl FailureTest {
         let Some(((failure, result), (seed, discarded))) = next else { return false };
         let ended = match &mut self.setup {
             None => untried_result(&self.world, Reason::AlreadyDown),
-            Some(_) if failure.case.nodes.is_empty() => untried_result(&self.world, Reason::NoTarget),
+            Some(_) if failure.case.nodes.is_empty() => {
+                untried_result(&self.world, Reason::NoTarget)
+            }
             Some(setup) => {
                 let start = || Box::new(Run::new(setup, &self.world, failure, *seed));
                 let run = self.run.get_or_insert_with(start);

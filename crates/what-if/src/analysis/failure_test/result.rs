@@ -1,8 +1,8 @@
 //! The result of testing one failure, with the actions that reproduce its run.
 
-use slotlab_engine::diagnosis::Diagnosis;
 use slotlab_common::i18n::{Arg, Lang, text};
 use slotlab_common::primitives::{Millis, Time};
+use slotlab_engine::diagnosis::Diagnosis;
 use slotlab_engine::sim::Action;
 
 /// Why a failure was survived, or not.

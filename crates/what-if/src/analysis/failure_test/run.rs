@@ -2,16 +2,16 @@
 
 use super::result::{FailureResult, Reason};
 use super::spec::{FailureCase, FailureKind, FailureSpec};
-use slotlab_engine::diagnosis::Diagnosis;
-use slotlab_common::model::spec::ContainerIx;
-use slotlab_common::model::writer::Writer;
-use slotlab_common::primitives::{Millis, Rng, Seed, Slot, Time};
-use slotlab_engine::sim::key_census::KeyCensus;
-use slotlab_engine::sim::{ClientId, Place, World};
 use crate::analysis::cause::Cause;
 use crate::analysis::simulation::{Simulation, TICK};
 use crate::analysis::trial::{Limits, Trial};
 use crate::analysis::{Case, Cluster, Fault, Scope, clients};
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::model::writer::Writer;
+use slotlab_common::primitives::{Millis, Rng, Seed, Slot, Time};
+use slotlab_engine::diagnosis::Diagnosis;
+use slotlab_engine::sim::key_census::KeyCensus;
+use slotlab_engine::sim::{ClientId, Place, World};
 use std::collections::BTreeMap;
 
 /// The time from the death of a master to that of its successor.
@@ -160,7 +160,8 @@ impl Run {
     }
 
     fn kill_owner(&mut self, cluster: &Cluster, slot: Slot) {
-        let (service, gone) = (self.trial.world().availability(), self.trial.impact.unavailable.clone());
+        let (service, gone) =
+            (self.trial.world().availability(), self.trial.impact.unavailable.clone());
         let nodes = Vec::from_iter(service.of(slot).owner);
         self.trial.inject(cluster, &Case::new(Fault::Lose, Scope::Node, "", nodes));
         self.trial.impact.unavailable.extend(gone);
@@ -214,7 +215,8 @@ fn start_writers(cluster: &Cluster, copy: &mut Simulation, case: &Case) -> Vec<C
             wait: cluster.wait_replicas,
             credentials: cluster.config(master.ix).map(clients::credentials).unwrap_or_default(),
         };
-        writers.extend(copy.apply_action(writer.start(outside), &mut ()).and_then(|done| done.client));
+        writers
+            .extend(copy.apply_action(writer.start(outside), &mut ()).and_then(|done| done.client));
         if case.fault == Fault::Isolate && affected.contains(&master.ix) {
             let beside = Writer { nodes: vec![master.ix], ..writer };
             copy.apply_action(beside.start(Place::Container(master.ix)), &mut ());

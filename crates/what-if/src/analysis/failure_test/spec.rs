@@ -1,12 +1,12 @@
 //! The contents of a task's `failures` block: the failures to try, and the requirements that must hold after each.
 
+use crate::analysis::{Case, Cluster, Fault, Scope};
 use crate::design::Design;
 use crate::design::project::host_name;
 use slotlab_common::i18n::{Lang, text};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Millis;
 use slotlab_common::primitives::order::Arrange;
-use crate::analysis::{Case, Cluster, Fault, Scope};
 
 /// The failures that a design must survive. After each, every slot and key must be served again.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]

@@ -2,11 +2,11 @@
 
 use super::new_node::Launch;
 use super::plan::Plan;
-use slotlab_common::primitives::Millis;
-use slotlab_engine::sim::{Action, World};
 use crate::analysis::procedure::MAX_DURATION;
 use crate::analysis::simulation::{Simulation, TICK};
 use crate::analysis::{Cluster, Script, ScriptError};
+use slotlab_common::primitives::Millis;
+use slotlab_engine::sim::{Action, World};
 
 /// A world in which a script runs.
 pub trait Driver {
@@ -28,11 +28,7 @@ impl Driver for Simulation {
 }
 
 /// Carries out a plan in the run that `cluster` was captured from.
-pub fn apply(
-    cluster: &Cluster,
-    plan: &Plan,
-    driver: &mut dyn Driver,
-) -> Result<(), ScriptError> {
+pub fn apply(cluster: &Cluster, plan: &Plan, driver: &mut dyn Driver) -> Result<(), ScriptError> {
     // A run knows the host of a new server only from the variables of its container.
     let has_process = plan.new_nodes.iter().any(|node| node.launch == Launch::Process);
     if plan.needs_setup() || has_process && 1 < cluster.hosts.len() {

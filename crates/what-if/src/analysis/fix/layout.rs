@@ -10,11 +10,11 @@
 
 use super::new_node::{can_add_host, can_add_to, new_host};
 use super::step::{Setting, Shards, Step};
+use crate::analysis::{Case, Cluster, Scope};
 use crate::hosts::{Host, zone_name};
 use slotlab_common::model::Config;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::order::{Arrange, Gather};
-use crate::analysis::{Case, Cluster, Scope};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
@@ -105,7 +105,8 @@ impl Layout {
             domains,
             // A write needs the replicas that the client waits for (`cluster.wait`) or that `min-replicas-to-write`
             // demands, whichever is more.
-            min_survivors: 1 + cluster.configs().map(to_write).fold(cluster.wait_replicas, u32::max) as usize,
+            min_survivors: 1
+                + cluster.configs().map(to_write).fold(cluster.wait_replicas, u32::max) as usize,
         }
     }
 
@@ -296,7 +297,9 @@ impl Layout {
             let shorter = [&moves[..index], &moves[index + 1..]].concat();
             // The move is dropped unless that increases the number of fatal domains (`it.0`) or of moves that weaken a
             // shard (`it.1`).
-            if self.after_moves(&shorter).is_some_and(|it| it.0.fatal_domains() <= fatal && it.1 <= risks)
+            if self
+                .after_moves(&shorter)
+                .is_some_and(|it| it.0.fatal_domains() <= fatal && it.1 <= risks)
             {
                 moves = shorter;
             }

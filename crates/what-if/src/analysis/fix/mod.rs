@@ -22,12 +22,12 @@ use super::cause::Cause;
 use super::simulation::Simulation;
 use super::{Cluster, Error, Script, ScriptError};
 use crate::hosts::Host;
-use slotlab_common::i18n::{Lang, word};
-use slotlab_common::model::spec::{ContainerIx, Program};
 use crate::redact::Secrets;
 use crate::redact::conf_text::USER;
 use plan::Plan;
 use serde::{Deserialize, Serialize};
+use slotlab_common::i18n::{Lang, word};
+use slotlab_common::model::spec::{ContainerIx, Program};
 
 /// The number of steps in each script that changes the replica count. It keeps each script within the limits on
 /// scripts.
@@ -85,7 +85,11 @@ pub(super) fn with_replicas(
     parts.try_fold(first, |changed, part| change(&changed.cluster, &mut copy, part.to_vec()))
 }
 
-fn change(cluster: &Cluster, copy: &mut Simulation, steps: Vec<Step>) -> Result<ChangedCluster, Error> {
+fn change(
+    cluster: &Cluster,
+    copy: &mut Simulation,
+    steps: Vec<Step>,
+) -> Result<ChangedCluster, Error> {
     let plan =
         Plan::new(cluster, &copy.world, steps).ok_or_else(|| rejection("what-if-fix-no-port"))?;
     let failed = |error| script_failure(cluster, &error);

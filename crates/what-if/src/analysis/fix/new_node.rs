@@ -1,12 +1,12 @@
 //! Decides where each node that a fix adds will run, which address and port it gets, and how it is started.
 
 use super::step::Step;
+use crate::analysis::{Cluster, listing};
 use crate::hosts::{Host, Placement, free_name, namespace, network_owner};
+use serde::{Deserialize, Serialize};
 use slotlab_common::model::Spec;
 use slotlab_common::model::spec::{Container, ContainerIx, Namespace};
 use slotlab_common::model::topology::NodeLine;
-use crate::analysis::{Cluster, listing};
-use serde::{Deserialize, Serialize};
 use std::net::{IpAddr, Ipv4Addr};
 
 const BUS_OFFSET: u16 = 10_000;
@@ -25,7 +25,8 @@ pub(crate) enum Launch {
 pub(crate) struct NewNode {
     pub(crate) ix: ContainerIx,
     /// The member whose settings it gets.
-    #[serde(rename = "model")] pub(crate) template: ContainerIx,
+    #[serde(rename = "model")]
+    pub(crate) template: ContainerIx,
     pub(crate) host: Host,
     pub(crate) launch: Launch,
     /// The variable of the script that holds its address.
@@ -47,7 +48,8 @@ impl NewNode {
         let mut all: Vec<NewNode> = Vec::new();
         for step in steps {
             if let Step::Add { node, master, host } = step {
-                let model = all.iter().find(|it| it.ix == *master).map_or(*master, |it| it.template);
+                let model =
+                    all.iter().find(|it| it.ix == *master).map_or(*master, |it| it.template);
                 all.push(NewNode::new(cluster, *node, model, host, &all)?);
             }
         }
@@ -63,7 +65,8 @@ impl NewNode {
     ) -> Option<NewNode> {
         let spec = &cluster.spec;
         let members = || host.servers.iter().copied().filter(|ix| cluster.member(*ix).is_some());
-        let (beside, is_new_host) = (members().next().unwrap_or(template), members().next().is_none());
+        let (beside, is_new_host) =
+            (members().next().unwrap_or(template), members().next().is_none());
         let (owner, is_loopback) = (network_owner(spec, beside), uses_loopback(cluster));
         let launch = match (uses_docker(cluster), is_loopback || owner.is_none()) {
             (true, _) => Launch::Container,
@@ -85,7 +88,8 @@ impl NewNode {
             None => None,
         };
         let announced = cluster.config(beside)?.announce_ip.clone();
-        let announced = announced.filter(|it| it.parse().is_ok_and(|ip| spec.host_addresses.contains(&ip)));
+        let announced =
+            announced.filter(|it| it.parse().is_ok_and(|ip| spec.host_addresses.contains(&ip)));
         let port = if is_loopback || owner.is_none() || announced.is_some() {
             free_port(spec, earlier, &|_| true)?
         } else if launch == Launch::Manual && !host.servers.is_empty() {

@@ -4,15 +4,15 @@
 use super::new_node::{Launch, NewNode};
 use super::script::{AddressVariable, ScriptBuilder};
 use super::step::{Shards, Step};
+use crate::analysis::logins::logins;
+use crate::analysis::{Cluster, Script, ScriptError};
+use serde::{Deserialize, Serialize};
 use slotlab_client_tools::compose::Files;
 use slotlab_common::model::Config;
 use slotlab_common::model::config::AclUser;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::quote::for_shell;
 use slotlab_engine::sim::{Place, World};
-use crate::analysis::logins::logins;
-use crate::analysis::{Cluster, Script, ScriptError};
-use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
 #[derive(Clone, Debug, Serialize, Deserialize)]

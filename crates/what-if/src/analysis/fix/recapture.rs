@@ -1,11 +1,11 @@
 //! Captures a copy of the cluster again after a script has changed it, and assigns hosts and names to the added nodes.
 
 use super::new_node::uses_docker;
+use crate::analysis::{Cluster, Error, listing};
 use crate::hosts::{Host, group, network_owner};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::model::variables::Variables;
 use slotlab_engine::sim::World;
-use crate::analysis::{Cluster, Error, listing};
 
 impl Cluster {
     /// Captures `world`, a changed copy of this cluster. Node names and assumed settings are kept.

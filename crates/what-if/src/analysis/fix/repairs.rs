@@ -3,13 +3,13 @@
 
 use super::layout;
 use super::step::{Setting, Shards, Step};
+use crate::analysis::Cluster;
+use crate::analysis::cause::Cause;
+use crate::analysis::node_state::flagged_peers;
 use slotlab_common::model::Config;
 use slotlab_common::model::message::Flags;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::sim::World;
-use crate::analysis::Cluster;
-use crate::analysis::cause::Cause;
-use crate::analysis::node_state::flagged_peers;
 
 /// All steps of a fix for these causes; none if nothing helps.
 pub(super) fn steps(

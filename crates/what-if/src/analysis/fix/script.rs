@@ -6,11 +6,11 @@
 use super::functions as bash;
 use super::new_node::{Launch, NewNode, namespace_of, uses_docker};
 use super::step::{Setting, Shards, Step};
+use crate::analysis::{Cluster, listing};
+use serde::{Deserialize, Serialize};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::quote::for_shell;
 use slotlab_engine::sim::{Place, World};
-use crate::analysis::{Cluster, listing};
-use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::{IpAddr, Ipv4Addr};
 
@@ -76,7 +76,8 @@ impl<'a> ScriptBuilder<'a> {
             let simulated = (simulated.ip().to_string(), simulated.port());
             let listed = listing::address(spec, ix).unwrap_or_else(|| simulated.clone());
             let address = format!("{}:{}", listed.0.trim_matches(['[', ']']), listed.1);
-            if listed == simulated || namespace_of(spec, ix).is_some_and(|it| it.names.contains(&listed.0))
+            if listed == simulated
+                || namespace_of(spec, ix).is_some_and(|it| it.names.contains(&listed.0))
             {
                 self.words.insert(ix, for_shell(&address));
             } else {

@@ -3,7 +3,9 @@
 use super::plan::Plan;
 use super::{ChangedCluster, rejection, script_failure};
 use crate::analysis::job::{Work, total_time};
-use crate::analysis::{Analysis, Case, Cluster, Error, Job, Output, Rehearsal, Report, equivalence};
+use crate::analysis::{
+    Analysis, Case, Cluster, Error, Job, Output, Rehearsal, Report, equivalence,
+};
 use std::time::Duration;
 
 /// The maximum number of seeds for a rehearsal. It uses as many as fit into `USUAL_TIME`, and at least one.
@@ -51,7 +53,10 @@ impl FixState {
 }
 
 impl Fix {
-    fn new(original: &Report, ChangedCluster { cluster, plan, start }: ChangedCluster) -> Result<Fix, Error> {
+    fn new(
+        original: &Report,
+        ChangedCluster { cluster, plan, start }: ChangedCluster,
+    ) -> Result<Fix, Error> {
         let time = time_per_seed(&cluster, &plan);
         let seeds = (USUAL_TIME.as_millis() / time.as_millis().max(1)).clamp(1, MAX_SEEDS);
         // The script is judged by what it does to the cluster.

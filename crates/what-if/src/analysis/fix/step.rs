@@ -1,11 +1,11 @@
 //! The steps of a fix, each one change to a cluster's settings or layout, and a model of the shards that tracks their
 //! effect.
 
+use crate::analysis::Cluster;
 use crate::hosts::Host;
+use serde::{Deserialize, Serialize};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::sim::World;
-use crate::analysis::Cluster;
-use serde::{Deserialize, Serialize};
 
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub(crate) enum Step {

@@ -2,11 +2,11 @@
 //! their consequences.
 
 use super::listed::{View, initial_view, listed_server};
-use slotlab_engine::diagnosis::{Cause, Diagnosis, Evidence, Finding, Statement, SelfRecovery};
 use slotlab_common::model::message::Flags;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::model::variables::gaps::ListingGap as Gap;
 use slotlab_common::model::variables::listed::ListedFault;
+use slotlab_engine::diagnosis::{Cause, Diagnosis, Evidence, Finding, SelfRecovery, Statement};
 use slotlab_engine::sim::World;
 
 /// The gaps (reasons to withhold a verdict) that are a normal consequence of any outage.
@@ -39,7 +39,9 @@ impl Faults {
             self.others.push(Finding { cause, evidence, self_recovery });
         };
         match fault {
-            ListedFault::FailedSave(it) => reports(Cause::FailedSave { nodes }, it, SelfRecovery::No),
+            ListedFault::FailedSave(it) => {
+                reports(Cause::FailedSave { nodes }, it, SelfRecovery::No)
+            }
             ListedFault::MemoryFull(it) => {
                 reports(Cause::MemoryFull { nodes }, it, SelfRecovery::Uncertain)
             }
@@ -68,14 +70,18 @@ impl Faults {
 pub(super) fn add(world: &World, views: &[View], diagnosis: &mut Diagnosis) {
     let (spec, mut faults) = (world.spec(), Faults::default());
     for (node, _) in spec.servers() {
-        listed_server(spec, node).faults.into_iter().for_each(|fault| faults.add(world, node, fault));
+        listed_server(spec, node)
+            .faults
+            .into_iter()
+            .for_each(|fault| faults.add(world, node, fault));
     }
     let Faults { mut roots, mut others, partitioned, not_members, without_pod } = faults;
     if roots.is_empty() && !partitioned.is_empty() {
         let nodes = minority(world, views, &partitioned);
         roots.push(Cause::Partition { nodes, is_one_way: false });
     }
-    let nodes = Vec::from_iter(world.container_ixs().filter(|ix| listed_server(spec, *ix).is_cut_off));
+    let nodes =
+        Vec::from_iter(world.container_ixs().filter(|ix| listed_server(spec, *ix).is_cut_off));
     // Gossip may reconnect the copy's nodes.
     if roots.is_empty() && !nodes.is_empty() && !diagnosis.is_down {
         roots.push(Cause::Unreachable { nodes });
@@ -110,7 +116,8 @@ pub(super) fn add(world: &World, views: &[View], diagnosis: &mut Diagnosis) {
     } else {
         first.extend(others)
     }
-    diagnosis.self_recovery = first.iter().map(|it| it.self_recovery).max().unwrap_or(diagnosis.self_recovery);
+    diagnosis.self_recovery =
+        first.iter().map(|it| it.self_recovery).max().unwrap_or(diagnosis.self_recovery);
     findings.splice(..0, first);
 }
 

@@ -1,13 +1,13 @@
 //! Combines everything that is wrong before any failure is tried into one list, with causes before their consequences.
 
 use super::Outage;
-use slotlab_client_tools::compose::{Diagnostic, Severity};
-use slotlab_engine::diagnosis::SelfRecovery;
-use slotlab_common::i18n::{Lang, text};
 use crate::analysis::Error;
 use crate::analysis::remedy::Remedies;
 use serde::Serialize;
 use serde_json::{Value, json};
+use slotlab_client_tools::compose::{Diagnostic, Severity};
+use slotlab_common::i18n::{Lang, text};
+use slotlab_engine::diagnosis::SelfRecovery;
 
 /// The problems with an input. The default has none.
 #[derive(Debug, Default)]

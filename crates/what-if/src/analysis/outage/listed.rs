@@ -1,14 +1,14 @@
 //! Collects the evidence for the findings about a pasted cluster. It comes from the pasted text, since the nodes of a
 //! copy have only just started.
 
-use slotlab_engine::diagnosis::{Cause, Evidence, Finding, Statement};
+use crate::analysis::listing;
 use slotlab_common::model::Spec;
 use slotlab_common::model::message::Flags;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::model::topology::Topology;
 use slotlab_common::model::variables::listed::{ListedLink, ListedServer};
+use slotlab_engine::diagnosis::{Cause, Evidence, Finding, Statement};
 use slotlab_engine::sim::World;
-use crate::analysis::listing;
 
 /// A node whose own `CLUSTER NODES` was pasted, with that view.
 pub(super) type View = (ContainerIx, Topology);
@@ -71,7 +71,11 @@ fn flags(world: &World, views: &[View], finding: &Finding) -> Vec<Evidence> {
 
 /// Keeps a piece of evidence from the copy only if the pasted text confirms it, and attributes it to a node whose
 /// output shows it.
-fn confirmed(spec: &Spec, views: &[View], Evidence { node, statement: says }: &Evidence) -> Option<Evidence> {
+fn confirmed(
+    spec: &Spec,
+    views: &[View],
+    Evidence { node, statement: says }: &Evidence,
+) -> Option<Evidence> {
     let (own, mut says) = (listed_server(spec, *node), says.clone());
     let node = match says {
         Statement::ListsNoReplica(_) => views.first()?.0,

@@ -18,12 +18,12 @@ use super::service::DowntimeMeter;
 use super::settings::client::is_client_setting;
 use super::settings::{LATENCY, SERVER, WAIT, WRITE_RATE, configure};
 use super::simulation::wait_for;
-use slotlab_engine::diagnosis::{Cause, Diagnosis, SelfRecovery};
+use next_step::NextStep;
 use slotlab_common::model::Spec;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::{Millis, Slot};
+use slotlab_engine::diagnosis::{Cause, Diagnosis, SelfRecovery};
 use slotlab_engine::sim::World;
-use next_step::NextStep;
 
 /// The time for a copy to start up: a master serves 2 s after its start, and counts a replica a second after its sync.
 const STARTUP: Millis = Millis(2200);

@@ -3,7 +3,8 @@
 
 use super::faults::is_only_in_text;
 use super::listed::{initial_view, listed_server};
-use slotlab_engine::diagnosis::{Cause, Diagnosis, DiagnosisFormatter};
+use crate::analysis::listing;
+use slotlab_client_tools::paste::stored_gaps::{blocking_gaps, has_whole_layout};
 use slotlab_common::i18n::{text, word};
 use slotlab_common::model::Spec;
 use slotlab_common::model::message::Flags;
@@ -11,9 +12,8 @@ use slotlab_common::model::spec::{ContainerIx, Server};
 use slotlab_common::model::topology::NodeLine;
 use slotlab_common::model::variables::gaps::ListingGap as Gap;
 use slotlab_common::model::variables::listed::ListedFault;
-use slotlab_client_tools::paste::stored_gaps::{blocking_gaps, has_whole_layout};
 use slotlab_common::primitives::quote::for_shell;
-use crate::analysis::listing;
+use slotlab_engine::diagnosis::{Cause, Diagnosis, DiagnosisFormatter};
 
 /// The body of the shell loop that collects output from every node. A frozen server accepts the connection and never
 /// replies, so it needs `timeout`.
@@ -189,7 +189,11 @@ fn missing_output(spec: &Spec) -> Vec<ContainerIx> {
     missing.map(|(ix, _)| ix).collect()
 }
 
-fn possible_causes(wording: DiagnosisFormatter<'_>, spec: &Spec, diagnosis: &Diagnosis) -> Vec<String> {
+fn possible_causes(
+    wording: DiagnosisFormatter<'_>,
+    spec: &Spec,
+    diagnosis: &Diagnosis,
+) -> Vec<String> {
     let named: Vec<ContainerIx> = diagnosis.causes().flat_map(Cause::nodes).collect();
     let nodes = || spec.servers().map(|(ix, _)| ix).filter(|ix| named.contains(ix));
     let lacks_address = |ix: &ContainerIx| listed_server(spec, *ix).has_no_address;

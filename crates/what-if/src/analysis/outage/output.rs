@@ -3,14 +3,14 @@
 use super::faults::is_only_in_text;
 use super::findings::{Entry, Quote};
 use super::{Outage, listed};
-use slotlab_engine::diagnosis::{Cause, Evidence, Finding, DiagnosisFormatter};
-use slotlab_common::i18n::{Lang, text, word};
-use slotlab_common::model::spec::ContainerIx;
-use slotlab_client_tools::paste::stored_gaps::outage_assumptions;
-use slotlab_common::primitives::Slot;
-use crate::server_names;
 use crate::analysis::listing;
 use crate::analysis::remedy::{Shell, Source};
+use crate::server_names;
+use slotlab_client_tools::paste::stored_gaps::outage_assumptions;
+use slotlab_common::i18n::{Lang, text, word};
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::Slot;
+use slotlab_engine::diagnosis::{Cause, DiagnosisFormatter, Evidence, Finding};
 use std::net::Ipv4Addr;
 
 impl Outage {
@@ -36,7 +36,11 @@ impl Outage {
             _ => "outage-state.partly",
         };
         let args = [("count", u64::from(count).into()), ("causes", titles.join(", ").into())];
-        Some(format!("{} {}", text(lang, id, &args), wording.self_recovery(self.diagnosis.self_recovery)))
+        Some(format!(
+            "{} {}",
+            text(lang, id, &args),
+            wording.self_recovery(self.diagnosis.self_recovery)
+        ))
     }
 
     /// Whether the copy shows how much of the real cluster is down.

@@ -2,8 +2,8 @@
 
 use super::listed::{View, evidence, initial_view, listed_server};
 use super::{faults, next_step};
-use slotlab_engine::diagnosis::{Cause, Diagnosis, SelfRecovery};
 use slotlab_client_tools::paste::stored_gaps::{blocking_gaps, has_whole_layout};
+use slotlab_engine::diagnosis::{Cause, Diagnosis, SelfRecovery};
 use slotlab_engine::sim::World;
 
 /// The findings for a pasted cluster: those of its copy and of its text, with only the evidence that the text shows.
@@ -15,7 +15,11 @@ pub fn diagnose(world: &World, mut diagnosis: Diagnosis) -> Diagnosis {
     }
     if !has_whole_layout(spec) {
         // The copy's faults may only come from the lines that are missing.
-        diagnosis = Diagnosis { findings: Vec::new(), is_down: false, self_recovery: SelfRecovery::Uncertain };
+        diagnosis = Diagnosis {
+            findings: Vec::new(),
+            is_down: false,
+            self_recovery: SelfRecovery::Uncertain,
+        };
     }
     let asked = spec.servers().filter(|(ix, _)| listed_server(spec, *ix).has_view);
     let views: Vec<View> = asked.map(|(ix, _)| (ix, initial_view(spec, ix))).collect();

@@ -1,11 +1,11 @@
 //! Finds out why a server of a project does not run or its cluster is not created, where only the simulation shows that and not the project's files.
 
+use crate::redact::Secrets;
 use slotlab_client_tools::compose::{Diagnostic, DiagnosticCode, FilePlace};
 use slotlab_common::model::Spec;
 use slotlab_common::model::spec::{Container, ContainerIx, Program};
-use slotlab_engine::node::log::Level;
 use slotlab_common::primitives::{Seed, Time};
-use crate::redact::Secrets;
+use slotlab_engine::node::log::Level;
 use slotlab_engine::sim::{ContainerState, Entry, EntryKind, EntrySource, World};
 
 /// How many of a container's last messages are quoted. Redis often logs the cause, and then that it aborts.
@@ -14,7 +14,9 @@ const QUOTED_MESSAGES: usize = 2;
 /// The servers that should have started with the project, and do not run.
 pub fn missing_servers(world: &World) -> Vec<ContainerIx> {
     let spec = world.spec();
-    let is_wanted = |ix: ContainerIx| spec.container(parent_container(spec, ix)).is_some_and(|it| !it.starts_stopped);
+    let is_wanted = |ix: ContainerIx| {
+        spec.container(parent_container(spec, ix)).is_some_and(|it| !it.starts_stopped)
+    };
     spec.servers()
         .map(|(ix, _)| ix)
         .filter(|ix| is_wanted(*ix) && world.node(*ix).is_none())
@@ -38,7 +40,8 @@ pub fn start_error(spec: &Spec, server: ContainerIx, until: Time) -> Diagnostic 
     let exit = exits()
         .find(|&(_, ix, _)| ix == server || ix == parent_container(spec, server))
         .or_else(|| exits().find(|&(_, ix, code)| code != 0 && is_awaited(ix)));
-    let service = |ix| spec.container(parent_container(spec, ix)).map_or("", |it| it.service.as_str());
+    let service =
+        |ix| spec.container(parent_container(spec, ix)).map_or("", |it| it.service.as_str());
     let Some((index, ix, code)) = exit else {
         let args = vec![("service", service(server).to_owned())];
         return Diagnostic {

@@ -2,13 +2,13 @@
 
 use super::findings::Entry;
 use super::{Findings, Outage};
-use slotlab_common::i18n::{Lang, text, word};
-use slotlab_common::model::variables::gaps::ListingGap;
-use slotlab_client_tools::paste::stored_gaps::{gap_note, provider};
 use crate::analysis::output::columns::Layout;
 use crate::analysis::output::wrap::{COMMAND_INDENT, wrap};
 use crate::analysis::remedy::{Remedies, Source};
 use crate::analysis::size::MAX_AUTOMATIC;
+use slotlab_client_tools::paste::stored_gaps::{gap_note, provider};
+use slotlab_common::i18n::{Lang, text, word};
+use slotlab_common::model::variables::gaps::ListingGap;
 
 /// How many findings of one kind a short text has.
 const MAX_OF_A_KIND: usize = 2;

@@ -2,11 +2,11 @@
 
 use super::client::{self, ClientJson};
 use super::{Spread, optional};
-use slotlab_common::i18n::{Arg, Lang, text, word};
 use crate::analysis::cause::Cause;
 use crate::analysis::trial::Outcome;
 use crate::analysis::{Case, Cluster, Fault, Scope, Tally, Verdict};
 use serde::Serialize;
+use slotlab_common::i18n::{Arg, Lang, text, word};
 use std::collections::BTreeMap;
 
 pub(super) const CSV_HEAD: &str = "fault scope target verdict cause runs_up runs_failed_over runs_down \
@@ -140,7 +140,12 @@ pub(crate) fn reason(lang: Lang, cluster: &Cluster, tally: &Tally) -> String {
 }
 
 /// A sentence for each cause of a run. `is_split` says that the lost nodes still run.
-pub(super) fn cause_sentences(lang: Lang, cluster: &Cluster, worst: &Outcome, is_split: bool) -> Vec<String> {
+pub(super) fn cause_sentences(
+    lang: Lang,
+    cluster: &Cluster,
+    worst: &Outcome,
+    is_split: bool,
+) -> Vec<String> {
     let why = |cause: &Cause| {
         let (id, args) = cause_text(cluster, cause);
         let attribute = match cause {
@@ -170,7 +175,8 @@ pub(super) fn empty_masters(lang: Lang, cluster: &Cluster) -> Option<String> {
 /// Why the worst run of a case ends as it does.
 pub fn explanation(lang: Lang, cluster: &Cluster, case: &Case, tally: &Tally) -> String {
     let Some((_, worst)) = tally.worst() else { return String::new() };
-    let mut sentences = cause_sentences(lang, cluster, worst, !case.unreachable(cluster).is_empty());
+    let mut sentences =
+        cause_sentences(lang, cluster, worst, !case.unreachable(cluster).is_empty());
     match Verdict::of(worst) {
         Verdict::StaysUp => sentences.push(word(lang, "what-if-stays-up.why")),
         Verdict::FailsOver if worst.promotions == 0 => {

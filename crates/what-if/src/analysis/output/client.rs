@@ -2,16 +2,16 @@
 //! library is chosen.
 
 use super::{Spread, count_range, exact_seconds, optional, seconds, time_range};
+use crate::analysis::advice::Advice;
+use crate::analysis::application::{ClientCause, MAP_AGE, RECOVERY_LIMIT, interval};
+use crate::analysis::{Cluster, Tally};
+use serde::Serialize;
 use slotlab_client_tools::client::config::{changed_options, requested_name};
 use slotlab_client_tools::client::presets::measured::Measurement;
 use slotlab_client_tools::client::snippet::notes::{notes, unmeasured_note};
 use slotlab_client_tools::client::{ClientConfig, OptionKind, OptionValue};
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_common::primitives::Millis;
-use crate::analysis::advice::Advice;
-use crate::analysis::application::{ClientCause, MAP_AGE, RECOVERY_LIMIT, interval};
-use crate::analysis::{Cluster, Tally};
-use serde::Serialize;
 use std::collections::BTreeMap;
 
 const CSV_HEAD: &str = "client_downtime_min_ms client_downtime_median_ms client_downtime_max_ms \

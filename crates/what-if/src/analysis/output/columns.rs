@@ -3,8 +3,8 @@
 use super::table::{Row, Table, causes_text, joined};
 use super::wrap::{COMMAND_INDENT, wrap};
 use super::{client, list, lost_writes, slots_down};
-use slotlab_common::i18n::{Lang, word};
 use crate::table_text::{aligned, width};
+use slotlab_common::i18n::{Lang, word};
 
 /// The maximum number of targets that a short table names for a failing row.
 const MAX_TARGETS: usize = 4;

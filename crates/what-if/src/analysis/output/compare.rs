@@ -5,13 +5,13 @@ use super::{
     AssumptionsJson, assumptions_json, assumptions_text, case_title, client, downtime,
     exact_seconds, json, lost_writes, optional, slots_down,
 };
-use slotlab_common::i18n::{Lang, text, word};
-use slotlab_common::primitives::Millis;
-use crate::table_text::{aligned, csv_of};
 use crate::analysis::application::{ClientCause, ClientOutcome};
 use crate::analysis::compare::Row;
 use crate::analysis::{Analysis, CLIENT, Comparison, LATENCY, NODE_TIMEOUT, Tally, Verdict};
+use crate::table_text::{aligned, csv_of};
 use serde::Serialize;
+use slotlab_common::i18n::{Lang, text, word};
+use slotlab_common::primitives::Millis;
 use std::ops::Range;
 
 pub fn headline(lang: Lang, comparison: &Comparison) -> String {

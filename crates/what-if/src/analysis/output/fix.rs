@@ -7,13 +7,13 @@ use super::columns::Layout;
 use super::headline::{exceeded, guessed_hosts};
 use super::wrap::wrap;
 use super::{case_title, list, seconds};
-use slotlab_common::i18n::{Lang, text, word};
-use slotlab_common::model::spec::ContainerIx;
 use crate::analysis::cause::Cause;
 use crate::analysis::fix::state::Fix;
 use crate::analysis::fix::{Setting, Step, can_add_host};
 use crate::analysis::{Cluster, Error, Fault, FixState, Report, Scope, Tally};
 use serde::Serialize;
+use slotlab_common::i18n::{Lang, text, word};
+use slotlab_common::model::spec::ContainerIx;
 use warnings::{exposed_lines, warnings};
 
 /// The maximum number of cases or nodes that one sentence names.
@@ -59,7 +59,9 @@ pub fn describe(lang: Lang, report: &Report) -> Option<FixText> {
 /// verdict.
 fn rejection(lang: Lang, error: &Error) -> String {
     let reason = match error {
-        Error::Script(all) | Error::InputMismatch(all) | Error::NoWrites(all) => all.get(lang as usize),
+        Error::Script(all) | Error::InputMismatch(all) | Error::NoWrites(all) => {
+            all.get(lang as usize)
+        }
         _ => None,
     };
     let reason = reason.cloned().unwrap_or_else(|| error.message(lang));

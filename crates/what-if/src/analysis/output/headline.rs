@@ -1,12 +1,12 @@
 //! Builds the first lines of a result: availability, data loss, exceeded limits, and what was guessed about the input.
 
 use super::{exact_seconds, list, seconds};
-use slotlab_common::i18n::{Lang, text, word};
+use crate::analysis::{Cluster, Placement, Tally, Thresholds};
 use slotlab_client_tools::paste::skipped_lines;
 use slotlab_client_tools::paste::stored_gaps::{has_settings, provider, verdict_assumptions};
+use slotlab_common::i18n::{Lang, text, word};
 use slotlab_common::primitives::Millis;
 use slotlab_common::primitives::order::Arrange;
-use crate::analysis::{Cluster, Placement, Tally, Thresholds};
 
 /// The maximum number of guessed hosts that a sentence names.
 const MAX_HOSTS: usize = 4;

@@ -18,11 +18,11 @@ use super::cause::Cause;
 use super::settings::millis;
 use super::{Case, Cluster, Fault, Scope, Tally};
 
+use serde::Serialize;
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_common::model::Profile;
 use slotlab_common::primitives::order::Arrange;
 use slotlab_common::primitives::{Millis, Slot};
-use serde::Serialize;
 use std::time::Duration;
 
 /// A duration in seconds with one decimal, such as `7.5`.

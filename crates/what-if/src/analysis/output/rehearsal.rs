@@ -3,23 +3,23 @@
 mod notes;
 
 use super::case::{self, CSV_HEAD, CaseJson, TallyJson, case_json, csv_cells, tally_json};
-use super::headline::{Headline, cost, exceeded, guesses, with_caveats, recovered_cost};
+use super::headline::{Headline, cost, exceeded, guesses, recovered_cost, with_caveats};
 use super::table::{Entry, Row, RowBuilder, Table, joined};
 use super::{
     AssumptionsJson, assumptions_json, assumptions_text, case_title, client, exact_seconds, json,
     optional, seconds,
 };
-use slotlab_common::i18n::{Lang, text, word};
-use slotlab_common::primitives::order::Arrange;
-use crate::table_text::csv_of;
-use slotlab_engine::timeline::Recording;
 use crate::analysis::cause::Cause;
 use crate::analysis::rehearsal::changes::Line;
 use crate::analysis::rehearsal::replacement::containers;
 use crate::analysis::rehearsal::run::{MAX_WAIT, Moment};
 use crate::analysis::{Analysis, Fault, Rehearsal, Tally, Verdict};
+use crate::table_text::csv_of;
 use notes::{conclusion, numbers, observations, with_lines};
 use serde::Serialize;
+use slotlab_common::i18n::{Lang, text, word};
+use slotlab_common::primitives::order::Arrange;
+use slotlab_engine::timeline::Recording;
 use std::cmp::Reverse;
 use std::ops::Range;
 
@@ -106,7 +106,8 @@ pub fn headline(lang: Lang, rehearsal: &Rehearsal) -> Headline {
             .map(|(_, it)| secrets.mask(&it.message(lang)) + &containers(lang, cluster)),
     );
     details.extend(rehearsal.script.had_crlf.then(|| word(lang, "what-if-script-crlf")));
-    details.extend(rehearsal.first_run.iter().flat_map(|first| observations(lang, first, &secrets)));
+    details
+        .extend(rehearsal.first_run.iter().flat_map(|first| observations(lang, first, &secrets)));
     details.extend(advice(lang, rehearsal));
     details.extend(conclusion(lang, rehearsal));
     let own_cost = cost(lang, cluster, undisturbed).filter(|_| rehearsal.passes());
@@ -233,7 +234,11 @@ fn worst_of(lang: Lang, rehearsal: &Rehearsal, mut row: Row) -> Row {
 /// The tables: the undisturbed runs, the findings at each line, the failures that are fatal without the script, and
 /// those from which the cluster recovers.
 pub fn tables(lang: Lang, rehearsal: &Rehearsal) -> Vec<Table> {
-    let builder = RowBuilder { lang, cluster: rehearsal.cluster_with_names(), thresholds: rehearsal.thresholds };
+    let builder = RowBuilder {
+        lang,
+        cluster: rehearsal.cluster_with_names(),
+        thresholds: rehearsal.thresholds,
+    };
     let table = |title: String, entries: &[Entry<'_>]| {
         let rows = builder.rows(entries, &|_| String::new()).into_iter();
         Table { title, rows: rows.map(|row| worst_of(lang, rehearsal, row)).collect() }

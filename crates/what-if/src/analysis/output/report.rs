@@ -2,15 +2,15 @@
 
 use super::case::{CSV_HEAD, CaseJson, case_json, csv_cells, group, roles};
 use super::columns::{self, Layout};
-use super::headline::{Headline, cost, exceeded, guesses, with_caveats, recovered_cost};
+use super::headline::{Headline, cost, exceeded, guesses, recovered_cost, with_caveats};
 use super::table::{Entry, Row, RowBuilder, Table};
 use super::{AssumptionsJson, assumptions_json, assumptions_text, client, fix, json, slots_down};
-use slotlab_common::i18n::{Lang, text, word};
-use slotlab_common::primitives::order::Arrange;
-use crate::table_text::csv_of;
 use crate::analysis::application::RECOVERY_LIMIT;
 use crate::analysis::{Fault, Report, Scope, Tally};
+use crate::table_text::csv_of;
 use serde::Serialize;
+use slotlab_common::i18n::{Lang, text, word};
+use slotlab_common::primitives::order::Arrange;
 use std::cmp::Reverse;
 use std::ops::Range;
 

@@ -1,14 +1,14 @@
 //! Formats the result of a fault search as a list of timed steps, as plain text and as JSON.
 
 use super::{AssumptionsJson, assumptions_json, client, exact_seconds, json, seconds, settings};
-use slotlab_client_tools::client::presets::measured::Measurement;
-use slotlab_common::i18n::{Arg, Lang, text, word};
-use slotlab_common::model::spec::ContainerIx;
-use slotlab_common::primitives::Millis;
 use crate::analysis::search::run::{Finding, Hit};
 use crate::analysis::search::schedule::{Event, SearchFault};
 use crate::analysis::{Analysis, Cluster, Goal, Search};
 use serde::Serialize;
+use slotlab_client_tools::client::presets::measured::Measurement;
+use slotlab_common::i18n::{Arg, Lang, text, word};
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::Millis;
 use std::ops::Range;
 
 pub fn headline(lang: Lang, search: &Search) -> String {
@@ -87,7 +87,11 @@ fn event_text(lang: Lang, cluster: &Cluster, event: &Event) -> String {
         Event::Write { .. } if 0 < cluster.wait_replicas => {
             format!(
                 "{sentence} {}",
-                text(lang, "what-if-event-wait", &[("count", u64::from(cluster.wait_replicas).into())])
+                text(
+                    lang,
+                    "what-if-event-wait",
+                    &[("count", u64::from(cluster.wait_replicas).into())]
+                )
             )
         }
         _ => sentence,

@@ -2,11 +2,11 @@
 
 use super::case::{causes, explanation, reason, roles, tally_verdict};
 use super::{case_title, downtime, list, scope, target_name};
-use slotlab_common::i18n::{Lang, word};
-use slotlab_common::primitives::order::Arrange;
 use crate::analysis::application::ClientCause;
 use crate::analysis::cause::Cause;
 use crate::analysis::{Case, Cluster, Placement, Scope, Tally, Thresholds, Verdict};
+use slotlab_common::i18n::{Lang, word};
+use slotlab_common::primitives::order::Arrange;
 use std::cmp::Reverse;
 
 /// The maximum number of targets that a passing row names.

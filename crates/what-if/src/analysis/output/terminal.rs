@@ -6,9 +6,9 @@ use super::headline::Headline;
 use super::table::{self, Row, Table};
 use super::wrap::wrap;
 use super::{assumptions_text, fix, rehearsal, report, settings};
-use slotlab_common::i18n::{Lang, text, word};
 use crate::analysis::size::{MAX_AUTOMATIC, is_large_cluster};
 use crate::analysis::{Analysis, Cluster, FixState, Rehearsal, Report, Tally, Verdict};
+use slotlab_common::i18n::{Lang, text, word};
 
 /// The maximum number of rows in a short table.
 const MAX_ROWS: usize = 12;

@@ -8,6 +8,9 @@ use super::coverage::{
 };
 use super::rewrite;
 use super::snapshot::{NodeSnapshot, Settings, changed_directives};
+use crate::analysis::preconditions::check_endpoints;
+use crate::analysis::settings::is_per_node;
+use crate::analysis::{Cluster, Error, Script};
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_common::model::Config;
 use slotlab_common::model::spec::{ContainerIx, Server};
@@ -16,9 +19,6 @@ use slotlab_common::primitives::Time;
 use slotlab_engine::sim::World;
 use slotlab_engine::sim::terminal::observed::ScriptView;
 use slotlab_engine::sim::terminal::unmodelled::Unmodelled;
-use crate::analysis::preconditions::check_endpoints;
-use crate::analysis::settings::is_per_node;
-use crate::analysis::{Cluster, Error, Script};
 use std::sync::Arc;
 
 /// A pseudo directive name that represents the ACL users.
@@ -234,7 +234,9 @@ impl<'a> Audit<'a> {
                 continue;
             };
             let Some(old) = self.starts[usize::from(ix.0)].replace(new.clone()) else { continue };
-            if (&old.config, &old.config_error, &old.startup_error) == (&new.config, &new.config_error, &new.startup_error) {
+            if (&old.config, &old.config_error, &old.startup_error)
+                == (&new.config, &new.config_error, &new.startup_error)
+            {
                 continue;
             }
             nodes.push(ix);

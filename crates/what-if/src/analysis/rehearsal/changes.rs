@@ -5,16 +5,16 @@
 //! something.
 
 use super::snapshot::NodeSnapshot;
-use slotlab_common::model::spec::ContainerIx;
-use slotlab_common::primitives::Time;
-use slotlab_engine::sim::World;
-use slotlab_engine::sim::history::{ClientKind, Operation};
-use slotlab_engine::sim::terminal::observed::ScriptView;
 use crate::analysis::Script;
 use crate::analysis::node_state::NodeState;
 use crate::analysis::simulation::TICK;
 use crate::analysis::trial::Trial;
 use serde::{Deserialize, Serialize};
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::Time;
+use slotlab_engine::sim::World;
+use slotlab_engine::sim::history::{ClientKind, Operation};
+use slotlab_engine::sim::terminal::observed::ScriptView;
 use std::sync::Arc;
 
 /// Snapshots are taken after each reply that a program gets, up to this many replies. After that, as in a reshard, they

@@ -1,13 +1,13 @@
 //! Checks for damage that a script leaves behind but that clients do not notice yet, such as a replica that could not
 //! sync again.
 
+use crate::analysis::Cluster;
+use crate::analysis::node_state::NodeState;
+use crate::analysis::simulation::wait_for;
 use slotlab_common::model::Config;
 use slotlab_common::model::spec::{ContainerIx, Port};
 use slotlab_common::primitives::Millis;
 use slotlab_engine::sim::{Action, PlaceSet, Rule, RuleEffect, World};
-use crate::analysis::Cluster;
-use crate::analysis::node_state::NodeState;
-use crate::analysis::simulation::wait_for;
 
 /// How long connections are reset for. A replica sends an acknowledgement each second, so one of them hits the reset.
 const RESET_TIME: Millis = Millis(1200);
@@ -52,7 +52,14 @@ pub(super) fn startup_error(
         let server = world.server(ix).filter(|_| world.node(ix).is_none())?;
         Some((
             ix,
-            server.config_error.as_ref().or(server.startup_error.as_ref())?.trim().lines().last()?.to_owned(),
+            server
+                .config_error
+                .as_ref()
+                .or(server.startup_error.as_ref())?
+                .trim()
+                .lines()
+                .last()?
+                .to_owned(),
         ))
     })
 }

@@ -11,13 +11,13 @@ mod rewrite;
 pub(crate) mod run;
 mod snapshot;
 
-use super::job::{Analysis, Job, Output, JobResult, Work, total_time};
+use super::job::{Analysis, Job, JobResult, Output, Work, total_time};
 use super::trial::Outcome;
 use super::{Case, Cluster, Error, Script, ScriptError, Tally, Thresholds, equivalence};
-use slotlab_common::i18n::{Lang, text};
 use crate::redact::Secrets;
-use slotlab_engine::timeline::Recording;
 use run::{Moment, UndisturbedRun};
+use slotlab_common::i18n::{Lang, text};
+use slotlab_engine::timeline::Recording;
 use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::Arc;
@@ -200,7 +200,9 @@ impl Rehearsal {
 
     /// How many jobs inject a failure.
     fn disturbed_jobs(&self) -> u64 {
-        let seeds = |case: u64| (self.seed_count() - case % self.seed_interval).div_ceil(self.seed_interval);
+        let seeds = |case: u64| {
+            (self.seed_count() - case % self.seed_interval).div_ceil(self.seed_interval)
+        };
         (0..self.cases.len() as u64).map(seeds).sum()
     }
 
@@ -240,7 +242,8 @@ impl Rehearsal {
             self.cases = classes.iter().map(|class| all[class.first()].clone()).collect();
             self.shared_cases = all.len() - self.cases.len();
             let period = (self.cases.len() * first.steps).div_ceil(RUNS_PER_SEED) as u64;
-            let max_period = if self.shares_runs { MAX_SEED_INTERVAL.min(self.seed_count()) } else { 1 };
+            let max_period =
+                if self.shares_runs { MAX_SEED_INTERVAL.min(self.seed_count()) } else { 1 };
             self.seed_interval = period.clamp(1, max_period);
         }
         self.first_run = Some(first);
@@ -275,11 +278,14 @@ impl Rehearsal {
 
 impl Analysis for Rehearsal {
     fn next_job(&mut self) -> Option<Job> {
-        if self.first_run.is_some() && self.next_job.1.is_some_and(|case| self.cases.len() <= case) {
+        if self.first_run.is_some() && self.next_job.1.is_some_and(|case| self.cases.len() <= case)
+        {
             self.next_job = (self.next_job.0 + 1, None);
         }
         let (seed, case) = self.next_job;
-        if self.error.is_some() || self.seeds.end <= seed || case.is_some() && self.first_run.is_none()
+        if self.error.is_some()
+            || self.seeds.end <= seed
+            || case.is_some() && self.first_run.is_none()
         {
             return None;
         }

@@ -1,14 +1,14 @@
 //! Suggests a replacement for a script line that uses `ssh`, `systemctl`, `service`, `kubectl` or `docker cp`, which
 //! are not simulated.
 
+use crate::analysis::{Cluster, listing};
+use slotlab_client_tools::shell::{literal_command, program};
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_common::model::spec::{Container, ContainerIx};
 use slotlab_common::model::variables::listed::ListedServer;
 use slotlab_common::primitives::order::Arrange;
 use slotlab_common::primitives::quote::for_shell;
-use slotlab_client_tools::shell::{literal_command, program};
 use slotlab_engine::sim::World;
-use crate::analysis::{Cluster, listing};
 
 /// The maximum number of containers that a hint names.
 const MAX_CONTAINERS: usize = 9;

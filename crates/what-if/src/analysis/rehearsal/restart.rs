@@ -7,15 +7,15 @@ use super::audit::USERS;
 use super::coverage::has_logins;
 use super::final_state::{startup_error, sync_timeout};
 use super::snapshot::{Settings, changed_directives};
-use slotlab_common::model::config::AclUser;
-use slotlab_common::model::spec::ContainerIx;
-use slotlab_common::primitives::Millis;
-use slotlab_engine::sim::{Action, World};
 use crate::analysis::node_state::NodeState;
 use crate::analysis::service::unserved;
 use crate::analysis::simulation::{Simulation, wait_for};
 use crate::analysis::{Cluster, clients, data, gaps};
 use serde::{Deserialize, Serialize};
+use slotlab_common::model::config::AclUser;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::Millis;
+use slotlab_engine::sim::{Action, World};
 use std::mem::discriminant;
 
 /// A server stops within this time, and starts within it.
@@ -41,9 +41,11 @@ pub(crate) enum RestartFailure {
 pub(crate) struct Restarts {
     pub(crate) count: usize,
     /// The first node whose restart does harm because of the script.
-    #[serde(rename = "harm")] pub(crate) first_failure: Option<(ContainerIx, Vec<RestartFailure>)>,
+    #[serde(rename = "harm")]
+    pub(crate) first_failure: Option<(ContainerIx, Vec<RestartFailure>)>,
     /// Whether a restart does harm that it also does without the script.
-    #[serde(rename = "has_earlier_harm")] pub(crate) has_earlier_failure: bool,
+    #[serde(rename = "has_earlier_harm")]
+    pub(crate) has_earlier_failure: bool,
     /// The settings that the script changed and that a restart changes, each with its line.
     pub(crate) unsaved: Vec<(String, u32)>,
 }
@@ -114,7 +116,8 @@ fn restart(
     names.extend((comparable_users(&old) != comparable_users(&new)).then_some(USERS));
     let locked_out =
         old.users.iter().find(|old| old.enabled && !new.users.iter().any(|it| has_logins(old, it)));
-    let login = locked_out.map(|it| RestartFailure::Login(String::from_utf8_lossy(&it.name).into()));
+    let login =
+        locked_out.map(|it| RestartFailure::Login(String::from_utf8_lossy(&it.name).into()));
     Some(login.into_iter().chain(lasting_failures(cluster, copy, world)).collect())
 }
 
@@ -129,7 +132,11 @@ fn comparable_users(settings: &Settings) -> Vec<AclUser> {
 }
 
 /// The harm that remains after a node has restarted in `world`, compared with the state in `before`.
-fn lasting_failures(cluster: &Cluster, before: &Simulation, mut world: World) -> Vec<RestartFailure> {
+fn lasting_failures(
+    cluster: &Cluster,
+    before: &Simulation,
+    mut world: World,
+) -> Vec<RestartFailure> {
     let has_data = |world: &World, ix| {
         NodeState::of(world, ix).is_some_and(|it| it.is_synced || it.master.is_none())
     };

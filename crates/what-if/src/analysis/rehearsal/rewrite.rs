@@ -2,12 +2,12 @@
 //! the mounts allow it.
 
 use super::snapshot::{Settings, changed_directives};
+use crate::analysis::{Cluster, Script};
 use slotlab_client_tools::compose::Files;
 use slotlab_client_tools::compose::writable::writable_configs;
 use slotlab_common::model::config::ConfigFile;
 use slotlab_common::model::spec::{ContainerIx, Program};
 use slotlab_engine::sim::World;
-use crate::analysis::{Cluster, Script};
 
 /// Each service that can rewrite its file, and that file.
 fn writable(script: &Script) -> Vec<(String, String)> {

@@ -7,16 +7,16 @@ use super::coverage::first_read_of_data;
 use super::final_state::{has_split_passwords, replica_that_cannot_reconnect, startup_error};
 use super::replacement;
 use super::restart::Restarts;
+use crate::analysis::simulation::{Simulation, TICK};
+use crate::analysis::trial::{Limits, Outcome, RECORDING_TAIL, Trial};
+use crate::analysis::{Case, Cluster, Error, Script, ScriptError, clients, data};
+use serde::{Deserialize, Serialize};
 use slotlab_common::i18n::{Lang, text};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::{Millis, Slot, SlotSet, Time};
 use slotlab_engine::sim::World;
 use slotlab_engine::sim::terminal::observed::ScriptView;
 use slotlab_engine::timeline::Recording;
-use crate::analysis::simulation::{Simulation, TICK};
-use crate::analysis::trial::{Limits, Outcome, Trial, RECORDING_TAIL};
-use crate::analysis::{Case, Cluster, Error, Script, ScriptError, clients, data};
-use serde::{Deserialize, Serialize};
 
 /// The number of steps is limited because each keeps a snapshot.
 const MAX_STEPS: usize = 1000;
@@ -71,7 +71,8 @@ pub(crate) struct UndisturbedRun {
     pub(crate) has_rewritten: bool,
     pub(crate) restarts: Restarts,
     /// The first change whose real effect is unknown.
-    #[serde(rename = "untried")] pub(super) unjudged_change: Option<Error>,
+    #[serde(rename = "untried")]
+    pub(super) unjudged_change: Option<Error>,
     /// Set if the script exits with an error.
     pub(crate) error: Option<ScriptError>,
     /// The errors that the script ignored, each with its line.
@@ -178,8 +179,9 @@ impl Baseline {
             let count = self.steps[*step].1.trial.world().spec().containers.len();
             case.affected(&self.result.cluster).iter().any(|ix| usize::from(ix.0) < count)
         };
-        let outcome =
-            |step: usize| Ok((step, self.steps[step].0, self.inject_failure(step, case, waits_long)?.0));
+        let outcome = |step: usize| {
+            Ok((step, self.steps[step].0, self.inject_failure(step, case, waits_long)?.0))
+        };
         (0..self.steps.len()).filter(exists).map(outcome).collect()
     }
 
@@ -285,10 +287,14 @@ impl ScriptTrial {
 
     /// Runs for a tick, or until a lost node returns. With `is_exact` it also stops at whatever may begin a step.
     fn advance(&mut self, is_exact: bool) {
-        let (until, version) = (self.trial.world().now() + TICK, self.trial.world().availability_revision());
+        let (until, version) =
+            (self.trial.world().now() + TICK, self.trial.world().availability_revision());
         while self.trial.step(until) && !self.trial.has_lost_node_returned() {
             let world = self.trial.world();
-            if is_exact && (world.availability_revision() != version || self.changes.is_outdated(&self.trial)) {
+            if is_exact
+                && (world.availability_revision() != version
+                    || self.changes.is_outdated(&self.trial))
+            {
                 break;
             }
         }

@@ -1,17 +1,17 @@
 //! A snapshot of everything that a script's command can change in a running node. The simulated clients' own writes
 //! change none of it.
 
+use crate::analysis::node_state::NodeState;
+use crate::analysis::simulation::TICK;
 use slotlab_common::model::config::AclUser;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::model::{Config, Epoch};
+use slotlab_common::primitives::Time;
 use slotlab_engine::node::Node;
 use slotlab_engine::node::clients::PauseKind;
 use slotlab_engine::node::persistence::InMemory;
-use slotlab_common::primitives::Time;
 use slotlab_engine::sim::terminal::observed::acl_users;
 use slotlab_engine::sim::{ContainerState, World};
-use crate::analysis::node_state::NodeState;
-use crate::analysis::simulation::TICK;
 use std::sync::Arc;
 
 #[derive(Clone, PartialEq, Debug)]

@@ -3,10 +3,10 @@
 //! This module does not judge whether a candidate works. The number of candidates does not grow with the cluster.
 
 use super::step::{Setting, Step};
-use slotlab_engine::diagnosis::{Cause, Diagnosis, master_of, replicas_of, running_node};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::model::variables::listed::ListedServer;
 use slotlab_common::primitives::order::Arrange;
+use slotlab_engine::diagnosis::{Cause, Diagnosis, master_of, replicas_of, running_node};
 use slotlab_engine::sim::{ContainerState, World};
 use std::cmp::Reverse;
 

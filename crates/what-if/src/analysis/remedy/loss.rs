@@ -3,17 +3,17 @@
 //! A key also counts as lost if its slot is served without it: the copy on a replaced master is deleted when that returns.
 
 use super::Source;
-use slotlab_engine::diagnosis::{is_served, replicas_of};
+use crate::analysis::data::{has_key, keys_in};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::model::variables::listed::{ListedLink, ListedServer};
 use slotlab_common::primitives::order::Arrange;
 use slotlab_common::primitives::{Slot, SlotSet};
+use slotlab_engine::diagnosis::{is_served, replicas_of};
 use slotlab_engine::sim::access::insert_probe;
+use slotlab_engine::sim::availability::SlotSpan;
 use slotlab_engine::sim::key_census::KeyCensus;
 use slotlab_engine::sim::key_census::status::KeyCounts;
-use slotlab_engine::sim::availability::SlotSpan;
 use slotlab_engine::sim::{SlotAvailability, World};
-use crate::analysis::data::{has_key, keys_in};
 
 /// How a shard's keys were lost.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -53,7 +53,12 @@ impl Baseline {
         Baseline { world, service, census, probes }
     }
 
-    pub(super) fn loss(&self, world: &World, service: &SlotAvailability, is_restored: bool) -> Loss {
+    pub(super) fn loss(
+        &self,
+        world: &World,
+        service: &SlotAvailability,
+        is_restored: bool,
+    ) -> Loss {
         let (mut loss, mut slots) = (Loss::default(), Vec::new());
         if let Some(probes) = &self.probes {
             let exists = |world: &World, key| world.nodes().any(|(ix, _)| has_key(world, ix, key));

@@ -21,16 +21,16 @@ pub use commands::Shell;
 pub use outcome::{Outcome, Recovery};
 pub use step::{Setting, Step};
 
-use slotlab_engine::diagnosis::{Cause, Diagnosis, master_of, replicas_of};
+use loss::{Baseline, LossCause};
+use plan::Plan;
+use run::Run;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::model::variables::listed::ListedServer;
 use slotlab_common::primitives::Millis;
 use slotlab_common::primitives::order::Arrange;
+use slotlab_engine::diagnosis::{Cause, Diagnosis, master_of, replicas_of};
 use slotlab_engine::sim::key_census::KeyCensus;
 use slotlab_engine::sim::{Action, World};
-use loss::{Baseline, LossCause};
-use plan::Plan;
-use run::Run;
 use step::Risk;
 
 /// The number of events to simulate per call so that the call takes a few milliseconds in a browser.
@@ -195,7 +195,13 @@ impl Remedy {
             Some(Recovery::Partial { .. }) => return (2, 0, false, None, 0),
             _ => return (3, 0, false, None, 0),
         };
-        (class, self.expected_loss(), !self.remaining_causes().is_empty(), self.risk(), self.steps.len())
+        (
+            class,
+            self.expected_loss(),
+            !self.remaining_causes().is_empty(),
+            self.risk(),
+            self.steps.len(),
+        )
     }
 
     /// One new remedy for each candidate for `world`: this remedy's steps, followed by the candidate's.
@@ -241,7 +247,8 @@ impl Remedies {
     #[inline(never)]
     pub fn new(world: &World, source: Source) -> Remedies {
         let diagnosis = Diagnosis::of(world);
-        let stopped_masters = candidates::select(&world.availability().owners(), &|ix| !world.is_up(ix));
+        let stopped_masters =
+            candidates::select(&world.availability().owners(), &|ix| !world.is_up(ix));
         let is_unsaved = |ix| {
             source == Source::Project && world.server(ix).is_some_and(|it| !it.config.appendonly)
         };
@@ -365,8 +372,9 @@ impl Remedies {
         // Of the remedies that leave the same causes, only the simplest is extended.
         let effort = |it: &Remedy| (it.loss(), it.steps.len(), it.risk(), it.id);
         let is_simplest = |it: &Remedy| {
-            all.iter()
-                .all(|other| other.remaining_causes() != it.remaining_causes() || effort(it) <= effort(other))
+            all.iter().all(|other| {
+                other.remaining_causes() != it.remaining_causes() || effort(it) <= effort(other)
+            })
         };
         let has_changed = |it: &Remedy| !self.diagnosis.causes().eq(it.remaining_causes());
         let open = all.iter().filter(|it| !it.extensions.is_empty() && harm(it) < least_harm);
@@ -393,7 +401,8 @@ impl Remedies {
         if let (Some(force), Some(wait)) = (
             failed(|step| matches!(step, Step::Force(_))),
             failed(|step| matches!(step, Step::Wait)),
-        ) && self.list[force].remaining_causes().first() == self.list[wait].remaining_causes().first()
+        ) && self.list[force].remaining_causes().first()
+            == self.list[wait].remaining_causes().first()
         {
             self.list[force].is_like_waiting = true;
             self.list.remove(wait);

@@ -3,9 +3,9 @@
 use super::loss::{Baseline, LossCause};
 use super::run::Run;
 use super::step::{Setting, Step};
-use slotlab_engine::diagnosis::{Cause, Diagnosis, SelfRecovery, master_of};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::{Millis, Slot};
+use slotlab_engine::diagnosis::{Cause, Diagnosis, SelfRecovery, master_of};
 use slotlab_engine::sim::key_census::status::KeyCounts;
 use slotlab_engine::sim::{SlotAvailability, World};
 

@@ -5,14 +5,14 @@
 
 use super::candidates::{has_no_address, running, select};
 use super::step::Step;
-use slotlab_engine::diagnosis::{flagged_peers, master_of};
+use crate::analysis::clients::{cli_options, command, credentials};
 use crate::hosts::network_owner;
 use slotlab_common::model::message::Flags;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::{Millis, NodeId, Slot, SlotSet};
+use slotlab_engine::diagnosis::{flagged_peers, master_of};
 use slotlab_engine::sim::availability::SlotStatus;
 use slotlab_engine::sim::{Action, Place, World};
-use crate::analysis::clients::{cli_options, command, credentials};
 use std::collections::BTreeMap;
 use std::net::SocketAddrV4;
 
@@ -252,7 +252,8 @@ impl Plan {
     fn cover(&mut self, world: &World) {
         let masters = masters(world);
         let mut added: BTreeMap<ContainerIx, SlotSet> = BTreeMap::new();
-        for span in world.availability().spans.iter().filter(|it| it.status == SlotStatus::Unowned) {
+        for span in world.availability().spans.iter().filter(|it| it.status == SlotStatus::Unowned)
+        {
             for slot in (span.first.number()..=span.last.number()).filter_map(Slot::new) {
                 let rank = |ix: &ContainerIx| {
                     let node = world.node(*ix).filter(|it| it.cluster().owner(slot).is_none())?;

@@ -1,12 +1,12 @@
 //! Runs one remedy on one copy of the cluster. The run advances by a limited number of events at a time.
 
 use super::plan::Plan;
-use slotlab_engine::diagnosis::{Diagnosis, SelfRecovery};
-use slotlab_common::primitives::{Millis, Seed, Time};
-use slotlab_engine::sim::World;
-use slotlab_engine::sim::access::reseed;
 use crate::analysis::simulation::TICK;
 use crate::analysis::trial::{Limits, Trial};
+use slotlab_common::primitives::{Millis, Seed, Time};
+use slotlab_engine::diagnosis::{Diagnosis, SelfRecovery};
+use slotlab_engine::sim::World;
+use slotlab_engine::sim::access::reseed;
 
 /// The shortest time that a copy runs after the last action.
 const DURATION: Millis = Millis::from_s(60);

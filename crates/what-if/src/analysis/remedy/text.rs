@@ -5,12 +5,12 @@ use super::loss::LossCause;
 use super::outcome::{Outcome, Recovery};
 use super::step::{Setting, Step};
 use super::{Names, Remedies, Remedy, Source};
-use slotlab_engine::diagnosis::{Cause, DiagnosisFormatter};
+use crate::analysis::output::seconds;
+use serde_json::{Value, json};
 use slotlab_common::i18n::{Arg, Lang, text, word};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::{Millis, Slot};
-use crate::analysis::output::seconds;
-use serde_json::{Value, json};
+use slotlab_engine::diagnosis::{Cause, DiagnosisFormatter};
 
 /// An attribute of a message.
 fn attribute(lang: Lang, id: &str, part: &str, args: &[(&str, Arg)]) -> String {
@@ -18,7 +18,12 @@ fn attribute(lang: Lang, id: &str, part: &str, args: &[(&str, Arg)]) -> String {
 }
 
 /// An attribute of a message, with the names and the number of `nodes` as its arguments.
-fn attribute_with_nodes(wording: DiagnosisFormatter<'_>, id: &str, name: &str, nodes: &[ContainerIx]) -> String {
+fn attribute_with_nodes(
+    wording: DiagnosisFormatter<'_>,
+    id: &str,
+    name: &str,
+    nodes: &[ContainerIx],
+) -> String {
     let args = [("nodes", wording.names(nodes).into()), ("count", nodes.len().into())];
     attribute(wording.lang, id, name, &args)
 }
@@ -46,7 +51,12 @@ impl Remedy {
                 _ => step.name(),
             };
             let nodes = step.nodes().unwrap_or_default();
-            attribute_with_nodes(DiagnosisFormatter { lang, name: names }, "remedy-title", name, nodes)
+            attribute_with_nodes(
+                DiagnosisFormatter { lang, name: names },
+                "remedy-title",
+                name,
+                nodes,
+            )
         };
         // Every English title begins with a verb.
         let then = |first: String, mut next: String| {
@@ -125,9 +135,9 @@ impl Remedy {
                 Step::Forget(_) => self.source != Source::Listing && 0 < outcome.loss(),
                 _ => matches!(step, Step::Set(Setting::AllowStale | Setting::NoMinReplicas, _)),
             };
-            all.extend(
-                has_cost.then(|| attribute_with_nodes(wording, "remedy-cost", step.name(), &self.replaced)),
-            );
+            all.extend(has_cost.then(|| {
+                attribute_with_nodes(wording, "remedy-cost", step.name(), &self.replaced)
+            }));
         }
         let sets =
             |it: &Step| matches!(it, Step::Set(..) | Step::MasterAuth(_) | Step::ResetAddress(_));
@@ -212,7 +222,9 @@ impl Remedy {
             return Vec::new();
         };
         let wording = DiagnosisFormatter { lang, name: names };
-        let say = |name: &str, nodes: &[ContainerIx]| attribute_with_nodes(wording, "remedy-assumes", name, nodes);
+        let say = |name: &str, nodes: &[ContainerIx]| {
+            attribute_with_nodes(wording, "remedy-assumes", name, nodes)
+        };
         let (mut all, mut promoted) = (Vec::new(), outcome.elected.clone());
         for step in &self.steps {
             let nodes = step.nodes().unwrap_or_default();

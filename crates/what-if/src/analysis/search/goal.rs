@@ -1,9 +1,9 @@
 //! The goals that a fault search can look for, and the parsing of their names.
 
-use slotlab_common::i18n::Lang;
-use crate::checks::Expression;
 use crate::analysis::Error;
+use crate::checks::Expression;
 use serde::{Deserialize, Serialize};
+use slotlab_common::i18n::Lang;
 
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Goal {

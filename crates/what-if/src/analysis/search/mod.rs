@@ -5,12 +5,12 @@ pub(crate) mod goal;
 pub(crate) mod run;
 pub(crate) mod schedule;
 
-use super::job::{Analysis, Job, Output, JobResult, Work, total_time};
+use super::job::{Analysis, Job, JobResult, Output, Work, total_time};
 use super::{Cluster, Error, gaps};
-use slotlab_engine::timeline::Recording;
 use goal::Goal;
 use run::{Hit, RUNS_PER_SEED};
 use schedule::{Schedule, SearchFault};
+use slotlab_engine::timeline::Recording;
 use std::collections::BTreeSet;
 use std::ops::Range;
 use std::sync::Arc;

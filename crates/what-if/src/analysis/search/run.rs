@@ -2,17 +2,17 @@
 
 use super::goal::Goal;
 use super::schedule::{self, Schedule, SearchFault, Step};
-use slotlab_common::model::spec::ContainerIx;
-use slotlab_common::primitives::{Millis, Rng, Time};
-use slotlab_engine::sim::availability::AvailabilitySamples;
-use slotlab_engine::sim::{Action, ClientId, ContainerState, World};
-use crate::checks::{CheckContext, Expression};
-use slotlab_engine::timeline::Recording;
 use crate::analysis::clients::{RunLog, lost_writes};
 use crate::analysis::service::unserved;
 use crate::analysis::simulation::{Simulation, TICK};
 use crate::analysis::{Cluster, Error, application, data, survival};
+use crate::checks::{CheckContext, Expression};
 use serde::{Deserialize, Serialize};
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::{Millis, Rng, Time};
+use slotlab_engine::sim::availability::AvailabilitySamples;
+use slotlab_engine::sim::{Action, ClientId, ContainerState, World};
+use slotlab_engine::timeline::Recording;
 
 /// How many schedules are played on the copy of one seed.
 pub const RUNS_PER_SEED: u64 = 10;
@@ -71,8 +71,9 @@ pub(in crate::analysis) fn shrink(
     mut schedule: Schedule,
 ) -> Hit {
     let reach = |schedule: &Schedule| play(cluster, &mut settled.clone(), goal, schedule);
-    while let Some(smaller) =
-        schedule::shrink_candidates(&schedule).into_iter().find(|candidate| reach(candidate).is_some())
+    while let Some(smaller) = schedule::shrink_candidates(&schedule)
+        .into_iter()
+        .find(|candidate| reach(candidate).is_some())
     {
         schedule = smaller;
     }
@@ -175,7 +176,8 @@ impl<'a> Watcher<'a> {
         match step {
             Step::Act(action) => _ = self.copy.apply_action(action, &mut self.log),
             Step::Connect(node, action) => {
-                let client = self.copy.apply_action(action, &mut self.log).and_then(|done| done.client);
+                let client =
+                    self.copy.apply_action(action, &mut self.log).and_then(|done| done.client);
                 self.terminals.extend(client.map(|client| (node, client)));
             }
             Step::KillClients(node) => {

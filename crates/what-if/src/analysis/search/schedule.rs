@@ -1,14 +1,14 @@
 //! Generates random schedules of faults, and turns them into actions. The generator knows which nodes form a shard, but
 //! nothing about the goal.
 
+use crate::analysis::case::isolation;
+use crate::analysis::{Cluster, Error, application, clients};
+use serde::{Deserialize, Serialize};
 use slotlab_common::model::fault::FaultKind;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::order::Arrange;
 use slotlab_common::primitives::{Millis, Rng};
 use slotlab_engine::sim::{Action, Place, World};
-use crate::analysis::case::isolation;
-use crate::analysis::{Cluster, Error, application, clients};
-use serde::{Deserialize, Serialize};
 
 const MAX_FAULTS: u64 = 4;
 /// Clients write for this long before the first fault.

@@ -1,8 +1,8 @@
 //! The client library of an analysis and its options, as settings that can be assumed and varied.
 
+use crate::analysis::{Cluster, Error};
 use slotlab_client_tools::client::{ClientConfig, ClientError, ClientOption, Library, Preset};
 use slotlab_common::i18n::{Lang, word};
-use crate::analysis::{Cluster, Error};
 
 /// The name of the setting that chooses a client library and its version.
 pub const CLIENT: &str = "client";

@@ -2,6 +2,8 @@
 //!
 //! Directives that describe one process, such as its port, are left out and reported by name.
 
+use crate::analysis::Error;
+use crate::redact::conf_text::{USER, mask_name, mask_value, user_lines, words};
 use slotlab_client_tools::compose::server_choice::{self, ServerChoice};
 use slotlab_client_tools::compose::{self, Files};
 use slotlab_common::model::spec::Program;
@@ -9,8 +11,6 @@ use slotlab_common::model::variables::listed::ListedServer;
 use slotlab_common::model::variables::{Json, Variables};
 use slotlab_common::model::{Config, Profile, Spec};
 use slotlab_common::primitives::glob::matches;
-use crate::redact::conf_text::{USER, mask_name, mask_value, user_lines, words};
-use crate::analysis::Error;
 
 /// Patterns of the directives that give one server its addresses, role and files.
 const PER_NODE: &str = "port bind bind-source-addr cluster-port cluster-announce-* \

@@ -2,10 +2,10 @@
 //! mentioned with it.
 
 use super::directives::{is_listed, key};
+use crate::analysis::{Cluster, Error, listing};
+use crate::redact::conf_text::words;
 use slotlab_client_tools::compose::gaps::REQUIRED_COMMANDS;
 use slotlab_common::i18n::{Lang, text};
-use crate::redact::conf_text::words;
-use crate::analysis::{Cluster, Error, listing};
 use std::net::IpAddr;
 
 /// Patterns of the left-out directives whose value can keep real servers from working together.
@@ -47,7 +47,10 @@ impl Cluster {
                 ("command", first.to_uppercase().into()),
                 ("line", format!("{} {}", name.trim(), value.trim()).into()),
             ];
-            return Err((index, Error::InputMismatch(Lang::ALL.map(|it| text(it, id, &args)).into())));
+            return Err((
+                index,
+                Error::InputMismatch(Lang::ALL.map(|it| text(it, id, &args)).into()),
+            ));
         }
         Ok(())
     }

@@ -1,8 +1,8 @@
 //! Defines the built-in functions of the check language, in which lessons state conditions on the cluster, and the
 //! types of their arguments and results.
 
-use crate::checks::context::CheckContext;
 use crate::checks::check_value::CheckValue;
+use crate::checks::context::CheckContext;
 use crate::checks::topology::NameKind;
 
 /// The type of a value in a check expression.
@@ -132,9 +132,6 @@ pub(crate) const fn with_data_result(word: CheckFunction) -> CheckFunction {
     CheckFunction { returns_data: true, ..word }
 }
 
-pub(crate) const fn one_of(
-    values: &'static [&'static str],
-    word: CheckFunction,
-) -> CheckFunction {
+pub(crate) const fn one_of(values: &'static [&'static str], word: CheckFunction) -> CheckFunction {
     CheckFunction { values, ..word }
 }

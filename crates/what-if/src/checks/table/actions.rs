@@ -1,17 +1,17 @@
 //! Check functions that count the faults and admin commands applied to the cluster. They look at effects, so an action
 //! counts the same from a menu, the prompt or a script.
 
+use crate::checks::context::{CheckContext, number};
+use crate::checks::expression::function::ExpressionType::Number;
+use crate::checks::expression::function::{CheckFunction, function, present_only, with_history};
 use slotlab_common::model::ServerEvent;
-use slotlab_common::model::server_event::ReplicaReason;
 use slotlab_common::model::message::Flags;
+use slotlab_common::model::server_event::ReplicaReason;
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_engine::node::Node;
 use slotlab_common::primitives::Time;
+use slotlab_engine::node::Node;
 use slotlab_engine::sim::history::{ClientKind, Operation, Outcome};
 use slotlab_engine::sim::{Action, ClockChange, Entry, EntrySource};
-use crate::checks::expression::function::ExpressionType::Number;
-use crate::checks::expression::function::{CheckFunction, with_history, present_only, function};
-use crate::checks::context::{CheckContext, number};
 use std::collections::BTreeSet;
 
 pub(super) const ROWS: &[CheckFunction] = &[
@@ -50,9 +50,13 @@ pub(super) const ROWS: &[CheckFunction] = &[
         "The faults, their repairs, added servers and admin commands together.",
         |s, _| number(interventions(s).len() + admin_commands(s)),
     )),
-    function("stops", &[], Number, "How often a server's process ended, for any reason.", |s, _| {
-        number(s.entries().filter(|it| is_stop(s, it)).count())
-    }),
+    function(
+        "stops",
+        &[],
+        Number,
+        "How often a server's process ended, for any reason.",
+        |s, _| number(s.entries().filter(|it| is_stop(s, it)).count()),
+    ),
     function(
         "reassignments",
         &[],
@@ -118,7 +122,8 @@ fn unrepaired_faults(seen: &CheckContext<'_>) -> usize {
         let later = &all[index + 1..];
         count += usize::from(match fault {
             Action::Rule(rule) => {
-                !later.contains(&&Action::RemoveRule(rule.clone())) && !later.contains(&&Action::Heal)
+                !later.contains(&&Action::RemoveRule(rule.clone()))
+                    && !later.contains(&&Action::Heal)
             }
             Action::Clock { node, .. } => {
                 seen.world.clock_offset(*node) != 0 && skewed.insert(*node)
@@ -236,5 +241,7 @@ fn is_stop(seen: &CheckContext<'_>, entry: &Entry) -> bool {
 
 fn new_masters(seen: &CheckContext<'_>, reason: ReplicaReason) -> usize {
     let facts = seen.entries().filter_map(Entry::server_event);
-    facts.filter(|it| matches!(it, ServerEvent::BecameReplica { why, .. } if *why == reason)).count()
+    facts
+        .filter(|it| matches!(it, ServerEvent::BecameReplica { why, .. } if *why == reason))
+        .count()
 }

@@ -1,25 +1,31 @@
 //! Check functions about the whole keyspace: the states of the keys, and how evenly keys and slots are distributed.
 
+use crate::analysis::survival::census_of;
+use crate::checks::check_value::CheckValue;
+use crate::checks::context::{CheckContext, number};
+use crate::checks::expression::NO_VALUE;
+use crate::checks::expression::function::ExpressionType::{Number, Text};
+use crate::checks::expression::function::{
+    CheckFunction, function, present_only, with_history, with_result_name,
+};
+use crate::checks::replies::is_command;
+use crate::checks::topology::NameKind;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::order::Gather;
 use slotlab_engine::sim::access::key_moves;
+use slotlab_engine::sim::availability::SlotAvailability;
 use slotlab_engine::sim::key_census::find_key;
 use slotlab_engine::sim::key_census::status::KeyState;
-use slotlab_engine::sim::availability::SlotAvailability;
-use crate::checks::expression::NO_VALUE;
-use crate::checks::expression::function::ExpressionType::{Number, Text};
-use crate::checks::expression::function::{CheckFunction, with_result_name, with_history, present_only, function};
-use crate::checks::context::{CheckContext, number};
-use crate::checks::check_value::CheckValue;
-use crate::checks::replies::is_command;
-use crate::checks::topology::NameKind;
-use crate::analysis::survival::census_of;
 use std::collections::BTreeSet;
 
 pub(super) const ROWS: &[CheckFunction] = &[
-    present_only(function("keys_served", &[], Number, "How many keys a client can read.", |s, _| {
-        in_state(s, KeyState::Served)
-    })),
+    present_only(function(
+        "keys_served",
+        &[],
+        Number,
+        "How many keys a client can read.",
+        |s, _| in_state(s, KeyState::Served),
+    )),
     present_only(function(
         "keys_unavailable",
         &[],

@@ -1,14 +1,14 @@
 //! Check functions about the requests of all clients: writes, errors, and reads that returned an overwritten value.
 
+use crate::checks::check_value::CheckValue;
+use crate::checks::context::{CheckContext, number, slot_arg};
+use crate::checks::expression::function::ExpressionType::{Duration, KeyOrSlot, Number, Text};
+use crate::checks::expression::function::{CheckFunction, function, present_only, with_history};
+use crate::checks::replies::is_command;
+use bytes::Bytes;
 use slotlab_common::primitives::order::Gather;
 use slotlab_common::primitives::{Reply, Time};
 use slotlab_engine::sim::history::{Attempt, Operation, Outcome};
-use crate::checks::expression::function::ExpressionType::{Number, KeyOrSlot, Duration, Text};
-use crate::checks::expression::function::{CheckFunction, with_history, present_only, function};
-use crate::checks::context::{CheckContext, number, slot_arg};
-use crate::checks::check_value::CheckValue;
-use crate::checks::replies::is_command;
-use bytes::Bytes;
 use std::collections::BTreeMap;
 
 pub(super) const ROWS: &[CheckFunction] = &[

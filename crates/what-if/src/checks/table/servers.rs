@@ -1,14 +1,14 @@
 //! Check functions about the servers: their number, their settings, replication lag, and whether the cluster will
 //! recover.
 
-use slotlab_engine::diagnosis::{Diagnosis, SelfRecovery};
-use slotlab_common::model::ServerEvent;
-use slotlab_engine::sim::EntrySource;
-use crate::checks::expression::NO_VALUE;
-use crate::checks::expression::function::ExpressionType::{Number, Text, Bool};
-use crate::checks::expression::function::{CheckFunction, with_node_arg, present_only, function};
-use crate::checks::context::{CheckContext, number, text};
 use crate::checks::check_value::CheckValue;
+use crate::checks::context::{CheckContext, number, text};
+use crate::checks::expression::NO_VALUE;
+use crate::checks::expression::function::ExpressionType::{Bool, Number, Text};
+use crate::checks::expression::function::{CheckFunction, function, present_only, with_node_arg};
+use slotlab_common::model::ServerEvent;
+use slotlab_engine::diagnosis::{Diagnosis, SelfRecovery};
+use slotlab_engine::sim::EntrySource;
 
 pub(super) const ROWS: &[CheckFunction] = &[
     present_only(function(
@@ -37,7 +37,9 @@ pub(super) const ROWS: &[CheckFunction] = &[
         &[Text],
         Number,
         "This replica's rank in its last scheduled election, 0 for the freshest; no value without one.",
-        |s, a| election_rank(s, text(a, 0)).map_or(NO_VALUE, |rank| CheckValue::Number(rank.into())),
+        |s, a| {
+            election_rank(s, text(a, 0)).map_or(NO_VALUE, |rank| CheckValue::Number(rank.into()))
+        },
     )),
     present_only(function(
         "stays_down",
@@ -53,9 +55,13 @@ pub(super) const ROWS: &[CheckFunction] = &[
 
 fn election_rank(seen: &CheckContext<'_>, name: &str) -> Option<u32> {
     let replica = EntrySource::Container(seen.find(name)?);
-    seen.entries().rev().filter(|it| it.source == replica).find_map(|it| match it.server_event()? {
-        ServerEvent::ElectionScheduled { rank, .. } | ServerEvent::RankUpdated { rank, .. } => Some(*rank),
-        _ => None,
+    seen.entries().rev().filter(|it| it.source == replica).find_map(|it| {
+        match it.server_event()? {
+            ServerEvent::ElectionScheduled { rank, .. } | ServerEvent::RankUpdated { rank, .. } => {
+                Some(*rank)
+            }
+            _ => None,
+        }
     })
 }
 

@@ -2,14 +2,15 @@
 
 use slotlab_client_tools::cli::OutputStream;
 use slotlab_client_tools::compose::{self, Files};
-use slotlab_common::model::start::StartCommand;
 use slotlab_client_tools::shell::{Pause, ScriptRun, Syscall, SyscallResult};
+use slotlab_common::model::start::StartCommand;
 use slotlab_what_if::analysis::start_cluster;
 
 /// The errors of a container's script, and the last argument of each `redis-cli` that it runs.
 fn run(script: &str) -> (String, Vec<String>) {
     let argv = ["bash", "-c", script].map(str::to_owned).into();
-    let mut run = ScriptRun::new(StartCommand { argv, folder: "/data".into(), ..StartCommand::default() });
+    let mut run =
+        ScriptRun::new(StartCommand { argv, folder: "/data".into(), ..StartCommand::default() });
     let mut arguments = Vec::new();
     while let Pause::Syscall(Syscall::Cli { mut argv, .. }) = run.resume() {
         arguments.extend(argv.pop());

@@ -3,11 +3,11 @@
 //! Failures are detected from replies, exit statuses and the simulator's notes, and a few from standard error.
 //! Invariant: standard output only supplies the message of a failure that is already known.
 
+use crate::article::compare::CommandInfo;
 use crate::simulation::console::failure::is_refused;
 use crate::simulation::console::shell::ShellReply;
 use crate::simulation::console::view::strip_ansi;
 use crate::simulation::run::Run;
-use crate::article::compare::CommandInfo;
 use slotlab_client_tools::cli::{Note, Output, OutputPart, OutputStream};
 use slotlab_common::i18n::Lang;
 use slotlab_common::primitives::{Reply, Time};
@@ -132,8 +132,8 @@ impl<'a> Activity<'a> {
             let is_typed = it.kind == ClientKind::RedisCli && !it.is_auxiliary
                 || it.kind == ClientKind::ClusterManager && is_call;
             // The log records the exit of a container's own program, but not of one within a script.
-            let is_job =
-                self.run.index().exit_code(it.client, usize::MAX).is_some() && !self.is_own(it.client);
+            let is_job = self.run.index().exit_code(it.client, usize::MAX).is_some()
+                && !self.is_own(it.client);
             is_typed && !is_job && !self.background.contains(&it.client)
         });
         own.collect()
@@ -196,7 +196,8 @@ impl<'a> Activity<'a> {
         });
         let mut errors: Vec<String> = inner.collect();
         for entry in self.log {
-            if let (EntrySource::Client(client), &EntryKind::Ended(status)) = (entry.source, &entry.kind)
+            if let (EntrySource::Client(client), &EntryKind::Ended(status)) =
+                (entry.source, &entry.kind)
                 && self.is_own(client)
                 && !HARMLESS_STATUSES.contains(&status)
                 && errors.is_empty()

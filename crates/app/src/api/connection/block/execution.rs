@@ -3,24 +3,27 @@
 
 use super::activity::Activity;
 use super::join::has_join_since;
-use crate::api::connection::block::expected_log::{ExpectedLog, confirmed_exits};
 use super::{BlockCommand, BlockReply, is_fault};
 use crate::Session;
-use crate::session::block_command::{connection_error, enforce_log_limit, enter, is_stopped_with_its_client, is_unknown_node, lost_server, skip_narration, type_command, unconnected_server};
+use crate::api::connection::block::expected_log::{ExpectedLog, confirmed_exits};
+use crate::article::compare::{self, CommandInfo};
+use crate::article::plain_line;
+use crate::article::skipped::unpacked_folder;
+use crate::article::wait::{MAX_WAIT_S, is_change, sleep_us, without_comment};
+use crate::session::block_command::{
+    connection_error, enforce_log_limit, enter, is_stopped_with_its_client, is_unknown_node,
+    lost_server, skip_narration, type_command, unconnected_server,
+};
 use crate::simulation::console::input::PromptKey;
 use crate::simulation::console::pasted_lines::{Command, Recipient};
 use crate::simulation::console::queue::{Blocker, is_question, unfinished_work};
 use crate::simulation::console::terminal::Foreground;
 use crate::simulation::console::view;
 use crate::simulation::run::Run;
-use crate::article::compare::{self, CommandInfo};
-use crate::article::plain_line;
-use crate::article::skipped::unpacked_folder;
-use crate::article::wait::{MAX_WAIT_S, is_change, sleep_us, without_comment};
 use slotlab_common::i18n;
 use slotlab_common::primitives::{Millis, Time};
-use slotlab_ui_protocol::messages::{ConsoleMessage, Message};
 use slotlab_engine::sim::ClientId;
+use slotlab_ui_protocol::messages::{ConsoleMessage, Message};
 use std::ops::Range;
 
 /// The simulation step while a command runs. One more follows each command, so that its writes reach the replicas
@@ -320,7 +323,8 @@ impl Execution {
         if !session.run.as_ref().is_some_and(is_question) {
             return false;
         }
-        let question = view::partial_output_without(session, &self.hidden).pop().map(|line| line.text());
+        let question =
+            view::partial_output_without(session, &self.hidden).pop().map(|line| line.text());
         let Some(question) = question.filter(|it| !it.trim().is_empty()) else { return false };
         let Some(answer) = self.answer_to(question.trim()) else { return false };
         self.take_output(session);

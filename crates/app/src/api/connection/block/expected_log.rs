@@ -1,8 +1,8 @@
 //! Checks the server log lines that an article shows below a command, copied from the terminal of a server or of
 //! `docker compose up`.
 
-use crate::simulation::run::Run;
 use crate::article::compare::{CommandInfo, Edit, grouped, is_log_event, log_text};
+use crate::simulation::run::Run;
 use slotlab_engine::sim::{Entry, EntrySource};
 
 /// A command with one of these words prints a log itself, or any text.
@@ -79,7 +79,8 @@ pub(super) fn confirmed_exits(run: &Run, output: &[String]) -> Vec<(usize, Edit)
         let line = line.replace('_', "-");
         let (name, code) = line.split_once(" exited with code ")?;
         run.log().iter().find_map(|entry| {
-            let (EntrySource::Container(ix), Some(status)) = (entry.source, entry.exit_code()) else {
+            let (EntrySource::Container(ix), Some(status)) = (entry.source, entry.exit_code())
+            else {
                 return None;
             };
             let container = run.world().spec().container(ix)?;

@@ -2,13 +2,16 @@
 //! can wait for that.
 
 use slotlab_common::model::ServerEvent;
-use slotlab_engine::node::Node;
 use slotlab_common::primitives::{Slot, Time};
+use slotlab_engine::node::Node;
 use slotlab_engine::sim::{ContainerState, Entry, EntryKind, World};
 
 /// Whether a node has begun to join a cluster or a shard. `log` has the entries from `since` on.
 pub(super) fn has_join_since(world: &World, log: &[Entry], since: Time) -> bool {
-    if log.iter().any(|it| matches!(it.kind, EntryKind::Server(ServerEvent::HandshakeStarted { .. }))) {
+    if log
+        .iter()
+        .any(|it| matches!(it.kind, EntryKind::Server(ServerEvent::HandshakeStarted { .. })))
+    {
         return true;
     }
     let mut recent = world.history().operations().rev().take_while(|it| since <= it.started_at);

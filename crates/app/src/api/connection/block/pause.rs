@@ -7,10 +7,10 @@
 use super::execution::{Execution, wait_until};
 use super::{BlockCommand, BlockReply};
 use crate::Session;
-use crate::labs::store::LabStore;
-use crate::simulation::run::Run;
 use crate::article::compare::CommandInfo;
 use crate::article::wait::Timing;
+use crate::labs::store::LabStore;
+use crate::simulation::run::Run;
 use slotlab_common::primitives::{Millis, Time};
 
 const MAX_PAUSE: Millis = Millis::from_s(60);
@@ -133,9 +133,11 @@ impl PauseSearch {
         let (score, length) = ((reply.comparison.distance(), is_early), self.pause.length);
         let step = if length < SHORT_PAUSE { 1000 } else { 5000 };
         // A command that hangs makes each try last until its timeout.
-        let hangs = reply.timed_out || reply.lacks_log || reply.is_running && reply.lines.is_empty();
+        let hangs =
+            reply.timed_out || reply.lacks_log || reply.is_running && reply.lines.is_empty();
         let next = Millis(length.0 + if hangs { MAX_PAUSE.0 / 2 } else { step });
-        let pause = std::mem::replace(&mut self.pause, Pause { length: next, untruncated: Vec::new() });
+        let pause =
+            std::mem::replace(&mut self.pause, Pause { length: next, untruncated: Vec::new() });
         if self.best.as_ref().is_none_or(|(best, _)| score < *best) {
             self.best = Some((score, pause));
         }

@@ -159,7 +159,10 @@ impl StudentIndex {
 
     /// None if no student has this spelling, and `Some(None)` if several do.
     fn lookup(&self, text: &str) -> Option<Option<usize>> {
-        self.spellings.iter().find_map(|maps| lookup(maps, text)).map(|students| single_student(&students))
+        self.spellings
+            .iter()
+            .find_map(|maps| lookup(maps, text))
+            .map(|students| single_student(&students))
     }
 }
 

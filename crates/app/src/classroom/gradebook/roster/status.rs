@@ -37,7 +37,9 @@ impl ClassRoster {
 
     /// Whether the submission is late, as in Moodle's status `Submitted for grading - 2 hours late`.
     pub(crate) fn is_late(&self, student: usize) -> bool {
-        self.status(student).flat_map(str::split_whitespace).any(|it| vocabulary::is_kind(it, "late"))
+        self.status(student)
+            .flat_map(str::split_whitespace)
+            .any(|it| vocabulary::is_kind(it, "late"))
     }
 
     fn has_status(&self, student: usize, kind: &str) -> bool {

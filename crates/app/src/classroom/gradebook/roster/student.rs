@@ -2,7 +2,7 @@
 //! digits.
 
 use super::columns::RosterColumns;
-use super::sheet::{RosterSheet, cell_at, clean_cell, non_empty_cells, is_id_like};
+use super::sheet::{RosterSheet, cell_at, clean_cell, is_id_like, non_empty_cells};
 use super::{ClassRoster, ColumnRole, vocabulary};
 
 #[derive(Debug)]
@@ -144,7 +144,8 @@ fn is_other_row(sheet: &RosterSheet, row: &[String], name: &str) -> bool {
                 && !has_id));
     let is_listed = vocabulary::is_kind(name, "other-row")
         || [first, name].iter().any(|it| vocabulary::is_kind(it, "points"))
-        || (name.parse::<f64>().is_ok() || name.is_empty()) && vocabulary::is_kind(first, "other-row");
+        || (name.parse::<f64>().is_ok() || name.is_empty())
+            && vocabulary::is_kind(first, "other-row");
     is_note
         || is_listed
         || !row.iter().any(|cell| cell.contains(char::is_alphanumeric))

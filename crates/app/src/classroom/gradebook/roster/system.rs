@@ -131,7 +131,10 @@ fn worksheet(sheet: &RosterSheet) -> Option<WorksheetColumns> {
     rows.retain(|row| participant_number(&cell_at(row, participant)).is_some());
     let shape = participant.and_then(|first| worksheet_shape(&rows, first, sheet.width));
     let has_known_word = rows.first().is_some_and(|row| {
-        vocabulary::is_kind(cell_at(row, participant).trim_end_matches(char::is_numeric), "participant")
+        vocabulary::is_kind(
+            cell_at(row, participant).trim_end_matches(char::is_numeric),
+            "participant",
+        )
     });
     let participant = participant.filter(|_| shape.is_some() || has_known_word);
     let maximum = sheet.column_of("maximum");

@@ -2,8 +2,8 @@
 
 use crate::classroom::gradebook::Grader;
 use crate::classroom::view::results;
-use slotlab_common::i18n::{Lang, text};
 use crate::formats::lesson::Lesson;
+use slotlab_common::i18n::{Lang, text};
 
 /// An empty gradebook for the `selected` exercises, or for all `known` ones if none is selected.
 pub fn grader(known: Vec<Lesson>, selected: &[Lesson]) -> Grader {

@@ -38,7 +38,12 @@ pub(crate) fn draw(lang: Lang, grader: &Grader, assignment: Option<usize>) -> Cl
         } else {
             summary(lang, all.len())
         },
-        export_error: link_export_error(lang, grader, &table, &columns_of(grader, &table, assignment)),
+        export_error: link_export_error(
+            lang,
+            grader,
+            &table,
+            &columns_of(grader, &table, assignment),
+        ),
     }
 }
 

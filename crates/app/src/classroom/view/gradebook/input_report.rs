@@ -2,12 +2,15 @@
 //! graded.
 
 use super::title;
-use crate::classroom::gradebook::{GradebookEntry, Grader, InputError, InputOutcome, InputStatus, MAX_ENTRIES, RosterFile, clean_cell};
+use crate::classroom::gradebook::{
+    GradebookEntry, Grader, InputError, InputOutcome, InputStatus, MAX_ENTRIES, RosterFile,
+    clean_cell,
+};
 use crate::classroom::view::results::hand_in_error_text;
-use slotlab_common::i18n::{Arg, Lang, text, upload_error, word};
-use slotlab_common::primitives::order::Gather;
 use crate::formats::assignment::AssignmentError;
 use crate::formats::hand_in::HandInError;
+use slotlab_common::i18n::{Arg, Lang, text, upload_error, word};
+use slotlab_common::primitives::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The report: a headline such as `31 files: 29 graded, 1 duplicate, 1 unreadable`, then a line for each input that was

@@ -18,7 +18,9 @@ pub(crate) use submitters::prompts;
 
 use super::results::hand_in_error_text;
 use crate::Session;
-use crate::classroom::gradebook::{Grader, ScoreTable, StudentScores, excerpt, exercise_key, student_key};
+use crate::classroom::gradebook::{
+    Grader, ScoreTable, StudentScores, excerpt, exercise_key, student_key,
+};
 use crate::classroom::labels::{names, title, titles};
 use crate::classroom::roster_upload::UploadPlan;
 use crate::classroom::roster_upload::cells::CellOutcome;

@@ -5,7 +5,9 @@ use super::roster_messages::{
     role_label, roster_errors, row_label, summary, upload_summary, warnings,
 };
 use crate::classroom::gradebook::roster::TargetError;
-use crate::classroom::gradebook::{ClassRoster, Grader, MAX_HEADER_ROW, RosterError, column_choice};
+use crate::classroom::gradebook::{
+    ClassRoster, Grader, MAX_HEADER_ROW, RosterError, column_choice,
+};
 use crate::classroom::roster_upload::UploadPlan;
 use crate::classroom::roster_upload::wording::column_label;
 use crate::links;

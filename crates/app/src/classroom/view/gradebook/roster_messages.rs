@@ -1,7 +1,9 @@
 //! Formats a roster's errors, warnings and summary as sentences that name its columns and students.
 
 use crate::classroom::gradebook::roster::GradeScale;
-use crate::classroom::gradebook::{ClassRoster, Grader, MAX_ROSTER_BYTES, RosterError, RosterFile, UnknownScore, clean_cell};
+use crate::classroom::gradebook::{
+    ClassRoster, Grader, MAX_ROSTER_BYTES, RosterError, RosterFile, UnknownScore, clean_cell,
+};
 use crate::classroom::roster_upload::UploadPlan;
 use crate::classroom::roster_upload::cells::CellOutcome;
 use crate::classroom::roster_upload::wording::{column_label, list};

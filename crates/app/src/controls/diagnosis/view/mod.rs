@@ -10,17 +10,17 @@ use crate::simulation::narration::view::outage;
 use crate::simulation::run::Run;
 use slotlab_client_tools::cli::args::ReplyFormat;
 use slotlab_client_tools::cli::format::{as_received, format};
-use slotlab_engine::diagnosis::{Cause, Evidence, SelfRecovery, DiagnosisFormatter};
+use slotlab_client_tools::paste::stored_gaps::outage_assumptions;
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_client_tools::paste::stored_gaps::outage_assumptions;
 use slotlab_common::primitives::order::Arrange;
 use slotlab_common::primitives::resp::Protocol;
 use slotlab_common::primitives::{Argv, Reply};
+use slotlab_engine::diagnosis::{Cause, DiagnosisFormatter, Evidence, SelfRecovery};
+use slotlab_engine::sim::Place;
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::messages::lab_store::LabStoreMessage;
 use slotlab_ui_protocol::view::diagnosis::{CardView, DiagnosisView, EvidenceView, FindingView};
-use slotlab_engine::sim::Place;
 use slotlab_what_if::analysis::credentials;
 use slotlab_what_if::analysis::size::MAX_AUTOMATIC;
 
@@ -38,7 +38,8 @@ pub(crate) fn draw(session: &Session) -> Option<DiagnosisView> {
 
 /// The message that returns to the original run, while a remedy is being watched on a copy.
 pub(crate) fn leave_copy(session: &Session) -> Option<Message> {
-    let watching = session.tools.what_if.watching.as_ref().filter(|_| session.is_watching_remedy())?;
+    let watching =
+        session.tools.what_if.watching.as_ref().filter(|_| session.is_watching_remedy())?;
     Some(Message::LabStore(LabStoreMessage::OpenRun(watching.return_to)))
 }
 
@@ -74,7 +75,10 @@ fn card(session: &Session, run: &Run) -> CardView {
         notes.push(text(lang, "down-more", &[("count", more.into())]));
     }
     let has_no_majority = diagnosis.causes().any(|it| matches!(it, Cause::NoMajority { .. }));
-    if has_no_majority && diagnosis.self_recovery == SelfRecovery::No && 0 < run.world().availability().served() {
+    if has_no_majority
+        && diagnosis.self_recovery == SelfRecovery::No
+        && 0 < run.world().availability().served()
+    {
         notes.push(word(lang, "down-not-noticed"));
     }
     if session.screen().follows_run && session.lessons.assignment_withholds_solutions() {
@@ -88,8 +92,11 @@ fn card(session: &Session, run: &Run) -> CardView {
     notes.extend(
         offers_trials.then(|| text(lang, "what-if-fix-large", &[("max", MAX_AUTOMATIC.into())])),
     );
-    notes.extend(session.controls.diagnosis.awaits_download.then(|| word(lang, "down-awaits-download")));
-    let trials = session.controls.diagnosis.trials.as_ref().filter(|it| !it.listed().list().is_empty());
+    notes.extend(
+        session.controls.diagnosis.awaits_download.then(|| word(lang, "down-awaits-download")),
+    );
+    let trials =
+        session.controls.diagnosis.trials.as_ref().filter(|it| !it.listed().list().is_empty());
     CardView {
         findings: findings.collect(),
         further_findings: text(lang, "down-further", &[("causes", titles.join(", ").into())]),

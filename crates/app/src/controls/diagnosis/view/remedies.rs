@@ -6,8 +6,8 @@ use crate::controls::diagnosis::Press;
 use crate::controls::diagnosis::trials::Trials;
 use crate::simulation::run::Run;
 use slotlab_common::i18n::{Lang, seconds, text, word};
-use slotlab_ui_protocol::view::diagnosis::{RemediesView, RemedyResult, RemedyRow};
 use slotlab_engine::sim::terminal::docker::containers;
+use slotlab_ui_protocol::view::diagnosis::{RemediesView, RemedyResult, RemedyRow};
 use slotlab_what_if::analysis::remedy::{Recovery, Remedy, Shell};
 
 pub(super) fn draw(session: &Session, run: &Run, trials: &Trials) -> RemediesView {

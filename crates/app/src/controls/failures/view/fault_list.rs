@@ -8,11 +8,11 @@ use crate::simulation::run::Run;
 use crate::simulation::run::view::server_state::Members;
 use slotlab_common::i18n::{Lang, text};
 use slotlab_common::model::spec::ContainerIx;
+use slotlab_engine::sim::{Action, Place, Rule, RuleEffect};
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::messages::partition::{CutDirection, Scope};
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::failures_panel::{FailuresMessage, FaultRow};
-use slotlab_engine::sim::{Action, Place, Rule, RuleEffect};
 
 /// The maximum number of nodes named in one list of names.
 const MAX_NAMES: usize = 6;

@@ -6,6 +6,7 @@ use crate::controls::nodes::cluster::Blocker;
 use crate::controls::nodes::view::layout_buttons::layout_actions;
 use crate::controls::view::node_actions::{NodeActionBuilder, allows, is_unlimited};
 use crate::controls::view::node_menu;
+use crate::formats::part_view::Control;
 use crate::numbers::with_separators;
 use crate::simulation::run::Run;
 use crate::simulation::run::view::server_state::{Member, Members, ProcessState};
@@ -18,7 +19,6 @@ use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::disc::Disc;
 use slotlab_ui_protocol::view::failures_panel::FaultKind;
 use slotlab_ui_protocol::view::node_menu::{MenuItem, NodeMenu};
-use crate::formats::part_view::Control;
 
 const MAX_ACTIONS: usize = 6;
 
@@ -35,9 +35,15 @@ pub(crate) fn draw(session: &Session, members: &Members, discs: &[Disc]) -> Opti
         Node { session, run, member, builder: NodeActionBuilder::new(lang, run, members, member) };
     (view.items, view.shortcuts) = (node.items(), node.builder.shortcuts(session));
     let slots = member.own_entry().map_or(0, |me| usize::from(me.slots.len()));
-    if 0 < slots && member.is_responsive() && !run.world().availability().is_cut_off(Some(member.ix)) {
-        view.summary =
-            text(lang, "menu-slots", &[("count", slots.into()), ("slots", with_separators(slots).into())]);
+    if 0 < slots
+        && member.is_responsive()
+        && !run.world().availability().is_cut_off(Some(member.ix))
+    {
+        view.summary = text(
+            lang,
+            "menu-slots",
+            &[("count", slots.into()), ("slots", with_separators(slots).into())],
+        );
     }
     Some(view)
 }
@@ -118,7 +124,9 @@ impl Node<'_> {
     fn layout(&self) -> Items {
         let mut items = Items::from_iter(self.builder.promote().map(|it| (Section::Promote, it)));
         if !self.session.has_tab(ControlTab::Nodes) {
-            items.extend(self.builder.join_buttons().into_iter().map(|it| (Section::AddMaster, it.into())));
+            items.extend(
+                self.builder.join_buttons().into_iter().map(|it| (Section::AddMaster, it.into())),
+            );
             let mut masters: Vec<_> =
                 self.builder.replicate_buttons().into_iter().map(MenuItem::from).collect();
             if !masters.is_empty() && self.leading_sections().is_empty() {
@@ -166,7 +174,8 @@ impl Node<'_> {
             items.push((Section::Restore, self.builder.correct_clock().into()));
         }
         // Only the Failures tab can end a fault of replication.
-        let has_replication = self.session.has_tab(ControlTab::Failures) && self.builder.has_master();
+        let has_replication =
+            self.session.has_tab(ControlTab::Failures) && self.builder.has_master();
         let kinds =
             FAULTS.iter().map(|it| it.kind).filter(|it| !USUAL_FAULTS.contains(it)).filter(|it| {
                 has_replication

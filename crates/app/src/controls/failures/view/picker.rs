@@ -3,11 +3,11 @@
 use crate::controls::view::node_actions::NodeActionBuilder;
 use crate::simulation::run::Run;
 use crate::simulation::run::view::server_state::{Member, Members, ProcessState};
-use slotlab_what_if::hosts::Host;
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_ui_protocol::messages::{Message, SelectionMessage};
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::failures_panel::{FailuresMessage, FaultKind, FaultTarget};
+use slotlab_what_if::hosts::Host;
 
 /// The maximum number of masters with a button. More would push the partition card out of view.
 const MAX_QUICK_CUTS: usize = 6;
@@ -24,7 +24,10 @@ pub(super) fn nodes(lang: Lang, members: &Members) -> Vec<FaultTarget> {
             None => "failures-target-master",
         };
         let (button, detail) = (
-            Button::new(member.name.clone(), Message::Selection(SelectionMessage::OpenMenu(member.ix))),
+            Button::new(
+                member.name.clone(),
+                Message::Selection(SelectionMessage::OpenMenu(member.ix)),
+            ),
             word(lang, role),
         );
         FaultTarget { button, name: format!("{} {detail}", member.name), detail }

@@ -8,7 +8,9 @@ use crate::controls::keys::actions::error_text;
 use slotlab_common::i18n::{Arg, Lang, text, word};
 use slotlab_common::primitives::Slot;
 use slotlab_common::primitives::slot::hash_tag;
-use slotlab_ui_protocol::view::hashing::{FullSlot, Growth, KeyListView, MasterShare, MasterTag, MovedKeys};
+use slotlab_ui_protocol::view::hashing::{
+    FullSlot, Growth, KeyListView, MasterShare, MasterTag, MovedKeys,
+};
 
 /// The class of the joining master's colour.
 const NEW_HUE: &str = "sh-new";

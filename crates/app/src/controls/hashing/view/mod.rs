@@ -11,10 +11,10 @@ use crate::simulation::run::view::server_state::Members;
 use crate::simulation::run::view::slot_owners;
 use slotlab_common::i18n::{Lang, word};
 use slotlab_common::primitives::Slot;
+use slotlab_engine::sim::availability::SlotSpan;
 use slotlab_ui_protocol::page::Topic;
 use slotlab_ui_protocol::view::hashing::{HashView, KeyListView, MasterTag};
 use slotlab_ui_protocol::view::stage::Stage;
-use slotlab_engine::sim::availability::SlotSpan;
 
 /// Builds the hashing steps and, if it is open, the key list. Both are `None` in any other topic.
 pub(crate) fn draw(
@@ -96,6 +96,7 @@ impl Owners {
 
 /// How many keys of the key list each slot has, while its topic is open; None without a list.
 pub(crate) fn list_counts(session: &Session) -> Option<&[usize]> {
-    let list = (session.navigation.topic == Topic::Hash).then(|| session.controls.hashing.list())?;
+    let list =
+        (session.navigation.topic == Topic::Hash).then(|| session.controls.hashing.list())?;
     (0 < list.len()).then_some(&list.per_slot)
 }

@@ -4,8 +4,8 @@ use super::Owners;
 use crate::controls::hashing::Hashing;
 use slotlab_common::i18n::Lang;
 use slotlab_common::primitives::Slot;
-use slotlab_ui_protocol::view::point::angle_of;
 use slotlab_ui_protocol::view::hashing::RingMarks;
+use slotlab_ui_protocol::view::point::angle_of;
 use slotlab_ui_protocol::view::stage::Stage;
 
 /// The number of neighbouring slots that share one mark, which is about a pixel wide.

@@ -1,7 +1,7 @@
 //! Builds the view of the steps from a key to its master (hash tag, CRC16, slot), and says whether the typed keys can
 //! be used in one command.
 
-use super::{Owners, with_separators, ring_marks, with_slots};
+use super::{Owners, ring_marks, with_separators, with_slots};
 use crate::controls::hashing::{Hashing, MAX_FIELDS};
 use slotlab_common::i18n::{Arg, Lang, text, word};
 use slotlab_common::primitives::Slot;

@@ -8,13 +8,13 @@ use crate::controls::hashing::view::Owners;
 use crate::controls::keys::{KeysPanel, actions};
 use crate::numbers::with_separators;
 use crate::simulation::run::Run;
-use slotlab_common::i18n::{Lang, text, word};
 use slotlab_client_tools::key_set::{KeySet, list_lines};
+use slotlab_client_tools::workload::keys::adding::{AddProgress, AddState};
+use slotlab_common::i18n::{Lang, text, word};
 use slotlab_common::primitives::Slot;
 use slotlab_ui_protocol::view::bar::Section;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::keys_panel::{AddKeysView, KeysMessage};
-use slotlab_client_tools::workload::keys::adding::{AddProgress, AddState};
 
 const SAMPLES: [(&str, &str); 3] = [
     ("add-keys-sessions", "session:1..100"),
@@ -144,7 +144,11 @@ pub(crate) fn preview_text(
     }
     let name = |master: Option<usize>| ("master", owners.tag(lang, master).name.into());
     let share = |&(master, count): &(Option<usize>, u32)| {
-        text(lang, "add-keys-share", &[name(master), ("number", with_separators(count as usize).into())])
+        text(
+            lang,
+            "add-keys-share",
+            &[name(master), ("number", with_separators(count as usize).into())],
+        )
     };
     let first = if let [(slot, _)] = slots {
         text(lang, "add-keys-one-slot", &[("slot", slot.to_string().into()), name(shares[0].0)])

@@ -8,10 +8,10 @@ use crate::simulation::run::Run;
 use slotlab_common::i18n::{Lang, text};
 use slotlab_common::primitives::Slot;
 use slotlab_common::primitives::slot::{checksum, hash_tag};
+use slotlab_engine::sim::key_census::status::KeyStatus;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::hashing::MasterTag;
 use slotlab_ui_protocol::view::keys_panel::KeysMessage;
-use slotlab_engine::sim::key_census::status::KeyStatus;
 
 const MAX_LISTED: usize = 30;
 

@@ -71,7 +71,9 @@ fn label(lang: Lang, entry: &Entry) -> Option<String> {
             };
             Some(word(lang, id))
         }
-        EntryKind::Server(ServerEvent::BecameReplica { .. }) => Some(word(lang, "mark-replica-moved")),
+        EntryKind::Server(ServerEvent::BecameReplica { .. }) => {
+            Some(word(lang, "mark-replica-moved"))
+        }
         _ => None,
     }
 }

@@ -77,9 +77,9 @@ pub(super) fn draw(session: &Session, run: &Run) -> TrafficView {
         topology_refresh: refreshes.map(|is_on| {
             item("traffic-refresh", is_on, Message::Keys(KeysMessage::TopologyRefresh(!is_on)))
         }),
-        client_settings: sections
-            .has(Section::Links)
-            .then(|| item("more-client", false, Message::Application(ApplicationMessage::Show(true)))),
+        client_settings: sections.has(Section::Links).then(|| {
+            item("more-client", false, Message::Application(ApplicationMessage::Show(true)))
+        }),
     }
 }
 

@@ -1,9 +1,9 @@
 //! The buttons of a step that waits for the user: a master for a replica, or the next key of open slots.
 
 use super::drag;
-use crate::controls::nodes::view::layout_buttons::{LayoutButtons, button};
 use crate::controls::cluster_commands::{self, cli, comment, in_shell};
 use crate::controls::nodes::cluster::Blocker;
+use crate::controls::nodes::view::layout_buttons::{LayoutButtons, button};
 use crate::controls::{drain, open_slots};
 use crate::numbers::with_separators;
 use crate::simulation::run::Run;
@@ -11,9 +11,9 @@ use crate::simulation::run::host_access::is_reachable;
 use crate::simulation::run::operations::sample::{Transfer, open_transfers, running_manager};
 use slotlab_common::i18n::{Lang, text};
 use slotlab_common::model::spec::ContainerIx;
+use slotlab_engine::sim::World;
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::view::nodes_panel::{Choice, NodesMessage};
-use slotlab_engine::sim::World;
 
 pub(super) fn draw(verbs: &LayoutButtons<'_>, run: &Run) -> Option<Choice> {
     match (verbs.session.controls.nodes.held, verbs.blocker) {
@@ -64,7 +64,10 @@ fn next_key(verbs: &LayoutButtons<'_>, run: &Run, transfer: &Transfer) -> Option
         return Some(Choice { title, text, buttons: Vec::new() });
     }
     let (left, moved) = (count(*from)?, count(*to)?);
-    args.extend([("moved", with_separators(moved).into()), ("total", with_separators(left + moved).into())]);
+    args.extend([
+        ("moved", with_separators(moved).into()),
+        ("total", with_separators(left + moved).into()),
+    ]);
     args.extend(next.as_ref().map(|(key, _)| ("key", cluster_commands::quote_word(key).into())));
     let mut description =
         text(lang, if next.is_some() { "nodes-open-keys" } else { "nodes-open-empty" }, &args);

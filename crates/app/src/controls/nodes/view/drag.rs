@@ -13,7 +13,8 @@ pub(crate) fn draw(session: &Session, members: &Members) -> NodeDragView {
     let Some(run) = &session.run else {
         return NodeDragView::default();
     };
-    let replicas = members.0.iter().filter(|it| it.own_entry().is_some_and(|me| me.master.is_some()));
+    let replicas =
+        members.0.iter().filter(|it| it.own_entry().is_some_and(|me| me.master.is_some()));
     let can_move = session.sections().has(Section::MoveReplica);
     NodeDragView {
         replicas: replicas.filter(|_| can_move).map(|member| member.ix).collect(),

@@ -12,14 +12,18 @@ use crate::simulation::run::host_access::is_reachable;
 use crate::simulation::run::view::server_state::Member;
 use slotlab_common::i18n::word;
 use slotlab_common::model::spec::ContainerIx;
+use slotlab_engine::sim::{Action, Place};
 use slotlab_ui_protocol::messages::{Message, OperationMessage};
 use slotlab_ui_protocol::view::bar::{ControlTab, Section};
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::nodes_panel::{NodesMessage, Role};
-use slotlab_engine::sim::{Action, Place};
 
 /// The layout actions for one node, each with the section that allows it. Only Remove is offered without the Nodes tab.
-pub(crate) fn layout_actions(session: &Session, run: &Run, member: &Member) -> Vec<(Section, Button)> {
+pub(crate) fn layout_actions(
+    session: &Session,
+    run: &Run,
+    member: &Member,
+) -> Vec<(Section, Button)> {
     let (buttons, node) = (LayoutButtons::new(session), member.ix);
     let mut all = match member.own_entry().filter(|_| session.has_tab(ControlTab::Nodes)) {
         None => Vec::new(),

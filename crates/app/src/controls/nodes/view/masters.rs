@@ -12,9 +12,9 @@ use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::SlotSet;
 use slotlab_common::primitives::order::Arrange;
 use slotlab_common::primitives::slot::hash_tag;
+use slotlab_engine::sim::key_census::KeyCensus;
 use slotlab_ui_protocol::view::key_layout::crowded_slots;
 use slotlab_ui_protocol::view::nodes_panel::{Column, MasterRow, MastersView};
-use slotlab_engine::sim::key_census::KeyCensus;
 
 /// The maximum number of masters shown as bars. A larger cluster gets a table.
 const MAX_BARS: usize = 8;

@@ -2,8 +2,8 @@
 //! move.
 
 use super::percent;
-use crate::controls::nodes::view::layout_buttons::LayoutButtons;
 use crate::controls::drain::{has_slots, replicas};
+use crate::controls::nodes::view::layout_buttons::LayoutButtons;
 use crate::numbers::with_separators;
 use crate::simulation::run::Run;
 use crate::simulation::run::operations::Phase;

@@ -3,10 +3,10 @@
 mod blocker;
 mod choice;
 pub(crate) mod drag;
+pub(crate) mod layout_buttons;
 mod masters;
 mod migration;
 mod move_form;
-pub(crate) mod layout_buttons;
 
 use super::cluster::{self, Blocker};
 use super::request::Request;
@@ -16,14 +16,16 @@ use crate::simulation::run::Run;
 use crate::simulation::run::operations::progress::MoveProgress;
 use crate::simulation::run::view::server_state::Members;
 use crate::simulation::run::view::slot_owners;
+use layout_buttons::{LayoutButtons, button};
 use slotlab_common::i18n::{text, word};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_ui_protocol::messages::{Message, OperationMessage};
 use slotlab_ui_protocol::page::Topic;
 use slotlab_ui_protocol::view::bar::ControlTab;
 use slotlab_ui_protocol::view::button::Button;
-use slotlab_ui_protocol::view::nodes_panel::{MastersView, MigrationView, NodesMessage, NodesPanelView, Role};
-use layout_buttons::{LayoutButtons, button};
+use slotlab_ui_protocol::view::nodes_panel::{
+    MastersView, MigrationView, NodesMessage, NodesPanelView, Role,
+};
 
 pub(crate) fn draw(session: &Session, members: &Members) -> Option<NodesPanelView> {
     session.shows_tab(ControlTab::Nodes).then(|| panel(session, members))

@@ -1,17 +1,17 @@
 //! Builds the view of the "Move slots…" form, with its summary and the equivalent commands.
 
 use super::choice::{finish_commands, set_slots};
-use crate::controls::nodes::view::layout_buttons::{LayoutButtons, button};
 use crate::controls::nodes::cluster;
 use crate::controls::nodes::form::{FormError, MoveForm, error_text};
+use crate::controls::nodes::view::layout_buttons::{LayoutButtons, button};
 use crate::controls::slot_migration::reshard_command;
 use crate::numbers::with_separators;
 use crate::simulation::run::Run;
 use crate::simulation::run::operations::sample::Transfer;
 use slotlab_common::i18n::{Lang, text};
+use slotlab_engine::sim::World;
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::view::nodes_panel::{MoveFormView, NodesMessage};
-use slotlab_engine::sim::World;
 
 pub(super) fn draw(buttons: &LayoutButtons<'_>, run: &Run, form: &MoveForm) -> MoveFormView {
     let (lang, is_key_by_key) =

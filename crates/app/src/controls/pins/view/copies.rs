@@ -5,8 +5,8 @@ use crate::Session;
 use crate::simulation::run::Run;
 use crate::simulation::run::view::server_state::{Member, Members, ProcessState};
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_engine::node::keyspace::Value;
 use slotlab_common::primitives::{Slot, Time};
+use slotlab_engine::node::keyspace::Value;
 use slotlab_engine::sim::World;
 use slotlab_engine::sim::history::{Operation, Outcome};
 use slotlab_engine::sim::key_census::find_key;
@@ -143,7 +143,10 @@ fn modifies_key(operation: &Operation, key: &[u8]) -> bool {
 }
 
 fn last_write<'a>(world: &'a World, key: &[u8]) -> Option<&'a Operation> {
-    world.history().operations().rfind(|it| it.outcome == Outcome::Acknowledged && modifies_key(it, key))
+    world
+        .history()
+        .operations()
+        .rfind(|it| it.outcome == Outcome::Acknowledged && modifies_key(it, key))
 }
 
 /// The key's last acknowledged write, if that is lost.

@@ -6,10 +6,12 @@ mod wording;
 
 use super::request::KeyOperation;
 use crate::Session;
+use crate::formats::part_view::{Control, Detail};
 use crate::simulation::requests::index::is_typed;
 use crate::simulation::requests::text::argument;
 use crate::simulation::run::Run;
 use crate::simulation::run::view::server_state::Members;
+use copies::{Copies, CopyState};
 use slotlab_common::i18n::{text, word};
 use slotlab_common::primitives::Slot;
 use slotlab_ui_protocol::messages::Message;
@@ -18,8 +20,6 @@ use slotlab_ui_protocol::page::Topic;
 use slotlab_ui_protocol::view::bar::Section;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::pins::{CopyRow, PinnedKeyView, PinsMessage, PinsView, Tone};
-use crate::formats::part_view::{Control, Detail};
-use copies::{Copies, CopyState};
 
 /// A pinned key's name on the ring.
 pub(crate) struct RingLabel {
@@ -48,7 +48,8 @@ pub(crate) fn ring_labels(session: &Session, run: &Run, members: &Members) -> Ve
 /// The key of the last command in a presented step without pins, so that a class sees where it went.
 fn presented_key(session: &Session, run: &Run) -> Option<Vec<u8>> {
     session.lessons.presented().filter(|_| session.controls.pins.keys.is_empty())?;
-    let (history, begin) = (run.world().history(), session.lessons.active.as_ref()?.part_start()?.at);
+    let (history, begin) =
+        (run.world().history(), session.lessons.active.as_ref()?.part_start()?.at);
     let last = history.numbered(history.end().checked_sub(1)?)?;
     let key = last.keys().into_iter().next();
     Some(key.filter(|_| is_typed(last) && begin < last.started_at)?.to_vec())
@@ -65,8 +66,8 @@ fn ring_label(session: &Session, run: &Run, members: &Members, key: &[u8]) -> Ri
         (lag && !others.is_empty()).then(|| run.name_of(master.node))
     });
     let is_selected = session.controls.pins.selected() == Some(key);
-    let opens_row =
-        (is_selected && session.is_pin_row_collapsed()).then_some(session.controls.playground.shows_pin_row);
+    let opens_row = (is_selected && session.is_pin_row_collapsed())
+        .then_some(session.controls.playground.shows_pin_row);
     let shows_value = only_on.is_some() || opens_row.is_some() || session.embed.figure.is_some();
     let value = copies.first().and_then(|it| it.value).filter(|_| shows_value);
     RingLabel {
@@ -142,7 +143,8 @@ fn read_choices(session: &Session, key: &[u8], rows: &[CopyRow]) -> Vec<Button> 
         return Vec::new();
     }
     let lang = session.page.lang;
-    let master = request_button(session, word(lang, "pin-read-master"), key, KeyOperation::Read(None));
+    let master =
+        request_button(session, word(lang, "pin-read-master"), key, KeyOperation::Read(None));
     let replicas = rows.iter().filter(|it| it.is_replica).flat_map(|it| &it.nodes).map(|node| {
         let label = text(lang, "pin-read-replica", &[("who", node.tag.name.as_str().into())]);
         Button {
@@ -158,8 +160,9 @@ fn menu(session: &Session, key: &[u8]) -> Vec<Button> {
     let name = str::from_utf8(key).ok().filter(|it| !it.contains(char::is_control));
     let button = |id, message| Button::new(label(id), Message::Pins(message));
     let items = [
-        name.filter(|_| session.sections().has(Section::Links))
-            .map(|it| Button::new(label("topic-hash"), Message::Hash(HashMessage::Show(it.into())))),
+        name.filter(|_| session.sections().has(Section::Links)).map(|it| {
+            Button::new(label("topic-hash"), Message::Hash(HashMessage::Show(it.into())))
+        }),
         session
             .lessons
             .allows(Control::Slots)

@@ -17,7 +17,8 @@ pub(super) fn draw(session: &Session, run: &Run, members: &Members, key: &[u8]) 
     let replica = copies.all.iter().find(|it| it.is_replica && Some(it.node) == pins.replica);
     let selected = replica.or(copies.all.first()).filter(|_| pins.selected() == Some(key));
     let mut rows: Vec<(CopyState, CopyRow)> = Vec::new();
-    for copy in copies.all.iter().filter(|it| !(it.is_replica && session.lessons.hides_replicas())) {
+    for copy in copies.all.iter().filter(|it| !(it.is_replica && session.lessons.hides_replicas()))
+    {
         let shard = members.0.iter().position(|it| it.ix == copy.node).and_then(|it| shards[it]);
         let node = CopyNode {
             ix: copy.node,

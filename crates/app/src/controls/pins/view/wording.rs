@@ -5,8 +5,8 @@ use crate::numbers::with_separators;
 use crate::simulation::requests::text as cli;
 use slotlab_common::i18n::{Lang, text};
 use slotlab_engine::node::keyspace::Value;
-use slotlab_ui_protocol::view::pins::Tone;
 use slotlab_engine::sim::history::Operation;
+use slotlab_ui_protocol::view::pins::Tone;
 
 /// A longer string is summarized by its beginning and its size.
 const MAX_CHARS: usize = 24;
@@ -29,7 +29,10 @@ pub(super) fn summary(lang: Lang, value: &Value) -> String {
     if let Value::Text(it) = value {
         return string(lang, &it.bytes);
     }
-    let args = [("type", value.type_name().into()), ("number", with_separators(value.element_count()).into())];
+    let args = [
+        ("type", value.type_name().into()),
+        ("number", with_separators(value.element_count()).into()),
+    ];
     text(lang, "pin-collection", &args)
 }
 

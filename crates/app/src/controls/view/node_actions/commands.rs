@@ -57,6 +57,7 @@ impl NodeActionBuilder<'_> {
     pub(super) fn isolate_command(&self) -> String {
         let (from, to) = (PlaceSet::of([self.ix()]), PlaceSet::all_but([self.ix()]));
         let rule = Rule { from, to, port: None, verdict: RuleEffect::Drop, both_ways: true };
-        network_commands::of(self.lang, self.run, &rule, !self.member.is_isolated).replace('\n', "; ")
+        network_commands::of(self.lang, self.run, &rule, !self.member.is_isolated)
+            .replace('\n', "; ")
     }
 }

@@ -15,8 +15,8 @@ use crate::simulation::run::view::server_state::{Member, Members, NodeTableEntry
 use slotlab_common::i18n::{Arg, Lang, text};
 use slotlab_common::model::ServerEvent;
 use slotlab_common::model::message::Flags;
-use slotlab_engine::node::cluster::Cluster;
 use slotlab_common::primitives::Slot;
+use slotlab_engine::node::cluster::Cluster;
 use slotlab_ui_protocol::messages::{ConsoleMessage, Message};
 use slotlab_ui_protocol::view::bar::ControlTab;
 use slotlab_ui_protocol::view::button::Button;
@@ -73,7 +73,8 @@ pub(super) fn new_node_advice(session: &Session, members: &Members) -> Option<Ad
 fn was_removed(run: &Run, member: &Member) -> bool {
     let mut entries =
         until(run.index().of(member.ix), run.log().len()).iter().map(|index| &run.log()[*index]);
-    member.is_alone() && entries.any(|entry| matches!(entry.server_event(), Some(ServerEvent::NodeJoined { .. })))
+    member.is_alone()
+        && entries.any(|entry| matches!(entry.server_event(), Some(ServerEvent::NodeJoined { .. })))
 }
 
 /// The buttons for the server's next step in joining the cluster.
@@ -90,7 +91,10 @@ pub(super) fn actions(lang: Lang, run: &Run, members: &Members, member: &Member)
         let button = Button {
             description: text(lang, description, &[]),
             commands: vec![command.clone()],
-            ..Button::new(text(lang, label, &[]), Message::Console(ConsoleMessage::RunLine(command)))
+            ..Button::new(
+                text(lang, label, &[]),
+                Message::Console(ConsoleMessage::RunLine(command)),
+            )
         };
         match why_not {
             Some(reason) => button.disabled(text(lang, reason, &[])),
@@ -121,7 +125,8 @@ pub(super) fn actions(lang: Lang, run: &Run, members: &Members, member: &Member)
 
 fn join_state(run: &Run, members: &Members, member: &Member) -> Option<JoinState> {
     other_member(members, member)?;
-    let me = member.own_entry().filter(|me| member.is_responsive() && me.flags.has(Flags::MASTER))?;
+    let me =
+        member.own_entry().filter(|me| member.is_responsive() && me.flags.has(Flags::MASTER))?;
     if member.is_alone() {
         return Some(if member.is_joining() { JoinState::Meeting } else { JoinState::NotMet });
     }

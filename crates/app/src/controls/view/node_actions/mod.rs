@@ -21,11 +21,11 @@ use crate::simulation::run::view::next_step::{self, Advice};
 use crate::simulation::run::view::server_state::{Member, Members, ProcessState};
 use slotlab_common::i18n::{Arg, Lang, text};
 use slotlab_common::model::spec::{ContainerIx, Restart};
+use slotlab_engine::sim::terminal::docker::containers;
+use slotlab_engine::sim::{Action, ClockChange};
 use slotlab_ui_protocol::messages::{ConsoleMessage, Message, OperationMessage};
 use slotlab_ui_protocol::view::bar::Section;
 use slotlab_ui_protocol::view::button::Button;
-use slotlab_engine::sim::terminal::docker::containers;
-use slotlab_engine::sim::{Action, ClockChange};
 
 /// The next step in setting up a cluster or adding a server, if there is one.
 pub(crate) fn advice(session: &Session, members: &Members) -> Option<Advice> {
@@ -209,7 +209,12 @@ impl<'a> NodeActionBuilder<'a> {
             ("act-isolate", "deed-isolate-says")
         };
         let command = self.isolate_command();
-        self.action(label, description, command, Message::Operation(OperationMessage::Isolate(self.ix())))
+        self.action(
+            label,
+            description,
+            command,
+            Message::Operation(OperationMessage::Isolate(self.ix())),
+        )
     }
 
     /// The button that crashes the process. Its description follows the container's restart policy.

@@ -3,10 +3,10 @@
 use super::NodeActionBuilder;
 use slotlab_common::model::fault::FaultKind;
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_ui_protocol::messages::Message;
-use slotlab_ui_protocol::view::button::Button;
 use slotlab_engine::script::refusal;
 use slotlab_engine::sim::Action;
+use slotlab_ui_protocol::messages::Message;
+use slotlab_ui_protocol::view::button::Button;
 
 pub(super) fn of_node(at: &NodeActionBuilder<'_>, keeps_disk: bool) -> Button {
     let (name, own) = (at.run.world().name(at.ix()), [at.ix()]);

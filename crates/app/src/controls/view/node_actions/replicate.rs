@@ -14,8 +14,9 @@ pub(super) fn buttons(at: &NodeActionBuilder<'_>) -> Vec<Button> {
     let Some(own) = at.members.master_of(at.member).filter(|_| at.member.is_responsive()) else {
         return Vec::new();
     };
-    let has_slots =
-        |other: &&Member| other.is_responsive() && other.own_entry().is_some_and(|me| !me.slots.is_empty());
+    let has_slots = |other: &&Member| {
+        other.is_responsive() && other.own_entry().is_some_and(|me| !me.slots.is_empty())
+    };
     let masters: Vec<&Member> = at.members.0.iter().filter(has_slots).collect();
     let button = |master: &&Member| {
         let command = replicate(at.run.world(), at.ix(), master.ix)

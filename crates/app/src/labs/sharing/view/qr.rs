@@ -2,8 +2,8 @@
 
 pub use slotlab_ui_protocol::view::qr::QrCodeView;
 
-use slotlab_common::i18n::{Lang, text};
 use qrcodegen::{QrCode, QrCodeEcc};
+use slotlab_common::i18n::{Lang, text};
 use std::fmt::Write;
 
 /// The maximum URL length. Longer ones make modules too small to scan from the back of a room.
@@ -38,7 +38,7 @@ pub(crate) fn missing_reason(lang: Lang, address: &str) -> Option<String> {
 
 #[cfg(test)]
 mod tests {
-    use super::{MAX_URL_LENGTH, Lang, of, missing_reason};
+    use super::{Lang, MAX_URL_LENGTH, missing_reason, of};
 
     #[test]
     fn an_address_has_either_a_code_or_a_reason() {

@@ -1,6 +1,6 @@
 //! Builds the view data for the share dialog, the progress of opening a recording, and the card of a shared run.
 
-pub use slotlab_ui_protocol::view::share::{SharedRunCard, OpeningView, Share};
+pub use slotlab_ui_protocol::view::share::{OpeningView, Share, SharedRunCard};
 
 pub use crate::links::length_warning;
 
@@ -14,12 +14,12 @@ use crate::simulation::playback::view::time_format::seconds;
 use crate::simulation::run::Run;
 use slotlab_client_tools::compose::labs::LABS;
 use slotlab_common::i18n::{Lang, text, word};
+use slotlab_engine::script;
+use slotlab_engine::timeline::link::MAX_LINK_LEN;
 use slotlab_ui_protocol::links::with_short_query;
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::messages::lab::EMPTY_LAB;
 use slotlab_ui_protocol::page::Topic;
-use slotlab_engine::script;
-use slotlab_engine::timeline::link::MAX_LINK_LEN;
 
 /// The maximum number of a student's actions that are listed beside their run.
 const MAX_ACTIONS: usize = 4;
@@ -40,8 +40,11 @@ pub fn share(session: &Session) -> Option<Share> {
     Some(if share.link.len() <= MAX_LINK_LEN {
         let length =
             length_warning(lang, &link).unwrap_or_else(|| text(lang, "share-length", &args));
-        let note =
-            session.tools.builder.sharing_note(lang).filter(|_| session.navigation.topic == Topic::Build);
+        let note = session
+            .tools
+            .builder
+            .sharing_note(lang)
+            .filter(|_| session.navigation.topic == Topic::Build);
         let timeline = session.original_run().map(Run::timeline);
         let omits = timeline.is_some_and(|it| it.applied_actions().len() < it.actions().len());
         let omission = omits.then(|| word(lang, "share-omits-later"));
@@ -74,7 +77,10 @@ pub fn opening(session: &Session) -> Option<OpeningView> {
             let seconds = |micros: u64| format!("{}.{}", micros / 1_000_000, micros / 100_000 % 10);
             let args = [("done", seconds(done).into()), ("of", seconds(of).into())];
             OpeningView {
-                title: word(lang, if playing.is_new_run() { "opening-start" } else { "opening-title" }),
+                title: word(
+                    lang,
+                    if playing.is_new_run() { "opening-start" } else { "opening-title" },
+                ),
                 status: text(lang, "opening-says", &args),
                 fix: String::new(),
                 percent: Some(done * 100 / of.max(1)),
@@ -125,7 +131,10 @@ pub fn shared_run_card(session: &Session) -> Option<SharedRunCard> {
             lang,
             if session.editor.is_blank() { "guest-no-files" } else { "guest-came-with-files" },
         ),
-        return_message: guest.previous_lab.filter(|_| !is_solution).map(|lab| Message::LabStore(LabStoreMessage::Open(lab))),
+        return_message: guest
+            .previous_lab
+            .filter(|_| !is_solution)
+            .map(|lab| Message::LabStore(LabStoreMessage::Open(lab))),
         replay_check: guest
             .matches_fingerprint
             .map(|same| (same, word(lang, if same { "guest-same" } else { "guest-differs" }))),

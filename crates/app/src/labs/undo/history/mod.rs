@@ -14,30 +14,38 @@ use crate::labs::storage::lab_format::Lab;
 use crate::simulation::ids::{LabId, RunRef};
 use crate::simulation::run::Run;
 use crate::simulation::run::branch_switch::RunMark;
-use slotlab_engine::timeline::BranchId;
 use serde::{Deserialize, Serialize};
+use slotlab_engine::timeline::BranchId;
 
 /// A state change that undoes or redoes a step.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub(crate) enum Transition {
     /// Continue the run without the actions since this mark.
-    #[serde(rename = "Without")] RevertSince(RunMark),
+    #[serde(rename = "Without")]
+    RevertSince(RunMark),
     /// Switch to another branch of a run.
-    #[serde(rename = "Lane")] SwitchBranch {
+    #[serde(rename = "Lane")]
+    SwitchBranch {
         /// The run's unique ID.
-        #[serde(rename = "life")] run_instance_id: u64,
+        #[serde(rename = "life")]
+        run_instance_id: u64,
         to: BranchId,
         /// Whether to hide the branch that is left.
-        #[serde(rename = "aside")] hides_previous: bool,
+        #[serde(rename = "aside")]
+        hides_previous: bool,
     },
     /// Open another run or another lab.
-    #[serde(rename = "Spot")] OpenRun(RunRef),
+    #[serde(rename = "Spot")]
+    OpenRun(RunRef),
     /// Restore the files.
-    #[serde(rename = "Files")] RestoreFiles(Box<EditorSnapshot>),
+    #[serde(rename = "Files")]
+    RestoreFiles(Box<EditorSnapshot>),
     /// Restore a lab's name.
-    #[serde(rename = "Name")] RestoreName(LabId, String),
+    #[serde(rename = "Name")]
+    RestoreName(LabId, String),
     /// Restore a lab in the lab store, or remove it if `lab` is `None`, and open the run `open`.
-    #[serde(rename = "Lab")] RestoreLab { id: LabId, lab: Option<Box<Lab>>, open: RunRef },
+    #[serde(rename = "Lab")]
+    RestoreLab { id: LabId, lab: Option<Box<Lab>>, open: RunRef },
 }
 
 impl Transition {
@@ -57,8 +65,10 @@ impl Transition {
 /// An entry of the undo or redo stack: the action (`deed`) and the transition that reverses it (`way`).
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub(crate) struct UndoStep {
-    #[serde(rename = "deed")] pub(crate) action: UserAction,
-    #[serde(rename = "way")] pub(crate) transition: Transition,
+    #[serde(rename = "deed")]
+    pub(crate) action: UserAction,
+    #[serde(rename = "way")]
+    pub(crate) transition: Transition,
 }
 
 /// The kind of toast shown about the last step.
@@ -119,7 +129,9 @@ impl UndoHistory {
     pub fn forked_from(&self) -> Option<BranchId> {
         match (self.toast()?, self.done.last()?) {
             (UndoToast::Done, UndoStep { action: UserAction::SwitchedBranch(_), .. }) => None,
-            (UndoToast::Done, UndoStep { transition: Transition::SwitchBranch { to, .. }, .. }) => Some(*to),
+            (UndoToast::Done, UndoStep { transition: Transition::SwitchBranch { to, .. }, .. }) => {
+                Some(*to)
+            }
             _ => None,
         }
     }
@@ -163,7 +175,10 @@ impl UndoHistory {
         match self.toast() {
             Some(UndoToast::SentWhilePaused) => true,
             Some(UndoToast::Done) => {
-                matches!(self.last(), Some(UserAction::RunAction(_) | UserAction::MovedSlots { .. }))
+                matches!(
+                    self.last(),
+                    Some(UserAction::RunAction(_) | UserAction::MovedSlots { .. })
+                )
             }
             _ => false,
         }
@@ -181,7 +196,9 @@ impl UndoHistory {
     pub(crate) fn renumber(&mut self, from: LabId, to: LabId) {
         for step in self.done.iter_mut().chain(&mut self.undone) {
             match &mut step.transition {
-                Transition::OpenRun(spot) | Transition::RestoreLab { open: spot, .. } if spot.lab == from => {
+                Transition::OpenRun(spot) | Transition::RestoreLab { open: spot, .. }
+                    if spot.lab == from =>
+                {
                     spot.lab = to
                 }
                 Transition::RestoreName(lab, _) if *lab == from => *lab = to,
@@ -205,7 +222,10 @@ impl UndoHistory {
         let extra = self.done.len().saturating_sub(MAX_STEPS);
         self.done.drain(..extra);
         self.page_steps.undone.clear();
-        self.page_steps.done.iter_mut().for_each(|it| it.depth.0 = it.depth.0.saturating_sub(extra));
+        self.page_steps
+            .done
+            .iter_mut()
+            .for_each(|it| it.depth.0 = it.depth.0.saturating_sub(extra));
         self.toast = Some((UndoToast::Done, date));
     }
 
@@ -213,7 +233,9 @@ impl UndoHistory {
     /// undone first contains the most.
     fn preserve_undone(&self, run: &mut Run) -> Option<BranchId> {
         self.undone.iter().find_map(|step| match step.transition {
-            Transition::SwitchBranch { run_instance_id, to, .. } if run_instance_id == run.instance_id() => {
+            Transition::SwitchBranch { run_instance_id, to, .. }
+                if run_instance_id == run.instance_id() =>
+            {
                 run.unhide_branch(to).then_some(to)
             }
             _ => None,

@@ -2,6 +2,9 @@
 
 use super::{all_challenges, button, par, with_score};
 use crate::Session;
+use crate::formats::challenge_link::{ChallengeLink, ChallengeSource};
+use crate::formats::hand_in::HandInError;
+use crate::formats::{CUSTOM_ID, HandIn, Lesson};
 use crate::learning::challenges::received::{LinkError, Received, Target};
 use crate::links;
 use crate::links::length_warning;
@@ -9,9 +12,6 @@ use slotlab_common::i18n::{Lang, text, word};
 use slotlab_ui_protocol::view::challenges::{ChallengesMessage, ReceivedChallenge, ShareChallenge};
 use slotlab_ui_protocol::view::rich::Rich;
 use slotlab_ui_protocol::view::share::Share;
-use crate::formats::challenge_link::{ChallengeLink, ChallengeSource};
-use crate::formats::hand_in::HandInError;
-use crate::formats::{HandIn, Lesson, CUSTOM_ID};
 
 pub(super) fn share(session: &Session) -> Option<ShareChallenge> {
     let (lang, class, state) = (session.page.lang, &session.lessons, session.lesson_state());
@@ -22,7 +22,8 @@ pub(super) fn share(session: &Session) -> Option<ShareChallenge> {
         let best = class.results().best(&lesson.id);
         (best.map(|it| it.score), best.and_then(|it| HandIn::read(it.solution.as_ref()?).ok()))
     };
-    let includes_solution = solution.as_ref().map(|_| session.learning.challenges.includes_solution);
+    let includes_solution =
+        solution.as_ref().map(|_| session.learning.challenges.includes_solution);
     let solution = solution.filter(|_| includes_solution == Some(true));
     let challenge = match lesson.id.as_str() {
         CUSTOM_ID => ChallengeSource::File(lesson.text.clone()),

@@ -3,13 +3,13 @@
 mod links;
 
 use crate::Session;
+use crate::formats::Lesson;
 use crate::lessons::course_progress::ChallengeScreen;
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::messages::course::CourseMessage;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::challenges::{ChallengesDialog, ChallengesMessage, ChallengesView};
-use crate::formats::Lesson;
 
 pub(crate) fn draw(session: &Session) -> Option<ChallengesView> {
     (session.lessons.loaded_library.is_some()

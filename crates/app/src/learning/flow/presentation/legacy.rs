@@ -7,7 +7,8 @@ use crate::lessons::presentation::Presentation;
 use crate::lessons::presentation::saved::{Ballot, Round};
 
 pub(super) fn restore(session: &mut Session, visit: &LessonVisit) -> bool {
-    let (Some(lesson), Some(part)) = (session.lessons.named(&visit.id).cloned(), visit.presented_part)
+    let (Some(lesson), Some(part)) =
+        (session.lessons.named(&visit.id).cloned(), visit.presented_part)
     else {
         return false;
     };

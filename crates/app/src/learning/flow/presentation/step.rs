@@ -3,6 +3,7 @@
 
 use crate::Session;
 use crate::effects::Effect;
+use crate::formats::LessonLine;
 use crate::learning::flow::{design, input};
 use crate::lessons::handler::{PART_START_GAP, REPLY_US};
 use crate::lessons::presentation::press::{Press, Reveal, is_wait};
@@ -11,7 +12,6 @@ use crate::lessons::{LessonsMessage, PartPhase};
 use slotlab_common::primitives::Time;
 use slotlab_ui_protocol::messages::PlaybackMessage;
 use slotlab_ui_protocol::page::Topic;
-use crate::formats::LessonLine;
 
 /// How long a solution may take to reach its goals after its last line.
 const RESULT_TIMEOUT_US: u64 = 60_000_000;
@@ -50,13 +50,17 @@ fn press(session: &mut Session) -> bool {
             }
         }
         Press::Reveal(_) => {
-            let Some(shown) = session.lessons.presented().map(|it| it.reveals_shown) else { return false };
+            let Some(shown) = session.lessons.presented().map(|it| it.reveals_shown) else {
+                return false;
+            };
             if !show_reveal(session, shown + 1) {
                 return false;
             }
         }
         Press::AskFollowUp => session.lessons.open_follow_up(),
-        Press::AnswerFollowUp(right) => session.on_lesson_message(LessonsMessage::AnswerFollowUp(right)),
+        Press::AnswerFollowUp(right) => {
+            session.on_lesson_message(LessonsMessage::AnswerFollowUp(right))
+        }
     }
     check(session);
     keep_focus(session, effects);
@@ -81,9 +85,9 @@ fn show_outcome(session: &mut Session) {
 /// Drops the focus effects from index `from` on, so that Enter can press the same button again.
 fn keep_focus(session: &mut Session, from: usize) {
     let added = session.effects.0.split_off(from).into_iter();
-    session.effects.0.extend(
-        added.filter(|it| !matches!(it, Effect::ScrollToTop(_) | Effect::ScrollIntoView(_) | Effect::Focus(_))),
-    );
+    session.effects.0.extend(added.filter(|it| {
+        !matches!(it, Effect::ScrollToTop(_) | Effect::ScrollIntoView(_) | Effect::Focus(_))
+    }));
 }
 
 pub(super) fn advance_to(session: &mut Session, target: Cursor) {

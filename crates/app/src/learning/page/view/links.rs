@@ -1,6 +1,9 @@
 //! Builds the entries of the Learn page (steps, lessons, challenges and drills), each with the learner's progress.
 
 use crate::Session;
+use crate::formats::challenge::Challenge;
+use crate::formats::course::CourseStep;
+use crate::formats::{Lesson, Task, editions};
 use crate::learning::challenges::view::with_score;
 use crate::lessons::{ActiveLesson, LessonsMessage};
 use slotlab_common::i18n::{Lang, text, word};
@@ -9,9 +12,6 @@ use slotlab_ui_protocol::messages::course::CourseMessage;
 use slotlab_ui_protocol::messages::drill::{DrillMessage, Topic};
 use slotlab_ui_protocol::view::learn::{LearnLink, LinkState};
 use slotlab_ui_protocol::view::rich::Rich;
-use crate::formats::challenge::Challenge;
-use crate::formats::course::CourseStep;
-use crate::formats::{Lesson, Task, editions};
 
 fn link(label: &str, state: LinkState, note: String, open: Message) -> LearnLink {
     LearnLink { label: Rich::from_markup(label), state, note, summary: String::new(), open }
@@ -19,7 +19,12 @@ fn link(label: &str, state: LinkState, note: String, open: Message) -> LearnLink
 
 pub(super) fn course(session: &Session) -> LearnLink {
     let note = word(session.page.lang, "course-offer-detail");
-    link(&session.lessons.course.title, LinkState::New, note, Message::Course(CourseMessage::Continue))
+    link(
+        &session.lessons.course.title,
+        LinkState::New,
+        note,
+        Message::Course(CourseMessage::Continue),
+    )
 }
 
 pub(super) fn practice(lang: Lang, topic: Topic) -> LearnLink {
@@ -109,8 +114,9 @@ fn challenge(session: &Session, lesson: &Lesson, challenge: &Challenge) -> Learn
 
 /// Whether opening the challenge resumes something that the learner did in it.
 fn is_started(session: &Session, id: &str) -> bool {
-    let is_after_begin =
-        |at: &ActiveLesson, actions| at.part_start().is_some_and(|it| it.mark.user_actions() < actions);
+    let is_after_begin = |at: &ActiveLesson, actions| {
+        at.part_start().is_some_and(|it| it.mark.user_actions() < actions)
+    };
     let is_open = session.lesson_visit().is_some_and(|it| it.id == id && it.is_self_study());
     if is_open && let (Some(at), Some(run)) = (&session.lessons.active, &session.run) {
         return is_after_begin(at, run.user_actions());

@@ -5,6 +5,7 @@ mod links;
 pub(crate) mod search;
 
 use crate::Session;
+use crate::formats::course::CourseStep;
 use crate::lessons::course_progress::ChallengeScreen;
 use slotlab_common::i18n::{text, word};
 use slotlab_ui_protocol::messages::Message;
@@ -12,7 +13,6 @@ use slotlab_ui_protocol::messages::course::CourseMessage;
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::learn::{LearnChapter, LearnLink, LearnView, LinkState};
-use crate::formats::course::CourseStep;
 
 pub(crate) fn draw(session: &Session) -> Option<LearnView> {
     matches!(session.page.dialog, Some(Dialog::Lessons | Dialog::Drill)).then(|| page(session))
@@ -20,7 +20,8 @@ pub(crate) fn draw(session: &Session) -> Option<LearnView> {
 
 #[inline(never)]
 fn page(session: &Session) -> LearnView {
-    let (lang, class, screen) = (session.page.lang, &session.lessons, session.learning.challenges.screen);
+    let (lang, class, screen) =
+        (session.page.lang, &session.lessons, session.learning.challenges.screen);
     let current = class.next_open_step(class.step_to_continue());
     let chapters: Vec<_> =
         (0..class.course.chapters.len()).map(|index| chapter(session, index, current)).collect();

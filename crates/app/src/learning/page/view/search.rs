@@ -1,12 +1,12 @@
 //! Finds the lessons and the rules that fit a question or a pasted error message.
 
+use crate::formats::course::CourseStep;
+use crate::formats::{ContentBlock, Lesson, Part};
 use crate::lessons::Lessons;
 use crate::lessons::view::lesson_panel::chapter;
 use slotlab_common::i18n::{Lang, word};
 use slotlab_common::primitives::order::Arrange;
-use crate::formats::course::CourseStep;
 use slotlab_what_if::checks::ANSWERS;
-use crate::formats::{Lesson, Part, ContentBlock};
 use std::collections::BTreeSet;
 
 /// The most lessons, and the most rules, that a search finds.
@@ -47,10 +47,11 @@ pub(super) fn steps(class: &Lessons) -> Vec<CourseStep> {
 /// The text of all of a lesson's paragraphs.
 fn prose(lesson: &Lesson) -> String {
     let said = |part: &Part| {
-        let pieces = part.above_task.iter().chain(&part.after_task).filter_map(|piece| match piece {
-            ContentBlock::Text(text) => Some(text.as_str()),
-            _ => None,
-        });
+        let pieces =
+            part.above_task.iter().chain(&part.after_task).filter_map(|piece| match piece {
+                ContentBlock::Text(text) => Some(text.as_str()),
+                _ => None,
+            });
         pieces.collect::<Vec<&str>>().join(" ")
     };
     lesson.parts.iter().map(said).collect::<Vec<String>>().join(" ")

@@ -1,6 +1,8 @@
 //! A challenge's heading, its score against par, and the explanation of a mistake.
 
 use crate::Session;
+use crate::formats::score::Score;
+use crate::formats::{Lesson, Part, Task};
 use crate::lessons::LessonsMessage;
 use crate::lessons::view::lesson_panel::interpolate;
 use crate::lessons::view::steps;
@@ -9,8 +11,6 @@ use slotlab_common::i18n::{text, word};
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::view::lesson_controls::{ChallengeHeading, ScoreView};
 use slotlab_ui_protocol::view::rich::Rich;
-use crate::formats::score::Score;
-use crate::formats::{Lesson, Part, Task};
 use std::cmp::Ordering;
 
 pub(super) fn heading(session: &Session, lesson: &Lesson) -> Option<ChallengeHeading> {
@@ -67,7 +67,8 @@ pub(super) fn score(session: &Session, score: &Score, part: usize) -> ScoreView 
         budget: score.budget,
         limits: limits.join(" · "),
         result: result.unwrap_or_default(),
-        retry: (Some(score.par) < solved).then_some(Message::Lessons(LessonsMessage::GoToPart(part))),
+        retry: (Some(score.par) < solved)
+            .then_some(Message::Lessons(LessonsMessage::GoToPart(part))),
     }
 }
 

@@ -2,22 +2,24 @@
 
 use crate::Session;
 use crate::controls::network_commands;
-use crate::labs::undo::history::Transition;
-use crate::simulation::console::view::partial_output;
-use crate::simulation::run::Run;
-use slotlab_common::i18n::{Lang, text, word};
-use slotlab_client_tools::key_set::display_name;
-use slotlab_engine::script::ScriptRequest;
-use slotlab_engine::sim::{Action, Place};
 use crate::formats::LessonLine;
 use crate::formats::data_line::DataLine;
 use crate::formats::node_line::NodeLine;
+use crate::labs::undo::history::Transition;
+use crate::simulation::console::view::partial_output;
+use crate::simulation::run::Run;
+use slotlab_client_tools::key_set::display_name;
+use slotlab_common::i18n::{Lang, text, word};
+use slotlab_engine::script::ScriptRequest;
+use slotlab_engine::sim::{Action, Place};
 
 /// The maximum number of commands shown. Moving many slots only repeats the same few.
 const MAX_COMMANDS: usize = 6;
 
 pub(super) fn draw(session: &Session, run: &Run) -> Vec<String> {
-    let Some(Transition::RevertSince(mark)) = session.undo.history.undo_transition() else { return Vec::new() };
+    let Some(Transition::RevertSince(mark)) = session.undo.history.undo_transition() else {
+        return Vec::new();
+    };
     let lang = session.page.lang;
     let actions = run.actions_since(mark);
     let mut commands = actions.iter().filter_map(|it| command(lang, run, it.action()?));
@@ -27,7 +29,9 @@ pub(super) fn draw(session: &Session, run: &Run) -> Vec<String> {
     // Show a one-line reply too: without a prompt, an error would go unnoticed.
     let typed = run.index().typed().last().and_then(|index| run.log().get(*index));
     if shown.len() == 1 && typed.is_some_and(|typed| actions.iter().any(|it| it.id == typed.id)) {
-        shown.extend(Some(partial_output(session)).filter(|reply| reply.len() == 1).into_iter().flatten());
+        shown.extend(
+            Some(partial_output(session)).filter(|reply| reply.len() == 1).into_iter().flatten(),
+        );
     }
     shown
 }

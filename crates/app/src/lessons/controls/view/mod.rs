@@ -4,14 +4,14 @@ pub(crate) mod challenge;
 pub(crate) mod command;
 
 use crate::Session;
+use crate::formats::part_view::{Control, Pace, PartView};
+use crate::formats::{Lesson, Part};
 use crate::lessons::PartPhase;
 use crate::lessons::view::lesson_panel::interpolate_result;
 use crate::simulation::run::Run;
+use slotlab_engine::sim::client::application::traffic::traffic;
 use slotlab_ui_protocol::view::lesson_controls::{LessonControlsView, StepSummary};
 use slotlab_ui_protocol::view::rich::Rich;
-use slotlab_engine::sim::client::application::traffic::traffic;
-use crate::formats::part_view::{Control, Pace, PartView};
-use crate::formats::{Lesson, Part};
 
 pub(crate) fn draw(session: &Session) -> Option<LessonControlsView> {
     session.lessons.active.as_ref().and_then(|_| of_part(session))
@@ -30,7 +30,9 @@ fn of_part(session: &Session) -> Option<LessonControlsView> {
     let has_buttons = view.offers(Control::Nodes) || !view.shown_tabs().is_empty();
     let has_clock = match at.phase {
         PartPhase::Watching(_) => true,
-        PartPhase::Working | PartPhase::Solved => session.is_paused() || is_timed(session, run, view),
+        PartPhase::Working | PartPhase::Solved => {
+            session.is_paused() || is_timed(session, run, view)
+        }
         PartPhase::Reading | PartPhase::Watched(_) => session.playback.playing,
         PartPhase::Predicting { .. } => false,
     };
@@ -68,8 +70,11 @@ fn summary(session: &Session, lesson: &Lesson, part: &Part) -> Option<StepSummar
 
 /// Whether a fault has stopped time in a task that is not solved yet.
 fn awaits_play(session: &Session) -> bool {
-    let is_working =
-        session.lessons.active.iter().any(|at| at.phase == PartPhase::Working && at.presented.is_none());
+    let is_working = session
+        .lessons
+        .active
+        .iter()
+        .any(|at| at.phase == PartPhase::Working && at.presented.is_none());
     is_working && session.lessons.pace() == Some(Pace::Wait) && session.is_paused()
 }
 

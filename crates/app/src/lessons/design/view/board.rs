@@ -2,11 +2,11 @@
 
 use crate::lessons::design::view::host_layout::{HostLayout, Place, is_compact};
 use crate::simulation::run::view::slot_owners::hue;
+use slotlab_common::i18n::{Lang, text, word};
+use slotlab_ui_protocol::view::design::{Board, BoardHost, BoardNode, LabelSide};
+use slotlab_ui_protocol::view::point::Point;
 use slotlab_what_if::design::project::host_name;
 use slotlab_what_if::design::{Design, DesignNode, Role};
-use slotlab_common::i18n::{Lang, text, word};
-use slotlab_ui_protocol::view::point::Point;
-use slotlab_ui_protocol::view::design::{Board, BoardHost, BoardNode, LabelSide};
 
 /// The space of a node without a label, in pixels.
 const CELL: usize = 46;

@@ -4,8 +4,8 @@ use super::board;
 use crate::lessons::design::Test;
 use crate::lessons::design::playback::{Change, Condition, NodeState, Step};
 use crate::simulation::run::Run;
-use slotlab_engine::diagnosis::DiagnosisFormatter;
 use slotlab_common::i18n::{Lang, text, word};
+use slotlab_engine::diagnosis::DiagnosisFormatter;
 use slotlab_ui_protocol::view::design::{Board, BoardHost, BoardNode, DesignView, PlaybackView};
 use slotlab_what_if::analysis::failure_test::{FailureCase, FailureResult};
 

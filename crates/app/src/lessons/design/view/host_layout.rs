@@ -1,7 +1,7 @@
 //! Places nodes on their hosts: a column for each host, and the nodes of a shard level with each other.
 
-use slotlab_ui_protocol::view::point::Point;
 use slotlab_ui_protocol::view::design::LabelSide;
+use slotlab_ui_protocol::view::point::Point;
 
 /// The minimum host width for labels beside the nodes, in pixels.
 const LABELLED_WIDTH: f64 = 230.0;

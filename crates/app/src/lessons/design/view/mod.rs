@@ -1,16 +1,18 @@
 //! The view of the design editor in a lesson, and of the test's results.
 
 pub(crate) mod board;
-pub(crate) mod host_layout;
 mod failure_playback;
+pub(crate) mod host_layout;
 
 use super::DesignTask;
 use crate::Session;
 use crate::lessons::controls::view::challenge::knows_par;
-use slotlab_what_if::design::{Design, Setting, container};
 use slotlab_common::i18n::{Lang, text, word};
-use slotlab_ui_protocol::view::design::{Board, DesignView, Editing, ResultRow, SavedDesignView, SettingField, TestView};
+use slotlab_ui_protocol::view::design::{
+    Board, DesignView, Editing, ResultRow, SavedDesignView, SettingField, TestView,
+};
 use slotlab_what_if::analysis::failure_test::{FailureCase, FailureResult, FailureSpec};
+use slotlab_what_if::design::{Design, Setting, container};
 
 /// The margins beside the board, in pixels.
 const MARGINS: f64 = 32.0;

@@ -13,10 +13,10 @@ use crate::simulation::run::host_access::address;
 use slotlab_common::i18n::{Arg, Lang, text, word};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Slot;
-use slotlab_ui_protocol::messages::{ConsoleMessage, Message, ProjectMessage};
-use slotlab_ui_protocol::view::rich;
 use slotlab_engine::sim::Action;
 use slotlab_engine::sim::availability::SlotStatus;
+use slotlab_ui_protocol::messages::{ConsoleMessage, Message, ProjectMessage};
+use slotlab_ui_protocol::view::rich;
 
 /// The command for the step that writes a key. Its slot, 5176, belongs to the first master in a cluster of three.
 const WRITE: &str = "set score 42";
@@ -96,7 +96,8 @@ impl TourText<'_> {
             std::cmp::Ordering::Greater => (StepStatus::Later, String::new(), None),
             std::cmp::Ordering::Equal => {
                 let description = text(self.lang, &format!("{}.says", id(goal)), &self.args());
-                let description = if self.is_as_described(goal) { description } else { String::new() };
+                let description =
+                    if self.is_as_described(goal) { description } else { String::new() };
                 (StepStatus::Current, description, self.button(goal))
             }
         };
@@ -136,13 +137,18 @@ impl TourText<'_> {
             Goal::AllRefuse => service.up() == 0 && 0 < running,
             Goal::ServeOtherSlots => masters == (2, 3) && 0 < service.up(),
             Goal::Write => is_whole,
-            Goal::QueryNode | Goal::PublishBusPorts | Goal::Join | Goal::ShowPlan | Goal::AcceptPlan => true,
+            Goal::QueryNode
+            | Goal::PublishBusPorts
+            | Goal::Join
+            | Goal::ShowPlan
+            | Goal::AcceptPlan => true,
         }
     }
 
     /// Whether every slot has a running master again, but not all of them serve yet.
     fn is_recovering(&self) -> bool {
-        self.still_holds(Goal::TakeOver) && self.run.world().availability().up() < u32::from(Slot::COUNT)
+        self.still_holds(Goal::TakeOver)
+            && self.run.world().availability().up() < u32::from(Slot::COUNT)
     }
 
     fn masters_on_machine(&self) -> usize {

@@ -11,12 +11,12 @@ use crate::lessons::first_steps::TourStep;
 use crate::numbers::with_separators;
 use crate::simulation::run::Run;
 use crate::simulation::run::view::server_state::Members;
-use slotlab_common::i18n::{Arg, Lang, text, word};
 use slotlab_client_tools::key_set::KeySet;
-use slotlab_ui_protocol::messages::{Message, PlaybackMessage};
-use slotlab_ui_protocol::view::rich::{self, Rich};
+use slotlab_common::i18n::{Arg, Lang, text, word};
 use slotlab_engine::sim::Action;
 use slotlab_engine::sim::availability::SlotStatus;
+use slotlab_ui_protocol::messages::{Message, PlaybackMessage};
+use slotlab_ui_protocol::view::rich::{self, Rich};
 use std::cmp::Ordering;
 
 const TITLES: [&str; 3] = ["step-add", "step-kill", "step-see"];
@@ -24,7 +24,10 @@ const TITLES: [&str; 3] = ["step-add", "step-kill", "step-see"];
 /// Builds the tour of the open lab. Returns `None` if it was closed or no step describes the run.
 pub fn draw(session: &Session, members: &Members) -> Option<StepsView> {
     // Hide the tour beside a hand-in, where its steps would be mistaken for the student's.
-    let run = session.run.as_ref().filter(|_| session.learning.tour.is_shown && !session.shows_hand_in())?;
+    let run = session
+        .run
+        .as_ref()
+        .filter(|_| session.learning.tour.is_shown && !session.shows_hand_in())?;
     // Hide it in a copy of a lesson's run too, since the user did not get there by following the tour.
     if session.lessons.screen.original(&session.labs).is_some() {
         return None;

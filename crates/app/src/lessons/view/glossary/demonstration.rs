@@ -6,10 +6,10 @@ use crate::simulation::console::terminal::command;
 use crate::simulation::run::Run;
 use slotlab_common::i18n::{Arg, Lang, text, word};
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_engine::node::Node;
 use slotlab_common::primitives::Slot;
-use slotlab_ui_protocol::messages::{ConsoleMessage, Message, OperationMessage};
+use slotlab_engine::node::Node;
 use slotlab_engine::sim::{Action, ContainerState, Place};
+use slotlab_ui_protocol::messages::{ConsoleMessage, Message, OperationMessage};
 
 /// An action that demonstrates a term.
 #[derive(Clone, Copy, Debug)]
@@ -74,11 +74,15 @@ impl Demonstration {
                 let line = query_line(run, non_owner(run)?, &format!("get {KEY}"));
                 Some(run_line_button(lang, line))
             }
-            Demonstration::QueryMigratingKey => during_migration(lang, run, &format!("get {ABSENT_KEY}")),
+            Demonstration::QueryMigratingKey => {
+                during_migration(lang, run, &format!("get {ABSENT_KEY}"))
+            }
             Demonstration::QueryMigratingKeys => {
                 let (ix, node) = owner(run)?;
                 match node.keyspace().get(KEY.as_bytes()) {
-                    None => Some(run_line_button(lang, query_line(run, ix, &format!("set {KEY} 42")))),
+                    None => {
+                        Some(run_line_button(lang, query_line(run, ix, &format!("set {KEY} 42"))))
+                    }
                     Some(_) => during_migration(lang, run, &format!("mget {KEY} {ABSENT_KEY}")),
                 }
             }

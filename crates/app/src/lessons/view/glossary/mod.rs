@@ -6,17 +6,19 @@
 mod demonstration;
 mod occurrences;
 
-pub use slotlab_ui_protocol::view::terms::{TERMS, Term, TermCard, find, result_count_text, search};
+pub use slotlab_ui_protocol::view::terms::{
+    TERMS, Term, TermCard, find, result_count_text, search,
+};
 
 use crate::Session;
 use crate::simulation::narration::view::narrator::with_narrator;
 use crate::simulation::playback::view::time_format::seconds;
+pub(crate) use demonstration::Demonstration;
+use occurrences::{is_output_with, is_server_event};
 use slotlab_common::i18n::{text, word};
 use slotlab_common::model::ServerEvent;
-use slotlab_ui_protocol::messages::{Message, PlaybackMessage};
 use slotlab_engine::sim::Entry;
-pub(crate) use demonstration::Demonstration;
-use occurrences::{is_server_event, is_output_with};
+use slotlab_ui_protocol::messages::{Message, PlaybackMessage};
 
 /// How to find a term in the log, and how to demonstrate it otherwise.
 struct TermExample {
@@ -27,7 +29,11 @@ struct TermExample {
     demonstration: Demonstration,
 }
 
-const fn term_example(id: &'static str, is_example: fn(&Entry) -> bool, demonstration: Demonstration) -> TermExample {
+const fn term_example(
+    id: &'static str,
+    is_example: fn(&Entry) -> bool,
+    demonstration: Demonstration,
+) -> TermExample {
     TermExample { id, is_example, demonstration }
 }
 
@@ -36,7 +42,11 @@ const EXAMPLES: &[TermExample] = &[
     // -- where a key is
     term_example("key", never, Demonstration::Type("set score 42")),
     term_example("slot", never, Demonstration::Type("cluster keyslot score")),
-    term_example("hash-tag", never, Demonstration::Type("mset {user:1}:name Kim {user:1}:city Seoul")),
+    term_example(
+        "hash-tag",
+        never,
+        Demonstration::Type("mset {user:1}:name Kim {user:1}:city Seoul"),
+    ),
     term_example(
         "master",
         |e| is_server_event(e, |f| matches!(f, ServerEvent::Promoted { .. })),
@@ -75,17 +85,37 @@ const EXAMPLES: &[TermExample] = &[
         |e| is_server_event(e, |f| matches!(f, ServerEvent::Pfail { .. })),
         Demonstration::Type("config get cluster-node-timeout"),
     ),
-    term_example("pfail", |e| is_server_event(e, |f| matches!(f, ServerEvent::Pfail { .. })), Demonstration::Kill),
+    term_example(
+        "pfail",
+        |e| is_server_event(e, |f| matches!(f, ServerEvent::Pfail { .. })),
+        Demonstration::Kill,
+    ),
     term_example(
         "failure-report",
         |e| is_server_event(e, |f| matches!(f, ServerEvent::FailureReported { .. })),
         Demonstration::Kill,
     ),
-    term_example("majority", |e| is_server_event(e, |f| matches!(f, ServerEvent::Fail { .. })), Demonstration::Kill),
-    term_example("quorum", |e| is_server_event(e, |f| matches!(f, ServerEvent::Fail { .. })), Demonstration::Kill),
-    term_example("fail", |e| is_server_event(e, |f| matches!(f, ServerEvent::Fail { .. })), Demonstration::Kill),
+    term_example(
+        "majority",
+        |e| is_server_event(e, |f| matches!(f, ServerEvent::Fail { .. })),
+        Demonstration::Kill,
+    ),
+    term_example(
+        "quorum",
+        |e| is_server_event(e, |f| matches!(f, ServerEvent::Fail { .. })),
+        Demonstration::Kill,
+    ),
+    term_example(
+        "fail",
+        |e| is_server_event(e, |f| matches!(f, ServerEvent::Fail { .. })),
+        Demonstration::Kill,
+    ),
     // -- how a new master is found
-    term_example("failover", |e| is_server_event(e, |f| matches!(f, ServerEvent::Promoted { .. })), Demonstration::Kill),
+    term_example(
+        "failover",
+        |e| is_server_event(e, |f| matches!(f, ServerEvent::Promoted { .. })),
+        Demonstration::Kill,
+    ),
     term_example(
         "election",
         |e| is_server_event(e, |f| matches!(f, ServerEvent::ElectionStarted { .. })),
@@ -101,7 +131,11 @@ const EXAMPLES: &[TermExample] = &[
         |e| is_server_event(e, |f| matches!(f, ServerEvent::ElectionScheduled { .. })),
         Demonstration::Kill,
     ),
-    term_example("vote", |e| is_server_event(e, |f| matches!(f, ServerEvent::Voted { .. })), Demonstration::Kill),
+    term_example(
+        "vote",
+        |e| is_server_event(e, |f| matches!(f, ServerEvent::Voted { .. })),
+        Demonstration::Kill,
+    ),
     term_example(
         "epoch",
         |e| is_server_event(e, |f| matches!(f, ServerEvent::ElectionStarted { .. })),
@@ -122,7 +156,11 @@ const EXAMPLES: &[TermExample] = &[
     term_example("ask", |e| is_output_with(e, "ASK "), Demonstration::QueryMigratingKey),
     term_example("asking", |e| is_output_with(e, "ASK "), Demonstration::QueryMigratingKey),
     term_example("tryagain", |e| is_output_with(e, "TRYAGAIN "), Demonstration::QueryMigratingKeys),
-    term_example("crossslot", |e| is_output_with(e, "CROSSSLOT "), Demonstration::Type("mget score name")),
+    term_example(
+        "crossslot",
+        |e| is_output_with(e, "CROSSSLOT "),
+        Demonstration::Type("mget score name"),
+    ),
     term_example("clusterdown", |e| is_output_with(e, "CLUSTERDOWN "), Demonstration::Kill),
     term_example(
         "full-coverage",
@@ -190,9 +228,15 @@ pub fn card(session: &Session) -> Option<TermCard> {
     let occurrence = session.page.open_term?;
     let term = find(occurrence.term)?;
     let lang = session.page.lang;
-    let definition = [term.definition(lang), current_value(session, term).unwrap_or_default()].join(" ");
+    let definition =
+        [term.definition(lang), current_value(session, term).unwrap_or_default()].join(" ");
     let definition = definition.trim_end().to_owned();
-    Some(TermCard { occurrence, name: term.name(lang), definition, demo: example_button(session, term) })
+    Some(TermCard {
+        occurrence,
+        name: term.name(lang),
+        definition,
+        demo: example_button(session, term),
+    })
 }
 
 /// For a term that is a setting, describes its value on the first running server.
@@ -205,7 +249,8 @@ fn current_value(session: &Session, term: &Term) -> Option<String> {
         ("full-coverage", false) => "term-here-covers-not",
         _ => return None,
     };
-    let timeout = with_narrator(session, run, |own| own.exact_duration(config.cluster_node_timeout));
+    let timeout =
+        with_narrator(session, run, |own| own.exact_duration(config.cluster_node_timeout));
     Some(text(session.page.lang, id, &[("timeout", timeout.into())]))
 }
 

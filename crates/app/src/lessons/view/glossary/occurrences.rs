@@ -1,7 +1,7 @@
 //! Predicates that recognise the log entries which are examples of a glossary term.
 
 use slotlab_common::model::ServerEvent;
-use slotlab_engine::sim::{Action, Entry, EntryKind, ContainerEvent, RuleEffect};
+use slotlab_engine::sim::{Action, ContainerEvent, Entry, EntryKind, RuleEffect};
 
 /// Whether the entry is a fact of this kind.
 pub(super) fn is_server_event(entry: &Entry, is: fn(&ServerEvent) -> bool) -> bool {
@@ -27,6 +27,8 @@ pub(super) fn is_partition(entry: &Entry) -> bool {
 pub(super) fn is_restart(entry: &Entry) -> bool {
     matches!(
         entry.kind,
-        EntryKind::Container(ContainerEvent::RestartPlanned { .. } | ContainerEvent::NewAddressAssigned { .. })
+        EntryKind::Container(
+            ContainerEvent::RestartPlanned { .. } | ContainerEvent::NewAddressAssigned { .. }
+        )
     )
 }

@@ -1,12 +1,12 @@
 //! The buttons below a lesson's text. There is always a main button, so that it never moves.
 
 use super::{Button, PanelBuilder, checks};
+use crate::formats::{ContentBlock, Exercise, Task};
 use crate::lessons::view::{assignment, steps};
 use crate::lessons::{LessonsMessage, PartPhase};
 use slotlab_common::i18n::text;
 use slotlab_ui_protocol::messages::{Message, PageMessage};
 use slotlab_ui_protocol::page::Dialog;
-use crate::formats::{Exercise, ContentBlock, Task};
 
 impl PanelBuilder<'_> {
     pub(super) fn button(&self, id: &str, msg: Message) -> Button {
@@ -71,7 +71,8 @@ impl PanelBuilder<'_> {
     }
 
     fn during_exercise(&self, exercise: &Exercise) -> (Button, Vec<Button>) {
-        let again = self.step_button("lesson-part-again", LessonsMessage::GoToPart(self.active.part));
+        let again =
+            self.step_button("lesson-part-again", LessonsMessage::GoToPart(self.active.part));
         let leave =
             if self.has_seen_hand_in() || self.session.open_attempt().is_some() && self.is_last() {
                 self.hand_in(false)
@@ -89,8 +90,9 @@ impl PanelBuilder<'_> {
             self.step_button(id, LessonsMessage::Hint)
         });
         let mut all = exercise.goals.iter().chain(&exercise.rules);
-        let has_failed =
-            self.session.with_check_context(|seen| all.any(|(_, it)| checks::needs_restart(it, seen)));
+        let has_failed = self
+            .session
+            .with_check_context(|seen| all.any(|(_, it)| checks::needs_restart(it, seen)));
         // A mistake has its own button, which undoes only that.
         if has_failed == Some(true) && !self.session.lesson_state().has_mistake()
             || self.active.error.is_some()
@@ -116,10 +118,15 @@ impl PanelBuilder<'_> {
     fn during_follow_up(&self) -> (Button, Vec<Button>) {
         if !self.session.lessons.shows_follow_up() {
             let skip = self.step_button("lesson-skip", LessonsMessage::Next);
-            return (self.step_button("lesson-question", LessonsMessage::ScrollToFollowUp), vec![skip]);
+            return (
+                self.step_button("lesson-question", LessonsMessage::ScrollToFollowUp),
+                vec![skip],
+            );
         }
         let main = match self.session.lessons.screen.selected_answer {
-            Some(answer) => self.step_button("lesson-check-answer", LessonsMessage::AnswerFollowUp(answer)),
+            Some(answer) => {
+                self.step_button("lesson-check-answer", LessonsMessage::AnswerFollowUp(answer))
+            }
             None => Button { label: self.translate("lesson-choose"), ..Button::default() },
         };
         (main, Vec::new())
@@ -131,10 +138,14 @@ impl PanelBuilder<'_> {
         }
         let has_returned = self.active.phase == PartPhase::Solved && !self.is_last();
         // A student finds skipped exercises in the hand-in.
-        match self.skipped_part().filter(|_| self.is_at_end() && self.session.open_attempt().is_none()) {
-            Some(part) => {
-                (self.step_button("lesson-to-skipped", LessonsMessage::GoToPart(part)), vec![self.next()])
-            }
+        match self
+            .skipped_part()
+            .filter(|_| self.is_at_end() && self.session.open_attempt().is_none())
+        {
+            Some(part) => (
+                self.step_button("lesson-to-skipped", LessonsMessage::GoToPart(part)),
+                vec![self.next()],
+            ),
             None if has_returned && self.has_seen_hand_in() => {
                 (self.hand_in(true), vec![self.next()])
             }

@@ -3,7 +3,9 @@
 pub(crate) use crate::lessons::output::shown;
 
 use slotlab_common::i18n::{Arg, Lang, text, word};
-use slotlab_what_if::checks::{CheckContext, CheckValue, Expression, ExpressionType, CheckFunction, TABLE};
+use slotlab_what_if::checks::{
+    CheckContext, CheckFunction, CheckValue, Expression, ExpressionType, TABLE,
+};
 use std::cmp::Ordering;
 
 /// Why a check does not hold; empty if it does.
@@ -62,9 +64,11 @@ fn describe(lang: Lang, check: &Expression, seen: &CheckContext<'_>) -> String {
         Expression::Used(method) => {
             event("progress-used", &text(lang, "progress-method", &[("a", method.as_str().into())]))
         }
-        Expression::Within(_, span) if is_ruled_out(check, seen) => {
-            text(lang, "progress-late", &[("value", shown(lang, &CheckValue::Duration(*span)).into())])
-        }
+        Expression::Within(_, span) if is_ruled_out(check, seen) => text(
+            lang,
+            "progress-late",
+            &[("value", shown(lang, &CheckValue::Duration(*span)).into())],
+        ),
         Expression::Not(inner) | Expression::Within(inner, _) => describe(lang, inner, seen),
         Expression::Logical(a, _, b) => {
             describe(lang, if a.holds(seen) == check.holds(seen) { a } else { b }, seen)
@@ -126,7 +130,9 @@ fn joined(facts: impl Iterator<Item = String>) -> String {
 
 /// The count that a value still has to rise to.
 fn target(value: &CheckValue, orders: &[Ordering], bound: &CheckValue) -> Option<i64> {
-    let (CheckValue::Number(value), CheckValue::Number(bound)) = (value, bound) else { return None };
+    let (CheckValue::Number(value), CheckValue::Number(bound)) = (value, bound) else {
+        return None;
+    };
     let least = bound.saturating_add(i64::from(!orders.contains(&Ordering::Equal)));
     (!orders.contains(&Ordering::Less) && *value < least).then_some(least)
 }

@@ -1,14 +1,14 @@
 //! Client libraries in a lesson: the labels of their buttons, and their settings as code to copy.
 
 use crate::Session;
+use crate::formats::{ClientLine, LessonLine};
 use slotlab_client_tools::client::ClientConfig;
 use slotlab_client_tools::client::snippet::snippets;
 use slotlab_common::i18n::{Lang, text};
+use slotlab_engine::sim::Place;
 use slotlab_ui_protocol::messages::{Message, ShareMessage};
 use slotlab_ui_protocol::view::lesson_part::BlockView;
 use slotlab_ui_protocol::view::rich::Rich;
-use slotlab_engine::sim::Place;
-use crate::formats::{ClientLine, LessonLine};
 
 /// The number of seed nodes in a snippet.
 const SEEDS: usize = 3;
@@ -45,7 +45,8 @@ pub(super) fn settings(session: &Session, config: &ClientConfig) -> Vec<BlockVie
     let seeds: Vec<String> =
         run.shown_servers().iter().take(SEEDS).map(|ix| address(*ix)).collect();
     let notes = slotlab_client_tools::client::snippet::notes::notes(lang, config);
-    let mut pieces: Vec<_> = notes.iter().map(|note| BlockView::Text(Rich::from_markup(note))).collect();
+    let mut pieces: Vec<_> =
+        notes.iter().map(|note| BlockView::Text(Rich::from_markup(note))).collect();
     for snippet in snippets(config, &seeds) {
         let args = [("title", snippet.title.into())];
         let caption = if snippet.was_run { "lesson-snippet" } else { "lesson-snippet-not-run" };

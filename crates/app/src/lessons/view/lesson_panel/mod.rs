@@ -13,22 +13,24 @@ mod questions;
 pub(crate) mod screen;
 
 use slotlab_ui_protocol::view::button::Button;
-pub use slotlab_ui_protocol::view::lesson_part::{CheckView, LessonPartView, Hint, PartMark, TaskView};
+pub use slotlab_ui_protocol::view::lesson_part::{
+    CheckView, Hint, LessonPartView, PartMark, TaskView,
+};
 
 pub use moments::MomentLink;
 pub use presentation::PollChoice;
 pub use prose::BlockView;
 
 use crate::Session;
-use crate::lessons::{ActiveLesson, LessonsMessage, PartPhase, ValuesAt};
-use slotlab_common::i18n::{Arg, Lang, text, word};
-use slotlab_ui_protocol::messages::Message;
-use slotlab_ui_protocol::view::rich::Rich;
 use crate::formats::node_line::NodeLine;
 use crate::formats::part_view::Detail;
 use crate::formats::what_if_tool;
 use crate::formats::{CHAPTERS, ClientLine, Exercise, Lesson, LessonLine, Part, Task};
+use crate::lessons::{ActiveLesson, LessonsMessage, PartPhase, ValuesAt};
 use prose::Prose;
+use slotlab_common::i18n::{Arg, Lang, text, word};
+use slotlab_ui_protocol::messages::Message;
+use slotlab_ui_protocol::view::rich::Rich;
 
 /// Builds the panel, if a lesson is open.
 pub fn draw(session: &Session) -> Option<LessonPartView> {
@@ -44,11 +46,12 @@ fn for_learner(view: &PanelBuilder<'_>) -> Option<LessonPartView> {
     let PanelBuilder { session, lesson, active, part, .. } = *view;
     let (main, secondary_buttons) = view.buttons();
     let is_watching = matches!(active.phase, PartPhase::Watching(_));
-    let over =
-        (active.phase.is_finished() || active.result.is_some() && !is_watching) && active.presented.is_none();
+    let over = (active.phase.is_finished() || active.result.is_some() && !is_watching)
+        && active.presented.is_none();
     let after = view.result_prose();
     let body = view.body();
-    let mut before = view.prose(ValuesAt::PartStart).pieces(&part.above_task, active.follow_up_answer);
+    let mut before =
+        view.prose(ValuesAt::PartStart).pieces(&part.above_task, active.follow_up_answer);
     let mut labels = session.lessons.part_view()?.buttons.iter().map(String::as_str);
     prose::label_buttons(&mut before, &mut labels);
     if part.setup.contains(&LessonLine::Restart)
@@ -58,7 +61,8 @@ fn for_learner(view: &PanelBuilder<'_>) -> Option<LessonPartView> {
     {
         before.insert(0, BlockView::Text(Rich::from_markup(&view.translate("lesson-anew"))));
     }
-    let mut after = if over { after.pieces(&part.after_task, active.follow_up_answer) } else { Vec::new() };
+    let mut after =
+        if over { after.pieces(&part.after_task, active.follow_up_answer) } else { Vec::new() };
     prose::label_buttons(&mut after, &mut labels);
     if !session.lessons.shows_follow_up() && part.rule.is_none() {
         moments::append_evidence(&mut after, &body);
@@ -136,7 +140,11 @@ impl PanelBuilder<'_> {
         Prose { session: self.session, values_at, is_result: false }
     }
     fn result_prose(&self) -> Prose<'_> {
-        let values_at = if let PartPhase::Watched(it) = self.active.phase { ValuesAt::End(it) } else { ValuesAt::Now };
+        let values_at = if let PartPhase::Watched(it) = self.active.phase {
+            ValuesAt::End(it)
+        } else {
+            ValuesAt::Now
+        };
         Prose { session: self.session, values_at, is_result: true }
     }
     fn rich(&self, text: &str) -> Rich {
@@ -177,7 +185,8 @@ impl PanelBuilder<'_> {
                 is_current,
                 is_visited,
                 is_skipped,
-                message: (nth <= behind && !is_current).then_some(Message::Lessons(LessonsMessage::GoToPart(nth))),
+                message: (nth <= behind && !is_current)
+                    .then_some(Message::Lessons(LessonsMessage::GoToPart(nth))),
             }
         })
         .collect()
@@ -191,7 +200,8 @@ impl PanelBuilder<'_> {
         }
     }
     fn body(&self) -> TaskView {
-        if let (Task::Predict(predict), Some(presented)) = (&self.part.task, &self.active.presented) {
+        if let (Task::Predict(predict), Some(presented)) = (&self.part.task, &self.active.presented)
+        {
             return self.prediction_with_votes(presented, predict);
         }
         match (&self.part.task, self.active.phase) {
@@ -226,11 +236,17 @@ impl PanelBuilder<'_> {
         // The course and the challenges say in their own words what is missing.
         let has_figures = !solved && self.part.rule.is_none() && self.lesson.challenge.is_none();
         let check = |yes: &'static str, no: &'static str| {
-            move |((text, ask), holds): (&(String, slotlab_what_if::checks::Expression), bool)| CheckView {
-                text: self.rich(text),
-                holds,
-                status: self.translate(if holds { yes } else { no }),
-                current_value: if has_figures { self.prose(ValuesAt::Now).check_progress(ask) } else { String::new() },
+            move |((text, ask), holds): (&(String, slotlab_what_if::checks::Expression), bool)| {
+                CheckView {
+                    text: self.rich(text),
+                    holds,
+                    status: self.translate(if holds { yes } else { no }),
+                    current_value: if has_figures {
+                        self.prose(ValuesAt::Now).check_progress(ask)
+                    } else {
+                        String::new()
+                    },
+                }
             }
         };
         // Once the task is solved, its goals stay reached wherever the cursor moves.
@@ -251,7 +267,8 @@ impl PanelBuilder<'_> {
             hints.push((name, vec![BlockView::Text(self.rich(description))]));
         }
         let lines = Some(&exercise.solution).filter(|lines| !lines.is_empty());
-        let mut solution = Vec::from_iter(lines.map(|lines| self.prose(ValuesAt::Now).lines(lines)));
+        let mut solution =
+            Vec::from_iter(lines.map(|lines| self.prose(ValuesAt::Now).lines(lines)));
         solution.extend(self.right_answers());
         if !solution.is_empty() && !self.session.lesson_state().withholds_solutions() {
             hints.push(("lesson-answer", solution));
@@ -277,7 +294,8 @@ impl PanelBuilder<'_> {
     /// end.
     fn is_at_end(&self) -> bool {
         let all = self.lesson.parts.len();
-        let is_made_up = self.active.phase == PartPhase::Solved && self.session.parts_passed() == all;
+        let is_made_up =
+            self.active.phase == PartPhase::Solved && self.session.parts_passed() == all;
         self.active.part + 1 == all || is_made_up
     }
     /// Whether there is a question about the cause that was not answered.
@@ -287,8 +305,10 @@ impl PanelBuilder<'_> {
     fn status(&self, body: &TaskView) -> String {
         match body {
             TaskView::Outcome { prediction, outcome, .. } => {
-                let args =
-                    [("guess", prediction.to_text().into()), ("happened", outcome.to_text().into())];
+                let args = [
+                    ("guess", prediction.to_text().into()),
+                    ("happened", outcome.to_text().into()),
+                ];
                 text(self.lang, "lesson-spoken", &args)
             }
             TaskView::Exercise { solved: true, .. } => self.translate("lesson-solved"),
@@ -333,7 +353,9 @@ pub(crate) fn line(lang: Lang, line: &LessonLine) -> (String, bool) {
         return (node_line_label(lang, line), true);
     }
     match line {
-        LessonLine::Directive(line) if what_if_tool(line).is_some() => (word(lang, "what-if-open"), true),
+        LessonLine::Directive(line) if what_if_tool(line).is_some() => {
+            (word(lang, "what-if-open"), true)
+        }
         LessonLine::Directive(line) if line == crate::formats::EXPORT_LINE => {
             (word(lang, "build-download"), true)
         }

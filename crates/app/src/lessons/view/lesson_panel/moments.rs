@@ -10,8 +10,8 @@ use crate::simulation::console::view::strip_ansi;
 use crate::simulation::narration::view::narrator::with_narrator;
 use crate::simulation::narration::view::outage;
 use crate::simulation::playback::view::time_format::row;
-use slotlab_engine::diagnosis::DiagnosisFormatter;
 use slotlab_common::primitives::Time;
+use slotlab_engine::diagnosis::DiagnosisFormatter;
 use slotlab_ui_protocol::messages::{Message, PlaybackMessage};
 
 /// Returns the moments of a prediction's run, and the reason why the cluster stays down, if it does.
@@ -77,8 +77,10 @@ pub(super) fn append_evidence(text: &mut Vec<BlockView>, task: &TaskView) {
 /// The result of a step that has no text for it: why the cluster that the learner has broken stays down.
 pub(super) fn outage_cause(session: &Session) -> Option<BlockView> {
     let (lang, run) = (session.page.lang, session.run.as_ref()?);
-    let (diagnosis, wording) = (run.diagnosis(), DiagnosisFormatter { lang, name: &|ix| run.name_of(ix) });
+    let (diagnosis, wording) =
+        (run.diagnosis(), DiagnosisFormatter { lang, name: &|ix| run.name_of(ix) });
     let cause = diagnosis.causes().next().filter(|_| diagnosis.is_down)?;
-    let description = format!("{}. {}", wording.title(cause), outage::cause_text(wording, run, cause));
+    let description =
+        format!("{}. {}", wording.title(cause), outage::cause_text(wording, run, cause));
     Some(BlockView::Text(Rich::of(&description)))
 }

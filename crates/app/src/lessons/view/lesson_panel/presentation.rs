@@ -3,8 +3,10 @@
 
 pub use slotlab_ui_protocol::view::lesson_part::PollChoice;
 
-use super::{Button, LessonPartView, PanelBuilder, BlockView, TaskView, moments, prose};
+use super::{BlockView, Button, LessonPartView, PanelBuilder, TaskView, moments, prose};
 use crate::Session;
+use crate::formats::data_line::DataLine;
+use crate::formats::{Exercise, LessonLine, Prediction, TEST_LINE, Task, design_blocks};
 use crate::lessons::controls::view::command as real_commands;
 use crate::lessons::design::view::board;
 use crate::lessons::input::view::submit_label;
@@ -13,15 +15,13 @@ use crate::lessons::presentation::press::{Press, Reveal, is_wait};
 use crate::lessons::presentation::saved::{Cursor, Round};
 use crate::lessons::view::slides;
 use crate::lessons::{LessonsMessage, PartPhase, Presented};
-use slotlab_what_if::design::Design;
-use slotlab_common::i18n::{Arg, Lang, text};
 use slotlab_client_tools::key_set::display_name;
+use slotlab_common::i18n::{Arg, Lang, text};
 use slotlab_common::model::key_workload::Traffic;
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::messages::lesson_screen::LessonScreenMessage;
 use slotlab_ui_protocol::view::rich::{Rich, RichPiece};
-use crate::formats::data_line::DataLine;
-use crate::formats::{Exercise, LessonLine, Prediction, TEST_LINE, Task, design_blocks};
+use slotlab_what_if::design::Design;
 
 /// How many moments of a run are listed at once.
 const MAX_MOMENTS: usize = 3;
@@ -29,7 +29,10 @@ const MAX_MOMENTS: usize = 3;
 /// The message for a presenter remote's Next or Back button, during a presentation.
 pub fn remote_message(session: &Session, forward: bool) -> Option<Message> {
     session.lessons.presented()?;
-    Some(if forward { LessonScreenMessage::PresentNext } else { LessonScreenMessage::PresentBack }.into())
+    Some(
+        if forward { LessonScreenMessage::PresentNext } else { LessonScreenMessage::PresentBack }
+            .into(),
+    )
 }
 
 impl PanelBuilder<'_> {
@@ -51,7 +54,9 @@ impl PanelBuilder<'_> {
         };
         let press = state.next_press().filter(|_| is_step).and_then(|it| self.press_label(&it));
         view.secondary_buttons = Vec::from_iter(
-            press.as_ref().map(|_| self.button("present-skip", Message::Lessons(LessonsMessage::Next))),
+            press
+                .as_ref()
+                .map(|_| self.button("present-skip", Message::Lessons(LessonsMessage::Next))),
         );
         view.main_button = (is_step || index + 1 < presentation.deck.slides.len())
             .then(|| Button::new(press.unwrap_or(next), LessonScreenMessage::PresentNext));
@@ -64,7 +69,10 @@ impl PanelBuilder<'_> {
         if let (TaskView::Exercise { hints, .. }, Task::Exercise(exercise)) =
             (&mut view.body, &self.part.task)
         {
-            hints.iter_mut().take(self.active.hints.saturating_sub(1)).for_each(|it| it.content = None);
+            hints
+                .iter_mut()
+                .take(self.active.hints.saturating_sub(1))
+                .for_each(|it| it.content = None);
             if let Some(solution) =
                 hints.get_mut(exercise.hints_before_solution()).and_then(|it| it.content.as_mut())
             {
@@ -105,9 +113,10 @@ impl PanelBuilder<'_> {
             (Some(label), _) => BlockView::Text(Rich(vec![RichPiece::Text(label)])),
             (None, _) => match real_commands::of_line(self.session, current) {
                 Some(commands) => BlockView::Output(commands),
-                None => {
-                    BlockView::Text(Rich::from_markup(&description(self.session.page.lang, current)))
-                }
+                None => BlockView::Text(Rich::from_markup(&description(
+                    self.session.page.lang,
+                    current,
+                ))),
             },
         })
     }
@@ -142,8 +151,10 @@ impl PanelBuilder<'_> {
             Press::Reveal(Reveal::Moment(_)) => {
                 let of =
                     state.reveals().iter().filter(|it| matches!(it, Reveal::Moment(_))).count();
-                let args =
-                    [("nth", Arg::from(self.active.presented.as_ref()?.reveals_shown)), ("of", of.into())];
+                let args = [
+                    ("nth", Arg::from(self.active.presented.as_ref()?.reveals_shown)),
+                    ("of", of.into()),
+                ];
                 return Some(text(self.lang, "present-how", &args));
             }
             Press::Hint => {
@@ -156,7 +167,11 @@ impl PanelBuilder<'_> {
 
     /// A prediction with its first vote, and what is shown of its run.
     #[inline(never)]
-    pub(super) fn prediction_with_votes(&self, presented: &Presented, predict: &Prediction) -> TaskView {
+    pub(super) fn prediction_with_votes(
+        &self,
+        presented: &Presented,
+        predict: &Prediction,
+    ) -> TaskView {
         let seen = match self.active.phase {
             PartPhase::Watched(seeing) if 0 < presented.reveals_shown => Some(seeing),
             _ => None,

@@ -3,17 +3,17 @@
 pub use slotlab_ui_protocol::view::lesson_part::BlockView;
 
 use crate::Session;
+use crate::formats::part_view::Control;
+use crate::formats::{ClientLine, ContentBlock, LessonLine, WhyQuestion};
 use crate::lessons::input::view::submit_label;
 use crate::lessons::output::matching_lines;
 use crate::lessons::query::LessonState;
 use crate::lessons::{LessonsMessage, ValuesAt};
 use crate::simulation::console::view::partial_output;
 use slotlab_common::i18n::text;
+use slotlab_engine::sim::{Action, EntryKind};
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::view::rich::Rich;
-use slotlab_engine::sim::{Action, EntryKind};
-use crate::formats::part_view::Control;
-use crate::formats::{ClientLine, LessonLine, ContentBlock, WhyQuestion};
 use slotlab_what_if::checks::Expression;
 
 /// Renders lesson text with the values at one moment of the run.
@@ -99,13 +99,21 @@ impl Prose<'_> {
 
     /// Parses a sentence's markup, after replacing its expressions in braces with values from the run.
     pub(super) fn rich(&self, text: &str) -> Rich {
-        let fill = if self.is_result { LessonState::interpolate_result } else { LessonState::interpolate };
-        Rich::from_markup(&fill(self.session.lesson_state(), self.session.page.lang, self.values_at, text))
+        let fill =
+            if self.is_result { LessonState::interpolate_result } else { LessonState::interpolate };
+        Rich::from_markup(&fill(
+            self.session.lesson_state(),
+            self.session.page.lang,
+            self.values_at,
+            text,
+        ))
     }
     /// How far a check is from holding.
     pub(super) fn check_progress(&self, ask: &Expression) -> String {
         let lang = self.session.page.lang;
-        self.session.with_check_context(|seen| super::checks::progress(lang, ask, seen)).unwrap_or_default()
+        self.session
+            .with_check_context(|seen| super::checks::progress(lang, ask, seen))
+            .unwrap_or_default()
     }
 }
 

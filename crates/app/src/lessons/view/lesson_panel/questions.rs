@@ -1,13 +1,13 @@
 //! The fields of a part's graded questions, and their answers in the solution.
 
-use super::{PanelBuilder, BlockView};
-use crate::lessons::answers::QuestionState;
-use slotlab_common::i18n::text;
-use slotlab_ui_protocol::view::lesson::AnswerField;
+use super::{BlockView, PanelBuilder};
 use crate::formats::ExpectedAnswer;
 use crate::formats::answer_log::MAX_ANSWER_CHARS;
 use crate::formats::question::key::{AnswerKey, AnswerKind};
 use crate::formats::question::words::UnclearAnswer;
+use crate::lessons::answers::QuestionState;
+use slotlab_common::i18n::text;
+use slotlab_ui_protocol::view::lesson::AnswerField;
 
 impl PanelBuilder<'_> {
     pub(super) fn answer_fields(&self) -> Vec<AnswerField> {
@@ -41,7 +41,11 @@ impl PanelBuilder<'_> {
             choices: choices.into_iter().map(|it| (self.label(state, &it), it)).collect(),
             answer,
             draft: state.draft.map(str::to_owned),
-            student: self.session.open_attempt().map(|it| it.hand_in.name.clone()).unwrap_or_default(),
+            student: self
+                .session
+                .open_attempt()
+                .map(|it| it.hand_in.name.clone())
+                .unwrap_or_default(),
             status: verdict.into_iter().chain(tries).collect::<Vec<_>>().join(" "),
             is_open: state.is_open(),
             is_right: state.is_right,

@@ -2,17 +2,19 @@
 
 use super::{Button, LessonPartView, MomentLink, PanelBuilder, TaskView};
 use crate::Session;
+use crate::formats::Task;
+use crate::formats::part_view::Control;
 use crate::lessons::view::steps;
 use crate::lessons::{LessonsMessage, PartPhase};
 use crate::simulation::narration::current_story::NarrationItem;
 use crate::simulation::narration::view::chapter_text;
 use slotlab_common::i18n::text;
 use slotlab_ui_protocol::messages::lesson_screen::LessonScreenMessage;
-use slotlab_ui_protocol::messages::{Message, Navigation, OperationMessage, PageMessage, PlaybackMessage};
+use slotlab_ui_protocol::messages::{
+    Message, Navigation, OperationMessage, PageMessage, PlaybackMessage,
+};
 use slotlab_ui_protocol::page::Panel;
 use slotlab_ui_protocol::view::lesson::{AnsweredQuestion, LessonScreenView};
-use crate::formats::Task;
-use crate::formats::part_view::Control;
 
 /// The number of moments that fit below the picture.
 const MAX_MOMENTS: usize = 4;
@@ -34,7 +36,9 @@ pub(crate) fn draw(
 
 /// Whether the narration is left out: it is about the part's setup, or about replicas that the part hides.
 pub(crate) fn omits_narration(session: &Session) -> bool {
-    let Some(begin) = session.lessons.active.as_ref().and_then(|at| at.part_start()) else { return false };
+    let Some(begin) = session.lessons.active.as_ref().and_then(|at| at.part_start()) else {
+        return false;
+    };
     let (Some(NarrationItem::Chapter(story, nth)), Some(run)) = (session.side_card(), &session.run)
     else {
         return false;
@@ -52,12 +56,16 @@ pub(crate) fn allows(session: &Session, msg: &Message) -> bool {
         Message::Operation(OperationMessage::Application(_)) => Control::Application,
         Message::Partition(_) => Control::Partition,
         Message::Navigate(Navigation::View(_)) => Control::Views,
-        Message::Page(PageMessage::TogglePanel(panel)) if session.page.open.has(*panel) => return true,
+        Message::Page(PageMessage::TogglePanel(panel)) if session.page.open.has(*panel) => {
+            return true;
+        }
         Message::Page(PageMessage::TogglePanel(Panel::Files)) => Control::Files,
         Message::Page(PageMessage::TogglePanel(Panel::Node)) => Control::Nodes,
         Message::Playback(PlaybackMessage::Start | PlaybackMessage::Now)
         | Message::Playback(
-            PlaybackMessage::Event(_) | PlaybackMessage::SwitchBranch(_) | PlaybackMessage::StepSpeed(_),
+            PlaybackMessage::Event(_)
+            | PlaybackMessage::SwitchBranch(_)
+            | PlaybackMessage::StepSpeed(_),
         ) => Control::Timeline,
         // Moving through time would reveal the answer to a prediction.
         Message::Playback(
@@ -75,7 +83,8 @@ pub(crate) fn select_answer(session: &Session, index: usize) -> Option<Message> 
     if let (Task::Predict(predict), PartPhase::Predicting { .. }) =
         (&lesson.parts.get(at.part)?.task, at.phase)
     {
-        return (index < predict.choices.len()).then_some(Message::Lessons(LessonsMessage::SelectPrediction(index)));
+        return (index < predict.choices.len())
+            .then_some(Message::Lessons(LessonsMessage::SelectPrediction(index)));
     }
     let why = session.lessons.pending_follow_up().filter(|_| session.lessons.shows_follow_up())?;
     (index < why.choices.len()).then(|| LessonScreenMessage::SelectAnswer(index).into())
@@ -86,8 +95,8 @@ impl PanelBuilder<'_> {
     fn screen(&self, class: &LessonPartView, has_views: bool) -> LessonScreenView {
         let state = &self.session.lessons;
         let part = state.part_view().unwrap_or(&self.part.view);
-        let (nth, of) =
-            steps::position(self.session).unwrap_or((self.active.part + 1, self.lesson.parts.len()));
+        let (nth, of) = steps::position(self.session)
+            .unwrap_or((self.active.part + 1, self.lesson.parts.len()));
         LessonScreenView {
             step: text(self.lang, "lesson-step", &[("nth", nth.into()), ("of", of.into())]),
             prediction: self.prediction(),

@@ -8,8 +8,8 @@ use crate::simulation::run::view::server_state::NodeTableEntry;
 use crate::text_width::{Typeface, fit};
 use slotlab_common::i18n::{text, word};
 use slotlab_common::model::message::Flags;
-use slotlab_ui_protocol::view::point::Point;
 use slotlab_ui_protocol::view::diagram::{Diagram, Shape, Table};
+use slotlab_ui_protocol::view::point::Point;
 
 const HEADER_HEIGHT: f64 = 28.0;
 const DISC: f64 = 26.0;
@@ -207,10 +207,15 @@ fn cell(belief: &Belief, corner: Point, (width, height): (f64, f64)) -> Vec<Shap
 /// failure reports that any of them holds.
 fn tally(cluster: &LiveCluster<'_>, subject: usize) -> Option<([usize; 3], u32)> {
     let id = cluster.members.0[subject].id.filter(|id| cluster.members.is_flagged_failing(*id))?;
-    let observers =
-        cluster.members.0.iter().filter(|member| member.own_entry.is_some() && member.id != Some(id));
-    let doubts: Vec<&NodeTableEntry> =
-        observers.clone().filter_map(|it| it.failing_peers.iter().find(|line| line.id == id)).collect();
+    let observers = cluster
+        .members
+        .0
+        .iter()
+        .filter(|member| member.own_entry.is_some() && member.id != Some(id));
+    let doubts: Vec<&NodeTableEntry> = observers
+        .clone()
+        .filter_map(|it| it.failing_peers.iter().find(|line| line.id == id))
+        .collect();
     let fail = doubts.iter().filter(|line| line.flags.has(Flags::FAIL)).count();
     let reports = doubts.iter().map(|line| line.reports).max()?;
     Some(([observers.count() - doubts.len(), doubts.len() - fail, fail], reports))

@@ -3,8 +3,8 @@
 use crate::text_width::{Typeface, fit, width};
 use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::messages::{Message, SelectionMessage};
-use slotlab_ui_protocol::view::point::Point;
 use slotlab_ui_protocol::view::diagram::{Diagram, Shape, Table, Target};
+use slotlab_ui_protocol::view::point::Point;
 
 /// With more nodes, a view shows groups instead of single nodes.
 pub(crate) const MAX_DETAILED_NODES: usize = 30;

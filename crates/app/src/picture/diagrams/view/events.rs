@@ -4,12 +4,14 @@
 use crate::simulation::run::Run;
 use crate::simulation::run::log_importance::{Importance, importance};
 use slotlab_common::model::ServerEvent;
-use slotlab_common::model::server_event::Denial;
 use slotlab_common::model::message::MessageKind;
+use slotlab_common::model::server_event::Denial;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::NodeId;
 use slotlab_engine::sim::entry::Cause;
-use slotlab_engine::sim::{Entry, EntryId, EntryKind, ContainerEvent, PacketKind, Place, EntrySource, find_cause};
+use slotlab_engine::sim::{
+    ContainerEvent, Entry, EntryId, EntryKind, EntrySource, PacketKind, Place, find_cause,
+};
 use std::mem::discriminant;
 
 pub(super) const MAX_ROWS: usize = 60;
@@ -95,7 +97,9 @@ fn can_merge(first: &Entry, next: &Entry, is_large: bool) -> bool {
     let sender = |entry: &Entry| message(entry).map(|(_, from)| from);
     let is_like = discriminant(a) == discriminant(b) && subject(a) == subject(b);
     let is_copy = match a {
-        ServerEvent::Voted { .. } | ServerEvent::VoteReceived { .. } | ServerEvent::Fail { .. } => false,
+        ServerEvent::Voted { .. } | ServerEvent::VoteReceived { .. } | ServerEvent::Fail { .. } => {
+            false
+        }
         ServerEvent::WriteLost { .. } => true,
         _ => sender(first).is_some() && sender(first) == sender(next),
     };
@@ -140,13 +144,14 @@ pub(super) fn causes(run: &Run, entry: &Entry, rows: &[Row<'_>]) -> Vec<EntryId>
     let who = |id: NodeId| run.world().container_of_any_id(id).map(EntrySource::Container);
     let chain = std::iter::successors(Some(entry), |entry| find_cause(run.log(), entry, &who));
     let chain: Vec<&Entry> = chain.take(MAX_CAUSES).collect();
-    let counts_for = |report: &Entry, fail: &Entry| match (report.server_event(), fail.server_event()) {
-        (
-            Some(ServerEvent::Pfail { peer } | ServerEvent::FailureReported { peer, .. }),
-            Some(ServerEvent::Fail { peer: failed, .. }),
-        ) => peer == failed && report.source == fail.source && report.id < fail.id,
-        _ => false,
-    };
+    let counts_for =
+        |report: &Entry, fail: &Entry| match (report.server_event(), fail.server_event()) {
+            (
+                Some(ServerEvent::Pfail { peer } | ServerEvent::FailureReported { peer, .. }),
+                Some(ServerEvent::Fail { peer: failed, .. }),
+            ) => peer == failed && report.source == fail.source && report.id < fail.id,
+            _ => false,
+        };
     let reports =
         rows.iter().flatten().filter(|report| chain.iter().any(|fail| counts_for(report, fail)));
     chain.iter().chain(reports).map(|entry| entry.id).collect()

@@ -8,8 +8,8 @@ use crate::text_width::{Typeface, fit};
 use slotlab_common::i18n::{moment, text};
 use slotlab_common::model::ServerEvent;
 use slotlab_common::primitives::{NodeId, Time};
-use slotlab_ui_protocol::view::diagram::Shape;
 use slotlab_engine::sim::EntryKind;
+use slotlab_ui_protocol::view::diagram::Shape;
 
 const ROW: f64 = 22.0;
 /// The maximum number of log entries searched per node.
@@ -23,15 +23,17 @@ pub(super) fn draw(
     top: f64,
 ) -> Option<(Vec<Shape>, f64)> {
     let members = &cluster.members.0;
-    let doubted =
-        |node: usize| Some((node, members[node].id.filter(|id| cluster.members.is_flagged_failing(*id))?));
+    let doubted = |node: usize| {
+        Some((node, members[node].id.filter(|id| cluster.members.is_flagged_failing(*id))?))
+    };
     let is_away = |node: &usize| {
         !members[*node].is_responsive() || cluster.service.cut_off.contains(&members[*node].ix)
     };
     let (subject, id) =
         cluster.selected.into_iter().chain((0..members.len()).filter(is_away)).find_map(doubted)?;
-    let rows: Vec<_> =
-        (0..members.len()).filter_map(|node| Some((node, flag_times(cluster, node, id)?))).collect();
+    let rows: Vec<_> = (0..members.len())
+        .filter_map(|node| Some((node, flag_times(cluster, node, id)?)))
+        .collect();
     let times = || rows.iter().flat_map(|(_, times)| times.iter().flatten().copied());
     let (first, last) = (times().min()?, times().max()?);
     // The last change is placed at two thirds of the width, so that its bar has room for the time label.
@@ -78,15 +80,15 @@ fn flag_times(cluster: &LiveCluster<'_>, observer: usize, id: NodeId) -> Option<
     for &index in until(run.index().of(member.ix), run.log().len()).iter().rev().take(MAX_ENTRIES) {
         let entry = &run.log()[index];
         match entry.kind {
-            EntryKind::Server(ServerEvent::Pfail { peer }) if peer == id => times[0] = Some(entry.at),
-            EntryKind::Server(ServerEvent::Fail { peer, .. } | ServerEvent::FailReceived { peer, .. })
-                if peer == id =>
-            {
-                times[1] = Some(entry.at)
+            EntryKind::Server(ServerEvent::Pfail { peer }) if peer == id => {
+                times[0] = Some(entry.at)
             }
-            EntryKind::Server(ServerEvent::PfailCleared { peer } | ServerEvent::FailCleared { peer, .. })
-                if peer == id =>
-            {
+            EntryKind::Server(
+                ServerEvent::Fail { peer, .. } | ServerEvent::FailReceived { peer, .. },
+            ) if peer == id => times[1] = Some(entry.at),
+            EntryKind::Server(
+                ServerEvent::PfailCleared { peer } | ServerEvent::FailCleared { peer, .. },
+            ) if peer == id => {
                 break;
             }
             EntryKind::Server(ServerEvent::Started { .. }) => break,

@@ -5,6 +5,7 @@ use super::live::LiveCluster;
 use super::slot_ring::SlotRing;
 use super::slots;
 use crate::Session;
+use crate::formats::part_view::Detail;
 use crate::lessons::PartPhase;
 use crate::picture::diagrams::part_picture::typed_keys;
 use crate::picture::stage::view::slot_labels;
@@ -14,7 +15,6 @@ use slotlab_common::i18n::{text, word};
 use slotlab_common::primitives::Slot;
 use slotlab_common::primitives::slot::{checksum, hash_tag};
 use slotlab_ui_protocol::view::diagram::{Diagram, Target};
-use crate::formats::part_view::Detail;
 
 /// The width of the steps beside the ring, and their height above it. In pixels.
 const COLUMN: f64 = 200.0;

@@ -6,9 +6,9 @@ use super::grid::{Grid, GridHost, GridNode, Link};
 use crate::lessons::design::view::host_layout::{HostLayout, Place, is_compact};
 use crate::text_width::{Typeface, fit, width};
 use slotlab_common::i18n::{Lang, text, word};
-use slotlab_ui_protocol::view::point::Point;
 use slotlab_ui_protocol::view::design::LabelSide;
 use slotlab_ui_protocol::view::diagram::{Diagram, Shape, Target};
+use slotlab_ui_protocol::view::point::Point;
 
 const GAP: f64 = 10.0;
 /// The height of a host's name, and of a zone's.
@@ -58,7 +58,11 @@ impl Grid {
         if frame.is_text {
             let row = |node: &GridNode| {
                 let (host, mark) = (&self.hosts[node.host], &node.mark);
-                vec![mark.name.clone(), format!("{} {}", host.name, host.zone), mark.aria_label.clone()]
+                vec![
+                    mark.name.clone(),
+                    format!("{} {}", host.name, host.zone),
+                    mark.aria_label.clone(),
+                ]
             };
             let rows = self.nodes.iter().map(row).collect();
             let table =
@@ -119,12 +123,19 @@ impl Grid {
                 let is_above = self.has_role_rows && place.at.y < rows as f64 / 2.0;
                 // A long label may use the gap between two hosts.
                 let label_width = if place.in_row == 1 { column } else { column - GAP };
-                (if is_above { Side::Above } else { Side::Below }, label_width / place.in_row as f64 - 2.0)
+                (
+                    if is_above { Side::Above } else { Side::Below },
+                    label_width / place.in_row as f64 - 2.0,
+                )
             }
         };
         let shift = LINE * sizes.lines as f64 / if side == Side::Above { 2.0 } else { -2.0 };
         let x = MARGIN + column * place.at.x.floor() + (column - GAP) * place.at.x.fract();
-        NodePosition { center: at(x, top + HEADER + 1.0 + row * place.at.y + shift), side, label_width }
+        NodePosition {
+            center: at(x, top + HEADER + 1.0 + row * place.at.y + shift),
+            side,
+            label_width,
+        }
     }
 
     fn detailed(&self, frame: Frame) -> Diagram {
@@ -142,7 +153,8 @@ impl Grid {
         for &(host, left, width) in &columns {
             shapes.extend(host_frame(&self.hosts[host], at(left, top), (width, bottom - top)));
         }
-        let seats: Vec<NodePosition> = places.iter().map(|it| self.node_position(it, rows, sizes)).collect();
+        let seats: Vec<NodePosition> =
+            places.iter().map(|it| self.node_position(it, rows, sizes)).collect();
         for (index, node) in self.nodes.iter().enumerate() {
             let link =
                 |&(to, kind): &(usize, Link)| self.link(kind, [index, to], &seats, sizes.disc);
@@ -176,8 +188,8 @@ impl Grid {
             _ => String::new(),
         };
         let half = mark.width(disc) / 2.0;
-        let room =
-            seat.label_width - if matches!(seat.side, Side::Left | Side::Right) { half } else { 0.0 };
+        let room = seat.label_width
+            - if matches!(seat.side, Side::Left | Side::Right) { half } else { 0.0 };
         let copied = node.link.filter(|it| it.1 != Link::Meet);
         let role = copied
             .map(|(to, _)| {
@@ -315,9 +327,10 @@ impl Grid {
             };
             let aria_label = format!("{}: {roles} {more}", host.name);
             let is_pressed = marks.iter().any(|mark| mark.is_selected);
-            diagram
-                .targets
-                .push(Target { is_pressed, ..button("tile", aria_label, shapes, first.msg.clone()) });
+            diagram.targets.push(Target {
+                is_pressed,
+                ..button("tile", aria_label, shapes, first.msg.clone())
+            });
         }
         diagram
     }

@@ -7,13 +7,13 @@ use crate::picture::stage::view::data::wording;
 use crate::simulation::run::view::blocked_links::BlockedLinks;
 use crate::simulation::run::view::slot_owners::OwnedSlots;
 use crate::tools::what_if::view::Preview;
-use slotlab_what_if::hosts::{Host, zone_name};
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_common::primitives::order::Arrange;
 use slotlab_ui_protocol::messages::builder::HostMessage;
 use slotlab_ui_protocol::messages::{Message, SelectionMessage};
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::diagram::Diagram;
+use slotlab_what_if::hosts::{Host, zone_name};
 
 /// Draws the view. If `assumed` is given, those hosts are shown instead of the lab's own and cannot be edited.
 pub(super) fn draw(
@@ -56,7 +56,11 @@ pub(super) fn draw(
         diagram.status.clone_from(&grid.nodes[node].mark.aria_label);
         if is_editable {
             let mut menu = host_menu(lang, &grid, node);
-            menu.1.push(choice(word(lang, "hosts-new"), HostMessage::Move(node, hosts.len()), false));
+            menu.1.push(choice(
+                word(lang, "hosts-new"),
+                HostMessage::Move(node, hosts.len()),
+                false,
+            ));
             diagram.menus.extend([menu, zone_menu(lang, &hosts, host)]);
         }
     }
@@ -149,7 +153,8 @@ pub(super) fn grid(cluster: &LiveCluster<'_>, hosts: &[Host], is_editable: bool)
     let node = |index: usize| {
         let member = &cluster.members.0[index];
         let link = |master: usize| {
-            let is_up = member.is_link_up && !cuts.stops_replication(cluster.members, index, master);
+            let is_up =
+                member.is_link_up && !cuts.stops_replication(cluster.members, index, master);
             (master, if is_up { Link::Replicating } else { Link::Broken })
         };
         let (mut mark, link) = (cluster.mark(index), cluster.members.master_of(member).map(link));

@@ -5,17 +5,17 @@ use super::live::LiveCluster;
 use super::slot_ring::label_shapes;
 use super::{hash_steps, hosts, lesson_hosts, memory, of_cluster, slots};
 use crate::Session;
+use crate::formats::part_view::{Control, Detail, LessonPicture, PartView};
 use crate::picture::stage::view::label_layout::{LabelLayout, around};
 use crate::picture::stage::view::slot_labels::{self, NamedSlot};
 use crate::simulation::run::Run;
 use crate::simulation::run::forecast::FutureRole;
 use crate::simulation::run::view::server_state::Members;
 use slotlab_common::i18n::word;
+use slotlab_engine::sim::availability::SlotStatus;
 use slotlab_ui_protocol::messages::{Message, SelectionMessage};
 use slotlab_ui_protocol::page::{StageKind, Topic};
 use slotlab_ui_protocol::view::diagram::{Diagram, SLOTS_PER_ROW, Target};
-use slotlab_engine::sim::availability::SlotStatus;
-use crate::formats::part_view::{Control, Detail, LessonPicture, PartView};
 
 /// The stage size, in pixels, above which the diagram is scaled up.
 const MAX_UNSCALED_SIZE: (f64, f64) = (740.0, 430.0);

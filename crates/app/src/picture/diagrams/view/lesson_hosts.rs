@@ -3,10 +3,10 @@
 
 use super::canvas::Frame;
 use super::grid::{Grid, GridNode};
+use crate::formats::part_view::{Detail, PartView};
 use crate::simulation::run::view::slot_owners::hue;
 use slotlab_common::i18n::word;
 use slotlab_ui_protocol::view::diagram::Diagram;
-use crate::formats::part_view::{Detail, PartView};
 
 /// Draws the diagram. A node's `row` is 0 if it starts as a master and 1 otherwise, so a change of master moves only
 /// its link. `facts` holds pairs of node name and label.

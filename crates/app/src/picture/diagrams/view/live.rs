@@ -5,6 +5,7 @@ use super::shown_nodes;
 use super::slot_map::SlotRange;
 use crate::Session;
 use crate::controls::view::node_menu::describe_node;
+use crate::formats::part_view::{Detail, PartView};
 use crate::numbers::with_separators;
 use crate::picture::diagrams::part_picture::PartPicture;
 use crate::picture::stage::view::node_facts::NodeFacts;
@@ -16,12 +17,11 @@ use slotlab_common::i18n::word;
 use slotlab_common::model::message::Flags;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Slot;
-use slotlab_ui_protocol::messages::{Message, SelectionMessage};
-use slotlab_ui_protocol::view::diagram::Table;
 use slotlab_engine::sim::SlotAvailability;
 use slotlab_engine::sim::key_census::KeyCensus;
 use slotlab_engine::sim::key_census::status::KeyCounts;
-use crate::formats::part_view::{Detail, PartView};
+use slotlab_ui_protocol::messages::{Message, SelectionMessage};
+use slotlab_ui_protocol::view::diagram::Table;
 use std::sync::Arc;
 
 /// The cluster at the cursor, prepared for drawing. Nodes are identified by their index in `members`.
@@ -65,7 +65,10 @@ impl<'a> LiveCluster<'a> {
             members,
             shards: members.0.iter().enumerate().map(shard).collect(),
             spans: slot_owners::slot_ranges(members, &service),
-            selected: members.0.iter().position(|member| Some(member.ix) == session.controls.selected),
+            selected: members
+                .0
+                .iter()
+                .position(|member| Some(member.ix) == session.controls.selected),
             part,
             part_start: &session.navigation.picture,
             facts: NodeFacts::new(session, run, part),
@@ -124,8 +127,9 @@ impl<'a> LiveCluster<'a> {
             _ => "none",
         };
         let observers = Observers { members: self.members, service: &self.service };
-        let badge =
-            observers.fail_badge(lang, node, &observers.failure_flags(node)).filter(|_| !is_cut_off);
+        let badge = observers
+            .fail_badge(lang, node, &observers.failure_flags(node))
+            .filter(|_| !is_cut_off);
         let (state, note) = match member.state {
             _ if is_cut_off => ("cutoff", Some("cut-off")),
             _ if badge.is_some() => ("fail", None),

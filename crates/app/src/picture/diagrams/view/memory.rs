@@ -7,9 +7,9 @@ use slotlab_client_tools::client::machine::pipeline::FailureCause;
 use slotlab_common::i18n::{text, word};
 use slotlab_engine::node::Node;
 use slotlab_engine::node::dataset::used_memory;
-use slotlab_ui_protocol::view::diagram::{Diagram, Target};
 use slotlab_engine::sim::client::application::keys::add_progress;
 use slotlab_keyspace::dump::estimate_memory;
+use slotlab_ui_protocol::view::diagram::{Diagram, Target};
 
 /// The width of a server's column, and the height of its name and key count. In pixels.
 const MIN_COLUMN: f64 = 56.0;

@@ -51,9 +51,9 @@ fn of_migration(lang: Lang, run: &Run, migration: &AtomicMigration<'_>) -> Vec<M
         [(export, import, source, target), (import, export, target, source)]
     {
         let messages = job.iter().flat_map(|job| &job.messages);
-        for message in
-            messages.filter(|it| EXPLAINED_MESSAGES.contains(&&*it.name) && (!it.is_sent || other.is_none()))
-        {
+        for message in messages.filter(|it| {
+            EXPLAINED_MESSAGES.contains(&&*it.name) && (!it.is_sent || other.is_none())
+        }) {
             let (from, to) = if message.is_sent { (own, peer) } else { (peer, own) };
             let sentence = text(
                 lang,

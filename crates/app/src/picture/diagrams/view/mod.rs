@@ -23,29 +23,31 @@ mod slots;
 
 use crate::Session;
 use crate::controls::hashing::view::list_counts;
+use crate::formats::part_view::{Detail, PartView};
 use crate::simulation::run::view::server_state::Members;
 use crate::tools::what_if::view::{declared_hosts, preview};
+use canvas::Frame;
+use live::LiveCluster;
 use slotlab_common::i18n::word;
 use slotlab_common::primitives::Slot;
 use slotlab_common::primitives::order::Arrange;
 use slotlab_ui_protocol::page::{StageKind, Topic};
 use slotlab_ui_protocol::view::diagram::Diagram;
-use crate::formats::part_view::{Detail, PartView};
-use canvas::Frame;
-use live::LiveCluster;
 
 /// A stage up to this height shows the slot bar, in pixels.
 const MAX_BAR_STAGE: f64 = 120.0;
 
 /// Whether the stage is too low for any view. A partition can only be drawn on the ring.
 pub(crate) fn is_bar(session: &Session) -> bool {
-    (1.0..=MAX_BAR_STAGE).contains(&session.page.stage_size.1) && session.controls.partition_draft.is_none()
+    (1.0..=MAX_BAR_STAGE).contains(&session.page.stage_size.1)
+        && session.controls.partition_draft.is_none()
 }
 
 pub(crate) fn frame(session: &Session) -> Frame {
     let (width, height) = session.page.stage_size;
     // A figure shows neither the diagram's title nor its status line.
-    let height = if session.embed.figure.is_some() { height + canvas::CHROME_HEIGHT } else { height };
+    let height =
+        if session.embed.figure.is_some() { height + canvas::CHROME_HEIGHT } else { height };
     Frame::new(session.page.lang, (width, height), session.navigation.is_text)
 }
 
@@ -54,7 +56,9 @@ pub(crate) fn draw(session: &Session, members: &Members) -> Option<Diagram> {
     let is_text = session.navigation.is_text && session.controls.partition_draft.is_none();
     let is_wanted = session.stage_kind() != StageKind::Ring || is_text || is_bar(session);
     let run = session.run.as_ref()?;
-    match lesson::part(session).filter(|_| !is_bar(session) && session.controls.partition_draft.is_none()) {
+    match lesson::part(session)
+        .filter(|_| !is_bar(session) && session.controls.partition_draft.is_none())
+    {
         Some(part) => {
             (is_wanted || part.picture.is_some()).then(|| lesson::draw(session, run, members, part))
         }

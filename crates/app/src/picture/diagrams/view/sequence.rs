@@ -15,10 +15,10 @@ use slotlab_common::model::message::MessageKind;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Time;
 use slotlab_common::primitives::order::Arrange;
+use slotlab_engine::sim::{EntryId, PacketKind, Place};
 use slotlab_ui_protocol::messages::{Message, Navigation, PlaybackMessage};
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::diagram::{Diagram, Shape, Target};
-use slotlab_engine::sim::{EntryId, PacketKind, Place};
 
 const HEADER: f64 = 40.0;
 const DISC: f64 = 26.0;
@@ -171,7 +171,9 @@ fn sentence(cluster: &LiveCluster<'_>, row: &Row<'_>) -> String {
     }
     match row.len() - 1 {
         0 => description,
-        more => text(lang, "sequence-more", &[("event", description.into()), ("count", more.into())]),
+        more => {
+            text(lang, "sequence-more", &[("event", description.into()), ("count", more.into())])
+        }
     }
 }
 
@@ -303,12 +305,18 @@ impl<'a> Lanes<'a> {
             return (lines, Vec::new());
         }
         lines.push(lane(marks.len(), "sh-none"));
-        let description = text(self.cluster.frame.lang, "sequence-others", &[("count", others.into())]);
+        let description =
+            text(self.cluster.frame.lang, "sequence-others", &[("count", others.into())]);
         (lines, vec![label("mid b", at(self.lane_x(marks.len()), HEADER / 2.0 + 4.0), description)])
     }
 
     fn fold(&self, top: f64, says: String) -> [Shape; 2] {
-        let frame = rounded("fold", at(TIME_COLUMN_WIDTH, top + 3.0), (self.right - TIME_COLUMN_WIDTH, FOLD - 6.0), 6.0);
+        let frame = rounded(
+            "fold",
+            at(TIME_COLUMN_WIDTH, top + 3.0),
+            (self.right - TIME_COLUMN_WIDTH, FOLD - 6.0),
+            6.0,
+        );
         [frame, label("sec", at(TIME_COLUMN_WIDTH + 8.0, top + 17.0), says)]
     }
 
@@ -324,7 +332,11 @@ impl<'a> Lanes<'a> {
         let (cluster, y) = (self.cluster, top + 20.0);
         let is_failure = matches!(
             row[0].server_event(),
-            Some(ServerEvent::Fail { .. } | ServerEvent::FailReceived { .. } | ServerEvent::WriteLost { .. })
+            Some(
+                ServerEvent::Fail { .. }
+                    | ServerEvent::FailReceived { .. }
+                    | ServerEvent::WriteLost { .. }
+            )
         );
         let class = if is_failure { "message failure" } else { "message" };
         let (time, description) = (seconds(cluster.run.zero(), row[0].at), sentence(cluster, row));
@@ -355,7 +367,11 @@ impl<'a> Lanes<'a> {
             (Some((kind, _)), Some(&(Some(from), to))) => {
                 shapes.push(label("mono mid halo", at((from + to) / 2.0, y - 6.0), name(kind)))
             }
-            (_, None) => shapes.push(line("message dashed", at(TIME_COLUMN_WIDTH + 4.0, y), at(self.right, y))),
+            (_, None) => shapes.push(line(
+                "message dashed",
+                at(TIME_COLUMN_WIDTH + 4.0, y),
+                at(self.right, y),
+            )),
             _ => {}
         }
         shapes.push(self.sentence(y, &description));
@@ -428,7 +444,10 @@ impl<'a> Lanes<'a> {
             .iter()
             .map(|&(_, from, to)| arrow("message dashed", at(from, now), at(to, now + 30.0)));
         arrows
-            .chain((!names.is_empty()).then(|| label("sec halo", at(TIME_COLUMN_WIDTH, now + 48.0), description)))
+            .chain(
+                (!names.is_empty())
+                    .then(|| label("sec halo", at(TIME_COLUMN_WIDTH, now + 48.0), description)),
+            )
             .collect()
     }
 }

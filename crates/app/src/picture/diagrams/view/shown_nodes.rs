@@ -1,8 +1,8 @@
 //! Decides which nodes the diagram of a lesson part shows.
 
+use crate::formats::part_view::{Detail, PartView};
 use crate::simulation::run::view::server_state::Members;
 use slotlab_common::model::message::Flags;
-use crate::formats::part_view::{Detail, PartView};
 
 pub(crate) fn is_replica(members: &Members, node: usize) -> bool {
     members.current_entry(&members.0[node]).is_some_and(|line| line.flags.has(Flags::REPLICA))

@@ -85,8 +85,11 @@ impl SlotMap {
         let columns = ["column-slots", "table-master", "table-slot-count", "table-keys"];
         let mut tables =
             vec![frame.table("table-ranges", &columns, self.ranges.iter().map(row).collect())];
-        let open: Vec<_> =
-            self.open.iter().map(|(slot, description)| vec![slot.to_string(), description.clone()]).collect();
+        let open: Vec<_> = self
+            .open
+            .iter()
+            .map(|(slot, description)| vec![slot.to_string(), description.clone()])
+            .collect();
         if !open.is_empty() {
             tables.push(frame.table("slots-open", &["column-slots", "table-state"], open));
         }
@@ -210,7 +213,10 @@ fn legend(frame: Frame, x: f64, most: usize) -> Vec<Shape> {
     entries.extend([named("hatched", "slots-not-served"), named("open-slot", "slots-open")]);
     let entry = |(nth, (class, description)): (usize, (String, String))| {
         let y = 6.0 + 22.0 * nth as f64;
-        [rounded(&class, at(x, y), (14.0, 14.0), 2.0), label("sec", at(x + 20.0, y + 11.0), description)]
+        [
+            rounded(&class, at(x, y), (14.0, 14.0), 2.0),
+            label("sec", at(x + 20.0, y + 11.0), description),
+        ]
     };
     entries.into_iter().enumerate().flat_map(entry).collect()
 }

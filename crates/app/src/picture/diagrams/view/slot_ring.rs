@@ -10,9 +10,9 @@ use crate::picture::stage::view::slot_labels::NamedSlot;
 use crate::text_width::Typeface;
 use slotlab_common::i18n::{text, word};
 use slotlab_common::primitives::Slot;
-use slotlab_ui_protocol::view::point::angle_of;
 use slotlab_ui_protocol::view::diagram::{Diagram, Shape, Target};
 use slotlab_ui_protocol::view::labels::{Anchor, Area, Label, LabelLine};
+use slotlab_ui_protocol::view::point::angle_of;
 use slotlab_ui_protocol::view::stage::Ring;
 
 /// The band's width, as in the style sheet. In pixels.
@@ -31,7 +31,8 @@ pub(crate) struct SlotRing<'a> {
 
 pub(super) fn label_shapes(placed: &Label) -> Vec<Shape> {
     let shape = |line: &LabelLine| {
-        let class = format!("halo {} {} {}", line.typeface.class(), line.tone, placed.anchor.class());
+        let class =
+            format!("halo {} {} {}", line.typeface.class(), line.tone, placed.anchor.class());
         label(&class, line.at, &line.text)
     };
     placed.lines.iter().map(shape).collect()
@@ -51,7 +52,8 @@ impl SlotRing<'_> {
         let centers: Vec<_> =
             (0..self.masters.len()).map(|it| ring.center.polar(self.angle(it), radius)).collect();
         let masters = || self.masters.iter().zip(centers.iter().copied());
-        masters().for_each(|(mark, center)| layout.reserve_disc(center, mark.width(disc) / 2.0 + 2.0));
+        masters()
+            .for_each(|(mark, center)| layout.reserve_disc(center, mark.width(disc) / 2.0 + 2.0));
         let (mut shapes, mut targets) = (self.arcs(&ring), Vec::new());
         for named in self.named {
             let (path, placed) = named.place(frame.lang, &ring, &mut layout);
@@ -63,7 +65,8 @@ impl SlotRing<'_> {
         }
         for (mark, center) in masters() {
             let spots = around(center, mark.width(disc) / 2.0 + 3.0, ring.center);
-            let placed = self.label_text(frame, mark).and_then(|words| layout.place(&words, &spots));
+            let placed =
+                self.label_text(frame, mark).and_then(|words| layout.place(&words, &spots));
             shapes.extend(placed.iter().flat_map(label_shapes));
             targets.push(Target { node: Some(mark.name.clone()), ..mark.target(center, disc) });
         }
@@ -117,7 +120,8 @@ impl SlotRing<'_> {
             ));
         }
         if self.is_filling || lines.is_empty() {
-            let count = with_separators(ranges.iter().map(|it| usize::from(it.last - it.first) + 1).sum());
+            let count =
+                with_separators(ranges.iter().map(|it| usize::from(it.last - it.first) + 1).sum());
             let count = text(frame.lang, "slots-count", &[("count", count.into())]);
             lines.push(LabelLine::new(count, Typeface::SmallBold, ""));
         }

@@ -14,8 +14,8 @@ use crate::simulation::run::view::server_state::Members;
 use crate::simulation::run::view::slot_owners;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Time;
-use slotlab_ui_protocol::view::data::DataView;
 use slotlab_engine::sim::SlotAvailability;
+use slotlab_ui_protocol::view::data::DataView;
 
 /// Returns the stage, the areas that its labels occupy, and the key data. The votes for `promotion` are drawn.
 pub(crate) fn draw(
@@ -34,7 +34,8 @@ pub(crate) fn draw(
     let roles =
         &lesson_ring::roles(session, members, current_roles::of(run, members, &service, &shards));
     // A figure needs the upper corners for the masters' labels, unless a pin's label needs the sides.
-    let mut layout = if session.embed.figure.is_some() && session.controls.pins.selected().is_none() {
+    let mut layout = if session.embed.figure.is_some() && session.controls.pins.selected().is_none()
+    {
         Layout::with_replicas_aside(size, roles, members.0.iter().map(|it| it.name.as_str()))
     } else {
         Layout::new(size.0, size.1, roles, &current_roles::slotless_pairs(members, roles))

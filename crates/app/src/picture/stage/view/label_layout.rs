@@ -127,7 +127,9 @@ impl LabelLayout {
         let size = words.size();
         let areas = spots.iter().map(|spot| (spot, words.area(size, spot)));
         let free = areas.filter(|(_, area)| {
-            self.is_free(area) && fits(area) && words.disc_center.is_none_or(|own| self.is_beside(area, own))
+            self.is_free(area)
+                && fits(area)
+                && words.disc_center.is_none_or(|own| self.is_beside(area, own))
         });
         let mut cheapest = None;
         for (spot, area) in free {
@@ -143,7 +145,10 @@ impl LabelLayout {
         if words.max_cost < cost {
             return None;
         }
-        let leader_line = words.disc_center.filter(|_| words.is_pill()).and_then(|own| self.leader_line(&area, own));
+        let leader_line = words
+            .disc_center
+            .filter(|_| words.is_pill())
+            .and_then(|own| self.leader_line(&area, own));
         self.reserve(area);
         Some(Label { leader_line, ..words.at(area, spot.anchor) })
     }
@@ -212,7 +217,14 @@ pub struct LabelText {
 impl LabelText {
     /// A label with these lines of text. It may cover lines and the ring if there is no other room.
     pub fn new(lines: Vec<LabelLine>) -> LabelText {
-        LabelText { lines, pill: None, max_cost: u32::MAX, disc_center: None, fallback: None, bounds: None }
+        LabelText {
+            lines,
+            pill: None,
+            max_cost: u32::MAX,
+            disc_center: None,
+            fallback: None,
+            bounds: None,
+        }
     }
     /// A word in a pill.
     pub fn pill(text: String, class: &'static str, tone: &'static str) -> LabelText {
@@ -269,7 +281,8 @@ impl LabelText {
     }
     fn size(&self) -> (f64, f64) {
         let (side, top) = self.around();
-        let wide = self.lines.iter().map(|line| width(&line.text, line.typeface)).fold(0.0, f64::max);
+        let wide =
+            self.lines.iter().map(|line| width(&line.text, line.typeface)).fold(0.0, f64::max);
         (
             wide + 2.0 * side,
             self.lines.iter().map(|line| line.typeface.height()).sum::<f64>() + 2.0 * top,

@@ -8,10 +8,10 @@ use crate::simulation::run::Run;
 use crate::simulation::run::log_index::until;
 use slotlab_common::i18n::{text, word};
 use slotlab_common::primitives::{Slot, Time};
-use slotlab_ui_protocol::view::client::ClientSign;
 use slotlab_engine::script;
 use slotlab_engine::sim::history::{Operation, Outcome};
-use slotlab_engine::sim::{Action, ClientId, Entry, EntryKind, Refusal, EntrySource};
+use slotlab_engine::sim::{Action, ClientId, Entry, EntryKind, EntrySource, Refusal};
+use slotlab_ui_protocol::view::client::ClientSign;
 
 /// Builds the client's sign on the stage, with the last command and its reply.
 pub(crate) fn client(session: &Session, layout: &Layout) -> ClientSign {

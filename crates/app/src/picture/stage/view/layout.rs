@@ -47,7 +47,8 @@ pub(crate) fn is_narrow((width, _): (f64, f64)) -> bool {
 
 /// A ring of this radius at the origin.
 fn ring_of(density: Density, radius: f64) -> Ring {
-    let (band_width, large) = ((radius * 0.088).clamp(8.0, 24.0), (radius * 0.132).clamp(PORT_RADIUS, 32.0));
+    let (band_width, large) =
+        ((radius * 0.088).clamp(8.0, 24.0), (radius * 0.132).clamp(PORT_RADIUS, 32.0));
     let medium = (large * 0.82).max(PORT_RADIUS);
     let (master_radius, replica_radius) = match density {
         Density::Named => (large, medium),
@@ -56,7 +57,14 @@ fn ring_of(density: Density, radius: f64) -> Ring {
     };
     // Around a tiny ring, the angle between a replica and its master needs a longer radius.
     let replica_offset = (radius * 0.3).clamp(52.0, 78.0).max(108.0 - radius);
-    Ring { center: Point::default(), radius, band_width, master_radius, replica_radius, replica_offset }
+    Ring {
+        center: Point::default(),
+        radius,
+        band_width,
+        master_radius,
+        replica_radius,
+        replica_offset,
+    }
 }
 
 /// The nodes that have to be placed on a stage.
@@ -78,8 +86,9 @@ impl<'a> Placement<'a> {
         moved: &[(usize, usize)],
         is_low: bool,
     ) -> Placement<'a> {
-        let host =
-            |node: usize| if density == Density::Ticks { roles[node].representative(node) } else { node };
+        let host = |node: usize| {
+            if density == Density::Ticks { roles[node].representative(node) } else { node }
+        };
         let mut angles = node_angles::assign_angles(roles, &|node| host(node) == node, is_low);
         // A position that a node has left stays empty, because a node there would be mistaken for the one that left.
         let mut left = Vec::new();
@@ -104,8 +113,9 @@ impl<'a> Placement<'a> {
 
     /// The nodes that decide the ring's size. It does not shrink for those that joined later.
     fn initial_nodes(&self) -> impl Iterator<Item = usize> {
-        (0..self.roles.len())
-            .filter(|it| self.representative[*it] == *it && self.roles[*it] != FutureRole::AddedLater)
+        (0..self.roles.len()).filter(|it| {
+            self.representative[*it] == *it && self.roles[*it] != FutureRole::AddedLater
+        })
     }
 
     /// The largest radius that leaves room for labels.
@@ -143,7 +153,8 @@ impl<'a> Placement<'a> {
         let mut rings =
             (0..20).map(|step| self.ring(self.max_radius() * (1.0 - 0.02 * f64::from(step))));
         rings.find(|ring| {
-            let seats: Vec<DiscPosition> = self.initial_nodes().map(|node| self.position(ring, node)).collect();
+            let seats: Vec<DiscPosition> =
+                self.initial_nodes().map(|node| self.position(ring, node)).collect();
             let inside: Vec<DiscPosition> = seats.iter().map(|seat| self.inside(*seat)).collect();
             let fits = |(seat, inside): (&DiscPosition, &DiscPosition)| {
                 if seat.on_ring || seat.radius < PORT_RADIUS {
@@ -162,14 +173,28 @@ impl<'a> Placement<'a> {
         /// The angle between the small replicas of a master, seen from that master.
         const FAN: f64 = 40.0;
         let (NodeAngle::Ring(angle) | NodeAngle::Outside(angle)) = self.angles[node];
-        let lift = if self.density == Density::Ticks { ring.band_width / 2.0 } else { -ring.band_width / 2.0 };
+        let lift = if self.density == Density::Ticks {
+            ring.band_width / 2.0
+        } else {
+            -ring.band_width / 2.0
+        };
         let on_band = |angle| ring.center.polar(angle, ring.radius + ring.master_radius + lift);
         if self.angles[node] == NodeAngle::Ring(angle) {
-            return DiscPosition { center: on_band(angle), radius: ring.master_radius, angle, on_ring: true };
+            return DiscPosition {
+                center: on_band(angle),
+                radius: ring.master_radius,
+                angle,
+                on_ring: true,
+            };
         }
         let outside = ring.center.polar(angle, ring.radius + ring.replica_offset);
         let FutureRole::ReplicaOf(master) = self.roles[node] else {
-            return DiscPosition { center: outside, radius: ring.replica_radius.max(PORT_RADIUS), angle, on_ring: false };
+            return DiscPosition {
+                center: outside,
+                radius: ring.replica_radius.max(PORT_RADIUS),
+                angle,
+                on_ring: false,
+            };
         };
         let (NodeAngle::Ring(axis) | NodeAngle::Outside(axis)) = self.angles[master];
         let (master, apart) = (on_band(axis), ring.master_radius + ring.replica_radius + 8.0);
@@ -188,9 +213,14 @@ impl<'a> Placement<'a> {
     }
 
     fn inside(&self, seat: DiscPosition) -> DiscPosition {
-        let inside = |at: f64, size: f64| at.min(size - seat.radius - EDGE_MARGIN).max(seat.radius + EDGE_MARGIN);
+        let inside = |at: f64, size: f64| {
+            at.min(size - seat.radius - EDGE_MARGIN).max(seat.radius + EDGE_MARGIN)
+        };
         DiscPosition {
-            center: Point { x: inside(seat.center.x, self.size.0), y: inside(seat.center.y, self.size.1) },
+            center: Point {
+                x: inside(seat.center.x, self.size.0),
+                y: inside(seat.center.y, self.size.1),
+            },
             ..seat
         }
     }
@@ -204,8 +234,9 @@ impl<'a> Placement<'a> {
         let is_free = |it: &DiscPosition| {
             let mut others = seats.iter().enumerate().filter(|(index, _)| *index != node);
             is_off_band(it)
-                && others
-                    .all(|(_, other)| it.radius + other.radius + GAP < it.center.distance(other.center))
+                && others.all(|(_, other)| {
+                    it.radius + other.radius + GAP < it.center.distance(other.center)
+                })
         };
         let turned = |turn: i32| {
             let angle = seat.angle + f64::from(if turn % 2 == 0 { turn } else { -turn }) * 1.5;
@@ -219,8 +250,11 @@ impl<'a> Placement<'a> {
     }
 
     fn layout(self, ring: Ring) -> Layout {
-        let mut positions: Vec<DiscPosition> =
-            self.representative.iter().map(|host| self.inside(self.position(&ring, *host))).collect();
+        let mut positions: Vec<DiscPosition> = self
+            .representative
+            .iter()
+            .map(|host| self.inside(self.position(&ring, *host)))
+            .collect();
         for node in (0..positions.len()).filter(|it| self.roles[*it] == FutureRole::AddedLater) {
             positions[node] = self.clear_of_band(&ring, &positions, node);
         }
@@ -351,10 +385,12 @@ fn disc_scale(seats: &[DiscPosition]) -> f64 {
     let mut scale: f64 = 1.0;
     for (place, seat) in seats.iter().enumerate() {
         for other in &seats[..place] {
-            if (seat.radius + other.radius) * scale < (seat.center.x - other.center.x).abs() * SHARE {
+            if (seat.radius + other.radius) * scale < (seat.center.x - other.center.x).abs() * SHARE
+            {
                 continue;
             }
-            let room = (seat.center.distance(other.center) - GAP).max(seat.center.distance(other.center) * SHARE);
+            let room = (seat.center.distance(other.center) - GAP)
+                .max(seat.center.distance(other.center) * SHARE);
             scale = scale.min(room / (seat.radius + other.radius));
         }
     }

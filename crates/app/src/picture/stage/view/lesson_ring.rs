@@ -8,6 +8,7 @@ use super::slot_labels::{self, NamedSlot};
 use super::votes::{self, Election};
 use crate::Session;
 use crate::controls::hashing;
+use crate::formats::part_view::{Detail, PartView};
 use crate::lessons::PartPhase;
 use crate::picture::diagrams::view::shown_nodes::{is_replica, is_shown};
 use crate::picture::stage::view::last_command;
@@ -17,7 +18,6 @@ use crate::simulation::run::view::server_state::Members;
 use slotlab_common::i18n::word;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::{Slot, Time};
-use crate::formats::part_view::{Detail, PartView};
 
 /// The maximum number of recently used keys that are labelled when the lesson part names none itself.
 const MAX_RECENT_KEYS: usize = 3;
@@ -82,8 +82,8 @@ impl<'a> RingOptions<'a> {
         }
         // The hops of a request need the room of the votes.
         let has_request = session.navigation.requests.drawn(run).is_some();
-        options.election =
-            votes::last(run, at.part_start().map_or(0, |begin| begin.log_len)).filter(|_| !has_request);
+        options.election = votes::last(run, at.part_start().map_or(0, |begin| begin.log_len))
+            .filter(|_| !has_request);
         options
     }
 
@@ -189,7 +189,8 @@ pub(super) fn draw_shown_nodes<T>(
             || !is_shown(node)
             || scene.members.master_of(member).is_some_and(|master| !is_shown(master));
         if is_unpaired && is_replica(scene.members, node) {
-            let lines = [&mut member.own_entry, &mut member.entry_from_peers, &mut member.saved_entry];
+            let lines =
+                [&mut member.own_entry, &mut member.entry_from_peers, &mut member.saved_entry];
             lines.into_iter().flatten().for_each(|line| line.master = None);
             shards[node] = None;
         }

@@ -51,16 +51,24 @@ impl Partition {
 }
 
 /// Builds the walls and their labels for all rules.
-pub(crate) fn draw(scene: &Scene<'_>, client: Place, taken: &mut LabelLayout) -> Vec<PartitionLine> {
+pub(crate) fn draw(
+    scene: &Scene<'_>,
+    client: Place,
+    taken: &mut LabelLayout,
+) -> Vec<PartitionLine> {
     let mut partitions: Vec<Partition> = Vec::new();
     let mut walls = Vec::new();
     for rule in &scene.blocked_links.rules {
         let Some(harm) = rule_effect(rule) else { continue };
         match partition(&scene.blocked_links.servers, rule, harm, client) {
             Some(new) => {
-                let same = |old: &&mut Partition| old.inside == new.inside && old.effect == new.effect;
+                let same =
+                    |old: &&mut Partition| old.inside == new.inside && old.effect == new.effect;
                 match partitions.iter_mut().find(same) {
-                    Some(old) => (old.is_outbound, old.is_inbound) = (old.is_outbound | new.is_outbound, old.is_inbound | new.is_inbound),
+                    Some(old) => {
+                        (old.is_outbound, old.is_inbound) =
+                            (old.is_outbound | new.is_outbound, old.is_inbound | new.is_inbound)
+                    }
                     None => partitions.push(new),
                 }
             }
@@ -108,7 +116,13 @@ fn partition(
             (rule.from.has(client) != rule.to.has(client)).then(|| rule.from.has(client) == leaves)
         }
     };
-    (0 < count(&inside)).then_some(Partition { inside, has_client, effect, is_outbound, is_inbound })
+    (0 < count(&inside)).then_some(Partition {
+        inside,
+        has_client,
+        effect,
+        is_outbound,
+        is_inbound,
+    })
 }
 
 /// The most pairs of nodes that one rule is drawn between.
@@ -116,7 +130,12 @@ const MAX_PAIRS: usize = 12;
 
 /// Draws a rule that is not a full partition: a line for each pair of nodes, with a cross halfway if traffic is
 /// blocked.
-fn draw_pair_rule(scene: &Scene<'_>, rule: &Rule, harm: WallKind, taken: &mut LabelLayout) -> PartitionLine {
+fn draw_pair_rule(
+    scene: &Scene<'_>,
+    rule: &Rule,
+    harm: WallKind,
+    taken: &mut LabelLayout,
+) -> PartitionLine {
     let servers = scene.blocked_links.servers.iter().enumerate();
     let places = |group: &slotlab_engine::sim::PlaceSet| -> Vec<usize> {
         let has = |&(_, &ix): &(usize, &ContainerIx)| group.has(Place::Container(ix));
@@ -181,11 +200,17 @@ fn description(scene: &Scene<'_>, side: &[usize], harm: WallKind, way: &str) -> 
 }
 
 #[inline(never)]
-fn wall(scene: &Scene<'_>, partitions: &[&Partition], taken: &mut LabelLayout) -> Option<PartitionLine> {
+fn wall(
+    scene: &Scene<'_>,
+    partitions: &[&Partition],
+    taken: &mut LabelLayout,
+) -> Option<PartitionLine> {
     let partition = partitions.first()?;
     // Servers that share a seat are on the side of the one that is drawn there.
     let drawn = |node: usize| {
-        Some(scene.layout.representative[node]).filter(|it| *it < scene.layout.positions.len()).unwrap_or(node)
+        Some(scene.layout.representative[node])
+            .filter(|it| *it < scene.layout.positions.len())
+            .unwrap_or(node)
     };
     let is_surrounded =
         |node: usize| partitions.iter().all(|it| it.inside[drawn(node)] == it.surrounds_inside());
@@ -260,7 +285,8 @@ fn sign_positions(
     scene: &Scene<'_>,
     boundary: &PartitionBoundary<'_>,
 ) -> impl Iterator<Item = (Point, Point)> {
-    let (half, line) = (boundary.sign_clearance(), boundary.lines.first().map_or(&[][..], Vec::as_slice));
+    let (half, line) =
+        (boundary.sign_clearance(), boundary.lines.first().map_or(&[][..], Vec::as_slice));
     let ring = scene.layout.ring;
     let clear = |at: &Point| {
         let far = |seat: &DiscPosition| seat.radius + half * 0.8 < seat.center.distance(*at);

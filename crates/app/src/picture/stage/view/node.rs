@@ -6,7 +6,7 @@ use super::geometry;
 use super::geometry::Point;
 use super::layout::DiscPosition;
 use super::scene::Scene;
-use crate::simulation::run::view::server_state::{Member, FailureFlags, ProcessState};
+use crate::simulation::run::view::server_state::{FailureFlags, Member, ProcessState};
 use crate::simulation::run::view::slot_owners;
 use crate::simulation::run::view::slot_owners::OwnedSlots;
 use crate::text_width::{Typeface, width};
@@ -21,8 +21,9 @@ pub fn draw(scene: &Scene<'_>, runs: &[OwnedSlots]) -> Vec<Disc> {
         if scene.layout.representative[place] != place {
             continue;
         }
-        let sharing: Vec<usize> =
-            (0..scene.layout.representative.len()).filter(|&at| scene.layout.representative[at] == place).collect();
+        let sharing: Vec<usize> = (0..scene.layout.representative.len())
+            .filter(|&at| scene.layout.representative[at] == place)
+            .collect();
         let slots = |at: usize| -> u32 {
             runs.iter().filter(|run| run.owner == Some(at)).map(OwnedSlots::len).sum()
         };
@@ -35,7 +36,11 @@ pub fn draw(scene: &Scene<'_>, runs: &[OwnedSlots]) -> Vec<Disc> {
         let aria_label = match count {
             Some(count) => {
                 let args = [("is", Arg::from(disc.aria_label.as_str())), ("count", count.into())];
-                let id = if scene.partition_draft.is_some() { "spoken-shard-all" } else { "spoken-shard" };
+                let id = if scene.partition_draft.is_some() {
+                    "spoken-shard-all"
+                } else {
+                    "spoken-shard"
+                };
                 text(scene.lang, id, &args)
             }
             None => disc.aria_label.clone(),
@@ -142,7 +147,12 @@ impl<'a> Subject<'a> {
             marks.push(DiscMark::Frozen);
         }
         if self.member.state == ProcessState::Loading || self.is_syncing() {
-            marks.push(DiscMark::Progress(geometry::arc(Point::default(), radius + 6.0, 0.0, 250.0)));
+            marks.push(DiscMark::Progress(geometry::arc(
+                Point::default(),
+                radius + 6.0,
+                0.0,
+                250.0,
+            )));
         }
         if self.shard.is_some_and(|shard| shard >= 8) {
             marks.push(DiscMark::SecondRing);
@@ -150,7 +160,9 @@ impl<'a> Subject<'a> {
         if self.is_behind_draft() {
             marks.push(DiscMark::BehindPartition);
         }
-        if let Some(hand) = self.scene.slot_selection.filter(|hand| hand.targets.contains(&self.member.ix)) {
+        if let Some(hand) =
+            self.scene.slot_selection.filter(|hand| hand.targets.contains(&self.member.ix))
+        {
             marks.push(DiscMark::DropTarget(hand.drop_target == Some(self.member.ix)));
         }
         if let Some(candidate) = self.member.candidate {
@@ -177,10 +189,14 @@ impl<'a> Subject<'a> {
         let mut parts = vec![match master {
             _ if self.is_master => text(lang, "spoken-master", &args),
             Some(_) => text(lang, "spoken-replica", &args),
-            None if self.member.is_responsive() => text(lang, "spoken-replica-without-master", &args),
+            None if self.member.is_responsive() => {
+                text(lang, "spoken-replica-without-master", &args)
+            }
             None => self.member.name.clone(),
         }];
-        if let Some(badge) = self.scene.observers().fail_badge(lang, self.index, &self.failure_flags) {
+        if let Some(badge) =
+            self.scene.observers().fail_badge(lang, self.index, &self.failure_flags)
+        {
             parts.push(badge);
         } else if self.failure_flags.pfail > 0 {
             parts.push(pfail_text(self.scene, &self.failure_flags));

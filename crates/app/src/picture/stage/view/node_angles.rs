@@ -24,7 +24,11 @@ const REPLICA_ANGLE: f64 = 24.0;
 
 /// The position of each server, in the order of `parts`. A server for which `own` is false shares another's disc and
 /// needs no room.
-pub(crate) fn assign_angles(parts: &[FutureRole], own: &dyn Fn(usize) -> bool, is_low: bool) -> Vec<NodeAngle> {
+pub(crate) fn assign_angles(
+    parts: &[FutureRole],
+    own: &dyn Fn(usize) -> bool,
+    is_low: bool,
+) -> Vec<NodeAngle> {
     let mut homes = vec![NodeAngle::Ring(0.0); parts.len()];
     let masters = masters(parts);
     for &(angle, place) in &masters {
@@ -84,9 +88,8 @@ fn turn_to_sides(parts: &[FutureRole], homes: &mut [NodeAngle]) {
 /// Whether an angle outside the ring keeps its distance from the homes that are `taken`.
 fn is_free(angle: f64, taken: &[NodeAngle]) -> bool {
     taken.iter().all(|home| match home {
-        NodeAngle::Outside(other) => {
-            (REPLICA_ANGLE - 1.0..=361.0 - REPLICA_ANGLE).contains(&(angle - other).rem_euclid(360.0))
-        }
+        NodeAngle::Outside(other) => (REPLICA_ANGLE - 1.0..=361.0 - REPLICA_ANGLE)
+            .contains(&(angle - other).rem_euclid(360.0)),
         NodeAngle::Ring(_) => true,
     })
 }
@@ -226,7 +229,10 @@ mod tests {
             let gap = (a - b).rem_euclid(360.0);
             gap.min(360.0 - gap)
         };
-        assert!(MIN_MASTER_ANGLE <= apart(a, b) + 0.1 && MIN_MASTER_ANGLE <= apart(b, c), "{a} {b} {c}");
+        assert!(
+            MIN_MASTER_ANGLE <= apart(a, b) + 0.1 && MIN_MASTER_ANGLE <= apart(b, c),
+            "{a} {b} {c}"
+        );
     }
 
     #[test]

@@ -1,6 +1,7 @@
 //! Facts for the labels of nodes: a recent promotion, and what a lesson's `show` line asks for.
 
 use crate::Session;
+use crate::formats::part_view::{NodeLabelKind, PartView};
 use crate::lessons::view::lesson_panel::checks::shown;
 use crate::lessons::{PartStart, with_check_context};
 use crate::simulation::run::Run;
@@ -9,11 +10,10 @@ use slotlab_common::i18n::{Arg, Lang, text, word};
 use slotlab_common::model::ServerEvent;
 use slotlab_common::model::message::MessageKind;
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_engine::node::slot_migration::{JobState, MigrationJob};
 use slotlab_common::primitives::{Millis, NodeId, Slot, Time};
+use slotlab_engine::node::slot_migration::{JobState, MigrationJob};
 use slotlab_engine::sim::EntryKind;
 use slotlab_what_if::checks::CheckValue;
-use crate::formats::part_view::{NodeLabelKind, PartView};
 
 /// How long a promoted replica is labelled as the new master.
 pub(crate) const NEW_MASTER_DURATION: Millis = Millis::from_s(60);
@@ -28,7 +28,10 @@ pub(crate) fn promoted_at(run: &Run, node: ContainerIx, now: Time) -> Option<Tim
     // A `Life` entry records that the container changed state, for example by stopping or starting.
     latest
         .take_while(|it| {
-            !matches!(it.kind, EntryKind::Container(_) | EntryKind::Server(ServerEvent::BecameReplica { .. }))
+            !matches!(
+                it.kind,
+                EntryKind::Container(_) | EntryKind::Server(ServerEvent::BecameReplica { .. })
+            )
         })
         .find(|it| matches!(it.server_event(), Some(ServerEvent::Promoted { .. })))
         .map(|it| it.at)
@@ -61,13 +64,17 @@ impl<'a> NodeFacts<'a> {
             }
             NodeLabelKind::BusPort => ("picture-bus-port", me.bus_port().to_string().into()),
             NodeLabelKind::Epoch => ("picture-epoch", me.config_epoch().0.into()),
-            NodeLabelKind::Peers => ("picture-peers", node.cluster().known_count().saturating_sub(1).into()),
+            NodeLabelKind::Peers => {
+                ("picture-peers", node.cluster().known_count().saturating_sub(1).into())
+            }
             NodeLabelKind::Subscribers => {
                 let clients = node.clients();
                 let count = clients.iter().filter(|(conn, _)| clients.is_subscriber(*conn)).count();
                 ("picture-subscribers", (0 < count).then_some(count)?.into())
             }
-            NodeLabelKind::ElectionDelay => ("picture-election-delay", self.election_delay(ix)?.into()),
+            NodeLabelKind::ElectionDelay => {
+                ("picture-election-delay", self.election_delay(ix)?.into())
+            }
             NodeLabelKind::Outage => {
                 let (slot, _) = me.slots().ranges().into_iter().next()?;
                 ("picture-outage", self.outage(slot)?.into())
@@ -108,7 +115,9 @@ impl<'a> NodeFacts<'a> {
     fn events(&self, ix: ContainerIx) -> impl Iterator<Item = &ServerEvent> {
         let (log, since) = (self.run.log(), self.part_start.map_or(0, |begin| begin.log_len));
         let entries = until(self.run.index().of(ix), log.len()).iter().rev();
-        entries.take_while(move |index| since <= **index).filter_map(move |it| log[*it].server_event())
+        entries
+            .take_while(move |index| since <= **index)
+            .filter_map(move |it| log[*it].server_event())
     }
 
     /// The node's latest scheduled election delay, in milliseconds.

@@ -70,8 +70,10 @@ fn notable_nodes(source: &LabelSource<'_>) -> Vec<usize> {
     let (scene, members) = (source.scene, &source.scene.members.0);
     let limit = if is_narrow(scene.size) { MAX_TICK_LABELS.0 } else { MAX_TICK_LABELS.1 };
     let selected = members.iter().position(|it| Some(it.ix) == scene.selected);
-    let masters_first = source.slot_ranges.iter().filter_map(|run| run.owner).chain(0..members.len());
-    let failed = masters_first.filter(|node| !members[*node].is_responsive() || scene.is_cut_off(*node));
+    let masters_first =
+        source.slot_ranges.iter().filter_map(|run| run.owner).chain(0..members.len());
+    let failed =
+        masters_first.filter(|node| !members[*node].is_responsive() || scene.is_cut_off(*node));
     let (host, mut chosen) = (&scene.layout.representative, Vec::<usize>::new());
     for node in selected.into_iter().chain(failed).chain(source.fullest) {
         if chosen.len() < limit && chosen.iter().all(|it| host[*it] != host[node]) {
@@ -111,7 +113,8 @@ impl NodeLabel<'_> {
         spots.splice(0..0, badge.iter().flat_map(|it| below_or_above(it.area, self.disc.at)));
         let flag = brief.map(|it| it.lines()[0].clone()).filter(|_| badge.is_none());
         let state = flag.or(text.state.clone());
-        let shard_spots: Vec<_> = shard.iter().flat_map(|disc| self.label_positions(disc)).collect();
+        let shard_spots: Vec<_> =
+            shard.iter().flat_map(|disc| self.label_positions(disc)).collect();
         let is_named = self.density == Density::Named;
         let mut attempt = |level: usize, is_shared: bool| {
             let state = state.as_ref().filter(|_| badge.is_none() || level != 1);
@@ -123,8 +126,10 @@ impl NodeLabel<'_> {
             }
         };
         // Beside a named replica, a label may have only the figure of their shard.
-        let is_plain =
-            state.is_none() && badge.is_none() && text.fact.is_none() && self.disc.typeface.is_some();
+        let is_plain = state.is_none()
+            && badge.is_none()
+            && text.fact.is_none()
+            && self.disc.typeface.is_some();
         let is_shared = 1 < shard.len() && (is_plain || !is_named);
         let label = (0..5).find_map(|level| {
             attempt(level, false).or_else(|| {
@@ -199,8 +204,11 @@ impl NodeLabel<'_> {
                     || others.all(|it| near.0 + MARGINS.0 < it.0 && near.1 < it.1 + MARGINS.1))
         };
         let is_healthy = self.text.state.is_none() && self.text.badge.is_none();
-        let words =
-            if is_healthy && self.disc.typeface.is_some() { words.without_overlap() } else { words };
+        let words = if is_healthy && self.disc.typeface.is_some() {
+            words.without_overlap()
+        } else {
+            words
+        };
         let label = layout.place_where(&words.inside((*width, *height)), spots, &fits)?;
         // Among ticks a label is as near to the neighbours, so a line leads to its own.
         let end = label.area.nearest(self.disc.at);
@@ -214,14 +222,16 @@ impl NodeLabel<'_> {
     fn label_positions(&self, disc: &Disc) -> Vec<LabelPosition> {
         let center = self.stage.ring.center;
         let lines = self.stage.partition_lines.iter().flat_map(|wall| &wall.encircled);
-        let reach = lines.filter(|it| it.0 == disc.at).map(|it| it.1).fold(disc.outer_radius(), f64::max);
+        let reach =
+            lines.filter(|it| it.0 == disc.at).map(|it| it.1).fold(disc.outer_radius(), f64::max);
         let (right, anchor_y) =
             ((disc.at.x + 1.0 - center.x).signum(), (disc.at.y - center.y).signum());
         let mut spots = Vec::new();
         let farther =
             [reach + 36.0, reach + 48.0].into_iter().filter(|_| self.density == Density::Ticks);
-        for distance in
-            [reach + 7.0, disc.outer_radius() + 3.5, reach + 16.0, reach + 26.0].into_iter().chain(farther)
+        for distance in [reach + 7.0, disc.outer_radius() + 3.5, reach + 16.0, reach + 26.0]
+            .into_iter()
+            .chain(farther)
         {
             let mut add = |x: f64, y: f64, anchor, anchor_y| {
                 let at = Point { x: disc.at.x + x * distance, y: disc.at.y + y * distance };

@@ -4,6 +4,7 @@ use super::label_layout::{LabelLine, LabelText};
 use super::layout::{Density, is_narrow};
 use super::node::pfail_text;
 use super::scene::Scene;
+use crate::formats::part_view::{Detail, PartView};
 use crate::numbers::count_args;
 use crate::picture::diagrams::view::shown_nodes::is_replica;
 use crate::simulation::run::view::server_state::ProcessState;
@@ -12,7 +13,6 @@ use crate::text_width::Typeface;
 use slotlab_common::i18n::{text, word};
 use slotlab_common::primitives::Slot;
 use slotlab_engine::sim::availability::{NoReplyReason, SlotStatus};
-use crate::formats::part_view::{Detail, PartView};
 
 /// Up to this many shards, a wide stage names the roles and numbers the slot boundaries.
 const MAX_EXPLAINED_SHARDS: usize = 4;
@@ -97,8 +97,8 @@ impl LabelSource<'_> {
         let (lang, details) = (self.scene.lang, (self.details)(node));
         let (state, badge) = (self.state(node, &details), self.badge(node));
         // A node that takes requests keeps its share of them beside its state.
-        let is_out =
-            state.is_some_and(|(_, tone)| tone == "bad") || !self.scene.members.0[node].is_responsive();
+        let is_out = state.is_some_and(|(_, tone)| tone == "bad")
+            || !self.scene.members.0[node].is_responsive();
         let (figure, detail) = self.figure_and_detail(node, &details, is_out);
         // A timer says more than a state that is no fault.
         let timer = details
@@ -198,9 +198,11 @@ impl LabelSource<'_> {
     /// The message id and the tone of what is unusual about a node.
     fn state(&self, node: usize, details: &NodeDetails) -> Option<(&'static str, &'static str)> {
         let (scene, member) = (self.scene, &self.scene.members.0[node]);
-        let answer = self.slot_ranges.iter().find(|run| run.owner == Some(node)).map(|run| run.answer);
-        let can_reach =
-            |master: usize| scene.members.0[master].is_responsive() && !scene.is_link_blocked(node, master);
+        let answer =
+            self.slot_ranges.iter().find(|run| run.owner == Some(node)).map(|run| run.answer);
+        let can_reach = |master: usize| {
+            scene.members.0[master].is_responsive() && !scene.is_link_blocked(node, master)
+        };
         Some(match (member.state, answer) {
             (ProcessState::Off, _) => member.id.map(|_| ("tag-off", "bad"))?,
             (ProcessState::Paused, _) => ("tag-paused", "wrn"),
@@ -232,7 +234,8 @@ impl LabelSource<'_> {
         let Scene { members, shards, .. } = self.scene;
         let others =
             || (0..shards.len()).filter(|it| *it != master && shards[*it] == shards[master]);
-        let is_whole = self.part.is_none_or(|part| part.visible_nodes.is_empty() && part.hidden.is_empty());
+        let is_whole =
+            self.part.is_none_or(|part| part.visible_nodes.is_empty() && part.hidden.is_empty());
         is_whole
             && 0 < others().count()
             && others().all(|it| members.0[it].state == ProcessState::Off)

@@ -83,7 +83,8 @@ impl PacketRouter<'_> {
 
     /// The indexes of the path's segments, out of `FINE`, that cross a wall.
     fn crossing_segments(&self, way: &PacketPath) -> Vec<usize> {
-        let points: Vec<Point> = (0..=FINE_SEGMENTS).map(|nth| way.at(nth as f64 / FINE_SEGMENTS as f64)).collect();
+        let points: Vec<Point> =
+            (0..=FINE_SEGMENTS).map(|nth| way.at(nth as f64 / FINE_SEGMENTS as f64)).collect();
         let lines = self.walls.iter().flat_map(|wall| &wall.lines);
         lines.flat_map(|line| crossings(&points, line)).map(|met| met.after.0).collect()
     }

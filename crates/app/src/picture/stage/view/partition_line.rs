@@ -6,7 +6,7 @@
 use super::contour;
 use super::contour::Grid;
 use super::geometry::Point;
-use super::layout::{Layout, Ring, DiscPosition};
+use super::layout::{DiscPosition, Layout, Ring};
 use slotlab_common::primitives::order::Arrange;
 
 /// The outline around a subset of the nodes.
@@ -42,8 +42,14 @@ impl<'a> PartitionBoundary<'a> {
     ) -> PartitionBoundary<'a> {
         let offset = (layout.ring.radius * 0.08).clamp(OFFSET_RANGE.0, OFFSET_RANGE.1);
         let ways = corridors(layout, inside, client.is_some());
-        let mut outline =
-            PartitionBoundary { layout, inside, client, corridors: ways, offset, lines: Vec::new() };
+        let mut outline = PartitionBoundary {
+            layout,
+            inside,
+            client,
+            corridors: ways,
+            offset,
+            lines: Vec::new(),
+        };
         // On a small stage nodes stand at the edge, so a loop may leave the stage and come back.
         let grid = Grid {
             size,
@@ -116,7 +122,8 @@ fn corridors(layout: &Layout, inside: &[bool], has_client: bool) -> Vec<Segment>
         let seats = layout.positions.iter().zip(inside);
         seats.filter(move |(_, inside)| **inside == which).map(|(seat, _)| seat)
     };
-    let center = DiscPosition { center: layout.ring.center, radius: 0.0, angle: 0.0, on_ring: false };
+    let center =
+        DiscPosition { center: layout.ring.center, radius: 0.0, angle: 0.0, on_ring: false };
     let mut group: Vec<&DiscPosition> =
         has_client.then_some(&center).into_iter().chain(side(true)).collect();
     let others: Vec<&DiscPosition> = side(false).collect();
@@ -149,7 +156,12 @@ fn length(ways: &[Segment]) -> f64 {
 }
 
 /// The shortest corridor between two nodes that avoids `others`: straight, or with one bend inside the ring.
-fn shortest_corridor(ring: &Ring, from: Point, to: Point, others: &[&DiscPosition]) -> Option<Vec<Segment>> {
+fn shortest_corridor(
+    ring: &Ring,
+    from: Point,
+    to: Point,
+    others: &[&DiscPosition],
+) -> Option<Vec<Segment>> {
     let clear = (ring.radius * 0.07).clamp(8.0, 16.0);
     let free = |way: &Segment| {
         others.iter().all(|seat| seat.radius + clear < distance_to_segment(*way, seat.center))

@@ -29,8 +29,10 @@ pub(crate) fn replica_lines(scene: &Scene<'_>) -> Vec<ReplicationLine> {
             return None;
         }
         let gap = if space < 28.0 { 1.0 } else { 8.0 };
-        let (a, b) =
-            (from.center.step_to(to.center, from.radius + gap), to.center.step_to(from.center, to.radius + gap));
+        let (a, b) = (
+            from.center.step_to(to.center, from.radius + gap),
+            to.center.step_to(from.center, to.radius + gap),
+        );
         let cut = scene.blocked_links.stops_replication(scene.members, place, master);
         let id = match (cut, member.is_link_up) {
             (true, _) => "rail-cut",
@@ -112,7 +114,8 @@ pub(crate) fn master_lines(scene: &Scene<'_>, runs: &[OwnedSlots]) -> Vec<SlotCo
             let off = if seat.on_ring { 0.0 } else { ring.band_width / 2.0 - 1.0 };
             ring.center.polar(angle, ring.radius + off)
         };
-        let near = |a: &Point, b: &Point| a.distance(seat.center).total_cmp(&b.distance(seat.center));
+        let near =
+            |a: &Point, b: &Point| a.distance(seat.center).total_cmp(&b.distance(seat.center));
         let foot = mine().map(foot).min_by(near)?;
         let start = seat.center.step_to(foot, seat.radius - 1.0);
         let far = ring.replica_offset * 2.2 < start.distance(foot);

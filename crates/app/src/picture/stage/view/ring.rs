@@ -13,8 +13,8 @@ use crate::simulation::run::view::slot_owners;
 use crate::simulation::run::view::slot_owners::{MigratingRange, OwnedSlots};
 use crate::text_width::{Typeface, width};
 use slotlab_common::i18n::{Arg, text, word};
-use slotlab_ui_protocol::view::stage::Stage;
 use slotlab_engine::sim::availability::{NoReplyReason, SlotStatus};
+use slotlab_ui_protocol::view::stage::Stage;
 
 /// Half the gap between two arcs, in degrees.
 const GAP: f64 = 0.35;

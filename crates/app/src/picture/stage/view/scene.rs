@@ -10,7 +10,7 @@ use crate::controls::slot_selection::SlotSelection;
 use crate::simulation::run::forecast::FutureRole;
 use crate::simulation::run::view::blocked_links::BlockedLinks;
 use crate::simulation::run::view::observers::Observers;
-use crate::simulation::run::view::server_state::{Members, FailureFlags};
+use crate::simulation::run::view::server_state::{FailureFlags, Members};
 use crate::simulation::run::view::slot_owners::MigratingRange;
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::spec::ContainerIx;

@@ -7,9 +7,10 @@ use super::label_layout::{
 };
 use super::layout::Ring;
 use super::node_angles::angle_of;
-use super::ring::{KeyTick, radial_line, outside_slot};
+use super::ring::{KeyTick, outside_slot, radial_line};
 use super::scene::Scene;
 use crate::Session;
+use crate::formats::part_view::{Detail, PartView};
 use crate::picture::diagrams::part_picture::typed_keys;
 use crate::picture::diagrams::view::canvas::Frame;
 use crate::simulation::requests::text::argument;
@@ -19,7 +20,6 @@ use slotlab_common::i18n::{Lang, text};
 use slotlab_common::primitives::Slot;
 use slotlab_common::primitives::order::Arrange;
 use slotlab_ui_protocol::view::diagram::Table;
-use crate::formats::part_view::{Detail, PartView};
 
 const MAX_SLOTS: usize = 8;
 /// The maximum number of keys named in one slot's label. The rest are only counted.
@@ -60,7 +60,8 @@ pub(crate) fn of_keys(keys: &[(String, u16)]) -> Vec<NamedSlot> {
 /// The path of a mark across the band. Where a node stands on the slot, it points at that from inside.
 pub(crate) fn tick(stage: &Stage, slot: Slot) -> String {
     let (ring, angle) = (&stage.ring, angle_of(slot.number()));
-    let (half, at) = (ring.band_width / 2.0, ring.center.polar(angle, ring.radius + ring.band_width / 2.0));
+    let (half, at) =
+        (ring.band_width / 2.0, ring.center.polar(angle, ring.radius + ring.band_width / 2.0));
     let is_covered = stage.discs.iter().any(|disc| disc.at.distance(at) < disc.radius + 2.0);
     radial_line(ring, angle, -half - 5.0, if is_covered { -half - 2.0 } else { half })
 }

@@ -42,10 +42,13 @@ fn last_of(run: &Run, candidate: ContainerIx, since: usize) -> Option<(usize, El
     let log = run.log();
     let entries = until(run.index().of(candidate), log.len()).iter().rev().take(RECENT_ENTRIES);
     let is_later = |index: &&usize| {
-        since <= **index && !matches!(log[**index].server_event(), Some(ServerEvent::ElectionStarted { .. }))
+        since <= **index
+            && !matches!(log[**index].server_event(), Some(ServerEvent::ElectionStarted { .. }))
     };
     let vote = |index: &usize| match log[*index].server_event()? {
-        ServerEvent::VoteReceived { from, .. } => Some((*index, run.world().container_of_any_id(*from)?)),
+        ServerEvent::VoteReceived { from, .. } => {
+            Some((*index, run.world().container_of_any_id(*from)?))
+        }
         _ => None,
     };
     let (indexes, voters): (Vec<usize>, _) = entries.take_while(is_later).filter_map(vote).unzip();

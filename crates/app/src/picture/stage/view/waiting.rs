@@ -84,8 +84,11 @@ pub(super) fn pings(
     for (node, timer) in timers {
         let TimerKind::Ping(peer) = timer.kind else { continue };
         let (from, member) = (scene.layout.positions[*node], &scene.members.0[*node]);
-        let Some(to) =
-            scene.layout.positions.get(scene.layout.representative[peer]).filter(|it| it.center != from.center)
+        let Some(to) = scene
+            .layout
+            .positions
+            .get(scene.layout.representative[peer])
+            .filter(|it| it.center != from.center)
         else {
             continue;
         };

@@ -2,13 +2,15 @@
 
 use super::wording;
 use crate::simulation::run::Run;
-use crate::simulation::run::incident::{Downtime, Incident, LONG_WAIT, cluster_downtime, has_failed};
+use crate::simulation::run::incident::{
+    Downtime, Incident, LONG_WAIT, cluster_downtime, has_failed,
+};
 use slotlab_client_tools::client::{ClientState, WaitReason};
 use slotlab_common::i18n::{Arg, Lang, word};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Time;
-use slotlab_ui_protocol::view::rich::{self, Rich, RichPiece};
 use slotlab_engine::story::{ChapterKind, Fault, Story, StoryOutcome};
+use slotlab_ui_protocol::view::rich::{self, Rich, RichPiece};
 
 /// The number of calls that count as recent: one round over the application's keys.
 const RECENT_CALLS: usize = 12;

@@ -25,9 +25,11 @@ pub(crate) fn summary_rows(lang: Lang, run: &Run, story: &Story) -> Vec<(String,
 pub(crate) fn summary_text(lang: Lang, run: &Run, story: &Story) -> String {
     let Some(impact) = Incident::of(run, story).impact(run) else { return String::new() };
     let downtime = match impact.downtime {
-        Downtime::Ended(micros) => {
-            text(lang, "application-was-down", &[("span", wording::measured_time(lang, micros).into())])
-        }
+        Downtime::Ended(micros) => text(
+            lang,
+            "application-was-down",
+            &[("span", wording::measured_time(lang, micros).into())],
+        ),
         Downtime::Ongoing(_) => word(lang, "application-is-down"),
         Downtime::Unknown => word(lang, "application-not-measured"),
     };

@@ -11,15 +11,17 @@ use crate::simulation::server_version;
 use slotlab_client_tools::client::{ClientConfig, ClientOption, Preset, snippet};
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_common::primitives::order::Arrange;
+use slotlab_engine::sim::Action;
+use slotlab_engine::sim::history::Operation;
 use slotlab_ui_protocol::messages::application::{ApplicationMessage, ReplayMessage};
 use slotlab_ui_protocol::messages::{Message, OperationMessage};
-use slotlab_ui_protocol::view::application::{ApplicationOffers, ApplicationView, OptionRow, SnippetView};
+use slotlab_ui_protocol::view::application::{
+    ApplicationOffers, ApplicationView, OptionRow, SnippetView,
+};
 use slotlab_ui_protocol::view::bar::ControlTab;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::rich::Rich;
 use slotlab_ui_protocol::view::writes::WriteFlag;
-use slotlab_engine::sim::Action;
-use slotlab_engine::sim::history::Operation;
 use slotlab_what_if::analysis::strictest;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -80,8 +82,12 @@ pub(crate) fn draw(session: &Session, run: &Run) -> ApplicationView {
     let calls = calls(run, incident);
     let flags = count_flags(&calls.iter().copied(), run.world().now()).into_iter();
     let flags = flags.filter(|(flag, _)| *flag != WriteFlag::Waiting);
-    let skipped =
-        session.simulation.replays.skipped.as_ref().filter(|it| it.0 == run.timeline().current_branch());
+    let skipped = session
+        .simulation
+        .replays
+        .skipped
+        .as_ref()
+        .filter(|it| it.0 == run.timeline().current_branch());
     let mut view = ApplicationView {
         title,
         explanation,
@@ -178,9 +184,11 @@ fn snippet_view(session: &Session, run: &Run, config: &ClientConfig) -> Option<S
     let all = snippet::snippets(config, &seeds);
     let index = session.simulation.application.snippet.min(all.len().checked_sub(1)?);
     let formats = all.iter().enumerate();
-    let formats = formats
-        .map(|(nth, it)| choice(it.title.to_owned(), ApplicationMessage::Snippet(nth), nth == index));
-    let is_replay = session.simulation.replays.change().is_some_and(|change| change.client().is_some());
+    let formats = formats.map(|(nth, it)| {
+        choice(it.title.to_owned(), ApplicationMessage::Snippet(nth), nth == index)
+    });
+    let is_replay =
+        session.simulation.replays.change().is_some_and(|change| change.client().is_some());
     let status = if all[index].was_run { "application-was-run" } else { "application-not-run" };
     Some(SnippetView {
         title: word(lang, if is_replay { "replay-settings" } else { "application-settings" }),
@@ -208,6 +216,10 @@ fn actions(session: &Session, run: &Run, incident: Option<Incident>) -> Vec<Butt
     vec![
         choice(label("application-kill"), Message::Act(Action::KillProcess(master)), true),
         choice(label("application-freeze"), Message::Act(Action::Pause(master)), false),
-        choice(label("application-freeze-briefly"), ApplicationMessage::FreezeBriefly(master), false),
+        choice(
+            label("application-freeze-briefly"),
+            ApplicationMessage::FreezeBriefly(master),
+            false,
+        ),
     ]
 }

@@ -5,8 +5,8 @@ use slotlab_client_tools::client::config::requested_name;
 use slotlab_client_tools::client::{ClientConfig, Library, OptionValue, Preset};
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_common::primitives::{Millis, Time};
-use slotlab_ui_protocol::view::writes::WriteFlag;
 use slotlab_engine::story::narrator::Narrator;
+use slotlab_ui_protocol::view::writes::WriteFlag;
 
 fn narrator(lang: Lang) -> Narrator<'static> {
     Narrator { lang, zero: Time(0), now: Time(0), name: &|_| String::new() }

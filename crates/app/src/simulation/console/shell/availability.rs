@@ -8,10 +8,10 @@ use crate::simulation::console::terminal::command;
 use crate::simulation::run::Run;
 use crate::simulation::run::log_index::until;
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_engine::node::io::Port;
 use slotlab_common::primitives::Time;
+use slotlab_engine::node::io::Port;
 use slotlab_engine::sim::availability::{NoReplyReason, SlotStatus};
-use slotlab_engine::sim::{Action, ClientId, EntryKind, ContainerEvent, Place, RuleEffect};
+use slotlab_engine::sim::{Action, ClientId, ContainerEvent, EntryKind, Place, RuleEffect};
 
 /// The reason why a client in `at` gets no answer from a server, and will get none unless something changes.
 pub(crate) fn silence_reason(run: &Run, at: Place, node: ContainerIx) -> Option<NoReplyReason> {
@@ -38,22 +38,30 @@ pub fn awaited_server(run: &Run, client: ClientId) -> Option<ContainerIx> {
 pub fn unavailable_since(run: &Run, at: Place, node: ContainerIx, why: NoReplyReason) -> Time {
     let log = run.log();
     let is = |kind: &EntryKind| match (why, kind) {
-        (NoReplyReason::NotRunning | NoReplyReason::Loading, EntryKind::Container(ContainerEvent::Exited(_) | ContainerEvent::PowerLost))
+        (
+            NoReplyReason::NotRunning | NoReplyReason::Loading,
+            EntryKind::Container(ContainerEvent::Exited(_) | ContainerEvent::PowerLost),
+        )
         | (NoReplyReason::Paused, EntryKind::Container(ContainerEvent::Paused)) => true,
         (NoReplyReason::Partitioned, EntryKind::Action(Action::Rule(rule))) => {
             let there = Place::Container(node);
             let meets = |from, to| rule.matches(from, to, Port::Client);
-            let stops = matches!(rule.verdict, RuleEffect::Drop | RuleEffect::Reject | RuleEffect::Reset);
+            let stops =
+                matches!(rule.verdict, RuleEffect::Drop | RuleEffect::Reject | RuleEffect::Reset);
             stops && (meets(at, there) || meets(there, at))
         }
         (
             NoReplyReason::Unroutable,
-            EntryKind::Container(ContainerEvent::NetworkLost | ContainerEvent::Exited(_) | ContainerEvent::PowerLost),
+            EntryKind::Container(
+                ContainerEvent::NetworkLost | ContainerEvent::Exited(_) | ContainerEvent::PowerLost,
+            ),
         ) => true,
         _ => false,
     };
     let about = match why {
-        NoReplyReason::NotRunning | NoReplyReason::Loading | NoReplyReason::Paused => run.index().of(node),
+        NoReplyReason::NotRunning | NoReplyReason::Loading | NoReplyReason::Paused => {
+            run.index().of(node)
+        }
         _ => run.index().at_least(crate::simulation::run::log_importance::Importance::Major),
     };
     let mut last = until(about, log.len()).iter().rev().map(|&place| &log[place]);

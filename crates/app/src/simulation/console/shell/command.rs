@@ -5,14 +5,16 @@
 //! version 1, whose lines are not followed by a script.
 
 pub use slotlab_engine::sim::terminal::docker::args::DockerTool;
-pub use slotlab_engine::sim::terminal::docker::command::{ContainerTable, LifecycleCommand, Logs, Verb};
+pub use slotlab_engine::sim::terminal::docker::command::{
+    ContainerTable, LifecycleCommand, Logs, Verb,
+};
 
 use super::pipe_filters::Filter;
 use slotlab_client_tools::compose::pipelines;
+use slotlab_client_tools::shell::is_program;
 use slotlab_common::model::Spec;
 use slotlab_common::model::spec::{ContainerIx, Program};
 use slotlab_engine::script::DIRECTIVES;
-use slotlab_client_tools::shell::is_program;
 use slotlab_engine::sim::Place;
 use slotlab_engine::sim::terminal::Failure;
 use slotlab_engine::sim::terminal::docker::args::Invocation;
@@ -321,7 +323,8 @@ fn script(words: &[String], spec: &Spec, place: Place) -> ConsoleCommand {
             ConsoleCommand::Cli { place, argv, stdin: None, has_tty: false }
         }
         ([flag, script, ..], _) if flag.starts_with('-') && flag.ends_with('c') => {
-            parse(script, spec, place).map_or(ConsoleCommand::Output(String::new()), |line| line.command)
+            parse(script, spec, place)
+                .map_or(ConsoleCommand::Output(String::new()), |line| line.command)
         }
         (_, Place::Container(ix)) => ConsoleCommand::Enter(ix),
         (_, Place::Host) => ConsoleCommand::Output(String::new()),

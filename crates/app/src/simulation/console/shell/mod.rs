@@ -18,18 +18,18 @@ pub mod tables;
 
 pub mod usage;
 
-use slotlab_engine::sim::terminal::docker::lifecycle;
 pub use reply::ShellReply;
+use slotlab_engine::sim::terminal::docker::lifecycle;
 
 use super::terminal::{Foreground, command as start};
 use crate::simulation::run::Run;
 use crate::simulation::run::log_index::until;
+use command::{ConsoleCommand, PipedCommand};
+use pipe_filters::Filter;
 use slotlab_client_tools::compose::print::daemon_error;
 use slotlab_common::model::Spec;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::sim::{Action, Place, World};
-use command::{ConsoleCommand, PipedCommand};
-use pipe_filters::Filter;
 
 /// The result of a shell line.
 #[derive(Clone, PartialEq, Debug)]
@@ -138,7 +138,10 @@ pub(crate) fn evaluate_direct(run: &Run, line: &str, at: Place) -> LineResult {
             } else {
                 Action::RunJob { at, argv, stdin }
             };
-            LineResult { reply: ShellReply::Program(filters), effect: LineEffect::Act(vec![action]) }
+            LineResult {
+                reply: ShellReply::Program(filters),
+                effect: LineEffect::Act(vec![action]),
+            }
         }
         ConsoleCommand::Lifecycle(lifecycle) => {
             let (plan, actions) = lifecycle::plan(run.world(), &lifecycle);

@@ -2,8 +2,8 @@
 //! programs do the filtering.
 
 use slotlab_client_tools::cli::{Note, Output};
-use slotlab_common::model::start::StartCommand;
 use slotlab_client_tools::shell::{Pause, ScriptRun};
+use slotlab_common::model::start::StartCommand;
 
 /// A program at the end of a pipe.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -57,10 +57,13 @@ impl Filter {
             Filter::Program(argv) => argv.clone(),
         };
         let input = lines.into_iter().map(|line| line + "\n").collect();
-        let mut run = ScriptRun::new(StartCommand { argv: argv.clone(), input, ..StartCommand::default() });
+        let mut run =
+            ScriptRun::new(StartCommand { argv: argv.clone(), input, ..StartCommand::default() });
         let text = match run.resume() {
             Pause::Ended(_) => run.take_printed().iter().map(Output::text).collect(),
-            Pause::Syscall(_) | Pause::LimitExceeded => Note::not_simulated(&argv.join(" ")).plain_line(),
+            Pause::Syscall(_) | Pause::LimitExceeded => {
+                Note::not_simulated(&argv.join(" ")).plain_line()
+            }
         };
         text.lines().map(str::to_owned).collect()
     }

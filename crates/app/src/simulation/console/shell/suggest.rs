@@ -13,10 +13,10 @@ use slotlab_client_tools::cli::io::OutputStream;
 use slotlab_common::model::spec::{ContainerIx, Program};
 use slotlab_common::primitives::quote::for_shell;
 use slotlab_common::primitives::{Slot, Time};
+use slotlab_engine::sim::availability::{NoReplyReason, SlotStatus};
 use slotlab_engine::sim::client::UNKNOWN_HOST;
 use slotlab_engine::sim::history::{Operation, Outcome, Response};
-use slotlab_engine::sim::availability::{NoReplyReason, SlotStatus};
-use slotlab_engine::sim::{Action, ClientId, ContainerState, EntryKind, Place, EntrySource};
+use slotlab_engine::sim::{Action, ClientId, ContainerState, EntryKind, EntrySource, Place};
 
 /// A suggestion for the empty prompt.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -63,7 +63,11 @@ pub fn suggestion(run: &Run, front: Foreground, follow: bool) -> Option<Suggesti
             if awaits_confirmation(run, client) {
                 Some(Suggestion::Line("yes".to_owned()))
             } else {
-                suggest_fallback(run, place_of(run, client), availability::awaited_server(run, client)?)
+                suggest_fallback(
+                    run,
+                    place_of(run, client),
+                    availability::awaited_server(run, client)?,
+                )
             }
         }
         Foreground::NewCli(node) => {
@@ -111,7 +115,8 @@ pub(crate) fn default_server(run: &Run) -> Option<ContainerIx> {
 /// The `--cluster create` command for this lab's servers, if they form no cluster and nothing will create one.
 pub fn create(run: &Run) -> Option<String> {
     let world = run.world();
-    let made = |ix: &ContainerIx| world.node(*ix).is_some_and(|node| 0 < node.cluster().assigned_count());
+    let made =
+        |ix: &ContainerIx| world.node(*ix).is_some_and(|node| 0 < node.cluster().assigned_count());
     let alone = run.shown_placement().roles().iter().all(|part| *part == FutureRole::Unassigned);
     if !alone || run.shown_servers().iter().any(made) || run.shown_servers().len() < MIN_MASTERS {
         return None;
@@ -139,7 +144,8 @@ fn suggest_fallback(run: &Run, at: Place, silent: ContainerIx) -> Option<Suggest
     let served = |ix: &&ContainerIx| run.world().slot_status(**ix) == SlotStatus::Served;
     let to = run.shown_servers().iter().find(served).copied().or_else(|| default_server(run))?;
     let since = availability::unavailable_since(run, at, silent, reason);
-    let line = last_typed(run).filter(|(line, failed)| *failed && !redirects_back(run, line, silent));
+    let line =
+        last_typed(run).filter(|(line, failed)| *failed && !redirects_back(run, line, silent));
     let line = line.map(|(line, _)| line.to_owned());
     availability::silence_reason_for_new_cli(run, to).is_none().then_some(Suggestion::Fallback {
         silent,
@@ -158,7 +164,8 @@ pub(crate) fn exec_line_for_unreachable(
 ) -> Option<String> {
     let (world, spec) = (run.world(), run.world().spec());
     let outside = availability::silence_reason(run, command(spec, node, follow).0, node);
-    let shut = matches!(outside, Some(NoReplyReason::Partitioned | NoReplyReason::Unroutable)) && !spec.is_host_only();
+    let shut = matches!(outside, Some(NoReplyReason::Partitioned | NoReplyReason::Unroutable))
+        && !spec.is_host_only();
     let answers = !matches!(world.local_slot_status(node), SlotStatus::Silent(_));
     let port = address::port(spec, node).filter(|_| shut && answers)?;
     let cluster = if follow { "-c " } else { "" };
@@ -226,7 +233,10 @@ fn redirects_back(run: &Run, line: &str, silent: ContainerIx) -> bool {
     let Some(slot) = slot_of(line) else { return false };
     let service = run.world().availability();
     let span = service.of(slot);
-    let waits = matches!(span.status, SlotStatus::Silent(NoReplyReason::Partitioned | NoReplyReason::Paused));
+    let waits = matches!(
+        span.status,
+        SlotStatus::Silent(NoReplyReason::Partitioned | NoReplyReason::Paused)
+    );
     span.owner == Some(silent) && waits && 0 < service.served()
 }
 

@@ -9,8 +9,8 @@ use crate::simulation::console::shell::command::DockerTool;
 use crate::simulation::run::Run;
 use slotlab_client_tools::compose::print::{self, RowProgress, UpRow};
 use slotlab_common::primitives::Time;
-use slotlab_ui_protocol::page::Page;
 use slotlab_engine::sim::terminal::docker::lifecycle::{LifecyclePlan, LifecycleStep};
+use slotlab_ui_protocol::page::Page;
 
 /// The output of the Docker command at log index `place`.
 pub(super) fn lines(
@@ -38,7 +38,8 @@ pub(super) fn lines(
             };
             let ends = plan.steps.iter().map(&done);
             let all: Option<Vec<Time>> = ends.collect();
-            let mut rows: Vec<UpRow> = network(&plan.created_networks, ["Creating", "Created"], at, now);
+            let mut rows: Vec<UpRow> =
+                network(&plan.created_networks, ["Creating", "Created"], at, now);
             rows.extend(plan.steps.iter().map(container));
             // A network can only be removed once no container is left in it.
             if let Some(last) = all.and_then(|all| all.into_iter().max()) {

@@ -1,6 +1,6 @@
 //! The console's Log tab: one plain sentence for each important event in the run.
 
-use super::{ConsoleLine, tail_start, line};
+use super::{ConsoleLine, line, tail_start};
 use crate::simulation::application::view::outcomes;
 use crate::simulation::narration::view::log_sentence;
 use crate::simulation::run::Run;

@@ -29,8 +29,8 @@ use crate::simulation::playback::view::time_format::seconds;
 use crate::simulation::run::Run;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Time;
-use slotlab_ui_protocol::page::ConsoleTab;
 use slotlab_engine::sim::ClientId;
+use slotlab_ui_protocol::page::ConsoleTab;
 
 /// The maximum number of lines that a tab shows.
 const MAX_LINES: usize = 2000;

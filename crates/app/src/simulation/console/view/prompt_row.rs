@@ -35,8 +35,10 @@ pub(super) fn draw(session: &Session) -> PromptView {
     let remark = if pressed.is_none() { terminal_tab::tip(session, run) } else { None };
     let mut screen = pressed.unwrap_or_else(|| terminal_tab::last(session, run));
     // A program's question is shown as the prompt, not above it.
-    let question =
-        screen.lines.pop_if(|_| screen.is_line_open && !has_ended(run, front)).map(|line| line.text());
+    let question = screen
+        .lines
+        .pop_if(|_| screen.is_line_open && !has_ended(run, front))
+        .map(|line| line.text());
     // Explain a closed connection here, unless the node is still down: that is shown beside the prompt.
     if suggest::was_connection_closed(run)
         && matches!(session.prompt_suggestion(), Some(Suggestion::Line(_)))
@@ -128,7 +130,8 @@ fn redirect_note(session: &Session, run: &Run, lines: &[ConsoleLine]) -> Option<
         return None;
     }
     let Suggestion::Fallback { silent, .. } = session.prompt_suggestion()? else { return None };
-    let description = text(session.page.lang, "shell-sent-on", &[("node", run.name_of(silent).into())]);
+    let description =
+        text(session.page.lang, "shell-sent-on", &[("node", run.name_of(silent).into())]);
     Some(super::line(run, last.at, description, "say"))
 }
 
@@ -178,13 +181,23 @@ fn with_key_hints(session: &Session, entry: PromptView) -> PromptView {
         (false, true) => "shell-key-pauses",
         (false, false) => "shell-key-plays",
     };
-    PromptView { focused_hints: vec![inside], unfocused_hints: vec![("Space", says(space))], playing, ..entry }
+    PromptView {
+        focused_hints: vec![inside],
+        unfocused_hints: vec![("Space", says(space))],
+        playing,
+        ..entry
+    }
 }
 
 /// Adds the search match, the usage hint for a typed line, or the suggestion for an empty one.
 fn with_suggestion(session: &Session, run: &Run, entry: PromptView) -> PromptView {
     if session.console.line_editor.is_searching() {
-        let hint = session.console.line_editor.search_match().map(|found| format!("   {found}")).unwrap_or_default();
+        let hint = session
+            .console
+            .line_editor
+            .search_match()
+            .map(|found| format!("   {found}"))
+            .unwrap_or_default();
         let prompt = word(session.page.lang, "shell-search") + " ";
         return PromptView { prompt, hint, is_searching: true, ..entry };
     }
@@ -203,7 +216,9 @@ fn with_suggestion(session: &Session, run: &Run, entry: PromptView) -> PromptVie
                 NoReplyReason::Paused => "shell-is-frozen",
                 NoReplyReason::Loading => "shell-is-loading",
                 NoReplyReason::Partitioned | NoReplyReason::Unroutable => "shell-is-out-of-reach",
-                NoReplyReason::NotRunning | NoReplyReason::Busy | NoReplyReason::Held => "shell-is-down",
+                NoReplyReason::NotRunning | NoReplyReason::Busy | NoReplyReason::Held => {
+                    "shell-is-down"
+                }
             };
             let at = seconds(run.zero(), since);
             let reason = text(lang, id, &[("node", run.name_of(silent).into()), ("at", at.into())]);
@@ -211,12 +226,22 @@ fn with_suggestion(session: &Session, run: &Run, entry: PromptView) -> PromptVie
             let is_free = !entry.busy && session.lessons.open_lesson().is_none();
             // A user who rewound to ask wants other nodes' replies at that moment, not to play past it.
             let is_stuck = session.is_paused() && !session.undo.history.sent_command_in_past();
-            let resumes_playback = is_free && is_stuck && suggest::last_key_is_still_on(run, silent);
+            let resumes_playback =
+                is_free && is_stuck && suggest::last_key_is_still_on(run, silent);
             let id = if resumes_playback { "shell-let-time-go" } else { "shell-go-on" };
             let label = text(lang, id, &[("node", run.name_of(to).into())]);
-            let container_access = exec_line_for_unreachable(run, silent, session.console.follows_redirects)
-                .map(|line| (word(lang, "shell-inside"), line));
-            PromptView { suggestion: Some(PromptSuggestion { reason, label, resumes_playback, container_access }), ..entry }
+            let container_access =
+                exec_line_for_unreachable(run, silent, session.console.follows_redirects)
+                    .map(|line| (word(lang, "shell-inside"), line));
+            PromptView {
+                suggestion: Some(PromptSuggestion {
+                    reason,
+                    label,
+                    resumes_playback,
+                    container_access,
+                }),
+                ..entry
+            }
         }
     }
 }
@@ -228,7 +253,9 @@ fn shown_prompt(session: &Session, run: &Run, front: Foreground) -> Option<Strin
             let view = run.world().clients().find(|view| view.id == client)?;
             view.prompt.map(str::to_owned)
         }
-        Foreground::NewCli(node) => Some(initial_prompt(&run.cli_invocation(node, session.console.follows_redirects).1)),
+        Foreground::NewCli(node) => {
+            Some(initial_prompt(&run.cli_invocation(node, session.console.follows_redirects).1))
+        }
         Foreground::Shell(at) => Some(shell::current_prompt(run.world(), at)),
     }
 }
@@ -245,7 +272,8 @@ fn node(session: &Session, run: &Run) -> String {
 /// A line that lists the servers' addresses, while there is no cluster yet.
 fn addresses(session: &Session, run: &Run) -> Option<ConsoleLine> {
     let spec = run.world().spec();
-    let made = |ix: &_| run.world().node(*ix).is_some_and(|node| 0 < node.cluster().assigned_count());
+    let made =
+        |ix: &_| run.world().node(*ix).is_some_and(|node| 0 < node.cluster().assigned_count());
     let clustered = spec.containers.iter().any(
         |own| matches!(&own.program, Program::Server(server) if server.config.cluster_enabled),
     );

@@ -23,7 +23,8 @@ pub(super) fn logs(run: &Run, place: usize, logs: &Logs, filters: &[Filter]) -> 
     let printed = run.index().printed();
     let containers = &logs.containers;
     let between = |from: usize, to: usize| {
-        let [from, to] = [from, to].map(|at| printed.partition_point(|output| output.position < at));
+        let [from, to] =
+            [from, to].map(|at| printed.partition_point(|output| output.position < at));
         printed[from..to].iter().filter(|output| containers.contains(&output.container))
     };
     let limit = logs.tail.unwrap_or(MAX_LINES);
@@ -32,7 +33,9 @@ pub(super) fn logs(run: &Run, place: usize, logs: &Logs, filters: &[Filter]) -> 
     let after = between(place, end.max(place));
     let width = containers.iter().map(|&ix| run.container_name(ix).len()).max().unwrap_or(0);
     let shown = before.into_iter().chain(after).filter_map(|output| {
-        let (container, DockerOutput::Line(text)) = (output.container, &output.output) else { return None };
+        let (container, DockerOutput::Line(text)) = (output.container, &output.output) else {
+            return None;
+        };
         let name = match logs.tool {
             DockerTool::Compose => print::log_line(run.container_name(container), width, ""),
             DockerTool::Docker => String::new(),

@@ -3,12 +3,12 @@
 use super::ansi_colors::{AnsiParser, TextStyle, push};
 use super::external_clients::OutsideRequests;
 use super::{
-    ConsoleLine, MAX_LINES, container_names, container_progress, tail_start, line, shell_output,
+    ConsoleLine, MAX_LINES, container_names, container_progress, line, shell_output, tail_start,
 };
 use crate::Session;
-use crate::simulation::console::tips::{Tip, Tips};
 use crate::simulation::console::shell::ShellReply;
 use crate::simulation::console::shell::pipe_filters::Filter;
+use crate::simulation::console::tips::{Tip, Tips};
 use crate::simulation::explanation::view::surprise;
 use crate::simulation::explanation::{command_before, typed_line};
 use crate::simulation::requests::index::is_typed;
@@ -18,10 +18,10 @@ use crate::simulation::run::log_index::until;
 use slotlab_client_tools::cli::OutputPart;
 use slotlab_client_tools::cli::args::ReplyFormat;
 use slotlab_client_tools::cli::format::{as_received, format};
-use slotlab_ui_protocol::page::Page;
-use slotlab_ui_protocol::view::tip::TIP_CLASS;
 use slotlab_engine::sim::{Action, ClientId, Entry, EntryId, EntryKind, EntrySource};
 use slotlab_engine::timeline::RecordedReply;
+use slotlab_ui_protocol::page::Page;
+use slotlab_ui_protocol::view::tip::TIP_CLASS;
 
 /// The maximum number of log entries that are read. One line may take many, such as the dots of a reshard.
 const MAX_ENTRIES: usize = 3 * MAX_LINES;
@@ -39,7 +39,8 @@ pub(super) fn lines(session: &Session, run: &Run) -> Vec<ConsoleLine> {
 /// The sentence below the reply to the last typed line, unless the screen was cleared after it.
 pub(super) fn tip(session: &Session, run: &Run) -> Option<ConsoleLine> {
     let now = run.world().now();
-    let (typed, _) = command_before(run, now).filter(|it| session.console.cleared_until < Some(it.0.id))?;
+    let (typed, _) =
+        command_before(run, now).filter(|it| session.console.cleared_until < Some(it.0.id))?;
     let remark = session.console.tips.for_entry(typed).filter(|it| it.at <= now)?;
     Some(tip_line(&session.page, run, remark))
 }
@@ -96,7 +97,9 @@ pub(super) fn last_without(
     let first = places.partition_point(|&place| place < typed);
     let first = first.max(places.len().saturating_sub(max_entries));
     let mut places = places[first..].to_vec();
-    places.retain(|&place| programs.iter().all(|&it| run.log()[place].source != EntrySource::Client(it)));
+    places.retain(|&place| {
+        programs.iter().all(|&it| run.log()[place].source != EntrySource::Client(it))
+    });
     build_screen(&session.page, run, &places, None)
 }
 
@@ -121,7 +124,9 @@ fn build_screen(page: &Page, run: &Run, places: &[usize], remarks: Option<&Tips>
         }
         if typed_line(&log[place]).is_some() {
             let own = remarks.and_then(|it| it.for_entry(&log[place]));
-            if let Some(previous) = std::mem::replace(&mut due, own).filter(|_| !screen.is_line_open) {
+            if let Some(previous) =
+                std::mem::replace(&mut due, own).filter(|_| !screen.is_line_open)
+            {
                 screen.end_pipe();
                 screen.lines.push(tip_line(page, run, previous));
             }
@@ -157,7 +162,8 @@ impl Screen {
             EntryKind::Action(Action::Type { line: typed, client }) => {
                 self.end_pipe();
                 self.foreground = Some(*client);
-                let asked = self.lines.pop_if(|_| self.is_line_open).map(|question| question.text());
+                let asked =
+                    self.lines.pop_if(|_| self.is_line_open).map(|question| question.text());
                 let prompt = asked.unwrap_or_else(|| run.prompt(entry).to_owned());
                 self.typed(run, entry, prompt, typed);
             }
@@ -214,7 +220,9 @@ impl Screen {
 
     /// Repeats a command above its reply if the reply arrives after a line was typed into another terminal.
     fn repeat_command(&mut self, run: &Run, place: usize) {
-        let (log, EntrySource::Client(client)) = (run.log(), run.log()[place].source) else { return };
+        let (log, EntrySource::Client(client)) = (run.log(), run.log()[place].source) else {
+            return;
+        };
         if self.foreground == Some(client) {
             return;
         }

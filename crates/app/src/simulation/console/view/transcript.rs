@@ -15,8 +15,8 @@ use slotlab_client_tools::cli::args::ReplyFormat;
 use slotlab_client_tools::cli::format::format;
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_common::primitives::{Reply, Time};
-use slotlab_ui_protocol::page::Page;
 use slotlab_engine::sim::{Action, ClientId, Entry, EntryKind, EntrySource};
+use slotlab_ui_protocol::page::Page;
 use std::collections::BTreeSet;
 use std::fmt::Write;
 
@@ -90,7 +90,9 @@ impl TranscriptWriter {
             self.screen.lines.extend(lines);
         };
         match (&entry.kind, entry.source) {
-            (EntryKind::Action(Action::Script { line, .. }), _) if self.last_typed_at != Some(entry.at) => {
+            (EntryKind::Action(Action::Script { line, .. }), _)
+                if self.last_typed_at != Some(entry.at) =>
+            {
                 self.expects_button_client = true;
                 says(&format!("$ {line}"), "cmd");
             }
@@ -103,7 +105,9 @@ impl TranscriptWriter {
             (EntryKind::Action(Action::Command { node, argv }), _) => {
                 says(&format!("{}> {}", run.name_of(*node), argv.join(" ")), "cmd");
             }
-            (EntryKind::Output(output), EntrySource::Client(client)) if self.button_clients.contains(&client) => {
+            (EntryKind::Output(output), EntrySource::Client(client))
+                if self.button_clients.contains(&client) =>
+            {
                 for part in output.parts() {
                     match part {
                         OutputPart::Text(text) => says(&text, "out"),
@@ -137,8 +141,10 @@ impl TranscriptWriter {
         };
         let matters = Importance::Major <= importance(entry) && !follows;
         if let Some(description) = matters.then(|| log_sentence::of(lang, run, entry)).flatten() {
-            self.notes
-                .push(ConsoleLine { prompt: NOTE_PREFIX.into(), ..line(run, entry.at, description, "say") });
+            self.notes.push(ConsoleLine {
+                prompt: NOTE_PREFIX.into(),
+                ..line(run, entry.at, description, "say")
+            });
         }
         if !self.screen.is_line_open && self.screen.pipe.is_none() {
             self.screen.lines.append(&mut self.notes);

@@ -9,19 +9,19 @@ use slotlab_common::i18n::{Arg, Lang, text, word};
 use slotlab_common::model::ServerEvent;
 use slotlab_common::model::profile::AtomicMigration;
 use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::{Argv, Slot, Time, quote};
 use slotlab_engine::node::Node;
 use slotlab_engine::node::commands::keys_of;
 use slotlab_engine::node::slot_migration::MigrationJob;
-use slotlab_common::primitives::{Argv, Slot, Time, quote};
+use slotlab_engine::sim::availability::SlotStatus;
+use slotlab_engine::sim::entry::Cause;
+use slotlab_engine::sim::{EntryKind, EntrySource, Place, SlotAvailability};
 use slotlab_ui_protocol::messages::hashing::HashMessage;
 use slotlab_ui_protocol::messages::{Message, Navigation};
 use slotlab_ui_protocol::page::StageKind;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::explanation::Explanation;
 use slotlab_ui_protocol::view::rich::{self, Rich};
-use slotlab_engine::sim::entry::Cause;
-use slotlab_engine::sim::availability::SlotStatus;
-use slotlab_engine::sim::{EntryKind, Place, SlotAvailability, EntrySource};
 
 /// The maximum number of a command's keys whose slots are explained.
 const MAX_KEYS: usize = 8;
@@ -185,7 +185,12 @@ fn down_reason(lang: Lang, run: &Run, node: ContainerIx, at: Time) -> Option<Ric
         .rev()
         .filter(|entry| entry.at <= at && entry.source == EntrySource::Container(node));
     let entry = own.find(|entry| {
-        matches!(entry.server_event(), Some(ServerEvent::StateFail { .. } | ServerEvent::StateOk | ServerEvent::Started { .. }))
+        matches!(
+            entry.server_event(),
+            Some(
+                ServerEvent::StateFail { .. } | ServerEvent::StateOk | ServerEvent::Started { .. }
+            )
+        )
     })?;
     let description = log_sentence::of(lang, run, entry)
         .filter(|_| matches!(entry.server_event(), Some(ServerEvent::StateFail { .. })))?;

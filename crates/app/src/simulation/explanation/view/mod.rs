@@ -25,7 +25,8 @@ fn answer(session: &Session, run: &Run, question: &Question) -> Option<Explanati
         Question::Tip(description, at) => {
             let all = session.console.tips.all().filter(|it| it.at == *at);
             // The text tells apart the remarks of one moment, but it changes with the language.
-            let remark = all.max_by_key(|it| surprise::tip(lang, run, &it.surprise) == *description)?;
+            let remark =
+                all.max_by_key(|it| surprise::tip(lang, run, &it.surprise) == *description)?;
             let (mut explanation, lesson) = surprise::draw(lang, run, remark);
             explanation.links.extend(lesson.and_then(|it| lesson_link(session, it)));
             return Some(explanation);

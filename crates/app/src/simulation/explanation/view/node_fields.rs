@@ -25,7 +25,8 @@ const FLAGS: [(Flags, &str); 8] = [
 
 /// Builds the explanation of a line that was printed at `at`.
 pub(super) fn draw(lang: Lang, run: &Run, node: &NodeLine, at: Time) -> Explanation {
-    let age = |millis: u64| Arg::from(with_separators(at.unix_ms().saturating_sub(millis) as usize));
+    let age =
+        |millis: u64| Arg::from(with_separators(at.unix_ms().saturating_sub(millis) as usize));
     let args = [
         ("who", run.node_name(node.id).into()),
         ("port", node.address.port.to_string().into()),
@@ -40,8 +41,13 @@ pub(super) fn draw(lang: Lang, run: &Run, node: &NodeLine, at: Time) -> Explanat
     };
     let mut fields: Vec<_> = fixed_fields(node).into_iter().map(explain).collect();
     fields.extend(node.open_slots.iter().map(|open| {
-        let id = either(open.direction == SlotDirection::Migrating, "slots-migrating", "slots-importing");
-        let description = text(lang, id, &[args[0].clone(), ("peer", run.node_name(open.peer).into())]);
+        let id = either(
+            open.direction == SlotDirection::Migrating,
+            "slots-migrating",
+            "slots-importing",
+        );
+        let description =
+            text(lang, id, &[args[0].clone(), ("peer", run.node_name(open.peer).into())]);
         ("slot".into(), open.to_string(), Rich::of(&description))
     }));
     let label = text(lang, "explain-view", &[("view", word(lang, "view-beliefs").into())]);

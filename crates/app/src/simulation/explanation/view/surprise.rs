@@ -1,7 +1,7 @@
 //! Words a [`Surprise`]: one sentence below the reply, and its cause and remedy behind "Why?".
 
-use crate::simulation::console::tips::Tip;
 use crate::simulation::console::shell::address;
+use crate::simulation::console::tips::Tip;
 use crate::simulation::explanation::surprise::{Scope, Surprise};
 use crate::simulation::run::Run;
 use slotlab_common::i18n::{Arg, Lang, text, word};

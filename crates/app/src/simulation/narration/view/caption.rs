@@ -82,8 +82,9 @@ fn of_log(session: &Session, run: &Run) -> Option<(Time, String)> {
     };
     let is_news = |entry: &&Entry| run.zero() <= entry.at || now < run.zero();
     let said = |entry: &Entry| Some((entry.at, log_sentence::of(session.page.lang, run, entry)?));
-    let mut news: Vec<&Entry> =
-        last(Importance::Minor).take_while(|entry| now.micros_since(entry.at) < MINOR_EVENT_US).collect();
+    let mut news: Vec<&Entry> = last(Importance::Minor)
+        .take_while(|entry| now.micros_since(entry.at) < MINOR_EVENT_US)
+        .collect();
     news.arrange_by(|entry| std::cmp::Reverse(importance(entry)));
     let latest = news.into_iter().chain(last(Importance::Major)).filter(is_news).find_map(said);
     // The commands of a removal would read like a failure.

@@ -7,17 +7,17 @@ use crate::Session;
 use crate::simulation::narration::current_story::{NarrationItem, continues_after};
 use crate::simulation::narration::operation_text;
 use crate::simulation::run::Run;
-use slotlab_engine::diagnosis::SelfRecovery;
 use slotlab_common::i18n::text;
 use slotlab_common::model::spec::ContainerIx;
+use slotlab_engine::diagnosis::SelfRecovery;
+use slotlab_engine::sim::{Action, ContainerState};
+use slotlab_engine::story::narrator::Narrator;
+use slotlab_engine::story::{Chapter, ChapterKind, Story, StoryElection, StoryOutcome};
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::view::bar::ControlTab;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::narration::{Vote, Voter};
 use slotlab_ui_protocol::view::rich::Rich;
-use slotlab_engine::sim::{Action, ContainerState};
-use slotlab_engine::story::narrator::Narrator;
-use slotlab_engine::story::{Chapter, ChapterKind, Story, StoryOutcome, StoryElection};
 
 /// The button that helps with a failure: a tested remedy or, without the Failures tab, the one that brings back a
 /// replaced master.
@@ -79,15 +79,18 @@ fn paragraph(session: &Session, text: &str) -> Rich {
 
 /// Who has voted; empty unless a chapter of this kind is part of an election.
 pub(crate) fn voters_in(narrator: &Narrator<'_>, story: &Story, kind: ChapterKind) -> Vec<Voter> {
-    use ChapterKind::{VoteRequest, Promoted, VoteDenied, Vote};
-    let election =
-        story.elections.last().filter(|_| matches!(kind, VoteRequest | Vote | VoteDenied(_) | Promoted));
+    use ChapterKind::{Promoted, Vote, VoteDenied, VoteRequest};
+    let election = story
+        .elections
+        .last()
+        .filter(|_| matches!(kind, VoteRequest | Vote | VoteDenied(_) | Promoted));
     election.map(|election| voters(narrator, election)).unwrap_or_default()
 }
 
 fn voters(narrator: &Narrator<'_>, election: &StoryElection) -> Vec<Voter> {
     let said = narrator.ballots(election).into_iter().zip(&election.masters);
-    said.map(|((name, description), ix)| Voter { name, description, vote: vote(election, *ix) }).collect()
+    said.map(|((name, description), ix)| Voter { name, description, vote: vote(election, *ix) })
+        .collect()
 }
 
 fn vote(election: &StoryElection, master: ContainerIx) -> Vote {

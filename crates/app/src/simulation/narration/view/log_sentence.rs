@@ -4,17 +4,19 @@ use crate::simulation::application::view::wording;
 use crate::simulation::partition::NetworkPartition;
 use crate::simulation::run::Run;
 use slotlab_client_tools::client::ClientConfig;
-use slotlab_common::i18n::{self, Arg, Lang, text, word};
 use slotlab_client_tools::key_set::display_name;
+use slotlab_common::i18n::{self, Arg, Lang, text, word};
 use slotlab_common::model::ServerEvent;
 use slotlab_common::model::action::ScriptMode;
 use slotlab_common::model::key_workload::Traffic;
 use slotlab_common::model::new_address::NewAddress;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Slot;
+use slotlab_engine::script::{describe_write, keys_added, load_report};
+use slotlab_engine::sim::{
+    Action, ClockChange, ContainerEvent, Entry, EntryKind, EntrySource, Place, Rule,
+};
 use slotlab_ui_protocol::messages::partition::{CutDirection, PartitionEffect, Scope};
-use slotlab_engine::script::{keys_added, load_report, describe_write};
-use slotlab_engine::sim::{Action, ClockChange, Entry, EntryKind, ContainerEvent, Place, Rule, EntrySource};
 
 /// The sentence for an entry. `None` for raw output of a terminal or a server, which is not reworded.
 pub fn of(lang: Lang, run: &Run, entry: &Entry) -> Option<String> {
@@ -38,7 +40,9 @@ pub fn of(lang: Lang, run: &Run, entry: &Entry) -> Option<String> {
                 &args,
             ))
         }
-        EntryKind::Server(fact) => Some(i18n::server_event(lang, &who, fact, &|id| run.node_name(id))),
+        EntryKind::Server(fact) => {
+            Some(i18n::server_event(lang, &who, fact, &|id| run.node_name(id)))
+        }
         EntryKind::KeysAdded { written, total } => Some(keys_added(lang, *written, *total)),
         EntryKind::Container(life) => Some(of_container_event(lang, &who, *life)),
         EntryKind::Action(action) => of_action(lang, run, action),
@@ -123,8 +127,12 @@ pub(crate) fn of_action(lang: Lang, run: &Run, action: &Action) -> Option<String
         Action::Resume(ix) => on("did-resume", *ix),
         Action::LoseDisk(ix) => on("did-lose-disk", *ix),
         Action::LosePower(all) => {
-            let names: Vec<String> =
-                run.world().with_namespace_peers(all).into_iter().map(|ix| run.name_of(ix)).collect();
+            let names: Vec<String> = run
+                .world()
+                .with_namespace_peers(all)
+                .into_iter()
+                .map(|ix| run.name_of(ix))
+                .collect();
             Some(text(lang, "did-lose-power", &[("who", names.join(", ").into())]))
         }
         Action::Clock { node, change } => Some(of_clock(lang, &run.name_of(*node), *change)),
@@ -212,7 +220,9 @@ fn of_clock(lang: Lang, who: &str, change: ClockChange) -> String {
 }
 
 fn of_rule(lang: Lang, run: &Run, rule: &Rule) -> String {
-    if let Some(cut) = NetworkPartition::latest(std::iter::once(rule)).filter(|cut| !cut.cut_off.is_empty()) {
+    if let Some(cut) =
+        NetworkPartition::latest(std::iter::once(rule)).filter(|cut| !cut.cut_off.is_empty())
+    {
         if let (Scope::Pair, [one, other]) = (cut.scope, &cut.cut_off[..]) {
             let harm = match cut.effect {
                 Some(PartitionEffect::Delay) => "slow",
@@ -243,7 +253,9 @@ fn of_rule(lang: Lang, run: &Run, rule: &Rule) -> String {
             let names: Vec<String> = places.iter().map(name).collect();
             text(lang, "did-cut-off", &[("who", names.join(", ").into()), ("way", "both".into())])
         }
-        slotlab_engine::sim::PlaceSet::Everyone | slotlab_engine::sim::PlaceSet::AllBut(_) => word(lang, "did-rule"),
+        slotlab_engine::sim::PlaceSet::Everyone | slotlab_engine::sim::PlaceSet::AllBut(_) => {
+            word(lang, "did-rule")
+        }
     }
 }
 

@@ -3,8 +3,8 @@
 use crate::simulation::narration::lost_writes::LostWrites;
 use crate::simulation::run::Run;
 use slotlab_common::i18n::{Arg, Lang};
-use slotlab_ui_protocol::view::rich::{self, Rich};
 use slotlab_engine::sim::history::Operation;
+use slotlab_ui_protocol::view::rich::{self, Rich};
 
 /// The number of writes that are named.
 const MAX_NAMED: usize = 6;
@@ -14,8 +14,11 @@ const MAX_CHARS: usize = 40;
 /// Builds the note. In a copy of the run (`is_copy`) no write is the user's, so only one example is listed.
 pub(crate) fn note(lang: Lang, run: &Run, is_copy: bool) -> Option<Rich> {
     let lost = LostWrites::recent(run)?;
-    let id =
-        if lost.is_takeover && lost.is_still_stored { "hint-lost-in-takeover" } else { "hint-was-lost" };
+    let id = if lost.is_takeover && lost.is_still_stored {
+        "hint-lost-in-takeover"
+    } else {
+        "hint-was-lost"
+    };
     Some(rich::text(lang, id, &args(run, &lost, if is_copy { 1 } else { MAX_NAMED })))
 }
 

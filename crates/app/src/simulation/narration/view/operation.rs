@@ -67,13 +67,21 @@ pub(crate) fn summary(lang: Lang, run: &Run, story: usize) -> Option<StoryCard> 
 
 /// A row of the summary card that has no moment to seek to.
 pub(crate) fn plain_row(label: String, value: String) -> FigureRow {
-    FigureRow { label, value, at: None, moment: String::new(), is_current: false, explanation: String::new() }
+    FigureRow {
+        label,
+        value,
+        at: None,
+        moment: String::new(),
+        is_current: false,
+        explanation: String::new(),
+    }
 }
 
 fn owners(lang: Lang, run: &Run, migration: &Migration) -> String {
     let listed = migration.owners.iter().take(MAX_OWNERS);
-    let mut counts: Vec<String> =
-        listed.map(|(ix, count)| format!("{}: {}", run.name_of(*ix), with_separators(*count))).collect();
+    let mut counts: Vec<String> = listed
+        .map(|(ix, count)| format!("{}: {}", run.name_of(*ix), with_separators(*count)))
+        .collect();
     counts.extend((MAX_OWNERS < migration.owners.len()).then(|| "…".to_owned()));
     text(lang, "move-owners", &[("counts", counts.join(" · ").into())])
 }

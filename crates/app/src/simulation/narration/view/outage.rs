@@ -2,15 +2,15 @@
 
 use crate::Session;
 use crate::simulation::run::Run;
-use slotlab_engine::diagnosis::{Cause, Diagnosis, SelfRecovery, DiagnosisFormatter};
-use slotlab_what_if::hosts::Host;
 use slotlab_common::i18n::{Lang, text};
 use slotlab_common::primitives::Millis;
+use slotlab_engine::diagnosis::{Cause, Diagnosis, DiagnosisFormatter, SelfRecovery};
+use slotlab_engine::story::narrator::Narrator;
+use slotlab_engine::story::present::{event_summary, has_failure, ongoing_outage_text};
+use slotlab_engine::story::{Fault, Story};
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::view::button::Button;
-use slotlab_engine::story::present::{event_summary, has_failure, ongoing_outage_text};
-use slotlab_engine::story::narrator::Narrator;
-use slotlab_engine::story::{Fault, Story};
+use slotlab_what_if::hosts::Host;
 
 const MAX_CAUSES: usize = 3;
 
@@ -21,7 +21,8 @@ pub(crate) fn cause(lang: Lang, run: &Run) -> Option<String> {
 }
 
 pub(crate) fn is_lasting(run: &Run, diagnosis: &Diagnosis) -> bool {
-    diagnosis.self_recovery != SelfRecovery::Yes && has_failure(run.stories(), diagnosis, run.world().now())
+    diagnosis.self_recovery != SelfRecovery::Yes
+        && has_failure(run.stories(), diagnosis, run.world().now())
 }
 
 #[inline(never)]
@@ -57,7 +58,11 @@ pub(crate) fn status(narrator: &Narrator<'_>, run: &Run) -> Option<String> {
 
 /// The sentence that a manual failover was aborted. Empty for any other story.
 pub(crate) fn aborted_sentence(narrator: &Narrator<'_>, story: &Story) -> String {
-    if story.fault == Fault::ManualFailover { narrator.stuck_sentence(story) } else { String::new() }
+    if story.fault == Fault::ManualFailover {
+        narrator.stuck_sentence(story)
+    } else {
+        String::new()
+    }
 }
 
 /// Formats a story as text, followed by the [`status`] if the teller's time is the cursor's.

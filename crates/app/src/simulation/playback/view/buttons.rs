@@ -4,11 +4,11 @@ pub use slotlab_ui_protocol::view::transport::{Transport, speed_text};
 
 use super::time_format;
 use crate::Session;
+use crate::formats::part_view::Control;
 use crate::simulation::run::Run;
 use slotlab_common::i18n::{text, word};
 use slotlab_common::primitives::{Millis, Time};
 use slotlab_ui_protocol::messages::speed::{FIXED_SPEEDS, PlaybackSpeed};
-use crate::formats::part_view::Control;
 
 /// The state of the playback buttons.
 pub fn draw(session: &Session) -> Transport {

@@ -12,8 +12,8 @@ use slotlab_client_tools::client::{ClientConfig, Library, Preset};
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_common::model::{Config, Profile};
 use slotlab_common::primitives::Millis;
-use slotlab_ui_protocol::view::button::Button;
 use slotlab_engine::story::Fault;
+use slotlab_ui_protocol::view::button::Button;
 
 const NODE_TIMEOUTS_S: [u64; 7] = [1, 2, 5, 10, 15, 30, 60];
 
@@ -103,7 +103,9 @@ impl Choices<'_> {
     /// The value in the original and in the replay.
     pub(super) fn settings(&self) -> [String; 2] {
         let own = match (self.change, self.client()) {
-            (Change::NodeTimeout(_), _) => wording::configured_time(self.lang, node_timeout(self.original)),
+            (Change::NodeTimeout(_), _) => {
+                wording::configured_time(self.lang, node_timeout(self.original))
+            }
             (Change::Server(_), _) => server_version::label(self.profile()),
             (Change::FullCoverage(_), _) => {
                 let is_on = server_config(self.original).is_some_and(|it| it.require_full_coverage);
@@ -111,7 +113,9 @@ impl Choices<'_> {
             }
             (_, None) => word(self.lang, "replay-no-application"),
             (Change::Client(_), Some(own)) => wording::client(self.lang, &own),
-            (Change::OtherSide, Some(_)) => self.side(is_behind_partition(self.original, self.incident)),
+            (Change::OtherSide, Some(_)) => {
+                self.side(is_behind_partition(self.original, self.incident))
+            }
         };
         [own, self.name(self.change)]
     }

@@ -9,15 +9,15 @@ use crate::simulation::application::view::wording;
 use crate::simulation::narration::view::log_sentence;
 use crate::simulation::run::Run;
 use crate::simulation::run::incident::{ApplicationImpact, Downtime, cluster_downtime};
+use choices::Choices;
 use slotlab_common::i18n::{Lang, moment, text, word};
 use slotlab_common::primitives::Time;
+use slotlab_engine::sim::Action;
+use slotlab_engine::story::{Fault, StoryOutcome};
 use slotlab_ui_protocol::messages::application::ReplayMessage;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::replay::{ComparedRun, DowntimeRow, ReplayView};
 use slotlab_ui_protocol::view::writes::WriteFlag;
-use slotlab_engine::sim::Action;
-use slotlab_engine::story::{Fault, StoryOutcome};
-use choices::Choices;
 
 const MAX_NAMED: usize = 8;
 const MAX_TICKS: u64 = 6;

@@ -88,7 +88,8 @@ fn checksums(world: &World) -> Vec<u16> {
         for (key, _) in node.keyspace().entries() {
             let checksum = checksum(hash_tag(key));
             let source = cluster.importing(Slot::of_checksum(checksum));
-            let source = source.and_then(|it| world.node(world.container_of_any_id(cluster.peer(it).id())?));
+            let source =
+                source.and_then(|it| world.node(world.container_of_any_id(cluster.peer(it).id())?));
             if source.is_none_or(|source| source.keyspace().get(key).is_none()) {
                 all.push(checksum);
             }

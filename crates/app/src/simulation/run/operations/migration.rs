@@ -41,9 +41,9 @@ impl Migration {
         sample: &Sample,
     ) -> Option<(ContainerIx, Migration)> {
         let jobs = world.nodes().flat_map(|(_, node)| node.slot_migrations());
-        let atomic = jobs
-            .filter(|job| !before.jobs.contains(&job.id))
-            .find_map(|job| world.container_of_any_id(job.source).zip(world.container_of_any_id(job.target)));
+        let atomic = jobs.filter(|job| !before.jobs.contains(&job.id)).find_map(|job| {
+            world.container_of_any_id(job.source).zip(world.container_of_any_id(job.target))
+        });
         let (source, target) = atomic
             .or_else(|| sample.transfers(before).first().map(|it| (it.from, it.to)))
             .or_else(|| endpoints(world, &newly_open(before, sample)))?;

@@ -11,15 +11,15 @@ pub(crate) mod progress;
 pub(crate) mod sample;
 
 use super::Run;
-use slotlab_common::model::spec::ContainerIx;
-use slotlab_common::primitives::{Millis, Time};
-use slotlab_engine::sim::{Entry, World};
-use slotlab_engine::timeline::Timeline;
 use baseline::Baseline;
 use join::Join;
 use migration::Migration;
 use progress::MoveProgress;
 use sample::{Program, Sample, Transfer, running_manager};
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::{Millis, Time};
+use slotlab_engine::sim::{Entry, World};
+use slotlab_engine::timeline::Timeline;
 use std::sync::Arc;
 
 /// The story index of the first operation. Those below are failures.

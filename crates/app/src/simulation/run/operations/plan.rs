@@ -2,7 +2,9 @@
 
 use super::sample::Transfer;
 use slotlab_client_tools::cli::args::{self, ClusterOptions, atof};
-use slotlab_client_tools::manager::balance::{SlotShare, compute_balances, distribute_remainder, transfers};
+use slotlab_client_tools::manager::balance::{
+    SlotShare, compute_balances, distribute_remainder, transfers,
+};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::order::Arrange;
 use slotlab_common::primitives::{NodeId, SlotSet};

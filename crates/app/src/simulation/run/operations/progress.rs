@@ -44,7 +44,14 @@ impl MoveProgress<'_> {
         };
         let moved_keys =
             if end.is_some() { migration.moved_keys } else { moved_key_count(world, &moved) };
-        Some(MoveProgress { started_at: operation.started_at(), end, moved, moved_keys, planned, baseline })
+        Some(MoveProgress {
+            started_at: operation.started_at(),
+            end,
+            moved,
+            moved_keys,
+            planned,
+            baseline,
+        })
     }
 
     pub(crate) fn is_active(&self) -> bool {

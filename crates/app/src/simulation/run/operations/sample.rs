@@ -2,8 +2,8 @@
 //! and slot migrations.
 
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_engine::node::Node;
 use slotlab_common::primitives::{NodeId, Slot, SlotSet, Time};
+use slotlab_engine::node::Node;
 use slotlab_engine::sim::key_census::migrated_keys;
 use slotlab_engine::sim::{Action, ClientId, Entry, EntryKind, EntrySource, World};
 

@@ -3,8 +3,8 @@
 use crate::simulation::run::Run;
 use slotlab_common::i18n::{Arg, Lang, text};
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_engine::node::slot_migration::MigrationJob;
 use slotlab_common::primitives::Time;
+use slotlab_engine::node::slot_migration::MigrationJob;
 
 /// An atomic migration, with its jobs on the source and the target, as far as these nodes still have them.
 pub(crate) struct AtomicMigration<'a> {
@@ -21,7 +21,9 @@ pub(crate) fn all(run: &Run) -> Vec<AtomicMigration<'_>> {
     let world = run.world();
     let mut all: Vec<AtomicMigration<'_>> = Vec::new();
     for job in world.nodes().flat_map(|(_, node)| node.slot_migrations()) {
-        let Some((source, target)) = world.container_of_any_id(job.source).zip(world.container_of_any_id(job.target)) else {
+        let Some((source, target)) =
+            world.container_of_any_id(job.source).zip(world.container_of_any_id(job.target))
+        else {
             continue;
         };
         let at = all.iter().position(|known| known.job.id == job.id).unwrap_or_else(|| {

@@ -6,13 +6,13 @@
 use crate::simulation::current_client::Obstacle;
 use crate::simulation::run::Run;
 use crate::simulation::run::formation::is_forming;
-use slotlab_engine::diagnosis::has_never_synced;
 use slotlab_common::i18n::{Arg, Lang, text, word};
 use slotlab_common::model::spec::{Container, ContainerIx, Program};
 use slotlab_common::primitives::Slot;
 use slotlab_common::primitives::order::Arrange;
-use slotlab_engine::sim::key_census::Viewpoint;
+use slotlab_engine::diagnosis::has_never_synced;
 use slotlab_engine::sim::availability::{SlotAvailability, SlotStatus};
+use slotlab_engine::sim::key_census::Viewpoint;
 use slotlab_engine::sim::{ContainerState, World};
 
 /// The content of the status pill.

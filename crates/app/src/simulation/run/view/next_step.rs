@@ -7,11 +7,11 @@ use slotlab_client_tools::compose::{DiagnosticCode, Severity};
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_common::model::Spec;
 use slotlab_common::primitives::Slot;
+use slotlab_engine::sim::ContainerState::{Created, Exited, Loading, Starting};
 use slotlab_ui_protocol::messages::lab::FileChange;
 use slotlab_ui_protocol::messages::{ConsoleMessage, Message, PlaybackMessage, ProjectMessage};
 use slotlab_ui_protocol::page::{Panel, Topic};
 use slotlab_ui_protocol::view::button::Button;
-use slotlab_engine::sim::ContainerState::{Created, Exited, Loading, Starting};
 
 const MIN_MASTERS: usize = 3;
 
@@ -91,7 +91,10 @@ fn file_problem(session: &Session) -> Option<Advice> {
     let mut needed = files.compose_file().map(|(path, _)| path).into_iter().chain(configs);
     if let Some(path) = needed.find(|path| files.get(path).is_some_and(|it| it.trim().is_empty())) {
         let description = text(lang, "next-fill", &[("name", path.into())]);
-        return Some(Advice { text: description, buttons: vec![file_button(lang, "next-open", path)] });
+        return Some(Advice {
+            text: description,
+            buttons: vec![file_button(lang, "next-open", path)],
+        });
     }
     missing_files(session).or_else(|| {
         let error = reading.diagnostics.iter().find(|it| it.severity() == Severity::Error);
@@ -140,7 +143,8 @@ fn missing_files(session: &Session) -> Option<Advice> {
         }
         None => file_button(lang, "file-make", first),
     };
-    let description = format!("{} {}", missing_sentence(lang, &paths), word(lang, "next-conf-effect"));
+    let description =
+        format!("{} {}", missing_sentence(lang, &paths), word(lang, "next-conf-effect"));
     Some(Advice { text: description, buttons: vec![button] })
 }
 

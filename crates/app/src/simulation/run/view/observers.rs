@@ -1,6 +1,6 @@
 //! Counts the PFAIL and FAIL flags for a node's badge. Only the running nodes on the majority side are counted.
 
-use super::server_state::{Member, Members, FailureFlags, NodeTableEntry};
+use super::server_state::{FailureFlags, Member, Members, NodeTableEntry};
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_common::model::message::Flags;
 use slotlab_common::primitives::NodeId;

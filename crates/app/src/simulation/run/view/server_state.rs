@@ -7,12 +7,12 @@ use crate::simulation::run::log_index::until;
 use slotlab_common::model::message::Flags;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::model::{Epoch, ServerEvent};
-use slotlab_engine::node::Node;
-use slotlab_engine::node::cluster::PeerIx;
 use slotlab_common::primitives::order::Gather;
 use slotlab_common::primitives::{NodeId, SlotSet, Time};
+use slotlab_engine::node::Node;
+use slotlab_engine::node::cluster::PeerIx;
 use slotlab_engine::sim::availability::{NoReplyReason, SlotStatus};
-use slotlab_engine::sim::{ContainerState, EntryKind, PlaceSet, Place, RuleEffect, World};
+use slotlab_engine::sim::{ContainerState, EntryKind, Place, PlaceSet, RuleEffect, World};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -144,7 +144,8 @@ impl Member<'_> {
     }
     /// Whether it has received CLUSTER MEET and its first handshake is under way.
     pub(crate) fn is_joining(&self) -> bool {
-        self.is_alone() && matches!(self.node_table, NodeTable::Live(node, _) if 1 < node.cluster().known_count())
+        self.is_alone()
+            && matches!(self.node_table, NodeTable::Live(node, _) if 1 < node.cluster().known_count())
     }
     /// Whether it runs, and knows only itself.
     pub fn is_alone(&self) -> bool {
@@ -209,7 +210,8 @@ impl<'a> Members<'a> {
     }
     /// Indexes these servers, and fills in `theirs` for each one that does not respond.
     pub fn new(members: Vec<Member<'a>>) -> Members<'a> {
-        let doubted = members.iter().flat_map(|member| member.failing_peers.iter().map(|line| line.id));
+        let doubted =
+            members.iter().flat_map(|member| member.failing_peers.iter().map(|line| line.id));
         let doubted = doubted.gather();
         let places = members.iter().enumerate().rev();
         let places = places.filter_map(|(place, member)| Some((member.id?, place))).gather();
@@ -256,7 +258,8 @@ impl<'a> Members<'a> {
         }
         let theirs = about.entry_from_peers.as_ref();
         // If a replica died before announcing its role, the others see it as a master without slots.
-        let unheard = |line: &&NodeTableEntry| line.slots.is_empty() && !line.flags.has(Flags::REPLICA);
+        let unheard =
+            |line: &&NodeTableEntry| line.slots.is_empty() && !line.flags.has(Flags::REPLICA);
         let last = about.saved_entry.as_ref();
         match (theirs, last) {
             (Some(line), Some(last)) if unheard(&line) && last.flags.has(Flags::REPLICA) => {
@@ -287,17 +290,23 @@ fn member<'a>(run: &'a Run, name: &str, ix: ContainerIx) -> Member<'a> {
         state: state(world, ix),
         is_isolated: is_isolated(world, ix),
         own_entry: of(PeerIx::MYSELF),
-        failing_peers: node.into_iter().flat_map(|node| node.cluster().failing_peers()).filter_map(of).collect(),
+        failing_peers: node
+            .into_iter()
+            .flat_map(|node| node.cluster().failing_peers())
+            .filter_map(of)
+            .collect(),
         node_table: node.map_or(NodeTable::None, |node| NodeTable::Live(node, world.now())),
         entry_from_peers: None,
         is_link_up: node.is_some_and(|node| node.replication().link_is_up()),
-        saved_entry: world.last_myself_line(ix).filter(|_| node.is_none()).map(|line| NodeTableEntry {
-            id: line.id,
-            flags: line.flags,
-            reports: 0,
-            master: line.master,
-            config_epoch: line.config_epoch,
-            slots: Arc::new(line.slots),
+        saved_entry: world.last_myself_line(ix).filter(|_| node.is_none()).map(|line| {
+            NodeTableEntry {
+                id: line.id,
+                flags: line.flags,
+                reports: 0,
+                master: line.master,
+                config_epoch: line.config_epoch,
+                slots: Arc::new(line.slots),
+            }
         }),
         candidate: candidate(run, ix),
     }
@@ -338,7 +347,9 @@ fn candidate(run: &Run, ix: ContainerIx) -> Option<Candidate> {
     let mut heard = None;
     for &place in mine.iter().rev().take(64) {
         match &log[place].kind {
-            EntryKind::Server(ServerEvent::VoteReceived { votes, .. }) => heard = heard.or(Some(*votes)),
+            EntryKind::Server(ServerEvent::VoteReceived { votes, .. }) => {
+                heard = heard.or(Some(*votes))
+            }
             // A candidate gives up if it has too few votes by then. In Redis: `auth_timeout`.
             EntryKind::Server(ServerEvent::ElectionStarted { .. })
                 if timeout < run.world().now().micros_since(log[place].at) =>
@@ -350,7 +361,9 @@ fn candidate(run: &Run, ix: ContainerIx) -> Option<Candidate> {
                 return Some(Candidate { epoch: epoch.0, votes, needed: *needed });
             }
             EntryKind::Server(
-                ServerEvent::ElectionWon { .. } | ServerEvent::Promoted { .. } | ServerEvent::BecameReplica { .. },
+                ServerEvent::ElectionWon { .. }
+                | ServerEvent::Promoted { .. }
+                | ServerEvent::BecameReplica { .. },
             )
             | EntryKind::Container(_) => return None,
             _ => {}

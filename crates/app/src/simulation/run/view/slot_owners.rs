@@ -2,8 +2,8 @@
 
 use super::server_state::Members;
 use crate as app;
-use slotlab_engine::node::Node;
 use slotlab_common::primitives::order::Arrange;
+use slotlab_engine::node::Node;
 use slotlab_engine::sim::availability::{SlotAvailability, SlotStatus};
 
 /// A range of consecutive slots with the same owner and the same answer to clients.

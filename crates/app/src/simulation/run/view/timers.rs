@@ -75,7 +75,9 @@ fn election(run: &Run, member: &Member) -> Option<Timer> {
                     elapsed.0 <= total.0 + CRON_INTERVAL.0 && has_failed_master(run, member);
                 return is_pending.then(|| Timer { kind, elapsed: elapsed.min(total), total });
             }
-            EntryKind::Server(ServerEvent::ElectionStarted { .. } | ServerEvent::Promoted { .. })
+            EntryKind::Server(
+                ServerEvent::ElectionStarted { .. } | ServerEvent::Promoted { .. },
+            )
             | EntryKind::Container(_) => {
                 break;
             }

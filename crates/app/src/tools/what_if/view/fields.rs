@@ -1,6 +1,9 @@
 //! Builds the form fields of "What if": the options of the open tool, and the assumptions that all tools share.
 
-use crate::tools::what_if::options::{ASSUMPTIONS, DEFAULT_CHECK, DEFAULT_DIRECTIVE, DEFAULT_SEARCH_RUNS, NO_FAULTS, OTHER, Options, Tool};
+use crate::tools::what_if::options::{
+    ASSUMPTIONS, DEFAULT_CHECK, DEFAULT_DIRECTIVE, DEFAULT_SEARCH_RUNS, NO_FAULTS, OTHER, Options,
+    Tool,
+};
 use slotlab_client_tools::client::config::changed_options;
 use slotlab_client_tools::client::{ClientConfig, ClientOption, Library, OptionValue, Preset};
 use slotlab_common::i18n::{Lang, word};
@@ -10,7 +13,10 @@ use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::what_if::{Field, TextArea, WhatIfView};
 use slotlab_what_if::analysis::output::search::goal_label;
 use slotlab_what_if::analysis::output::{case_title, scope};
-use slotlab_what_if::analysis::{CLIENT, CLIENT_OPTION, Case, Cluster, Fault, Goal, LATENCY, NODE_TIMEOUT, OPTIONAL_FAULTS, REPLICAS, SearchFault, default_values, option_setting};
+use slotlab_what_if::analysis::{
+    CLIENT, CLIENT_OPTION, Case, Cluster, Fault, Goal, LATENCY, NODE_TIMEOUT, OPTIONAL_FAULTS,
+    REPLICAS, SearchFault, default_values, option_setting,
+};
 
 const ASSUMPTION_LABELS: [&str; 4] = [
     "what-if-field-node-timeout",

@@ -13,16 +13,16 @@ use super::task::Task;
 use crate::Session;
 use crate::links;
 use crate::links::length_warning;
+use crate::tools::what_if::plot::{Dot, Plot, RADIUS, circle};
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_common::model::spec::ContainerIx;
+use slotlab_engine::timeline::link::MAX_LINK_LEN;
 use slotlab_ui_protocol::messages::what_if::WhatIfMessage;
 use slotlab_ui_protocol::messages::{Message, PageMessage, ShareMessage};
 use slotlab_ui_protocol::page::{Dialog, Topic};
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::diagram::{Diagram, Shape, Table, Target};
 use slotlab_ui_protocol::view::what_if::{Field, WhatIfView};
-use slotlab_engine::timeline::link::MAX_LINK_LEN;
-use crate::tools::what_if::plot::{Dot, Plot, RADIUS, circle};
 use slotlab_what_if::analysis::output::{self, case_title};
 use slotlab_what_if::analysis::{Analysis, Cluster, Comparison, Fault, Host, Placement, Search};
 

@@ -10,7 +10,9 @@ use slotlab_ui_protocol::messages::what_if::WhatIfMessage;
 use slotlab_ui_protocol::messages::{Message, ShareMessage};
 use slotlab_ui_protocol::view::what_if::{Field, WhatIfView};
 use slotlab_what_if::analysis::output::headline::Headline;
-use slotlab_what_if::analysis::output::rehearsal::{assumptions, headline, intro, run_title, tables};
+use slotlab_what_if::analysis::output::rehearsal::{
+    assumptions, headline, intro, run_title, tables,
+};
 use slotlab_what_if::analysis::{Analysis, Cluster, Rehearsal};
 
 pub(super) fn add_form(view: &mut WhatIfView, session: &Session) {

@@ -42,12 +42,17 @@ pub(super) fn add<'a>(
         add_fix(view, lang, report, session.screen().has_site_links);
         view.run.extend(session.tools.what_if.advised_options().map(|options| Button {
             is_on: true,
-            ..button(lang, "what-if-use-advice", WhatIfMessage::Choose(CLIENT_OPTION.into(), options))
+            ..button(
+                lang,
+                "what-if-use-advice",
+                WhatIfMessage::Choose(CLIENT_OPTION.into(), options),
+            )
         }));
     }
     let now = session.run.as_ref().map(|run| (run.instance_id(), run.user_actions()));
     let applied = session
-        .tools.what_if
+        .tools
+        .what_if
         .applied
         .as_ref()
         .filter(|it| Some(it.run) == now && session.undo.history.undone.is_empty());

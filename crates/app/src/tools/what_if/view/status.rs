@@ -44,7 +44,9 @@ pub(super) fn add(
         Some(_) if !is_current => (word(lang, "what-if-outdated"), true),
         Some(TaskState::Waiting) => (text(lang, "what-if-large", &args), false),
         Some(TaskState::Cancelled) => (text(lang, "what-if-cancelled", &args), true),
-        _ if is_running && MIN_SHOWN_ESTIMATE < estimate => (text(lang, "what-if-large", &args), false),
+        _ if is_running && MIN_SHOWN_ESTIMATE < estimate => {
+            (text(lang, "what-if-large", &args), false)
+        }
         _ if is_running => (word(lang, "what-if-running"), false),
         _ => (String::new(), false),
     };
@@ -73,7 +75,8 @@ fn add_error(view: &mut WhatIfView, session: &Session, error: &TaskError) {
         view.title = word(lang, "what-if-title-no-verdict");
     }
     let (TaskError::Analysis(error), Some(run)) = (error, &session.run) else { return };
-    let is_listed = run.is_as_pasted() && !slotlab_client_tools::paste::gaps(run.initial_spec()).is_empty();
+    let is_listed =
+        run.is_as_pasted() && !slotlab_client_tools::paste::gaps(run.initial_spec()).is_empty();
     let cause = if is_listed {
         Some(outage::sentences(lang, run, &run.diagnosis()))
     } else {

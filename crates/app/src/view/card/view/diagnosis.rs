@@ -3,8 +3,8 @@
 use super::sentences::join;
 use super::source::{Draft, Source, action};
 use crate::controls::diagnosis::view::remedy_commands;
-use slotlab_engine::diagnosis::{Cause, DiagnosisFormatter};
 use slotlab_common::i18n::{text, word};
+use slotlab_engine::diagnosis::{Cause, DiagnosisFormatter};
 use slotlab_ui_protocol::messages::{Message, PageMessage, ShareMessage};
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::button::Button;
@@ -20,7 +20,8 @@ pub(super) fn draw(source: &Source<'_>) -> Option<Draft> {
 fn open(source: &Source<'_>) -> Option<Draft> {
     let (run, lang, view) = (source.run, source.lang, source.view.diagnosis.as_ref()?);
     let (card, diagnosis) = (view.card.as_ref()?, run.diagnosis());
-    let title = DiagnosisFormatter { lang, name: &|ix| run.name_of(ix) }.title(diagnosis.causes().next()?);
+    let title =
+        DiagnosisFormatter { lang, name: &|ix| run.name_of(ix) }.title(diagnosis.causes().next()?);
     let description = join([card.findings.first()?.cause.clone(), card.waiting.clone()]);
     let mut draft = Draft::new(CardKind::Diagnosis, title, Rich::of(&description));
     // Votes explain nothing while no server runs.
@@ -59,7 +60,8 @@ fn open(source: &Source<'_>) -> Option<Draft> {
 pub(super) fn shared_network(source: &Source<'_>) -> Option<Draft> {
     let (run, lang) = (source.run, source.lang);
     run.world().nodes().find(|(ix, _)| run.world().has_lost_network(*ix))?;
-    let (diagnosis, wording) = (run.diagnosis(), DiagnosisFormatter { lang, name: &|ix| run.name_of(ix) });
+    let (diagnosis, wording) =
+        (run.diagnosis(), DiagnosisFormatter { lang, name: &|ix| run.name_of(ix) });
     let cause = diagnosis.causes().find(|it| matches!(it, Cause::SharedNetwork { .. }))?;
     Some(Draft::new(CardKind::Diagnosis, wording.title(cause), Rich::of(&wording.cause(cause))))
 }

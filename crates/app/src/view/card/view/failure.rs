@@ -13,15 +13,15 @@ use crate::view::card::subject::{Status, known_story};
 use crate::view::playground::next_message;
 use slotlab_common::i18n::{text, word};
 use slotlab_common::model::spec::ContainerIx;
+use slotlab_engine::sim::ContainerState;
+use slotlab_engine::sim::history::{ClientKind, Outcome};
+use slotlab_engine::story::narrator::Narrator;
+use slotlab_engine::story::{ChapterKind, Fault, Metric, Story, StoryOutcome};
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::messages::partition::PartitionMessage;
 use slotlab_ui_protocol::view::bar::{ControlTab, Section};
 use slotlab_ui_protocol::view::card::{ActionStyle, Block, CardKind};
 use slotlab_ui_protocol::view::rich::{self, Rich, RichPiece};
-use slotlab_engine::sim::ContainerState;
-use slotlab_engine::sim::history::{ClientKind, Outcome};
-use slotlab_engine::story::narrator::Narrator;
-use slotlab_engine::story::{ChapterKind, Fault, Metric, Story, StoryOutcome};
 
 pub(super) fn chapter(
     source: &Source<'_>,
@@ -36,8 +36,11 @@ pub(super) fn chapter(
     let chapter = story.chapters.get(nth)?;
     let mut draft = with_narrator(source.session, source.run, |narrator| {
         let told = narrator.chapter(&story, chapter);
-        let mut draft =
-            Draft::new(CardKind::Chapter, told.title, Rich::of_narration(source.lang, &told.description));
+        let mut draft = Draft::new(
+            CardKind::Chapter,
+            told.title,
+            Rich::of_narration(source.lang, &told.description),
+        );
         let voters = chapter_text::voters_in(narrator, &story, chapter.kind);
         draft.card.block = (!voters.is_empty()).then_some(Block::Voters(voters));
         draft
@@ -90,7 +93,9 @@ fn describe_restart(source: &Source<'_>, story: &Story, kind: ChapterKind, draft
     let is_awaited = is_first || matches!(kind, ChapterKind::Suspected | ChapterKind::MarkedFail);
     let id = match world.node(story.node).map(|it| it.cluster()) {
         _ if !matches!(story.fault, Fault::Died | Fault::Stopped) => return,
-        None if is_awaited && world.state(story.node) == ContainerState::Starting => "card-starting",
+        None if is_awaited && world.state(story.node) == ContainerState::Starting => {
+            "card-starting"
+        }
         Some(it) if is_first && it.known_count() == 1 && it.me().slots().is_empty() => {
             "card-restarted-empty"
         }
@@ -195,7 +200,12 @@ fn describe_total_outage(source: &Source<'_>, story: &Story, draft: &mut Draft) 
     }
 }
 
-fn took_over(source: &Source<'_>, narrator: &Narrator<'_>, story: &Story, by: ContainerIx) -> Draft {
+fn took_over(
+    source: &Source<'_>,
+    narrator: &Narrator<'_>,
+    story: &Story,
+    by: ContainerIx,
+) -> Draft {
     let (run, lang) = (source.run, source.lang);
     let mut args = narrator.common_args(story);
     let duration = story.settled_at().unwrap_or(narrator.now).micros_since(story.began);
@@ -217,7 +227,8 @@ fn took_over(source: &Source<'_>, narrator: &Narrator<'_>, story: &Story, by: Co
         }
     };
     let is_alone = run.replica_of(by).is_none() && story.fault != Fault::ManualFailover;
-    let description = join([keys].into_iter().chain(is_alone.then(|| word(lang, "card-no-replica"))));
+    let description =
+        join([keys].into_iter().chain(is_alone.then(|| word(lang, "card-no-replica"))));
     let mut draft = Draft::new(
         CardKind::Summary,
         text(lang, "card-replaced", &args),
@@ -254,9 +265,12 @@ pub(super) fn lost_writes(source: &Source<'_>) -> Option<Draft> {
     let mut description = rich::text(lang, id, &args);
     let is_replica = run.world().node(lost.last.node).is_some_and(|it| it.cluster().is_replica());
     if lost.is_takeover && is_replica && !lost.is_still_stored {
-        description.0.push(RichPiece::Text(format!(" {}", text(lang, "card-write-lost.dropped", &args))));
+        description
+            .0
+            .push(RichPiece::Text(format!(" {}", text(lang, "card-write-lost.dropped", &args))));
     }
-    let mut draft = Draft::new(CardKind::LostWrites, text(lang, "card-write-lost", &args), description);
+    let mut draft =
+        Draft::new(CardKind::LostWrites, text(lang, "card-write-lost", &args), description);
     if MAX_NAMED < lost.writes.len() {
         draft.paragraphs.extend(source.view.hints.lost_writes.clone());
     }

@@ -26,7 +26,9 @@ use slotlab_ui_protocol::messages::speed::PlaybackSpeed;
 use slotlab_ui_protocol::messages::{Message, PlaybackMessage};
 use slotlab_ui_protocol::page::NarrationPace;
 use slotlab_ui_protocol::view::button::Button;
-use slotlab_ui_protocol::view::card::{ActionStyle, Block, Card, CardAction, CardKind, CardPlacement};
+use slotlab_ui_protocol::view::card::{
+    ActionStyle, Block, Card, CardAction, CardKind, CardPlacement,
+};
 use slotlab_ui_protocol::view::rich::Rich;
 use source::{Draft, Source};
 
@@ -176,7 +178,8 @@ fn finish(session: &Session, view: &View, draft: Draft) -> Card {
     let is_brisk = card.kind == CardKind::Chapter
         && session.playback.playing
         && session.playback.auto_speed.is_fast();
-    let [title, description] = aria_label.unwrap_or_else(|| [card.title.clone(), card.text.to_text()]);
+    let [title, description] =
+        aria_label.unwrap_or_else(|| [card.title.clone(), card.text.to_text()]);
     let mut parts = vec![sentences::with_full_stop(&title)];
     if !has_live_counts && !is_brisk {
         parts.push(description);

@@ -7,17 +7,20 @@ use crate::controls::keys::{DEFAULT_PATTERN, actions};
 use crate::controls::view::node_actions;
 use crate::session::screen::panel_placement;
 use crate::simulation::narration::view::change_text;
-use crate::simulation::narration::view::initial_caption::{describe_cluster, has_node_without_cluster};
+use crate::simulation::narration::view::initial_caption::{
+    describe_cluster, has_node_without_cluster,
+};
 use crate::simulation::narration::view::log_sentence;
 use crate::simulation::run::changes::Change;
 use crate::simulation::run::view::next_step::Advice;
 use crate::simulation::run::view::server_state::Members;
 use crate::{Notice, Session};
-use slotlab_common::i18n::{text, word};
 use slotlab_client_tools::key_set::KeySet;
+use slotlab_common::i18n::{text, word};
 use slotlab_common::model::ServerEvent;
 use slotlab_common::model::server_event::ReplicaReason;
 use slotlab_common::model::spec::ContainerIx;
+use slotlab_engine::sim::EntrySource;
 use slotlab_ui_protocol::messages::{Message, PageMessage, PlaybackMessage};
 use slotlab_ui_protocol::page::Panels;
 use slotlab_ui_protocol::view::bar::{ControlTab, PanelPlacement, Section};
@@ -25,7 +28,6 @@ use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::card::{ActionStyle, CardKind};
 use slotlab_ui_protocol::view::keys_panel::KeysMessage;
 use slotlab_ui_protocol::view::rich::{self, Rich};
-use slotlab_engine::sim::EntrySource;
 
 /// The most important fact about the keys, in two sentences.
 pub(super) fn headline(source: &Source<'_>) -> [String; 2] {
@@ -100,8 +102,11 @@ pub(super) fn replica_move(source: &Source<'_>, index: usize) -> Option<Draft> {
         ("who", run.name_of(replica).into()),
         ("master", run.name_of(run.world().container_of_any_id(*master)?).into()),
     ];
-    let id =
-        if *why == ReplicaReason::Migrated { "card-replica-migrated" } else { "card-replica-moved" };
+    let id = if *why == ReplicaReason::Migrated {
+        "card-replica-migrated"
+    } else {
+        "card-replica-moved"
+    };
     let alone =
         run.world().availability().owners().into_iter().filter(|it| run.replica_of(*it).is_none());
     let alone: Vec<_> = alone.map(|it| run.name_of(it)).collect();
@@ -145,7 +150,7 @@ pub(super) fn action(source: &Source<'_>, index: usize) -> Option<Draft> {
     let has_cluster = !source.run.world().availability().owners().is_empty();
     let state = match source.run.key_census().total().total() {
         0 if has_cluster && has_node_without_cluster(source.run) => {
-            with_full_stop(&source.view.top.state)
+            with_full_stop(&source.view.top_bar.state)
         }
         0 => describe_cluster(source.lang, source.run),
         _ => join(headline(source)),
@@ -161,7 +166,7 @@ pub(super) fn start(source: &Source<'_>) -> Draft {
     if !is_serving || lead.is_empty() {
         return Draft::new(
             CardKind::Start,
-            view.top.state.clone(),
+            view.top_bar.state.clone(),
             Rich::of(&describe_cluster(lang, run)),
         );
     }

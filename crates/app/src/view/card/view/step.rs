@@ -3,6 +3,7 @@
 use super::source::{Draft, Source};
 use super::{describe, details, diagnosis};
 use crate::controls::view::node_actions::allows;
+use crate::formats::part_view::{Control, Pace};
 use crate::learning::flow::design::shows_board;
 use crate::lessons::PartPhase;
 use crate::simulation::narration::current_story::NarrationItem;
@@ -12,7 +13,6 @@ use slotlab_ui_protocol::page::StageKind;
 use slotlab_ui_protocol::view::bar::Section;
 use slotlab_ui_protocol::view::card::{ActionStyle, Block, CardKind, CardPlacement};
 use slotlab_ui_protocol::view::rich::Rich;
-use crate::formats::part_view::{Control, Pace};
 
 /// The card for the open step. `None` if any information about the run would give away an answer.
 #[inline(never)]
@@ -52,7 +52,8 @@ pub(super) fn draw(source: &Source<'_>, candidates: &[Candidate]) -> Option<Draf
 fn is_event(source: &Source<'_>, candidate: &Candidate) -> bool {
     let class = &source.session.lessons;
     let Some(at) = &class.active else { return false };
-    let is_acting = matches!(at.phase, PartPhase::Watching(_) | PartPhase::Working | PartPhase::Solved);
+    let is_acting =
+        matches!(at.phase, PartPhase::Watching(_) | PartPhase::Working | PartPhase::Solved);
     let is_new = at.part_start().is_some_and(|begin| begin.at < candidate.at);
     let is_watching = matches!(at.phase, PartPhase::Watching(_));
     let is_reported = match candidate.subject {

@@ -124,7 +124,8 @@ fn step(source: &Source<'_>, tour: &StepsView, current: Option<&Step>) -> Draft 
     let title = current.map_or_else(|| word(source.lang, "steps-finished"), |it| it.title.clone());
     let mut draft = Draft::new(CardKind::TourStep, title, tour.description.clone());
     let Some(current) = current else { return draft };
-    draft.card.block = (!current.description.is_empty()).then(|| Block::Paragraph(current.description.clone()));
+    draft.card.block =
+        (!current.description.is_empty()).then(|| Block::Paragraph(current.description.clone()));
     if source.session.lab_tour().is_none() && TourStep::of(source.run) == Some(TourStep::AddKeys) {
         add_keys_button(source).into_iter().for_each(|it| draft.add(it, ActionStyle::Main));
     } else {

@@ -121,7 +121,10 @@ fn each_grade_file_comes_with_a_backup_of_its_gradebook_unless_storage_is_persis
         let mut emptied = Teacher::of(Browser::new());
         emptied.paste(backup);
         emptied.send(PageMessage::Dialog(Some(Dialog::Classroom)));
-        assert_eq!((emptied.rows(), emptied.1.classroom.teacher_storage.exercises.len()), (teacher.rows(), 2));
+        assert_eq!(
+            (emptied.rows(), emptied.1.classroom.teacher_storage.exercises.len()),
+            (teacher.rows(), 2)
+        );
     }
 }
 
@@ -137,7 +140,8 @@ fn a_comment_is_not_sent_with_a_later_assignment() {
     let mut teacher = Teacher::new();
     for n in [1, 2] {
         teacher.classroom(ClassroomMessage::HandOut(HandOutMessage::Assignment(n - 1)));
-        teacher.classroom(ClassroomMessage::HandOut(HandOutMessage::Toggle(digest(&file(n as u16)))));
+        teacher
+            .classroom(ClassroomMessage::HandOut(HandOutMessage::Toggle(digest(&file(n as u16)))));
         teacher.paste(&assigned(&teacher.view().handout, hand("Ada", n as u16, true)));
         if n == 1 {
             teacher.deliver(Message::Feedback(FeedbackMessage::Edit(0)));

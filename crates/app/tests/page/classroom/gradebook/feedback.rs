@@ -6,17 +6,17 @@ use crate::classroom::hand_ins::{BACK, does, hand_in, student};
 use crate::view;
 use serde_json::json;
 use slotlab_app::classroom::{ClassroomMessage, GradebookMessage};
+use slotlab_app::formats::AnswerValue::{Typed, Why};
+use slotlab_app::formats::{Assignment, ExerciseAttempt, Handout, RecordedAnswer};
 use slotlab_app::lessons::LessonsMessage;
 use slotlab_common::i18n::Lang;
 use slotlab_common::primitives::Slot;
+use slotlab_engine::timeline::link::{pack, unpack};
 use slotlab_ui_protocol::messages::feedback::FeedbackMessage;
 use slotlab_ui_protocol::messages::storage::StorageMessage;
 use slotlab_ui_protocol::messages::{Message, PageMessage, ProjectMessage};
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::feedback::{FeedbackReport, FeedbackView};
-use slotlab_app::formats::AnswerValue::{Typed, Why};
-use slotlab_app::formats::{ExerciseAttempt, Handout, Assignment, RecordedAnswer};
-use slotlab_engine::timeline::link::{pack, unpack};
 
 const INDIVIDUAL: &str = include_str!("../../samples/individual.md");
 
@@ -59,7 +59,12 @@ impl Page {
 /// task.
 fn hashing(name: &str, guess: usize, hints: usize, lines: &[&str]) -> ExerciseAttempt {
     let (mut browser, mut session) = student("#exercise=hashing", name, Lang::En);
-    let predict = [LessonsMessage::SelectPrediction(guess), LessonsMessage::ConfirmPrediction, LessonsMessage::SkipToEnd, LessonsMessage::Next];
+    let predict = [
+        LessonsMessage::SelectPrediction(guess),
+        LessonsMessage::ConfirmPrediction,
+        LessonsMessage::SkipToEnd,
+        LessonsMessage::Next,
+    ];
     for step in [&predict[..], &predict, &vec![LessonsMessage::Hint; hints]].concat() {
         browser.send(&mut session, Message::Lessons(step));
     }
@@ -248,8 +253,9 @@ fn links_wait_for_a_missing_exercise_and_leave_out_work_that_is_too_large() {
         teacher.0.files.is_empty()
             && teacher.feedback().class.is_some_and(|it| it.export_error.is_some())
     );
-    let noise: Vec<_> =
-        (0..5_000).map(|n| slotlab_app::formats::seed_of(&n.to_string(), "noise").to_string()).collect();
+    let noise: Vec<_> = (0..5_000)
+        .map(|n| slotlab_app::formats::seed_of(&n.to_string(), "noise").to_string())
+        .collect();
     teacher.paste(&(super::file(1) + &noise.join(" ")));
     teacher.paste(&super::file(2));
     let report = Page::at(&teacher.link_of(0)).report();
@@ -324,7 +330,8 @@ fn a_returning_teacher_is_offered_the_assignment_and_not_one_of_its_exercises() 
 
 #[test]
 fn feedback_has_no_score_and_no_verdict_while_a_hand_in_is_graded() {
-    let read = |name| std::fs::read_to_string(format!("../../tests/stored/e68c1992/{name}")).unwrap();
+    let read =
+        |name| std::fs::read_to_string(format!("../../tests/stored/e68c1992/{name}")).unwrap();
     let mut teacher = Teacher::of(Browser::new());
     teacher.paste(&read("own-exercise.md"));
     teacher.paste(&read("assignment.txt"));

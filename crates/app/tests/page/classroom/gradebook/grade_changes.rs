@@ -97,7 +97,9 @@ fn a_lower_override_is_asked_about_once_it_is_typed() {
 fn a_roster_that_renames_students_and_better_work_ask_nothing() {
     let mut teacher = Teacher::new();
     teacher.paste(&set("ada lovelace", &[true, false]));
-    teacher.ask(ClassroomMessage::Gradebook(GradebookMessage::Roster("\"Lovelace, Ada\"\t1001".into())));
+    teacher.ask(ClassroomMessage::Gradebook(GradebookMessage::Roster(
+        "\"Lovelace, Ada\"\t1001".into(),
+    )));
     teacher.ask(ClassroomMessage::ImportText(set("Bob", &[false, false])));
     teacher.ask(ClassroomMessage::ImportText(set("ada lovelace", &[true, true])));
     assert!(teacher.lowered().is_empty());

@@ -4,12 +4,12 @@ use super::{Teacher, assigned, digest, file, hand};
 use crate::browser::Browser;
 use slotlab_app::classroom::draft::{AuthorMessage, DraftCheck};
 use slotlab_app::classroom::{ClassroomMessage, HandOutMessage};
+use slotlab_app::formats::Assignment;
 use slotlab_ui_protocol::messages::storage::StorageMessage;
 use slotlab_ui_protocol::messages::{Message, PageMessage};
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::classes::ClassesMessage;
 use slotlab_ui_protocol::view::presentation::{PresentationMessage, Subject};
-use slotlab_app::formats::Assignment;
 
 fn read(link: &str) -> Assignment {
     Assignment::read(link).expect("a link").expect("it is valid")
@@ -40,9 +40,18 @@ fn homework(teacher: &mut Teacher) -> String {
 
 /// The messages that make an exercise of the present moment and hand it out.
 pub(super) fn new_exercise() -> [Message; 4] {
-    let check = DraftCheck { description: "Four".into(), condition: "masters == 4".into(), is_invariant: false };
-    [AuthorMessage::Open, AuthorMessage::Title("Grow".into()), AuthorMessage::Add(check), AuthorMessage::HandOut]
-        .map(Message::Author)
+    let check = DraftCheck {
+        description: "Four".into(),
+        condition: "masters == 4".into(),
+        is_invariant: false,
+    };
+    [
+        AuthorMessage::Open,
+        AuthorMessage::Title("Grow".into()),
+        AuthorMessage::Add(check),
+        AuthorMessage::HandOut,
+    ]
+    .map(Message::Author)
 }
 
 #[test]

@@ -6,12 +6,12 @@ use super::{Teacher, digest, file, hand, set};
 use crate::browser::Browser;
 use crate::view;
 use slotlab_app::classroom::{ClassroomMessage, GradebookMessage, HandOutMessage};
+use slotlab_app::formats::{AnswerLog, Assignment, ExerciseAttempt, Handout};
 use slotlab_common::model::files::{Upload, UploadBatch, UploadError, zip};
 use slotlab_ui_protocol::messages::roster::{RosterChoice, RosterMessage};
 use slotlab_ui_protocol::messages::{Message, ProjectMessage};
 use slotlab_ui_protocol::view::roster::RosterView;
 use slotlab_ui_protocol::workbook;
-use slotlab_app::formats::{AnswerLog, ExerciseAttempt, Handout, Assignment};
 
 const MOODLE: &str = include_str!("../../rosters/moodle.csv");
 const CANVAS: &str = include_str!("../../rosters/canvas.csv");
@@ -314,8 +314,10 @@ fn an_individual_hand_in_counts_for_the_assignment_that_drew_its_values() {
     for (variant, average) in [("7", 50), ("8", 100)] {
         let mut teacher = Teacher::of(Browser::new());
         for (id, files) in [(7, vec![individual.clone(), file(2)]), (8, vec![individual.clone()])] {
-            let mut homework =
-                Assignment::new(format!("Week {id}"), files.into_iter().map(Handout::File).collect());
+            let mut homework = Assignment::new(
+                format!("Week {id}"),
+                files.into_iter().map(Handout::File).collect(),
+            );
             homework.id = id;
             teacher.paste(&homework.to_link());
         }

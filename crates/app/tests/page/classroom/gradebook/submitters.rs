@@ -5,6 +5,7 @@ use super::downloads::{roster_message, uploaded};
 use super::{Teacher, file, hand, set};
 use crate::browser::Browser;
 use slotlab_app::classroom::{ClassroomMessage, GradebookMessage};
+use slotlab_app::formats::HandIn;
 use slotlab_common::model::files::Upload;
 use slotlab_ui_protocol::messages::feedback::FeedbackMessage;
 use slotlab_ui_protocol::messages::roster::{RosterChoice, RosterMessage, ScoreSource};
@@ -12,7 +13,6 @@ use slotlab_ui_protocol::messages::storage::StorageMessage;
 use slotlab_ui_protocol::messages::submitters::SubmittersMessage;
 use slotlab_ui_protocol::messages::{Message, PageMessage};
 use slotlab_ui_protocol::page::Dialog;
-use slotlab_app::formats::HandIn;
 
 const CLASS: [&str; 4] = [
     "Ann Lee,a@example.org",
@@ -58,8 +58,9 @@ fn class(files: &[Upload]) -> Teacher {
 /// The uploaded scores, or `asks`.
 fn scores(teacher: &mut Teacher) -> String {
     // A worksheet with other participant numbers does not say which score it is for.
-    teacher
-        .classroom(roster_message(RosterMessage::Choose(RosterChoice::Source(ScoreSource::Average))));
+    teacher.classroom(roster_message(RosterMessage::Choose(RosterChoice::Source(
+        ScoreSource::Average,
+    ))));
     uploaded(teacher, "Grade").map_or("asks".into(), |all| all.join(" "))
 }
 

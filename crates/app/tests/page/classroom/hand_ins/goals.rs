@@ -15,7 +15,10 @@ fn lessons_can_be_solved_under_any_name() {
             for part in &lesson.parts {
                 if let Task::Exercise(own) = &part.task {
                     for line in &own.solution {
-                        browser.send(&mut session, Message::Lessons(LessonsMessage::RunLine(line.clone())));
+                        browser.send(
+                            &mut session,
+                            Message::Lessons(LessonsMessage::RunLine(line.clone())),
+                        );
                         browser.send(
                             &mut session,
                             Message::Lessons(LessonsMessage::RunLine(LessonLine::Wait(400_000))),
@@ -48,13 +51,17 @@ fn a_goal_that_was_missed_says_by_how_much() {
         }
         other => panic!("{other:?}"),
     };
-    for step in [LessonsMessage::ConfirmPrediction, LessonsMessage::SkipToEnd, LessonsMessage::Next] {
+    for step in [LessonsMessage::ConfirmPrediction, LessonsMessage::SkipToEnd, LessonsMessage::Next]
+    {
         browser.send(&mut session, Message::Lessons(step));
     }
     assert!(misses(&session).starts_with("0 of 1 replica promoted"), "{}", misses(&session));
     assert!(!misses(&session).contains("too long"));
     does(&mut browser, &mut session, &["kill 7002"]);
-    browser.send(&mut session, Message::Lessons(LessonsMessage::RunLine(LessonLine::Wait(15_000_000))));
+    browser.send(
+        &mut session,
+        Message::Lessons(LessonsMessage::RunLine(LessonLine::Wait(15_000_000))),
+    );
     assert!(misses(&session).contains("s, which is too long"), "{}", misses(&session));
 }
 

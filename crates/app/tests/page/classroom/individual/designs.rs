@@ -3,8 +3,8 @@
 use super::Student;
 use crate::classroom::hand_ins::does;
 use slotlab_app::classroom::grading::Grading;
-use slotlab_app::lessons::LessonsMessage;
 use slotlab_app::formats::{ExerciseAttempt, Handout, parse_exercise};
+use slotlab_app::lessons::LessonsMessage;
 
 const FILE: &str = "../../xtask/src/measure/design-hand-ins.txt";
 

@@ -2,7 +2,10 @@
 
 use super::FILE;
 use slotlab_app::formats::hand_in::HandInError;
-use slotlab_app::formats::{AnswerLog, AnswerValue, ExerciseAttempt, ExpectedAnswer, HandIn, Lesson, RecordedAnswer, fill, parse_exercise};
+use slotlab_app::formats::{
+    AnswerLog, AnswerValue, ExerciseAttempt, ExpectedAnswer, HandIn, Lesson, RecordedAnswer, fill,
+    parse_exercise,
+};
 use slotlab_what_if::checks::CheckValue;
 
 /// The value of `x`, or the error.

@@ -6,11 +6,13 @@ use crate::classroom::hand_ins::stage;
 use slotlab_app::classroom::grading::Grading;
 use slotlab_app::classroom::view::command_line::results::grader;
 use slotlab_app::classroom::view::gradebook::wrong_answers_csv;
+use slotlab_app::formats::AnswerValue::Typed;
+use slotlab_app::formats::{
+    AnswerLog, ExerciseAttempt, HandIn, Handout, RecordedAnswer, parse_exercise,
+};
 use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::files::Upload;
-use slotlab_app::formats::AnswerValue::Typed;
-use slotlab_app::formats::{AnswerLog, ExerciseAttempt, HandIn, Handout, RecordedAnswer, parse_exercise};
 
 fn file(lab: &str, values: &[&str]) -> String {
     let questions =
@@ -37,7 +39,10 @@ fn each_spelling_has_its_verdict_and_what_is_free_does_not_depend_on_the_right_a
         let (head, rows) = section.split_once('\n').expect("it has answers");
         let head: Vec<&str> = head.split(" | ").collect();
         let book = format!("=== q{nth}\n{}", file(head[0], &head[1..]));
-        ada.press([LessonsMessage::Fetched(Lang::En, Some(book)), LessonsMessage::Enter(format!("q{nth}"))]);
+        ada.press([
+            LessonsMessage::Fetched(Lang::En, Some(book)),
+            LessonsMessage::Enter(format!("q{nth}")),
+        ]);
         for (verdict, answers) in rows.lines().map(|it| it.split_once(": ").expect("a verdict")) {
             for answer in answers.split(" | ") {
                 let text = with_ids(&ada, answer);
@@ -98,7 +103,11 @@ fn an_earlier_hand_in_gains_refused_answers_and_loses_none() {
             &parse_exercise(&file).expect("it parses"),
             recorded(&file, "Ada", answers),
         );
-        assert_eq!(grading.finish(5_000).expect("it plays").0.is_solved(), is_solved, "{answers:?}");
+        assert_eq!(
+            grading.finish(5_000).expect("it plays").0.is_solved(),
+            is_solved,
+            "{answers:?}"
+        );
     }
 }
 

@@ -4,11 +4,11 @@
 use crate::parallel;
 use crate::tab::Tab;
 use serde_json::{Value, json};
+use slotlab_app::formats::parse_article_line;
 use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_ui_protocol::messages::{Message, PageMessage, PlaybackMessage, SelectionMessage};
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::nodes_panel::NodesMessage;
-use slotlab_app::formats::parse_article_line;
 
 /// The first object in a tree for which a condition holds.
 fn find<'a>(value: &'a Value, holds: &dyn Fn(&Value) -> bool) -> Option<&'a Value> {

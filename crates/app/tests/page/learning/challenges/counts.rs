@@ -1,8 +1,8 @@
 //! The checks that goals and scores are made of. `counts.txt` has lines to play, each followed by a check that holds.
 
-use slotlab_what_if::checks::Expression;
 use slotlab_app::formats::{Lesson, parse_article_line};
 use slotlab_app::verify::ExerciseRun;
+use slotlab_what_if::checks::Expression;
 
 #[test]
 fn every_route_to_an_effect_is_counted_alike() {

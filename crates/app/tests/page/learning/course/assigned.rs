@@ -3,19 +3,21 @@
 use super::{SHORT, Tab, course, library, steps};
 use crate::view;
 use slotlab_app::classroom::gradebook::Grader;
+use slotlab_app::formats::{Assignment, ContentBlock, Course, Handout, LessonLine, Task};
 use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::files::Upload;
-use slotlab_ui_protocol::messages::lessons::AssignmentMessage;
 use slotlab_ui_protocol::messages::classroom::{ClassroomMessage, HandOutMessage};
+use slotlab_ui_protocol::messages::lessons::AssignmentMessage;
 use slotlab_ui_protocol::messages::{Message, PageMessage, ShareMessage};
 use slotlab_ui_protocol::page::Dialog;
-use slotlab_app::formats::{Course, Handout, Assignment, LessonLine, ContentBlock, Task};
 
 /// Assigns the course, does `work` in each step as a student, and returns the link and each step's exercise.
 fn go_through(tab: &mut Tab, work: fn(&mut Tab)) -> (String, Vec<String>) {
     tab.send(PageMessage::Dialog(Some(Dialog::Classroom)));
-    (0..2).for_each(|_| tab.send(Message::Classroom(ClassroomMessage::HandOut(HandOutMessage::Course))));
+    (0..2).for_each(|_| {
+        tab.send(Message::Classroom(ClassroomMessage::HandOut(HandOutMessage::Course)))
+    });
     let classroom = view::of(&tab.session).classroom.expect("the teacher's dialog");
     assert_eq!(classroom.assignment.map(|form| form.saved.len()), Some(1));
     tab.send(ShareMessage::Open(classroom.handout.clone()));
@@ -27,9 +29,14 @@ fn go_through(tab: &mut Tab, work: fn(&mut Tab)) -> (String, Vec<String>) {
         assert!(visited.len() < 2 * steps().len(), "{visited:?}");
         work(tab);
         let panel = view::of(&tab.session).lesson_part.expect("a step");
-        let mut buttons = panel.main_button.into_iter().chain(panel.secondary_buttons).filter_map(|it| it.message);
-        let leads_on =
-            |it: &Message| matches!(it, Message::Lessons(LessonsMessage::Next | LessonsMessage::Assignment(_)));
+        let mut buttons = panel
+            .main_button
+            .into_iter()
+            .chain(panel.secondary_buttons)
+            .filter_map(|it| it.message);
+        let leads_on = |it: &Message| {
+            matches!(it, Message::Lessons(LessonsMessage::Next | LessonsMessage::Assignment(_)))
+        };
         tab.send(buttons.find(leads_on).unwrap_or_else(|| panic!("no way on: {visited:?}")));
     }
     assert!(tab.session.lessons.progress.0.is_empty(), "the next visitor may be another student");
@@ -112,7 +119,12 @@ fn only_the_steps_of_the_course_are_graded() {
     let graded_parts = |excerpt| {
         let grade = grader.results_of(excerpt).0.remove(0).result.expect("a grade");
         assert!(grade.is_solved() && !grade.has_borrowed_seed, "{grade:?}");
-        grade.predictions.iter().map(|it| it.part).chain(grade.tasks.iter().map(|it| it.part)).collect()
+        grade
+            .predictions
+            .iter()
+            .map(|it| it.part)
+            .chain(grade.tasks.iter().map(|it| it.part))
+            .collect()
     };
     let parts: Vec<Vec<usize>> = course.excerpts.iter().map(graded_parts).collect();
     assert_eq!(parts, [vec![1], vec![0], vec![0, 1]]);

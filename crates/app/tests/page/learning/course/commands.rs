@@ -2,11 +2,11 @@
 
 use super::{Tab, steps};
 use crate::view;
+use slotlab_app::formats::LessonLine;
 use slotlab_app::labs::editor::FileChange;
 use slotlab_app::lessons::LessonsMessage;
 use slotlab_ui_protocol::messages::{ConsoleMessage, OperationMessage, ProjectMessage};
 use slotlab_ui_protocol::page::ConsoleTab;
-use slotlab_app::formats::LessonLine;
 
 fn commands(step: &str) -> Vec<String> {
     let mut tab = Tab::at(step);

@@ -15,7 +15,11 @@ fn step(tab: &Tab, chapter: usize, step: usize) -> LearnLink {
 }
 
 fn predict(tab: &mut Tab, choice: usize) {
-    for msg in [LessonsMessage::SelectPrediction(choice), LessonsMessage::ConfirmPrediction, LessonsMessage::SkipToEnd] {
+    for msg in [
+        LessonsMessage::SelectPrediction(choice),
+        LessonsMessage::ConfirmPrediction,
+        LessonsMessage::SkipToEnd,
+    ] {
         tab.class(msg);
     }
 }
@@ -93,7 +97,8 @@ fn every_lesson_that_the_search_finds_is_listed() {
     let mut tab = Tab::at("course");
     let listed = format!("{:?}", tab.learn().chapters);
     let lessons = crate::browser::lessons("en");
-    for (id, _) in slotlab_app::formats::bundle(&lessons).filter(|it| it.1.contains("\nsymptoms: ")) {
+    for (id, _) in slotlab_app::formats::bundle(&lessons).filter(|it| it.1.contains("\nsymptoms: "))
+    {
         assert!(listed.contains(&format!("\"{id}\"")), "{id}");
     }
     let mut found = |words: &str| {
@@ -107,7 +112,7 @@ fn every_lesson_that_the_search_finds_is_listed() {
     );
     assert_eq!(found("hot key")[0], "The hat gets popular");
     assert_eq!(found("zzzz"), [""; 0]);
-    assert!(view::of(&Tab::at("lesson=crossslot").session).class.is_some());
+    assert!(view::of(&Tab::at("lesson=crossslot").session).lesson_part.is_some());
 }
 
 #[test]

@@ -5,14 +5,14 @@ use super::{Tab, course, library, pairs};
 use crate::browser::{Browser, lessons};
 use crate::labs::stored::scores;
 use crate::view;
+use slotlab_app::formats::bundle;
 use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::messages::lessons::AssignmentMessage;
 use slotlab_ui_protocol::messages::classroom::{ClassroomMessage, HandOutMessage};
 use slotlab_ui_protocol::messages::course::CourseMessage;
+use slotlab_ui_protocol::messages::lessons::AssignmentMessage;
 use slotlab_ui_protocol::messages::{BrowserMessage, Message, Navigation, ShareMessage};
 use slotlab_ui_protocol::page::NarrationPace;
-use slotlab_app::formats::bundle;
 
 const COURSE: &str = "# Later\n## One\nsteps: ask.new, ask.migrating, crossslot.hash-tag, hashing.braces\n\
     ## Two\nsteps: one-server.new, one-server.all-keys, moved.follow, crossslot.two-keys\n";
@@ -73,8 +73,9 @@ fn every_part_has_a_name_and_the_current_editions_are_listed() {
 
 #[test]
 fn a_repeated_name_stays_in_the_title() {
-    let lesson = slotlab_app::formats::Lesson::parse("x", "---\ntitle: T\n---\n## A {#a}\n## B {#a}\n")
-        .expect("a lesson");
+    let lesson =
+        slotlab_app::formats::Lesson::parse("x", "---\ntitle: T\n---\n## A {#a}\n## B {#a}\n")
+            .expect("a lesson");
     assert!(lesson.parts.iter().map(|it| &it.title).eq(["A", "B {#a}"]));
 }
 
@@ -94,7 +95,8 @@ fn progress_in_the_course_stays_with_its_steps() {
 
 #[test]
 fn progress_in_a_lesson_stays_with_its_parts() {
-    for file in ["../../tests/stored/741d0831/progress.json", "../../tests/samples/progress-2.json"] {
+    for file in ["../../tests/stored/741d0831/progress.json", "../../tests/samples/progress-2.json"]
+    {
         let mut tab = Tab::at("");
         tab.import(&std::fs::read_to_string(file).expect(file));
         let tab = later_build(tab.browser.window(), "lesson=moved");

@@ -3,14 +3,16 @@
 use super::{Tab, pairs, steps};
 use crate::browser::Browser;
 use crate::view;
+use slotlab_app::formats::{ContentBlock, LessonLine, Task};
 use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_app::simulation::ids::LabId;
 use slotlab_ui_protocol::messages::course::CourseMessage;
 use slotlab_ui_protocol::messages::lesson_screen::LessonScreenMessage;
 use slotlab_ui_protocol::messages::speed::{PlaybackSpeed, REAL_TIME};
-use slotlab_ui_protocol::messages::{BrowserMessage, ConsoleMessage, Message, Navigation, PlaybackMessage};
+use slotlab_ui_protocol::messages::{
+    BrowserMessage, ConsoleMessage, Message, Navigation, PlaybackMessage,
+};
 use slotlab_ui_protocol::page::{NarrationPace, Topic};
-use slotlab_app::formats::{LessonLine, ContentBlock, Task};
 
 /// A lab and an address.
 type HistoryEntry = (u64, String);
@@ -142,8 +144,11 @@ impl Tab {
                 self.wait_until_solved();
             }
         }
-        let has_follow_up =
-            part.above_task.iter().chain(&part.after_task).any(|it| matches!(it, ContentBlock::Why(_)));
+        let has_follow_up = part
+            .above_task
+            .iter()
+            .chain(&part.after_task)
+            .any(|it| matches!(it, ContentBlock::Why(_)));
         if has_follow_up {
             self.class(LessonsMessage::ScrollToFollowUp);
             self.send(LessonScreenMessage::SelectAnswer(1));

@@ -4,12 +4,16 @@
 use super::{Tab, steps};
 use crate::tab::assert_has;
 use crate::view;
+use slotlab_app::formats::parse_article_line;
+use slotlab_app::inspect;
 use slotlab_app::lessons::view::lesson_panel::TaskView;
 use slotlab_app::lessons::{LessonsMessage, PartPhase};
-use slotlab_app::inspect;
 use slotlab_common::model::spec::ContainerIx;
+use slotlab_engine::sim::Action;
 use slotlab_ui_protocol::messages::course::CourseMessage;
-use slotlab_ui_protocol::messages::{BrowserMessage, Message, Navigation, OperationMessage, PlaybackMessage, UndoMessage};
+use slotlab_ui_protocol::messages::{
+    BrowserMessage, Message, Navigation, OperationMessage, PlaybackMessage, UndoMessage,
+};
 use slotlab_ui_protocol::page::StageKind;
 use slotlab_ui_protocol::view::failures_panel::FailuresMessage;
 use slotlab_ui_protocol::view::keys_panel::KeysMessage;
@@ -17,8 +21,6 @@ use slotlab_ui_protocol::view::lesson_controls::{LessonControlsMessage, LessonCo
 use slotlab_ui_protocol::view::lesson_input::LessonInputMessage;
 use slotlab_ui_protocol::view::nodes_panel::{NodesMessage, Role};
 use slotlab_ui_protocol::view::pins::PinsMessage;
-use slotlab_engine::sim::Action;
-use slotlab_app::formats::parse_article_line;
 
 impl Tab {
     /// Opens a part in its whole lesson. The course's address of a replaced step leads to its replacement.
@@ -69,7 +71,9 @@ fn every_step_has_a_rule_and_keeps_its_result() {
         let mut tab = Tab::at(&step);
         forms += usize::from(slotlab_app::view::of(&tab.session).lesson_input.is_some());
         assert!(tab.controls().summary.is_none() && tab.controls().score.is_none(), "{step}");
-        if let Some(TaskView::Exercise { goals, .. }) = view::of(&tab.session).lesson_part.map(|it| it.body) {
+        if let Some(TaskView::Exercise { goals, .. }) =
+            view::of(&tab.session).lesson_part.map(|it| it.body)
+        {
             assert!(goals.iter().all(|it| it.current_value.is_empty()), "{step}");
         }
         tab.answer();
@@ -80,7 +84,7 @@ fn every_step_has_a_rule_and_keeps_its_result() {
         if tab.session.page.dialog.is_none() {
             tab.send(
                 view::of(&tab.session)
-                    .class
+                    .lesson_part
                     .and_then(|it| it.back_button)
                     .expect("Previous")
                     .message
@@ -272,9 +276,7 @@ fn only_faults_in_force_count_as_failures() {
 #[test]
 fn the_timeout_field_returns_to_the_value_in_force() {
     let shown = |tab: &Tab| {
-        slotlab_app::view::of(&tab.session)
-            .lesson_input
-            .map(|it| it.rows[0].fields[0].text.clone())
+        slotlab_app::view::of(&tab.session).lesson_input.map(|it| it.rows[0].fields[0].text.clone())
     };
     let mut tab = Tab::at("course=shop-failover.timeout");
     tab.kill("7002");

@@ -6,16 +6,18 @@ use crate::browser::{Browser, lessons};
 use crate::labs::stored::{assert_value, scores, with_storage};
 use crate::tab::assert_has;
 use crate::view;
+use slotlab_app::formats::{Assignment, Handout, LessonLine, parse_exercise};
 use slotlab_app::labs::store::LabStoreMessage;
 use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_client_tools::compose::Files;
 use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::messages::lessons::AssignmentMessage;
 use slotlab_ui_protocol::messages::classroom::ClassroomMessage;
 use slotlab_ui_protocol::messages::lab::FileChange;
-use slotlab_ui_protocol::messages::{Message, Navigation, PageMessage, ProjectMessage, ShareMessage};
+use slotlab_ui_protocol::messages::lessons::AssignmentMessage;
+use slotlab_ui_protocol::messages::{
+    Message, Navigation, PageMessage, ProjectMessage, ShareMessage,
+};
 use slotlab_ui_protocol::page::{Dialog, NarrationPace};
-use slotlab_app::formats::{Handout, Assignment, LessonLine, parse_exercise};
 
 pub(super) fn read(name: &str) -> String {
     std::fs::read_to_string(format!("../../tests/stored/c3ae1202/{name}")).expect(name)
@@ -33,7 +35,9 @@ impl Tab {
     /// The gradebook as CSV, after these texts were added.
     pub(super) fn gradebook(&mut self, texts: &[String]) -> String {
         self.send(PageMessage::Dialog(Some(Dialog::Classroom)));
-        texts.iter().for_each(|text| self.send(Message::Classroom(ClassroomMessage::ImportText(text.clone()))));
+        texts.iter().for_each(|text| {
+            self.send(Message::Classroom(ClassroomMessage::ImportText(text.clone())))
+        });
         self.finish_grading();
         view::of(&self.session).classroom.expect("it is open").gradebook.csv
     }
@@ -51,7 +55,10 @@ pub(super) fn first_edition(browser: &Browser) -> Vec<(usize, usize)> {
         ## Two\nsteps: hashing 1, hashing 2, crossslot 1, crossslot 2";
     let mut tab = Tab::open(browser.window(), "");
     tab.class(LessonsMessage::Leave);
-    tab.class(LessonsMessage::Fetched(Lang::En, Some(format!("=== course\n{course}\n{}", lessons("en")))));
+    tab.class(LessonsMessage::Fetched(
+        Lang::En,
+        Some(format!("=== course\n{course}\n{}", lessons("en"))),
+    ));
     tab.course().progress
 }
 
@@ -66,7 +73,7 @@ fn the_first_editions_assignment_is_worked_through_to_its_hand_in() {
         tab.answer();
         tab.send(
             view::of(&tab.session)
-                .class
+                .lesson_part
                 .and_then(|it| it.main_button)
                 .expect("a button")
                 .message
@@ -80,7 +87,11 @@ fn the_first_editions_assignment_is_worked_through_to_its_hand_in() {
 fn open_run(name: &str) -> crate::tab::Tab {
     let mut tab = Tab::at("");
     tab.send(ShareMessage::Open(read(name)));
-    assert_eq!(tab.session.sharing.shared_run.as_ref().expect(name).matches_fingerprint, Some(true), "{name}");
+    assert_eq!(
+        tab.session.sharing.shared_run.as_ref().expect(name).matches_fingerprint,
+        Some(true),
+        "{name}"
+    );
     crate::tab::Tab { browser: tab.browser, session: tab.session }
 }
 

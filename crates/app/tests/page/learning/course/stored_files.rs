@@ -5,13 +5,13 @@ use super::Tab;
 use crate::browser::Browser;
 use crate::labs::stored::{assert_value, scores, with_storage};
 use crate::tab::assert_has;
+use slotlab_app::formats::{Handout, parse_exercise};
 use slotlab_app::labs::store::LabStoreMessage;
 use slotlab_app::lessons::LessonsMessage;
 use slotlab_app::view;
 use slotlab_common::model::files::Upload;
 use slotlab_ui_protocol::messages::lessons::AssignmentMessage;
 use slotlab_ui_protocol::messages::{Message, ProjectMessage, ShareMessage};
-use slotlab_app::formats::{Handout, parse_exercise};
 
 /// The gradebook without the column that tells namesakes apart, which the releases lacked.
 fn without_ids(csv: &str) -> String {
@@ -137,7 +137,11 @@ fn runs_open_at_their_moments_with_their_keys() {
         for &(names, millis, entry) in release.runs {
             for name in names {
                 let Tab { browser, session } = release.open(Browser::new(), name);
-                assert_eq!(session.sharing.shared_run.as_ref().expect(name).matches_fingerprint, Some(true), "{name}");
+                assert_eq!(
+                    session.sharing.shared_run.as_ref().expect(name).matches_fingerprint,
+                    Some(true),
+                    "{name}"
+                );
                 let run = session.run.as_ref().expect(name);
                 assert_eq!(run.world().now().micros_since(run.zero()) / 1000, millis, "{name}");
                 if let Some((key, value)) = entry {

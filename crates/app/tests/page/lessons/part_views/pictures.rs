@@ -3,12 +3,12 @@
 use crate::classroom::hand_ins::student;
 use crate::lessons::does;
 use crate::tab::{Tab, assert_has};
+use slotlab_app::formats::parse_article_line;
 use slotlab_app::lessons::LessonsMessage;
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::messages::Message;
-use slotlab_ui_protocol::view::point::Point;
 use slotlab_ui_protocol::view::diagram::Shape;
-use slotlab_app::formats::parse_article_line;
+use slotlab_ui_protocol::view::point::Point;
 
 pub(super) const LAPTOP: (f64, f64) = (848.0, 620.0);
 pub(super) const PHONE: (f64, f64) = (390.0, 346.0);
@@ -67,7 +67,9 @@ fn everything(tab: &mut Tab) -> String {
             .into_iter()
             .chain(it.targets.into_iter().map(|it| it.label))
             .collect(),
-        None => [tab.labels(), view.stage.discs.into_iter().map(|it| it.aria_label).collect()].concat(),
+        None => {
+            [tab.labels(), view.stage.discs.into_iter().map(|it| it.aria_label).collect()].concat()
+        }
     };
     all.extend(tab.rows());
     all.join("\n")

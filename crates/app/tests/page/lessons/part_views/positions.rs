@@ -5,12 +5,12 @@ use crate::lessons::{begin, does};
 use crate::parallel;
 use crate::view;
 use slotlab_app::Session;
+use slotlab_app::formats::{Lesson, Task};
 use slotlab_app::lessons::LessonsMessage;
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::messages::Message;
-use slotlab_ui_protocol::view::point::Point;
 use slotlab_ui_protocol::view::diagram::{Shape, Target};
-use slotlab_app::formats::{Lesson, Task};
+use slotlab_ui_protocol::view::point::Point;
 use std::collections::BTreeMap;
 
 /// In pixels.

@@ -3,16 +3,20 @@
 use crate::browser::Browser;
 use crate::parallel;
 use slotlab_app::Session;
+use slotlab_app::formats::Assignment;
 use slotlab_app::lessons::view::lesson_panel::presentation;
 use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_app::view;
 use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::messages::classroom::{ClassroomMessage, ExerciseEditorMessage, HandOutMessage};
+use slotlab_ui_protocol::messages::classroom::{
+    ClassroomMessage, ExerciseEditorMessage, HandOutMessage,
+};
 use slotlab_ui_protocol::messages::{ConsoleMessage, Message, Navigation, PageMessage};
 use slotlab_ui_protocol::page::{Dialog, NarrationPace};
 use slotlab_ui_protocol::view::classes::{ClassesMessage, ClassesView};
-use slotlab_ui_protocol::view::presentation::{PresentationMessage, PresentationView, SlideContent, Subject, TextSlide, TimerAction, VoteView};
-use slotlab_app::formats::Assignment;
+use slotlab_ui_protocol::view::presentation::{
+    PresentationMessage, PresentationView, SlideContent, Subject, TextSlide, TimerAction, VoteView,
+};
 
 struct Teacher {
     browser: Browser,
@@ -80,7 +84,7 @@ impl Teacher {
         let page = view::of(&self.session);
         (
             page.presentation.expect("a presentation").slide,
-            page.class.and_then(|it| it.main_button).map(|it| it.label),
+            page.lesson_part.and_then(|it| it.main_button).map(|it| it.label),
         )
     }
     /// Presses Next up to the last slide, and returns every screen as text. Each task must get solved.
@@ -89,7 +93,7 @@ impl Teacher {
         for _ in 0..600 {
             let page = view::of(&self.session);
             let (shown, class) =
-                (page.presentation.expect("a presentation"), page.class.expect("a lesson"));
+                (page.presentation.expect("a presentation"), page.lesson_part.expect("a lesson"));
             assert_eq!((page.notice, self.session.page.dialog), (None, None), "{}", class.title);
             assert!(
                 unsolved.is_none_or(|it| it == shown.slide),
@@ -290,9 +294,9 @@ fn a_solution_works_after_a_wrong_try_and_with_long_pauses() {
     let mut teacher = Teacher::presenting("course", Lang::En);
     teacher.go_to("Lose a payment");
     let slide = teacher.view().slide;
-    teacher.send(Message::Lessons(LessonsMessage::RunLine(slotlab_app::formats::LessonLine::Directive(
-        "kill 7001 7002".into(),
-    ))));
+    teacher.send(Message::Lessons(LessonsMessage::RunLine(
+        slotlab_app::formats::LessonLine::Directive("kill 7001 7002".into()),
+    )));
     while teacher.phase() != PartPhase::Solved {
         teacher.turn(true);
         assert_eq!(teacher.view().slide, slide, "it was left unsolved");
@@ -302,7 +306,8 @@ fn a_solution_works_after_a_wrong_try_and_with_long_pauses() {
 
 #[test]
 fn a_stored_presentation_resumes_unless_its_steps_have_changed() {
-    let sample = std::fs::read_to_string("../../tests/samples/presentation-1.json").expect("the sample");
+    let sample =
+        std::fs::read_to_string("../../tests/samples/presentation-1.json").expect("the sample");
     let resumed = |text: String| {
         let mut browser = Browser::new();
         browser.always.insert("presentation".into(), text);

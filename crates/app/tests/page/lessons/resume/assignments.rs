@@ -4,12 +4,14 @@ use super::Frame;
 use crate::learning::course::Tab;
 use crate::view;
 use serde_json::{Value, json};
+use slotlab_app::formats::{Assignment, Handout, LessonLine, Submission, Task};
 use slotlab_app::lessons::{LessonsMessage, PartPhase};
-use slotlab_ui_protocol::messages::lessons::AssignmentMessage;
 use slotlab_ui_protocol::messages::classroom::{ClassroomMessage, HandOutMessage};
-use slotlab_ui_protocol::messages::{ConsoleMessage, Message, PageMessage, PlaybackMessage, ShareMessage};
+use slotlab_ui_protocol::messages::lessons::AssignmentMessage;
+use slotlab_ui_protocol::messages::{
+    ConsoleMessage, Message, PageMessage, PlaybackMessage, ShareMessage,
+};
 use slotlab_ui_protocol::page::Dialog;
-use slotlab_app::formats::{Handout, Assignment, LessonLine, Submission, Task};
 
 const LIMIT: usize = 4095;
 /// Four points: two goals and two questions.
@@ -188,7 +190,9 @@ fn work_on_anything_else_is_neither_resumed_nor_saved() {
 #[test]
 fn a_released_package_of_one_exercise_resumes_without_solutions() {
     let mut tab = teacher();
-    tab.send(Message::Classroom(ClassroomMessage::ImportText("#exercise=exercise-hash-tags".into())));
+    tab.send(Message::Classroom(ClassroomMessage::ImportText(
+        "#exercise=exercise-hash-tags".into(),
+    )));
     let exercise = tab.session.classroom.chosen.as_ref().expect("it is chosen");
     let mut alone = Assignment::new(&exercise.title, vec![Handout::BuiltIn(exercise.key().into())]);
     alone.withholds_solutions = true;
@@ -226,7 +230,8 @@ fn the_course_reaches_100_across_browsers_within_the_limit() {
     }
     assert_eq!((frame.last("score"), frame.last("solved")), (&json!(100), frame.last("of")));
     let kept = Submission::read(frame.text("state")).expect("a hand-in").hand_ins;
-    let replayable = kept.iter().flat_map(|it| &it.parts).filter(|it| !it.actions.is_empty()).count();
+    let replayable =
+        kept.iter().flat_map(|it| &it.parts).filter(|it| !it.actions.is_empty()).count();
     let omitted = frame.last("omitted").as_array().expect("a list").len();
     assert!(0 < omitted && omitted < replayable, "{omitted} omitted, {replayable} kept");
 }
@@ -234,8 +239,9 @@ fn the_course_reaches_100_across_browsers_within_the_limit() {
 #[test]
 fn a_released_package_of_challenges_resumes_with_its_score() {
     for (release, score) in [("3257ff94", 33), ("d2e998d6", 50)] {
-        let read =
-            |name| std::fs::read_to_string(format!("../../tests/stored/{release}/{name}")).expect(name);
+        let read = |name| {
+            std::fs::read_to_string(format!("../../tests/stored/{release}/{name}")).expect(name)
+        };
         let (link, state) = (read("challenges-assignment.txt"), read("scorm-suspend-data.txt"));
         let mut frame = Frame::launch(link.trim(), LIMIT, state.trim(), "");
         frame.run("get a");

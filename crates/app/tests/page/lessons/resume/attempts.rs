@@ -3,9 +3,9 @@
 use super::Frame;
 use crate::learning::course::Tab;
 use serde_json::json;
+use slotlab_app::formats::{Assignment, Handout};
 use slotlab_app::lessons::LessonsMessage;
 use slotlab_ui_protocol::messages::lessons::AssignmentMessage;
-use slotlab_app::formats::{Handout, Assignment};
 use std::collections::BTreeSet;
 
 fn assignment() -> String {
@@ -71,7 +71,8 @@ fn the_teacher_replays_an_attempt_with_its_values() {
     frame.answer(0, &launch("", "", "").right_answer(1));
     assert_eq!(frame.last("score"), 50);
     if std::env::var_os("SAMPLE").is_some() {
-        std::fs::write("../../tests/samples/scorm-6.txt", format!("{}\n", frame.text("state"))).unwrap();
+        std::fs::write("../../tests/samples/scorm-6.txt", format!("{}\n", frame.text("state")))
+            .unwrap();
     }
     let sample = &std::fs::read_to_string("../../tests/samples/scorm-6.txt").expect("a sample");
     for text in [frame.text("state"), frame.text("handIn"), sample] {

@@ -4,10 +4,10 @@ use super::Frame;
 use crate::learning::course::Tab;
 use crate::view;
 use serde_json::{Value, json};
+use slotlab_app::formats::{Assignment, HandIn, Handout, Submission};
 use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::messages::lessons::AssignmentMessage;
-use slotlab_app::formats::{HandIn, Handout, Assignment, Submission};
 
 const TWO_PARTS: &str = r#"---
 title: Two parts
@@ -86,7 +86,11 @@ fn answer_count(hand_in: &str) -> usize {
 
 #[test]
 fn hand_in_checks_the_entered_answers_of_every_part_and_exercise() {
-    let buttons = [LessonsMessage::HandIn, LessonsMessage::Next, LessonsMessage::Assignment(AssignmentMessage::HandIn)];
+    let buttons = [
+        LessonsMessage::HandIn,
+        LessonsMessage::Next,
+        LessonsMessage::Assignment(AssignmentMessage::HandIn),
+    ];
     for (button, has_points) in buttons.into_iter().zip([true, false, true]) {
         let mut frame = entered(has_points, ["x", "12182", "y"]);
         assert_eq!(answer_count(&frame.saved()), 0, "moving on uses no try");

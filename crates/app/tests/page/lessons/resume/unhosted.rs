@@ -4,8 +4,8 @@ use super::Frame;
 use crate::browser::{Browser, lessons};
 use crate::view;
 use serde_json::{Value, json};
-use slotlab_app::api::ArticleConnection;
 use slotlab_app::Session;
+use slotlab_app::api::ArticleConnection;
 use slotlab_app::effects::BrowserState;
 use slotlab_app::lessons::LessonsMessage;
 use slotlab_common::i18n::Lang;
@@ -89,7 +89,7 @@ fn the_student_is_warned_only_if_saving_fails() {
         frame.send(Message::Frame { elapsed: 0 });
         let shown = view::of(&frame.session);
         assert_eq!(shown.notice, None);
-        assert_eq!(format!("{:?}", shown.class).contains("not being saved"), quota.is_none());
+        assert_eq!(format!("{:?}", shown.lesson_part).contains("not being saved"), quota.is_none());
         assert!(frame.events("error").is_empty(), "it is no error of the article's");
     }
 }

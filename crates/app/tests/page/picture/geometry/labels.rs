@@ -34,8 +34,14 @@ fn check(cluster: &Cluster, size: (f64, f64), lang: Lang) -> Vec<String> {
         let has_count = lines.iter().any(|it| it.contains("slots") || it.contains("슬롯"));
         let shard = node % cluster.masters;
         let checks = [
-            (label.area.distance(ring.center) < ring.radius + ring.band_width / 2.0, "is on the ring"),
-            (label.leader_line.is_none() && near % cluster.masters != shard, "is beside another shard"),
+            (
+                label.area.distance(ring.center) < ring.radius + ring.band_width / 2.0,
+                "is on the ring",
+            ),
+            (
+                label.leader_line.is_none() && near % cluster.masters != shard,
+                "is beside another shard",
+            ),
             (has_count && counted.contains(&shard), "is the shard's second count"),
             (says("role-master") && cluster.masters <= node, "is beside a replica"),
             (says("role-replica") && node < cluster.masters, "is beside a master"),

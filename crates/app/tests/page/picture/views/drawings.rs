@@ -1,13 +1,15 @@
 //! Lines, arrows and marks show what happens, and cover no name.
 
 use crate::tab::{Tab, assert_has};
+use slotlab_engine::sim::Action;
 use slotlab_ui_protocol::messages::hashing::HashMessage;
 use slotlab_ui_protocol::messages::paste::PasteMessage;
-use slotlab_ui_protocol::messages::{BrowserMessage, Message, Navigation, OperationMessage, ProjectMessage};
+use slotlab_ui_protocol::messages::{
+    BrowserMessage, Message, Navigation, OperationMessage, ProjectMessage,
+};
 use slotlab_ui_protocol::page::StageKind;
-use slotlab_ui_protocol::view::point::Point;
 use slotlab_ui_protocol::view::diagram::{Diagram, Shape};
-use slotlab_engine::sim::Action;
+use slotlab_ui_protocol::view::point::Point;
 
 /// Points along a path of straight lines or of one curve, for each of its parts.
 fn trace(path: &str) -> Vec<Vec<Point>> {
@@ -158,12 +160,17 @@ fn hashed_keys_are_named_and_their_marks_cover_no_node() {
     let mut tab = Tab::at("topic=hash");
     let key_in = |slot: u16| {
         let mut keys = (0..100_000).map(|n| format!("user:{n}"));
-        keys.find(|key| slotlab_common::primitives::Slot::of(key.as_bytes()).number().abs_diff(slot) < 8)
+        keys.find(|key| {
+            slotlab_common::primitives::Slot::of(key.as_bytes()).number().abs_diff(slot) < 8
+        })
     };
     for slot in (0..15_600).step_by(400) {
         let keys = [slot, slot + 691].map(|slot| key_in(slot).expect("a key"));
-        for msg in [HashMessage::Show(keys[0].clone()), HashMessage::Add, HashMessage::Key(1, keys[1].clone())]
-        {
+        for msg in [
+            HashMessage::Show(keys[0].clone()),
+            HashMessage::Add,
+            HashMessage::Key(1, keys[1].clone()),
+        ] {
             tab.send(Message::Hash(msg));
         }
         for size in SIZES {

@@ -5,12 +5,14 @@ use slotlab_app::controls::partition_draft::PartitionMessage;
 use slotlab_client_tools::client::ClientConfig;
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::application::{ApplicationSpec, WorkloadKind};
+use slotlab_engine::sim::{Action, Place};
 use slotlab_ui_protocol::messages::builder::BuildMessage;
 use slotlab_ui_protocol::messages::requests::{RequestFilter, RequestsMessage};
-use slotlab_ui_protocol::messages::{ConsoleMessage, Message, OperationMessage, PageMessage, PlaybackMessage};
+use slotlab_ui_protocol::messages::{
+    ConsoleMessage, Message, OperationMessage, PageMessage, PlaybackMessage,
+};
 use slotlab_ui_protocol::page::{Dialog, StageKind};
 use slotlab_ui_protocol::view::diagram::{SearchList, Shape};
-use slotlab_engine::sim::{Action, Place};
 
 /// With reduced motion, so that no hop is selected unless a test does it.
 fn open() -> Tab {

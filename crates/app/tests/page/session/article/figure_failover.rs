@@ -4,8 +4,8 @@ use super::figures::{LOST_WRITE, REPLAY, caption, figure, finish, open, press, s
 use super::{ask, pass};
 use crate::view;
 use serde_json::json;
-use slotlab_app::api::ArticleConnection;
 use slotlab_app::Session;
+use slotlab_app::api::ArticleConnection;
 use slotlab_ui_protocol::messages::BrowserMessage;
 use slotlab_ui_protocol::messages::figure::FigureMessage;
 use slotlab_ui_protocol::view::packets::Glyph;
@@ -24,7 +24,12 @@ fn count(session: &Session, is_match: impl Fn(&str) -> bool) -> usize {
 }
 
 fn votes(session: &Session) -> usize {
-    slotlab_app::view::of(session).stage.slot_connectors.iter().filter(|it| it.hue == "vote-arrow").count()
+    slotlab_app::view::of(session)
+        .stage
+        .slot_connectors
+        .iter()
+        .filter(|it| it.hue == "vote-arrow")
+        .count()
 }
 
 #[test]

@@ -3,8 +3,8 @@
 use super::{ask, pass, screens};
 use crate::view;
 use serde_json::json;
-use slotlab_app::api::{ArticleConnection, ClusterStatus};
 use slotlab_app::Session;
+use slotlab_app::api::{ArticleConnection, ClusterStatus};
 use slotlab_ui_protocol::messages::figure::FigureMessage;
 use slotlab_ui_protocol::messages::{BrowserMessage, Message};
 use slotlab_ui_protocol::view::figure::FigureView;
@@ -180,8 +180,7 @@ fn a_replay_does_not_deny_its_failover_when_other_masters_become_reachable() {
 #[test]
 fn a_figure_without_keys_counts_slots() {
     for (options, expected) in [("", "5,462 slots"), ("&script=set user:1 Ada", "1 key")] {
-        let labels =
-            slotlab_app::view::of(&open(&format!("lab=tutorial-6{options}"))).stage.labels;
+        let labels = slotlab_app::view::of(&open(&format!("lab=tutorial-6{options}"))).stage.labels;
         assert!(labels.iter().flat_map(|it| &it.lines).any(|it| it.text == expected), "{options}");
     }
 }
@@ -325,9 +324,15 @@ fn a_replay_takes_about_as_long_as_the_exported_animation_and_can_be_scrubbed() 
     assert!(is_up(&session) && figure(&session).description.ends_with("300 keys."));
     let (played, end) = (finish(&mut session), state(&session));
     assert!(caption(&session).contains("7005"), "{}", caption(&session));
-    let look = slotlab_ui_protocol::view::animation::PictureOptions { is_animated: true, ..Default::default() };
-    let reel = slotlab_app::view::animation::of_recording(&session.recording().expect("a run").to_json(), look)
-        .expect("it opens");
+    let look = slotlab_ui_protocol::view::animation::PictureOptions {
+        is_animated: true,
+        ..Default::default()
+    };
+    let reel = slotlab_app::view::animation::of_recording(
+        &session.recording().expect("a run").to_json(),
+        look,
+    )
+    .expect("it opens");
     let exported: u64 = reel.frames.iter().map(|it| it.duration_ms).sum();
     assert!((exported * 2 / 3..exported * 4 / 3).contains(&played), "{played} and {exported} ms");
 

@@ -5,9 +5,9 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD as BASE64;
 use serde_json::{Value, json};
 use slotlab_app::Session;
+use slotlab_app::backend::{Backend, HostMetrics};
 use slotlab_app::effects::BrowserState;
 use slotlab_app::lessons::{LessonsMessage, PartPhase};
-use slotlab_app::backend::{Backend, HostMetrics};
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::article::Article;
 use slotlab_ui_protocol::messages::storage::StorageMessage;
@@ -33,7 +33,8 @@ impl Frame {
         let (article, session_storage) = (Article::read(&options), note.into_iter().collect());
         let kept = BrowserState { article, session_storage, ..BrowserState::default() };
         let session = Session::start(&kept, Page::default());
-        let (backend, _) = Backend::new(session, HostMetrics { wall_clock_us: || 0, memory_bytes: || 0 });
+        let (backend, _) =
+            Backend::new(session, HostMetrics { wall_clock_us: || 0, memory_bytes: || 0 });
         let start = Navigation::Start(options.clone(), NarrationPace::default());
         let mut frame = Frame { options, backend, work: EmbedWork::Nothing, replies: Vec::new() };
         frame.send(Request::Message(Message::Navigate(start)));
@@ -171,7 +172,13 @@ fn a_lesson_continues_where_it_was() {
     let book = || Message::Lessons(LessonsMessage::Fetched(Lang::En, Some(lessons("en"))));
     let mut frame = Frame::open(&[("lesson", "two-masters")]);
     frame.press(book());
-    for msg in [LessonsMessage::SelectPrediction(1), LessonsMessage::ConfirmPrediction, LessonsMessage::SkipToEnd, LessonsMessage::Next, LessonsMessage::Hint] {
+    for msg in [
+        LessonsMessage::SelectPrediction(1),
+        LessonsMessage::ConfirmPrediction,
+        LessonsMessage::SkipToEnd,
+        LessonsMessage::Next,
+        LessonsMessage::Hint,
+    ] {
         frame.press(Message::Lessons(msg));
     }
     let mut later = frame.reload(EmbedWork::SAVED_KEY);

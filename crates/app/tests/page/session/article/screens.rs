@@ -6,18 +6,20 @@ use crate::view;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD as BASE64;
 use serde_json::{Value, json};
-use slotlab_app::api::ArticleConnection;
 use slotlab_app::Session;
+use slotlab_app::api::ArticleConnection;
 use slotlab_app::effects::{BrowserState, Effect};
 use slotlab_app::labs::sharing::embed_options::EmbedMessage;
 use slotlab_client_tools::compose::labs;
 use slotlab_common::i18n::Lang;
+use slotlab_engine::timeline::link::unpack;
 use slotlab_ui_protocol::article::Article;
 use slotlab_ui_protocol::links::{options, split_fragment};
 use slotlab_ui_protocol::messages::builder::{BuildMessage, CreateStepsMessage};
-use slotlab_ui_protocol::messages::{ConsoleMessage, Message, Navigation, PageMessage, ShareMessage};
+use slotlab_ui_protocol::messages::{
+    ConsoleMessage, Message, Navigation, PageMessage, ShareMessage,
+};
 use slotlab_ui_protocol::page::{Dialog, NarrationPace, Page, Topic};
-use slotlab_engine::timeline::link::unpack;
 
 const OUTPUT: &str = "$ redis-cli -a hunter2 --cluster create 10.9.0.1:6379
 >>> Performing hash slots allocation on 6 nodes...
@@ -157,7 +159,7 @@ fn a_snippet_has_all_compared_keys_and_the_selected_one() {
 
 #[test]
 fn a_snippet_and_a_link_open_the_same_step_of_the_same_create() {
-    use CreateStepsMessage::{Rerun, GoToStep, OpenForLab, OpenForLayout, OnThreeHosts, Paste};
+    use CreateStepsMessage::{GoToStep, OnThreeHosts, OpenForLab, OpenForLayout, Paste, Rerun};
     for messages in [
         vec![OpenForLayout, GoToStep(1)],
         vec![OpenForLab(String::new()), GoToStep(3)],
@@ -283,9 +285,10 @@ fn the_steps_of_a_lab_without_a_create_have_its_node_ids() {
 
 #[test]
 fn share_says_that_a_pasted_output_reaches_the_web_server() {
-    for (msg, is_sent) in
-        [(CreateStepsMessage::Paste(OUTPUT.into()), true), (CreateStepsMessage::OpenForLayout, false)]
-    {
+    for (msg, is_sent) in [
+        (CreateStepsMessage::Paste(OUTPUT.into()), true),
+        (CreateStepsMessage::OpenForLayout, false),
+    ] {
         let mut author = open("?topic=build");
         steps(&mut author, msg);
         author.update(PageMessage::Dialog(Some(Dialog::Share)));

@@ -5,7 +5,9 @@ use super::findings::{Findings, number_before};
 use super::probe::{ALL_SLOTS, Answer, Cluster};
 use crate::tab::Tab;
 use slotlab_common::primitives::Reply;
-use slotlab_ui_protocol::messages::{Message, Navigation, PageMessage, PlaybackMessage, ShareMessage};
+use slotlab_ui_protocol::messages::{
+    Message, Navigation, PageMessage, PlaybackMessage, ShareMessage,
+};
 use slotlab_ui_protocol::page::StageKind;
 use slotlab_ui_protocol::view::bar::{BarMessage, ControlTab};
 use slotlab_ui_protocol::view::card::{Card, CardKind};

@@ -6,13 +6,13 @@ use super::key_probe::FoundKeys;
 use super::probe::{ALL_SLOTS, Cluster, key_in, slot_of};
 use crate::tab::Tab;
 use crate::view::View;
-use slotlab_app::simulation::run::Run;
 use slotlab_app::inspect::drawn_client;
+use slotlab_app::simulation::run::Run;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Reply;
+use slotlab_engine::sim::World;
 use slotlab_ui_protocol::view::data::{DrawnHop, KeyMark};
 use slotlab_ui_protocol::view::disc::Disc;
-use slotlab_engine::sim::World;
 use std::collections::BTreeSet;
 
 fn hops(view: &View) -> &[DrawnHop] {

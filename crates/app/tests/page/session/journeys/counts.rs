@@ -5,9 +5,9 @@ use super::writes::{Write, count};
 use crate::view::View;
 use slotlab_app::simulation::run::Run;
 use slotlab_common::primitives::Slot;
+use slotlab_engine::sim::{Action, EntryKind};
 use slotlab_ui_protocol::view::story_card::StoryCard;
 use slotlab_ui_protocol::view::writes::WriteResult;
-use slotlab_engine::sim::{Action, EntryKind};
 
 /// The timeline merges the marks of writes that are closer than this, and shows the worst.
 const MARK_WIDTH_PX: f64 = 6.0;
@@ -96,7 +96,13 @@ fn marks(view: &View, writes: &[Write], findings: &mut Findings) {
     }
 }
 
-fn summary(run: &Run, card: &StoryCard, aria_label: &str, writes: &[Write], findings: &mut Findings) {
+fn summary(
+    run: &Run,
+    card: &StoryCard,
+    aria_label: &str,
+    writes: &[Write],
+    findings: &mut Findings,
+) {
     let (table, copied) = (Counts::in_table(card), Counts::in_text(&card.plain_text));
     findings.require(copied == table, "summary: copied text against table", copied, table);
     // Rewound into its failure, a summary keeps the final counts while the caption tells the chapter.

@@ -10,9 +10,9 @@ use crate::tab::Tab;
 use crate::view;
 use crate::view::View;
 use slotlab_app::simulation::narration::current_story::NarrationItem;
+use slotlab_engine::sim::World;
 use slotlab_ui_protocol::page::ConsoleTab;
 use slotlab_ui_protocol::view::story_card::StoryCard;
-use slotlab_engine::sim::World;
 
 /// More than any failover has.
 const MAX_CHAPTERS: usize = 14;

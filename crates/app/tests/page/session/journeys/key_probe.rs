@@ -4,8 +4,8 @@
 
 use super::probe::{Cluster, slot_of};
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_engine::node::Node;
 use slotlab_common::primitives::{Millis, Reply};
+use slotlab_engine::node::Node;
 use slotlab_engine::sim::{Action, Place, World};
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::SocketAddrV4;

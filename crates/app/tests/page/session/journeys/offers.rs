@@ -14,7 +14,8 @@ pub(super) struct Offer {
 pub(super) fn by_part(view: &View) -> Vec<Vec<Offer>> {
     if let Some(figure) = &view.figure {
         let presses = figure.buttons.iter().cloned().zip((0..).map(FigureMessage::Press));
-        let again = (figure.restart == Some(true)).then(|| ("Again".into(), FigureMessage::Restart));
+        let again =
+            (figure.restart == Some(true)).then(|| ("Again".into(), FigureMessage::Restart));
         let offer = |(label, it)| Offer { label, message: Message::Figure(it) };
         return vec![presses.chain(again).map(offer).collect()];
     }

@@ -5,7 +5,7 @@
 use slotlab_common::model::action::{Rule, RuleEffect};
 use slotlab_common::model::spec::{ContainerIx, Latency};
 use slotlab_common::primitives::{Reply, Slot};
-use slotlab_engine::sim::entry::{Log, ExternalReply};
+use slotlab_engine::sim::entry::{ExternalReply, Log};
 use slotlab_engine::sim::{Action, ContainerState, Entry, Place, World};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;

@@ -7,14 +7,14 @@ use super::step::Step;
 use crate::session::article::screens;
 use crate::tab::Tab;
 use crate::view::View;
-use slotlab_app::simulation::run::Run;
 use slotlab_app::inspect::drawn_client;
+use slotlab_app::simulation::run::Run;
 use slotlab_common::primitives::Reply;
+use slotlab_engine::sim::{Place, World};
 use slotlab_ui_protocol::messages::{Message, Navigation, PageMessage, PlaybackMessage};
 use slotlab_ui_protocol::page::{Dialog, NarrationPace, Topic};
 use slotlab_ui_protocol::view::card::CardKind;
 use slotlab_ui_protocol::view::diagram::Shape;
-use slotlab_engine::sim::{Place, World};
 use std::collections::BTreeSet;
 
 /// The numbers in the legend and in the header are those of the dots.
@@ -41,9 +41,12 @@ pub(super) fn check_counts(view: &View, findings: &mut Findings) {
 /// The side of the partition that the switch shows is the side of the client in the picture.
 pub(super) fn check_side(tab: &Tab, view: &View, findings: &mut Findings) {
     let session = &tab.session;
-    let ([_, behind], Some(cut), None, None) =
-        (&view.hints.sides[..], session.active_partition(), &session.controls.partition_draft, &view.lesson_part)
-    else {
+    let ([_, behind], Some(cut), None, None) = (
+        &view.hints.sides[..],
+        session.active_partition(),
+        &session.controls.partition_draft,
+        &view.lesson_part,
+    ) else {
         return;
     };
     let (place, _) = drawn_client(session).expect("it runs");

@@ -5,9 +5,9 @@ use super::probe::{ALL_SLOTS, Answer, Cluster};
 use crate::view::View;
 use slotlab_app::simulation::run::Run;
 use slotlab_common::model::ServerEvent;
+use slotlab_engine::sim::{ContainerState, Entry, EntrySource, RuleEffect};
 use slotlab_ui_protocol::view::disc::Disc;
 use slotlab_ui_protocol::view::marks::DisruptionKind;
-use slotlab_engine::sim::{ContainerState, Entry, RuleEffect, EntrySource};
 
 pub(super) fn check(run: &Run, view: &View, cluster: &Cluster, findings: &mut Findings) {
     if !view.data.is_own_view {
@@ -53,7 +53,8 @@ fn role_labels(run: &Run, view: &View, cluster: &Cluster, findings: &mut Finding
         let Some(ix) = named.or(nearest).map(|it| it.ix) else { continue };
         let Some(own) = cluster.myself(ix).filter(|_| !cluster.is_busy(ix)) else { continue };
         let is_promotion = |it: &Entry| {
-            it.source == EntrySource::Container(ix) && matches!(it.server_event(), Some(ServerEvent::Promoted { .. }))
+            it.source == EntrySource::Container(ix)
+                && matches!(it.server_event(), Some(ServerEvent::Promoted { .. }))
         };
         let holds = words.iter().all(|word| match *word {
             "replica" => own.has("slave"),
@@ -113,7 +114,12 @@ fn role(run: &Run, disc: &Disc, cluster: &Cluster, findings: &mut Findings) {
         own,
     );
     if let Some(master) = cluster.server_with(&own.master).map(|ix| run.name_of(ix)) {
-        findings.require(aria_label.contains(&format!("of {master}")), "badge: master", aria_label, master);
+        findings.require(
+            aria_label.contains(&format!("of {master}")),
+            "badge: master",
+            aria_label,
+            master,
+        );
     }
     let slots = cluster.owners.iter().filter(|owner| **owner == Some(disc.ix)).count();
     findings.require(
@@ -149,7 +155,8 @@ fn outage(run: &Run, view: &View, cluster: &Cluster, findings: &mut Findings) {
         ALL_SLOTS => None,
         _ => Some(DisruptionKind::PartialOutage),
     };
-    let window = timeline.disruptions.iter().rfind(|it| (it.from..=it.to).contains(&timeline.x(now)));
+    let window =
+        timeline.disruptions.iter().rfind(|it| (it.from..=it.to).contains(&timeline.x(now)));
     let shown = window.map(|window| window.kind).filter(|kind| *kind != DisruptionKind::Partition);
     findings.require(shown == found, "timeline: outage", shown, &cluster.answers);
 }

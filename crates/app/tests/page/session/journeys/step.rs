@@ -8,16 +8,18 @@ use crate::view;
 use slotlab_app::lessons::LessonsMessage;
 use slotlab_common::model::action::ClockChange;
 use slotlab_common::model::spec::ContainerIx;
+use slotlab_engine::sim::Action;
 use slotlab_ui_protocol::messages::application::{ApplicationMessage, ReplayMessage};
 use slotlab_ui_protocol::messages::builder::{BuildMessage, LayoutField};
 use slotlab_ui_protocol::messages::partition::{CutDirection, PartitionEffect, PartitionMessage};
 use slotlab_ui_protocol::messages::speed::{PlaybackSpeed, REAL_TIME};
 use slotlab_ui_protocol::messages::what_if::WhatIfMessage;
-use slotlab_ui_protocol::messages::{ConsoleMessage, Message, OperationMessage, PlaybackMessage, ProjectMessage, UndoMessage};
+use slotlab_ui_protocol::messages::{
+    ConsoleMessage, Message, OperationMessage, PlaybackMessage, ProjectMessage, UndoMessage,
+};
 use slotlab_ui_protocol::page::{NarrationPace, Topic};
 use slotlab_ui_protocol::view::bar::{BarMessage, ControlTab};
 use slotlab_ui_protocol::view::card::CardKind;
-use slotlab_engine::sim::Action;
 
 const FRAME_MS: u64 = 100;
 /// Next gives up after this many frames, because a healthy cluster has no next chapter.
@@ -147,13 +149,18 @@ impl Step {
     fn messages(self, tab: &Tab, serial: usize) -> Vec<Message> {
         let act =
             |action: fn(ContainerIx) -> Action, at| vec![Message::Act(action(server(tab, at)))];
-        let way = |node, way| partition(tab, &[node], Message::Partition(PartitionMessage::Direction(way)));
-        let harm =
-            |node, harm| partition(tab, &[node], Message::Partition(PartitionMessage::Effect(harm)));
+        let way = |node, way| {
+            partition(tab, &[node], Message::Partition(PartitionMessage::Direction(way)))
+        };
+        let harm = |node, harm| {
+            partition(tab, &[node], Message::Partition(PartitionMessage::Effect(harm)))
+        };
         let jump = |node| Action::Clock { node, change: ClockChange::Jump(20_000) };
         match self {
             Step::Lab(name) => vec![Message::Project(ProjectMessage::OpenLab(name.into()))],
-            Step::Version(name) => vec![Message::Project(ProjectMessage::SetServerVersion(name.into()))],
+            Step::Version(name) => {
+                vec![Message::Project(ProjectMessage::SetServerVersion(name.into()))]
+            }
             Step::Lesson(id) => vec![Message::Lessons(LessonsMessage::Enter(id.into()))],
             Step::Create(masters) => {
                 [BuildMessage::Set(LayoutField::Masters, masters.into()), BuildMessage::Create]
@@ -166,10 +173,16 @@ impl Step {
                 vec![Message::Operation(OperationMessage::Application(is_on))]
             }
             Step::Client(name) => {
-                vec![ApplicationMessage::Start(name.into()).into(), ApplicationMessage::Show(false).into()]
+                vec![
+                    ApplicationMessage::Start(name.into()).into(),
+                    ApplicationMessage::Show(false).into(),
+                ]
             }
             Step::Replay(change) => {
-                vec![ReplayMessage::Change(change.into()).into(), ReplayMessage::ShowOnStage(true).into()]
+                vec![
+                    ReplayMessage::Change(change.into()).into(),
+                    ReplayMessage::ShowOnStage(true).into(),
+                ]
             }
             Step::Set(tag) => {
                 vec![Message::Console(ConsoleMessage::RunLine(format!("set {{{tag}}}{serial} 99")))]
@@ -229,7 +242,9 @@ impl Step {
             Step::HashTopic => vec![Message::Topic(Topic::Hash)],
             Step::BuildTopic => vec![Message::Topic(Topic::Build)],
             Step::FailoverTopic => vec![Message::Topic(Topic::Failover)],
-            Step::WhatIf => vec![Message::Topic(Topic::WhatIf), Message::WhatIf(WhatIfMessage::Run)],
+            Step::WhatIf => {
+                vec![Message::Topic(Topic::WhatIf), Message::WhatIf(WhatIfMessage::Run)]
+            }
         }
     }
 }
@@ -259,7 +274,8 @@ fn failover(node: ContainerIx, option: &str) -> Message {
 }
 
 fn partition(tab: &Tab, nodes: &[Node], option: Message) -> Vec<Message> {
-    let around = PartitionMessage::MarkEnclosed(nodes.iter().map(|node| server(tab, *node)).collect());
+    let around =
+        PartitionMessage::MarkEnclosed(nodes.iter().map(|node| server(tab, *node)).collect());
     let [draw, around, cut] =
         [PartitionMessage::Draw, around, PartitionMessage::Apply].map(Message::Partition);
     vec![draw, around, option, cut]

@@ -6,8 +6,8 @@
 use super::probe::{Cluster, slot_of};
 use slotlab_app::simulation::run::Run;
 use slotlab_common::primitives::{Reply, Time};
-use slotlab_ui_protocol::view::writes::WriteResult;
 use slotlab_engine::sim::{Action, Entry, EntryKind, EntrySource, WriteOutcome};
+use slotlab_ui_protocol::view::writes::WriteResult;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 

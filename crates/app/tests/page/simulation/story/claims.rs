@@ -3,12 +3,12 @@
 use crate::tab::{Tab, assert_has};
 use crate::view;
 use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::messages::partition::{PartitionMessage, Scope};
-use slotlab_ui_protocol::messages::{Message, OperationMessage, PlaybackMessage, ProjectMessage};
-use slotlab_ui_protocol::page::StageKind;
 use slotlab_engine::sim::Action;
 use slotlab_engine::story::ChapterKind;
 use slotlab_engine::story::narrator::Narrator;
+use slotlab_ui_protocol::messages::partition::{PartitionMessage, Scope};
+use slotlab_ui_protocol::messages::{Message, OperationMessage, PlaybackMessage, ProjectMessage};
+use slotlab_ui_protocol::page::StageKind;
 
 fn lab(name: &str) -> Tab {
     let mut tab = Tab::new();
@@ -99,7 +99,9 @@ fn an_outage_names_its_cause_and_promises_no_end() {
         tab.kill("7003");
         tab.skip(15_000);
         let rows = view::figures(&tab.session).rows;
-        assert!(rows.iter().all(|it| !it.label.contains("Unavailable") || it.explanation.is_empty()));
+        assert!(
+            rows.iter().all(|it| !it.label.contains("Unavailable") || it.explanation.is_empty())
+        );
         assert_has(&format!("{:?}", tab.view().diagnosis), cause);
     }
 }

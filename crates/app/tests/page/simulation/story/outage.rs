@@ -2,12 +2,12 @@
 
 use crate::tab::{Tab, assert_has};
 use crate::view;
-use slotlab_app::view::summary_card::StoryCard;
 use slotlab_app::inspect;
+use slotlab_app::view::summary_card::StoryCard;
+use slotlab_engine::sim::Action;
 use slotlab_ui_protocol::messages::{Message, PlaybackMessage, SelectionMessage};
 use slotlab_ui_protocol::page::Topic;
 use slotlab_ui_protocol::view::card::CardKind;
-use slotlab_engine::sim::Action;
 
 fn without_majority(seconds: u64) -> Tab {
     let mut tab = Tab::new();
@@ -46,7 +46,8 @@ fn force_without_a_majority_is_a_request_that_times_out() {
     tab.skip(30_000);
     let run = tab.session.run.as_ref().expect("it runs");
     let chapters = &run.stories().all().nth(1).expect("a story").chapters;
-    let election = chapters.iter().rposition(|it| it.kind == slotlab_engine::story::ChapterKind::VoteRequest);
+    let election =
+        chapters.iter().rposition(|it| it.kind == slotlab_engine::story::ChapterKind::VoteRequest);
     tab.send(PlaybackMessage::Chapter(1, election.expect("an election")));
     assert_has(&view::full_text(&tab.session), "Its master 7002 is FAIL");
 }

@@ -2,12 +2,12 @@
 
 use super::{Lab, add, sizes};
 use slotlab_client_tools::client::machine::pipeline::FailureCause;
+use slotlab_client_tools::workload::keys::adding::AddState;
 use slotlab_common::model::{Config, ContainerIx};
 use slotlab_common::primitives::{Millis, Reply};
 use slotlab_engine::sim::Action;
 use slotlab_engine::sim::access::lacks_writes;
 use slotlab_engine::timeline::Timeline;
-use slotlab_client_tools::workload::keys::adding::AddState;
 
 #[test]
 fn keys_arrive_over_half_a_second_and_leave_existing_ones_alone() {

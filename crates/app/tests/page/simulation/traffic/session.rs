@@ -3,16 +3,16 @@
 use super::{Lab, add, sizes, traffic};
 use crate::tab::{Tab, assert_has};
 use slotlab_client_tools::compose::Files;
-use slotlab_engine::export;
-use slotlab_common::i18n::Lang;
 use slotlab_client_tools::key_set::KeySet;
-use slotlab_ui_protocol::messages::{Message, ProjectMessage, UndoMessage};
-use slotlab_ui_protocol::view::keys_panel::KeysMessage;
+use slotlab_client_tools::workload::keys::adding::shell_line;
+use slotlab_common::i18n::Lang;
+use slotlab_engine::export;
 use slotlab_engine::sim::Action;
 use slotlab_engine::sim::client::application::keys::add_progress;
 use slotlab_engine::sim::client::application::traffic::request_counts;
 use slotlab_engine::timeline::Recording;
-use slotlab_client_tools::workload::keys::adding::shell_line;
+use slotlab_ui_protocol::messages::{Message, ProjectMessage, UndoMessage};
+use slotlab_ui_protocol::view::keys_panel::KeysMessage;
 
 fn written(tab: &mut Tab, text: &str) -> u32 {
     tab.send(Message::Keys(KeysMessage::AddPattern(text.into())));

@@ -4,15 +4,17 @@ use super::{FAILS, finish, follow, report, row, send};
 use crate::tab::{Tab, assert_has};
 use crate::view;
 use slotlab_client_tools::compose::Files;
-use slotlab_engine::export;
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::fault::{FAULTS, FaultKind};
 use slotlab_common::primitives::Millis;
-use slotlab_ui_protocol::messages::what_if::WhatIfMessage;
-use slotlab_ui_protocol::messages::{ConsoleMessage, Message, OperationMessage, ProjectMessage, SelectionMessage};
-use slotlab_ui_protocol::view::button::Button;
+use slotlab_engine::export;
 use slotlab_engine::script::{ScriptRequest, live};
 use slotlab_engine::sim::Action;
+use slotlab_ui_protocol::messages::what_if::WhatIfMessage;
+use slotlab_ui_protocol::messages::{
+    ConsoleMessage, Message, OperationMessage, ProjectMessage, SelectionMessage,
+};
+use slotlab_ui_protocol::view::button::Button;
 use slotlab_what_if::analysis::{Analysis, Cluster, Error, Report, Search, Verdict};
 
 fn explanation(tab: &mut Tab, group: &str, target: &str) -> String {
@@ -213,7 +215,10 @@ fn every_fault_of_the_page_is_a_directive_with_the_same_action() {
     }
     assert!(live(tab.world(), "cut-replication 7001").is_err_and(|it| it.contains("replica")));
     for fault in FAULTS {
-        assert!(slotlab_engine::script::DIRECTIVES.iter().any(|it| it.name == fault.name), "{fault:?}");
+        assert!(
+            slotlab_engine::script::DIRECTIVES.iter().any(|it| it.name == fault.name),
+            "{fault:?}"
+        );
     }
     assert_eq!(FaultKind::named("pause"), Some(FaultKind::Freeze));
 }

@@ -4,10 +4,10 @@ use super::{cases, column, follow, open, press, report, send, text_area, three_z
 use crate::browser::Browser;
 use crate::tab::{Tab, assert_has};
 use slotlab_app::labs::sharing::view::share_dialog;
-use slotlab_ui_protocol::messages::what_if::WhatIfMessage;
-use slotlab_ui_protocol::messages::{Message, ProjectMessage};
 use slotlab_engine::sim::Action;
 use slotlab_engine::timeline::Recording;
+use slotlab_ui_protocol::messages::what_if::WhatIfMessage;
+use slotlab_ui_protocol::messages::{Message, ProjectMessage};
 
 fn reloaded(tab: Tab) -> Tab {
     let query = tab.view().navigation.query;
@@ -86,7 +86,8 @@ fn the_results_of_a_lab_with_a_password_are_shared_without_it() {
 fn above_the_size_limit_a_fix_is_looked_for_only_on_request() {
     let mut tab = Tab::new();
     tab.send(ProjectMessage::OpenLab("three-masters".into()));
-    let [source, target] = [0, 1].map(|it| tab.world().availability().spans[it].owner.expect("served"));
+    let [source, target] =
+        [0, 1].map(|it| tab.world().availability().spans[it].owner.expect("served"));
     for (node, state, peer) in [(target, "importing", source), (source, "migrating", target)] {
         let peer = tab.world().node_id(peer).expect("it runs");
         for slot in 0..=100 {

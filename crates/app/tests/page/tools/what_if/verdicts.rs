@@ -7,11 +7,11 @@ use super::{
 use crate::layout::Layout;
 use crate::tab::{Tab, assert_has};
 use slotlab_common::model::Profile;
+use slotlab_engine::sim::Action;
 use slotlab_ui_protocol::messages::builder::BuildMessage;
 use slotlab_ui_protocol::messages::what_if::WhatIfMessage;
 use slotlab_ui_protocol::messages::{Message, OperationMessage, ProjectMessage};
 use slotlab_ui_protocol::view::what_if::WhatIfView;
-use slotlab_engine::sim::Action;
 
 #[track_caller]
 fn assert_withheld(view: &WhatIfView) {
@@ -93,9 +93,11 @@ fn a_rejoining_node_withholds_the_verdict_until_time_has_passed() {
 
 #[test]
 fn an_unhealthy_listing_has_no_verdict_until_the_cluster_is_changed() {
-    let mut tab = pasted(include_str!("../../../../../../tests/cases/pasted/all-suspected/state.txt"));
+    let mut tab =
+        pasted(include_str!("../../../../../../tests/cases/pasted/all-suspected/state.txt"));
     assert_has(&report(&mut tab).status, "cannot all reach each other");
-    let mut tab = pasted(include_str!("../../../../../../tests/cases/what-if/loading-replica.json"));
+    let mut tab =
+        pasted(include_str!("../../../../../../tests/cases/what-if/loading-replica.json"));
     let view = report(&mut tab);
     assert_withheld(&view);
     assert!(

@@ -5,16 +5,16 @@
 //! `clusterCommand`. Spec: commands 3, failover 6.
 
 use super::require_node;
-use slotlab_keyspace::arguments::{int, is_keyword, text};
-use slotlab_keyspace::{CommandError, CommandResult};
-use slotlab_common::model::Epoch;
-use slotlab_common::model::server_event::ManualMode;
 use crate::node::Node;
 use crate::node::cluster::PeerIx;
 use crate::node::commands::Call;
 use crate::node::log::Level::Notice;
-use slotlab_common::primitives::Reply;
 use bytes::Bytes;
+use slotlab_common::model::Epoch;
+use slotlab_common::model::server_event::ManualMode;
+use slotlab_common::primitives::Reply;
+use slotlab_keyspace::arguments::{int, is_keyword, text};
+use slotlab_keyspace::{CommandError, CommandResult};
 use std::net::IpAddr;
 
 pub(super) fn meet(node: &mut Node, call: &mut Call<'_>) -> CommandResult {

@@ -4,18 +4,18 @@
 //! `addShardReplyForClusterShards`. Spec: commands 2.
 
 use super::require_node;
-use slotlab_keyspace::arguments::int;
-use slotlab_keyspace::{CommandError, CommandResult};
-use slotlab_common::model::config::EndpointType;
-use slotlab_common::model::message::{Flags, MessageKind};
 use crate::node::Node;
 use crate::node::cluster::{Peer, PeerIx};
 use crate::node::commands::Call;
 use crate::node::route::endpoint;
+use bytes::Bytes;
+use slotlab_common::model::config::EndpointType;
+use slotlab_common::model::message::{Flags, MessageKind};
 use slotlab_common::primitives::order::Arrange;
 use slotlab_common::primitives::{NodeId, SlotSet};
 use slotlab_common::primitives::{Reply, Slot};
-use bytes::Bytes;
+use slotlab_keyspace::arguments::int;
+use slotlab_keyspace::{CommandError, CommandResult};
 use std::fmt::Write;
 
 pub(super) fn myid(node: &mut Node, _: &mut Call<'_>) -> CommandResult {
@@ -187,9 +187,9 @@ pub(super) fn shards(node: &mut Node, _: &mut Call<'_>) -> CommandResult {
         if master.owns_slots() && !(rules.hides_failed_shards && has_failed()) {
             shards[at].1 = SlotSet::clone(master.slots());
         }
-        shards[at]
-            .2
-            .extend(std::iter::once(ix).chain(master.replicas()).map(|ix| shard_node_entry(node, ix)));
+        shards[at].2.extend(
+            std::iter::once(ix).chain(master.replicas()).map(|ix| shard_node_entry(node, ix)),
+        );
     }
     let reply = |(id, slots, members): (NodeId, SlotSet, Vec<Reply>)| {
         let bounds = slots.ranges().into_iter().flat_map(|(first, last)| [first, last]);

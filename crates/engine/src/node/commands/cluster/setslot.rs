@@ -3,14 +3,14 @@
 //! In Redis: `clusterCommand`. In Valkey: `clusterCommandSetSlot`.
 
 use super::{find, require_node, slot};
-use slotlab_keyspace::arguments::{is_keyword, lower, text};
-use slotlab_keyspace::{CommandError, CommandResult};
 use crate::node::Node;
 use crate::node::cluster::PeerIx;
 use crate::node::commands::waits::{Wait, timeout};
 use crate::node::commands::{Call, Outcome};
 use crate::node::io::Outbox;
 use slotlab_common::primitives::{Argv, Reply, Slot, Time};
+use slotlab_keyspace::arguments::{is_keyword, lower, text};
+use slotlab_keyspace::{CommandError, CommandResult};
 
 /// How long Valkey waits for its replicas unless TIMEOUT says otherwise, in milliseconds.
 const DEFAULT_TIMEOUT: u64 = 2000;

@@ -1,13 +1,13 @@
 //! CLUSTER SLOT-STATS, with the one metric that is always on: `key-count`.
 
 use super::slot;
-use slotlab_keyspace::arguments::{int, is_keyword, text};
-use slotlab_keyspace::{CommandError, CommandResult};
 use crate::node::Node;
 use crate::node::commands::Call;
+use bytes::Bytes;
 use slotlab_common::primitives::order::Arrange;
 use slotlab_common::primitives::{Reply, Slot};
-use bytes::Bytes;
+use slotlab_keyspace::arguments::{int, is_keyword, text};
+use slotlab_keyspace::{CommandError, CommandResult};
 
 pub(super) fn slot_stats(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
     let me = node.cluster.me();
@@ -34,7 +34,12 @@ pub(super) fn slot_stats(node: &mut Node, call: &mut Call<'_>) -> CommandResult 
             });
             rows.truncate(limit);
         }
-        _ => return Err(CommandError::UnknownOrArity { sub: text(&call.argv[1]), container: "CLUSTER" }),
+        _ => {
+            return Err(CommandError::UnknownOrArity {
+                sub: text(&call.argv[1]),
+                container: "CLUSTER",
+            });
+        }
     }
     let row = |(slot, keys): (Slot, usize)| {
         let metrics = Reply::Map(vec![(Reply::bulk("key-count"), Reply::Int(keys as i64))]);

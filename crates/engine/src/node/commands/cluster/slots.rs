@@ -3,11 +3,11 @@
 //! All arguments are validated before any slot changes. In Redis: `clusterCommand`. Spec: commands 3.
 
 use super::slot;
-use slotlab_keyspace::{CommandError, CommandResult};
 use crate::node::Node;
 use crate::node::commands::Call;
-use slotlab_common::primitives::{Reply, Slot, SlotSet};
 use bytes::Bytes;
+use slotlab_common::primitives::{Reply, Slot, SlotSet};
+use slotlab_keyspace::{CommandError, CommandResult};
 
 /// Whether slots are being assigned or unassigned.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -17,7 +17,11 @@ enum SlotAction {
 }
 
 /// Collects the slots of `ranges`, or fails if one is repeated or cannot be assigned or unassigned.
-fn collect_slots(node: &Node, ranges: &[(Slot, Slot)], way: SlotAction) -> Result<SlotSet, CommandError> {
+fn collect_slots(
+    node: &Node,
+    ranges: &[(Slot, Slot)],
+    way: SlotAction,
+) -> Result<SlotSet, CommandError> {
     let mut set = SlotSet::EMPTY;
     for &(first, last) in ranges {
         for slot in (first.number()..=last.number()).filter_map(Slot::new) {
@@ -77,7 +81,8 @@ pub(super) fn delslots(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
 }
 
 pub(super) fn delslotsrange(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
-    let slots = collect_slots(node, &ranges(call.command.name, &call.argv[2..])?, SlotAction::Delete)?;
+    let slots =
+        collect_slots(node, &ranges(call.command.name, &call.argv[2..])?, SlotAction::Delete)?;
     node.cluster.del_slots(&slots);
     Ok(Reply::OK)
 }

@@ -5,8 +5,6 @@
 //! Spec: redirections 6.
 
 use super::syntax::{Expression, Operator, Statement};
-use slotlab_keyspace::CommandError;
-use slotlab_keyspace::row::CommandFlags;
 use crate::node::Node;
 use crate::node::commands::acl_log::{Context, check_and_log};
 use crate::node::commands::index::look_up;
@@ -15,8 +13,10 @@ use crate::node::commands::users::Denial;
 use crate::node::commands::{Call, Command, NO_REPLICAS_ERROR, Outcome};
 use crate::node::memory::OOM;
 use crate::node::route::{Query, Route};
-use slotlab_common::primitives::{Argv, Reply};
 use bytes::Bytes;
+use slotlab_common::primitives::{Argv, Reply};
+use slotlab_keyspace::CommandError;
+use slotlab_keyspace::row::CommandFlags;
 
 /// A Lua value. A missing key is `false`, not `nil`.
 #[derive(Clone, PartialEq, Debug)]
@@ -178,8 +178,10 @@ impl Run<'_, '_> {
         self.has_written |= command.flags.has(CommandFlags::WRITE);
         self.check_route(command, &argv)?;
         let Call { now, conn, .. } = *self.call;
-        let (may_block, monitor_source, out) = (false, MonitorSource::ByScript, &mut *self.call.out);
-        match self.node.run(&mut Call { now, conn, argv, command, may_block, monitor_source, out }) {
+        let (may_block, monitor_source, out) =
+            (false, MonitorSource::ByScript, &mut *self.call.out);
+        match self.node.run(&mut Call { now, conn, argv, command, may_block, monitor_source, out })
+        {
             Outcome::Reply(reply) => Ok(to_lua_value(reply)),
             Outcome::Silent | Outcome::Blocked => Ok(Reply::Nil),
         }

@@ -57,7 +57,8 @@ pub(super) enum Operator {
 
 /// Parses a script. `None` if it uses anything outside the supported subset.
 pub(super) fn parse(source: &[u8]) -> Option<Vec<Statement>> {
-    let mut parser = Parser { rest: source, line: 1, locals: Vec::new(), depth: 0, in_return: false };
+    let mut parser =
+        Parser { rest: source, line: 1, locals: Vec::new(), depth: 0, in_return: false };
     let block = parser.block()?;
     parser.skip_space();
     parser.rest.is_empty().then_some(block)

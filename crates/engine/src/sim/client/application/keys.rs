@@ -1,20 +1,20 @@
 //! Runs the clients that add key sets to a cluster, tracks their progress, and records their pipelined calls.
 
 use super::process::Process;
+use crate::sim::World;
+use crate::sim::client::ClientKind;
+use crate::sim::entry::{EntryKind, EntrySource, Log, Trace};
+use crate::sim::history::{self, Outcome};
+use crate::sim::ids::ClientId;
 use slotlab_client_tools::client::machine::CallId;
 use slotlab_client_tools::client::machine::pipeline::FailureCause;
 use slotlab_client_tools::key_set::{KeySet, MAX_BULK_BYTES, MAX_BULK_KEYS};
-use slotlab_common::model::action::Place;
-use slotlab_common::model::key_workload::AddKeys;
-use slotlab_common::primitives::{Argv, Slot};
-use crate::sim::World;
-use crate::sim::client::ClientKind;
-use crate::sim::entry::{EntryKind, Log, Trace, EntrySource};
-use crate::sim::history::{self, Outcome};
-use crate::sim::ids::ClientId;
 use slotlab_client_tools::workload::keys::KeyProcess;
 use slotlab_client_tools::workload::keys::adding::{AddProgress, MAX_RECORDED_KEYS};
 use slotlab_client_tools::workload::keys::spec::key_set;
+use slotlab_common::model::action::Place;
+use slotlab_common::model::key_workload::AddKeys;
+use slotlab_common::primitives::{Argv, Slot};
 
 /// The clients that add keys.
 #[derive(Clone, Debug, Default)]

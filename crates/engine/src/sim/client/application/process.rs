@@ -1,10 +1,10 @@
 //! Dispatches to the two kinds of application process, which use the same connection and timer handling.
 
+use crate::sim::workload::{ApplicationEffect, ApplicationProcess};
 use slotlab_client_tools::client::machine::{CallId, ClientInput};
+use slotlab_client_tools::workload::keys::KeyProcess;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Time;
-use crate::sim::workload::{ApplicationEffect, ApplicationProcess};
-use slotlab_client_tools::workload::keys::KeyProcess;
 use std::net::SocketAddrV4;
 
 #[derive(Clone, Debug)]

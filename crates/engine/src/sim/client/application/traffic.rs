@@ -3,20 +3,20 @@
 //! A real application knows its keys. The generator is given the existing keys directly, so that it needs no `SCAN`.
 
 use super::process::Process;
-use slotlab_client_tools::client::CachedRange;
-use slotlab_client_tools::client::NodeAddress;
-use slotlab_client_tools::client::machine::CallId;
-use slotlab_keyspace::{Keyspace, Value};
-use slotlab_common::model::action::Place;
-use slotlab_common::model::key_workload::{Access, SetTraffic, Traffic};
-use slotlab_common::model::spec::ContainerIx;
-use slotlab_common::primitives::{Millis, Time};
 use crate::sim::World;
 use crate::sim::client::ClientKind;
 use crate::sim::entry::Trace;
 use crate::sim::ids::ClientId;
+use slotlab_client_tools::client::CachedRange;
+use slotlab_client_tools::client::NodeAddress;
+use slotlab_client_tools::client::machine::CallId;
 use slotlab_client_tools::workload::keys::KeyProcess;
 use slotlab_client_tools::workload::keys::traffic::{MAX_SAMPLED_KEYS, SampledKey};
+use slotlab_common::model::action::Place;
+use slotlab_common::model::key_workload::{Access, SetTraffic, Traffic};
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::{Millis, Time};
+use slotlab_keyspace::{Keyspace, Value};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 /// The number of recent requests that are counted.

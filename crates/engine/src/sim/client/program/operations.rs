@@ -4,14 +4,14 @@
 //! is each failure to connect meanwhile. Any other request is a separate auxiliary operation.
 
 use super::{ClientProgram, ProgramKind};
+use crate::sim::World;
+use crate::sim::history::{AttemptId, ClientKind, OperationId, Response, is_data_command};
+use crate::sim::ids::ClientId;
 use slotlab_client_tools::cli::io::{CliAnswer, Request, StepOutcome};
 use slotlab_client_tools::manager::Process;
 use slotlab_common::model::action::Place;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::{Argv, Time};
-use crate::sim::World;
-use crate::sim::history::{AttemptId, ClientKind, OperationId, Response, is_data_command};
-use crate::sim::ids::ClientId;
 use std::net::SocketAddrV4;
 
 /// The operations of a program that have not ended.

@@ -4,20 +4,22 @@
 //! Servers that the script starts are modelled as separate containers (`Container::parent`) that are already running. A
 //! script that starts one therefore continues at once, or blocks forever if it would wait for the server.
 
-use slotlab_client_tools::cli::io::{CliAnswer, CliEnv, CliStep, LinkId, Output, OutputPart, OutputStream, Request, StepOutcome};
-use slotlab_client_tools::cli::pins::CreatePins;
-use slotlab_client_tools::manager::Process;
-use slotlab_common::model::Profile;
-use slotlab_common::model::action::Place;
-use slotlab_common::model::spec::{ContainerIx, Program};
-use slotlab_common::model::start::StartCommand;
-use slotlab_client_tools::pins;
-use slotlab_common::primitives::{Millis, Time};
-use slotlab_client_tools::shell::{Pause, ScriptRun, Syscall, SyscallResult};
 use crate::sim::World;
 use crate::sim::entry::Log;
 use crate::sim::ids::ClientId;
 use bytes::Bytes;
+use slotlab_client_tools::cli::io::{
+    CliAnswer, CliEnv, CliStep, LinkId, Output, OutputPart, OutputStream, Request, StepOutcome,
+};
+use slotlab_client_tools::cli::pins::CreatePins;
+use slotlab_client_tools::manager::Process;
+use slotlab_client_tools::pins;
+use slotlab_client_tools::shell::{Pause, ScriptRun, Syscall, SyscallResult};
+use slotlab_common::model::Profile;
+use slotlab_common::model::action::Place;
+use slotlab_common::model::spec::{ContainerIx, Program};
+use slotlab_common::model::start::StartCommand;
+use slotlab_common::primitives::{Millis, Time};
 
 /// The connection that a script uses to probe a host or port.
 const PROBE_LINK: LinkId = LinkId(u32::MAX);
@@ -55,7 +57,13 @@ impl ContainerScript {
     pub(super) fn new(start: StartCommand, world: &World, at: Place) -> ContainerScript {
         let profile = world.spec.tool_profile(at);
         let pins = pins::for_cli(&world.spec, world.pins.as_ref(), &[]);
-        ContainerScript { run: ScriptRun::new(start), cli: None, pending_syscall: None, profile, pins }
+        ContainerScript {
+            run: ScriptRun::new(start),
+            cli: None,
+            pending_syscall: None,
+            profile,
+            pins,
+        }
     }
     /// The `redis-cli` that the script is running, if any.
     pub(super) fn cli(&self) -> Option<&Process> {
@@ -77,7 +85,9 @@ impl ContainerScript {
         let said = match answer {
             CliAnswer::Resolved(address) => SyscallResult::Resolved(address),
             // A host that refuses the connection is reachable.
-            CliAnswer::NotConnected(why) if matches!(self.pending_syscall, Some(Syscall::Ping(_))) => {
+            CliAnswer::NotConnected(why)
+                if matches!(self.pending_syscall, Some(Syscall::Ping(_))) =>
+            {
                 SyscallResult::Done(why == REFUSED)
             }
             CliAnswer::NotConnected(_) => SyscallResult::Done(false),

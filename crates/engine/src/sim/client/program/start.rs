@@ -3,17 +3,17 @@
 
 use super::shell_script::{ContainerScript, with_password};
 use super::{Command, ProgramKind};
-use slotlab_client_tools::cli::io::CliEnv;
-use slotlab_client_tools::manager::Process;
-use slotlab_common::model::action::Place;
-use slotlab_common::model::spec::ContainerIx;
-use slotlab_common::model::start::StartCommand;
-use slotlab_client_tools::pins;
 use crate::sim::World;
 use crate::sim::entry::Log;
 use crate::sim::ids::{ClientId, EntryId};
 use crate::sim::terminal::Spawn;
 use crate::sim::workload::{Load, Workload};
+use slotlab_client_tools::cli::io::CliEnv;
+use slotlab_client_tools::manager::Process;
+use slotlab_client_tools::pins;
+use slotlab_common::model::action::Place;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::model::start::StartCommand;
 
 impl World {
     fn redis_cli(&self, at: Place, argv: &[String], env: CliEnv) -> ProgramKind {

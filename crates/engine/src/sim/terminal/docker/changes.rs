@@ -2,12 +2,12 @@
 //! recreates, and which changes are not simulated.
 
 use super::args::Invocation;
-use slotlab_client_tools::compose::{Caller, Diagnostic, DiagnosticCode, Files, LoadedProject};
-use slotlab_common::model::Profile;
-use slotlab_common::model::spec::{ContainerIx, Program};
 use crate::sim::terminal::baseline::ProjectSource;
 use crate::sim::terminal::unmodelled::Unmodelled;
 use crate::sim::{ClientId, World};
+use slotlab_client_tools::compose::{Caller, Diagnostic, DiagnosticCode, Files, LoadedProject};
+use slotlab_common::model::Profile;
+use slotlab_common::model::spec::{ContainerIx, Program};
 
 /// Warnings that a terminal shows, because they say what is not simulated.
 const LIMITS: [DiagnosticCode; 7] = [

@@ -6,9 +6,9 @@
 use super::args::{DockerTool, Invocation};
 use super::template::Template;
 use super::{container, unknown_name_error};
+use crate::sim::terminal::Failure;
 use slotlab_common::model::Spec;
 use slotlab_common::model::spec::ContainerIx;
-use crate::sim::terminal::Failure;
 
 /// A lifecycle operation on containers.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -151,7 +151,10 @@ impl Invocation {
         let containers = match (self.tool, self.names.as_slice()) {
             (DockerTool::Compose, _) => self.services(spec, scope)?,
             (DockerTool::Docker, [name]) => {
-                vec![container(spec, name).ok_or_else(|| Failure::Error(unknown_name_error(name)))?]
+                vec![
+                    container(spec, name)
+                        .ok_or_else(|| Failure::Error(unknown_name_error(name)))?,
+                ]
             }
             (DockerTool::Docker, _) => {
                 return Err(Failure::Error(

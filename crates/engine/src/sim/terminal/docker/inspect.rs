@@ -6,11 +6,11 @@ use super::json::{Json, object};
 use super::tables::cell;
 use super::template::Template;
 use super::{container_id, containers, long_id};
-use slotlab_common::model::spec::{ContainerIx, Network, Publish};
-use slotlab_common::primitives::order::Arrange;
 use crate::sim::terminal::processes::FIRST_PID;
 use crate::sim::terminal::{Failure, Outcome};
 use crate::sim::{ContainerState, World};
+use slotlab_common::model::spec::{ContainerIx, Network, Publish};
+use slotlab_common::primitives::order::Arrange;
 use std::net::Ipv4Addr;
 
 impl World {

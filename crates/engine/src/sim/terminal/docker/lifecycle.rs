@@ -6,9 +6,9 @@
 use super::args::DockerTool;
 use super::command::{LifecycleCommand, Verb};
 use super::{id, unknown_name_error};
+use crate::sim::{Action, ContainerState, World};
 use slotlab_client_tools::compose::print::daemon_error;
 use slotlab_common::model::spec::ContainerIx;
-use crate::sim::{Action, ContainerState, World};
 use std::collections::BTreeSet;
 
 /// The steps and output of a lifecycle command.
@@ -71,8 +71,14 @@ pub fn plan(world: &World, command: &LifecycleCommand) -> (LifecyclePlan, Vec<Ac
     });
     let (created_networks, removed) = project_resources(world, command);
     let errors = errors.collect::<String>();
-    let mut plan =
-        LifecyclePlan { tool: command.tool, title, steps: Vec::new(), created_networks, removed, errors };
+    let mut plan = LifecyclePlan {
+        tool: command.tool,
+        title,
+        steps: Vec::new(),
+        created_networks,
+        removed,
+        errors,
+    };
     let mut actions = Vec::new();
     for &ix in &command.targets {
         match plan_step(world, ix, command) {
@@ -128,7 +134,12 @@ fn plan_step(
     use ContainerState as S;
     let state = world.state(ix);
     let up = !matches!(state, S::Absent | S::Created | S::Exited(_));
-    let step = |active_status, done_status, completion| LifecycleStep { ix, active_status, done_status, completion };
+    let step = |active_status, done_status, completion| LifecycleStep {
+        ix,
+        active_status,
+        done_status,
+        completion,
+    };
     let already = |done_status| Ok((step("", done_status, StepCompletion::Now), None));
     let id = id(world.spec(), ix);
     let refuse = |why: String| match command.tool {

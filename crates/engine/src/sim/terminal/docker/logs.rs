@@ -1,14 +1,14 @@
 //! Simulates `docker logs` and `docker compose logs` in a script, printing the lines so far.
 
 use super::args::{DockerTool, Invocation};
+use crate::sim::terminal::{Failure, Outcome};
+use crate::sim::{ContainerState, World};
 use slotlab_client_tools::cli::{Note, OutputPart};
 use slotlab_client_tools::compose::print;
+use slotlab_client_tools::shell::SyscallResult;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Time;
 use slotlab_common::primitives::order::Arrange;
-use slotlab_client_tools::shell::SyscallResult;
-use crate::sim::terminal::{Failure, Outcome};
-use crate::sim::{ContainerState, World};
 
 impl World {
     /// Merges the containers' logs in time order. `select` filters each container's lines first.

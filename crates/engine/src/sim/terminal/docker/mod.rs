@@ -22,16 +22,16 @@ use super::container_id::{container_id, long_id};
 use super::files::DataFile;
 use super::unmodelled::Unmodelled;
 use super::{Failure, Outcome, Spawn};
+use crate::sim::entry::Log;
+use crate::sim::{ClientId, ContainerState, World};
+use args::{DockerTool, Invocation};
 use slotlab_client_tools::cli::Note;
 use slotlab_client_tools::compose::print::daemon_error;
+use slotlab_client_tools::shell::{ProgramCall, ShellSession};
 use slotlab_common::model::Spec;
 use slotlab_common::model::action::{Action, Place};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::order::Gather;
-use slotlab_client_tools::shell::{ProgramCall, ShellSession};
-use crate::sim::entry::Log;
-use crate::sim::{ClientId, ContainerState, World};
-use args::{DockerTool, Invocation};
 
 /// The state of the script that calls Docker.
 pub(super) struct Context {
@@ -193,7 +193,9 @@ impl World {
             true if call.names.is_empty() => {
                 return Err(Failure::Error("\"docker rm\" requires at least 1 argument.".into()));
             }
-            true => call.names.iter().map(|name| (name.clone(), self.find_existing(name))).collect(),
+            true => {
+                call.names.iter().map(|name| (name.clone(), self.find_existing(name))).collect()
+            }
             false => {
                 let all = call.services(&self.spec, scope)?.into_iter();
                 let all = all.filter(|ix| {

@@ -1,13 +1,13 @@
 //! Makes a restarting server pick up the current contents of its mounted configuration file.
 
 use super::Context;
-use slotlab_client_tools::compose::{self, LoadedProject};
-use slotlab_common::model::Spec;
-use slotlab_common::model::spec::{ContainerIx, Program, Server};
-use slotlab_client_tools::shell::ShellSession;
 use crate::sim::terminal::baseline::is_definition;
 use crate::sim::terminal::files::DataFile;
 use crate::sim::{ClientId, Place, World};
+use slotlab_client_tools::compose::{self, LoadedProject};
+use slotlab_client_tools::shell::ShellSession;
+use slotlab_common::model::Spec;
+use slotlab_common::model::spec::{ContainerIx, Program, Server};
 use std::sync::Arc;
 
 impl World {

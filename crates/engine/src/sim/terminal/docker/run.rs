@@ -4,9 +4,13 @@
 use super::args::{DockerTool, Invocation};
 use super::changes::is_limit;
 use super::json::{Json, object};
-use super::task::{Deployment, Completion};
+use super::task::{Completion, Deployment};
 use super::up::{notes, one_off, yaml};
 use super::{Context, container_id};
+use crate::sim::World;
+use crate::sim::entry::Log;
+use crate::sim::terminal::files::{OPTIONS_FILE, absolute};
+use crate::sim::terminal::{Failure, Origin, Outcome};
 use slotlab_client_tools::cli::Note;
 use slotlab_client_tools::compose::lab::LAB_FILE;
 use slotlab_client_tools::compose::print::daemon_error;
@@ -15,10 +19,6 @@ use slotlab_client_tools::compose::{self, DiagnosticCode, Files};
 use slotlab_common::model::Spec;
 use slotlab_common::model::spec::{ContainerIx, Program};
 use slotlab_common::primitives::from_json;
-use crate::sim::World;
-use crate::sim::entry::Log;
-use crate::sim::terminal::files::{OPTIONS_FILE, absolute};
-use crate::sim::terminal::{Failure, Origin, Outcome};
 use std::sync::Arc;
 
 fn list<T: AsRef<str>>(words: impl IntoIterator<Item = T>) -> Json {
@@ -124,8 +124,10 @@ impl World {
         }
         let mut fields = service_fields(call, cx, &name, image, command);
         let network = call.value("network").or(call.value("net")).unwrap_or("bridge");
-        let joins =
-            network.strip_prefix("container:").map(|other| self.find_existing(other)).transpose()?;
+        let joins = network
+            .strip_prefix("container:")
+            .map(|other| self.find_existing(other))
+            .transpose()?;
         let mut networks = Vec::new();
         if joins.is_some() || ["host", "none", "bridge", "default"].contains(&network) {
             fields.push(("network_mode", if joins.is_some() { "none" } else { network }.into()));

@@ -6,11 +6,11 @@
 use super::args::{DockerTool, Invocation};
 use super::command::{ContainerTable, columns};
 use super::{containers, id};
+use crate::sim::terminal::{Failure, Outcome};
+use crate::sim::{ContainerState, World};
 use slotlab_common::model::spec::{ContainerIx, Program};
 use slotlab_common::primitives::Time;
 use slotlab_common::primitives::order::Arrange;
-use crate::sim::terminal::{Failure, Outcome};
-use crate::sim::{ContainerState, World};
 
 impl World {
     pub(super) fn docker_ps(
@@ -35,7 +35,8 @@ impl World {
             // Values of one key are alternatives.
             let alternatives = || filters.iter().filter(|(other, _)| other == key);
             table.containers.retain(|ix| {
-                alternatives().any(|(key, value)| matches_filter(self, *ix, key, value) == Some(true))
+                alternatives()
+                    .any(|(key, value)| matches_filter(self, *ix, key, value) == Some(true))
             });
         }
         Ok(Outcome::with_output(&rows(self, &table, table.containers.clone())))
@@ -73,7 +74,11 @@ fn matches_filter(world: &World, ix: ContainerIx, key: &str, value: &str) -> Opt
 
 /// Formats the table. If it names no containers, lists all of them.
 pub fn list(world: &World, list: &ContainerTable) -> String {
-    rows(world, list, if list.containers.is_empty() { containers(world.spec()) } else { list.containers.clone() })
+    rows(
+        world,
+        list,
+        if list.containers.is_empty() { containers(world.spec()) } else { list.containers.clone() },
+    )
 }
 
 fn rows(world: &World, list: &ContainerTable, mut all: Vec<ContainerIx>) -> String {
@@ -151,7 +156,9 @@ fn status(world: &World, ix: ContainerIx) -> String {
     let (now, runtime) = (world.now(), world.runtime(ix));
     let (ended, last_code) = runtime.record.exited.unwrap_or((now, 0));
     match (state(world, ix), world.state(ix)) {
-        (_, ContainerState::Exited(code)) => format!("Exited ({code}) {} ago", format_age(ended, now)),
+        (_, ContainerState::Exited(code)) => {
+            format!("Exited ({code}) {} ago", format_age(ended, now))
+        }
         ("restarting", _) => format!("Restarting ({last_code}) {} ago", format_age(ended, now)),
         ("created", _) => "Created".into(),
         ("paused", _) => format!("Up {} (Paused)", format_age(runtime.started_at, now)),

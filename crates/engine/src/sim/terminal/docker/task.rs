@@ -5,18 +5,18 @@ use super::args::DockerTool;
 use super::command::{LifecycleCommand, Verb};
 use super::container_id;
 use super::lifecycle::{LifecyclePlan, LifecycleStep, StepCompletion, plan};
-use slotlab_client_tools::cli::{Note, OutputPart};
-use slotlab_client_tools::compose::print::{self, RowProgress, UpRow};
-use slotlab_common::model::Spec;
-use slotlab_common::model::action::{Action, Place};
-use slotlab_common::model::spec::{ContainerIx, Program, DependencyCondition};
-use slotlab_common::primitives::{Millis, Time};
-use slotlab_client_tools::recording::check::{MAX_CONTAINERS, MAX_SERVERS};
-use slotlab_client_tools::shell::SyscallResult;
 use crate::sim::docker::start_error;
 use crate::sim::entry::Log;
 use crate::sim::terminal::{Failure, Origin, Outcome, Spawn, error_line, note_parts};
 use crate::sim::{ContainerState, World};
+use slotlab_client_tools::cli::{Note, OutputPart};
+use slotlab_client_tools::compose::print::{self, RowProgress, UpRow};
+use slotlab_client_tools::recording::check::{MAX_CONTAINERS, MAX_SERVERS};
+use slotlab_client_tools::shell::SyscallResult;
+use slotlab_common::model::Spec;
+use slotlab_common::model::action::{Action, Place};
+use slotlab_common::model::spec::{ContainerIx, DependencyCondition, Program};
+use slotlab_common::primitives::{Millis, Time};
 use std::sync::Arc;
 
 /// How long a command waits for a container's dependencies.
@@ -91,7 +91,12 @@ impl World {
         self.poll_task(task, log)
     }
 
-    fn task(&self, command: &LifecycleCommand, notes: Vec<Note>, on_done: Completion) -> DockerTask {
+    fn task(
+        &self,
+        command: &LifecycleCommand,
+        notes: Vec<Note>,
+        on_done: Completion,
+    ) -> DockerTask {
         let (plan, actions) = plan(self, command);
         let step = |step: &LifecycleStep| {
             let action = actions.iter().find(|action| action.container() == Some(step.ix)).cloned();
@@ -108,8 +113,10 @@ impl World {
 
     /// Stops the containers that are to be replaced, then starts all chosen ones.
     pub(super) fn deploy(&mut self, deployment: Deployment, log: &mut dyn Log) -> Outcome {
-        let new =
-            deployment.chosen.iter().filter(|ix| self.find_deployed(&deployment.spec, **ix).is_none());
+        let new = deployment
+            .chosen
+            .iter()
+            .filter(|ix| self.find_deployed(&deployment.spec, **ix).is_none());
         let added = new.count()
             + deployment.spec.containers.iter().filter(|own| own.parent.is_some()).count();
         if MAX_CONTAINERS < self.containers.len() + added
@@ -136,7 +143,9 @@ impl World {
 
     fn start_deployment(&mut self, deployment: Deployment, log: &mut dyn Log) -> Outcome {
         let Deployment { spec, chosen, replaced, origin, joins, notes, on_done } = deployment;
-        for old in replaced.iter().filter_map(|ix| self.find_deployed(&spec, *ix)).collect::<Vec<_>>() {
+        for old in
+            replaced.iter().filter_map(|ix| self.find_deployed(&spec, *ix)).collect::<Vec<_>>()
+        {
             // Compose gives the new container the volumes of the old one, so its data stays.
             self.runtime_mut(old).reset();
             self.forget_shell(Place::Container(old));
@@ -167,7 +176,11 @@ impl World {
             self.create(ix, log);
             self.runtime_mut(ix).stopped = true;
             let stdout = container_id(&self.spec, ix) + "\n";
-            return Outcome::Ended(SyscallResult::Ended { code: 0, stdout, stderr: note_parts(notes) });
+            return Outcome::Ended(SyscallResult::Ended {
+                code: 0,
+                stdout,
+                stderr: note_parts(notes),
+            });
         }
         let command = LifecycleCommand {
             verb: Verb::Up,
@@ -211,7 +224,8 @@ impl World {
             }
         }
         let error = task.steps.iter().find_map(|step| self.step_error(step, task.began));
-        let is_attached = matches!(task.on_done, Completion::Logs(_)) && self.now < task.began + ATTACH_TIME;
+        let is_attached =
+            matches!(task.on_done, Completion::Logs(_)) && self.now < task.began + ATTACH_TIME;
         let is_awaited = |Step { step, done_at, .. }: &Step| {
             let program = &self.spec.containers[usize::from(step.ix.0)].program;
             let is_job = matches!(program, Program::Cli { .. } | Program::Shell(_));
@@ -232,7 +246,9 @@ impl World {
         let last = task.steps.last().map(|step| step.step.ix);
         let (mut stdout, mut stderr) = (String::new(), note_parts(std::mem::take(&mut task.notes)));
         match (std::mem::replace(&mut task.on_done, Completion::Nothing), last, &error) {
-            (Completion::Deploy(deployment), _, None) => return self.start_deployment(*deployment, log),
+            (Completion::Deploy(deployment), _, None) => {
+                return self.start_deployment(*deployment, log);
+            }
             (Completion::Run(spawn), Some(ix), None) => {
                 return Outcome::Spawn(Spawn { at: Place::Container(ix), ..*spawn });
             }
@@ -272,10 +288,15 @@ impl World {
         dependencies.iter().all(|dependency| {
             let on = dependency.container;
             let Some(step) = steps.iter().find(|step| step.step.ix == on) else { return true };
-            if step.done_at.is_some() && matches!(dependency.condition, DependencyCondition::Healthy { .. }) {
+            if step.done_at.is_some()
+                && matches!(dependency.condition, DependencyCondition::Healthy { .. })
+            {
                 // A health check passes once the server serves. Other programs have none that is simulated.
-                let has_server =
-                    self.inner_programs(on).into_iter().chain([on]).any(|own| self.server(own).is_some());
+                let has_server = self
+                    .inner_programs(on)
+                    .into_iter()
+                    .chain([on])
+                    .any(|own| self.server(own).is_some());
                 self.runtime_mut(on).healthy = self.is_serving(on) || !has_server;
             }
             step.done_at.is_some() && self.is_met(*dependency)

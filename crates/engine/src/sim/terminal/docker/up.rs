@@ -3,17 +3,19 @@
 use super::args::{DockerTool, Invocation};
 use super::changes::is_limit;
 use super::json::{Json, object};
-use super::task::{Deployment, Completion};
+use super::task::{Completion, Deployment};
 use super::{Context, containers, long_id};
-use slotlab_client_tools::cli::Note;
-use slotlab_client_tools::compose::{self, Caller, Diagnostic, DiagnosticCode, Files, LoadedProject, Severity};
-use slotlab_common::model::Spec;
-use slotlab_common::model::action::Action;
-use slotlab_common::model::spec::{ContainerIx, Program, Restart};
 use crate::sim::World;
 use crate::sim::entry::Log;
 use crate::sim::terminal::files::{OPTIONS_FILE, absolute};
 use crate::sim::terminal::{Failure, Origin, Outcome, Spawn};
+use slotlab_client_tools::cli::Note;
+use slotlab_client_tools::compose::{
+    self, Caller, Diagnostic, DiagnosticCode, Files, LoadedProject, Severity,
+};
+use slotlab_common::model::Spec;
+use slotlab_common::model::action::Action;
+use slotlab_common::model::spec::{ContainerIx, Program, Restart};
 use std::sync::Arc;
 
 /// Formats a value for a generated Compose file. JSON is valid YAML, and dollar signs are doubled to escape them.
@@ -218,7 +220,8 @@ impl World {
         self.check_subnets(&spec)?;
         let chosen = choose(&spec, &named, !call.has("no-deps"));
         let logs = call.is_attached_up() && self.article_host().is_some();
-        let mut on_done = if logs { Completion::Logs(DockerTool::Compose) } else { Completion::Report };
+        let mut on_done =
+            if logs { Completion::Logs(DockerTool::Compose) } else { Completion::Report };
         if let (Some(&ix), "run") = (chosen.last(), call.verb) {
             let argv = compose::service_start(&origin.caller, &files, named[0])
                 .map(|start| start.argv)
@@ -237,8 +240,10 @@ impl World {
         let redefined = self.redefined(cx.client, call, (&origin.caller, files), &reading, &chosen);
         let replaced = self.containers_to_replace(call, &redefined, &origin, &spec, &chosen);
         let (spec, origin) = (Arc::new(spec), Arc::new(origin));
-        Ok(self
-            .deploy(Deployment { spec, chosen, replaced, origin, joins: None, notes, on_done }, log))
+        Ok(self.deploy(
+            Deployment { spec, chosen, replaced, origin, joins: None, notes, on_done },
+            log,
+        ))
     }
 
     /// Removes the containers left over by scaling down, and orphans if `--remove-orphans` is given.
@@ -273,7 +278,8 @@ impl World {
         };
         let has_ended =
             |ix: &ContainerIx| self.find_deployed(spec, *ix).is_some_and(|old| !self.is_up(old));
-        chosen.iter().any(|ix| creates(ix) && has_ended(ix)) && !self.availability().owners().is_empty()
+        chosen.iter().any(|ix| creates(ix) && has_ended(ix))
+            && !self.availability().owners().is_empty()
     }
 
     /// The chosen containers whose definition has changed, and those that share the network of one of them.
@@ -289,7 +295,9 @@ impl World {
             call.has("force-recreate")
                 || redefined.contains(&ix)
                 || self.is_outdated(spec, ix)
-                || self.find_deployed(spec, ix).is_some_and(|old| self.is_retagged(old, &origin.images))
+                || self
+                    .find_deployed(spec, ix)
+                    .is_some_and(|old| self.is_retagged(old, &origin.images))
         };
         let owner = |ix: ContainerIx| {
             spec.namespaces.get(usize::from(spec.container(ix)?.namespace.0))?.owner
@@ -384,8 +392,10 @@ fn choose(spec: &Spec, services: &[&str], with_dependencies: bool) -> Vec<Contai
     chosen.retain(|ix| services.contains(&spec.containers[usize::from(ix.0)].service.as_str()));
     let mut at = 0;
     while let Some(ix) = chosen.get(at).filter(|_| with_dependencies) {
-        let before =
-            spec.containers[usize::from(ix.0)].depends_on.iter().map(|dependency| dependency.container);
+        let before = spec.containers[usize::from(ix.0)]
+            .depends_on
+            .iter()
+            .map(|dependency| dependency.container);
         let new: Vec<ContainerIx> = before.filter(|on| !chosen.contains(on)).collect();
         chosen.extend(new);
         at += 1;

@@ -1,10 +1,10 @@
 //! The buttons at the foot of a step's card.
 
 use super::StepCardProps;
+use slotlab_common::i18n::word;
 use slotlab_ui_kit::design_editor::TestButton;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input::filter_messages;
-use slotlab_common::i18n::word;
 use slotlab_ui_protocol::messages::lessons::LessonsMessage;
 use slotlab_ui_protocol::messages::{Message, PlaybackMessage};
 use slotlab_ui_protocol::view::button::Button;
@@ -28,7 +28,9 @@ pub(super) fn view(props: &StepCardProps, dispatch: &Callback<Message>) -> Html 
     // The single-row footer has no room for the restart button, which is also in the More menu.
     let is_working = matches!(part.body, TaskView::Exercise { solved: false, .. });
     let fits = |it: &&Button| {
-        !(is_one_row && is_working && matches!(it.message, Some(Message::Lessons(LessonsMessage::GoToPart(_)))))
+        !(is_one_row
+            && is_working
+            && matches!(it.message, Some(Message::Lessons(LessonsMessage::GoToPart(_)))))
     };
     let time_button = lesson.time_button.as_ref().filter(|_| controls.is_none());
     html! {

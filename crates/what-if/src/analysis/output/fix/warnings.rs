@@ -2,7 +2,6 @@
 //! prerequisites.
 
 use super::{MAX_NAMED, names};
-use slotlab_common::i18n::{Lang, text, word};
 use crate::analysis::fix::state::Fix;
 use crate::analysis::fix::{Launch, NewNode, Setting, Step};
 use crate::analysis::output::case::{cause_label, causes};
@@ -10,6 +9,7 @@ use crate::analysis::output::case_title;
 use crate::analysis::output::wrap::COMMAND_INDENT;
 use crate::analysis::rehearsal::run::Moment;
 use crate::analysis::{Cluster, Rehearsal, Tally};
+use slotlab_common::i18n::{Lang, text, word};
 use std::collections::BTreeMap;
 
 /// The fatal runs of each case, by the top-level line during which it is injected; None for after the script.
@@ -36,7 +36,8 @@ fn exposure(
     cases: &BTreeMap<usize, Tally>,
 ) -> String {
     let sentence = |(case, tally): (&usize, &Tally)| {
-        let cause = causes(tally).first().map(|it| cause_label(lang, rehearsal.cluster_with_names(), it));
+        let cause =
+            causes(tally).first().map(|it| cause_label(lang, rehearsal.cluster_with_names(), it));
         let args = [
             ("case", case_title(lang, &rehearsal.cases[*case]).into()),
             ("cause", cause.unwrap_or_default().into()),

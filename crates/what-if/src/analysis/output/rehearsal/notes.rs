@@ -1,13 +1,13 @@
 //! Builds the sentences under a rehearsal's verdict: what happened at which line, what was tried, and the next step.
 
-use slotlab_common::i18n::{Lang, text, word};
-use slotlab_common::primitives::order::Arrange;
-use crate::redact::Secrets;
 use crate::analysis::output::list;
 use crate::analysis::rehearsal::changes::Line;
 use crate::analysis::rehearsal::restart::RestartFailure;
 use crate::analysis::rehearsal::run::UndisturbedRun;
 use crate::analysis::{Analysis, Rehearsal};
+use crate::redact::Secrets;
+use slotlab_common::i18n::{Lang, text, word};
+use slotlab_common::primitives::order::Arrange;
 
 /// The maximum number of script lines that one sentence names.
 const MAX_LINES: usize = 6;
@@ -106,7 +106,8 @@ pub(super) fn conclusion(lang: Lang, rehearsal: &Rehearsal) -> Vec<String> {
         return Vec::new();
     };
     if !rehearsal.passes() {
-        let is_unsaved = first.restarts.first_failure.is_some() && !first.restarts.unsaved.is_empty();
+        let is_unsaved =
+            first.restarts.first_failure.is_some() && !first.restarts.unsaved.is_empty();
         return vec![word(
             lang,
             if is_unsaved { "what-if-script-next.save" } else { "what-if-script-next" },

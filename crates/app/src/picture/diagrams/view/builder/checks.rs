@@ -2,9 +2,9 @@
 
 use crate::tools::builder::layout::ClusterLayout;
 use crate::tools::builder::plan::Plan;
+use slotlab_common::i18n::{Lang, text, word};
 use slotlab_what_if::design::Design;
 use slotlab_what_if::design::project::host_name;
-use slotlab_common::i18n::{Lang, text, word};
 
 /// Whether the check passes, its heading and its explanation.
 type Check = (bool, String, String);

@@ -9,11 +9,11 @@ use crate::Session;
 use crate::lessons::design::view::board;
 use crate::picture::diagrams::view::canvas::MAX_DETAILED_NODES;
 use crate::picture::diagrams::view::{frame, is_bar};
-use slotlab_what_if::design::project::host_address;
 use slotlab_common::i18n::word;
 use slotlab_ui_protocol::page::StageKind;
 use slotlab_ui_protocol::view::design::{Board, DesignView, Editing};
 use slotlab_ui_protocol::view::diagram::Diagram;
+use slotlab_what_if::design::project::host_address;
 
 /// None where the preview is shown instead: in other views, as a table, and for very many nodes.
 #[inline(never)]

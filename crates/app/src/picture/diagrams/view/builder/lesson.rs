@@ -2,6 +2,7 @@
 
 use super::planned::PlanDiagram;
 use super::step_picture;
+use crate::formats::part_view::{Detail, PartView};
 use crate::picture::diagrams::view::canvas::{Frame, NodeMark, empty};
 use crate::picture::diagrams::view::grid::{GridHost, Link};
 use crate::picture::diagrams::view::lesson_hosts;
@@ -12,11 +13,10 @@ use crate::simulation::run::Run;
 use crate::simulation::run::view::slot_owners::hue;
 use crate::tools::builder::plan::{Pairs, PlannedNode};
 use crate::tools::builder::steps::{CreateSteps, Step};
-use slotlab_what_if::hosts::Host;
 use slotlab_common::i18n::word;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_ui_protocol::view::diagram::Diagram;
-use crate::formats::part_view::{Detail, PartView};
+use slotlab_what_if::hosts::Host;
 
 pub(crate) fn draw(
     frame: Frame,
@@ -69,7 +69,12 @@ fn server(run: &Run, node: &PlannedNode) -> Option<ContainerIx> {
     })
 }
 
-fn ring(planned: &PlanDiagram<'_>, part: &PartView, named: &[NamedSlot], is_filling: bool) -> Diagram {
+fn ring(
+    planned: &PlanDiagram<'_>,
+    part: &PartView,
+    named: &[NamedSlot],
+    is_filling: bool,
+) -> Diagram {
     let (frame, pairs) = (planned.frame, planned.plan.result());
     // Until the learner types the create command, only the lesson knows which nodes it will include.
     let nodes: Vec<usize> = if is_filling || part.visible_nodes.is_empty() {
@@ -81,7 +86,11 @@ fn ring(planned: &PlanDiagram<'_>, part: &PartView, named: &[NamedSlot], is_fill
     let mark = |node: usize| {
         let mark = planned.mark(&pairs, node);
         let aria_label = format!("{}: {no_slots}", mark.name);
-        if is_filling { mark } else { NodeMark { role: "none", hue: hue(None), aria_label, ..mark } }
+        if is_filling {
+            mark
+        } else {
+            NodeMark { role: "none", hue: hue(None), aria_label, ..mark }
+        }
     };
     let masters: Vec<NodeMark> = nodes.into_iter().map(mark).collect();
     let ranges = if is_filling { planned.ranges() } else { Vec::new() };

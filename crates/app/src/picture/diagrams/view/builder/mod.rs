@@ -14,11 +14,11 @@ use crate::Session;
 use crate::picture::diagrams::view::{frame, is_bar, not_created, slot_map};
 use crate::tools::builder::Screen;
 use crate::tools::builder::transcript::{MAX_LINES, MAX_NODES, TranscriptError};
+use planned::PlanDiagram;
 use slotlab_common::i18n::{text, word};
 use slotlab_ui_protocol::page::{StageKind, Topic};
 use slotlab_ui_protocol::view::builder::BuildView;
 use slotlab_ui_protocol::view::diagram::Diagram;
-use planned::PlanDiagram;
 
 /// The text column and the stage; None in another topic.
 pub(crate) fn draw(session: &Session) -> Option<(BuildView, Diagram)> {

@@ -2,12 +2,14 @@
 
 use super::planned::PlanDiagram;
 use crate::numbers::with_separators;
-use crate::picture::diagrams::view::canvas::{MARGIN, MAX_DETAILED_NODES, arrow, at, label, line, rounded};
+use crate::picture::diagrams::view::canvas::{
+    MARGIN, MAX_DETAILED_NODES, arrow, at, label, line, rounded,
+};
 use crate::text_width::{Typeface, fit};
 use crate::tools::builder::plan::Pairs;
 use slotlab_common::i18n::{text, word};
-use slotlab_ui_protocol::view::point::Point;
 use slotlab_ui_protocol::view::diagram::{Diagram, Table};
+use slotlab_ui_protocol::view::point::Point;
 
 /// The space between the two panels.
 const PANEL_GAP: f64 = 24.0;
@@ -50,7 +52,8 @@ impl Panel {
         let node_width = (0..before.len())
             .map(|node| planned.mark(before, node).width(disc))
             .fold(0.0, f64::max);
-        let width = ((frame.width - MARGIN - PANEL_GAP) / 2.0).clamp(2.0 * node_width + 32.0, 520.0);
+        let width =
+            ((frame.width - MARGIN - PANEL_GAP) / 2.0).clamp(2.0 * node_width + 32.0, 520.0);
         let count = masters.len().max(replicas.len()) as f64;
         let has_notes = 1 < planned.plan.groups().len();
         let is_horizontal =
@@ -82,7 +85,11 @@ impl Panel {
 }
 
 /// `focus`: the master whose pairs are emphasized.
-pub(super) fn draw(planned: &PlanDiagram<'_>, sides: [Side<'_>; 2], focus: Option<usize>) -> Diagram {
+pub(super) fn draw(
+    planned: &PlanDiagram<'_>,
+    sides: [Side<'_>; 2],
+    focus: Option<usize>,
+) -> Diagram {
     let lang = planned.frame.lang;
     if planned.frame.is_text {
         return Diagram { tables: vec![table(planned, sides)], ..Diagram::default() };

@@ -10,15 +10,15 @@ use crate::picture::stage::view::geometry;
 use crate::picture::stage::view::layout::Layout;
 use crate::simulation::run::forecast::FutureRole;
 use crate::tools::builder::layout::ClusterLayout;
-use slotlab_what_if::design::Design;
-use slotlab_what_if::design::project::{host_address, host_name};
 use slotlab_common::i18n::{text, word};
 use slotlab_common::primitives::Slot;
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::messages::builder::BuildMessage;
 use slotlab_ui_protocol::view::button::Button;
-use slotlab_ui_protocol::view::point::angle_of;
 use slotlab_ui_protocol::view::diagram::{Diagram, Shape};
+use slotlab_ui_protocol::view::point::angle_of;
+use slotlab_what_if::design::Design;
+use slotlab_what_if::design::project::{host_address, host_name};
 
 pub(super) fn hosts(planned: &PlanDiagram<'_>, layout: &ClusterLayout, design: &Design) -> Diagram {
     let lang = planned.frame.lang;
@@ -122,9 +122,9 @@ pub(super) fn ring(planned: &PlanDiagram<'_>) -> Diagram {
     diagram.shapes.push(label("mid sec", ring.center, word(frame.lang, "state-preview")));
     for node in (0..pairs.len()).filter(|node| layout.representative[*node] == *node) {
         let (seat, mark) = (layout.positions[node], planned.mark(&pairs, node));
-        diagram
-            .shapes
-            .extend(pairs[node].map(|master| line("wire", seat.center, layout.positions[master].center)));
+        diagram.shapes.extend(
+            pairs[node].map(|master| line("wire", seat.center, layout.positions[master].center)),
+        );
         // Omit the node if its name would overlap its neighbours'.
         if mark.width(0.0) <= 2.0 * seat.radius + 16.0 {
             diagram.targets.push(mark.target(seat.center, 2.0 * seat.radius));
@@ -171,7 +171,9 @@ pub(super) fn allocation(planned: &PlanDiagram<'_>) -> Diagram {
                 text(frame.lang, "slots-count", &count),
             ),
         ]);
-        diagram.targets.push(planned.mark(&unpaired, *master).target(seat.center, 2.0 * seat.radius));
+        diagram
+            .targets
+            .push(planned.mark(&unpaired, *master).target(seat.center, 2.0 * seat.radius));
     }
     diagram
 }

@@ -6,8 +6,8 @@ use crate::simulation::explanation::view::lesson_link;
 use crate::tools::builder::plan::Plan;
 use crate::tools::builder::steps::{CreateSteps, Source, Step};
 use crate::tools::builder::transcript::Line;
-use slotlab_common::i18n::{Arg, Lang, text, word};
 use slotlab_client_tools::manager::affinity::SAME_HOST_AS_MASTER;
+use slotlab_common::i18n::{Arg, Lang, text, word};
 use slotlab_common::primitives::Slot;
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::messages::builder::{BuildMessage, CreateStepsMessage};
@@ -141,8 +141,10 @@ fn affinity(
     args: &mut Vec<(&'static str, Arg)>,
 ) -> (&'static str, Vec<&'static str>) {
     let plan = &steps.transcript.plan;
-    let (number, name) =
-        (|it: u64| Arg::from(with_separators(it as usize)), |node: usize| Arg::from(names[node].as_str()));
+    let (number, name) = (
+        |it: u64| Arg::from(with_separators(it as usize)),
+        |node: usize| Arg::from(names[node].as_str()),
+    );
     let (tried, kept) = plan.swaps.as_ref().map_or((0, 0), |swaps| (swaps.tried, swaps.kept));
     args.extend([
         ("tried", with_separators(tried).into()),
@@ -204,16 +206,15 @@ fn buttons(lang: Lang, steps: &CreateSteps) -> Vec<Button> {
             Some(index) if index + 1 < swaps => "create-next-swap",
             Some(_) => "create-show-result",
         };
-        buttons.extend((0 < swaps).then(|| button(id, BuildMessage::Steps(CreateStepsMessage::Swap))));
+        buttons
+            .extend((0 < swaps).then(|| button(id, BuildMessage::Steps(CreateStepsMessage::Swap))));
         buttons.extend(
             (0 < swaps && steps.can_run_again())
                 .then(|| button("create-again", BuildMessage::Steps(CreateStepsMessage::Rerun))),
         );
-        buttons.extend(
-            (plan.groups().len() < 3).then(|| {
-                button("create-three-hosts", BuildMessage::Steps(CreateStepsMessage::OnThreeHosts))
-            }),
-        );
+        buttons.extend((plan.groups().len() < 3).then(|| {
+            button("create-three-hosts", BuildMessage::Steps(CreateStepsMessage::OnThreeHosts))
+        }));
     }
     if steps.step == Step::Check && steps.source == Source::Layout {
         buttons.push(Button { is_on: true, ..button("build-create", BuildMessage::Create) });

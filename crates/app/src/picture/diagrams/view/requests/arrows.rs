@@ -8,11 +8,14 @@ use crate::picture::diagrams::view::canvas::{at, label, line, pill};
 use crate::simulation::requests::hops::{Hop, HopKind};
 use crate::simulation::requests::text;
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_ui_protocol::view::point::Point;
 use slotlab_ui_protocol::view::diagram::Shape;
+use slotlab_ui_protocol::view::point::Point;
 
 /// The hops between the client and a node, with their indexes.
-pub(super) fn hops_between<'a>(scene: &'a Scene, node: Option<ContainerIx>) -> Vec<(usize, &'a Hop)> {
+pub(super) fn hops_between<'a>(
+    scene: &'a Scene,
+    node: Option<ContainerIx>,
+) -> Vec<(usize, &'a Hop)> {
     scene
         .hops
         .iter()

@@ -2,13 +2,13 @@
 
 use super::scene::Scene;
 use super::slot_map;
+use crate::formats::part_view::Detail;
 use crate::simulation::requests::hops::{Hop, HopKind};
 use crate::simulation::requests::text;
 use slotlab_client_tools::client::WaitReason;
 use slotlab_engine::sim::World;
 use slotlab_engine::sim::access::MAX_RECORDED_ATTEMPTS;
 use slotlab_engine::sim::history::{Attempt, Operation, Outcome};
-use crate::formats::part_view::Detail;
 
 fn attempt<'a>(scene: &Scene<'a>, index: usize) -> Option<&'a Attempt> {
     scene.operation?.attempts.get(index)
@@ -120,7 +120,8 @@ pub(super) fn caption(scene: &Scene) -> (String, String) {
     let sent = scene.hops.iter().filter(|hop| matches!(hop.kind, HopKind::Send | HopKind::Connect));
     let omitted = operation.attempts.len() - sent.map(|hop| hop.count).sum::<usize>();
     sentences.extend((0 < omitted).then(|| scene.text_with_count("requests-omitted", omitted)));
-    sentences.extend((!is_present).then(|| scene.text_with_time("requests-rewound", scene.world.now())));
+    sentences
+        .extend((!is_present).then(|| scene.text_with_time("requests-rewound", scene.world.now())));
     (title, sentences.join(" "))
 }
 

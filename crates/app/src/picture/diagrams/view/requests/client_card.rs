@@ -7,15 +7,15 @@ use super::drawing::{
 use super::node_card::short_name;
 use super::scene::Scene;
 use super::slot_map::{self, MapRow};
+use crate::formats::part_view::Detail;
 use crate::picture::diagrams::view::canvas::{at, line};
 use crate::simulation::requests::hops::HopKind;
 use crate::simulation::requests::index::is_typed;
 use crate::simulation::requests::text;
 use crate::text_width::{Typeface, width};
 use slotlab_client_tools::client::Library;
-use slotlab_ui_protocol::messages::requests::RequestsMessage;
 use slotlab_engine::sim::history::{ClientKind, Operation, Outcome};
-use crate::formats::part_view::Detail;
+use slotlab_ui_protocol::messages::requests::RequestsMessage;
 
 const MAX_RANGES: usize = 5;
 /// The heights of a line of text and of a row of the map, in pixels.
@@ -79,7 +79,9 @@ impl Call {
 
 /// The calls to list: the application's last failed call, if it was recent, and the followed call.
 fn calls(scene: &Scene) -> Vec<Call> {
-    let Some((then, now)) = scene.operation_at_hop().zip(scene.operation) else { return Vec::new() };
+    let Some((then, now)) = scene.operation_at_hop().zip(scene.operation) else {
+        return Vec::new();
+    };
     let earlier = scene.state.index.calls(scene.world.history()).find(|it| {
         let went_wrong = matches!(it.outcome, Outcome::Rejected | Outcome::Unknown)
             || it.is_duplicated()
@@ -177,7 +179,10 @@ pub(super) fn draw_tall(scene: &Scene, out: &mut Drawing, area: Rect) {
     }
     map_table(scene, out, rows, &mut body);
     let room = (body.h / LINE) as usize;
-    [first, second].iter().skip(2 - room.min(2)).for_each(|it| out.left(NOTE, body.split_top(LINE), it));
+    [first, second]
+        .iter()
+        .skip(2 - room.min(2))
+        .for_each(|it| out.left(NOTE, body.split_top(LINE), it));
 }
 
 fn map_table(scene: &Scene, out: &mut Drawing, mut rows: Vec<MapRow>, body: &mut Rect) {

@@ -7,12 +7,12 @@ use super::node_card::{self, HEADER, KEY_ROW};
 use super::scene::Scene;
 use super::shards::{self, MAX_OPEN, NodeGroup, Shard};
 use super::{arrows, client_card, horizontal, vertical};
+use crate::formats::part_view::Detail;
 use crate::picture::diagrams::view::canvas::{MARGIN, at};
 use crate::simulation::run::forecast::FutureRole;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Slot;
 use slotlab_common::primitives::order::Arrange;
-use crate::formats::part_view::Detail;
 
 /// The height of a card with one key. `SMALL_SHARD` is that of a shard with such a card.
 const SMALL_CARD: f64 = HEADER + 4.0 + KEY_ROW;

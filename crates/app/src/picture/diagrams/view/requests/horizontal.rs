@@ -181,8 +181,10 @@ impl<'a> Layout<'a> {
             beside(out, shard.master, None, &shard.replicas, row);
         }
         for group in &shard.groups {
-            let row =
-                Rect { h: self.card_height(group), ..body.split_top(self.group_height(group) + STACK) };
+            let row = Rect {
+                h: self.card_height(group),
+                ..body.split_top(self.group_height(group) + STACK)
+            };
             node_card::card(scene, out, group.node, Rect { w, ..row });
             beside(out, group.node, group.partner, &group.others, row);
         }

@@ -1,13 +1,13 @@
 //! Chooses the few keys that a node's card shows in the Requests view, and compares their values with the master's.
 
 use super::scene::Scene;
+use crate::formats::part_view::Detail;
 use crate::simulation::requests::text;
+use bytes::Bytes;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::node::keyspace::Value;
 use slotlab_engine::sim::World;
 use slotlab_engine::sim::history::Operation;
-use crate::formats::part_view::Detail;
-use bytes::Bytes;
 
 pub(super) const MAX_KEYS: usize = 3;
 /// The number of a node's latest writes that are searched.

@@ -31,7 +31,8 @@ pub(super) fn draw(scene: &Scene, list: &List) -> SearchList {
         }
         Subject::Keys(node) => ("requests-key-list", scene.name(*node), String::new()),
         Subject::Value(node, key) => {
-            view.filters = vec![scene.choice("requests-all-keys", RequestsMessage::ListKeys(*node))];
+            view.filters =
+                vec![scene.choice("requests-all-keys", RequestsMessage::ListKeys(*node))];
             ("requests-value", scene.name(*node), text::argument(key))
         }
     };

@@ -20,15 +20,15 @@ mod tables;
 mod vertical;
 
 use super::live::LiveCluster;
+use crate::formats::part_view::Control;
 use crate::simulation::requests::Requests;
 use crate::simulation::requests::hops::Hop;
 use crate::simulation::requests::index::is_typed;
+use drawing::Drawing;
+use scene::Scene;
 use slotlab_ui_protocol::messages::requests::{RequestFilter, RequestsMessage};
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::diagram::{Diagram, Shape, StepStrip};
-use crate::formats::part_view::Control;
-use drawing::Drawing;
-use scene::Scene;
 
 /// In a narrower picture the hops run vertically. In pixels.
 const MIN_HORIZONTAL: f64 = 700.0;
@@ -88,6 +88,7 @@ fn buttons(scene: &Scene) -> Vec<Button> {
     } else if has_application && scene.operation.is_some_and(is_typed) {
         buttons.push(scene.choice("requests-application", RequestsMessage::FollowApplication));
     }
-    buttons.push(scene.choice("requests-history", RequestsMessage::ListRequests(RequestFilter::All)));
+    buttons
+        .push(scene.choice("requests-history", RequestsMessage::ListRequests(RequestFilter::All)));
     buttons
 }

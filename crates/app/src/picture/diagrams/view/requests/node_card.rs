@@ -4,16 +4,16 @@ use super::drawing::{CODE, Drawing, HEADING, NOTE, Rect, STRONG, STRONG_CODE, WA
 use super::keys::{self, KeyRow, MAX_KEYS};
 use super::scene::Scene;
 use super::shards::Shard;
+use crate::formats::part_view::Detail;
 use crate::picture::diagrams::view::canvas::{NodeMark, at, described, line};
 use crate::picture::stage::view::node_facts::{self, NEW_MASTER_DURATION};
 use crate::simulation::requests::text;
 use crate::text_width::{Typeface, fit, width};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Time;
+use slotlab_engine::sim::availability::{NoReplyReason, SlotStatus};
 use slotlab_ui_protocol::messages::requests::RequestsMessage;
 use slotlab_ui_protocol::messages::{Message, SelectionMessage};
-use slotlab_engine::sim::availability::{NoReplyReason, SlotStatus};
-use crate::formats::part_view::Detail;
 
 /// The heights of a card's header and of a key, in pixels.
 pub(super) const HEADER: f64 = 48.0;
@@ -23,7 +23,8 @@ const MAX_DISCS: usize = 2;
 /// When a node was promoted, unless that is long ago or it has restarted or changed its role since.
 fn promoted_at(scene: &Scene, node: ContainerIx) -> Option<Time> {
     node_facts::promoted_at(scene.cluster.run, node, scene.world.now()).filter(|at| {
-        scene.world.now() < *at + NEW_MASTER_DURATION || scene.state.index.since.is_some_and(|it| it < *at)
+        scene.world.now() < *at + NEW_MASTER_DURATION
+            || scene.state.index.since.is_some_and(|it| it < *at)
     })
 }
 
@@ -74,7 +75,10 @@ pub(super) fn describe(scene: &Scene, node: ContainerIx) -> (String, String, boo
 }
 
 fn key_count(scene: &Scene, node: ContainerIx) -> String {
-    scene.keyspace(node).map(|it| scene.text_with_count("requests-key-count", it.len())).unwrap_or_default()
+    scene
+        .keyspace(node)
+        .map(|it| scene.text_with_count("requests-key-count", it.len()))
+        .unwrap_or_default()
 }
 
 /// Shortens a name to fit. It keeps the end, because that is where container names differ.
@@ -113,7 +117,8 @@ pub(super) fn full_height(scene: &Scene, node: ContainerIx) -> f64 {
 }
 
 pub(super) fn card(scene: &Scene, out: &mut Drawing, node: ContainerIx, area: Rect) {
-    let is_down = scene.world.local_slot_status(node) == SlotStatus::Silent(NoReplyReason::NotRunning);
+    let is_down =
+        scene.world.local_slot_status(node) == SlotStatus::Silent(NoReplyReason::NotRunning);
     let state = if is_down {
         "down"
     } else if scene.is_frozen(node) {
@@ -261,7 +266,11 @@ fn key_row(scene: &Scene, out: &mut Drawing, node: ContainerIx, row: &KeyRow, ar
         if row.differs {
             name = format!("{name}, {}", scene.word("requests-differs"));
         }
-        out.button(frame.inset(0.0, -2.0), name, RequestsMessage::ShowValue(node, row.key.to_vec()));
+        out.button(
+            frame.inset(0.0, -2.0),
+            name,
+            RequestsMessage::ShowValue(node, row.key.to_vec()),
+        );
     }
 }
 
@@ -339,10 +348,16 @@ pub(super) fn shard_line(scene: &Scene, out: &mut Drawing, shard: &Shard, row: R
 
 /// Draws one row with the number of collapsed shards.
 pub(super) fn shard_count(scene: &Scene, out: &mut Drawing, folded: &[&Shard], row: Rect) {
-    let troubled =
-        folded.iter().flat_map(|it| it.nodes()).filter(|it| fault_message(scene, *it).is_some()).count();
-    let warning =
-        if troubled == 0 { String::new() } else { scene.text_with_count("requests-unavailable", troubled) };
+    let troubled = folded
+        .iter()
+        .flat_map(|it| it.nodes())
+        .filter(|it| fault_message(scene, *it).is_some())
+        .count();
+    let warning = if troubled == 0 {
+        String::new()
+    } else {
+        scene.text_with_count("requests-unavailable", troubled)
+    };
     out.rect("shard-band sh-none", row, 10.0);
     out.pair(
         row.inset(12.0, 0.0),

@@ -1,24 +1,24 @@
 //! The data for one frame of the Requests view: the cluster and the followed request, at the time of the selected hop
 //! or else at the playhead.
 
+use crate::formats::part_view::Detail;
 use crate::picture::diagrams::view::live::LiveCluster;
 use crate::simulation::requests::Requests;
 use crate::simulation::requests::hops::{Hop, master_of, role_of, shard_of};
 use crate::simulation::run::view::blocked_links::BlockedLinks;
 use crate::simulation::run::view::slot_owners::hue;
+use bytes::Bytes;
 use slotlab_client_tools::client::ClientState;
 use slotlab_common::i18n::{self, Arg};
 use slotlab_common::model::spec::ContainerIx;
+use slotlab_common::primitives::{Slot, Time};
 use slotlab_engine::node::Node;
 use slotlab_engine::node::keyspace::Keyspace;
-use slotlab_common::primitives::{Slot, Time};
+use slotlab_engine::sim::availability::{NoReplyReason, SlotStatus};
+use slotlab_engine::sim::history::Operation;
+use slotlab_engine::sim::{Place, SlotAvailability, World};
 use slotlab_ui_protocol::messages::requests::RequestsMessage;
 use slotlab_ui_protocol::view::button::Button;
-use slotlab_engine::sim::history::Operation;
-use slotlab_engine::sim::availability::{NoReplyReason, SlotStatus};
-use slotlab_engine::sim::{Place, SlotAvailability, World};
-use crate::formats::part_view::Detail;
-use bytes::Bytes;
 
 pub(super) struct Scene<'a> {
     /// The cluster at the playhead, for names and colours.
@@ -59,7 +59,10 @@ impl<'a> Scene<'a> {
             key,
             client: operation
                 .map_or_else(|| world.applications().next(), |it| world.application(it.client)),
-            blocked_links: BlockedLinks::new(world.rules().cloned().collect(), run.shown_servers().to_vec()),
+            blocked_links: BlockedLinks::new(
+                world.rules().cloned().collect(),
+                run.shown_servers().to_vec(),
+            ),
         }
     }
 
@@ -109,7 +112,10 @@ impl<'a> Scene<'a> {
     pub(super) fn migration(&self) -> Option<(ContainerIx, ContainerIx)> {
         let source = self.owner()?;
         let cluster = self.world.node(source)?.cluster();
-        Some((source, self.world.container_of_any_id(cluster.peer(cluster.migrating(self.slot?)?).id())?))
+        Some((
+            source,
+            self.world.container_of_any_id(cluster.peer(cluster.migrating(self.slot?)?).id())?,
+        ))
     }
 
     pub(super) fn keyspace(&self, node: ContainerIx) -> Option<&'a Keyspace> {
@@ -134,14 +140,17 @@ impl<'a> Scene<'a> {
         let place = self.operation.and_then(|it| self.cluster.run.places.get(&it.client)).copied();
         let place = self.client.as_ref().map(|it| it.place).or(place).unwrap_or(Place::Host);
         !self.blocked_links.rules.is_empty()
-            && self.world.slot_status_from(place, node) == SlotStatus::Silent(NoReplyReason::Partitioned)
+            && self.world.slot_status_from(place, node)
+                == SlotStatus::Silent(NoReplyReason::Partitioned)
     }
 
     /// Whether network rules separate two nodes.
     pub(super) fn is_blocked(&self, a: ContainerIx, b: ContainerIx) -> bool {
         let places = || self.cluster.index(a).zip(self.cluster.index(b));
         !self.blocked_links.rules.is_empty()
-            && places().is_some_and(|(a, b)| self.blocked_links.blocks(a, b) || self.blocked_links.blocks(b, a))
+            && places().is_some_and(|(a, b)| {
+                self.blocked_links.blocks(a, b) || self.blocked_links.blocks(b, a)
+            })
     }
 
     /// Whether one of the two nodes is replicating from the other over a working link.

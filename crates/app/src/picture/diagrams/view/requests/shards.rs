@@ -2,12 +2,12 @@
 
 use super::keys::lost_value;
 use super::scene::Scene;
+use crate::formats::part_view::Detail;
 use crate::simulation::run::forecast::FutureRole;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Slot;
 use slotlab_common::primitives::order::Arrange;
 use slotlab_engine::sim::history::Operation;
-use crate::formats::part_view::Detail;
 
 /// The maximum number of shards drawn in full whether or not the request involves them.
 pub(super) const MAX_OPEN: usize = 3;

@@ -2,6 +2,7 @@
 
 use super::scene::Scene;
 use super::shards::range;
+use crate::formats::part_view::Detail;
 use crate::simulation::current_client::cached_map::{ComparedRange, compare};
 use crate::simulation::requests::index::is_typed;
 use slotlab_client_tools::client::CachedRange;
@@ -9,7 +10,6 @@ use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Slot;
 use slotlab_common::primitives::order::Arrange;
 use slotlab_engine::sim::history::ClientKind;
-use crate::formats::part_view::Detail;
 
 /// A slot range that has a single cached owner and a single actual owner.
 pub(super) struct MapRow {

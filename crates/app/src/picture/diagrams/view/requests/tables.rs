@@ -5,12 +5,12 @@ use super::keys::{self, KeyRow, MAX_KEYS};
 use super::scene::Scene;
 use super::shards::{self, Shard};
 use super::{arrows, captions, client_card, node_card, slot_map};
+use crate::formats::part_view::Detail;
 use crate::simulation::requests::hops::Hop;
 use crate::simulation::requests::text;
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_ui_protocol::view::diagram::Table;
 use slotlab_engine::sim::history::{Attempt, Response};
-use crate::formats::part_view::Detail;
+use slotlab_ui_protocol::view::diagram::Table;
 
 pub(super) fn draw(scene: &Scene) -> Vec<Table> {
     let mut tables = vec![hops(scene), client(scene), map(scene), nodes(scene)];

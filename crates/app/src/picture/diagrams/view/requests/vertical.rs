@@ -23,7 +23,9 @@ pub(super) fn draw(scene: &Scene, out: &mut Drawing) -> f64 {
     let frame = scene.cluster.frame;
     let mut area =
         Rect { x: MARGIN, y: 2.0, w: frame.width - MARGIN - 5.0, h: frame.height - 24.0 };
-    arrows::partition_label(scene).iter().for_each(|it| out.left(WARNING, area.split_top(18.0), it));
+    arrows::partition_label(scene)
+        .iter()
+        .for_each(|it| out.left(WARNING, area.split_top(18.0), it));
     let client = client_card::draw_flat(scene, out, area);
     area.split_top(client.h);
     let (mut shards, addressed) = (shards::of(scene, 2), shards::contacted_nodes(scene));
@@ -155,7 +157,9 @@ pub(super) fn draw_arrows(
         let x = if is_request { card.x + inset(nth / 2) } else { card.right() - inset(nth / 2) };
         arrows::arrow(out, (index, hop), at(x, client.bottom()), at(x, card.y));
         let write = if is_request { Drawing::left } else { Drawing::right };
-        lines.iter().for_each(|(style, text)| write(out, *style, labels.split_top(TEXT_LINE), text));
+        lines
+            .iter()
+            .for_each(|(style, text)| write(out, *style, labels.split_top(TEXT_LINE), text));
     }
 }
 

@@ -5,7 +5,7 @@ use super::side_label::{self, offset_right};
 use crate::picture::diagrams::view::canvas::{arrow_path, at, label, line, pill};
 use crate::picture::stage::view::geometry::Point;
 use crate::picture::stage::view::label_layout::{Area, LabelLayout, meets_ring};
-use crate::picture::stage::view::layout::{Ring, DiscPosition};
+use crate::picture::stage::view::layout::{DiscPosition, Ring};
 use crate::simulation::requests::hops::{Hop, HopKind};
 use crate::simulation::requests::wording::RequestText;
 use crate::text_width::{Typeface, fit, width};
@@ -66,7 +66,9 @@ pub(super) fn draw(source: &Source<'_>, drawing: &mut ClientDrawing, layout: &mu
             });
         }
         let label = placed.iter().flat_map(|(area, text)| {
-            label_background(source, *area).into_iter().chain(numbered(index, text, tone, *area, "halo"))
+            label_background(source, *area)
+                .into_iter()
+                .chain(numbered(index, text, tone, *area, "halo"))
         });
         let label = label.collect();
         let [text, _] = texts;
@@ -129,8 +131,10 @@ fn arrows(
                 2.0 * seat.radius + 9.0,
                 2.0 * seat.radius + 9.0,
             ));
-            all.lines
-                .push(perpendicular(source.center, seat.center.step_to(source.center, seat.radius + 4.0)));
+            all.lines.push(perpendicular(
+                source.center,
+                seat.center.step_to(source.center, seat.radius + 4.0),
+            ));
         }
         (_, Some(seat)) => all.add_exchange(source, request, index, seat),
         // It concerns the client alone, or a node that is not drawn.
@@ -168,7 +172,8 @@ impl Arrows {
         let is_parallel = |it: &&Hop| {
             it.node == hop.node && if is_reply(hop) { is_reply(it) } else { is_sent(it) }
         };
-        let offset = ARROW_SPACING * (0.7 + request.hops[..index].iter().filter(is_parallel).count() as f64);
+        let offset =
+            ARROW_SPACING * (0.7 + request.hops[..index].iter().filter(is_parallel).count() as f64);
         let has_reply =
             request.operation.attempts.get(hop.attempt).is_some_and(|it| it.reply().is_some());
         let is_blocked = !has_reply
@@ -240,7 +245,8 @@ impl Arrows {
             self.shapes.extend([Shape::Path(class.into(), half), pill("ping-end", top, 8.0, 8.0)]);
         }
         let shift = |it: Point| at(it.x + top.x - middle.x, it.y + top.y - middle.y);
-        self.lines.push((shift(master.center), shift(if has_arrived { replica.center } else { middle })));
+        self.lines
+            .push((shift(master.center), shift(if has_arrived { replica.center } else { middle })));
     }
 }
 
@@ -293,7 +299,8 @@ fn place(
 /// A background for a label that lies on the ring's band, where it could not be read otherwise.
 fn label_background(source: &Source<'_>, area: Area) -> Option<Shape> {
     let Ring { center, radius, band_width, .. } = source.scene.layout.ring;
-    let is_on_band = meets_ring(&area, (center, radius - band_width / 2.0, radius + band_width / 2.0));
+    let is_on_band =
+        meets_ring(&area, (center, radius - band_width / 2.0, radius + band_width / 2.0));
     is_on_band.then(|| pill("hop-backing", area.middle(), area.width + 6.0, area.height + 4.0))
 }
 

@@ -3,7 +3,9 @@
 use super::Source;
 use crate::picture::stage::view::drawing::Stage;
 use crate::picture::stage::view::geometry;
-use crate::picture::stage::view::label_layout::{Anchor, LabelLayout, LabelLine, LabelPosition, LabelText};
+use crate::picture::stage::view::label_layout::{
+    Anchor, LabelLayout, LabelLine, LabelPosition, LabelText,
+};
 use crate::picture::stage::view::node_angles::angle_of;
 use crate::simulation::current_client::cached_map::{ComparedRange, compare};
 use crate::simulation::current_client::replies;
@@ -25,7 +27,8 @@ pub(super) fn draw(source: &Source<'_>, stage: &mut Stage, layout: &mut LabelLay
     let ranges = compare(&source.client.map, source.scene.service);
     let is_dead = |range: &ComparedRange<'_>| {
         let node = range.cached.and_then(|it| it.node);
-        !node.is_some_and(|it| replies(source.run.world().slot_status_from(source.client.place, it)))
+        !node
+            .is_some_and(|it| replies(source.run.world().slot_status_from(source.client.place, it)))
     };
     let mut paths: Vec<(String, String)> = Vec::new();
     let mut add = |class: String, path: String| match paths.iter_mut().find(|it| it.0 == class) {

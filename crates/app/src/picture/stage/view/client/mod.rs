@@ -10,18 +10,18 @@ use super::drawing::Stage;
 use super::geometry::Point;
 use super::label_layout::{Area, LabelLayout};
 use super::last_command;
-use super::layout::{Layout, DiscPosition, is_narrow};
+use super::layout::{DiscPosition, Layout, is_narrow};
 use super::lesson_ring::RingOptions;
 use super::scene::Scene;
 use crate::Session;
+use crate::formats::part_view::Detail;
 use crate::simulation::current_client::{CurrentClient, Program};
 use crate::simulation::run::Run;
 use slotlab_client_tools::client::Library;
 use slotlab_common::i18n::{text, word};
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_ui_protocol::view::data::ClientDrawing;
 use slotlab_engine::sim::availability::{NoReplyReason, SlotStatus};
-use crate::formats::part_view::Detail;
+use slotlab_ui_protocol::view::data::ClientDrawing;
 
 /// The client's disc.
 pub(super) fn client_disc(
@@ -34,7 +34,8 @@ pub(super) fn client_disc(
     // On a narrow stage, the facts of a lesson need the room more than an idle client does.
     let is_idle = client.streams.is_empty()
         && session.run.as_ref().and_then(|run| session.navigation.requests.drawn(run)).is_none();
-    let gives_way = options.part.is_some_and(|it| it.node_label.is_some()) && is_idle && is_narrow(size);
+    let gives_way =
+        options.part.is_some_and(|it| it.node_label.is_some()) && is_idle && is_narrow(size);
     let is_unused = session.embed.figure.as_ref().is_some_and(|it| !it.sends_commands()) && is_idle;
     let name = match client.program {
         _ if options.is_center_taken || gives_way || is_unused => {
@@ -114,7 +115,8 @@ pub(super) fn draw(
     let (center, has_map) = (scene.client.at, !client.map.is_empty() && !hides(Detail::Slots));
     let radius = client_sign::radius(scene.client) + if has_map { map::MAP_EXTENT } else { 0.0 };
     let source = Source { session, run, scene, client, center, radius };
-    layout.reserve(Area { x: center.x, y: center.y, width: 0.0, height: 0.0 }.expanded(radius - 2.0));
+    layout
+        .reserve(Area { x: center.x, y: center.y, width: 0.0, height: 0.0 }.expanded(radius - 2.0));
     let mut drawing = ClientDrawing::default();
     if session.navigation.requests.drawn(run).is_some() {
         hops::draw(&source, &mut drawing, layout);

@@ -9,8 +9,8 @@ use crate::text_width::{Typeface, width};
 use slotlab_common::i18n::text;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::order::Arrange;
-use slotlab_ui_protocol::view::point::Point;
 use slotlab_ui_protocol::view::data::StreamBand;
+use slotlab_ui_protocol::view::point::Point;
 use std::cmp::Reverse;
 
 /// With more shards, only the failing and the busiest streams are drawn, and this many at most.
@@ -93,13 +93,16 @@ fn label_failures(
         let mut place = |id: &str, fits: &dyn Fn(&Area) -> bool| {
             let description = text(source.scene.lang, id, &args);
             let size = (width(&description, Typeface::SmallBold), Typeface::SmallBold.height());
-            let spots = [1.0, -1.0].map(|it| side_label::label_positions(line, it, whole / 2.0 + 4.0, size));
-            let words = LabelText::new(vec![LabelLine::new(description, Typeface::SmallBold, "bad")]);
+            let spots = [1.0, -1.0]
+                .map(|it| side_label::label_positions(line, it, whole / 2.0 + 4.0, size));
+            let words =
+                LabelText::new(vec![LabelLine::new(description, Typeface::SmallBold, "bad")]);
             layout.place_where(&words, &spots.concat(), fits)
         };
         let label = place("stream-fails.long", &|it| is_only && free.is_clear(it));
         stage.labels.extend(label.or_else(|| place("stream-fails", &|_| true)));
-        stage.client.tooltip += &format!(" {}", text(source.scene.lang, "stream-fails.says", &args));
+        stage.client.tooltip +=
+            &format!(" {}", text(source.scene.lang, "stream-fails.says", &args));
     }
 }
 

@@ -7,10 +7,12 @@ use crate::controls::pins::view::RingLabel;
 use crate::numbers::with_separators;
 use crate::picture::diagrams::view::canvas::{at, label, line, pill};
 use crate::picture::stage::view::geometry::Point;
-use crate::picture::stage::view::label_layout::{Anchor, Area, Label, LabelLayout, LabelLine, LabelPosition, LabelText, square};
+use crate::picture::stage::view::label_layout::{
+    Anchor, Area, Label, LabelLayout, LabelLine, LabelPosition, LabelText, square,
+};
 use crate::picture::stage::view::layout::is_narrow;
 use crate::picture::stage::view::node_angles::angle_of;
-use crate::picture::stage::view::ring::{KeyTick, radial_line, outside_slot};
+use crate::picture::stage::view::ring::{KeyTick, outside_slot, radial_line};
 use crate::simulation::requests::text::argument;
 use crate::text_width::{Typeface, fit, width};
 use slotlab_common::i18n::{text, word};
@@ -106,8 +108,11 @@ pub(super) fn draw(
         }
         KeyScale::Stacks => {}
         KeyScale::Bars(full) => {
-            let scale =
-                LabelLine::new(text_with_count(source.lang, "data-scale", full), Typeface::Small, "sec");
+            let scale = LabelLine::new(
+                text_with_count(source.lang, "data-scale", full),
+                Typeface::Small,
+                "sec",
+            );
             let DataRing { center, radii: (inner, _), .. } = *callouts.ring;
             let has_room = callouts.layout.is_free(&square(center.polar(180.0, inner - 18.0), 8.0));
             callouts.place(

@@ -9,8 +9,8 @@ use crate::picture::diagrams::view::canvas::{at, label};
 use crate::picture::stage::view::client_sign;
 use crate::picture::stage::view::label_layout::{Area, LabelLayout};
 use crate::text_width::{Typeface, width};
-use slotlab_common::i18n::word;
 use slotlab_client_tools::key_set::KeySet;
+use slotlab_common::i18n::word;
 use slotlab_ui_protocol::view::bar::{ControlTab, Section};
 use slotlab_ui_protocol::view::data::{AddButton, DataRing};
 
@@ -34,8 +34,11 @@ pub(super) fn draw(
         it.is_running() && (session.awaits_keys() || !session.shows_tab(ControlTab::Keys))
     });
     // Once something has happened, a figure is about that.
-    let has_subject =
-        session.embed.figure.iter().any(|it| it.is_replay || !source.run.narration_steps().is_empty());
+    let has_subject = session
+        .embed
+        .figure
+        .iter()
+        .any(|it| it.is_replay || !source.run.narration_steps().is_empty());
     if !is_empty && adding.is_none() || !ring.client.hops.is_empty() || has_subject {
         return;
     }
@@ -44,8 +47,10 @@ pub(super) fn draw(
         ring.add_button = add_button(source, center.y + clear, layout);
     }
     let title = word(lang, "ring-title");
-    let detail = adding
-        .map_or_else(|| word(lang, "ring-says"), |it| text_with_count(lang, "add-keys-running", it.total));
+    let detail = adding.map_or_else(
+        || word(lang, "ring-says"),
+        |it| text_with_count(lang, "add-keys-running", it.total),
+    );
     let fitting = |&(large, small): &(f64, f64)| {
         // The estimate is for the widest font.
         let width = 0.9
@@ -60,7 +65,8 @@ pub(super) fn draw(
             height,
         });
         let fits = |area: &Area| {
-            layout.is_free(area) && (small == 0.0 || area.max_distance(center) < ring.radii.1 * 0.95)
+            layout.is_free(area)
+                && (small == 0.0 || area.max_distance(center) < ring.radii.1 * 0.95)
         };
         Some((areas.into_iter().find(fits)?, large, small))
     };
@@ -80,7 +86,8 @@ pub(super) fn draw(
 }
 
 fn add_button(source: &Source<'_>, y: f64, layout: &mut LabelLayout) -> Option<AddButton> {
-    let label = text_with_count(source.lang, "data-add", KeySet::parse(DEFAULT_PATTERN).ok()?.count());
+    let label =
+        text_with_count(source.lang, "data-add", KeySet::parse(DEFAULT_PATTERN).ok()?.count());
     let width = width(&label, Typeface::Title) + 24.0;
     let area = Area {
         x: source.scene.layout.ring.center.x - width / 2.0,

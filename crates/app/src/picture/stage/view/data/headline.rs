@@ -7,8 +7,8 @@ use crate::simulation::current_client::streams::percent;
 use crate::simulation::run::view::server_state::Member;
 use slotlab_common::i18n::{Arg, text};
 use slotlab_common::primitives::Slot;
-use slotlab_ui_protocol::view::data::{DataRing, Headline, KeyScale};
 use slotlab_engine::sim::availability::SlotStatus;
+use slotlab_ui_protocol::view::data::{DataRing, Headline, KeyScale};
 
 type Sentence = (&'static str, Vec<(&'static str, Arg)>);
 
@@ -63,16 +63,20 @@ fn still_flagged(source: &Source<'_>) -> Option<Sentence> {
     let members = &source.scene.members.0;
     let flagged_by = |(index, observer): (usize, &Member)| {
         let cluster = source.run.world().node(observer.ix)?.cluster();
-        let peers =
-            observer.failing_peers.iter().filter_map(|it| Some(cluster.peer(cluster.find(&it.id)?)));
+        let peers = observer
+            .failing_peers
+            .iter()
+            .filter_map(|it| Some(cluster.peer(cluster.find(&it.id)?)));
         peers
             .filter(|it| it.has_failed() && it.owns_slots())
             .filter(|it| it.fail_time().ms() < it.pong_received().ms())
             .filter_map(|peer| members.iter().position(|it| it.id == Some(peer.id())))
             .find(|it| members[*it].is_responsive() && !source.scene.is_link_blocked(index, *it))
     };
-    let mut refusing =
-        members.iter().enumerate().filter(|(_, it)| it.is_responsive() && it.cluster_ok == Some(false));
+    let mut refusing = members
+        .iter()
+        .enumerate()
+        .filter(|(_, it)| it.is_responsive() && it.cluster_ok == Some(false));
     let master = &members[refusing.find_map(flagged_by)?];
     Some(("data-headline-flagged", vec![("node", master.name.as_str().into())]))
 }
@@ -93,8 +97,9 @@ fn missing_from_owner(source: &Source<'_>) -> u32 {
 
 fn despite_failure(source: &Source<'_>) -> Option<Sentence> {
     let members = source.scene.members.0.iter().zip(&source.nodes);
-    let mut down =
-        members.filter(|(member, node)| !member.is_responsive() && Some(0) < node.keys.or(node.keys_at_exit));
+    let mut down = members.filter(|(member, node)| {
+        !member.is_responsive() && Some(0) < node.keys.or(node.keys_at_exit)
+    });
     down.next().map(|(_, node)| ("data-headline-served", vec![("node", node.name.as_str().into())]))
 }
 

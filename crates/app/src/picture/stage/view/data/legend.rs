@@ -38,7 +38,10 @@ pub(super) fn draw(source: &Source<'_>, ring: &DataRing, layout: &mut LabelLayou
             .map(|(mark, id)| {
                 let state = word(source.lang, &format!("{id}{suffix}"));
                 let args = |it: u32| {
-                    [("number", with_separators(it as usize).into()), ("state", state.as_str().into())]
+                    [
+                        ("number", with_separators(it as usize).into()),
+                        ("state", state.as_str().into()),
+                    ]
                 };
                 count(*mark).map_or_else(
                     || state.clone(),

@@ -23,13 +23,13 @@ use super::node_text::NodeDetails;
 use super::scene::Scene;
 use super::{client, node_labels, ring, waiting};
 use crate::Session;
+use crate::formats::part_view::Detail;
 use crate::simulation::current_client::CurrentClient;
 use crate::simulation::run::Run;
+use columns::Columns;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_ui_protocol::view::bar::{ControlTab, Section};
 use slotlab_ui_protocol::view::data::{ClientDrawing, DataRing, DataView};
-use crate::formats::part_view::Detail;
-use columns::Columns;
 use source::Source;
 
 /// The size of the text that "Hash a key" writes in the centre, in pixels.
@@ -44,7 +44,8 @@ pub(super) fn draw(
     involved: &[ContainerIx],
 ) -> (Stage, LabelLayout, DataView) {
     let source = Source::new(session, run, scene, current, &options.named);
-    let (mut stage, mut layout) = drawing::unlabelled(scene, &source.slot_ranges, current.place, involved);
+    let (mut stage, mut layout) =
+        drawing::unlabelled(scene, &source.slot_ranges, current.place, involved);
     options.apply(scene, &mut stage);
     let timers = if options.hides_keys { Vec::new() } else { waiting::timers(run, scene) };
     let mut waits = waiting::arcs(scene, &timers);
@@ -112,7 +113,12 @@ fn draw_inside(
     let mut ring = DataRing { client, ..plot::draw(source, &columns) };
     if options.is_center_taken {
         let (width, height) = CENTER_TEXT;
-        layout.reserve(Area { x: center.x - width / 2.0, y: center.y - height / 2.0, width, height });
+        layout.reserve(Area {
+            x: center.x - width / 2.0,
+            y: center.y - height / 2.0,
+            width,
+            height,
+        });
     }
     callouts::number_spikes(&columns, &mut ring, layout);
     layout.avoid_ring(center, ring.radii.0, radius + band_width / 2.0);

@@ -1,7 +1,7 @@
 //! Collects the data for the node labels from the run: key counts, shares of the requests, promotions and lesson facts.
 
 use super::source::Source;
-use super::wording::{text_with_count, node_keys};
+use super::wording::{node_keys, text_with_count};
 use crate::picture::stage::view::layout::{Density, is_narrow};
 use crate::picture::stage::view::lesson_ring::RingOptions;
 use crate::picture::stage::view::node_facts::{NEW_MASTER_DURATION, promoted_at};
@@ -21,7 +21,12 @@ pub(super) fn is_about_requests(source: &Source<'_>, options: &RingOptions<'_>) 
 /// The master with the most keys.
 pub(super) fn fullest(source: &Source<'_>) -> Option<usize> {
     let keys = |node: &usize| source.nodes[*node].keys;
-    source.slot_ranges.iter().filter_map(|run| run.owner).max_by_key(keys).filter(|it| Some(0) < keys(it))
+    source
+        .slot_ranges
+        .iter()
+        .filter_map(|run| run.owner)
+        .max_by_key(keys)
+        .filter(|it| Some(0) < keys(it))
 }
 
 pub(super) fn details(source: &Source<'_>, options: &RingOptions<'_>, index: usize) -> NodeDetails {
@@ -31,7 +36,8 @@ pub(super) fn details(source: &Source<'_>, options: &RingOptions<'_>, index: usi
     let details = NodeDetails {
         fact: options.fact(node.ix),
         is_promoted: has_slots
-            && promoted_at(source.run, node.ix, now).is_some_and(|at| now < at + NEW_MASTER_DURATION),
+            && promoted_at(source.run, node.ix, now)
+                .is_some_and(|at| now < at + NEW_MASTER_DURATION),
         is_unreachable: source.client.is_behind_partition()
             && source.run.world().slot_status_from(source.client.place, node.ix)
                 == SlotStatus::Silent(NoReplyReason::Partitioned),

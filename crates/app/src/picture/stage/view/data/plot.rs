@@ -6,10 +6,12 @@ use super::source::{Source, slot};
 use crate::picture::stage::view::geometry::{self, Point};
 use slotlab_common::primitives::Slot;
 use slotlab_common::primitives::order::Arrange;
-use slotlab_ui_protocol::view::data::{Column, DataRing, Dot, KeyMark, KeyPath, KeyScale, KeyTotals};
+use slotlab_engine::sim::key_census::status::{KeyState, KeyStatus};
+use slotlab_ui_protocol::view::data::{
+    Column, DataRing, Dot, KeyMark, KeyPath, KeyScale, KeyTotals,
+};
 use slotlab_ui_protocol::view::diagram::Shape;
 use slotlab_ui_protocol::view::key_layout::{Bars, MIN_SEGMENT, Stacks};
-use slotlab_engine::sim::key_census::status::{KeyState, KeyStatus};
 
 struct Plot<'a> {
     source: &'a Source<'a>,

@@ -9,9 +9,9 @@ use crate::picture::stage::view::ring;
 use crate::simulation::run::view::slot_owners::OwnedSlots;
 use crate::text_width::Typeface;
 use slotlab_common::i18n::text;
+use slotlab_engine::sim::availability::SlotStatus;
 use slotlab_ui_protocol::view::data::{Boundary, Transfer};
 use slotlab_ui_protocol::view::diagram::Shape;
-use slotlab_engine::sim::availability::SlotStatus;
 
 /// More boundaries would be too close to be dragged.
 const MAX_BOUNDARIES: usize = 32;

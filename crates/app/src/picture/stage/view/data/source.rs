@@ -13,12 +13,12 @@ use crate::simulation::run::view::slot_owners::{self, OwnedSlots};
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Slot;
-use slotlab_ui_protocol::view::bar::ControlTab;
-use slotlab_ui_protocol::view::data::{KeyTotals, NodeData};
-use slotlab_ui_protocol::view::key_layout::KeyArea;
 use slotlab_engine::sim::client::application::traffic;
 use slotlab_engine::sim::key_census::KeyCensus;
 use slotlab_engine::sim::key_census::status::KeyCounts;
+use slotlab_ui_protocol::view::bar::ControlTab;
+use slotlab_ui_protocol::view::data::{KeyTotals, NodeData};
+use slotlab_ui_protocol::view::key_layout::KeyArea;
 use std::sync::Arc;
 
 /// The inputs for drawing keys on the ring. A node is identified by its index in the scene's members.

@@ -18,7 +18,9 @@ pub(crate) fn node_keys(lang: Lang, keys: NodeKeys) -> Option<String> {
 /// "95 unavailable" and "3 lost", as far as there are such keys.
 pub(crate) fn problems(lang: Lang, keys: KeyCounts) -> Vec<String> {
     let all = [("data-unavailable", keys.unavailable), ("data-lost", keys.lost)].into_iter();
-    all.filter(|(_, count)| 0 < *count).map(|(id, count)| text_with_count(lang, id, count)).collect()
+    all.filter(|(_, count)| 0 < *count)
+        .map(|(id, count)| text_with_count(lang, id, count))
+        .collect()
 }
 
 /// The status text for the keys; empty if there are none. `is_own` means that other clients get more of them.
@@ -26,7 +28,9 @@ pub(super) fn status(lang: Lang, keys: KeyCounts, is_own: bool) -> String {
     let lost = (0 < keys.lost).then(|| text_with_count(lang, "data-lost", keys.lost));
     let first = match (keys.served, keys.unavailable) {
         (0, 0) => {
-            return lost.map(|_| text_with_count(lang, "data-keys-lost", keys.lost)).unwrap_or_default();
+            return lost
+                .map(|_| text_with_count(lang, "data-keys-lost", keys.lost))
+                .unwrap_or_default();
         }
         (served, 0) => text_with_count(lang, "data-served", served),
         (_, count) => text_with_count(
@@ -40,7 +44,9 @@ pub(super) fn status(lang: Lang, keys: KeyCounts, is_own: bool) -> String {
 
 /// "205 keys served, 95 unavailable".
 pub(crate) fn all_states(lang: Lang, keys: KeyCounts) -> String {
-    [vec![text_with_count(lang, "data-served", keys.served)], problems(lang, keys)].concat().join(", ")
+    [vec![text_with_count(lang, "data-served", keys.served)], problems(lang, keys)]
+        .concat()
+        .join(", ")
 }
 
 /// The screen reader text for the keys. `can_list` is false in an embed, which has no panel to list them.

@@ -69,7 +69,9 @@ pub(crate) fn unlabelled(
 fn add_ticks(scene: &Scene<'_>, involved: &[ContainerIx], stage: &mut Stage) {
     let (ring, members, seats) = (stage.ring, &scene.members.0, &scene.layout.positions);
     let failed = (0..members.len()).filter(|it| {
-        !members[*it].is_responsive() || scene.is_cut_off(*it) || involved.contains(&members[*it].ix)
+        !members[*it].is_responsive()
+            || scene.is_cut_off(*it)
+            || involved.contains(&members[*it].ix)
     });
     let failed: Vec<_> = failed.map(|node| seats[node].center).collect();
     for disc in stage.discs.iter_mut().filter(|it| {
@@ -80,8 +82,8 @@ fn add_ticks(scene: &Scene<'_>, involved: &[ContainerIx], stage: &mut Stage) {
         let node = members.iter().position(|it| it.ix == disc.ix);
         let Some(node) = node.filter(|it| seats[*it].on_ring) else { continue };
         disc.class += " as-tick";
-        let [from, to] =
-            [-1.0, 12.0].map(|it| ring.center.step_to(disc.at, ring.radius + ring.band_width / 2.0 + it));
+        let [from, to] = [-1.0, 12.0]
+            .map(|it| ring.center.step_to(disc.at, ring.radius + ring.band_width / 2.0 + it));
         let path = format!("M{}L{}", from.svg(), to.svg());
         stage.slot_connectors.push(SlotConnector {
             hue: slot_owners::hue(scene.shards[node]),

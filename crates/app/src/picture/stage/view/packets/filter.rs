@@ -2,14 +2,14 @@
 //! view. A client's packets are drawn as hops and streams instead.
 
 use crate::Session;
+use crate::formats::part_view;
 use crate::picture::stage::view::node_facts::promoted_at;
 use crate::simulation::run::story_steps::Pace;
 use crate::simulation::run::{FADE_OUT_US, Run};
 use slotlab_common::model::message::MessageKind;
 use slotlab_common::primitives::Time;
 use slotlab_engine::sim::client::application::traffic;
-use slotlab_engine::sim::{PacketKind, PacketInfo, Place};
-use crate::formats::part_view;
+use slotlab_engine::sim::{PacketInfo, PacketKind, Place};
 
 /// More recent requests than this count as a bulk write.
 const MAX_REQUESTS: usize = 12;
@@ -27,14 +27,19 @@ pub(crate) struct PacketFilter<'a> {
 impl<'a> PacketFilter<'a> {
     pub(crate) fn new(session: &Session, run: &'a Run, has_vote_arrows: bool) -> PacketFilter<'a> {
         let auto_speed = &session.playback.auto_speed;
-        let recent =
-            run.arrived_packets().rev().take_while(|(at, _)| session.playback.wall_us < at + FADE_OUT_US);
+        let recent = run
+            .arrived_packets()
+            .rev()
+            .take_while(|(at, _)| session.playback.wall_us < at + FADE_OUT_US);
         let mut requests =
             recent.filter(|(_, it)| it.kind == PacketKind::Request && !is_between_servers(run, it));
         PacketFilter {
             run,
             figure: session.embed.figure.as_ref().map(|_| FigureFilter {
-                first_uncaptioned_at: run.narration_steps().get(auto_speed.steps_shown()).map(|it| it.at),
+                first_uncaptioned_at: run
+                    .narration_steps()
+                    .get(auto_speed.steps_shown())
+                    .map(|it| it.at),
                 has_vote_arrows,
             }),
             shows_all: session.lessons.part_view().is_some_and(|part| !part.has_data)

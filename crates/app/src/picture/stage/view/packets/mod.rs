@@ -6,15 +6,17 @@
 pub(crate) mod captions;
 pub(crate) mod filter;
 
-pub(crate) use slotlab_ui_protocol::view::packets::{Flight, ArrivedPacket, Glyph, Packets, Traffic};
+pub(crate) use slotlab_ui_protocol::view::packets::{
+    ArrivedPacket, Flight, Glyph, Packets, Traffic,
+};
 
 use super::geometry::Point;
 use super::packet_path::PacketPath;
 use super::packet_routes::PacketRouter;
+use captions::PacketTexts;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::order::Arrange;
 use slotlab_engine::sim::Place;
-use captions::PacketTexts;
 
 /// The data needed to draw one packet.
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -63,7 +65,8 @@ pub(crate) fn draw(
         .iter()
         .map(|packet| if still { arrow(packet, router) } else { flight(packet, router) })
         .collect();
-    let mut ghosts: Vec<ArrivedPacket> = arrived.iter().map(|packet| ghost(packet, router)).collect();
+    let mut ghosts: Vec<ArrivedPacket> =
+        arrived.iter().map(|packet| ghost(packet, router)).collect();
     for (flight, packet) in flights.iter_mut().zip(&flying) {
         flight.title = speech.title(packet);
         flight.explanation = speech.means(packet);
@@ -126,7 +129,11 @@ fn arrow(packet: &VisiblePacket, router: PacketRouter<'_>) -> Flight {
 fn ghost(packet: &VisiblePacket, router: PacketRouter<'_>) -> ArrivedPacket {
     let way = route(packet, router);
     // A packet that a partition dropped ends at the wall.
-    let share = if packet.is_dropped { router.first_crossing(&way).unwrap_or(packet.progress) } else { 1.0 };
+    let share = if packet.is_dropped {
+        router.first_crossing(&way).unwrap_or(packet.progress)
+    } else {
+        1.0
+    };
     let at = way.at(share);
     ArrivedPacket {
         key: (packet.id, packet.ends_at),

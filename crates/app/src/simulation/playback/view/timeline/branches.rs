@@ -92,7 +92,8 @@ fn draw_branch(
     });
     let args = [("name", Arg::from(name.as_str())), ("at", seconds(run.zero(), parted).into())];
     let aria_label = text(session.page.lang, "run-spoken", &args);
-    let NameLabel { name, at: name_x, anchor, extent: click_range } = place_name(name, ends, &marks, view.width);
+    let NameLabel { name, at: name_x, anchor, extent: click_range } =
+        place_name(name, ends, &marks, view.width);
     let is_fork_visible = view.shows(parted);
     Some(OtherBranch {
         id: branch.id,

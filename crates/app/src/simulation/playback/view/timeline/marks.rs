@@ -30,14 +30,21 @@ pub(super) fn marks(
 ) -> Vec<TrackMark> {
     let mark = |at, (part, name): (_, String), of| {
         let args = [("name", Arg::from(name)), ("at", seconds(run.zero(), at).into())];
-        TrackMark { x: view.x(at), at, phase: part, chapter: of, text: text(lang, "chapter-go", &args) }
+        TrackMark {
+            x: view.x(at),
+            at,
+            phase: part,
+            chapter: of,
+            text: text(lang, "chapter-go", &args),
+        }
     };
     let mut all: Vec<TrackMark> = Vec::new();
     for (story, told) in data.stories.visible() {
         for (place, chapter) in told.chapters.iter().enumerate() {
             let part = chapter_symbols::of(chapter.kind, told.fault);
             let of = (story, place);
-            let goes_on = all.last().is_some_and(|last| last.chapter.0 == story && last.phase == part);
+            let goes_on =
+                all.last().is_some_and(|last| last.chapter.0 == story && last.phase == part);
             if !goes_on && since <= chapter.at && view.shows(chapter.at) {
                 all.push(mark(chapter.at, (part, part.name(lang)), of));
             }
@@ -50,7 +57,9 @@ pub(super) fn marks(
             }
         }
     }
-    all.arrange_by(|mark| (data.operations.get(mark.chapter.0).is_some(), mark.phase.rank(), mark.at));
+    all.arrange_by(|mark| {
+        (data.operations.get(mark.chapter.0).is_some(), mark.phase.rank(), mark.at)
+    });
     let mut kept: Vec<TrackMark> = Vec::new();
     for mark in all {
         match kept.iter_mut().find(|other| (other.x - mark.x).abs() < MIN_MARK_DISTANCE) {

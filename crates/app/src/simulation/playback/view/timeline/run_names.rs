@@ -56,12 +56,14 @@ impl<'a> Names<'a> {
 /// before those that it shares.
 fn action(lang: Lang, run: &Run, branch: &BranchView) -> Option<(String, Time)> {
     let log = run.timeline().log_of(branch.id);
-    first_action(lang, run, &log[shared_entry_count(run, branch)..]).or_else(|| first_action(lang, run, log))
+    first_action(lang, run, &log[shared_entry_count(run, branch)..])
+        .or_else(|| first_action(lang, run, log))
 }
 
 fn first_action(lang: Lang, run: &Run, entries: &[Entry]) -> Option<(String, Time)> {
-    let is_user_action =
-        |entry: &&Entry| entry.source == EntrySource::User && matches!(entry.kind, EntryKind::Action(_));
+    let is_user_action = |entry: &&Entry| {
+        entry.source == EntrySource::User && matches!(entry.kind, EntryKind::Action(_))
+    };
     let all = entries.iter().filter(is_user_action);
     let mut actions = all.clone().filter(|entry| Importance::Major <= importance(entry)).chain(all);
     actions.find_map(|entry| Some((log_sentence::of(lang, run, entry)?, entry.at)))

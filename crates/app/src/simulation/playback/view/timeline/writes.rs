@@ -12,9 +12,9 @@ use crate::simulation::run::Run;
 use crate::simulation::run::incident::{count_flags, has_flag};
 use crate::simulation::run::log_index::until;
 use slotlab_common::i18n::{Arg, Lang, text};
-use slotlab_ui_protocol::view::writes::FlaggedWrites;
 use slotlab_engine::sim::access::lacks_writes;
 use slotlab_engine::sim::history::{Operation, Outcome};
+use slotlab_ui_protocol::view::writes::FlaggedWrites;
 
 /// The outcome of a write. `None` while the client waits, or if it was stopped before sending.
 fn result_of(write: &Operation) -> Option<WriteResult> {

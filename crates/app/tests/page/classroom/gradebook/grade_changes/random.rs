@@ -9,6 +9,7 @@ use super::super::{Teacher, assigned, digest, file, hand};
 use crate::view;
 use slotlab_app::classroom::{ClassroomMessage, GradebookMessage, HandOutMessage};
 use slotlab_app::effects::Effect;
+use slotlab_app::formats::seed_of;
 use slotlab_common::model::files::Upload;
 use slotlab_common::primitives::{Rng, Seed};
 use slotlab_ui_protocol::messages::feedback::FeedbackMessage;
@@ -19,7 +20,6 @@ use slotlab_ui_protocol::messages::{BrowserMessage, Message, PageMessage};
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::classes::ClassesMessage;
 use slotlab_ui_protocol::view::teacher::TeacherTab;
-use slotlab_app::formats::seed_of;
 use std::collections::BTreeMap;
 
 const SEEDS: u64 = 12;
@@ -148,7 +148,9 @@ impl Sequence {
                 self.desk(ClassroomMessage::HandOut(HandOutMessage::Toggle(key(n))));
                 self.links.extend(self.teacher.view().link.filter(|it| it.contains("#assignment")));
             }
-            Step::Assignment(n) => self.desk(ClassroomMessage::HandOut(HandOutMessage::Assignment(n % 3))),
+            Step::Assignment(n) => {
+                self.desk(ClassroomMessage::HandOut(HandOutMessage::Assignment(n % 3)))
+            }
             Step::DeleteAssignment => self.desk(ClassroomMessage::HandOut(HandOutMessage::Delete)),
             Step::Homework => {
                 self.send(Message::Classes(ClassesMessage::Homework("class-slots".into())))
@@ -157,7 +159,9 @@ impl Sequence {
             Step::NewExercise => new_exercise().into_iter().for_each(|msg| self.send(msg)),
             Step::Correct(n) => {
                 let check = ["== gone", "!= gone and 1 == 1"][n / 3 % 2];
-                self.desk(ClassroomMessage::ImportText(file(1 + n as u16 % 3).replace("!= gone", check)));
+                self.desk(ClassroomMessage::ImportText(
+                    file(1 + n as u16 % 3).replace("!= gone", check),
+                ));
             }
             Step::RemoveExercise(n) => {
                 self.desk(ClassroomMessage::Choose(key(n)));
@@ -215,7 +219,8 @@ impl Sequence {
         let (name, exercise, solves) = (NAMES[n % 4], n as u16 / 4 % 4, n / 16 % 4 != 3);
         let mut work = hand(name, exercise.max(1), solves);
         if exercise == 0 {
-            work.exercise = digest(include_str!("../../../../../../../www/lessons/en/two-masters.md"));
+            work.exercise =
+                digest(include_str!("../../../../../../../www/lessons/en/two-masters.md"));
             work.seed = seed_of(name, &work.exercise);
             (work.parts[0].part, work.parts[0].at) = (1, 20_000_000);
         }
@@ -262,7 +267,8 @@ impl Sequence {
     fn saved_grades(&self) -> Grades {
         let (mut reader, mut grades) = (Teacher::of(self.teacher.0.window()), Grades::new());
         for (id, ..) in reader.view().gradebook.books {
-            reader.send(Message::Classroom(ClassroomMessage::Gradebook(GradebookMessage::Open(id))));
+            reader
+                .send(Message::Classroom(ClassroomMessage::Gradebook(GradebookMessage::Open(id))));
             let mut book = reader.view().gradebook;
             if book.rows.iter().any(|it| it.total.is_none()) {
                 reader.finish_replays();

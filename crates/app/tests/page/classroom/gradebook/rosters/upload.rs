@@ -151,7 +151,9 @@ fn a_locked_row_stays_as_it_is_and_is_named() {
     let roster = worksheet("10.00", "").replace("Yes", "No");
     let mut teacher = graded(&roster);
     assert_eq!(teacher.upload().join("\n"), roster);
-    assert!(teacher.roster().export.expect("a roster").target_summary.ends_with("as it is: Alpha One."));
+    assert!(
+        teacher.roster().export.expect("a roster").target_summary.ends_with("as it is: Alpha One.")
+    );
 }
 
 #[test]
