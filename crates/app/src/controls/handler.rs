@@ -169,22 +169,7 @@ impl ControlsHandler<'_> {
                 // it.
                 self.cx.effects.push(Effect::Focus("stage"));
             }
-            (PartitionMessage::Redraw, _) => {
-                let Some(NetworkPartition { cut_off, scope, direction, effect }) =
-                    self.latest_cut()
-                else {
-                    return;
-                };
-                self.heal();
-                let (marked, effect) = (cut_off.into_iter().gather(), effect.unwrap_or_default());
-                self.start_drawing(PartitionDraft {
-                    marked,
-                    scope,
-                    direction,
-                    effect,
-                    has_client: false,
-                });
-            }
+            (PartitionMessage::Redraw, _) => self.redraw_partition(),
             (
                 PartitionMessage::Mark(_)
                 | PartitionMessage::MarkShard(_)
@@ -194,6 +179,16 @@ impl ControlsHandler<'_> {
                 None,
             ) => {}
         }
+    }
+
+    /// Heals the latest partition, and opens a draft with its nodes and settings.
+    fn redraw_partition(&mut self) {
+        let Some(NetworkPartition { cut_off, scope, direction, effect }) = self.latest_cut() else {
+            return;
+        };
+        self.heal();
+        let (marked, effect) = (cut_off.into_iter().gather(), effect.unwrap_or_default());
+        self.start_drawing(PartitionDraft { marked, scope, direction, effect, has_client: false });
     }
 
     fn start_drawing(&mut self, draft: PartitionDraft) {

@@ -73,12 +73,9 @@ pub(super) fn copy_spec(
                 };
                 // Only a node's own file has its open slots.
                 let has_open_slots = || {
-                    world.node(ix).is_some_and(|node| {
-                        node.cluster()
-                            .all_migrating()
-                            .chain(node.cluster().all_importing())
-                            .next()
-                            .is_some()
+                    let cluster = world.node(ix).map(|node| node.cluster());
+                    cluster.is_some_and(|it| {
+                        it.all_migrating().chain(it.all_importing()).next().is_some()
                     })
                 };
                 server.node_id = world.node_id(ix).filter(|id| is_known(id) && !has_open_slots());

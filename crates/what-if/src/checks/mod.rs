@@ -24,5 +24,6 @@ pub use check_value::CheckValue;
 pub use context::CheckContext;
 pub use error::LessonError;
 pub use expression::Expression;
-pub use table::{ACTION_NAMES, ANSWERS, CheckFunction, ExpressionType, TABLE};
+pub use replies::ANSWERS;
+pub use table::{ACTION_NAMES, CheckFunction, ExpressionType, TABLE};
 pub use topology::NameKind;

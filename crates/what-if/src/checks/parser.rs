@@ -3,7 +3,8 @@
 use super::arithmetic::{self, ABS, TO_NUMBER};
 use super::error::LessonError;
 use super::key_pattern::key_set;
-use super::table::{ACTION_NAMES, ANSWERS, CheckFunction, ExpressionType, TABLE};
+use super::replies::ANSWERS;
+use super::table::{ACTION_NAMES, CheckFunction, ExpressionType, TABLE};
 use super::tokens::{ExpressionToken, tokens};
 use crate::checks::check_value::CheckValue;
 use crate::checks::expression::Expression;

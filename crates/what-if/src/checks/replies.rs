@@ -6,6 +6,21 @@ use slotlab_common::primitives::Reply;
 use slotlab_engine::sim::history::{Attempt, Operation};
 use std::collections::BTreeMap;
 
+/// The replies that `answered` and `never` accept.
+pub const ANSWERS: [&str; 11] = [
+    "OK",
+    "MOVED",
+    "ASK",
+    "CROSSSLOT",
+    "CLUSTERDOWN",
+    "TRYAGAIN",
+    "READONLY",
+    "NOREPLICAS",
+    "MASTERDOWN",
+    "LOADING",
+    "ERR",
+];
+
 /// The read-only commands that return a string key's value. A script can return anything.
 const VALUE_READS: [&str; 4] = ["get", "mget", "getrange", "substr"];
 

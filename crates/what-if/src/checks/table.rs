@@ -15,21 +15,6 @@ use crate::checks::expression::function::{
     one_of, present_only, with_data_result, with_history, with_node_arg, with_result_name,
 };
 
-/// The replies that `answered` and `never` accept.
-pub const ANSWERS: [&str; 11] = [
-    "OK",
-    "MOVED",
-    "ASK",
-    "CROSSSLOT",
-    "CLUSTERDOWN",
-    "TRYAGAIN",
-    "READONLY",
-    "NOREPLICAS",
-    "MASTERDOWN",
-    "LOADING",
-    "ERR",
-];
-
 /// The actions that `used` accepts.
 pub const ACTION_NAMES: [&str; 6] = ["FAILOVER", "FORCE", "TAKEOVER", "START", "KILL", "HEAL"];
 

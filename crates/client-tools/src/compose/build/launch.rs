@@ -300,31 +300,9 @@ impl StartTemplate {
         let sentinel = all().any(is_sentinel);
         let server = |served: &StartedServer| self.server(served, &start);
         let real = |served: &&StartedServer| !is_sentinel(served);
-        let matter = found.calls.iter().any(may_change_state);
+        let changes_state = found.calls.iter().any(may_change_state);
         if all().next().is_none() {
-            return match found.calls.as_slice() {
-                [] => {
-                    let never_succeeds = found.exit_code != Some(0) && !has_unknown_program;
-                    LaunchPlan {
-                        has_unknown_program,
-                        never_succeeds,
-                        ..LaunchPlan::only(Launch::Other)
-                    }
-                }
-                [CliCall { argv, input, slept: sleep, .. }]
-                    if !found.needs_shell
-                        && found.ends()
-                        && !self.variables.contains_key("REDISCLI_AUTH") =>
-                {
-                    let (argv, stdin) = (argv.clone(), input.clone());
-                    LaunchPlan::only(Launch::Cli { argv, stdin, sleep: *sleep })
-                }
-                _ => {
-                    let ends = found.ends();
-                    let shell = Launch::Shell { start: Arc::new(start), calls: found.calls, ends };
-                    LaunchPlan { has_unknown_program, ..LaunchPlan::only(shell) }
-                }
-            };
+            return self.without_server(start, found, has_unknown_program);
         }
         if found.ends() && found.foreground.is_none() {
             diagnostics.add(at, DiagnosticCode::ShellEnds, [("service", service.name.clone())]);
@@ -337,7 +315,7 @@ impl StartTemplate {
             Some(last) if is_sentinel(last) => Launch::Other,
             Some(last) => {
                 let main = server(last);
-                if matter {
+                if changes_state {
                     additional.push(shell());
                 }
                 main
@@ -349,6 +327,39 @@ impl StartTemplate {
             has_unknown_program,
             is_sentinel: sentinel,
             ..LaunchPlan::only(main)
+        }
+    }
+
+    /// The program of a container whose script starts no server.
+    fn without_server(
+        &self,
+        start: StartCommand,
+        found: DryRun,
+        has_unknown_program: bool,
+    ) -> LaunchPlan {
+        let ends = found.ends();
+        match found.calls.as_slice() {
+            [] => {
+                let never_succeeds = found.exit_code != Some(0) && !has_unknown_program;
+                LaunchPlan {
+                    has_unknown_program,
+                    never_succeeds,
+                    ..LaunchPlan::only(Launch::Other)
+                }
+            }
+            [CliCall { argv, input, slept, .. }]
+                if !found.needs_shell && ends && !self.variables.contains_key("REDISCLI_AUTH") =>
+            {
+                LaunchPlan::only(Launch::Cli {
+                    argv: argv.clone(),
+                    stdin: input.clone(),
+                    sleep: *slept,
+                })
+            }
+            _ => {
+                let shell = Launch::Shell { start: Arc::new(start), calls: found.calls, ends };
+                LaunchPlan { has_unknown_program, ..LaunchPlan::only(shell) }
+            }
         }
     }
 

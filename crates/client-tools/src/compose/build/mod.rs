@@ -321,25 +321,20 @@ fn launch_all<'a>(
             let name = [("service", service.name.clone())];
             diagnostics.add_once(command_place(service), DiagnosticCode::Sentinel, name);
         }
-        let (of, number, name) = (it.service_index, it.number, it.name.clone());
-        (planned[ix].launch, planned[ix].has_unknown_program) =
-            (launched.main, launched.has_unknown_program);
+        planned[ix].launch = launched.main;
+        planned[ix].has_unknown_program = launched.has_unknown_program;
         planned[ix].never_succeeds = launched.never_succeeds;
         for launch in launched.additional {
-            let (start_template, name, has_unknown_program) =
-                (start_template.clone(), name.clone(), launched.has_unknown_program);
+            let parent = &planned[ix];
             planned.push(PlannedContainer {
-                service,
-                service_index: of,
-                number,
-                name,
-                start_template,
+                name: parent.name.clone(),
+                start_template: start_template.clone(),
                 launch,
                 parent_container: Some(ix),
-                has_unknown_program,
                 never_succeeds: false,
                 is_down: false,
                 server: None,
+                ..*parent
             });
             spaces.by_container.push(spaces.by_container[ix]);
         }

@@ -74,7 +74,10 @@ fn flush(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
             return Err(CommandError::text("ERR FUNCTION FLUSH only supports SYNC|ASYNC option"));
         }
         _ => {
-            return Err(CommandError::UnknownOrArity { sub: text(&argv[1]), container: "FUNCTION" });
+            return Err(CommandError::UnknownOrArity {
+                sub: text(&argv[1]),
+                container: "FUNCTION",
+            });
         }
     }
     db.count_change();

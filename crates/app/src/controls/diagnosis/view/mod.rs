@@ -47,9 +47,10 @@ pub(crate) fn leave_copy(session: &Session) -> Option<Message> {
 fn card(session: &Session, run: &Run) -> CardView {
     let (lang, diagnosis) = (session.page.lang, run.diagnosis());
     let wording = DiagnosisFormatter { lang, name: &|ix| run.name_of(ix) };
+    let card = &session.controls.diagnosis;
     let (step, has_output) = (run.next_step(), !run.is_as_pasted());
     let evidence = |id: (usize, usize), it: &Evidence| {
-        let is_shown = has_output && session.controls.diagnosis.shown_evidence == Some(id);
+        let is_shown = has_output && card.shown_evidence == Some(id);
         EvidenceView {
             id,
             text: wording.evidence(it),
@@ -60,10 +61,8 @@ fn card(session: &Session, run: &Run) -> CardView {
     let findings =
         diagnosis.findings.iter().take(MAX_FINDINGS).enumerate().map(|(finding, it)| FindingView {
             cause: outage::cause_text(wording, run, &it.cause),
-            evidence: it
-                .evidence
-                .iter()
-                .enumerate()
+            evidence: (0..)
+                .zip(&it.evidence)
                 .map(|(index, it)| evidence((finding, index), it))
                 .collect(),
         });
@@ -92,11 +91,8 @@ fn card(session: &Session, run: &Run) -> CardView {
     notes.extend(
         offers_trials.then(|| text(lang, "what-if-fix-large", &[("max", MAX_AUTOMATIC.into())])),
     );
-    notes.extend(
-        session.controls.diagnosis.awaits_download.then(|| word(lang, "down-awaits-download")),
-    );
-    let trials =
-        session.controls.diagnosis.trials.as_ref().filter(|it| !it.listed().list().is_empty());
+    notes.extend(card.awaits_download.then(|| word(lang, "down-awaits-download")));
+    let trials = card.trials.as_ref().filter(|it| !it.listed().list().is_empty());
     CardView {
         findings: findings.collect(),
         further_findings: text(lang, "down-further", &[("causes", titles.join(", ").into())]),

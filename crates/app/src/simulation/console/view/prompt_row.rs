@@ -22,17 +22,16 @@ pub(super) fn draw(session: &Session) -> PromptView {
     let line = session.console.line_editor.line.clone();
     let (Some(run), Some(front)) = (&session.run, session.foreground()) else {
         // The first command starts an empty run.
-        let empty = word(session.page.lang, "shell-type");
         return PromptView {
             line,
             prompt: "$ ".into(),
             has_server: !session.is_opening(),
-            placeholder: empty,
+            placeholder: word(session.page.lang, "shell-type"),
             ..PromptView::default()
         };
     };
     let pressed = terminal_tab::sent_request_lines(session, run);
-    let remark = if pressed.is_none() { terminal_tab::tip(session, run) } else { None };
+    let tip = if pressed.is_none() { terminal_tab::tip(session, run) } else { None };
     let mut screen = pressed.unwrap_or_else(|| terminal_tab::last(session, run));
     // A program's question is shown as the prompt, not above it.
     let question = screen
@@ -52,7 +51,7 @@ pub(super) fn draw(session: &Session) -> PromptView {
     {
         screen.lines.push(super::line(run, last.at, description, "say"));
     }
-    screen.lines.extend(remark.into_iter().chain(queue_note(session, run)));
+    screen.lines.extend(tip.into_iter().chain(queue_note(session, run)));
     let room = max_reply_lines(session, &screen.lines);
     let has_more_output = 0 < room && room < screen.lines.len();
     screen.lines.extend(redirect_note(session, run, &screen.lines));

@@ -141,35 +141,30 @@ fn plan_step(
         completion,
     };
     let already = |done_status| Ok((step("", done_status, StepCompletion::Now), None));
+    let start =
+        || Ok((step("Starting", "Started", StepCompletion::Started), Some(Action::Start(ix))));
     let id = id(world.spec(), ix);
     let refuse = |why: String| match command.tool {
         DockerTool::Docker => Err(Some(why)),
         DockerTool::Compose => Err(None),
     };
-    let there = state != S::Absent;
+    let exists = state != S::Absent;
     match (command.verb, up) {
-        (Verb::Down(volumes), _) if there => {
+        (Verb::Down(volumes), _) if exists => {
             let action = Action::Remove { node: ix, volumes };
             let active_status = if up { "Stopping" } else { "Removing" };
             Ok((step(active_status, "Removed", StepCompletion::Removed), Some(action)))
         }
         (Verb::Down(_), _) => Err(None),
-        (Verb::Up, false) => {
-            Ok((step("Starting", "Started", StepCompletion::Started), Some(Action::Start(ix))))
-        }
+        (Verb::Up, false) => start(),
         // A removed container can only be created again with `up`.
-        _ if !there => match command.tool {
-            DockerTool::Docker => Err(Some(no_such_container(world, ix))),
-            DockerTool::Compose => Err(None),
-        },
+        _ if !exists => refuse(no_such_container(world, ix)),
         (Verb::Up, true) => already("Running"),
         (Verb::Start, true) => match command.tool {
             DockerTool::Docker => already("Started"),
             DockerTool::Compose => Err(None),
         },
-        (Verb::Start, false) => {
-            Ok((step("Starting", "Started", StepCompletion::Started), Some(Action::Start(ix))))
-        }
+        (Verb::Start, false) => start(),
         (Verb::Stop, false) => already("Stopped"),
         (Verb::Stop, true) => {
             Ok((step("Stopping", "Stopped", StepCompletion::Ended), Some(Action::Stop(ix))))

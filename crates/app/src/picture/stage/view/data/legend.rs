@@ -37,16 +37,10 @@ pub(super) fn draw(source: &Source<'_>, ring: &DataRing, layout: &mut LabelLayou
             .iter()
             .map(|(mark, id)| {
                 let state = word(source.lang, &format!("{id}{suffix}"));
-                let args = |it: u32| {
-                    [
-                        ("number", with_separators(it as usize).into()),
-                        ("state", state.as_str().into()),
-                    ]
-                };
-                count(*mark).map_or_else(
-                    || state.clone(),
-                    |it| text(source.lang, "data-legend-counted", &args(it)),
-                )
+                let Some(count) = count(*mark) else { return state };
+                let args =
+                    [("number", with_separators(count as usize).into()), ("state", state.into())];
+                text(source.lang, "data-legend-counted", &args)
             })
             .collect();
         let width = INDENT

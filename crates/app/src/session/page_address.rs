@@ -1,0 +1,96 @@
+//! The query string that restores the page's screen.
+
+use crate::Session;
+use crate::address::Audience;
+use crate::address::query;
+use crate::classroom::draft::{CheckStatus, ExerciseDraft};
+use crate::controls::nodes::cluster::{self, Blocker};
+use crate::effects::Effect;
+use crate::formats::{Lesson, LessonLine, Submission, Task};
+use crate::labs::config_sync;
+use crate::labs::config_sync::ConfigSync;
+use crate::labs::opening::{Opening, RecordingOrigin};
+use crate::labs::storage::last_moment;
+use crate::labs::undo::history::Transition;
+use crate::labs::undo::page_steps::Depth;
+use crate::labs::undo::user_action::UserAction;
+use crate::lessons::attempt::StudentAttempt;
+use crate::lessons::lab_tours::Tour;
+use crate::lessons::resume::WorkRevision;
+use crate::lessons::{LessonVisit, lab_tours};
+use crate::picture::navigation;
+use crate::picture::navigation::default_view;
+use crate::simulation::application;
+use crate::simulation::client_side;
+use crate::simulation::console::shell::suggest::Suggestion;
+use crate::simulation::console::terminal::Foreground;
+use crate::simulation::current_client::CurrentClient;
+use crate::simulation::ids::RunRef;
+use crate::simulation::narration::current_story::NarrationItem;
+use crate::simulation::partition::NetworkPartition;
+use crate::simulation::run::Run;
+use crate::simulation::run::incident::Incident;
+use slotlab_client_tools::client::ClientConfig;
+use slotlab_common::model::Profile;
+use slotlab_common::model::spec::ContainerIx;
+use slotlab_engine::timeline::link::MAX_LINK_LEN;
+use slotlab_ui_protocol::messages::speed::PlaybackSpeed;
+use slotlab_ui_protocol::page::{NarrationPace, StageKind, Topic};
+use slotlab_ui_protocol::view::bar::{ControlTab, Sections};
+use slotlab_ui_protocol::view::navigation::SideTab;
+use slotlab_ui_protocol::view::screen::ScreenOptions;
+use slotlab_what_if::analysis::remedy::Remedies;
+use slotlab_what_if::checks::CheckContext;
+
+impl Session {
+    /// The page's query string, including the `?`; empty for the default topic and view.
+    pub(crate) fn page_address(&self) -> String {
+        self.address_for(Audience::ThisBrowser)
+    }
+
+    /// The query parameters for the topic, its options and the view.
+    pub(crate) fn address_pairs(&self, audience: Audience) -> Vec<(&'static str, String)> {
+        let state = &self.navigation;
+        let mut pairs = Vec::new();
+        if state.topic != Topic::default() {
+            pairs.push(("topic", state.topic.name().to_owned()));
+        }
+        match state.topic {
+            Topic::Hash => {
+                pairs.push(("key", self.controls.hashing.key().to_owned()));
+                pairs.extend(self.controls.hashing.keys_option().map(|keys| ("keys", keys)));
+            }
+            Topic::Build if audience == Audience::Others => {
+                pairs.extend(self.tools.builder.shared_address().unwrap_or_default());
+            }
+            Topic::Build => pairs.extend(self.tools.builder.address()),
+            Topic::WhatIf => {
+                let shared = self.sharing.moment.as_ref().filter(|_| audience == Audience::Others);
+                pairs.extend(
+                    self.tools
+                        .what_if
+                        .address(&shared.map(|it| it.secrets.clone()).unwrap_or_default()),
+                );
+            }
+            _ => pairs.extend(self.application_address()),
+        }
+        if state.view() != default_view(state.topic) {
+            pairs.push(("view", state.view().name().to_owned()));
+        }
+        pairs.extend(self.controls.pins.address());
+        pairs
+    }
+
+    /// The query string for `audience`, including the `?`; empty for the default screen.
+    pub(crate) fn address_for(&self, audience: Audience) -> String {
+        let pairs = self.address_pairs(audience);
+        if pairs.is_empty() { String::new() } else { format!("?{}", query(&pairs)) }
+    }
+
+    /// The open panel's client and the replay's change, for the page's address.
+    pub(crate) fn application_address(&self) -> Vec<(&'static str, String)> {
+        let client = self.shows_application().then(|| self.client()).flatten();
+        let replay = self.simulation.replays.change().map(|change| ("replay", change.to_string()));
+        client.iter().flat_map(application::address_of).chain(replay).collect()
+    }
+}
