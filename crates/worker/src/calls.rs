@@ -26,8 +26,8 @@ thread_local! {
 
 /// Handles a `Hello` on the first call and a `Request` on later ones, and replies with an `Update`. An empty request is
 /// one that the user has cancelled.
-#[unsafe(no_mangle)]
-extern "C" fn hear() {
+#[unsafe(export_name = "hear")]
+extern "C" fn handle_request() {
     let said = read_buffer();
     let update = BACKEND.with_borrow_mut(|backend| match backend {
         Some(backend) if said.is_empty() => {

@@ -9,43 +9,43 @@ key-undo = Undo, redo
 
 ## What was done; a sentence without its full stop.
 
-deed-before = You changed the previous run
-deed-application-stopped = You stopped the application
-deed-slots = { $count ->
+action-before = You changed the previous run
+action-application-stopped = You stopped the application
+action-slots = { $count ->
     [one] You started moving slot { $first }
    *[other] You started moving slots { $first }–{ $last }
 } to { $who }
 did-slow-line = You added latency to { $who }
 did-lossy-line = You added packet loss to { $who }
-deed-booted = You booted the files
-deed-server = You started again on { $version }, with no keys
-deed-opened = You opened another lab
-deed-navigated = You opened “{ $name }”
-deed-changed-topic = You made a change in “{ $name }”
-deed-switched = You switched to run { $number }
-deed-edited = You edited { $name }
-deed-made = You created { $name }
-deed-moved = You renamed { $from } to { $to }
-deed-removed = You deleted { $name }
-deed-joined = { $count ->
+action-booted = You booted the files
+action-server = You started again on { $version }, with no keys
+action-opened = You opened another lab
+action-navigated = You opened “{ $name }”
+action-changed-topic = You made a change in “{ $name }”
+action-switched = You switched to run { $number }
+action-edited = You edited { $name }
+action-made = You created { $name }
+action-moved = You renamed { $from } to { $to }
+action-removed = You deleted { $name }
+action-joined = { $count ->
         [one] You added a file
        *[other] You added { $count } files
     }
-deed-spread = You made the same change in { $count } files
-deed-named = You named the lab “{ $name }”
-deed-deleted = You deleted the lab “{ $name }”
-deed-copied = You copied the lab “{ $name }”
-deed-restored = You restored the lab “{ $name }”
+action-spread = You made the same change in { $count } files
+action-named = You named the lab “{ $name }”
+action-deleted = You deleted the lab “{ $name }”
+action-copied = You copied the lab “{ $name }”
+action-restored = You restored the lab “{ $name }”
 toast-undone = Undone: { $deed }
 toast-undone-stays = Undone: { $deed }. The clock is back at that moment
 toast-started-nodes = You started { $count } nodes
 toast-commands = You ran { $count } commands
-deed-piped = You sent { $count ->
+action-piped = You sent { $count ->
     [one] 1 command
    *[other] { $count } commands
   } to the cluster
-deed-parted = { $deed }. The later events are saved as run { $number }
-deed-kept = { $deed }. What you undid is saved as run { $number }
+action-parted = { $deed }. The later events are saved as run { $number }
+action-kept = { $deed }. What you undid is saved as run { $number }
 toast-parted = Your command started a new branch. The later events are saved as run { $number }
 toast-to-run = Go to run { $number }
 toast-still = { $deed }. Time is paused.
@@ -159,8 +159,8 @@ notice-stopped = The page crashed during the last run. The run is saved in your 
 
 ## A run that came from elsewhere.
 
-guest-came-with-files = It includes its files. Your own labs are unchanged.
-guest-no-files = It has no Compose files. Your own labs are unchanged.
+shared-run-came-with-files = It includes its files. Your own labs are unchanged.
+shared-run-no-files = It has no Compose files. Your own labs are unchanged.
 
 ## What is there at the beginning.
 

@@ -312,62 +312,62 @@ opening-says = { $done } of { $of } virtual seconds
 opening-cancel = Cancel
 opening-failed = This recording cannot be opened
 opening-progress = Progress
-guest-greeting = You opened a shared lab. Your own labs are unchanged, under My labs.
-guest-first = You opened a shared lab. It is a copy: try whatever you like.
-guest-title = A shared run is open
-guest-what = { $servers ->
+shared-run-greeting = You opened a shared lab. Your own labs are unchanged, under My labs.
+shared-run-first = You opened a shared lab. It is a copy: try whatever you like.
+shared-run-title = A shared run is open
+shared-run-what = { $servers ->
     [one] 1 server
    *[other] { $servers } servers
   }, { $actions ->
     [one] 1 action
    *[other] { $actions } actions
   }, recorded at { $at } s.
-guest-same = This is the recorded moment, bit for bit.
-guest-differs = It was recorded with another version of Slotlab, and this version reaches a different state.
-guest-student = What { $name } did, from 0 to { $at } s: { $way }
-guest-to-desk = Back to the class
-guest-back = Back to your own lab
-flaw-not-a-run = There is no recorded run in this text.
-    .mend = A link to a run contains #run=, and a recording is JSON that starts with a brace. Copy all of it.
-flaw-damaged = This link is incomplete or was altered.
-    .mend = Copy it again, from # to the last character. If email or chat truncated it, ask for the file instead.
-flaw-other-form = This was made by a newer Slotlab (format { $form }).
-    .mend = Reload or update Slotlab, or open it where it was made.
-flaw-too-large = This recording is larger than { $most } MB.
-    .mend = Play it with slotlab replay, or record a shorter run.
-flaw-not-a-recording = This is not a valid recording: { $why }.
-    .mend = Use an unedited file that was downloaded here or written by slotlab serve --record.
-flaw-no-servers = Nothing in this recording runs a redis-server.
-    .mend = Record a lab that has one.
-flaw-too-many-containers = This recording has { $count } containers; the page plays up to { $most }.
-    .mend = Play it with slotlab replay.
-flaw-too-many-actions = This recording has more than { $most } actions.
-    .mend = Play it with slotlab replay, or record a shorter run.
-flaw-too-long = This recording lasts longer than { $days } days.
-    .mend = Play it with slotlab replay, or record a shorter run.
-flaw-impossible = This recording has an invalid value: { $part }.
-    .mend = It was edited or damaged. Ask for the original recording.
-flaw-out-of-order = Action { $nth } of this recording is out of order or after the end.
-    .mend = It was edited or damaged. Ask for the original recording.
-flaw-refused = Action { $nth } of this recording is not possible. { $why }
-    .mend = It was edited, or another version of Slotlab made it: open it where it was made.
-flaw-too-much = Replaying this recording exceeds the page’s memory limit.
-    .mend = Play it with slotlab replay, or record a shorter run.
+shared-run-same = This is the recorded moment, bit for bit.
+shared-run-differs = It was recorded with another version of Slotlab, and this version reaches a different state.
+shared-run-student = What { $name } did, from 0 to { $at } s: { $way }
+shared-run-to-classroom = Back to the class
+shared-run-back = Back to your own lab
+error-not-a-run = There is no recorded run in this text.
+    .fix = A link to a run contains #run=, and a recording is JSON that starts with a brace. Copy all of it.
+error-damaged = This link is incomplete or was altered.
+    .fix = Copy it again, from # to the last character. If email or chat truncated it, ask for the file instead.
+error-other-form = This was made by a newer Slotlab (format { $form }).
+    .fix = Reload or update Slotlab, or open it where it was made.
+error-too-large = This recording is larger than { $most } MB.
+    .fix = Play it with slotlab replay, or record a shorter run.
+error-not-a-recording = This is not a valid recording: { $why }.
+    .fix = Use an unedited file that was downloaded here or written by slotlab serve --record.
+error-no-servers = Nothing in this recording runs a redis-server.
+    .fix = Record a lab that has one.
+error-too-many-containers = This recording has { $count } containers; the page plays up to { $most }.
+    .fix = Play it with slotlab replay.
+error-too-many-actions = This recording has more than { $most } actions.
+    .fix = Play it with slotlab replay, or record a shorter run.
+error-too-long = This recording lasts longer than { $days } days.
+    .fix = Play it with slotlab replay, or record a shorter run.
+error-impossible = This recording has an invalid value: { $part }.
+    .fix = It was edited or damaged. Ask for the original recording.
+error-out-of-order = Action { $nth } of this recording is out of order or after the end.
+    .fix = It was edited or damaged. Ask for the original recording.
+error-refused = Action { $nth } of this recording is not possible. { $why }
+    .fix = It was edited, or another version of Slotlab made it: open it where it was made.
+error-too-much = Replaying this recording exceeds the page’s memory limit.
+    .fix = Play it with slotlab replay, or record a shorter run.
 
 ## Doors to what is said in the files that come later
 
 lesson-title = Learn
-lesson-door-says = One idea each: predict, watch, then do it yourself.
+lesson-entry-says = One idea each: predict, watch, then do it yourself.
 lesson-back = Back to my lab
-desk-open = For teachers
+classroom-open = For teachers
 disabled-first-step = This is the first step.
 disabled-last-step = This is the last step.
 disabled-no-page = There are no more pages in this direction.
 author-back = Back to your exercise
-folder-door = Open a project folder
-folder-door-says = docker-compose.yml and the files beside it. They stay in your browser.
+folder-entry = Open a project folder
+folder-entry-says = docker-compose.yml and the files beside it. They stay in your browser.
 paste-door = Paste a cluster
-paste-door-says = Turn your own CLUSTER NODES output into a lab, and try your next step here first.
+paste-entry-says = Turn your own CLUSTER NODES output into a lab, and try your next step here first.
 
 ## Topics
 

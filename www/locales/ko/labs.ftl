@@ -9,37 +9,37 @@ key-undo = 실행 취소, 다시 실행
 
 ## What was done; a sentence without its full stop.
 
-deed-before = 이전에 열려 있던 기록을 바꿨습니다
-deed-application-stopped = 애플리케이션을 중지했습니다
-deed-slots = 슬롯 { $count ->
+action-before = 이전에 열려 있던 기록을 바꿨습니다
+action-application-stopped = 애플리케이션을 중지했습니다
+action-slots = 슬롯 { $count ->
     [one] { $first }
    *[other] { $first }–{ $last }
 }의 담당을 { JOSA($who, "으로", "로") } 옮기기 시작했습니다
 did-slow-line = { $who }의 네트워크를 느리게 했습니다
 did-lossy-line = { $who }의 네트워크에서 패킷이 유실되게 했습니다
-deed-booted = 파일로 새로 부팅했습니다
-deed-server = { $version } 버전의 빈 클러스터로 새로 시작했습니다
-deed-opened = 다른 실습을 열었습니다
-deed-navigated = ‘{ $name }’ 화면을 열었습니다
-deed-changed-topic = ‘{ $name }’ 화면의 설정을 바꿨습니다
-deed-switched = 기록 { $number }번으로 이동했습니다
-deed-edited = { $name } 파일을 수정했습니다
-deed-made = { $name } 파일을 만들었습니다
-deed-moved = { $from } 파일의 이름을 { JOSA($to, "으로", "로") } 바꿨습니다
-deed-removed = { $name } 파일을 삭제했습니다
-deed-joined = 파일 { $count }개를 추가했습니다
-deed-spread = 파일 { $count }개를 똑같이 수정했습니다
-deed-named = 실습 이름을 { JOSA($name, "으로", "로") } 바꿨습니다
-deed-deleted = ‘{ $name }’ 실습을 삭제했습니다
-deed-copied = ‘{ $name }’ 실습을 복제했습니다
-deed-restored = ‘{ $name }’ 실습을 되살렸습니다
+action-booted = 파일로 새로 부팅했습니다
+action-server = { $version } 버전의 빈 클러스터로 새로 시작했습니다
+action-opened = 다른 실습을 열었습니다
+action-navigated = ‘{ $name }’ 화면을 열었습니다
+action-changed-topic = ‘{ $name }’ 화면의 설정을 바꿨습니다
+action-switched = 기록 { $number }번으로 이동했습니다
+action-edited = { $name } 파일을 수정했습니다
+action-made = { $name } 파일을 만들었습니다
+action-moved = { $from } 파일의 이름을 { JOSA($to, "으로", "로") } 바꿨습니다
+action-removed = { $name } 파일을 삭제했습니다
+action-joined = 파일 { $count }개를 추가했습니다
+action-spread = 파일 { $count }개를 똑같이 수정했습니다
+action-named = 실습 이름을 { JOSA($name, "으로", "로") } 바꿨습니다
+action-deleted = ‘{ $name }’ 실습을 삭제했습니다
+action-copied = ‘{ $name }’ 실습을 복제했습니다
+action-restored = ‘{ $name }’ 실습을 되살렸습니다
 toast-undone = 되돌렸습니다: “{ $deed }”
 toast-undone-stays = 되돌렸습니다: “{ $deed }”. 시계도 그 시점으로 돌아갔습니다
 toast-started-nodes = 노드 { $count }개를 시작했습니다
 toast-commands = 명령 { $count }개를 실행했습니다
-deed-piped = 클러스터에 명령 { $count }개를 보냈습니다
-deed-parted = { $deed }. 그 뒤에 있었던 일은 기록 { $number }에 남아 있습니다
-deed-kept = { $deed }. 실행 취소 전 상태는 기록 { $number }에 남아 있습니다
+action-piped = 클러스터에 명령 { $count }개를 보냈습니다
+action-parted = { $deed }. 그 뒤에 있었던 일은 기록 { $number }에 남아 있습니다
+action-kept = { $deed }. 실행 취소 전 상태는 기록 { $number }에 남아 있습니다
 toast-parted = 과거 시점에서 명령을 보내 새 기록이 시작됐습니다. 원래 기록은 기록 { $number }입니다
 toast-to-run = 기록 { $number } 보기
 toast-still = { $deed }. 지금은 시간이 멈춰 있습니다.
@@ -128,8 +128,8 @@ notice-stopped = 페이지가 멈춰서 새로 열었습니다. 하던 작업은
 
 ## A run that came from elsewhere.
 
-guest-came-with-files = 파일도 함께 왔습니다. 내 실습은 그대로 있습니다.
-guest-no-files = compose 파일 없이 온 실행입니다. 내 실습은 그대로 있습니다.
+shared-run-came-with-files = 파일도 함께 왔습니다. 내 실습은 그대로 있습니다.
+shared-run-no-files = compose 파일 없이 온 실행입니다. 내 실습은 그대로 있습니다.
 
 ## What is there at the beginning.
 

@@ -19,7 +19,7 @@ impl ClassroomHandler<'_> {
         if !hand_ins.is_empty() {
             self.classroom.teacher_storage.last_removed =
                 Some(RemovedWork::of(chosen.as_ref(), hand_ins));
-            self.cx.effects.push(Effect::Focus("desk-restore"));
+            self.cx.effects.push(Effect::Focus("classroom-restore"));
         }
     }
 
@@ -38,7 +38,7 @@ impl ClassroomHandler<'_> {
         self.classroom.state.removed_receipts.extend(removed);
         self.classroom.teacher_storage.last_removed =
             Some(RemovedWork { title: owners.label(row), text: None, hand_ins });
-        self.cx.effects.push(Effect::Focus("desk-restore"));
+        self.cx.effects.push(Effect::Focus("classroom-restore"));
     }
 
     /// Removes the chosen own exercise, and its hand-ins in this gradebook.
@@ -51,7 +51,7 @@ impl ClassroomHandler<'_> {
         self.classroom.state.editor = None;
         self.stage_exercise(&exercise.digest, None, None);
         self.lessons.forget_custom_exercise(&exercise.digest);
-        self.cx.effects.push(Effect::Focus("desk-restore"));
+        self.cx.effects.push(Effect::Focus("classroom-restore"));
     }
 
     /// Removes the matching entries, and returns the student name and the text of each.

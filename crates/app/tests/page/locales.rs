@@ -92,8 +92,8 @@ fn every_fact_and_every_reason_has_a_sentence_and_none_is_left_over() {
 #[test]
 fn every_diagnostic_has_a_sentence_and_none_is_left_over() {
     let wanted: BTreeSet<String> =
-        DiagnosticCode::ALL.iter().map(|code| format!("remark-{}", code.name())).collect();
-    let known = ids(Lang::En).into_iter().filter(|id| id.starts_with("remark-"));
+        DiagnosticCode::ALL.iter().map(|code| format!("diagnostic-{}", code.name())).collect();
+    let known = ids(Lang::En).into_iter().filter(|id| id.starts_with("diagnostic-"));
     assert_eq!(wanted, known.collect());
 }
 
@@ -123,7 +123,7 @@ fn every_other_sentence_is_used_by_the_code() {
             id.strip_prefix("note-").is_some_and(|id| notes.contains(&format!("#= {id}\n")));
         is_term
             || is_note
-            || id.starts_with("remark-")
+            || id.starts_with("diagnostic-")
             || id.strip_prefix("progress-of-").is_some_and(is_predicate)
             || GENERATED_IDS.iter().any(|(prefix, _)| id.starts_with(prefix))
     };

@@ -1,7 +1,7 @@
 //! The kinds of problems that a Compose project can have.
 //!
-//! The text of a code is `remark-<name>` in `www/locales/*/remarks.ftl`, where `.meaning` gives the consequence and
-//! `.mend` the fix.
+//! The text of a code is `diagnostic-<name>` in `www/locales/*/diagnostics.ftl`, where `.meaning` gives the consequence and
+//! `.fix` the fix.
 
 /// The severity of a diagnostic.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]

@@ -25,12 +25,12 @@ impl Diagnostic {
     pub fn localize(&self, lang: Lang) -> DiagnosticText {
         let args: Vec<(&str, Arg)> =
             self.args.iter().map(|(name, value)| (*name, Arg::from(value.as_str()))).collect();
-        let id = format!("remark-{}", self.code.name());
+        let id = format!("diagnostic-{}", self.code.name());
         let part = |part: &str| {
             let id = format!("{id}.{part}");
             Some(text(lang, &id, &args)).filter(|said| *said != id)
         };
-        let details = [part("meaning"), part("mend")].into_iter().flatten().collect();
+        let details = [part("meaning"), part("fix")].into_iter().flatten().collect();
         DiagnosticText { description: text(lang, &id, &args), details }
     }
 }

@@ -50,25 +50,25 @@ pub fn disagreements(pasted: &ParsedPaste) -> Vec<PasteNote> {
                 notes.push(PasteNote::new(0, sentence, [("node", name(&id)), ("sides", sides)]));
             }
         };
-        compare("quarrel-role", &|node| {
+        compare("conflict-role", &|node| {
             let master = node.master.map(|master| format!("slave {}", name(&master)));
             let role = if node.flags.has(Flags::REPLICA) { "slave" } else { "master" };
             Some(master.unwrap_or_else(|| role.into()))
         });
-        compare("quarrel-state", &|node| {
+        compare("conflict-state", &|node| {
             let failed = [(Flags::FAIL, "fail"), (Flags::PFAIL, "fail?")];
             let failed = failed.iter().find(|(flag, _)| node.flags.has(*flag));
             Some(failed.map_or("ok", |(_, says)| says).into())
         });
         // Compare only masters, because a replica shows its master's epoch.
-        compare("quarrel-epoch", &|node| {
+        compare("conflict-epoch", &|node| {
             node.master.is_none().then(|| node.config_epoch.to_string())
         });
         let strangers = known.iter().zip(&reporters).filter(|(view, _)| !view.contains_key(&id));
         let strangers: Vec<String> = strangers.map(|(_, reporter)| reporter.clone()).collect();
         if !strangers.is_empty() {
             let args = [("node", name(&id)), ("sides", list(strangers))];
-            notes.push(PasteNote::new(0, "quarrel-unknown", args));
+            notes.push(PasteNote::new(0, "conflict-unknown", args));
         }
         if MAX_NOTES <= notes.len() {
             break;
@@ -122,7 +122,7 @@ fn slots(
         let count = (last - first + 1).to_string();
         let args =
             [("count", count), ("slots", slots), ("sides", group_by_value(reporters, said)?)];
-        Some(PasteNote::new(0, "quarrel-slots", args))
+        Some(PasteNote::new(0, "conflict-slots", args))
     };
     runs.into_iter().filter_map(note).collect()
 }

@@ -68,7 +68,7 @@ fn message(lang: Lang, id: &str, pairs: &[(&str, String)]) -> String {
         place,
         Some(text(lang, id, &args)),
         part(format!("{id}.meaning")),
-        part(format!("{id}.mend")),
+        part(format!("{id}.fix")),
     ];
     sentences.into_iter().flatten().collect::<Vec<_>>().join(" ")
 }

@@ -10,7 +10,7 @@ use std::sync::OnceLock;
 
 macro_rules! files {
     ($tag:literal first) => {
-        files!($tag: "facts" "remarks" "ui" "story" "labs" "director" "stage"
+        files!($tag: "facts" "diagnostics" "ui" "story" "labs" "director" "stage"
             "controls" "shell" "terms" "notes" "steps" "lessons" "topics" "course"
             "bar" "card" "data" "keys" "nodes" "failures" "traffic" "hashing" "hops"
             "operations" "diagnosis" "remedies")

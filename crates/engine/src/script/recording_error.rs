@@ -9,34 +9,34 @@ use slotlab_common::model::spec::ContainerIx;
 pub fn recording_error(lang: Lang, error: &RecordingError) -> (String, String) {
     let count = |count: usize| Arg::from(count);
     let (id, args) = match error {
-        RecordingError::NotARun => ("flaw-not-a-run", vec![]),
-        RecordingError::Damaged => ("flaw-damaged", vec![]),
+        RecordingError::NotARun => ("error-not-a-run", vec![]),
+        RecordingError::Damaged => ("error-damaged", vec![]),
         RecordingError::NewerVersion { version } => {
-            ("flaw-other-form", vec![("form", Arg::from(version.as_str()))])
+            ("error-other-form", vec![("form", Arg::from(version.as_str()))])
         }
-        RecordingError::TooLarge { max } => ("flaw-too-large", vec![("most", count(max >> 20))]),
+        RecordingError::TooLarge { max } => ("error-too-large", vec![("most", count(max >> 20))]),
         RecordingError::NotARecording(why) => {
-            ("flaw-not-a-recording", vec![("why", why.as_str().into())])
+            ("error-not-a-recording", vec![("why", why.as_str().into())])
         }
-        RecordingError::NoServers => ("flaw-no-servers", vec![]),
+        RecordingError::NoServers => ("error-no-servers", vec![]),
         RecordingError::TooManyContainers { count: there, max } => {
-            ("flaw-too-many-containers", vec![("count", count(*there)), ("most", count(*max))])
+            ("error-too-many-containers", vec![("count", count(*there)), ("most", count(*max))])
         }
         RecordingError::TooManyActions { max } => {
-            ("flaw-too-many-actions", vec![("most", count(*max))])
+            ("error-too-many-actions", vec![("most", count(*max))])
         }
-        RecordingError::TooLong { days } => ("flaw-too-long", vec![("days", (*days).into())]),
+        RecordingError::TooLong { days } => ("error-too-long", vec![("days", (*days).into())]),
         RecordingError::InvalidValue(part) => {
-            ("flaw-impossible", vec![("part", part.as_str().into())])
+            ("error-impossible", vec![("part", part.as_str().into())])
         }
-        RecordingError::OutOfOrder { nth } => ("flaw-out-of-order", vec![("nth", count(*nth))]),
+        RecordingError::OutOfOrder { nth } => ("error-out-of-order", vec![("nth", count(*nth))]),
         RecordingError::Refused { nth, container, refusal: why } => {
             let why = refusal(lang, why, &|_| container.clone());
-            ("flaw-refused", vec![("nth", count(*nth)), ("why", why.into())])
+            ("error-refused", vec![("nth", count(*nth)), ("why", why.into())])
         }
-        RecordingError::MemoryLimit => ("flaw-too-much", vec![]),
+        RecordingError::MemoryLimit => ("error-too-much", vec![]),
     };
-    (text(lang, id, &args), text(lang, &format!("{id}.mend"), &args))
+    (text(lang, id, &args), text(lang, &format!("{id}.fix"), &args))
 }
 
 /// Formats a [`Refusal`] as a sentence in `lang`. `name` gives a container's display name.

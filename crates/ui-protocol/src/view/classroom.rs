@@ -97,5 +97,5 @@ pub struct HandOutView {
 
 /// `3 of 30 played`
 pub fn progress(lang: Lang, (done, of): (usize, usize)) -> String {
-    text(lang, "desk-progress", &[("done", Arg::from(done)), ("of", of.into())])
+    text(lang, "classroom-progress", &[("done", Arg::from(done)), ("of", of.into())])
 }

@@ -73,7 +73,7 @@ pub fn AuthorDialog(AuthorDialogProps { author, hand_out, lang }: &AuthorDialogP
             </div>
             <p class="sec">{ start_description }</p>
             <p class="row-of">
-                <button class="btn pri" disabled={!is_valid} aria-describedby="author-error" onclick={send(&dispatch, AuthorMessage::HandOut)}>{ say("desk-hand-out") }</button>
+                <button class="btn pri" disabled={!is_valid} aria-describedby="author-error" onclick={send(&dispatch, AuthorMessage::HandOut)}>{ say("classroom-hand-out") }</button>
                 <button class="btn" disabled={!is_valid} aria-describedby="author-error" onclick={send(&dispatch, AuthorMessage::Save)}>{ say("share-save") }</button>
                 <button class="btn" onclick={send(&dispatch, AuthorMessage::NewDraft)}>{ say("author-anew") }</button>
                 <span class="sec" id="author-error">{ &hand_out.draft_error }</span>

@@ -34,7 +34,7 @@ use yew::prelude::*;
 /// Each tab with the id of its element and of its label.
 const TABS: [(TeacherTab, &str, &str); 3] = [
     (TeacherTab::Teach, "teacher-tab-teach", "teacher-teach"),
-    (TeacherTab::HandOut, "teacher-tab-hand-out", "desk-hand-out"),
+    (TeacherTab::HandOut, "teacher-tab-hand-out", "classroom-hand-out"),
     (TeacherTab::Grade, "teacher-tab-grade", "teacher-grade"),
 ];
 
@@ -70,12 +70,12 @@ pub fn ClassroomDialog(props: &ClassroomDialogProps) -> Html {
     let label = TABS.iter().find(|it| it.0 == tab).map(|it| it.1);
     let manual = (tab == TeacherTab::Grade).then_some(ManualPage::Grades);
     html! {
-        <DialogFrame name="desk" title={word(*lang, "desk-open")} {manual} lang={*lang}>
+        <DialogFrame name="desk" title={word(*lang, "classroom-open")} {manual} lang={*lang}>
             { tabs(tab, &first, *lang, &dispatch) }
             <div id="teacher-panel" ref={panel} role="tabpanel" aria-labelledby={label} tabindex="-1">
                 <p role="status" class="desk-notice">{ classroom.exercise_notice.as_deref().unwrap_or_default() }</p>
                 if let Some(description) = &classroom.removal_notice {
-                    { gradebook::restore("desk-restore", description, send(&dispatch, ClassroomMessage::Restore), *lang) }
+                    { gradebook::restore("classroom-restore", description, send(&dispatch, ClassroomMessage::Restore), *lang) }
                 }
                 if tab == TeacherTab::Teach { <teach::TeachTab view={classes} lang={*lang} /> }
                 if tab == TeacherTab::HandOut { { hand_out::section(props, &copied, &dispatch) } }

@@ -32,7 +32,7 @@ pub(crate) fn Downloads(&DownloadsProps { lang }: &DownloadsProps) -> Html {
     html! {
         <section class="downloads">
             <h2>{ word(lang, "download-title") }</h2>
-            { offer(SINGLE_FILE_NAME, "desk-file", "desk-file-says") }
+            { offer(SINGLE_FILE_NAME, "classroom-file", "classroom-file-says") }
             if is_site { { offer(SITE_ZIP, "download-site", "download-site-says") } }
             if let Some(file) = *missing { <p role="alert">{ text(lang, "download-missing", &[("file", file.into())]) }</p> }
         </section>

@@ -201,7 +201,7 @@ fn footer(props: &LearnPageProps, view: &LearnView) -> Html {
             }
             { button(props, "map-save", "btn", Message::Lessons(LessonsMessage::SaveProgress)) }
             <ChooseFiles label={word(*lang, "map-load")} accept=".json,application/json" />
-            { button(props, "desk-open", "btn", Message::Page(PageMessage::Dialog(Some(Dialog::Classroom)))) }
+            { button(props, "classroom-open", "btn", Message::Page(PageMessage::Dialog(Some(Dialog::Classroom)))) }
             { ManualPage::Course.link(*lang) }
         </p>
     }

@@ -52,14 +52,14 @@ pub(crate) fn ScormDownload(
     };
     html! {
         <>
-            <p class="row-of"><button class="btn" onclick={pack}>{ say("desk-scorm") }</button></p>
-            if *missing { <p role="alert">{ say("desk-scorm-none") }</p> }
+            <p class="row-of"><button class="btn" onclick={pack}>{ say("classroom-scorm") }</button></p>
+            if *missing { <p role="alert">{ say("classroom-scorm-none") }</p> }
             if withheld.is_some() {
                 <label class="desk-option"><input type="checkbox" checked={*withholds} onchange={toggle} />{ say("scorm-withhold") }</label>
             }
             <p class="sec">{ say("scorm-settings-moodle") }</p>
             <p class="sec">{ say("scorm-settings-canvas") }</p>
-            <p class="sec">{ say("desk-scorm-says") }</p>
+            <p class="sec">{ say("classroom-scorm-says") }</p>
         </>
     }
 }

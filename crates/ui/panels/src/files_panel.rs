@@ -98,7 +98,7 @@ fn shared_run_view(
             }
             <p class="mut">{ &card.files }</p>
             if let Some(back) = card.return_message.clone() {
-                <button class="btn" onclick={dispatch.reform(move |_: MouseEvent| back.clone())}>{ word(lang, "guest-back") }</button>
+                <button class="btn" onclick={dispatch.reform(move |_: MouseEvent| back.clone())}>{ word(lang, "shared-run-back") }</button>
             }
         </details>
     }

@@ -123,9 +123,9 @@ fn LabList(LabListProps { list, lang }: &LabListProps) -> Html {
                         <ul>{ for list.deleted.iter().map(|lab| deleted_lab(lab, *lang, &dispatch)) }</ul>
                     </details>
                 }
-                { dialog_entry(Dialog::Lessons, "lesson-title", "lesson-door-says") }
-                <ChooseFiles class="lab" folder=true label={say("folder-door")} description={say("folder-door-says")} on_upload={take} />
-                { dialog_entry(Dialog::Paste, "paste-door", "paste-door-says") }
+                { dialog_entry(Dialog::Lessons, "lesson-title", "lesson-entry-says") }
+                <ChooseFiles class="lab" folder=true label={say("folder-entry")} description={say("folder-entry-says")} on_upload={take} />
+                { dialog_entry(Dialog::Paste, "paste-door", "paste-entry-says") }
                 <h2>{ say("labs-ready") }</h2>
                 <ul>{ for list.built_in.iter().map(|lab| preset_lab(lab, &dispatch)) }</ul>
                 { saved_data(*lang, &dispatch) }

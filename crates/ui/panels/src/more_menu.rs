@@ -147,7 +147,7 @@ fn site_entries(props: &MoreMenuProps, dispatch: &Callback<Message>) -> Html {
                     if is_lab {
                         <button class="btn" onclick={close_and_send(dispatch, CourseMessage::Challenges.into())}><IconView icon={Icon::Star} />{ word(*lang, "challenges-title") }</button>
                     }
-                    { dialog_entry(props, false, Icon::Board, "desk-open", Dialog::Classroom, dispatch) }
+                    { dialog_entry(props, false, Icon::Board, "classroom-open", Dialog::Classroom, dispatch) }
                 }
             </div>
         }

@@ -67,10 +67,10 @@ fn guest_banner(parts: &Parts, dispatch: &Callback<Message>) -> Html {
             <p>{ description }</p>
             <ChallengeLinks challenges={&parts.challenges} />
             if card.is_hand_in {
-                <button class="btn" onclick={dispatch.reform(|_: MouseEvent| Message::Page(PageMessage::Dialog(Some(Dialog::Classroom))))}>{ word(lang, "guest-to-desk") }</button>
+                <button class="btn" onclick={dispatch.reform(|_: MouseEvent| Message::Page(PageMessage::Dialog(Some(Dialog::Classroom))))}>{ word(lang, "shared-run-to-classroom") }</button>
             }
             if let Some(back) = card.return_message.clone() {
-                <button class="btn" onclick={dispatch.reform(move |_: MouseEvent| back.clone())}>{ word(lang, "guest-back") }</button>
+                <button class="btn" onclick={dispatch.reform(move |_: MouseEvent| back.clone())}>{ word(lang, "shared-run-back") }</button>
             }
             <button class="ib" aria-label={word(lang, "close")} title={word(lang, "close")}
                 onclick={dispatch.reform(|_: MouseEvent| Message::Page(PageMessage::DismissGreeting))}><IconView icon={Icon::Cross} /></button>

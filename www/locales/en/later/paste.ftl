@@ -140,11 +140,11 @@ declare-two-zones = host { $name } is in two zones: { $names }
 
 ## Where views disagree: who says it → what they say
 
-quarrel-role = The role of { $node }: { $sides }.
-quarrel-state = Whether { $node } is up: { $sides }.
-quarrel-epoch = The config epoch of { $node }: { $sides }.
-quarrel-unknown = { $node } is unknown to { $sides }.
-quarrel-slots = { $count ->
+conflict-role = The role of { $node }: { $sides }.
+conflict-state = Whether { $node } is up: { $sides }.
+conflict-epoch = The config epoch of { $node }: { $sides }.
+conflict-unknown = { $node } is unknown to { $sides }.
+conflict-slots = { $count ->
     [one] The master of slot { $slots }: { $sides }.
    *[other] The master of slots { $slots }: { $sides }.
 }

@@ -113,11 +113,11 @@ declare-two-zones = { $name } 호스트가 두 영역에 속해 있습니다: { 
 
 ## Where views disagree: who says it → what they say
 
-quarrel-role = { $node }의 역할: { $sides }.
-quarrel-state = { $node }의 동작 여부: { $sides }.
-quarrel-epoch = { $node }의 config epoch: { $sides }.
-quarrel-unknown = { JOSA($node, "을", "를") } 모르는 노드: { $sides }.
-quarrel-slots = 슬롯 { $slots }의 마스터: { $sides }.
+conflict-role = { $node }의 역할: { $sides }.
+conflict-state = { $node }의 동작 여부: { $sides }.
+conflict-epoch = { $node }의 config epoch: { $sides }.
+conflict-unknown = { JOSA($node, "을", "를") } 모르는 노드: { $sides }.
+conflict-slots = 슬롯 { $slots }의 마스터: { $sides }.
 
 ## Out again: a lab as a folder
 

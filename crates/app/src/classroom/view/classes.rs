@@ -92,7 +92,7 @@ fn list(session: &Session, cards: Vec<ClassCard>) -> ClassList {
         restore: state
             .deleted
             .as_ref()
-            .map(|_| button(lang, "desk-restore", ClassesMessage::Restore)),
+            .map(|_| button(lang, "classroom-restore", ClassesMessage::Restore)),
         open_label: word(lang, "classes-open"),
     }
 }

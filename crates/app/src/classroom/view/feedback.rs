@@ -94,7 +94,7 @@ fn editor(session: &Session) -> Option<FeedbackEditor> {
     let buttons = [
         Some(button(
             lang,
-            "guest-to-desk",
+            "shared-run-to-classroom",
             Message::Page(PageMessage::Dialog(Some(Dialog::Classroom))),
         )),
         row.checked_sub(1).map(|row| button(lang, "feedback-previous", FeedbackMessage::Edit(row))),

@@ -64,7 +64,7 @@ fn open_dialog(session: &Session) -> ClassroomView {
         is_own: classroom.chosen_own().is_some(),
         removal_notice: classroom.teacher_storage.last_removed.as_ref().map(|own| {
             let args = [("title", own.title.as_str().into()), ("count", own.hand_ins.len().into())];
-            text(lang, "desk-taken", &args)
+            text(lang, "classroom-taken", &args)
         }),
         qr_code: address.and_then(qr::of),
         link_note: address.and_then(|link| link_note(lang, link)),
@@ -181,11 +181,11 @@ fn status(session: &Session) -> String {
     let (lang, classroom, class) = (session.page.lang, &session.classroom, &session.lessons);
     match &classroom.chosen {
         _ if classroom.found_none => word(lang, "grade-none"),
-        Some(_) if classroom.count() == 0 => word(lang, "desk-empty"),
+        Some(_) if classroom.count() == 0 => word(lang, "classroom-empty"),
         Some(own) => headline(lang, own, &classroom.results),
-        None if classroom.count() == 0 => word(lang, "desk-choose"),
+        None if classroom.count() == 0 => word(lang, "classroom-choose"),
         None if class.library().is_empty() && !class.has_load_failed => word(lang, "map-loading"),
-        None => word(lang, "desk-unknown"),
+        None => word(lang, "classroom-unknown"),
     }
 }
 

@@ -57,11 +57,11 @@ fn page_step(lang: Lang, step: &PageStep) -> String {
     }
     let (before, after) = (step.before.location, step.after.location);
     let (id, name) = if before.topic != after.topic {
-        ("deed-navigated", after.topic.label())
+        ("action-navigated", after.topic.label())
     } else if before.view != after.view {
-        ("deed-navigated", after.view.label())
+        ("action-navigated", after.view.label())
     } else {
-        ("deed-changed-topic", after.topic.label())
+        ("action-changed-topic", after.topic.label())
     };
     text(lang, id, &[("name", word(lang, name).into())])
 }
@@ -74,7 +74,7 @@ fn describe_action(session: &Session, action: &UserAction) -> String {
         UserAction::RunAction(entry) => {
             let run = session.run.as_ref();
             run.and_then(|run| describe_run_action(lang, run, entry))
-                .unwrap_or_else(|| word(lang, "deed-before"))
+                .unwrap_or_else(|| word(lang, "action-before"))
         }
         UserAction::MovedSlots { slots: (first, last), to } => {
             let who = session.run.as_ref().map(|run| run.name_of(*to)).unwrap_or_default();
@@ -84,31 +84,31 @@ fn describe_action(session: &Session, action: &UserAction) -> String {
                 ("count", u64::from(last - first + 1).into()),
                 ("who", who.into()),
             ];
-            text(lang, "deed-slots", &args)
+            text(lang, "action-slots", &args)
         }
-        UserAction::Booted => word(lang, "deed-booted"),
+        UserAction::Booted => word(lang, "action-booted"),
         UserAction::ChangedVersion(version) => {
-            text(lang, "deed-server", &[("version", version.as_str().into())])
+            text(lang, "action-server", &[("version", version.as_str().into())])
         }
-        UserAction::OpenedLab => word(lang, "deed-opened"),
+        UserAction::OpenedLab => word(lang, "action-opened"),
         UserAction::SwitchedBranch(branch) => {
             let number = session.run.as_ref().map_or(0, |run| run.number_of(*branch));
-            text(lang, "deed-switched", &[("number", number.into())])
+            text(lang, "action-switched", &[("number", number.into())])
         }
-        UserAction::EditedFile(file) => on("deed-edited", file),
-        UserAction::CreatedFile(file) => on("deed-made", file),
+        UserAction::EditedFile(file) => on("action-edited", file),
+        UserAction::CreatedFile(file) => on("action-made", file),
         UserAction::MovedFile(from, to) => {
-            text(lang, "deed-moved", &[("from", from.as_str().into()), ("to", to.as_str().into())])
+            text(lang, "action-moved", &[("from", from.as_str().into()), ("to", to.as_str().into())])
         }
-        UserAction::DeletedFile(file) => on("deed-removed", file),
-        UserAction::AddedFiles(count) => text(lang, "deed-joined", &[("count", (*count).into())]),
+        UserAction::DeletedFile(file) => on("action-removed", file),
+        UserAction::AddedFiles(count) => text(lang, "action-joined", &[("count", (*count).into())]),
         UserAction::SyncedConfigs(count) => {
-            text(lang, "deed-spread", &[("count", (*count).into())])
+            text(lang, "action-spread", &[("count", (*count).into())])
         }
-        UserAction::RenamedLab(name) => on("deed-named", name),
-        UserAction::DeletedLab(name) => on("deed-deleted", name),
-        UserAction::CopiedLab(name) => on("deed-copied", name),
-        UserAction::RestoredLab(name) => on("deed-restored", name),
+        UserAction::RenamedLab(name) => on("action-named", name),
+        UserAction::DeletedLab(name) => on("action-deleted", name),
+        UserAction::CopiedLab(name) => on("action-copied", name),
+        UserAction::RestoredLab(name) => on("action-restored", name),
     }
 }
 
@@ -116,9 +116,9 @@ fn describe_action(session: &Session, action: &UserAction) -> String {
 /// stop it, and only the output of a `redis-cli`.
 fn describe_run_action(lang: Lang, run: &Run, entry: &Entry) -> Option<String> {
     match &entry.kind {
-        EntryKind::Action(Action::CloseClient(_)) => Some(word(lang, "deed-application-stopped")),
+        EntryKind::Action(Action::CloseClient(_)) => Some(word(lang, "action-application-stopped")),
         EntryKind::Action(Action::RunJob { stdin: Some(lines), .. }) => {
-            Some(text(lang, "deed-piped", &[("count", lines.lines().count().into())]))
+            Some(text(lang, "action-piped", &[("count", lines.lines().count().into())]))
         }
         EntryKind::Action(Action::OpenClient { argv, .. }) => {
             Some(text(lang, "did-run-job", &[("line", argv.join(" ").into())]))
@@ -214,8 +214,8 @@ fn several_actions(session: &Session) -> Option<String> {
 /// The action's description, with the branch that keeps what came after it or was undone before it.
 fn describe_fork(session: &Session, done: &str) -> Option<String> {
     let (past, run) = (&session.undo.history, session.run.as_ref()?);
-    let after = past.forked_from().map(|branch| ("deed-parted", branch));
-    let (id, branch) = after.or_else(|| Some(("deed-kept", past.undone_branch()?)))?;
+    let after = past.forked_from().map(|branch| ("action-parted", branch));
+    let (id, branch) = after.or_else(|| Some(("action-kept", past.undone_branch()?)))?;
     let number = run.number_of(branch);
     Some(text(session.page.lang, id, &[("deed", done.into()), ("number", number.into())]))
 }

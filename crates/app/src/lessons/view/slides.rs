@@ -123,7 +123,7 @@ fn step(session: &Session, presentation: &Presentation) -> Option<SlideContent> 
             if let Some(happened) =
                 seen.and_then(|it| it.outcome).filter(|_| Cursor::Result(0) < cursor)
             {
-                view.choices.get_mut(happened)?.verdict = Some(word(lang, "desk-happened"));
+                view.choices.get_mut(happened)?.verdict = Some(word(lang, "classroom-happened"));
             }
             // The moments of the run take the place of the other choices.
             view.choices.retain(|it| cursor <= Cursor::Result(1) || it.verdict.is_some());

@@ -128,7 +128,7 @@ fn check(text: &str, expected: &RecordingError) {
     for lang in Lang::ALL {
         let (description, fix) = script::recording_error(lang, &found);
         let words =
-            |text: &str| text.contains(' ') && !text.contains('{') && !text.starts_with("flaw-");
+            |text: &str| text.contains(' ') && !text.contains('{') && !text.starts_with("error-");
         assert!(words(&description) && words(&fix), "{}: {description} / {fix}", lang.tag());
     }
 }

@@ -26,8 +26,8 @@ pub(super) fn section(classroom: &ClassroomView, lang: Lang, dispatch: &Callback
                 <select class="field" onchange={choose} aria-label={say("gradebook-details")}>{ for other.into_iter().chain(columns.iter().filter_map(option)) }</select>
                 <p>{ &classroom.summary }</p>
                 if !classroom.csv.is_empty() {
-                    <button class="btn" onclick={send(dispatch, ClassroomMessage::Save(classroom.csv.clone()))}>{ say("desk-csv") }</button>
-                    <button class="btn bare" onclick={send(dispatch, ClassroomMessage::Clear)}>{ say("desk-clear") }</button>
+                    <button class="btn" onclick={send(dispatch, ClassroomMessage::Save(classroom.csv.clone()))}>{ say("classroom-csv") }</button>
+                    <button class="btn bare" onclick={send(dispatch, ClassroomMessage::Clear)}>{ say("classroom-clear") }</button>
                 }
             </div>
             if !classroom.rows.is_empty() {
@@ -35,11 +35,11 @@ pub(super) fn section(classroom: &ClassroomView, lang: Lang, dispatch: &Callback
                     { table(classroom, lang, dispatch) }
                     <aside>
                         if !classroom.bars.is_empty() {
-                            <h3>{ say("desk-predicted") }</h3>
+                            <h3>{ say("classroom-predicted") }</h3>
                             { for classroom.bars.iter().map(|own| bars(own, lang)) }
-                            <p class="sec">{ say("desk-never-marked") }</p>
+                            <p class="sec">{ say("classroom-never-marked") }</p>
                         }
-                        <p class="sec">{ say("desk-proves") }</p>
+                        <p class="sec">{ say("classroom-proves") }</p>
                     </aside>
                 </div>
             }
@@ -101,8 +101,8 @@ fn row_view(
         <tr key={row.index} {class}>
             { for cells.iter().enumerate().map(cell) }
             <td>if let Some(link) = &row.link {
-                <button class="btn bare" aria-label={format!("{}: {}", word(lang, "desk-watch"), row.name)}
-                    onclick={send(dispatch, ClassroomMessage::Watch(link.clone()))}>{ word(lang, "desk-watch") }</button>
+                <button class="btn bare" aria-label={format!("{}: {}", word(lang, "classroom-watch"), row.name)}
+                    onclick={send(dispatch, ClassroomMessage::Watch(link.clone()))}>{ word(lang, "classroom-watch") }</button>
             }</td>
         </tr>
     }
@@ -116,7 +116,7 @@ fn bars(own: &PredictionBars, lang: Lang) -> Html {
             <b>{ &own.question }</b>
             <ul>{ for own.choices.iter().map(|(description, count, happened)| html! {
                 <li class={(*happened != 0).then_some("was")}>
-                    <span>{ description }if *happened != 0 { <small>{ " " }<IconView icon={Icon::Check} />{ word(lang, "desk-happened") }</small> }</span>
+                    <span>{ description }if *happened != 0 { <small>{ " " }<IconView icon={Icon::Check} />{ word(lang, "classroom-happened") }</small> }</span>
                     <meter max={most.to_string()} value={count.to_string()} aria-hidden="true" /><b>{ count }</b>
                 </li>
             }) }</ul>

@@ -94,13 +94,13 @@ fn HandInInputs(HandInInputsProps { lang }: &HandInInputsProps) -> Html {
         <div class="collect">
             <h3>{ say("teacher-drop") }</h3>
             <p>{ say("teacher-drop-what") }</p>
-            <ChooseFiles label={say("desk-files")} multiple=true />
+            <ChooseFiles label={say("classroom-files")} multiple=true />
             <div>
                 <textarea class="field" ref={field} rows="1" spellcheck="false" autocomplete="off" autocapitalize="off"
-                    aria-label={say("desk-paste")} aria-describedby="desk-note" placeholder={say("teacher-paste")} />
-                <button class="btn" onclick={add}>{ say("desk-add") }</button>
+                    aria-label={say("classroom-paste")} aria-describedby="classroom-note" placeholder={say("teacher-paste")} />
+                <button class="btn" onclick={add}>{ say("classroom-add") }</button>
             </div>
-            <p class="sec" id="desk-note">{ say("desk-note") }</p>
+            <p class="sec" id="classroom-note">{ say("classroom-note") }</p>
         </div>
     }
 }

@@ -38,7 +38,7 @@ pub(super) fn section(
             </section>
             <section class="ways">
                 if let Some(address) = &classroom.link {
-                    <h3>{ say("desk-link") }</h3>
+                    <h3>{ say("classroom-link") }</h3>
                     { link(address, classroom.qr_code.as_ref(), copied, lang, dispatch) }
                     { for classroom.link_note.iter().chain(&classroom.link_warning).map(|description| html! { <p class="sec">{ description }</p> }) }
                     { link_alternatives(props, dispatch) }
@@ -52,7 +52,7 @@ pub(super) fn section(
                 <p class="row-of">
                     <button class="btn" onclick={dispatch.reform(|_: MouseEvent| Message::Author(AuthorMessage::Open))}>{ say("author-make") }</button>
                 </p>
-                <p class="sec">{ say("desk-own-says") }</p>
+                <p class="sec">{ say("classroom-own-says") }</p>
             </section>
         </div>
     }
@@ -93,8 +93,8 @@ fn choice(classroom: &ClassroomView, lang: Lang, dispatch: &Callback<Message>) -
         classroom.exercises.iter().map(|(key, title, chosen)| super::option(key, title, *chosen));
     html! {
         <>
-            <select class="field" onchange={choose} aria-label={say("desk-exercise")}>
-                <option value="" selected={none} disabled=true>{ say("desk-exercise") }</option>
+            <select class="field" onchange={choose} aria-label={say("classroom-exercise")}>
+                <option value="" selected={none} disabled=true>{ say("classroom-exercise") }</option>
                 { for options }
             </select>
             if let Some((text, error)) = &classroom.editor {
@@ -104,7 +104,7 @@ fn choice(classroom: &ClassroomView, lang: Lang, dispatch: &Callback<Message>) -
                     <button class="btn" id="exercise-edit" onclick={edit(ExerciseEditorMessage::Open)}>{ say("editor-open") }</button>
                     <button class="btn" onclick={edit(ExerciseEditorMessage::Download)}>{ say("editor-download") }</button>
                     <button class="btn" onclick={edit(ExerciseEditorMessage::Copy)}>{ say("editor-duplicate") }</button>
-                    <button class="btn bare" onclick={send(dispatch, ClassroomMessage::Remove)}>{ say("desk-remove") }</button>
+                    <button class="btn bare" onclick={send(dispatch, ClassroomMessage::Remove)}>{ say("classroom-remove") }</button>
                 </p>
             } else if !none {
                 <p class="row-of"><button class="btn" onclick={edit(ExerciseEditorMessage::Copy)}>{ say("editor-copy") }</button></p>
@@ -245,14 +245,14 @@ fn link(
     html! {
         <>
             <p class="row-of snippet">
-                <input class="field mono" readonly=true value={link.to_owned()} aria-label={word(lang, "desk-link")}
+                <input class="field mono" readonly=true value={link.to_owned()} aria-label={word(lang, "classroom-link")}
                     oncopy={shared.reform(|_| ())} ondragstart={shared.reform(|_| ())} oncontextmenu={shared.reform(|_| ())} />
                 <button class="btn pri" onclick={copy}>{ word(lang, description) }</button>
             </p>
             if let Some(QrCodeView { side, path }) = code {
                 <details class="qr" key={link} ontoggle={shared.reform(|_| ())}>
-                    <summary>{ word(lang, "desk-code") }</summary>
-                    <svg viewBox={format!("0 0 {side} {side}")} role="img" aria-label={word(lang, "desk-code-says")} shape-rendering="crispEdges">
+                    <summary>{ word(lang, "classroom-code") }</summary>
+                    <svg viewBox={format!("0 0 {side} {side}")} role="img" aria-label={word(lang, "classroom-code-says")} shape-rendering="crispEdges">
                         <path class="paper" d={format!("M0 0h{side}v{side}h-{side}z")} /><path d={path.clone()} />
                     </svg>
                 </details>

@@ -62,7 +62,7 @@ fn Link(LinkProps { link, lang }: &LinkProps) -> Html {
         dispatch.reform(move |_: MouseEvent| Message::Share(ShareMessage::Copy(address.clone())));
     let code = match &link.code {
         Ok(QrCodeView { side, path }) => html! {
-            <svg viewBox={format!("0 0 {side} {side}")} role="img" aria-label={word(*lang, "desk-code-says")} shape-rendering="crispEdges">
+            <svg viewBox={format!("0 0 {side} {side}")} role="img" aria-label={word(*lang, "classroom-code-says")} shape-rendering="crispEdges">
                 <path d={path.clone()} />
             </svg>
         },

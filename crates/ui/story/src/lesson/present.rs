@@ -42,7 +42,7 @@ pub(crate) fn PollView(props: &PollProps) -> Html {
         letter: letter(index),
         text: it.text.clone(),
         counts: vec![it.votes],
-        verdict: (it.is_outcome == Some(true)).then(|| word(*lang, "desk-happened")),
+        verdict: (it.is_outcome == Some(true)).then(|| word(*lang, "classroom-happened")),
     };
     let view = VoteView {
         question: question.clone(),

@@ -236,8 +236,8 @@ impl Comparison {
 /// Why the values of a setting make no difference.
 fn without_effect(lang: Lang, setting: &str) -> String {
     if ["replica-priority", "slave-priority"].iter().any(|it| setting.eq_ignore_ascii_case(it)) {
-        return ["", ".meaning", ".mend"]
-            .map(|it| word(lang, &format!("remark-replica-priority{it}")))
+        return ["", ".meaning", ".fix"]
+            .map(|it| word(lang, &format!("diagnostic-replica-priority{it}")))
             .join(" ");
     }
     word(lang, "what-if-no-effect")

@@ -63,7 +63,7 @@ pub(crate) fn draw(session: &Session) -> GradebookView {
         && table.students.iter().all(|it| it.total.is_some());
     let is_unknown = table.columns.iter().any(|(_, exercise)| exercise.is_none()) && !is_loading;
     let warnings =
-        [("gradebook-not-saved", session.storage.has_unsaved()), ("desk-unknown", is_unknown)];
+        [("gradebook-not-saved", session.storage.has_unsaved()), ("classroom-unknown", is_unknown)];
     GradebookView {
         books: books.map(|(nth, (id, title))| (*id, name(nth, title), *id == book.id)).collect(),
         title: book.title.clone(),
@@ -159,7 +159,7 @@ fn summary(lang: Lang, grader: &Grader, table: &ScoreTable<'_>) -> String {
         ("others", owners.unlisted_names.len().into()),
     ];
     match table.students.len() {
-        0 => word(lang, "desk-empty"),
+        0 => word(lang, "classroom-empty"),
         _ if table.has_roster => text(lang, "gradebook-summary-roster", &args),
         _ => text(lang, "gradebook-summary", &args),
     }

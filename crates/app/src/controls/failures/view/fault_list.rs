@@ -31,7 +31,7 @@ impl FaultList<'_> {
             ActiveFault::PowerLost(all) => ("active-no-power", "active-power-on", self.names(all)),
             ActiveFault::NetworkLost(all) => ("active-no-network", "act-restart", self.names(all)),
             ActiveFault::WrongClock(node) => {
-                ("active-clock", "deed-clock-right", self.names(&[*node]))
+                ("active-clock", "action-clock-right", self.names(&[*node]))
             }
             ActiveFault::Network(rule) => match isolated_node(rule) {
                 Some(node) => ("active-cut-off", "active-reconnect", self.names(&[node])),

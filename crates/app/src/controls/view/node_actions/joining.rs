@@ -84,8 +84,8 @@ pub(super) fn actions(lang: Lang, run: &Run, members: &Members, member: &Member)
     let address = |member: &Member| address(run.world(), member.ix);
     let (mine, theirs) = (address(member), address(contact));
     let why_not = match state {
-        JoinState::Meeting => Some("deed-why-not-met"),
-        _ => run.busy().map(|_| "deed-why-busy"),
+        JoinState::Meeting => Some("action-why-not-met"),
+        _ => run.busy().map(|_| "action-why-busy"),
     };
     let typed = |label: &str, description: &str, command: String| {
         let button = Button {
@@ -106,15 +106,15 @@ pub(super) fn actions(lang: Lang, run: &Run, members: &Members, member: &Member)
     let give = format!("{manager} rebalance {theirs} --cluster-use-empty-masters");
     match state {
         JoinState::NotMet => vec![
-            typed("deed-add-master", "deed-add-master-says", add.clone()),
-            typed("deed-add-replica", "deed-add-replica-says", add + " --cluster-slave"),
+            typed("action-add-master", "action-add-master-says", add.clone()),
+            typed("action-add-replica", "action-add-replica-says", add + " --cluster-slave"),
         ],
         JoinState::Meeting | JoinState::TooFewSlots { .. } => {
-            vec![typed("deed-give-slots", "deed-give-slots-says", give)]
+            vec![typed("action-give-slots", "action-give-slots-says", give)]
         }
         JoinState::OpenSlot => {
             let fix = format!("{manager} fix {theirs}");
-            let button = typed("deed-fix", "deed-fix-says", fix);
+            let button = typed("action-fix", "action-fix-says", fix);
             vec![match why_not_fixable(lang, run, contact.ix) {
                 Some(reason) => button.disabled(reason),
                 None => button,

@@ -163,8 +163,8 @@ impl<'a> NodeActionBuilder<'a> {
         self.disabled_if(
             self.is_off(),
             self.action(
-                "deed-kill",
-                "deed-kill-says",
+                "action-kill",
+                "action-kill-says",
                 command,
                 Message::Act(Action::KillProcess(self.ix())),
             ),
@@ -174,9 +174,9 @@ impl<'a> NodeActionBuilder<'a> {
     pub(crate) fn pause(&self) -> Button {
         let paused = self.member.state == ProcessState::Paused;
         let (label, description, signal, action) = if paused {
-            ("act-resume", "deed-resume-says", "CONT", Action::Resume(self.ix()))
+            ("act-resume", "action-resume-says", "CONT", Action::Resume(self.ix()))
         } else {
-            ("act-pause", "deed-pause-says", "STOP", Action::Pause(self.ix()))
+            ("act-pause", "action-pause-says", "STOP", Action::Pause(self.ix()))
         };
         let silent = (!paused && !self.member.is_responsive()).then_some("act-why-not-running");
         let command = self.signal(signal);
@@ -185,9 +185,9 @@ impl<'a> NodeActionBuilder<'a> {
 
     pub(crate) fn restart(&self) -> Button {
         let (label, description, action) = match self.member.state {
-            ProcessState::Off => ("act-start", "deed-start-says", Action::Start(self.ix())),
+            ProcessState::Off => ("act-start", "action-start-says", Action::Start(self.ix())),
             ProcessState::Paused | ProcessState::Loading | ProcessState::Up => {
-                ("act-restart", "deed-restart-says", Action::Restart(self.ix()))
+                ("act-restart", "action-restart-says", Action::Restart(self.ix()))
             }
         };
         // Docker does not start a container whose network is gone.
@@ -204,9 +204,9 @@ impl<'a> NodeActionBuilder<'a> {
 
     pub(crate) fn isolate(&self) -> Button {
         let (label, description) = if self.member.is_isolated {
-            ("act-rejoin", "deed-rejoin-says")
+            ("act-rejoin", "action-rejoin-says")
         } else {
-            ("act-isolate", "deed-isolate-says")
+            ("act-isolate", "action-isolate-says")
         };
         let command = self.isolate_command();
         self.action(
@@ -222,16 +222,16 @@ impl<'a> NodeActionBuilder<'a> {
         let spec = self.run.world().spec();
         let policy = spec.container(self.ix()).map(|own| own.restart).unwrap_or_default();
         let description = match policy {
-            Restart::No => "deed-crash-stays",
-            Restart::Always => "deed-crash-always",
-            Restart::UnlessStopped => "deed-crash-unless-stopped",
-            Restart::OnFailure(_) => "deed-crash-on-failure",
+            Restart::No => "action-crash-stays",
+            Restart::Always => "action-crash-always",
+            Restart::UnlessStopped => "action-crash-unless-stopped",
+            Restart::OnFailure(_) => "action-crash-on-failure",
         };
         let others = self.network_dependents(self.ix());
         let mut button = self.disabled_if(
             self.is_off(),
             self.action_with(
-                "deed-crash",
+                "action-crash",
                 description,
                 self.signal("9"),
                 Message::Act(Action::Crash(self.ix())),
@@ -241,7 +241,7 @@ impl<'a> NodeActionBuilder<'a> {
         if button.message.is_some() && !others.is_empty() {
             let args = [("others", self.names(&others).into())];
             button.description +=
-                &format!(" {}", text(self.lang, "deed-kill-container-others", &args));
+                &format!(" {}", text(self.lang, "action-kill-container-others", &args));
         }
         button
     }
@@ -251,8 +251,8 @@ impl<'a> NodeActionBuilder<'a> {
         self.disabled_if(
             self.is_off(),
             self.action_with(
-                "deed-stop",
-                if others.is_empty() { "deed-stop-says" } else { "deed-stop-others" },
+                "action-stop",
+                if others.is_empty() { "action-stop-says" } else { "action-stop-others" },
                 format!("docker stop {}", self.run.container_name(container)),
                 Message::Act(Action::Stop(container)),
                 &others,
@@ -265,11 +265,11 @@ impl<'a> NodeActionBuilder<'a> {
         self.disabled_if(
             self.is_off(),
             self.action_with(
-                "deed-kill-container",
+                "action-kill-container",
                 if others.is_empty() {
-                    "deed-kill-container-says"
+                    "action-kill-container-says"
                 } else {
-                    "deed-kill-container-others"
+                    "action-kill-container-others"
                 },
                 format!("docker kill {}", self.run.container_name(container)),
                 Message::Act(Action::Kill(container)),
@@ -290,8 +290,8 @@ impl<'a> NodeActionBuilder<'a> {
         self.disabled_if(
             self.is_off(),
             self.action_with(
-                "deed-power",
-                if others.is_empty() { "deed-power-says" } else { "deed-power-others" },
+                "action-power",
+                if others.is_empty() { "action-power-says" } else { "action-power-others" },
                 format!("poweroff -f {}", self.comment("commands-on-host")),
                 Message::Act(Action::LosePower(machine)),
                 &others,
@@ -301,8 +301,8 @@ impl<'a> NodeActionBuilder<'a> {
 
     fn disk(&self) -> Button {
         self.action(
-            "deed-disk",
-            "deed-disk-says",
+            "action-disk",
+            "action-disk-says",
             self.comment("commands-wipe-disk"),
             Message::Operation(OperationMessage::LoseDisk(self.ix())),
         )
@@ -311,20 +311,20 @@ impl<'a> NodeActionBuilder<'a> {
     fn change_clock(&self, by: i64, corrects: bool) -> Button {
         let (label, description, command, change) = match (corrects, 0 < by) {
             (true, true) => (
-                "deed-clock-right",
-                "deed-clock-right-says",
+                "action-clock-right",
+                "action-clock-right-says",
                 "chronyc makestep",
                 ClockChange::Reset,
             ),
             (_, true) => (
-                "deed-clock-ahead",
-                "deed-clock-ahead-says",
+                "action-clock-ahead",
+                "action-clock-ahead-says",
                 "date -s '+1 minute'",
                 ClockChange::Jump(by),
             ),
             (_, false) => (
-                "deed-clock-back",
-                "deed-clock-back-says",
+                "action-clock-back",
+                "action-clock-back-says",
                 "date -s '-1 minute'",
                 ClockChange::Jump(by),
             ),

@@ -101,7 +101,7 @@ pub fn shared_run_card(session: &Session) -> Option<SharedRunCard> {
     let (guest, run) = (session.sharing.shared_run.as_ref()?, session.run.as_ref()?);
     let is_solution = session.learning.challenges.is_watched(session.labs.open().lab);
     Some(SharedRunCard {
-        title: word(lang, "guest-title"),
+        title: word(lang, "shared-run-title"),
         greeting: (guest.shows_notice && session.tools.what_if.watching.is_none()).then(|| {
             match &guest.student {
                 _ if is_solution => word(lang, "challenges-watching"),
@@ -115,13 +115,13 @@ pub fn shared_run_card(session: &Session) -> Option<SharedRunCard> {
                     let at = seconds(run.zero(), guest.at);
                     text(
                         lang,
-                        "guest-student",
+                        "shared-run-student",
                         &[("name", name.as_str().into()), ("way", way.into()), ("at", at.into())],
                     )
                 }
                 None => word(
                     lang,
-                    if guest.previous_lab.is_some() { "guest-greeting" } else { "guest-first" },
+                    if guest.previous_lab.is_some() { "shared-run-greeting" } else { "shared-run-first" },
                 ),
             }
         }),
@@ -129,7 +129,7 @@ pub fn shared_run_card(session: &Session) -> Option<SharedRunCard> {
         summary: shared_run_summary(lang, guest, run),
         files: word(
             lang,
-            if session.editor.is_blank() { "guest-no-files" } else { "guest-came-with-files" },
+            if session.editor.is_blank() { "shared-run-no-files" } else { "shared-run-came-with-files" },
         ),
         return_message: guest
             .previous_lab
@@ -137,7 +137,7 @@ pub fn shared_run_card(session: &Session) -> Option<SharedRunCard> {
             .map(|lab| Message::LabStore(LabStoreMessage::Open(lab))),
         replay_check: guest
             .matches_fingerprint
-            .map(|same| (same, word(lang, if same { "guest-same" } else { "guest-differs" }))),
+            .map(|same| (same, word(lang, if same { "shared-run-same" } else { "shared-run-differs" }))),
     })
 }
 
@@ -148,5 +148,5 @@ fn shared_run_summary(lang: Lang, guest: &SharedRun, run: &Run) -> String {
         ("actions", guest.action_count.into()),
         ("at", at.into()),
     ];
-    text(lang, "guest-what", &args)
+    text(lang, "shared-run-what", &args)
 }

@@ -34,7 +34,7 @@ pub(super) fn notes(reading: &LoadedProject, shows: impl Fn(&Diagnostic) -> bool
         };
         let args = diagnostic.args.iter().map(|(name, value)| (*name, value.as_str()));
         Note::new(
-            &format!("remark-{}", diagnostic.code.name()),
+            &format!("diagnostic-{}", diagnostic.code.name()),
             &args.chain([("place", place.as_str())]).collect::<Vec<_>>(),
         )
     };
