@@ -140,7 +140,10 @@ macro_rules! view_changes {
         /// Each part of the view, if it changed.
         #[derive(Debug, Default, Serialize, Deserialize)]
         pub struct ViewChanges {
-            $($(pub $name: Packed<$part>,)*)*
+            $($(
+                /// This part of the view in serialized form; empty if it has not changed.
+                pub $name: Packed<$part>,
+            )*)*
         }
 
         impl_wire_format!(Update $($(, $part)*)*);

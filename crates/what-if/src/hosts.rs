@@ -58,6 +58,7 @@ impl Host {
     }
 }
 
+/// The network namespace of this container; `None` if the spec has no such container.
 pub fn namespace(spec: &Spec, ix: ContainerIx) -> Option<NamespaceIx> {
     spec.container(ix).map(|container| container.namespace)
 }

@@ -17,10 +17,13 @@ pub(super) const EMPTY_LAB: &str = "empty";
 pub struct Lesson {
     /// The file's name without its extension.
     pub id: String,
+    /// The name under which the Learn page lists it.
     pub title: String,
     /// Its index in `CHAPTERS`.
     pub chapter: usize,
+    /// Its sort key within the chapter; the lowest comes first.
     pub order: u32,
+    /// About how long a learner needs for it.
     pub minutes: u32,
     pub(crate) challenge: Option<Challenge>,
     /// The page of the manual that its details link to.
@@ -34,11 +37,15 @@ pub struct Lesson {
     pub(crate) server: Option<slotlab_common::model::Profile>,
     /// Whether it begins when the containers start, before the cluster has formed.
     pub from_boot: bool,
+    /// The seed of the simulation, if the file fixes one.
     pub seed: Option<u64>,
+    /// The script that runs before the first part.
     pub setup: Vec<LessonLine>,
+    /// The recorded run that it starts from instead of a built-in lab, if any.
     pub run: Option<Box<Recording>>,
     /// The lines of its `values` block, with their numbers.
     pub(super) values: Vec<(usize, String)>,
+    /// Its screens, in the order in which they are shown.
     pub parts: Vec<Part>,
     /// Identifies its setup and checks; the same in every language.
     pub digest: String,
@@ -115,12 +122,15 @@ pub(crate) struct Mistake {
 pub struct Part {
     /// Identifies it in its lesson: the heading's `{#name}`, or else its number.
     pub(crate) name: String,
+    /// The text of its heading.
     pub title: String,
     /// The line of its heading.
     pub(super) line: usize,
+    /// The lines of its `begin` block, which run when the part opens.
     pub setup: Vec<LessonLine>,
     /// Shown above the task.
     pub above_task: Vec<ContentBlock>,
+    /// What the learner does here: read, predict or solve an exercise.
     pub task: Task,
     /// Shown once the task is done.
     pub after_task: Vec<ContentBlock>,

@@ -64,6 +64,7 @@ impl Session {
         (&mut self.tools.what_if, self.editor.files(), context!(self))
     }
 
+    /// Borrows the parts of the session that playback messages change.
     pub fn playback_handler(&mut self) -> PlaybackHandler<'_> {
         PlaybackHandler {
             zoom: &mut self.simulation.zoom,

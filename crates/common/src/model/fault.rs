@@ -6,22 +6,37 @@ use serde::{Deserialize, Serialize};
 /// A fault that can be injected into a node.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum FaultKind {
+    /// Kills the server process.
     Kill,
+    /// Suspends the server process, which keeps its memory.
     Freeze,
+    /// Partitions the node from the other nodes.
     CutOff,
     /// Drops the packets between a replica and its master.
     CutReplication,
+    /// Stops the server and starts it again.
     Restart,
+    /// Powers off the node's host, with all servers on it.
     LoseHost,
+    /// Crashes the server process, so that its restart policy applies.
     Crash,
+    /// Delays the packets between a replica and its master.
     SlowReplication,
+    /// Stops the node's container, as `docker stop` does.
     StopContainer,
+    /// Kills the node's container, as `docker kill` does.
     KillContainer,
+    /// Kills the node, deletes its files and restarts it, so that it has no keys and a new ID.
     WipeDisk,
+    /// Makes the node's wall clock jump forward.
     ClockAhead,
+    /// Makes the node's wall clock jump backward.
     ClockBack,
+    /// Restarts the node at another IP address, with its files.
     NewAddress,
+    /// Restarts the node at another IP address, without its files.
     NewAddressWithoutDisk,
+    /// Restarts all nodes at other IP addresses.
     NewAddressForAll,
 }
 
@@ -33,6 +48,7 @@ pub const REPLICATION_DELAY_US: u64 = 2_000_000;
 /// A row of the table.
 #[derive(Clone, Copy, Debug)]
 pub struct FaultNames {
+    /// The fault that this row names.
     pub kind: FaultKind,
     /// The page's English label as one word. It is also the directive of a script.
     pub name: &'static str,

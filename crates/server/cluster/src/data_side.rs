@@ -31,7 +31,12 @@ pub trait DataSide {
 /// An effect of a cluster decision or bus message on the rest of the server.
 pub enum ClusterEffect<'a> {
     /// Start replicating `master`, whose address is `at`.
-    Replicate { master: NodeId, at: HostPort },
+    Replicate {
+        /// The ID of the node to replicate.
+        master: NodeId,
+        /// The host and port to connect to.
+        at: HostPort,
+    },
     /// Stop replicating and become a master.
     BecomeMaster,
     /// Delete all keys, without propagating that.
@@ -41,7 +46,14 @@ pub enum ClusterEffect<'a> {
     /// Unsubscribe clients from the shard channels of this slot.
     EndChannels(Slot),
     /// Deliver a message that was published on another node.
-    Deliver { channel: &'a Bytes, message: &'a Bytes, shard: bool },
+    Deliver {
+        /// The name of the channel that it was published to.
+        channel: &'a Bytes,
+        /// The payload for the subscribers.
+        message: &'a Bytes,
+        /// Whether it came from `SPUBLISH` rather than `PUBLISH`.
+        shard: bool,
+    },
 }
 
 impl ClusterEffect<'_> {

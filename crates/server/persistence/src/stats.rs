@@ -50,6 +50,7 @@ impl ChildTimer {
 }
 
 impl Persistence {
+    /// A copy of this server's current persistence statistics.
     pub fn stats(&self) -> PersistenceStats {
         self.stats
     }

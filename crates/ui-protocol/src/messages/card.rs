@@ -2,8 +2,10 @@
 
 use serde::{Deserialize, Serialize};
 
+/// A user action on the card that describes the run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum CardMessage {
+    /// Opens (true) or closes the card's Details.
     ShowDetails(bool),
     /// Closes the list of nodes or keys.
     CloseList,

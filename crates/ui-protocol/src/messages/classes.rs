@@ -10,9 +10,11 @@ pub enum ClassesMessage {
     Plan(Option<String>),
     /// Hands out its homework.
     Homework(String),
+    /// Passes a message to the editor of the class's file.
     Editor(String, ExerciseEditorMessage),
     /// Filters the steps that the editor lists.
     FindSteps(String),
+    /// Deletes the class. `Restore` undoes this.
     Delete(String),
     /// Undoes the last deletion.
     Restore,

@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 use slotlab_common::model::action::{Action, Rule};
 use slotlab_common::model::spec::ContainerIx;
 
+/// A user action in the Failures panel.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub enum FailuresMessage {
     /// Opens or closes the list of nodes, each of which opens its menu.

@@ -32,7 +32,9 @@ pub enum KeysMessage {
 /// How requests are spread over the keys.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum TrafficMode {
+    /// No requests are sent.
     Off,
+    /// No key gets more requests than the others.
     Even,
     /// The selected key gets half of them.
     Hot,

@@ -9,5 +9,6 @@ pub struct AcceptWork {
     pub assignment: u32,
     /// The ids of the gradebook's entries.
     pub entries: Vec<u64>,
+    /// True to accept the exercises, false to decline them.
     pub is_accepted: bool,
 }

@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 use slotlab_common::model::spec::ContainerIx;
 
+/// A user action on the pinned keys, whose values stay in view.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub enum PinsMessage {
     /// Selects a pinned key, and the replica to read from, if any.
@@ -17,6 +18,8 @@ pub enum PinsMessage {
     Read(Option<ContainerIx>),
     /// Offers the masters to which a key's slot can move.
     Move(Vec<u8>),
+    /// Sends `DEL` for this key.
     Delete(Vec<u8>),
+    /// Removes this key from the pinned keys. It stays in the cluster.
     Unpin(Vec<u8>),
 }

@@ -5,9 +5,12 @@ use serde::{Deserialize, Serialize};
 /// A tab of the bar.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub enum ControlTab {
+    /// The controls that add nodes and move slots.
     Nodes,
+    /// The controls that add keys and send traffic.
     #[default]
     Keys,
+    /// The controls that cause and end faults.
     Failures,
 }
 
@@ -15,6 +18,7 @@ impl ControlTab {
     /// From left to right.
     pub const ALL: [ControlTab; 3] = [ControlTab::Nodes, ControlTab::Keys, ControlTab::Failures];
 
+    /// The tab with this name, ignoring ASCII case; `None` if there is none.
     pub fn named(name: &str) -> Option<ControlTab> {
         ControlTab::ALL.into_iter().find(|tab| tab.name().eq_ignore_ascii_case(name))
     }
@@ -43,10 +47,12 @@ impl ControlTab {
 pub struct Tabs(u8);
 
 impl Tabs {
+    /// Whether the set contains this tab.
     pub const fn has(self, tab: ControlTab) -> bool {
         self.0 & (1 << tab as u8) != 0
     }
 
+    /// Whether the set contains no tab.
     pub const fn is_empty(self) -> bool {
         self.0 == 0
     }
@@ -71,11 +77,17 @@ impl FromIterator<ControlTab> for Tabs {
 /// A group of controls in a panel or in the node menu. A lesson's part offers only those that it needs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Section {
+    /// The field that writes new keys.
     AddKeys,
+    /// The buttons that add sample keys.
     Samples,
+    /// Looking up the slot and the master of a typed key.
     FindKey,
+    /// The choice between no, even and hot-key traffic.
     Traffic,
+    /// The switch that sends reads to replicas.
     ReplicaReads,
+    /// The switch that makes the application write continuously.
     KeepWriting,
     /// The switch that adds `WAIT` to a pinned key's Write.
     Wait,
@@ -83,17 +95,29 @@ pub enum Section {
     TopologyRefresh,
     /// Starts a server that is not yet in the cluster. It is offered where Add a master is not.
     AddServer,
+    /// The button that starts a server and joins it as a master.
     AddMaster,
+    /// The button that starts a server and joins it as a replica.
     AddReplica,
+    /// The button that evens out the masters' slots.
     Rebalance,
+    /// The controls that move a range of slots to another master.
     MoveSlots,
+    /// The controls that give a replica another master.
     MoveReplica,
+    /// The action that removes a node from the cluster.
     RemoveNode,
+    /// The actions that make a replica the master by a manual failover.
     Promote,
+    /// The chart of the keys per master.
     KeyCounts,
+    /// The comparison of a migration with sharding by hash mod N.
     ModN,
+    /// The controls that inject a fault into a node.
     FailNode,
+    /// The controls that partition the network.
     CutNetwork,
+    /// The buttons that end active faults.
     Restore,
     /// The buttons that lead to another topic. No lesson has them.
     Links,
@@ -106,6 +130,7 @@ pub struct Sections {
 }
 
 impl Sections {
+    /// Whether this group of controls is offered.
     pub const fn has(self, section: Section) -> bool {
         self.hidden & (1 << section as u32) == 0
     }
@@ -131,6 +156,7 @@ pub enum BarMessage {
 /// Where the open tab's panel is.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub enum PanelPlacement {
+    /// The panel has its own space next to the picture.
     #[default]
     Column,
     /// The picture has the whole frame, until a tab is pressed.
@@ -142,6 +168,7 @@ pub enum PanelPlacement {
 /// The bar.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct BarView {
+    /// Whether the panel is next to the picture, over it or hidden.
     pub placement: PanelPlacement,
     /// None while a topic or the client settings take the panel's place.
     pub open: Option<ControlTab>,

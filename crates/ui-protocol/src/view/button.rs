@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 /// A button, a link or a choice, wherever the page shows it.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct Button {
+    /// The visible text, in the page's language.
     pub label: String,
     /// None while it is disabled.
     pub message: Option<Message>,

@@ -9,8 +9,11 @@ pub enum DiagnosisMessage {
     Open,
     /// Shows the reply behind one piece of evidence, or none.
     Show(Option<EvidenceId>),
+    /// Selects this remedy, whose commands are then shown.
     Select(u32),
+    /// Plays what this remedy would do.
     Watch(u32),
+    /// Runs this remedy on the user's cluster.
     Apply(u32),
     /// Tries the remedies for a large cluster.
     Try,
@@ -22,17 +25,22 @@ pub type EvidenceId = (usize, usize);
 /// Present while something is wrong. The status pill then leads to the card.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct DiagnosisView {
+    /// The heading of the card, and the label of the button that stands in for it.
     pub title: String,
     /// Whether a button stands in for the closed card.
     pub has_button: bool,
+    /// The card's content; `None` while it is closed.
     pub card: Option<CardView>,
 }
 
+/// The open diagnosis card: what is wrong, the evidence, and what helps.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct CardView {
+    /// The causes that were found. The first is shown in full.
     pub findings: Vec<FindingView>,
     /// Names the findings after the first, which are collapsed so that the remedies stay in view.
     pub further_findings: String,
+    /// Says whether the cluster recovers without help.
     pub waiting: String,
     /// What is left out, and what a listing did not show.
     pub notes: Vec<String>,
@@ -46,15 +54,21 @@ pub struct CardView {
     pub remedies: Option<RemediesView>,
 }
 
+/// One cause of an outage, with its evidence.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct FindingView {
+    /// The cause in words.
     pub cause: String,
+    /// The observations that show this cause.
     pub evidence: Vec<EvidenceView>,
 }
 
+/// One observation that supports a finding.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct EvidenceView {
+    /// The index of its finding and its own index there, for `DiagnosisMessage::Show`.
     pub id: EvidenceId,
+    /// The observation in words.
     pub text: String,
     /// False for a pasted text: the reply of a simulated node is no evidence about it.
     pub has_output: bool,
@@ -62,11 +76,14 @@ pub struct EvidenceView {
     pub output: Option<String>,
 }
 
+/// The remedies that are tried on copies of the cluster.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct RemediesView {
     /// A description of the moment at which the remedies were tried.
     pub moment: String,
+    /// One for each remedy, with its result so far.
     pub rows: Vec<RemedyRow>,
+    /// The ID of the selected remedy, if any.
     pub selected: Option<u32>,
     /// The commands of the selected remedy.
     pub commands: Vec<String>,
@@ -78,21 +95,30 @@ pub struct RemediesView {
     pub aria_label: String,
 }
 
+/// One remedy, and the result of trying it on a copy of the cluster.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct RemedyRow {
+    /// Identifies the remedy in a `DiagnosisMessage`.
     pub id: u32,
+    /// What the remedy does, in one line.
     pub title: String,
+    /// Whether it helps, or is still being tried.
     pub result: RemedyResult,
+    /// The result in a few words.
     pub label: String,
     /// The reason, then the assumptions.
     pub details: Vec<String>,
 }
 
+/// How well a remedy did on a copy of the cluster.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum RemedyResult {
+    /// There is no result yet.
     Trying,
+    /// The cluster recovers with it.
     Works,
     /// It helps only in part, or not for certain.
     Doubtful,
+    /// The cluster does not recover with it.
     Fails,
 }

@@ -45,7 +45,9 @@ pub fn column_angle(first: u16, last: u16) -> f64 {
 /// The size of the stacked dots.
 #[derive(Clone, Copy, Debug)]
 pub struct Stacks {
+    /// How much detail is drawn at this size.
     pub scale: KeyScale,
+    /// The radius of one dot, in pixels.
     pub radius: f64,
     /// The distance between two dots of a stack.
     pub pitch: f64,
@@ -74,6 +76,7 @@ impl Bars {
 pub struct KeyArea {
     /// The radius at which every column begins.
     pub outer: f64,
+    /// Whether the ring is small, so that its labels are shorter and use a smaller font.
     pub is_small: bool,
 }
 

@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
+/// What the page needs to make a SCORM package, or to run inside one.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct ScormView {
     /// The link, from the `#` on, that hands out the teacher's single exercise without its solutions.

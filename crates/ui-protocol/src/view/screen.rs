@@ -18,18 +18,25 @@ pub struct ScreenOptions {
     pub follows_run: bool,
     /// Whether explanations and the tour accompany the picture.
     pub has_text: bool,
+    /// Whether the header at the top of the page is shown.
     pub has_header: bool,
     /// Whether the header has the cluster's status. It is left out where it would answer a question.
     pub has_status: bool,
+    /// Whether the Undo button is shown.
     pub has_undo: bool,
+    /// Whether the playground's tools are offered. Otherwise a lesson has only the tabs that it lists.
     pub has_tools: bool,
+    /// Whether the timeline of the run is offered.
     pub has_timeline: bool,
     /// Whether Play and the clock are offered, also where the timeline is not.
     pub has_clock: bool,
+    /// Whether commands can be typed into the console.
     pub has_prompt: bool,
+    /// Whether the lab's files can be opened.
     pub has_files: bool,
     /// Whether the event log and a node's details can be opened.
     pub has_log: bool,
+    /// Whether pressing a node opens its menu.
     pub has_node_menu: bool,
     /// Whether slot boundaries can be dragged.
     pub has_slot_handles: bool,
@@ -94,6 +101,7 @@ impl ScreenOptions {
         }
     }
 
+    /// Whether the bar of tabs is shown, which needs at least one tab.
     pub fn has_bar(self) -> bool {
         !self.tabs.is_empty()
     }

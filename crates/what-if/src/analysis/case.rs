@@ -37,6 +37,7 @@ pub enum Fault {
 }
 
 impl Fault {
+    /// The untranslated word for this fault, such as `lose`. `Pause` and `Freeze` share `pause`.
     pub const fn name(self) -> &'static str {
         match self {
             Fault::Lose => "lose",

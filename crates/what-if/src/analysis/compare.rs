@@ -85,10 +85,13 @@ impl Row {
 /// writes. The other pauses a master, to see whether that causes an unnecessary failover.
 #[derive(Debug)]
 pub struct Comparison {
+    /// The cluster before the compared setting is changed.
     pub cluster: Arc<Cluster>,
+    /// The name of the compared setting, such as `cluster-node-timeout`.
     pub setting: String,
     /// The fault, and the pause of a master.
     pub cases: [Case; 2],
+    /// The results, one row for each value of the setting.
     pub rows: Vec<Row>,
     pub(crate) seeds: Range<u64>,
 }
@@ -170,6 +173,7 @@ impl Comparison {
             .any(|row| row.tally().has_unrecovered_client() || row.pause_tally().has_stuck_client())
     }
 
+    /// Whether the runs simulate a client library: the cluster has one, or libraries are compared.
     pub fn has_client(&self) -> bool {
         self.cluster.client.is_some() || self.setting == CLIENT
     }

@@ -79,13 +79,18 @@ impl Selection {
 /// Above 12 nodes, cases that differ only in the names of their nodes share their runs.
 #[derive(Debug)]
 pub struct Report {
+    /// The cluster that each run starts from a copy of.
     pub cluster: Arc<Cluster>,
+    /// The failures that are tried, in the order of `tallies`.
     pub cases: Vec<Case>,
+    /// The results so far, one for each entry of `cases`.
     pub tallies: Vec<Tally>,
     pub(crate) seeds: Range<u64>,
+    /// The progress of the search for a change that makes the cluster pass.
     pub fix: FixState,
     /// Client options that help. They are looked for after all runs, and before the fix.
     pub advice: Option<Box<Advice>>,
+    /// The limits on downtime and lost writes that a case must stay within.
     pub thresholds: Thresholds,
     pub(super) selection: Selection,
     pub(super) classes: Vec<Class>,

@@ -18,10 +18,13 @@ use slotlab_common::model::spec::Latency;
 use slotlab_common::primitives::{Millis, duration};
 use std::ops::{Range, RangeInclusive};
 
+/// The setting for how long a node may be silent before it is suspected, in milliseconds.
 pub const NODE_TIMEOUT: &str = "cluster-node-timeout";
 /// The name of the setting for one-way network latency, in milliseconds.
 pub const LATENCY: &str = "latency";
+/// The setting for the writes per second of each simulated client, from 1 to 1000.
 pub const WRITE_RATE: &str = "write-rate";
+/// The setting for how many replicas a client waits for with `WAIT` after each write, from 0 to 9.
 pub const WAIT: &str = "wait";
 /// The version of all servers.
 pub const SERVER: &str = "server";
@@ -193,6 +196,7 @@ fn out_of_range(name: &str, value: &str, range: &RangeInclusive<u64>) -> Error {
     }
 }
 
+/// Parses a whole number within `range`. The error names the setting `name` and the range.
 pub fn parse_number(name: &str, value: &str, range: RangeInclusive<u64>) -> Result<u64, Error> {
     value
         .trim()

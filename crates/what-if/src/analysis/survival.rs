@@ -11,6 +11,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 const SEEDS: Range<u64> = 0..3;
 const MAX_CACHED: usize = 64;
 
+/// A shared cache of the results of the `survives_any_*` checks, which are slow to compute.
 pub type SurvivalCache = Arc<Cache>;
 
 /// Cached results. A check is evaluated after every event, but the layout and the keys rarely change.

@@ -33,6 +33,7 @@ impl Verdict {
     pub(super) const OF_RUNS: [Verdict; 4] =
         [Verdict::StaysUp, Verdict::FailsOver, Verdict::StaysDown, Verdict::LosesData];
 
+    /// The untranslated word for this verdict, such as `stays-up`.
     pub const fn name(self) -> &'static str {
         match self {
             Verdict::StaysUp => "stays-up",

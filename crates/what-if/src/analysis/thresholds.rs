@@ -52,6 +52,7 @@ impl Thresholds {
         })
     }
 
+    /// Whether the runs break the limit on downtime, on client downtime or on lost writes.
     pub fn is_exceeded(self, tally: &Tally) -> bool {
         self.exceeds_downtime(tally)
             || self.exceeds_client_downtime(tally)

@@ -51,6 +51,7 @@ pub struct Outcome {
     pub lost_writes: Option<u32>,
     /// Whether data from before the run is known to be missing.
     pub(crate) has_lost_data: bool,
+    /// How many times a replica became a master during the run.
     pub promotions: u32,
     /// Why it stays down or loses data.
     pub(crate) causes: Vec<Cause>,

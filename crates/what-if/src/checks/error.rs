@@ -20,9 +20,11 @@ pub struct LessonError {
 }
 
 impl LessonError {
+    /// An error at this line of the file, whose text is the message with the ID `id`.
     pub fn new(line: usize, id: &'static str) -> LessonError {
         LessonError { line, id, args: Vec::new(), suggestion: None, client: None }
     }
+    /// An error at this line of the file for a client setting that is not valid.
     pub fn of_client(line: usize, error: ClientError) -> LessonError {
         LessonError { client: Some(Box::new(error)), ..LessonError::new(line, "wrong-directive") }
     }

@@ -11,8 +11,11 @@ use slotlab_engine::node::Node;
 /// The kind of thing that a name in a check refers to.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum NameKind {
+    /// One server of the cluster.
     Node,
+    /// A machine, which may run several nodes.
     Host,
+    /// A group of hosts that can fail together, such as an availability zone.
     Zone,
 }
 

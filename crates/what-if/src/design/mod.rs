@@ -21,7 +21,9 @@ use slotlab_engine::diagnosis::master_of;
 use slotlab_engine::sim::World;
 use std::ops::RangeInclusive;
 
+/// The most hosts that a design may have.
 pub const MAX_HOSTS: usize = 6;
+/// The most nodes that a design may have, masters and replicas together.
 pub const MAX_NODES: usize = 18;
 const PORTS: RangeInclusive<u16> = 7001..=7999;
 
@@ -80,10 +82,12 @@ impl Setting {
         }
     }
 
+    /// The setting with exactly this name; `None` if there is none.
     pub fn named(name: &str) -> Option<Setting> {
         Setting::ALL.into_iter().find(|it| it.name() == name)
     }
 
+    /// Parses a value of this setting. Anything but a whole number within its range is `OutOfRange`.
     pub fn parse(self, text: &str) -> Result<u32, DesignError> {
         let value = text.parse().ok().filter(|it| self.range().contains(it));
         value.ok_or(DesignError::OutOfRange(self))

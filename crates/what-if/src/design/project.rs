@@ -21,14 +21,17 @@ pub enum Creation<'a> {
     Labelled,
 }
 
+/// The name of the host with this index: `host-1` for index 0.
 pub fn host_name(host: usize) -> String {
     format!("host-{}", host + 1)
 }
 
+/// The IPv4 address of the host with this index: `10.20.0.11` for index 0.
 pub fn host_address(host: usize) -> String {
     format!("10.20.0.{}", host + 11)
 }
 
+/// The name of the Compose service of the node with this port, such as `redis-7000`.
 pub fn service(port: u16) -> String {
     format!("redis-{port}")
 }
@@ -45,6 +48,7 @@ impl Design {
     }
 }
 
+/// The text of the `redis.conf` that all nodes of the design share.
 pub fn redis_conf(design: &Design) -> String {
     let text = format!(
         "cluster-enabled yes\ncluster-config-file nodes.conf\ncluster-node-timeout {}\nappendonly yes\n",
@@ -56,6 +60,7 @@ pub fn redis_conf(design: &Design) -> String {
     }
 }
 
+/// The text of the design's Compose file, with a service for each host and node, and comments in `lang`.
 pub fn compose_file(design: &Design, image: &str, creation: Creation<'_>, lang: Lang) -> String {
     let mut text = format!(
         "# {}\nx-node: &node\n  image: {image}\n  volumes:\n    - ./redis.conf:/etc/redis.conf:ro\n\nservices:\n",

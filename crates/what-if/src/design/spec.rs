@@ -58,6 +58,7 @@ impl DesignSpec {
         design.validate()
     }
 
+    /// Checks that the design keeps to the task's numbers of nodes and hosts, its fixed nodes and its offered settings.
     pub fn check_limits(&self, design: &Design) -> Result<(), DesignError> {
         if self.max_nodes < design.nodes.len() {
             return Err(DesignError::TooManyNodes(self.max_nodes));

@@ -367,6 +367,7 @@ const VALKEY_9_1: Rules = Rules {
 };
 
 impl Profile {
+    /// The behaviour and the defaults that are specific to this server version.
     pub const fn rules(self) -> &'static Rules {
         match self {
             Profile::Redis70 => &REDIS_7_0,

@@ -10,8 +10,11 @@ use slotlab_engine::sim::{Action, World};
 
 /// A world in which a script runs.
 pub trait Driver {
+    /// The current state of the simulated cluster.
     fn world(&self) -> &World;
+    /// Applies an action to the world at the current time.
     fn act(&mut self, action: Action);
+    /// Lets `span` of simulated time pass.
     fn advance(&mut self, span: Millis);
 }
 

@@ -23,9 +23,11 @@ pub enum FixState {
     Off,
     /// A fix will be searched for if a case can stay down or lose data.
     Wanted,
+    /// The changes to the cluster are still being planned.
     Planning,
     /// No change helps, or the planned one did not work.
     NotFound(Option<Error>),
+    /// A plan was found. Its verification may still be running.
     Found(Box<Fix>),
 }
 

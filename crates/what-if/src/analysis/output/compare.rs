@@ -14,10 +14,12 @@ use slotlab_common::i18n::{Lang, text, word};
 use slotlab_common::primitives::Millis;
 use std::ops::Range;
 
+/// The localized title of a comparison, which names the setting.
 pub fn headline(lang: Lang, comparison: &Comparison) -> String {
     text(lang, "what-if-compare-title", &[("setting", comparison.setting.as_str().into())])
 }
 
+/// The localized introduction of a comparison, which gives the number of runs.
 pub fn intro(lang: Lang, comparison: &Comparison) -> String {
     text(
         lang,

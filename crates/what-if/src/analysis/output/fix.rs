@@ -22,6 +22,7 @@ const MAX_NAMED: usize = 6;
 /// The localized description of a fix, or of why there is none.
 #[derive(Clone, Debug, Default)]
 pub struct FixText {
+    /// The heading, which says whether there is a fix.
     pub title: String,
     /// Each step's action and its effect.
     pub steps: Vec<(String, String)>,

@@ -17,6 +17,7 @@ const TLS: [&str; 3] = ["tls-port", "tls-cluster", "tls-replication"];
 pub struct Headline {
     /// The verdict.
     pub title: String,
+    /// The sentences that follow the verdict.
     pub details: Vec<String>,
 }
 

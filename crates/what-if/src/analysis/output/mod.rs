@@ -78,6 +78,7 @@ fn count_range((min, max): (u32, u32)) -> String {
     if min == max { min.to_string() } else { format!("{min}–{max}") }
 }
 
+/// The range of lost writes as localized text, or a word if stored data is lost or the number is unknown.
 pub fn lost_writes(lang: Lang, tally: &Tally) -> String {
     match tally.lost_writes() {
         _ if case::causes(tally).contains(&Cause::KeysMissing) => {
@@ -123,6 +124,7 @@ fn servers(cluster: &Cluster) -> String {
     profiles(cluster).iter().map(Profile::to_string).collect::<Vec<_>>().join(", ")
 }
 
+/// The localized noun for what a case affects, such as a host or a zone.
 pub fn scope(lang: Lang, scope: Scope) -> String {
     let id = match scope {
         Scope::Host => "what-if-host",

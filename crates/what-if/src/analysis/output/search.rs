@@ -11,6 +11,7 @@ use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Millis;
 use std::ops::Range;
 
+/// The localized title of a search's result: whether the goal was reached, and the number of runs.
 pub fn headline(lang: Lang, search: &Search) -> String {
     let id = match &search.hit {
         None => "what-if-not-found",

@@ -12,8 +12,11 @@ use std::cmp::Reverse;
 /// The maximum number of targets that a passing row names.
 const MAX_TARGETS: usize = 3;
 
+/// A group of the results of a report or a rehearsal under one heading, with localized text.
 pub struct Table {
+    /// The heading, which names the kind of failure or the moment in a rehearsed script.
     pub title: String,
+    /// One for each case, or for each group of cases with the same result.
     pub rows: Vec<Row>,
 }
 
@@ -21,15 +24,23 @@ pub struct Table {
 pub struct Row {
     /// The index of its worst case, for the `recording` of its analysis.
     pub index: usize,
+    /// The localized noun for what fails, such as a host or a zone.
     pub scope: String,
+    /// The roles of the affected nodes, as localized text.
     pub roles: String,
+    /// The names of the nodes, hosts or zones whose cases the row covers.
     pub targets: Vec<String>,
+    /// The runs of all those cases, added up.
     pub tally: Tally,
     /// Whether it stays down, loses data, exceeds a limit or leaves the client stuck.
     pub fails: bool,
+    /// The result in a few localized words.
     pub verdict: String,
+    /// The cause of the result and any exceeded limit, in a few words; may be empty.
     pub reason: String,
+    /// How long slots were not served, as localized text.
     pub downtime: String,
+    /// A longer account of the result, in full sentences.
     pub explanation: String,
     /// The title of its worst case.
     case: String,

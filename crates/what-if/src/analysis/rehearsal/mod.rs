@@ -45,12 +45,14 @@ pub(crate) struct Runs {
 /// on. For a long script the failures take turns over the seeds.
 #[derive(Debug)]
 pub struct Rehearsal {
+    /// The cluster that each run starts from a copy of.
     pub cluster: Arc<Cluster>,
     pub(crate) script: Arc<Script>,
     pub(crate) seeds: Range<u64>,
     pub(crate) thresholds: Thresholds,
     /// The undisturbed run of the first seed, from which the failures are planned.
     pub(crate) first_run: Option<UndisturbedRun>,
+    /// The results of the runs in which no failure is injected.
     pub undisturbed: Tally,
     /// The error with which the undisturbed script exits, for the lowest seed at which it does.
     pub(crate) exit_error: Option<(u64, ScriptError)>,

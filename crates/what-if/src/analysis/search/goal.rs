@@ -5,6 +5,7 @@ use crate::checks::Expression;
 use serde::{Deserialize, Serialize};
 use slotlab_common::i18n::Lang;
 
+/// The condition that a search tries to bring about.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Goal {
     /// An acknowledged write is missing after the cluster has recovered.
@@ -18,8 +19,11 @@ pub enum Goal {
 }
 
 impl Goal {
+    /// The name that selects `Goal::LostWrite`.
     pub const LOST_WRITE: &str = "lost-write";
+    /// The name that selects `Goal::TwoMasters`.
     pub const TWO_MASTERS: &str = "two-masters";
+    /// The name that selects `Goal::DuplicateWrite`.
     pub const DUPLICATE_WRITE: &str = "duplicate-write";
 
     /// Parses the name of a built-in goal, or else a lesson check.
@@ -37,6 +41,7 @@ impl Goal {
         }
     }
 
+    /// The text that selects this goal: a built-in name, or the check itself.
     pub fn name(&self) -> &str {
         match self {
             Goal::LostWrite => Goal::LOST_WRITE,

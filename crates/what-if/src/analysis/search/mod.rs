@@ -23,7 +23,9 @@ use std::time::Duration;
 /// it to a simpler sequence that still reaches the goal.
 #[derive(Debug)]
 pub struct Search {
+    /// The cluster that each run starts from a copy of.
     pub cluster: Arc<Cluster>,
+    /// The condition that a sequence of faults must bring about.
     pub goal: Goal,
     pub(crate) kinds: Vec<SearchFault>,
     pub(crate) seeds: Range<u64>,

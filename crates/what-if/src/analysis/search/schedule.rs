@@ -17,15 +17,22 @@ const LEAD_IN: u64 = 1000;
 /// A kind of fault that a search may use.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum SearchFault {
+    /// Kills a node, which stays down.
     Kill,
+    /// Kills a node and starts it again after a while.
     Restart,
+    /// Suspends a node's process for a while.
     Pause,
+    /// Cuts off up to three nodes from the others for a while.
     Partition,
+    /// Sends `CLUSTER FAILOVER FORCE` to a node.
     Failover,
+    /// Makes a node execute its clients' commands and close their connections before it replies.
     Disconnect,
 }
 
 impl SearchFault {
+    /// Every kind, in the order in which a parsed list holds them.
     pub const ALL: [SearchFault; 6] = [
         SearchFault::Kill,
         SearchFault::Restart,
@@ -35,6 +42,7 @@ impl SearchFault {
         SearchFault::Disconnect,
     ];
 
+    /// The word that selects this kind in the option `faults`.
     pub const fn name(self) -> &'static str {
         match self {
             SearchFault::Kill => "kill",

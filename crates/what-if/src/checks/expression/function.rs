@@ -58,6 +58,7 @@ pub struct CheckFunction {
     pub result_name: Option<NameKind>,
     /// Whether its result is from a key's name or value, where case matters.
     pub returns_data: bool,
+    /// Computes the result from the values of the arguments.
     pub evaluate: fn(&CheckContext<'_>, &[CheckValue]) -> CheckValue,
 }
 
