@@ -1,5 +1,5 @@
-//! The benchmark runner. Run it natively with `cargo bench`, or in wasm under Node with
-//! `cargo bench --bench runner --target wasm32-unknown-unknown`.
+//! The benchmark runner. Run it natively with `cargo editor`, or in wasm under Node with
+//! `cargo editor --editor runner --target wasm32-unknown-unknown`.
 //!
 //! Most figures are the best of several runs, to reduce the effect of other load on the machine.
 

@@ -393,7 +393,7 @@ impl App {
                     self.handle_message(answer);
                 }
             }
-            // The engine converts this to `HandOver`, with the text, before it reaches the page.
+            // The engine converts this to `CopyOrDownload`, with the text, before it reaches the page.
             Effect::CopyTranscript => {}
         }
     }

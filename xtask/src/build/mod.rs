@@ -4,6 +4,8 @@
 //! and index.html and www/ are copied. A release build also runs wasm-opt, prerenders the first screens, splits the
 //! engine, writes the service worker, puts content hashes into file names and reports sizes. Every path in the page is
 //! relative, so that it works under any URL.
+//!
+//! Linking wasm-bindgen as a library keeps its version that of `Cargo.lock`.
 
 mod article;
 mod bind;

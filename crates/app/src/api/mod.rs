@@ -2,7 +2,7 @@
 //!
 //! The article's script (`embed/embed.js`) and the page hold the two ends of a message channel. [`ApiRequest`] comes
 //! in; [`ApiAnswer`] and [`ApiEvent`] go out. Text from the article is parsed and never executed as code, a request
-//! that is invalid or fails gets the reason in its reply, and the request queue is bounded. `app::effects` decides what
+//! that is invalid or fails gets the reason in its reply, and the request queue is bounded. `effects` decides what
 //! an embed may store.
 
 pub mod connection;

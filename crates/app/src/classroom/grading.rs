@@ -3,6 +3,10 @@
 //! A hand-in makes no claims about success, so none are trusted. The replay runs in pieces, in a hidden session.
 //! Invariants: grading always terminates, because each part has an event budget; and a part that is refused does not
 //! affect the others. The text of the results is in `classroom::view::results`.
+//!
+//! The page also grades on additional workers, and `slotlab grade` on all cores. Both judge typed answers with
+//! `formats::question`, and compute scores with `lessons::points` and `formats::points`. An individual exercise's
+//! values are drawn again from the student's name, so the order of the draws is part of the hand-in format.
 
 pub use super::grade::{Grade, PredictionResult, TaskMistake, TaskResult};
 pub use super::grade_details::{GradeDetails, GradedAnswer};

@@ -1,7 +1,7 @@
 //! Practice questions. Each topic is an exercise with randomly drawn values, whose file is in `practice/`.
 //!
 //! One file serves all languages: `[[id]]` stands for a message of the locale files, which gets the drawn values as its
-//! arguments. `app::learning::flow::practice` runs an exercise to get one [`Drill`].
+//! arguments. `learning::flow::practice` runs an exercise to get one [`Drill`].
 
 pub use slotlab_ui_protocol::messages::drill::Topic;
 

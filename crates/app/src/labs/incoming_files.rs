@@ -2,6 +2,9 @@
 //!
 //! Files that are dropped one by one arrive without their directory. Each is moved to the path at which the project
 //! lacks a file of that name. Files that arrived before their Compose file are added once it arrives.
+//!
+//! Before that, `crates/ui/kit/src/transfer/upload.rs` reads a file, `model::files` decodes it, and `session::files`
+//! decides what kind of file it is.
 
 use crate::labs::editor::Editor;
 use slotlab_client_tools::compose::lab::LAB_FILE;

@@ -2,7 +2,7 @@
 //!
 //! The grader replays the attempt from the exercise file, the student's name and the recorded actions. Each part
 //! therefore starts from the same state here as in the grader, whatever was done in earlier parts, so no student can
-//! carry over an advantage. Grading is in `classroom::grading`, and the format is in `teach::hand_in`.
+//! carry over an advantage. Grading is in `classroom::grading`, and the format is in `formats::hand_in`.
 
 use super::PartPhase;
 use crate::effects::Effect;

@@ -1,4 +1,4 @@
-//! Checks whether the student's work in the open part is within the grader's limits (`teach::limits`).
+//! Checks whether the student's work in the open part is within the grader's limits (`formats::limits`).
 
 use super::{ActiveLesson, PartPhase};
 use crate::effects::Effect;

@@ -4,7 +4,10 @@
 //! first simulated to its end, so that the outcome is known, and is then played from its beginning.
 //!
 //! Invariants: checks are evaluated on the run at its cursor, and only `scoring` decides when a task is solved. The
-//! content of lessons is in `teach`, and their display is in `lessons::view::lesson_panel`.
+//! content of lessons is in `formats`, and their display is in `lessons::view::lesson_panel`.
+//!
+//! An individual exercise is a template whose values differ for each student. `Lessons::named` returns the template,
+//! and `Lessons::open_lesson` the instance of the current student.
 
 pub(crate) mod answers;
 pub(crate) mod assignment;

@@ -1,4 +1,6 @@
 //! Computes the screen's options from the address, the embed's attributes and the lesson's step.
+//!
+//! The one `ScreenOptions` says which tabs, controls and links the screen has. A figure is one of its values.
 
 use crate::Session;
 use crate::formats::part_view::{Control, PartView, sections_of};

@@ -82,7 +82,7 @@ const MAX_FILE_BYTES: usize = 1 << 20;
 /// [`ServerChoice`](server_choice::ServerChoice).
 ///
 /// ```
-/// use crate::compose::{self, Files};
+/// use slotlab_client_tools::compose::{self, Files};
 ///
 /// let yaml = "
 /// services:

@@ -2,6 +2,8 @@
 //!
 //! The limits on its contents are here, and those on its text are in [`crate::recording::link`]. Problems that cannot
 //! be foreseen, such as a refused action or memory use, appear during playback.
+//!
+//! A recording carries no shell output: that is recomputed from the typed line and the files that it read.
 
 use crate::client::ClientConfig;
 use crate::recording::Recording;

@@ -73,8 +73,8 @@ pub enum ConfigFile {
 /// selects another version.
 ///
 /// ```
-/// use crate::model::Config;
-/// use crate::primitives::Millis;
+/// use slotlab_common::model::Config;
+/// use slotlab_common::primitives::Millis;
 ///
 /// let mut config = Config { cluster_enabled: true, ..Config::default() };
 /// config.apply("cluster-node-timeout", &["2000"]).unwrap();

@@ -3,6 +3,10 @@
 //! Pass a [`Profile`] to [`Config::with_profile`](crate::model::Config::with_profile) for one
 //! server, or to [`Spec::with_profile`](crate::model::Spec::with_profile) for all. It selects the
 //! server's behaviour, directives and messages.
+//!
+//! A difference in behaviour between versions is a named rule (`rules`). Every rule is off in Redis 7.0, whose runs
+//! must not change. The version itself only selects data (the tables of commands and directives, help texts, the
+//! catalog) and decides what the Compose reader accepts. The catalog rewords a program's own messages, never data.
 
 mod catalog;
 mod rdb;

@@ -20,9 +20,9 @@
 //! the [`Outbox`]. Send [`Input::Cron`] every 100 ms to run its timers.
 //!
 //! ```
-//! use crate::node::Node;
-//! use crate::node::io::{ConnId, Effect, Input, Outbox, Port};
-//! use crate::node::persistence::Disk;
+//! use slotlab_engine::node::Node;
+//! use slotlab_engine::node::io::{ConnId, Effect, Input, Outbox, Port};
+//! use slotlab_engine::node::persistence::Disk;
 //! use slotlab_common::model::{spec::Server, stream::ClientData};
 //! use slotlab_common::primitives::{Argv, Seed, Time};
 //!

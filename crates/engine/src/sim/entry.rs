@@ -77,7 +77,7 @@ pub enum ContainerEvent {
     Ready,
     /// The process exited with this code, such as 137 after `SIGKILL`.
     Exited(i32),
-    /// The container's host lost power. [`Life::exit_code`] covers this and [`Life::Exited`].
+    /// The container's host lost power. [`ContainerEvent::exit_code`] covers this and [`ContainerEvent::Exited`].
     PowerLost,
     /// Docker scheduled a restart under the container's restart policy.
     RestartPlanned {

@@ -8,7 +8,7 @@ pub const QUERY_NAMES: [&str; 10] =
     ["topic", "key", "masters", "replicas", "hosts", "zones", "timeout", "moved", "view", "server"];
 
 /// The query parameters for the options of the topic "What if".
-pub const WHAT_IF_NAMES: [&str; 17] = [
+const WHAT_IF_NAMES: [&str; 29] = [
     "tool",
     "seeds",
     "pairs",
@@ -26,10 +26,6 @@ pub const WHAT_IF_NAMES: [&str; 17] = [
     "rate",
     "wait",
     "conf",
-];
-
-/// Further options of that topic. The length of [`WHAT_IF_NAMES`] is part of its public type.
-const MORE_WHAT_IF_NAMES: [&str; 12] = [
     "also",
     "fix",
     "max-downtime",
@@ -46,7 +42,7 @@ const MORE_WHAT_IF_NAMES: [&str; 12] = [
 
 /// The option of the topic "What if" with this name, if there is one.
 pub fn what_if_option(name: &str) -> Option<&'static str> {
-    WHAT_IF_NAMES.iter().chain(&MORE_WHAT_IF_NAMES).copied().find(|known| *known == name)
+    WHAT_IF_NAMES.into_iter().find(|known| *known == name)
 }
 
 /// The state of the navigation bar above the stage, and which parts of the page are visible.

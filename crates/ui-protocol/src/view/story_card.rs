@@ -33,7 +33,7 @@ pub struct StoryCard {
 /// One figure on the card.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct FigureRow {
-    /// `Noticed by 7002`
+    /// `DetectionTime by 7002`
     pub label: String,
     /// `6.3 s`
     pub value: String,

@@ -1,7 +1,7 @@
 //! Turns key events into requests for the engine, for the shortcuts that work everywhere on the page.
 //!
 //! They work only while no text field has the focus. Letters and brackets need Alt, so that text which is typed outside
-//! the prompt never injects a fault or opens an editor. `app::view::keymap` decides what each key currently
+//! the prompt never injects a fault or opens an editor. `view::keymap` decides what each key currently
 //! does.
 
 use crate::browser;

@@ -1,6 +1,6 @@
 //! The console's prompt row: the command input, with the last reply above it.
 //!
-//! Keys typed here do not reach the page's shortcuts, except those that leave the field. `msg::console::edit`
+//! Keys typed here do not reach the page's shortcuts, except those that leave the field. `messages::console::edit`
 //! implements the terminal's editing keys; this file calls it, because only the browser's field knows the cursor
 //! position.
 

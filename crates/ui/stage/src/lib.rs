@@ -1,6 +1,9 @@
 //! The stage: draws the slot ring, its nodes and packets, and exports them as pictures.
 //!
 //! One of the packages of the page; `crates/ui/src/lib.rs` says why there are several.
+//!
+//! The keys on the ring are one SVG path for each colour and state, drawn from counts that the run updates
+//! incrementally. With the Cargo feature `still`, the same components draw pictures without a browser.
 
 mod boundary;
 pub mod controls;

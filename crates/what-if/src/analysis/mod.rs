@@ -13,6 +13,10 @@
 //! analysis's [`Job`]s over threads yourself.
 //!
 //! The module `what_if` of the `slotlab` crate has an example, and `docs/reference/what-if.md` describes the method.
+//!
+//! An analysis combines its jobs' outputs in a way that does not depend on their order. All cases of a seed start from
+//! one snapshot of the settled cluster, and a run ends once its outcome is certain. Only a run's seed is kept, from
+//! which the page's Watch button simulates it again.
 
 mod advice;
 mod application;

@@ -4,6 +4,14 @@
 //! `late-functions.txt` lists the functions that may arrive after the first part. `plan` assigns every function to a part
 //! from that list and the call graph, and `cut` writes the parts, so the same program always gives the same parts. A
 //! wrong line only costs time: the engine waits for the part that it lacks. `trace` writes the list anew.
+//!
+//! An unlisted function is in the first part, and a library's function goes with its earliest caller. `trace` replays
+//! visits with several timings, because which functions run depends on when a press lands. It lists no `clone`, because
+//! a checkpoint clones whatever exists at its moment. `#[inline(never)]` keeps a rarely used function out of the first
+//! part.
+//!
+//! Remedy trials start without a user's request, so they wait until every part has arrived (`Backend::set_partial`).
+//! The page's own program is not split, because a call that has changed the DOM cannot be repeated.
 
 mod cut;
 mod list;

@@ -1,5 +1,8 @@
 //! Runs an article's code blocks against one simulated cluster, for `slotlab test` and for the embed requests `article`
 //! and `block`.
+//!
+//! The node ids, replica pairs and addresses in the article's printed output become one recorded action, which fixes
+//! only the choices that real servers leave to chance.
 
 use super::block::delay::Delay;
 use super::block::execution::interrupt;

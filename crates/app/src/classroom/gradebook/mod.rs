@@ -3,6 +3,9 @@
 //! Every hand-in is kept with its score, so a saved gradebook opens without replaying anything. A hand-in is replayed
 //! when it has no score for the current version of its exercise, or when its details are shown. Time and memory are
 //! linear in the number of hand-ins. Saving is in `saved_gradebooks`, and text in `classroom::view::gradebook`.
+//!
+//! Each submitted link has a receipt, which records where it came from. `owners` derives which students a hand-in
+//! counts for, `scoring` whether and how it counts, and `roster::target` the column and scale of the exported score.
 
 mod acceptance;
 mod adjustments;

@@ -1,7 +1,7 @@
 //! Reads the roster, the students whom a teacher expects, from a table or a list of names.
 //!
 //! Only the text and the teacher's choices are saved; the rest is derived from them. Files are decoded in
-//! `shapes::files` and `protocol::workbook`, and the messages are in `view::gradebook::roster`.
+//! `model::files` and `slotlab_ui_protocol::workbook`, and the messages are in `view::gradebook::roster`.
 
 mod columns;
 mod composition;

@@ -1,6 +1,6 @@
 //! Computes a gradebook's score table: a row for each student and a column for each exercise.
 //!
-//! A score is a percentage (`teach::points`). Of several hand-ins the best counts. The total
+//! A score is a percentage (`formats::points`). Of several hand-ins the best counts. The total
 //! is the mean of the columns; an exercise that was not handed in counts as 0.
 
 use super::roster::composed;

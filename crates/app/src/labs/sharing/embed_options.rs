@@ -1,6 +1,6 @@
 //! The options that an author picks for embedding a lab in an article.
 //!
-//! `app::view::embed_snippets` turns them into code to paste.
+//! `view::embed_snippets` turns them into code to paste.
 
 pub use slotlab_ui_protocol::messages::embedding::{EmbedMessage, LoadWhen};
 

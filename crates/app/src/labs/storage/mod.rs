@@ -1,6 +1,6 @@
 //! Saved data: a copy in memory of the records in the browser's storage, and the writes that change them.
 //!
-//! Invariants: a tab writes only its own keys (see `protocol::storage`), so a record can have several copies, which its
+//! Invariants: a tab writes only its own keys (see `slotlab_ui_protocol::storage`), so a record can have several copies, which its
 //! feature merges or lists side by side. Newer or unreadable data is never replaced or removed. A record that the
 //! browser refused stays here, marked as unsaved, and is part of an export.
 

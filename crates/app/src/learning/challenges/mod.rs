@@ -1,5 +1,8 @@
 //! The state of the challenge screens (the list, the course's end and a shared challenge): which one is open, and the
 //! link that was received.
+//!
+//! A challenge is an exercise file. Its form, panels and design editor all produce actions, so Undo, hand-ins and
+//! shared solutions use the same replay. A verdict is read from the world, never from the editor's draft.
 
 pub(crate) mod received;
 mod record;

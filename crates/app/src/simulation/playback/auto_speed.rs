@@ -166,7 +166,7 @@ impl AutoSpeed {
         Some(segment.duration / segment.to.micros_since(segment.from).max(1))
     }
 
-    /// Marks the first `told` of `beats` as shown and puts the last of them on the screen, after the cursor has jumped.
+    /// Marks the first `told` of `narration_steps` as shown and puts the last of them on the screen, after the cursor has jumped.
     pub(crate) fn jump_to_step(&mut self, steps: &[NarrationStep], told: usize) {
         self.steps_shown = told.min(steps.len());
         self.step = self.steps_shown.checked_sub(1).map(|place| steps[place]);
@@ -197,7 +197,7 @@ impl AutoSpeed {
     pub(crate) fn release(&mut self, is_hurried: bool) {
         (self.duration, self.segment, self.is_skipping) = (Some(0), None, is_hurried);
     }
-    /// Resynchronises with `beats` after an undo or a change of run, when the beat on the screen may not exist in them.
+    /// Resynchronises with `narration_steps` after an undo or a change of run, when the beat on the screen may not exist in them.
     pub(crate) fn resync(&mut self, steps: &[NarrationStep]) {
         let here = self.steps_shown.checked_sub(1).and_then(|place| steps.get(place));
         if here != self.step.as_ref() {
@@ -208,7 +208,7 @@ impl AutoSpeed {
             }
         }
     }
-    /// Marks all of `beats` as shown. Used when time advances at a fixed speed or jumps.
+    /// Marks all of `narration_steps` as shown. Used when time advances at a fixed speed or jumps.
     pub(crate) fn mark_all_shown(&mut self, elapsed: u64, steps: &[NarrationStep]) {
         self.clock += elapsed;
         if self.steps_shown != steps.len() || self.step != steps.last().copied() {
@@ -232,7 +232,7 @@ impl AutoSpeed {
         self.clock < self.reply_priority_until
     }
 
-    /// Returns the virtual time to reach after a frame that took `elapsed`. `beats` are those up to `now`.
+    /// Returns the virtual time to reach after a frame that took `elapsed`. `narration_steps` are those up to `now`.
     pub(crate) fn frame(
         &mut self,
         elapsed: u64,

@@ -97,7 +97,7 @@ impl RequestIndex {
     }
 
     /// Indexes writes by the node that executed them. That node is known only after all redirections, so a write is
-    /// indexed once it has ended or has waited for `NOTICEABLE`.
+    /// indexed once it has ended or has waited for `MIN_NOTICEABLE_WAIT`.
     fn read_writes(&mut self, history: &History, now: Time) {
         let is_settled =
             |it: &&Operation| it.ended_at.is_some() || it.started_at + MIN_NOTICEABLE_WAIT <= now;

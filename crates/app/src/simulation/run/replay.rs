@@ -2,6 +2,8 @@
 //!
 //! It first predicts the servers' roles, then replays the actions one by one. The caller, which has a clock, decides
 //! how many batches fit into a frame.
+//!
+//! The user's own lab stays open until the recording has loaded.
 
 use super::Run;
 use super::forecast::Forecast;

@@ -213,7 +213,7 @@ fn answer_syscalls(run: &mut ScriptRun, resolve: &dyn Fn(&str) -> Option<String>
 /// The value that `guess` returns for a `redis-cli` call that may change something.
 const MAY_CHANGE_STATE: &str = "";
 
-/// The output of a read-only `redis-cli` call on a fresh server, or `CHANGES` for any other call.
+/// The output of a read-only `redis-cli` call on a fresh server, or `MAY_CHANGE_STATE` for any other call.
 fn guess_output(argv: &[String]) -> &'static str {
     let Ok(options) = parse(argv) else { return "\n" };
     if let Some(cluster) = &options.cluster {

@@ -1,7 +1,7 @@
 //! The `MIGRATE` command, which moves keys to another node.
 //!
 //! The source sends a `RESTORE` for each key and deletes the keys that the target acknowledges. Meanwhile the process
-//! handles nothing else (see `Node::step`), so an unresponsive target makes the source appear to have failed.
+//! handles nothing else (see `Node::handle_input`), so an unresponsive target makes the source appear to have failed.
 //!
 //! In Redis: `migrateCommand` (cluster.c). Spec: commands 4.
 

@@ -3,6 +3,17 @@
 //! Invariant: a subsystem receives only itself and a [`StepContext`], never the node. All code that involves two
 //! subsystems is therefore in this folder, in the event loop or in a command, where the order of their calls is
 //! visible.
+//!
+//! A subsystem reads the others through a small type or trait, and returns a value that this folder passes on. Commands
+//! are not a subsystem, and may use all of them.
+//!
+//! | Subsystem | Reads | Returns |
+//! |---|---|---|
+//! | `cluster` | `DataSide`: offset, data age, keys | `ClusterEffect`: follow a master, become one, drop keys |
+//! | `replication` | Its master's id, the keys | `FromMaster`, `PsyncOutcome`, dropped replicas |
+//! | `persistence` | `InMemory`: keys and replication history | `Restored`, `Disk` |
+//! | `clients` | `ReplicaLinks` | `CloseMode` |
+//! | `migrate` | The keys | `Migrated` |
 
 mod cluster_effects;
 mod connections;

@@ -5,8 +5,8 @@
 //!
 //! ```
 //! use slotlab_common::model::{Config, ContainerIx};
-//! use crate::sim::World;
-//! use crate::sim::history::{Outcome, Survival};
+//! use slotlab_engine::sim::World;
+//! use slotlab_engine::sim::history::{Outcome, Survival};
 //! use slotlab_common::primitives::{Millis, Seed, Time};
 //!
 //! let config = Config { cluster_enabled: true, ..Config::default() };
@@ -23,6 +23,9 @@
 //! Not recorded: the commands with which `redis-cli --cluster` manages a cluster, an application's
 //! handshakes and loads of the slot map, and the requests of an external client that
 //! its node has not read yet.
+//!
+//! Each executed write has an id that travels with the replication stream and with datasets, so that a lost write can
+//! be identified. No simulated program reads that id.
 
 mod connections;
 mod downtime;

@@ -1,5 +1,8 @@
 //! Rehearses a user's shell script on copies of a cluster while clients write: once undisturbed, and then with each
 //! single failure at each step that changes the cluster.
+//!
+//! The undisturbed run keeps a snapshot, with the running script, at each step that `changes` finds. Failures are
+//! injected into clones of those snapshots. A rehearsal ends by restarting each node.
 
 mod audit;
 pub(crate) mod changes;

@@ -7,6 +7,10 @@
 //!
 //! A listing, which is a cluster rebuilt from pasted text, has no data. Its copies get one probe key in each shard to
 //! represent that shard's data, so its losses are counted in shards instead of keys.
+//!
+//! A remedy needs the cluster's keys, so the copies are clones of the present world, which the page runs in short
+//! slices on the session's worker. The first seed continues that world unchanged, so Watch and Apply give exactly the
+//! result of that trial. A listing gets no trials if simulating it would require a guess (`outage::next_step`).
 
 mod candidates;
 mod commands;

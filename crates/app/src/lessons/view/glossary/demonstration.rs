@@ -34,7 +34,7 @@ pub(crate) enum Demonstration {
     QueryMigratingKeys,
 }
 
-/// The key that the tours use. `ABSENT` is a key in the same slot that does not exist.
+/// The key that the tours use. `ABSENT_KEY` is a key in the same slot that does not exist.
 const KEY: &str = "score";
 const ABSENT_KEY: &str = "{score}:old";
 

@@ -25,7 +25,7 @@ pub(crate) fn promoted_at(run: &Run, node: ContainerIx, now: Time) -> Option<Tim
     let (log, entries) = (run.log(), run.index().of(node));
     let end = entries.partition_point(|it| log.get(*it).is_some_and(|it| it.at <= now));
     let latest = entries[..end].iter().rev().take(RECENT_ENTRIES).map(|it| &log[*it]);
-    // A `Life` entry records that the container changed state, for example by stopping or starting.
+    // A `ContainerEvent` entry records that the container changed state, for example by stopping or starting.
     latest
         .take_while(|it| {
             !matches!(

@@ -81,7 +81,7 @@ impl PacketRouter<'_> {
         self.crossing_segments(way).len()
     }
 
-    /// The indexes of the path's segments, out of `FINE`, that cross a wall.
+    /// The indexes of the path's segments, out of `FINE_SEGMENTS`, that cross a wall.
     fn crossing_segments(&self, way: &PacketPath) -> Vec<usize> {
         let points: Vec<Point> =
             (0..=FINE_SEGMENTS).map(|nth| way.at(nth as f64 / FINE_SEGMENTS as f64)).collect();

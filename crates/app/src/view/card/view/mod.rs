@@ -1,5 +1,9 @@
 //! Chooses the card that the side column shows, and adds the common parts: notes, Details and the screen reader
 //! announcement.
+//!
+//! The card is the first of these that exists: a refusal, an open form or list, the tour, the diagnosis, a running
+//! change, and the newest result. The last two are derived from the run at the cursor, so a rewind, a reload and a link
+//! show the same card. In a lesson, the step takes the card's place (`step`).
 
 mod details;
 mod diagnosis;

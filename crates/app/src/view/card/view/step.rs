@@ -1,4 +1,6 @@
 //! Builds the card about the run that accompanies a lesson's step: the current event, or the Details page.
+//!
+//! It withholds whatever would answer the step's question.
 
 use super::source::{Draft, Source};
 use super::{describe, details, diagnosis};
