@@ -71,7 +71,7 @@ pub(crate) fn drive_until(
                 transcript.echo(env, &prompt, line);
                 CliAnswer::Line(line.map(|line| line.to_vec().into()))
             }
-            StepOutcome::Request(Request::ReadBytes { max_bytes }) => {
+            StepOutcome::Request(Request::ReadBytes { max_bytes, .. }) => {
                 let bytes = take(&mut input, max_bytes);
                 // A terminal delivers a whole line and echoes it.
                 transcript.echo(env, "", bytes.map(<[u8]>::trim_ascii_end));

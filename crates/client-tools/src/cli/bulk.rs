@@ -22,7 +22,7 @@ const END_MARKER: &str = "slotlab-end-of-input";
 pub(super) fn read_stdin(tape: &mut ReplayLog) -> Flow<Vec<u8>> {
     let mut input = Vec::new();
     while let CliAnswer::Line(Some(bytes)) =
-        tape.request(Request::ReadBytes { max_bytes: READ_SIZE })?
+        tape.request(Request::ReadBytes { max_bytes: READ_SIZE, is_confirmation: false })?
     {
         input.extend_from_slice(&bytes);
     }

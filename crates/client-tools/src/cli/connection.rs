@@ -3,6 +3,7 @@
 //!
 //! In Redis: `cliConnect`, `cliAuth`, `cliSelect`, `cliSwitchProto`, `cliRefreshPrompt`.
 
+use crate::cli::KnownError;
 use crate::cli::args::Options;
 use crate::cli::io::{CliAnswer, LinkId, Request};
 use crate::cli::replay_log::{Flow, ReplayLog};
@@ -99,6 +100,7 @@ impl CliConnection {
                 tape.print_stderr(
                     tape.reword(&format!("Could not connect to Redis at {host}:{port}: {why}\n")),
                 );
+                tape.mark_last(KnownError::of_connection(port, &why));
             }
             return Ok(false);
         }

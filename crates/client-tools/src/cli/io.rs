@@ -8,6 +8,7 @@
 //! ```
 //! A program has no clock of its own. It only receives `now` when it is started or resumed.
 
+use super::known_error::KnownError;
 use super::note::Note;
 use bytes::Bytes;
 use slotlab_common::primitives::{Argv, Millis, Reply};
@@ -67,6 +68,8 @@ pub enum Request {
     ReadBytes {
         /// The size of the buffer.
         max_bytes: usize,
+        /// Whether the program has asked the user to type `yes` to accept.
+        is_confirmation: bool,
     },
 }
 
@@ -111,6 +114,8 @@ pub struct Output {
     pub bytes: Bytes,
     /// The simulator's notes in order, each with the number of bytes before it.
     pub notes: Vec<(usize, Note)>,
+    /// The error that it reports. Nothing that is simulated, stored or hashed depends on it.
+    pub error: Option<KnownError>,
 }
 
 /// A program's text, or a note.
@@ -125,7 +130,7 @@ pub enum OutputPart {
 impl Output {
     /// Output without notes.
     pub fn new(stream: OutputStream, bytes: Bytes) -> Output {
-        Output { stream, bytes, notes: Vec::new() }
+        Output { stream, bytes, notes: Vec::new(), error: None }
     }
 
     /// Joins texts and notes into one piece.
@@ -137,7 +142,14 @@ impl Output {
                 OutputPart::Note(note) => notes.push((text.len(), note.clone())),
             }
         }
-        Output { stream, bytes: text.into(), notes }
+        Output { stream, bytes: text.into(), notes, error: None }
+    }
+
+    /// Marks the first of these pieces, if there is one, as the report of `error`.
+    pub fn mark_first(pieces: &mut [Output], error: Option<KnownError>) {
+        if let Some(first) = pieces.first_mut() {
+            first.error = first.error.or(error);
+        }
     }
 
     /// Its texts and notes in order. No text is empty.

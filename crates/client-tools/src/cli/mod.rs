@@ -9,6 +9,7 @@ pub mod connection;
 pub mod format;
 pub mod help;
 pub mod io;
+mod known_error;
 mod note;
 pub mod pins;
 pub mod replay_log;
@@ -19,5 +20,6 @@ pub mod state;
 pub use io::{
     CliAnswer, CliEnv, CliStep, LinkId, Output, OutputPart, OutputStream, Request, StepOutcome,
 };
+pub use known_error::{CONNECTION_REFUSED, KnownError};
 pub use note::Note;
 pub use session::CliSession;

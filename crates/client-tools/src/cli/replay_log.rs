@@ -11,6 +11,7 @@
 //! a procedure is split into phases that each end with [`ReplayLog::start_phase`].
 
 use crate::cli::io::{CliAnswer, CliStep, LinkId, Output, OutputStream, Request, StepOutcome};
+use crate::cli::known_error::KnownError;
 use crate::cli::pins::CreatePins;
 use bytes::Bytes;
 use slotlab_common::model::profile::{Profile, Section};
@@ -183,6 +184,12 @@ impl ReplayLog {
         if self.print_count > self.delivered_prints {
             self.delivered_prints = self.print_count;
             self.pending_output.push(Output::new(stream, text.into()));
+        }
+    }
+    /// Marks what was just printed as the report of `error`. While prints are replayed, no output is pending.
+    pub(crate) fn mark_last(&mut self, error: Option<KnownError>) {
+        if let Some(last) = self.pending_output.last_mut() {
+            last.error = error;
         }
     }
     /// Prints to standard output.

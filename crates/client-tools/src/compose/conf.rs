@@ -14,9 +14,11 @@ use super::diagnostic::FilePlace;
 use super::diagnostic_code::DiagnosticCode;
 use super::diagnostics::Diagnostics;
 use super::image::ServerVersion;
+use crate::cli::KnownError;
 use slotlab_common::model::Config;
 use slotlab_common::model::config::{ConfigError, directive};
 use slotlab_common::model::profile::{Profile, Section};
+use slotlab_common::model::spec::Server;
 use slotlab_common::primitives::order::Gather;
 use slotlab_common::primitives::quote;
 use std::collections::{BTreeMap, BTreeSet};
@@ -64,6 +66,8 @@ pub(super) struct LoadedConfig {
     depth: usize,
 }
 
+/// The beginning of the error for a configuration file that is missing.
+const CANNOT_OPEN: &str = "Fatal error, can't open config file";
 /// The limit on the bytes of directives, excluding comments. The stock `redis.conf` has 2 KiB of them. It also limits
 /// the number of lines of a generated file.
 const MAX_DIRECTIVE_BYTES: usize = 32 << 10;
@@ -366,7 +370,21 @@ impl LoadedConfig {
 
 /// The error that a server prints when it cannot open its configuration file.
 pub(super) fn cannot_read(path: &str) -> String {
-    format!("Fatal error, can't open config file '{path}': No such file or directory\n")
+    format!("{CANNOT_OPEN} '{path}': No such file or directory\n")
+}
+
+impl KnownError {
+    /// The error in a server's configuration that keeps it from starting.
+    ///
+    /// This reads back the messages that this module writes: a spec is a stored format, and keeps only their text.
+    pub fn of_config(server: &Server) -> Option<KnownError> {
+        let message = server.config_error.as_ref().or(server.startup_error.as_ref())?;
+        if message.starts_with(CANNOT_OPEN) {
+            return Some(KnownError::MissingConfig);
+        }
+        let mut rejected = message.lines().filter_map(|it| it.strip_prefix(">>> '"));
+        rejected.any(|it| it.contains(" #")).then_some(KnownError::CommentAfterDirective)
+    }
 }
 
 /// Flags as lines: `--port 7001 --save ""` is `port "7001"` and `save ""`. What follows a name is its

@@ -4,6 +4,7 @@
 //! In Redis: `clusterManagerLoadInfoFromNode`, `clusterManagerNodeLoadInfo`,
 //! `clusterManagerNodeIsCluster`, `clusterManagerNodeIsEmpty`.
 
+use crate::cli::KnownError;
 use crate::cli::args::atoi;
 use crate::cli::io::LinkId;
 use crate::cli::pins::OTHER_NODES;
@@ -49,12 +50,15 @@ pub fn load_new_node(shell: &mut ManagerIo, node: ManagedNode, why_not: &str) ->
 }
 
 fn require_cluster_node(shell: &mut ManagerIo, node: &ManagedNode) -> Flow<()> {
-    let why = match shell.call_for_text(node, "INFO")? {
+    let (why, known) = match shell.call_for_text(node, "INFO")? {
         Ok(info) if info_number(&info, "cluster_enabled").unwrap_or(0) != 0 => return Ok(()),
-        Err(Some(error)) => error,
-        Ok(_) | Err(None) => "is not configured as a cluster node.".to_owned(),
+        Err(Some(error)) => (error, None),
+        Ok(_) | Err(None) => {
+            ("is not configured as a cluster node.".to_owned(), Some(KnownError::ClusterDisabled))
+        }
     };
     shell.error(format!("[ERR] Node {} {why}\n", node.address()));
+    shell.replay_log.mark_last(known);
     shell.exit(1)
 }
 

@@ -25,7 +25,7 @@ impl Stdin {
     pub fn ask(&mut self, shell: &mut ManagerIo, question: &str, most: usize) -> Flow<String> {
         loop {
             shell.plain(question);
-            if let Some(mut line) = read(shell, most)?.map(Vec::from) {
+            if let Some(mut line) = read(shell, most, false)?.map(Vec::from) {
                 // The last byte, usually the newline, is overwritten by C's string terminator.
                 if line.pop() != Some(b'\n') {
                     self.skip_line(shell)?;
@@ -43,7 +43,7 @@ impl Stdin {
                 return Ok(());
             }
             self.buffer.clear();
-            match read(shell, STDIO_BUFFER)? {
+            match read(shell, STDIO_BUFFER, false)? {
                 Some(bytes) => self.buffer.extend_from_slice(&bytes),
                 None => return Ok(()),
             }
@@ -54,17 +54,22 @@ impl Stdin {
 /// Whether the answer to a question starts with `yes`.
 pub fn is_yes(shell: &mut ManagerIo, question: &str) -> Flow<bool> {
     shell.plain(question);
-    // The fourth byte is read but not looked at.
-    Ok(read(shell, 4)?.is_some_and(|bytes| bytes.starts_with(b"yes")))
+    read_yes(shell, false)
 }
 
 /// As [`is_yes`], with the suffix `(type 'yes' to accept):`.
 pub fn confirm(shell: &mut ManagerIo, question: &str) -> Flow<bool> {
-    is_yes(shell, &format!("{question} (type 'yes' to accept): "))
+    shell.plain(&format!("{question} (type 'yes' to accept): "));
+    read_yes(shell, true)
 }
 
-fn read(shell: &mut ManagerIo, max_bytes: usize) -> Flow<Option<Bytes>> {
-    match shell.replay_log.request(Request::ReadBytes { max_bytes })? {
+fn read_yes(shell: &mut ManagerIo, is_confirmation: bool) -> Flow<bool> {
+    // The fourth byte is read but not looked at.
+    Ok(read(shell, 4, is_confirmation)?.is_some_and(|bytes| bytes.starts_with(b"yes")))
+}
+
+fn read(shell: &mut ManagerIo, max_bytes: usize, is_confirmation: bool) -> Flow<Option<Bytes>> {
+    match shell.replay_log.request(Request::ReadBytes { max_bytes, is_confirmation })? {
         CliAnswer::Line(bytes) => Ok(bytes.filter(|bytes| !bytes.is_empty())),
         _ => Ok(None),
     }

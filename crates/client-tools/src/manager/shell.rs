@@ -5,6 +5,7 @@
 //!
 //! In Redis: `clusterManagerNodeConnect`, `clusterManagerCheckRedisReply`, `clusterManagerLog`.
 
+use crate::cli::KnownError;
 use crate::cli::args::Options;
 use crate::cli::io::{CliAnswer, Request};
 use crate::cli::replay_log::{Flow, ReplayLog, Stop};
@@ -129,6 +130,7 @@ impl ManagerIo<'_> {
                 self.replay_log
                     .reword(&format!("Could not connect to Redis at {}: {why}\n", node.address())),
             );
+            self.replay_log.mark_last(KnownError::of_connection(node.port, &why));
             return Ok(false);
         }
         let options = Arc::clone(&self.job.options);

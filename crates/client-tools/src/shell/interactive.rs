@@ -5,6 +5,9 @@ use super::session::is_incomplete;
 use crate::cli::Note;
 use crate::shell::replay_log::ShellFlow;
 
+/// The prompt for the next line of an incomplete command, which bash calls `PS2`.
+const CONTINUATION_PROMPT: &str = "> ";
+
 /// Programs that the caller runs in a terminal. In a container's script, the shell handles them itself.
 const CALLER_PROGRAMS: [&str; 22] = [
     "redis-cli",
@@ -95,7 +98,9 @@ impl Shell<'_> {
                 ))?;
                 while is_incomplete(text.strip_suffix('\n').unwrap_or(&text)) {
                     shell.charge_steps(1 + text.len() / 256)?;
-                    text += &shell.typed_line(super::CONTINUATION_PROMPT)?;
+                    text += &shell
+                        .typed_line(CONTINUATION_PROMPT)
+                        .inspect_err(|_| shell.replay_log.call.continues_command = true)?;
                 }
                 shell.eval(&text).map(|()| !text.is_empty())
             })

@@ -62,9 +62,6 @@ use state::ShellState;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// The prompt for the next line of an incomplete command, which bash calls `PS2`.
-pub const CONTINUATION_PROMPT: &str = "> ";
-
 /// The reason why a script stopped running.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Pause {

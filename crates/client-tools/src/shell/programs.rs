@@ -182,6 +182,7 @@ impl Shell<'_> {
                 variables: self.state.environment(),
                 background: self.state.background,
                 folder: self.state.folder.clone(),
+                continues_command: false,
             };
         })?;
         self.state.status = 0;

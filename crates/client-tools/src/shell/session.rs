@@ -40,6 +40,8 @@ pub struct ProgramCall {
     pub folder: String,
     /// Whether it was started with `&`.
     pub background: bool,
+    /// Whether it reads the next line of an incomplete command.
+    pub continues_command: bool,
 }
 
 impl ShellSession {

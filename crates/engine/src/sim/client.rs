@@ -21,6 +21,7 @@ use application::keys::KeyWriters;
 use application::traffic::RunningTraffic;
 use external::ExternalClient;
 use program::ClientProgram;
+use slotlab_client_tools::cli::CONNECTION_REFUSED;
 use slotlab_common::model::action::Place;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::model::stream::ClientData;
@@ -272,7 +273,7 @@ impl World {
         match self.resolve(place, host) {
             Some(ip) => Ok(SocketAddrV4::new(ip, port)),
             // No simulated server listens on IPv6.
-            None if host.parse::<Ipv6Addr>().is_ok() => Err("Connection refused"),
+            None if host.parse::<Ipv6Addr>().is_ok() => Err(CONNECTION_REFUSED),
             None => Err(UNKNOWN_HOST),
         }
     }

@@ -3,6 +3,7 @@
 
 use super::World;
 use super::entry::{ContainerEvent, Entry, EntryKind, EntrySource};
+use slotlab_client_tools::cli::KnownError;
 use slotlab_common::model::action::Place;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Time;
@@ -23,11 +24,16 @@ pub(in crate::sim) struct ContainerRecord {
     pub(in crate::sim) start_failure: Option<ContainerEvent>,
     /// Whether older output was dropped.
     pub(in crate::sim) is_truncated: bool,
+    /// Why its server refused its last start, or the last error that its client program has reported.
+    error: Option<KnownError>,
     output: Vec<Arc<Vec<Entry>>>,
 }
 
 impl ContainerRecord {
     fn push(&mut self, entry: &Entry) {
+        if let EntryKind::Output(output) = &entry.kind {
+            self.error = output.error.or(self.error);
+        }
         if self.output.last().is_none_or(|chunk| chunk.len() == CHUNK_ENTRIES) {
             self.output.push(Arc::default());
         }
@@ -65,6 +71,24 @@ impl World {
     /// What `docker logs` shows of a container, by line.
     pub fn container_output(&self, ix: ContainerIx) -> Vec<(Time, String)> {
         self.runtime(ix).record.lines()
+    }
+
+    /// The latest error that each of these containers reports in its output.
+    pub fn logged_errors(&self, of: &[ContainerIx]) -> impl Iterator<Item = KnownError> {
+        of.iter().filter_map(|ix| self.containers.get(usize::from(ix.0))?.record.error)
+    }
+
+    /// Records why a server does not start, or that it does.
+    pub(in crate::sim) fn record_start_error(
+        &mut self,
+        ix: ContainerIx,
+        error: Option<KnownError>,
+    ) {
+        let parent = self.spec.container(ix).and_then(|own| own.parent);
+        // A server that starts says nothing about the others in its container.
+        if error.is_some() || parent.is_none() {
+            Arc::make_mut(&mut self.runtime_mut(parent.unwrap_or(ix)).record).error = error;
+        }
     }
 
     /// Updates the affected container's record from a log entry.

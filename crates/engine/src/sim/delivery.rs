@@ -12,6 +12,7 @@ use super::ids::{EntryId, PacketId, Pid};
 use super::packet::{Packet, Payload};
 use super::runtime::Mode;
 use crate::node::io::{ConnId, Input};
+use slotlab_client_tools::cli::CONNECTION_REFUSED;
 use slotlab_common::model::spec::RandomDelay;
 use slotlab_common::model::stream::ClientData;
 use slotlab_common::primitives::Time;
@@ -119,7 +120,7 @@ impl World {
             Payload::Reset
                 if self.connections.get(to).is_some_and(|c| c.phase == Phase::Opening) =>
             {
-                self.connect_failed(to, "Connection refused", trace);
+                self.connect_failed(to, CONNECTION_REFUSED, trace);
             }
             payload => self.deliver_to_endpoint(to, payload, trace),
         }

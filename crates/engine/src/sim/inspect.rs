@@ -9,7 +9,6 @@ use super::ids::ClientId;
 use super::runtime::{Mode, RuntimeState};
 use crate::node::Node;
 use slotlab_client_tools::cli::io::Request;
-use slotlab_client_tools::shell::CONTINUATION_PROMPT;
 use slotlab_common::model::action::{Place, Rule};
 use slotlab_common::model::spec::{ContainerIx, Latency};
 use slotlab_common::model::{Message, NodeLine, Spec};
@@ -38,6 +37,17 @@ pub enum ContainerState {
     Exited(i32),
 }
 
+/// The kind of input that a client waits for.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum AwaitedInput {
+    /// A command of `redis-cli`, or the rest of a shell's command.
+    Command,
+    /// The `yes` that accepts what `redis-cli --cluster` proposes.
+    Confirmation,
+    /// Any other input, such as the answer to a question.
+    Answer,
+}
+
 /// The state of a client, as returned by [`World::clients`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct ClientView<'a> {
@@ -51,9 +61,8 @@ pub struct ClientView<'a> {
     /// The prompt, if the client is waiting for input. It is empty if the client has already
     /// printed its question.
     pub prompt: Option<&'a str>,
-    /// Whether the input that it waits for is a command of `redis-cli` or the rest of a shell's
-    /// command, as opposed to the answer to a question.
-    pub awaits_command: bool,
+    /// The kind of input that it waits for, if any.
+    pub awaits: Option<AwaitedInput>,
     /// Whether the client is waiting for pushed messages, as after `SUBSCRIBE`.
     pub is_listening: bool,
     /// Whether the client writes continuously, as an [`Application`](super::Application) does.
@@ -214,7 +223,7 @@ impl World {
                 place: client.place,
                 is_program: matches!(client.kind, ClientKind::Program(_) | ClientKind::Script(_)),
                 prompt: None,
-                awaits_command: false,
+                awaits: None,
                 is_listening: false,
                 is_writing: false,
                 is_disconnected: false,
@@ -227,11 +236,9 @@ impl World {
                     is_writing: !it.is_finished(),
                     ..view
                 }),
-                ClientKind::Script(job) => ClientView {
-                    prompt: job.prompt(),
-                    awaits_command: job.prompt() == Some(CONTINUATION_PROMPT),
-                    ..view
-                },
+                ClientKind::Script(job) => {
+                    ClientView { prompt: job.prompt(), awaits: job.awaited_input(), ..view }
+                }
                 ClientKind::Program(program) => ClientView {
                     prompt: match &program.pending_request {
                         Some(Request::ReadLine { prompt }) => Some(prompt.as_str()),
@@ -239,7 +246,7 @@ impl World {
                         Some(Request::ReadBytes { .. }) => Some(""),
                         _ => None,
                     },
-                    awaits_command: program.awaits_command(),
+                    awaits: program.awaited_input(),
                     is_listening: matches!(program.pending_request, Some(Request::Listen { .. })),
                     is_disconnected: program.is_disconnected(),
                     address: program.address(),

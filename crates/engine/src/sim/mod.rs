@@ -79,7 +79,7 @@ pub use slotlab_common::model::action::{Action, ClockChange, Place, PlaceSet, Ru
 pub use slotlab_common::model::refusal::Refusal;
 pub use workload::{Application, Load, Report, Write, WriteOutcome};
 
-pub use inspect::{ClientView, ContainerState};
+pub use inspect::{AwaitedInput, ClientView, ContainerState};
 
 use crate::node::cluster::LoadedConf;
 use crate::node::io::Outbox;

@@ -15,6 +15,7 @@ use crate::node::io::Port;
 use crate::node::journal::Journal;
 use crate::node::log::{Level, Line, LogFilter, LogWriter, ServerLog};
 use crate::node::persistence::Disk;
+use slotlab_client_tools::cli::KnownError;
 use slotlab_common::model::action::Place;
 use slotlab_common::model::spec::{ContainerIx, Program, Server};
 use slotlab_common::model::topology::for_node;
@@ -39,20 +40,13 @@ impl World {
         }
         let mut journal =
             ServerLog { filter: LogFilter::new(&server.config), ..ServerLog::default() };
-        if let Err(text) = self.begin_to_serve(ix, &server, &mut journal) {
-            let fact = EntryKind::Server(ServerEvent::Refused { text });
-            let entry = self.log_entry(EntrySource::Container(ix), fact, &mut Trace::of(None, log));
-            for line in journal.lines {
-                self.log_entry(
-                    EntrySource::Container(ix),
-                    EntryKind::Logged(line),
-                    &mut Trace::of(None, log),
-                );
-            }
-            // A configuration file that includes itself endlessly overflows the stack, so the server crashes without a
-            // message.
-            let code = if server.config_error.as_deref() == Some("") { 139 } else { 1 };
-            return self.process_ended(pid, code, Some(entry), log);
+        let began = self.begin_to_serve(ix, &server, &mut journal);
+        let is_locked =
+            began.is_err() && server.config_error.is_none() && self.is_conf_locked(ix, &server);
+        let locked = is_locked.then_some(KnownError::SharedConfigFile);
+        self.record_start_error(ix, KnownError::of_config(&server).or(locked));
+        if let Err(text) = began {
+            return self.refuse_start(pid, &server, text, journal, log);
         }
         self.log_container_event(ix, ContainerEvent::Ready, &mut Trace::of(None, log));
         for socket in self.sockets(ix, &server) {
@@ -83,6 +77,27 @@ impl World {
         self.finish_round(pid, &mut Trace::of(None, log));
         self.schedule_link_restore(ix);
         self.event_queue.add(starts_until.max(self.now + Millis(1)), Event::Cron(pid));
+    }
+
+    /// Logs why a server cannot start, and ends its process.
+    fn refuse_start(
+        &mut self,
+        pid: Pid,
+        server: &Server,
+        text: String,
+        journal: ServerLog,
+        log: &mut dyn Log,
+    ) {
+        let source = EntrySource::Container(pid.ix);
+        let fact = EntryKind::Server(ServerEvent::Refused { text });
+        let entry = self.log_entry(source, fact, &mut Trace::of(None, log));
+        for line in journal.lines {
+            self.log_entry(source, EntryKind::Logged(line), &mut Trace::of(None, log));
+        }
+        // A configuration file that includes itself endlessly overflows the stack, so the server crashes without a
+        // message.
+        let code = if server.config_error.as_deref() == Some("") { 139 } else { 1 };
+        self.process_ended(pid, code, Some(entry), log);
     }
 
     /// Returns a starting server's files, and its parsed `nodes.conf` if that is already available. While the server
@@ -159,20 +174,11 @@ impl World {
     /// Checks that no other process has locked the same `nodes.conf` or bound the same port. The error has the lines to
     /// log.
     fn check_can_serve(&self, ix: ContainerIx, server: &Server) -> Result<(), Vec<String>> {
-        for (n, runtime) in self.containers.iter().enumerate() {
-            let other = self.server(ContainerIx(n as u16));
-            let shares = |o: &Server| {
-                o.disk == server.disk
-                    && o.config.cluster_config_file == server.config.cluster_config_file
-            };
-            let locked = server.config.cluster_enabled && other.is_some_and(shares);
-            if n != usize::from(ix.0) && matches!(runtime.state, RuntimeState::Serving(_)) && locked
-            {
-                let file = &server.config.cluster_config_file;
-                return Err(vec![format!(
-                    "Sorry, the cluster configuration file {file} is already used by a different Redis Cluster node. Please make sure that different nodes use different cluster configuration files."
-                )]);
-            }
+        if self.is_conf_locked(ix, server) {
+            let file = &server.config.cluster_config_file;
+            return Err(vec![format!(
+                "Sorry, the cluster configuration file {file} is already used by a different Redis Cluster node. Please make sure that different nodes use different cluster configuration files."
+            )]);
         }
         for ((_, _, ip, port), kind) in self.sockets(ix, server) {
             let here = self.namespace_ref(Place::Container(ix));
@@ -188,6 +194,20 @@ impl World {
             ]);
         }
         Ok(())
+    }
+
+    /// Whether another running server has the same `nodes.conf`.
+    fn is_conf_locked(&self, ix: ContainerIx, server: &Server) -> bool {
+        let shares = |other: &Server| {
+            other.disk == server.disk
+                && other.config.cluster_config_file == server.config.cluster_config_file
+        };
+        let mut others = self.container_ixs().filter(|other| *other != ix);
+        server.config.cluster_enabled
+            && others.any(|other| {
+                matches!(self.runtime(other).state, RuntimeState::Serving(_))
+                    && self.server(other).is_some_and(shares)
+            })
     }
 
     /// The sockets that a server listens on.

@@ -95,6 +95,11 @@ fn stays_in_slot(db: &Db<'_>, pattern: &[u8], key: &[u8]) -> bool {
     db.rules.sort_patterns_in_slot && (pattern == b"#" || has_tag && slot(fixed) == slot(key))
 }
 
+/// The beginning of the error for a `BY` or `GET` pattern that may name keys in other slots. Its end varies by version.
+pub fn denied_in_cluster(option: &str) -> String {
+    format!("ERR {option} option of SORT denied in Cluster mode")
+}
+
 /// Refuses a pattern that forms keys if they may be in another slot, or if the user may not read all keys.
 fn check_pattern(
     db: &Db<'_>,
@@ -103,7 +108,7 @@ fn check_pattern(
     in_slot: bool,
 ) -> Result<(), CommandError> {
     if db.in_cluster && names_keys && !in_slot {
-        Err(CommandError::text(format!("ERR {option} option of SORT denied in Cluster mode.")))
+        Err(CommandError::text(denied_in_cluster(option) + "."))
     } else if names_keys && !db.may_read_all_keys {
         let why = "denied due to insufficient ACL permissions.";
         Err(CommandError::text(format!("ERR {option} option of SORT {why}")))

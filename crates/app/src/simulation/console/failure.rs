@@ -18,46 +18,6 @@ pub(crate) enum Failure<'a> {
     Rejected(Option<&'a str>),
 }
 
-/// An error in a line of output. The line may come from a log or a file, which keep only text.
-/// If there are several, the first in this order is explained.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub(crate) enum PrintedError {
-    /// A server has rejected a line of its configuration that ends in a comment.
-    CommentAfterDirective,
-    MissingConfig,
-    ClusterDisabled,
-    SharedConfigFile,
-    SortPattern,
-    ScriptKeys,
-    /// A connection to this port was refused.
-    Refused(u16),
-}
-
-/// Redis gives these errors no code of their own, so each is identified by a part of its text.
-const ERRORS: [(&str, PrintedError); 6] = [
-    ("can't open config file", PrintedError::MissingConfig),
-    ("This instance has cluster support disabled", PrintedError::ClusterDisabled),
-    ("is not configured as a cluster node", PrintedError::ClusterDisabled),
-    ("is already used by a different", PrintedError::SharedConfigFile),
-    ("denied in Cluster mode", PrintedError::SortPattern),
-    ("Script attempted to access a non local key", PrintedError::ScriptKeys),
-];
-
-impl PrintedError {
-    pub(crate) fn parse(line: &str) -> Option<PrintedError> {
-        if line.starts_with(">>> '") && line.contains(" #") {
-            return Some(PrintedError::CommentAfterDirective);
-        }
-        if let Some((_, error)) = ERRORS.into_iter().find(|it| line.contains(it.0)) {
-            return Some(error);
-        }
-        let target = line
-            .strip_prefix("Could not connect to Redis at ")?
-            .strip_suffix(": Connection refused")?;
-        target.rsplit_once(':')?.1.parse().ok().map(PrintedError::Refused)
-    }
-}
-
 /// The number of the first operation that began after this entry.
 pub(crate) fn first_operation_after(history: &History, entry: EntryId) -> u64 {
     let (mut first, mut end) = (0, history.end());

@@ -10,7 +10,9 @@ use super::terminal::{Foreground, Terminal, announces_container_name, command, i
 use crate::simulation::run::Run;
 use slotlab_common::model::action::ScriptMode;
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_engine::sim::{Action, ActionResult, ClientId, Entry, EntryId, EntryKind, Place};
+use slotlab_engine::sim::{
+    Action, ActionResult, AwaitedInput, ClientId, Entry, EntryId, EntryKind, Place,
+};
 
 /// The effect of an action on the console's foreground program.
 pub(crate) enum ForegroundChange {
@@ -63,7 +65,11 @@ impl Run {
     }
     /// Whether a terminal waits for a command, not for the answer to a question.
     pub(crate) fn is_at_command(&self, client: ClientId) -> bool {
-        self.world().clients().any(|view| view.id == client && view.awaits_command)
+        self.awaits(client, AwaitedInput::Command)
+    }
+    /// Whether a terminal waits for this kind of input.
+    pub(crate) fn awaits(&self, client: ClientId, input: AwaitedInput) -> bool {
+        self.world().clients().any(|view| view.id == client && view.awaits == Some(input))
     }
 
     /// The place and the arguments for starting a new `redis-cli` for a node. If the user has entered a container

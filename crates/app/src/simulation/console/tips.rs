@@ -2,18 +2,18 @@
 //!
 //! A remark depends on the cluster at the time of its reply, so it cannot be found again from a later moment.
 
-use super::failure::PrintedError;
 use super::shell::ShellReply;
 use crate::simulation::explanation::surprise::Surprise;
 use crate::simulation::explanation::{command_before, typed_line};
 use crate::simulation::run::Run;
-use crate::simulation::run::log_index::{DockerOutput, until};
+use crate::simulation::run::log_index::until;
+use slotlab_client_tools::cli::KnownError;
 use slotlab_common::primitives::Time;
 use slotlab_engine::sim::{Entry, EntryId, EntryKind};
 
 /// The number of typed lines whose remarks are kept.
 const MAX_TIPS: usize = 500;
-/// How many of a line's last pieces of output are searched for an error.
+/// How many of a line's last pieces of output are asked for their error.
 const MAX_SEARCHED: usize = 40;
 
 #[derive(Clone, Debug)]
@@ -30,35 +30,22 @@ impl Tip {
     fn of_last_line(run: &Run, (typed, line): (&Entry, &str), has_ended: bool) -> Option<Tip> {
         let log = run.log();
         let entries = until(run.index().terminals(), log.len()).iter().rev().map(|it| &log[*it]);
-        let (mut at, mut printed) = (typed.at, printed_by_shell(run, typed));
+        let (mut at, mut errors) = (typed.at, logged_errors(run, typed));
         for entry in entries.take_while(|it| typed.id < it.id).take(MAX_SEARCHED) {
             let EntryKind::Output(output) = &entry.kind else { continue };
-            let text = String::from_utf8_lossy(&output.bytes);
-            printed.extend(text.lines().rev().take(MAX_SEARCHED).map(str::to_owned));
+            errors.extend(output.error);
             at = at.max(entry.at);
         }
-        let errors: Vec<_> = printed.iter().filter_map(|it| PrintedError::parse(it)).collect();
         let surprise = Surprise::of(run, (typed, line), &errors, has_ended)?;
         Some(Tip { line: line.into(), at, surprise })
     }
 }
 
-/// The last lines that the shell has printed without a program, which may be those of containers' logs.
-fn printed_by_shell(run: &Run, typed: &Entry) -> Vec<String> {
+/// The errors in the containers' logs that the console shows without a program.
+fn logged_errors(run: &Run, typed: &Entry) -> Vec<KnownError> {
     match run.reply(typed) {
-        Some(ShellReply::Text(text)) => {
-            text.lines().rev().take(MAX_SEARCHED).map(str::to_owned).collect()
-        }
-        Some(ShellReply::Logs(logs, filters)) if filters.is_empty() => {
-            let all = run.index().printed().iter().rev();
-            let own = all.filter(|it| {
-                it.position < run.log().len() && logs.containers.contains(&it.container)
-            });
-            let lines = own.filter_map(|it| match &it.output {
-                DockerOutput::Line(text) => Some(text.clone()),
-                DockerOutput::Exited(_) | DockerOutput::Refused(_) => None,
-            });
-            lines.take(MAX_SEARCHED.min(logs.tail.unwrap_or(MAX_SEARCHED))).collect()
+        Some(ShellReply::Logs(logs, filters)) if filters.is_empty() && logs.tail != Some(0) => {
+            run.world().logged_errors(&logs.containers).collect()
         }
         _ => Vec::new(),
     }

@@ -1,10 +1,11 @@
 //! Finds the reason why the last typed line behaved differently than on a single server, or than its tutorial shows.
 
-use crate::simulation::console::failure::{PrintedError, first_operation_after};
+use crate::simulation::console::failure::first_operation_after;
 use crate::simulation::console::shell::address;
 use crate::simulation::console::shell::command::starts_redis_cli;
 use crate::simulation::run::Run;
 use crate::simulation::run::host_access::login_options;
+use slotlab_client_tools::cli::KnownError;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Reply;
 use slotlab_common::primitives::quote::{self, for_shell};
@@ -98,7 +99,7 @@ impl Surprise {
     pub(crate) fn of(
         run: &Run,
         (typed, line): (&Entry, &str),
-        errors: &[PrintedError],
+        errors: &[KnownError],
         has_ended: bool,
     ) -> Option<Surprise> {
         if matches!(typed.kind, EntryKind::Action(Action::Type { .. })) && starts_redis_cli(line) {
@@ -150,15 +151,15 @@ fn punctuation(line: &str) -> Option<Surprise> {
     Some(Surprise::Punctuation { found: found?, corrected })
 }
 
-fn of_error(run: &Run, error: PrintedError) -> Option<Surprise> {
+fn of_error(run: &Run, error: KnownError) -> Option<Surprise> {
     Some(match error {
-        PrintedError::CommentAfterDirective => Surprise::CommentAfterDirective,
-        PrintedError::MissingConfig => Surprise::MissingConfig,
-        PrintedError::ClusterDisabled => Surprise::ClusterDisabled,
-        PrintedError::SharedConfigFile => Surprise::SharedConfigFile,
-        PrintedError::SortPattern => Surprise::SortPattern,
-        PrintedError::ScriptKeys => Surprise::ScriptKeys,
-        PrintedError::Refused(port) => return unused_port(run, port),
+        KnownError::CommentAfterDirective => Surprise::CommentAfterDirective,
+        KnownError::MissingConfig => Surprise::MissingConfig,
+        KnownError::ClusterDisabled => Surprise::ClusterDisabled,
+        KnownError::SharedConfigFile => Surprise::SharedConfigFile,
+        KnownError::SortPattern => Surprise::SortPattern,
+        KnownError::ScriptKeys => Surprise::ScriptKeys,
+        KnownError::Refused(port) => return unused_port(run, port),
     })
 }
 

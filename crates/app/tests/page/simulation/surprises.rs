@@ -200,6 +200,36 @@ fn an_ordinary_reply_gets_no_remark() {
 }
 
 #[test]
+fn text_that_only_looks_like_an_error_gets_no_remark() {
+    for text in [
+        "ERR This instance has cluster support disabled",
+        "Could not connect to Redis at 127.0.0.1:7999: Connection refused",
+        ">>> 'port 7001 # first node'",
+    ] {
+        let (set, write) = (format!("set a \"{text}\""), format!("echo \"{text}\" > a.txt"));
+        let echo = format!("echo \"{text}\" | cat");
+        for lines in [&[&*echo][..], &[&*set, "get a"], &[&*write, "cat a.txt"]] {
+            let mut tab = typed("tutorial-6", lines);
+            assert_has(&tab.view().console.lines.pop().expect("a reply").text(), text);
+            assert_eq!(why(&mut tab), "");
+        }
+    }
+}
+
+#[test]
+fn a_refused_connection_gets_its_remark_in_the_wording_of_valkey_too() {
+    let mut tab = typed("tutorial-6&server=valkey:9.1", &["redis-cli -p 7999 ping"]);
+    assert_has(&screen(&tab), "Could not connect to Valkey at 127.0.0.1:7999");
+    assert_has(&why(&mut tab), "No server in this lab uses that port.");
+}
+
+#[test]
+fn the_log_of_a_server_gets_its_remark_in_a_script_too() {
+    let start = "docker run -d --name one redis:7.0 redis-server /etc/redis.conf";
+    assert_has(&why(&mut typed("empty", &[start, "docker logs one | cat"])), "under Files");
+}
+
+#[test]
 fn the_advised_line_reaches_every_master() {
     let mut tab = typed("tutorial-6", &["set a 1", "set b 2", "set c 3", "flushall"]);
     let advice = why(&mut tab);

@@ -59,6 +59,7 @@ pub(super) use waits::Waits;
 
 pub(crate) use index::command_of;
 pub use index::{find, keys_of};
+pub(crate) use scripting::NON_LOCAL_KEY;
 pub use table::Command;
 
 use crate::node::clients::CommandStatus;

@@ -21,6 +21,10 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use syntax::Statement;
 
+/// The error for a script's key on another node. The reply adds the place in the script.
+pub(crate) const NON_LOCAL_KEY: &str =
+    "ERR Script attempted to access a non local key in a cluster node";
+
 const NOT_SIMULATED: &str = "ERR this Lua script is not simulated: Slotlab runs only redis.call, \
     local, if and return, without arithmetic, loops or functions";
 /// The length of a SHA-1 digest in hex.

@@ -9,16 +9,18 @@ mod start;
 mod stdin;
 
 use super::{ClientEvent, ClientKind};
+use crate::node::commands::NON_LOCAL_KEY;
 use crate::node::io::ConnId;
 use crate::sim::World;
 use crate::sim::entry::{Cause, EntryKind, EntrySource, Log, Trace};
 use crate::sim::event_queue::Event;
 use crate::sim::ids::{ClientId, EntryId};
-use crate::sim::terminal::procedure::ProcedureEnd;
+use crate::sim::terminal::procedure::{ProcedureEnd, errors};
 use crate::sim::workload::Workload;
 use bytes::Bytes;
 use operations::OpenOperations;
 use shell_script::ContainerScript;
+use slotlab_client_tools::cli::KnownError;
 use slotlab_client_tools::cli::io::{
     CliAnswer, CliStep, LinkId, Output, OutputStream, Request, StepOutcome,
 };
@@ -27,6 +29,8 @@ use slotlab_client_tools::manager::Process;
 use slotlab_common::model::action::Place;
 use slotlab_common::model::spec::{ContainerIx, Program};
 use slotlab_common::primitives::{Millis, Reply, Time};
+use slotlab_keyspace::CommandError;
+use slotlab_keyspace::commands::sort::denied_in_cluster;
 use std::collections::{BTreeMap, VecDeque};
 
 /// How long a read takes after the end of input. A real one returns at once, so a program that keeps reading spins; the
@@ -60,11 +64,17 @@ impl ProgramKind {
         }
     }
     fn resume(&mut self, now: Time, answer: CliAnswer) -> CliStep {
-        match self {
+        let error = match &answer {
+            CliAnswer::Reply(reply) => errors(reply).find_map(known_error),
+            _ => None,
+        };
+        let mut step = match self {
             ProgramKind::RedisCli(process) => process.resume(now, answer),
             ProgramKind::Shell(commands) => commands.resume(now, answer),
             ProgramKind::Workload(workload) => workload.resume(now, answer),
-        }
+        };
+        Output::mark_first(&mut step.output, error);
+        step
     }
     fn take_reports(&mut self) -> Vec<EntryKind> {
         match self {
@@ -291,7 +301,7 @@ impl World {
                 CliAnswer::NotWritten("No such file or directory".into())
             }),
             Request::ReadLine { .. } => self.program_mut(client)?.read_line(),
-            Request::ReadBytes { max_bytes } => {
+            Request::ReadBytes { max_bytes, .. } => {
                 let program = self.program_mut(client)?;
                 if program.has_read_eof {
                     let (at, wake_seq) =
@@ -397,7 +407,7 @@ impl World {
         program.stdin.push_back(b'\n');
         let answer = match program.pending_request {
             Some(Request::ReadLine { .. }) => program.read_line(),
-            Some(Request::ReadBytes { max_bytes }) => program.read_bytes(max_bytes),
+            Some(Request::ReadBytes { max_bytes, .. }) => program.read_bytes(max_bytes),
             _ => None,
         };
         if let Some(answer) = answer {
@@ -421,6 +431,17 @@ impl World {
         let output = Output::new(OutputStream::Stdout, Bytes::from_static(b"^C\n"));
         self.log_entry(EntrySource::Client(client), EntryKind::Output(output), trace);
         self.on_program_exit(client, 130, trace);
+    }
+}
+
+/// Redis gives these errors no code of their own, so an error reply is compared with what the command defines.
+fn known_error(error: &str) -> Option<KnownError> {
+    if error == CommandError::ClusterOff.to_string() {
+        Some(KnownError::ClusterDisabled)
+    } else if ["BY", "GET"].iter().any(|option| error.starts_with(&denied_in_cluster(option))) {
+        Some(KnownError::SortPattern)
+    } else {
+        error.starts_with(NON_LOCAL_KEY).then_some(KnownError::ScriptKeys)
     }
 }
 

@@ -46,7 +46,7 @@ impl Child {
             return SyscallResult::Done(code == 0);
         }
         let [out, err] = self.captured;
-        let err = Output { stream: OutputStream::Stderr, bytes: err.into(), notes: self.notes };
+        let err = Output { notes: self.notes, ..Output::new(OutputStream::Stderr, err.into()) };
         SyscallResult::Ended {
             code,
             stdout: String::from_utf8_lossy(&out).into(),

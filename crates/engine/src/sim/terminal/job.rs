@@ -6,12 +6,12 @@ use super::docker::task::DockerTask;
 use super::files::DataFile;
 use super::procedure::ProcedureEnd;
 use super::{Outcome, Spawn};
-use crate::sim::World;
 use crate::sim::client::ClientKind;
 use crate::sim::entry::{Cause, EntryKind, EntrySource, Log, Trace};
 use crate::sim::event_queue::Event;
 use crate::sim::ids::{ClientId, EntryId};
-use slotlab_client_tools::cli::{Note, Output, OutputPart, OutputStream};
+use crate::sim::{AwaitedInput, World};
+use slotlab_client_tools::cli::{KnownError, Note, Output, OutputPart, OutputStream};
 use slotlab_client_tools::shell::{
     Pause, ScriptRun, ShellSession, Syscall, SyscallResult, program,
 };
@@ -40,6 +40,8 @@ pub(in crate::sim) struct ScriptJob {
     pub(super) is_typed: bool,
     pub(super) began: Time,
     waiting: Waiting,
+    /// The error in the result of its last program, which marks the output that it prints next.
+    error: Option<KnownError>,
     /// Counts wake-ups, so that one for an earlier wait is ignored.
     wake_seq: u32,
 }
@@ -59,6 +61,12 @@ impl ScriptJob {
     /// The time at which an enclosing `timeout` command expires.
     fn deadline(&self) -> Option<Time> {
         Some(Time(self.began.0.saturating_add(self.run.observation().deadline_us?)))
+    }
+
+    /// What the script itself waits for on a terminal.
+    pub(in crate::sim) fn awaited_input(&self) -> Option<AwaitedInput> {
+        let is_command = self.run.call().continues_command;
+        self.prompt().map(|_| if is_command { AwaitedInput::Command } else { AwaitedInput::Answer })
     }
 
     /// The prompt, if the script itself is waiting for a line of input.
@@ -156,6 +164,7 @@ impl World {
             tty: spawn.tty,
             is_typed,
             waiting: Waiting::Nothing,
+            error: None,
             began: self.now,
             wake_seq: 0,
         };
@@ -180,7 +189,9 @@ impl World {
                 job.run.answer(answer);
             }
             let pause = job.run.resume();
-            for output in job.run.take_printed() {
+            let mut printed = job.run.take_printed();
+            Output::mark_first(&mut printed, job.error.take());
+            for output in printed {
                 self.report_output(client, output, trace);
             }
             self.observe_script(client);
@@ -283,6 +294,10 @@ impl World {
                 self.wait(client, Waiting::Timer(result), PROCESS_TIME)
             }
             Outcome::Ended(result) => return Some(result),
+            Outcome::Reported(result, error) => {
+                self.job_mut(client)?.error = Some(error);
+                return self.take_outcome(client, Outcome::Ended(result), trace);
+            }
             Outcome::Prompt(prompt) => {
                 self.end_procedure(client, ProcedureEnd::WaitsForInput);
                 self.job_mut(client)?.waiting = Waiting::Line(prompt);
@@ -348,7 +363,7 @@ impl World {
             }
             Waiting::Task(task) => {
                 let outcome = self.poll_task(*task, trace.log);
-                if matches!(outcome, Outcome::Ended(_)) {
+                if matches!(outcome, Outcome::Ended(_) | Outcome::Reported(..)) {
                     self.refresh_data_files(client);
                 }
                 self.take_outcome(client, outcome, trace)
@@ -377,13 +392,16 @@ impl World {
             self.log_entry(EntrySource::Client(client), EntryKind::Output(output), trace);
             return;
         };
-        let Some(ScriptJob { waiting: Waiting::Child(child), .. }) = self.job_mut(parent) else {
+        let Some(ScriptJob { waiting: Waiting::Child(child), error, .. }) = self.job_mut(parent)
+        else {
             return;
         };
         let stream = usize::from(output.stream == OutputStream::Stderr);
         if child.shown[stream] {
             self.report_output(parent, output, trace);
         } else {
+            // A pipe passes standard output on, whereas captured errors are usually discarded.
+            *error = error.or(output.error.filter(|_| output.stream == OutputStream::Stdout));
             child.capture(output);
         }
     }

@@ -27,7 +27,7 @@ pub(in crate::sim) use job::ScriptJob;
 
 use crate::sim::history::paged::Paged;
 use docker::task::DockerTask;
-use slotlab_client_tools::cli::{Note, OutputPart};
+use slotlab_client_tools::cli::{KnownError, Note, OutputPart};
 use slotlab_client_tools::compose::Caller;
 use slotlab_client_tools::shell::{ShellSession, SyscallResult};
 use slotlab_common::model::action::Place;
@@ -96,6 +96,8 @@ pub(in crate::sim) struct Spawn {
 /// The result of calling a program: it has finished, or the script must wait for something.
 enum Outcome {
     Ended(SyscallResult),
+    /// It has finished, and its output reports this error.
+    Reported(SyscallResult, KnownError),
     Spawn(Spawn),
     Task(DockerTask),
     /// It waits for a line at this prompt.
@@ -131,6 +133,14 @@ impl From<Failure> for Outcome {
 impl Outcome {
     fn with_output(text: &str) -> Outcome {
         Outcome::Ended(SyscallResult::success(text))
+    }
+
+    /// Marks the output of a finished program as the report of `error`.
+    fn reporting(self, error: Option<KnownError>) -> Outcome {
+        match (self, error) {
+            (Outcome::Ended(result), Some(error)) => Outcome::Reported(result, error),
+            (outcome, _) => outcome,
+        }
     }
 
     /// A successful result that only shows a note.

@@ -87,7 +87,7 @@ fn last_part(parts: &[OutputPart]) -> Option<OutputPart> {
 }
 
 /// The errors in a reply, also among the results of a transaction.
-fn errors(reply: &Reply) -> impl Iterator<Item = &str> {
+pub(in crate::sim) fn errors(reply: &Reply) -> impl Iterator<Item = &str> {
     let all = match reply {
         Reply::Array(items) => &items[..],
         _ => slice::from_ref(reply),

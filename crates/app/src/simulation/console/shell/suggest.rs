@@ -3,20 +3,23 @@
 //! Suggestions depend only on what was typed and on which nodes are running. They are never run automatically.
 
 use super::availability::connected_server;
+use super::command::{ConsoleCommand, of_words};
 use super::{address, availability};
 use crate::simulation::console::failure::first_command;
 use crate::simulation::console::terminal::{Foreground, announces_container_name, command};
 use crate::simulation::run::Run;
 use crate::simulation::run::forecast::FutureRole;
 use crate::simulation::run::log_index::until;
+use slotlab_client_tools::cli::args;
 use slotlab_client_tools::cli::io::OutputStream;
+use slotlab_client_tools::compose::pipelines;
 use slotlab_common::model::spec::{ContainerIx, Program};
 use slotlab_common::primitives::quote::for_shell;
 use slotlab_common::primitives::{Slot, Time};
 use slotlab_engine::sim::availability::{NoReplyReason, SlotStatus};
 use slotlab_engine::sim::client::UNKNOWN_HOST;
 use slotlab_engine::sim::history::{Operation, Outcome, Response};
-use slotlab_engine::sim::{Action, ClientId, ContainerState, EntryKind, EntrySource, Place};
+use slotlab_engine::sim::{Action, AwaitedInput, ClientId, ContainerState, EntryKind, Place};
 
 /// A suggestion for the empty prompt.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -60,7 +63,7 @@ pub fn suggestion(run: &Run, front: Foreground, follow: bool) -> Option<Suggesti
             on.or_else(|| next_command(run).map(Suggestion::Line))
         }
         Foreground::Cli(client) => {
-            if awaits_confirmation(run, client) {
+            if run.awaits(client, AwaitedInput::Confirmation) {
                 Some(Suggestion::Line("yes".to_owned()))
             } else {
                 suggest_fallback(
@@ -91,19 +94,6 @@ pub fn suggestion(run: &Run, front: Foreground, follow: bool) -> Option<Suggesti
 fn may_type(run: &Run, front: Foreground) -> bool {
     let Foreground::Cli(client) = front else { return true };
     run.is_at_command(client)
-}
-
-/// Whether a program is waiting for the user to confirm with "yes".
-fn awaits_confirmation(run: &Run, client: ClientId) -> bool {
-    let log = run.log();
-    let last = until(run.index().terminals(), log.len()).last().map(|&place| &log[place]);
-    last.is_some_and(|entry| match &entry.kind {
-        EntryKind::Output(output) => {
-            entry.source == EntrySource::Client(client)
-                && output.bytes.ends_with(b"(type 'yes' to accept): ")
-        }
-        _ => false,
-    })
 }
 
 /// The default server for the console: the first that answers, or else the first.
@@ -292,17 +282,28 @@ pub fn fix(run: &Run) -> Option<String> {
     let address = address::cluster_addresses(world.spec()).into_iter().nth(place)?;
     let log = run.log();
     let last = until(run.index().typed(), log.len()).last().map(|&place| &log[place].kind);
-    let action = match last {
-        // If `fix` refuses, its own output explains why and what forcing it would cost.
-        Some(EntryKind::Action(Action::Shell { line, .. })) if line.contains("--cluster fix") => {
-            return None;
+    let has_run = |name| match last {
+        Some(EntryKind::Action(Action::Shell { line, at })) => {
+            runs_cluster_command(run, line, *at, name)
         }
-        Some(EntryKind::Action(Action::Shell { line, .. })) if line.contains("--cluster check") => {
-            "fix"
-        }
-        _ => "check",
+        _ => false,
     };
+    // If `fix` refuses, its own output explains why and what forcing it would cost.
+    if has_run("fix") {
+        return None;
+    }
+    let action = if has_run("check") { "fix" } else { "check" };
     Some(format!("redis-cli --cluster {action} {address}"))
+}
+
+/// Whether one of the commands of a shell line is `redis-cli --cluster NAME`.
+fn runs_cluster_command(run: &Run, line: &str, at: Place, name: &str) -> bool {
+    pipelines(line).iter().flatten().any(|words| {
+        let ConsoleCommand::Cli { argv, .. } = of_words(words, run.world().spec(), at) else {
+            return false;
+        };
+        args::parse(&argv).is_ok_and(|options| options.cluster.is_some_and(|it| it.name == name))
+    })
 }
 
 /// The next command to try: a first SET, and then a GET of the key that was written.

@@ -241,7 +241,7 @@ impl Run<'_, '_> {
             Route::DownForWrites => {
                 "Script attempted to execute a write command while the cluster is down and readonly"
             }
-            _ => "Script attempted to access a non local key in a cluster node",
+            _ => return Err(super::NON_LOCAL_KEY.to_owned()),
         };
         Err(format!("ERR {why}"))
     }

@@ -4,9 +4,9 @@
 //! is each failure to connect meanwhile. Any other request is a separate auxiliary operation.
 
 use super::{ClientProgram, ProgramKind};
-use crate::sim::World;
 use crate::sim::history::{AttemptId, ClientKind, OperationId, Response, is_data_command};
 use crate::sim::ids::ClientId;
+use crate::sim::{AwaitedInput, World};
 use slotlab_client_tools::cli::io::{CliAnswer, Request, StepOutcome};
 use slotlab_client_tools::manager::Process;
 use slotlab_common::model::action::Place;
@@ -70,10 +70,17 @@ impl ProgramKind {
 }
 
 impl ClientProgram {
-    /// Whether it shows its prompt on a terminal. The only line that `--cluster` reads is a password.
-    pub(in crate::sim) fn awaits_command(&self) -> bool {
-        matches!(&self.pending_request, Some(Request::ReadLine { prompt }) if !prompt.is_empty())
-            && self.run.client_kind() != ClientKind::ClusterManager
+    /// What it waits for on a terminal. The only line that `--cluster` reads is a password.
+    pub(in crate::sim) fn awaited_input(&self) -> Option<AwaitedInput> {
+        let is_manager = self.run.client_kind() == ClientKind::ClusterManager;
+        match self.pending_request.as_ref()? {
+            Request::ReadLine { prompt } if !prompt.is_empty() && !is_manager => {
+                Some(AwaitedInput::Command)
+            }
+            Request::ReadBytes { is_confirmation: true, .. } => Some(AwaitedInput::Confirmation),
+            Request::ReadLine { .. } | Request::ReadBytes { .. } => Some(AwaitedInput::Answer),
+            _ => None,
+        }
     }
 }
 

@@ -8,6 +8,7 @@ use crate::sim::World;
 use crate::sim::entry::Log;
 use crate::sim::ids::ClientId;
 use bytes::Bytes;
+use slotlab_client_tools::cli::CONNECTION_REFUSED;
 use slotlab_client_tools::cli::io::{
     CliAnswer, CliEnv, CliStep, LinkId, Output, OutputPart, OutputStream, Request, StepOutcome,
 };
@@ -25,8 +26,6 @@ use slotlab_common::primitives::{Millis, Time};
 const PROBE_LINK: LinkId = LinkId(u32::MAX);
 /// The port that simulates `ping`. Nothing listens on it, so a reachable host refuses the connection.
 const ECHO: i32 = 7;
-/// The error for a connection to a closed port.
-const REFUSED: &str = "Connection refused";
 /// The sleep interval of a script that blocks forever.
 const FOREVER: Millis = Millis(7 * 24 * 3_600_000);
 
@@ -88,7 +87,7 @@ impl ContainerScript {
             CliAnswer::NotConnected(why)
                 if matches!(self.pending_syscall, Some(Syscall::Ping(_))) =>
             {
-                SyscallResult::Done(why == REFUSED)
+                SyscallResult::Done(why == CONNECTION_REFUSED)
             }
             CliAnswer::NotConnected(_) => SyscallResult::Done(false),
             _ => SyscallResult::Done(true),
@@ -191,7 +190,9 @@ impl ContainerScript {
                     _ = cli.input.split_to(cli.input.len().min(1));
                     CliAnswer::Line(Some(line))
                 }
-                StepOutcome::Request(Request::ReadBytes { max_bytes }) if !cli.input.is_empty() => {
+                StepOutcome::Request(Request::ReadBytes { max_bytes, .. })
+                    if !cli.input.is_empty() =>
+                {
                     CliAnswer::Line(Some(cli.input.split_to(max_bytes.min(cli.input.len()))))
                 }
                 // The world handles all other requests, including reads past the end of the input.

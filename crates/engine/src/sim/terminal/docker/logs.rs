@@ -63,6 +63,7 @@ impl World {
         if logs.follow && logs.containers.iter().any(|ix| self.is_up(*ix)) {
             stderr.push(OutputPart::Note(Note::new("shell-note-follow", &[])));
         }
-        Ok(Outcome::Ended(SyscallResult::Ended { code: 0, stdout, stderr }))
+        let error = self.logged_errors(&logs.containers).min().filter(|_| 0 < tail);
+        Ok(Outcome::Ended(SyscallResult::Ended { code: 0, stdout, stderr }).reporting(error))
     }
 }

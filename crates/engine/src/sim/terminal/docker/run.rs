@@ -11,7 +11,7 @@ use crate::sim::World;
 use crate::sim::entry::Log;
 use crate::sim::terminal::files::{OPTIONS_FILE, absolute};
 use crate::sim::terminal::{Failure, Origin, Outcome};
-use slotlab_client_tools::cli::Note;
+use slotlab_client_tools::cli::{KnownError, Note};
 use slotlab_client_tools::compose::lab::LAB_FILE;
 use slotlab_client_tools::compose::print::daemon_error;
 use slotlab_client_tools::compose::server_choice::{self, ServerChoice};
@@ -199,7 +199,7 @@ impl World {
             return Err(Failure::NotSimulated(cx.call.argv.join(" ")));
         };
         if let Some(text) = server.config_error.clone() {
-            return Err(Failure::Error(text));
+            return Ok(Outcome::from(Failure::Error(text)).reporting(KnownError::of_config(server)));
         }
         let has_logfile = server.config.get("logfile").is_some_and(|path| !path.is_empty());
         let (port, detaches) = (

@@ -245,6 +245,7 @@ impl World {
     ) -> Outcome {
         let last = task.steps.last().map(|step| step.step.ix);
         let (mut stdout, mut stderr) = (String::new(), note_parts(std::mem::take(&mut task.notes)));
+        let mut logged = None;
         match (std::mem::replace(&mut task.on_done, Completion::Nothing), last, &error) {
             (Completion::Deploy(deployment), _, None) => {
                 return self.start_deployment(*deployment, log);
@@ -259,6 +260,7 @@ impl World {
                     stderr.push(OutputPart::Note(Note::new("shell-note-attached", &[])));
                 }
                 let of: Vec<ContainerIx> = task.steps.iter().map(|it| it.step.ix).collect();
+                logged = self.logged_errors(&of).min();
                 stdout += &self.merged_logs(&of, by == DockerTool::Compose, |lines| {
                     lines.retain(|(at, _)| task.began <= *at)
                 });
@@ -280,6 +282,7 @@ impl World {
         stderr.push(OutputPart::Text(task.plan.errors));
         stderr.extend(error.unwrap_or_default());
         Outcome::Ended(SyscallResult::Ended { code: failed.into(), stdout, stderr })
+            .reporting(logged)
     }
 
     /// Whether Compose would start a container now.
